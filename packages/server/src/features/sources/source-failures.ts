@@ -6,7 +6,7 @@ export interface SourceFailure {
   readonly reason: string
   /** The caller that has sent it; empty if windrose reads the source itself. */
   readonly author: string
-  /** This server has never read the source, which is no problem while another one does. */
+  /** This server has never read the source, and another one reads it. That is no problem. */
   readonly isSpare: boolean
   /** It is a failure only if it lasts for so long. */
   readonly afterMs: number

@@ -36,10 +36,7 @@ export function findSourceProblems(server: WithSources): ReadonlyMap<ProblemKind
     if (kept !== undefined) found.set(listKey(list), { author: list.author, ...kept })
   }
   for (const [key, { reason, author, isSpare }] of failures.all) {
-    const standing = registry.standingOf(key)
-    const isReadElsewhere =
-      isSpare && standing !== undefined && standing.list.server !== server.id && (staleAtOf(standing) ?? 0) > now
-    if (!isReadElsewhere) found.set(key, { author, text: `failed: ${reason}; ${printKept(standing, now)}` })
+    if (!isSpare) found.set(key, { author, text: `failed: ${reason}; ${printKept(registry.standingOf(key), now)}` })
   }
   for (const [key] of findOverflow([...found], LISTED_MAX, ([, { author }]) => author)) found.delete(key)
   const failing = [...found].map(([subject, { text, afterMs = 0 }]): FoundProblem => {

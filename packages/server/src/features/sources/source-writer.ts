@@ -1,4 +1,5 @@
 import { cellVerdict, Verdict } from '@windrose/steering'
+import { printableText } from '@windrose/text'
 import type { Server } from '../../core/server.ts'
 import { type Edit, editsAfter } from './lists/edits.ts'
 import type { SourceJournal } from './lists/source-journal.ts'
@@ -27,6 +28,8 @@ export interface Listing {
   readonly lists: ReadonlyMap<string, readonly GivenEndpoint[]>
   /** Whether these are all its lists at the site: its others become empty. */
   readonly isWhole?: boolean
+  /** Of a whole listing: why further lists of it are refused already, by service or host name. They stay as they are. */
+  readonly refused?: ReadonlyMap<string, string>
   /** The caller, whose part of the shared limits counts. */
   readonly author: string
   /** The file that was read. */
@@ -93,8 +96,7 @@ export class SourceWriter {
     const whole = isWhole ? this.#next(listing, WHOLE_SITE, [], timeMs) : undefined
     const changes = this.registry.merge(whole === undefined ? next : [...next, whole], 'taken')
     if (isWhole) this.recent.add(listing)
-    for (const service of [...lists.keys(), ...(isWhole ? [WHOLE_SITE] : [])])
-      if (!listing.isDeclared) this.failures.clear(keyOf(service))
+    if (!listing.isDeclared) this.#noteRefused(listing, read)
     const held = [...lists.keys()].flatMap((service) =>
       answeredOf(this.registry.standingOf(keyOf(service)) ?? { held: [] }).map(({ address, until }) => ({
         endpoint: `${service}/${site}/${address}`,
@@ -107,6 +109,23 @@ export class SourceWriter {
       removed: changes.flatMap(({ list, removed }) => removed.map((address) => `${list.service}/${site}/${address}`)),
       held,
       refused,
+    }
+  }
+
+  /** Whoever runs a source may not read the response. A name without a list is reported for the whole site. */
+  #noteRefused(
+    { site, source, author, isWhole, refused: earlier = new Map() }: Listing,
+    { lists, refused }: ReadLists,
+  ): void {
+    for (const service of [...lists.keys(), ...(isWhole ? [WHOLE_SITE] : [])])
+      this.failures.clear(listKey({ service, site, source }))
+    for (const [name, problem] of [
+      ...earlier,
+      ...refused.map(({ service, problem }) => [service, problem] as const),
+    ].slice(0, REFUSED_MAX)) {
+      const service = this.registry.endpointsOf(listKey({ service: name, site, source })).length > 0 ? name : WHOLE_SITE
+      const reason = printableText(`the list of ${name} was refused: ${problem}`, 500)
+      this.failures.set({ service, site, source }, reason, { author: author || source })
     }
   }
 
@@ -155,7 +174,13 @@ export class SourceWriter {
       else return read
     }
     for (const { list } of isWhole ? this.registry.inForce : []) {
-      if (list.source === source && list.site === site && !given.has(list.service)) lists.set(list.service, [])
+      if (
+        list.source === source &&
+        list.site === site &&
+        !given.has(list.service) &&
+        !listing.refused?.has(list.service)
+      )
+        lists.set(list.service, [])
     }
     return { lists, refused }
   }
@@ -254,6 +279,9 @@ type Lists = ReadonlyMap<string, readonly ListedEndpoint[]>
 interface ReadLists extends Pick<ListingEffect, 'refused'> {
   readonly lists: Lists
 }
+
+/** So many refused lists of one listing become problems and log lines. */
+const REFUSED_MAX = 20
 
 function sizeOf(lists: Lists): number {
   return [...lists.values()].reduce((sum, { length }) => sum + length, 0)

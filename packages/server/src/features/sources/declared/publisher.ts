@@ -89,15 +89,17 @@ export class Publisher {
     const { failures, registry } = sources
     const [own, standing, listed] = [this.#own, registry.standingOf(this.key), this.#readingOfList()]
     const known = this.#readings.ofOthers(this.key)
+    const others = new Map(known?.readings)
+    if (standing !== undefined && known?.silent.includes(standing.list.server)) others.set(standing.list.server, listed)
     if (own === undefined || this.#problem !== undefined) {
-      if (known?.readings.size === 0) await this.#addPart()
+      if (known !== undefined && others.size === 0) await this.#addPart()
       // Not every server needs to have the file, or to know the name.
-      if (this.#problem !== undefined) failures.set(this.#declared, this.#problem, { isSpare: own === undefined })
+      const isReadElsewhere = others.size > 0 || known === undefined
+      if (this.#problem !== undefined)
+        failures.set(this.#declared, this.#problem, { isSpare: own === undefined && isReadElsewhere })
       return
     }
     if (known === undefined) return
-    const others = new Map(known.readings)
-    if (standing !== undefined && known.silent.includes(standing.list.server)) others.set(standing.list.server, listed)
     const decision = this.#decide(own, standing, others)
     const now = registry.clock.now()
     if (decision === undefined) this.#refusal = undefined

@@ -30,15 +30,10 @@ export function holdDropped(
   }
   for (const one of list.hasLapsed ? [] : list.endpoints) {
     if (one.heldUntil === undefined) continue
-    // A server that joins long after the version was written must not bring its held endpoints back.
-    hold(
-      one,
-      'sudden',
-      Math.min(
-        timeAfter(list, one.heldUntil),
-        present.has(one.address) ? Number.POSITIVE_INFINITY : one.heldUntil - wallMs,
-      ),
-    )
+    const forMs = timeAfter(list, one.heldUntil)
+    if (present.has(one.address)) hold(one, 'sudden', forMs)
+    // What has left here stays away. A new server may get the version long after it was written.
+    else if (before === undefined) hold(one, 'sudden', Math.min(forMs, one.heldUntil - wallMs))
   }
   if (before === undefined || isForced(before.list, list)) return [...held.values()]
 

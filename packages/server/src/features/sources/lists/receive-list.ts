@@ -29,13 +29,15 @@ export function receiveList(
   const isEdited = (sent.edits ?? known.edits) !== undefined
   const later = isEdited ? joinLists(known, sent, receiver.id) : isLaterList(sent, known) ? sent : known
   if (later === known) return before
-  if (before.listed.length + before.held.length === 0) return begin(undefined, later, receiver, sight)
-  return begin(before, inheritSince(later, known), receiver, sight)
+  return begin(before, isInForce(before) ? inheritSince(later, known) : later, receiver, sight)
 }
 
-/** `before` is the standing of the last version, if that is in force. */
+function isInForce(standing: Standing | undefined): boolean {
+  return standing !== undefined && standing.listed.length + standing.held.length > 0
+}
+
 function begin(before: Standing | undefined, list: SourceList, receiver: Receiver, sight: Sight): Standing {
-  const isByWall = list.writtenAt === undefined && before === undefined
+  const isByWall = list.writtenAt === undefined && !isInForce(before)
   const next = startLease(plainStanding(list, sight.now), isByWall, receiver.wallMs)
   if (before === undefined || !list.hasLapsed) return { ...next, held: holdDropped(before, next, receiver, sight) }
   // This server has missed a renewal, and hears only of its end.

@@ -1,9 +1,7 @@
 import type { ListingBody, ParsedInput } from '@windrose/api'
 import type { Grant } from '@windrose/config'
-import { printableText } from '@windrose/text'
-import { authorOf } from '../../../control/access/caller.ts'
 import { findExcess, refuseExcess } from '../../../control/access/token-limits.ts'
-import { listKey, type SourceList, WHOLE_SITE } from '../lists/source-list.ts'
+import { listKey, type SourceList } from '../lists/source-list.ts'
 import type { GivenEndpoint } from '../read-endpoints.ts'
 import type { WithSources } from '../source-writer.ts'
 import { serviceOfHost } from '../template-hosts.ts'
@@ -29,32 +27,22 @@ export async function replaceSite(
   for (const [service, own] of byService) {
     const endpoints = own.flatMap((entry) => givenEndpoints(entry.endpoints))
     const excess = findExcess(caller, { service, addresses: endpoints.map(({ address }) => address) })
-    if (excess === undefined) {
-      lists.set(service, endpoints)
-      continue
-    }
-    refuse(service, excess)
-    const listed = server.sources.registry.standingOf(listKey({ service, site, source }))?.listed ?? []
-    if (listed.length > 0) lists.set(service, listed)
+    if (excess === undefined) lists.set(service, endpoints)
+    else refuse(service, excess)
   }
+  const services = new Map([...byService].flatMap(([service, own]) => own.map((entry) => [entry, service])))
+  const refused = new Map([...problems].map(([entry, problem]) => [services.get(entry) ?? entry.host!, problem]))
   const body = await replaceLists(server, caller, {
     site,
     source,
     author,
     lists,
     isWhole: true,
+    refused,
     staleAfterMs,
     isForced,
   })
   for (const { service, problem } of body.refused) refuse(service!, problem)
-  // Whoever runs the source may not read the response. A name that leads to no list is reported for the whole site.
-  const services = new Map([...byService].flatMap(([service, own]) => own.map((entry) => [entry, service])))
-  for (const [entry, problem] of problems) {
-    const list = { service: services.get(entry) ?? WHOLE_SITE, site, source }
-    if (server.sources.registry.endpointsOf(listKey(list)).length === 0) list.service = WHOLE_SITE
-    const reason = `the list of ${entry.service ?? entry.host} was refused: ${problem}`
-    server.sources.failures.set(list, printableText(reason, 500), { author: authorOf(caller, author) || source })
-  }
   return { ...body, refused: [...problems].map(([{ endpoints: _, ...name }, problem]) => ({ ...name, problem })) }
 }
 
