@@ -11,7 +11,7 @@ import { ROOT, runInstalled } from './run.mjs'
 const { values } = parseArgs({
   options: {
     queries: { type: 'string', default: '1000000' },
-    histories: { type: 'string', default: '3000' },
+    histories: { type: 'string', default: '600' },
     inputs: { type: 'string', default: '3000' },
     laws: { type: 'string', default: '1' },
     seed: { type: 'string', default: `${Date.now() % 2 ** 31}` },

@@ -82,7 +82,8 @@ export class TableUpdater {
     // A pool with manual failback is drained in the same update in which it fails.
     const votingMs = (key: string): number => voteCounter.votingMs(key, now)
     const { vantage } = self
-    const drainsChanged = this.#failback.step({ ...situation, endpointIndex, vantage, peers, votingMs, hasChanged })
+    const others = { peers, votingMs, isNewInFleet: voteCounter.isNewInFleet(now) }
+    const drainsChanged = this.#failback.step({ ...situation, ...others, endpointIndex, vantage, hasChanged })
     if (drainsChanged) writeVerdicts()
     const servers = peers.filter(({ kind, isAlive }) => kind === 'server' && isAlive)
     for (const service of capacity.step(fleet, self, servers, now)) this.#moved.add(service)

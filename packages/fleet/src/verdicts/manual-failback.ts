@@ -20,6 +20,8 @@ export interface FailbackSituation {
   /** For how many milliseconds a peer has voted without a break. */
   readonly votingMs: (key: string) => number
   readonly isCut: boolean
+  /** It has just started, so its own votes may still stand alone. */
+  readonly isNewInFleet: boolean
   /** Whether verdicts or overrides have changed. */
   readonly hasChanged: boolean
   /** Milliseconds of LivedClock. */
@@ -42,6 +44,8 @@ export class ManualFailback {
   readonly #log: Log
   readonly #overrides: FleetSet<Override>
   #failed: ReadonlySet<string> | undefined
+  /** Verdicts have changed since `#failed` was found. */
+  #hasChanged = false
   #steadySince = 0
   #lastStep = { now: 0, timeMs: Number.NaN }
 
@@ -67,7 +71,10 @@ export class ManualFailback {
     this.#lastStep = { now, timeMs }
     const overrides = this.#overrides
     const before = overrides.tentative()
-    const fresh = hasChanged ? this.#drainFallen(situation) : []
+    this.#hasChanged ||= hasChanged
+    // A drain outlasts the verdict that causes it, so a fall at the start counts only if the others let it stand.
+    const waits = situation.isNewInFleet && this.#failed !== undefined
+    const fresh = this.#hasChanged && !waits ? this.#drainFallen(situation) : []
     const shared = fresh.flatMap(({ drain, isDisputed }) => (!isDisputed && hearsMost(situation) ? [drain] : []))
     const doubtful = fresh.flatMap(({ drain }) => (shared.includes(drain) ? [] : [drain]))
     const candidates = [...this.#adopted(situation), ...doubtful, ...before.values()]
@@ -99,6 +106,7 @@ export class ManualFailback {
     const failed = findFailedPools(endpointIndex)
     const fallen = [...failed].filter(([name]) => this.#failed?.has(name) === false)
     this.#failed = new Set(failed.keys())
+    this.#hasChanged = false
     if (isCut) return []
     return fallen.flatMap(([name, pool]) => {
       const drain = drainAfterFall(pool, this.#overrides.set, timeMs)

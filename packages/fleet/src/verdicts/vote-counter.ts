@@ -30,7 +30,7 @@ export class VoteCounter {
   readonly #self: FleetOptions['self']
   readonly #prober: FleetProber
   readonly #reader: Peers
-  readonly #replicator: Pick<Replicator, 'hasReadStores'>
+  readonly #replicator: Pick<Replicator, 'hasReadStores' | 'received'>
   readonly #returning = new ReturningPeers()
   #peers: readonly Peer[] = []
   #votes: Votes = countVotes([], new Uint8Array())
@@ -40,7 +40,7 @@ export class VoteCounter {
     self: FleetOptions['self'],
     prober: FleetProber,
     reader: Peers,
-    replicator: Pick<Replicator, 'hasReadStores'>,
+    replicator: Pick<Replicator, 'hasReadStores' | 'received'>,
   ) {
     this.#self = self
     this.#prober = prober
@@ -99,6 +99,11 @@ export class VoteCounter {
   /** For how many milliseconds a peer has voted without a break. */
   votingMs(key: string, now: number): number {
     return this.#returning.votingMs(key, now)
+  }
+
+  /** Whether this server has just started beside others. These may be starting too, or may have been stopped together with it. */
+  isNewInFleet(now: number): boolean {
+    return now < SILENCE_MS && (!this.#replicator.hasReadStores || this.#replicator.received.size > 0)
   }
 
   /** An entry counts when its writer is seen to write again, which a living one does within a beat. */

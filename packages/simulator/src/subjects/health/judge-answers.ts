@@ -4,6 +4,7 @@ import type { SimulatedProcess } from '../../host/process.ts'
 import type { ServerMachine } from '../../host/server-machine.ts'
 import type { FaultKind } from '../../world/faults.ts'
 import { siteOf } from '../../world/layout.ts'
+import type { Network } from '../../world/network.ts'
 import { ask } from '../../world/user.ts'
 import type { World } from '../../world/world.ts'
 import { type Steered, webAddresses } from './services.ts'
@@ -14,7 +15,9 @@ import {
   membersOf,
   onlyEpisode,
   placesOf,
-  quietMs, ROUND_MS, SETTLE_MS,
+  quietMs,
+  ROUND_MS,
+  SETTLE_MS,
   statusOf,
   storesOf,
   tally,
@@ -112,7 +115,8 @@ export class AnswerJudge {
     this.#pasts.set(server, {
       process: server.process,
       answer: undefined,
-      beforeRepair: [], worseSince: 0,
+      beforeRepair: [],
+      worseSince: 0,
       knownDead,
       settled: undefined,
     })
@@ -220,13 +224,15 @@ async function judgeLeftOut(look: Look, address: string): Promise<void> {
   const isDoubted = states.some((state) =>
     members.some((one) => !state.has('burn', one.site) && state.probe(one, address) === 'failure'),
   )
+  const wasBlind = (state: Network): boolean => state.probe(server.member, address) === 'inconclusive'
+  const [before, ...later] = world.network.statesSince(world.timeline.now - ROUND_MS)
+  if (later.length > 0 && wasBlind(before!) && !wasBlind(world.network)) return
   const promise = isOnly('uplink') ? 'uplink' : isOnly('clock') ? 'clock' : 'keeps'
   if (promise === 'keeps' && isDoubted) {
     // The rules: an endpoint that most places cannot reach is down, and of two places one wrong report is enough.
     if (states.some((state) => tally(world, members, address, state) !== 'up')) return
-    // The rule: after a start, "an endpoint that it remembers as up goes down after one failed probe".
-    const isStarting = world.timeline.now - server.process!.startedAt < STARTING_MS
-    if (isStarting && states.some((state) => state.probe(server.member, address) === 'failure')) return
+    // The rule: a process that starts "has no vote until its checks have results, and hears the others within 8 s".
+    if (world.machines.some(({ process }) => world.timeline.now - process!.startedAt < STARTING_MS)) return
     const { servers, agents } = await look.status()
     const heard = [...servers, ...agents].filter(({ state }) => state !== 'silent')
     if (placesOf(members.filter(({ name }) => heard.some((one) => one.name === name))).length < 3) return

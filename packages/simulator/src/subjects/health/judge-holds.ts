@@ -10,15 +10,21 @@ export async function judgeHolds(world: World): Promise<void> {
   if (only === undefined || only.to > timeline.now || timeline.now % EVERY_MS !== 0 || quietMs(world) < AGREED_MS)
     return
   const [during] = network.statesSince(only.from)
+  // The rule: a process that starts "has no vote until its checks have results". If all restart, none is outvoted by that.
+  const steady = world.machines.flatMap(({ member, process }) => (process!.startedAt < only.from ? member : []))
+  const wasSeenUp = (address: string): boolean =>
+    [membersOf(world), ...(steady.length > 0 ? [steady] : [])].every(
+      (voters) => tally(world, voters, address, during) === 'up',
+    )
   for (const server of world.servers) {
     const overrides = (await read(world, server, 'GET /api/v1/overrides'))?.body.overrides
     for (const [i, address] of overrides === undefined ? [] : webAddresses(world).entries()) {
       const pool = `held/${layout.sites[i]}`
       const isHeld = overrides!.some(({ target }) => target === pool)
-      if (isHeld && during!.isUp(address) && tally(world, membersOf(world), address, during) === 'up')
+      if (isHeld && during!.isUp(address) && wasSeenUp(address))
         world.breach('holds', `${server.name} holds ${pool}, which most places saw up throughout`)
       // Behind a firewall, nobody sees it go down.
- if (!isHeld && network.episodes.length === 1 && !during!.isUp(address) && only.to - only.from >= SETTLE_MS)
+      if (!isHeld && network.episodes.length === 1 && !during!.isUp(address) && only.to - only.from >= SETTLE_MS)
         world.breach('holds', `${server.name} does not hold ${pool}, which was down`)
     }
   }

@@ -1,10 +1,10 @@
 import { faultStep, type History, type Step, WARM_MS } from '../../history.ts'
 import { type Layout, layoutOf } from '../../world/layout.ts'
 import { ask } from '../../world/user.ts'
-import { healthHistory, lasting } from './histories.ts'
+import { healthHistory, lasting, MIDDLE_MS } from './histories.ts'
 import { ALL_STORES, addLoss } from './judge-survival.ts'
 import { addLeased } from './services.ts'
-import { crashStep, registerStep } from './steps.ts'
+import { crashStep, registerStep, restartAllStep } from './steps.ts'
 import { ROUND_MS } from './truth.ts'
 
 const TWO = layoutOf(['ams', 'ord'])
@@ -43,6 +43,11 @@ export const WRITTEN: Readonly<Record<string, () => History>> = {
     TWO,
     BURN,
     faultStep({ kind: 'burn', at: 'ord' }, WARM_MS + 13_000, 49_000),
+  ),
+  'all restart while one server cannot probe other sites': written(
+    THREE,
+    lasting({ kind: 'deaf', at: 'ns3' }),
+    restartAllStep(MIDDLE_MS),
   ),
   'the lease of a dead machine ends': () => {
     const history = written(TWO)()
