@@ -24,13 +24,12 @@ export class Levels<T> {
   }
 
   /**
-   * Forgets a key without telling the readers. Its last value leaves the stores when its level is next written, and an outdated
-   * one must not stay behind alone. So this may write large levels: forget many keys at a time, and seldom.
+   * Forgets a key without telling the readers. Its values leave the stores, so this may write large levels:
+   * forget many keys at a time, and seldom.
    */
   forget(key: string): void {
     for (const level of this.#levels) {
-      remove(level, key)
-      level.isChanged ||= level.hasOutdated
+      level.isChanged = remove(level, key) || level.hasOutdated || level.isChanged
     }
   }
 

@@ -3,7 +3,7 @@ import { TimeShare } from '@windrose/system'
 import { printFirst } from '@windrose/text'
 import type { Server, ServerBase } from '../../core/server.ts'
 import { followDeclaredSources } from './declared/declared-sources.ts'
-import { Hearing } from './lists/hearing.ts'
+import { GAP_MS, Hearing } from './lists/hearing.ts'
 import { SourceJournal } from './lists/source-journal.ts'
 import { type ListChange, SourceRegistry } from './lists/source-registry.ts'
 import { shareSources } from './lists/source-sharing.ts'
@@ -64,9 +64,10 @@ function passTime({ host, fleet, served, transitions, sources }: WithSources): v
   served.follow(() => afterChange.ask())
   let lastWallMs = Number.NEGATIVE_INFINITY
   host.clock.every(FORGET_MS, () => {
-    // A wrong clock would forget early. It becomes a problem between two of these calls.
-    if (!fleet.problems.all.some(({ kind }) => kind === 'clock_wrong'))
-      registry.forgetOld(Math.min(lastWallMs, host.clock.wallMs()))
+    // A wrong clock would forget early; it becomes a problem between two of these calls. The horizon needs all lists of the others.
+    const isSure =
+      registry.clock.now() - hearing.heardAt < GAP_MS && !fleet.problems.all.some(({ kind }) => kind === 'clock_wrong')
+    if (isSure && fleet.hasCaughtUp) registry.forgetOld(Math.min(lastWallMs, host.clock.wallMs()))
     lastWallMs = host.clock.wallMs()
   })
   host.clock.every(POLL_MS, async () => {

@@ -57,7 +57,7 @@ export function addChurn(history: History, atMs: number, isLeased: boolean): voi
     // Rule: a removal is remembered for 30 days, or for 2 days beyond the lease. Daily work may add a day.
     if (network.skippedMs < (isLeased ? 4 : 32) * DAY_MS || network.faultsWithin(CALM_MS).length > 0) return
     for (const [place, octets] of sizesOf(world)) {
-      const grown = octets - before.get(place)!
+      const grown = octets - (before.get(place) ?? 0)
       if (grown > GROWTH_OCTETS)
         world.breach('S9', `${place} has grown by ${grown} octets, although the machines of ${name} are long gone`)
     }
@@ -71,10 +71,12 @@ const CALM_MS = 40_000
 const GROWTH_OCTETS = 30_000
 
 function sizesOf({ servers, stores }: World): ReadonlyMap<string, number> {
-  const disks = servers.map(({ name, files }): [string, number] => [
-    `the state directory of ${name}`,
-    [...files.copy(STATE_DIR).values()].reduce((sum, { content }) => sum + content.length, 0),
-  ])
+  // The history is a week's record by design, with limits of its own.
+  const disks = servers.flatMap(({ name, files }) =>
+    [...files.copy(STATE_DIR)].flatMap(([path, { content }]): [string, number][] =>
+      path.includes('/history/') ? [] : [[`${path} of ${name}`, content.length]],
+    ),
+  )
   return new Map([...disks, ...stores.map(({ member, octets }): [string, number] => [member.name, octets])])
 }
 

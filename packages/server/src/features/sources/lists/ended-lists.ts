@@ -29,13 +29,14 @@ export class EndedLists {
     this.#entries.delete(key)
   }
 
-  /** Forgets the lists whose time is over, and returns them. Cheap if there are none. */
-  forgetOld(wallMs: number): readonly SourceList[] {
+  /** Forgets the lists whose time is over and that are not needed, and returns them. Cheap if there are none. */
+  forgetOld(wallMs: number, isNeeded: (list: SourceList) => boolean): readonly SourceList[] {
     if (wallMs < this.#dueAt) return []
     const old: SourceList[] = []
     this.#dueAt = Number.POSITIVE_INFINITY
     for (const [key, { list }] of this.#entries) {
       if (forgottenAt(list) > wallMs) this.#dueAt = Math.min(this.#dueAt, forgottenAt(list))
+      else if (isNeeded(list)) this.#dueAt = Math.min(this.#dueAt, wallMs + DAY_MS)
       else {
         old.push(list)
         this.delete(key)

@@ -11,12 +11,14 @@ import {
   isLaterList,
   isSourceList,
   type ListedEndpoint,
+  listedIn,
   listKey,
   SOURCE_LIMITS,
   type SourceList,
+  WHOLE_SITE,
 } from './source-list.ts'
 import { SourceUsage } from './source-usage.ts'
-import { endpointsOf, LAST, plainStanding, type SeenList, type Sight, type Standing } from './standing.ts'
+import { endpointsOf, LAST, type SeenList, type Sight, type Standing } from './standing.ts'
 import type { SteadyClock } from './steady-clock.ts'
 
 /** What has happened to one list. */
@@ -210,7 +212,14 @@ export class SourceRegistry implements Source<readonly AddedEndpoint[]> {
 
   /** Forgets the lists that have ended long before this time of day. */
   forgetOld(wallMs: number): void {
-    const old = this.#ended.forgetOld(wallMs)
+    let sources: ReadonlySet<string> | undefined
+    // When a source has last reported counts for as long as it has endpoints.
+    const isNeeded = ({ service, site, source }: SourceList): boolean => {
+      if (service !== WHOLE_SITE) return false
+      sources ??= new Set(this.inForce.map(({ list }) => `${list.site}/${list.source}`))
+      return sources.has(`${site}/${source}`)
+    }
+    const old = this.#ended.forgetOld(wallMs, isNeeded)
     if (old.length === 0) return
     this.horizon.pass(old)
     this.#notify([], old.map(listKey))
@@ -235,9 +244,10 @@ export class SourceRegistry implements Source<readonly AddedEndpoint[]> {
     return this.#entries.get(key)?.standing ?? this.#ended.get(key)
   }
 
-  /** Whether an unknown list was known here before. A server with the same horizon has only what is in force. */
+  /** Whether an unknown list was known here before. A server with the same horizon can repair a damaged disk, except for leases. */
   #wasRemoved(list: SourceList, marks: Marks): boolean {
-    return covers(this.horizon.marks, list) && (!covers(marks, list) || plainStanding(list, 0).listed.length === 0)
+    const isLasting = list.expiresAt === undefined && listedIn(list).length > 0
+    return covers(this.horizon.marks, list) && !(isLasting && covers(marks, list))
   }
 
   /** What this server sees, with the standings of `batch` in place of the present ones. */
