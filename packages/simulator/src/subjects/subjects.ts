@@ -1,6 +1,7 @@
 import type { Subject } from '../history.ts'
 import { HEALTH } from './health/health.ts'
+import { DEPLOYS, INSTRUCTIONS } from './instructions/instructions.ts'
 import { DAYS, LEASES, LISTS, READINGS } from './sources/sources.ts'
 import { START } from './start/start.ts'
 
-export const SUBJECTS: readonly Subject[] = [HEALTH, LEASES, LISTS, READINGS, DAYS, START]
+export const SUBJECTS: readonly Subject[] = [HEALTH, LEASES, LISTS, READINGS, DAYS, START, INSTRUCTIONS, DEPLOYS]

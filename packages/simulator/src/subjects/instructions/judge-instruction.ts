@@ -1,0 +1,134 @@
+import { printTime, type Step } from '../../history.ts'
+import type { ServerMachine } from '../../host/server-machine.ts'
+import type { Fault, FaultKind } from '../../world/faults.ts'
+import { call, type Request } from '../../world/user.ts'
+import type { World } from '../../world/world.ts'
+import type { Instruction } from './callers.ts'
+
+/** A request. Times are on the timeline; `doneAt` is undefined unless the server has confirmed it. */
+interface Write {
+  readonly server: string
+  readonly sentAt: number
+  doneAt?: number
+}
+
+/** Sends one instruction and its end, and holds all servers to them: S4, S5, and promises 6 to 8 of health. */
+export class InstructionJudge {
+  readonly #instruction: Instruction
+  #made: Write | undefined
+  #ended: Write | undefined
+  /** When all servers had first followed the end. */
+  #goneAt: number | undefined
+
+  constructor(instruction: Instruction) {
+    this.#instruction = instruction
+  }
+
+  make(atMs: number, server: string): Step {
+    const { text, make, isInForce, isDrill } = this.#instruction
+    const run = async (world: World): Promise<void> => {
+      this.#made = { server, sentAt: world.timeline.now }
+      const status = await send(world, this.#made, make(world))
+      if (status === undefined || isDrill || this.#ended !== undefined) return
+      const isFirstProcess = (world.server(server).process?.startedAt ?? 0) < this.#made.sentAt
+      const isMissing = isFirstProcess && (await isInForce(world, world.server(server))) === false
+      const hasStepped = world.network.faultsWithin(world.timeline.now - this.#made.sentAt).some(isClock)
+      if (status >= 300 || (isMissing && !hasStepped))
+        world.breach('H6', `${server} responds with ${status} to ${text}, which is not in force there`)
+    }
+    return { atMs, text: `${server} gets ${text}`, run }
+  }
+
+  end(atMs: number, server: string): Step {
+    const run = async (world: World): Promise<void> => {
+      if (this.#made === undefined) return
+      this.#ended = { server, sentAt: world.timeline.now }
+      await send(world, this.#ended, this.#instruction.end(world), this.#instruction.endsAnywhere)
+    }
+    return { atMs, text: `${server} gets the end of ${this.#instruction.text}`, run }
+  }
+
+  async judge(world: World): Promise<void> {
+    const { now } = world.timeline
+    const { text, isInForce } = this.#instruction
+    const expected = this.#expect(world)
+    const recent = world.network.faultsWithin(SETTLE_MS)
+    const isConnected = recent.every(isClock)
+    if (expected === undefined || (!isConnected && this.#goneAt === undefined)) return
+    let followers = 0
+    for (const server of world.servers) {
+      // "A wrong clock acts on its own server while it is wrong."
+      if (expected.why !== 'cleared' && recent.some(({ at }) => at === server.name)) continue
+      if (!isConnected && hasOldDisk(world, server)) continue
+      const found = await isInForce(world, server)
+      if (found === expected.isInForce) followers++
+      if (found !== !expected.isInForce) continue
+      const hasWrongClock = expected.why !== 'cleared' && world.network.episodes.some(({ fault }) => isClock(fault))
+      const promise = this.#goneAt !== undefined ? 'H7' : hasWrongClock ? 'S5' : 'S4'
+      const since = `${expected.why} at ${printTime(expected.since)}`
+      world.breach(promise, `${text} is ${found ? '' : 'not '}in force at ${server.name}: it was ${since}`)
+    }
+    if (expected.why === 'cleared' && followers === world.servers.length) this.#goneAt ??= now
+  }
+
+  #expect(world: World): { isInForce: boolean; why: 'made' | 'cleared' | 'over'; since: number } | undefined {
+    const [{ now }, made, ended] = [world.timeline, this.#made, this.#ended]
+    const { forMs = Number.POSITIVE_INFINITY, isDrill } = this.#instruction
+    if (made?.doneAt === undefined) return undefined
+    if (ended?.doneAt !== undefined && ended.sentAt > made.doneAt && isKept(world, ended)) {
+      return now > ended.doneAt + SPREAD_MS ? { isInForce: false, why: 'cleared', since: ended.doneAt } : undefined
+    }
+    if (forMs < Number.POSITIVE_INFINITY && mayKeepWrongTimes(world, made)) return undefined
+    if (now > made.doneAt + forMs + SLACK_MS) return { isInForce: false, why: 'over', since: made.doneAt + forMs }
+    // "A drill ends when another site is in trouble."
+    if (ended !== undefined || (isDrill && !world.network.episodes.every(({ fault }) => isClock(fault))))
+      return undefined
+    const isDue = now > made.doneAt + SPREAD_MS && now < made.sentAt + forMs - SLACK_MS
+    return isDue && isKept(world, made) ? { isInForce: true, why: 'made', since: made.doneAt } : undefined
+  }
+}
+
+/** Returns the status. A drill that is refused and an end that finds nothing have the status 200, and are not done. */
+async function send(world: World, write: Write, request: Request, isAlwaysDone = false): Promise<number | undefined> {
+  const response = await call<{ made?: []; cleared?: [] }>(world, world.server(write.server), request)
+  if (response === undefined) return undefined
+  const { status, body } = response
+  const hasChanged = status === 201 || (body.made?.length ?? 0) + (body.cleared?.length ?? 0) > 0
+  if (status < 300 && (hasChanged || isAlwaysDone)) write.doneAt = world.timeline.now
+  return status
+}
+
+/** A write is lost with the disk of its server, unless the others had heard it before. "The disk is full" is such a loss. */
+function isKept({ network, servers }: World, { server, sentAt, doneAt }: Write): boolean {
+  const hasLost = (name: string): boolean =>
+    network.episodes.some(({ fault, to }) => fault.at === name && to > sentAt && LOSE_DISK.includes(fault.kind))
+  const hasSpread = network.episodes.every(
+    ({ fault, from, to }) => isClock(fault) || to < sentAt - SETTLE_MS || from > doneAt! + SPREAD_MS,
+  )
+  return !hasLost(server) || (hasSpread && !servers.every(({ name }) => hasLost(name)))
+}
+
+/** "If all servers that know how long it has left restart before the clocks agree, the times of the wrong clock count." */
+function mayKeepWrongTimes({ network, servers }: World, { server, sentAt, doneAt }: Write): boolean {
+  const during = network.episodes.filter(({ from, to }) => from <= doneAt! + SETTLE_MS && to >= sentAt - SETTLE_MS)
+  const hasRestarted = ({ process }: ServerMachine): boolean => !process?.isAlive || process.startedAt > sentAt
+  const hasWrongTimes = during.some(({ fault }) => isClock(fault) && fault.at === server)
+  const isAlone = during.some(({ fault }) => !isClock(fault))
+  return hasWrongTimes && servers[isAlone ? 'some' : 'every'](hasRestarted)
+}
+
+/** "With saved state and no store, a server serves that state, however old." */
+function hasOldDisk({ network }: World, { name }: ServerMachine): boolean {
+  return network.episodes.some(({ fault }) => fault.at === name && LOSE_DISK.includes(fault.kind))
+}
+
+function isClock({ kind }: Fault): boolean {
+  return kind === 'clock'
+}
+
+const LOSE_DISK: readonly FaultKind[] = ['wiped', 'restored', 'full']
+/** Servers hear each other again after this time. */
+const SETTLE_MS = 25_000
+const SPREAD_MS = 5000
+/** "Clocks that differ by less than ten seconds count as equal." */
+const SLACK_MS = 10_000
