@@ -1,5 +1,6 @@
 import type { Prober } from '@windrose/agent'
 import {
+  type AlertEnd,
   type Challenge,
   type Clearing,
   type DetailLookup,
@@ -19,8 +20,9 @@ import { SharedParts, type Sharing } from './entries/part-sharing.ts'
 import { PARTS } from './entries/parts.ts'
 import { printPublished } from './entries/published-checks.ts'
 import type { FleetOptions, FleetProber, SavedFleet } from './fleet-options.ts'
-import type { FleetSet, SavedSet } from './instructions/fleet-set.ts'
+import type { FleetSet, SetChange } from './instructions/fleet-set.ts'
 import { Instructions } from './instructions/instructions.ts'
+import { PeerUptimes } from './instructions/peer-uptimes.ts'
 import { Pushes, PushSharing } from './instructions/pushes.ts'
 import { TargetPublisher } from './keyed/wanted-targets.ts'
 import { findProblems } from './problems/find-problems.ts'
@@ -45,6 +47,7 @@ export class Fleet {
   readonly #prober: FleetProber
   readonly #announcer: Announcer
   readonly #instructions: Instructions
+  readonly #uptimes: PeerUptimes
   readonly #pushSharing: PushSharing
   readonly #parts: SharedParts
   readonly #wants: TargetPublisher
@@ -58,6 +61,7 @@ export class Fleet {
   readonly overrides: FleetSet<Override>
   readonly challenges: FleetSet<Challenge>
   readonly revoked: FleetSet<Revocation>
+  readonly resolved: FleetSet<AlertEnd>
   readonly pushes: Pushes = new Pushes()
   readonly verdicts: Verdicts
   readonly problems: Problems
@@ -116,10 +120,13 @@ export class Fleet {
     this.#voteCounter = new VoteCounter(self, this.#prober, this.#peers, this.#replicator)
     this.#parts = new SharedParts(this.#replicator)
     const onReceived = (): void => this.#saver.noteMinorChange()
-    this.#instructions = new Instructions({ parts: this.#parts, timeMs, onReceived }, saved)
+    this.#uptimes = new PeerUptimes(clock)
+    const timers = { start: options.startedAt, monotonicMs: clock.monotonicMs, uptimes: this.#uptimes }
+    this.#instructions = new Instructions({ parts: this.#parts, timeMs, timers, onReceived }, saved)
     this.overrides = this.#instructions.overrides
     this.challenges = this.#instructions.challenges
     this.revoked = this.#instructions.revoked
+    this.resolved = this.#instructions.resolved
     this.pushes.merge(saved?.pushes, now())
     this.#pushSharing = new PushSharing(this.pushes, this.#parts, this.clock, onReceived)
     this.#pushSharing.publish(endpointIndex, false)
@@ -196,6 +203,7 @@ export class Fleet {
     const [now, timeMs] = [this.clock.now(), this.clock.timeMs()]
     const endpointIndex = this.#endpointIndex
     const { isCut } = this.#prober
+    this.#uptimes.measure(this.#replicator.received)
     this.#parts.step()
     this.#instructions.passTime(timeMs, this.#options.log)
     const situation = { ...this.#voteCounter.count(endpointIndex, this.pushes, this.verdicts, now), isCut, now, timeMs }
@@ -207,7 +215,11 @@ export class Fleet {
     if (hasChanged) this.problems.setAll(findServiceProblems(endpointIndex, this.details(), isCut))
     const body = this.#announcer.publish(
       endpointIndex,
-      { ...this.capacity.published, steady: this.#table.steadyMs },
+      {
+        ...this.capacity.published,
+        uptime: Math.round(this.#options.clock.monotonicMs()),
+        steady: this.#table.steadyMs,
+      },
       situation,
     )
     const found = findProblems(this, this.#options, body)
@@ -227,8 +239,8 @@ export class Fleet {
    * Applies a change of instructions. It is in force on this server when this returns, even if other servers are unreachable, and
    * on disk when the promise resolves.
    */
-  async change<T extends Instruction>(set: FleetSet<T>, change: Partial<SavedSet<T>>): Promise<void> {
-    if (!set.merge(change, this.clock.timeMs())) return
+  async change<T extends Instruction>(set: FleetSet<T>, change: SetChange<T>): Promise<void> {
+    if (!set.change(change, this.clock.timeMs())) return
     this.step()
     await this.save()
   }

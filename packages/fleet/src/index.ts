@@ -25,6 +25,7 @@ export { Fleet } from './fleet.ts'
 export type { FleetOptions, FleetProber, SavedFleet } from './fleet-options.ts'
 export {
   ALERT_ENDS,
+  ALERT_ENDS_MAX,
   alertEndOf,
   alertOctets,
   groupAlertDrains,

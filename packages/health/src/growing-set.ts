@@ -1,3 +1,5 @@
+import { hasId, type IdRange, type IdRanges, mergeRanges, numberOfId } from './id-ranges.ts'
+
 /** An operator's instruction to all servers. It is in force until it expires or is cleared. */
 export interface Instruction {
   readonly id: string
@@ -25,6 +27,8 @@ export interface Clearing {
 export interface GrowingSet<T extends Instruction> {
   readonly made: ReadonlyMap<string, T>
   readonly cleared: ReadonlyMap<string, Clearing>
+  /** Instructions that were cleared, and of which only the ids are left: see `foldCleared`. */
+  readonly gone?: IdRanges
 }
 
 export const EMPTY_SET: GrowingSet<never> = { made: new Map<string, never>(), cleared: new Map() }
@@ -33,7 +37,13 @@ export const EMPTY_SET: GrowingSet<never> = { made: new Map<string, never>(), cl
 export function mergeSets<T extends Instruction>(known: GrowingSet<T>, more: GrowingSet<T>): GrowingSet<T> {
   const made = union(known.made, more.made)
   const cleared = union(known.cleared, more.cleared)
-  return made === known.made && cleared === known.cleared ? known : { made, cleared }
+  const gone = more.gone?.length ? mergeRanges(known.gone ?? [], more.gone) : known.gone
+  if (made === known.made && cleared === known.cleared && gone === known.gone) return known
+  return { made, cleared, ...(gone && { gone }) }
+}
+
+export function isCleared({ cleared, gone = [] }: GrowingSet<Instruction>, id: string): boolean {
+  return cleared.has(id) || hasId(gone, id)
 }
 
 /** Instructions that have started and are neither cleared nor expired, oldest first. */
@@ -46,9 +56,9 @@ export function listPlanned<T extends Instruction>(known: GrowingSet<T>, timeMs:
   return listStanding(known, timeMs).filter((one) => !hasBegun(one, timeMs))
 }
 
-function listStanding<T extends Instruction>({ made, cleared }: GrowingSet<T>, timeMs: number): readonly T[] {
-  return [...made.values()]
-    .filter((one) => !cleared.has(one.id) && !isExpired(one, timeMs))
+function listStanding<T extends Instruction>(known: GrowingSet<T>, timeMs: number): readonly T[] {
+  return [...known.made.values()]
+    .filter((one) => !isCleared(known, one.id) && !isExpired(one, timeMs))
     .sort((a, b) => a.createdAt - b.createdAt || (a.id < b.id ? -1 : 1))
 }
 
@@ -85,7 +95,38 @@ export function tidySet<T extends Instruction>(known: GrowingSet<T>, timeMs: num
   for (const { id } of [...expired, ...old]) made.delete(id)
   for (const { id } of expired) cleared.delete(id)
   for (const { id } of old) cleared.set(id, { id, by: '', at: 0 })
-  return { made, cleared }
+  return { ...known, made, cleared }
+}
+
+/**
+ * Keeps only the ids of cleared instructions, as ranges: after a week, or when `TEXTS_KEPT` later ones were cleared. That is for ids
+ * that are numbers. A range whose instructions have all expired goes as they would in `tidySet`.
+ */
+export function foldCleared<T extends Instruction>(known: GrowingSet<T>, timeMs: number): GrowingSet<T> {
+  const { gone: before = [] } = known
+  const folded = [...known.cleared.values()]
+    .filter(({ id }) => numberOfId(id) !== undefined)
+    .sort((a, b) => b.at - a.at || (a.id < b.id ? -1 : 1))
+    .filter(({ at }, i) => i >= TEXTS_KEPT || at === 0 || at + TEXTS_MS <= timeMs)
+  const returned = [...known.made.keys()].filter((id) => !known.cleared.has(id) && hasId(before, id))
+  const expired = new Set(
+    before
+      .filter(({ until }) => until + DAY_MS <= timeMs)
+      .sort((a, b) => b.until - a.until || a.first - b.first)
+      .slice(RANGES_KEPT),
+  )
+  if (folded.length + returned.length + expired.size === 0) return known
+  const ranges = folded.flatMap(({ id }): IdRange | readonly [] => {
+    const [first, until = Number.POSITIVE_INFINITY] = [numberOfId(id)!, known.made.get(id)?.expiresAt]
+    return hasId(before, id) ? [] : { first, last: first, until }
+  })
+  const [made, cleared] = [new Map(known.made), new Map(known.cleared)]
+  for (const id of [...folded.map((one) => one.id), ...returned]) {
+    made.delete(id)
+    cleared.delete(id)
+  }
+  const kept = expired.size === 0 ? before : before.filter((range) => !expired.has(range))
+  return { made, cleared, gone: mergeRanges(kept, ranges) }
 }
 
 function union<T>(known: ReadonlyMap<string, T>, more: ReadonlyMap<string, T>): ReadonlyMap<string, T> {
@@ -96,3 +137,5 @@ function union<T>(known: ReadonlyMap<string, T>, more: ReadonlyMap<string, T>): 
 const DAY_MS = 86_400_000
 /** More than operators clear in the week that the audit covers. */
 const TEXTS_KEPT = 1000
+const TEXTS_MS = 8 * DAY_MS
+const RANGES_KEPT = 1000

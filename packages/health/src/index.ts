@@ -55,15 +55,18 @@ export {
 export {
   type Clearing,
   EMPTY_SET,
+  foldCleared,
   type GrowingSet,
   type Instruction,
+  isCleared,
   isExpired,
   listInForce,
   listPlanned,
   mergeSets,
   tidySet,
 } from './growing-set.ts'
-export type { Challenge, Revocation } from './instructions.ts'
+export { hasId, idOfNumber, printRange, readRanges } from './id-ranges.ts'
+export type { AlertEnd, Challenge, Revocation } from './instructions.ts'
 export { drainAfterFall } from './overrides/drain-after-fall.ts'
 export { matchGlob } from './overrides/glob.ts'
 export {

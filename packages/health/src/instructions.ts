@@ -14,3 +14,14 @@ export interface Revocation extends Instruction {
   /** The hash of the token. */
   readonly sha256: string
 }
+
+/** An alert has ended. A server that gets only the end keeps it, because another one may have drained for the start. */
+export interface AlertEnd extends Instruction {
+  /** As in a FiringAlert. */
+  readonly key: string
+  /** Epoch milliseconds, by the clock of its sender. */
+  readonly end: number
+  readonly author: string
+  /** When a drain for the alert would have expired. */
+  readonly expiresAt: number
+}

@@ -38,7 +38,7 @@ export class Announcer {
   /** Call it at every beat, and at once when a check result changes. Returns what was sent. */
   publish(
     endpointIndex: EndpointIndex,
-    more: Pick<ServerBody, 'load' | 'shares' | 'steady'>,
+    more: Pick<ServerBody, 'load' | 'shares' | 'steady' | 'uptime'>,
     { now, timeMs }: { readonly now: number; readonly timeMs: number },
   ): ServerBody {
     const { list, common, targets, configuration } = endpointIndex

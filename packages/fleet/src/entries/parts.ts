@@ -14,6 +14,7 @@ export type PartName =
   | 'serials'
   | 'traffic'
   | 'revoked'
+  | 'resolved'
   | 'rollouts'
   | 'revisions'
   | 'horizon'
@@ -53,6 +54,8 @@ export const PARTS: Readonly<Record<PartName, PartKind>> = {
   traffic: { writers: 'servers', maxOctets: 8 * MIB },
   // Revoked tokens of the control API.
   revoked: { writers: 'servers', maxOctets: 4 * MIB },
+  // The ends of alerts.
+  resolved: { writers: 'servers', maxOctets: 4 * MIB },
   // The ledger of rollouts, and the revision that the server serves.
   rollouts: { writers: 'servers', maxOctets: 4 * MIB },
   // The revisions of the running rollout and of the last good one.

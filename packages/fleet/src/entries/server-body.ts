@@ -58,6 +58,8 @@ export interface ServerBody {
   readonly sources?: string | undefined
   /** The time of its LivedClock, from which others compute the age of its pushes. */
   readonly lived: number
+  /** The time of its monotonic clock: see `PeerUptimes`. Release 3ca5e60c does not send it. */
+  readonly uptime?: number | undefined
   /** Older releases do not send it. */
   readonly queries?: QueryRates | undefined
   /** Its answer rates by site. */

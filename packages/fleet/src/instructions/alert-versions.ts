@@ -1,5 +1,7 @@
 import {
+  type AlertEnd,
   type Clearing,
+  foldCleared,
   type GrowingSet,
   isExpired,
   type Override,
@@ -52,7 +54,7 @@ export function alertOctets(drain: Override): number {
  * have to fit into the same part.
  */
 export function tidyOverrides(set: GrowingSet<Override>, timeMs: number): GrowingSet<Override> {
-  const known = tidySet(set, timeMs)
+  const known = tidySet(foldCleared(set, timeMs), timeMs)
   const groups = groupAlertDrains(known)
   if (groups.length === 0) return known
   const [made, cleared] = [new Map(known.made), new Map(known.cleared)]
@@ -79,8 +81,22 @@ export function tidyOverrides(set: GrowingSet<Override>, timeMs: number): Growin
     .filter((drain) => isAlertDrain(drain) && !isProtected(drain, cleared.get(drain.id), timeMs))
     .sort((a, b) => b.createdAt - a.createdAt || (a.id < b.id ? -1 : 1))
   for (const drain of findOverflow(ended, ENDED_OCTETS, ({ author }) => author, alertOctets)) forget(drain)
-  return { made, cleared }
+  return { ...known, made, cleared }
 }
+
+/** Keeps the last end of each alert until it expires, and of very many the latest ones. */
+export function tidyAlertEnds(set: GrowingSet<AlertEnd>, timeMs: number): GrowingSet<AlertEnd> {
+  const keys = new Set<string>()
+  const latest = [...set.made.values()]
+    .filter((one) => !isExpired(one, timeMs))
+    .sort((a, b) => b.end - a.end || (a.id < b.id ? -1 : 1))
+    .filter(({ key }) => !keys.has(key) && keys.add(key))
+  const overflow = findOverflow(latest, ALERT_ENDS_MAX, ({ author }) => author)
+  const kept = latest.filter((one) => !overflow.has(one))
+  return kept.length === set.made.size ? set : { ...set, made: new Map(kept.map((one) => [one.id, one])) }
+}
+
+export const ALERT_ENDS_MAX = 2000
 
 /** Such a version needs no clearing: any server that brings it back learns of the later ones, and forgets it too. */
 function isOutdated({ alerts, createdAt }: Override, versions: readonly Override[]): boolean {

@@ -2,11 +2,14 @@ import {
   type Clearing,
   EMPTY_SET,
   type GrowingSet,
+  hasId,
   type Instruction,
   isExpired,
   listInForce,
   listPlanned,
   mergeSets,
+  printRange,
+  readRanges,
   tidySet,
 } from '@windrose/health'
 import * as z from 'zod'
@@ -14,6 +17,8 @@ import { fieldsOf } from '../entries/fields-of.ts'
 import type { TypeGuard } from '../entries/foreign-data.ts'
 import type { SharedPart, Sharing } from '../entries/part-sharing.ts'
 import type { PartName } from '../entries/parts.ts'
+import { Countdowns, PUBLISHED_ENDS, type PublishedEnds } from './countdowns.ts'
+import type { Lead, PeerUptimes } from './peer-uptimes.ts'
 import { isClearing } from './read-instruction.ts'
 
 /** The form in which servers exchange a set and keep it on disk. */
@@ -29,6 +34,13 @@ export interface SavedSet<T extends Instruction> {
   /** Entries that are in force on this server alone, and that it may withdraw. Others do not merge them. */
   readonly tentative?: readonly T[]
   readonly cleared: readonly Clearing[]
+  /** The ids of entries that were cleared long ago, as `printRange` prints them. Release 3ca5e60c ignores them. */
+  readonly gone?: readonly string[]
+}
+
+export interface SetChange<T extends Instruction> extends Partial<SavedSet<T>> {
+  /** Whether the ends of `made` were asked for as durations from now, not as times of day. */
+  readonly isForDuration?: boolean
 }
 
 /** What all sets of a server need. */
@@ -36,6 +48,12 @@ export interface SetContext {
   readonly parts: Pick<Sharing, 'share'>
   /** Epoch milliseconds. */
   readonly timeMs: () => number
+  /** Without them, entries end by the time of day alone. `start` tells this process from others of its name. */
+  readonly timers?: {
+    readonly start: number
+    readonly monotonicMs: () => number
+    readonly uptimes: Pick<PeerUptimes, 'leadOf' | 'doClocksAgree'>
+  }
   /** Called when another server has sent a new entry. */
   readonly onReceived: () => void
 }
@@ -44,6 +62,7 @@ export interface SetContext {
 interface ReadSet<T extends Instruction> {
   readonly set: GrowingSet<T>
   readonly tentative: ReadonlyMap<string, T>
+  readonly ends: PublishedEnds | undefined
 }
 
 /**
@@ -51,6 +70,10 @@ interface ReadSet<T extends Instruction> {
  * it knows, so an instruction survives the loss of the server that received it.
  */
 export class FleetSet<T extends Instruction> {
+  readonly #context: SetContext
+  readonly #countdowns: Countdowns
+  /** The lead with which the ends in a body were learnt. */
+  readonly #learnt = new WeakMap<PublishedEnds, Lead>()
   readonly #part: SharedPart<ReadSet<T>>
   readonly #isOne: TypeGuard<T>
   readonly #tidy: typeof tidySet<T>
@@ -64,13 +87,13 @@ export class FleetSet<T extends Instruction> {
 
   /** `name` is that of the part in which servers exchange the set. Malformed entries are ignored. */
   constructor(context: SetContext, name: PartName, isOne: TypeGuard<T>, tidy: typeof tidySet<T> = tidySet) {
+    this.#context = context
+    this.#countdowns = new Countdowns(context.timers?.monotonicMs ?? context.timeMs)
     this.#tidy = tidy
     this.#isOne = isOne
     this.#part = context.parts.share(name, {
       read: (body) => this.#read(body),
-      onReceived: ({ set }) => {
-        if (this.#merge(set, context.timeMs())) context.onReceived()
-      },
+      onReceived: (body, { key }) => this.#receive(body, key),
       onRecalled: ({ set }) => this.#merge(set, context.timeMs()),
     })
   }
@@ -89,7 +112,8 @@ export class FleetSet<T extends Instruction> {
   }
 
   get saved(): SavedSet<T> {
-    const all = [...this.#set.made.values()]
+    const { gone = [] } = this.#set
+    const all = [...this.#set.made.values()].map((one) => this.#countdowns.unshifted(one))
     const partial = all.filter(isPartial)
     const planned = this.#planned.filter((one) => !isPartial(one))
     const made = all.filter((one) => !isPartial(one) && !planned.includes(one))
@@ -98,6 +122,7 @@ export class FleetSet<T extends Instruction> {
       ...(planned.length === 0 ? {} : { planned }),
       ...(partial.length === 0 ? {} : { partial }),
       ...(tentative.length === 0 ? {} : { tentative }),
+      ...(gone.length === 0 ? {} : { gone: gone.map(printRange) }),
     }
     return { made, cleared: [...this.#set.cleared.values()], ...rare }
   }
@@ -111,7 +136,7 @@ export class FleetSet<T extends Instruction> {
   setTentative(tentative: readonly T[], timeMs: number): void {
     this.#tentative = byId(tentative, this.#isOne)
     this.#refresh(timeMs)
-    this.#part.publish(this.saved, true)
+    this.#publish(true)
   }
 
   /** Calls `onChange` after each change of `inForce`. */
@@ -126,7 +151,13 @@ export class FleetSet<T extends Instruction> {
     this.#take(set, timeMs)
     this.#refresh(timeMs)
     // Send it before the first beat: otherwise others would take the entries for withdrawn.
-    this.#part.publish(this.saved)
+    this.#publish(false)
+  }
+
+  /** Like `merge`, for what a caller of this server has asked for. */
+  change(change: SetChange<T>, timeMs: number): boolean {
+    if (change.isForDuration) for (const one of change.made ?? []) this.#countdowns.start(one, timeMs)
+    return this.merge(change, timeMs)
   }
 
   /** Adds entries from an operator or another process, and sends them to all. True if any entry is new. */
@@ -141,39 +172,94 @@ export class FleetSet<T extends Instruction> {
 
   /** Begins and ends the entries whose time has come, and returns them. The clock may also have been set back. */
   passTime(timeMs: number): readonly (readonly [event: 'began' | 'expired', one: T])[] {
-    const before = this.#inForce
-    const ended = before.filter((one) => isExpired(one, timeMs))
-    const isDue = ended.length > 0 || this.#planned.some(({ startsAt }) => startsAt! <= timeMs)
+    this.#learnEnds()
+    const [before, set] = [this.#inForce, this.#set]
+    this.#set = this.#countdowns.retime(set, timeMs)
+    this.#settleTimes()
+    const ended = before.filter((one) => isExpired(this.#set.made.get(one.id) ?? one, timeMs))
+    const isDue = set !== this.#set || ended.length > 0 || this.#planned.some(({ startsAt }) => startsAt! <= timeMs)
     if (!isDue && timeMs >= this.#refreshedAt) return []
     this.#refresh(timeMs)
-    const begun = this.#inForce.filter((one) => !before.includes(one))
-    if (begun.length > 0) this.#part.publish(this.saved, true)
+    const ids = new Set(before.map(({ id }) => id))
+    const begun = this.#inForce.filter(({ id }) => !ids.has(id))
+    if (begun.length > 0) this.#publish(true)
     return [...ended.map((one) => ['expired', one] as const), ...begun.map((one) => ['began', one] as const)]
   }
 
   #read(saved: unknown): ReadSet<T> {
-    const { made, planned, partial, tentative, cleared } = LISTS.parse(fieldsOf(saved))
+    const { made, planned, partial, tentative, cleared, gone, ends } = LISTS.parse(fieldsOf(saved))
     return {
-      set: { made: byId([...made, ...planned, ...partial], this.#isOne), cleared: byId(cleared, isClearing) },
+      set: {
+        made: byId([...made, ...planned, ...partial], this.#isOne),
+        cleared: byId(cleared, isClearing),
+        ...(gone.length > 0 && { gone: readRanges(gone) }),
+      },
       tentative: byId(tentative, this.#isOne),
+      ends,
     }
+  }
+
+  #receive({ set, ends }: ReadSet<T>, key: string): void {
+    const lead = this.#leadFor(ends, key)
+    if (lead !== undefined) this.#learnt.set(ends!, lead)
+    const hasEnds = lead !== undefined && this.#countdowns.learn(ends!, lead, set)
+    if (this.#merge(set, this.#context.timeMs())) this.#context.onReceived()
+    else if (hasEnds || this.#findRevived(set).length > 0) this.#publish(true)
+  }
+
+  #leadFor(ends: PublishedEnds | undefined, key: string): Lead | undefined {
+    const lead = this.#context.timers?.uptimes.leadOf(key)
+    return lead?.start === ends?.start ? lead : undefined
+  }
+
+  /** The ends of a server can be read only when its lead is known, which may be after its part has come. */
+  #learnEnds(): void {
+    for (const { server, body } of this.#part.all()) {
+      const lead = this.#leadFor(body.ends, server.key)
+      if (lead !== undefined && this.#learnt.get(body.ends!) !== lead) this.#receive(body, server.key)
+    }
+  }
+
+  /** Once the clocks agree, shifted times are the true ones. */
+  #settleTimes(): void {
+    if (!this.#countdowns.hasShifts || this.#context.timers?.uptimes.doClocksAgree !== true) return
+    this.#countdowns.settle()
+    this.#publish(false)
+    this.#context.onReceived()
+  }
+
+  /** Release 3ca5e60c does not read `gone`: it gets a clearing for each of these for as long as it has them in force. */
+  #findRevived({ made, cleared }: GrowingSet<T>): readonly string[] {
+    const { gone } = this.#set
+    return gone === undefined ? [] : [...made.keys()].filter((id) => !cleared.has(id) && hasId(gone, id))
+  }
+
+  #publish(isUrgent: boolean): void {
+    const { saved } = this
+    const revived = new Set(this.#part.all().flatMap(({ body }) => this.#findRevived(body.set)))
+    const more = [...revived].flatMap((id) => (this.#set.cleared.has(id) ? [] : { id, by: '', at: 0 }))
+    const ends = this.#countdowns.published(this.#context.timers?.start ?? 0)
+    this.#part.publish({ ...saved, cleared: [...saved.cleared, ...more], ...(ends && { ends }) }, isUrgent)
   }
 
   #merge(set: GrowingSet<T>, timeMs: number): boolean {
     const hasChanged = this.#take(set, timeMs)
-    if (hasChanged) this.#part.publish(this.saved, true)
+    if (hasChanged) this.#publish(true)
     return hasChanged
   }
 
   #take(set: GrowingSet<T>, timeMs: number): boolean {
     const before = this.#set
-    this.#set = this.#tidy(mergeSets(before, set), timeMs)
+    const merged = mergeSets(before, set)
+    const retimed = this.#countdowns.retime(merged, timeMs)
+    this.#set = this.#tidy(retimed, timeMs)
+    this.#countdowns.tidy(this.#set)
     // An entry that `#tidy` drops at once does not count as a change. Otherwise two servers that drop different entries would
     // publish to each other for ever.
     const hasChanged =
       mergeSets(before, this.#set) !== before ||
       this.#inForce.some(({ id }) => before.made.has(id) && !this.#set.made.has(id))
-    if (hasChanged) this.#refresh(timeMs)
+    if (hasChanged || retimed !== merged) this.#refresh(timeMs)
     return hasChanged
   }
 
@@ -191,7 +277,15 @@ function isPartial(one: Instruction): boolean {
 
 const LIST = z.array(z.unknown()).catch([])
 /** The lists of a SavedSet, whose entries are not checked yet. */
-const LISTS = z.object({ made: LIST, planned: LIST, partial: LIST, tentative: LIST, cleared: LIST })
+const LISTS = z.object({
+  made: LIST,
+  planned: LIST,
+  partial: LIST,
+  tentative: LIST,
+  cleared: LIST,
+  gone: LIST,
+  ends: PUBLISHED_ENDS,
+})
 
 function byId<T extends { readonly id: string }>(
   list: readonly unknown[],

@@ -1,11 +1,11 @@
-import type { Challenge, Override, Revocation } from '@windrose/health'
+import type { AlertEnd, Challenge, Override, Revocation } from '@windrose/health'
 import type { Log } from '@windrose/system'
-import { tidyOverrides } from './alert-versions.ts'
+import { tidyAlertEnds, tidyOverrides } from './alert-versions.ts'
 import { FleetSet, type SavedSet, type SetContext } from './fleet-set.ts'
-import { isChallenge, isOverride, isRevocation, logOverride } from './read-instruction.ts'
+import { isAlertEnd, isChallenge, isOverride, isRevocation, logOverride } from './read-instruction.ts'
 
 /** Each name is also that of a part, and of a field of the state file. */
-const NAMES = ['overrides', 'challenges', 'revoked'] as const
+const NAMES = ['overrides', 'challenges', 'revoked', 'resolved'] as const
 
 /** The sets from a state file or another process. Each set checks its own entries. */
 type UncheckedSets = { readonly [Name in (typeof NAMES)[number]]?: unknown }
@@ -15,6 +15,8 @@ export interface SavedInstructions {
   readonly challenges: SavedSet<Challenge>
   /** Missing in the files of release b7b9a8c8. */
   readonly revoked?: SavedSet<Revocation>
+  /** Missing in the files of release 3ca5e60c. */
+  readonly resolved?: SavedSet<AlertEnd>
 }
 
 /** All sets of instructions that operators give to the fleet. Times are in epoch milliseconds. */
@@ -22,16 +24,24 @@ export class Instructions {
   readonly overrides: FleetSet<Override>
   readonly challenges: FleetSet<Challenge>
   readonly revoked: FleetSet<Revocation>
+  readonly resolved: FleetSet<AlertEnd>
 
   constructor(context: SetContext, saved: UncheckedSets | undefined) {
     this.overrides = new FleetSet(context, 'overrides', isOverride, tidyOverrides)
     this.challenges = new FleetSet(context, 'challenges', isChallenge)
     this.revoked = new FleetSet(context, 'revoked', isRevocation)
+    this.resolved = new FleetSet(context, 'resolved', isAlertEnd, tidyAlertEnds)
     for (const name of NAMES) this[name].begin(saved?.[name], context.timeMs())
   }
 
   get saved(): SavedInstructions {
-    return { overrides: this.overrides.saved, challenges: this.challenges.saved, revoked: this.revoked.saved }
+    const { overrides, challenges, revoked, resolved } = this
+    return {
+      overrides: overrides.saved,
+      challenges: challenges.saved,
+      revoked: revoked.saved,
+      resolved: resolved.saved,
+    }
   }
 
   /** Adds the entries of an earlier process of this server. True if any entry is new. */
@@ -43,5 +53,6 @@ export class Instructions {
   passTime(timeMs: number, log: Log): void {
     for (const [event, override] of this.overrides.passTime(timeMs)) logOverride(log, event, override)
     this.challenges.passTime(timeMs)
+    this.resolved.passTime(timeMs)
   }
 }

@@ -1,4 +1,11 @@
-import { type Challenge, type Clearing, type Override, printOverrideTarget, type Revocation } from '@windrose/health'
+import {
+  type AlertEnd,
+  type Challenge,
+  type Clearing,
+  type Override,
+  printOverrideTarget,
+  type Revocation,
+} from '@windrose/health'
 import type { Log } from '@windrose/system'
 import * as z from 'zod'
 import { guardOf, TIME, type TypeGuard } from '../entries/foreign-data.ts'
@@ -20,7 +27,9 @@ const TARGET = z.union([
   z.object({ kind: z.literal('endpoint'), service: z.string(), site: z.string(), endpoint: z.string() }),
 ])
 
-const ALERTS = z.array(z.object({ key: z.string(), start: TIME, joined: z.int(), until: TIME, name: z.string() }))
+const ALERTS = z.array(
+  z.object({ key: z.string(), start: TIME, joined: z.int(), after: TIME.optional(), until: TIME, name: z.string() }),
+)
 
 /** Checks an override that another server sent, maybe with another version. */
 export const isOverride: TypeGuard<Override> = guardOf(
@@ -49,6 +58,11 @@ export const isChallenge: TypeGuard<Challenge> = guardOf(
     createdAt: TIME,
     expiresAt: TIME,
   }),
+)
+
+/** Checks the end of an alert that another server sent. */
+export const isAlertEnd: TypeGuard<AlertEnd> = guardOf(
+  z.object({ id: z.string(), key: z.string(), end: TIME, author: z.string(), createdAt: TIME, expiresAt: TIME }),
 )
 
 /** Checks a revocation that another server sent. */

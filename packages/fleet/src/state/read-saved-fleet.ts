@@ -13,6 +13,7 @@ export interface RestoredFleet {
   readonly overrides?: unknown
   readonly challenges?: unknown
   readonly revoked?: unknown
+  readonly resolved?: unknown
   readonly pushes?: unknown
   readonly shares?: unknown
   readonly unheard?: unknown
@@ -48,6 +49,7 @@ const SAVED_FLEET = z.object({
   overrides: UNCHECKED,
   challenges: UNCHECKED,
   revoked: UNCHECKED,
+  resolved: UNCHECKED,
   pushes: UNCHECKED,
   shares: UNCHECKED,
   unheard: UNCHECKED,

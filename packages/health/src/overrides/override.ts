@@ -36,6 +36,8 @@ export interface FiringAlert {
   readonly start: number
   /** The version that it joined. An alert that fires again after its end may have the same start. */
   readonly joined: number
+  /** The last end of this alert that was known when it joined, if that was not before its start. */
+  readonly after?: number | undefined
   /** It holds the drain until then, unless it is repeated. */
   readonly until: number
   readonly name: string

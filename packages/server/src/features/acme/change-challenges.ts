@@ -27,7 +27,8 @@ export async function changeChallenges(
   const { host, fleet, log } = server
   const { challenges } = fleet
   const at = host.clock.wallMs()
-  const isKept = fleet.change(challenges, { made, cleared: cleared.map(({ id }) => ({ id, by: author, at })) })
+  const clearings = cleared.map(({ id }) => ({ id, by: author, at }))
+  const isKept = fleet.change(challenges, { made, cleared: clearings, isForDuration: true })
   for (const name of new Set(cleared.map(({ name }) => name))) {
     log.info({ event: 'acme_challenge_removed', name, by: author }, `${name} removed by ${author}`)
   }

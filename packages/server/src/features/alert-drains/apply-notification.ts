@@ -1,7 +1,7 @@
 import { alertOctets, groupAlertDrains, isProtected } from '@windrose/fleet'
 import { type GrowingSet, type Override, type OverrideTarget, printOverrideTarget } from '@windrose/health'
 import { Usage } from '@windrose/system'
-import { type Alert, type DrainChange, FIRING_MAX, SAMPLE_MAX, TargetDrain } from './target-drain.ts'
+import { type Alert, type DrainChange, FIRING_MAX, type KnownEnds, SAMPLE_MAX, TargetDrain } from './target-drain.ts'
 
 /** The alerts of one notification that its caller may send. */
 export interface AdmittedAlerts {
@@ -34,6 +34,7 @@ export function applyNotification(
   set: GrowingSet<Override>,
   { author, forMs, isWholeGroup, firing, ends }: AdmittedAlerts,
   timeMs: number,
+  known: KnownEnds = new Map(),
 ): DrainChange & { readonly refused: readonly RefusedAlerts[] } {
   const usage = new Usage()
   const drains = new Map<string, TargetDrain>()
@@ -46,7 +47,7 @@ export function applyNotification(
     if (owner.author !== author) continue
     const text = printOverrideTarget(owner.target)
     if (recent.length > 0) drained.add(text)
-    drains.set(text, new TargetDrain(owner, versions, set.cleared, timeMs))
+    drains.set(text, new TargetDrain(owner, versions, set.cleared, timeMs, known))
   }
   for (const drain of drains.values()) drain.resolve(ends)
   const changes: DrainChange[] = []
@@ -54,7 +55,7 @@ export function applyNotification(
   const isBelow = (share: number): boolean =>
     usage.of(OCTETS, author) < share * usage.partOf(OCTETS, author, OCTETS_MAX)
   for (const [text, { target, isConfigured, alerts }] of firing) {
-    const drain = drains.get(text) ?? new TargetDrain({ author, target }, [], set.cleared, timeMs)
+    const drain = drains.get(text) ?? new TargetDrain({ author, target }, [], set.cleared, timeMs, known)
     drains.delete(text)
     const isSite = isConfigured && target.kind === 'site'
     const mayGrow = isSite || isBelow(isConfigured && !drained.has(text) ? 1 : SHARES.repeated)
@@ -72,11 +73,13 @@ export function applyNotification(
   return { ...join([...changes, ...[...drains.values()].map(({ change }) => change)]), refused }
 }
 
-/** Makes one version of those that servers have made without knowing of each other. */
-export function reconcileDrains(set: GrowingSet<Override>, timeMs: number): DrainChange {
+/** Makes one version of those that servers have made without knowing of each other, or of the end of an alert. */
+export function reconcileDrains(set: GrowingSet<Override>, timeMs: number, known: KnownEnds = new Map()): DrainChange {
   return join(
     groupAlertDrains(set).flatMap((versions) =>
-      versions.length > 1 ? new TargetDrain(versions[0]!, versions, set.cleared, timeMs).change : [],
+      versions.length > 1 || known.size > 0
+        ? new TargetDrain(versions[0]!, versions, set.cleared, timeMs, known).change
+        : [],
     ),
   )
 }

@@ -1,6 +1,13 @@
 import { createHash } from 'node:crypto'
 import { ALERT_ENDS, alertEndOf } from '@windrose/fleet'
-import { type Clearing, type FiringAlert, type GrowingSet, isExpired, type Override } from '@windrose/health'
+import {
+  type AlertEnd,
+  type Clearing,
+  type FiringAlert,
+  type GrowingSet,
+  isExpired,
+  type Override,
+} from '@windrose/health'
 import { maxOf } from '@windrose/system'
 
 /** One alert of a notification. Times are in epoch milliseconds, by the clock of its sender. */
@@ -14,6 +21,9 @@ export interface DrainChange {
   readonly made: readonly Override[]
   readonly cleared: readonly (Clearing & { readonly override: Override })[]
 }
+
+/** The last end of each alert that any server has got, by key. */
+export type KnownEnds = ReadonlyMap<string, Pick<AlertEnd, 'end' | 'createdAt'>>
 
 /** A drain knows so many of its alerts. */
 export const FIRING_MAX = 1000
@@ -30,11 +40,12 @@ export const SAMPLE_MAX = 20
 export class TargetDrain {
   readonly #owner: Pick<Override, 'author' | 'target'>
   readonly #timeMs: number
+  readonly #ends: KnownEnds
   readonly #version: number
   readonly #inForce: readonly Override[]
   /** The drains in force that release 3ca5e60c has made, one for each alert. They are never replaced: it could not end the next. */
   readonly #singles: readonly Override[]
-  #resolvedSingles: readonly Override[] = []
+  #resolvedSingles: readonly Override[]
   /** By tag. */
   readonly #firing = new Map<string, FiringAlert>()
   readonly #resolved: FiringAlert[] = []
@@ -55,13 +66,18 @@ export class TargetDrain {
     versions: readonly Override[],
     clearings: GrowingSet<Override>['cleared'],
     timeMs: number,
+    ends: KnownEnds,
   ) {
+    this.#ends = ends
     this.#owner = owner
     this.#timeMs = timeMs
     this.#version = Math.max(0, maxOf(versions.map(({ alerts }) => alerts?.version ?? 0))) + 1
     const inForce = versions.filter((one) => !clearings.has(one.id) && !isExpired(one, timeMs))
     this.#inForce = inForce.filter(({ alerts }) => alerts !== undefined)
     this.#singles = inForce.filter(({ alerts }) => alerts === undefined)
+    this.#resolvedSingles = this.#singles.filter((drain) =>
+      firingOf(drain).every((alert) => drain.createdAt < (this.#endOf(alert)?.createdAt ?? NEVER) + LATE_MS),
+    )
     this.#isChanged = this.#inForce.length > 1
     this.#endedBy = owner.author + ALERT_ENDS.resolved
     const ended = new Set(versions.flatMap((one) => this.#readEnds(one, clearings.get(one.id))).map(tagOf))
@@ -69,7 +85,8 @@ export class TargetDrain {
       const undrainedBy = this.#undrainedBy.get(idOf(alert))
       this.#endedBy = undrainedBy ?? this.#endedBy
       // Another server may have made a version without knowing of that end.
-      if (undrainedBy !== undefined || ended.has(tagOf(alert))) this.#isChanged = true
+      const isResolved = ended.has(tagOf(alert)) || (this.#endOf(alert)?.end ?? NEVER) > (alert.after ?? NEVER)
+      if (undrainedBy !== undefined || isResolved) this.#isChanged = true
       else if (alert.until > (this.#firing.get(tagOf(alert))?.until ?? timeMs)) this.#firing.set(tagOf(alert), alert)
     }
   }
@@ -86,7 +103,9 @@ export class TargetDrain {
   /** Ends alerts, also their earlier times whose end was lost, but not later ones. `ends` has the time of each end by key. */
   resolve(ends: ReadonlyMap<string, number>): void {
     const hasEnded = ({ key, start }: FiringAlert): boolean => start <= (ends.get(key) ?? -1)
-    this.#resolvedSingles = this.#singles.filter((drain) => firingOf(drain).every(hasEnded))
+    this.#resolvedSingles = this.#singles.filter(
+      (drain) => this.#resolvedSingles.includes(drain) || firingOf(drain).every(hasEnded),
+    )
     for (const [tag, alert] of this.#firing) {
       if (!hasEnded(alert)) continue
       this.#firing.delete(tag)
@@ -118,10 +137,12 @@ export class TargetDrain {
     for (const [id, alert] of sent) {
       const { key, start, name, summary } = alert
       if (this.#summaries.has(id) || this.#undrainedBy.has(id) || start <= undrainedAt) continue
+      const known = this.#endOf(alert)
       const at = this.#resolvedAt.get(id) ?? (start <= resolvedAt ? resolvedAt : NEVER)
-      if (this.#timeMs - at < LATE_MS) late.push(alert)
+      // A time that is further ahead comes from a wrong clock.
+      if ([at, known?.createdAt ?? NEVER].some((time) => Math.abs(this.#timeMs - time) < LATE_MS)) late.push(alert)
       else if (this.#summaries.size < room && this.#firing.size < FIRING_MAX) {
-        const joining = { key, start, joined: this.#version, until, name }
+        const joining = { key, start, joined: this.#version, ...(known && { after: known.end }), until, name }
         this.#firing.set(tagOf(joining), joining)
         this.#summaries.set(id, summary)
         this.#isChanged = true
@@ -141,6 +162,12 @@ export class TargetDrain {
         ...clear(this.#resolvedSingles, author + ALERT_ENDS.resolved),
       ],
     }
+  }
+
+  /** The end that some server has got for this time of an alert, or for a later one. */
+  #endOf({ key, start }: Pick<FiringAlert, 'key' | 'start'>): ReturnType<KnownEnds['get']> {
+    const known = this.#ends.get(key)
+    return known !== undefined && start <= known.end ? known : undefined
   }
 
   #nextVersion(): Override {
@@ -180,7 +207,8 @@ export class TargetDrain {
     const firing = firingOf(version)
     const isResolved = end === 'resolved'
     const times = this.#sample[isResolved ? 'resolvedAt' : 'undrainedAt']
-    if (firing.length >= SAMPLE_MAX)
+    // The time of a clock that is ahead would hold back the alerts that begin until then.
+    if (firing.length >= SAMPLE_MAX && clearing.at < this.#timeMs + LATE_MS)
       for (const { name } of firing) times.set(name, Math.max(clearing.at, times.get(name) ?? NEVER))
     if (isResolved) return [...before, ...note(firing, clearing.at)]
     for (const alert of firing) this.#undrainedBy.set(idOf(alert), clearing.by)

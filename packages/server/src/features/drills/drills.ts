@@ -43,7 +43,7 @@ export function startDrills(server: Server, clientShares: ClientShares): void {
         createdAt,
         expiresAt: createdAt + durationMs,
       }
-      const isKept = fleet.override(drill)
+      const isKept = fleet.change(fleet.overrides, { made: [drill], isForDuration: true })
       logMade(log, drill)
       reply.code(201)
       const [servers] = await Promise.all([awaitServers(server, fleet.overrides, ({ made }) => made.has(id)), isKept])

@@ -1,5 +1,5 @@
 import { ALERT_ENDS, type FleetSet, isAlertDrain } from '@windrose/fleet'
-import { type Clearing, type GrowingSet, isExpired, mergeSets, type Override } from '@windrose/health'
+import { type Clearing, type GrowingSet, isCleared, isExpired, mergeSets, type Override } from '@windrose/health'
 import type { HistoryFiles, HistoryLine, TimeRange } from './history-files.ts'
 import { Quota } from './quota.ts'
 
@@ -44,7 +44,10 @@ export class OverrideHistory {
     for await (const { override } of this.#files.read<OverrideLine>('override', week)) made.set(override.id, override)
     for await (const { clearing } of this.#files.read<ClearingLine>('clearing', week))
       cleared.set(clearing.id, clearing)
-    return mergeSets({ made, cleared }, this.#overrides.set)
+    const known = mergeSets({ made, cleared }, this.#overrides.set)
+    // This server was away while these were cleared, and has only learnt their ids.
+    const folded = [...made.keys()].filter((id) => !known.cleared.has(id) && isCleared(known, id))
+    return mergeSets(known, { made, cleared: new Map(folded.map((id) => [id, { id, by: '', at: 0 }])) })
   }
 
   /** Whether drains that were made on the day of this time, or the day before, may be missing. */

@@ -1,7 +1,7 @@
 import { type AuditEntry, earlierAcl, readEarlierOverrides, readEarlierStore, withOwnId } from '@windrose/compat'
 import type { Configuration } from '@windrose/config'
 import type { FoundProblem } from '@windrose/fleet'
-import { type Clearing, isExpired, type Override, printOverrideTarget } from '@windrose/health'
+import { type Clearing, isCleared, isExpired, type Override, printOverrideTarget } from '@windrose/health'
 import type { Visit } from '@windrose/store'
 import type { StateFile } from '@windrose/system'
 import type { Server } from '../../core/server.ts'
@@ -92,9 +92,10 @@ export class Migration {
     } else {
       this.#addToHistory(audit)
       // The copy in the state directory is older if overrides were removed or replaced while this server was stopped.
-      const { made, cleared } = this.#server.fleet.overrides.set
+      const { set } = this.#server.fleet.overrides
+      const { made } = set
       const newer = standing.filter(
-        ({ id, createdAt }) => !cleared.has(id) && (made.get(id)?.createdAt ?? createdAt) < createdAt,
+        ({ id, createdAt }) => !isCleared(set, id) && (made.get(id)?.createdAt ?? createdAt) < createdAt,
       )
       const clearings = [
         ...audit.flatMap(({ clearing }) => (clearing !== undefined && made.has(clearing.id) ? [clearing] : [])),
@@ -123,9 +124,9 @@ export class Migration {
   }
 
   #unknown(overrides: readonly Override[]): readonly Override[] {
-    const { made, cleared } = this.#server.fleet.overrides.set
+    const { set } = this.#server.fleet.overrides
     return overrides.filter(
-      (one) => !made.has(one.id) && !cleared.has(one.id) && !isExpired(one, this.#server.host.clock.wallMs()),
+      (one) => !set.made.has(one.id) && !isCleared(set, one.id) && !isExpired(one, this.#server.host.clock.wallMs()),
     )
   }
 

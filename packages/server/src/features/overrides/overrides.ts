@@ -4,6 +4,8 @@ import type { Fleet } from '@windrose/fleet'
 import {
   differInShare,
   type GrowingSet,
+  idOfNumber,
+  isCleared,
   matchesOverride,
   type Override,
   printOverrideTarget,
@@ -30,6 +32,8 @@ export function startOverrides(server: Server): void {
   }
   served.followFiles(logUnmatched)
   logUnmatched()
+  // Ids follow each other, so that those of cleared overrides can be kept as ranges. One that expires would leave a gap for ever.
+  const next = { lasting: Number.parseInt(host.chance.hex(5), 16), expiring: Number.parseInt(host.chance.hex(5), 16) }
 
   routes.add('GET /api/v1/overrides', async (): Promise<OverridesBody> => {
     const { inForce, planned } = fleet.overrides
@@ -51,7 +55,8 @@ export function startOverrides(server: Server): void {
     if (expiresAt !== undefined && expiresAt <= startsAt) {
       throw new ApiError(400, from === undefined ? 'expires is in the past' : 'expires is before from')
     }
-    const id = host.chance.hex(5)
+    const series = expiresAt === undefined ? 'lasting' : 'expiring'
+    const id = dryRun ? host.chance.hex(5) : idOfNumber(next[series]++)
     const times = { ...(from === undefined ? {} : { startsAt }), ...(expiresAt === undefined ? {} : { expiresAt }) }
     const percent = Math.round(share * 100)
     const override: Override = {
@@ -78,7 +83,8 @@ export function startOverrides(server: Server): void {
     if (dryRun) return { ...body, warnings: [...warnings, ...(await broken)], servers: { have: [], missing: [] } }
     // One change, so that no server has neither drain for a moment.
     const cleared = replaced.map((one) => ({ id: one.id, by: author, at: createdAt }))
-    const isKept = fleet.change(fleet.overrides, { made: [override], cleared })
+    const isForDuration = durationMs !== undefined && from === undefined
+    const isKept = fleet.change(fleet.overrides, { made: [override], cleared, isForDuration })
     logMade(log, override)
     for (const one of replaced) logCleared(log, one, author)
     reply.code(201)
@@ -115,7 +121,7 @@ export function startOverrides(server: Server): void {
       logCleared(log, override, by)
       return isKept
     })
-    const hasThem = (known: GrowingSet<Override>) => cleared.every(({ id }) => known.cleared.has(id))
+    const hasThem = (known: GrowingSet<Override>) => cleared.every(({ id }) => isCleared(known, id))
     const [servers] = await Promise.all([awaitServers(server, fleet.overrides, hasThem), ...areKept])
     const warnings = [...warnOfRemaining(server, affected.endpoints), ...warnOfDisk(server)]
     return { cleared: cleared.map(printOverride), affected, ttlSeconds, warnings, servers }

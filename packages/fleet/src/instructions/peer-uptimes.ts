@@ -1,0 +1,67 @@
+import { BEAT_MS } from '@windrose/health'
+import type { PeerEntry } from '@windrose/store'
+import type { Clock } from '@windrose/system'
+import { fieldsOf } from '../entries/fields-of.ts'
+
+/** How far the monotonic clock of another server's process is ahead of this one. Delays can only make it seem less. */
+export interface Lead {
+  /** The start of that process. */
+  readonly start: number
+  readonly ms: number
+}
+
+interface Measured {
+  readonly lead: Lead
+  readonly uptime: number
+  /** Since when, and until when, all beats have agreed with `lead`. */
+  readonly from: number
+  readonly to: number
+  /** Its time of day less its uptime, to the nearest ten seconds. */
+  readonly epoch: number
+}
+
+/** Relates the monotonic clocks of the other servers to this one, by the uptimes in their beats. */
+export class PeerUptimes {
+  readonly #clock: Pick<Clock, 'monotonicMs' | 'wallMs'>
+  #measured: ReadonlyMap<string, Measured> = new Map()
+
+  constructor(clock: Pick<Clock, 'monotonicMs' | 'wallMs'>) {
+    this.#clock = clock
+  }
+
+  /** Call it when beats have arrived. */
+  measure(received: ReadonlyMap<string, PeerEntry>): void {
+    const now = this.#clock.monotonicMs()
+    const measured = new Map<string, Measured>()
+    for (const [key, { start, body }] of received) {
+      const { uptime, time } = fieldsOf(body)
+      if (typeof uptime !== 'number' || typeof time !== 'number') continue
+      const known = this.#measured.get(key)
+      const isSame = known?.lead.start === start
+      const agrees = isSame && Math.abs(uptime - now - known.lead.ms) < JITTER_MS
+      const { lead, from } = agrees ? known : { lead: { start, ms: uptime - now }, from: now }
+      measured.set(
+        key,
+        isSame && known.uptime === uptime ? known : { lead, uptime, from, to: now, epoch: time - uptime },
+      )
+    }
+    this.#measured = measured
+  }
+
+  /** Undefined until beats have agreed for a while: one beat may have lain in a store for a day. The same object while they do. */
+  leadOf(key: string): Lead | undefined {
+    const known = this.#measured.get(key)
+    return known !== undefined && known.to - known.from >= JITTER_MS ? known.lead : undefined
+  }
+
+  /** Whether other servers are heard, and all show the time of day of this one. */
+  get doClocksAgree(): boolean {
+    const [now, timeMs] = [this.#clock.monotonicMs(), this.#clock.wallMs()]
+    const heard = [...this.#measured].filter(([key, { to }]) => now - to < JITTER_MS && this.leadOf(key))
+    return heard.length > 0 && heard.every(([, { epoch, lead }]) => Math.abs(epoch + now + lead.ms - timeMs) < EQUAL_MS)
+  }
+}
+
+const JITTER_MS = 2 * BEAT_MS
+/** Clocks that differ by less count as equal. */
+export const EQUAL_MS = 10_000
