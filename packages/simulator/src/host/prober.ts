@@ -25,10 +25,10 @@ export function startSimulatedProber(
   return startProber({ name, memory, random: chance.fraction, now: clock.wallMs, onStateChange: notify }, host)
 }
 
-async function probe(process: SimulatedProcess, { address, check }: ProbeTarget): Promise<ProbeResult> {
+async function probe(process: SimulatedProcess, { address, connectTo, check }: ProbeTarget): Promise<ProbeResult> {
   const { clock, chance, network, member } = process
   const startedAt = clock.monotonicMs()
-  const outcome = network.probe(member, address)
+  const outcome = network.probe(member, connectTo ?? address)
   await clock.sleep(outcome === 'failure' ? check.timeoutMs : chance.between(1, Math.min(200, check.timeoutMs / 2)))
   return { outcome, reason: REASONS[outcome], degraded: false, durationMs: clock.monotonicMs() - startedAt }
 }

@@ -1,7 +1,18 @@
 import type { Subject } from '../history.ts'
+import { ALIASES } from './aliases/aliases.ts'
 import { HEALTH } from './health/health.ts'
 import { DEPLOYS, INSTRUCTIONS } from './instructions/instructions.ts'
 import { DAYS, LEASES, LISTS, READINGS } from './sources/sources.ts'
 import { START } from './start/start.ts'
 
-export const SUBJECTS: readonly Subject[] = [HEALTH, LEASES, LISTS, READINGS, DAYS, START, INSTRUCTIONS, DEPLOYS]
+export const SUBJECTS: readonly Subject[] = [
+  HEALTH,
+  LEASES,
+  LISTS,
+  READINGS,
+  DAYS,
+  START,
+  INSTRUCTIONS,
+  DEPLOYS,
+  ALIASES,
+]
