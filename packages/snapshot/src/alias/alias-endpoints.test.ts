@@ -21,10 +21,11 @@ services:
   expect(problems.filter(({ severity }) => severity === 'error')).toEqual([])
   const aliases = new AliasEndpoints(configuration)
   let merged: ReturnType<typeof mergeEndpoints> | undefined
-  return (addresses, verdictOf) => {
+  return (addresses, verdictOf, { hasOthersUp = true, now = 0 } = {}) => {
+    const health = verdictOf && { verdictOf, hasOthersUp: () => hasOthersUp, now }
     const known = { ipv4: addresses.map((text) => readAddress(text)), ipv6: [], ttl: 7 }
     const resolved = new Map([[nameKey(readName('group.example.')), known]])
-    merged = mergeEndpoints(configuration, [], aliases.expand(linkZones([]), resolved, verdictOf), merged)
+    merged = mergeEndpoints(configuration, [], aliases.expand(linkZones([]), resolved, health), merged)
     return merged.configuration
   }
 }
@@ -117,6 +118,31 @@ test.each([Verdict.up, Verdict.down])(
     expect(addresses(resolve(['192.0.2.2'], seeing(verdict)))).toEqual(['192.0.2.2'])
   },
 )
+
+describe.each([
+  ['has no address', []],
+  ['has only a dead address', ['192.0.2.2']],
+])('when a name %s', (_, present) => {
+  const DAY = 86_400_000
+  const isOldUp = (id) => (id.endsWith('.1') ? Verdict.up : Verdict.down)
+  const hasOld = ({ endpoints }) => endpoints.some(({ endpoint }) => endpoint.id.endsWith('/192.0.2.1'))
+
+  test('an old address that is up is the last resort of its service, for a day', async () => {
+    const resolve = await open()
+    resolve(['192.0.2.1'])
+    const kept = [5, DAY, DAY + 5].map((now) => hasOld(resolve(present, isOldUp, { hasOthersUp: false, now })))
+    expect(kept).toEqual([true, true, false])
+  })
+
+  test.each([
+    ['it is down', () => Verdict.down, false],
+    ['another endpoint is up', isOldUp, true],
+  ])('an old address leaves if %s', async (_, verdictOf, hasOthersUp) => {
+    const resolve = await open()
+    resolve(['192.0.2.1'])
+    expect(hasOld(resolve(present, verdictOf, { hasOthersUp }))).toBe(false)
+  })
+})
 
 test('servers that resolve an alias to different addresses compare the same verdicts', async () => {
   const resolve = await open()

@@ -94,8 +94,8 @@ export class AliasResolver extends Value<Snapshot['aliases']> {
       return { known: { name, addresses, resolvedAt: now, failure }, ttl, isIncomplete: failed !== undefined }
     }
     if (failed !== undefined) return { known: { ...last, failure: failed.failure } }
-    const { goneAt = now } = last
-    const addresses = before === undefined || now - goneAt >= GONE_MS ? GONE : before
+    const { goneAt = clock.monotonicMs() } = last
+    const addresses = before === undefined || clock.monotonicMs() - goneAt >= GONE_MS ? GONE : before
     return { known: { ...last, addresses, goneAt, failure: ipv4.failure } }
   }
 
@@ -125,7 +125,7 @@ export interface AliasResolverOptions {
 
 interface Entry extends Pick<AliasState, 'addresses' | 'resolvedAt' | 'failure'> {
   readonly name: AliasName
-  /** Epoch milliseconds since when resolvers report no address. */
+  /** Monotonic milliseconds since when resolvers report no address. */
   readonly goneAt?: number
 }
 

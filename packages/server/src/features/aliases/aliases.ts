@@ -24,7 +24,11 @@ const POLL_MS = 1000
 
 function findAliasProblems(aliases: AliasResolver, served: Served): ReadonlyMap<ProblemKind, readonly FoundProblem[]> {
   const unresolved: FoundProblem[] = []
-  const failing: FoundProblem[] = []
+  const lastResorts = new Set(served.lastResortAliases)
+  const failing = [...lastResorts].map((subject): FoundProblem => {
+    const message = `alias ${subject} has no healthy address: its former ones pass their checks, and are used for a day at most`
+    return { level: 'error', subject, message }
+  })
   const states = aliases.states.filter(({ failure }) => failure !== '')
   const { endpoints, services } = served.current.compiled.configuration
   const leadsTo = (target: Name, key: string): boolean => {
@@ -44,7 +48,8 @@ function findAliasProblems(aliases: AliasResolver, served: Served): ReadonlyMap<
       unresolved.push({ level: 'error', subject, message })
     }
     if (alone.length > 0) continue
-    const effect = hasAddresses ? 'using its last addresses' : 'answering without it'
+    const isKept = endpoints.some(({ endpoint }) => lastResorts.has(endpoint.id) && leadsTo(endpoint.target, key))
+    const effect = hasAddresses || isKept ? 'using its last addresses' : 'answering without it'
     failing.push({ level: 'warn', subject: name, message: `alias ${name} not resolved, ${effect}: ${failure}` })
   }
   return new Map([

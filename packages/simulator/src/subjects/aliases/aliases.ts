@@ -23,6 +23,8 @@ export const ALIASES: Subject = {
 
     let [host, changedAt] = [1, 0]
     const addressOf = (site: string): string => addressAt(layout, site, SUBNET, host)
+    for (const site of sites)
+      history.addresses.push(addressAt(layout, site, SUBNET, 1), addressAt(layout, site, SUBNET, 2))
     preparations.push(({ outside, network }) => {
       for (const site of sites) {
         outside.names.set(`${nameOf(site)}.`, ({ from, qtype }) => {
