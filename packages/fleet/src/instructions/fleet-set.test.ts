@@ -1,5 +1,6 @@
 import type { Override } from '@windrose/health'
 import { SharedParts } from '../entries/part-sharing.ts'
+import { tidyOverrides } from './alert-versions.ts'
 import { FleetSet } from './fleet-set.ts'
 import { isOverride } from './read-instruction.ts'
 
@@ -59,4 +60,29 @@ test('100,000 cleared drains fit into the part that other servers read, together
   const other = open().set
   other.merge(published.at(-1), 20)
   expect(other.inForce).toEqual([made])
+})
+
+test('a server of 3ca5e60c gets a clearing for a drain that is long gone, for as long as it has that in force', () => {
+  const received = new Map()
+  let published: { cleared: unknown[]; made: unknown[]; gone: string[] }
+  const parts = new SharedParts({ received, publishPart: (_, body) => (published = body) })
+  const set = new FleetSet(
+    { parts, timeMs: () => 200, onReceived: () => undefined },
+    'overrides',
+    isOverride,
+    tidyOverrides,
+  )
+  const hear = (body) => {
+    received.set('server:ord/ns2', { kind: 'server', key: 'server:ord/ns2', parts: new Map([['overrides', { body }]]) })
+    parts.step()
+  }
+  const [old, clearing] = [
+    { ...drain, id: '0000000007' },
+    { id: '0000000007', by: '', at: 0 },
+  ]
+  set.begin({ gone: ['0000000001-0000000009'] }, 200)
+  hear({ made: [old], cleared: [] })
+  expect([set.inForce, published.cleared]).toEqual([[], [clearing]])
+  hear({ made: [old, drain], cleared: [clearing] })
+  expect(published).toEqual({ made: [drain], cleared: [], gone: ['0000000001-0000000009'] })
 })

@@ -1,4 +1,4 @@
-import { tidyOverrides } from '@windrose/fleet/instructions/alert-versions'
+import { tidyAlertEnds, tidyOverrides } from '@windrose/fleet/instructions/alert-versions'
 import { EMPTY_SET, listInForce, mergeSets } from '@windrose/health'
 import fc from 'fast-check'
 import { applyNotification, reconcileDrains } from './apply-notification.ts'
@@ -244,4 +244,41 @@ describe('a caller that fills its part', () => {
 test('an alert is refused if 1,000 others hold the drain of its target', () => {
   const set = notify(EMPTY_SET, 0, { firing: many(1000), isWholeGroup: false })
   expect(changeOf(set, 1, { firing: [alert('B')] }).refused).toMatchObject([{ status: 429, alerts: [{ name: 'B' }] }])
+})
+
+describe('when another server has got the end of an alert', () => {
+  const known = new Map([['A', { end: 2000, createdAt: HOUR }]])
+  const reconcile = (set, timeMs) => commit(set, reconcileDrains(set, timeMs, known), timeMs)
+  const fireKnowing = (timeMs) => {
+    const firing = new Map([['site:fra', { target: FRA, isConfigured: true, alerts: [alert()] }]])
+    return applyNotification(EMPTY_SET, { author: 'am', forMs: HOUR, firing, ends: new Map() }, timeMs, known)
+  }
+
+  test('the alert no longer holds its drain, but others and a later one do', () => {
+    expect(reasons(reconcile(fire(EMPTY_SET, 0), HOUR), HOUR)).toEqual([])
+    expect(reasons(reconcile(fire(EMPTY_SET, 0, alert('A'), alert('B')), HOUR), HOUR)).toEqual(['alert B'])
+    expect(reasons(reconcile(fire(EMPTY_SET, 0, alert('A', 2001)), HOUR), HOUR)).toEqual(['alert A'])
+  })
+
+  test('its start is refused as late for a moment, and after that drains again', () => {
+    expect(fireKnowing(HOUR + 1000)).toMatchObject({ made: [], refused: [{ status: 503 }] })
+    const again = commit(EMPTY_SET, fireKnowing(2 * HOUR), 2 * HOUR)
+    expect(reasons(reconcile(again, 2 * HOUR), 2 * HOUR)).toEqual(['alert A'])
+  })
+
+  test.each([
+    [0, []],
+    [2 * HOUR, ['old']],
+  ])('a drain that 3ca5e60c has made at %d ends only if it came before', (createdAt, left) => {
+    const id = `alert-A-${(1000).toString(36)}-1`
+    const single = { id, target: FRA, action: 'drain', reason: 'old', author: 'am', createdAt, expiresAt: 9 * HOUR }
+    expect(reasons(reconcile({ ...EMPTY_SET, made: byId([single]) }, 3 * HOUR), 3 * HOUR)).toEqual(left)
+  })
+})
+
+test('servers keep the last end of each alert until it expires, and 2000 in all', () => {
+  const end = (key, at, expiresAt = HOUR) => ({ id: `${key}-${at}`, key, end: at, author: 'am', expiresAt })
+  const kept = (list) => [...tidyAlertEnds({ ...EMPTY_SET, made: byId(list) }, 10).made.keys()]
+  expect(kept([end('A', 1), end('A', 2), end('B', 1, 10)])).toEqual(['A-2'])
+  expect(kept(Array.from({ length: 2500 }, (_, i) => end(`A${i}`, i)))).toHaveLength(2000)
 })
