@@ -1,9 +1,16 @@
-import type { FoundProblem } from '@windrose/fleet'
-import { awaitsFleet, isOutdated } from '@windrose/snapshot'
+import type { Fleet, FoundProblem } from '@windrose/fleet'
+import { awaitsFleet, isOutdated, type OpenedSources, type Served } from '@windrose/snapshot'
 import { type Value, within } from '@windrose/system'
-import type { Server } from './server.ts'
+import type { Lifecycle } from './lifecycle.ts'
+import type { Readiness } from './readiness.ts'
 
-type Core = Pick<Server, 'host' | 'lifecycle' | 'fleet' | 'served' | 'loader' | 'readiness'>
+interface Core {
+  readonly lifecycle: Lifecycle
+  readonly fleet: Fleet
+  readonly served: Served
+  readonly loader: Pick<OpenedSources, 'templateCompiler' | 'zoneRenewer'>
+  readonly readiness: Readiness
+}
 
 /**
  * The way from reading the stores to answering with what they had:
@@ -46,8 +53,8 @@ export class CatchUp {
   }
 
   async #serve(): Promise<void> {
-    const { host, lifecycle, fleet } = this.#core
-    await within(host.clock, SERVING_MS, this.#work())
+    const { lifecycle, fleet } = this.#core
+    await within(lifecycle.clock, SERVING_MS, this.#work())
     if (lifecycle.stopping.aborted) return
     this.#isServed = true
     if (this.#hasHeard.current) return
