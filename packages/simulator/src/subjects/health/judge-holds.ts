@@ -1,3 +1,4 @@
+import type { Member } from '../../world/layout.ts'
 import { read } from '../../world/user.ts'
 import type { World } from '../../world/world.ts'
 import { webAddresses } from './services.ts'
@@ -12,6 +13,12 @@ export async function judgeHolds(world: World): Promise<void> {
   const [during] = network.statesSince(only.from)
   // The rule: a process that starts "has no vote until its checks have results". If all restart, none is outvoted by that.
   const steady = world.machines.flatMap(({ member, process }) => (process!.startedAt < only.from ? member : []))
+  // The rule for a place that is isolated: "if no other server has run throughout, they stay, on all servers".
+  const isApart = (one: Member): boolean =>
+    layout.servers.some(
+      (other) => !layout.stores.some((store) => [one, other].every((from) => during!.reachesStore(from, store))),
+    )
+  const isUnopposed = steady.length === 0 && layout.servers.some(isApart)
   const wasSeenUp = (address: string): boolean =>
     [membersOf(world), ...(steady.length > 0 ? [steady] : [])].every(
       (voters) => tally(world, voters, address, during) === 'up',
@@ -21,7 +28,7 @@ export async function judgeHolds(world: World): Promise<void> {
     for (const [i, address] of overrides === undefined ? [] : webAddresses(world).entries()) {
       const pool = `held/${layout.sites[i]}`
       const isHeld = overrides!.some(({ target }) => target === pool)
-      if (isHeld && during!.isUp(address) && wasSeenUp(address))
+      if (isHeld && !isUnopposed && during!.isUp(address) && wasSeenUp(address))
         world.breach('holds', `${server.name} holds ${pool}, which most places saw up throughout`)
       // Behind a firewall, nobody sees it go down.
       if (!isHeld && network.episodes.length === 1 && !during!.isUp(address) && only.to - only.from >= SETTLE_MS)
