@@ -83,6 +83,7 @@ const FAULTS: Readonly<Record<string, readonly [alert: string, metrics: Series]>
     'WindroseProblem',
     problem('stores_lost'),
   ],
+  'one resolver is wrong about an alias': ['WindroseProblem', problem('alias_failing')],
   'a reload has errors': ['WindroseReloadRefused', { windrose_config_last_reload_successful: ALWAYS(0) }],
   'two servers have different configurations': ['WindroseProblem', problem('servers_differ')],
   'two servers have one name': ['WindroseProblem', problem('name_in_use')],

@@ -50,13 +50,16 @@ export const ALIASES: Subject = {
     judges.push((world) => {
       const { timeline, network } = world
       if (timeline.now < WARM_MS || timeline.now % JUDGE_MS !== 0) return
-      const isCalm = timeline.now > changedAt + CALM_MS && network.faultsWithin(CALM_MS).length === 0
+      const isCalm =
+        timeline.now > changedAt + CALM_MS &&
+        network.faultsWithin(CALM_MS).length === 0 &&
+        !network.faultsWithin(RETRY_MS).some(({ kind }) => kind === 'misled' || kind === 'unresolved')
       const isHealthy = network.episodes.every(({ fault }) => HARMLESS.includes(fault.kind))
       for (const server of isHealthy ? world.servers : []) {
         const answer = ask(world, server, 'cdn')
         if (answer === undefined) continue
         const said = `${server.name} answers ${printAnswer(answer)} for cdn`
-        if (isCalm && answer.addresses.join() !== sites.map(addressOf).join())
+        if (isCalm && answer.addresses.some((address) => !sites.map(addressOf).includes(address)))
           world.breach('S3', `${said}, whose aliases have ${sites.map(addressOf).join(' ')}`)
         if (!answer.addresses.some((address) => network.isUp(address)) && !hasStartedMisled(world, server))
           world.breach('S2', `${said}, whose addresses pass their checks`)
@@ -65,7 +68,7 @@ export const ALIASES: Subject = {
   },
 }
 
-/** "A server that starts knows only the addresses that its resolver gave last." */
+/** "A server that starts meanwhile has only what its resolver says." */
 function hasStartedMisled({ network }: World, { name, process }: ServerMachine): boolean {
   return network.episodes.some(
     ({ fault, from }) => fault.at === name && fault.kind === 'misled' && from < process!.startedAt + WARM_MS,
@@ -98,4 +101,5 @@ const NOWHERE = '10.99.80.1'
 const SUBNET = 80
 const JUDGE_MS = 2000
 /** A resolver that has failed is asked again after a minute at most. */
-const CALM_MS = 75_000
+const RETRY_MS = 70_000
+const CALM_MS = 20_000

@@ -21,11 +21,13 @@ interface Notice extends Omit<ReceivedNotice, 'body'> {
 /** S8: holds the notices about the services of all subjects to the truth. */
 export class NoticeJudge {
   readonly #addresses: readonly string[]
+  readonly #services: History['settings']['services']
   /** By kind and subject, the oldest first. */
   readonly #topics = new Map<string, readonly Notice[]>()
   #judged = 0
 
-  constructor({ addresses }: History) {
+  constructor({ addresses, settings }: History) {
+    this.#services = settings.services
     this.#addresses = addresses
   }
 
@@ -55,6 +57,12 @@ export class NoticeJudge {
       return states.some(isSo) ? undefined : 'its network says otherwise'
     }
     if (kind === 'endpoints_unconfirmed') return undefined
+    // The rule: "a server that starts meanwhile has only what its resolver says, and may report the site down for that service".
+    const isMisled = states.some((state) => state.has('misled', from.name) || state.has('unresolved', from.name))
+    const hasAlias = ({ service }: { service: string }): boolean =>
+      JSON.stringify(this.#services[service] ?? '').includes('"alias"')
+    const hasRestarted = world.server(from.name).process!.startedAt > 0
+    if (isMisled && hasRestarted && incident.services.some(hasAlias)) return undefined
     if (notice.status === 'down') {
       const addresses = this.#addresses.filter((address) => siteOf(world.layout, address) === subject)
       const places = placesOf(members)
@@ -99,9 +107,14 @@ export class NoticeJudge {
     for (const last of [...this.#topics.values()].map((notices) => notices.at(-1)!)) {
       // The rule: "a server that loses its disk may not send the end of what it alone has reported".
       const isForgotten = network.episodes.some(
-        ({ fault: { kind, at }, to }) => (kind === 'wiped' || kind === 'restored') && at === last.from.name && to > last.at,
+        ({ fault: { kind, at }, to }) =>
+          (kind === 'wiped' || kind === 'restored') && at === last.from.name && to > last.at,
       )
-      if (last.status === 'down' && !isForgotten && (only !== undefined || !(await isRecent(world, last.subject, endedMs(layout)))))
+      if (
+        last.status === 'down' &&
+        !isForgotten &&
+        (only !== undefined || !(await isRecent(world, last.subject, endedMs(layout))))
+      )
         world.breach('S8', `all is repaired, but nobody has ended "${last.text}"`)
     }
   }
