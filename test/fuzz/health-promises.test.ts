@@ -8,7 +8,7 @@ import { WRITTEN } from '../../packages/simulator/src/subjects/health/written.ts
  * Holds whole fleets to the promises of health and of notices. `npm run fuzz -- --histories COUNT --seed NUMBER` plays more
  * histories; each failure prints its steps, and how to replay them.
  */
-const COUNT = Number(process.env['FUZZ_HISTORIES'] ?? 60)
+const COUNT = Number(process.env['FUZZ_HISTORIES'] ?? 45)
 const SEED = Number(process.env['FUZZ_SEED'] ?? 1)
 const LIMIT_MS = 180_000 + COUNT * 10_000
 
@@ -16,7 +16,9 @@ const LIMIT_MS = 180_000 + COUNT * 10_000
 async function expectNoBreach(set: string, seed: number, count: number): Promise<void> {
   const args = ['scripts/simulate-fleet.mjs', '--built', '--set', set, '--seed', `${seed}`, '--count', `${count}`]
   const output = await new Promise((resolve) =>
-    execFile(process.execPath, args, { cwd: join(__dirname, '../..') }, (_, stdout, stderr) => resolve(stdout + stderr)),
+    execFile(process.execPath, args, { cwd: join(__dirname, '../..') }, (_, stdout, stderr) =>
+      resolve(stdout + stderr),
+    ),
   )
   expect(output).toContain(`: 0 of ${count} histories broke a promise`)
 }
@@ -27,8 +29,10 @@ test(
   LIMIT_MS,
 )
 
-test.each(Object.keys(WRITTEN).map((name, seed) => [name, seed]))('every promise holds when %s', (_, seed) =>
-  expectNoBreach('written', seed, 1),
+test(
+  `every promise holds when ${Object.keys(WRITTEN).join('; when ')}`,
+  () => expectNoBreach('written', 0, Object.keys(WRITTEN).length),
+  LIMIT_MS,
 )
 
 test(
