@@ -17,7 +17,9 @@ Plays the history of one seed, or searches the seeds from there on. Exits with 1
   --subjects A,B     only these: ${SUBJECTS.map(({ name }) => name).join(', ')}
   --set NAME         histories of health alone: single (each fault in turn), several, or written
   --keep-going       do not stop at a failure; print one line for each, without shrinking it
+  --no-shrink        stop at the first failure, and print one line
   --steps 1,4,7      play only these steps of the seed
+  --planted          instead, plant ten faults one at a time, and search for each for two minutes
   --traffic          instead, measure what a server of a large fleet reads from a store
   --trace            print what the callers send and what the servers log`
 
@@ -29,6 +31,7 @@ interface Search {
   readonly set: string | undefined
   readonly steps: readonly number[] | undefined
   readonly keepsGoing: boolean
+  readonly shrinks: boolean
   readonly isTraced: boolean
   readonly measuresTraffic: boolean
 }
@@ -44,6 +47,7 @@ function readArguments(): Search {
       set: text,
       steps: text,
       'keep-going': flag,
+      'no-shrink': flag,
       trace: flag,
       traffic: flag,
       help: flag,
@@ -71,6 +75,7 @@ function readArguments(): Search {
     set,
     steps: values.steps?.split(',').flatMap((step) => (step === '' ? [] : numberOf('steps', step))),
     keepsGoing: values['keep-going'],
+    shrinks: !values['no-shrink'] && !values['keep-going'] && !values.trace && values.steps === undefined,
     isTraced: values.trace,
     measuresTraffic: values.traffic,
   }
@@ -85,6 +90,7 @@ async function search({
   set,
   steps,
   keepsGoing,
+  shrinks,
   isTraced,
 }: Search): Promise<number> {
   const trace = isTraced ? (at: number, text: string) => console.log(printTime(at).padStart(8), text) : undefined
@@ -104,7 +110,7 @@ async function search({
     if (breach === undefined) continue
     broken++
     console.log(`seed ${seed} breaks ${breach.promise} at ${printTime(breach.at)}: ${breach.text}`)
-    if (keepsGoing || isTraced || steps !== undefined) continue
+    if (!shrinks) continue
     const failure = await shrink(draw, breach)
     const choice = set === undefined ? (subjects === undefined ? '' : ` --subjects ${subjects}`) : ` --set ${set}`
     const again = `--seed ${seed}${choice} --steps ${failure.kept.join() || ','}`

@@ -23,7 +23,7 @@ export class Horizon {
 
   /** A new list must be later than this. */
   get floor(): number {
-    return Math.max(0, ...Object.values(this.#marks))
+    return Object.values(this.#marks).reduce((max, at) => Math.max(max, at), 0)
   }
 
   get saved(): { readonly marks: Marks; readonly latest: Marks } {

@@ -1,0 +1,31 @@
+// @ts-check
+/** Judges the simulator: plants one fault at a time in the bundle that it runs, and searches for two minutes. */
+import { spawnSync } from 'node:child_process'
+import { readFileSync } from 'node:fs'
+import { bundleProgram } from './bundle-program.mjs'
+import { ROOT } from './run.mjs'
+
+/** @type {readonly { fault: string, file: string, right: string, wrong: string }[]} */
+const FAULTS = JSON.parse(readFileSync(`${ROOT}packages/simulator/planted-faults.json`, 'utf8'))
+
+/**
+ * Prints the first broken promise for each fault. `args` go to each search.
+ * @param {readonly string[]} args
+ * @returns {Promise<number>} The number of faults that were not found.
+ */
+export async function searchPlanted(args) {
+  let missed = 0
+  for (const { fault, file, right, wrong } of FAULTS) {
+    const contents = readFileSync(ROOT + file, 'utf8').replace(right, () => wrong)
+    const program = await bundleProgram('packages/simulator', 'src/main.ts', { path: ROOT + file, contents })
+    const startedAt = performance.now()
+    const search = [program, '--minutes', '2', '--no-shrink', ...args]
+    const { stdout } = spawnSync(process.execPath, search, { cwd: ROOT, encoding: 'utf8' })
+    const seconds = Math.round((performance.now() - startedAt) / 1000)
+    const isFound = /^seed \d+ breaks/.test(stdout)
+    if (!isFound) missed++
+    console.log(`${isFound ? 'found' : 'MISSED'} after ${seconds} s: ${fault}\n  ${stdout.split('\n')[0]}`)
+  }
+  console.log(`${FAULTS.length - missed} of ${FAULTS.length} planted faults were found`)
+  return missed
+}
