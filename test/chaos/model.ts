@@ -41,7 +41,9 @@ async function countBroken(set: string, historyOf: (seed: number) => History, co
     const { breach } = await play(historyOf(seed))
     if (breach === undefined) continue
     broken++
-    console.error(`broken ${breach.promise}: ${breach.text}; again with: npm run simulate:fleet -- --set ${set} --seed ${seed}`)
+    console.error(
+      `broken ${breach.promise}: ${breach.text}; again with: npm run simulate:fleet -- --set ${set} --seed ${seed}`,
+    )
   }
   return broken
 }

@@ -2,10 +2,10 @@ import { Draw } from '../../draw.ts'
 import { beginHistory, faultStep, type History, type Step, WARM_MS } from '../../history.ts'
 import { FAULTS, type Fault, type FaultKind, FLEET } from '../../world/faults.ts'
 import { type Layout, layoutOf } from '../../world/layout.ts'
-import { SETTLE_ALL_MS } from './truth.ts'
 import { HEALTH, judgeHealth } from './health.ts'
 import { endedMs } from './judge-notices.ts'
 import { crashStep, restartAllStep } from './steps.ts'
+import { SETTLE_ALL_MS } from './truth.ts'
 
 /*
  * Histories of health alone, with long faults: every single fault in turn, and several that overlap.

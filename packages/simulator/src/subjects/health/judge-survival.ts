@@ -24,7 +24,9 @@ export function addLoss(history: History, asked: string, lost: string): void {
         status?.losses.some(({ of, missing, unknown }) => of === what && missing.length === 0 && !unknown) === true
       // The rule: "windrose does not know where stores stand".
       const left = world.layout.stores.filter(({ site }) => site !== lost)
-      const keepsStore = left.some((store) => world.layout.servers.every((one) => one.site === lost || world.network.reachesStore(one, store)))
+      const keepsStore = left.some((store) =>
+        world.layout.servers.every((one) => one.site === lost || world.network.reachesStore(one, store)),
+      )
       if (!isSurvived(lost) || !(keepsStore || isSurvived(ALL_STORES))) return
       const clients = Object.keys(history.settings.zone.steer).flatMap((label) =>
         world.layout.sites.map((site) => ({ label, site })),

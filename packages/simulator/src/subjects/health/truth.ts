@@ -43,7 +43,9 @@ const STARVED_SLOWER = 3
  */
 export function episodesWithin({ network, timeline }: World, ms: number): readonly Episode[] {
   const endedSince = (at: number): readonly Episode[] => network.episodes.filter(({ to }) => to >= at - ms)
-  const recent = endedSince(endedSince(timeline.now).reduce((first, { from }) => Math.min(first, from || first), timeline.now))
+  const recent = endedSince(
+    endedSince(timeline.now).reduce((first, { from }) => Math.min(first, from || first), timeline.now),
+  )
   const faults = recent.filter(({ from }) => from > 0)
   const isBehind = ({ fault }: Episode): boolean =>
     LOSSES.includes(fault.kind) && recent.every((one) => one.from > 0 || one.fault.at === fault.at)
