@@ -14,7 +14,7 @@ export const SOURCE_METRICS: readonly Metric<WithSources>[] = [
   {
     name: 'windrose_source_held_endpoints',
     type: 'gauge',
-    help: 'Healthy endpoints that their source no longer lists, kept until the grace period ends.',
+    help: 'Healthy endpoints that their source no longer lists, kept for a grace period or as a last resort.',
     collect: (server) => sumLists(server, (standing) => answeredOf(standing).length),
   },
 ]

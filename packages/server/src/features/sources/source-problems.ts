@@ -3,6 +3,7 @@ import type { FoundProblem } from '@windrose/fleet'
 import { findOverflow } from '@windrose/system'
 import { printFirst, printPlainCount, printSpan } from '@windrose/text'
 import { GAP_MS } from './lists/hearing.ts'
+import { overdueAt } from './lists/leases.ts'
 import { listKey, WHOLE_SITE } from './lists/source-list.ts'
 import { knowsSources } from './lists/source-sharing.ts'
 import { answeredOf, type Standing, staleAtOf } from './lists/standing.ts'
@@ -55,10 +56,11 @@ export function findSourceProblems(server: WithSources): ReadonlyMap<ProblemKind
 const LISTED_MAX = 100
 
 /** Why endpoints stay that the source has not asked for. */
-function describeKept({ listed, endsAt, held }: Standing, now: number): { text: string; afterMs?: number } | undefined {
-  if (endsAt !== undefined && now - endsAt > GAP_MS) {
+function describeKept(standing: Standing, now: number): { text: string; afterMs?: number } | undefined {
+  const { listed, held } = standing
+  if (now - overdueAt(standing) > GAP_MS) {
     return {
-      text: `has not renewed its lease; keeping ${printPlainCount(listed.length, 'endpoint')} until all servers are heard, for a day at most`,
+      text: `has not renewed its lease; keeping ${printPlainCount(listed.length, 'endpoint')} for a day at most, because not all servers were heard`,
     }
   }
   const [first] = held

@@ -287,6 +287,14 @@ describe('endpoints whose lease has ended', () => {
     expect([served(), lastResort()]).toEqual([['web 4'], []])
   })
 
+  test('one that is called in and never passes its check goes after a minute', async () => {
+    await report([1], Verdict.unknown)
+    await clock.advance(7000)
+    expect(served()).toEqual(['web 1', 'web 3'])
+    await clock.advance(61_000)
+    expect(served()).toEqual(['web 3'])
+  })
+
   test('they go when they fail or are removed by name', async () => {
     await clock.advance(7000)
     await report([1], Verdict.down)
@@ -305,4 +313,23 @@ test('a step of the clock ends no lease, and extends none', async () => {
     await clock.advance(ms)
     expect(served()).toEqual(left)
   }
+})
+
+test.each([
+  ['is taken again', true, ['plain 1']],
+  ['is not taken again if its token may not touch that list', false, ['plain 2', 'web 3']],
+])('when an earlier change arrives after a listing of a site, the listing %s', async (_, isAllowed, left) => {
+  await list({ plain: [1] }, { isWhole: true })
+  await clock.advance(20_000)
+  await list({ plain: [1] }, { isWhole: true, isAllowed: () => isAllowed })
+  const earlier = { site: 'fra', source: 'asg', at: clock.wallMs() - 1000, server: 'a/b', author: '' }
+  server.sources.registry.merge(
+    [
+      { ...earlier, service: 'plain', endpoints: endpointsOf([2]) },
+      { ...earlier, service: 'web', endpoints: endpointsOf([3]) },
+    ],
+    'received',
+  )
+  await clock.advance(3000)
+  expect(served()).toEqual(left)
 })

@@ -30,6 +30,8 @@ export interface Listing {
   readonly isWhole?: boolean
   /** Of a whole listing: why further lists of it are refused already, by service or host name. They stay as they are. */
   readonly refused?: ReadonlyMap<string, string>
+  /** Of a whole listing: whether its caller may empty the lists that there are now. Asked before it is taken again. */
+  readonly isAllowed?: () => boolean
   /** The caller, whose part of the shared limits counts. */
   readonly author: string
   /** The file that was read. */

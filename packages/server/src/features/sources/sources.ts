@@ -72,7 +72,8 @@ function passTime({ host, fleet, served, transitions, sources }: WithSources): v
   })
   host.clock.every(POLL_MS, async () => {
     review(false)
-    for (const listing of sources.recent.takeOvertaken(hearing.heardAt)) await sources.replace(listing)
+    for (const listing of sources.recent.takeOvertaken(hearing.heardAt))
+      if (listing.isAllowed?.() !== false) await sources.replace(listing)
   })
 }
 

@@ -3,7 +3,8 @@ import { answeredOf, type HeldEndpoint, type Sight, type Standing } from './stan
 
 /*
  * Where grace periods begin and end. The server that takes a list may know less than the others, so each server holds what it sees
- * healthy itself. Only a removal by name or with `force` has no grace period.
+ * healthy itself. A removal by name or with `force` has no grace period, and neither has a list that keeps
+ * at least half of its endpoints, one of them up.
  */
 
 /** The endpoints to hold when `next` replaces `before`. `reviewHeld` then lets go of those that are not needed. */
@@ -50,7 +51,9 @@ export function holdDropped(
 }
 
 /** Release 3ca5e60c does not say whether it was forced, so its lists hold only what they name. */
-function isForced(before: SourceList, { forcedAt, writtenAt }: SourceList): boolean {
+function isForced(before: SourceList, { at, forcedAt, writtenAt, edits }: SourceList): boolean {
+  // Edits name what was removed in the versions between.
+  if (edits !== undefined) return forcedAt === at
   return writtenAt === undefined || (forcedAt !== undefined && forcedAt > before.at)
 }
 
@@ -78,4 +81,4 @@ function review(one: HeldEndpoint, { list, listed }: Standing, sight: Sight): He
 }
 
 /** An address that never passes its check is never called down, so a lapsed one that is called in has this long to pass it. */
-const CONFIRM_MS = 60_000
+export const CONFIRM_MS = 60_000

@@ -71,3 +71,20 @@ test('leases are forgotten after two days, and that covers no other list', () =>
 test('marks of any form are read as numbers', () => {
   fc.assert(fc.property(fc.jsonValue(), (body) => Object.values(readMarks(body)).every(Number.isSafeInteger)))
 })
+
+test('a backup that has marks of its own brings nothing back either, and equal marks repair a damaged disk', () => {
+  const fleet = open(listOf('x', 1), listOf('y', 2), listOf('first', 3, { endpoints: [] }))
+  fleet.forgetOld(32 * DAY)
+  const [restored, damaged] = [open(...fleet.lists), open()]
+  for (const { horizon } of [restored, damaged]) horizon.adopt(fleet.horizon.marks)
+  hear(damaged, fleet)
+  fleet.merge([listOf('x', 33 * DAY, { endpoints: [], server: 'b/b' })], 'received')
+  fleet.forgetOld(65 * DAY)
+  hear(fleet, restored)
+  hear(restored, fleet)
+  expect([fleet, restored, damaged].map(sourcesOf)).toEqual([['y'], ['y'], ['x', 'y']])
+})
+
+test('a mark that would leave no time for new lists is skipped', () => {
+  expect(readMarks({ 'list a/a': 9e15, 'list b/b': 5 })).toEqual({ 'list b/b': 5 })
+})

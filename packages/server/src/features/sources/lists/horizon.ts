@@ -30,10 +30,11 @@ export class Horizon {
     return { marks: this.#marks, latest: Object.fromEntries(this.#latest) }
   }
 
-  restore(saved: unknown): void {
+  /** Takes what `saved` gave, and returns its marks. */
+  restore(saved: unknown): Marks {
     const { marks, latest } = fieldsOf(saved)
-    this.adopt(readMarks(marks))
     for (const [server, at] of Object.entries(readMarks(latest))) this.note({ server, at })
+    return readMarks(marks)
   }
 
   note({ server, at }: Pick<SourceList, 'server' | 'at'>): void {
@@ -55,7 +56,11 @@ export class Horizon {
   }
 
   isBehind(other: Marks): boolean {
-    return Object.entries(other).some(([key, at]) => at > (this.#marks[key] ?? 0))
+    return exceeds(other, this.#marks)
+  }
+
+  isAhead(other: Marks): boolean {
+    return exceeds(this.#marks, other)
   }
 
   /** Call it only when this server has all lists that the owner of the marks has, and none that they cover besides. */
@@ -69,6 +74,10 @@ export class Horizon {
   }
 }
 
+function exceeds(marks: Marks, other: Marks): boolean {
+  return Object.entries(marks).some(([key, at]) => at > (other[key] ?? 0))
+}
+
 /** Whether the owner of the marks has known this version. */
 export function covers(marks: Marks, { server, at, expiresAt, isLeasedOnly }: SourceList): boolean {
   return at <= (marks[`${expiresAt !== undefined || isLeasedOnly ? 'lease' : 'list'} ${server}`] ?? -1)
@@ -76,11 +85,13 @@ export function covers(marks: Marks, { server, at, expiresAt, isLeasedOnly }: So
 
 /** Reads what another server or the disk has. */
 export function readMarks(body: unknown): Marks {
-  const good = Object.entries(fieldsOf(body)).filter((entry): entry is [string, number] =>
-    Number.isSafeInteger(entry[1]),
+  const good = Object.entries(fieldsOf(body)).filter(
+    (entry): entry is [string, number] => Number.isSafeInteger(entry[1]) && (entry[1] as number) < MARK_MAX,
   )
   return Object.fromEntries(good.slice(0, MARKS_MAX))
 }
 
+/** The year 33,658. A later mark would leave no valid time for new lists. */
+const MARK_MAX = 1e15
 const SERVERS_MAX = 500
 const MARKS_MAX = 2 * SERVERS_MAX

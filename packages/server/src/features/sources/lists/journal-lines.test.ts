@@ -56,3 +56,11 @@ test('a line with any wrong field is skipped or well-formed, and the others coun
     }),
   )
 })
+
+test('a process that takes over drops what the old one has found to be removed', () => {
+  const [old, next] = [open(EPOCH), open(EPOCH)]
+  readJournal(journalAt(EPOCH), next)
+  old.horizon.adopt({ 'lease a/a': EPOCH })
+  readJournal(printSavedAt(old, true), next)
+  expect(next.lists).toEqual([])
+})

@@ -1,7 +1,7 @@
 import { fieldsOf, guardOf, TIME, type TypeGuard } from '@windrose/fleet'
 import * as z from 'zod'
 import { holdDropped } from './grace.ts'
-import { extendLease, startLease } from './leases.ts'
+import { extendLease, OVERDUE_MS, overdueAt, startLease } from './leases.ts'
 import { sightOf } from './sight.ts'
 import { isSourceList, LISTED_ENDPOINT, type SourceList } from './source-list.ts'
 import type { SourceRegistry } from './source-registry.ts'
@@ -23,11 +23,11 @@ interface Own {
 
 export function printStanding(standing: Standing, offsetMs: number): string {
   const { list, seenAt, listed, endsAt, held } = shift(standing, offsetMs)
-  const isWhole = listed.length === plainStanding(list, 0).listed.length
+  const isComplete = listed.length === plainStanding(list, 0).listed.length
   const own: Own = {
     seenAt,
     endsAt,
-    listed: isWhole ? undefined : listed.map(({ address }) => address),
+    listed: isComplete ? undefined : listed.map(({ address }) => address),
     held: held.length > 0 ? held : undefined,
   }
   return `${JSON.stringify({ ...list, own })}\n`
@@ -44,7 +44,6 @@ export function readJournal(text: string, registry: SourceRegistry): void {
   const [now, wallMs] = [clock.now(), clock.wallMs()]
   const savedAt = lines.findLast((line) => Number.isSafeInteger(line['savedAt']))?.['savedAt'] as number | undefined
   const downMs = wallMs - (savedAt ?? wallMs)
-  for (const { horizon } of lines) if (horizon !== undefined) registry.horizon.restore(horizon)
   const standings = lines.flatMap(({ own, ...list }): Standing[] => {
     if (!isSourceList(list)) return []
     if (savedAt === undefined || !isOwn(own)) return [standingByWall(list, now, wallMs)]
@@ -54,9 +53,14 @@ export function readJournal(text: string, registry: SourceRegistry): void {
       addresses === undefined ? plain.listed : plain.listed.filter(({ address }) => addresses.includes(address))
     // If the clock is now behind, no time has passed. If it is ahead, the extension keeps the leases.
     const standing = shift({ ...plain, listed, endsAt, held }, Math.min(0, downMs) - clock.offsetMs)
-    return [extendLease(standing, Math.abs(downMs), now)]
+    const extended = extendLease(standing, Math.abs(downMs), now)
+    // By that clock, the day for which a lease may be overdue could be over too.
+    return [overdueAt(extended) + OVERDUE_MS / 2 < now ? { ...extended, seenAt: now } : extended]
   })
   registry.restore(standings)
+  // A process that takes over reads the file again, and the old one may have dropped lists in between.
+  const marks = registry.horizon.restore(lines.find(({ horizon }) => horizon !== undefined)?.['horizon'])
+  if (registry.horizon.isBehind(marks)) registry.catchUp(marks, lines)
 }
 
 /** For a line that release 3ca5e60c has written. */

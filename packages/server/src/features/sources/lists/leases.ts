@@ -1,4 +1,5 @@
-import { DAY_MS, type SourceList, timeAfter } from './source-list.ts'
+import { findOverflow } from '@windrose/system'
+import { DAY_MS, SOURCE_LIMITS, type SourceList, timeAfter } from './source-list.ts'
 import { answeredOf, type HeldEndpoint, type Sight, type Standing } from './standing.ts'
 
 /*
@@ -29,21 +30,29 @@ export function extendLease(standing: Standing, silentMs: number, now: number): 
   return endsAt === undefined || endsAt >= leastEnd ? standing : { ...standing, endsAt: leastEnd }
 }
 
+/** When a lease would have ended without extensions; Infinity if none runs. */
+export function overdueAt({ list, seenAt, endsAt = Number.POSITIVE_INFINITY }: Standing): number {
+  return Number.isFinite(endsAt) ? Math.min(endsAt, seenAt + leaseOf(list)!) : endsAt
+}
+
 /** `heardAt`: all servers have been heard since then. */
 export function reviewLease(standing: Standing, heardAt: number, sight: Sight): Standing {
   const { list, listed, endsAt } = standing
-  if (endsAt === undefined || endsAt > sight.now) return standing
-  if (endsAt <= heardAt || endsAt + OVERDUE_MS <= sight.now) return lapse(standing, sight)
+  const overdue = overdueAt(standing)
+  if (overdue > sight.now) return standing
+  if (endsAt! <= heardAt || overdue + OVERDUE_MS <= sight.now) return lapse(standing, sight)
   // Machines that are gone would pile up, until the pool is skipped as mostly dead.
   const living = listed.filter(({ address }) => !sight.isDown(list, address))
   return living.length === listed.length ? standing : { ...standing, listed: living }
 }
 
-/** Ends a lease. Its endpoints that pass a check are kept as a last resort. */
+/** Ends a lease. Its endpoints that pass a check are kept as a last resort, and grace periods run on. */
 export function lapse(standing: Standing, sight: Sight): Standing {
   const { list, seenAt, listed } = standing
-  const until = Math.min(standing.endsAt ?? sight.now, sight.now) + OVERDUE_MS
-  const held = [...listed, ...answeredOf(standing)].flatMap(({ address, weight }): HeldEndpoint[] => {
+  const until = Math.min(overdueAt(standing), sight.now) + OVERDUE_MS
+  const held = [...listed, ...answeredOf(standing)].flatMap((one): HeldEndpoint[] => {
+    if ('why' in one) return [one]
+    const { address, weight } = one
     if (!sight.hasChecks(list, address) || !sight.isHealthy(list, address)) return []
     return [{ address, ...(weight !== undefined && { weight }), why: 'lapsed', until }]
   })
@@ -51,4 +60,17 @@ export function lapse(standing: Standing, sight: Sight): Standing {
 }
 
 /** No endpoint is answered for longer after the end of its lease. */
-const OVERDUE_MS = DAY_MS
+export const OVERDUE_MS: number = DAY_MS
+
+/** The lapsed lists past the limit: the oldest of the authors that have the most. A list stays whole, so all its endpoints count. */
+export function findExcessLapsed(standings: readonly Standing[]): Iterable<Standing> {
+  const lapsed = standings.filter(({ list, held }) => list.hasLapsed && held.length > 0)
+  const sizeOf = ({ list }: Standing): number => list.endpoints.length
+  if (lapsed.reduce((sum, one) => sum + sizeOf(one), 0) <= SOURCE_LIMITS.lapsedEndpoints) return []
+  return findOverflow(
+    lapsed.sort((a, b) => b.seenAt - a.seenAt),
+    SOURCE_LIMITS.lapsedEndpoints,
+    ({ list }) => list.author,
+    sizeOf,
+  )
+}

@@ -44,9 +44,9 @@ export function sightOf(
   return {
     now,
     hasVerdicts: verdicts !== undefined,
-    isHealthy: (list, address) => HEALTHY.includes(verdictOf(find(list, address))),
-    // A server that is cut off sees everything down.
-    isDown: (list, address) => verdictOf(find(list, address)) === Verdict.down && !verdicts!.prober.isCut,
+    // What a server sees while it is cut off takes nothing away.
+    isHealthy: (list, address) => verdicts?.prober.isCut || HEALTHY.includes(verdictOf(find(list, address))),
+    isDown: (list, address) => !verdicts?.prober.isCut && verdictOf(find(list, address)) === Verdict.down,
     hasChecks: (list, address) => {
       const endpoint = find(list, address)
       return (

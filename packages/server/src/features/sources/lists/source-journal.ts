@@ -62,7 +62,7 @@ export class SourceJournal {
     if (!this.#isWritable || this.#written === undefined) return
     if (Math.abs(clock.offsetMs - this.#written.offsetMs) > STEP_MS || horizon.marks !== this.#written.marks)
       this.#rewrite()
-    else if (clock.now() - this.#savedAt >= SAVED_AT_MS && this.#registry.hasLeases) this.#write('')
+    else if (clock.now() - this.#savedAt >= SAVED_AT_MS && this.#registry.hasTimes) this.#write('')
   }
 
   /** Ends all writing. */

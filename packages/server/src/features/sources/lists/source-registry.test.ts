@@ -137,3 +137,34 @@ describe('the time since which a source has had an address', () => {
     }
   })
 })
+
+test('a lease ends when all servers were heard after it, and a day after its end however often it is extended', () => {
+  const [heard, slow] = [open(), open()]
+  for (const registry of [heard, slow])
+    registry.merge([listOf('a', 0, [1], { writtenAt: EPOCH, expiresAt: EPOCH + 30_000 })], 'taken')
+  const after = (ms: number, heardMs: number, registry: SourceRegistry) => {
+    passedMs = ms
+    if (registry === slow) slow.extendLeases(6000)
+    registry.review(EPOCH + heardMs, false)
+    return registry.endpointCount
+  }
+  expect([after(40_000, 29_000, heard), after(41_000, 30_000, heard)]).toEqual([1, 0])
+  expect([after(DAY, DAY, slow), after(DAY + 30_000, DAY + 30_000, slow)]).toEqual([1, 0])
+})
+
+test('past the limit of lapsed endpoints, the oldest lists of the author that has the most are no last resort', () => {
+  const registry = open()
+  const hosts = Array.from({ length: 250 }, (_, i) => i)
+  const held = [{ address: '192.0.2.1', why: 'lapsed', until: EPOCH + DAY }]
+  const lapsed = (source, seenAt, author) => ({
+    list: listOf(source, 0, hosts, { hasLapsed: true, author }),
+    seenAt,
+    listed: [],
+    held,
+  })
+  registry.restore([lapsed('quiet', 0, 'other'), ...Array.from({ length: 50 }, (_, i) => lapsed(`s${i}`, i + 1, 'me'))])
+  registry.review(EPOCH, true)
+  expect(['quiet', 's0', 's49'].map((source) => registry.standingOf(`web/fra/${source}`).held.length)).toEqual([
+    1, 0, 1,
+  ])
+})

@@ -1,11 +1,12 @@
 import { fieldsOf } from '@windrose/fleet'
 import type { AddedEndpoint } from '@windrose/snapshot'
-import { findOverflow, type Source } from '@windrose/system'
+import type { Source } from '@windrose/system'
 import { EndedLists } from './ended-lists.ts'
 import { reviewHeld } from './grace.ts'
 import { covers, Horizon, type Marks } from './horizon.ts'
-import { extendLease, reviewLease } from './leases.ts'
+import { extendLease, findExcessLapsed, reviewLease } from './leases.ts'
 import { mayBeNews, receiveList } from './receive-list.ts'
+import { ReviewPlan } from './review-plan.ts'
 import { sightOf, type Verdicts } from './sight.ts'
 import {
   isLaterList,
@@ -13,7 +14,6 @@ import {
   type ListedEndpoint,
   listedIn,
   listKey,
-  SOURCE_LIMITS,
   type SourceList,
   WHOLE_SITE,
 } from './source-list.ts'
@@ -67,9 +67,7 @@ export class SourceRegistry implements Source<readonly AddedEndpoint[]> {
   readonly #listeners: ((changes: readonly ListChange[], forgotten: readonly string[]) => void)[] = []
   #current: readonly AddedEndpoint[] | undefined
   #count = 0
-  #heldCount = 0
-  /** When `review` next has work even if no verdict changes. */
-  #dueAt = Number.POSITIVE_INFINITY
+  #plan = new ReviewPlan()
   #latestSince = 0
 
   constructor(clock: SteadyClock) {
@@ -91,8 +89,8 @@ export class SourceRegistry implements Source<readonly AddedEndpoint[]> {
   }
 
   /** Whether any endpoint ends with time. */
-  get hasLeases(): boolean {
-    return Number.isFinite(this.#dueAt)
+  get hasTimes(): boolean {
+    return this.#plan.hasTimes
   }
 
   /** The lists that have endpoints, be it only as a last resort. */
@@ -190,24 +188,27 @@ export class SourceRegistry implements Source<readonly AddedEndpoint[]> {
    */
   review(heardAt: number, hasChanged: boolean): void {
     const now = this.clock.now()
-    if (now < this.#dueAt && !(hasChanged && this.#heldCount > 0)) return
+    if (!this.#plan.isDue(now, heardAt, hasChanged)) return
     const batch: Batch = new Map()
     const sight = this.#sight(batch)
-    this.#dueAt = Number.POSITIVE_INFINITY
+    this.#plan = new ReviewPlan()
     for (const [key, { standing }] of this.#entries) {
       const next = reviewLease(standing, heardAt, sight)
       if (next !== standing || next.held.length > 0) batch.set(key, next)
-      else this.#dueAt = Math.min(this.#dueAt, dueAt(standing, now))
+      else this.#plan.add(standing, now)
     }
-    this.#dropExcessLapsed(batch)
+    for (const excess of findExcessLapsed([...batch.values()])) batch.set(listKey(excess.list), { ...excess, held: [] })
     this.#apply(batch, 'expired')
   }
 
   /** Call it when a time has ended in which owners may have been unable to renew their leases. */
   extendLeases(silentMs: number): void {
     const now = this.clock.now()
-    for (const [key, entry] of this.#entries)
-      this.#entries.set(key, { ...entry, standing: extendLease(entry.standing, silentMs, now) })
+    for (const [key, entry] of this.#entries) {
+      const standing = extendLease(entry.standing, silentMs, now)
+      this.#entries.set(key, { ...entry, standing })
+      this.#plan.add(standing, now)
+    }
   }
 
   /** Forgets the lists that have ended long before this time of day. */
@@ -228,9 +229,7 @@ export class SourceRegistry implements Source<readonly AddedEndpoint[]> {
   /** Drops the lists that another server has known, by its `marks`, and no longer has among all its `lists`. */
   catchUp(marks: Marks, lists: readonly unknown[]): void {
     const kept = new Set(lists.map((list) => keyOf(fieldsOf(list))))
-    const removed = this.lists.filter(
-      (list) => covers(marks, list) && !covers(this.horizon.marks, list) && !kept.has(listKey(list)),
-    )
+    const removed = this.lists.filter((list) => covers(marks, list) && !kept.has(listKey(list)))
     const changes = removed.flatMap((list) => {
       const change = this.#put({ list, seenAt: 0, listed: [], held: [] }, 'expired')
       this.#ended.delete(listKey(list))
@@ -247,7 +246,7 @@ export class SourceRegistry implements Source<readonly AddedEndpoint[]> {
   /** Whether an unknown list was known here before. A server with the same horizon can repair a damaged disk, except for leases. */
   #wasRemoved(list: SourceList, marks: Marks): boolean {
     const isLasting = list.expiresAt === undefined && listedIn(list).length > 0
-    return covers(this.horizon.marks, list) && !(isLasting && covers(marks, list))
+    return covers(this.horizon.marks, list) && !(isLasting && !this.horizon.isAhead(marks))
   }
 
   /** What this server sees, with the standings of `batch` in place of the present ones. */
@@ -262,19 +261,6 @@ export class SourceRegistry implements Source<readonly AddedEndpoint[]> {
     return sightOf(this.server?.verdicts, isListed, this.clock.now())
   }
 
-  /** Past the limit, the authors with the most lapsed endpoints lose their oldest. */
-  #dropExcessLapsed(batch: Batch): void {
-    if (this.#heldCount <= SOURCE_LIMITS.lapsedEndpoints) return
-    const lapsed = [...batch].filter(([, { list }]) => list.hasLapsed).sort(([, a], [, b]) => b.seenAt - a.seenAt)
-    const overflow = findOverflow(
-      lapsed,
-      SOURCE_LIMITS.lapsedEndpoints,
-      ([, { list }]) => list.author,
-      ([, { held }]) => held.length,
-    )
-    for (const [key, standing] of overflow) batch.set(key, { ...standing, held: [] })
-  }
-
   /** Whether a held endpoint is needed depends on all other lists, so that is decided when all are known. */
   #apply(batch: Batch, cause: ListChange['cause']): readonly ListChange[] {
     const sight = this.#sight(batch)
@@ -282,7 +268,7 @@ export class SourceRegistry implements Source<readonly AddedEndpoint[]> {
     for (const [key, standing] of batch) {
       const next = reviewHeld(standing, sight)
       if (next !== this.#entries.get(key)?.standing) changes.push(this.#put(next, cause))
-      this.#dueAt = Math.min(this.#dueAt, dueAt(next, sight.now))
+      this.#plan.add(next, sight.now)
     }
     this.#notify(changes, this.#ended.forgetExcess())
     return changes
@@ -304,7 +290,6 @@ export class SourceRegistry implements Source<readonly AddedEndpoint[]> {
       this.#entries.set(key, { standing, endpoints: after })
     }
     this.#count += after.length - before.length
-    this.#heldCount += held.length - (known?.standing.held.length ?? 0)
     for (const { since = 0 } of after) if (since !== LAST) this.#latestSince = Math.max(this.#latestSince, since)
     const [added, removed] = [addressesOnlyIn(after, before), addressesOnlyIn(before, after)]
     return { list, replaced, cause, before, after, added, removed }
@@ -319,19 +304,12 @@ export class SourceRegistry implements Source<readonly AddedEndpoint[]> {
 }
 
 const NONE: readonly AddedEndpoint[] = []
-/** How often a lease that is overdue, or a last resort, is looked at again. */
-const REVIEW_MS = 250
 
 /** Safe for a list that is not checked. */
 function keyOf({ service, site, source }: { service?: unknown; site?: unknown; source?: unknown }): string {
   return typeof service === 'string' && typeof site === 'string' && typeof source === 'string'
     ? listKey({ service, site, source })
     : ''
-}
-
-function dueAt({ endsAt = Number.POSITIVE_INFINITY, held }: Standing, now: number): number {
-  const first = held.reduce((min, { until, neededAt }) => Math.min(min, neededAt === undefined ? until : now), endsAt)
-  return first > now ? first : now + REVIEW_MS
 }
 
 function addressesOnlyIn(endpoints: readonly AddedEndpoint[], others: readonly AddedEndpoint[]): string[] {

@@ -70,9 +70,10 @@ export function givenEndpoints(sent: readonly (string | GivenEndpoint)[]): reado
   return sent.map((one) => (typeof one === 'string' ? { address: one } : one))
 }
 
-/** The addresses of a list that count at this time. */
+/** The addresses that a list has on this server, be it only as a last resort. */
 export function addressesOf({ sources }: WithSources, key: string): readonly string[] {
-  return sources.registry.endpointsOf(key).map(({ address }) => address)
+  const { listed = [], held = [] } = sources.registry.standingOf(key) ?? {}
+  return [...listed, ...held].map(({ address }) => address)
 }
 
 /** An address is in a service only once, so a listed one may be ignored. */

@@ -1,6 +1,7 @@
 import type { ListingBody, ParsedInput } from '@windrose/api'
 import type { Grant } from '@windrose/config'
 import { findExcess, refuseExcess } from '../../../control/access/token-limits.ts'
+import { ApiError } from '../../../core/api-error.ts'
 import { listKey, type SourceList } from '../lists/source-list.ts'
 import type { GivenEndpoint } from '../read-endpoints.ts'
 import type { WithSources } from '../source-writer.ts'
@@ -39,6 +40,7 @@ export async function replaceSite(
     lists,
     isWhole: true,
     refused,
+    isAllowed: () => findForeign(server, caller, { site, source }) === undefined,
     staleAfterMs,
     isForced,
   })
@@ -56,21 +58,28 @@ export async function retireSource(
   const isConfigured = server.served.current.compiled.configuration.sites.some(({ name }) => name === asked.site)
   // The lists of a site that has left the configuration can only be emptied by name.
   const isWhole = isConfigured || !server.sources.registry.lists.some(({ site }) => site === asked.site)
+  const isAllowed = (): boolean => findForeign(server, caller, asked) === undefined
   const lists = new Map(own.map(({ service }) => [service, []]))
-  return replaceLists(server, caller, { ...asked, lists, isWhole, isForced: true })
+  return replaceLists(server, caller, { ...asked, lists, isWhole, isForced: true, isAllowed })
 }
 
 /** The present lists of a source at a site. The request may empty each of them, so the token must be allowed to. */
 function admitLists(server: WithSources, caller: Grant | undefined, { site, source }: Owner): SourceList[] {
   refuseExcess(caller, { site, source })
-  const own = server.sources.registry.inForce.flatMap(({ list }) =>
-    list.source === source && list.site === site ? list : [],
-  )
-  for (const list of own) {
-    const addresses = addressesOf(server, listKey(list))
-    if (addresses.length > 0) refuseExcess(caller, { service: list.service, addresses })
-  }
-  return own
+  const foreign = findForeign(server, caller, { site, source })
+  if (foreign !== undefined) throw new ApiError(403, foreign)
+  return listsOf(server, { site, source })
+}
+
+/** Why the caller may not empty one of these lists. */
+function findForeign(server: WithSources, caller: Grant | undefined, owner: Owner): string | undefined {
+  return listsOf(server, owner)
+    .map((list) => findExcess(caller, { service: list.service, addresses: addressesOf(server, listKey(list)) }))
+    .find((excess) => excess !== undefined)
+}
+
+function listsOf({ sources }: WithSources, { site, source }: Owner): SourceList[] {
+  return sources.registry.inForce.flatMap(({ list }) => (list.source === source && list.site === site ? list : []))
 }
 
 /** Several host names may lead to one service. Those that lead to none are added to `problems`. */

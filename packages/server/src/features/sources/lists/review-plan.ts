@@ -1,0 +1,35 @@
+import { CONFIRM_MS } from './grace.ts'
+import { OVERDUE_MS, overdueAt } from './leases.ts'
+import type { Standing } from './standing.ts'
+
+/** When the standings must next be reviewed. A review reads all lists, and a lease may stay overdue for a day. */
+export class ReviewPlan {
+  #dueAt = Number.POSITIVE_INFINITY
+  /** The first end of a lease that only waits for all servers to be heard. */
+  #awaited = Number.POSITIVE_INFINITY
+  #needsVerdicts = false
+
+  /** Whether any endpoint ends with time. */
+  get hasTimes(): boolean {
+    return Number.isFinite(this.#dueAt)
+  }
+
+  /** `hasChanged`: verdicts or endpoints have changed. */
+  isDue(now: number, heardAt: number, hasChanged: boolean): boolean {
+    return now >= this.#dueAt || heardAt >= this.#awaited || (hasChanged && this.#needsVerdicts)
+  }
+
+  add(standing: Standing, now: number): void {
+    const { endsAt = Number.POSITIVE_INFINITY, held } = standing
+    const overdue = overdueAt(standing)
+    for (const time of [overdue, endsAt, overdue + OVERDUE_MS]) this.#note(time, now)
+    for (const { until, neededAt = Number.POSITIVE_INFINITY } of held)
+      for (const time of [until, neededAt + CONFIRM_MS]) this.#note(time, now)
+    if (endsAt <= now) this.#awaited = Math.min(this.#awaited, endsAt)
+    this.#needsVerdicts ||= held.length > 0 || overdue <= now
+  }
+
+  #note(time: number, now: number): void {
+    if (time > now && time < this.#dueAt) this.#dueAt = time
+  }
+}
