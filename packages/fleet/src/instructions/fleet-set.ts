@@ -72,8 +72,8 @@ interface ReadSet<T extends Instruction> {
 export class FleetSet<T extends Instruction> {
   readonly #context: SetContext
   readonly #countdowns: Countdowns
-  /** The lead with which the ends in a body were learnt. */
-  readonly #learnt = new WeakMap<PublishedEnds, Lead>()
+  /** The `from` of the lead with which the ends in a body were learnt. */
+  readonly #learnt = new WeakMap<PublishedEnds, number>()
   readonly #part: SharedPart<ReadSet<T>>
   readonly #isOne: TypeGuard<T>
   readonly #tidy: typeof tidySet<T>
@@ -201,7 +201,7 @@ export class FleetSet<T extends Instruction> {
 
   #receive({ set, ends }: ReadSet<T>, key: string): void {
     const lead = this.#leadFor(ends, key)
-    if (lead !== undefined) this.#learnt.set(ends!, lead)
+    if (lead !== undefined) this.#learnt.set(ends!, lead.from)
     const hasEnds = lead !== undefined && this.#countdowns.learn(ends!, lead, set)
     if (this.#merge(set, this.#context.timeMs())) this.#context.onReceived()
     else if (hasEnds || this.#findRevived(set).length > 0) this.#publish(true)
@@ -216,7 +216,7 @@ export class FleetSet<T extends Instruction> {
   #learnEnds(): void {
     for (const { server, body } of this.#part.all()) {
       const lead = this.#leadFor(body.ends, server.key)
-      if (lead !== undefined && this.#learnt.get(body.ends!) !== lead) this.#receive(body, server.key)
+      if (lead !== undefined && this.#learnt.get(body.ends!) !== lead.from) this.#receive(body, server.key)
     }
   }
 

@@ -1,3 +1,4 @@
+import { Countdowns } from './countdowns.ts'
 import { PeerUptimes } from './peer-uptimes.ts'
 
 const EPOCH = 1_800_000_000_000
@@ -38,4 +39,20 @@ test('clocks agree only while another server is heard that shows the same time',
   }
   expect([agree(0, 0), agree(4000, 4000), agree(6000, 6000, { time: EPOCH + 60_000 })]).toEqual([false, true, false])
   expect([agree(8000, 8000), agree(13_000, 8000)]).toEqual([true, false])
+})
+
+test('an end that servers pass round gets no earlier after one of their clocks has lost three seconds', () => {
+  const [set, at] = [{ made: new Map([['a', {}]]), cleared: new Map() }, 100_000]
+  const { uptimes, hear } = open()
+  for (const now of [0, 4000]) hear(now, now)
+  hear(8000, 5000)
+  // The other server has started to hear this one only now, through a third.
+  const leadThere = { start: 1, ms: 3000 }
+  const [here, there] = [new Countdowns(() => 8000), new Countdowns(() => 5000)]
+  here.start({ id: 'a', expiresAt: at }, 8000)
+  for (let i = 0; i < 10; i++) {
+    there.learn(here.published(1), leadThere, set)
+    here.learn(there.published(1), uptimes.leadOf('ns2'), set)
+  }
+  expect(here.published(1).at).toEqual({ a: at })
 })

@@ -7,16 +7,20 @@ import { fieldsOf } from '../entries/fields-of.ts'
 export interface Lead {
   /** The start of that process. */
   readonly start: number
+  /** Never more than the last beat shows. Clocks drift, and with a lead that is too large an end gets earlier at every exchange. */
   readonly ms: number
+  /** Since when all beats have agreed. */
+  readonly from: number
 }
 
 interface Measured {
   readonly lead: Lead
   readonly uptime: number
-  /** Since when, and until when, all beats have agreed with `lead`. */
-  readonly from: number
+  /** The lead in the first of the beats that agree. */
+  readonly firstMs: number
+  /** When the last of them arrived. */
   readonly to: number
-  /** Its time of day less its uptime, to the nearest ten seconds. */
+  /** Its time of day less its uptime. */
   readonly epoch: number
 }
 
@@ -38,20 +42,22 @@ export class PeerUptimes {
       if (typeof uptime !== 'number' || typeof time !== 'number') continue
       const known = this.#measured.get(key)
       const isSame = known?.lead.start === start
-      const agrees = isSame && Math.abs(uptime - now - known.lead.ms) < JITTER_MS
-      const { lead, from } = agrees ? known : { lead: { start, ms: uptime - now }, from: now }
+      const ms = uptime - now
+      const agrees = isSame && Math.abs(ms - known.firstMs) < JITTER_MS
+      const [firstMs, from] = agrees ? [known.firstMs, known.lead.from] : [ms, now]
+      const lead = { start, ms: Math.min(ms, firstMs), from }
       measured.set(
         key,
-        isSame && known.uptime === uptime ? known : { lead, uptime, from, to: now, epoch: time - uptime },
+        isSame && known.uptime === uptime ? known : { lead, uptime, firstMs, to: now, epoch: time - uptime },
       )
     }
     this.#measured = measured
   }
 
-  /** Undefined until beats have agreed for a while: one beat may have lain in a store for a day. The same object while they do. */
+  /** Undefined until beats have agreed for a while: one beat may have lain in a store for a day. */
   leadOf(key: string): Lead | undefined {
     const known = this.#measured.get(key)
-    return known !== undefined && known.to - known.from >= JITTER_MS ? known.lead : undefined
+    return known !== undefined && known.to - known.lead.from >= JITTER_MS ? known.lead : undefined
   }
 
   /** Whether other servers are heard, and all show the time of day of this one. */
