@@ -134,6 +134,14 @@ describe.each([
     expect(kept).toEqual([true, true, false])
   })
 
+  test('other addresses that come and fail do not make that day longer', async () => {
+    const resolve = await open()
+    resolve(['192.0.2.1'])
+    resolve(present, isOldUp, { hasOthersUp: false, now: 0 })
+    resolve(['192.0.2.3'], (id) => (id.endsWith('.1') ? Verdict.up : Verdict.unknown), { hasOthersUp: false, now: 5 })
+    expect(hasOld(resolve(['192.0.2.3'], isOldUp, { hasOthersUp: false, now: DAY }))).toBe(false)
+  })
+
   test.each([
     ['it is down', () => Verdict.down, false],
     ['another endpoint is up', isOldUp, true],

@@ -126,7 +126,7 @@ export class AliasEndpoints {
         const old = this.#served.get(id) ?? []
         const kept = old.filter(({ endpoint }) => endpoint.kind === family && verdictOf(endpoint.id) === Verdict.up)
         if (kept.length === 0 || !(isNew || isNeeded())) return present[family]
-        if (!isNew) lastResorts.set(id, since)
+        if (!isNew || before.has(id)) lastResorts.set(id, since)
         this.isWaiting = true
         return [...present[family], ...kept.map(({ endpoint }) => endpoint.target)]
       }
