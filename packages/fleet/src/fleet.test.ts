@@ -258,6 +258,43 @@ describe('servers that share a store', () => {
     expect([one.verdicts(), two.verdicts()]).toEqual(['up up', 'up up'])
   })
 
+  test.each([0, -3_600_000])(
+    'the drain of an isolated server whose clock is off by %d ms ends when another has seen the pool up throughout',
+    async (skewMs) => {
+      const [one, two, memory] = await meet({ manualFailback: true })
+      one.skewMs = skewMs
+      await passTogether(12, one, two)
+      memory.isLost = true
+      await passTogether(12, one, two)
+      for (const state of ['down', 'up'] as const) {
+        one.see(state, 'up')
+        await passTogether(4, one, two)
+      }
+      expect([one.verdicts(), two.verdicts()]).toEqual(['up/drained up', 'up up'])
+      memory.isLost = false
+      await passTogether(30, one, two)
+      expect([one.verdicts(), two.verdicts()]).toEqual(['up up', 'up up'])
+    },
+  )
+
+  test.each([0, 20])(
+    'a server adopts the drain of one that was lost before its start, if it reads it after %d s',
+    async (seconds) => {
+      const [one, , memory] = await meet({ manualFailback: true })
+      await one.pass(12)
+      one.see('down', 'up')
+      await one.pass(2)
+      const late = new TestServer('sin', [memory], { manualFailback: true })
+      late.skewMs = 3_600_000
+      late.see('up', 'up')
+      memory.isLost = true
+      await late.pass(seconds)
+      memory.isLost = false
+      await late.pass(seconds === 0 ? 4 : 12)
+      expect(late.verdicts()).toBe('up/drained up')
+    },
+  )
+
   test('a server that has just started beside others drains a pool with manual failback only if it stays down', async () => {
     const memory = new SharedMemory()
     await new TestServer('ord', [memory]).pass(2)

@@ -2,6 +2,7 @@ import { BEAT_MS, drainAfterFall, type Override, printOverrideTarget, SILENCE_MS
 import { DISPUTED, DRAINED, failedPools, VERDICT_MASK, Verdict } from '@windrose/steering'
 import type { Log } from '@windrose/system'
 import type { FleetSet } from '../instructions/fleet-set.ts'
+import { EQUAL_MS } from '../instructions/peer-uptimes.ts'
 import type { EndpointIndex } from './endpoint-index.ts'
 import { isVoting, type Peer } from './peers.ts'
 
@@ -43,6 +44,8 @@ export interface FailbackSituation {
 export class ManualFailback {
   readonly #log: Log
   readonly #overrides: FleetSet<Override>
+  /** When the drains of servers that are not heard were first seen, in milliseconds of LivedClock. */
+  readonly #seenAt = new WeakMap<Override, number>()
   #failed: ReadonlySet<string> | undefined
   /** Verdicts have changed since `#failed` was found. */
   #hasChanged = false
@@ -118,9 +121,22 @@ export class ManualFailback {
 
   #adopted(situation: FailbackSituation): readonly Override[] {
     return situation.peers
-      .flatMap(({ kind, key }) => (kind === 'server' ? [...this.#overrides.tentative(key).values()] : []))
+      .flatMap((peer) => (peer.kind === 'server' ? this.#tentativeOf(peer, situation) : []))
       .filter((drain) => this.steadyMs < situation.timeMs - drain.createdAt)
       .filter((drain) => this.#findObjector(drain, situation) === undefined)
+  }
+
+  /** The tentative drains of another server, with their times on the clock of this one. */
+  #tentativeOf({ key, isAlive, ageMs, body }: Peer, { now, timeMs }: FailbackSituation): readonly Override[] {
+    const drains = [...this.#overrides.tentative(key).values()]
+    const aheadMs = Math.round((body.time ?? timeMs) + (isAlive ? ageMs : 0) - timeMs)
+    if (Math.abs(aheadMs) < EQUAL_MS) return drains
+    if (isAlive) return drains.map((drain) => ({ ...drain, createdAt: drain.createdAt - aheadMs }))
+    // Its entry is old, or its clock is wrong: then it soon writes again. The first answers of a server cannot wait for that.
+    return drains.filter((drain) => {
+      if (!this.#seenAt.has(drain)) this.#seenAt.set(drain, now)
+      return this.steadyMs < SILENCE_MS || now - this.#seenAt.get(drain)! >= SILENCE_MS
+    })
   }
 
   #findObjector({ id, createdAt }: Override, { peers, votingMs, timeMs }: FailbackSituation): Peer | undefined {
