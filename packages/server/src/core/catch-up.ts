@@ -32,7 +32,8 @@ export class CatchUp {
     this.#core = core
     this.#hasHeard = hasHeard
     this.#isServed = fleet.hasCaughtUp
-    fleet.onCaughtUp(() => void this.#serve())
+    // Also after an unexpected error: nothing else would end the SERVFAIL.
+    fleet.onCaughtUp(() => within(core.lifecycle.clock, SERVING_MS, this.#work()).finally(() => this.#serve()))
     readiness.waitFor('fleet', () => (this.#isWithholding ? `fleet: ${NOT_HEARD}` : undefined))
     core.lifecycle.onRunning(() => this.#report())
     served.followFiles(() => this.#report())
@@ -54,7 +55,6 @@ export class CatchUp {
 
   async #serve(): Promise<void> {
     const { lifecycle, fleet } = this.#core
-    await within(lifecycle.clock, SERVING_MS, this.#work())
     if (lifecycle.stopping.aborted) return
     this.#isServed = true
     if (this.#hasHeard.current) return
