@@ -2,8 +2,28 @@ import { basename, dirname } from 'node:path'
 import { type Disk, type Draft, type FileInfo, reasonOf } from '@windrose/system'
 import type { SimulatedProcess } from './process.ts'
 
+/** The octets of a file. Adding to them copies nothing, and leaves them as they are for a backup. */
+class Content {
+  readonly length: number
+  #last: Buffer
+  #before: Content | undefined
+
+  constructor(last: Buffer, before?: Content) {
+    this.length = last.length + (before?.length ?? 0)
+    this.#last = last
+    this.#before = before
+  }
+
+  read(): Buffer {
+    const pieces: Buffer[] = []
+    for (let one: Content | undefined = this; one !== undefined; one = one.#before) pieces.push(one.#last)
+    if (pieces.length > 1) [this.#last, this.#before] = [Buffer.concat(pieces.reverse()), undefined]
+    return this.#last
+  }
+}
+
 interface File {
-  readonly content: Buffer
+  readonly content: Content
   /** So many octets outlast a loss of power. */
   readonly flushed: number
   readonly ino: number
@@ -29,13 +49,18 @@ export class Files {
 
   write(path: string, content: string | Uint8Array): void {
     const octets = Buffer.from(content)
-    this.#files.set(path, { content: octets, flushed: octets.length, ino: ++this.#lastIno, changedAt: this.#wallMs() })
+    this.#files.set(path, {
+      content: new Content(octets),
+      flushed: octets.length,
+      ino: ++this.#lastIno,
+      changedAt: this.#wallMs(),
+    })
   }
 
   append(path: string, text: string): void {
     if (!this.#files.has(path)) this.write(path, '')
     this.change(path, {
-      content: Buffer.concat([this.get(path).content, Buffer.from(text)]),
+      content: new Content(Buffer.from(text), this.get(path).content),
       changedAt: this.#wallMs(),
     })
   }
@@ -62,7 +87,9 @@ export class Files {
   /** Of what was appended and not flushed, only a share stays. */
   losePower(share: number): void {
     for (const [path, { content, flushed }] of this.#files) {
-      this.change(path, { content: content.subarray(0, flushed + Math.floor(share * (content.length - flushed))) })
+      this.change(path, {
+        content: new Content(content.read().subarray(0, flushed + Math.floor(share * (content.length - flushed)))),
+      })
     }
   }
 }
@@ -71,7 +98,7 @@ export type Backup = ReadonlyMap<string, File>
 
 /** The files as a process reaches them. Writes take a moment, fail while the disk is full, and are steps at which it may die. */
 export function openDisk(files: Files, process: SimulatedProcess): Disk {
-  const read = (path: string): Buffer => files.get(path).content
+  const read = (path: string): Buffer => files.get(path).content.read()
   const stat = (path: string): FileInfo => {
     const { content, ino, changedAt } = files.get(path)
     return { dev: 1, ino, size: content.length, mtimeMs: changedAt, ctimeMs: changedAt, isFile: () => true }
@@ -116,7 +143,7 @@ export function openDisk(files: Files, process: SimulatedProcess): Disk {
     replaceSync: (path, content) => grow(path, () => files.write(path, content)),
     append: (path, text) => later(() => grow(path, () => files.append(path, text))),
     appendSync: (path, text) => grow(path, () => files.append(path, text)),
-    flush: (path) => later(() => change(() => files.change(path, { flushed: read(path).length }))),
+    flush: (path) => later(() => change(() => files.change(path, { flushed: files.get(path).content.length }))),
     touch: (path, changedAt) => later(() => change(() => files.change(path, { changedAt }))),
     remove: (path) => later(() => change(() => files.remove(path))),
   }

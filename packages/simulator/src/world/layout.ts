@@ -46,7 +46,7 @@ export function layoutOf(
   }
 }
 
-/** Small fleets are drawn most often: they are quicker to play, and have more ties. */
+/** Small fleets are drawn most often: they are quicker to play, and have more ties. Signatures take a sixth of the time. */
 export function drawLayout(draw: Draw): Layout {
   const servers = SITES.slice(0, draw.pick([2, 2, 2, 3, 3, 3, 3, 3, 4, 5]))
   const agents = draw.some(['nrt', 'jnb', servers[0]!], draw.pick([0, 0, 0, 1, 1, 2]))
@@ -57,7 +57,7 @@ export function drawLayout(draw: Draw): Layout {
     servers.slice(0, 1),
     ['cloud'],
   ])
-  return layoutOf(servers, { agents, stores, isSigned: draw.chance(0.5) })
+  return layoutOf(servers, { agents, stores, isSigned: draw.chance(0.25) })
 }
 
 export function printLayout({ servers, agents, stores, isSigned }: Layout): string {
