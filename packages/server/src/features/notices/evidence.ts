@@ -18,7 +18,12 @@ export function findEvidence(fleet: Fleet, { site, services }: Incident): Eviden
   const down = endpointIndex.configuration.services
     .flatMap(({ name, pools }) => (hurt.has(name) ? pools.filter(({ siteName }) => siteName === site) : []))
     .flatMap(({ endpoints }) => endpoints.filter(({ id }) => verdicts.memoryOf(id).verdict === TargetState.down))
-  if (down.length === 0) return undefined
+  // After a start, a verdict may still be this server's own, although the votes are up.
+  const isOutvoted = ({ index }: { index: number }): boolean => {
+    const { counting } = endpointIndex.endpoints[index]!
+    return counting.length > 0 && counting.every((position) => isUpState(votes.global[position]!))
+  }
+  if (down.every(isOutvoted)) return undefined
   const places = [...votes.vantages]
   const known = countKnownPlaces(fleet)
   let best: Evidence = { seenFrom: [], isDisputed: false }
