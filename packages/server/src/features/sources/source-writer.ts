@@ -38,6 +38,8 @@ export interface Listing {
   readonly content?: ListedContent | undefined
   /** The configuration names the source, so the limit of a pool does not apply. */
   readonly isDeclared?: boolean
+  /** It comes from a server that knows nothing of its fleet, and loses against any list that the fleet has. */
+  readonly isTentative?: boolean
   /** The endpoints go after this time, unless they are listed again. */
   readonly forMs?: number | undefined
   /** The source counts as failing if it lists nothing again within this time. */
@@ -246,7 +248,7 @@ export class SourceWriter {
     const isTimed = (forMs ?? known?.expiresAt ?? known?.staleAt) !== undefined
     const isSame = JSON.stringify(known?.endpoints ?? []) === JSON.stringify(endpoints)
     if (isOfSite && isSame && !isTimed && !(listing.isForced && registry.standingOf(key)?.held.length)) return undefined
-    const at = registry.nextAt(key)
+    const at = listing.isTentative ? (known?.at ?? 0) + 1 : registry.nextAt(key)
     const server = this.#server.id
     const knewAt = known?.server === server ? known.knewAt : known?.at
     const forcedAt = listing.isForced ? at : known?.forcedAt

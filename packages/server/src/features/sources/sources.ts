@@ -52,7 +52,7 @@ export function startSources(server: Server, { registry, journal }: RestoredSour
 /** Ends leases, grace periods and the memory of removals. */
 function passTime({ host, fleet, served, transitions, sources }: WithSources): void {
   const { registry } = sources
-  const hearing = new Hearing(fleet, registry.clock.now())
+  const hearing = new Hearing(fleet, registry.heardAt)
   const review = (hasChanged: boolean): void => {
     const silentMs = hearing.listen(registry.clock.now())
     if (silentMs > 0) registry.extendLeases(silentMs)

@@ -22,6 +22,8 @@ export class Hearing {
   wholeSince: number = Number.POSITIVE_INFINITY
   /** Since when one and the same server is surely heard by no other; Infinity if there is none. */
   silentSince: number = Number.POSITIVE_INFINITY
+  /** Whether all servers have heard each other since one last lost what it had learnt. */
+  isAcquainted = false
   readonly #sureSince = new Map<string, number>()
   readonly #possibleAt = new Map<string, number>()
 
@@ -59,6 +61,7 @@ export class Hearing {
     this.silentSince = earliest < now ? earliest : Number.POSITIVE_INFINITY
     this.forgetful = servers.filter((server) => isForgetting(world, server))
     if (this.forgetful.length > 0) this.forgotAt = now
+    this.isAcquainted = this.forgetful.length === 0 && (this.isAcquainted || now - this.wholeSince >= REJOIN_MS)
   }
 }
 

@@ -67,9 +67,11 @@ export class Lease {
       this.#paidUntil = (this.#unbroken.at(-1)?.sentAt ?? Number.NEGATIVE_INFINITY) + this.#lengthMs
     }
     // Rule: while a server that the others know is not heard, an overdue endpoint stays unless its check says down.
-    const { silentSince, forgotAt } = hearing
+    const { silentSince, forgotAt, isAcquainted } = hearing
     const isSpared =
-      this.#checks.upSince(this.#address) <= this.#paidUntil && forgotAt < this.#paidUntil - this.#lengthMs - REJOIN_MS
+      isAcquainted &&
+      this.#checks.upSince(this.#address) <= this.#paidUntil &&
+      forgotAt < this.#paidUntil - this.#lengthMs - REJOIN_MS
     this.#safeUntil = isSpared ? Math.max(this.#safeUntil, this.#paidUntil) : this.#paidUntil
     if (isSpared && this.#safeUntil > silentSince + 2 * BEAT_MS && this.#unbroken.length > 0) {
       // Rule: after such a time a lease has as much left as that time took, up to its length.

@@ -107,6 +107,16 @@ describe('files and SRV names', () => {
     expect(breach).toBeUndefined()
   })
 
+  test('neither does another file, which that server has read before it reached a store', async () => {
+    const breach = await breachOf(60, (history, fail) => {
+      const file = new EndpointFile(history, { site: 'ams' }, 2)
+      file.installWith(file.pool.living.slice(-2))
+      fail({ kind: 'wiped', at: 'ns2' }, 20_000, 3000)
+      fail({ kind: 'unresolved', at: 'ns2' }, 20_000, 15_000)
+    })
+    expect(breach).toBeUndefined()
+  })
+
   test('one resolver that says NXDOMAIN takes no endpoint away', async () => {
     const write = (history, fail) => {
       new SrvName(history, { site: 'ams' }, 2).mislead('says NXDOMAIN')

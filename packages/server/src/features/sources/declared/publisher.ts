@@ -131,7 +131,9 @@ export class Publisher {
   > {
     const { service, site, source } = this.#declared
     const lists = new Map([[service, endpoints]])
-    return this.#server.sources.replace({ source, site, lists, ...version, staleAfterMs: STALE_MS, isDeclared: true })
+    const { sources, fleet } = this.#server
+    const isTentative = !fleet.hasHeard && !fleet.hasCaughtUp
+    return sources.replace({ source, site, lists, ...version, staleAfterMs: STALE_MS, isDeclared: true, isTentative })
   }
 
   /** The version of the list to write; undefined if the present one stays. */

@@ -15,9 +15,9 @@ export class Hearing {
   /** All servers have been heard since then. */
   heardAt: number
 
-  constructor(fleet: Heard, now: number) {
+  constructor(fleet: Heard, heardAt: number) {
     this.#fleet = fleet
-    this.heardAt = now
+    this.heardAt = heardAt
   }
 
   /** Call it in each step of the fleet. Returns the length of a silence that has just ended, or 0. */

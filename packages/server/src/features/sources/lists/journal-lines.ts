@@ -33,8 +33,8 @@ export function printStanding(standing: Standing, offsetMs: number): string {
   return `${JSON.stringify({ ...list, own })}\n`
 }
 
-export function printSavedAt({ clock, horizon }: SourceRegistry, withHorizon: boolean): string {
-  return `${JSON.stringify({ savedAt: clock.wallMs(), horizon: withHorizon ? horizon.saved : undefined })}\n`
+export function printSavedAt({ clock, horizon, heardAt }: SourceRegistry, withHorizon: boolean): string {
+  return `${JSON.stringify({ savedAt: clock.wallMs(), silentMs: clock.now() - heardAt, horizon: withHorizon ? horizon.saved : undefined })}\n`
 }
 
 /** Reads the text of a journal into a registry. Lines that are damaged are skipped. */
@@ -42,8 +42,10 @@ export function readJournal(text: string, registry: SourceRegistry): void {
   const { clock } = registry
   const lines = text.split('\n').map(parseLine)
   const [now, wallMs] = [clock.now(), clock.wallMs()]
-  const savedAt = lines.findLast((line) => Number.isSafeInteger(line['savedAt']))?.['savedAt'] as number | undefined
+  const { savedAt, silentMs = 0 } =
+    (lines.findLast((line) => 'savedAt' in line && isSavedAt(line)) as SavedAt | undefined) ?? {}
   const downMs = wallMs - (savedAt ?? wallMs)
+  registry.heardAt = now - Math.abs(downMs) - silentMs
   const standings = lines.flatMap(({ own, ...list }): Standing[] => {
     if (!isSourceList(list)) return []
     if (savedAt === undefined || !isOwn(own)) return [standingByWall(list, now, wallMs)]
@@ -96,6 +98,14 @@ function parseLine(line: string): Readonly<Record<string, unknown>> {
     return {}
   }
 }
+
+interface SavedAt {
+  readonly savedAt: number
+  /** For how long some server had not been heard by then. */
+  readonly silentMs?: number
+}
+
+const isSavedAt: TypeGuard<SavedAt> = guardOf(z.object({ savedAt: TIME, silentMs: TIME.optional() }))
 
 const isOwn: TypeGuard<Own> = guardOf(
   z.object({

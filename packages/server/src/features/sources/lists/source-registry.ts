@@ -61,6 +61,8 @@ export class SourceRegistry implements Source<readonly AddedEndpoint[]> {
   readonly horizon: Horizon = new Horizon()
   /** Until it is set, nothing is known of health. */
   server: RegistryServer | undefined
+  /** All servers have been heard since then, by the last `review` or by the disk. */
+  heardAt: number
   readonly #entries = new Map<string, Entry>()
   readonly #ended = new EndedLists()
   readonly #followers: (() => void)[] = []
@@ -72,6 +74,7 @@ export class SourceRegistry implements Source<readonly AddedEndpoint[]> {
 
   constructor(clock: SteadyClock) {
     this.clock = clock
+    this.heardAt = clock.now()
   }
 
   /** Endpoints that have not changed stay the same objects. */
@@ -188,6 +191,7 @@ export class SourceRegistry implements Source<readonly AddedEndpoint[]> {
    */
   review(heardAt: number, hasChanged: boolean): void {
     const now = this.clock.now()
+    this.heardAt = heardAt
     if (!this.#plan.isDue(now, heardAt, hasChanged)) return
     const batch: Batch = new Map()
     const sight = this.#sight(batch)
