@@ -1,7 +1,7 @@
 import type { Fleet, FleetProblem } from '@windrose/fleet'
 import { SILENCE_MS } from '@windrose/health'
 import { type Incident, incidentId } from '../incidents/incident.ts'
-import { findEvidence, findIsolatedPlaces, RepairWatch } from './evidence.ts'
+import { type Evidence, endpointsOf, findEvidence, findIsolatedPlaces, RepairWatch } from './evidence.ts'
 
 const NOTIFIED = ['endpoints_unconfirmed', 'cut_off'] as const
 export type AlertKind = 'site_down' | (typeof NOTIFIED)[number]
@@ -50,6 +50,8 @@ export class AlertWatch {
   #openSince: ReadonlyMap<string, number> = new Map()
   /** Ids of the incidents that the previous process left open. */
   #recalled: ReadonlySet<string> | undefined
+  /** By the id of the latest incident of each site. */
+  #evidence: ReadonlyMap<string, Evidence | undefined> = new Map()
   readonly #startedAt: number
 
   /** `server` is the name of this one: `vantage/name`. */
@@ -78,7 +80,7 @@ export class AlertWatch {
       if (awaitsPeers || (prober.isCut && !(isRepetition && others.length === 0))) return undefined
       if (incident.upAt !== undefined) return findIsolatedPlaces(fleet)
       if (kind !== 'site_down') return wasCut && !isRepetition ? undefined : findIsolatedPlaces(fleet)
-      const evidence = findEvidence(fleet, incident)
+      const evidence = this.#evidence.get(incident.id)
       if (isRepetition) return evidence?.seenFrom ?? findIsolatedPlaces(fleet)
       if (evidence === undefined || (hasStarted && this.#recalled!.has(incident.id))) return undefined
       return evidence.isDisputed && (hasJoined || wasCut) ? undefined : evidence.seenFrom
@@ -87,6 +89,7 @@ export class AlertWatch {
     for (const incident of incidents) {
       if (!latest.has(incident.site)) latest.set(incident.site, { kind: 'site_down', subject: incident.site, incident })
     }
+    this.#evidence = new Map([...latest.values()].map(({ incident }) => [incident.id, this.#findEvidence(incident)]))
     return {
       alerts: [...latest.values(), ...this.#problems.values()].map((one) => ({
         ...one,
@@ -95,6 +98,14 @@ export class AlertWatch {
       rank: others.filter((one) => one.isAlive && !one.body.cut && `${one.vantage}/${one.name}` < this.#server).length,
       hasOldServer: others.some(({ body }) => body.time === undefined),
     }
+  }
+
+  /** Dead endpoints may leave their source before the notice is due. Then what was last seen of them counts. */
+  #findEvidence(incident: Incident): Evidence | undefined {
+    const fleet = this.#fleet
+    if (incident.upAt !== undefined) return undefined
+    if (endpointsOf(fleet, incident).length > 0) return findEvidence(fleet, incident)
+    return this.#evidence.get(incident.id) ?? { seenFrom: findIsolatedPlaces(fleet), isDisputed: false }
   }
 
   #followProblems(): void {

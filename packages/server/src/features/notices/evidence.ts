@@ -1,6 +1,7 @@
 import type { Fleet } from '@windrose/fleet'
 import { isVoting } from '@windrose/fleet'
 import { BEAT_MS, isUpState, SILENCE_MS, TargetState } from '@windrose/health'
+import type { Endpoint } from '@windrose/steering'
 import type { Incident } from '../incidents/incident.ts'
 
 /** The present evidence for an open incident. */
@@ -12,12 +13,9 @@ export interface Evidence {
 }
 
 /** Returns the best evidence; undefined if no endpoint of the incident is down now, as when it flaps or is unknown. */
-export function findEvidence(fleet: Fleet, { site, services }: Incident): Evidence | undefined {
+export function findEvidence(fleet: Fleet, incident: Incident): Evidence | undefined {
   const { endpointIndex, votes, verdicts } = fleet
-  const hurt = new Set(services.map(({ service }) => service))
-  const down = endpointIndex.configuration.services
-    .flatMap(({ name, pools }) => (hurt.has(name) ? pools.filter(({ siteName }) => siteName === site) : []))
-    .flatMap(({ endpoints }) => endpoints.filter(({ id }) => verdicts.memoryOf(id).verdict === TargetState.down))
+  const down = endpointsOf(fleet, incident).filter(({ id }) => verdicts.memoryOf(id).verdict === TargetState.down)
   // After a start, a verdict may still be this server's own, although the votes are up.
   const isOutvoted = ({ index }: { index: number }): boolean => {
     const { counting } = endpointIndex.endpoints[index]!
@@ -35,6 +33,14 @@ export function findEvidence(fleet: Fleet, { site, services }: Incident): Eviden
     if (seenFrom.length > best.seenFrom.length || (best.isDisputed && !isDisputed)) best = { seenFrom, isDisputed }
   }
   return best
+}
+
+/** The endpoints of the pools that an incident is about. */
+export function endpointsOf({ endpointIndex }: Fleet, { site, services }: Incident): readonly Endpoint[] {
+  const hurt = new Set(services.map(({ service }) => service))
+  return endpointIndex.configuration.services
+    .flatMap(({ name, pools }) => (hurt.has(name) ? pools.filter(({ siteName }) => siteName === site) : []))
+    .flatMap(({ endpoints }) => endpoints)
 }
 
 /** The places that vote, if they are half of the known places or fewer; otherwise empty. */

@@ -2,6 +2,7 @@ import { beginHistory, faultStep } from '../../history.ts'
 import { play } from '../../play.ts'
 import { FLEET } from '../../world/faults.ts'
 import { layoutOf } from '../../world/layout.ts'
+import { call, read } from '../../world/user.ts'
 import { passDays } from './days.ts'
 import { EndpointFile } from './files.ts'
 import { Lists } from './lists.ts'
@@ -26,6 +27,22 @@ describe('leases', () => {
       machines.fallSilent(12_000, 1)
     })
     expect(breach).toBeUndefined()
+  })
+
+  test('a site whose dead machine removes itself at once is still paged', async () => {
+    const texts = []
+    await breachOf(45, (history, fail) => {
+      const machines = new Machines(history, { site: 'ams', isChecked: true })
+      machines.register(5000, 0, 'ns1')
+      fail({ kind: 'dead', at: 'ams' }, 20_000)
+      history.judges.push(async (world) => {
+        const { incidents = [] } = (await read(world, world.server('ns1'), 'GET /api/v1/incidents'))?.body ?? {}
+        const path = `services/${machines.pool.name}/pools/ams/endpoints/${machines.pool.living[0]}`
+        if (incidents.length > 0) void call(world, world.server('ns1'), { method: 'DELETE', path })
+        texts.splice(0, texts.length, ...world.outside.notices.map(({ body }) => body.text))
+      })
+    })
+    expect(texts).toEqual([expect.stringContaining('site ams is down')])
   })
 
   test('they outlast the site of the server that took them', async () => {
