@@ -37,7 +37,10 @@ export function findSourceProblems(server: WithSources): ReadonlyMap<ProblemKind
     if (kept !== undefined) found.set(listKey(list), { author: list.author, ...kept })
   }
   for (const [key, { reason, author, isSpare }] of failures.all) {
-    if (!isSpare) found.set(key, { author, text: `failed: ${reason}; ${printKept(registry.standingOf(key), now)}` })
+    const kept = key.startsWith(`${WHOLE_SITE}/`)
+      ? 'keeping the lists that it has'
+      : printKept(registry.standingOf(key), now)
+    if (!isSpare) found.set(key, { author, text: `failed: ${reason}; ${kept}` })
   }
   for (const [key] of findOverflow([...found], LISTED_MAX, ([, { author }]) => author)) found.delete(key)
   const failing = [...found].map(([subject, { text, afterMs = 0 }]): FoundProblem => {
@@ -58,14 +61,14 @@ const LISTED_MAX = 100
 /** Why endpoints stay that the source has not asked for. */
 function describeKept(standing: Standing, now: number): { text: string; afterMs?: number } | undefined {
   const { listed, held } = standing
-  if (now - overdueAt(standing) > GAP_MS) {
+  if (listed.length > 0 && now - overdueAt(standing) > GAP_MS) {
     return {
       text: `has not renewed its lease; keeping ${printPlainCount(listed.length, 'endpoint')} for a day at most, because not all servers were heard`,
     }
   }
   const [first] = held
   if (first === undefined) return undefined
-  const keeping = `keeping ${held.length} healthy ones for ${printSpan(first.until - now)}`
+  const keeping = `keeping ${printPlainCount(held.length, 'healthy endpoint')} for ${printSpan(first.until - now)}`
   if (first.why === 'sudden') return { text: `suddenly lists less than half as many endpoints; ${keeping}` }
   // New endpoints need a moment for their first check.
   return { text: `has dropped its endpoints, and none in their place is up; ${keeping}`, afterMs: 5000 }

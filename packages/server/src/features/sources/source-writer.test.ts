@@ -232,7 +232,9 @@ describe('a source that replaces its healthy endpoints', () => {
 
   test('they stay until a new one is up', async () => {
     expect((await list({ web: [3, 4] })).held).toHaveLength(2)
-    expect(problems()).toEqual([expect.stringContaining('none in their place is up; keeping 2 healthy ones for 5 min')])
+    expect(problems()).toEqual([
+      expect.stringContaining('none in their place is up; keeping 2 healthy endpoints for 5 min'),
+    ])
     await report([1], Verdict.down)
     expect(served()).toEqual(['web 2', 'web 3', 'web 4'])
     await report([4], Verdict.up)
@@ -287,19 +289,28 @@ describe('endpoints whose lease has ended', () => {
     expect([served(), lastResort()]).toEqual([['web 4'], []])
   })
 
-  test('one that is called in and never passes its check goes after a minute', async () => {
+  test('one that is called in and never passes its check goes after five minutes', async () => {
     await report([1], Verdict.unknown)
     await clock.advance(7000)
     expect(served()).toEqual(['web 1', 'web 3'])
-    await clock.advance(61_000)
+    await clock.advance(301_000)
     expect(served()).toEqual(['web 3'])
   })
 
-  test('they go when they fail or are removed by name', async () => {
+  test('they outlast a short failure, and go at once when they are removed by name', async () => {
     await clock.advance(7000)
     await report([1], Verdict.down)
     await list({ web: [] }, { source: 's3', isForced: true })
-    expect(served()).toEqual([])
+    expect(served()).toEqual(['web 1'])
+  })
+
+  test('a server that joins later has the same last resort', async () => {
+    await clock.advance(7000)
+    const late = await openFixture(CONFIG, { clock, name: 'ns2' })
+    late.sources.registry.merge(server.sources.registry.lists, 'received')
+    const addresses = late.sources.registry.current.map(({ address }) => address)
+    await late.close()
+    expect(addresses.sort()).toEqual(['198.51.100.1', '198.51.100.3'])
   })
 })
 

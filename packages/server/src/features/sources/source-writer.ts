@@ -137,8 +137,8 @@ export class SourceWriter {
   #sharedEndpoints(key: string): readonly ListedEndpoint[] {
     const { listed = [], held = [] } = this.registry.standingOf(key) ?? {}
     const { offsetMs } = this.registry.clock
-    const sudden = held.flatMap(({ why, until, neededAt: _, ...endpoint }) =>
-      why === 'sudden' ? { ...endpoint, heldUntil: until + offsetMs } : [],
+    const sudden = held.flatMap(({ why, until, address, weight }) =>
+      why === 'sudden' ? { address, ...(weight !== undefined && { weight }), heldUntil: until + offsetMs } : [],
     )
     return [...listed, ...sudden]
   }

@@ -29,7 +29,7 @@ export function holdDropped(
     )
     if (until > sight.now) held.set(address, { address, ...(weight !== undefined && { weight }), why, until })
   }
-  for (const one of list.hasLapsed ? [] : list.endpoints) {
+  for (const one of list.endpoints) {
     if (one.heldUntil === undefined) continue
     const forMs = timeAfter(list, one.heldUntil)
     if (present.has(one.address)) hold(one, 'sudden', forMs)
@@ -66,19 +66,22 @@ export function reviewHeld(standing: Standing, sight: Sight): Standing {
 }
 
 function review(one: HeldEndpoint, { list, listed }: Standing, sight: Sight): HeldEndpoint | undefined {
-  const { address, why, until, neededAt } = one
-  if (until <= sight.now || sight.isDown(list, address)) return undefined
+  const { address, why, until, isNeeded, failedAt } = one
+  if (until <= sight.now || (why !== 'lapsed' && sight.isDown(list, address))) return undefined
   if (why === 'sudden' || !sight.hasVerdicts) return one
   if (why === 'replaced') {
     // A list that has become empty awaits nothing, so its clients go to other pools if there are any.
-    const isNeeded =
+    const isAwaited =
       sight.hasChecks(list, address) && !sight.hasListedUp(list, address, listed.length > 0 ? 'pool' : 'service')
-    return isNeeded ? one : undefined
+    return isAwaited ? one : undefined
   }
-  if (sight.hasListedUp(list, address, 'service')) return neededAt === undefined ? one : { ...one, neededAt: undefined }
-  if (neededAt === undefined) return { ...one, neededAt: sight.now }
-  return sight.isHealthy(list, address) || sight.now - neededAt < CONFIRM_MS ? one : undefined
+  if (sight.hasListedUp(list, address, 'service'))
+    return isNeeded ? { ...one, isNeeded: undefined, failedAt: undefined } : one
+  if (sight.isHealthy(list, address))
+    return isNeeded && failedAt === undefined ? one : { ...one, isNeeded: true, failedAt: undefined }
+  if (failedAt === undefined) return { ...one, isNeeded: true, failedAt: sight.now }
+  return sight.now - failedAt < FAILING_MS ? one : undefined
 }
 
-/** An address that never passes its check is never called down, so a lapsed one that is called in has this long to pass it. */
-export const CONFIRM_MS = 60_000
+/** A last resort that does not pass its check for so long is gone. A short failure must not end it: nothing would bring it back. */
+export const FAILING_MS = 300_000

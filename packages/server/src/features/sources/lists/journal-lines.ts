@@ -87,7 +87,7 @@ function shift(standing: Standing, ms: number): Standing {
     ...standing,
     seenAt: seenAt + ms,
     endsAt: later(endsAt),
-    held: held.map((one) => ({ ...one, until: one.until + ms, neededAt: later(one.neededAt) })),
+    held: held.map((one) => ({ ...one, until: one.until + ms, failedAt: later(one.failedAt) })),
   }
 }
 
@@ -116,7 +116,12 @@ const isOwn: TypeGuard<Own> = guardOf(
       .array(
         z.intersection(
           LISTED_ENDPOINT,
-          z.object({ why: z.enum(['sudden', 'replaced', 'lapsed']), until: TIME, neededAt: TIME.optional() }),
+          z.object({
+            why: z.enum(['sudden', 'replaced', 'lapsed']),
+            until: TIME,
+            isNeeded: z.literal(true).optional(),
+            failedAt: TIME.optional(),
+          }),
         ),
       )
       .optional(),

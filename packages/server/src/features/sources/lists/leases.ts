@@ -56,15 +56,32 @@ export function lapse(standing: Standing, sight: Sight): Standing {
     if (!sight.hasChecks(list, address) || !sight.isHealthy(list, address)) return []
     return [{ address, ...(weight !== undefined && { weight }), why: 'lapsed', until }]
   })
-  return { list: { ...list, hasLapsed: true }, seenAt, listed: [], held }
+  const lastResort = held.flatMap(({ address, why }) => (why === 'lapsed' ? address : []))
+  return { list: { ...list, hasLapsed: true, ...(lastResort.length > 0 && { lastResort }) }, seenAt, listed: [], held }
+}
+
+/** The last resort of a list that had lapsed before this server first saw it. Only the time of day can tell how long ago. */
+export function inheritLastResort(
+  { endpoints, lastResort = [], expiresAt = 0 }: SourceList,
+  now: number,
+  wallMs: number,
+): readonly HeldEndpoint[] {
+  const until = now + OVERDUE_MS - Math.max(0, wallMs - expiresAt)
+  const addresses = new Set(lastResort)
+  return endpoints.flatMap(({ heldUntil: _, ...one }) =>
+    addresses.has(one.address) ? { ...one, why: 'lapsed', until } : [],
+  )
 }
 
 /** No endpoint is answered for longer after the end of its lease. */
 export const OVERDUE_MS: number = DAY_MS
 
-/** The lapsed lists past the limit: the oldest of the authors that have the most. A list stays whole, so all its endpoints count. */
+/** The lapsed lists, and overdue ones without endpoints, past the limit: the oldest of the authors that have the most. A list stays whole, so all its endpoints count. */
 export function findExcessLapsed(standings: readonly Standing[]): Iterable<Standing> {
-  const lapsed = standings.filter(({ list, held }) => list.hasLapsed && held.length > 0)
+  const lapsed = standings.filter(
+    ({ list, listed, endsAt, held }) =>
+      listed.length === 0 && (list.hasLapsed ? held.length > 0 : endsAt !== undefined),
+  )
   const sizeOf = ({ list }: Standing): number => list.endpoints.length
   if (lapsed.reduce((sum, one) => sum + sizeOf(one), 0) <= SOURCE_LIMITS.lapsedEndpoints) return []
   return findOverflow(

@@ -1,6 +1,6 @@
 import { joinLists } from './edits.ts'
 import { holdDropped } from './grace.ts'
-import { lapse, startLease } from './leases.ts'
+import { inheritLastResort, lapse, startLease } from './leases.ts'
 import { inheritSince, mayHaveEarlierSince, withEarlierSince } from './seniority.ts'
 import { isLaterList, type SourceList } from './source-list.ts'
 import { plainStanding, type Sight, type Standing } from './standing.ts'
@@ -39,7 +39,9 @@ function isInForce(standing: Standing | undefined): boolean {
 function begin(before: Standing | undefined, list: SourceList, receiver: Receiver, sight: Sight): Standing {
   const isByWall = list.writtenAt === undefined && !isInForce(before)
   const next = startLease(plainStanding(list, sight.now), isByWall, receiver.wallMs)
-  if (before === undefined || !list.hasLapsed) return { ...next, held: holdDropped(before, next, receiver, sight) }
+  if (!list.hasLapsed) return { ...next, held: holdDropped(before, next, receiver, sight) }
+  if (before === undefined || !isInForce(before))
+    return { ...next, held: inheritLastResort(list, sight.now, receiver.wallMs) }
   // This server has missed a renewal, and hears only of its end.
   const addresses = new Set(list.endpoints.map(({ address }) => address))
   return lapse({ ...next, listed: before.listed.filter(({ address }) => addresses.has(address)) }, sight)

@@ -1,4 +1,4 @@
-import { CONFIRM_MS } from './grace.ts'
+import { FAILING_MS } from './grace.ts'
 import { OVERDUE_MS, overdueAt } from './leases.ts'
 import type { Standing } from './standing.ts'
 
@@ -23,8 +23,8 @@ export class ReviewPlan {
     const { endsAt = Number.POSITIVE_INFINITY, held } = standing
     const overdue = overdueAt(standing)
     for (const time of [overdue, endsAt, overdue + OVERDUE_MS]) this.#note(time, now)
-    for (const { until, neededAt = Number.POSITIVE_INFINITY } of held)
-      for (const time of [until, neededAt + CONFIRM_MS]) this.#note(time, now)
+    for (const { until, failedAt = Number.POSITIVE_INFINITY } of held)
+      for (const time of [until, failedAt + FAILING_MS]) this.#note(time, now)
     if (endsAt <= now) this.#awaited = Math.min(this.#awaited, endsAt)
     this.#needsVerdicts ||= held.length > 0 || overdue <= now
   }

@@ -35,6 +35,8 @@ export interface SourceList {
   readonly staleAt?: number
   /** A server has seen its lease end. The version stays the same, so any renewal replaces it. */
   readonly hasLapsed?: true
+  /** The addresses that this server saw healthy then, for servers that join later. */
+  readonly lastResort?: readonly string[]
   /** It and all earlier versions that its server knew had a lease, or were empty. */
   readonly isLeasedOnly?: true
   /** It is part of a listing of a whole site, whose endpoints count together for the grace period. */
@@ -148,6 +150,10 @@ export const isSourceList: TypeGuard<SourceList> = guardOf(
     staleAt: TIME.optional(),
     writtenAt: TIME.optional(),
     hasLapsed: FLAG,
+    lastResort: z
+      .array(z.string().max(64))
+      .max(2 * SOURCE_LIMITS.endpoints)
+      .optional(),
     isLeasedOnly: FLAG,
     isWhole: FLAG,
     forcedAt: TIME.optional(),

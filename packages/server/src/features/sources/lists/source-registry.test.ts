@@ -168,3 +168,11 @@ test('past the limit of lapsed endpoints, the oldest lists of the author that ha
     1, 0, 1,
   ])
 })
+
+test('an overdue lease whose endpoints have all gone down is still marked when it ends', () => {
+  const registry = open()
+  const list = listOf('a', 0, [1], { writtenAt: EPOCH, expiresAt: EPOCH + 10 })
+  registry.restore([{ list, seenAt: EPOCH, endsAt: EPOCH + 10, listed: [], held: [] }])
+  passTo(20, registry)
+  expect([registry.lists, registry.inForce]).toEqual([[{ ...list, hasLapsed: true }], []])
+})

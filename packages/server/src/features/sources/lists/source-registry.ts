@@ -198,10 +198,11 @@ export class SourceRegistry implements Source<readonly AddedEndpoint[]> {
     this.#plan = new ReviewPlan()
     for (const [key, { standing }] of this.#entries) {
       const next = reviewLease(standing, heardAt, sight)
-      if (next !== standing || next.held.length > 0) batch.set(key, next)
+      if (next !== standing || next.held.length > 0 || next.listed.length === 0) batch.set(key, next)
       else this.#plan.add(standing, now)
     }
-    for (const excess of findExcessLapsed([...batch.values()])) batch.set(listKey(excess.list), { ...excess, held: [] })
+    for (const excess of findExcessLapsed([...batch.values()]))
+      batch.set(listKey(excess.list), { ...excess, held: [], endsAt: undefined })
     this.#apply(batch, 'expired')
   }
 
@@ -286,7 +287,8 @@ export class SourceRegistry implements Source<readonly AddedEndpoint[]> {
     const after = endpointsOf(standing, before)
     if (before.length > 0) this.usage.remove(replaced!, before.length)
     if (after.length > 0) this.usage.add(list, after.length)
-    if (listed.length + held.length === 0) {
+    // An overdue lease without endpoints must still be marked when it ends.
+    if (listed.length + held.length === 0 && standing.endsAt === undefined) {
       this.#entries.delete(key)
       this.#ended.set(key, standing)
     } else {
@@ -296,7 +298,7 @@ export class SourceRegistry implements Source<readonly AddedEndpoint[]> {
     this.#count += after.length - before.length
     for (const { since = 0 } of after) if (since !== LAST) this.#latestSince = Math.max(this.#latestSince, since)
     const [added, removed] = [addressesOnlyIn(after, before), addressesOnlyIn(before, after)]
-    return { list, replaced, cause, before, after, added, removed }
+    return { list, replaced, cause: list.hasLapsed ? 'expired' : cause, before, after, added, removed }
   }
 
   #notify(changes: readonly ListChange[], forgotten: readonly string[]): void {

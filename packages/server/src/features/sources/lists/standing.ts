@@ -24,8 +24,10 @@ export interface HeldEndpoint extends Pick<ListedEndpoint, 'address' | 'weight'>
    */
   readonly why: 'sudden' | 'replaced' | 'lapsed'
   readonly until: number
-  /** Only if `lapsed`: since when it is needed. Without this it is neither answered nor probed. */
-  readonly neededAt?: number | undefined
+  /** Only if `lapsed`. Without this it is neither answered nor probed. */
+  readonly isNeeded?: true | undefined
+  /** While it is needed: since when it has not been healthy. */
+  readonly failedAt?: number | undefined
 }
 
 /** What this server sees of the endpoints of a list, and of those beside them. */
@@ -42,7 +44,7 @@ export interface Sight {
 
 /** The held endpoints that are answered. */
 export function answeredOf({ held }: Pick<Standing, 'held'>): readonly HeldEndpoint[] {
-  return held.filter(({ why, neededAt }) => why !== 'lapsed' || neededAt !== undefined)
+  return held.filter(({ why, isNeeded }) => why !== 'lapsed' || isNeeded)
 }
 
 /** The standing of a list before its lease and its grace periods are looked at. */

@@ -244,3 +244,31 @@ test('the role register allows nothing else', async () => {
     expect((await send('POST', path, {})).status).toBe(403)
   }
 })
+
+test('the times of a list from a server whose clock is wrong are shown as this server counts them', async () => {
+  for (const [source, skewMs] of [
+    ['behind', -1_200_000],
+    ['ahead', 1_200_000],
+  ]) {
+    const at = Date.now() + skewMs
+    const times = { at, writtenAt: at, expiresAt: at + 600_000 }
+    server.sources.registry.merge(
+      [
+        {
+          service: 'web',
+          site: 'fra',
+          source,
+          endpoints: [{ address: '198.51.100.1' }],
+          server: 'a/b',
+          author: '',
+          ...times,
+        },
+      ],
+      'received',
+    )
+  }
+  const { lists, now } = (await api.get('/api/v1/sources')).json()
+  expect(lists.map(({ expiresAt }) => Math.ceil((Date.parse(expiresAt) - Date.parse(now) - 5000) / 300_000))).toEqual([
+    2, 2,
+  ])
+})

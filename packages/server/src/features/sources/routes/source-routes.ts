@@ -10,7 +10,7 @@ import { printTime } from '../../../control/print-values.ts'
 import { ApiError } from '../../../core/api-error.ts'
 import { urlOf } from '../../../core/routes.ts'
 import { listKey, WHOLE_SITE } from '../lists/source-list.ts'
-import { answeredOf } from '../lists/standing.ts'
+import { answeredOf, type Standing } from '../lists/standing.ts'
 import type { WithSources } from '../source-writer.ts'
 import { givenEndpoints, replacePool } from './replace-lists.ts'
 import { replaceSite, retireSource } from './replace-site.ts'
@@ -111,13 +111,15 @@ function listSources(
   const [failures, { offsetMs }] = [sources.failures.all, sources.registry.clock]
   const lists = sources.registry.inForce.flatMap((standing): SourceListBody[] => {
     const { list, listed } = standing
-    const { service, site, source, author, server, expiresAt } = list
+    const { service, site, source, author, server } = list
+    const { listedAt, expiresAt, ...own } = timesOf(standing, offsetMs, timeMs)
     const present = [...listed, ...answeredOf(standing).map((one) => ({ ...one, heldUntil: one.until + offsetMs }))]
     if (present.length === 0 || (only.service ?? service) !== service || (only.site ?? site) !== site) return []
     // A source that lists a whole site renews only this entry while its lists stay the same.
     const wholeKey = listKey({ service: WHOLE_SITE, site, source })
-    const whole = sources.registry.get(wholeKey)
-    const staleAt = list.staleAt ?? whole?.staleAt
+    const ofSite = sources.registry.standingOf(wholeKey)
+    const whole = ofSite && timesOf(ofSite, offsetMs, timeMs)
+    const staleAt = own.staleAt ?? whole?.staleAt
     const failure = (failures.get(listKey(list)) ?? failures.get(wholeKey))?.reason
     const endpoints = present.map(({ address, weight = 1, heldUntil }) => ({
       address,
@@ -127,7 +129,7 @@ function listSources(
     return [
       {
         ...{ service, site, source, endpoints, author, server },
-        listedAt: printTime(Math.max(list.writtenAt ?? list.at, whole?.writtenAt ?? whole?.at ?? 0)),
+        listedAt: printTime(Math.max(listedAt, whole?.listedAt ?? 0)),
         ...(expiresAt === undefined ? {} : { expiresAt: printTime(expiresAt) }),
         ...(staleAt === undefined ? {} : { staleAt: printTime(staleAt) }),
         ...(failure === undefined ? {} : { failure }),
@@ -136,3 +138,25 @@ function listSources(
   })
   return { now: printTime(timeMs), lists: lists.sort((a, b) => (listKey(a) < listKey(b) ? -1 : 1)) }
 }
+
+/**
+ * The times of a list as its server wrote them. If this server's clock contradicts them, they are counted from when it first saw
+ * the list, as it does itself.
+ */
+function timesOf(
+  { list, seenAt }: Standing,
+  offsetMs: number,
+  timeMs: number,
+): Record<'expiresAt' | 'staleAt', number | undefined> & { listedAt: number } {
+  const { at, writtenAt = at, expiresAt, staleAt, hasLapsed } = list
+  const lateMs = seenAt + offsetMs - writtenAt
+  const endsEarly = [expiresAt, staleAt].some((time) => time !== undefined && time <= timeMs && time + lateMs > timeMs)
+  const shiftMs = lateMs < -SKEW_MS || (lateMs > SKEW_MS && endsEarly) ? lateMs : 0
+  return {
+    listedAt: writtenAt + shiftMs,
+    expiresAt: hasLapsed ? undefined : expiresAt && expiresAt + shiftMs,
+    staleAt: staleAt && staleAt + shiftMs,
+  }
+}
+
+const SKEW_MS = 10_000
