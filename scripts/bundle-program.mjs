@@ -5,7 +5,9 @@ import { ROOT } from './run.mjs'
 
 /**
  * Joins the file SOURCE, below FOLDER, and all it imports, as Node runs it. Gives the path of the result, in FOLDER/dist.
- * `changed` has the `path` of one file, and the `contents` to take for it.
+ * @param {string} folder
+ * @param {string} [source]
+ * @param {{ path: string, contents: string }} [changed] One file, and what to take for it.
  */
 export async function bundleProgram(folder, source = 'main.ts', changed = undefined) {
   const outfile = join(ROOT, folder, changed === undefined ? 'dist/main.mjs' : 'dist/changed.mjs')

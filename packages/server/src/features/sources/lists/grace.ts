@@ -34,7 +34,12 @@ export function holdDropped(
     const forMs = timeAfter(list, one.heldUntil)
     if (present.has(one.address)) hold(one, 'sudden', forMs)
     // What has left here stays away. A new server may get the version long after it was written.
-    else if (before === undefined) hold(one, 'sudden', Math.min(forMs, one.heldUntil - wallMs))
+    else if (before === undefined)
+      hold(
+        one,
+        'sudden',
+        Math.min(list.writtenAt === undefined ? Number.POSITIVE_INFINITY : forMs, one.heldUntil - wallMs),
+      )
   }
   if (before === undefined || isForced(before.list, list)) return [...held.values()]
 

@@ -9,7 +9,7 @@ import { explainError } from '../../../control/explain-error.ts'
 import { printTime } from '../../../control/print-values.ts'
 import { ApiError } from '../../../core/api-error.ts'
 import { urlOf } from '../../../core/routes.ts'
-import { listKey, WHOLE_SITE } from '../lists/source-list.ts'
+import { type ListedEndpoint, listKey, WHOLE_SITE } from '../lists/source-list.ts'
 import { answeredOf, type Standing } from '../lists/standing.ts'
 import type { WithSources } from '../source-writer.ts'
 import { givenEndpoints, replacePool } from './replace-lists.ts'
@@ -113,7 +113,7 @@ function listSources(
     const { list, listed } = standing
     const { service, site, source, author, server } = list
     const { listedAt, expiresAt, ...own } = timesOf(standing, offsetMs, timeMs)
-    const present = [...listed, ...answeredOf(standing).map((one) => ({ ...one, heldUntil: one.until + offsetMs }))]
+    const present = [...listed, ...heldOf(standing, offsetMs)]
     if (present.length === 0 || (only.service ?? service) !== service || (only.site ?? site) !== site) return []
     // A source that lists a whole site renews only this entry while its lists stay the same.
     const wholeKey = listKey({ service: WHOLE_SITE, site, source })
@@ -157,6 +157,15 @@ function timesOf(
     expiresAt: hasLapsed ? undefined : expiresAt && expiresAt + shiftMs,
     staleAt: staleAt && staleAt + shiftMs,
   }
+}
+
+/** With the end that the list names, so that all servers show the same, unless this server's is really another. */
+function heldOf(standing: Standing, offsetMs: number): readonly ListedEndpoint[] {
+  const named = new Map(standing.list.endpoints.map(({ address, heldUntil }) => [address, heldUntil]))
+  return answeredOf(standing).map((one) => {
+    const [own, written = 0] = [one.until + offsetMs, named.get(one.address)]
+    return { ...one, heldUntil: Math.abs(own - written) < SKEW_MS ? written : own }
+  })
 }
 
 const SKEW_MS = 10_000
