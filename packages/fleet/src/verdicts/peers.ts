@@ -24,6 +24,8 @@ export interface Peer {
   readonly kind: 'server' | 'agent'
   readonly vantage: string
   readonly name: string
+  /** When its process started, in epoch milliseconds by its clock. */
+  readonly start: number
   /** True if it has written something new within SILENCE_MS. */
   readonly isAlive: boolean
   /** Milliseconds of LivedClock since its last new entry; Infinity if none was seen yet. */
@@ -100,6 +102,7 @@ export class Peers {
         kind: one.kind,
         vantage: one.vantage,
         name: one.name,
+        start: one.start,
         isAlive: ageMs < SILENCE_MS,
         ageMs,
         knownMs: now - one.since,

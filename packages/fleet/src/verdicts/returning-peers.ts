@@ -5,6 +5,8 @@ import { isVoting, type Peer } from './peers.ts'
 interface Presence {
   /** Since when it votes, in milliseconds of LivedClock; undefined while it does not. */
   readonly since: number | undefined
+  /** The `start` of the process that votes. */
+  readonly start?: number
   /** The targets that it saw failing when it returned, by id, each with the time by which it must have seen them rise. */
   readonly outdated: Map<string, number>
   /** Its votes when it last counted, and the targets that they are for. */
@@ -14,8 +16,8 @@ interface Presence {
 }
 
 /**
- * A peer that returns may have been behind a broken link, and calls everything on this side down until it has seen it rise. So
- * the failures that it brings along do not count against somebody's "up" for as long as a rise takes. New failures count at once,
+ * A peer that returns may have been behind a broken link, or have an old disk, and calls endpoints down until it has seen them
+ * rise. So the failures that it brings along do not count against somebody's "up" for as long as a rise takes. New failures count at once,
  * and so do those that it had reported before it left: a peer that pauses again and again would otherwise never be heard.
  */
 export class ReturningPeers {
@@ -27,7 +29,8 @@ export class ReturningPeers {
       const known = this.#presences.get(peer.key)
       if (!isVoting(peer)) return { since: undefined, outdated: new Map(), last: known?.last }
       const last = peer.isBehind ? known?.last : { states: peer.states, targets }
-      if (known?.since !== undefined && !(known.isBehind && !peer.isBehind)) return { ...known, last }
+      const hasRestarted = known?.start !== peer.start
+      if (known?.since !== undefined && !hasRestarted && !(known.isBehind && !peer.isBehind)) return { ...known, last }
       const reported = new Set(
         known?.last?.targets.flatMap(({ id }, i) => (known.last!.states[i] === TargetState.down ? id : [])),
       )
@@ -38,7 +41,7 @@ export class ReturningPeers {
       const rises = failed.map(
         ({ id, check }) => [id, now + (check.rise + 1) * check.intervalMs + check.timeoutMs] as const,
       )
-      return { since: known?.since ?? now, outdated: new Map(rises), isBehind: peer.isBehind, last }
+      return { since: known?.since ?? now, start: peer.start, outdated: new Map(rises), isBehind: peer.isBehind, last }
     }
     this.#presences = new Map(peers.map((peer) => [peer.key, presenceOf(peer)]))
   }

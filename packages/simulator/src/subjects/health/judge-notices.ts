@@ -57,12 +57,11 @@ export class NoticeJudge {
       return states.some(isSo) ? undefined : 'its network says otherwise'
     }
     if (kind === 'endpoints_unconfirmed') return undefined
-    // The rule: "a server that starts meanwhile has only what its resolver says, and may report the site down for that service".
+    // The rule: a server whose resolver is wrong about an alias "may report the site down for that service".
     const isMisled = states.some((state) => state.has('misled', from.name) || state.has('unresolved', from.name))
     const hasAlias = ({ service }: { service: string }): boolean =>
       JSON.stringify(this.#services[service] ?? '').includes('"alias"')
-    const hasRestarted = world.server(from.name).process!.startedAt > 0
-    if (isMisled && hasRestarted && incident.services.some(hasAlias)) return undefined
+    if (isMisled && incident.services.some(hasAlias)) return undefined
     if (notice.status === 'down') {
       const addresses = this.#addresses.filter((address) => siteOf(world.layout, address) === subject)
       const places = placesOf(members)

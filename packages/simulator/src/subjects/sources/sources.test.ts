@@ -101,6 +101,17 @@ describe('lists', () => {
     expect(breach).toBeUndefined()
   })
 
+  test('a backup from a time when an endpoint was dead does not take it away', async () => {
+    const breach = await breachOf(75, (history, fail) => {
+      const machines = new Machines(history, { site: 'ams', isChecked: true })
+      for (const host of [0, 1]) machines.register(5000, host, 'ns1')
+      fail({ kind: 'sick', at: machines.pool.living[0] }, 15_000, 15_000)
+      history.steps.push({ atMs: 28_000, text: 'all is backed up', run: (world) => world.backUp() })
+      fail({ kind: 'restored', at: 'ns2' }, 55_000, 3000)
+    })
+    expect(breach).toBeUndefined()
+  })
+
   test('a backup that is 32 days old does not bring a removed endpoint back', async () => {
     const breach = await breachOf(70, (history, fail) => {
       const machines = new Machines(history, { site: 'ams' })

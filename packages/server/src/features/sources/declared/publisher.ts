@@ -107,7 +107,8 @@ export class Publisher {
     this.#report(problem, new Map([[id, own], ...others]), own.lagMs)
     if (now < (this.#refusal?.until ?? now)) return
     const change = this.#change
-    this.#change = undefined
+    // A change that waits for the other servers is still a change.
+    if (decision !== undefined || own.endpoints.length > 0 || own.digest === listed.digest) this.#change = undefined
     if (decision === undefined || 'problem' in decision) return
     const effect = await this.#write(decision)
     this.#refusal = 'problem' in effect ? { problem: effect.problem, until: now + RETRY_MS } : undefined
