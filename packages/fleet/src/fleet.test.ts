@@ -341,6 +341,13 @@ describe('servers that share a store', () => {
     expect(two.verdicts()).toBe('up up')
   })
 
+  test('a server that is cut off claims of no site that it could be lost', async () => {
+    const [one] = await meet({ sites: ['ams', 'ord'] })
+    one.isCut = true
+    const losses = predictLosses(one.fleet, { vantage: 'ams', name: 'ams' })
+    expect(losses.map(({ unknown }) => unknown)).toEqual(Array(2).fill('this server is cut off: ask another one'))
+  })
+
   test('servers that share a store do not claim that it could be lost while one of them confirms no healthy endpoint', async () => {
     const [one, two] = await meet({ sites: ['ams', 'ord'] })
     expect(predictLossOfStores(one.fleet)).toEqual([])

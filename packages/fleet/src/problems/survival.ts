@@ -33,7 +33,9 @@ export function predictLosses(fleet: Fleet, self: Standing): readonly SiteLoss[]
       ...findMissing(fleet, groups, site),
       ...(isServed || unplaced.length > 0 ? [] : ['no other site has a name server']),
     ]
-    if (isServed || missing.length > 0) return { site: name, missing }
+    if (missing.length > 0) return { site: name, missing }
+    if (fleet.prober.isCut) return { site: name, missing, unknown: 'this server is cut off: ask another one' }
+    if (isServed) return { site: name, missing }
     const unknown =
       servers.length === 1
         ? 'there is no other name server'
