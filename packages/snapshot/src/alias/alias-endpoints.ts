@@ -124,7 +124,14 @@ export class AliasEndpoints {
         if (verdicts.includes(Verdict.up)) return present[family]
         const isNew = verdicts.includes(Verdict.unknown)
         const old = this.#served.get(id) ?? []
-        const kept = old.filter(({ endpoint }) => endpoint.kind === family && verdictOf(endpoint.id) === Verdict.up)
+        const named = new Set(present[family].map(printAddress))
+        // A last resort that nobody can check for a while would not come back.
+        const isGood = (verdict: Verdict): boolean =>
+          verdict === Verdict.up || (before.has(id) && verdict !== Verdict.down)
+        const kept = old.filter(
+          ({ endpoint }) =>
+            endpoint.kind === family && isGood(verdictOf(endpoint.id)) && !named.has(printAddress(endpoint.target)),
+        )
         if (kept.length === 0 || !(isNew || isNeeded())) return present[family]
         if (!isNew || before.has(id)) lastResorts.set(id, since)
         this.isWaiting = true
