@@ -38,6 +38,8 @@ export function startSources(server: Server, { registry, journal }: RestoredSour
   metrics.add(SOURCE_METRICS, withSources)
   registry.followLists((changes) => {
     for (const change of changes) logListChange(log, change)
+    // After a loss of power, a server that reaches no store would answer what it had seen removed.
+    if (changes.some(({ before, after }) => before !== after)) void journal.flush()
   })
   host.clock.every(POLL_MS, async () => {
     fleet.problems.setAll(findSourceProblems(withSources))

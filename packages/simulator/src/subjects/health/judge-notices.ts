@@ -63,7 +63,8 @@ export class NoticeJudge {
       JSON.stringify(this.#services[service] ?? '').includes('"alias"')
     if (isMisled && incident.services.some(hasAlias)) return undefined
     if (notice.status === 'down') {
-      const addresses = this.#addresses.filter((address) => siteOf(world.layout, address) === subject)
+      const sick = world.network.episodes.flatMap(({ fault }) => (fault.kind === 'sick' ? fault.at : []))
+      const addresses = [...this.#addresses, ...sick].filter((address) => siteOf(world.layout, address) === subject)
       const places = placesOf(members)
       const failing = places.filter((place) =>
         sees(

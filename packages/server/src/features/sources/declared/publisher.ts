@@ -35,6 +35,9 @@ export class Publisher {
   readonly #origin: string
   #own: OwnReading | undefined
   #problem: string | undefined
+  #isReadElsewhere = true
+  /** Another server has read the list against the first reading here. That holds also while the other one is away. */
+  #isOverruled = false
   #part: readonly GivenEndpoint[] = []
   /** Whether the reading has changed, or has come back after a failure, since the last list from here. */
   #change: 'changed' | 'recovered' | undefined
@@ -94,9 +97,9 @@ export class Publisher {
     if (own === undefined || this.#problem !== undefined) {
       if (known !== undefined && others.size === 0) await this.#addPart()
       // Not every server needs to have the file, or to know the name.
-      const isReadElsewhere = others.size > 0 || known === undefined
+      if (known !== undefined) this.#isReadElsewhere = others.size > 0
       if (this.#problem !== undefined)
-        failures.set(this.#declared, this.#problem, { isSpare: own === undefined && isReadElsewhere })
+        failures.set(this.#declared, this.#problem, { isSpare: own === undefined && this.#isReadElsewhere })
       return
     }
     if (known === undefined) return
@@ -168,7 +171,9 @@ export class Publisher {
     }
     if (this.#declared.kind === 'srv') return version()
     const has = new Set(endpoints.map(({ address }) => address))
-    if (own.isFirst && isStillRead && listed.endpoints.some(({ address }) => !has.has(address))) return undefined
+    if (own.isFirst && isStillRead && listed.endpoints.some(({ address }) => !has.has(address)))
+      this.#isOverruled = true
+    if (own.isFirst && this.#isOverruled) return undefined
     const wallMs = this.#server.host.clock.wallMs()
     if (listAt === undefined) return this.#change === 'changed' || isOwn || leftMs <= 0 ? version() : undefined
     if (own.contentAt! > listAt) return version()
