@@ -1,4 +1,5 @@
 import type { IncidentBody, StatusBody } from '@windrose/api'
+import { SILENCE_MS } from '@windrose/health'
 import type { History } from '../../history.ts'
 import type { FaultKind } from '../../world/faults.ts'
 import { type Layout, type Member, OUTSIDE, siteOf } from '../../world/layout.ts'
@@ -172,12 +173,12 @@ function findNeedless(
     return 'the fault is repaired'
   const last = before.at(-1)
   if (last?.status !== notice.status || last.incident.services.length < incident.services.length) return undefined
-  // The rule: "Servers without a store in common may each send one."
+  // The rule: "Servers without a store in common may each send one." They need a moment to hear each other again.
   const sharesStore = (state: Network): boolean =>
     world.layout.stores.some(
       (store) => !state.has('frozen', store.name) && [from, last.from].every((one) => state.reachesStore(one, store)),
     )
-  return last.from === from || world.network.statesSince(last.at).every(sharesStore)
+  return last.from === from || world.network.statesSince(last.at - SILENCE_MS).every(sharesStore)
     ? `${last.from.name} has sent that before`
     : undefined
 }

@@ -59,6 +59,10 @@ export class InstructionJudge {
     for (const server of world.servers) {
       // "A wrong clock acts on its own server while it is wrong."
       if (expected.why !== 'cleared' && recent.some(({ at }) => at === server.name)) continue
+      // "A server that starts goes by the saved times until it hears the others."
+      const isStarting = now - (server.process?.startedAt ?? 0) < SETTLE_MS / 2
+      if (expected.why !== 'cleared' && isStarting && world.network.episodes.some(({ fault }) => isClock(fault)))
+        continue
       if (!isConnected && hasOldDisk(world, server)) continue
       const found = await isInForce(world, server)
       if (found === expected.isInForce) followers++

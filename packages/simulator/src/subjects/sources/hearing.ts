@@ -1,5 +1,6 @@
 import type { ServerMachine } from '../../host/server-machine.ts'
 import type { FaultKind } from '../../world/faults.ts'
+import { OUTSIDE } from '../../world/layout.ts'
 import type { World } from '../../world/world.ts'
 
 /** A moment of a history, as the judges of sources see it. */
@@ -24,6 +25,8 @@ export class Hearing {
   silentSince: number = Number.POSITIVE_INFINITY
   /** Whether all servers have heard each other since one last lost what it had learnt. */
   isAcquainted = false
+  /** When a server last could not reach the Internet, so that it may take itself for cut off. */
+  cutAt: number = Number.NEGATIVE_INFINITY
   readonly #sureSince = new Map<string, number>()
   readonly #possibleAt = new Map<string, number>()
 
@@ -59,6 +62,7 @@ export class Hearing {
       Math.max(0, ...servers.flatMap((other) => (other === one ? [] : this.possibleAt(one, other))))
     const earliest = Math.min(...servers.map(heardAt))
     this.silentSince = earliest < now ? earliest : Number.POSITIVE_INFINITY
+    if (servers.some(({ member }) => !network.reaches(member, OUTSIDE))) this.cutAt = now
     this.forgetful = servers.filter((server) => isForgetting(world, server))
     if (this.forgetful.length > 0) this.forgotAt = now
     this.isAcquainted = this.forgetful.length === 0 && (this.isAcquainted || now - this.wholeSince >= REJOIN_MS)

@@ -88,7 +88,7 @@ export class Lease {
     if (now < dueAt(renewedAt + SPREAD_MS)) {
       this.#ended.clear()
       this.#endedAfterMs = Number.POSITIVE_INFINITY
-    } else if (now >= dueAt(hearing.wholeSince + REJOIN_MS)) {
+    } else if (now >= dueAt(Math.max(hearing.wholeSince, hearing.cutAt + CONTROL_MS) + REJOIN_MS)) {
       for (const { process } of world.servers) this.#ended.add(process)
       this.#endedAfterMs = Math.min(this.#endedAfterMs, world.network.skippedMs)
     }
@@ -97,6 +97,8 @@ export class Lease {
   }
 }
 
+/** A server that is cut off asks its control servers so often. */
+const CONTROL_MS = 10_000
 const LATE_MS = 3 * BEAT_MS
 /** The time between two moments at which judges look. */
 const MARGIN_MS = 500
