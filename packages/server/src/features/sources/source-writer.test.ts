@@ -344,3 +344,15 @@ test.each([
   await clock.advance(3000)
   expect(served()).toEqual(left)
 })
+
+test('while the server is not sure to hear all others, an overdue endpoint outlasts a short failure, and not a long one', async () => {
+  jest.spyOn(server.fleet, 'hasHeard', 'get').mockReturnValue(false)
+  await list({ web: [1, 2] }, { forMs: 10_000 })
+  await report([1, 2], Verdict.up)
+  await clock.advance(20_000)
+  await report([1, 2], Verdict.down)
+  await report([1], Verdict.up)
+  expect(served()).toEqual(['web 1', 'web 2'])
+  await clock.advance(301_000)
+  expect(served()).toEqual(['web 1'])
+})

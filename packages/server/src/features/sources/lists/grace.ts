@@ -1,5 +1,5 @@
 import { type ListedEndpoint, SOURCE_LIMITS, type SourceList, timeAfter } from './source-list.ts'
-import { answeredOf, type HeldEndpoint, type Sight, type Standing } from './standing.ts'
+import { answeredOf, FAILING_MS, type HeldEndpoint, type Sight, type Standing } from './standing.ts'
 
 /*
  * Where grace periods begin and end. The server that takes a list may know less than the others, so each server holds what it sees
@@ -87,6 +87,3 @@ function review(one: HeldEndpoint, { list, listed }: Standing, sight: Sight): He
   if (failedAt === undefined) return { ...one, isNeeded: true, failedAt: sight.now }
   return sight.now - failedAt < FAILING_MS ? one : undefined
 }
-
-/** A last resort that does not pass its check for so long is gone. A short failure must not end it: nothing would bring it back. */
-export const FAILING_MS = 300_000

@@ -1,6 +1,6 @@
 import { findOverflow } from '@windrose/system'
 import { DAY_MS, SOURCE_LIMITS, type SourceList, timeAfter } from './source-list.ts'
-import { answeredOf, type HeldEndpoint, type Sight, type Standing } from './standing.ts'
+import { answeredOf, FAILING_MS, type HeldEndpoint, type Sight, type Standing } from './standing.ts'
 
 /*
  * Where leases end. A lease is a duration, which each server counts from the moment when it sees it. It ends only when all servers
@@ -37,13 +37,15 @@ export function overdueAt({ list, seenAt, endsAt = Number.POSITIVE_INFINITY }: S
 
 /** `heardAt`: all servers have been heard since then. */
 export function reviewLease(standing: Standing, heardAt: number, sight: Sight): Standing {
-  const { list, listed, endsAt } = standing
+  const { list, listed, endsAt, failedAt } = standing
   const overdue = overdueAt(standing)
   if (overdue > sight.now) return standing
   if (endsAt! <= heardAt || overdue + OVERDUE_MS <= sight.now) return lapse(standing, sight)
   // Machines that are gone would pile up, until the pool is skipped as mostly dead.
   const living = listed.filter(({ address }) => !sight.isDown(list, address))
-  return living.length === listed.length ? standing : { ...standing, listed: living }
+  if (living.length === listed.length) return failedAt === undefined ? standing : { ...standing, failedAt: undefined }
+  if (failedAt === undefined) return { ...standing, failedAt: sight.now }
+  return sight.now - failedAt < FAILING_MS ? standing : { ...standing, listed: living, failedAt: undefined }
 }
 
 /** Ends a lease. Its endpoints that pass a check are kept as a last resort, and grace periods run on. */

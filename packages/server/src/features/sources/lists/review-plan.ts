@@ -1,6 +1,5 @@
-import { FAILING_MS } from './grace.ts'
 import { OVERDUE_MS, overdueAt } from './leases.ts'
-import type { Standing } from './standing.ts'
+import { FAILING_MS, type Standing } from './standing.ts'
 
 /** When the standings must next be reviewed. A review reads all lists, and a lease may stay overdue for a day. */
 export class ReviewPlan {
@@ -22,7 +21,13 @@ export class ReviewPlan {
   add(standing: Standing, now: number): void {
     const { endsAt = Number.POSITIVE_INFINITY, held } = standing
     const overdue = overdueAt(standing)
-    for (const time of [overdue, endsAt, overdue + OVERDUE_MS]) this.#note(time, now)
+    for (const time of [
+      overdue,
+      endsAt,
+      overdue + OVERDUE_MS,
+      (standing.failedAt ?? Number.POSITIVE_INFINITY) + FAILING_MS,
+    ])
+      this.#note(time, now)
     for (const { until, failedAt = Number.POSITIVE_INFINITY } of held)
       for (const time of [until, failedAt + FAILING_MS]) this.#note(time, now)
     if (endsAt <= now) this.#awaited = Math.min(this.#awaited, endsAt)

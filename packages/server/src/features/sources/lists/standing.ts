@@ -13,6 +13,8 @@ export interface Standing extends SeenList {
   readonly listed: readonly ListedEndpoint[]
   /** The end of the lease, while one runs. */
   readonly endsAt?: number | undefined
+  /** While its lease is overdue: since when some of `listed` are down. */
+  readonly failedAt?: number | undefined
   readonly held: readonly HeldEndpoint[]
 }
 
@@ -76,3 +78,6 @@ export function endpointsOf(standing: Standing, known: readonly AddedEndpoint[])
     ? known
     : endpoints
 }
+
+/** An endpoint without a lease is gone when it has failed for so long. A short failure must not end it: nothing would bring it back. */
+export const FAILING_MS = 300_000
