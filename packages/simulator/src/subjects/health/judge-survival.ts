@@ -27,6 +27,8 @@ export function addLoss(history: History, asked: string, lost: string): void {
       const keepsStore = left.some((store) =>
         world.layout.servers.every((one) => one.site === lost || world.network.reachesStore(one, store)),
       )
+      // The rule: "a server follows the majority of the places that it hears. If these are wrong, so is its answer."
+      if (world.network.faults.some(({ kind }) => kind === 'flatterer')) return
       if (!isSurvived(lost) || !(keepsStore || isSurvived(ALL_STORES))) return
       const clients = Object.keys(history.settings.zone.steer).flatMap((label) =>
         world.layout.sites.map((site) => ({ label, site })),

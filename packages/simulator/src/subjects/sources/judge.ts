@@ -24,6 +24,8 @@ export function addJudge({ judges }: History, pool: Pool, ownerOf: (checks: Chec
       // S5 lets a wrong clock act on its own server while it is wrong. A starved server does everything late.
       if (hasHad(world, 'clock', name, RECOVERY_MS) || hasHad(world, 'starved', name, RECOVERY_MS)) {
         watches.delete(process)
+        // Owners remember what a server has had to list.
+        for (const address of [...pool.living, ...pool.dead]) owner.claim(moment, server, address)
         continue
       }
       const answer = ask(world, server, pool.name)

@@ -66,7 +66,7 @@ export class Lease {
       this.#unbroken = this.#unbroken.filter(({ knownAt }) => knownAt.size > 0)
       this.#paidUntil = (this.#unbroken.at(-1)?.sentAt ?? Number.NEGATIVE_INFINITY) + this.#lengthMs
     }
-    // Rule: while a server that the others know is not heard, an overdue endpoint stays unless its check says down.
+    // Rule: while a server that the others know is not heard, an overdue endpoint stays unless it is down for five minutes.
     const { silentSince, forgotAt, isAcquainted } = hearing
     const isSpared =
       isAcquainted &&

@@ -144,6 +144,8 @@ export class SrvName {
       return 'listed'
     }
     listed.delete(address)
+    // A server that was just heard still counts with the last reading that has arrived.
+    if (possible.some((one) => !sure.includes(one))) return undefined
     const votes = ever(has(address))
     if (votes === 0) return always((reading) => reading !== undefined) > 0 ? 'dropped' : undefined
     return votes < always(lacks(address)) && this.#addresses.some(wins) ? 'dropped' : undefined
