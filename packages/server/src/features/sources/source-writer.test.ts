@@ -356,3 +356,20 @@ test('while the server is not sure to hear all others, an overdue endpoint outla
   await clock.advance(301_000)
   expect(served()).toEqual(['web 1'])
 })
+
+test('a list that was written before a refusal and arrives after it does not end the failure, but the next one does', async () => {
+  const named = { service: 'plain', site: 'fra', source: 'asg' }
+  const earlier = clock.wallMs() - 5000
+  server.sources.failures.set(named, 'garbage', { author: 'me' })
+  for (const [at, failures] of [
+    [earlier, 1],
+    [earlier + 1, 0],
+  ]) {
+    await clock.advance(1000)
+    server.sources.registry.merge(
+      [{ ...named, endpoints: endpointsOf([1]), at, server: 'a/b', author: '' }],
+      'received',
+    )
+    expect(server.sources.failures.all.size).toBe(failures)
+  }
+})
