@@ -27,7 +27,7 @@ export interface Clearing {
 export interface GrowingSet<T extends Instruction> {
   readonly made: ReadonlyMap<string, T>
   readonly cleared: ReadonlyMap<string, Clearing>
-  /** Instructions that were cleared, and of which only the ids are left: see `foldCleared`. */
+  /** The ids of cleared instructions whose content is gone: see `foldCleared`. */
   readonly gone?: IdRanges
 }
 

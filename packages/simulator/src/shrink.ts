@@ -13,7 +13,7 @@ export function withSteps(history: History, kept: readonly number[]): History {
   return { ...history, steps: history.steps.filter((_, i) => kept.includes(i)) }
 }
 
-/** Leaves out steps while the same promise breaks, until none can go. `draw` gives the whole history anew. */
+/** Removes every step that the failure does not need. `draw` returns a fresh copy of the whole history. */
 export async function shrink(draw: () => History, breach: Breach): Promise<Failure> {
   let failure: Failure = { kept: draw().steps.flatMap(({ atMs }, i) => (atMs <= breach.at ? i : [])), breach }
   for (let size = Math.ceil(failure.kept.length / 2); size > 0; ) {

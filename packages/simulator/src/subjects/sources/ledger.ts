@@ -72,7 +72,7 @@ export class Ledger {
     }
   }
 
-  /** The writes of which one is in force at a server. Empty if it may know none. */
+  /** The writes that may be in force at a server. Empty if it may not know any. */
   candidates(server: ServerMachine): readonly Write[] {
     const known = this.writes.filter(({ knownAt }) => knownAt.has(server)).slice(-LATEST)
     return known.length === 0 ? [] : this.writes.filter((write) => !known.some((later) => replaces(later, write)))

@@ -18,7 +18,7 @@ import {
 export interface Edit {
   /** The addresses that it adds or removes by name, also if that changes nothing on this server. */
   readonly named: readonly string[]
-  /** The families of which it first removes all addresses. */
+  /** The address families whose RRset it deletes. */
   readonly cleared: readonly (0 | 1)[]
 }
 
