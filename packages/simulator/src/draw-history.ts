@@ -17,24 +17,39 @@ export function drawHistory(seed: number, only?: readonly string[]): History {
   const alone = drawn.find(({ isAlone }) => isAlone)
   const subjects = drawn.filter((subject) => alone === undefined || subject === alone || subject.share === 1)
   for (const subject of subjects) subject.add(history, draw.fork(subject.name))
+  const addFaults = draw.chance(0.5) ? addFaultsInTurn : addFaultsAtOnce
   addFaults(history, subjects, draw.fork('faults'))
+  history.steps.push({
+    atMs: draw.between(WARM_MS / 2, WARM_MS + history.busyMs / 2),
+    text: 'all is backed up',
+    run: (world) => world.backUp(),
+  })
   history.steps.sort((one, other) => one.atMs - other.atMs)
   return history
 }
 
-function addFaults(history: History, subjects: readonly Subject[], draw: Draw): void {
+/** Most promises are strictest under one fault at a time, and once it has lasted for a while. */
+function addFaultsInTurn(
+  { layout, addresses, steps, busyMs }: History,
+  subjects: readonly Subject[],
+  draw: Draw,
+): void {
+  for (let atMs = WARM_MS + draw.between(0, 10_000); atMs < WARM_MS + busyMs - 20_000; atMs += TURN_MS) {
+    const fault = drawFault(draw, draw.pick(draw.pick(subjects).fears), layout, addresses)
+    steps.push(faultStep(fault, atMs, draw.between(28_000, 38_000)))
+  }
+}
+
+const TURN_MS = 70_000
+
+function addFaultsAtOnce(history: History, subjects: readonly Subject[], draw: Draw): void {
   const { layout, addresses, steps, busyMs } = history
   const drawKind = (): FaultKind => draw.pick(draw.chance(0.7) ? draw.pick(subjects).fears : COMMON_FAULTS)
   const kinds = Array.from({ length: draw.between(1, 4) }, drawKind)
-  for (let left = draw.pick([1, 1, 2, 2, 3, 3, 4, 6]); left > 0; left--) {
+  for (let left = draw.pick([2, 2, 3, 3, 4, 6]); left > 0; left--) {
     const atMs = WARM_MS + draw.between(0, busyMs - 1000)
     const forMs = Math.min(draw.pick([1, 3, 10, 20, 40, 40, 70, 120]) * 1000, WARM_MS + busyMs - atMs)
     const fault = drawFault(draw, draw.pick(kinds), layout, addresses)
     steps.push(faultStep(fault, atMs, draw.chance(0.15) ? undefined : forMs))
   }
-  steps.push({
-    atMs: draw.between(WARM_MS / 2, WARM_MS + busyMs / 2),
-    text: 'all is backed up',
-    run: (world) => world.backUp(),
-  })
 }

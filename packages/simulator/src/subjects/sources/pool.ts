@@ -77,7 +77,7 @@ export function addPool(
 const FIRST_SUBNET = 100
 
 export function drawPoolOptions({ layout }: History, draw: Draw): PoolOptions {
-  const [isChecked, isNested, hasFixed] = [draw.chance(0.55), draw.chance(0.2), draw.chance(0.25)]
+  const [isChecked, isNested, hasFixed] = [draw.chance(0.7), draw.chance(0.2), draw.chance(0.2)]
   return { site: draw.pick(layout.sites), isChecked, isNested, hasFixed }
 }
 
@@ -87,7 +87,7 @@ export function drawList({ living, dead }: Pool, before: readonly string[], draw
   const grown = [...before, ...draw.some(others, draw.between(1, 3))]
   if (before.length === 0) return grown.sort()
   return [
-    ...draw.pick([grown, grown, draw.some(before, before.length - 1), before.slice(0, 1), [], others, dead]),
+    ...draw.pick([grown, grown, draw.some(before, before.length - 1), before.slice(0, 1), [], others, dead, dead]),
   ].sort()
 }
 
