@@ -61,6 +61,12 @@ export function remember(
   return { ...turned, falls, fellAt: now, flapsUntil: now + flapsForMs }
 }
 
+/** For a server that finds itself cut off: the missing votes and failed probes of the last moments were its own fault. */
+export function withoutDoubts(memory: EndpointMemory, now: number): EndpointMemory {
+  const staleAt = isStale(memory, now) ? memory.staleAt : NO_MEMORY.staleAt
+  return staleAt === memory.staleAt && !memory.isRecalled ? memory : { ...memory, staleAt, isRecalled: false }
+}
+
 export function isStale({ staleAt }: EndpointMemory, now: number): boolean {
   return now >= staleAt
 }

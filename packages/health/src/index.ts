@@ -51,6 +51,7 @@ export {
   returnedAt,
   type SavedMemory,
   saveMemory,
+  withoutDoubts,
 } from './endpoint-memory.ts'
 export {
   type Clearing,

@@ -14,6 +14,7 @@ import {
   saveMemory,
   type TargetIds,
   TargetState,
+  withoutDoubts,
 } from '@windrose/health'
 import type { HealthTable, Verdict } from '@windrose/steering'
 import { maxOf, minOf } from '@windrose/system'
@@ -254,10 +255,9 @@ export class Verdicts {
     endpointIndex: EndpointIndex,
     { states, seenUp, isCut, isBlind, isStarting, now }: Situation,
   ): readonly EndpointMemory[] {
-    const memories = this.#recall(endpoint.id, endpointIndex)
-    // A server that is cut off and sees nothing learns nothing, not even that votes are missing.
-    if (isCut && isBlind) return memories
-    return memories.map((memory, view) => {
+    const learn = (memory: EndpointMemory, view: number): EndpointMemory => {
+      // A server that is cut off and sees nothing learns nothing, not even that votes are missing.
+      if (isCut && isBlind) return withoutDoubts(memory, now)
       const state = stateOn(endpoint, states[view]!)
       if (isCut && state !== TargetState.none) return memory
       // Peers whose beats have not arrived yet may outvote the first ones.
@@ -266,7 +266,10 @@ export class Verdicts {
         memory.verdict !== TargetState.none &&
         isUpState(state) !== isUpState(memory.verdict)
       if (isStarting && isChange && isUpState(stateOn(endpoint, seenUp))) return memory
-      const learnt = remember(memory, state, now, () => this.#staleAt(endpoint, endpointIndex, now))
+      return remember(memory, state, now, () => this.#staleAt(endpoint, endpointIndex, now))
+    }
+    return this.#recall(endpoint.id, endpointIndex).map((memory, view) => {
+      const learnt = learn(memory, view)
       if (learnt === memory) return memory
       const name = view === 0 ? GLOBAL : endpointIndex.table.health.vantages[view - 1]!
       const known = this.#memories.get(name) ?? new Map<string, EndpointMemory>()
