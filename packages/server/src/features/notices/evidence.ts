@@ -12,16 +12,18 @@ export interface Evidence {
   readonly isDisputed: boolean
 }
 
-/** Returns the best evidence; undefined if no endpoint of the incident is down now, as when it flaps or is unknown. */
+/** Returns the best evidence; undefined if no place sees an endpoint of the incident down now, as when it flaps or is unknown. */
 export function findEvidence(fleet: Fleet, incident: Incident): Evidence | undefined {
   const { endpointIndex, votes, verdicts } = fleet
   const down = endpointsOf(fleet, incident).filter(({ id }) => verdicts.memoryOf(id).verdict === TargetState.down)
-  // After a start, a verdict may still be this server's own, although the votes are up.
-  const isOutvoted = ({ index }: { index: number }): boolean => {
+  // A verdict outlasts its votes: after a start or a cut, or when its only witness is lost. Pushes are no votes.
+  const isUnfounded = ({ index }: { index: number }): boolean => {
     const { counting } = endpointIndex.endpoints[index]!
-    return counting.length > 0 && counting.every((position) => isUpState(votes.global[position]!))
+    const isSpared = (position: number): boolean =>
+      endpointIndex.targets[position]!.check.type !== 'push' && votes.global[position] !== TargetState.down
+    return counting.length > 0 && counting.every(isSpared)
   }
-  if (down.every(isOutvoted)) return undefined
+  if (down.every(isUnfounded)) return undefined
   const places = [...votes.vantages]
   const known = countKnownPlaces(fleet)
   let best: Evidence = { seenFrom: [], isDisputed: false }

@@ -124,6 +124,8 @@ export class NoticeJudge {
 const EVERY_MS = 2000
 /** Each server waits so long for the one before it. */
 const RANK_MS = 30_000
+/** The way to the receiver and back, and a write to the disk. */
+const RESPONSE_MS = 500
 const PAGED_MS = 42_000
 const WANTED: Partial<Record<FaultKind, Notice['kind']>> = {
   burn: 'site_down',
@@ -173,6 +175,9 @@ function findNeedless(
     return 'the fault is repaired'
   const last = before.at(-1)
   if (last?.status !== notice.status || last.incident.services.length < incident.services.length) return undefined
+  // The rule: "a server that dies before it has the receiver's response sends it again".
+  const { startedAt } = world.server(last.from.name).process!
+  if (startedAt >= last.at && startedAt < last.at + RESPONSE_MS) return undefined
   // The rule: "Servers without a store in common may each send one." They need a moment to hear each other again.
   const sharesStore = (state: Network): boolean =>
     world.layout.stores.some(

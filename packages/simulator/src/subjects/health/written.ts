@@ -23,6 +23,16 @@ export const WRITTEN: Readonly<Record<string, () => History>> = {
   'the link between two sites returns': written(TWO, LINK),
   'two sites doubt each other': written(layoutOf(['ams', 'ord'], { stores: ['cloud'] }), LINK),
   'the uplink of a server fails': written(THREE, lasting({ kind: 'uplink', at: 'ns1' })),
+  'a server restarts while its uplink is away': written(
+    TWO,
+    lasting({ kind: 'uplink', at: 'ns1' }),
+    restartAllStep(MIDDLE_MS),
+  ),
+  'a server returns with a verdict that nobody votes for any more': written(
+    TWO,
+    faultStep({ kind: 'isolated', at: 'ams' }, WARM_MS, 20_000),
+    faultStep({ kind: 'uplink', at: 'ns2' }, WARM_MS + 1400, 60_000),
+  ),
   'a minority holds pools': written(THREE, lasting({ kind: 'isolated', at: 'sin' })),
   'one of two sites burns and is held': written(TWO, BURN),
   'a server is killed just after a verdict': written(TWO, BURN, crashStep('ns2', WARM_MS + 10_000)),
