@@ -68,6 +68,19 @@ describe('a process that finds an entry under its name that it did not write', (
     expect(b.entryOf(AMS)?.parts.get('checks')?.body).toEqual({ list: 'one' })
   })
 
+  test('takes a dead process for no rival when its last entry is copied over an older one', async () => {
+    const put = (beat) => {
+      const entry = { format: 1, life: 1, beat, start: 1, parts: {}, body: {} }
+      for (const memory of world.memories) memory.values.set(AMS, Buffer.from(JSON.stringify(entry)))
+    }
+    put(5)
+    const a = start('a')
+    await world.beats(1, a)
+    put(50)
+    await world.beats(7, a)
+    expect(a.problems).toEqual([])
+  })
+
   test('writes its parts again to a store that was restored from a backup', async () => {
     const [a, b] = [start('a'), world.start(ORD)]
     a.replicator.publishPart('checks', { list: 'old' })

@@ -36,8 +36,8 @@ export class OwnEntry {
   #incarnation: number
   #beat = 0
   #hasName = false
-  /** Another process that wrote under this name, and when it was seen. `isAlive`: it wrote more than once. */
-  #other: (Version & { readonly at: number; readonly isAlive: boolean }) | undefined
+  /** Another process that wrote under this name, and when it was seen. `writes`: how often its entry has grown. */
+  #other: (Version & { readonly at: number; readonly writes: number }) | undefined
 
   constructor(key: string, start: number, startBefore: number | undefined, signer: EntrySigner) {
     this.#key = key
@@ -57,13 +57,14 @@ export class OwnEntry {
   /** Takes the name if no other process writes under it. Call it after `poll`. */
   claimName(now: number): boolean {
     const other = this.#other
-    this.#hasName ||= other === undefined || now - other.at >= (other.isAlive ? SILENCE_MS : FIRST_WAIT_MS)
+    this.#hasName ||=
+      other === undefined || now - other.at >= (other.writes >= ALIVE_WRITES ? SILENCE_MS : FIRST_WAIT_MS)
     return this.#hasName
   }
 
   /** True while another process uses this name, so that others ignore this process. */
   get isDisplaced(): boolean {
-    return !this.#hasName && this.#other?.isAlive === true
+    return !this.#hasName && (this.#other?.writes ?? 0) >= ALIVE_WRITES
   }
 
   publish(body: object): void {
@@ -114,10 +115,10 @@ export class OwnEntry {
     if (this.#hasName) {
       if (!isAbove || found.start > this.#start) return
       this.#hasName = false
-      this.#other = { ...found, at: now, isAlive: true }
+      this.#other = { ...found, at: now, writes: ALIVE_WRITES }
     } else if (this.#other === undefined || isNewer(found, this.#other)) {
       // A version that is already known was copied by other servers, and does not show that its writer is alive.
-      this.#other = { ...found, at: now, isAlive: grows || this.#other?.isAlive === true }
+      this.#other = { ...found, at: now, writes: (this.#other?.writes ?? 0) + Number(grows) }
     }
   }
 
@@ -166,4 +167,6 @@ export class OwnEntry {
 
 /** A living writer is seen to write within this time. */
 const FIRST_WAIT_MS = 2 * BEAT_MS
+/** The entry of a dead process grows once, when other servers copy its last one into a store that came back old. */
+const ALIVE_WRITES = 2
 const PARTS_MS = 3_600_000
