@@ -1,11 +1,12 @@
+import type { Draw } from '../../draw.ts'
 import { faultStep, type History, type Subject, WARM_MS } from '../../history.ts'
-import type { Fault } from '../../world/faults.ts'
 import { AnswerJudge } from './judge-answers.ts'
 import { judgeHolds } from './judge-holds.ts'
 import { NoticeJudge } from './judge-notices.ts'
 import { ALL_STORES, addLoss } from './judge-survival.ts'
 import { addApp, addHeld, addLeased, addWeb, type Steered } from './services.ts'
 import { crashStep, registerStep, restartAllStep } from './steps.ts'
+import { membersOf, placesOf } from './truth.ts'
 
 /** Verdicts, manual failback, "survives the loss of" and notices. It uses subnet 0 of each site. */
 export const HEALTH: Subject = {
@@ -24,17 +25,22 @@ export const HEALTH: Subject = {
       steps.push(registerStep(addLeased(history, draw.pick(layout.sites)), draw.between(4000, 8000)))
     if (draw.chance(0.1)) steps.push(restartAllStep(sometime()))
     if (draw.chance(0.2)) steps.push(crashStep(server(), sometime()))
-    if (draw.chance(0.1)) {
-      const conditions: Fault[] = [
-        { kind: 'private', at: draw.pick(layout.sites) },
-        { kind: 'deaf', at: server() },
-      ]
-      steps.push(faultStep(draw.pick(conditions), 0))
-    }
+    if (draw.chance(0.05)) steps.push(faultStep({ kind: 'deaf', at: server() }, 0))
+    addLastVote(history, draw)
     if (draw.chance(0.35)) addLoss(history, server(), draw.pick([...layout.sites, ALL_STORES]))
     const isReceiverLocal = draw.chance(0.5)
     history.preparations.push(({ outside }) => Object.assign(outside, { isReceiverLocal }))
   },
+}
+
+/** Cases in which one vote decides are rare among random faults, and need calm to be judged. So they come last. */
+function addLastVote(history: History, draw: Draw): void {
+  const { layout, steps, busyMs } = history
+  const at = draw.pick(layout.sites)
+  if (draw.chance(0.15))
+    steps.push(faultStep({ kind: 'private', at }, 0), faultStep({ kind: 'burn', at }, WARM_MS + busyMs))
+  else if (placesOf(membersOf(history)).length === 2 && draw.chance(0.7))
+    steps.push(faultStep({ kind: 'edge', at }, WARM_MS + busyMs))
 }
 
 /** Adds the service `web`, and the judges of health for it and for `more` services. `isHeld` adds one with manual failback. */

@@ -81,7 +81,7 @@ export function votersIn(world: World, { servers, agents }: StatusBody): readonl
   return membersOf(world).filter(({ name }) => (names.length > 0 ? names.includes(name) : name === servers[0]!.name))
 }
 
-export function membersOf({ layout }: World): readonly Member[] {
+export function membersOf({ layout }: Pick<World, 'layout'>): readonly Member[] {
   return [...layout.servers, ...layout.agents]
 }
 

@@ -1,7 +1,7 @@
 import { type Name, Rclass, type Rr, Rtype, readName } from '@windrose/dns'
 import { readAddress } from '@windrose/ip'
 import type { Draw } from '../../draw.ts'
-import type { History } from '../../history.ts'
+import { faultStep, type History } from '../../history.ts'
 import type { ServerMachine } from '../../host/server-machine.ts'
 import type { Member } from '../../world/layout.ts'
 import type { Resolution } from '../../world/outside.ts'
@@ -166,7 +166,9 @@ function recordOf(owner: string, rtype: number, rdata: Uint8Array): Rr {
 export function drawSrvName(history: History, draw: Draw): void {
   const count = draw.between(2, 4)
   const name = new SrvName(history, drawPoolOptions(history, draw), count)
-  name.mislead(draw.pick(['says NXDOMAIN', ...MANNERS]))
+  name.mislead(draw.pick(['says NXDOMAIN', 'gives other addresses', 'gives other addresses', ...MANNERS]))
+  const at = draw.pick(history.layout.servers).name
+  if (draw.chance(0.5)) history.steps.push(faultStep({ kind: 'misled', at }, drawTimes(history, draw, 1)[0]!, 30_000))
   let addresses: readonly string[] = name.pool.living.slice(0, count)
   for (const atMs of drawTimes(history, draw, draw.between(0, 3))) {
     if (draw.chance(0.25)) name.fail(atMs, draw.pick(MANNERS.slice(-2)))
