@@ -1,6 +1,7 @@
 import type { Draw } from '../../draw.ts'
-import { faultStep, type History } from '../../history.ts'
+import { faultStep, type History, WARM_MS } from '../../history.ts'
 import type { ServerMachine } from '../../host/server-machine.ts'
+import type { Fault } from '../../world/faults.ts'
 import { somebodyAt } from '../../world/layout.ts'
 import type { World } from '../../world/world.ts'
 import { addJudge } from './judge.ts'
@@ -109,7 +110,16 @@ export function drawMachines(history: History, draw: Draw): void {
   const habit = draw.pick<Habit>(['at one server', 'at one server', 'at all servers in turn', 'with failover'])
   const server = (): string => draw.pick(history.layout.servers).name
   const count = draw.between(1, 3)
-  for (let host = 0; host < count; host++) machines.register(FIRST_MS + draw.between(0, 3000), host, server(), habit)
+  const homes = Array.from({ length: count }, server)
+  for (const [host, home] of homes.entries()) machines.register(FIRST_MS + draw.between(0, 3000), host, home, habit)
+  // Leases depend most on the server that renews them.
+  const at = homes[0]!
+  const trouble = draw.pick<Fault | undefined>([
+    { kind: 'stopped', at },
+    { kind: 'clock', at, skewMs: -900_000 },
+    undefined,
+  ])
+  if (trouble !== undefined) history.steps.push(faultStep(trouble, WARM_MS, 35_000))
   for (const atMs of drawTimes(history, draw, draw.between(1, 5))) {
     const host = draw.between(0, count - 1)
     const deed = draw.pick(['registers', 'falls silent', 'dies', 'leaves'])

@@ -15,25 +15,25 @@ import { drawUpdates } from './updates.ts'
 /** Machines that register themselves. */
 export const LEASES: Subject = {
   name: 'leases',
-  share: 0.45,
-  fears: ['burn', 'clock', 'clock', 'clock', 'storeless', 'isolated', 'cut', 'killed', 'wiped', 'restored'],
-  add: each(drawMachines, drawMachines),
+  share: 0.35,
+  fears: ['burn', 'clock', 'clock', 'storeless', 'isolated', 'cut', 'killed', 'wiped', 'restored'],
+  add: drawMachines,
 }
 
 /** Whole lists through the API, and DNS UPDATE. */
 export const LISTS: Subject = {
   name: 'lists',
-  share: 0.45,
+  share: 0.35,
   fears: ['storeless', 'storeless', 'isolated', 'management', 'clock', 'killed', 'wiped', 'restored', 'old', 'full'],
-  add: each(drawLists, drawUpdates),
+  add: (history, draw) => draw.pick([drawLists, drawUpdates])(history, draw),
 }
 
 /** Sources that the servers read themselves. */
 export const READINGS: Subject = {
   name: 'readings',
-  share: 0.45,
+  share: 0.35,
   fears: ['misled', 'misled', 'wiped', 'wiped', 'unresolved', 'storeless', 'slow', 'clock', 'restored'],
-  add: each(drawFile, drawSrvName),
+  add: (history, draw) => draw.pick([drawFile, drawSrvName, drawSrvName])(history, draw),
 }
 
 /** Owners whose removals, leases and backups grow old. */
@@ -46,11 +46,4 @@ export const DAYS: Subject = {
     draw.pick([drawMachines, drawLists, drawUpdates])(history, draw)
     drawDays(history, draw)
   },
-}
-
-/** One more pool costs little beside the fleet itself, so a subject has several. */
-function each(...owners: readonly Subject['add'][]): Subject['add'] {
-  return (history, draw) => {
-    for (const add of owners) add(history, draw)
-  }
 }
