@@ -19,7 +19,7 @@ import {
   type PoolOptions,
   printList,
 } from './pool.ts'
-import { type Reading, Readings, votersOf } from './readings.ts'
+import { type Reading, Readings, SETTLE_MS, votersOf } from './readings.ts'
 
 const MANNERS = [
   'says NXDOMAIN',
@@ -146,6 +146,10 @@ export class SrvName {
     listed.delete(address)
     // A server that was just heard still counts with the last reading that has arrived.
     if (possible.some((one) => !sure.includes(one))) return undefined
+    // Rule: a server that has found nothing since its start keeps the list until it hears the server that wrote it.
+    const { reading, from } = this.#readings.last(server)
+    const isNew = reading?.length === 0 && from < server.process!.startedAt + SETTLE_MS
+    if (isNew && sure.length < moment.world.servers.length) return undefined
     const votes = ever(has(address))
     if (votes === 0) return always((reading) => reading !== undefined) > 0 ? 'dropped' : undefined
     return votes < always(lacks(address)) && this.#addresses.some(wins) ? 'dropped' : undefined
