@@ -57,6 +57,7 @@ interface Dependants {
 interface Group {
   readonly name: string
   readonly sites: ReadonlySet<number>
+  readonly endpoints: readonly number[]
   readonly healthy: readonly number[]
 }
 
@@ -65,6 +66,7 @@ function findHealthy(fleet: Fleet): readonly Group[] {
   return listDependants(configuration).map(({ service, part, endpoints }) => ({
     name: configuration.services[service]!.name + part,
     sites: new Set(endpoints.map((index) => configuration.endpoints[index]!.site)),
+    endpoints,
     healthy: endpoints.filter((index) => isInService(fleet, index)),
   }))
 }
@@ -72,6 +74,12 @@ function findHealthy(fleet: Fleet): readonly Group[] {
 function isInService({ endpointIndex }: Fleet, index: number): boolean {
   const cell = endpointIndex.table.health.cells[index]!
   return cellVerdict(cell) === Verdict.up && (cell & DRAINED) === 0
+}
+
+/** By its checks alone. */
+function isDown({ endpointIndex }: Fleet, index: number): boolean {
+  const cell = endpointIndex.table.health.cells[index]!
+  return cellVerdict(cell) === Verdict.down && (cell & (DRAINED | FORCED)) === 0
 }
 
 /** Says which clients would get no healthy endpoint without a site, and without its votes. */
@@ -108,10 +116,19 @@ export function predictLossOfStores(fleet: Fleet): readonly string[] {
     if (agents.has(voter.key)) return []
     const { lost } = withVotesOf(fleet, [voter])
     const who = voter.key === undefined ? 'this server' : `${voter.vantage}/${voter.name}`
-    return describe(
-      `the checks of ${who} confirm no healthy endpoint of`,
-      groups.filter(({ healthy }) => healthy.every((one) => lost.has(one))),
-    )
+    // Such as one that only its own site reaches.
+    const isRevived = (index: number): boolean =>
+      isDown(fleet, index) && isUpState(stateOn(fleet.endpointIndex.endpoints[index]!, voter.states))
+    return [
+      ...describe(
+        `the checks of ${who} confirm no healthy endpoint of`,
+        groups.filter(({ healthy }) => healthy.every((one) => lost.has(one))),
+      ),
+      ...describe(
+        `the checks of ${who} would bring back an endpoint that is down, for`,
+        groups.filter(({ endpoints }) => endpoints.some(isRevived)),
+      ),
+    ]
   })
 }
 

@@ -74,6 +74,14 @@ export const WRITTEN: Readonly<Record<string, () => History>> = {
     addLoss(history, 'ns1', ALL_STORES)
     return history
   },
+  'all stores are lost while only its own server reaches a site': () => {
+    const history = written(TWO, faultStep({ kind: 'edge', at: 'ord' }, WARM_MS))()
+    const pools = { ord: ['10.2.0.1'], ams: ['10.1.0.1'] }
+    history.settings.services['first'] = { policy: 'failover', checks: ['tcp'], pools }
+    history.settings.zone.steer['first'] = 'first'
+    addLoss(history, 'ns2', ALL_STORES)
+    return history
+  },
   ...Object.fromEntries(
     [6, 14, 40].flatMap((seconds) =>
       [false, true].map((hasLiar) => [
