@@ -5,17 +5,23 @@ import type { Pool } from './pool.ts'
 export class Checks {
   readonly #pool: Pool
   readonly #doubts = new Map<string, { readonly at: number; readonly isRepeated: boolean }>()
+  /** Addresses that recovered while the stores were away. */
+  readonly #mayFlap = new Set<string>()
 
   constructor(pool: Pool) {
     this.#pool = pool
   }
 
-  observe({ world: { machines, network }, now }: Moment): void {
+  observe({ world: { machines, network, layout }, now }: Moment): void {
     const { isChecked, living, fixed } = this.#pool
     if (!isChecked || network.faults.length === 0) return
     const probers = machines.filter(({ process }) => process?.isAlive)
     const isStarved = probers.some(({ name }) => network.has('starved', name))
+    const isApart = probers.some(({ member }) => !layout.stores.some((store) => network.reachesStore(member, store)))
     for (const address of fixed === undefined ? living : [...living, fixed]) {
+      // Rule: an endpoint that recovers while votes are missing may flap when they return.
+      if (isApart && now < (this.#doubts.get(address)?.at ?? Number.NEGATIVE_INFINITY) + RISE_MS)
+        this.#mayFlap.add(address)
       if (!isStarved && probers.every(({ member }) => network.probe(member, address) === 'success')) continue
       const last = this.#doubts.get(address)
       this.#doubts.set(address, {
@@ -30,9 +36,10 @@ export class Checks {
     if (!this.#pool.isChecked) return 0
     const doubt = this.#doubts.get(address)
     if (this.#pool.dead.includes(address) || doubt?.isRepeated) return Number.POSITIVE_INFINITY
-    return doubt === undefined ? 0 : doubt.at + RISE_MS
+    return doubt === undefined ? 0 : doubt.at + RISE_MS + (this.#mayFlap.has(address) ? FLAP_MS : 0)
   }
 }
 
 /** Four good probes, and the votes of the others. */
 const RISE_MS = 20_000
+const FLAP_MS = 15_000
