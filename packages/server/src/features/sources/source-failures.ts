@@ -1,7 +1,6 @@
 import { findOverflow, type Log } from '@windrose/system'
 import { listKey, type SourceList, WHOLE_SITE } from './lists/source-list.ts'
 import type { SourceRegistry } from './lists/source-registry.ts'
-import type { Standing } from './lists/standing.ts'
 
 export interface SourceFailure {
   readonly reason: string
@@ -22,7 +21,7 @@ type Source = Pick<SourceList, 'service' | 'site' | 'source'>
 export class SourceFailures {
   readonly #registry: SourceRegistry
   readonly #log: Log
-  readonly #failures = new Map<string, SourceFailure & Source & { isLogged: boolean; lateAt?: number }>()
+  readonly #failures = new Map<string, SourceFailure & Source & { isLogged: boolean; lateAt?: number | undefined }>()
 
   constructor(registry: SourceRegistry, log: Log) {
     this.#registry = registry
@@ -63,14 +62,14 @@ export class SourceFailures {
     for (const [key, failure] of this.#failures) {
       const { site, source, author, at } = failure
       const lists = [key, listKey({ service: WHOLE_SITE, site, source })].map((one) => registry.standingOf(one))
+      const since = author === '' ? [] : lists.flatMap((one) => (one !== undefined && one.seenAt > at ? one : []))
       // A list that was written before the failure may arrive after it. Then the next one ends it, whatever its clock says.
-      const isLater = ({ list, seenAt }: Standing): boolean => {
-        if (seenAt <= at) return false
-        failure.lateAt ??= seenAt
-        return (list.writtenAt ?? list.at) >= at + registry.clock.offsetMs || seenAt > failure.lateAt
-      }
+      failure.lateAt ??= since[0]?.seenAt
+      const { lateAt = 0 } = failure
+      const isReplaced = since.some(
+        ({ list, seenAt }) => (list.writtenAt ?? list.at) >= at + registry.clock.offsetMs || seenAt > lateAt,
+      )
       // A good list has come since, or there is no list that could be old.
-      const isReplaced = author !== '' && lists.some((standing) => standing !== undefined && isLater(standing))
       if (isReplaced || (registry.endpointsOf(key).length === 0 && now - at > FAILURE_MS)) this.#failures.delete(key)
     }
     return new Map([...this.#failures].filter(([, { since, afterMs }]) => now - since >= afterMs))

@@ -357,6 +357,20 @@ test('while the server is not sure to hear all others, an overdue endpoint outla
   expect(served()).toEqual(['web 1'])
 })
 
+test('each overdue endpoint has five minutes from its own failure', async () => {
+  jest.spyOn(server.fleet, 'hasHeard', 'get').mockReturnValue(false)
+  await list({ web: [1, 2, 3] }, { forMs: 10_000 })
+  await report([1, 2, 3], Verdict.up)
+  await clock.advance(20_000)
+  await report([2], Verdict.down)
+  await clock.advance(290_000)
+  await report([3], Verdict.down)
+  await clock.advance(20_000)
+  expect(served()).toEqual(['web 1', 'web 3'])
+  await clock.advance(281_000)
+  expect(served()).toEqual(['web 1'])
+})
+
 test('a list that was written before a refusal and arrives after it does not end the failure, but the next one does', async () => {
   const named = { service: 'plain', site: 'fra', source: 'asg' }
   const earlier = clock.wallMs() - 5000

@@ -1,12 +1,18 @@
 import type { Moment } from './hearing.ts'
 import type { Pool } from './pool.ts'
 
+/** When a probe of an endpoint could last have failed. */
+interface Doubt {
+  readonly at: number
+  readonly isRepeated: boolean
+  /** It has recovered since, while the stores were away. */
+  readonly mayFlap: boolean
+}
+
 /** Which endpoints of a pool every server must take for up. What follows from a failed probe is for the judges of health. */
 export class Checks {
   readonly #pool: Pool
-  readonly #doubts = new Map<string, { readonly at: number; readonly isRepeated: boolean }>()
-  /** Addresses that recovered while the stores were away. */
-  readonly #mayFlap = new Set<string>()
+  readonly #doubts = new Map<string, Doubt>()
 
   constructor(pool: Pool) {
     this.#pool = pool
@@ -19,15 +25,14 @@ export class Checks {
     const isStarved = probers.some(({ name }) => network.has('starved', name))
     const isApart = probers.some(({ member }) => !layout.stores.some((store) => network.reachesStore(member, store)))
     for (const address of fixed === undefined ? living : [...living, fixed]) {
-      // Rule: an endpoint that recovers while votes are missing may flap when they return.
-      if (isApart && now < (this.#doubts.get(address)?.at ?? Number.NEGATIVE_INFINITY) + RISE_MS)
-        this.#mayFlap.add(address)
-      if (!isStarved && probers.every(({ member }) => network.probe(member, address) === 'success')) continue
       const last = this.#doubts.get(address)
-      this.#doubts.set(address, {
-        at: now,
-        isRepeated: last !== undefined && (last.isRepeated || now - last.at > 1000),
-      })
+      if (isStarved || probers.some(({ member }) => network.probe(member, address) !== 'success')) {
+        const isRepeated = last !== undefined && (last.isRepeated || now - last.at > 1000)
+        this.#doubts.set(address, { at: now, isRepeated, mayFlap: false })
+      } else if (isApart && last !== undefined && now < last.at + RISE_MS) {
+        // Rule: an endpoint that recovers while votes are missing may flap when they return.
+        this.#doubts.set(address, { ...last, mayFlap: true })
+      }
     }
   }
 
@@ -36,7 +41,7 @@ export class Checks {
     if (!this.#pool.isChecked) return 0
     const doubt = this.#doubts.get(address)
     if (this.#pool.dead.includes(address) || doubt?.isRepeated) return Number.POSITIVE_INFINITY
-    return doubt === undefined ? 0 : doubt.at + RISE_MS + (this.#mayFlap.has(address) ? FLAP_MS : 0)
+    return doubt === undefined ? 0 : doubt.at + RISE_MS + (doubt.mayFlap ? FLAP_MS : 0)
   }
 }
 

@@ -37,15 +37,26 @@ export function overdueAt({ list, seenAt, endsAt = Number.POSITIVE_INFINITY }: S
 
 /** `heardAt`: all servers have been heard since then. */
 export function reviewLease(standing: Standing, heardAt: number, sight: Sight): Standing {
-  const { list, listed, endsAt, failedAt } = standing
+  const { endsAt } = standing
   const overdue = overdueAt(standing)
   if (overdue > sight.now) return standing
   if (endsAt! <= heardAt || overdue + OVERDUE_MS <= sight.now) return lapse(standing, sight)
-  // Machines that are gone would pile up, until the pool is skipped as mostly dead.
-  const living = listed.filter(({ address }) => !sight.isDown(list, address))
-  if (living.length === listed.length) return failedAt === undefined ? standing : { ...standing, failedAt: undefined }
-  if (failedAt === undefined) return { ...standing, failedAt: sight.now }
-  return sight.now - failedAt < FAILING_MS ? standing : { ...standing, listed: living, failedAt: undefined }
+  return dropDead(standing, sight)
+}
+
+/** Without this, machines that are gone would pile up in an overdue list, until the pool is skipped as mostly dead. */
+function dropDead(standing: Standing, sight: Sight): Standing {
+  const { list, listed, failedAt: before } = standing
+  const down = listed.flatMap(({ address }): [string, number][] =>
+    sight.isDown(list, address) ? [[address, before?.get(address) ?? sight.now]] : [],
+  )
+  const failedAt = new Map(down.filter(([, since]) => sight.now - since < FAILING_MS))
+  if (failedAt.size < down.length) {
+    const living = listed.filter(({ address }) => failedAt.has(address) || !sight.isDown(list, address))
+    return { ...standing, listed: living, failedAt }
+  }
+  const isSame = failedAt.size === (before?.size ?? 0) && down.every(([address]) => before?.has(address))
+  return isSame ? standing : { ...standing, failedAt }
 }
 
 /** Ends a lease. Its endpoints that pass a check are kept as a last resort, and grace periods run on. */

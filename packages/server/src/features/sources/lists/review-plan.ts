@@ -21,13 +21,8 @@ export class ReviewPlan {
   add(standing: Standing, now: number): void {
     const { endsAt = Number.POSITIVE_INFINITY, held } = standing
     const overdue = overdueAt(standing)
-    for (const time of [
-      overdue,
-      endsAt,
-      overdue + OVERDUE_MS,
-      (standing.failedAt ?? Number.POSITIVE_INFINITY) + FAILING_MS,
-    ])
-      this.#note(time, now)
+    for (const time of [overdue, endsAt, overdue + OVERDUE_MS]) this.#note(time, now)
+    for (const since of standing.failedAt?.values() ?? []) this.#note(since + FAILING_MS, now)
     for (const { until, failedAt = Number.POSITIVE_INFINITY } of held)
       for (const time of [until, failedAt + FAILING_MS]) this.#note(time, now)
     if (endsAt <= now) this.#awaited = Math.min(this.#awaited, endsAt)

@@ -13,8 +13,8 @@ export interface Standing extends SeenList {
   readonly listed: readonly ListedEndpoint[]
   /** The end of the lease, while one runs. */
   readonly endsAt?: number | undefined
-  /** While its lease is overdue: since when some of `listed` are down. */
-  readonly failedAt?: number | undefined
+  /** While its lease is overdue: the addresses of `listed` that are down, and since when. */
+  readonly failedAt?: ReadonlyMap<string, number> | undefined
   readonly held: readonly HeldEndpoint[]
 }
 
