@@ -1,4 +1,4 @@
-import { BEAT_MS } from '@windrose/health'
+import { BEAT_MS, SILENCE_MS } from '@windrose/health'
 import { type EntryWriter, readWriterKey } from '@windrose/system'
 import { type Beat, type EntryPart, isNewer, isReadByAllReleases, readBeat, readPart } from './entry.ts'
 import type { EntrySigner } from './entry-signer.ts'
@@ -176,7 +176,11 @@ export class PeerEntries {
       if (sight === undefined || now - sight.changedAt < BEAT_MS / 2) continue
       const found = sight.beat
       const isMissing = found === undefined && now - known.receivedAt < CARRY_MS
-      const isBehind = found !== undefined && isNewer(known, { incarnation: found.incarnation, beat: found.beat + 1 })
+      // Readers take a change for a sign of life, so the last entry of a silent writer does not replace an older one.
+      const isBehind =
+        found !== undefined &&
+        now - known.receivedAt < SILENCE_MS &&
+        isNewer(known, { incarnation: found.incarnation, beat: found.beat + 1 })
       // Write parts before the beat that names them.
       if ((!isMissing && !isBehind) || this.#awaitsParts(known, now)) continue
       for (const [name, part] of known.parts) {

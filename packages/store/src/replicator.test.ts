@@ -171,6 +171,21 @@ describe('a server copies entries to stores that their writers cannot reach', ()
     expect(b.replicator.received.has(AMS)).toBe(false)
   })
 
+  test('a dead writer does not come to life in a store that has missed its last beats', async () => {
+    const [a, b, c] = [world.start(AMS), world.start(ORD), world.start(SIN)]
+    c.reach(1)
+    await world.beats(3, a, b, c)
+    for (const process of [a, b]) process.reach(0)
+    await world.beats(5, a, b, c)
+    await world.beats(10, b, c)
+    b.reach(0, 1)
+    for (let beat = 0; beat < 5; beat++) {
+      await world.beats(1, b, c)
+      expect(isAlive(c, AMS)).toBe(false)
+    }
+    expect(isAlive(c, ORD)).toBe(true)
+  })
+
   test('and an agent copies nothing', async () => {
     const [a, b] = [world.start(AMS), world.start(PROBE)]
     a.reach(0)
