@@ -57,6 +57,7 @@ const FAULTS: Readonly<Record<string, readonly [alert: string, metrics: Series]>
   ],
   'one store': ['WindroseStoreDown', { 'windrose_store_up{store="redis.fra"}': ALWAYS(0) }],
   'all stores': ['WindroseProblem', problem('stores_lost')],
+  'a store takes seconds for each command': ['WindroseProblem', problem('witness_lost')],
   'the names of stores get no answer': ['WindroseStoreDown', { 'windrose_store_up{store="redis.fra"}': ALWAYS(0) }],
   'a store comes back empty or old': ['WindroseStoreDown', { 'windrose_store_up{store="redis.fra"}': ALWAYS(0) }],
   'an entry is damaged or has a wrong signature': [
@@ -120,8 +121,8 @@ const FAULTS: Readonly<Record<string, readonly [alert: string, metrics: Series]>
 /** The server cannot measure what clients' resolvers do. */
 const NOT_MEASURED = ['their resolver sends no client subnet', 'their resolver ignores the TTL', 'all servers are gone']
 
-/** That is how machines leave a pool that shrinks. */
-const SILENT_MACHINE = 'a machine stops renewing its lease'
+/** That is how machines leave a pool that shrinks, and how an endpoint behind a firewall is checked. */
+const NO_FAULT = ['a machine stops renewing its lease', 'a server or agent has never seen an endpoint up']
 
 /** The fleet ends on a good revision by itself, and the person who applies is told. Nobody else has to get up. */
 const ENDED_BY_ROLLOUT = [
@@ -136,9 +137,7 @@ test('every fault of docs/what-happens-when.md has an alert', () => {
   const faults = [...document.matchAll(/^\| ([^|]+) \|/gm)].map(([, fault]) => fault!)
   const rows = faults.filter((fault) => fault !== 'what fails' && fault !== 'what')
   expect(
-    rows.filter(
-      (fault) => !(fault in FAULTS) && ![SILENT_MACHINE, ...NOT_MEASURED, ...ENDED_BY_ROLLOUT].includes(fault),
-    ),
+    rows.filter((fault) => !(fault in FAULTS) && ![...NO_FAULT, ...NOT_MEASURED, ...ENDED_BY_ROLLOUT].includes(fault)),
   ).toEqual([])
 })
 

@@ -1,3 +1,4 @@
+import { isIP } from 'node:net'
 import type { IncidentBody, StatusBody } from '@windrose/api'
 import { SILENCE_MS } from '@windrose/health'
 import type { History } from '../../history.ts'
@@ -65,7 +66,10 @@ export class NoticeJudge {
     if (isMisled && incident.services.some(hasAlias)) return undefined
     if (notice.status === 'down') {
       const sick = world.network.episodes.flatMap(({ fault }) => (fault.kind === 'sick' ? fault.at : []))
-      const addresses = [...this.#addresses, ...sick].filter((address) => siteOf(world.layout, address) === subject)
+      // A source may list an address that stands elsewhere.
+      const listed = status?.endpoints.flatMap(({ site, target }) => (site === subject ? target : [])) ?? []
+      const standing = [...this.#addresses, ...sick].filter((address) => siteOf(world.layout, address) === subject)
+      const addresses = [...standing, ...listed.filter((target) => isIP(target) !== 0)]
       const places = placesOf(members)
       const failing = places.filter((place) =>
         sees(

@@ -28,7 +28,9 @@ export function quietMs({ network, machines, timeline: { now } }: World): number
   for (const { process } of machines) changedAt = Math.max(changedAt, process?.startedAt ?? 0)
   // The rule: a starved process "counts only the time in which it runs".
   const isSlow = network.episodes.length > 1 && network.faults.some(({ kind }) => kind === 'starved')
-  return (now - changedAt) / (isSlow ? STARVED_SLOWER : 1)
+  // The rule: through a store that takes seconds for each command, "everything arrives later".
+  const isLate = network.episodes.length > 1 && network.faults.some(({ kind }) => kind === 'slow')
+  return (now - changedAt) / (isSlow ? STARVED_SLOWER : isLate ? 2 : 1)
 }
 
 /** Of 12 seconds it runs for two, and its pause counts as one beat. */
@@ -89,6 +91,8 @@ export function placesOf(members: readonly Member[]): readonly string[] {
   return [...new Set(members.map(({ site }) => site))]
 }
 
+const FIRST_PROBES_MS = 12_000
+
 /** `disputed`: down, although some place sees it up. */
 export type Tally = 'up' | 'unseen' | 'disputed' | 'down'
 
@@ -114,12 +118,13 @@ function isMost(votes: readonly boolean[]): boolean {
   return 2 * votes.filter(Boolean).length > votes.length
 }
 
-function hasSeenUp({ network, timeline }: World, voter: Member, address: string): boolean {
+/** `afterMs`: so long after it last lost its disk. */
+function hasSeenUp({ network, timeline }: World, voter: Member, address: string, afterMs = 0): boolean {
   const forgotten = network.episodes.filter(
     ({ fault: { kind, at }, to }) =>
       at === voter.name && (kind === 'wiped' || kind === 'restored') && to <= timeline.now,
   )
-  const since = forgotten.reduce((latest, { to }) => Math.max(latest, to), 0)
+  const since = forgotten.reduce((latest, { to }) => Math.max(latest, to + afterMs), 0)
   return network.statesSince(since).some((state) => state.probe(voter, address) === 'success')
 }
 
@@ -134,6 +139,10 @@ export function knowsBetter(
   living: readonly string[],
 ): boolean {
   const voters = votersIn(world, status)
+  // It depends on the time of its probes whether a new server has seen an endpoint that was up only briefly.
+  const isUnsure = (address: string): boolean =>
+    voters.some((voter) => hasSeenUp(world, voter, address) && !hasSeenUp(world, voter, address, FIRST_PROBES_MS))
+  if (dead.some(isUnsure)) return false
   const [bad, good] = [dead, living].map((addresses) => addresses.map((address) => tally(world, voters, address)))
   return (
     (good!.includes('up') && bad!.some((one) => one !== 'up')) || (good!.includes('disputed') && bad!.includes('down'))

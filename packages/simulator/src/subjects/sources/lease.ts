@@ -58,6 +58,8 @@ export class Lease {
     for (const write of this.#ledger.writes) {
       if (!write.isAcknowledged || write.addresses.length === 0 || this.#counted.has(write)) continue
       this.#counted.add(write)
+      // Rule: a renewal in the last 2 s of a lease may reach the other servers too late.
+      if (this.#safeUntil < write.doneAt + BEAT_MS) this.#unbroken = []
       this.#unbroken.push(write)
       this.#paidUntil = write.sentAt + this.#lengthMs
     }

@@ -4,9 +4,9 @@ import type { ServerMachine } from '../../host/server-machine.ts'
 import { OUTSIDE } from '../../world/layout.ts'
 import { call, type Request } from '../../world/user.ts'
 import type { World } from '../../world/world.ts'
-import type { Moment } from './hearing.ts'
+import { type Moment, REJOIN_MS } from './hearing.ts'
 import { addJudge } from './judge.ts'
-import { Ledger, SPREAD_MS, send } from './ledger.ts'
+import { Ledger, SPREAD_MS, send, type Write } from './ledger.ts'
 import {
   addPool,
   drawList,
@@ -36,7 +36,8 @@ export class Lists {
     const ledger = this.#ledger
     addJudge(history, this.pool, () => ({
       observe: (moment) => ledger.spread(moment),
-      claim: (_, server, address) => ledger.claim(server, address),
+      claim: (moment, server, address) =>
+        isOfSite && this.#isContested(moment, address) ? undefined : ledger.claim(server, address),
       savesUntil: (_, listedAt) => (ledger.isForcedAfter(listedAt) ? 0 : listedAt + GRACE_MS),
       // A server may have missed the lists in between, or have got them in another order.
       mayBeSudden: () => {
@@ -71,6 +72,16 @@ export class Lists {
           this.#refused = { process: server.process, at: world.timeline.now }
       },
     })
+  }
+
+  /** Rule: what a list of a whole site repeats unchanged counts only when its server has heard all others again. */
+  #isContested({ hearing, now }: Moment, address: string): boolean {
+    if (now >= hearing.wholeSince + REJOIN_MS) return false
+    const { writes } = this.#ledger
+    const lists = ({ addresses }: Write): boolean => addresses.includes(address)
+    return writes.some((later, i) =>
+      writes.slice(0, i).some((one) => !later.knew.has(one) && lists(one) !== lists(later)),
+    )
   }
 
   #begin({ timeline }: World, endpoints: readonly string[], force: boolean): Request {
