@@ -5,6 +5,7 @@ import { ProblemBody } from './errors.ts'
 import { author, count, line, time } from './fields.ts'
 
 const server = () => z.string().describe('as vantage/name')
+const ORIGIN = 'the file that was applied, as HOST:PATH'
 const content = () => z.string().nullable().describe("the hash of a revision's files; null for each server's own files")
 
 export type RolloutBody = BodyOf<typeof RolloutBody>
@@ -19,6 +20,7 @@ export const RolloutBody = () =>
       author: z.string(),
       reason: z.string(),
       plan: z.string().describe('the summary of the plan, as its author sent it'),
+      origin: z.string().exactOptional().describe(ORIGIN),
       first: server().describe('the server that took the request, and serves the revision first'),
       startedAt: time,
       endedAt: time.exactOptional(),
@@ -73,6 +75,7 @@ export const ROLLOUT_ROUTES = {
       files: z.record(z.string(), z.string()).describe('the texts of the files of a revision, by relative path'),
       parent: parent.describe(PARENT),
       plan: z.string().max(4000).default('').describe('a summary of the plan, of at most 4000 characters'),
+      origin: line.optional().describe(ORIGIN),
       reason,
       author,
     }),

@@ -38,7 +38,7 @@ function absenceOf({ takesPart, isLost }: RolloutPeer): 'lost' | 'not_taking_par
 }
 
 function describeRollout(ledger: RolloutLedger, rollout: Rollout, all: readonly RolloutPeer[]): RolloutBody {
-  const { id, parent, generation, kind, content, author, reason, plan, first, at, agreed } = rollout
+  const { id, parent, generation, kind, content, author, reason, plan, origin, first, at, agreed } = rollout
   const ending = endingOf(ledger, rollout)
   const endedAt = ending?.at ?? rollout.doneAt
   const states = new Map<string, RolloutBody['servers'][number]['state']>()
@@ -51,6 +51,7 @@ function describeRollout(ledger: RolloutLedger, rollout: Rollout, all: readonly 
   if (rollout.aborted !== undefined) states.set(rollout.aborted.by, 'refused')
   return {
     ...{ id, parent, generation, kind, content, author, reason, plan, first },
+    ...(origin !== undefined && { origin }),
     startedAt: printTime(at),
     ...(endedAt !== undefined && { endedAt: printTime(endedAt) }),
     phase: phaseOf(ledger, rollout),

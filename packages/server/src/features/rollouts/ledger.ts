@@ -14,6 +14,8 @@ export interface Rollout extends RolloutFacts {
   readonly author: string
   readonly reason: string
   readonly plan: string
+  /** The file that was applied, as `HOST:PATH`. */
+  readonly origin?: string | undefined
   /** The server that took the request, as `vantage/name`. */
   readonly first: string
   /** Epoch milliseconds. */
@@ -136,6 +138,7 @@ const isRollout = guardOf<Rollout>(
     author: TEXT,
     reason: TEXT,
     plan: TEXT,
+    origin: TEXT.optional(),
     first: NAME,
     at: TIME,
     agreed: z.array(NAME).max(2000),

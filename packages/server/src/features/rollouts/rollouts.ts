@@ -32,20 +32,23 @@ export function startRollouts(server: Server): RolloutDriver {
     return body
   })
 
-  routes.add('POST /api/v1/rollouts', async ({ files, parent, plan, reason, author }, { caller, signal, reply }) => {
-    refuseUnlessFree(rollouts, parent)
-    const sent = readRevisionFiles({ files })
-    if ('problem' in sent) throw new ApiError(400, sent.problem)
-    // Only to refuse what is too large before it is compiled.
-    await compress(host, sent)
-    // The contents have the revision without comments and unused files.
-    const { contents, configuration, warnings } = orRefuse(await reloader.tryRevision(sent, { isSent: true, signal }))
-    const packed = await compress(host, revisionIn(contents, configuration.file)!)
-    const about = { author: authorOf(caller, author), reason, plan: printablePlan(plan) }
-    const begun = await begin(rollouts, { ...about, kind: 'apply', content: packed.hash }, parent, packed, signal)
-    reply.code(201)
-    return { ...begun, warnings: warnings.map(flattenProblem) }
-  })
+  routes.add(
+    'POST /api/v1/rollouts',
+    async ({ files, parent, plan, origin, reason, author }, { caller, signal, reply }) => {
+      refuseUnlessFree(rollouts, parent)
+      const sent = readRevisionFiles({ files })
+      if ('problem' in sent) throw new ApiError(400, sent.problem)
+      // Only to refuse what is too large before it is compiled.
+      await compress(host, sent)
+      // The contents have the revision without comments and unused files.
+      const { contents, configuration, warnings } = orRefuse(await reloader.tryRevision(sent, { isSent: true, signal }))
+      const packed = await compress(host, revisionIn(contents, configuration.file)!)
+      const about = { author: authorOf(caller, author), reason, plan: printablePlan(plan), origin }
+      const begun = await begin(rollouts, { ...about, kind: 'apply', content: packed.hash }, parent, packed, signal)
+      reply.code(201)
+      return { ...begun, warnings: warnings.map(flattenProblem) }
+    },
+  )
 
   routes.add('POST /api/v1/rollbacks', async ({ to, parent: named, reason, author }, { caller, signal, reply }) => {
     const parent = named === undefined ? (headOf(rollouts.ledger)?.id ?? null) : named
