@@ -10,12 +10,16 @@ import { drawLayout } from './world/layout.ts'
  */
 export function drawHistory(seed: number, only?: readonly string[]): History {
   const draw = new Draw(seed)
-  const history = beginHistory(seed, drawLayout(draw.fork('layout')), draw.pick([60_000, 90_000, 150_000]))
   const drawn = SUBJECTS.filter(({ name, share }) =>
     only === undefined ? draw.fork(`has ${name}`).chance(share) : share === 1 || only.includes(name),
   )
   const alone = drawn.find(({ isAlone }) => isAlone)
   const subjects = drawn.filter((subject) => alone === undefined || subject === alone || subject.share === 1)
+  const layout = {
+    ...drawLayout(draw.fork('layout')),
+    ...(subjects.some(({ isSigned }) => isSigned) && { isSigned: true }),
+  }
+  const history = beginHistory(seed, layout, draw.pick([60_000, 90_000, 150_000]))
   for (const subject of subjects) subject.add(history, draw.fork(subject.name))
   const addFaults = draw.chance(0.5) ? addFaultsInTurn : addFaultsAtOnce
   addFaults(history, subjects, draw.fork('faults'))

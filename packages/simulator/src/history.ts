@@ -36,6 +36,8 @@ export interface Subject {
   readonly share: number
   /** Its histories have no other subjects, but for those that are in all. */
   readonly isAlone?: boolean
+  /** Its fleets sign their entries. */
+  readonly isSigned?: boolean
   /** The faults that are most likely to break its promises. They are drawn more often than the others. */
   readonly fears: readonly FaultKind[]
   readonly add: (history: History, draw: Draw) => void

@@ -28,7 +28,7 @@ export function startSimulatedProber(
 async function probe(process: SimulatedProcess, { address, connectTo, check }: ProbeTarget): Promise<ProbeResult> {
   const { clock, chance, network, member } = process
   const startedAt = clock.monotonicMs()
-  const outcome = network.probe(member, connectTo ?? address)
+  const outcome = network.probe(member, connectTo ?? address, 'port' in check ? check.port : undefined)
   await clock.sleep(outcome === 'failure' ? check.timeoutMs : chance.between(1, Math.min(200, check.timeoutMs / 2)))
   return { outcome, reason: REASONS[outcome], degraded: false, durationMs: clock.monotonicMs() - startedAt }
 }

@@ -2,6 +2,7 @@ import type { Subject } from '../history.ts'
 import { ALIASES } from './aliases/aliases.ts'
 import { HEALTH } from './health/health.ts'
 import { DEPLOYS, INSTRUCTIONS } from './instructions/instructions.ts'
+import { ROLLOUTS } from './rollouts/rollouts.ts'
 import { DAYS, LEASES, LISTS, READINGS } from './sources/sources.ts'
 import { START } from './start/start.ts'
 
@@ -15,4 +16,5 @@ export const SUBJECTS: readonly Subject[] = [
   INSTRUCTIONS,
   DEPLOYS,
   ALIASES,
+  ROLLOUTS,
 ]

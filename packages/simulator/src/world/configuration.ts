@@ -19,6 +19,8 @@ export interface Settings {
   readonly services: Record<string, object>
   /** The keys of ZONE beside `records`. */
   readonly zone: { readonly steer: Record<string, string>; readonly updates?: object[]; [key: string]: unknown }
+  /** Further lines of the zone file. */
+  readonly records: string[]
   /** Further top-level keys. */
   readonly more: Record<string, unknown>
   /** Further files beside windrose.yaml, by name. */
@@ -36,6 +38,7 @@ export function baseSettings({ sites }: Layout): Settings {
     checks: { tcp: { type: 'tcp', port: 80, interval: '2s', timeout: '500ms', rise: 4, fall: 2 } },
     services: {},
     zone: { steer: {} },
+    records: [],
     more: {},
     files: {},
     tokens: { operator: { role: 'administer' } },
@@ -66,13 +69,23 @@ export function filesOf(member: Member, layout: Layout, settings: Settings): Rea
     ...settings.files,
     'windrose.yaml': JSON.stringify(configurationOf(member, layout, settings), undefined, 1),
     'tokens.yaml': JSON.stringify(Object.fromEntries(tokens)),
-    'records.zone': '$TTL 300\n@ SOA ns1 hostmaster 1 3600 900 604800 30\n@ NS ns1\nns1 A 192.0.2.53\n',
+    'records.zone': zoneFileOf(settings),
   }
 }
 
+/** The files of a revision with these settings. */
+export function revisionOf(layout: Layout, settings: Settings): Readonly<Record<string, string>> {
+  const keys = Object.entries(sharedKeysOf(layout, settings)).filter(([key]) => key !== 'sources')
+  return { 'windrose.yaml': JSON.stringify(Object.fromEntries(keys)), 'records.zone': zoneFileOf(settings) }
+}
+
+function zoneFileOf({ records }: Settings): string {
+  return ['$TTL 300', '@ SOA ns1 hostmaster 1 3600 900 604800 30', '@ NS ns1', 'ns1 A 192.0.2.53', ...records, ''].join(
+    '\n',
+  )
+}
+
 function configurationOf({ name, site }: Member, layout: Layout, settings: Settings): object {
-  const { sites, checks, services, zone, more } = settings
-  const networks = layout.sites.map((one) => ({ prefix: `${addressAt(layout, one, 0, 0)}/16`, sites: [one] }))
   return {
     listen: ['192.0.2.53:53'],
     state_dir: STATE_DIR,
@@ -86,6 +99,13 @@ function configurationOf({ name, site }: Member, layout: Layout, settings: Setti
     },
     ...(layout.isSigned && { revisions: 'on' }),
     notify: [{ url: 'http://pager.invalid/' }],
+    ...sharedKeysOf(layout, settings),
+  }
+}
+
+function sharedKeysOf(layout: Layout, { sites, checks, services, zone, more }: Settings): object {
+  const networks = layout.sites.map((one) => ({ prefix: `${addressAt(layout, one, 0, 0)}/16`, sites: [one] }))
+  return {
     geo: { databases: [DATABASE], networks },
     sites,
     checks,

@@ -98,11 +98,12 @@ export class Network {
   }
 
   /** What a probe of an address gives. */
-  probe(from: Member, address: string): ProbeResult['outcome'] {
+  probe(from: Member, address: string, port?: number): ProbeResult['outcome'] {
     const site = siteOf(this.#layout, address)
     if (this.has('flatterer', from.name)) return 'success'
     if (this.has('blind', from.name) || this.has('unresolved', from.name) || this.has('unprobed', site))
       return 'inconclusive'
+    if (port === CLOSED_PORT || (port === FIRST_SITE_PORT && from.site !== this.#layout.sites[0])) return 'failure'
     const isShut =
       this.has('edge', site) || this.has('private', site) || this.has('deaf', from.name) || this.has('liar', from.name)
     const isOpen = this.reaches(from, somebodyAt(site)) && (from.site === site || !isShut)
@@ -132,6 +133,11 @@ export class Network {
     )
   }
 }
+
+/** Endpoints listen on all ports but this one. */
+export const CLOSED_PORT = 1
+/** A firewall lets only the first site reach this port. */
+export const FIRST_SITE_PORT = 2
 
 /** The true time of day at the start of each history: shortly before a midnight, when daily work is done. */
 const EPOCH_MS = Date.UTC(2030, 0, 7, 23, 58)

@@ -21,6 +21,8 @@ export class Outside {
   readonly notices: ReceivedNotice[] = []
   /** Whether the receiver runs beside each server, so that it also gets the notices of one that is cut off. */
   isReceiverLocal = false
+  /** A wrong check is in force, so notices no longer follow from the faults. */
+  isMisconfigured = false
   readonly #timeline: Timeline
 
   constructor(timeline: Timeline) {

@@ -40,11 +40,12 @@ export class NoticeJudge {
       const topic = `${notice.kind} ${notice.subject}`
       const before = this.#topics.get(topic) ?? []
       this.#topics.set(topic, [...before, notice])
+      if (world.outside.isMisconfigured) continue
       const status = await statusOf(world, world.server(notice.from.name))
       const flaw = findNeedless(world, notice, before, status) ?? this.#findUntrue(world, notice, status)
       if (flaw !== undefined) world.breach('S8', `${notice.from.name} sends "${notice.text}", but ${flaw}`)
     }
-    if (world.timeline.now % EVERY_MS === 0) await this.#judgeMissing(world)
+    if (world.timeline.now % EVERY_MS === 0 && !world.outside.isMisconfigured) await this.#judgeMissing(world)
   }
 
   /** `status` is that of the sender, if it still runs. */

@@ -1,6 +1,8 @@
 import type { Moment } from './hearing.ts'
 import type { Pool } from './pool.ts'
 
+type Checked = Pick<Pool, 'isChecked' | 'living' | 'dead' | 'fixed'>
+
 /** When a probe of an endpoint could last have failed. */
 interface Doubt {
   readonly at: number
@@ -11,10 +13,10 @@ interface Doubt {
 
 /** Which endpoints of a pool every server must take for up. What follows from a failed probe is for the judges of health. */
 export class Checks {
-  readonly #pool: Pool
+  readonly #pool: Checked
   readonly #doubts = new Map<string, Doubt>()
 
-  constructor(pool: Pool) {
+  constructor(pool: Checked) {
     this.#pool = pool
   }
 

@@ -1,3 +1,4 @@
+import type { History } from '../../history.ts'
 import type { ServerMachine } from '../../host/server-machine.ts'
 import type { FaultKind } from '../../world/faults.ts'
 import { OUTSIDE } from '../../world/layout.ts'
@@ -68,6 +69,16 @@ export class Hearing {
     this.isAcquainted = this.forgetful.length === 0 && (this.isAcquainted || now - this.wholeSince >= REJOIN_MS)
   }
 }
+
+/** The one that all judges of a history share. It observes before those that are added later. */
+export function hearingOf({ judges }: History): Hearing {
+  const hearing = HEARINGS.get(judges) ?? new Hearing()
+  if (!HEARINGS.has(judges)) judges.push((world) => hearing.observe(world))
+  HEARINGS.set(judges, hearing)
+  return hearing
+}
+
+const HEARINGS = new WeakMap<History['judges'], Hearing>()
 
 const BAD_STORE: readonly FaultKind[] = ['slow', 'frozen', 'emptied']
 

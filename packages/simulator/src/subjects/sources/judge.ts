@@ -3,18 +3,16 @@ import type { SimulatedProcess } from '../../host/process.ts'
 import type { ServerMachine } from '../../host/server-machine.ts'
 import { type Answer, ask, printAnswer, read } from '../../world/user.ts'
 import { Checks } from './checks.ts'
-import { Hearing, hasHad, type Moment } from './hearing.ts'
+import { hasHad, hearingOf, type Moment } from './hearing.ts'
 import { type Claim, GRACE_MS, type Owner, type Pool } from './pool.ts'
 
 /** Adds the judge of an owner's pool. `ownerOf` may ask the checks too. */
-export function addJudge({ judges }: History, pool: Pool, ownerOf: (checks: Checks) => Omit<Owner, 'pool'>): void {
+export function addJudge(history: History, pool: Pool, ownerOf: (checks: Checks) => Omit<Owner, 'pool'>): void {
   const checks = new Checks(pool)
   const owner = { pool, ...ownerOf(checks) }
   const watches = new Map<SimulatedProcess, Watch>()
-  const hearing = HEARINGS.get(judges) ?? new Hearing()
-  if (!HEARINGS.has(judges)) judges.push((world) => hearing.observe(world))
-  HEARINGS.set(judges, hearing)
-  judges.push(async (world) => {
+  const hearing = hearingOf(history)
+  history.judges.push(async (world) => {
     const moment = { world, hearing, now: world.timeline.now }
     checks.observe(moment)
     owner.observe(moment)
@@ -38,8 +36,6 @@ export function addJudge({ judges }: History, pool: Pool, ownerOf: (checks: Chec
   })
 }
 
-/** One for all judges of a history. */
-const HEARINGS = new WeakMap<History['judges'], Hearing>()
 const RECOVERY_MS = 4000
 /** A new endpoint has had its first probes. */
 const FIRST_CHECK_MS = 6000

@@ -1,0 +1,86 @@
+import { Rtype } from '@windrose/dns'
+import type { History } from '../../history.ts'
+import type { ServerMachine } from '../../host/server-machine.ts'
+import type { Settings } from '../../world/configuration.ts'
+import { addressAt, type Layout, OUTSIDE } from '../../world/layout.ts'
+import { CLOSED_PORT, FIRST_SITE_PORT } from '../../world/network.ts'
+import { resolve } from '../../world/resolver.ts'
+
+/** A configuration that somebody writes. Its TXT record `edition` shows which one a server answers with; the own files have 0. */
+export interface Edition {
+  readonly number: number
+  readonly change: Change
+}
+
+/** What each kind of edition changes beside its record. All of them add the name `applied`. */
+const CHANGES: Record<Change, (settings: Settings, number: number, layout: Layout) => void> = {
+  'only records': () => undefined,
+  'another check that passes': (settings, number) => checkShopAt(settings, 8000 + number),
+  'a check that fails': (settings) => checkShopAt(settings, CLOSED_PORT),
+  'a check that passes only from the first site': (settings) => checkShopAt(settings, FIRST_SITE_PORT),
+  'a service without endpoints for fed': (settings, _, layout) => steerFedTo(settings, layout, []),
+  'dead addresses for fed': (settings, _, layout) =>
+    steerFedTo(settings, layout, [addressAt(layout, OUTSIDE.site, SUBNET, 1)]),
+}
+
+export const GOOD = ['only records', 'another check that passes'] as const
+export const WRONG_CHECKS = ['a check that fails', 'a check that passes only from the first site'] as const
+export const EMPTYING = ['a service without endpoints for fed', 'dead addresses for fed'] as const
+
+export type Change = (typeof GOOD | typeof WRONG_CHECKS | typeof EMPTYING)[number]
+
+/** The own files are good. */
+export function isAmong(changes: readonly Change[], edition: Edition | undefined): boolean {
+  return changes.includes(edition?.change ?? 'only records')
+}
+
+const SUBNET = 70
+/** A new machine of `fed` is first probed after this time. */
+export const BOOT_MS = 6000
+
+/** `shop` has one of these at each site, and answers with all that are up. */
+export function shopAddresses(layout: Layout): readonly string[] {
+  return layout.sites.map((site) => addressAt(layout, site, SUBNET, 1))
+}
+
+/** The machines that register at `fed`. */
+export function fedAddress(layout: Layout, host: number): string {
+  return addressAt(layout, layout.sites[0]!, SUBNET, 10 + host)
+}
+
+/** Adds what the editions change to the own files. A start allows a broken guarantee, so they may have one. */
+export function addFirstEdition({ layout, settings, addresses }: History, hasBrokenGuarantee: boolean): void {
+  const pools = Object.fromEntries(shopAddresses(layout).map((address, i) => [layout.sites[i]!, [address]]))
+  checkShopAt(settings, 8000)
+  settings.checks['booting'] = { ...settings.checks['tcp'], initial_delay: `${BOOT_MS / 1000}s` }
+  settings.services['shop'] = { policy: 'all', checks: ['shop'], on_all_down: 'servfail', pools }
+  settings.services['fed'] = { policy: 'all', checks: ['booting'], panic: 0, pools: { [layout.sites[0]!]: [] } }
+  Object.assign(settings.zone.steer, { shop: 'shop', fed: 'fed' })
+  settings.records.push('edition TXT 0')
+  if (hasBrokenGuarantee) settings.more['guarantees'] = [{ service: 'shop', served_by: [layout.sites[0]] }]
+  for (const address of [...shopAddresses(layout), fedAddress(layout, 0)]) addresses.push(address)
+}
+
+export function settingsOf({ layout, settings: first }: History, { number, change }: Edition): Settings {
+  const settings = structuredClone(first)
+  CHANGES[change](settings, number, layout)
+  settings.zone.steer['applied'] = 'shop'
+  delete settings.more['guarantees']
+  return { ...settings, records: first.records.map((line) => line.replace('edition TXT 0', `edition TXT ${number}`)) }
+}
+
+/** Undefined if the server does not answer. */
+export function editionAt(server: ServerMachine): number | undefined {
+  const [record] = resolve(server, 'edition', Rtype.TXT)?.records ?? []
+  return record === undefined ? undefined : Number(record.split(' ')[1])
+}
+
+/** As quick as `init` writes it, so that it would take endpoints down before a rollout is aborted. */
+function checkShopAt({ checks }: Settings, port: number): void {
+  checks['shop'] = { type: 'tcp', port, interval: '2s', fast_interval: '1s', timeout: '500ms', rise: 4, fall: 2 }
+}
+
+function steerFedTo({ services, zone }: Settings, { sites }: Layout, addresses: readonly string[]): void {
+  services['other'] = { policy: 'all', checks: ['tcp'], pools: { [sites[0]!]: addresses } }
+  zone.steer['fed'] = 'other'
+}

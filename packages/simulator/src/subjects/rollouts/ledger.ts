@@ -1,0 +1,102 @@
+import type { RolloutBody, RolloutsBody } from '@windrose/api'
+import type { ServerMachine } from '../../host/server-machine.ts'
+import { read } from '../../world/user.ts'
+import type { World } from '../../world/world.ts'
+import { type Edition, editionAt } from './editions.ts'
+import type { Attempt, Operators } from './operators.ts'
+
+/** What one server shows at one moment. */
+export interface Shown {
+  readonly server: ServerMachine
+  readonly edition: number
+  readonly fleet: RolloutsBody
+}
+
+/** Every rollout that a server has listed, and the edition that it stands for by what its operator asked. */
+export class Ledger {
+  readonly #operators: Operators
+  readonly #rollouts = new Map<string, RolloutBody>()
+  /** When some server first listed each rollout as done. */
+  readonly doneAt: Map<string, number> = new Map()
+  /** How many servers can have agreed to each rollout that is done. */
+  readonly hearers: Map<string, number> = new Map()
+  /** The own editions that each server may answer with while no revision is in force. */
+  readonly #own = new Map<ServerMachine, Set<number>>()
+  /** `SERVER EDITION`: it has answered with this edition as a revision. */
+  readonly #tried = new Set<string>()
+  /** Of the servers that answer now. */
+  shown: readonly Shown[] = []
+
+  constructor(operators: Operators) {
+    this.#operators = operators
+  }
+
+  async observe(world: World): Promise<void> {
+    const shown: Shown[] = []
+    for (const server of world.servers) {
+      const edition = editionAt(server)
+      this.#noteOwn(world, server, edition)
+      const fleet = edition === undefined ? undefined : (await read(world, server, 'GET /api/v1/rollouts'))?.body
+      if (fleet === undefined || editionAt(server) !== edition) continue
+      shown.push({ server, edition: edition!, fleet })
+      for (const rollout of fleet.rollouts) {
+        this.#rollouts.set(rollout.id, rollout)
+        if (rollout.phase !== 'done' || this.doneAt.has(rollout.id)) continue
+        this.doneAt.set(rollout.id, world.timeline.now)
+        this.hearers.set(rollout.id, rollout.servers.filter(({ state }) => state !== 'lost').length)
+      }
+    }
+    this.shown = shown
+  }
+
+  attemptOf(id: string): Attempt {
+    return this.#operators.attempts.find(({ reason }) => reason === this.#rollouts.get(id)!.reason)!
+  }
+
+  /** Undefined for the own files. A rollback stands for what was before the head that it found. */
+  editionOf(id: string | null): Edition | undefined {
+    if (id === null) return undefined
+    const { edition, before } = this.attemptOf(id)
+    return edition ?? this.editionOf(before.rollouts.find((one) => one.id === before.head)!.parent)
+  }
+
+  /** Whether a server answers with what a rollout stands for. */
+  serves({ server, edition }: Shown, id: string | null): boolean {
+    const wanted = this.editionOf(id)
+    return wanted === undefined ? this.#own.get(server)!.has(edition) : wanted.number === edition
+  }
+
+  /** Whether some server may have read this edition from its own file. */
+  mayOwn(edition: number): boolean {
+    return [...this.#own.values()].some((own) => own.has(edition))
+  }
+
+  mayOwnAnother(): boolean {
+    return [...this.#own.values()].some(({ size }) => size > 1)
+  }
+
+  /** A rollout and those that it builds on. */
+  lineOf(id: string | null): readonly string[] {
+    return id === null ? [] : [id, ...this.lineOf(this.attemptOf(id).before.head)]
+  }
+
+  /** Rule: without a revision in force, a server reads an edited file at a reload, and at a start unless that edit was rolled back. */
+  #noteOwn({ network }: World, server: ServerMachine, edition: number | undefined): void {
+    const own = this.#own.get(server) ?? new Set([0])
+    this.#own.set(server, own)
+    const hasLostDisk = network.episodes.some(
+      ({ fault: { kind, at } }) => at === server.name && ['wiped', 'restored', 'full'].includes(kind),
+    )
+    const { startedAt = 0 } = server.process ?? {}
+    for (const { number, from, to, isReloaded, ...edit } of this.#operators.edits) {
+      if (edit.server !== server) continue
+      const mayHaveRead =
+        startedAt + STARTING_MS > from && startedAt < to && !this.#tried.has(`${server.name} ${number}`)
+      if (isReloaded || hasLostDisk || mayHaveRead) own.add(number)
+    }
+    if (edition !== undefined && !own.has(edition)) this.#tried.add(`${server.name} ${edition}`)
+  }
+}
+
+/** A process has read its files by then. */
+const STARTING_MS = 15_000

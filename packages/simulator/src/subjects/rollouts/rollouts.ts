@@ -1,0 +1,103 @@
+import type { Draw } from '../../draw.ts'
+import { faultStep, type History, type Subject, WARM_MS } from '../../history.ts'
+import { call } from '../../world/user.ts'
+import type { World } from '../../world/world.ts'
+import { addFirstEdition, BOOT_MS, type Change, EMPTYING, fedAddress, GOOD, WRONG_CHECKS } from './editions.ts'
+import { RolloutJudge } from './judge.ts'
+import { Operators } from './operators.ts'
+
+/** Applies and rollbacks, good and bad, through any server: R1 to R8, and S6. It uses subnet 70 of each site. */
+export const ROLLOUTS: Subject = {
+  name: 'rollouts',
+  share: 0.35,
+  isSigned: true,
+  fears: [
+    'killed',
+    'killed',
+    'stopped',
+    'wiped',
+    'restored',
+    'isolated',
+    'storeless',
+    'management',
+    'burn',
+    'slow',
+    'full',
+  ],
+  add: (history, draw) => {
+    const operators = addRollouts(history, draw.chance(0.2))
+    if (draw.chance(0.3)) addChurn(history, draw.pick(history.layout.servers).name)
+    for (let atMs = WARM_MS + draw.between(5000, 12_000); atMs < WARM_MS + history.busyMs - 5000; ) {
+      atMs += draw.pick(SCENES)(history, operators, draw, atMs) + draw.between(0, 12_000)
+    }
+  },
+}
+
+/** Adds the first edition, the first machine of `fed`, and the judge. */
+export function addRollouts(history: History, hasBrokenGuarantee = false): Operators {
+  const operators = new Operators(history)
+  addFirstEdition(history, hasBrokenGuarantee)
+  const judge = new RolloutJudge(history, operators)
+  history.judges.push((world) => judge.judge(world))
+  history.steps.push({ atMs: 5000, text: 'a machine registers at fed', run: (world) => register(world, 'ns1', 0) })
+  return operators
+}
+
+/** At any time some machine has not been probed yet. */
+export function addChurn({ steps }: History, at: string): void {
+  const join = (world: World, host: number): void => {
+    void register(world, at, host)
+    world.timeline.after(BOOT_MS - 2000, () => join(world, host + 1))
+  }
+  steps.push({ atMs: WARM_MS, text: `machines keep registering at fed, at ${at}`, run: (world) => join(world, 1) })
+}
+
+function register(world: World, at: string, host: number): Promise<unknown> {
+  const path = `services/fed/pools/${world.layout.sites[0]}/endpoints/${fedAddress(world.layout, host)}`
+  return call(world, world.server(at), { method: 'PUT', path, body: {} })
+}
+
+/** Adds a few steps from a time on, and returns how long they take. */
+type Scene = (history: History, operators: Operators, draw: Draw, atMs: number) => number
+
+const anyServer = ({ layout }: History, draw: Draw): string => draw.pick(layout.servers).name
+
+const apply: Scene = (history, operators, draw, atMs) => {
+  const change = draw.pick(draw.pick<readonly Change[]>([GOOD, GOOD, WRONG_CHECKS, EMPTYING]))
+  operators.apply(atMs, anyServer(history, draw), change, draw.chance(0.3))
+  return 8000
+}
+
+const regret: Scene = (history, operators, draw, atMs) => {
+  const afterMs = draw.pick([1200, 2000, 3000, 10_000, 10_000])
+  operators.apply(atMs, anyServer(history, draw), draw.pick(GOOD), draw.chance(0.4))
+  operators.rollBack(atMs + afterMs, anyServer(history, draw))
+  return afterMs + 6000
+}
+
+const reload: Scene = (history, operators, draw, atMs) => {
+  operators.editAndReload(atMs, anyServer(history, draw))
+  return 3000
+}
+
+/** Two people apply, at once or on two sides of a split. */
+const race: Scene = ({ layout, steps }, operators, draw, atMs) => {
+  const servers = draw.some(layout.servers, 2)
+  const isSplit = draw.chance(0.7)
+  if (isSplit) steps.push(faultStep({ kind: 'isolated', at: draw.pick(servers).site }, atMs, 22_000))
+  for (const { name } of servers)
+    operators.apply(atMs + (isSplit ? draw.between(0, 12_000) : draw.between(0, 300)), name, draw.pick(GOOD))
+  return isSplit ? 30_000 : 8000
+}
+
+/** A server misses an apply, goes away in its middle, or is installed again after it. */
+const absence: Scene = (history, operators, draw, atMs) => {
+  const [kind, at] = [draw.pick(['stopped', 'killed', 'wiped', 'wiped'] as const), anyServer(history, draw)]
+  const awayAt = atMs + draw.pick([0, 1500, 2500, 14_000, 14_000])
+  history.steps.push(faultStep({ kind, at }, awayAt, atMs + 22_000 - awayAt))
+  if (draw.chance(0.4)) history.steps.push(faultStep({ kind: 'unresolved', at }, atMs + 21_000, 8000))
+  apply(history, operators, draw, atMs + 500)
+  return 32_000
+}
+
+const SCENES: readonly Scene[] = [apply, apply, regret, regret, reload, race, absence, absence]
