@@ -7,6 +7,8 @@ import { type DocumentFinding, problemAt, type SourceDocument } from './yaml/sou
 
 /** The state that all parts of the compilation share. Only the list of problems grows. */
 export interface Compilation {
+  /** The main file. */
+  readonly file: string
   readonly document: SourceDocument
   readonly settings: Settings
   /** Entries that were left out because their shape is wrong: `sites/fra`. */
@@ -15,6 +17,8 @@ export interface Compilation {
   /** Has the zones of the compilation before. */
   readonly cache: BuildCache
   readonly problems: Problem[]
+  /** Fleet settings alone are read away from the servers, so keys and databases that only those have may be missing. */
+  readonly isOffServer?: boolean
 }
 
 /** Settings of the command line that replace those of the file. */
@@ -30,6 +34,16 @@ export interface ConfigurationOptions {
 /** Reports a problem in the configuration file. */
 export function report(compilation: Compilation, finding: DocumentFinding): void {
   compilation.problems.push(problemAt(compilation.document, finding))
+}
+
+/** Reports that something is missing that only servers have, and so was not checked. */
+export function reportUnchecked(compilation: Compilation, path: DocumentPath, why: string): void {
+  report(compilation, {
+    severity: 'warning',
+    path,
+    message: `not checked: ${why}`,
+    hint: 'the servers check this at "windrose apply"',
+  })
 }
 
 /** Reports an error at the value of a path. */

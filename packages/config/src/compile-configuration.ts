@@ -43,8 +43,7 @@ export function compileConfiguration(
   compilation: Compilation,
   options: ConfigurationOptions,
 ): { readonly configuration: Configuration; readonly zones: readonly ConfiguredZone[] } {
-  const { settings, reader } = compilation
-  const { file } = compilation.document.source
+  const { file, settings, reader } = compilation
   const listen = compileListen(compilation, options)
   const control = compileControl(compilation, listen)
   const sites = compileSites(compilation)

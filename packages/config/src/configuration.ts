@@ -21,6 +21,8 @@ export interface Configuration {
   readonly revision: string
   /** The same without comments and empty lines: equal for files and the revision that was made of them. Not of very large files. */
   readonly bareRevision?: string | undefined
+  /** A hash of each machine setting of the file, by its key. */
+  readonly machineDigests?: Readonly<Record<string, string>>
   /** Absolute paths of all files that were read: the configuration, master files and their includes, files of networks. */
   readonly files: readonly string[]
   readonly listen: readonly SocketAddress[]

@@ -23,6 +23,7 @@ export { buildKey } from './files/build-key.ts'
 export { findExposure } from './files/exposed-secret.ts'
 export { stampOf } from './files/file-content.ts'
 export type { FileContents, KnownFiles, Sandbox } from './files/file-reader.ts'
+export { SERVER_NEEDS_FILE } from './files/own-file.ts'
 export { includedAmong, updatedFiles } from './geo/compile-databases.ts'
 export type { Guarantee } from './guarantees/guarantee.ts'
 export { printProblem, printProblems } from './problems/print-problem.ts'
@@ -43,8 +44,12 @@ export { ROOT_SERVERS } from './process/root-servers.ts'
 export { defaultStateDir } from './process/state-dir.ts'
 export { readConfiguration } from './read-configuration.ts'
 export { mainFileBeside } from './revision/join-revision.ts'
-export { packRevision } from './revision/pack-revision.ts'
+export { type LaidOutRevision, layOutRevision } from './revision/lay-out-revision.ts'
+export { outlineFile } from './revision/outline-file.ts'
+export { packBareRevision, packRevision } from './revision/pack-revision.ts'
 export {
+  MAIN_FILE,
+  octetsOfText,
   type RevisionFiles,
   readRevisionFiles,
   revisionEntry,

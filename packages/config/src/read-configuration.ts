@@ -1,4 +1,4 @@
-import { resolve } from 'node:path'
+import { basename, resolve } from 'node:path'
 import type { Problem } from '@windrose/dns'
 import { shared } from '@windrose/system'
 import { BuildCache } from '@windrose/zone'
@@ -18,9 +18,10 @@ import { readNamedFiles } from './files/read-named-files.ts'
 import { hideForeignText } from './problems/hide-foreign-text.ts'
 import { type FileSettings, readFileSettings } from './read-file-settings.ts'
 import { joinRevision, mountBeside, withPathInRevision } from './revision/join-revision.ts'
+import { machineDigests, machinePathsIn } from './revision/owners.ts'
 import { packFiles } from './revision/pack-revision.ts'
 import { bareRevisionOf, storedRevisionOf } from './revision/remove-comments.ts'
-import { type RevisionFiles, revisionEntry, revisionIn } from './revision/revision-files.ts'
+import { MAIN_FILE, type RevisionFiles, revisionEntry, revisionIn } from './revision/revision-files.ts'
 import { textsOf } from './schema/findings.ts'
 import { nameSchema, textSchema } from './schema/name.ts'
 import { nsidSchema } from './schema/server.ts'
@@ -48,6 +49,8 @@ interface ReadOptions extends ConfigurationOptions {
   /** The revision is new, and is packed again before it is compiled. One that a server has stored is taken as it is. */
   readonly isSent?: boolean | undefined
   readonly sandbox?: Sandbox | undefined
+  /** No server is started with the file. If it has fleet settings alone, what only servers have may be missing. */
+  readonly allowsFleetFile?: boolean | undefined
   readonly knownFiles?: KnownFiles | undefined
   readonly cache?: BuildCache
 }
@@ -76,7 +79,9 @@ export async function readConfiguration(file: string, options: ReadOptions = {})
   const read = revision ? joinRevision(own, reader, problems) : own
 
   const settings = read && withMachineSettings(read.settings, options.env ?? process.env, problems)
-  const compiled = settings && compileConfiguration({ ...read, settings, reader, cache, problems }, options)
+  const isOffServer = options.allowsFleetFile === true && own !== undefined && isFleetFile(own)
+  const compiled =
+    settings && compileConfiguration({ ...read, settings, reader, cache, problems, isOffServer }, options)
   const shown = [
     ...(admitted?.problems ?? []),
     ...(revision ? showProblems(ownProblems, ownReader, file) : []),
@@ -92,8 +97,19 @@ export async function readConfiguration(file: string, options: ReadOptions = {})
     revision: admitted?.bare ? storedRevisionOf(read!, reader) : compiled.configuration.revision,
     bareRevision: bareRevisionOf(read!, reader),
   }
-  const configuration = { ...compiled.configuration, file, files, ...hashes }
+  const configuration = {
+    ...compiled.configuration,
+    file,
+    files,
+    ...hashes,
+    machineDigests: machineDigests(own!.settings),
+  }
   return { ...addHosts({ ...compiled, configuration }, hosts, cache), ...found }
+}
+
+/** A server can run without machine settings, on defaults and its environment. So the usual name of its file counts, too. */
+function isFleetFile({ file, fleetFile, document }: FileSettings): boolean {
+  return basename(file) !== MAIN_FILE && fleetFile === undefined && machinePathsIn(document.value).length === 0
 }
 
 interface Admitted {
@@ -111,7 +127,7 @@ function admit(
   revision: RevisionFiles | undefined,
   { isSent, sandbox, contents }: ReadOptions,
 ): Admitted {
-  const { file } = own.document.source
+  const { file } = own
   if (revision === undefined) {
     // With a reader of its own: the order of reading is part of the hash.
     const excess = sandbox && readNamedFiles(own, createFileReader(undefined, contents, sandbox)).excess
@@ -139,11 +155,11 @@ function admit(
 
 /** A new revision needs `revisions: on`. The one in the contents is dropped without it, and the server returns to its file. */
 function chooseRevision(
-  { document, settings }: FileSettings,
+  { file, document, settings }: FileSettings,
   { revision, contents }: ReadOptions,
   problems: Problem[],
 ): RevisionFiles | undefined {
-  if (settings.revisions) return revision ?? revisionIn(contents, document.source.file)
+  if (settings.revisions) return revision ?? revisionIn(contents, file)
   if (revision === undefined) return undefined
   const hint = 'write "revisions: on" in its own file, and reload it'
   const finding = { severity: 'error', path: ['revisions'], message: 'this server takes no revisions', hint } as const

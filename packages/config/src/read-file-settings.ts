@@ -2,19 +2,25 @@ import { dirname, resolve } from 'node:path'
 import { translateConfiguration } from '@windrose/compat'
 import type { Problem } from '@windrose/dns'
 import type { Compilation } from './compilation.ts'
+import { relativeFile } from './files/relative-file.ts'
 import { readSettings } from './read-settings.ts'
-import { includeParts } from './yaml/include-parts.ts'
-import { readDocument } from './yaml/read-document.ts'
-import { problemAt, type SourceDocument } from './yaml/source-document.ts'
+import { fleetPathsIn, joinSettings, machinePathsIn, ownerOf } from './revision/owners.ts'
+import type { DocumentPath } from './yaml/document-path.ts'
+import { includeParts, NAMED_SECTIONS } from './yaml/include-parts.ts'
+import { type ReadDocument, readDocument } from './yaml/read-document.ts'
+import { problemAt, type SourceDocument, valueAt } from './yaml/source-document.ts'
 
 /** What a main file and its included files contain. */
-export type FileSettings = Pick<Compilation, 'document' | 'settings' | 'leftOut'>
+export interface FileSettings extends Pick<Compilation, 'file' | 'document' | 'settings' | 'leftOut'> {
+  /** The file beside it that has all fleet settings, if the main file has none but the `include` of that file. */
+  readonly fleetFile?: string | undefined
+}
+
+type Reading = Pick<Compilation, 'reader' | 'problems'>
 
 /** Reads a main file with its included files, and checks their shape. Undefined if the problems leave too little to go on with. */
-export function readFileSettings(
-  file: string,
-  { reader, problems }: Pick<Compilation, 'reader' | 'problems'>,
-): FileSettings | undefined {
+export function readFileSettings(file: string, reading: Reading): FileSettings | undefined {
+  const { reader, problems } = reading
   const read = reader.read(file)
   if ('problem' in read) {
     problems.push({ severity: 'error', position: { file, line: 1, column: 1 }, message: read.problem })
@@ -23,10 +29,67 @@ export function readFileSettings(
   const { document: main, problems: syntaxProblems } = readDocument(file, read.text)
   for (const problem of syntaxProblems) problems.push(problem)
   if (main === undefined) return undefined
-  const document = withTodaysKeys(includeParts(main, { reader, problems }), problems)
+  const fleet = readFleetFile(main, reading)
+  const fleetFile = fleet?.document?.source.file
+  if (fleet?.document === undefined || hasOnlyNamedSections(fleet.document)) {
+    const whole = checkShape(includeParts(main, reading, fleet), problems)
+    return whole && { ...whole, fleetFile }
+  }
+  for (const problem of fleet.problems) problems.push(problem)
+  const ofMachine = checkShape(main, problems)
+  const ofFleet = checkShape(includeParts(fleet.document, reading), problems)
+  const refuse = ({ document }: FileSettings, paths: readonly DocumentPath[], message: string, other: string): void => {
+    const finding = { severity: 'error', message, hint: `move it to ${other}` } as const
+    for (const path of paths) problems.push(problemAt(document, { ...finding, path, at: { path, part: 'key' } }))
+  }
+  if (ofMachine === undefined || ofFleet === undefined) return undefined
+  // Keys of earlier releases may have become fleet settings.
+  refuse(ofMachine, fleetPathsIn(main.value), 'a fleet setting cannot be in this file', ofFleet.file)
+  refuse(ofFleet, machinePathsIn(ofFleet.document.value), 'a machine setting cannot be in an included file', file)
+  return {
+    ...joinFiles(ofFleet, ofMachine),
+    file,
+    fleetFile,
+    leftOut: new Set([...ofMachine.leftOut, ...ofFleet.leftOut]),
+  }
+}
+
+/** The fleet settings of `fleet` with the machine settings of `machine`. Every value keeps its position in its own file. */
+export function joinFiles(fleet: FileSettings, machine: FileSettings): FileSettings {
+  const elsewhere = (path: DocumentPath): SourceDocument | undefined =>
+    ownerOf(path) === 'machine' ? (machine.document.elsewhere?.(path) ?? machine.document) : undefined
+  const value = joinSettings(fleet.document.value, machine.document.value)
+  return {
+    ...fleet,
+    document: { ...fleet.document, value, elsewhere },
+    settings: joinSettings(fleet.settings, machine.settings),
+  }
+}
+
+/** The one file that `main` includes, if it lies beside `main` and nothing else has fleet settings. */
+function readFleetFile(main: SourceDocument, { reader }: Reading): ReadDocument | undefined {
+  const [name, ...more] = [valueAt(main, ['include'])].flat()
+  if (typeof name !== 'string' || name.includes('*') || more.length > 0) return undefined
+  const [own, file] = [main.source.file, relativeFile(main.source.file, name)]
+  const isBeside = dirname(resolve(file)) === dirname(resolve(own)) && resolve(file) !== resolve(own)
+  if (!isBeside || fleetPathsIn(main.value).length > 0) return undefined
+  // Like every included file, it counts for the revision by its settings and not by its text.
+  reader.list(file)
+  const read = reader.read(file)
+  return 'problem' in read ? undefined : readDocument(file, read.text)
+}
+
+/** Such a file is joined like any included one: keys of earlier releases in it may stand for machine settings of the main file. */
+function hasOnlyNamedSections({ value }: SourceDocument): boolean {
+  if (typeof value !== 'object' || value === null || Array.isArray(value)) return true
+  return Object.entries(value).every(([key, one]) => one === null || key.startsWith('x-') || NAMED_SECTIONS.has(key))
+}
+
+function checkShape(written: SourceDocument, problems: Problem[]): FileSettings | undefined {
+  const document = withTodaysKeys(written, problems)
   const { settings, findings, leftOut } = readSettings(document)
   for (const finding of findings) problems.push(problemAt(document, finding))
-  return settings && { document, settings, leftOut }
+  return settings && { file: document.source.file, document, settings, leftOut }
 }
 
 /** Replaces the keys of earlier releases by today's, and reports each. Values keep their positions in the file. */

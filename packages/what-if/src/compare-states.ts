@@ -67,8 +67,9 @@ export async function presentFromFile(
   file: string,
   geographies: Geographies,
   nowMs: number,
+  allowsFleetFile = false,
 ): Promise<PresentState | CompileRefusal> {
-  const compiled = await compileEverything(realMachine, { file, isBaseline: true }, geographies)
+  const compiled = await compileEverything(realMachine, { file, isBaseline: true, allowsFleetFile }, geographies)
   return 'refusal' in compiled ? compiled : { compiled, overrides: [], nowMs }
 }
 

@@ -29,7 +29,8 @@ export async function simulateFromFile(file: string, request: SimulationRequest)
 /** Compares two configurations with every endpoint up, and runs no check. Throws like `simulateFromFile`. */
 export async function planFromFile(file: string, candidate: string): Promise<PlanBody> {
   const { runPlan } = await import('./plan/run-plan.ts')
-  const plan = orThrow(await runPlan(file, { file: candidate }, { whyNotRun: 'checks need a running server' }, CLOCK))
+  const files = { file: candidate, allowsFleetFile: true }
+  const plan = orThrow(await runPlan(file, files, { whyNotRun: 'checks need a running server' }, CLOCK))
   return { ...plan, warnings: plan.warnings.map(({ position, ...problem }) => ({ ...problem, ...position })) }
 }
 

@@ -1,3 +1,4 @@
+import { packBareRevision } from '@windrose/config'
 import { CLOCK } from './clock.ts'
 import { runExplainArea } from './explain-area/run-explain-area.ts'
 import { explainPast } from './explain-past.ts'
@@ -25,5 +26,7 @@ export function runWhatIf(task: WhatIfTask): Promise<WhatIfResult> {
       return runExplainArea(task.present, task.question)
     case 'past':
       return explainPast(task.past, task.question)
+    case 'pack':
+      return Promise.resolve(packBareRevision(task.file, task.contents))
   }
 }

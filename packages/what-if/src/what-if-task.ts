@@ -7,6 +7,7 @@ import type {
   SimulationBody,
   WhatIf,
 } from '@windrose/api'
+import type { FileContents, packBareRevision } from '@windrose/config'
 import type { ConfigurationFiles } from '@windrose/snapshot'
 import type { PresentState, WhatIfRefusal } from './compare-states.ts'
 import type { ClientQuestion } from './explain.ts'
@@ -17,7 +18,7 @@ import type { CheckTrial } from './plan/try-checks.ts'
 import type { ProofTask, proveServed } from './prove-served.ts'
 import type { CountedClients } from './simulate/run-clients.ts'
 
-/** A task for the what-if thread: a question about another state, or one about very many clients. */
+/** A task for the what-if thread: a question about another state, or one about very many clients or large files. */
 export type WhatIfTask =
   | ({ readonly kind: 'simulate'; readonly present: PresentState; readonly whatIf: WhatIf } & Candidate)
   | ClientsTask
@@ -31,6 +32,7 @@ export type WhatIfTask =
   | ({ readonly kind: 'replay'; readonly present: PresentState; readonly request: ReplayRequest } & Candidate)
   | { readonly kind: 'explain'; readonly present: PresentState; readonly question: AreaQuestion }
   | { readonly kind: 'past'; readonly past: PastState; readonly question: ClientQuestion }
+  | { readonly kind: 'pack'; readonly file: string; readonly contents: FileContents }
 
 interface Candidate {
   /** Replaces the path in the request. */
@@ -53,6 +55,7 @@ interface WhatIfBodies {
   readonly replay: ReplayBody
   readonly explain: AreaExplanationBody
   readonly past: ExplanationBody
+  readonly pack: ReturnType<typeof packBareRevision>
 }
 
 /** `unavailable` is a sentence that states why there is no answer. */

@@ -9,6 +9,8 @@ import { keyPrefix, readZoneKey, type ZoneKey, zoneOfKey } from './zone-key.ts'
 export interface KeyProblem {
   readonly problem: string
   readonly hint: string
+  /** The folder, or a file of a key, does not exist. */
+  readonly isMissing?: boolean
 }
 
 /**
@@ -37,6 +39,7 @@ export function readKeyFolder(folder: string, apex: Name): readonly ZoneKey[] | 
     const why = code === 'ENOENT' ? 'no such file' : code === 'EACCES' ? 'permission denied' : message
     return {
       problem: `cannot read ${path ?? folder}: ${why}`,
+      ...(code === 'ENOENT' && { isMissing: true }),
       hint:
         code === 'EACCES'
           ? `give it to the user of the server: chown USER ${path ?? folder}`

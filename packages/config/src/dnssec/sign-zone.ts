@@ -2,7 +2,7 @@ import { readdirSync } from 'node:fs'
 import { join } from 'node:path'
 import { type FileRr, type Name, type Position, printName, type Rr, Rtype, TTL_MAX } from '@windrose/dns'
 import type { Zone } from '@windrose/zone'
-import { type Compilation, report, reportError } from '../compilation.ts'
+import { type Compilation, report, reportError, reportUnchecked } from '../compilation.ts'
 import { relativeFile } from '../files/relative-file.ts'
 import type { DocumentPath } from '../yaml/document-path.ts'
 import { sourceOf } from '../yaml/source-document.ts'
@@ -27,7 +27,8 @@ export function signZone(
   const directory = relativeFile(sourceOf(compilation.document, path).file, folder)
   const keys = readKeyFolder(directory, apex)
   if ('problem' in keys) {
-    reportError(compilation, path, keys.problem, keys.hint)
+    if (keys.isMissing && compilation.isOffServer) reportUnchecked(compilation, path, keys.problem)
+    else reportError(compilation, path, keys.problem, keys.hint)
     return undefined
   }
   const [fleetKey] = readdirSync(directory).filter((name) => /^(server|agent)-.*\.pem$/.test(name))

@@ -1,6 +1,6 @@
 import { resolve } from 'node:path'
 import { openLocalFiles } from '@windrose/system'
-import { type Compilation, report } from '../compilation.ts'
+import { type Compilation, report, reportUnchecked } from '../compilation.ts'
 import type { DocumentPath } from '../yaml/document-path.ts'
 import { relativeFile } from './relative-file.ts'
 
@@ -22,7 +22,8 @@ export function localFile(compilation: Compilation, path: DocumentPath, name: st
     openLocalFiles(localDirOf(compilation))(name)
   } catch (error) {
     const hint = 'this server cannot run the check'
-    report(compilation, { severity: 'warning', path, message: (error as Error).message, hint })
+    if (compilation.isOffServer) reportUnchecked(compilation, path, `${name} is in health.local_dir of each server`)
+    else report(compilation, { severity: 'warning', path, message: (error as Error).message, hint })
   }
   return name
 }

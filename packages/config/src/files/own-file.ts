@@ -1,10 +1,13 @@
 import { resolve } from 'node:path'
-import { type Compilation, report } from '../compilation.ts'
+import { type Compilation, report, reportUnchecked } from '../compilation.ts'
 import type { DocumentPath } from '../yaml/document-path.ts'
 import { sourceOf } from '../yaml/source-document.ts'
 import { findExposure } from './exposed-secret.ts'
 import { createFileReader } from './file-reader.ts'
 import { relativeFile } from './relative-file.ts'
+
+/** The hint of a problem with a file that only a server needs. */
+export const SERVER_NEEDS_FILE = 'the server needs this file'
 
 /** A file that belongs to one server and not to the shared configuration, such as a secret. */
 interface OwnFile {
@@ -29,7 +32,8 @@ export function readOwnFile(
   const read = createFileReader().read(file)
   if (!('problem' in read)) return { file, text: read.text }
   const severity = wanted !== 'error if it exists' ? wanted : read.code === 'ENOENT' ? 'warning' : 'error'
-  report(compilation, { severity, path, message: read.problem, hint: 'the server needs this file' })
+  if (read.code === 'ENOENT' && compilation.isOffServer) reportUnchecked(compilation, path, read.problem)
+  else report(compilation, { severity, path, message: read.problem, hint: SERVER_NEEDS_FILE })
   return { file, text: undefined }
 }
 

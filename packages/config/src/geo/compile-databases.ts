@@ -9,7 +9,7 @@ import {
   missingFamilies,
   openDatabase,
 } from '@windrose/geo'
-import { type Compilation, report, reportError } from '../compilation.ts'
+import { type Compilation, report, reportError, reportUnchecked } from '../compilation.ts'
 import type { Site } from '../configuration.ts'
 import { relativeFile } from '../files/relative-file.ts'
 import { warnOfNearSites } from '../warnings/sites.ts'
@@ -32,7 +32,8 @@ export function compileDatabases(
   databases: readonly Database[] | undefined,
   { sites, mapSpecs }: { readonly sites: readonly Site[]; readonly mapSpecs: readonly MapSpec[] },
 ): string[] {
-  if (databases === undefined) return []
+  // A plan needs some database for its client maps.
+  if (databases === undefined) return compilation.isOffServer ? [openIncluded(compilation)?.path ?? []].flat() : []
   if (mapSpecs.some(asksForPlaces)) warnOfMissingFamilies(compilation, databases)
   if (mapSpecs.some(({ sites: chosen }) => chosen.length > 0)) warnOfNearSites(compilation, sites, databases)
   return databases.map(({ path }) => resolve(path))
@@ -85,6 +86,10 @@ function openNamed(compilation: Compilation, names: readonly string[], updated: 
     if (namesIncluded(compilation, name)) return openDefault(compilation, updated) ?? [undefined]
     if (listsSites(compilation, name)) return []
     const file = allowedDatabase(compilation, relativeFile(compilation.document.source.file, name))
+    if (compilation.isOffServer && file !== undefined && !existsSync(file)) {
+      reportUnchecked(compilation, [...DATABASES, i], `${name} is not here; the included database stands in for it`)
+      return [undefined]
+    }
     const database =
       file === undefined ? { problem: `the server does not use a database ${basename(name)}` } : openDatabase(file)
     if ('problem' in database) reportError(compilation, [...DATABASES, i], database.problem)

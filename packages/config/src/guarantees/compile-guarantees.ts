@@ -1,7 +1,7 @@
 import { type AreaMatcher, areaProblem, type Database, readAreaKey } from '@windrose/geo'
 import type { Service } from '@windrose/steering'
 import { printPlainCount } from '@windrose/text'
-import { type Compilation, isLeftOut, reportError } from '../compilation.ts'
+import { type Compilation, isLeftOut, reportError, reportUnchecked } from '../compilation.ts'
 import type { Configuration } from '../configuration.ts'
 import { embeddingProblem } from '../geo/embedding-prefix.ts'
 import { membersOfArea } from '../geo/named-areas.ts'
@@ -33,7 +33,7 @@ export function compileGuarantees(compilation: Compilation, known: Known): Pick<
   const names = steeredServices(compilation)
   const copied = new Set(known.templates.map(({ service }) => service))
   const steered = known.services.filter(({ name, index }) => names.has(name) || copied.has(index))
-  return {
+  const compiled = {
     guarantees: guarantees.flatMap((written, i): Guarantee[] => {
       const entry = { ...known, compilation, written, path: ['guarantees', i] }
       const services = findServices(entry, steered)
@@ -51,6 +51,9 @@ export function compileGuarantees(compilation: Compilation, known: Known): Pick<
       return [{ name: `guarantees[${i}]`, text: printGuarantee(written), at, clients, services: indexes, lost, claim }]
     }),
   }
+  if (known.databases !== undefined || compilation.isOffServer !== true) return compiled
+  reportUnchecked(compilation, ['guarantees'], 'a proof needs the geo databases')
+  return {}
 }
 
 function findServices(

@@ -4,7 +4,7 @@ import type { Compilation } from '../compilation.ts'
 import { relativeFile } from '../files/relative-file.ts'
 
 /** The absolute path of the state directory. */
-export function stateDirOf({ document, settings }: Compilation): string {
+export function stateDirOf({ document, settings }: Pick<Compilation, 'document' | 'settings'>): string {
   const { state_dir: own } = settings
   return own === undefined ? defaultStateDir() : resolve(relativeFile(document.source.file, own))
 }

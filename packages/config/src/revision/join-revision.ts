@@ -1,10 +1,10 @@
 import { dirname, join, relative, resolve } from 'node:path'
 import type { Problem } from '@windrose/dns'
 import type { FileReader, Mounted } from '../files/file-reader.ts'
-import { type FileSettings, readFileSettings } from '../read-file-settings.ts'
+import { type FileSettings, joinFiles, readFileSettings } from '../read-file-settings.ts'
 import { problemAt } from '../yaml/source-document.ts'
 import { findLocalThings, type LocalThing, localFileTest } from './local-things.ts'
-import { joinSettings, machinePathsIn, ownerOf } from './owners.ts'
+import { machinePathsIn } from './owners.ts'
 import { MAIN_FILE, mountRevision, type RevisionFiles } from './revision-files.ts'
 
 /** A revision's main file lies beside the server's own, so that relative paths mean the same in both. It is never on the disk. */
@@ -14,7 +14,7 @@ export function mainFileBeside(file: string): string {
 
 /** What the compilation of a revision may read: its own files, and from the disk what the server's own file names. */
 export function mountBeside(own: FileSettings, revision: RevisionFiles): Mounted {
-  return { files: mountRevision(revision, mainFileBeside(own.document.source.file)), isLocal: localFileTest(own) }
+  return { files: mountRevision(revision, mainFileBeside(own.file)), isLocal: localFileTest(own) }
 }
 
 /**
@@ -22,7 +22,7 @@ export function mountBeside(own: FileSettings, revision: RevisionFiles): Mounted
  * reaches for something of the machine: it is then not compiled at all, because compiling opens such files.
  */
 export function joinRevision(own: FileSettings, reader: FileReader, problems: Problem[]): FileSettings | undefined {
-  const { file } = own.document.source
+  const { file } = own
   const fleet = readFileSettings(mainFileBeside(file), { reader, problems })
   if (fleet === undefined) return undefined
   const { document } = fleet
@@ -40,16 +40,11 @@ export function joinRevision(own: FileSettings, reader: FileReader, problems: Pr
       .map((thing) => ({
         path: thing.path,
         message: `the server's own file does not name the ${keyOf(thing)}`,
-        hint: `add it to ${file} on each server first`,
+        hint: `add it to ${own.fleetFile ?? file} on each server first`,
       })),
   ]
   for (const refusal of refusals) problems.push(problemAt(document, { severity: 'error', ...refusal }))
-  if (refusals.length > 0) return undefined
-  return {
-    document: { ...document, elsewhere: (path) => (ownerOf(path) === 'machine' ? own.document : undefined) },
-    settings: joinSettings(fleet.settings, own.settings),
-    leftOut: fleet.leftOut,
-  }
+  return refusals.length > 0 ? undefined : joinFiles(fleet, own)
 }
 
 /** A problem in a file of a revision, with the path that the file has in the revision. */

@@ -1,3 +1,4 @@
+import { createHash } from 'node:crypto'
 import type { Settings } from '../schema/settings.ts'
 import type { DocumentPath } from '../yaml/document-path.ts'
 
@@ -77,7 +78,30 @@ function valueIn(root: unknown, path: readonly string[]): unknown {
 
 /** The machine settings that the plain value of a file has. */
 export function machinePathsIn(value: unknown): readonly DocumentPath[] {
-  return PATHS.filter((path) => ownerOf(path) === 'machine' && (valueIn(value, path) ?? null) !== null)
+  return pathsIn(value, 'machine')
+}
+
+/** The fleet settings that the plain value of a file has, apart from `include`. */
+export function fleetPathsIn(value: unknown): readonly DocumentPath[] {
+  return pathsIn(value, 'fleet').filter(([key]) => key !== 'include')
+}
+
+function pathsIn(value: unknown, owner: Owner): readonly DocumentPath[] {
+  return PATHS.filter((path) => ownerOf(path) === owner && (valueIn(value, path) ?? null) !== null)
+}
+
+/** A SHA-256 of each machine setting, by keys such as `health.stores`. They can be compared without showing a secret. */
+export function machineDigests(settings: Settings): Readonly<Record<string, string>> {
+  const sorted = (_: string, value: unknown): unknown =>
+    typeof value !== 'object' || value === null || Array.isArray(value)
+      ? value
+      : Object.fromEntries(Object.entries(value).sort(([a], [b]) => (a < b ? -1 : 1)))
+  const digest = (value: unknown): string =>
+    createHash('sha256')
+      .update(JSON.stringify(value ?? null, sorted))
+      .digest('hex')
+  const paths = PATHS.filter((path) => ownerOf(path) === 'machine')
+  return Object.fromEntries(paths.map((path) => [path.join('.'), digest(valueIn(settings, path))]))
 }
 
 /**
@@ -89,8 +113,8 @@ export function fleetSettings(settings: Settings): object {
   return Object.fromEntries(hashed.map((path) => [path.at(-1), valueIn(settings, path)]))
 }
 
-/** The fleet settings of `fleet` with the machine settings of `machine`. */
-export function joinSettings(fleet: Settings, machine: Settings): Settings {
+/** The fleet settings of `fleet` with the machine settings of `machine`. Both are settings, or plain values of files. */
+export function joinSettings<Value>(fleet: Value, machine: Value): Value {
   const join = (section: readonly string[], owners: object): Mapping =>
     Object.fromEntries(
       Object.entries(owners).map(([key, owner]) => {
@@ -98,5 +122,5 @@ export function joinSettings(fleet: Settings, machine: Settings): Settings {
         return [key, typeof owner === 'string' ? valueIn(owner === 'fleet' ? fleet : machine, path) : join(path, owner)]
       }),
     )
-  return join([], OWNERS) as Settings
+  return join([], OWNERS) as Value
 }

@@ -2,7 +2,7 @@ import { realpathSync } from 'node:fs'
 import { dirname, relative, resolve } from 'node:path'
 import type { Problem } from '@windrose/dns'
 import { textOf } from '../files/file-content.ts'
-import { createFileReader, type FileReader } from '../files/file-reader.ts'
+import { createFileReader, type FileContents, type FileReader } from '../files/file-reader.ts'
 import { readNamedFiles } from '../files/read-named-files.ts'
 import { hideForeignText } from '../problems/hide-foreign-text.ts'
 import { type FileSettings, readFileSettings } from '../read-file-settings.ts'
@@ -17,15 +17,31 @@ import { MAIN_FILE, mountRevision, type RevisionFiles, readRevisionFiles, textOf
  *
  * It opens no secret, key or database, so it works where those are missing. It checks only the shape; a server compiles the rest.
  */
-export async function packRevision(file: string): Promise<RevisionFiles | { readonly problems: readonly Problem[] }> {
+export async function packRevision(file: string): Promise<RevisionFiles | Unpackable> {
   const reader = createFileReader()
+  const packed = readAndPack(file, reader)
+  if ('problems' in packed) return packed
+  const links = findLinksOut(file, reader)
+  return links.length > 0 ? { problems: links } : packed.revision
+}
+
+/** The revision that a server would store of a configuration. With `contents`, nothing is read from the disk. */
+export function packBareRevision(file: string, contents?: FileContents): RevisionFiles | Unpackable {
+  const packed = readAndPack(file, createFileReader(undefined, contents, contents && { databases: [] }))
+  return 'problems' in packed ? packed : packed.bare
+}
+
+interface Unpackable {
+  readonly problems: readonly Problem[]
+}
+
+function readAndPack(file: string, reader: FileReader): Record<'revision' | 'bare', RevisionFiles> | Unpackable {
   const problems: Problem[] = []
   const read = readFileSettings(file, { reader, problems })
   if (read === undefined || problems.some(isError)) return { problems: problems.filter(isError) }
-  const { revision, problems: found, secrets } = packFiles(read, reader)
-  if (revision === undefined) return { problems: [...secrets.filter(isError), ...hideForeignText(found, file)] }
-  const links = findLinksOut(file, reader)
-  return links.length > 0 ? { problems: links } : revision
+  const { revision, bare, problems: found, secrets } = packFiles(read, reader)
+  if (revision !== undefined && bare !== undefined) return { revision, bare }
+  return { problems: [...secrets.filter(isError), ...hideForeignText(found, file)] }
 }
 
 /** The result of packing. Without a revision, one of the lists has an error. */
@@ -44,8 +60,9 @@ export interface PackedFiles {
  * it changes nothing in its own result.
  */
 export function packFiles(read: FileSettings, reader: FileReader): PackedFiles {
-  const { file } = read.document.source
-  const isFile = ([path]: readonly [string, unknown]): boolean => !path.includes('*')
+  const file = read.fleetFile ?? read.file
+  const own = read.fleetFile && resolve(read.file)
+  const isFile = ([path]: readonly [string, unknown]): boolean => !path.includes('*') && path !== own
   const yamlTexts = new Map(
     [...reader.contents()].filter(isFile).map(([path, octets]) => [path, blankMachineSettings(textOf(octets))]),
   )
@@ -76,7 +93,7 @@ export function packFiles(read: FileSettings, reader: FileReader): PackedFiles {
   if ('problem' in revision) return refuse(revision.problem)
   const bare = readRevisionFiles({ files: Object.fromEntries(bareFiles) })
   if ('problem' in bare) return refuse(bare.problem)
-  if (hasSameSettings(revision, read)) return { revision, bare, problems: [], secrets }
+  if (hasSettingsOf(revision, read)) return { revision, bare, problems: [], secrets }
   return refuse(
     'the fleet settings cannot be separated from the machine settings',
     'move anchors that they share into an x- key, write "health" and "server" without aliases, and replace keys of earlier releases',
@@ -110,8 +127,8 @@ function isError({ severity }: Problem): boolean {
   return severity === 'error'
 }
 
-function hasSameSettings(revision: RevisionFiles, { document, settings }: FileSettings): boolean {
-  const { file } = document.source
+/** Whether a revision has the fleet settings that were read. */
+export function hasSettingsOf(revision: RevisionFiles, { file, settings }: FileSettings): boolean {
   const reader = createFileReader(undefined, mountRevision(revision, file), { databases: [] })
   const problems: Problem[] = []
   const again = readFileSettings(file, { reader, problems })

@@ -62,7 +62,7 @@ export function bareRevisionOf(read: FileSettings, reader: FileReader): string |
 function hashEdited(read: FileSettings, reader: FileReader, edit: ReturnType<typeof commentRemover>): string {
   const isLocal = localFileTest(read)
   const settings = JSON.stringify(fleetSettings(read.settings))
-  return reader.revision(read.document.source.file, settings, (path, own) => (isLocal(path) ? own : edit(path, own)))
+  return reader.revision(read.file, settings, (path, own) => (isLocal(path) ? own : edit(path, own)))
 }
 
 export function withoutSteerComments(text: string): string {

@@ -1,8 +1,9 @@
 import { type Alias, isMap, type Node } from 'yaml'
 import type { Compilation } from '../compilation.ts'
 import { relativeFile } from '../files/relative-file.ts'
+import { ownerOf } from '../revision/owners.ts'
 import { keyText } from './mapping-pairs.ts'
-import { readDocument } from './read-document.ts'
+import { type ReadDocument, readDocument } from './read-document.ts'
 import { type DocumentFinding, positionOf, problemAt, type SourceDocument } from './source-document.ts'
 import type { SourceText } from './source-text.ts'
 
@@ -13,11 +14,13 @@ type Mapping = Readonly<Record<string, unknown>>
 
 /**
  * Adds the files of `include` to the document: their sites, checks, services and zones follow those of the main file. Every value
- * keeps its position in its own file. A name that is given twice is an error.
+ * keeps its position in its own file. A name that is given twice is an error. `only` is the one included file, if the
+ * caller has parsed it already.
  */
 export function includeParts(
   document: SourceDocument,
   { reader, problems }: Pick<Compilation, 'reader' | 'problems'>,
+  only?: ReadDocument,
 ): SourceDocument {
   const { include } = (document.value ?? {}) as { readonly include?: unknown }
   // The schema refuses other values.
@@ -39,7 +42,7 @@ export function includeParts(
         report({ severity: 'error', message: read.problem })
         continue
       }
-      const { document: part, problems: faults } = readDocument(file, read.text)
+      const { document: part, problems: faults } = only ?? readDocument(file, read.text)
       for (const fault of faults) problems.push(fault)
       if (part !== undefined) join(joined, part, problems)
     }
@@ -85,7 +88,9 @@ function join(joined: Joined, part: SourceDocument, problems: Compilation['probl
     // As in windrose.yaml, `x-` keys may have any content, and a section may be empty.
     if (name.startsWith('x-') || entries === null) continue
     if (!NAMED_SECTIONS.has(name)) {
-      const hint = `put it into the main file; an included file has ${[...NAMED_SECTIONS].join(', ')}`
+      const more =
+        ownerOf([name]) === 'machine' ? '' : ', unless it lies beside the main file and has all fleet settings'
+      const hint = `put it into the main file; an included file has ${[...NAMED_SECTIONS].join(', ')}${more}`
       const at = { path: [name], part: 'key' } as const
       refuse({ path: [name], at, message: 'cannot be in an included file', hint })
       continue

@@ -41,7 +41,7 @@ export async function compileRequest(
  */
 export async function compileEverything(
   machine: Machine,
-  { file, listen, contents: given, sandbox, before, added, ...known }: ConfigurationFiles,
+  { file, listen, contents: given, sandbox, before, added, allowsFleetFile, ...known }: ConfigurationFiles,
   geographies: Pick<Geographies, 'compile'> = new Geographies(machine),
 ): Promise<Compiled | CompileRefusal> {
   const cache = new BuildCache(before?.builds)
@@ -53,7 +53,7 @@ export async function compileEverything(
     knownFiles,
     contents,
     problems,
-  } = await readConfiguration(file, { ...options, revision: known.revision, isSent: known.isSent })
+  } = await readConfiguration(file, { ...options, allowsFleetFile, revision: known.revision, isSent: known.isSent })
   if (configuration === undefined || problems.some((problem) => problem.severity === 'error')) {
     return { refusal: countErrors(problems), problems: firstProblems(problems, file) }
   }

@@ -94,6 +94,8 @@ export interface ConfigurationFiles {
   readonly added?: readonly AddedEndpoint[]
   /** The revision comes from a request: secrets refuse it, and the contents get it without comments and unused files. */
   readonly isSent?: boolean | undefined
+  /** No server is started with the file. If it has fleet settings alone, what only servers have may be missing. */
+  readonly allowsFleetFile?: boolean
   /** Whether a broken guarantee refuses the configuration. Otherwise guarantees are not proven here. */
   readonly holdsGuarantees?: boolean
   /** The configuration is only what another one is compared with, so no test queries are tried on it. */

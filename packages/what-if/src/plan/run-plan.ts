@@ -40,7 +40,8 @@ export async function runPlan(
 ): Promise<ComputedPlan | WhatIfRefusal> {
   const startedAt = clock.seconds()
   const geographies = new Geographies(realMachine)
-  const present = typeof from === 'string' ? await presentFromFile(from, geographies, clock.now()) : from
+  const present =
+    typeof from === 'string' ? await presentFromFile(from, geographies, clock.now(), candidate.allowsFleetFile) : from
   if ('refusal' in present) return present
   const { configuration } = present.compiled
   let checks: PlanBody['checks'] = []

@@ -1,0 +1,73 @@
+import { basename, dirname, relative, resolve } from 'node:path'
+import { matchGlob } from '@windrose/health'
+import { createFileReader } from '../files/file-reader.ts'
+import { readFileSettings } from '../read-file-settings.ts'
+import { hasSettingsOf } from './pack-revision.ts'
+import { MAIN_FILE, mountRevision, type RevisionFiles } from './revision-files.ts'
+
+/** A revision as people read and edit it. */
+export interface LaidOutRevision {
+  /** The text of the main file. */
+  readonly main: string
+  /** The other texts, by relative path. */
+  readonly others: ReadonlyMap<string, string>
+  /** The folders in which patterns of `include` look for files, and whether they would find one with this relative path. */
+  readonly folders: readonly string[]
+  readonly isMatched: (name: string) => boolean
+}
+
+/** Closes the gaps that comments and machine settings have left in a stored revision. Its meaning and its `bareRevision` stay. */
+export function layOutRevision(revision: RevisionFiles): LaidOutRevision {
+  const file = resolve(FOLDER, MAIN_FILE)
+  const reader = createFileReader(undefined, mountRevision(revision, file), { databases: [] })
+  const read = readFileSettings(file, { reader, problems: [] })
+  let { files } = revision
+  if (read !== undefined) {
+    const yaml = new Set(reader.files())
+    const networks = new Set(
+      read.settings.geo.networks.flatMap((one) => (typeof one === 'string' ? resolve(FOLDER, one) : [])),
+    )
+    const tidy = (tidyYaml: (text: string) => string): RevisionFiles['files'] =>
+      Object.fromEntries(
+        Object.entries(revision.files).map(([name, text]) => {
+          const path = resolve(FOLDER, name)
+          if (yaml.has(path)) return [name, tidyYaml(text)]
+          // In UTF-16, the octets of a line end may be those of a letter.
+          if (text.includes('\0')) return [name, text]
+          return [name, withoutGaps(networks.has(path) ? text : withoutSemicolons(text))]
+        }),
+      )
+    files = tidy((text) => withoutGaps(text).replace(/(:\r?\n)\r?\n(?= )/g, '$1'))
+    // In a block scalar, empty lines are part of the value.
+    if (!hasSettingsOf({ files }, read)) files = tidy((text) => text)
+  }
+  // Earlier releases stored the file that only includes the fleet file, too.
+  const main = read?.fleetFile === undefined ? MAIN_FILE : relative(FOLDER, read.fleetFile)
+  const patterns = [read?.settings.include ?? []]
+    .flat()
+    .map((one) => relative(FOLDER, resolve(FOLDER, one)))
+    .filter((one) => basename(one).includes('*') && !one.startsWith('../'))
+  return {
+    main: files[main]!,
+    others: new Map(Object.entries(files).filter(([name]) => name !== main && name !== MAIN_FILE)),
+    folders: [...new Set(patterns.map((one) => dirname(one)))],
+    isMatched: (name) =>
+      !basename(name).startsWith('.') &&
+      patterns.some((one) => dirname(one) === dirname(name) && matchGlob(basename(one), basename(name))),
+  }
+}
+
+/** Nothing is read from there. */
+const FOLDER = '/revision'
+
+function withoutGaps(text: string): string {
+  const lines = text.split(/(?<=\n)/)
+  const isEmpty = (line = ''): boolean => /^[ \t\r\n]*$/.test(line)
+  const last = lines.findLastIndex((line) => !isEmpty(line))
+  return lines.filter((line, i) => i <= last && !(isEmpty(line) && isEmpty(lines[i - 1]))).join('')
+}
+
+/** Of a comment in a zone file, the semicolon is stored. */
+function withoutSemicolons(text: string): string {
+  return text.replace(/(?<![^\n])[ \t]*;(?:\n|$)|(?<![\\\s])[ \t]*;(?![^\n])/g, '')
+}
