@@ -22,6 +22,7 @@ export type { Route } from './route.ts'
 export type { AlertsBody } from './routes/alerts.ts'
 export type { ChallengeBody, ChallengesBody } from './routes/challenges.ts'
 export type { ClientsBody, ClientsRequest } from './routes/clients.ts'
+export type { ConfigBody } from './routes/config.ts'
 export type { DrillBody, DrillMadeBody } from './routes/drills.ts'
 export type { ErrorBody, ProblemBody } from './routes/errors.ts'
 export type {

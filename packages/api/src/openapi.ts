@@ -21,7 +21,10 @@ export function composeOpenApi(version: string): Json {
     const output = route.output()
     const id = named.get(output)?.id
     const answer = id === undefined ? z.toJSONSchema(output, OPTIONS) : { $ref: schemaUri(id) }
-    const role = route.role === undefined || method === 'GET' ? {} : { description: `Needs the role ${route.role}.` }
+    const role =
+      route.role === undefined || (method === 'GET' && route.role === 'read')
+        ? {}
+        : { description: `Needs the role ${route.role}.` }
     const operation = {
       summary: route.summary,
       ...role,
@@ -97,7 +100,7 @@ function describeAnswers(
     ...statuses.map((status) => [status, done]),
   ]
   // On this machine reading needs no token.
-  const security = [...(method === 'GET' ? [{}] : []), { token: [] }]
+  const security = [...(method === 'GET' && role === 'read' ? [{}] : []), { token: [] }]
   return { ...(needsRole ? { security } : {}), responses: Object.fromEntries(responses) }
 }
 

@@ -3,6 +3,7 @@ import type { BodyOf, Sent } from './route.ts'
 import { ALERT_ROUTES } from './routes/alerts.ts'
 import { CHALLENGE_ROUTES } from './routes/challenges.ts'
 import { CLIENT_ROUTES } from './routes/clients.ts'
+import { CONFIG_ROUTES } from './routes/config.ts'
 import { DRILL_ROUTES } from './routes/drills.ts'
 import { EXPLANATION_ROUTES } from './routes/explanation.ts'
 import { HISTORY_ROUTES } from './routes/history.ts'
@@ -43,6 +44,7 @@ export const ROUTES = {
   ...ALERT_ROUTES,
   ...ZONE_ROUTES,
   ...ROLLOUT_ROUTES,
+  ...CONFIG_ROUTES,
 }
 
 /** The method and path of a route, such as `POST /api/v1/drills`. */

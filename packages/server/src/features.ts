@@ -5,6 +5,7 @@ import { startAcme } from './features/acme/acme.ts'
 import { startAlertDrains } from './features/alert-drains/alert-drains.ts'
 import { startAliases } from './features/aliases/aliases.ts'
 import { restoreAliases } from './features/aliases/saved-aliases.ts'
+import { startConfig } from './features/config/config.ts'
 import { startDelegation } from './features/delegation/delegation.ts'
 import { startDrills } from './features/drills/drills.ts'
 import { startGuarantees } from './features/guarantees/guarantees.ts'
@@ -59,6 +60,7 @@ export function startFeatures(options: ServerOptions): { readonly run: ServerRun
   startWhatIf(server, { history, traffic, added: sources.registry }) // explain, simulate, replay and plan
   startDrills(server, clientShares) // a drain that ends at the first trouble
   const rollouts = startRollouts(server) // apply and rollback, on all servers
+  startConfig(server, rollouts) // the fleet settings in force, as files
   startMigration(server, history) // overrides of release 8ff3baa
 
   const features = { sources, updates, traffic, clientShares, history, incidents, status, notifier, rollouts }

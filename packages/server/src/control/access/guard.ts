@@ -34,7 +34,8 @@ export interface GuardRules {
  *   Host     For a local API: a loopback name or address, or the configured one. So a page on another name that resolves to this
  *            machine cannot use the API (DNS rebinding).
  *   Origin   If present, it must be the same host: pages of other origins cannot send requests in the name of a user.
- *   role     Needed for all methods that may change something. Other machines also need it for reading, except `readers`.
+ *   role     Needed for all methods that may change something, and for what a reader may not see. Other machines also need it
+ *            for reading, except `readers`.
  */
 export function guard(request: GuardedRequest, rules: GuardRules): Caller | undefined {
   const { method, headers, needs, check } = request
@@ -49,7 +50,8 @@ export function guard(request: GuardedRequest, rules: GuardRules): Caller | unde
     throw new ApiError(403, `requests from pages of ${String(origin).slice(0, 200)} are refused`)
   }
   const caller = findCaller(request, rules)
-  if (needs === undefined || (SAFE_METHODS.has(method) && isFreeToRead(request, rules))) return caller
+  const isReading = needs === 'read' && SAFE_METHODS.has(method)
+  if (needs === undefined || (isReading && isFreeToRead(request, rules))) return caller
   if (caller === undefined) {
     const isWrong = headers['authorization'] !== undefined
     throw new ApiError(

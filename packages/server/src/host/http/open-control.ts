@@ -1,6 +1,6 @@
-import { writeFileSync } from 'node:fs'
+import { existsSync, readFileSync, writeFileSync } from 'node:fs'
 import type { Server as HttpsServer } from 'node:https'
-import { join } from 'node:path'
+import { join, resolve } from 'node:path'
 import { connectionShares, descriptorLimit, descriptorOf, type HeldSockets } from '@windrose/answering'
 import type { Configuration } from '@windrose/config'
 import { StartRefused } from '@windrose/snapshot'
@@ -75,6 +75,7 @@ export function createControl(server: Server, { listen, tls, metrics }: Wanted, 
         listen.findIndex(({ address }) => isLoopback(address)),
       )
       writeApiFile(server.stateDir, `${isLoopback(listen[local]!.address) ? 'http' : 'https'}://${bound[local]}`)
+      writeOwnFilePath(server.stateDir, resolve(server.served.current.compiled.configuration.file))
       return bound
     },
     sockets: () => all.flatMap(({ http }) => descriptorOf(http.server) ?? []),
@@ -96,6 +97,17 @@ function writeApiFile(stateDir: string, url: string): void {
     writeFileSync(join(stateDir, 'api'), `${process.pid} ${url}\n`, { mode: 0o600 })
   } catch {
     // Without the file, on a full disk, commands use the default port.
+  }
+}
+
+/** Tells `windrose apply` which file is a server's own, also while the server is down. The time of this file says since when. */
+function writeOwnFilePath(stateDir: string, path: string): void {
+  const file = join(stateDir, 'own-file')
+  try {
+    if (!existsSync(file) || readFileSync(file, 'utf8') !== `${path}\n`)
+      writeFileSync(file, `${path}\n`, { mode: 0o600 })
+  } catch {
+    // On a full disk, the next start writes it.
   }
 }
 
