@@ -9,9 +9,11 @@ import { run } from './run.mjs'
 /** What `npm test` needs: program -> the Debian package that has it. */
 export const PEERS = {
   chromium: 'chromium',
+  curl: 'curl',
   dig: 'bind9-dnsutils',
   git: 'git',
   ip: 'iproute2',
+  jq: 'jq',
   knsupdate: 'knot-dnsutils',
   mmdblookup: 'mmdb-bin',
   nft: 'nftables',

@@ -13,9 +13,9 @@ import {
 import { createServer } from 'node:net'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import { findToken, readConfiguration, readTokens } from '@windrose/config'
+import { findToken, packRevision, readConfiguration, readTokens } from '@windrose/config'
 import { Origin } from '../support/origins.ts'
-import { eventually, Running, WINDROSE, windrose } from '../support/processes.ts'
+import { eventually, Running, WINDROSE, windrose, windroseIn } from '../support/processes.ts'
 
 const SITES = ['--zone', 'gslb.example.com', '--site', 'fra=192.0.2.10', '--site', 'iad=198.51.100.10']
 let dir: string
@@ -92,6 +92,28 @@ test('each machine gets a valid folder, and no secret is in two of them', async 
       expect([cert.verify(authority.publicKey), cert.checkIP(own), cert.checkIP(other)]).toEqual([true, own, undefined])
     }
   }
+})
+
+test('init writes the fleet settings for git, which check and plan accept without the keys and databases of the servers', async () => {
+  await init(...SITES, '--servers', 'fra=192.0.2.53,iad=198.51.100.53')
+  const [file, own] = [join(dir, 'gslb/gslb.yaml'), join(dir, 'ns1/windrose/windrose.yaml')]
+  expect(readdirSync(join(dir, 'gslb')).sort()).toEqual(['gslb.example.com.zone', 'gslb.yaml'])
+  expect(await packRevision(own)).toEqual(await packRevision(file))
+  expect(await windrose('check', file)).toMatchObject({ code: 0, output: expect.stringContaining('valid, 0 warnings') })
+  const more = '    dnssec: { keys: keys }\ngeo: { databases: [city.mmdb] }\n'
+  writeFileSync(file, read('gslb/gslb.yaml').replace('policy: nearest', 'policy: failover') + more)
+  for (const words of [
+    ['check', file],
+    ['plan', file, '--against', file],
+  ]) {
+    expect(await windrose(...words)).toMatchObject({ code: 0, output: expect.stringContaining('keys: not checked') })
+  }
+  rmSync(join(dir, 'ns1/windrose/tokens.yaml'))
+  expect(await windrose('check', own)).toMatchObject({ code: 1, output: expect.stringContaining('such as gslb.yaml') })
+  // Once a server has started with a file, that file needs all that it names.
+  mkdirSync(join(dir, 'state'))
+  writeFileSync(join(dir, 'state/own-file'), `${file}\n`)
+  expect((await windroseIn({ env: { WINDROSE_STATE_DIR: join(dir, 'state') } }, 'check', file)).code).toBe(1)
 })
 
 test('the next steps of a trial start two servers and an agent that share both stores, also for an endpoint that is added', async () => {

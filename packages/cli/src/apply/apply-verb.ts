@@ -1,14 +1,20 @@
-import { packRevision, type RevisionFiles } from '@windrose/config'
+import type { Output } from '@windrose/api'
+import { outlineFile, packRevision, type RevisionFiles } from '@windrose/config'
 import { printCount } from '@windrose/text'
 import { reportProblems } from '../check/report-problems.ts'
 import { clientOf } from '../client/api-options.ts'
+import { type ControlClient, Forbidden, NotFound } from '../client/control-client.ts'
+import { findServerOf } from '../config/find-own-file.ts'
+import { pulledContentOf } from '../config/pulled-header.ts'
 import { CommandFailure, ExitCode } from '../exit-code.ts'
 import { print, printJson, printNote } from '../output.ts'
 import { askPlan } from '../plan/ask-plan.ts'
 import { planSummary, planText } from '../plan/plan-text.ts'
 import { progress } from '../progress/progress.ts'
+import { readTextFile } from '../read-text-file.ts'
 import type { APPLY } from '../verbs/change.ts'
 import type { InputOf } from '../verbs/define-verb.ts'
+import { originOf, refuseUndoing } from './refuse-undoing.ts'
 import { checkFleet, confirm, runRollout } from './run-rollout.ts'
 
 /** `windrose apply FILE`. Returns the exit code. */
@@ -17,17 +23,35 @@ export async function apply(input: InputOf<typeof APPLY>): Promise<ExitCode> {
   const { file } = input
   const revision = await pack(file)
   // Before the plan: the server refuses the request if another apply ends in between.
-  const { head, settled, rollouts } = await checkFleet(client)
+  const fleet = await checkFleet(client)
+  const { head, settled, rollouts } = fleet
   progress('planning')
   const plan = await askPlan(client, file)
   ;(input.json ? printNote : print)(planText(plan))
+  const { fleetFile = file, machineSettings = {} } = outlineFile(file) ?? {}
+  const compared = await compare(client, machineSettings)
+  const notApplied = compared?.differing ?? Object.keys(machineSettings)
+  if (notApplied.length > 0) {
+    const which = compared === undefined ? 'could not be compared with' : 'differ from'
+    printNote(`warning: these machine settings ${which} the server's, and are not applied: ${notApplied.join(', ')}`)
+    printNote('  write them into the own file of each server, and run "windrose reload" there')
+  }
 
+  const pulled = pulledContentOf(readTextFile(fleetFile))
   const isApplied = rollouts.some(({ id, content }) => id === head && content !== null)
-  if (isApplied && settled && plan.before.revision === plan.after.revision) {
-    if (input.json) printJson({ plan, rollout: null })
-    else print('nothing to apply: the servers have this revision')
+  // A pull drops empty lines, which count for the hash.
+  const isSame = (isApplied && plan.before.revision === plan.after.revision) || (pulled !== undefined && !plan.changed)
+  if (settled && isSame) {
+    if (input.json) printJson({ plan, notApplied, rollout: null })
+    else
+      print(
+        `nothing to apply: ${isApplied ? 'the servers have this revision' : 'the server has these settings in its own files'}`,
+      )
     return ExitCode.done
   }
+  // A server of an earlier release records no origin, and nothing can be pulled from it.
+  const server = compared === undefined || input.force ? undefined : findServerOf(file, compared)
+  if (server !== undefined) refuseUndoing({ ...server, fleetFile, pulled }, fleet)
   if (plan.failingChecks > 0 && !input.allowFailingChecks) {
     const failed = `${printCount(plan.failingChecks, 'probe')} of new or changed checks failed`
     throw new CommandFailure(`not applied: ${failed}; correct them, or add --allow-failing-checks`)
@@ -36,8 +60,22 @@ export async function apply(input: InputOf<typeof APPLY>): Promise<ExitCode> {
     throw new CommandFailure('not applied: the files changed while the plan was made; run the command again')
   }
   await confirm('Apply this to all servers?', input)
-  const request = { ...revision, parent: head, plan: planSummary(plan).join('\n').slice(0, PLAN_MAX) }
-  return runRollout(client, 'POST /api/v1/rollouts', request, input, { plan })
+  const origin = compared && originOf(fleetFile)
+  const request = { ...revision, parent: head, plan: planSummary(plan).join('\n').slice(0, PLAN_MAX), origin }
+  return runRollout(client, 'POST /api/v1/rollouts', request, input, { plan, notApplied })
+}
+
+/** Undefined for a server of an earlier release, and for a token that may plan but not apply. */
+async function compare(
+  client: ControlClient,
+  machineSettings: Readonly<Record<string, string>>,
+): Promise<Output<'POST /api/v1/config/compare'> | undefined> {
+  try {
+    return await client.call('POST /api/v1/config/compare', { machineSettings })
+  } catch (error) {
+    if (error instanceof NotFound || error instanceof Forbidden) return undefined
+    throw error
+  }
 }
 
 const PLAN_MAX = 4000

@@ -1,9 +1,11 @@
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
+import { mkdirSync, mkdtempSync, rmSync, utimesSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { clientOf } from '../client/api-options.ts'
+import { NotFound } from '../client/control-client.ts'
 import { askPlan } from '../plan/ask-plan.ts'
 import { apply } from './apply-verb.ts'
+import { originOf } from './refuse-undoing.ts'
 import { rollback } from './rollback-verb.ts'
 import { followRollout } from './run-rollout.ts'
 
@@ -14,7 +16,7 @@ jest.mock('../progress/progress.ts', () => ({ progress() {}, endProgress() {}, a
 
 const folder = mkdtempSync(join(tmpdir(), 'windrose-apply-'))
 const file = join(folder, 'new.yaml')
-const PLAN = { before: { revision: 'a' }, after: { revision: 'b' }, failingChecks: 0 }
+const PLAN = { before: { revision: 'a' }, after: { revision: 'b' }, changed: true, failingChecks: 0 }
 const OLD = { id: 'r1', parent: null, kind: 'apply', content: 'c', author: 'ann', reason: '', plan: '', phase: 'done' }
 const NEW = { ...OLD, id: 'r2', parent: 'r1', first: 'fra/ns1', servers: [{ server: 'fra/ns1', state: 'agrees' }] }
 const FLEET = { head: 'r1', settled: true, servers: [], rollouts: [OLD] }
@@ -43,7 +45,9 @@ function useServer(before = {}, ending = {}) {
   const get = jest.fn().mockResolvedValueOnce({ ...FLEET, ...before })
   get.mockResolvedValue({ ...FLEET, rollouts: [{ ...NEW, ...ending }, OLD] })
   const send = jest.fn().mockResolvedValue(NEW)
-  const client = { send, call: (key, input) => (key.startsWith('GET') ? get() : send(key, input)) }
+  const compare = jest.fn().mockResolvedValue({ differing: [], file: '/nowhere/windrose.yaml', stateDir: '/nowhere' })
+  const post = (key, input) => (key.endsWith('/compare') ? compare(input) : send(key, input))
+  const client = { send, compare, call: (key, input) => (key.startsWith('GET') ? get() : post(key, input)) }
   jest.mocked(clientOf).mockReturnValue(client)
   return client
 }
@@ -82,6 +86,73 @@ test('apply goes on with a failing check if it is allowed, and does nothing for 
   useServer()
   expect(await apply({ file })).toBe(0)
   expect(output).toContain('nothing to apply')
+})
+
+test('apply names the machine settings that it does not apply, also if there is nothing to apply', async () => {
+  writeFileSync(file, 'notify: [{ url: "http://127.0.0.1/secret" }]\nlog: {}\nsites: { fra: {} }\n')
+  jest.mocked(askPlan).mockResolvedValue({ ...PLAN, after: PLAN.before })
+  const { compare } = useServer()
+  compare.mockResolvedValue({ differing: ['notify'] })
+  expect(await apply({ file, json: true })).toBe(0)
+  expect(output).toMatch(/are not applied: notify\n.*windrose reload.*"notApplied": \[\s+"notify"\s+\]/s)
+  expect(Object.keys(compare.mock.calls[0][0].machineSettings)).toEqual(['notify', 'log'])
+  expect(JSON.stringify(compare.mock.calls) + output).not.toContain('secret')
+})
+
+test('a server of an earlier release gets no origin, and all machine settings are named', async () => {
+  const { compare, send } = useServer()
+  compare.mockRejectedValue(new NotFound('no such route'))
+  expect(await apply({ file, yes: true })).toBe(0)
+  expect(send.mock.calls[0][1].origin).toBeUndefined()
+  expect(output).toContain("could not be compared with the server's, and are not applied: state_dir")
+})
+
+describe('on a machine whose server is not the one that is asked', () => {
+  const [own, copy, other, note] = ['windrose.yaml', 'gslb.yaml', 'other.yaml', 'state/own-file'].map((name) =>
+    join(folder, 'etc', name),
+  )
+  const HEAD = { ...OLD, content: 'c'.repeat(64), startedAt: '2026-01-02T00:00:00Z', origin: 'laptop:/gslb.yaml' }
+  const MINE = () => ({ ...HEAD, origin: originOf(copy) })
+  const header = (letter) => `# Pulled from rollout r0, content ${letter.repeat(12)}. \n`
+
+  function applyOwn({ file = own, rollouts = [HEAD], first = '', since = '2026-01-01', force = false }) {
+    mkdirSync(join(folder, 'etc/state'), { recursive: true })
+    for (const path of [own, other]) writeFileSync(path, 'state_dir: state\ninclude: gslb.yaml\n')
+    writeFileSync(copy, `${first}sites: { fra: {} }\n`)
+    writeFileSync(note, `${own}\n`)
+    utimesSync(note, new Date(since), new Date(since))
+    useServer({ rollouts })
+    return apply({ file, yes: true, force })
+  }
+
+  test.each([
+    ['its own file', {}],
+    ['the copy that its own file includes', { file: copy }],
+    ['a copy that was pulled from another revision', { first: header('d') }],
+    ['its own file after an apply without an origin', { rollouts: [{ ...HEAD, origin: undefined }] }],
+    ['its own file if it was rebuilt since that path was applied', { rollouts: [MINE()], since: '2026-01-03' }],
+  ])('apply refuses %s', async (_, given) => {
+    await expect(applyOwn(given)).rejects.toThrow(`Run "windrose config pull ${join(folder, 'etc')}" first`)
+  })
+
+  test.each([
+    ['its own file with --force', { force: true }],
+    ['another file with the same machine settings', { file: other }],
+    ['a copy that was pulled from the revision in force', { first: header('c') }],
+    ['its own file again', { rollouts: [MINE()] }],
+    [
+      'its own file after a rollback to it',
+      {
+        rollouts: [
+          { ...HEAD, origin: undefined },
+          { ...MINE(), id: 'r0' },
+        ],
+      },
+    ],
+    ['its own file while own files are in force', { rollouts: [{ ...HEAD, content: null }] }],
+  ])('apply takes %s', async (_, given) => {
+    expect(await applyOwn(given)).toBe(0)
+  })
 })
 
 test('rollback names what it returns to, and refuses what was never applied', async () => {

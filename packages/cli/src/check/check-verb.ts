@@ -1,20 +1,29 @@
+import { basename } from 'node:path'
 import { withPlace } from '@windrose/compat'
 import type { Configuration } from '@windrose/config'
-import { readConfiguration } from '@windrose/config'
+import { MAIN_FILE, readConfiguration, SERVER_NEEDS_FILE } from '@windrose/config'
 import type { Problem } from '@windrose/dns'
 import { type GuaranteeProof, problemsOf, proveGuarantees } from '@windrose/guarantees'
 import { Geographies, warnOfLostNames } from '@windrose/snapshot'
 import { realMachine } from '@windrose/system'
 import { printPlainCount } from '@windrose/text'
+import { findServerOf } from '../config/find-own-file.ts'
 import { ExitCode } from '../exit-code.ts'
-import { print, printJson } from '../output.ts'
+import { print, printJson, printNote } from '../output.ts'
 import type { InputOf } from '../verbs/define-verb.ts'
 import type { CHECK } from '../verbs/start.ts'
 import { reportProblems } from './report-problems.ts'
 
-/** `windrose check FILE`: reports exactly what a reload would refuse, with the same code. Returns the exit code. */
+const OFF_SERVER =
+  "this was checked as a server's own file; away from the servers, check a file that has only fleet settings, such as gslb.yaml"
+
+/**
+ * `windrose check FILE`: reports exactly what a reload would refuse, with the same code. A file of fleet settings may lack what only
+ * servers have. Returns the exit code.
+ */
 export async function check({ file = 'windrose.yaml', json }: InputOf<typeof CHECK>): Promise<ExitCode> {
-  const { configuration, zones, problems: ofFiles } = await readConfiguration(file)
+  const allowsFleetFile = basename(file) !== MAIN_FILE && findServerOf(file) === undefined
+  const { configuration, zones, problems: ofFiles } = await readConfiguration(file, { allowsFleetFile })
   const { proofs, problems: ofGuarantees } = checkGuarantees(configuration)
   const problems =
     configuration === undefined
@@ -27,6 +36,8 @@ export async function check({ file = 'windrose.yaml', json }: InputOf<typeof CHE
   if (json) printJson({ ok, errors, warnings, problems: problems.map(withPlace), ...guarantees })
   else {
     reportProblems(problems)
+    const lacksOnlyFiles = problems.every(({ severity, hint }) => severity !== 'error' || hint === SERVER_NEEDS_FILE)
+    if (!ok && lacksOnlyFiles && findServerOf(file) === undefined) printNote(OFF_SERVER)
     for (const line of printProven(proofs)) print(line)
     const warned = printPlainCount(warnings, 'warning')
     print(`${file}: ${ok ? 'valid' : `refused, ${printPlainCount(errors, 'error')}`}, ${warned}`)

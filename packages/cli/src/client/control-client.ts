@@ -29,6 +29,9 @@ interface ControlOptions {
 /** The token is known, and its role is not enough. */
 export class Forbidden extends CommandFailure {}
 
+/** The server does not know the route, or what the request names. */
+export class NotFound extends CommandFailure {}
+
 /** A configuration has errors, which have been printed. */
 export class FilesRefused extends CommandFailure {
   readonly problems: readonly ProblemBody[]
@@ -41,6 +44,8 @@ export class FilesRefused extends CommandFailure {
 
 interface RequestOptions extends CallOptions {
   readonly timeoutMs?: number
+  /** For a GET that needs more than the role `read`. */
+  readonly needsToken?: boolean
   /** For a request that cleans up after Ctrl-C. Others are cancelled by the signal of the surroundings, if they have none. */
   readonly ignoresCtrlC?: boolean
   /** Gives the name by which the user knows a file that the server refuses. */
@@ -72,7 +77,7 @@ export class ControlClient {
    */
   async send(request: ApiRequest, options: RequestOptions): Promise<unknown> {
     const signal = options.ignoresCtrlC ? undefined : (options.signal ?? surroundings().signal)
-    const needsToken = request.method !== 'GET' || this.#options.tokenFile !== undefined
+    const needsToken = request.method !== 'GET' || options.needsToken === true || this.#options.tokenFile !== undefined
     const token = needsToken ? await this.#token({ signal, ignoresCtrlC: signal === undefined }) : undefined
     return this.#request(request, token, { ...options, signal })
   }
@@ -136,6 +141,7 @@ export class ControlClient {
     const code = status === 503 ? ExitCode.unreachable : ExitCode.refused
     const detail = answer.detail ?? `the server answered with status ${status}`
     if (status === 422) throw new FilesRefused(detail, problems)
+    if (status === 404) throw new NotFound(detail)
     throw status === 403 ? new Forbidden(detail, code) : new CommandFailure(detail, code)
   }
 

@@ -67,7 +67,7 @@ export function design(answers: InitAnswers): Design {
   limit('agents', agents)
   if (agents.length > 0 && servers.length === 0)
     throw usage('--agent needs --servers: agents report through their stores')
-  const clash = servers.find(({ name }) => name === 'operator' || name === 'www' || name.startsWith('agent-'))
+  const clash = servers.find(({ name }) => ['operator', 'gslb', 'www'].includes(name) || name.startsWith('agent-'))
   if (clash !== undefined) throw usage(`the name ${clash.name} is reserved: choose another for the server, such as ns1`)
   const kinds = new Set(servers.flatMap(({ addresses }) => addresses.map(isLoopback)))
   if (kinds.size > 1) throw usage('some servers have loopback addresses, which the others cannot reach')

@@ -12,7 +12,7 @@ import { CERTIFICATE_YEARS, createPrivateAuthority } from './authority.ts'
 import { design, type InitAnswers } from './design.ts'
 import { configurationFiles, machineFiles } from './machine-files.ts'
 import { nextSteps } from './next-steps.ts'
-import { parentRecords } from './print-configuration.ts'
+import { parentRecords, printSingleFile } from './print-configuration.ts'
 import { writeNewFiles } from './write-new-files.ts'
 
 /** `windrose init`: writes a new installation, and proves it with the code of `windrose check`. */
@@ -22,7 +22,7 @@ export async function init({ dir, json = false, ...flags }: InputOf<typeof INIT>
   const steps = nextSteps(designed)
   const files = [
     ...(servers.length === 0
-      ? configurationFiles(designed, '.')
+      ? configurationFiles(designed, 'windrose.yaml', printSingleFile(designed))
       : await machineFiles(designed, resolve(dir), await createPrivateAuthority(new Date()))),
     { path: 'NEXT-STEPS.txt', text: `${steps}\n` },
   ]

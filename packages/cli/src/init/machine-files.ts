@@ -1,12 +1,22 @@
 import { createHash, generateKeyPairSync, type KeyObject, randomBytes } from 'node:crypto'
-import { join } from 'node:path'
+import { dirname, join } from 'node:path'
 import { hashToken, printTokens } from '@windrose/config'
 import { WRITTEN_BY_AGENTS } from '@windrose/fleet'
 import { agentAcl, STORE_LIMITS, STORE_MEMORY, serverAcl } from '@windrose/store'
 import { printFleetKeys, writerKey } from '@windrose/system'
+import { FLEET_FILE } from '../config/pulled-header.ts'
 import type { PrivateAuthority } from './authority.ts'
 import type { Design, DesignedServer } from './design.ts'
-import { addressOf, printConfiguration, printZoneFile, STORE_PORT, storeUrl, userOf } from './print-configuration.ts'
+import {
+  addressOf,
+  FLEET_FOLDER,
+  printFleetFile,
+  printOwnFile,
+  printZoneFile,
+  STORE_PORT,
+  storeUrl,
+  userOf,
+} from './print-configuration.ts'
 import type { NewFile } from './write-new-files.ts'
 
 /** A server or an agent, with the secrets that only its own folder gets. */
@@ -21,16 +31,16 @@ interface Machine {
 const NAMESPACE = 'default'
 const AGENT_NAME = 'agent'
 
-/** The configuration and the zone file, in `folder`. */
-export function configurationFiles(design: Design, folder: string, server?: DesignedServer): NewFile[] {
+/** A configuration, and the zone file beside it. */
+export function configurationFiles(design: Design, path: string, text: string): NewFile[] {
   return [
-    { path: join(folder, 'windrose.yaml'), text: printConfiguration(design, server) },
-    { path: join(folder, `${design.zone}.zone`), text: printZoneFile(design) },
+    { path, text },
+    { path: join(dirname(path), `${design.zone}.zone`), text: printZoneFile(design) },
   ]
 }
 
 /**
- * A folder for each server and agent, and one for the operator. `dir` is absolute. No secret is in two folders: the others get
+ * A folder for each server and agent, one for the operator, and one for git. `dir` is absolute. No secret is in two folders: the others get
  * its hash or its public key.
  */
 export async function machineFiles(design: Design, dir: string, authority: PrivateAuthority): Promise<NewFile[]> {
@@ -38,6 +48,7 @@ export async function machineFiles(design: Design, dir: string, authority: Priva
   const token = randomSecret()
   const publicKeys = printFleetKeys(new Map(machines.map(({ writer, keys }) => [writer, [keys.publicKey]])))
   const files: NewFile[] = [
+    ...configurationFiles(design, `${FLEET_FOLDER}/${FLEET_FILE}`, printFleetFile(design, false)),
     { path: 'operator/ca.crt', text: authority.cert },
     { path: 'operator/ca.key', text: authority.key, isSecret: true },
     { path: 'operator/admin.token', text: `${token}\n`, isSecret: true },
@@ -62,7 +73,8 @@ export async function machineFiles(design: Design, dir: string, authority: Priva
         { path: `${path}.key`, text: key, isSecret: true },
       ]
     }
-    files.push(...configurationFiles(design, `${name}/windrose`, server))
+    files.push({ path: `${name}/windrose/windrose.yaml`, text: printOwnFile(design, server) })
+    files.push(...configurationFiles(design, `${name}/windrose/${FLEET_FILE}`, printFleetFile(design, true)))
     files.push({
       path: `${name}/windrose/tokens.yaml`,
       text: `# Tokens of the control API, by their hashes\n${tokens}`,

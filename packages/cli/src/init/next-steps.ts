@@ -1,6 +1,7 @@
+import { FLEET_FILE } from '../config/pulled-header.ts'
 import type { Design } from './design.ts'
 import { agentFolder, agentOptions } from './machine-files.ts'
-import { API_PORT, apiOf, parentRecords, STORE_PORT } from './print-configuration.ts'
+import { API_PORT, apiOf, FLEET_FOLDER, parentRecords, STORE_PORT } from './print-configuration.ts'
 import { withPort } from './read-answers.ts'
 
 /** What to do with the files, as numbered steps. Paths are relative to the folder that has them. */
@@ -53,6 +54,7 @@ function trial(design: Design): Step[] {
       `windrose query www.${zone} --server ${withPort(address, port)}`,
       `windrose status --api http://${apiOf(servers[0]!)}`,
     ],
+    change(`--api http://${apiOf(servers[0]!)} ${TOKEN}`),
     [`With real addresses, you would add these records to the parent of ${zone}:`, ...parentRecords(design)],
   ]
 }
@@ -62,6 +64,7 @@ function production(design: Design): Step[] {
   const names = (some: Design['servers']): string => some.map(({ name }) => name).join(', ')
   const ports = [...new Set(servers.flatMap(({ addresses }) => addresses.map(({ port }) => port)))].join(', ')
   const install = 'install -o windrose -g windrose -m 600 windrose/* /etc/windrose/'
+  const access = `--api https://${apiOf(servers[0]!)} --ca-file operator/ca.crt ${TOKEN}`
   const onAgents: Step = [
     `On each agent (${agents.map(agentFolder).join(', ')}):`,
     install,
@@ -71,7 +74,7 @@ function production(design: Design): Step[] {
   ]
   return [
     [
-      'Copy each folder to its own machine, and to no other. Keep operator/ for yourself.\n' +
+      'Copy each folder to its own machine, and to no other. Keep operator/ and gslb/ for yourself.\n' +
         "   The commands below run there as root, in that folder, and are for windrose's Debian package.",
     ],
     [
@@ -85,11 +88,20 @@ function production(design: Design): Step[] {
     ],
     [`On each name server (${names(servers)}):`, install, 'systemctl restart windrose'],
     ...(agents.length > 0 ? [onAgents] : []),
-    [
-      'From here, see that every server and store is listed:',
-      `windrose status --all --api https://${apiOf(servers[0]!)} --ca-file operator/ca.crt --token-file operator/admin.token`,
-    ],
+    ['From here, see that every server and store is listed:', `windrose status --all ${access}`],
     [`Add these records to the parent of ${zone}:`, ...parentRecords(design)],
     ['Check the delegation:', `windrose check --live ${zone}`],
+    change(access),
+  ]
+}
+
+const TOKEN = '--token-file operator/admin.token'
+
+function change(access: string): Step {
+  const file = `${FLEET_FOLDER}/${FLEET_FILE}`
+  return [
+    `Keep ${FLEET_FOLDER}/ in git. To change sites, services or records, edit the files in it, and then:`,
+    `windrose check ${file}`,
+    `windrose apply ${file} ${access}`,
   ]
 }

@@ -1,9 +1,11 @@
+import { FLEET_FILE } from '../config/pulled-header.ts'
 import type { Design, DesignedServer, DesignedSite } from './design.ts'
 import { printPoint } from './place-site.ts'
 import { withPort } from './read-answers.ts'
 
 export const STORE_PORT = 6380
 export const API_PORT = 8053
+export const FLEET_FOLDER = 'gslb'
 
 /** Documentation addresses, for a zone whose servers are not known yet. */
 const EXAMPLE_SERVERS = [
@@ -11,13 +13,29 @@ const EXAMPLE_SERVERS = [
   { name: 'ns2', addresses: [{ address: '198.51.100.53', family: 4 }] },
 ] as const
 
-/** windrose.yaml for one server, or without one for a first try on this machine. */
-export function printConfiguration(design: Design, server?: DesignedServer): string {
-  const { zone, sites, check } = design
+/** windrose.yaml for a first try on this machine. */
+export function printSingleFile(design: Design): string {
+  const header = '# Made by "windrose init". After a change: windrose check, then windrose reload.'
+  return [header, ALONE, printSteering(design)].join('\n\n')
+}
+
+/** The fleet settings: the file for git, or the copy that a server starts with. */
+export function printFleetFile(design: Design, isCopy: boolean): string {
+  const vantages = new Set([...design.servers.map(({ vantage }) => vantage), ...design.agents])
+  const header = isCopy
+    ? `# Made by "windrose init". A copy of ${FLEET_FOLDER}/${FLEET_FILE} for the first start: edit and apply that file, not this one.
+# "windrose config pull FOLDER" brings this copy up to date.`
+    : `# Made by "windrose init". The settings of all servers, without any secret: keep this folder in git.
+# After a change: windrose check ${FLEET_FILE}, then windrose apply ${FLEET_FILE}.`
+  const health = `health:
+  # Each place with a server or an agent has one vote on what is healthy.
+  vantages: { ${[...vantages].map((name) => `${scalar(name)}: {}`).join(', ')} }`
+  return [header, health, printSteering(design)].join('\n\n')
+}
+
+function printSteering({ zone, sites, check }: Design): string {
   const keys = Object.entries(check ?? {}).map(([key, value]) => `${key}: ${scalar(value)}`)
   return [
-    `# Made by "windrose init". After a change: windrose check, then windrose ${server === undefined ? 'reload' : 'apply FILE'}.`,
-    server === undefined ? ALONE : printMachine(design, server),
     `sites:\n${sites.map(printSite).join('\n')}`,
     ...(check === undefined
       ? []
@@ -42,15 +60,18 @@ const ALONE = `# For a first try on this machine. In production: the server's ow
 listen: [127.0.0.1:5300]
 state_dir: state`
 
-function printMachine({ stores, servers, agents, isTrial }: Design, server: DesignedServer): string {
+/** A server's own file, with its machine settings. */
+export function printOwnFile({ stores, isTrial }: Design, server: DesignedServer): string {
   const api = apiOf(server)
   const tls = isTrial ? '' : `\n  cert_file: ${server.name}.crt\n  key_file: ${server.name}.key`
-  const vantages = new Set([...servers.map(({ vantage }) => vantage), ...agents])
   const login = `username: ${userOf(server.name)}, password_file: redis.password, ca_file: ca.crt`
-  return `# "listen", "control" and "health" differ from server to server.
+  return `# Made by "windrose init". The settings of this machine. After a change: windrose check, then windrose reload.
+# For sites, checks, services and zones, edit and apply ${FLEET_FOLDER}/${FLEET_FILE}. This is a copy of it for the first start:
+include: ${FLEET_FILE}
+
 listen: ${list(server.addresses.map(({ address, port }) => withPort(address, port)))}
 state_dir: ${isTrial ? 'state' : '/var/lib/windrose'}
-# "windrose apply FILE" changes all servers at once. Turn it off if other tools deploy this file.
+# "windrose apply FILE" changes all servers at once. Turn it off if other tools deploy these files.
 revisions: on
 
 control:
@@ -60,14 +81,11 @@ control:
 health:
   name: ${scalar(server.name)}
   vantage: ${scalar(server.vantage)}
-  # Each place with a server or an agent has one vote on what is healthy.
-  vantages: { ${[...vantages].map((name) => `${scalar(name)}: {}`).join(', ')} }
   keys: fleet.yaml
   signing_key: fleet.key
   stores:
 ${stores.map((store) => `    - { url: "${storeUrl(store)}", ${login} }`).join('\n')}
-
-# Keep all that follows the same on every server.`
+`
 }
 
 function printSite({ name, title, at, country }: DesignedSite): string {
@@ -78,7 +96,7 @@ function printSite({ name, title, at, country }: DesignedSite): string {
 export function printZoneFile(design: Design): string {
   const servers = nameServers(design)
   const note = design.servers.length > 0 ? '' : '; Examples: put in the addresses of your name servers.\n'
-  return `; The static records of ${design.zone}. The steered names are in windrose.yaml.
+  return `; The static records of ${design.zone}. The steered names are in ${design.servers.length > 0 ? FLEET_FILE : 'windrose.yaml'}.
 $TTL 1h
 @ IN SOA ${servers[0]!.name} hostmaster ( 1 1h 15m 1w 30s )
 ${servers.map(({ name }) => `@ IN NS ${name}`).join('\n')}

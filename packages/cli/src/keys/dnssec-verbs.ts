@@ -33,7 +33,9 @@ export function generateKey({ zone, dir, algorithm }: InputOf<typeof DNSSEC_GENE
   const start = now - DAY_SECONDS
   const key = makeZoneKey(apex, ALGORITHMS[algorithm], { Created: now, Publish: start, Activate: start })
   writeKey(key, dir)
-  printNote(`1. copy ${dir} to every server, give the zone "dnssec: { keys: ${dir} }", and reload`)
+  printNote(
+    `1. copy ${dir} to every server, give the zone "dnssec: { keys: ${dir} }" there, and apply that; with "revisions: off", reload`,
+  )
   printNote('2. when all of them sign, add this record to the parent zone:')
   print(dsLine(key))
 }

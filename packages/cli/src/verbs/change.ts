@@ -177,9 +177,10 @@ export const APPLY = defineVerb({
   options: {
     ...ROLLOUT_OPTIONS,
     '--allow-failing-checks': 'go on even if a new or changed check fails in the plan',
+    '--force': "apply a server's own file even if that undoes revisions from elsewhere",
     ...JSON_AND_API,
   },
-  examples: ['windrose.yaml --reason "add sin"', 'windrose.yaml --yes --json'],
+  examples: ['gslb.yaml --reason "add sin"', 'gslb.yaml --yes --json'],
 }).runs(async () => (await import('../apply/apply-verb.ts')).apply)
 
 export const ROLLBACK = defineVerb({
@@ -193,4 +194,25 @@ export const ROLLBACK = defineVerb({
   examples: ['--reason "sin is too slow"', '--to files'],
 }).runs(async () => (await import('../apply/rollback-verb.ts')).rollback)
 
-export const CHANGE_SERVERS: VerbGroup = { heading: 'Change all servers:', verbs: [APPLY, ROLLBACK] }
+export const CONFIG_SHOW = defineVerb({
+  name: 'show',
+  description: 'print the fleet settings in force, and where they came from',
+  options: JSON_AND_API,
+  examples: [''],
+}).runs(async () => (await import('../config/config-verbs.ts')).showConfig)
+
+export const CONFIG_PULL = defineVerb({
+  name: 'pull',
+  description: 'write the fleet settings in force into a folder, with their zone files',
+  arguments: { '<dir>': "where to write; in a server's own folder, this brings its copy up to date" },
+  options: JSON_AND_API,
+  examples: ['gslb/', '/etc/windrose'],
+}).runs(async () => (await import('../config/config-verbs.ts')).pullConfig)
+
+const CONFIG: Verb = {
+  name: 'config',
+  description: 'show or pull the fleet settings in force',
+  verbs: [CONFIG_SHOW, CONFIG_PULL],
+}
+
+export const CHANGE_SERVERS: VerbGroup = { heading: 'Change all servers:', verbs: [CONFIG, APPLY, ROLLBACK] }

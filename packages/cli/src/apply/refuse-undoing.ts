@@ -1,0 +1,37 @@
+import { hostname } from 'node:os'
+import { dirname } from 'node:path'
+import type { RolloutsBody } from '@windrose/api'
+import { printableText } from '@windrose/text'
+import { type LocalServer, placeOf } from '../config/find-own-file.ts'
+import { CommandFailure } from '../exit-code.ts'
+import { rolloutTitle } from './rollout-lines.ts'
+
+/** A file of this machine as a rollout records it. */
+export function originOf(file: string): string {
+  return printableText(`${hostname()}:${placeOf(file)}`, 500)
+}
+
+/** The file with the fleet settings of a server of this machine. */
+interface OwnFile extends LocalServer {
+  readonly fleetFile: string
+  /** From `pulledContentOf`. */
+  readonly pulled: string | undefined
+}
+
+/** Throws a CommandFailure unless the revision in force came from this file, or this file from it. */
+export function refuseUndoing({ fleetFile, pulled, isCopy, since }: OwnFile, { head, rollouts }: RolloutsBody): void {
+  const inForce = rollouts.find(({ id }) => id === head)
+  if (inForce === undefined || inForce.content === null) return
+  if (pulled !== undefined && inForce.content.startsWith(pulled)) return
+  // After a rollback, an earlier rollout has the origin. A rebuilt server has the name and the path, but not the file, of the old one.
+  const sources = rollouts.filter(({ content }) => content === inForce.content)
+  if (sources.some(({ origin, startedAt }) => origin === originOf(fleetFile) && Date.parse(startedAt) >= since)) return
+  const origin = sources.find((one) => one.origin !== undefined)?.origin
+  const pull = isCopy
+    ? `"windrose config pull ${dirname(fleetFile)}" first, and edit the file again`
+    : '"windrose config pull FOLDER" first, and edit and apply the files in that folder'
+  throw new CommandFailure(
+    `not applied: ${fleetFile} belongs to a server, and would undo what came from ${origin ?? 'elsewhere'} ` +
+      `(${rolloutTitle(inForce)}). Run ${pull}; or add --force`,
+  )
+}

@@ -1,0 +1,64 @@
+import { execFile } from 'node:child_process'
+import { readFileSync } from 'node:fs'
+import { join } from 'node:path'
+import { promisify } from 'node:util'
+import { ROOT } from '../source-files.ts'
+import { addresses, dig } from '../support/dig.ts'
+import { eventually } from '../support/processes.ts'
+import { startServer } from '../support/server.ts'
+import { ZONE } from '../support/zone.ts'
+
+const FLEET = `# For all servers.
+geo: { databases: [${join(ROOT, 'geo-data/test.mmdb')}] }
+sites: { fra: { at: [50.11, 8.68] } }
+services: { web: { policy: all, pools: { fra: [192.0.2.10] } } }
+zones: { gslb.example: { records: gslb.example.zone, steer: { www: web } } }
+`
+
+test("what is in force is pulled, changed by the manual's program, and not undone by the server's own file", async () => {
+  const server = await startServer({
+    // The empty section keeps `startServer` from adding a fleet setting.
+    'windrose.yaml': 'revisions: on\ninclude: gslb.yaml\ngeo:\n',
+    'gslb.yaml': FLEET,
+    'gslb.example.zone': `; one\n; two\n${ZONE}`,
+  })
+  const path = (name) => join(server.folder, name)
+  const answer = async () => addresses(await dig('127.0.0.1', server.port, 'www.gslb.example')).sort()
+  const apply = (name) => server.verb('apply', path(name), '--yes')
+  const says = (code, text) => ({ code, output: expect.stringMatching(text) })
+  const addToCopy = (address) =>
+    server.write('gslb.yaml', server.read('gslb.yaml').replace('fra: [', `fra: [${address}, `))
+  try {
+    expect(await server.verb('config', 'pull', path('laptop'))).toMatchObject(says(0, /in force: the own files/))
+    expect(await apply('laptop/gslb.yaml')).toMatchObject(says(0, /nothing to apply/))
+
+    const manual = readFileSync(join(ROOT, 'docs/how-to/apply-a-change.md'), 'utf8')
+    const [, program] = /## From a program\n.*?```sh\n(.*?)```/s.exec(manual)
+    const env = { ...process.env, API: server.api, AUTH: `Authorization: Bearer ${server.read('state/token').trim()}` }
+    const run = (text) => promisify(execFile)('sh', ['-ec', text], { env, cwd: server.folder })
+    await run(program)
+    const rollouts = async () => (await fetch(`${server.api}/api/v1/rollouts`)).json()
+    await eventually(rollouts, ({ head, settled }) => head !== null && settled)
+    expect(await answer()).toEqual(['192.0.2.11'])
+    // The same write again has read an earlier head.
+    await expect(run(program.replace(/^.*\n/, ''))).rejects.toMatchObject({
+      stdout: expect.stringContaining('has changed'),
+    })
+    expect(await server.verb('config', 'show')).toMatchObject(
+      says(0, /^# in force since .*: new address\n.*192.0.2.11/s),
+    )
+
+    addToCopy('192.0.2.12')
+    expect(await apply('windrose.yaml')).toMatchObject(says(1, /would undo .* "windrose config pull /))
+    expect(await server.verb('config', 'pull', server.folder)).toMatchObject(says(0, /old text is in .*windrose-old/))
+    expect(await apply('windrose.yaml')).toMatchObject(says(0, /nothing to apply/))
+    addToCopy('192.0.2.12')
+    expect(await apply('gslb.yaml')).toMatchObject(says(0, /: applied/))
+    addToCopy('192.0.2.13')
+    server.write('windrose.yaml', `${server.read('windrose.yaml')}log: { level: warn }\n`)
+    expect(await apply('windrose.yaml')).toMatchObject(says(0, /are not applied: log\n.*: applied/s))
+    expect(await answer()).toEqual(['192.0.2.11', '192.0.2.12', '192.0.2.13'])
+  } finally {
+    await server.stop()
+  }
+})
