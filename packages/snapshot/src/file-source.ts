@@ -1,6 +1,6 @@
 import { isDeepStrictEqual } from 'node:util'
 import { chooseHosts, type FileContents, type RevisionFiles } from '@windrose/config'
-import { Value } from '@windrose/system'
+import { type Source, Value } from '@windrose/system'
 import type {
   Compiled,
   CompiledZones,
@@ -10,6 +10,7 @@ import type {
   Geography,
 } from './compile/compiled.ts'
 import type { RunTimeRecords } from './copy/run-time-records.ts'
+import type { ZoneSerials } from './copy/zone-serials.ts'
 
 /** The files of one configuration. */
 export interface Inputs {
@@ -40,6 +41,8 @@ export interface FileSourceOptions {
   readonly file: string
   /** From the command line: replaces `listen` in the file. */
   readonly listen: readonly string[] | undefined
+  /** The serials that the server knows of. The state directory may lack some, if the disk is full. */
+  readonly serials?: Source<ZoneSerials | undefined>
 }
 
 /**
@@ -140,6 +143,7 @@ export class FileSource extends Value<Compiled> {
       hosts,
       holdsGuarantees: skipsGuarantees !== true,
       runTime: this.#runTime(),
+      serials: this.#options.serials?.current,
       before: { ...kept, geography },
     }
   }

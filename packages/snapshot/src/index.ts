@@ -23,7 +23,16 @@ export { COMPILE_LIMIT_MS } from './compile/compiled.ts'
 export { type CompiledCopy, warnOfLostNames } from './copy/copy-zones.ts'
 export { exportZone } from './copy/export-zone.ts'
 export { challengeKey, isOutdated } from './copy/run-time-records.ts'
-export { readContents, readSerials, serialFor, serialsFile, type ZoneSerials } from './copy/zone-serials.ts'
+export {
+  isPlausibleSerial,
+  type KnownSerials,
+  type NumberedContent,
+  readContents,
+  readSerials,
+  serialFor,
+  serialsFile,
+  type ZoneSerials,
+} from './copy/zone-serials.ts'
 export { findOpenPool, indexServices } from './open-pool.ts'
 export type { OpenedSources } from './open-served.ts'
 export { openServed } from './open-served.ts'

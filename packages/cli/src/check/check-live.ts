@@ -124,12 +124,13 @@ function readServer(text: string): { readonly address: string; readonly port: nu
 
 /** The zone, with one steered name whose answers are compared. */
 function describeZone(
-  { services, sites }: Configuration,
+  { services, sites, health }: Configuration,
   zones: readonly ConfiguredZone[],
   zone: number,
 ): DelegatedZone {
-  const { apex, steered, signing } = zones[zone]!
-  const delegated = { apex, zones: linkZones(zones), signer: signing?.signer }
+  const { apex, steered, signing, secondaries } = zones[zone]!
+  const hasOwnSerials = secondaries !== undefined && health.stores.length === 0
+  const delegated = { apex, zones: linkZones(zones), signer: signing?.signer, hasOwnSerials }
   const name = steered.find(({ owner, service }) => services[service] !== undefined && !isWildcard(owner))
   if (name === undefined) return delegated
   const siteOf = new Map(

@@ -2,7 +2,13 @@ import { join } from 'node:path'
 import type { Answering, AnswerUpdate } from '@windrose/answering'
 import type { FileContents } from '@windrose/config'
 import { type Fleet, indexEndpoints } from '@windrose/fleet'
-import { type AddedEndpoint, createGeneration, openServed, type SavedAliases } from '@windrose/snapshot'
+import {
+  type AddedEndpoint,
+  createGeneration,
+  openServed,
+  type SavedAliases,
+  type ZoneSerials,
+} from '@windrose/snapshot'
 import { type Source, StateFile, Value } from '@windrose/system'
 import { CatchUp } from './catch-up.ts'
 import { addCoreMetrics } from './metrics/core-metrics.ts'
@@ -63,6 +69,7 @@ export function openCore(base: ServerBase, options: ServerOptions, restored: Res
 
   const pendingZones = new Value<FileContents>(new Map())
   const expiredZones = new Value<readonly string[]>([])
+  const serials = new Value<ZoneSerials | undefined>(undefined)
   const hasHeard = new Value(fleet.hasHeard)
   const { served, stop, ...loader } = openServed(
     {
@@ -74,6 +81,7 @@ export function openCore(base: ServerBase, options: ServerOptions, restored: Res
       endpoints: restored.sources,
       pendingZones,
       expired: expiredZones,
+      serials,
       hasHeard,
       fleet,
       log,
@@ -89,7 +97,7 @@ export function openCore(base: ServerBase, options: ServerOptions, restored: Res
     self,
     id: `${self.vantage}/${self.name}`,
     served,
-    loader: { ...loader, pendingZones, expiredZones },
+    loader: { ...loader, pendingZones, expiredZones, serials },
     fleet,
     stores,
     transitions,

@@ -1,7 +1,7 @@
 import type { Answering } from '@windrose/answering'
 import type { FileContents } from '@windrose/config'
 import type { Fleet, SavedFleet } from '@windrose/fleet'
-import type { Compiled, OpenedSources, Served } from '@windrose/snapshot'
+import type { Compiled, OpenedSources, Served, ZoneSerials } from '@windrose/snapshot'
 import type { Store } from '@windrose/store'
 import type { Source, StateFile, Value } from '@windrose/system'
 import type { Logger } from 'pino'
@@ -67,4 +67,6 @@ export interface Loader extends Omit<OpenedSources, 'served' | 'stop'> {
   readonly pendingZones: Value<FileContents>
   /** Transferred zones that are older than their SOA allows. */
   readonly expiredZones: Value<readonly string[]>
+  /** What the next compilation numbers the copies for secondaries by. */
+  readonly serials: Value<ZoneSerials | undefined>
 }

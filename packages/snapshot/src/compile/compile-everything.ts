@@ -64,7 +64,7 @@ export async function compileEverything(
   if (broken !== undefined) return { refusal: broken.message, problems: firstProblems(doubts, file) }
   const runTime = added === undefined ? known.runTime : runTimeRecordsWith(configuration, added)
   const now = Math.floor(machine.clock.wallMs() / 1000)
-  const { zones: served, copies } = copyZones(machine.disk, loaded, configuration, now, cache, runTime)
+  const { zones: served, copies } = copyZones(machine.disk, loaded, configuration, now, cache, runTime, known.serials)
   const zones = linkZones(served)
   const apexes = buildKey(served.map(({ apex }) => nameKey(apex)).sort())
   const bodies = composeBodies(zones, { cache, keys: served.map(({ key }) => `${key} among ${apexes}`) })

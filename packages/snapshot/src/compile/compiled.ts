@@ -6,6 +6,7 @@ import type { BlockList, KeptBuilds, ZoneSet } from '@windrose/zone'
 import type { AddedEndpoint } from '../added-endpoint.ts'
 import type { CompiledCopy } from '../copy/copy-zones.ts'
 import type { RunTimeRecords } from '../copy/run-time-records.ts'
+import type { ZoneSerials } from '../copy/zone-serials.ts'
 
 /** The compiled configuration, ready to be served, as the compile thread returns it. Large parts are in shared memory. */
 export interface Compiled {
@@ -102,6 +103,8 @@ export interface ConfigurationFiles {
   readonly isBaseline?: boolean
   /** For the copies that secondaries get. */
   readonly runTime?: RunTimeRecords
+  /** For these copies too. Default: those in the state directory. */
+  readonly serials?: ZoneSerials | undefined
   /** From the last compilation. */
   readonly before?: Kept & { readonly geography?: Geography }
 }

@@ -20,7 +20,7 @@ interface CopiedZones {
 
 /**
  * Returns the zones and the copies for secondaries. Zones with secondaries get a serial that grows with each change. `now` is in
- * epoch seconds.
+ * epoch seconds. Without `serials`, those in the state directory count.
  */
 export function copyZones(
   disk: Disk,
@@ -29,9 +29,10 @@ export function copyZones(
   now: number,
   cache: BuildCache,
   runTime?: RunTimeRecords,
+  serials?: ZoneSerials,
 ): CopiedZones {
   if (zones.every(({ secondaries }) => secondaries === undefined)) return { zones, copies: [] }
-  const known = readSerials(disk, stateDir, now)
+  const known = serials ?? readSerials(disk, stateDir, now)
   const copies: CompiledCopy[] = []
   const numbered = zones.map((zone) => {
     if (zone.secondaries === undefined) return zone

@@ -6,21 +6,30 @@ import { realDisk } from '@windrose/system'
 import { hashCopy, type NumberedContent, readSerials, serialFor, serialsFile } from './zone-serials.ts'
 
 const NOW = 1_800_000_030
-const MINUTE = 1_800_000_000
 const DAY = 86_400
 const at = (hash: string, serial: number): NumberedContent => ({ hash, serial })
 
 test.each<[string, string, NumberedContent | undefined, NumberedContent[], number]>([
-  ['the present minute for the first content', 'a', undefined, [], MINUTE],
-  ['one higher for a second change within a minute', 'b', at('a', MINUTE), [], MINUTE + 1],
+  ['the present second for the first content', 'a', undefined, [], NOW],
+  ['the present second for new content', 'b', at('a', NOW - 5), [], NOW],
+  ['one higher for a second change within a second', 'b', at('a', NOW), [], NOW + 1],
   ['unchanged for the same content', 'a', at('a', 7), [], 7],
   ['that of another server with the same content', 'b', at('a', 7), [at('b', 9)], 9],
   ['the highest that any server has for the same content', 'a', at('a', 7), [at('a', 9)], 9],
   ['unchanged while other servers already have new content', 'a', at('a', 7), [at('b', 9)], 7],
-  ['a new one when the content changes back', 'a', at('b', MINUTE + 5), [at('a', 7)], MINUTE + 6],
-  ['higher for new content, even if the clock was set back', 'b', at('a', MINUTE + DAY), [], MINUTE + DAY + 1],
+  ['a new one if this server gave that of another server to other content', 'b', at('a', 7), [at('b', 7)], NOW],
+  ['the one that the content had elsewhere, for a server that lags', 'b', at('a', 7), [at('b', 8), at('c', 9)], 8],
+  ['higher than those of other servers', 'c', at('a', 7), [at('b', NOW + 5)], NOW + 6],
+  ['a new one when the content changes back', 'a', at('b', NOW + 5), [at('a', 7)], NOW + 6],
+  ['higher for new content, even if the clock was set back', 'b', at('a', NOW + DAY), [], NOW + DAY + 1],
 ])('a serial is %s', (_, hash, own, others, serial) => {
   expect(serialFor(hash, own && { own, others }, NOW)).toBe(serial)
+})
+
+test('content that was overtaken gets a new serial, unless another server has given it one already', () => {
+  const known = { own: at('a', 7), others: [at('b', 9)], isOvertaken: true }
+  expect(serialFor('a', known, NOW)).toBe(NOW)
+  expect(serialFor('a', { ...known, others: [at('b', 9), at('a', 10)] }, NOW)).toBe(10)
 })
 
 const apex = readName('example.org.') as Name
@@ -43,7 +52,7 @@ test.each(['a A 192.0.2.3', 'a 60 A 192.0.2.1', 'c A 192.0.2.1', 'a AAAA 2001:db
 )
 
 test('a signed copy has another hash every day, because its signatures expire', () => {
-  expect(hashCopy(ZONE, true, MINUTE + DAY)).not.toBe(hashCopy(ZONE, true, MINUTE))
+  expect(hashCopy(ZONE, true, NOW + DAY)).not.toBe(hashCopy(ZONE, true, NOW))
 })
 
 test('damaged entries in the file of serials are ignored', () => {

@@ -9,28 +9,33 @@ export interface NumberedContent {
   readonly serial: number
 }
 
-/** By apex: the content and serial of this server, and those that other servers report. */
-export type ZoneSerials = Readonly<
-  Record<string, { readonly own: NumberedContent; readonly others: readonly NumberedContent[] }>
->
+/** What a server knows of the serials of one zone. */
+export interface KnownSerials {
+  /** What it serves. */
+  readonly own: NumberedContent
+  /** The greatest that other servers have reported, and that it has given out before. */
+  readonly others: readonly NumberedContent[]
+  /** A secondary may hold other content under a serial that is not below `own`, so even the same content needs a greater one. */
+  readonly isOvertaken?: boolean
+}
+
+/** By apex. */
+export type ZoneSerials = Readonly<Record<string, KnownSerials>>
 
 /**
- * The serial for the content of a zone copy. Secondaries only take a copy with a higher serial, so it grows with each change.
- * They may ask any server, so all servers use the same serial for the same content.
+ * The serial for the content of a zone copy. Secondaries only take a copy with a higher serial, so it grows with each change, also
+ * with one back to earlier content. They may ask any server, so all servers use the same serial for the same content.
  *
- * The serial is the time of the change, rounded down to the minute: servers that are reloaded together then agree even before
- * they have exchanged their serials. `now` is in epoch seconds.
+ * A new serial is `now`, in epoch seconds. That sets it apart from those which this server has not heard of, or has lost with its disk.
  */
-export function serialFor(hash: string, known: ZoneSerials[string] | undefined, now: number): number {
-  const all = known === undefined ? [] : [known.own, ...known.others]
+export function serialFor(hash: string, known: KnownSerials | undefined, now: number): number {
+  if (known === undefined) return Math.floor(now)
+  const { own, others, isOvertaken } = known
   const greatest = (contents: readonly NumberedContent[]): number =>
-    contents.reduce((max, { serial }) => Math.max(max, serial), 0)
-  const newest = greatest(all)
-  const present = greatest(all.filter((content) => content.hash === hash))
-  // Keep the serial if our content is unchanged, even if other servers already have newer content. Going back to older content is
-  // a change and needs a new serial.
-  if (known?.own.hash === hash || (present > 0 && present === newest)) return present
-  return Math.max(now - (now % 60), newest + 1)
+    contents.reduce((max, { serial }) => Math.max(max, serial), own.serial)
+  const adopted = greatest(others.filter((content) => content.hash === hash))
+  if (adopted > own.serial || (own.hash === hash && isOvertaken !== true)) return adopted
+  return Math.max(Math.floor(now), greatest(others) + 1)
 }
 
 /** The hash does not depend on the order of the records. Signatures last two weeks, so a signed copy counts as new every day. */
@@ -79,15 +84,17 @@ export function readSerials(disk: Disk, stateDir: string, now: number): ZoneSeri
   )
 }
 
-/**
- * Reads the entry under `key`, which another process or version may have written. Empty if it is invalid. A serial is a time, so
- * one far in the future is invalid: the clock would not reach it.
- */
+/** Reads the entry under `key`, which another process or version may have written. Empty if it is invalid. */
 export function readContents(body: unknown, key: string, now: number): readonly NumberedContent[] {
   const { hash, serial } = ((body as Record<string, unknown> | null | undefined)?.[key] ??
     {}) as Partial<NumberedContent>
-  const isGood = typeof hash === 'string' && Number.isInteger(serial) && serial! > 0 && serial! < now + MONTH_SECONDS
+  const isGood = typeof hash === 'string' && Number.isInteger(serial) && isPlausibleSerial(serial!, now)
   return isGood ? [{ hash, serial: serial! }] : []
+}
+
+/** A serial is a time, so one far in the future is invalid: the clock would not reach it. `now` is in epoch seconds. */
+export function isPlausibleSerial(serial: number, now: number): boolean {
+  return serial > 0 && serial < now + MONTH_SECONDS
 }
 
 const MONTH_SECONDS = 30 * 86_400

@@ -112,6 +112,12 @@ const FAULTS: Readonly<Record<string, readonly [alert: string, metrics: Series]>
   'another server dies or is cut off': ['WindroseProblem', problem('witness_lost')],
   'a server that was away refuses the revision': ['WindroseProblem', problem('revision_not_served')],
   'all stores are gone': ['WindroseProblem', problem('stores_lost')],
+  'the server that gave out the greatest serial is lost': ['WindroseProblem', problem('witness_lost')],
+  'a server has given out serials that it no longer knows: its disk was full, lost or restored': [
+    'WindroseRestarted',
+    { process_start_time_seconds: '100+0x10 700+0x20' },
+  ],
+  'a server feeds a secondary while no other hears it, and never returns': ['WindroseProblem', problem('witness_lost')],
   'somebody floods the server': [
     'WindroseQueriesDropped',
     { 'windrose_udp_kernel_drops_total{thread="udp-0"}': RISING },
@@ -130,6 +136,8 @@ const ENDED_BY_ROLLOUT = [
   'a server refuses the revision',
   '`windrose apply` is killed',
   'two people apply at once',
+  'a secondary has taken a revision that is then aborted, lost or rolled back',
+  'two servers number different contents in the same second',
 ]
 
 test('every fault of docs/what-happens-when.md has an alert', () => {

@@ -57,7 +57,7 @@ export async function checkDelegation(
       ...compareNames(delegation, own, apex),
       ...found.flatMap(({ host, addresses }) => checkAddresses(zone, delegation, host, addresses)),
       ...checkDs(delegation.ds, zone, clock.wallMs() / 1000),
-      ...compareServers(apex, zones, states),
+      ...compareServers(zone, states),
     ],
   }
 }

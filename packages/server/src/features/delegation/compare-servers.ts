@@ -1,12 +1,11 @@
-import { type Name, printName, Rtype } from '@windrose/dns'
+import { printName, Rtype } from '@windrose/dns'
 import { recordsAt } from '@windrose/zone'
 import type { NameServerState } from './ask-name-server.ts'
 import type { DelegatedZone, DelegationFinding } from './delegated-zone.ts'
 
 /** Finds problems of each name server, and differences between them. */
 export function compareServers(
-  apex: Name,
-  zones: DelegatedZone['zones'],
+  { apex, zones, hasOwnSerials }: DelegatedZone,
   states: readonly NameServerState[],
 ): readonly DelegationFinding[] {
   const zone = printName(apex)
@@ -23,7 +22,7 @@ export function compareServers(
         return { level: 'error', message, hint: 'copy the folder with the keys to every server, and reload' }
       }),
     ...compare(
-      answering,
+      hasOwnSerials === true ? [] : answering,
       ({ serial }) => String(serial),
       'SOA serials differ',
       'copy the zone file to every server, and reload',

@@ -54,12 +54,14 @@ async function checkZones(
   { host, served }: Server,
   known: Findings,
 ): Promise<{ readonly findings: Findings; readonly failures: readonly FoundProblem[] }> {
-  const { zones, keys, configuration } = served.current.compiled
+  const { zones, keys, copies, configuration } = served.current.compiled
   const resolvers = resolverAddresses(host.dns, configuration.server.resolvers)
   const found = new Map<string, readonly FoundProblem[]>()
   const failures: FoundProblem[] = []
   for (const [i, { apex }] of configuration.zones.entries()) {
-    const zone = { apex: readName(apex) as Name, zones, signer: keys?.signers[i] }
+    const hasOwnSerials =
+      configuration.health.stores.length === 0 && copies.some((copy) => copy.apex === apex.toLowerCase())
+    const zone = { apex: readName(apex) as Name, zones, signer: keys?.signers[i], hasOwnSerials }
     try {
       const { findings } = await checkDelegation(zone, { host, resolvers })
       found.set(

@@ -1,62 +1,12 @@
-import { dirname } from 'node:path'
-import { isDeepStrictEqual } from 'node:util'
 import { type Name, readName } from '@windrose/dns'
-import { fieldsOf } from '@windrose/fleet'
-import {
-  type CompiledCopy,
-  isOutdated,
-  readContents,
-  readSerials,
-  serialFor,
-  serialsFile,
-  type ZoneSerials,
-} from '@windrose/snapshot'
+import { type CompiledCopy, isOutdated } from '@windrose/snapshot'
 import type { Server } from '../../core/server.ts'
 import { sourceAddress } from './source-address.ts'
 
-/**
- * Notifies secondaries of changed zones, and agrees on serials with the other servers: each server publishes the serial of its
- * content, and the greatest one for the same content counts.
- */
-export function feedSecondaries({ host, served, loader, fleet, answering, stateDir, log }: Server): void {
-  const { disk, clock } = host
-  const shared = fleet.parts.share('serials', { read: fieldsOf })
-  let serials: ZoneSerials = readSerials(disk, stateDir, clock.wallMs() / 1000)
-  let isPublished = false
+/** Notifies secondaries of changed zones. */
+export function feedSecondaries({ host, served, answering, log }: Server): void {
+  const { clock } = host
   const notified = new Map<string, number>()
-
-  function keepSerials(): void {
-    const { copies } = served.current.compiled
-    if (copies.length === 0) return
-    const nowSeconds = clock.wallMs() / 1000
-    const bodies = shared.all().map(({ body }) => body)
-    const next = Object.fromEntries(
-      copies.map(({ apex, hash, serial }) => {
-        const received = bodies.flatMap((body) => readContents(body, apex, nowSeconds))
-        // Without other servers, keep using what they sent last.
-        return [apex, { own: { hash, serial }, others: received.length > 0 ? received : (serials[apex]?.others ?? []) }]
-      }),
-    )
-    if (isPublished && isDeepStrictEqual(next, serials)) return
-    isPublished = true
-    serials = next
-    save(next)
-    shared.publish(Object.fromEntries(copies.map(({ apex, hash, serial }) => [apex, { hash, serial }])))
-    const isBehind = copies.some(({ apex, hash, serial }) => serialFor(hash, next[apex], nowSeconds) !== serial)
-    if (isBehind) void loader.zoneRenewer.renewZones()
-  }
-
-  function save(content: ZoneSerials): void {
-    const file = serialsFile(stateDir)
-    try {
-      disk.makeFolder(dirname(file))
-      // Not a StateFile, which writes in the background: the next compilation reads the file, and must not give the same serial
-      // to other content.
-      disk.replaceSync(file, JSON.stringify(content))
-    } catch (error) {
-      log.error({ event: 'serials_not_saved', err: error }, `${file} not saved: secondaries may transfer zones again`)
-    }
-  }
 
   function notify(): void {
     if (answering.current === undefined) return
@@ -82,11 +32,7 @@ export function feedSecondaries({ host, served, loader, fleet, answering, stateD
     }
   }
 
-  clock.every(POLL_MS, keepSerials)
-  served.followFiles(() => {
-    keepSerials()
-    notify()
-  })
+  served.followFiles(notify)
   answering.follow(notify)
   let isHeard = served.current.snapshot.unheard === undefined
   served.follow(() => {
@@ -94,7 +40,4 @@ export function feedSecondaries({ host, served, loader, fleet, answering, stateD
     isHeard = true
     notify()
   })
-  keepSerials()
 }
-
-const POLL_MS = 500

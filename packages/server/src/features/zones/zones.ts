@@ -7,6 +7,7 @@ import { ApiError } from '../../core/api-error.ts'
 import type { Server } from '../../core/server.ts'
 import { feedSecondaries } from './feed-secondaries.ts'
 import { FollowedZones } from './follow-primaries.ts'
+import { keepSerials } from './keep-serials.ts'
 import { listZones } from './list-zones.ts'
 
 /**
@@ -16,6 +17,7 @@ import { listZones } from './list-zones.ts'
 export function startZones(server: Server): void {
   const { routes, served, loader, fleet, log } = server
   const followedZones = new FollowedZones(server)
+  keepSerials(server)
   feedSecondaries(server)
   waitForZones(server)
   const reportKeys = (): void =>
