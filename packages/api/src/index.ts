@@ -49,6 +49,7 @@ export type {
   PreviewBody,
 } from './routes/overrides.ts'
 export type {
+  OrphanBody,
   PlanBody,
   PlannedCheckBody,
   PlannedLoadBody,

@@ -20,6 +20,7 @@ export const PROBLEMS = {
   name_in_use: 'Give each server its own health.name, then restart it.',
   servers_differ: 'Load the same configuration on all servers: windrose reload',
   revision_not_served: 'Repair what that server names and reload it, or apply another revision.',
+  orphaned: 'Bring the name back, or set this again for the new name and remove the old override, list or token.',
   revision_not_saved: 'Free disk space in the state directory.',
   site_full: 'Add capacity, or drain less important services.',
   state_not_saved: 'Free disk space, or fix the permissions of the state directory.',

@@ -69,15 +69,15 @@ export {
 export { hasId, idOfNumber, printRange, readRanges } from './id-ranges.ts'
 export type { AlertEnd, Challenge, Revocation } from './instructions.ts'
 export { drainAfterFall } from './overrides/drain-after-fall.ts'
-export { matchGlob } from './overrides/glob.ts'
+export { isGlob, matchGlob } from './overrides/glob.ts'
 export {
   differInShare,
+  findUnmatched,
   matchesOverride,
   matchOverrides,
   printOverrideTarget,
   rankOverrides,
   splitEndpointId,
-  warnUnmatched,
 } from './overrides/match.ts'
 export type { FiringAlert, Override, OverrideTarget } from './overrides/override.ts'
 export { type OverridableNames, readOverrideTarget } from './overrides/target.ts'

@@ -13,9 +13,12 @@ import { startHistory } from './features/history/history.ts'
 import { startIncidents } from './features/incidents/incidents.ts'
 import { startMigration } from './features/migration/migration.ts'
 import { startNotices } from './features/notices/notices.ts'
+import { startOrphans } from './features/orphans/orphans.ts'
+import { followReferrers } from './features/orphans/referrers.ts'
 import { startOverrides } from './features/overrides/overrides.ts'
 import { startPushes } from './features/pushes/pushes.ts'
 import { startReload } from './features/reload/reload.ts'
+import { runningOf } from './features/rollouts/ledger.ts'
 import { startRollouts } from './features/rollouts/rollouts.ts'
 import { restoreSources, startSources } from './features/sources/sources.ts'
 import { startStatus } from './features/status/status.ts'
@@ -35,10 +38,11 @@ export function startFeatures(options: ServerOptions): { readonly run: ServerRun
   // The core: health from probes and stores, and snapshots of the configuration.
   const core = openCore(base, options, { aliases: savedAliases.addresses, sources: savedSources.registry })
   const { server } = core
+  const referrers = followReferrers(server, savedSources.registry)
 
   // What is answered.
   startOverrides(server) // drains, and forced up or down
-  startReload(server) // reads the configuration again
+  startReload(server, referrers) // reads the configuration again
   startZones(server) // transfers zones from primaries, and notifies secondaries
   startAliases(server, savedAliases) // keeps the addresses of names in other zones
   const sources = startSources(server, savedSources) // endpoints from the API, files and SRV records, with their leases
@@ -57,10 +61,11 @@ export function startFeatures(options: ServerOptions): { readonly run: ServerRun
   const notifier = startNotices(server, { incidents, history, status }) // pages and webhooks
 
   // What operators try and change.
-  startWhatIf(server, { history, traffic, added: sources.registry }) // explain, simulate, replay and plan
+  startWhatIf(server, { history, traffic, added: sources.registry, referrers }) // explain, simulate, replay and plan
   startDrills(server, clientShares) // a drain that ends at the first trouble
   const rollouts = startRollouts(server) // apply and rollback, on all servers
   startConfig(server, rollouts) // the fleet settings in force, as files
+  startOrphans(server, referrers, () => runningOf(rollouts.ledger) !== undefined) // what names something that is gone
   startMigration(server, history) // overrides of release 8ff3baa
 
   const features = { sources, updates, traffic, clientShares, history, incidents, status, notifier, rollouts }

@@ -16,6 +16,7 @@ import {
 import { createSiteShares, type HealthTable, type SiteShares } from '@windrose/steering'
 import { realMachine } from '@windrose/system'
 import { printFirst } from '@windrose/text'
+import type { Referrers } from './orphans.ts'
 import { newTargets } from './plan/try-checks.ts'
 import type { Side } from './side.ts'
 import type { MeasuredLoads } from './simulate/measured-loads.ts'
@@ -43,6 +44,8 @@ export interface PresentState {
   readonly aliases?: Snapshot['aliases']
   /** The endpoints of sources, to add to another configuration. `compiled` has them already. */
   readonly added?: readonly AddedEndpoint[]
+  /** For a plan; absent without a running server. */
+  readonly referrers?: Referrers
   /** Epoch milliseconds. */
   readonly nowMs: number
 }

@@ -76,6 +76,14 @@ export const PlannedRecordsBody = () =>
     after: z.array(z.string()).describe('TTL and data of the records that come'),
   })
 
+export type OrphanBody = BodyOf<typeof OrphanBody>
+export const OrphanBody = () =>
+  z.object({
+    kind: z.enum(['override', 'list', 'token']),
+    name: z.string().describe('the id of the override, the pool of the lists, or the name of the token'),
+    message: z.string(),
+  })
+
 export type PlanBody = BodyOf<typeof PlanBody>
 export const PlanBody = () =>
   z.object({
@@ -88,9 +96,15 @@ export const PlanBody = () =>
     moves: z.array(PlannedMoveBody()).describe('largest first'),
     loads: z.array(PlannedLoadBody()).describe('sites whose load or limit changes; empty without a running server'),
     losses: z.array(PlannedLossBody()).describe('losses that are survived before the change, but not after it'),
+    orphans: z
+      .array(OrphanBody())
+      .optional()
+      .describe('what was set at run time and loses what it names; tokens need the role administer'),
     records: z.array(PlannedRecordsBody()).describe('static records, removed ones first'),
     settings: z.array(z.string()).describe('changed sites, checks, services, zones and other settings, in words'),
-    leftOut: z.object({ names: count, records: count, settings: count }).describe('entries beyond the first 1,000'),
+    leftOut: z
+      .object({ names: count, orphans: count.optional(), records: count, settings: count })
+      .describe('entries beyond the first 1,000'),
     warnings: z.array(ProblemBody()).describe('the warnings of the candidate'),
   })
 

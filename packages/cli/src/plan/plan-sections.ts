@@ -1,4 +1,5 @@
 import type {
+  OrphanBody,
   PlanBody,
   PlannedCheckBody,
   PlannedLoadBody,
@@ -35,9 +36,11 @@ export function planSections(body: PlanBody, max: number): readonly PlanSection[
     body.checks.filter(({ failed }) => !failed),
   ]
   const settings = body.settings.map((text): PlanLine => ({ mark: markOf(text), text }))
+  const orphans = (body.orphans ?? []).map(({ message }): PlanLine => ({ mark: '!', text: message }))
   return [
     ...section('Names', body.names.map(nameLine), body.leftOut.names),
     ...section('Failing checks', failing.map(checkLine)),
+    ...section('Orphans', orphans, body.leftOut.orphans),
     ...section('Moves', body.moves.map(moveLine)),
     ...section('Load', body.loads.map(loadLine)),
     ...section('Losses that are no longer survived', body.losses.map(lossLine)),
@@ -48,17 +51,23 @@ export function planSections(body: PlanBody, max: number): readonly PlanSection[
 }
 
 /** The plan in one sentence. */
-export function planHeadline({ changed, names, failingChecks, checks, moves, losses, loads }: PlanBody): string {
+export function planHeadline(body: PlanBody): string {
+  const { changed, names, failingChecks, checks, moves, losses, loads, orphans = [] } = body
   if (!changed) return 'No changes.'
   const named = (change: PlannedNameBody['change']): number => names.filter((one) => one.change === change).length
   const counted = (count: number, word: string, rest: string): string[] =>
     count === 0 ? [] : [`${printCount(count, word)} ${rest}`]
+  const orphaned = (kind: OrphanBody['kind']): number =>
+    new Set(orphans.flatMap((one) => (one.kind === kind ? one.name : []))).size
   const moved = moves[0]?.moved ?? 0
   const parts = [
     ...counted(named('unserved'), 'name', 'without a healthy endpoint'),
     ...counted(named('removed'), 'name', 'removed'),
     ...counted(failingChecks, 'probe', 'failed'),
     ...counted(checks.filter(({ notRun }) => notRun > 0).length, 'check', 'not run in full'),
+    ...counted(orphaned('override'), 'override', 'orphaned'),
+    ...counted(orphaned('list'), 'pool', 'with orphaned lists'),
+    ...counted(orphaned('token'), 'token', 'orphaned'),
     ...counted(loads.filter(isOver).length, 'site', 'over capacity'),
     ...(losses.length > 0
       ? [

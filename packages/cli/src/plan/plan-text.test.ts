@@ -82,6 +82,20 @@ test('a summary has at most 20 short lines, and counts the rest', () => {
   expect([summary.length, summary.at(-1), summary[18]!.length]).toEqual([20, 'and 90 more', 200])
 })
 
+test('orphans are in every form of a plan, but the summary, which all readers see, does not name tokens', () => {
+  const orphans = [
+    { kind: 'override', name: '1', message: 'the drain' },
+    { kind: 'list', name: 'web/fra', message: 'the list' },
+    { kind: 'token', name: 'ci', message: 'token "ci"' },
+  ] as const
+  const body = { ...EMPTY, changed: true, orphans }
+  const headline =
+    'Plan: 1 override orphaned; 1 pool with orphaned lists; 1 token orphaned; no clients move between sites.'
+  expect(planText(body)).toContain(`Orphans\n  ! the drain\n  ! the list\n  ! token "ci"\n\n${headline}`)
+  expect(planMarkdown(body)).toContain('#### Orphans\n\n```diff\n! the drain\n! the list\n! token "ci"\n```')
+  expect(planSummary(body)).toEqual([headline, '! the drain', '! the list'])
+})
+
 test('text of users cannot leave its code block in Markdown', () => {
   const markdown = planMarkdown(withForeignTexts({ ...EMPTY, changed: true, settings: ['a\n```\n@all <b>'] }))
   expect(markdown).toContain('````diff\n~ a\\n```\\n@all <b>\n````\n')

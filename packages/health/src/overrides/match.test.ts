@@ -1,6 +1,6 @@
 import fc from 'fast-check'
 import { matchGlob } from './glob.ts'
-import { matchesOverride, matchOverrides, rankOverrides, warnUnmatched } from './match.ts'
+import { findUnmatched, matchesOverride, matchOverrides, rankOverrides } from './match.ts'
 import type { Override, OverrideTarget } from './override.ts'
 import { readOverrideTarget } from './target.ts'
 
@@ -117,11 +117,9 @@ describe('among several overrides', () => {
     expect(rankOverrides([drain, up, down], 0)(endpoint)).toBe(drain)
   })
 
-  test('warns of overrides that match no endpoint, and of no others', () => {
+  test('finds overrides that match no endpoint, and no others', () => {
     const lost = { ...override('web/fra'), id: 'lost', target: { kind: 'site', site: 'old*' } } as const
-    expect(warnUnmatched([override('fra'), lost], known.endpoints)).toEqual([
-      'override lost (down site:old*) matches no endpoint',
-    ])
+    expect(findUnmatched([override('fra'), lost], known.endpoints)).toEqual([lost])
   })
 })
 

@@ -88,15 +88,10 @@ function isAny(): boolean {
   return true
 }
 
-/** One warning per override that applies to no endpoint. This is harmless, but probably a mistake. */
-export function warnUnmatched(overrides: readonly Override[], endpointIds: readonly string[]): readonly string[] {
+/** The overrides that apply to none of these endpoints. */
+export function findUnmatched(overrides: readonly Override[], endpointIds: readonly string[]): readonly Override[] {
   const matched = new Set(endpointIds.flatMap(matchOverrides(overrides)))
-  return overrides
-    .filter((override) => !matched.has(override))
-    .map(
-      (override) =>
-        `override ${override.id} (${override.action} ${printOverrideTarget(override.target)}) matches no endpoint`,
-    )
+  return overrides.filter((override) => !matched.has(override))
 }
 
 /** Prints a target in the form that readOverrideTarget reads: `site:fra`, `service:web`, `web/fra`, `web/fra/192.0.2.10`. */

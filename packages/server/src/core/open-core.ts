@@ -1,6 +1,6 @@
 import { join } from 'node:path'
 import type { Answering, AnswerUpdate } from '@windrose/answering'
-import type { FileContents } from '@windrose/config'
+import type { FileContents, KeptToken } from '@windrose/config'
 import { type Fleet, indexEndpoints } from '@windrose/fleet'
 import {
   type AddedEndpoint,
@@ -105,6 +105,7 @@ export function openCore(base: ServerBase, options: ServerOptions, restored: Res
     queryRates,
     readiness: new Readiness(),
     routes: new Routes(),
+    tokens: new Value<readonly KeptToken[]>([]),
     metrics: new Metrics(),
   }
   const server: Server = { ...core, catchUp: new CatchUp(core, hasHeard) }

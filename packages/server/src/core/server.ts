@@ -1,5 +1,5 @@
 import type { Answering } from '@windrose/answering'
-import type { FileContents } from '@windrose/config'
+import type { FileContents, KeptToken } from '@windrose/config'
 import type { Fleet, SavedFleet } from '@windrose/fleet'
 import type { Compiled, OpenedSources, Served, ZoneSerials } from '@windrose/snapshot'
 import type { Store } from '@windrose/store'
@@ -59,6 +59,8 @@ export interface Server extends ServerBase {
   readonly queryRates: QueryRateMeter
   readonly readiness: Readiness
   readonly routes: Routes
+  /** The tokens of `control.tokens` that are not revoked. The control API sets them. */
+  readonly tokens: Value<readonly KeptToken[]>
   readonly metrics: Metrics
 }
 

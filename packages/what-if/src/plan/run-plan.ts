@@ -1,4 +1,4 @@
-import type { PlanBody } from '@windrose/api'
+import type { OrphanBody, PlanBody } from '@windrose/api'
 import { type Configuration, hasSameSettings } from '@windrose/config'
 import type { Problem } from '@windrose/dns'
 import { type ConfigurationFiles, ConfigurationRefused, Geographies } from '@windrose/snapshot'
@@ -12,6 +12,7 @@ import {
   presentFromFile,
   type WhatIfRefusal,
 } from '../compare-states.ts'
+import { findIneffective, findOrphans, type Referrers } from '../orphans.ts'
 import { type ClientSpace, clientSpace } from '../simulate/client-space.ts'
 import { planLoads } from './plan-loads.ts'
 import { Fallbacks } from './plan-losses.ts'
@@ -24,7 +25,7 @@ import { type CheckTrial, type ProbeTargets, TRIAL_LIMITS, tryChecks } from './t
 /** A plan whose warnings still have their text, which not every caller may see. */
 export type ComputedPlan = Omit<PlanBody, 'warnings'> & { readonly warnings: readonly Problem[] }
 
-/** The most names, record sets and settings that a plan lists, of each. */
+/** The most names, record sets, orphans and settings that a plan lists, of each. */
 export const LISTED_MAX = 1000
 
 /**
@@ -76,10 +77,13 @@ const SENT = 'the candidate was sent as text: DNSSEC, geo databases and the sett
 
 function compare(
   { before, after }: ComparedStates,
-  { recent, measured }: PresentState,
+  { recent, measured, referrers }: PresentState,
   space: () => ClientSpace,
   candidate: ConfigurationFiles,
-): Pick<PlanBody, 'changed' | 'moved' | 'names' | 'moves' | 'loads' | 'losses' | 'records' | 'settings' | 'leftOut'> {
+): Pick<
+  PlanBody,
+  'changed' | 'moved' | 'names' | 'moves' | 'loads' | 'losses' | 'orphans' | 'records' | 'settings' | 'leftOut'
+> {
   const pairs = pairNames(before, after)
   const fallbacks = new Fallbacks(before, after)
   const names = planNames(pairs, (was, is) => fallbacks.unserved(was, is))
@@ -87,6 +91,7 @@ function compare(
   const loads = planLoads(measured, before.configuration, after.configuration, moved)
   const { records, leftOut } = planRecords(before.snapshot.zones, after.snapshot.zones, LISTED_MAX)
   const settings = [...planSettings(before, after, candidate.sandbox !== undefined)]
+  const orphans = referrers === undefined ? [] : planOrphans(before.configuration, after.configuration, referrers)
   const isListed = [names, moved, records, settings].some(({ length }) => length > 0)
   if (!isListed && !hasSameSettings(before.configuration, after.configuration)) settings.push('other settings changed')
   const isLost =
@@ -103,10 +108,21 @@ function compare(
       pairs,
       loads.map(({ body }) => body),
     ),
+    orphans: orphans.slice(0, LISTED_MAX),
     records,
     settings: settings.slice(0, LISTED_MAX),
-    leftOut: { names: beyond(names), records: leftOut, settings: beyond(settings) },
+    leftOut: { names: beyond(names), orphans: beyond(orphans), records: leftOut, settings: beyond(settings) },
   }
+}
+
+/** Only what this change orphans. An override that had no endpoint before counts if it now loses what it names, too. */
+function planOrphans(before: Configuration, after: Configuration, referrers: Referrers): readonly OrphanBody[] {
+  const keyOf = ({ kind, name, message }: OrphanBody): string => (kind === 'token' ? message : `${kind} ${name}`)
+  const were = new Set(findOrphans(before, referrers).map(keyOf))
+  const warned = new Set(findIneffective(before, referrers).map(({ message }) => message))
+  return findIneffective(after, referrers)
+    .filter((orphan) => !were.has(keyOf(orphan)) && !warned.has(orphan.message))
+    .map(({ kind, name, message }) => ({ kind, name, message }))
 }
 
 /** The folder of secrets and the resolvers are those of the running server, whatever the candidate says. */

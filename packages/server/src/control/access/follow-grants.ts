@@ -1,5 +1,4 @@
 import { isDeepStrictEqual } from 'node:util'
-import type { KeptToken } from '@windrose/config'
 import type { Server } from '../../core/server.ts'
 import { createGrants, type Grants } from './grants.ts'
 import { revokeRemoved, type TokenMemory } from './revocations.ts'
@@ -24,7 +23,6 @@ export function followGrants(own: () => string, server: Server): Grants {
   const readTokenFile = watchTokenFile(host)
   let memory = saved.tokens
   let current = NO_TOKENS
-  let usable: readonly KeptToken[] = []
   let saving = Promise.resolve()
   let isSaveDue = false
 
@@ -66,7 +64,7 @@ export function followGrants(own: () => string, server: Server): Grants {
 
   function leaveOutRevoked(): void {
     const revoked = new Set(fleet.revoked.inForce.map(({ sha256 }) => sha256))
-    usable = current.tokens.filter(({ sha256 }) => !revoked.has(sha256))
+    server.tokens.set(current.tokens.filter(({ sha256 }) => !revoked.has(sha256)))
   }
 
   fleet.revoked.follow(leaveOutRevoked)
@@ -74,7 +72,7 @@ export function followGrants(own: () => string, server: Server): Grants {
   poll()
   host.clock.every(POLL_MS, poll)
   lifecycle.onStop(() => saving)
-  return createGrants(own, () => usable, signOuts)
+  return createGrants(own, () => server.tokens.current, signOuts)
 }
 
 const FORMAT = 1

@@ -112,6 +112,7 @@ const FAULTS: Readonly<Record<string, readonly [alert: string, metrics: Series]>
   'another server dies or is cut off': ['WindroseProblem', problem('witness_lost')],
   'a server that was away refuses the revision': ['WindroseProblem', problem('revision_not_served')],
   'all stores are gone': ['WindroseProblem', problem('stores_lost')],
+  'a revision or a reload removes what an override, a list or a token names': ['WindroseProblem', problem('orphaned')],
   'the server that gave out the greatest serial is lost': ['WindroseProblem', problem('witness_lost')],
   'a server has given out serials that it no longer knows: its disk was full, lost or restored': [
     'WindroseRestarted',

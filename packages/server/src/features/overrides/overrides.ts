@@ -1,6 +1,4 @@
 import type { OverridesBody, PreviewBody } from '@windrose/api'
-import type { Configuration } from '@windrose/config'
-import type { Fleet } from '@windrose/fleet'
 import {
   differInShare,
   type GrowingSet,
@@ -9,7 +7,6 @@ import {
   matchesOverride,
   type Override,
   printOverrideTarget,
-  warnUnmatched,
 } from '@windrose/health'
 import { knownNames, readKnownTarget } from '@windrose/what-if'
 import { authorOf } from '../../control/access/caller.ts'
@@ -26,12 +23,6 @@ import { describeOverride, logCleared, logMade, printOverride } from './print-ov
  */
 export function startOverrides(server: Server): void {
   const { host, routes, fleet, served, log } = server
-  const logUnmatched = (): void => {
-    const { configuration } = served.current.compiled
-    for (const warning of warnOfOverrides(fleet, configuration)) log.warn({ event: 'override_unmatched' }, warning)
-  }
-  served.followFiles(logUnmatched)
-  logUnmatched()
   // Ids follow each other, so that those of cleared overrides can be kept as ranges. One that expires would leave a gap for ever.
   const next = { lasting: Number.parseInt(host.chance.hex(5), 16), expiring: Number.parseInt(host.chance.hex(5), 16) }
 
@@ -190,14 +181,6 @@ function warnOfRemaining({ fleet }: Server, endpoints: readonly string[]): reado
   return inForce
     .filter(({ target }) => endpoints.some((id) => matchesOverride(target, id)))
     .map((override) => `still in force: ${describeOverride(override)} (${override.author}, ${override.id})`)
-}
-
-/** One warning per override, in force or planned, that matches no endpoint: its site may have been renamed. */
-export function warnOfOverrides({ overrides }: Fleet, { endpoints }: Configuration): readonly string[] {
-  return warnUnmatched(
-    [...overrides.inForce, ...overrides.planned],
-    endpoints.map(({ endpoint }) => endpoint.id),
-  )
 }
 
 /** Warns if the override could not be saved: it is in force, but would be lost in a restart. */

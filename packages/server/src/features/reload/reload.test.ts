@@ -11,7 +11,7 @@ test('a reload that renames a drained site warns that the drain matches no endpo
     reason: 'update',
     author: 'alice',
   })
-  const message = `override ${made.json().override.id} (drain site:fra) matches no endpoint`
+  const message = `override ${made.json().override.id} (drain site:fra) matches no endpoint: there is no site "fra"`
   const messages = async (): Promise<readonly string[]> => {
     const { warnings } = (await api.post('/api/v1/reload')).json() as ReloadBody
     return warnings.map((warning) => warning.message)

@@ -1,18 +1,18 @@
 import type { ProblemBody } from '@windrose/api'
 import { watchFiles } from '@windrose/system'
+import { findIneffective, type Referrers } from '@windrose/what-if'
 import { authorOf } from '../../control/access/caller.ts'
 import { flattenProblem, printTime } from '../../control/print-values.ts'
 import { ApiError } from '../../core/api-error.ts'
 import type { Server } from '../../core/server.ts'
-import { warnOfOverrides } from '../overrides/overrides.ts'
 import { RELOAD_METRICS } from './reload-metrics.ts'
 
 /**
  * Reads the configuration again on request, and a learnt map when its file changes. The `Reloader` of the package snapshot decides
  * whether the new one is served.
  */
-export function startReload(server: Server): void {
-  const { routes, metrics, host, served, fleet } = server
+export function startReload(server: Server, referrers: () => Referrers): void {
+  const { routes, metrics, host, served } = server
   const { reloader, loadStatus } = server.loader
   metrics.add(RELOAD_METRICS, { served, loadStatus })
   watchFiles(host, {
@@ -30,15 +30,15 @@ export function startReload(server: Server): void {
       const { message, problems } = outcome.failure
       throw new ApiError(422, `${message}; still serving revision ${revision}`, problems.map(flattenProblem))
     }
-    const overrides = warnOfOverrides(fleet, configuration).map(
-      (message): ProblemBody => ({ severity: 'warning', file, line: 1, column: 1, message }),
+    const orphans = findIneffective(configuration, referrers()).map(
+      ({ message }): ProblemBody => ({ severity: 'warning', file, line: 1, column: 1, message }),
     )
     return {
       revision,
       changed: outcome.changed,
       loadedAt: printTime(loadedAt),
       restartNeeded,
-      warnings: [...outcome.warnings.map(flattenProblem), ...overrides],
+      warnings: [...outcome.warnings.map(flattenProblem), ...orphans],
     }
   })
 }

@@ -2,7 +2,7 @@ import type { Fleet } from '@windrose/fleet'
 import { countVotes } from '@windrose/health'
 import type { AddedEndpoint } from '@windrose/snapshot'
 import type { Source } from '@windrose/system'
-import { presentState } from '@windrose/what-if'
+import { presentState, type Referrers } from '@windrose/what-if'
 import { whoAsks } from '../../control/access/limit-callers.ts'
 import { orThrow } from '../../control/or-throw.ts'
 import { flattenProblem } from '../../control/print-values.ts'
@@ -11,11 +11,12 @@ import { recentQueries } from '../traffic/client-shares.ts'
 import type { Traffic } from '../traffic/traffic-meter.ts'
 import { admitCandidate, admitRevision, isOnDisk } from './candidate.ts'
 
-/** The route that shows what a candidate would change. Only an administrator's request runs the candidate's checks. */
+/** The route that shows what a candidate would change. Only an administrator's request runs the candidate's checks, and sees tokens. */
 export function addPlanRoute(
   { host, routes, served, fleet }: Server,
   traffic: Traffic,
   added: Source<readonly AddedEndpoint[]>,
+  referrers: () => Referrers,
 ): void {
   const { clock, disk, whatIf } = host
   routes.add('POST /api/v1/plan', async ({ config, files, revision }, { caller, signal, request }) => {
@@ -30,6 +31,7 @@ export function addPlanRoute(
     const present = {
       ...presentState(served.current, fleet, clock.wallMs()),
       added: added.current,
+      referrers: { ...referrers(), ...(!isAdministrator && { tokens: [] }) },
       recent: recentQueries(traffic, compiled.configuration.services),
     }
     // A check can send the secrets of this machine to any address, and start its programs.

@@ -1,7 +1,14 @@
 import { type Name, ROOT, readName } from '@windrose/dns'
 import { type AddedEndpoint, type Generation, namesByService } from '@windrose/snapshot'
 import type { Source } from '@windrose/system'
-import { DatabaseReaders, explainQuestion, presentState, questionOf, type WhatIfTask } from '@windrose/what-if'
+import {
+  DatabaseReaders,
+  explainQuestion,
+  presentState,
+  questionOf,
+  type Referrers,
+  type WhatIfTask,
+} from '@windrose/what-if'
 import { whoAsks } from '../../control/access/limit-callers.ts'
 import { orThrow } from '../../control/or-throw.ts'
 import { printTime } from '../../control/print-values.ts'
@@ -15,18 +22,18 @@ import type { Traffic } from '../traffic/traffic-meter.ts'
 import { admitCandidate } from './candidate.ts'
 import { addPlanRoute } from './plan-route.ts'
 
+interface Needs {
+  readonly history: History
+  readonly traffic: Traffic
+  readonly added: Source<readonly AddedEndpoint[]>
+  readonly referrers: () => Referrers
+}
+
 /**
  * Answers questions that change nothing: explain, simulate, replay and plan. The package `what-if` computes the answers, the slow ones
  * in a separate thread, one at a time. `candidate.ts` decides which files a caller may try.
  */
-export function startWhatIf(
-  server: Server,
-  {
-    history,
-    traffic,
-    added,
-  }: { readonly history: History; readonly traffic: Traffic; readonly added: Source<readonly AddedEndpoint[]> },
-): void {
+export function startWhatIf(server: Server, { history, traffic, added, referrers }: Needs): void {
   const { host, routes, served, fleet } = server
   const readers = new DatabaseReaders()
   const present = () => presentState(served.current, fleet, host.clock.wallMs())
@@ -68,7 +75,7 @@ export function startWhatIf(
     return orThrow(result, other.conceal)
   })
 
-  addPlanRoute(server, traffic, added)
+  addPlanRoute(server, traffic, added, referrers)
 }
 
 /** A name of the largest service that has one. Throws an ApiError if no name is steered. */

@@ -1,0 +1,38 @@
+import type { FoundProblem } from '@windrose/fleet'
+import { findIneffective, findOrphans, type Orphan, type Referrers } from '@windrose/what-if'
+import type { Server } from '../../core/server.ts'
+
+/**
+ * Reports overrides, lists and tokens that name something which the configuration lacks. `findOrphans` decides that, also for plans
+ * and for the warnings of a reload. `isOnTrial` tells whether what is served may still be taken back.
+ */
+export function startOrphans(server: Server, referrers: () => Referrers, isOnTrial: () => boolean): void {
+  const { host, served, fleet, log } = server
+
+  function logUnmatched(): void {
+    for (const { kind, message } of findIneffective(served.current.compiled.configuration, referrers()))
+      if (kind === 'override') log.warn({ event: 'override_unmatched' }, message)
+  }
+
+  function report(): void {
+    const orphans = findOrphans(served.current.compiled.configuration, referrers())
+    const found = [...new Map(orphans.map(problemOf).map((one) => [one.subject, one])).values()]
+    const reported = new Set(fleet.problems.all.flatMap(({ kind, subject }) => (kind === 'orphaned' ? subject : [])))
+    const lasting = isOnTrial() ? found.filter(({ subject }) => reported.has(subject)) : found
+    fleet.problems.set('orphaned', lasting.slice(0, LISTED_MAX))
+  }
+
+  served.followFiles(logUnmatched)
+  logUnmatched()
+  host.clock.every(POLL_MS, report)
+}
+
+/** Every reader sees problems, so tokens have no names here. Those that lack the same thing are one problem. */
+function problemOf({ kind, name, publicMessage: message }: Orphan): FoundProblem {
+  return { level: 'warn', subject: kind === 'token' ? message : `${kind} ${name}`, message, afterMs: SETTLING_MS }
+}
+
+const POLL_MS = 1000
+/** After an abort the revision is served for another moment, and a list may arrive just before the revision with its pool. */
+const SETTLING_MS = 5000
+const LISTED_MAX = 100

@@ -1,0 +1,137 @@
+import type { OrphanBody } from '@windrose/api'
+import { type Configuration, type Grant, templateOf } from '@windrose/config'
+import { findUnmatched, isGlob, type Override, type OverrideTarget, printOverrideTarget } from '@windrose/health'
+import { type AddedEndpoint, findOpenPool, indexServices } from '@windrose/snapshot'
+import type { Service } from '@windrose/steering'
+import { printFirst } from '@windrose/text'
+
+/** What was set at run time, and refers to the configuration by name. It can be sent to another thread. */
+export interface Referrers {
+  /** Those in force, and planned ones. */
+  readonly overrides: readonly Override[]
+  /** The lists that have endpoints. */
+  readonly lists: readonly Pick<AddedEndpoint, 'service' | 'site' | 'source'>[]
+  readonly tokens: readonly Grant[]
+  /** The endpoints of overrides that a configuration has had. Any other one may be about to register. */
+  readonly configured: ReadonlySet<string>
+}
+
+/** An override, the lists of a pool, or one limit of a token. */
+export interface Orphan extends OrphanBody {
+  /** The message without the name of a token. */
+  readonly publicMessage: string
+}
+
+/** Finds what names something that the configuration lacks, and that no source can add. A pattern names nothing. */
+export function findOrphans(configuration: Configuration, referrers: Referrers): readonly Orphan[] {
+  const overrides = referrers.overrides.flatMap((override) => {
+    const why = findLack(configuration, override.target, referrers.configured)
+    return why === undefined ? [] : ofOverride(override, why)
+  })
+  const tokens = referrers.tokens.flatMap((token) => ofToken(configuration, token))
+  return [...overrides, ...ofLists(configuration, referrers.lists), ...tokens]
+}
+
+/**
+ * The orphans, and the other overrides that match no endpoint now, such as patterns. These are no problem, but whoever changes the
+ * configuration should hear of them. It reads all endpoints.
+ */
+export function findIneffective(configuration: Configuration, referrers: Referrers): readonly Orphan[] {
+  const orphans = findOrphans(configuration, referrers)
+  const named = new Set(orphans.flatMap(({ kind, name }) => (kind === 'override' ? name : [])))
+  const rest = referrers.overrides.filter(({ id }) => !named.has(id))
+  return [...orphans, ...findUnmatched(rest, [...endpointIds(configuration)]).map((one) => ofOverride(one))]
+}
+
+/** The endpoint that a target names as a configuration would: an alias for one of its addresses. Undefined for a pattern. */
+export function namedEndpoint(target: OverrideTarget): string | undefined {
+  const text = printOverrideTarget(target)
+  return target.kind !== 'endpoint' || isGlob(text) ? undefined : text.split('/', 3).join('/')
+}
+
+const IDS = new WeakMap<Configuration['endpoints'], ReadonlySet<string>>()
+
+/** The ids of all endpoints. The set is made once for each configuration. */
+export function endpointIds({ endpoints }: Configuration): ReadonlySet<string> {
+  const ids = IDS.get(endpoints) ?? new Set(endpoints.map(({ endpoint }) => endpoint.id))
+  IDS.set(endpoints, ids)
+  return ids
+}
+
+function findLack(
+  configuration: Configuration,
+  target: OverrideTarget,
+  configured: ReadonlySet<string>,
+): string | undefined {
+  if ('service' in target && lacks(configuration, 'service', target.service))
+    return printLack('service', target.service)
+  if ('site' in target && lacks(configuration, 'site', target.site)) return printLack('site', target.site)
+  if (target.kind === 'site' || isGlob(printOverrideTarget(target))) return undefined
+  const pools = serviceOf(configuration, target.service)!.pools.filter(({ nested }) => nested === undefined)
+  if (pools.length === 0) return `${target.service} consists of other services`
+  if (target.kind === 'service') return undefined
+  if (!pools.some(({ siteName }) => siteName === target.site))
+    return `${target.service} has no pool at "${target.site}"`
+  const id = namedEndpoint(target)
+  const hasLeft = id !== undefined && configured.has(id) && !endpointIds(configuration).has(id)
+  return hasLeft ? 'the configuration no longer has it' : undefined
+}
+
+function ofOverride({ id, action, target }: Override, why?: string): Orphan {
+  const message = `override ${id} (${action} ${printOverrideTarget(target)}) matches no endpoint${why ? `: ${why}` : ''}`
+  return { kind: 'override', name: id, message, publicMessage: message }
+}
+
+/** Each machine that registers has a list of its own, so those of one pool count as one. */
+function ofLists(configuration: Configuration, lists: Referrers['lists']): readonly Orphan[] {
+  const pools = new Map<string, { readonly problem: string | undefined; readonly sources: string[] }>()
+  for (const { service, site, source } of lists) {
+    // The servers empty the list of a file or an SRV name that is no longer declared.
+    if (/^(file|srv):/.test(source)) continue
+    const name = `${service}/${site}`
+    if (!pools.has(name)) {
+      const found = findOpenPool(configuration, service, site)
+      const problem = 'problem' in found ? found.problem : undefined
+      const isSiteGone = problem !== undefined && lacks(configuration, 'site', site)
+      pools.set(name, { problem: isSiteGone ? printLack('site', site) : problem, sources: [] })
+    }
+    pools.get(name)!.sources.push(source)
+  }
+  return [...pools].flatMap(([name, { problem, sources }]): Orphan | [] => {
+    if (problem === undefined) return []
+    const whose = `${sources.length === 1 ? 'source' : 'sources'} ${printFirst(sources.sort(), SHOWN_MAX)}`
+    const message = `the endpoints of ${whose} in ${name} are ignored: ${problem}`
+    return { kind: 'list', name, message, publicMessage: message }
+  })
+}
+
+const SHOWN_MAX = 3
+
+function ofToken(configuration: Configuration, { name, sites = [], services = [], check }: Grant): readonly Orphan[] {
+  const limits = { site: sites, service: services, check: check === undefined ? [] : [check] }
+  return (['site', 'service', 'check'] as const).flatMap((kind) =>
+    limits[kind]
+      .filter((limit) => lacks(configuration, kind, limit))
+      .map((limit): Orphan => {
+        const rest = `is limited to the ${kind} "${limit}", which the configuration does not have`
+        return { kind: 'token', name, message: `token "${name}" ${rest}`, publicMessage: `a token ${rest}` }
+      }),
+  )
+}
+
+type NameKind = 'site' | 'service' | 'check'
+
+function lacks(configuration: Configuration, kind: NameKind, name: string): boolean {
+  if (isGlob(name)) return false
+  if (kind === 'service') return serviceOf(configuration, name) === undefined
+  return !configuration[`${kind}s`].some((one) => one.name === name)
+}
+
+function printLack(kind: NameKind, name: string): string {
+  return `there is no ${kind} "${name}"`
+}
+
+/** For a host that has not registered, the service of its template. */
+function serviceOf({ services, templates }: Configuration, name: string): Service | undefined {
+  return indexServices(services).get(name) ?? services[templateOf(templates, name)?.service ?? -1]
+}
