@@ -95,8 +95,8 @@ export class ServerMachine extends Machine {
 }
 
 async function whatIf<Task extends WhatIfTask>(task: Task): Promise<WhatIfResult<Task>> {
-  if (task.kind === 'plan') throw new Error('a plan would send real probes')
-  return (await runWhatIf(task)) as WhatIfResult<Task>
+  const unprobed = task.kind === 'plan' && { trial: { ...task.trial, whyNotRun: 'they would send real probes' } }
+  return (await runWhatIf({ ...task, ...unprobed })) as WhatIfResult<Task>
 }
 
 /** The token in the state directory of each server, which allows everything. */

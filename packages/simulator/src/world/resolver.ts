@@ -10,6 +10,7 @@ import {
   type Rr,
   Rtype,
   readName,
+  readSoa,
 } from '@windrose/dns'
 import { printAddress } from '@windrose/ip'
 import type { ServerMachine } from '../host/server-machine.ts'
@@ -33,15 +34,29 @@ export function resolve(
 }
 
 /** The A and TXT records that a secondary gets by AXFR. Undefined if it gets no copy. */
-export function transfer({ process, dns }: ServerMachine): readonly string[] | undefined {
+export function transfer(server: ServerMachine): readonly string[] | undefined {
+  return transferWithSerial(server)?.records
+}
+
+interface Copy {
+  readonly serial: number
+  readonly records: readonly string[]
+}
+
+/** Judges ask twice a second, and the same copies give the same transfer. */
+const TRANSFERS = new WeakMap<object, Copy>()
+
+export function transferWithSerial({ process, dns }: ServerMachine): Copy | undefined {
   if (!process?.isRunning || dns === undefined) return undefined
   const { copies = [], settings } = dns.runtime.snapshot
+  if (TRANSFERS.has(copies)) return TRANSFERS.get(copies)
   const options = { copies, keys: settings.tsigKeys, sign, now: process.clock.wallMs, onTransfer: () => undefined }
   const messages = sendZone(queryFor(`${ZONE}.`, Rtype.AXFR), { source: SECONDARY, family: 4 }, options)
   if (messages === undefined) return undefined
-  return [...{ [Symbol.iterator]: () => messages }].flatMap((one) =>
-    (parseMessage(one) as Message).answers.flatMap(printRecord),
-  )
+  const answers = [...{ [Symbol.iterator]: () => messages }].flatMap((one) => (parseMessage(one) as Message).answers)
+  const copy = { serial: readSoa(answers[0]!).serial, records: answers.flatMap(printRecord) }
+  TRANSFERS.set(copies, copy)
+  return copy
 }
 
 const SECONDARY = Uint8Array.of(198, 51, 100, 53)

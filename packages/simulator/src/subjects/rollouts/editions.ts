@@ -66,7 +66,13 @@ export function settingsOf({ layout, settings: first }: History, { number, chang
   CHANGES[change](settings, number, layout)
   settings.zone.steer['applied'] = 'shop'
   delete settings.more['guarantees']
+  if (lacksLegacy(number)) delete settings.services['legacy']
   return { ...settings, records: first.records.map((line) => line.replace('edition TXT 0', `edition TXT ${number}`)) }
+}
+
+/** Every other edition also removes the service of `orphans.ts`. */
+export function lacksLegacy(edition: number): boolean {
+  return edition % 2 === 1
 }
 
 /** Undefined if the server does not answer. */

@@ -5,8 +5,10 @@ import type { World } from '../../world/world.ts'
 import { addFirstEdition, BOOT_MS, type Change, EMPTYING, fedAddress, GOOD, WRONG_CHECKS } from './editions.ts'
 import { RolloutJudge } from './judge.ts'
 import { Operators } from './operators.ts'
+import { addOrphans } from './orphans.ts'
+import { addSecondary } from './secondary.ts'
 
-/** Applies and rollbacks, good and bad, through any server: R1 to R8, and S6. It uses subnet 70 of each site. */
+/** Applies and rollbacks, good and bad, through any server: R1 to R8, and S6. It uses subnets 70 and 71 of each site. */
 export const ROLLOUTS: Subject = {
   name: 'rollouts',
   share: 0.35,
@@ -26,6 +28,8 @@ export const ROLLOUTS: Subject = {
   ],
   add: (history, draw) => {
     const operators = addRollouts(history, draw.chance(0.2))
+    if (draw.fork('secondary').chance(0.6)) addSecondary(history)
+    if (draw.fork('has orphans').chance(0.4)) addOrphans(history, draw.fork('orphans'))
     if (draw.chance(0.3)) addChurn(history, draw.pick(history.layout.servers).name)
     for (let atMs = WARM_MS + draw.between(5000, 12_000); atMs < WARM_MS + history.busyMs - 5000; ) {
       atMs += draw.pick(SCENES)(history, operators, draw, atMs) + draw.between(0, 12_000)

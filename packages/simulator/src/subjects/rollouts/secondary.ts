@@ -1,0 +1,143 @@
+import type { History } from '../../history.ts'
+import type { ServerMachine } from '../../host/server-machine.ts'
+import type { FaultKind } from '../../world/faults.ts'
+import { OUTSIDE } from '../../world/layout.ts'
+import { SECONDARIES, transferWithSerial } from '../../world/resolver.ts'
+import type { World } from '../../world/world.ts'
+import { type Hearing, hearingOf, REJOIN_MS } from '../sources/hearing.ts'
+
+/** Gives the zone a secondary that has all servers as primaries, and judges R7. */
+export function addSecondary(history: History): void {
+  history.settings.zone['secondaries'] = SECONDARIES
+  const judge = new SecondaryJudge(hearingOf(history))
+  history.judges.push((world) => judge.judge(world))
+}
+
+/** A serial with one content, and where it was first seen. */
+interface Given {
+  readonly serial: number
+  readonly records: readonly string[]
+  readonly content: string
+  readonly server: ServerMachine
+  readonly at: number
+  /** Whether all running servers have surely heard of it. */
+  isKnown: boolean
+}
+
+/** A comment that begins with "Rule:" quotes docs/what-happens-when.md. */
+class SecondaryJudge {
+  readonly #hearing: Hearing
+  readonly #given = new Map<number, Given[]>()
+  /** What each server gives out now. `since` is when its content last changed. */
+  readonly #served = new Map<ServerMachine, { readonly copy: Given; readonly since: number }>()
+  /** What the secondary has. */
+  #held: Given | undefined
+  #storelessAt = 0
+  /** When all last had the same serial, or were not yet expected to. */
+  #agreedAt = 0
+
+  constructor(hearing: Hearing) {
+    this.#hearing = hearing
+  }
+
+  judge(world: World): void {
+    const { servers, network, timeline } = world
+    for (const server of servers) {
+      const [copy, before] = [this.#transfer(world, server), this.#served.get(server)]
+      if (copy === undefined) {
+        this.#served.delete(server)
+        continue
+      }
+      this.#served.set(server, { copy, since: before?.copy.content === copy.content ? before.since : timeline.now })
+      if (network.reaches(OUTSIDE, server.member) && copy.serial > (this.#held?.serial ?? 0)) this.#held = copy
+    }
+    this.#judgeCalm(world)
+  }
+
+  #transfer(world: World, server: ServerMachine): Given | undefined {
+    const copy = transferWithSerial(server)
+    if (copy === undefined) return undefined
+    const content = copy.records.toSorted().join()
+    const rivals = this.#given.get(copy.serial) ?? []
+    const known = rivals.find((one) => one.content === content)
+    if (known !== undefined) return known
+    const given = { ...copy, content, server, at: world.timeline.now, isKnown: false }
+    this.#given.set(copy.serial, [...rivals, given])
+    if (hasHadWrongClock(world)) return given
+    if (copy.serial > secondsAt(world, given.at) + LEAD_SECONDS)
+      world.breach('R7', `${server.name} has the serial ${copy.serial}, far ahead of the clock`)
+    // Rule: two servers may give one serial to two contents if they number them in the same second.
+    const rival = rivals.find((one) => one.server === server || !isOfItsTime(world, one) || !isOfItsTime(world, given))
+    if (rival !== undefined)
+      world.breach(
+        'R7',
+        `${server.name} gives out ${printOwn(given, rival)} with the serial that ${rival.server.name} gave to ${printOwn(rival, given)}`,
+      )
+    return given
+  }
+
+  /** When the running servers hear each other and serve one content, they have one serial, and the secondary has that content. */
+  #judgeCalm(world: World): void {
+    const { network, layout, timeline } = world
+    const running = world.servers.filter(({ process }) => process?.isAlive)
+    const heardSince = Math.max(
+      ...running.flatMap((one) => running.map((other) => this.#hearing.sureSince(one, other))),
+    )
+    // Rule: this needs a store.
+    const hasStore = ({ member }: ServerMachine) => layout.stores.some((store) => network.reachesStore(member, store))
+    if (!running.every(hasStore) || network.faultsWithin(0).some(({ kind }) => BAD_STORE.includes(kind)))
+      this.#storelessAt = timeline.now
+    const calmSince = Math.max(heardSince, this.#storelessAt) + REJOIN_MS
+    const served = running.flatMap((server) => this.#served.get(server) ?? [])
+    for (const { copy } of served) copy.isKnown ||= timeline.now > Math.max(calmSince, copy.at + SPREAD_MS)
+    const [first, held] = [served[0]?.copy, this.#held]
+    if (first === undefined || held === undefined || served.length < running.length) return
+    const isAtRest = ({ copy, since }: (typeof served)[number]): boolean =>
+      copy.content === first.content && timeline.now > Math.max(calmSince, since) + SETTLING_MS
+    const isAllAtRest = served.every(isAtRest)
+    if (!isAllAtRest || served.every(({ copy }) => copy === first)) this.#agreedAt = timeline.now
+    if (!isAllAtRest) return
+    // Rule: a serial from a clock that is 30 days wrong, or one that is ahead and that no server knows of, needs a new transfer.
+    if (hasHadWrongClock(world, MONTH_MS) || (hasHadWrongClock(world) && !held.isKnown)) return
+    // Rule: what a lost server gave out unheard is replaced when it returns, or after a day.
+    if (!held.isKnown && running.length < world.servers.length) return
+    const isReached = running.some(({ member }) => network.reaches(OUTSIDE, member))
+    if (isReached && held.content !== first.content)
+      world.breach(
+        'R7',
+        `the secondary keeps ${printOwn(held, first)} with serial ${held.serial}; all serve ${printOwn(first, held)} with ${first.serial}`,
+      )
+    if (timeline.now > this.#agreedAt + SPREAD_MS)
+      world.breach('R7', `one content has the serials ${served.map(({ copy }) => copy.serial).join(', ')}`)
+  }
+}
+
+/** Whether a serial is not older than the compilation that it came from. A server compiles before it starts to answer. */
+function isOfItsTime(world: World, { serial, at }: Given): boolean {
+  const isSlow =
+    world.network.faultsWithin(world.timeline.now - at + STARTING_MS).some(({ kind }) => kind === 'starved') ||
+    world.servers.some(({ process }) => process!.startedAt > at - STARTING_MS)
+  return serial >= secondsAt(world, at - (isSlow ? STARTING_MS : SPREAD_MS))
+}
+
+/** The true time of a moment on the timeline, in epoch seconds. */
+function secondsAt({ network, timeline }: World, at: number): number {
+  return Math.floor((network.wallMs(OUTSIDE) - timeline.now + at) / 1000)
+}
+
+function hasHadWrongClock({ network }: World, byMs = 0): boolean {
+  return network.episodes.some(({ fault: { kind, skewMs = 0 } }) => kind === 'clock' && Math.abs(skewMs) > byMs)
+}
+
+/** The records that only the first has. */
+function printOwn({ records }: Given, other: Given): string {
+  return `[${records.filter((record) => !other.records.includes(record)).join(', ')}]`
+}
+
+const BAD_STORE: readonly FaultKind[] = ['slow', 'frozen', 'emptied']
+const SPREAD_MS = 4000
+const STARTING_MS = 20_000
+/** A server is missed after 8 s, and 10 s later the others number their content again. */
+const SETTLING_MS = 25_000
+const LEAD_SECONDS = 30
+const MONTH_MS = 30 * 86_400_000
