@@ -29,8 +29,8 @@ export function readFileSettings(file: string, reading: Reading): FileSettings |
   const { document: main, problems: syntaxProblems } = readDocument(file, read.text)
   for (const problem of syntaxProblems) problems.push(problem)
   if (main === undefined) return undefined
-  const fleet = readFleetFile(main, reading)
-  const fleetFile = fleet?.document?.source.file
+  const fleetFile = findFleetFile(main)
+  const fleet = fleetFile === undefined ? undefined : readIncluded(fleetFile, reading)
   if (fleet?.document === undefined || hasOnlyNamedSections(fleet.document)) {
     const whole = checkShape(includeParts(main, reading, fleet), problems)
     return whole && { ...whole, fleetFile }
@@ -67,12 +67,15 @@ export function joinFiles(fleet: FileSettings, machine: FileSettings): FileSetti
 }
 
 /** The one file that `main` includes, if it lies beside `main` and nothing else has fleet settings. */
-function readFleetFile(main: SourceDocument, { reader }: Reading): ReadDocument | undefined {
+function findFleetFile(main: SourceDocument): string | undefined {
   const [name, ...more] = [valueAt(main, ['include'])].flat()
   if (typeof name !== 'string' || name.includes('*') || more.length > 0) return undefined
   const [own, file] = [main.source.file, relativeFile(main.source.file, name)]
   const isBeside = dirname(resolve(file)) === dirname(resolve(own)) && resolve(file) !== resolve(own)
-  if (!isBeside || fleetPathsIn(main.value).length > 0) return undefined
+  return isBeside && fleetPathsIn(main.value).length === 0 ? file : undefined
+}
+
+function readIncluded(file: string, { reader }: Reading): ReadDocument | undefined {
   // Like every included file, it counts for the revision by its settings and not by its text.
   reader.list(file)
   const read = reader.read(file)

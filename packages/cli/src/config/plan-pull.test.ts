@@ -74,6 +74,14 @@ test("in a server's folder, a pull replaces the copy that the own file includes,
   expect(['fleet.yml', 'zones/org'].map((name) => statSync(join(dir, name)).mode & 0o777)).toEqual([0o640, 0o640])
 })
 
+test("a pull restores a server's copy that is missing or is not valid YAML", () => {
+  write('windrose.yaml', 'revisions: on\ninclude: gslb.yaml\n')
+  expect(pull().saves).toEqual([])
+  write('gslb.yaml', 'sites: {')
+  expect(pull().saves).toEqual(['gslb.yaml'])
+  expect(read('gslb.yaml')).toContain(MAIN)
+})
+
 test('a revision that has a gslb.yaml of its own keeps it', () => {
   const part = { 'gslb.yaml': 'sites: { fra: {} }\n' }
   expect(pull({ 'windrose.yaml': 'include: gslb.yaml\nchecks: {}\n', ...part }).main).toBe('windrose.yaml')

@@ -81,6 +81,7 @@ test.each([
   [{ servers: ['192.0.2.53:53,192.0.2.53:54'] }, 'two servers have the address'],
   [{ servers: ['a=192.0.2.53,a=192.0.2.54'] }, 'two servers have the name a'],
   [{ servers: ['operator=192.0.2.53'] }, 'reserved'],
+  [{ servers: ['gslb=192.0.2.53'] }, 'reserved'],
   [{ servers: ['127.0.0.2,192.0.2.53'] }, 'loopback addresses, which the others cannot reach'],
   [{ servers: many(14, (i) => `192.0.2.${i}`) }, 'more than 13 servers'],
   [{ agent: ['sin'] }, '--agent needs --servers'],

@@ -48,7 +48,7 @@ export function layOutRevision(revision: RevisionFiles): LaidOutRevision {
     .map((one) => relative(FOLDER, resolve(FOLDER, one)))
     .filter((one) => basename(one).includes('*') && !one.startsWith('../'))
   return {
-    main: files[main]!,
+    main: files[main] ?? '',
     others: new Map(Object.entries(files).filter(([name]) => name !== main && name !== MAIN_FILE)),
     folders: [...new Set(patterns.map((one) => dirname(one)))],
     isMatched: (name) =>
