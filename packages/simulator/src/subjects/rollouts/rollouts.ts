@@ -6,7 +6,7 @@ import { addFirstEdition, BOOT_MS, type Change, EMPTYING, fedAddress, GOOD, WRON
 import { RolloutJudge } from './judge.ts'
 import { Operators } from './operators.ts'
 import { addOrphans } from './orphans.ts'
-import { addSecondary } from './secondary.ts'
+import { addLastTrial, addSecondary } from './secondary.ts'
 
 /** Applies and rollbacks, good and bad, through any server: R1 to R8, and S6. It uses subnets 70 and 71 of each site. */
 export const ROLLOUTS: Subject = {
@@ -28,12 +28,14 @@ export const ROLLOUTS: Subject = {
   ],
   add: (history, draw) => {
     const operators = addRollouts(history, draw.chance(0.2))
-    if (draw.fork('secondary').chance(0.6)) addSecondary(history)
+    const hasSecondary = draw.fork('secondary').chance(0.6)
+    if (hasSecondary) addSecondary(history)
     if (draw.fork('has orphans').chance(0.4)) addOrphans(history, draw.fork('orphans'))
     if (draw.chance(0.3)) addChurn(history, draw.pick(history.layout.servers).name)
     for (let atMs = WARM_MS + draw.between(5000, 12_000); atMs < WARM_MS + history.busyMs - 5000; ) {
       atMs += draw.pick(SCENES)(history, operators, draw, atMs) + draw.between(0, 12_000)
     }
+    if (hasSecondary && draw.chance(0.3)) addLastTrial(history, operators, draw)
   },
 }
 

@@ -1,16 +1,25 @@
-import type { History } from '../../history.ts'
+import type { Draw } from '../../draw.ts'
+import { faultStep, type History, WARM_MS } from '../../history.ts'
 import type { ServerMachine } from '../../host/server-machine.ts'
 import type { FaultKind } from '../../world/faults.ts'
 import { OUTSIDE } from '../../world/layout.ts'
 import { SECONDARIES, transferWithSerial } from '../../world/resolver.ts'
 import type { World } from '../../world/world.ts'
 import { type Hearing, hearingOf, REJOIN_MS } from '../sources/hearing.ts'
+import type { Operators } from './operators.ts'
 
 /** Gives the zone a secondary that has all servers as primaries, and judges R7. */
 export function addSecondary(history: History): void {
   history.settings.zone['secondaries'] = SECONDARIES
   const judge = new SecondaryJudge(hearingOf(history))
   history.judges.push((world) => judge.judge(world))
+}
+
+/** The first server of a rollout dies for good, after the secondary has taken its trial. Nothing changes afterwards. */
+export function addLastTrial({ layout, steps, busyMs }: History, operators: Operators, draw: Draw): void {
+  const [at, atMs] = [draw.pick(layout.servers).name, WARM_MS + busyMs]
+  operators.apply(atMs, at, 'a check that fails')
+  steps.push(faultStep({ kind: 'killed', at }, atMs + draw.between(2000, 3000)))
 }
 
 /** A serial with one content, and where it was first seen. */
@@ -32,7 +41,9 @@ class SecondaryJudge {
   readonly #served = new Map<ServerMachine, { readonly copy: Given; readonly since: number }>()
   /** What the secondary has. */
   #held: Given | undefined
-  #storelessAt = 0
+  /** When a server last came, went or had no good store. */
+  #disturbedAt = 0
+  #running = ''
   /** When all last had the same serial, or were not yet expected to. */
   #agreedAt = 0
 
@@ -85,11 +96,13 @@ class SecondaryJudge {
     )
     // Rule: this needs a store.
     const hasStore = ({ member }: ServerMachine) => layout.stores.some((store) => network.reachesStore(member, store))
-    if (!running.every(hasStore) || network.faultsWithin(0).some(({ kind }) => BAD_STORE.includes(kind)))
-      this.#storelessAt = timeline.now
-    const calmSince = Math.max(heardSince, this.#storelessAt) + REJOIN_MS
+    const isStoreBad = !running.every(hasStore) || network.faultsWithin(0).some(({ kind }) => BAD_STORE.includes(kind))
+    const names = running.map(({ name }) => name).join()
+    if (isStoreBad || names !== this.#running) this.#disturbedAt = timeline.now
+    this.#running = names
+    const calmSince = Math.max(heardSince, this.#disturbedAt) + REJOIN_MS
     const served = running.flatMap((server) => this.#served.get(server) ?? [])
-    for (const { copy } of served) copy.isKnown ||= timeline.now > Math.max(calmSince, copy.at + SPREAD_MS)
+    for (const { copy } of served) copy.isKnown ||= timeline.now > Math.max(calmSince, copy.at + HINT_MS)
     const [first, held] = [served[0]?.copy, this.#held]
     if (first === undefined || held === undefined || served.length < running.length) return
     const isAtRest = ({ copy, since }: (typeof served)[number]): boolean =>
@@ -135,6 +148,8 @@ function printOwn({ records }: Given, other: Given): string {
 }
 
 const BAD_STORE: readonly FaultKind[] = ['slow', 'frozen', 'emptied']
+/** A new serial is published at once. */
+const HINT_MS = 500
 const SPREAD_MS = 4000
 const STARTING_MS = 20_000
 /** A server is missed after 8 s, and 10 s later the others number their content again. */
