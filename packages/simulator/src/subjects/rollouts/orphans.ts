@@ -103,7 +103,8 @@ async function judgeStatus(world: World, server: ServerMachine, seen: Map<Server
   const rollouts = lacksLegacy(edition) ? (await read(world, server, 'GET /api/v1/rollouts'))?.body.rollouts : []
   if (orphans === undefined || rollouts === undefined) return
   const running = rollouts.find(isRunning)?.id
-  const state = `${server.process!.startedAt} ${orphans} ${running}`
+  // A whole rollout may pass between two looks.
+  const state = `${server.process!.startedAt} ${orphans} ${running} ${rollouts.map(({ id }) => id)}`
   const since = last?.state === state ? last.since : now
   // `status` is the dearest of these routes, and what has been right for a while stays so.
   if (now - since > 2 * LATEST_MS) return void seen.set(server, last!)
