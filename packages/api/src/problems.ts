@@ -21,6 +21,8 @@ export const PROBLEMS = {
   servers_differ: 'Load the same configuration on all servers: windrose reload',
   revision_not_served: 'Repair what that server names and reload it, or apply another revision.',
   orphaned: 'Bring the name back, or set this again for the new name and remove the old override, list or token.',
+  revision_lost:
+    'Merge its change and apply, or return to it: windrose rollback --to ID. To do without it, apply what is in force again.',
   revision_not_saved: 'Free disk space in the state directory.',
   site_full: 'Add capacity, or drain less important services.',
   state_not_saved: 'Free disk space, or fix the permissions of the state directory.',

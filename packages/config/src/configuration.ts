@@ -23,6 +23,8 @@ export interface Configuration {
   readonly bareRevision?: string | undefined
   /** A hash of each machine setting of the file, by its key. */
   readonly machineDigests?: Readonly<Record<string, string>>
+  /** The same without keys and maps of the machine. Only the own files of a server that takes revisions have it. */
+  readonly textRevision?: string | undefined
   /** Absolute paths of all files that were read: the configuration, master files and their includes, files of networks. */
   readonly files: readonly string[]
   readonly listen: readonly SocketAddress[]

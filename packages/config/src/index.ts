@@ -50,13 +50,14 @@ export { packBareRevision, packRevision } from './revision/pack-revision.ts'
 export {
   MAIN_FILE,
   octetsOfText,
+  ownRevisionOf,
   type RevisionFiles,
   readRevisionFiles,
   revisionEntry,
   revisionIn,
   withRevisionUnpacked,
 } from './revision/revision-files.ts'
-export { hasSameSettings } from './revision/same-settings.ts'
+export { editHashOf, hasSameSettings } from './revision/same-settings.ts'
 export { configurationJsonSchema } from './schema/json-schema.ts'
 export { withLoadField } from './services/compile-pools.ts'
 export { type DeclaredSource, isUndeclared } from './services/compile-sources.ts'

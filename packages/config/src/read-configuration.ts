@@ -76,7 +76,7 @@ export async function readConfiguration(file: string, options: ReadOptions = {})
     ? createFileReader(undefined, given, sandbox, knownFiles, mountBeside(own, revision))
     : ownReader
   const problems: Problem[] = revision ? [] : ownProblems
-  const read = revision ? joinRevision(own, reader, problems) : own
+  const read = revision ? joinRevision(own, reader, problems, revision.isOwn) : own
 
   const settings = read && withMachineSettings(read.settings, options.env ?? process.env, problems)
   const isOffServer = options.allowsFleetFile === true && own !== undefined && isFleetFile(own)
@@ -96,6 +96,7 @@ export async function readConfiguration(file: string, options: ReadOptions = {})
   const hashes = {
     revision: admitted?.bare ? storedRevisionOf(read!, reader) : compiled.configuration.revision,
     bareRevision: bareRevisionOf(read!, reader),
+    ...(read!.settings.revisions && !revision && { textRevision: bareRevisionOf(read!, reader, true) }),
   }
   const configuration = {
     ...compiled.configuration,

@@ -258,7 +258,10 @@ export class Fleet {
     return this.#parts
   }
   /** Data of other processes. */
-  get replicator(): Pick<Replicator, 'received' | 'hasReadStores' | 'reachesStore' | 'isDisplaced'> {
+  get replicator(): Pick<
+    Replicator,
+    'received' | 'hasReadStores' | 'hasReadAllStores' | 'reachesStore' | 'isDisplaced'
+  > {
     return this.#replicator
   }
   get endpointIndex(): EndpointIndex {

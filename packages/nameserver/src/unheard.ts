@@ -9,6 +9,8 @@ import { HEADER_LENGTH } from './wire/parse-query.ts'
  * so these questions get SERVFAIL. So do those for challenges.
  */
 export interface Unheard {
+  /** Whether a revision may have added any name and any record. */
+  readonly isAnything?: boolean
   /** By service: whether it has a pool that only sources fill. */
   readonly services: readonly boolean[]
   /** The names below which templates allow hosts, in lower case. */
@@ -17,6 +19,7 @@ export interface Unheard {
 
 /** Whether the fleet may have an answer for the name that was found to have none. `owner` is omitted for the question's name. */
 export function mayBeKnown({ packet, query }: Exchange, found: Lookup, unheard: Unheard, owner?: Name): boolean {
+  if (unheard.isAnything === true) return true
   const isForAddresses = query.qtype === Rtype.A || query.qtype === Rtype.AAAA
   if (found.kind === Found.steered) {
     if (found.service === ACME_SERVICE) return query.qtype === Rtype.TXT

@@ -1,8 +1,10 @@
+import { editHashOf } from '@windrose/config'
 import type { Compiled, CompileRefusal } from '@windrose/snapshot'
 import { ConfigurationRefused, logProblems, StartRefused } from '@windrose/snapshot'
 import type { Machine } from '@windrose/system'
 import type { Host } from './core/host.ts'
 import type { ServerOptions } from './core/server.ts'
+import { readOwnSettings } from './features/rollouts/own-settings.ts'
 import { readSavedRevision } from './features/rollouts/saved-revision.ts'
 import { readSavedEndpoints } from './features/sources/lists/source-journal.ts'
 
@@ -31,7 +33,7 @@ export async function withSavedState(compiled: Compiled, options: LoadOptions): 
   logProblems(log, served.warnings)
   const whole = await withSavedEndpoints(served, options)
   if (saved === undefined) return whole
-  const ownRevision = compiled.configuration.revision
+  const ownRevision = editHashOf(compiled.configuration)
   if (!('refusal' in saved)) return { ...whole, start: { ownRevision } }
   const refusal = `the saved revision is not usable, serving ${configFile} instead: ${saved.refusal}`
   log.error({ component: 'config', event: 'saved_revision_unusable' }, refusal)
@@ -43,7 +45,10 @@ async function compileSavedRevision(
   { configuration, contents, kept, geography }: Compiled,
   { host, configFile: file, listen }: LoadOptions,
 ): Promise<Compiled | CompileRefusal | undefined> {
-  const revision = configuration.takesRevisions ? readSavedRevision(host.disk, configuration.stateDir) : undefined
+  const { takesRevisions, stateDir } = configuration
+  if (!takesRevisions) return undefined
+  const revision =
+    readSavedRevision(host.disk, stateDir) ?? readOwnSettings(host.disk, stateDir, editHashOf(configuration))
   if (revision === undefined) return undefined
   if ('problem' in revision) return { refusal: revision.problem, problems: [] }
   return host.compiler.everything({ file, listen, contents, revision, before: { ...kept, geography } })

@@ -10,6 +10,7 @@ import { addressesKey, challengeKey } from './copy/run-time-records.ts'
  * secondaries that have none of them. `compiled` is without the endpoints of sources.
  */
 export function withoutFleet({ configuration, copies }: Compiled): Pick<Required<Snapshot>, 'unheard' | 'copies'> {
+  if (configuration.takesRevisions) return { unheard: { isAnything: true, services: [], templates: [] }, copies: [] }
   const services = configuration.services.map(awaitsSources)
   const templates = configuration.templates.map(({ suffix }) => readName(`${suffix.slice(1)}.`) as Name)
   const awaited = new Set(configuration.services.filter(awaitsSources).map(addressesKey))
@@ -20,8 +21,13 @@ export function withoutFleet({ configuration, copies }: Compiled): Pick<Required
 }
 
 /** Whether a configuration has names whose records only the fleet knows. */
-export function awaitsFleet({ services, templates, zones }: Configuration): boolean {
-  return templates.length > 0 || services.some(awaitsSources) || zones.some(({ hasAcme }) => hasAcme === true)
+export function awaitsFleet({ takesRevisions, services, templates, zones }: Configuration): boolean {
+  return (
+    takesRevisions ||
+    templates.length > 0 ||
+    services.some(awaitsSources) ||
+    zones.some(({ hasAcme }) => hasAcme === true)
+  )
 }
 
 function awaitsSources({ pools }: Service): boolean {

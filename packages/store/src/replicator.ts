@@ -114,6 +114,10 @@ export class Replicator {
     return this.#sessions.every(({ isReadOrLost }) => isReadOrLost)
   }
 
+  get hasReadAllStores(): boolean {
+    return this.#sessions.every(({ isRead }) => isRead)
+  }
+
   /**
    * Whether some store was really read. It may be a new one, or come from a dump: so the others must be read or lost too, unless a
    * living server is known in full.

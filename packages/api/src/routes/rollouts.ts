@@ -14,7 +14,7 @@ export const RolloutBody = () =>
     .object({
       id: z.string(),
       parent: z.string().nullable().describe('the rollout that was in force when this one began'),
-      generation: count.describe("one more than its parent's"),
+      generation: count.describe('one more than that of any rollout that was done before'),
       kind: z.enum(['apply', 'rollback']),
       content: content(),
       author: z.string(),
@@ -45,6 +45,10 @@ export const RolloutsBody = () =>
     now: time,
     unavailable: z.string().exactOptional().describe('why this server takes no revisions'),
     head: z.string().nullable().describe('the rollout that is in force; null before the first one is done'),
+    lost: z
+      .array(z.string())
+      .exactOptional()
+      .describe('rollouts that were applied and have lost after a split, until the next one is done'),
     settled: z.boolean().describe('no rollout runs, and every living server that takes part serves the head'),
     servers: z.array(
       z.object({
@@ -86,7 +90,7 @@ export const ROLLOUT_ROUTES = {
     maxBodyKib: UPLOAD_KIB,
   },
   'POST /api/v1/rollbacks': {
-    summary: 'Start to roll an earlier revision out again',
+    summary: 'End the running rollout (200), or start to roll an earlier revision out again (201)',
     role: 'administer',
     input: z.strictObject({
       to: z
@@ -94,14 +98,14 @@ export const ROLLOUT_ROUTES = {
         .max(64)
         .optional()
         .describe(
-          'the id of a rollout that was done, or "files" for the own files (default: what was before the head)',
+          'the id of a rollout that was done, or "files" for the own files as they are now (default: what was before the running rollout, or else before the head)',
         ),
       parent: parent.optional().describe(PARENT),
       reason,
       author,
     }),
     output: RolloutBody,
-    statuses: [201],
+    statuses: [201, 200],
     errors: [404, 409, 422, 503],
   },
 } as const satisfies Routes

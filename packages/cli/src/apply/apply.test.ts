@@ -158,11 +158,23 @@ describe('on a machine whose server is not the one that is asked', () => {
 test('rollback names what it returns to, and refuses what was never applied', async () => {
   const client = useServer()
   expect(await rollback({ yes: true })).toBe(0)
-  expect(client.send.mock.calls[0][1]).toMatchObject({ to: 'files', parent: 'r1' })
+  expect(client.send.mock.calls[0][1]).toMatchObject({ to: undefined, parent: 'r1' })
   useServer()
   await expect(rollback({ to: 'r9' })).rejects.toThrow('no rollout "r9"')
   useServer({ head: null })
   await expect(rollback({})).rejects.toThrow('nothing to roll back')
+})
+
+test.each([
+  ['current', 0, 'rollout r2: rolled back'],
+  ['behind', 1, 'not all servers are back yet'],
+])('rollback ends a running rollout, and reports servers that are %s', async (state, code, text) => {
+  const aborted = { ...NEW, phase: 'aborted', aborted: { by: 'fra/ns1', why: 'ann has ended it' } }
+  const after = { ...FLEET, servers: [{ server: 'fra/ns1', state }], rollouts: [aborted, OLD] }
+  const call = jest.fn().mockResolvedValueOnce({ ...FLEET, rollouts: [{ ...NEW, phase: 'rest' }, OLD] })
+  jest.mocked(clientOf).mockReturnValue({ call: call.mockResolvedValueOnce(aborted).mockResolvedValue(after) })
+  expect(await rollback({ yes: true })).toBe(code)
+  expect(output).toContain(text)
 })
 
 test('following outlasts a restart of the server, and gives up with exit code 3', async () => {

@@ -14,16 +14,21 @@ import { rolloutTitle } from './rollout-lines.ts'
 
 type StartKey = 'POST /api/v1/rollouts' | 'POST /api/v1/rollbacks'
 
+interface Ending {
+  /** The running rollout that the request ends: then its abort is the success. */
+  readonly ends?: string | undefined
+}
+
 /** The server may have begun just then, and an earlier release does not notice that its caller has gone. */
 const CANCELLED = 'cancelled during the compilation; "windrose history" shows whether the rollout had begun'
 const GOES_ON = 'the servers go on by themselves; "windrose history" shows the outcome'
 
 /** The rollouts before a new one. Throws a CommandFailure if none can start, and warns of servers that will not follow it. */
-export async function checkFleet(client: ControlClient): Promise<RolloutsBody> {
+export async function checkFleet(client: ControlClient, { mayRun = false } = {}): Promise<RolloutsBody> {
   const fleet = await client.call('GET /api/v1/rollouts')
   if (fleet.unavailable !== undefined) throw new CommandFailure(fleet.unavailable)
   const running = fleet.rollouts.find(isRunning)
-  if (running !== undefined) {
+  if (running !== undefined && !mayRun) {
     throw new CommandFailure(`another apply won: wait for the end of ${rolloutTitle(running)}`)
   }
   warnOfServers(fleet)
@@ -35,7 +40,7 @@ export function runRollout<Key extends StartKey>(
   client: ControlClient,
   key: Key,
   request: Omit<Input<Key>, 'reason' | 'author'>,
-  { reason = '', json = false }: Pick<InputOf<typeof ROLLBACK>, 'reason' | 'json'>,
+  { reason = '', json = false, ends }: Pick<InputOf<typeof ROLLBACK>, 'reason' | 'json'> & Ending,
   more: object = {},
 ): Promise<ExitCode> {
   return interruptible(async (signal) => {
@@ -45,13 +50,14 @@ export function runRollout<Key extends StartKey>(
       const input = { ...request, reason, author: userName() } as Input<StartKey>
       const begun = await client.call<StartKey>(key, input, { signal, timeoutMs: COMPILATIONS_MS })
       hasBegun = true
-      printNote(`rollout ${begun.id} started on ${begun.first}`)
+      if (begun.id !== ends) printNote(`rollout ${begun.id} started on ${begun.first}`)
       progress('waiting for the servers and their checks')
       const { rollout, fleet } = await followRollout(client, begun, signal)
       warnOfServers(fleet)
       if (json) printJson({ ...more, rollout, settled: fleet.settled, servers: fleet.servers })
-      else print(`rollout ${rollout.id}: ${rolloutOutcome(rollout)}`)
-      return rollout.phase === 'done' ? ExitCode.done : ExitCode.refused
+      else print(`rollout ${rollout.id}: ${printOutcome(rollout, fleet)}`)
+      const isBack = rollout.id === ends && isTakenBack(rollout, fleet)
+      return rollout.phase === 'done' || isBack ? ExitCode.done : ExitCode.refused
     } catch (error) {
       if (signal.aborted) {
         endProgress()
@@ -101,7 +107,17 @@ const STATES: Partial<Record<RolloutBody['servers'][number]['state'], string>> =
   lost: 'unreachable',
 }
 
-function isRunning({ phase }: RolloutBody): boolean {
+function isTakenBack({ phase }: RolloutBody, { servers }: RolloutsBody): boolean {
+  return phase === 'aborted' && servers.every(({ state }) => state !== 'behind')
+}
+
+/** "Rolled back" promises the earlier answers, on every server. */
+function printOutcome(rollout: RolloutBody, fleet: RolloutsBody): string {
+  if (rollout.aborted === undefined || rollout.phase !== 'aborted' || isTakenBack(rollout, fleet)) return rolloutOutcome(rollout)
+  return `aborted, and not all servers are back yet; ${rollout.aborted.by} reports: ${rollout.aborted.why}`
+}
+
+export function isRunning({ phase }: RolloutBody): boolean {
   return phase === 'first' || phase === 'rest'
 }
 

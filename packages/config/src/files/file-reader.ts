@@ -29,9 +29,13 @@ export interface FileReader {
   readonly knownFiles: () => KnownFiles
   /**
    * The first 12 hexadecimal digits of a SHA-256 over everything that was read. `instead` replaces the text of `file` and of
-   * files found by `list`. `edit` gives the octets that stand for each other file.
+   * files found by `list`. `edit` gives the octets that stand for each other file, or undefined to leave it out.
    */
-  readonly revision: (file: string, instead: string, edit?: (path: string, octets: Uint8Array) => Uint8Array) => string
+  readonly revision: (
+    file: string,
+    instead: string,
+    edit?: (path: string, octets: Uint8Array) => Uint8Array | undefined,
+  ) => string
 }
 
 /**
@@ -166,11 +170,16 @@ export function createFileReader(
     return files
   }
 
-  function revision(file: string, instead: string, edit = (_: string, octets: Uint8Array) => octets): string {
+  function revision(
+    file: string,
+    instead: string,
+    edit = (_: string, octets: Uint8Array): Uint8Array | undefined => octets,
+  ): string {
     const hash = createHash('sha256')
     for (const [path, content] of contents) {
       if ('problem' in content || apart.has(path)) continue
-      hashText(hash, path === resolve(file) ? instead : edit(path, content.octets))
+      const text = path === resolve(file) ? instead : edit(path, content.octets)
+      if (text !== undefined) hashText(hash, text)
     }
     return hash.digest('hex').slice(0, 12)
   }

@@ -14,17 +14,24 @@ export function mainFileBeside(file: string): string {
 
 /** What the compilation of a revision may read: its own files, and from the disk what the server's own file names. */
 export function mountBeside(own: FileSettings, revision: RevisionFiles): Mounted {
-  return { files: mountRevision(revision, mainFileBeside(own.file)), isLocal: localFileTest(own) }
+  const [files, isNamed] = [mountRevision(revision, mainFileBeside(own.file)), localFileTest(own)]
+  return { files, isLocal: (path) => isNamed(path) || (revision.isOwn === true && !files.has(path)) }
 }
 
 /**
  * The fleet settings of the revision that `reader` has mounted, with the machine settings of `own`. Undefined if the revision
  * reaches for something of the machine: it is then not compiled at all, because compiling opens such files.
  */
-export function joinRevision(own: FileSettings, reader: FileReader, problems: Problem[]): FileSettings | undefined {
+export function joinRevision(
+  own: FileSettings,
+  reader: FileReader,
+  problems: Problem[],
+  isOwn = false,
+): FileSettings | undefined {
   const { file } = own
   const fleet = readFileSettings(mainFileBeside(file), { reader, problems })
   if (fleet === undefined) return undefined
+  if (isOwn) return joinFiles(fleet, own)
   const { document } = fleet
   const keyOf = ({ kind, name }: LocalThing): string => `${kind} ${name}`
   const allowed = new Set(findLocalThings(own).map(keyOf))

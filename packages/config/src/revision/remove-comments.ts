@@ -45,24 +45,37 @@ export function storedRevisionOf(read: FileSettings, reader: FileReader): string
 }
 
 /** A hash that comments and empty lines do not change. Files that are far too large for a revision have none: it takes time. */
-export function bareRevisionOf(read: FileSettings, reader: FileReader): string | undefined {
+export function bareRevisionOf(read: FileSettings, reader: FileReader, skipsLocal = false): string | undefined {
   const [remove, isLocal] = [commentRemover(read), localFileTest(read)]
   const size = [...reader.contents()].reduce(
     (sum, [path, { length }]) => sum + (reader.isCopy(path) || isLocal(path) ? 0 : length),
     0,
   )
   if (size > 2 * REVISION_OCTETS_MAX) return undefined
-  return hashEdited(read, reader, (path, octets) => {
-    const lines = masterTextOf(remove(path, octets)).split('\n')
-    const filled = lines.map((line) => line.replace(/(?<!\\);$/, '').trimEnd()).filter((line) => line !== '')
-    return octetsOfText(filled.join('\n'))
-  })
+  return hashEdited(
+    read,
+    reader,
+    (path, octets) => {
+      const lines = masterTextOf(remove(path, octets)).split('\n')
+      const filled = lines.map((line) => line.replace(/(?<!\\);$/, '').trimEnd()).filter((line) => line !== '')
+      return octetsOfText(filled.join('\n'))
+    },
+    skipsLocal,
+  )
 }
 
-function hashEdited(read: FileSettings, reader: FileReader, edit: ReturnType<typeof commentRemover>): string {
+function hashEdited(
+  read: FileSettings,
+  reader: FileReader,
+  edit: ReturnType<typeof commentRemover>,
+  skipsLocal = false,
+): string {
   const isLocal = localFileTest(read)
   const settings = JSON.stringify(fleetSettings(read.settings))
-  return reader.revision(read.file, settings, (path, own) => (isLocal(path) ? own : edit(path, own)))
+  return reader.revision(read.file, settings, (path, own) => {
+    if (!isLocal(path)) return edit(path, own)
+    return skipsLocal ? undefined : own
+  })
 }
 
 export function withoutSteerComments(text: string): string {

@@ -1,11 +1,14 @@
 import { isUtf8 } from 'node:buffer'
-import { dirname, join, resolve } from 'node:path'
+import { dirname, resolve } from 'node:path'
+import type { Configuration } from '../configuration.ts'
 import type { FileContents } from '../files/file-reader.ts'
 
 /** The fleet settings of a configuration, with all files that they name. It has no machine settings. */
 export interface RevisionFiles {
   /** Texts by relative path. The main file is always `windrose.yaml`. */
   readonly files: Readonly<Record<string, string>>
+  /** These are the server's own files as it once served them, with their machine settings. They never leave it. */
+  readonly isOwn?: true
 }
 
 export const MAIN_FILE = 'windrose.yaml'
@@ -84,11 +87,29 @@ export function withRevisionUnpacked(contents: FileContents, file: string): File
   return unpacked
 }
 
+/** The own files of a configuration that was compiled without a revision. Undefined if they are too large to keep. */
+export function ownRevisionOf({
+  contents,
+  configuration,
+}: {
+  readonly contents: FileContents
+  readonly configuration: Pick<Configuration, 'file' | 'transfers'>
+}): RevisionFiles | undefined {
+  const main = resolve(configuration.file)
+  const copies = new Set(configuration.transfers.map(({ file }) => file))
+  const own = [...contents].filter(([path]) => !path.includes('*') && !copies.has(path))
+  if (own.reduce((sum, [, { length }]) => sum + length, 0) > OWN_OCTETS_MAX) return undefined
+  const nameOf = (path: string): string => (path === main ? MAIN_FILE : path)
+  return { files: Object.fromEntries(own.map(([path, octets]) => [nameOf(path), textOfOctets(octets)])), isOwn: true }
+}
+
+const OWN_OCTETS_MAX = 64 << 20
+
 /** The files of a revision by absolute path, with the main one at `main`. */
 export function mountRevision({ files }: RevisionFiles, main: string): FileContents {
   const { [MAIN_FILE]: text = '', ...others } = files
   const mounted = Object.entries(others).map(
-    ([path, other]) => [resolve(join(dirname(main), path)), octetsOfText(other)] as const,
+    ([path, other]) => [resolve(dirname(main), path), octetsOfText(other)] as const,
   )
   return new Map([...mounted, [resolve(main), octetsOfText(text)]])
 }

@@ -9,3 +9,8 @@ type Hashes = Pick<Configuration, 'revision' | 'bareRevision'>
 export function hasSameSettings(one: Hashes, other: Hashes): boolean {
   return one.revision === other.revision || (one.bareRevision !== undefined && one.bareRevision === other.bareRevision)
 }
+
+/** A hash of a server's own files that changes when somebody edits their fleet settings, but not with a comment or a new key. */
+export function editHashOf({ textRevision, revision }: Pick<Configuration, 'textRevision' | 'revision'>): string {
+  return textRevision ?? revision
+}

@@ -22,6 +22,7 @@ import { type Situation, watchPlannedChanges, writeEndpoint } from '../table/wri
 import { type EndpointIndex, type IndexedEndpoint, stateOn } from './endpoint-index.ts'
 import { FirstFailures } from './first-failures.ts'
 import { findFormerIds } from './former-ids.ts'
+import { HeldVerdicts } from './held-verdicts.ts'
 
 /** A change of an endpoint's global verdict. */
 export interface VerdictChange {
@@ -40,6 +41,7 @@ export type SavedVerdicts = Readonly<Record<string, Readonly<Record<string, Save
 export class Verdicts {
   readonly failures: FirstFailures = new FirstFailures()
   readonly #memories = new Map<string, Map<string, EndpointMemory>>()
+  readonly #held = new HeldVerdicts()
   #before: Situation | undefined
   /** Endpoints whose verdict can change with time alone. */
   #timed: ReadonlySet<IndexedEndpoint> = new Set()
@@ -69,16 +71,18 @@ export class Verdicts {
     const timed = new Set<IndexedEndpoint>()
     const overrideOf = rankOverrides(situation.overrides, situation.timeMs)
     const plannedOf = matchOverrides(situation.planned)
+    const memoryOf = (id: string): EndpointMemory => this.memoryOf(id)
     for (const endpoint of this.#due(endpointIndex, situation)) {
       const from = (cells[endpoint.index]! & VERDICT_BITS) as Verdict
-      const memories = this.#learn(endpoint, endpointIndex, situation)
+      const held = this.#held.find(endpoint, memoryOf)
+      const memories = held ? this.#recall(endpoint.id, endpointIndex) : this.#learn(endpoint, endpointIndex, situation)
       const overrides = { override: overrideOf(endpoint.id), planned: plannedOf(endpoint.id) }
-      const written = writeEndpoint(endpointIndex, endpoint, situation, {
+      const written = writeEndpoint(endpointIndex, held ?? endpoint, situation, {
         memories,
         failures: this.failures,
         ...overrides,
       })
-      this.#noteVotes(endpoint, memories[0]!, situation)
+      this.#noteVotes(held ?? endpoint, memories[0]!, situation)
       if (written.isNew)
         for (const service of endpointIndex.configuration.endpoints[endpoint.index]!.servedBy) moved.add(service)
       if (written.changesWithTime) timed.add(endpoint)
@@ -151,6 +155,7 @@ export class Verdicts {
       endpoints.map(({ id }) => id),
       before.map(({ id }) => id),
     )
+    this.#held.compare(endpoints, before, former)
     for (const memories of this.#memories.values()) {
       for (const [id, formerId] of former) {
         const memory = memories.get(formerId)
@@ -194,6 +199,16 @@ export class Verdicts {
       const facts = { memories: this.#recall(endpoint.id, endpointIndex), failures: this.failures, override: undefined }
       writeEndpoint(other, endpoint, this.#before, { ...facts, planned: plannedOf(endpoint.id) })
     }
+  }
+
+  /** Until `release`, endpoints keep their verdicts if a new configuration changes their checks. */
+  holdChanged(): void {
+    this.#held.begin()
+  }
+
+  release({ endpoints }: EndpointIndex): void {
+    const held = this.#held.end(endpoints)
+    if (held.length > 0) this.#timed = new Set([...this.#timed, ...held])
   }
 
   /** Whether the table can change with time alone. */

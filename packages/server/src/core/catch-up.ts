@@ -15,7 +15,7 @@ interface Core {
 /**
  * The way from reading the stores to answering with what they had:
  *
- *   fleet.hasCaughtUp ─▶ the work of `include` ─▶ the snapshot has it all ─▶ isServed, and `fleet.hasHeard` for good
+ *   fleet.hasCaughtUp ─▶ the work of `include` ─▶ the snapshot has it all ─▶ isServed ─▶ all of `require` ─▶ `fleet.hasHeard` for good
  *
  * The first answer waits for this while a store is being read. Until a server has come this way once, it denies nothing that the
  * fleet may know: see `Unheard`.
@@ -24,6 +24,7 @@ export class CatchUp {
   readonly #core: Core
   readonly #hasHeard: Value<boolean>
   readonly #works: (() => Promise<unknown>)[] = []
+  readonly #lacks: (() => string | undefined)[] = []
   #isServed: boolean
 
   /** `hasHeard` is the one that the snapshots follow. */
@@ -34,7 +35,7 @@ export class CatchUp {
     this.#isServed = fleet.hasCaughtUp
     // Also after an unexpected error: nothing else would end the SERVFAIL.
     fleet.onCaughtUp(() => within(core.lifecycle.clock, SERVING_MS, this.#work()).finally(() => this.#serve()))
-    readiness.waitFor('fleet', () => (this.#isWithholding ? `fleet: ${NOT_HEARD}` : undefined))
+    readiness.waitFor('fleet', () => (this.#isWithholding ? `fleet: ${this.#reason}` : undefined))
     core.lifecycle.onRunning(() => this.#report())
     served.followFiles(() => this.#report())
   }
@@ -49,6 +50,20 @@ export class CatchUp {
     this.#works.push(work)
   }
 
+  /** Adds a condition for having heard the fleet. `describe` continues "this server" with what it lacks. */
+  require(describe: () => string | undefined): void {
+    this.#lacks.push(describe)
+  }
+
+  get #lack(): string | undefined {
+    if (!this.#isServed) return 'has not read a store yet'
+    return this.#lacks.map((describe) => describe()).find((lack) => lack !== undefined)
+  }
+
+  get #reason(): string {
+    return `this server ${this.#lack ?? 'is catching up'}, and answers SERVFAIL instead of denying what the fleet may have`
+  }
+
   get #isWithholding(): boolean {
     return !this.#hasHeard.current && awaitsFleet(this.#core.served.configured.configuration)
   }
@@ -58,9 +73,10 @@ export class CatchUp {
     if (lifecycle.stopping.aborted) return
     this.#isServed = true
     if (this.#hasHeard.current) return
-    this.#hasHeard.set(true)
+    if (this.#lack === undefined) this.#hasHeard.set(true)
+    else lifecycle.clock.after(POLL_MS, () => this.#serve())
     this.#report()
-    await fleet.noteHeard()
+    if (this.#hasHeard.current) await fleet.noteHeard()
   }
 
   async #work(): Promise<void> {
@@ -73,12 +89,11 @@ export class CatchUp {
   }
 
   #report(): void {
-    const problem: FoundProblem = { level: 'error', subject: '', message: NOT_HEARD }
+    const problem: FoundProblem = { level: 'error', subject: '', message: this.#reason }
     this.#core.fleet.problems.set('fleet_not_heard', this.#isWithholding ? [problem] : [])
   }
 }
 
 /** Hosts that keep coming, or that cannot be compiled, must not hold back the others for ever. */
 const SERVING_MS = 30_000
-const NOT_HEARD =
-  'this server has not read a store yet, and answers SERVFAIL where sources, templates or challenges may have records'
+const POLL_MS = 200

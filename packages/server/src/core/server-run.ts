@@ -79,7 +79,7 @@ export class ServerRun {
 /** Short enough not to delay the first answer. */
 const POLL_MS = 10
 const BEAT_POLLS = 10
-const CATCH_UP_MS = 15_000
+const READING_MS = 15_000
 
 /** First probes are spread over a second at most; in addition, each may take its whole timeout. */
 const FIRST_SPREAD_MS = 1250
@@ -96,11 +96,17 @@ function firstVerdictsMs(probeTargets: Fleet['endpointIndex']['targets']): numbe
  * longer to catch up with a store that answers. If another server disagrees with its checks, it also waits to hear that one.
  */
 async function firstVerdicts({ fleet, catchUp, host: { clock } }: Server, isOver: () => boolean): Promise<void> {
-  const end = clock.monotonicMs() + firstVerdictsMs(fleet.endpointIndex.targets)
-  const catchUpEnd = clock.monotonicMs() + CATCH_UP_MS
-  const isWaiting = (): boolean =>
-    (clock.monotonicMs() < end && (fleet.countUnseen() > 0 || !fleet.replicator.hasReadStores)) ||
-    (clock.monotonicMs() < catchUpEnd && !catchUp.isServed && (fleet.hasCaughtUp || fleet.replicator.reachesStore))
+  const verdictsEnd = (): number => clock.monotonicMs() + firstVerdictsMs(fleet.endpointIndex.targets)
+  let [end, { revision }] = [verdictsEnd(), fleet.endpointIndex.configuration]
+  const readingEnd = clock.monotonicMs() + READING_MS
+  const isWaiting = (): boolean => {
+    // The revision in force brings targets of its own.
+    if (revision !== fleet.endpointIndex.configuration.revision)
+      [end, { revision }] = [verdictsEnd(), fleet.endpointIndex.configuration]
+    if (clock.monotonicMs() < end && (fleet.countUnseen() > 0 || !fleet.replicator.hasReadStores)) return true
+    if (catchUp.isServed) return false
+    return fleet.hasCaughtUp || (clock.monotonicMs() < readingEnd && fleet.replicator.reachesStore)
+  }
   for (let i = 1; (isWaiting() || fleet.awaitsPeers) && !isOver(); i++) {
     // The first beat came before the connections to the stores.
     if (i % BEAT_POLLS === 0 && (!fleet.replicator.hasReadStores || !fleet.hasCaughtUp || fleet.awaitsPeers))

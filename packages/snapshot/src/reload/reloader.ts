@@ -1,5 +1,11 @@
-import { hasSameSettings, type RevisionFiles, revisionEntry, revisionIn } from '@windrose/config'
-import type { Problem } from '@windrose/dns'
+import {
+  editHashOf,
+  type FileContents,
+  hasSameSettings,
+  type RevisionFiles,
+  revisionEntry,
+  revisionIn,
+} from '@windrose/config'
 import type { Compiled, CompileRefusal } from '../compile/compiled.ts'
 import type { Inputs, Prepared } from '../file-source.ts'
 import type { LoadContext } from './compile-queue.ts'
@@ -16,14 +22,21 @@ export interface FinishedReload {
   readonly after: Compiled
 }
 
+interface ApplyOptions extends Pick<Inputs, 'isSent' | 'signal'> {
+  /** The revision was in force before, or is on other servers: neither a guarantee nor an edit of the own file refuses it. */
+  readonly isWayBack?: boolean
+}
+
 /** Loads the configuration again. If it is refused, the old one stays, and the log and the status show the reason. */
 export class Reloader {
   readonly #context: LoadContext
   readonly #file: string
   readonly #pendingZones: PendingZoneCompiler
   readonly #followers: ((reload: FinishedReload) => void)[] = []
-  /** The hash of the server's own file when it was last served, or at the start. */
-  #ownRevision: string
+  /** The `editHashOf` the server's own file when it last read it. */
+  #ownRevision: string | undefined
+  /** The contents that were served before the last revision. */
+  #earlier: FileContents | undefined
 
   /** `file` is the path of `windrose.yaml`. */
   constructor(context: LoadContext, file: string, pendingZones: PendingZoneCompiler) {
@@ -31,7 +44,7 @@ export class Reloader {
     this.#file = file
     this.#pendingZones = pendingZones
     const { start, configuration } = context.files.current
-    this.#ownRevision = start?.ownRevision ?? configuration.revision
+    this.#ownRevision = start?.ownRevision ?? editHashOf(configuration)
   }
 
   /** Calls `onReload` once for each call of `reload` or `apply`, also if it was refused or merged with another one. */
@@ -53,8 +66,9 @@ export class Reloader {
         ...this.#inputs(this.#keptFor(trigger)),
         skipsGuarantees: trigger === 'learnt',
       })
-      if (!('refusal' in prepared)) return this.#serve(prepared, trigger, await this.#warnOfOwnFile(prepared, trigger))
-      const refused = this.#refuse(prepared, trigger)
+      const checked = 'refusal' in prepared ? prepared : await this.#unlessHidden(prepared, trigger)
+      if (!('refusal' in checked)) return this.#serve(checked, trigger)
+      const refused = this.#refuse(checked, trigger)
       status.noteReload(refused.failure)
       return refused
     })
@@ -66,25 +80,60 @@ export class Reloader {
    * Serves a revision, or with undefined the server's own file. Each call takes its own turn. A refusal is no problem in the
    * status: the files of the server are not at fault, and the caller reports it.
    */
-  apply(revision: RevisionFiles | undefined, by: string): Promise<ReloadOutcome> {
+  apply(revision: RevisionFiles | undefined, by: string, options: ApplyOptions = {}): Promise<ReloadOutcome> {
     const { files, queue } = this.#context
     return queue.alone(async () => {
       const before = files.current
-      const prepared = await files.prepare(this.#inputs([], revision))
+      const prepared = await this.#prepare(revision, options)
       const outcome = 'refusal' in prepared ? this.#refuse(prepared, 'apply') : this.#serve(prepared, 'apply')
       for (const onReload of this.#followers) onReload({ by, trigger: 'apply', outcome, before, after: files.current })
+      if (!outcome.reloaded) return outcome
+      this.#earlier = before.contents
+      // People name a new key in the own file, and apply a revision that uses it.
+      if (revision !== undefined && hasChanged(before.contents, files.current.contents))
+        this.#ownRevision = await this.#hashOwnFile()
       return outcome
     })
+  }
+
+  /** The `editHashOf` the own file as it is on the disk; undefined if it has errors. */
+  hashOwnFile(): Promise<string | undefined> {
+    return this.#context.queue.alone(() => this.#hashOwnFile())
   }
 
   /** Compiles a revision as `apply` would, and changes nothing. Of one that `isSent`, the result has what may be stored. */
   async tryRevision(
     revision: RevisionFiles | undefined,
-    options: Pick<Inputs, 'isSent' | 'signal'> = {},
+    options: ApplyOptions = {},
   ): Promise<Compiled | CompileRefusal> {
-    const { files, queue } = this.#context
-    const prepared = await queue.alone(() => files.prepare({ ...this.#inputs([], revision), ...options }))
+    const prepared = await this.#context.queue.alone(() => this.#prepare(revision, options))
     return 'refusal' in prepared ? prepared : prepared.compiled
+  }
+
+  /** The way back takes the first own file that fits: as it was last read, as it is on the disk, or as it was before. */
+  async #prepare(
+    revision: RevisionFiles | undefined,
+    { isWayBack = false, ...options }: ApplyOptions,
+  ): Promise<Prepared | CompileRefusal> {
+    const { files } = this.#context
+    const prepareWith = (kept: FileContents = new Map()): Promise<Prepared | CompileRefusal> =>
+      files.prepare({ ...this.#inputs(kept, revision), ...options, skipsGuarantees: isWayBack })
+    if (!isWayBack || revision === undefined) return prepareWith()
+    const first = await prepareWith(files.current.contents)
+    for (const kept of 'refusal' in first ? [undefined, ...(this.#earlier ? [this.#earlier] : [])] : []) {
+      const prepared = await prepareWith(kept)
+      if (!('refusal' in prepared)) return prepared
+    }
+    return first
+  }
+
+  #prepareOwnFile(): Promise<Prepared | CompileRefusal> {
+    return this.#context.files.prepare({ ...this.#inputs([]), skipsGuarantees: true })
+  }
+
+  async #hashOwnFile(): Promise<string | undefined> {
+    const own = await this.#prepareOwnFile()
+    return 'refusal' in own ? undefined : editHashOf(own.compiled.configuration)
   }
 
   /** The files on the disk, except those `kept`, and the pending zones that are not there yet. */
@@ -95,38 +144,38 @@ export class Reloader {
   /** What is not read again. A new learnt map is read alone: other files may be half edited. */
   #keptFor(trigger: ReloadTrigger): [string, Uint8Array][] {
     const { configuration, contents } = this.#context.files.current
-    const entry = revisionEntry(this.#file)
+    const entry = this.applied?.isOwn ? undefined : revisionEntry(this.#file)
     return [...contents].filter(([path]) =>
       trigger === 'learnt' ? path !== configuration.geo.learnt?.file : path === entry,
     )
   }
 
-  /** Somebody who edits the own file and reloads must learn that a revision hides the change, or that the next start would fail. */
-  async #warnOfOwnFile({ compiled }: Prepared, trigger: ReloadTrigger): Promise<readonly Problem[]> {
-    const isAsked = trigger === 'SIGHUP' || trigger === 'api'
-    if (!isAsked || revisionIn(compiled.contents, this.#file) === undefined) return []
-    const own = await this.#context.files.prepare({ ...this.#inputs([]), skipsGuarantees: true })
-    const { revision } = compiled.configuration
-    const warning = { severity: 'warning', position: { file: this.#file, line: 1, column: 1 } } as const
-    if ('refusal' in own) {
-      const message = `the server cannot start again with this file: ${own.refusal}`
-      return [{ ...warning, message, hint: 'run "windrose check" on it' }]
-    }
+  /** Refuses a reload if a revision would hide what somebody has edited, or if the next start would fail. */
+  async #unlessHidden(prepared: Prepared, trigger: ReloadTrigger): Promise<Prepared | CompileRefusal> {
+    const { contents, configuration: served } = prepared.compiled
+    if ((trigger !== 'SIGHUP' && trigger !== 'api') || revisionIn(contents, this.#file) === undefined) return prepared
+    const own = await this.#prepareOwnFile()
+    if ('refusal' in own) return { ...own, refusal: `the server cannot start again with its own file: ${own.refusal}` }
     const { configuration } = own.compiled
-    if (configuration.revision === this.#ownRevision || hasSameSettings(configuration, compiled.configuration))
-      return []
-    const message = `the fleet settings of this file have changed, and are ignored: the applied revision ${revision} is served`
-    return [{ ...warning, message, hint: 'use "windrose apply" on the file, or write "revisions: off"' }]
+    if (editHashOf(configuration) === this.#ownRevision || hasSameSettings(configuration, served)) {
+      this.#ownRevision = editHashOf(configuration)
+      return prepared
+    }
+    const refusal = 'fleet settings of the own file were edited, and the applied revision hides them'
+    const hint =
+      'undo the edit here; then run "windrose config pull DIR", make it there, and run "windrose apply DIR/gslb.yaml"'
+    const position = { file: this.#file, line: 1, column: 1 }
+    return { refusal, problems: [{ severity: 'error', position, message: refusal, hint }] }
   }
 
-  #serve(prepared: Prepared, trigger: ReloadTrigger, more: readonly Problem[] = []): ReloadOutcome {
+  #serve(prepared: Prepared, trigger: ReloadTrigger): ReloadOutcome {
     const { files, status, log } = this.#context
     const before = files.current.configuration.revision
-    const warnings = [...more, ...prepared.compiled.warnings]
-    const { revision } = prepared.compiled.configuration
+    const { warnings, configuration } = prepared.compiled
+    const { revision } = configuration
     status.noteReload()
     files.serve(prepared)
-    if (this.applied === undefined) this.#ownRevision = revision
+    if (this.applied === undefined) this.#ownRevision = editHashOf(configuration)
     log.info(
       { component: 'config', event: 'reloaded', trigger, revision, before },
       `reloaded: revision ${revision} is served`,
@@ -152,4 +201,11 @@ export class Reloader {
     logProblems(log, problems)
     return { reloaded: false, failure }
   }
+}
+
+/** Whether a file that both have differs. The revision is no file. */
+function hasChanged(before: FileContents, after: FileContents): boolean {
+  return [...after].some(
+    ([path, octets]) => !path.includes('*') && Buffer.compare(before.get(path) ?? octets, octets) !== 0,
+  )
 }

@@ -110,6 +110,7 @@ const FAULTS: Readonly<Record<string, readonly [alert: string, metrics: Series]>
   'several things at once': ['WindroseProblem', problem('witness_lost')],
   'the first server dies before its checks agree': ['WindroseProblem', problem('witness_lost')],
   'another server dies or is cut off': ['WindroseProblem', problem('witness_lost')],
+  'both sides of a split finish a rollout': ['WindroseProblem', problem('revision_lost')],
   'a server that was away refuses the revision': ['WindroseProblem', problem('revision_not_served')],
   'all stores are gone': ['WindroseProblem', problem('stores_lost')],
   'a revision or a reload removes what an override, a list or a token names': ['WindroseProblem', problem('orphaned')],
@@ -133,7 +134,9 @@ const NO_FAULT = ['a machine stops renewing its lease', 'a server or agent has n
 
 /** The fleet ends on a good revision by itself, and the person who applies is told. Nobody else has to get up. */
 const ENDED_BY_ROLLOUT = [
-  'a changed check fails on healthy endpoints, or a service loses its last healthy one',
+  'a changed check fails on healthy endpoints',
+  'a steered name loses its last healthy address',
+  'a first rollout is aborted or rolled back',
   'a server refuses the revision',
   '`windrose apply` is killed',
   'two people apply at once',

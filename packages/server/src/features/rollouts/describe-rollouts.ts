@@ -1,7 +1,8 @@
 import type { RolloutBody, RolloutsBody } from '@windrose/api'
+import type { FoundProblem } from '@windrose/fleet'
 import type { Log } from '@windrose/system'
 import { printTime } from '../../control/print-values.ts'
-import { doneRollouts, headOf, phaseOf, type Rollout, type RolloutLedger, runningOf, wantedBy } from './ledger.ts'
+import { headOf, lostRollouts, phaseOf, type Rollout, type RolloutLedger, runningOf, wantedBy } from './ledger.ts'
 import type { RolloutPeer } from './rollout-peers.ts'
 import { printLoss } from './step-rollouts.ts'
 
@@ -26,6 +27,7 @@ export function describeRollouts(
     now: printTime(timeMs),
     ...(unavailable !== undefined && { unavailable }),
     head: headOf(ledger)?.id ?? null,
+    lost: lostRollouts(ledger).map(({ id }) => id),
     settled: runningOf(ledger) === undefined && servers.every(({ state }) => state !== 'behind'),
     servers,
     rollouts: ledger.map((rollout) => describeRollout(ledger, rollout, all)),
@@ -66,9 +68,18 @@ function endingOf(ledger: RolloutLedger, rollout: Rollout): Rollout['aborted'] {
   if (phase === 'aborted') return rollout.aborted ?? rollout.dropped
   if (phase !== 'lost') return undefined
   if (rollout.dropped?.lostTo !== undefined) return rollout.dropped
-  const rival = doneRollouts(ledger).find(({ generation }) => generation === rollout.generation)
-  const winner = rival ?? runningOf(ledger) ?? headOf(ledger)!
+  const winner = (rollout.doneAt === undefined ? runningOf(ledger) : undefined) ?? headOf(ledger)!
   return { by: winner.first, why: printLoss(winner), at: Math.max(winner.at, rollout.at) }
+}
+
+/** The problem of each rollout that was applied and is not in force. */
+export function findLost(ledger: RolloutLedger): readonly FoundProblem[] {
+  return lostRollouts(ledger).map((rollout) => {
+    const { id, author, reason, first } = rollout
+    const { by, why } = endingOf(ledger, rollout)!
+    const what = `rollout ${id} of ${author}${reason === '' ? '' : ` (${reason})`} was applied at ${first}`
+    return { level: 'error', subject: id, message: `${what}, and is not in force: ${by} reports: ${why}` }
+  })
 }
 
 /** Logs each rollout that is in another phase than before. */

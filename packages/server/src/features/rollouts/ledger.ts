@@ -6,11 +6,15 @@ export interface Rollout extends RolloutFacts {
   readonly id: string
   /** The rollout that was in force when this one began. */
   readonly parent: string | null
-  /** One more than its parent's. */
+  /** The rollouts that had been done when it began, on any branch. Release 3ca5e60c does not write this. */
+  readonly knew?: readonly string[] | undefined
+  /** One more than that of any rollout that it knew. */
   readonly generation: number
   readonly kind: 'apply' | 'rollback'
   /** The hash of the revision; null for each server's own files. */
   readonly content: string | null
+  /** Without a content: servers read their own files again, instead of serving them as they last did. */
+  readonly rereads?: boolean | undefined
   readonly author: string
   readonly reason: string
   readonly plan: string
@@ -28,8 +32,8 @@ interface RolloutFacts {
   readonly agreed: readonly string[]
   /** When a server saw that all living servers agree. */
   readonly doneAt?: number | undefined
-  /** A server has found a fault in the revision. This beats `doneAt`. */
-  readonly aborted?: RolloutEnding | undefined
+  /** A server has found a fault in the revision, or somebody has rolled it back (`isAsked`). This beats `doneAt`. */
+  readonly aborted?: (RolloutEnding & { readonly isAsked?: boolean | undefined }) | undefined
   /** A server has stopped waiting. `doneAt` beats this: a server that is cut off must not undo what the others have finished. */
   readonly dropped?: (RolloutEnding & { readonly lostTo?: string | undefined }) | undefined
 }
@@ -71,7 +75,7 @@ function mergeFacts(a: Rollout, b: Rollout): Rollout {
   }
 }
 
-/** The fixed order in which rollouts win: the highest generation, and within it the one that began first. */
+/** The highest generation, and within it the one that began first. */
 function byRank(a: Rollout, b: Rollout): number {
   return b.generation - a.generation || a.at - b.at || compare(a.id, b.id)
 }
@@ -80,9 +84,61 @@ function compare(a: string, b: string): number {
   return a < b ? -1 : Number(a > b)
 }
 
+/** The branch that more servers have agreed to, then the later one. */
+function bySupport(a: Rollout, b: Rollout): number {
+  return b.agreed.length - a.agreed.length || b.at - a.at || compare(a.id, b.id)
+}
+
+/** Whether the author of one rollout could see the other. Of release 3ca5e60c only the generation is known. */
+function supersedes(later: Rollout, { id, generation, aborted }: Rollout): boolean {
+  return later.knew?.includes(id) ?? later.generation + Number(aborted !== undefined) > generation
+}
+
+interface Branches {
+  /** The one in force first. */
+  readonly done: readonly Rollout[]
+  readonly lost: readonly Rollout[]
+}
+
+const BRANCHES = new WeakMap<RolloutLedger, Branches>()
+
+function branchesOf(ledger: RolloutLedger): Branches {
+  const known = BRANCHES.get(ledger)
+  if (known !== undefined) return known
+  const finished = ledger.filter(({ doneAt }) => doneAt !== undefined).sort(byRank)
+  const done = finished.filter(({ aborted }) => aborted === undefined)
+  const last = finished.filter((one) => !one.aborted?.isAsked && !done.some((other) => supersedes(other, one)))
+  const tips = last.filter(({ aborted }) => aborted === undefined)
+  // Between branches of release 3ca5e60c its rule holds, so that an upgrade changes no head.
+  const head = (tips.every(({ knew }) => knew !== undefined) ? tips.sort(bySupport) : tips)[0] ?? done[0]
+  const branches = {
+    done: head === undefined ? [] : [head, ...done.filter((one) => one !== head)],
+    lost: last.filter((one) => one !== head),
+  }
+  BRANCHES.set(ledger, branches)
+  return branches
+}
+
 /** The rollouts that are done and not aborted, the one in force first. */
 export function doneRollouts(ledger: RolloutLedger): readonly Rollout[] {
-  return ledger.filter(({ doneAt, aborted }) => doneAt !== undefined && aborted === undefined).sort(byRank)
+  return branchesOf(ledger).done
+}
+
+/** The rollouts that were done, are not in force, and that nobody has seen before an apply or a rollback: what a split has cost. */
+export function lostRollouts(ledger: RolloutLedger): readonly Rollout[] {
+  return branchesOf(ledger).lost
+}
+
+/** Whether the head builds on a rollout that is done. Before the oldest parent that the ledger has, all count. */
+function leadsToHead(ledger: RolloutLedger, rollout: Rollout): boolean {
+  let step = headOf(ledger)!
+  while (step.generation > rollout.generation && step.parent !== null) {
+    const { parent: id, generation } = step
+    const parent = ledger.find((one) => one.id === id && one.generation < generation)
+    if (parent === undefined) return true
+    step = parent
+  }
+  return step === rollout
 }
 
 /** The rollout that is in force: the last good one. */
@@ -97,8 +153,8 @@ export function openRollouts(ledger: RolloutLedger): readonly Rollout[] {
 
 /** The rollout that is on its way, if there is one. */
 export function runningOf(ledger: RolloutLedger): Rollout | undefined {
-  const [winner] = openRollouts(ledger)
-  return winner !== undefined && winner.generation > (headOf(ledger)?.generation ?? 0) ? winner : undefined
+  const head = headOf(ledger)
+  return openRollouts(ledger).find((one) => head === undefined || supersedes(one, head))
 }
 
 /** The rollout whose revision a server should serve; undefined for its own files. */
@@ -110,11 +166,9 @@ export function wantedBy(ledger: RolloutLedger, server: string): Rollout | undef
 
 /** Where a rollout of this ledger stands. */
 export function phaseOf(ledger: RolloutLedger, rollout: Rollout): RolloutPhase {
-  const { aborted, doneAt, dropped, agreed, first, generation } = rollout
+  const { aborted, doneAt, dropped, agreed, first } = rollout
   if (aborted !== undefined) return 'aborted'
-  if (doneAt !== undefined) {
-    return doneRollouts(ledger).find((one) => one.generation === generation) === rollout ? 'done' : 'lost'
-  }
+  if (doneAt !== undefined) return leadsToHead(ledger, rollout) ? 'done' : 'lost'
   if (dropped !== undefined) return dropped.lostTo === undefined ? 'aborted' : 'lost'
   if (rollout !== runningOf(ledger)) return 'lost'
   return agreed.includes(first) ? 'rest' : 'first'
@@ -122,12 +176,17 @@ export function phaseOf(ledger: RolloutLedger, rollout: Rollout): RolloutPhase {
 
 const NAME = z.string().max(512)
 const TEXT = z.string().max(4000)
-const ENDING = z.object({ by: NAME, why: TEXT, at: TIME, lostTo: NAME.optional() })
+const ENDING = z.object({ by: NAME, why: TEXT, at: TIME, lostTo: NAME.optional(), isAsked: z.boolean().optional() })
 
 const isRollout = guardOf<Rollout>(
   z.object({
     id: z.string().regex(/^[\w-]{1,64}$/),
     parent: NAME.nullable(),
+    knew: z
+      .array(NAME)
+      .max(2 * LEDGER_LIMITS.newest)
+      .optional(),
+    rereads: z.boolean().optional(),
     generation: z.int().min(1),
     kind: z.enum(['apply', 'rollback']),
     // It becomes the name of a file.

@@ -1,7 +1,8 @@
-import type { ReloadOutcome } from '@windrose/snapshot'
+import { type ReloadOutcome, steeredNames } from '@windrose/snapshot'
 import { printableText } from '@windrose/text'
 import type { Server } from '../../core/server.ts'
 import { headOf, type Rollout, type RolloutLedger, runningOf, wantedBy } from './ledger.ts'
+import { OwnSettings } from './own-settings.ts'
 import { hashOf, type PackedRevision } from './revision-cache.ts'
 import { RevisionTrial } from './revision-trial.ts'
 import type { RevisionFinding } from './step-rollouts.ts'
@@ -11,6 +12,7 @@ type Obtain = (hash: string) => Promise<PackedRevision | undefined>
 
 /** Makes this server serve what the ledger wants, and puts the running rollout on trial. */
 export class RevisionFollower {
+  readonly own: OwnSettings
   readonly #server: Server
   readonly #obtain: Obtain
   /** What this server serves while the ledger has no head. After the loss of the ledger, that is the revision on the disk. */
@@ -23,6 +25,7 @@ export class RevisionFollower {
   constructor(server: Server, obtain: Obtain) {
     this.#server = server
     this.#obtain = obtain
+    this.own = new OwnSettings(server)
     this.#atStart = this.serving
     // The operator may have repaired what made this server refuse.
     server.loader.reloader.follow(({ outcome }) => outcome.reloaded && this.#refusals.clear())
@@ -31,7 +34,7 @@ export class RevisionFollower {
   /** The hash of the revision that is served; null for the own files. */
   get serving(): string | null {
     const { applied } = this.#server.loader.reloader
-    return applied === undefined ? null : hashOf(applied)
+    return applied === undefined || applied.isOwn ? null : hashOf(applied)
   }
 
   /** Why this server does not serve what it should. */
@@ -45,16 +48,24 @@ export class RevisionFollower {
     return headOf(ledger)?.content ?? null
   }
 
+  /** Ends any trial, and serves the last good revision. */
+  async serveGood(ledger: RolloutLedger): Promise<void> {
+    const { fleet } = this.#server
+    this.#trial = undefined
+    this.#problem = await this.#serve(headOf(ledger), this.goodIn(ledger), true)
+    fleet.verdicts.release(fleet.endpointIndex)
+    if (runningOf(ledger) === undefined) await this.own.tidy()
+  }
+
   /** Takes the next step towards what the ledger wants. Call it once at a time. */
   async follow(ledger: RolloutLedger): Promise<void> {
-    const { fleet, id } = this.#server
+    const { fleet, served, id } = this.#server
     const running = runningOf(ledger)
     const isDue = running !== undefined && wantedBy(ledger, id) === running
     if (!isDue || this.#trial?.id !== running.id) {
-      this.#trial = undefined
       // A trial compares with the last good revision, never with an aborted one that is still served.
       const wasGood = this.serving === this.goodIn(ledger)
-      this.#problem = await this.#serve(headOf(ledger), this.goodIn(ledger))
+      await this.serveGood(ledger)
       const isKnown = (wasGood || this.#problem !== undefined) && RevisionTrial.canBegin(fleet)
       if (!isDue || !isKnown) return
     }
@@ -62,8 +73,15 @@ export class RevisionFollower {
       this.#problem = printLack(running)
       return
     }
-    this.#trial ??= { id: running.id, trial: new RevisionTrial(fleet) }
-    this.#problem = await this.#serve(running, running.content)
+    const isWayBack = running.kind === 'rollback'
+    if (this.#trial === undefined) {
+      const names = (): ReturnType<typeof steeredNames> => steeredNames(served.current.compiled.zones)
+      this.#trial = { id: running.id, trial: new RevisionTrial(fleet, names, isWayBack) }
+      fleet.verdicts.holdChanged()
+    }
+    // No failure of an endpoint aborts a rollback, so its checks must count while it waits for other servers.
+    if (isWayBack && running.agreed.includes(id)) fleet.verdicts.release(fleet.endpointIndex)
+    this.#problem = await this.#serve(running, running.content, isWayBack)
   }
 
   /** The result of this server's trial of the running rollout. A fault aborts the rollout. */
@@ -78,7 +96,7 @@ export class RevisionFollower {
   }
 
   /** Returns the problem, if there is one. */
-  async #serve(rollout: Rollout | undefined, content: string | null): Promise<string | undefined> {
+  async #serve(rollout: Rollout | undefined, content: string | null, isWayBack: boolean): Promise<string | undefined> {
     const { fleet, loader } = this.#server
     if (this.serving === content) return undefined
     const packed = content === null ? undefined : await this.#obtain(content)
@@ -86,7 +104,10 @@ export class RevisionFollower {
     const id = rollout?.id ?? ''
     for (const [key, { at }] of this.#refusals) if (fleet.clock.now() - at >= RETRY_MS) this.#refusals.delete(key)
     if (!this.#refusals.has(id)) {
-      const outcome = await loader.reloader.apply(packed?.revision, rollout?.author ?? 'rollout')
+      await this.own.keep()
+      const revision = packed?.revision ?? (rollout?.rereads ? undefined : this.own.revision)
+      const outcome = await loader.reloader.apply(revision, rollout?.author ?? 'rollout', { isWayBack })
+      if (revision?.isOwn) await this.own.keep()
       if (outcome.reloaded) return undefined
       this.#refusals.set(id, { why: printRefusal(outcome), at: fleet.clock.now() })
     }

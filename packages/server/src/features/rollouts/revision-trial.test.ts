@@ -5,7 +5,7 @@ import { RevisionTrial } from './revision-trial.ts'
 const CHECK = { type: 'http', intervalMs: 5000, timeoutMs: 1000 }
 
 /** A fleet with one service, whose endpoints are given as `{ id: target }`, and results that the test sets. */
-function openWorld(endpoints, results) {
+function openWorld(endpoints, results, isWayBack = false) {
   const world = {
     now: 0,
     results,
@@ -22,9 +22,8 @@ function openWorld(endpoints, results) {
       return { global: Uint8Array.from(fleet.endpointIndex.targets, (_, i) => resultAt(i)?.state ?? TargetState.none) }
     },
     details: () => resultAt,
-    countUnseen: () => fleet.endpointIndex.targets.filter((_, i) => resultAt(i) === undefined).length,
   }
-  const trial = new RevisionTrial(fleet)
+  const trial = new RevisionTrial(fleet, () => [{ name: 'www.example.', service: 0 }], isWayBack)
   const pollAt = (now) => {
     world.now = now
     return trial.poll()
@@ -42,7 +41,7 @@ function indexOf(targets) {
     id,
     check: id === 'fast' ? { ...CHECK, fastIntervalMs: 1000 } : CHECK,
   }))
-  return indexEndpoints({ endpoints, probeTargets, services: [{ index: 0, name: 'web' }] }, undefined)
+  return indexEndpoints({ endpoints, probeTargets, sites: [], services: [{ index: 0, name: 'web' }] }, undefined)
 }
 
 const UP = { state: TargetState.up, isUp: true }
@@ -72,11 +71,17 @@ test('a check with a fast interval is evaluated before its third probe', () => {
   ])
 })
 
-test('a service must keep a healthy endpoint', () => {
+test('a steered name must keep a healthy endpoint', () => {
   const world = openWorld({ a: 'a1' }, { a1: UP, b1: NEVER_UP })
   world.serve({ b: 'b1' })
   world.pollAt(0)
-  expect(world.pollAt(6000)).toEqual({ fault: 'service web has no healthy endpoint left: status 404' })
+  expect(world.pollAt(6000)).toEqual({ fault: 'www.example. has no healthy endpoint left: status 404' })
+})
+
+test('a rollback goes on although an endpoint fails the earlier check', () => {
+  const world = openWorld({ a: 'a1', b: 'b1' }, { a1: UP, b1: UP, a0: DOWN }, true)
+  world.serve({ a: 'a0', b: 'b1' })
+  expect(world.pollAt(0)).toBe('agrees')
 })
 
 test.each([

@@ -7,34 +7,42 @@ import type { RevisionFinding } from './step-rollouts.ts'
 /**
  * Compares health under a new revision with health before it. Make it just before the revision is served.
  *
- * It reads check results, not verdicts: an endpoint keeps its verdict when its check changes, until that has failed `fall`
- * times. So a wrong check is usually found while answers are still right.
+ * It reads check results, not verdicts: an endpoint whose checks change keeps its verdict until the rollout has ended.
  */
 export class RevisionTrial {
   readonly #fleet: Fleet
   /** The rules of the endpoints that were healthy, by id. */
   readonly #healthy = new Map<string, string>()
-  /** The names of the services that had a healthy endpoint. */
+  /** The steered names that had a healthy endpoint. */
   readonly #served = new Set<string>()
+  readonly #names: SteeredNames
+  readonly #isWayBack: boolean
+  /** By service of a configuration: one of these names. */
+  #needed: { readonly of: unknown; readonly names: ReadonlyMap<number, string> } | undefined
   /** Since when each present fault has been seen, in milliseconds of LivedClock. */
   #faultsSince: ReadonlyMap<string, number> = new Map()
 
   /** Whether health is known well enough to compare with. */
   static canBegin(fleet: Fleet): boolean {
-    return !isBlind(fleet) && fleet.countUnseen() === 0
+    return !isBlind(fleet) && !awaitsProbes(fleet)
   }
 
-  constructor(fleet: Fleet) {
+  /** A rollback (`isWayBack`) may undo a check that is too lenient, so only a name without any healthy endpoint aborts it. */
+  constructor(fleet: Fleet, names: SteeredNames, isWayBack = false) {
     this.#fleet = fleet
-    const { endpoints, configuration } = fleet.endpointIndex
+    this.#names = names
+    this.#isWayBack = isWayBack
+    const { endpoints } = fleet.endpointIndex
+    const services = new Set<number>()
     const [states, details] = [statesOf(fleet), ownDetails(fleet)]
     for (const endpoint of endpoints) {
       // What this server cannot reach would fail here with any check. Other servers test it.
       const own = endpoint.counting.map((position) => details(position)?.isUp)
       if (!isUpState(stateOn(endpoint, states)) || (own.includes(false) && !own.includes(true))) continue
       this.#healthy.set(endpoint.id, JSON.stringify(endpoint.rule))
-      for (const service of servicesOf(fleet, endpoint)) this.#served.add(configuration.services[service]!.name)
+      for (const service of servicesOf(fleet, endpoint)) services.add(service)
     }
+    for (const { name, service } of names()) if (services.has(service)) this.#served.add(name)
   }
 
   /** Call it from time to time while the revision is served. */
@@ -49,7 +57,7 @@ export class RevisionTrial {
     const since = new Map(faults.map(({ text }) => [text, this.#faultsSince.get(text) ?? now]))
     this.#faultsSince = since
     const sure = faults.find(({ text, endpoint }) => now - since.get(text)! >= confirmMs(fleet, endpoint))
-    if (sure === undefined) return isWaiting || faults.length > 0 || fleet.countUnseen() > 0 ? 'pending' : 'agrees'
+    if (sure === undefined) return isWaiting || faults.length > 0 || awaitsProbes(fleet) ? 'pending' : 'agrees'
     const details = fleet.details()
     const reason = sure.endpoint?.counting
       .map((position) => details(position))
@@ -75,17 +83,41 @@ export class RevisionTrial {
         else if (state === TargetState.none) undecided.add(service)
         else failing.set(service, endpoint)
       }
-      if (isSound || ruleBefore === undefined) continue
+      if (isSound || ruleBefore === undefined || this.#isWayBack) continue
       if (state === TargetState.none) isWaiting = true
       else faults.push({ text: `${endpoint.id} was healthy, and fails its changed check`, endpoint })
     }
-    for (const { index, name } of fleet.endpointIndex.configuration.services) {
-      if (!this.#served.has(name) || sound.has(index)) continue
+    for (const [index, name] of this.#findNeeded()) {
+      if (sound.has(index)) continue
       if (undecided.has(index)) isWaiting = true
-      else faults.push({ text: `service ${name} has no healthy endpoint left`, endpoint: failing.get(index) })
+      else faults.push({ text: `${name} has no healthy endpoint left`, endpoint: failing.get(index) })
     }
     return { faults, isWaiting }
   }
+
+  /** There may be a hundred thousand names, so they are read once for each configuration. */
+  #findNeeded(): ReadonlyMap<number, string> {
+    const { sites, services } = this.#fleet.endpointIndex.configuration
+    if (this.#needed?.of === sites && this.#needed !== undefined) return this.#needed.names
+    const names = new Map<number, string>()
+    for (const { name, service } of this.#names())
+      if (service < services.length && !names.has(service) && this.#served.has(name)) names.set(service, name)
+    this.#needed = { of: sites, names }
+    return names
+  }
+}
+
+/** The names that are steered now. `service` is an index. */
+type SteeredNames = () => Iterable<{ readonly name: string; readonly service: number }>
+
+/** Whether a target of the configuration has no result yet. Endpoints of sources do not count: new ones may keep coming. */
+function awaitsProbes(fleet: Fleet): boolean {
+  const { common, targets } = fleet.endpointIndex
+  const details = fleet.details()
+  return common.ids.some(
+    (_, i) =>
+      targets[i]!.check.type !== 'push' && fleet.votes.global[i] === TargetState.none && details(i) === undefined,
+  )
 }
 
 interface Fault {

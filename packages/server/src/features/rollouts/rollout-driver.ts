@@ -1,9 +1,10 @@
 import { join } from 'node:path'
 import type { RolloutsBody } from '@windrose/api'
+import type { RevisionFiles } from '@windrose/config'
 import type { FoundProblem } from '@windrose/fleet'
 import type { StateFile } from '@windrose/system'
 import type { Server } from '../../core/server.ts'
-import { describeRollouts, logPhases } from './describe-rollouts.ts'
+import { describeRollouts, findLost, logPhases } from './describe-rollouts.ts'
 import {
   doneRollouts,
   LEDGER_LIMITS,
@@ -67,6 +68,35 @@ export class RolloutDriver {
     this.#server.host.clock.every(STEP_MS, () => this.#step())
   }
 
+  /** Serves and saves the revision in force, as the stores have it at the start. */
+  async catchUp(): Promise<void> {
+    if (this.unavailable !== undefined) return
+    this.#mergePeers()
+    await this.#following
+    this.#following = this.#follower.serveGood(this.#ledger)
+    await this.#following.finally(() => {
+      this.#following = undefined
+    })
+    if (this.#server.lifecycle.ownsState.current) await this.#saveSoon()
+  }
+
+  /** Why a server that has never heard its fleet cannot tell yet which names there are. */
+  get lack(): string | undefined {
+    if (this.unavailable !== undefined) return undefined
+    if (this.#peers.all.length === 0 && !this.#server.fleet.replicator.hasReadAllStores)
+      return 'has found no other server, and has not read all stores yet'
+    const { serving, problem } = this.#follower
+    const good = this.#follower.goodIn(this.#ledger)
+    if (good === null) return undefined
+    if (serving === null) return problem ?? 'does not serve the revision in force yet'
+    return this.#saved?.good != null || this.#saveAgainAt > 0 ? undefined : 'has not saved the revision in force yet'
+  }
+
+  /** The own files as this server last served them, if it has kept them. */
+  get ownSettings(): RevisionFiles | undefined {
+    return this.#follower.own.revision
+  }
+
   /** Resolves when nothing is being written. */
   async settled(): Promise<void> {
     await this.#saving
@@ -118,15 +148,25 @@ export class RolloutDriver {
 
   /** Begins a rollout that follows the head, with this server as the first. Resolves with its id when it is on the disk. */
   async begin(
-    asked: Pick<Rollout, 'kind' | 'content' | 'author' | 'reason' | 'plan' | 'origin'>,
+    asked: Pick<Rollout, 'kind' | 'content' | 'author' | 'reason' | 'plan' | 'origin' | 'rereads'>,
     packed: PackedRevision | undefined,
   ): Promise<string> {
     const { host, id: first } = this.#server
     const id = host.chance.hex(5)
     if (packed !== undefined) this.#cache.add(packed)
     this.#merge([nextRollout(this.#ledger, { ...asked, id, first, at: host.clock.wallMs() })])
+    // The own file may be the one that is applied, and a restart would read it.
+    await this.#follower.own.keep()
     await this.flush()
     return id
+  }
+
+  /** Ends a rollout because somebody asks for it. Resolves when that is on the disk. */
+  async abort(rollout: Rollout, { author, reason }: Pick<Rollout, 'author' | 'reason'>): Promise<void> {
+    const { host, id: by } = this.#server
+    const why = `${author} has ended it${reason === '' ? '' : `: ${reason}`}`
+    this.#merge([{ ...rollout, aborted: { by, why, at: host.clock.wallMs(), isAsked: true } }])
+    await this.flush()
   }
 
   /** Resolves when the present ledger and its revision are on the disk, or cannot be written. */
@@ -140,24 +180,36 @@ export class RolloutDriver {
   #step(): void {
     if (!this.#isRunning) return
     const isOn = this.unavailable === undefined
-    const peers = isOn ? this.#peers.all.filter(({ takesPart }) => takesPart) : []
-    // Merged here, not on receipt: the facts below need all that has arrived, and a server that is starting must merge nothing.
-    for (const { reported } of peers) {
-      if (reported === undefined || this.#merged.has(reported)) continue
-      this.#merged.add(reported)
-      this.#merge(reported.ledger)
-    }
+    const peers = isOn ? this.#mergePeers() : []
     if (isOn && this.isInformed) {
       this.#addFacts(peers)
       this.#following ??= this.#follow().finally(() => {
         this.#following = undefined
       })
-      this.#saving ??= this.#save().finally(() => {
-        this.#saving = undefined
-      })
+      void this.#saveSoon()
     }
+    if (!isOn) this.#server.fleet.verdicts.release(this.#server.fleet.endpointIndex)
     this.#publish()
     this.#server.fleet.problems.set('revision_not_served', isOn ? this.#findProblems(peers) : [])
+    this.#server.fleet.problems.set('revision_lost', isOn ? findLost(this.#ledger) : [])
+  }
+
+  /** Not on receipt: facts need all that has arrived. Returns the servers that take part. */
+  #mergePeers(): readonly RolloutPeer[] {
+    const peers = this.#peers.all.filter(({ takesPart }) => takesPart)
+    for (const { reported } of peers) {
+      if (reported === undefined || this.#merged.has(reported)) continue
+      this.#merged.add(reported)
+      this.#merge(reported.ledger)
+    }
+    return peers
+  }
+
+  #saveSoon(): Promise<void> {
+    this.#saving ??= this.#save().finally(() => {
+      this.#saving = undefined
+    })
+    return this.#saving
   }
 
   #addFacts(peers: readonly RolloutPeer[]): void {
@@ -216,7 +268,7 @@ export class RolloutDriver {
     const { fleet, loader } = this.#server
     const [ledger, before, inUse] = [this.#ledger, this.#saved, this.#inUse()]
     const { serving } = this.#follower
-    const { applied } = loader.reloader
+    const applied = serving === null ? undefined : loader.reloader.applied
     // The next start must get a revision that this server is known to accept.
     const isGood = serving === this.#follower.goodIn(ledger)
     const good = isGood ? serving : before?.good

@@ -78,8 +78,25 @@ test('calls are refused that are invalid, too large, stale, or come while a roll
   const waiting = { ...filesOf(61), 'windrose.yaml': FLEET.replace('192.0.2.2', '192.0.2.9') }
   const replies = await Promise.all([apply(waiting), apply(waiting)])
   expect(replies.map(({ statusCode }) => statusCode).sort()).toEqual([201, 409])
-  expect(refusal(await rollBack())).toMatch(/^409 .* is running/)
   expect(saved()).toBeUndefined()
+  const reply = await rollBack({ author: 'ann' })
+  expect([reply.statusCode, reply.json().phase, reply.json().aborted.why]).toEqual([200, 'aborted', 'ann has ended it'])
+  await until(() => server.rollouts.list().settled)
+})
+
+test('the way back leads to the own files as they were served, and --to files to what they are now', async () => {
+  await open()
+  const hash = () => server.served.current.compiled.configuration.revision
+  const before = hash()
+  server.writeConfig(`${CONFIG.replace('ttl: 60s', 'ttl: 61s')}revisions: on\n`)
+  await ended(await apply(filesOf(61)))
+  server.writeConfig('revisions: [')
+  expect(await ended(await rollBack())).toMatchObject({ phase: 'done', content: null })
+  expect(hash()).toBe(before)
+  server.writeConfig(`${CONFIG.replace('ttl: 60s', 'ttl: 62s')}revisions: on\n`)
+  await ended(await rollBack())
+  await ended(await rollBack({ to: 'files' }))
+  expect([server.reloader.applied, hash() === before]).toEqual([undefined, false])
 })
 
 test('a caller that leaves while its revision is compiled begins no rollout', async () => {
@@ -156,8 +173,7 @@ test("comments that a revision lacks are no change against the server's own file
   })
   await ended(await apply(files))
   writeZone(`; a new line\n${ZONE}; another comment\n`)
-  const { warnings } = await server.reloader.reload('api')
-  expect(warnings.filter(({ message }) => message.includes('ignored'))).toEqual([])
+  expect(await server.reloader.reload('api')).toMatchObject({ reloaded: true })
 })
 
 test('a rollback is refused if the kept revision is damaged', async () => {

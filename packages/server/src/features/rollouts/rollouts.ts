@@ -8,7 +8,7 @@ import { ApiError } from '../../core/api-error.ts'
 import type { Host } from '../../core/host.ts'
 import type { Metric } from '../../core/metrics/metric.ts'
 import type { Server } from '../../core/server.ts'
-import { doneRollouts, headOf, type Rollout, type RolloutLedger, runningOf } from './ledger.ts'
+import { doneRollouts, headOf, lostRollouts, type Rollout, type RolloutLedger, runningOf } from './ledger.ts'
 import { compressRevision, PACKED_OCTETS_MAX, type PackedRevision } from './revision-cache.ts'
 import { RolloutDriver } from './rollout-driver.ts'
 
@@ -22,6 +22,8 @@ export function startRollouts(server: Server): RolloutDriver {
   const { reloader } = server.loader
   const rollouts = new RolloutDriver(server)
   lifecycle.onRunning(() => rollouts.start())
+  server.catchUp.include(() => rollouts.catchUp())
+  server.catchUp.require(() => rollouts.lack)
   lifecycle.onStop(() => rollouts.settled())
   metrics.add(ROLLOUT_METRICS, rollouts)
 
@@ -52,20 +54,39 @@ export function startRollouts(server: Server): RolloutDriver {
 
   routes.add('POST /api/v1/rollbacks', async ({ to, parent: named, reason, author }, { caller, signal, reply }) => {
     const parent = named === undefined ? (headOf(rollouts.ledger)?.id ?? null) : named
-    refuseUnlessFree(rollouts, parent)
-    const earlier = findEarlier(rollouts.ledger, to)
+    refuseIfChanged(rollouts, parent)
+    const { ledger } = rollouts
+    const [running, head] = [runningOf(ledger), headOf(ledger)]
+    const about = { author: authorOf(caller, author), reason }
+    const earlier = to === undefined && running !== undefined ? head : findEarlier(ledger, to)
     const content = earlier?.content ?? null
     const what = content === null ? "each server's own files" : `the revision of rollout ${earlier!.id}`
-    if (content === (headOf(rollouts.ledger)?.content ?? null)) {
+    const isInForce = content === (head?.content ?? null)
+    if (running !== undefined && isInForce) {
+      // Two people who roll back at once want the same.
+      if (running.kind === 'apply' || to !== undefined) await rollouts.abort(running, about)
+      return bodyOf(rollouts, running.id)
+    }
+    if (isInForce && lostRollouts(ledger).length === 0) {
       throw new ApiError(409, `nothing to roll back: the fleet is at ${what}`)
     }
     const packed = content === null ? undefined : await rollouts.obtain(content)
     if (content !== null && packed === undefined) {
       throw new ApiError(404, `this server does not have ${what}: ask another server, or apply its files again`)
     }
-    orRefuse(await reloader.tryRevision(packed?.revision, { signal }))
-    const about = { author: authorOf(caller, author), reason, plan: `Back to ${what}.` }
-    const begun = await begin(rollouts, { ...about, kind: 'rollback', content }, parent, packed, signal)
+    const rereads = to === 'files'
+    const revision = packed?.revision ?? (rereads ? undefined : rollouts.ownSettings)
+    orRefuse(await reloader.tryRevision(revision, { isWayBack: true, signal }))
+    signal.throwIfAborted()
+    if (running !== undefined) await rollouts.abort(running, about)
+    const asked = {
+      ...about,
+      kind: 'rollback',
+      content,
+      plan: `Back to ${what}.`,
+      ...(rereads && { rereads }),
+    } as const
+    const begun = await begin(rollouts, asked, parent, packed, signal)
     reply.code(201)
     return begun
   })
@@ -95,17 +116,25 @@ async function begin(
   // Compiling takes a while: the caller may have left, and another rollout may have begun.
   signal.throwIfAborted()
   refuseUnlessFree(rollouts, parent)
-  const id = await rollouts.begin(asked, packed)
+  return bodyOf(rollouts, await rollouts.begin(asked, packed))
+}
+
+function bodyOf(rollouts: RolloutDriver, id: string): RolloutBody {
   return rollouts.list().rollouts.find((one) => one.id === id)!
 }
 
-function refuseUnlessFree({ unavailable, isInformed, ledger }: RolloutDriver, parent: string | null): void {
+function refuseUnlessFree(rollouts: RolloutDriver, parent: string | null): void {
+  const running = runningOf(rollouts.ledger)
+  if (running !== undefined && rollouts.isInformed) {
+    const remedy = 'wait for its end or roll it back, and plan again'
+    throw new ApiError(409, `rollout ${running.id} of ${running.author} is running: ${remedy}`)
+  }
+  refuseIfChanged(rollouts, parent)
+}
+
+function refuseIfChanged({ unavailable, isInformed, ledger }: RolloutDriver, parent: string | null): void {
   if (unavailable !== undefined) throw new ApiError(409, unavailable)
   if (!isInformed) throw new ApiError(503, 'this server is starting or stopping: try again in a moment')
-  const running = runningOf(ledger)
-  if (running !== undefined) {
-    throw new ApiError(409, `rollout ${running.id} of ${running.author} is running: wait for its end, and plan again`)
-  }
   const head = headOf(ledger)
   if (parent === (head?.id ?? null)) return
   const now = head === undefined ? 'no rollout' : `rollout ${head.id} of ${head.author}`

@@ -42,8 +42,7 @@ test('an applied revision outlasts reloads and renewals, and ends with revisions
   expect(reloader.applied).toBeUndefined()
   expect(await reloader.apply(revision, 'ann')).toMatchObject({ reloaded: true, changed: true })
   server.writeConfig(`${OWN}log: { level: warn }`)
-  const { warnings } = await reloader.reload('SIGHUP')
-  expect(JSON.stringify(warnings)).not.toContain('ignored')
+  expect(await reloader.reload('SIGHUP')).toMatchObject({ reloaded: true })
   await reloader.reload('learnt')
   await server.zoneRenewer.renewZones()
   expect([isApplied(served()), served().configuration.log.level]).toEqual([true, 'warn'])
@@ -57,14 +56,14 @@ test('an applied revision outlasts reloads and renewals, and ends with revisions
   expect([isApplied(served()), reloader.applied]).toEqual([false, undefined])
 })
 
-test('a reload warns that an edit of the own zone file is ignored, and that a broken one stops the next start', async () => {
+test('a reload fails if a revision hides an edit of the own zone file, or if a broken one would stop the next start', async () => {
   await server.reloader.apply(revision, 'ann')
-  const warningAfter = async (text) => {
+  const failureAfter = async (text) => {
     writeFileSync(join(server.directory, 'gslb.zone'), text)
-    return (await server.reloader.reload('api')).warnings[0].message
+    return (await server.reloader.reload('api')).failure.message
   }
-  expect(await warningAfter(`${ZONE}edited TXT yes\n`)).toContain('have changed, and are ignored')
-  expect(await warningAfter('broken')).toContain('cannot start again')
+  expect(await failureAfter(`${ZONE}edited TXT yes\n`)).toContain('the applied revision hides them')
+  expect(await failureAfter('broken')).toContain('cannot start again')
 })
 
 test('applies are never merged, and a refused one changes nothing', async () => {
@@ -109,8 +108,8 @@ async function restart() {
     const [action] = (await api.get('/api/v1/audit')).json().actions
     const { config } = (await api.get('/api/v1/status')).json()
     const files = await features.history.configurationFiles(await features.history.revisionAt(Date.now()))
-    const { warnings } = await run.server.loader.reloader.reload('api')
-    return { compiled, action, config, files, warnings }
+    const { reloaded } = await run.server.loader.reloader.reload('api')
+    return { compiled, action, config, files, reloaded }
   } finally {
     await api.close()
     await lifecycle.stop()
@@ -119,17 +118,17 @@ async function restart() {
 
 test('the history of a start has the saved revision with its files, and the own files count as unchanged', async () => {
   await saveRevision(revision)
-  const { compiled, action, files, warnings } = await restart()
-  expect(compiled.configuration.revision).not.toBe(compiled.start.ownRevision)
+  const { compiled, action, files, reloaded } = await restart()
+  expect(compiled.configuration.revision).not.toBe(served().configuration.revision)
   expect(action).toMatchObject({ by: 'start', revision: compiled.configuration.revision, error: null })
   expect([...files.keys()]).toEqual([...compiled.contents.keys()])
   expect(isApplied(await compileEverything(realMachine, { file: server.configFile, contents: files }))).toBe(true)
-  expect(JSON.stringify(warnings)).not.toContain('ignored')
+  expect(reloaded).toBe(true)
 })
 
 test('a start that refuses the saved revision has the own revision in the history, and the refusal in the status', async () => {
   await saveRevision({ files: { 'windrose.yaml': 'sites: 1' } })
-  const { compiled, action, config } = await restart()
-  expect(action).toMatchObject({ by: 'start', revision: compiled.start.ownRevision })
+  const { action, config } = await restart()
+  expect(action).toMatchObject({ by: 'start', revision: served().configuration.revision })
   expect(config.lastError.message).toContain('the saved revision is not usable')
 })

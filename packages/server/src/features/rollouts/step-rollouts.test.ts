@@ -1,6 +1,6 @@
 import { SILENCE_MS } from '@windrose/health'
 import fc from 'fast-check'
-import { headOf, LEDGER_LIMITS, mergeLedgers, phaseOf, readLedger, runningOf, wantedBy } from './ledger.ts'
+import { headOf, LEDGER_LIMITS, lostRollouts, mergeLedgers, phaseOf, readLedger, runningOf, wantedBy } from './ledger.ts'
 import { readRolloutsPart } from './rollout-peers.ts'
 import { nextRollout, ROLLOUT_DEADLINE_MS, stepRollouts } from './step-rollouts.ts'
 
@@ -42,6 +42,29 @@ test('a fault beats done, giving up does not, and nobody aborts what it knows to
 test('of two at once the earlier wins, and the loser stays lost when the winner is aborted', () => {
   const both = mergeLedgers(begin([], 'x', 'a', 2), begin([], 'y', 'b', 1))
   expect(phases(step(both, 'b', { finding: { fault: 'no' } }))).toEqual({ x: 'lost', y: 'aborted' })
+})
+
+const alone = (ledger, id, self, at) => step(begin(ledger, id, self, at), self, { members: [self] })
+const lost = (ledger) => lostRollouts(ledger).map(({ id }) => id)
+
+test('after a split the branch of more servers wins, then the later one, and the other is lost until the next rollout', () => {
+  const one = alone(alone([], 'x', 'c', 1), 'y', 'c', 2)
+  const both = mergeLedgers(one, step(step(begin([], 'z', 'a'), 'a'), 'b'))
+  expect([phases(both), lost(both)]).toEqual([{ x: 'lost', y: 'lost', z: 'done' }, ['y']])
+  expect(headOf(mergeLedgers(one, alone([], 'z', 'a', 3))).id).toBe('z')
+  const next = alone(both, 'next', 'c', 0)
+  expect([headOf(next), lost(next)]).toMatchObject([{ id: 'next', parent: 'z', generation: 3 }, []])
+})
+
+test('a rollout that is aborted after it was done is lost', () => {
+  const passed = step(begin([], 'x', 'a'), 'a')
+  expect(lost(mergeLedgers(step(passed, 'b'), step(passed, 'c', { finding: { fault: 'no' } })))).toEqual(['x'])
+})
+
+test('branches of release 3ca5e60c keep the head that it gave them', () => {
+  const both = mergeLedgers(alone([], 'x', 'c', 1), step(step(begin([], 'z', 'a', 2), 'a'), 'b'))
+  const earlier = readLedger(both.map(({ knew: _, ...one }) => one))
+  expect([headOf(earlier).id, lost(earlier)]).toEqual(['x', ['z']])
 })
 
 test('a ledger is bounded, and keeps the head and a new rollout of a server with a slow clock', () => {

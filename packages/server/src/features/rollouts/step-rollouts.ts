@@ -1,6 +1,14 @@
 import { SILENCE_MS } from '@windrose/health'
 import { printSpan } from '@windrose/text'
-import { headOf, mergeLedgers, openRollouts, type Rollout, type RolloutLedger, runningOf } from './ledger.ts'
+import {
+  doneRollouts,
+  headOf,
+  mergeLedgers,
+  openRollouts,
+  type Rollout,
+  type RolloutLedger,
+  runningOf,
+} from './ledger.ts'
 
 /** The result of a server's trial of a revision. */
 export type RevisionFinding = 'pending' | 'agrees' | { readonly fault: string }
@@ -55,10 +63,14 @@ function advance(rollout: Rollout, { self, members, finding, knownMs, timeMs }: 
 }
 
 /** Makes the record of a rollout that follows the head of a ledger. `at` is the present time. */
-export function nextRollout(ledger: RolloutLedger, asked: Omit<Rollout, 'parent' | 'generation' | 'agreed'>): Rollout {
+export function nextRollout(
+  ledger: RolloutLedger,
+  asked: Omit<Rollout, 'parent' | 'knew' | 'generation' | 'agreed'>,
+): Rollout {
   const head = headOf(ledger)
-  const generation = (head?.generation ?? 0) + 1
+  const generation = doneRollouts(ledger).reduce((max, one) => Math.max(max, one.generation), 0) + 1
+  const knew = ledger.flatMap(({ id, doneAt }) => (doneAt === undefined ? [] : id))
   // A server with a slow clock must not make a record that counts as the oldest, and is the first to be forgotten.
   const at = ledger.reduce((max, one) => (one.generation === generation ? Math.max(max, one.at + 1) : max), asked.at)
-  return { ...asked, parent: head?.id ?? null, generation, at, agreed: [] }
+  return { ...asked, parent: head?.id ?? null, knew, generation, at, agreed: [] }
 }

@@ -36,7 +36,7 @@ export class Ledger {
     for (const server of world.servers) {
       const edition = editionAt(server)
       this.#noteOwn(world, server, edition)
-      const fleet = edition === undefined ? undefined : (await read(world, server, 'GET /api/v1/rollouts'))?.body
+      const fleet = edition === undefined ? undefined : await listAtOnce(world, server)
       if (fleet === undefined || editionAt(server) !== edition) continue
       shown.push({ server, edition: edition!, fleet })
       for (const rollout of fleet.rollouts) {
@@ -98,5 +98,16 @@ export class Ledger {
   }
 }
 
+/** Undefined while the route waits for the disk: no time passes while judges look. */
+async function listAtOnce(world: World, server: ServerMachine): Promise<RolloutsBody | undefined> {
+  let body: RolloutsBody | undefined
+  void read(world, server, 'GET /api/v1/rollouts').then((response) => {
+    body = response?.body
+  })
+  for (let turn = 0; turn < TURNS && body === undefined; turn++) await world.timeline.settle()
+  return body
+}
+
+const TURNS = 10
 /** A process has read its files by then. */
 const STARTING_MS = 15_000

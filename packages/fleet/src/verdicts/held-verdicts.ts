@@ -1,0 +1,42 @@
+import { type CheckRule, type EndpointMemory, TargetState } from '@windrose/health'
+import type { IndexedEndpoint } from './endpoint-index.ts'
+
+/** The endpoints whose checks a revision on trial has changed. They keep their verdicts, so a wrong check moves nobody. */
+export class HeldVerdicts {
+  /** Undefined outside a trial. */
+  #ids: Set<string> | undefined
+
+  begin(): void {
+    this.#ids ??= new Set()
+  }
+
+  /** Call it for each new configuration. `former` has the earlier ids of renamed endpoints. */
+  compare(
+    endpoints: readonly IndexedEndpoint[],
+    before: readonly IndexedEndpoint[],
+    former: ReadonlyMap<string, string>,
+  ): void {
+    if (this.#ids === undefined) return
+    const rules = new Map(before.map(({ id, rule }) => [id, rule]))
+    for (const { id, rule } of endpoints) {
+      const earlier = rules.get(former.get(id) ?? id)
+      if (earlier !== undefined && JSON.stringify(earlier) !== JSON.stringify(rule)) this.#ids.add(id)
+    }
+  }
+
+  /** The endpoint with a rule that always gives its verdict; undefined if it is not held. */
+  find(endpoint: IndexedEndpoint, memoryOf: (id: string) => EndpointMemory): IndexedEndpoint | undefined {
+    const verdict = this.#ids?.has(endpoint.id) ? memoryOf(endpoint.id).verdict : TargetState.none
+    return verdict === TargetState.none ? undefined : { ...endpoint, rule: verdict === TargetState.up ? UP : DOWN }
+  }
+
+  /** Returns the endpoints that were held. */
+  end(endpoints: readonly IndexedEndpoint[]): readonly IndexedEndpoint[] {
+    const ids = this.#ids
+    this.#ids = undefined
+    return ids === undefined ? [] : endpoints.filter(({ id }) => ids.has(id))
+  }
+}
+
+const UP: CheckRule = { kind: 'group', word: 'all', least: 0, of: [] }
+const DOWN: CheckRule = { ...UP, failure: 'down before its checks changed' }
