@@ -24,7 +24,7 @@ export async function apply(input: InputOf<typeof APPLY>): Promise<ExitCode> {
   const revision = await pack(file)
   // Before the plan: the server refuses the request if another apply ends in between.
   const fleet = await checkFleet(client)
-  const { head, settled, rollouts } = fleet
+  const { head, settled, lost = [], rollouts } = fleet
   progress('planning')
   const plan = await askPlan(client, file)
   ;(input.json ? printNote : print)(planText(plan))
@@ -41,7 +41,8 @@ export async function apply(input: InputOf<typeof APPLY>): Promise<ExitCode> {
   const isApplied = rollouts.some(({ id, content }) => id === head && content !== null)
   // A pull drops empty lines, which count for the hash.
   const isSame = (isApplied && plan.before.revision === plan.after.revision) || (pulled !== undefined && !plan.changed)
-  if (settled && isSame) {
+  // After a split, applying what is in force says that it shall stay.
+  if (settled && isSame && lost.length === 0) {
     if (input.json) printJson({ plan, notApplied, rollout: null })
     else
       print(
