@@ -8,6 +8,8 @@ export interface Rollout extends RolloutFacts {
   readonly parent: string | null
   /** The rollouts that had been done when it began, on any branch. Release 3ca5e60c does not write this. */
   readonly knew?: readonly string[] | undefined
+  /** Up to this generation the ledger had dropped its rollouts, so `knew` cannot name them. */
+  readonly forgot?: number | undefined
   /** One more than that of any rollout that it knew. */
   readonly generation: number
   readonly kind: 'apply' | 'rollback'
@@ -91,7 +93,8 @@ function bySupport(a: Rollout, b: Rollout): number {
 
 /** Whether the author of one rollout could see the other. Of release 3ca5e60c only the generation is known. */
 function supersedes(later: Rollout, { id, generation, aborted }: Rollout): boolean {
-  return later.knew?.includes(id) ?? later.generation + Number(aborted !== undefined) > generation
+  if (later.knew === undefined) return later.generation + Number(aborted !== undefined) > generation
+  return later.knew.includes(id) || generation <= (later.forgot ?? 0)
 }
 
 interface Branches {
@@ -186,6 +189,7 @@ const isRollout = guardOf<Rollout>(
       .array(NAME)
       .max(2 * LEDGER_LIMITS.newest)
       .optional(),
+    forgot: z.int().min(0).optional(),
     rereads: z.boolean().optional(),
     generation: z.int().min(1),
     kind: z.enum(['apply', 'rollback']),

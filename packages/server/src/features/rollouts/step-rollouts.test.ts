@@ -1,6 +1,15 @@
 import { SILENCE_MS } from '@windrose/health'
 import fc from 'fast-check'
-import { headOf, LEDGER_LIMITS, lostRollouts, mergeLedgers, phaseOf, readLedger, runningOf, wantedBy } from './ledger.ts'
+import {
+  headOf,
+  LEDGER_LIMITS,
+  lostRollouts,
+  mergeLedgers,
+  phaseOf,
+  readLedger,
+  runningOf,
+  wantedBy,
+} from './ledger.ts'
 import { readRolloutsPart } from './rollout-peers.ts'
 import { nextRollout, ROLLOUT_DEADLINE_MS, stepRollouts } from './step-rollouts.ts'
 
@@ -54,6 +63,14 @@ test('after a split the branch of more servers wins, then the later one, and the
   expect(headOf(mergeLedgers(one, alone([], 'z', 'a', 3))).id).toBe('z')
   const next = alone(both, 'next', 'c', 0)
   expect([headOf(next), lost(next)]).toMatchObject([{ id: 'next', parent: 'z', generation: 3 }, []])
+})
+
+test.each([12, 45, 100])('a server that has missed %i rollouts does not bring its head back', (count) => {
+  const old = step(step(begin([], 'old', 'a'), 'a'), 'b')
+  let ledger = old
+  for (let i = 1; i <= count; i++) ledger = alone(ledger, `r${i}`, 'a', i)
+  const both = mergeLedgers(old, readLedger(ledger))
+  expect([headOf(both).id, lost(both)]).toEqual([`r${count}`, []])
 })
 
 test('a rollout that is aborted after it was done is lost', () => {

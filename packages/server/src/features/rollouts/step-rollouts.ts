@@ -65,12 +65,14 @@ function advance(rollout: Rollout, { self, members, finding, knownMs, timeMs }: 
 /** Makes the record of a rollout that follows the head of a ledger. `at` is the present time. */
 export function nextRollout(
   ledger: RolloutLedger,
-  asked: Omit<Rollout, 'parent' | 'knew' | 'generation' | 'agreed'>,
+  asked: Omit<Rollout, 'parent' | 'knew' | 'forgot' | 'generation' | 'agreed'>,
 ): Rollout {
   const head = headOf(ledger)
-  const generation = doneRollouts(ledger).reduce((max, one) => Math.max(max, one.generation), 0) + 1
+  const generations = doneRollouts(ledger).map((one) => one.generation)
+  const generation = generations.reduce((max, one) => Math.max(max, one), 0) + 1
+  const forgot = generations.reduce((min, one) => Math.min(min, one), generation) - 1
   const knew = ledger.flatMap(({ id, doneAt }) => (doneAt === undefined ? [] : id))
   // A server with a slow clock must not make a record that counts as the oldest, and is the first to be forgotten.
   const at = ledger.reduce((max, one) => (one.generation === generation ? Math.max(max, one.at + 1) : max), asked.at)
-  return { ...asked, parent: head?.id ?? null, knew, generation, at, agreed: [] }
+  return { ...asked, parent: head?.id ?? null, knew, forgot, generation, at, agreed: [] }
 }
