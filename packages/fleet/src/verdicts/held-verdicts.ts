@@ -1,5 +1,5 @@
 import { type CheckRule, type EndpointMemory, TargetState } from '@windrose/health'
-import type { IndexedEndpoint } from './endpoint-index.ts'
+import type { EndpointIndex, IndexedEndpoint } from './endpoint-index.ts'
 
 /** The endpoints whose checks a revision on trial has changed. They keep their verdicts, so a wrong check moves nobody. */
 export class HeldVerdicts {
@@ -12,15 +12,21 @@ export class HeldVerdicts {
 
   /** Call it for each new configuration. `former` has the earlier ids of renamed endpoints. */
   compare(
-    endpoints: readonly IndexedEndpoint[],
+    { endpoints, configuration }: Pick<EndpointIndex, 'endpoints' | 'configuration'>,
     before: readonly IndexedEndpoint[],
     former: ReadonlyMap<string, string>,
+    memoryOf: (id: string) => EndpointMemory,
   ): void {
     if (this.#ids === undefined) return
     const rules = new Map(before.map(({ id, rule }) => [id, rule]))
-    for (const { id, rule } of endpoints) {
-      const earlier = rules.get(former.get(id) ?? id)
-      if (earlier !== undefined && JSON.stringify(earlier) !== JSON.stringify(rule)) this.#ids.add(id)
+    const servicesOf = ({ index }: IndexedEndpoint): readonly number[] => configuration.endpoints[index]!.servedBy
+    const isUp = ({ id }: IndexedEndpoint): boolean => memoryOf(former.get(id) ?? id).verdict === TargetState.up
+    const served = new Set(endpoints.filter(isUp).flatMap(servicesOf))
+    for (const endpoint of endpoints) {
+      const earlier = rules.get(former.get(endpoint.id) ?? endpoint.id)
+      if (earlier === undefined || JSON.stringify(earlier) === JSON.stringify(endpoint.rule)) continue
+      // A service with nothing up must not wait for a repaired check.
+      if (servicesOf(endpoint).every((service) => served.has(service))) this.#ids.add(endpoint.id)
     }
   }
 

@@ -118,7 +118,7 @@ export class Verdicts {
     const { endpoints } = endpointIndex
     this.#before = undefined
     this.#stale.clear()
-    this.#followRenamed(endpoints, before.endpoints)
+    this.#followRenamed(endpointIndex, before.endpoints)
     this.#forgetGone(endpoints)
     this.#forgetUnlisted(endpointIndex, before, [...before.endpoints.keys()], [...endpoints.keys()])
   }
@@ -150,12 +150,12 @@ export class Verdicts {
     }
   }
 
-  #followRenamed(endpoints: readonly IndexedEndpoint[], before: readonly IndexedEndpoint[]): void {
+  #followRenamed(endpointIndex: EndpointIndex, before: readonly IndexedEndpoint[]): void {
     const former = findFormerIds(
-      endpoints.map(({ id }) => id),
+      endpointIndex.endpoints.map(({ id }) => id),
       before.map(({ id }) => id),
     )
-    this.#held.compare(endpoints, before, former)
+    this.#held.compare(endpointIndex, before, former, (id) => this.memoryOf(id))
     for (const memories of this.#memories.values()) {
       for (const [id, formerId] of former) {
         const memory = memories.get(formerId)

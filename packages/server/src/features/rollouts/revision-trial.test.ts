@@ -5,12 +5,13 @@ import { RevisionTrial } from './revision-trial.ts'
 const CHECK = { type: 'http', intervalMs: 5000, timeoutMs: 1000 }
 
 /** A fleet with one service, whose endpoints are given as `{ id: target }`, and results that the test sets. */
-function openWorld(endpoints, results, isWayBack = false) {
+function openWorld(endpoints, results, isRollback = false) {
   const world = {
     now: 0,
     results,
     isCut: false,
     serve: (next) => Object.assign(fleet, { endpointIndex: indexOf(next) }),
+    list: (next) => Object.assign(fleet, { endpointIndex: indexOf(next, fleet.endpointIndex.configuration.sites) }),
   }
   const resultAt = (position) => world.results[fleet.endpointIndex.list.ids[position]]
   const fleet = {
@@ -23,7 +24,7 @@ function openWorld(endpoints, results, isWayBack = false) {
     },
     details: () => resultAt,
   }
-  const trial = new RevisionTrial(fleet, () => [{ name: 'www.example.', service: 0 }], isWayBack)
+  const trial = new RevisionTrial(fleet, () => [{ name: 'www.example.', service: 0 }], isRollback)
   const pollAt = (now) => {
     world.now = now
     return trial.poll()
@@ -31,7 +32,7 @@ function openWorld(endpoints, results, isWayBack = false) {
   return Object.assign(world, { pollAt })
 }
 
-function indexOf(targets) {
+function indexOf(targets, sites = []) {
   const endpoints = Object.entries(targets).map(([id, target], index) => ({
     endpoint: { index, id, weight: 1 },
     servedBy: [0],
@@ -41,7 +42,7 @@ function indexOf(targets) {
     id,
     check: id === 'fast' ? { ...CHECK, fastIntervalMs: 1000 } : CHECK,
   }))
-  return indexEndpoints({ endpoints, probeTargets, sites: [], services: [{ index: 0, name: 'web' }] }, undefined)
+  return indexEndpoints({ endpoints, probeTargets, sites, services: [{ index: 0, name: 'web' }] }, undefined)
 }
 
 const UP = { state: TargetState.up, isUp: true }
@@ -76,6 +77,17 @@ test('a steered name must keep a healthy endpoint', () => {
   world.serve({ b: 'b1' })
   world.pollAt(0)
   expect(world.pollAt(6000)).toEqual({ fault: 'www.example. has no healthy endpoint left: status 404' })
+})
+
+test.each([
+  ['the revision', 'serve', { fault: 'www.example. has no healthy endpoint left' }],
+  ['a source', 'list', 'agrees'],
+])('if %s takes all endpoints away, the finding is as shown', (_, change, finding) => {
+  const world = openWorld({ a: 'a1' }, { a1: UP })
+  world.pollAt(0)
+  world[change]({})
+  world.pollAt(1000)
+  expect(world.pollAt(4000)).toEqual(finding)
 })
 
 test('a rollback goes on although an endpoint fails the earlier check', () => {

@@ -16,9 +16,8 @@ export class RevisionTrial {
   /** The steered names that had a healthy endpoint. */
   readonly #served = new Set<string>()
   readonly #names: SteeredNames
-  readonly #isWayBack: boolean
-  /** By service of a configuration: one of these names. */
-  #needed: { readonly of: unknown; readonly names: ReadonlyMap<number, string> } | undefined
+  readonly #isRollback: boolean
+  #needed: Needed | undefined
   /** Since when each present fault has been seen, in milliseconds of LivedClock. */
   #faultsSince: ReadonlyMap<string, number> = new Map()
 
@@ -27,11 +26,11 @@ export class RevisionTrial {
     return !isBlind(fleet) && !awaitsProbes(fleet)
   }
 
-  /** A rollback (`isWayBack`) may undo a check that is too lenient, so only a name without any healthy endpoint aborts it. */
-  constructor(fleet: Fleet, names: SteeredNames, isWayBack = false) {
+  /** A rollback may undo a check that is too lenient, so only a name without any healthy endpoint aborts it. */
+  constructor(fleet: Fleet, names: SteeredNames, isRollback = false) {
     this.#fleet = fleet
     this.#names = names
-    this.#isWayBack = isWayBack
+    this.#isRollback = isRollback
     const { endpoints } = fleet.endpointIndex
     const services = new Set<number>()
     const [states, details] = [statesOf(fleet), ownDetails(fleet)]
@@ -83,28 +82,40 @@ export class RevisionTrial {
         else if (state === TargetState.none) undecided.add(service)
         else failing.set(service, endpoint)
       }
-      if (isSound || ruleBefore === undefined || this.#isWayBack) continue
+      if (isSound || ruleBefore === undefined || this.#isRollback) continue
       if (state === TargetState.none) isWaiting = true
       else faults.push({ text: `${endpoint.id} was healthy, and fails its changed check`, endpoint })
     }
-    for (const [index, name] of this.#findNeeded()) {
-      if (sound.has(index)) continue
-      if (undecided.has(index)) isWaiting = true
-      else faults.push({ text: `${name} has no healthy endpoint left`, endpoint: failing.get(index) })
+    const { names, filled } = this.#findNeeded()
+    for (const [index, name] of names) {
+      if (sound.has(index)) filled.add(index)
+      else if (undecided.has(index)) isWaiting = true
+      // If its endpoints were there under the revision, their source has taken them away.
+      else if (failing.has(index) || !filled.has(index))
+        faults.push({ text: `${name} has no healthy endpoint left`, endpoint: failing.get(index) })
     }
     return { faults, isWaiting }
   }
 
   /** There may be a hundred thousand names, so they are read once for each configuration. */
-  #findNeeded(): ReadonlyMap<number, string> {
+  #findNeeded(): Needed {
     const { sites, services } = this.#fleet.endpointIndex.configuration
-    if (this.#needed?.of === sites && this.#needed !== undefined) return this.#needed.names
+    if (this.#needed?.of === sites && this.#needed !== undefined) return this.#needed
     const names = new Map<number, string>()
     for (const { name, service } of this.#names())
       if (service < services.length && !names.has(service) && this.#served.has(name)) names.set(service, name)
-    this.#needed = { of: sites, names }
-    return names
+    this.#needed = { of: sites, names, filled: new Set() }
+    return this.#needed
   }
+}
+
+/** The services of one configuration that must keep a healthy endpoint. */
+interface Needed {
+  readonly of: unknown
+  /** One steered name of each. */
+  readonly names: ReadonlyMap<number, string>
+  /** Those that have had one in this configuration. */
+  readonly filled: Set<number>
 }
 
 /** The names that are steered now. `service` is an index. */
