@@ -199,8 +199,12 @@ ${fleet.health(vantage)}
 
   test('a server that refuses a revision that is done has a problem, and the others keep it', async () => {
     sin.running.process.kill('SIGSTOP')
-    await endOf(ams, await apply(ams, 'five'))
-    sin.write('windrose.yaml', 'revisions: [')
+    // A revision may name a command only if the own file does.
+    const withCommand = (text) =>
+      text.replace('checks: { http:', 'checks: { run: { type: command, command: [/bin/true] }, http:')
+    for (const server of [ams, ord]) server.write('windrose.yaml', withCommand(server.read('windrose.yaml')))
+    const files = { 'windrose.yaml': withCommand(settings()), zone: zone('five') }
+    await endOf(ams, await post(ams, 'rollouts', { files, parent: (await list(ams)).head }))
     sin.running.process.kill('SIGCONT')
     await eventually(
       () => list(ams),
@@ -211,7 +215,7 @@ ${fleet.health(vantage)}
       ({ problems }) => problems.some(({ kind }) => kind === 'revision_not_served'),
     )
     expect(await markOf(ams)).toBe('five')
-    sin.write('windrose.yaml', ownFile('sin'))
+    sin.write('windrose.yaml', withCommand(ownFile('sin')))
     await sin.reload()
     await allServe('five')
   })

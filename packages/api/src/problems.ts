@@ -14,11 +14,12 @@ export const PROBLEMS = {
   clock_wrong: 'Fix NTP on that machine. Scheduled drains depend on its clock.',
   cut_off: "Check this server's network. The other servers decide until it is back.",
   stores_lost: 'DNS keeps answering. Restart Redis, or restore the network to it.',
-  fleet_not_heard: 'Let this server reach a store. Until then resolvers ask the other servers.',
+  fleet_not_heard:
+    'Let this server reach its stores, or repair what it names. Until then resolvers ask the other servers.',
   store_refuses: 'Check the memory, disk and ACL of Redis.',
   witness_lost: 'Restart it. If it was decommissioned, it leaves this list after a day.',
   name_in_use: 'Give each server its own health.name, then restart it.',
-  servers_differ: 'Load the same configuration on all servers: windrose reload',
+  servers_differ: 'Load the same configuration on all servers: windrose reload, or windrose apply.',
   revision_not_served: 'Repair what that server names and reload it, or apply another revision.',
   orphaned: 'Bring the name back, or set this again for the new name and remove the old override, list or token.',
   revision_lost:

@@ -98,9 +98,14 @@ export const ROLLOUT_ROUTES = {
         .max(64)
         .optional()
         .describe(
-          'the id of a rollout that was done, or "files" for the own files as they are now (default: what was before the running rollout, or else before the head)',
+          'the id of a rollout that was done, or "files" for the own files, which are read again if a revision is in force (default: what was before the running rollout, or else before the head)',
         ),
       parent: parent.optional().describe(PARENT),
+      running: parent
+        .optional()
+        .describe(
+          'the running rollout that the caller has seen, or null: no other apply is ended, and if it has ended by itself, the head stays',
+        ),
       reason,
       author,
     }),

@@ -159,6 +159,7 @@ test('rollback names what it returns to, and refuses what was never applied', as
   const client = useServer()
   expect(await rollback({ yes: true })).toBe(0)
   expect(client.send.mock.calls[0][1]).toMatchObject({ to: undefined, parent: 'r1' })
+  expect(client.send.mock.calls[0][1]).not.toHaveProperty('running')
   useServer()
   await expect(rollback({ to: 'r9' })).rejects.toThrow('no rollout "r9"')
   useServer({ head: null })
@@ -171,9 +172,10 @@ test.each([
 ])('rollback ends a running rollout, and reports servers that are %s', async (state, code, text) => {
   const aborted = { ...NEW, phase: 'aborted', aborted: { by: 'fra/ns1', why: 'ann has ended it' } }
   const after = { ...FLEET, servers: [{ server: 'fra/ns1', state }], rollouts: [aborted, OLD] }
-  const call = jest.fn().mockResolvedValueOnce({ ...FLEET, rollouts: [{ ...NEW, phase: 'rest' }, OLD] })
+  const call = jest.fn().mockResolvedValueOnce({ ...FLEET, lost: [], rollouts: [{ ...NEW, phase: 'rest' }, OLD] })
   jest.mocked(clientOf).mockReturnValue({ call: call.mockResolvedValueOnce(aborted).mockResolvedValue(after) })
   expect(await rollback({ yes: true })).toBe(code)
+  expect(call.mock.calls[1][1]).toMatchObject({ parent: 'r1', running: 'r2' })
   expect(output).toContain(text)
 })
 

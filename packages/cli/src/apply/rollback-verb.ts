@@ -9,7 +9,7 @@ import { checkFleet, confirm, isRunning, runRollout } from './run-rollout.ts'
 /** `windrose rollback`. Returns the exit code. */
 export async function rollback(input: InputOf<typeof ROLLBACK>): Promise<ExitCode> {
   const client = clientOf(input)
-  const { head, rollouts } = await checkFleet(client, { mayRun: true })
+  const { head, lost, rollouts } = await checkFleet(client, { mayRun: true })
   const running = rollouts.find(isRunning)
   const current = running ?? rollouts.find(({ id }) => id === head)
   if (current === undefined) throw new CommandFailure('nothing to roll back: no revision has been applied')
@@ -17,9 +17,15 @@ export async function rollback(input: InputOf<typeof ROLLBACK>): Promise<ExitCod
   const target = to ?? current.parent ?? 'files'
   const earlier = rollouts.find(({ id, phase }) => id === target && (phase === 'done' || phase === 'lost'))
   if (earlier === undefined && target !== 'files') {
-    throw new CommandFailure(`no rollout ${JSON.stringify(target)} was applied: "windrose history --since 7d" lists them`)
+    throw new CommandFailure(
+      `no rollout ${JSON.stringify(target)} was applied: "windrose history --since 7d" lists them`,
+    )
   }
-  const files = `each server's own files, as ${to === 'files' ? 'they are now' : 'it last served them'}`
+  // An earlier release cannot end a rollout, and always reads the files again.
+  const isEarlierRelease = lost === undefined
+  const rereads =
+    isEarlierRelease || (to === 'files' && rollouts.some((one) => one.id === head && one.content !== null))
+  const files = `each server's own files, as ${rereads ? 'they are now' : 'it last served them'}`
   const back = earlier === undefined ? files : rolloutTitle(earlier)
   const isJoined = running?.kind === 'rollback' && to === undefined
   const lines = [
@@ -30,5 +36,6 @@ export async function rollback(input: InputOf<typeof ROLLBACK>): Promise<ExitCod
   ;(input.json ? printNote : print)(lines.join('\n'))
   await confirm('Roll back all servers?', input)
   const isEnded = running !== undefined && !isJoined
-  return runRollout(client, 'POST /api/v1/rollbacks', { to, parent: head }, { ...input, ends: isEnded ? running.id : undefined })
+  const request = { to, parent: head, ...(!isEarlierRelease && { running: running?.id ?? null }) }
+  return runRollout(client, 'POST /api/v1/rollbacks', request, { ...input, ends: isEnded ? running.id : undefined })
 }

@@ -113,7 +113,8 @@ function isTakenBack({ phase }: RolloutBody, { servers }: RolloutsBody): boolean
 
 /** "Rolled back" promises the earlier answers, on every server. */
 function printOutcome(rollout: RolloutBody, fleet: RolloutsBody): string {
-  if (rollout.aborted === undefined || rollout.phase !== 'aborted' || isTakenBack(rollout, fleet)) return rolloutOutcome(rollout)
+  if (rollout.aborted === undefined || rollout.phase !== 'aborted' || isTakenBack(rollout, fleet))
+    return rolloutOutcome(rollout)
   return `aborted, and not all servers are back yet; ${rollout.aborted.by} reports: ${rollout.aborted.why}`
 }
 

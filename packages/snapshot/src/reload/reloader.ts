@@ -1,3 +1,4 @@
+import { dirname } from 'node:path'
 import {
   editHashOf,
   type FileContents,
@@ -34,7 +35,7 @@ export class Reloader {
   readonly #pendingZones: PendingZoneCompiler
   readonly #followers: ((reload: FinishedReload) => void)[] = []
   /** The `editHashOf` the server's own file when it last read it. */
-  #ownRevision: string | undefined
+  #editHash: string | undefined
   /** The contents that were served before the last revision. */
   #earlier: FileContents | undefined
 
@@ -44,7 +45,7 @@ export class Reloader {
     this.#file = file
     this.#pendingZones = pendingZones
     const { start, configuration } = context.files.current
-    this.#ownRevision = start?.ownRevision ?? editHashOf(configuration)
+    this.#editHash = start?.ownRevision ?? editHashOf(configuration)
   }
 
   /** Calls `onReload` once for each call of `reload` or `apply`, also if it was refused or merged with another one. */
@@ -91,7 +92,7 @@ export class Reloader {
       this.#earlier = before.contents
       // People name a new key in the own file, and apply a revision that uses it.
       if (revision !== undefined && hasChanged(before.contents, files.current.contents))
-        this.#ownRevision = await this.#hashOwnFile()
+        this.#editHash = await this.#hashOwnFile()
       return outcome
     })
   }
@@ -157,13 +158,13 @@ export class Reloader {
     const own = await this.#prepareOwnFile()
     if ('refusal' in own) return { ...own, refusal: `the server cannot start again with its own file: ${own.refusal}` }
     const { configuration } = own.compiled
-    if (editHashOf(configuration) === this.#ownRevision || hasSameSettings(configuration, served)) {
-      this.#ownRevision = editHashOf(configuration)
+    if (editHashOf(configuration) === this.#editHash || hasSameSettings(configuration, served)) {
+      this.#editHash = editHashOf(configuration)
       return prepared
     }
     const refusal = 'fleet settings of the own file were edited, and the applied revision hides them'
-    const hint =
-      'undo the edit here; then run "windrose config pull DIR", make it there, and run "windrose apply DIR/gslb.yaml"'
+    const undo = `"windrose config pull ${dirname(this.#file)}" restores an included copy`
+    const hint = `run "windrose apply ${this.#file}", which says whether to pull first; or undo the edit: ${undo}`
     const position = { file: this.#file, line: 1, column: 1 }
     return { refusal, problems: [{ severity: 'error', position, message: refusal, hint }] }
   }
@@ -175,7 +176,7 @@ export class Reloader {
     const { revision } = configuration
     status.noteReload()
     files.serve(prepared)
-    if (this.applied === undefined) this.#ownRevision = editHashOf(configuration)
+    if (this.applied === undefined) this.#editHash = editHashOf(configuration)
     log.info(
       { component: 'config', event: 'reloaded', trigger, revision, before },
       `reloaded: revision ${revision} is served`,

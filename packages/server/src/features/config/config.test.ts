@@ -47,6 +47,17 @@ test('the own files are handed out as they are served, without machine settings,
   expect((await get({ ...AUTHORIZED, authorization: 'Bearer token-of-a-reader' })).statusCode).toBe(403)
 })
 
+test('after a rollback, the own files are handed out as they were kept', async () => {
+  await open()
+  server.lifecycle.run()
+  const before = (await get()).json().files
+  server.writeConfig(OWN.replace('port: 80', 'port: 81'))
+  await begin(81, null)
+  await api.post('/api/v1/rollbacks', {})
+  await until(() => server.reloader.applied?.isOwn)
+  expect((await get()).json()).toMatchObject({ content: null, files: before })
+})
+
 test('own files with a secret in a check are not handed out', async () => {
   await open(CONFIG.replace('checks:\n', 'checks:\n  h: { type: http, headers: { Authorization: Bearer hush } }\n'))
   const { statusCode, body } = await get()

@@ -29,8 +29,7 @@ export function startConfig(server: Server, rollouts: RolloutDriver): void {
       throw new ApiError(503, `this server does not have the revision of rollout ${rollout.id} yet: ask another server`)
     }
     const { applied } = loader.reloader
-    if (applied === undefined || applied.isOwn)
-      return { ...about, content: null, ...(await packOwn(server, call)) }
+    if (applied === undefined || applied.isOwn) return { ...about, content: null, ...(await packOwn(server, call)) }
     const content = hashOf(applied)
     const tried = all.find((one) => one.content === content)
     // After the loss of the ledger, the saved revision stays in force.

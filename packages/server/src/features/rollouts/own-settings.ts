@@ -3,6 +3,15 @@ import { ownRevisionOf, type RevisionFiles } from '@windrose/config'
 import { type Disk, type SavedContent, StateFile } from '@windrose/system'
 import * as z from 'zod'
 import type { Server } from '../../core/server.ts'
+import type { Rollout } from './ledger.ts'
+
+interface Kept {
+  readonly revision: RevisionFiles
+  /** Of the head when the files were last served. */
+  readonly generation: number
+  /** The hash of what was on the disk in their place; undefined if that had errors. */
+  readonly hides: string | undefined
+}
 
 /**
  * The way back to a server's own files. The files cannot be that: most people make their first revision by editing them. So the
@@ -11,7 +20,7 @@ import type { Server } from '../../core/server.ts'
 export class OwnSettings {
   readonly #server: Server
   readonly #file: StateFile
-  #revision: RevisionFiles | undefined
+  #kept: Kept | undefined
   #mayBeSaved = true
 
   constructor(server: Server) {
@@ -19,31 +28,33 @@ export class OwnSettings {
     this.#file = server.stateFile(FILE, FORMAT)
   }
 
-  /** Undefined if none were kept: then the files are read again. */
-  get revision(): RevisionFiles | undefined {
-    this.#revision ??= readKept(this.#file.load(this.#server.log))?.revision
-    return this.#revision
+  /** What a rollout without a content stands for. Undefined: the files are read again. */
+  revisionFor(rollout?: Pick<Rollout, 'rereads' | 'generation'>): RevisionFiles | undefined {
+    this.#kept ??= readKept(this.#file.load(this.#server.log))
+    // A rollout has the files read once. A later way back to it is a value like any other.
+    const isOutdated = rollout?.rereads === true && rollout.generation > (this.#kept?.generation ?? 0)
+    return isOutdated ? undefined : this.#kept?.revision
   }
 
-  /** If the own files are served, keeps them, with the hash of what is on the disk in their place. */
-  async keep(): Promise<void> {
+  /** If the own files are served, keeps them. `generation` is that of the head. */
+  async keep(generation: number): Promise<void> {
     const { loader, served, lifecycle } = this.#server
     const { applied } = loader.reloader
     if (applied !== undefined && !applied.isOwn) return
     const revision = applied ?? ownRevisionOf(served.configured)
-    this.#revision = revision
-    this.#mayBeSaved = true
     const hides = await loader.reloader.hashOwnFile()
+    this.#kept = revision && { revision, generation, hides }
+    this.#mayBeSaved = true
     // With a full disk the way back lasts as long as this process. The driver reports that disk.
     if (lifecycle.ownsState.current)
-      await this.#file.save(() => revision && { files: revision.files, hides }).catch(() => undefined)
+      await this.#file.save(() => revision && { files: revision.files, generation, hides }).catch(() => undefined)
   }
 
   /** Forgets the copy if the files themselves are served. */
   async tidy(): Promise<void> {
     const { loader, lifecycle } = this.#server
     if (!this.#mayBeSaved || loader.reloader.applied !== undefined || !lifecycle.ownsState.current) return
-    this.#revision = undefined
+    this.#kept = undefined
     this.#mayBeSaved = false
     await this.#file.save(() => undefined).catch(() => undefined)
   }
@@ -56,11 +67,11 @@ export function readOwnSettings(disk: Disk, stateDir: string, hash: string): Rev
   return kept?.hides === hash ? kept.revision : undefined
 }
 
-function readKept(content: SavedContent | undefined): { revision: RevisionFiles; hides: unknown } | undefined {
-  const files = FILES.safeParse(content?.['files']).data
-  return files && { revision: { files, isOwn: true }, hides: content!['hides'] }
+function readKept(content: SavedContent | undefined): Kept | undefined {
+  const saved = SAVED.safeParse(content).data
+  return saved && { revision: { files: saved.files, isOwn: true }, generation: saved.generation, hides: saved.hides }
 }
 
-const FILES = z.record(z.string(), z.string())
+const SAVED = z.object({ files: z.record(z.string(), z.string()), generation: z.int(), hides: z.string().optional() })
 const FILE = 'own-settings.json'
 const FORMAT = 1

@@ -21,6 +21,8 @@ export class RevisionFollower {
   /** By the id of a rollout; the own files before the first one have an empty id. */
   readonly #refusals = new Map<string, { readonly why: string; readonly at: number }>()
   #problem: string | undefined
+  /** The rollout for which the files that are served were read again. */
+  #rereadFor: string | undefined
 
   constructor(server: Server, obtain: Obtain) {
     this.#server = server
@@ -48,11 +50,17 @@ export class RevisionFollower {
     return headOf(ledger)?.content ?? null
   }
 
+  /** Keeps the own files as the way back, if they are served and not on trial. */
+  async keepOwn(ledger: RolloutLedger): Promise<void> {
+    if (ledger.some(({ id, doneAt }) => id === this.#rereadFor && doneAt === undefined)) return
+    await this.own.keep(headOf(ledger)?.generation ?? 0)
+  }
+
   /** Ends any trial, and serves the last good revision. */
   async serveGood(ledger: RolloutLedger): Promise<void> {
     const { fleet } = this.#server
     this.#trial = undefined
-    this.#problem = await this.#serve(headOf(ledger), this.goodIn(ledger), true)
+    this.#problem = await this.#serve(ledger, headOf(ledger), this.goodIn(ledger))
     fleet.verdicts.release(fleet.endpointIndex)
     if (runningOf(ledger) === undefined) await this.own.tidy()
   }
@@ -73,15 +81,15 @@ export class RevisionFollower {
       this.#problem = printLack(running)
       return
     }
-    const isWayBack = running.kind === 'rollback'
+    const isRollback = running.kind === 'rollback'
     if (this.#trial === undefined) {
       const names = (): ReturnType<typeof steeredNames> => steeredNames(served.current.compiled.zones)
-      this.#trial = { id: running.id, trial: new RevisionTrial(fleet, names, isWayBack) }
+      this.#trial = { id: running.id, trial: new RevisionTrial(fleet, names, isRollback) }
       fleet.verdicts.holdChanged()
     }
     // No failure of an endpoint aborts a rollback, so its checks must count while it waits for other servers.
-    if (isWayBack && running.agreed.includes(id)) fleet.verdicts.release(fleet.endpointIndex)
-    this.#problem = await this.#serve(running, running.content, isWayBack)
+    if (isRollback && running.agreed.includes(id)) fleet.verdicts.release(fleet.endpointIndex)
+    this.#problem = await this.#serve(ledger, running, running.content)
   }
 
   /** The result of this server's trial of the running rollout. A fault aborts the rollout. */
@@ -96,7 +104,11 @@ export class RevisionFollower {
   }
 
   /** Returns the problem, if there is one. */
-  async #serve(rollout: Rollout | undefined, content: string | null, isWayBack: boolean): Promise<string | undefined> {
+  async #serve(
+    ledger: RolloutLedger,
+    rollout: Rollout | undefined,
+    content: string | null,
+  ): Promise<string | undefined> {
     const { fleet, loader } = this.#server
     if (this.serving === content) return undefined
     const packed = content === null ? undefined : await this.#obtain(content)
@@ -104,11 +116,15 @@ export class RevisionFollower {
     const id = rollout?.id ?? ''
     for (const [key, { at }] of this.#refusals) if (fleet.clock.now() - at >= RETRY_MS) this.#refusals.delete(key)
     if (!this.#refusals.has(id)) {
-      await this.own.keep()
-      const revision = packed?.revision ?? (rollout?.rereads ? undefined : this.own.revision)
+      await this.keepOwn(ledger)
+      const revision = packed?.revision ?? this.own.revisionFor(rollout)
+      const isWayBack = rollout?.kind !== 'apply' || rollout.doneAt !== undefined
       const outcome = await loader.reloader.apply(revision, rollout?.author ?? 'rollout', { isWayBack })
-      if (revision?.isOwn) await this.own.keep()
-      if (outcome.reloaded) return undefined
+      if (outcome.reloaded) {
+        this.#rereadFor = revision === undefined ? id : undefined
+        if (revision?.isOwn) await this.keepOwn(ledger)
+        return undefined
+      }
       this.#refusals.set(id, { why: printRefusal(outcome), at: fleet.clock.now() })
     }
     return `refuses ${content === null ? 'its own files' : `the revision of rollout ${id}`}: ${this.#refusals.get(id)!.why}`

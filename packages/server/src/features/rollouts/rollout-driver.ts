@@ -83,18 +83,23 @@ export class RolloutDriver {
   /** Why a server that has never heard its fleet cannot tell yet which names there are. */
   get lack(): string | undefined {
     if (this.unavailable !== undefined) return undefined
-    if (this.#peers.all.length === 0 && !this.#server.fleet.replicator.hasReadAllStores)
+    const peers = this.#peers.all
+    if (peers.length === 0 && !this.#server.fleet.replicator.hasReadAllStores)
       return 'has found no other server, and has not read all stores yet'
+    const unread = peers.find(
+      ({ takesPart, isLost, reported }) => takesPart && (reported ? !this.#merged.has(reported) : !isLost),
+    )
+    if (unread !== undefined) return `has not read the rollouts of ${unread.server} yet`
     const { serving, problem } = this.#follower
     const good = this.#follower.goodIn(this.#ledger)
-    if (good === null) return undefined
+    if (good === null || this.#ledger.length === 0) return undefined
     if (serving === null) return problem ?? 'does not serve the revision in force yet'
     return this.#saved?.good != null || this.#saveAgainAt > 0 ? undefined : 'has not saved the revision in force yet'
   }
 
   /** The own files as this server last served them, if it has kept them. */
   get ownSettings(): RevisionFiles | undefined {
-    return this.#follower.own.revision
+    return this.#follower.own.revisionFor()
   }
 
   /** Resolves when nothing is being written. */
@@ -156,7 +161,7 @@ export class RolloutDriver {
     if (packed !== undefined) this.#cache.add(packed)
     this.#merge([nextRollout(this.#ledger, { ...asked, id, first, at: host.clock.wallMs() })])
     // The own file may be the one that is applied, and a restart would read it.
-    await this.#follower.own.keep()
+    await this.#follower.keepOwn(this.#ledger)
     await this.flush()
     return id
   }

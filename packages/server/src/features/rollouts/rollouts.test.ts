@@ -13,6 +13,7 @@ import { CONFIG, openFixture, ZONE } from '../../testing/server.ts'
 import { compressRevision, unpackRevision } from './revision-cache.ts'
 import { RolloutPeers } from './rollout-peers.ts'
 import { readSavedRevision } from './saved-revision.ts'
+import { nextRollout } from './step-rollouts.ts'
 
 const FLEET = CONFIG.replace(/^(listen|state_dir|geo):.*\n/gm, '')
 const filesOf = (ttl) => ({ 'windrose.yaml': FLEET.replace('ttl: 60s', `ttl: ${ttl}s`), 'gslb.zone': ZONE })
@@ -27,6 +28,7 @@ async function open(config = `${CONFIG}revisions: on\n`, isStarted = true) {
 }
 
 afterEach(async () => {
+  jest.restoreAllMocks()
   await api?.close()
   await server?.close()
   ;[server, api] = []
@@ -47,6 +49,9 @@ const apply = (files, parent = null, more = {}) => api.post('/api/v1/rollouts', 
 const rollBack = (body = {}) => api.post('/api/v1/rollbacks', body)
 const refusal = (reply) => `${reply.statusCode} ${reply.json().detail}`
 const saved = () => readSavedRevision(server.host.disk, server.stateDir)
+const servedHash = () => server.served.current.compiled.configuration.revision
+/** Its new endpoint never gets a result, so its rollout goes on. */
+const WAITING = { ...filesOf(61), 'windrose.yaml': FLEET.replace('192.0.2.2', '192.0.2.9') }
 
 test('a server without stores applies, saves and rolls back, also to its own files', async () => {
   await open()
@@ -74,9 +79,7 @@ test('calls are refused that are invalid, too large, stale, or come while a roll
   for (const path of ['rollouts', 'rollbacks']) {
     expect((await api.call('POST', `/api/v1/${path}`, operator)).statusCode).toBe(403)
   }
-  // Its new endpoint never gets a result.
-  const waiting = { ...filesOf(61), 'windrose.yaml': FLEET.replace('192.0.2.2', '192.0.2.9') }
-  const replies = await Promise.all([apply(waiting), apply(waiting)])
+  const replies = await Promise.all([apply(WAITING), apply(WAITING)])
   expect(replies.map(({ statusCode }) => statusCode).sort()).toEqual([201, 409])
   expect(saved()).toBeUndefined()
   const reply = await rollBack({ author: 'ann' })
@@ -86,17 +89,66 @@ test('calls are refused that are invalid, too large, stale, or come while a roll
 
 test('the way back leads to the own files as they were served, and --to files to what they are now', async () => {
   await open()
-  const hash = () => server.served.current.compiled.configuration.revision
-  const before = hash()
+  const before = servedHash()
   server.writeConfig(`${CONFIG.replace('ttl: 60s', 'ttl: 61s')}revisions: on\n`)
   await ended(await apply(filesOf(61)))
   server.writeConfig('revisions: [')
   expect(await ended(await rollBack())).toMatchObject({ phase: 'done', content: null })
-  expect(hash()).toBe(before)
+  expect(servedHash()).toBe(before)
   server.writeConfig(`${CONFIG.replace('ttl: 60s', 'ttl: 62s')}revisions: on\n`)
   await ended(await rollBack())
   await ended(await rollBack({ to: 'files' }))
-  expect([server.reloader.applied, hash() === before]).toEqual([undefined, false])
+  expect([server.reloader.applied, servedHash() === before]).toEqual([undefined, false])
+})
+
+test('--to files reads the files once: an edit that is rolled back later does not stay', async () => {
+  await open()
+  await ended(await apply(filesOf(61)))
+  const { id } = await ended(await rollBack({ to: 'files' }))
+  const before = servedHash()
+  server.writeConfig(`${CONFIG.replace('192.0.2.2', '192.0.2.9')}revisions: on\n`)
+  await apply(WAITING, id)
+  await until(() => servedHash() !== before)
+  await rollBack()
+  await until(() => server.rollouts.list().settled)
+  expect(servedHash()).toBe(before)
+  expect(refusal(await rollBack({ to: 'files' }))).toMatch(/^409 .*"windrose reload" reads them again/)
+})
+
+test('own files that were on trial and did not pass are not the way back', async () => {
+  await open()
+  const before = servedHash()
+  await ended(await apply(filesOf(61)))
+  server.writeConfig(`${CONFIG.replace('192.0.2.2', '192.0.2.9')}revisions: on\n`)
+  const head = (await api.get('/api/v1/rollouts')).json().head
+  await rollBack({ to: 'files' })
+  await until(() => server.reloader.applied === undefined)
+  expect((await rollBack({ to: head })).json().phase).toBe('aborted')
+  await until(() => server.rollouts.list().settled)
+  await ended(await rollBack())
+  expect(servedHash()).toBe(before)
+})
+
+test('a rollback ends only the rollout that its caller has seen', async () => {
+  await open()
+  const head = await ended(await apply(filesOf(62)))
+  const { id } = (await apply(WAITING, head.id)).json()
+  expect(refusal(await rollBack({ running: null }))).toMatch(/^409 rollout \w+ of .* is running/)
+  // The second caller comes when the rollout has ended.
+  for (const author of ['ann', 'bob']) {
+    const reply = await rollBack({ running: id, author })
+    expect([reply.statusCode, reply.json().aborted.why]).toEqual([200, 'ann has ended it'])
+  }
+  expect(refusal(await rollBack({ running: 'other' }))).toMatch(/^404 no rollout "other"/)
+  expect(server.rollouts.ledger).toHaveLength(2)
+})
+
+test('--to ends a running rollout, and begins the rollback', async () => {
+  await open()
+  const first = await ended(await apply(filesOf(61)))
+  await apply(WAITING, (await ended(await apply(filesOf(62), first.id))).id)
+  expect(await ended(await rollBack({ to: first.id }))).toMatchObject({ phase: 'done', content: first.content })
+  expect(server.rollouts.list().rollouts.map(({ phase }) => phase)).toEqual(['done', 'aborted', 'done', 'done'])
 })
 
 test('a caller that leaves while its revision is compiled begins no rollout', async () => {
@@ -117,8 +169,31 @@ test('a caller that leaves while its revision is compiled begins no rollout', as
   // The compiler of the fixture ignores the signal, so the request reaches its last check.
   await until(() => begin.mock.calls.length > 0 || throwIfAborted.mock.results.some(({ type }) => type === 'throw'))
   expect(compile.mock.calls.map(([, signal]) => signal.aborted)).toEqual([true])
-  jest.restoreAllMocks()
   expect(server.rollouts.ledger).toEqual([])
+})
+
+test('a new server has heard its fleet when it has read the others, and serves and has saved their revision', async () => {
+  await open(undefined, false)
+  const { rollouts, fleet } = server
+  const packed = await compressRevision(realCompression, { files: filesOf(61) })
+  const asked = { id: 'x', kind: 'apply', content: packed.hash, author: '', reason: '', plan: '', first: 'a/b', at: 0 }
+  const reported = { ledger: [{ ...nextRollout([], asked), doneAt: 1 }], serving: packed.hash }
+  const peer = { server: 'a/b', takesPart: true, isLost: false }
+  const peers = jest.spyOn(RolloutPeers.prototype, 'all', 'get').mockReturnValue([])
+  jest.spyOn(fleet.replicator, 'hasReadAllStores', 'get').mockReturnValue(false)
+  expect(rollouts.lack).toMatch('has not read all stores')
+  for (const one of [peer, { ...peer, reported }]) {
+    peers.mockReturnValue([one])
+    expect(rollouts.lack).toMatch('has not read the rollouts of a/b')
+  }
+  await rollouts.catchUp()
+  expect(rollouts.lack).toMatch('lacks the revision of rollout x')
+  jest.spyOn(RolloutPeers.prototype, 'fetch').mockResolvedValue(packed)
+  await rollouts.obtain(packed.hash)
+  await server.reloader.apply(packed.revision, 'test')
+  expect(rollouts.lack).toMatch('has not saved')
+  await rollouts.catchUp()
+  expect(rollouts.lack).toBeUndefined()
 })
 
 test('a server that another process replaces takes no revision', async () => {

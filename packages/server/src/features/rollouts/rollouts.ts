@@ -52,29 +52,34 @@ export function startRollouts(server: Server): RolloutDriver {
     },
   )
 
-  routes.add('POST /api/v1/rollbacks', async ({ to, parent: named, reason, author }, { caller, signal, reply }) => {
-    const parent = named === undefined ? (headOf(rollouts.ledger)?.id ?? null) : named
-    refuseIfChanged(rollouts, parent)
+  routes.add('POST /api/v1/rollbacks', async ({ to, reason, author, ...seen }, { caller, signal, reply }) => {
     const { ledger } = rollouts
     const [running, head] = [runningOf(ledger), headOf(ledger)]
+    const { parent = head?.id ?? null, running: meant = running?.id ?? null } = seen
+    refuseIfChanged(rollouts, parent)
+    if (running?.kind === 'apply' && running.id !== meant) refuseUnlessFree(rollouts, parent)
+    // The rollout that the caller means may have ended by itself. Then the head must stay.
+    const ending = running ?? ledger.find(({ id }) => id === meant)
+    if (meant !== null && ending === undefined) throw new ApiError(404, `no rollout ${JSON.stringify(meant)} is known`)
     const about = { author: authorOf(caller, author), reason }
-    const earlier = to === undefined && running !== undefined ? head : findEarlier(ledger, to)
+    const earlier = to === undefined && ending !== undefined ? head : findEarlier(ledger, to)
     const content = earlier?.content ?? null
     const what = content === null ? "each server's own files" : `the revision of rollout ${earlier!.id}`
     const isInForce = content === (head?.content ?? null)
-    if (running !== undefined && isInForce) {
+    if (ending !== undefined && isInForce) {
       // Two people who roll back at once want the same.
-      if (running.kind === 'apply' || to !== undefined) await rollouts.abort(running, about)
-      return bodyOf(rollouts, running.id)
+      if (ending === running && (ending.kind === 'apply' || to !== undefined)) await rollouts.abort(ending, about)
+      return bodyOf(rollouts, ending.id)
     }
     if (isInForce && lostRollouts(ledger).length === 0) {
-      throw new ApiError(409, `nothing to roll back: the fleet is at ${what}`)
+      const remedy = content === null ? '; "windrose reload" reads them again' : ''
+      throw new ApiError(409, `nothing to roll back: the fleet is at ${what}${remedy}`)
     }
     const packed = content === null ? undefined : await rollouts.obtain(content)
     if (content !== null && packed === undefined) {
       throw new ApiError(404, `this server does not have ${what}: ask another server, or apply its files again`)
     }
-    const rereads = to === 'files'
+    const rereads = to === 'files' && !isInForce
     const revision = packed?.revision ?? (rereads ? undefined : rollouts.ownSettings)
     orRefuse(await reloader.tryRevision(revision, { isWayBack: true, signal }))
     signal.throwIfAborted()

@@ -9,6 +9,7 @@ import { startFeatures } from '../../features.ts'
 import { compileFirst, withSavedState } from '../../first-load.ts'
 import { openApi } from '../../testing/control-api.ts'
 import { CONFIG, openFixture, type ServerFixture, ZONE } from '../../testing/server.ts'
+import { OwnSettings } from './own-settings.ts'
 import { REVISION_FILE, readSavedRevision } from './saved-revision.ts'
 
 const OWN = `${CONFIG}revisions: on\n`
@@ -85,6 +86,15 @@ test('a server starts with its saved revision, and zone export prints it', async
   expect(text).toContain('applied.gslb.example.com')
   await saveRevision(undefined)
   expect(isApplied(await start())).toBe(false)
+})
+
+test('a start serves the kept own files in place of an edit that was rolled back, but not of a later one', async () => {
+  const edit = (host) => server.writeConfig(OWN.replace('192.0.2.3', `192.0.2.${host}`))
+  edit(33)
+  await new OwnSettings(server).keep(0)
+  expect(isApplied(await start())).toBe(false)
+  edit('33, 192.0.2.34')
+  expect(isApplied(await start())).toBe(true)
 })
 
 test.each([

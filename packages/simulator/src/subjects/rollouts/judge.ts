@@ -187,7 +187,10 @@ export class RolloutJudge {
         continue
       const problems = (await read(world, server, 'GET /api/v1/status'))!.body.problems
       if (listed === undefined || listed.phase === 'done' || !problems.some(({ message }) => message.includes(id!)))
-        return world.breach('R3', `${reason} was applied, is not in force, and the status of ${server.name} does not name it`)
+        return world.breach(
+          'R3',
+          `${reason} was applied, is not in force, and the status of ${server.name} does not name it`,
+        )
       const isTip = listed.phase === 'lost' && !fleet.rollouts.some((one) => one.parent === id)
       const winner = fleet.rollouts.find((one) => one.id === fleet.head)
       if (isTip && agreed.length > (ledger.hearers.get(winner?.id ?? '') ?? agreed.length))

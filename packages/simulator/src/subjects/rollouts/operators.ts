@@ -108,7 +108,8 @@ export class Operators {
       before,
     }
     this.attempts.push(attempt)
-    const body = { ...request.body, parent: before.head, reason: attempt.reason }
+    const seen = edition === undefined && { running: before.rollouts.find(isRunning)?.id ?? null }
+    const body = { ...request.body, ...seen, parent: before.head, reason: attempt.reason }
     const response = await call<RolloutBody>(world, server, { ...request, body })
     if (response === undefined) return
     attempt.response = response
