@@ -5,17 +5,19 @@ import { readFileSync } from 'node:fs'
 import { bundleProgram } from './bundle-program.mjs'
 import { ROOT } from './run.mjs'
 
-/** @type {readonly { fault: string, file: string, right: string, wrong: string }[]} */
+/** @type {readonly { fault: string, subject?: string, file: string, right: string, wrong: string }[]} */
 const FAULTS = JSON.parse(readFileSync(`${ROOT}packages/simulator/planted-faults.json`, 'utf8'))
 
 /**
- * Prints the first broken promise for each fault. `args` go to each search.
+ * Prints the first broken promise for each fault. `args` go to each search, and their `--subjects` chooses the faults.
  * @param {readonly string[]} args
- * @returns {Promise<number>} The number of faults that were not found.
+ * @returns {Promise<boolean>} Whether at least nine in ten were found.
  */
 export async function searchPlanted(args) {
+  const subject = args.includes('--subjects') ? args[args.indexOf('--subjects') + 1] : undefined
+  const faults = FAULTS.filter((one) => one.subject === subject)
   let missed = 0
-  for (const { fault, file, right, wrong } of FAULTS) {
+  for (const { fault, file, right, wrong } of faults) {
     const contents = readFileSync(ROOT + file, 'utf8').replace(right, () => wrong)
     const program = await bundleProgram('packages/simulator', 'src/main.ts', { path: ROOT + file, contents })
     const startedAt = performance.now()
@@ -26,6 +28,6 @@ export async function searchPlanted(args) {
     if (!isFound) missed++
     console.log(`${isFound ? 'found' : 'MISSED'} after ${seconds} s: ${fault}\n  ${stdout.split('\n')[0]}`)
   }
-  console.log(`${FAULTS.length - missed} of ${FAULTS.length} planted faults were found`)
-  return missed
+  console.log(`${faults.length - missed} of ${faults.length} planted faults were found`)
+  return faults.length > 0 && missed <= faults.length / 10
 }

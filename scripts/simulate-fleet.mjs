@@ -7,6 +7,6 @@ if (args.length === process.argv.length - 2) await import('./setup.mjs')
 const { bundleProgram } = await import('./bundle-program.mjs')
 if (args.includes('--planted')) {
   const { searchPlanted } = await import('./plant-faults.mjs')
-  process.exit((await searchPlanted(args.filter((arg) => arg !== '--planted'))) > 1 ? 1 : 0)
+  process.exit((await searchPlanted(args.filter((arg) => arg !== '--planted'))) ? 0 : 1)
 }
 run(process.execPath, [await bundleProgram('packages/simulator', 'src/main.ts'), ...args])

@@ -19,7 +19,7 @@ Plays the history of one seed, or searches the seeds from there on. Exits with 1
   --keep-going       do not stop at a failure; print one line for each, without shrinking it
   --no-shrink        stop at the first failure, and print one line
   --steps 1,4,7      play only these steps of the seed
-  --planted          instead, plant ten faults one at a time, and search for each for two minutes
+  --planted          instead, plant faults one at a time, and search for each for two minutes; rollouts have their own
   --traffic          instead, measure what a server of a large fleet reads from a store
   --trace            print what the callers send and what the servers log`
 
