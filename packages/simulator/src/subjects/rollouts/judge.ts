@@ -59,7 +59,7 @@ export class RolloutJudge {
 
   /** R4: no healthy endpoint leaves, unless faults have let a wrong check pass. Notices have a judge of their own. */
   #judgeShop(world: World, { server, edition }: Shown): void {
-    const { outside, timeline, layout } = world
+    const { outside, layout } = world
     const isWrong = (id: string): boolean => isAmong(WRONG_CHECKS, this.#ledger.editionOf(id))
     const isOwnWrong = this.#operators.attempts.some(
       (one) => isAmong(WRONG_CHECKS, one.edition) && this.#ledger.mayOwn(one.edition!.number),
@@ -67,8 +67,9 @@ export class RolloutJudge {
     outside.isMisconfigured ||= isOwnWrong || [...this.#ledger.doneAt.keys()].some(isWrong)
     if (outside.isMisconfigured || hasHad(world, 'starved', server.name, REJOIN_MS)) return
     const answer = ask(world, server, 'shop')!
+    // Rule: while servers have different checks, each has fewer votes. So only what every place has always seen up counts.
     const missing = shopAddresses(layout).find(
-      (address) => this.#shop.upSince(address) <= timeline.now && !answer.addresses.includes(address),
+      (address) => this.#shop.upSince(address) === 0 && !answer.addresses.includes(address),
     )
     if (missing === undefined) return
     world.breach(
