@@ -62,6 +62,15 @@ test('a changed check is awaited, and its failure counts after one more probe', 
   expect(world.pollAt(21_000)).toBe('agrees')
 })
 
+test('a changed check must pass here too, whatever the first server sees', () => {
+  const world = openWorld({ a: 'a1' }, { a1: UP, a2: { state: TargetState.up } })
+  world.serve({ a: 'a2' })
+  expect(world.pollAt(0)).toBe('pending')
+  world.results.a2 = { ...NEVER_UP, state: TargetState.up }
+  world.pollAt(1000)
+  expect(world.pollAt(7000)).toEqual({ fault: 'a was healthy, and fails its changed check: status 404' })
+})
+
 test('a check with a fast interval is evaluated before its third probe', () => {
   const world = openWorld({ a: 'a1' }, { a1: UP, fast: NEVER_UP })
   world.serve({ a: 'fast' })

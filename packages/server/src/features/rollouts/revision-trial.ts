@@ -13,6 +13,8 @@ export class RevisionTrial {
   readonly #fleet: Fleet
   /** The rules of the endpoints that were healthy, by id. */
   readonly #healthy = new Map<string, string>()
+  /** Those of them that this server had seen up itself. */
+  readonly #seenHere = new Set<string>()
   /** The steered names that had a healthy endpoint. */
   readonly #served = new Set<string>()
   readonly #names: SteeredNames
@@ -39,6 +41,7 @@ export class RevisionTrial {
       const own = endpoint.counting.map((position) => details(position)?.isUp)
       if (!isUpState(stateOn(endpoint, states)) || (own.includes(false) && !own.includes(true))) continue
       this.#healthy.set(endpoint.id, JSON.stringify(endpoint.rule))
+      if (own.includes(true)) this.#seenHere.add(endpoint.id)
       for (const service of servicesOf(fleet, endpoint)) services.add(service)
     }
     for (const { name, service } of names()) if (services.has(service)) this.#served.add(name)
@@ -68,6 +71,7 @@ export class RevisionTrial {
   #findFaults(): { readonly faults: readonly Fault[]; readonly isWaiting: boolean } {
     const fleet = this.#fleet
     const states = statesOf(fleet)
+    const ownStates = withOwnResults(fleet, states)
     const faults: Fault[] = []
     const [sound, undecided] = [new Set<number>(), new Set<number>()]
     const failing = new Map<number, IndexedEndpoint>()
@@ -76,15 +80,17 @@ export class RevisionTrial {
       const state = stateOn(endpoint, states)
       const ruleBefore = this.#healthy.get(endpoint.id)
       // With the same checks it fails under the revision before, too.
-      const isSound = isUpState(state) || ruleBefore === JSON.stringify(endpoint.rule)
+      const isSame = ruleBefore === JSON.stringify(endpoint.rule)
       for (const service of servicesOf(fleet, endpoint)) {
-        if (isSound) sound.add(service)
+        if (isSame || isUpState(state)) sound.add(service)
         else if (state === TargetState.none) undecided.add(service)
         else failing.set(service, endpoint)
       }
-      if (isSound || ruleBefore === undefined || this.#isRollback) continue
-      if (state === TargetState.none) isWaiting = true
-      else faults.push({ text: `${endpoint.id} was healthy, and fails its changed check`, endpoint })
+      if (isSame || ruleBefore === undefined || this.#isRollback) continue
+      const found = this.#seenHere.has(endpoint.id) ? stateOn(endpoint, ownStates) : state
+      if (found === TargetState.none) isWaiting = true
+      else if (!isUpState(found))
+        faults.push({ text: `${endpoint.id} was healthy, and fails its changed check`, endpoint })
     }
     const { names, filled } = this.#findNeeded()
     for (const [index, name] of names) {
@@ -152,6 +158,16 @@ function statesOf(fleet: Fleet): Uint8Array {
   return pushes
     .overlay(endpointIndex, votes.global, clock.now(), verdicts)
     .map((state, i) => (state === TargetState.none && details(i)?.isUp === false ? TargetState.down : state))
+}
+
+/** A server does not vote on a target that it has never seen up, so the vote of the first server alone would pass a new check. */
+function withOwnResults(fleet: Fleet, states: Uint8Array): Uint8Array {
+  const [{ targets }, details] = [fleet.endpointIndex, fleet.details()]
+  return states.map((state, i) => {
+    if (fleet.prober.isCut || targets[i]!.check.type === 'push') return state
+    const isUp = details(i)?.isUp
+    return isUp === undefined ? TargetState.none : isUp ? state : TargetState.down
+  })
 }
 
 function servicesOf({ endpointIndex }: Fleet, { index }: IndexedEndpoint): readonly number[] {
