@@ -7,7 +7,7 @@ type Checked = Pick<Pool, 'isChecked' | 'living' | 'dead' | 'fixed'>
 interface Doubt {
   readonly at: number
   readonly isRepeated: boolean
-  /** It has recovered since, while the stores were away. */
+  /** It has recovered since, while votes were missing. */
   readonly mayFlap: boolean
 }
 
@@ -25,7 +25,9 @@ export class Checks {
     if (!isChecked || network.faults.length === 0) return
     const probers = machines.filter(({ process }) => process?.isAlive)
     const isStarved = probers.some(({ name }) => network.has('starved', name))
-    const isApart = probers.some(({ member }) => !layout.stores.some((store) => network.reachesStore(member, store)))
+    const isApart = machines.some(
+      ({ member, process }) => !process?.isAlive || !layout.stores.some((store) => network.reachesStore(member, store)),
+    )
     for (const address of fixed === undefined ? living : [...living, fixed]) {
       const last = this.#doubts.get(address)
       if (isStarved || probers.some(({ member }) => network.probe(member, address) !== 'success')) {
