@@ -46,17 +46,21 @@ export function admitCandidate(
   throw new ApiError(403, `this path needs the role administer: name a file in ${folder}, or send its text in "files"`)
 }
 
-/** A revision, for any role: it reads only what the server's own file names. Errors quote what was sent. */
+/**
+ * A revision, for any role: it reads only what the server's own file names. Errors quote what was sent. The own file is read from
+ * the disk, as `apply` reads it: it may name a new key.
+ */
 export function admitRevision(
   sent: unknown,
   caller: Caller | undefined,
-  { configuration: { file }, contents }: Pick<Compiled, 'configuration' | 'contents'>,
+  { configuration: { file, transfers }, contents }: Pick<Compiled, 'configuration' | 'contents'>,
 ): Candidate {
   const revision = readRevisionFiles(sent)
   if ('problem' in revision) throw new ApiError(400, revision.problem)
   const isSent = (path: string): boolean => Object.hasOwn(revision.files, path)
+  const copies = [...contents].filter(([path]) => transfers.some((transfer) => transfer.file === path))
   return {
-    files: { file: resolve(file), contents, revision, isSent: true },
+    files: { file: resolve(file), contents: new Map(copies), revision, isSent: true },
     conceal: quoting((path) => caller?.role === 'administer' || isSent(path)),
   }
 }
