@@ -33,6 +33,8 @@ zones: { gslb.example: { records: zone, steer: { www: web } } }
 revisions: ${revisions}
 ${fleet.health(vantage)}
 `
+  /** A revision may name a command only if the own file does. */
+  const withCommand = (text) => text.replace('checks: {', 'checks: { run: { type: command, command: [/bin/true] },')
 
   beforeAll(async () => {
     fleet = await TestFleet.start({ servers: VANTAGES, stores: 2 })
@@ -199,10 +201,8 @@ ${fleet.health(vantage)}
 
   test('a server that refuses a revision that is done has a problem, and the others keep it', async () => {
     sin.running.process.kill('SIGSTOP')
-    // A revision may name a command only if the own file does.
-    const withCommand = (text) =>
-      text.replace('checks: { http:', 'checks: { run: { type: command, command: [/bin/true] }, http:')
-    for (const server of [ams, ord]) server.write('windrose.yaml', withCommand(server.read('windrose.yaml')))
+    ams.write('windrose.yaml', withCommand(ownFile('ams')))
+    ord.write('windrose.yaml', withCommand(ownFile('ord')))
     const files = { 'windrose.yaml': withCommand(settings()), zone: zone('five') }
     await endOf(ams, await post(ams, 'rollouts', { files, parent: (await list(ams)).head }))
     sin.running.process.kill('SIGCONT')
@@ -218,6 +218,27 @@ ${fleet.health(vantage)}
     sin.write('windrose.yaml', withCommand(ownFile('sin')))
     await sin.reload()
     await allServe('five')
+  })
+
+  test('a rebuilt server that refuses the revision answers nothing from its own files, and can roll back when it is repaired', async () => {
+    await sin.stop()
+    sin = await startServer({ 'windrose.yaml': ownFile('sin'), zone: zone('own') }, { early: true })
+    servers = [ams, ord, sin]
+    await eventually(
+      () => statusOf(sin),
+      ({ problems }) => problems.some(({ message }) => /refuses the revision.*SERVFAIL to every query/s.test(message)),
+    )
+    expect((await dig('127.0.0.1', sin.port, 'mark.gslb.example', 'TXT')).status).toBe('SERVFAIL')
+    sin.write('windrose.yaml', withCommand(ownFile('sin')))
+    await sin.reload()
+    await eventually(
+      () => fetch(`${sin.api}/readyz`),
+      ({ ok }) => ok,
+    )
+    for (const mark of ['four', 'five']) {
+      expect((await endOf(sin, await post(sin, 'rollbacks', {}))).phase).toBe('done')
+      await allServe(mark)
+    }
   })
 
   test('the last good revision serves after a restart without any store', async () => {

@@ -147,6 +147,10 @@ function answerClass(exchange: Exchange, runtime: Runtime): number {
     addExtendedError(exchange, runtime.snapshot.unheard === undefined ? InfoCode.PROHIBITED : InfoCode.NOT_READY)
     return writeEmpty(exchange, runtime, Rcode.REFUSED, 0)
   }
+  if (runtime.snapshot.unheard?.isOutdated === true && query.qclass !== Rclass.CH) {
+    addExtendedError(exchange, InfoCode.NOT_READY)
+    return writeEmpty(exchange, runtime, Rcode.SERVFAIL, 0)
+  }
   if (query.qclass === Rclass.IN) return answer(exchange, runtime)
   if (query.qclass === Rclass.CH) return answerChaos(exchange, runtime)
   if (query.qclass !== Rclass.ANY) return writeEmpty(exchange, runtime, Rcode.REFUSED, 0)

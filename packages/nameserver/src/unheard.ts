@@ -11,6 +11,8 @@ import { HEADER_LENGTH } from './wire/parse-query.ts'
 export interface Unheard {
   /** Whether a revision may have added any name and any record. */
   readonly isAnything?: boolean
+  /** Whether the server knows that its files were replaced. Then every question gets SERVFAIL. */
+  readonly isOutdated?: boolean
   /** By service: whether it has a pool that only sources fill. */
   readonly services: readonly boolean[]
   /** The names below which templates allow hosts, in lower case. */

@@ -15,6 +15,7 @@ import { Reloader } from './reload/reloader.ts'
 import { namesOf, TemplateCompiler } from './reload/template-compiler.ts'
 import { followCopies, ZoneRenewer } from './reload/zone-renewer.ts'
 import { type FirstGeneration, Served } from './served.ts'
+import type { FleetHearing } from './unheard.ts'
 
 export interface ServedOptions extends FileSourceOptions, Pick<Machine, 'clock' | 'disk'> {
   readonly dns: DnsClient
@@ -31,8 +32,7 @@ export interface ServedOptions extends FileSourceOptions, Pick<Machine, 'clock' 
   readonly endpoints: Source<readonly AddedEndpoint[]>
   /** Transferred zones that are older than their SOA allows. */
   readonly expired: Source<readonly string[]>
-  /** Whether the server has ever heard its fleet. */
-  readonly hasHeard: Source<boolean>
+  readonly hearing: Source<FleetHearing>
   readonly fleet: Pick<Fleet, 'adopt' | 'endpointIndex' | 'challenges'>
   /** Notifies the answering threads that compiling starts (true) or has ended (false). */
   readonly yieldCpu: (isBusy: boolean) => void
@@ -57,7 +57,7 @@ export interface OpenedSources {
 
 /** Opens all sources of the served state. Sources that depend on the configuration follow `files`, as aliases do. */
 export function openServed(options: ServedOptions, first: FirstGeneration): OpenedSources {
-  const { endpoints, expired, hasHeard, fleet, resolvers, log, clock, disk, dns } = options
+  const { endpoints, expired, hearing, fleet, resolvers, log, clock, disk, dns } = options
   const challenges = {
     get current() {
       return fleet.challenges.inForce
@@ -72,7 +72,7 @@ export function openServed(options: ServedOptions, first: FirstGeneration): Open
   )
   const aliases = new AliasResolver({ servers: resolvers, saved: options.savedAliases, clock, dns, log })
   const served: Served = new Served(
-    { files, aliases, endpoints, challenges, expired, hasHeard },
+    { files, aliases, endpoints, challenges, expired, hearing },
     first,
     fleet,
     clock,

@@ -11,7 +11,7 @@ import type { Compiled } from './compile/compiled.ts'
 import { type RunTimeRecords, runTimeRecordsOf, usualEndpoints } from './copy/run-time-records.ts'
 import { type MergedEndpoints, mergeEndpoints } from './merge-endpoints.ts'
 import { indexServices } from './open-pool.ts'
-import { withoutFleet } from './unheard.ts'
+import { type FleetHearing, withoutFleet } from './unheard.ts'
 
 /** The served state, until a source changes. */
 export interface Generation {
@@ -66,8 +66,7 @@ export interface Sources {
   readonly challenges: Source<readonly Challenge[]>
   /** Transferred zones that are older than their SOA allows: `gslb.example.com.` */
   readonly expired: Source<readonly string[]>
-  /** Whether the server has ever heard its fleet. */
-  readonly hasHeard: Source<boolean>
+  readonly hearing: Source<FleetHearing>
 }
 
 /**
@@ -101,12 +100,12 @@ export class Served extends Value<Generation> {
     this.#joining = new TimeShare(clock, JOINING_SHARE, () => this.#makeNext())
     this.#aliasEndpoints = first.aliasEndpoints
     this.#merged = first.merged
-    const { files, aliases, endpoints, challenges, expired, hasHeard } = sources
+    const { files, aliases, endpoints, challenges, expired, hearing } = sources
     for (const source of [files, aliases]) source.follow(() => this.#makeNext())
     endpoints.follow(() => this.#joining.ask())
     for (const problem of first.merged.refused) log.warn({ event: 'endpoint_ignored' }, problem)
-    for (const source of [challenges, expired, hasHeard]) source.follow(() => this.#refreshRecords())
-    if (challenges.current.length > 0 || !hasHeard.current) this.#refreshRecords()
+    for (const source of [challenges, expired, hearing]) source.follow(() => this.#refreshRecords())
+    if (challenges.current.length > 0 || hearing.current !== 'heard') this.#refreshRecords()
   }
 
   /** The configuration without the endpoints of sources and the addresses of aliases. */
@@ -192,10 +191,11 @@ export class Served extends Value<Generation> {
   #withRunTimeRecords(snapshot: Snapshot, { zones }: Pick<Compiled['configuration'], 'zones'>): Snapshot {
     const { challenges: _, expired: __, unheard, ...rest } = snapshot
     const [challenges, expired] = [this.#sources.challenges.current, this.#sources.expired.current]
+    const hearing = this.#sources.hearing.current
     return {
       ...rest,
       ...(unheard && { copies: this.configured.copies }),
-      ...(this.#sources.hasHeard.current ? {} : withoutFleet(this.configured)),
+      ...(hearing === 'heard' ? {} : withoutFleet(this.configured, hearing === 'outdated')),
       ...(challenges.length === 0 ? {} : { challenges: recordsOf(challenges) }),
       ...(expired.length === 0 ? {} : { expired: zones.map(({ apex }) => expired.includes(apex)) }),
     }

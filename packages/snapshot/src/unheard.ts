@@ -5,12 +5,19 @@ import type { Service } from '@windrose/steering'
 import type { Compiled } from './compile/compiled.ts'
 import { addressesKey, challengeKey } from './copy/run-time-records.ts'
 
+/** How far a server has come in hearing its fleet. `outdated`: it knows of a revision in force, and serves its own files. */
+export type FleetHearing = 'unheard' | 'outdated' | 'heard'
+
 /**
  * The fields of a snapshot whose server has never heard its fleet: the names that it does not deny, and only those copies for
  * secondaries that have none of them. `compiled` is without the endpoints of sources.
  */
-export function withoutFleet({ configuration, copies }: Compiled): Pick<Required<Snapshot>, 'unheard' | 'copies'> {
-  if (configuration.takesRevisions) return { unheard: { isAnything: true, services: [], templates: [] }, copies: [] }
+export function withoutFleet(
+  { configuration, copies }: Compiled,
+  isOutdated: boolean,
+): Pick<Required<Snapshot>, 'unheard' | 'copies'> {
+  if (configuration.takesRevisions)
+    return { unheard: { isAnything: true, isOutdated, services: [], templates: [] }, copies: [] }
   const services = configuration.services.map(awaitsSources)
   const templates = configuration.templates.map(({ suffix }) => readName(`${suffix.slice(1)}.`) as Name)
   const awaited = new Set(configuration.services.filter(awaitsSources).map(addressesKey))

@@ -30,7 +30,7 @@ export async function rollback(input: InputOf<typeof ROLLBACK>): Promise<ExitCod
   const isJoined = running?.kind === 'rollback' && to === undefined
   const lines = [
     `${running === undefined ? 'in force:' : 'running: '} ${rolloutTitle(current)}`,
-    ...planLines(current).map((line) => `  ${line}`),
+    ...planLines(current).map((line, i) => (i === 0 ? 'its plan:' : '').padEnd(10) + line),
     isJoined ? 'it is a rollback already, and goes on' : `back to:  ${back}`,
   ]
   ;(input.json ? printNote : print)(lines.join('\n'))

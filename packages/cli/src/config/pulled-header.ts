@@ -13,7 +13,7 @@ export function withPulledHeader(text: string, { head, content }: Pick<ConfigBod
       : head === null
         ? 'a saved revision'
         : `rollout ${head.replace(/\W/g, '-')}`
-  const header = `# Pulled from ${from}, content ${content?.slice(0, 12) ?? 'none'}. "windrose apply" reads this line.`
+  const header = `# Pulled from ${from}, content ${content?.slice(0, 12) ?? 'none'}. Keep this line on a server.`
   return `${header}\n${text.replace(HEADER, '')}`
 }
 

@@ -58,7 +58,7 @@ export const PARTS: Readonly<Record<PartName, PartKind>> = {
   resolved: { writers: 'servers', maxOctets: 4 * MIB },
   // The ledger of rollouts, and the revision that the server serves.
   rollouts: { writers: 'servers', maxOctets: 4 * MIB },
-  // The revisions of the running rollout and of the last good one.
+  // The last good revision, and the one that runs or else the one before.
   revisions: { writers: 'servers', maxOctets: 12 * MIB },
   // Up to when the server has forgotten removals of lists.
   horizon: { writers: 'servers', maxOctets: MIB },

@@ -4,15 +4,15 @@ import { Readiness } from './readiness.ts'
 
 /** A server with a template that has not heard its fleet. The time limit of `work` is over at once. */
 function open(work, stopping = new AbortController().signal) {
-  const [hasHeard, readiness] = [new Value(false), new Readiness()]
+  const [hearing, readiness] = [new Value('unheard'), new Readiness()]
   const fleet = { hasCaughtUp: false, onCaughtUp: jest.fn(), noteHeard: jest.fn(), problems: { set: jest.fn() } }
   const clock = { after: (_, run) => realClock.after(0, run) }
   const lifecycle = { clock, stopping, onRunning: jest.fn() }
   const served = { configured: { configuration: { templates: [{}] } }, followFiles: jest.fn() }
-  new CatchUp({ fleet, lifecycle, served, readiness }, hasHeard).include(work)
+  new CatchUp({ fleet, lifecycle, served, readiness }, hearing).include(work)
   return {
     catchUp: fleet.onCaughtUp.mock.calls[0][0],
-    state: () => [hasHeard.current, readiness.ready, fleet.noteHeard.mock.calls.length],
+    state: () => [hearing.current === 'heard', readiness.ready, fleet.noteHeard.mock.calls.length],
   }
 }
 

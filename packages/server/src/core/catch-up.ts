@@ -1,5 +1,5 @@
 import type { Fleet, FoundProblem } from '@windrose/fleet'
-import { awaitsFleet, isOutdated, type OpenedSources, type Served } from '@windrose/snapshot'
+import { awaitsFleet, type FleetHearing, isOutdated, type OpenedSources, type Served } from '@windrose/snapshot'
 import { type Value, within } from '@windrose/system'
 import type { Lifecycle } from './lifecycle.ts'
 import type { Readiness } from './readiness.ts'
@@ -12,6 +12,14 @@ interface Core {
   readonly readiness: Readiness
 }
 
+/** A condition for having heard the fleet. */
+interface Requirement {
+  /** Continues "this server" with what it lacks. */
+  readonly lack: string | undefined
+  /** Whether it lacks so much that no answer can be trusted. */
+  readonly isOutdated: boolean
+}
+
 /**
  * The way from reading the stores to answering with what they had:
  *
@@ -22,16 +30,16 @@ interface Core {
  */
 export class CatchUp {
   readonly #core: Core
-  readonly #hasHeard: Value<boolean>
+  readonly #hearing: Value<FleetHearing>
   readonly #works: (() => Promise<unknown>)[] = []
-  readonly #lacks: (() => string | undefined)[] = []
+  readonly #requirements: Requirement[] = []
   #isServed: boolean
 
-  /** `hasHeard` is the one that the snapshots follow. */
-  constructor(core: Core, hasHeard: Value<boolean>) {
+  /** `hearing` is the one that the snapshots follow. */
+  constructor(core: Core, hearing: Value<FleetHearing>) {
     const { fleet, served, readiness } = core
     this.#core = core
-    this.#hasHeard = hasHeard
+    this.#hearing = hearing
     this.#isServed = fleet.hasCaughtUp
     // Also after an unexpected error: nothing else would end the SERVFAIL.
     fleet.onCaughtUp(() => within(core.lifecycle.clock, SERVING_MS, this.#work()).finally(() => this.#serve()))
@@ -50,33 +58,35 @@ export class CatchUp {
     this.#works.push(work)
   }
 
-  /** Adds a condition for having heard the fleet. `describe` continues "this server" with what it lacks. */
-  require(describe: () => string | undefined): void {
-    this.#lacks.push(describe)
+  require(requirement: Requirement): void {
+    this.#requirements.push(requirement)
   }
 
   get #lack(): string | undefined {
     if (!this.#isServed) return 'has not read a store yet'
-    return this.#lacks.map((describe) => describe()).find((lack) => lack !== undefined)
+    return this.#requirements.map(({ lack }) => lack).find((lack) => lack !== undefined)
   }
 
   get #reason(): string {
-    return `this server ${this.#lack ?? 'is catching up'}, and answers SERVFAIL instead of denying what the fleet may have`
+    const when = this.#hearing.current === 'outdated' ? 'to every query' : 'instead of denying what the fleet may have'
+    return `this server ${this.#lack ?? 'is catching up'}, and answers SERVFAIL ${when}`
   }
 
   get #isWithholding(): boolean {
-    return !this.#hasHeard.current && awaitsFleet(this.#core.served.configured.configuration)
+    return this.#hearing.current !== 'heard' && awaitsFleet(this.#core.served.configured.configuration)
   }
 
   async #serve(): Promise<void> {
     const { lifecycle, fleet } = this.#core
     if (lifecycle.stopping.aborted) return
     this.#isServed = true
-    if (this.#hasHeard.current) return
-    if (this.#lack === undefined) this.#hasHeard.set(true)
-    else lifecycle.clock.after(POLL_MS, () => this.#serve())
+    if (this.#hearing.current === 'heard') return
+    const hearing =
+      this.#lack === undefined ? 'heard' : this.#requirements.some((one) => one.isOutdated) ? 'outdated' : 'unheard'
+    if (hearing !== this.#hearing.current) this.#hearing.set(hearing)
     this.#report()
-    if (this.#hasHeard.current) await fleet.noteHeard()
+    if (hearing === 'heard') await fleet.noteHeard()
+    else lifecycle.clock.after(POLL_MS, () => this.#serve())
   }
 
   async #work(): Promise<void> {

@@ -5,6 +5,7 @@ import { type Fleet, indexEndpoints } from '@windrose/fleet'
 import {
   type AddedEndpoint,
   createGeneration,
+  type FleetHearing,
   openServed,
   type SavedAliases,
   type ZoneSerials,
@@ -70,7 +71,7 @@ export function openCore(base: ServerBase, options: ServerOptions, restored: Res
   const pendingZones = new Value<FileContents>(new Map())
   const expiredZones = new Value<readonly string[]>([])
   const serials = new Value<ZoneSerials | undefined>(undefined)
-  const hasHeard = new Value(fleet.hasHeard)
+  const hearing = new Value<FleetHearing>(fleet.hasHeard ? 'heard' : 'unheard')
   const { served, stop, ...loader } = openServed(
     {
       ...host,
@@ -82,7 +83,7 @@ export function openCore(base: ServerBase, options: ServerOptions, restored: Res
       pendingZones,
       expired: expiredZones,
       serials,
-      hasHeard,
+      hearing,
       fleet,
       log,
       stopping: lifecycle.stopping,
@@ -108,7 +109,7 @@ export function openCore(base: ServerBase, options: ServerOptions, restored: Res
     tokens: new Value<readonly KeptToken[]>([]),
     metrics: new Metrics(),
   }
-  const server: Server = { ...core, catchUp: new CatchUp(core, hasHeard) }
+  const server: Server = { ...core, catchUp: new CatchUp(core, hearing) }
   // After a takeover the verdicts of the previous process are used, so there is no wait.
   if (lifecycle.ownsState.current) server.readiness.waitFor('health', () => describeMissingHealth(fleet))
   followServed(server)

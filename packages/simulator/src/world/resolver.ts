@@ -20,14 +20,16 @@ import { ZONE } from './configuration.ts'
  * What other name servers see of a server: answers of any type, and the copy of the zone. Records are lines: `www 192.0.2.1`.
  */
 
-/** Undefined if the server does not answer. */
+/** The apex has an empty label. Undefined if the server does not answer. */
 export function resolve(
   server: ServerMachine,
   label: string,
   qtype: number,
 ): { readonly rcode: string; readonly records: readonly string[] } | undefined {
   if (!server.process?.isRunning) return undefined
-  const response = server.dns?.respond(queryFor(`${label}.${ZONE}.`, qtype), SECONDARY) as Uint8Array | undefined
+  const response = server.dns?.respond(queryFor(label === '' ? `${ZONE}.` : `${label}.${ZONE}.`, qtype), SECONDARY) as
+    | Uint8Array
+    | undefined
   if (response === undefined) return undefined
   const { rcode, answers } = parseMessage(response) as Message
   return { rcode: printRcode(rcode), records: answers.flatMap(printRecord) }

@@ -13,6 +13,7 @@ import { printAddress, readAddress } from '@windrose/ip'
 import type { ServerMachine } from '../host/server-machine.ts'
 import { tokenOf, ZONE } from './configuration.ts'
 import { addressAt, type Member, OUTSIDE } from './layout.ts'
+import { resolve } from './resolver.ts'
 import type { World } from './world.ts'
 
 /*
@@ -28,7 +29,7 @@ export interface Answer {
 
 /**
  * What a server answers at this moment for a name in the zone, to a client at a site, whether or not that client can reach it.
- * Undefined if it does not answer.
+ * Undefined if it does not answer, or fails even for its SOA record: resolvers then ask another server.
  */
 export function ask(
   world: World,
@@ -41,6 +42,7 @@ export function ask(
   const response = server.dns?.respond(queryFor(label), client) as Uint8Array | undefined
   if (response === undefined) return undefined
   const { rcode, answers } = parseMessage(response) as Message
+  if (printRcode(rcode) === 'SERVFAIL' && resolve(server, '', Rtype.SOA)?.rcode === 'SERVFAIL') return undefined
   const addresses = answers.flatMap(({ rtype, rdata }) => (rtype === Rtype.A ? printAddress(rdata) : []))
   return { rcode: printRcode(rcode), addresses: addresses.sort() }
 }

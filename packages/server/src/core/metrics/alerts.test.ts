@@ -80,6 +80,10 @@ const FAULTS: Readonly<Record<string, readonly [alert: string, metrics: Series]>
   'a server starts, and reaches a store': ['WindroseRestarted', { process_start_time_seconds: '100+0x10 700+0x20' }],
   'a server starts with saved state, and reaches no store': ['WindroseProblem', problem('stores_lost')],
   'a server starts with an empty disk, and reaches no store': ['WindroseProblem', problem('fleet_not_heard')],
+  'a server starts with an empty disk, and refuses the revision that others serve': [
+    'WindroseProblem',
+    problem('fleet_not_heard'),
+  ],
   'a server starts with an empty disk, and reaches only stores without its fleet': [
     'WindroseProblem',
     problem('stores_lost'),

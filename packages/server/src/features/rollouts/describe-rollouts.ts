@@ -50,7 +50,7 @@ function describeRollout(ledger: RolloutLedger, rollout: Rollout, all: readonly 
     states.set(peer.server, absenceOf(peer) ?? (peer.reported?.serving === content ? present : 'waiting'))
   }
   for (const server of agreed) states.set(server, 'agrees')
-  if (rollout.aborted !== undefined) states.set(rollout.aborted.by, 'refused')
+  if (rollout.aborted !== undefined && !rollout.aborted.isAsked) states.set(rollout.aborted.by, 'refused')
   return {
     ...{ id, parent, generation, kind, content, author, reason, plan, first },
     ...(origin !== undefined && { origin }),
@@ -76,9 +76,14 @@ function endingOf(ledger: RolloutLedger, rollout: Rollout): Rollout['aborted'] {
 export function findLost(ledger: RolloutLedger): readonly FoundProblem[] {
   return lostRollouts(ledger).map((rollout) => {
     const { id, author, reason, first } = rollout
-    const { by, why } = endingOf(ledger, rollout)!
+    const { why } = endingOf(ledger, rollout)!
+    const remedy = `apply a file with both changes, or run "windrose rollback --to ${id}"`
     const what = `rollout ${id} of ${author}${reason === '' ? '' : ` (${reason})`} was applied at ${first}`
-    return { level: 'error', subject: id, message: `${what}, and is not in force: ${by} reports: ${why}` }
+    return {
+      level: 'error',
+      subject: id,
+      message: `${what}, and is not in force: ${why}; ${rollout.aborted ? 'apply it again' : remedy}`,
+    }
   })
 }
 

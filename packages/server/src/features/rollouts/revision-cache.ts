@@ -52,6 +52,8 @@ export class RevisionCache {
   readonly #host: Pick<Host, 'disk' | 'compression'>
   readonly #directory: string
   readonly #inUse = new Map<string, PackedRevision>()
+  /** Hashes without a file. A server asks ten times a second for a revision that it lacks. */
+  readonly #missing = new Set<string>()
 
   constructor(host: Pick<Host, 'disk' | 'compression'>, directory: string) {
     this.#host = host
@@ -65,13 +67,14 @@ export class RevisionCache {
 
   /** A revision from memory or from the disk. */
   async get(hash: string): Promise<PackedRevision | undefined> {
-    if (this.#inUse.has(hash)) return this.#inUse.get(hash)
+    if (this.#inUse.has(hash) || this.#missing.has(hash)) return this.#inUse.get(hash)
     const { disk, compression } = this.#host
     const gzipped = await disk.read(this.#fileOf(hash)).catch(() => undefined)
     const packed = gzipped && (await unpackRevision(compression, hash, gzipped))
     if (packed !== undefined) this.#inUse.set(hash, packed)
     // The copy of another server takes the place of a damaged file.
     else if (gzipped !== undefined) await disk.remove(this.#fileOf(hash)).catch(() => undefined)
+    else this.#missing.add(hash)
     return packed
   }
 
@@ -84,6 +87,7 @@ export class RevisionCache {
   async keep(onDisk: ReadonlySet<string | null>, inUse: ReadonlySet<string | null>): Promise<void> {
     const { disk } = this.#host
     const held = [...this.#inUse.values()]
+    this.#missing.clear()
     for (const { hash } of held) if (!inUse.has(hash)) this.#inUse.delete(hash)
     await disk.makePrivateFolder(this.#directory)
     const names = (await disk.list(this.#directory)).filter((name) => name.endsWith(SUFFIX))

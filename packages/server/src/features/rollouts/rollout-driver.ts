@@ -7,6 +7,7 @@ import type { Server } from '../../core/server.ts'
 import { describeRollouts, findLost, logPhases } from './describe-rollouts.ts'
 import {
   doneRollouts,
+  headOf,
   LEDGER_LIMITS,
   mergeLedgers,
   type Rollout,
@@ -95,6 +96,13 @@ export class RolloutDriver {
     if (good === null || this.#ledger.length === 0) return undefined
     if (serving === null) return problem ?? 'does not serve the revision in force yet'
     return this.#saved?.good != null || this.#saveAgainAt > 0 ? undefined : 'has not saved the revision in force yet'
+  }
+
+  /** Whether this server has only its own files, while a living one serves the revision in force. */
+  get isOutdated(): boolean {
+    const good = this.#follower.goodIn(this.#ledger)
+    if (this.unavailable !== undefined || good === null || this.#follower.serving !== null) return false
+    return this.#peers.all.some(({ isLost, reported }) => !isLost && reported?.serving === good)
   }
 
   /** The own files as this server last served them, if it has kept them. */
@@ -240,9 +248,12 @@ export class RolloutDriver {
     if (this.#isRunning) await this.#follower.follow(this.#ledger)
   }
 
-  /** The hashes of the running rollout and of the last good revision. */
+  /** The last good revision, and that of the running rollout, or else the one before: a new server must be able to roll back. */
   #inUse(): readonly string[] {
-    return [runningOf(this.#ledger)?.content, this.#follower.goodIn(this.#ledger)].filter((hash) => hash != null)
+    const ledger = this.#ledger
+    const parent = headOf(ledger)?.parent
+    const other = runningOf(ledger) ?? ledger.find(({ id }) => id === parent)
+    return [other?.content, this.#follower.goodIn(ledger)].filter((hash) => hash != null)
   }
 
   #ownPart(): RolloutsPart {

@@ -187,7 +187,9 @@ test('a new server has heard its fleet when it has read the others, and serves a
     expect(rollouts.lack).toMatch('has not read the rollouts of a/b')
   }
   await rollouts.catchUp()
-  expect(rollouts.lack).toMatch('lacks the revision of rollout x')
+  expect([rollouts.lack, rollouts.isOutdated]).toEqual([expect.stringMatching('lacks the revision of rollout x'), true])
+  peers.mockReturnValueOnce([{ ...peer, reported, isLost: true }])
+  expect(rollouts.isOutdated).toBe(false)
   jest.spyOn(RolloutPeers.prototype, 'fetch').mockResolvedValue(packed)
   await rollouts.obtain(packed.hash)
   await server.reloader.apply(packed.revision, 'test')
@@ -251,14 +253,26 @@ test("comments that a revision lacks are no change against the server's own file
   expect(await server.reloader.reload('api')).toMatchObject({ reloaded: true })
 })
 
+test('a plan and an apply may use a command that the own file names since its last reload', async () => {
+  await open()
+  const { id } = await ended(await apply(filesOf(61)))
+  const withCommand = (text) => text.replace('checks:\n', 'checks:\n  run: { type: command, command: [/bin/true] }\n')
+  const files = { ...filesOf(61), 'windrose.yaml': withCommand(FLEET) }
+  const plan = () => api.post('/api/v1/plan', { revision: { files } })
+  expect((await plan()).statusCode).toBe(422)
+  server.writeConfig(`${withCommand(CONFIG)}revisions: on\n`)
+  expect((await plan()).statusCode).toBe(200)
+  expect((await ended(await apply(files, id))).phase).toBe('done')
+})
+
 test('a rollback is refused if the kept revision is damaged', async () => {
   await open()
   const first = await ended(await apply(filesOf(61)))
-  await ended(await apply(filesOf(62), first.id))
-  expect(saved().files['windrose.yaml']).toContain('62s')
+  const second = await ended(await apply(filesOf(62), first.id))
+  await ended(await apply(filesOf(63), second.id))
   const file = join(server.directory, 'state/rollouts', `${first.content}.json.gz`)
   writeFileSync(file, 'damaged')
-  expect(refusal(await rollBack())).toMatch(/^404 this server does not have/)
+  expect(refusal(await rollBack({ to: first.id }))).toMatch(/^404 this server does not have .*, such as \w+\/\w+/)
   expect(existsSync(file)).toBe(false)
 })
 

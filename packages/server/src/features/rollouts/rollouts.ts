@@ -23,7 +23,7 @@ export function startRollouts(server: Server): RolloutDriver {
   const rollouts = new RolloutDriver(server)
   lifecycle.onRunning(() => rollouts.start())
   server.catchUp.include(() => rollouts.catchUp())
-  server.catchUp.require(() => rollouts.lack)
+  server.catchUp.require(rollouts)
   lifecycle.onStop(() => rollouts.settled())
   metrics.add(ROLLOUT_METRICS, rollouts)
 
@@ -77,7 +77,8 @@ export function startRollouts(server: Server): RolloutDriver {
     }
     const packed = content === null ? undefined : await rollouts.obtain(content)
     if (content !== null && packed === undefined) {
-      throw new ApiError(404, `this server does not have ${what}: ask another server, or apply its files again`)
+      const others = `ask another that has served it, such as ${earlier!.agreed.slice(0, 3).join(' or ')}`
+      throw new ApiError(404, `this server does not have ${what}: ${others}, or apply its files again`)
     }
     const rereads = to === 'files' && !isInForce
     const revision = packed?.revision ?? (rereads ? undefined : rollouts.ownSettings)
