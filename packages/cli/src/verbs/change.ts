@@ -185,6 +185,7 @@ export const APPLY = defineVerb({
 
 export const ROLLBACK = defineVerb({
   name: 'rollback',
+  summary: 'end a rollout, or return to an earlier revision',
   description: 'end a running rollout, or return all servers to an earlier revision',
   options: {
     '--to <id>': 'a rollout in "windrose history", or "files" for the own files (default: the one before)',
