@@ -34,6 +34,7 @@ async function open(config = OF_FILE, name = 'ns1', host = {}) {
   const opened = Object.assign(server, {
     file,
     polls,
+    writes: jest.spyOn(server.sources, 'replace').mock.results,
     write(text, modifiedAt = clock.wallMs()) {
       writeFileSync(`${file}.new`, text)
       utimesSync(`${file}.new`, modifiedAt / 1000, modifiedAt / 1000)
@@ -52,6 +53,9 @@ async function pass(ms = 1000, among = servers) {
   for (const step of [0, ms, 0]) {
     await clock.advance(step)
     for (const server of among) {
+      // The result of a lookup starts a write, and polls skip its source until the real disk has it.
+      await Promise.allSettled(server.writes.map(({ value }) => value))
+      await new Promise(setImmediate)
       for (const poll of server.polls) await poll()
       for (const other of among) other.sources.registry.merge(server.sources.registry.lists, 'received')
     }
