@@ -15,7 +15,8 @@ export function describeRollouts(
 ): RolloutsBody {
   const servers = all.map((peer) => {
     const { server, reported } = peer
-    const isCurrent = reported?.serving === (wantedBy(ledger, server)?.content ?? null)
+    const isCurrent =
+      reported?.serving === (wantedBy(ledger, server)?.content ?? null) && !mayStillServe(ledger, reported.ledger)
     const state = absenceOf(peer) ?? (isCurrent ? ('current' as const) : ('behind' as const))
     return {
       server,
@@ -32,6 +33,12 @@ export function describeRollouts(
     servers,
     rollouts: ledger.map((rollout) => describeRollout(ledger, rollout, all)),
   }
+}
+
+/** Whether a server has not learnt yet that the newest rollout has failed, and may be about to switch to it. */
+function mayStillServe([newest]: RolloutLedger, reported: RolloutLedger): boolean {
+  const hasFailed = (one: Rollout | undefined): boolean => (one?.aborted ?? one?.dropped) !== undefined
+  return hasFailed(newest) && newest!.doneAt === undefined && !hasFailed(reported.find(({ id }) => id === newest!.id))
 }
 
 function absenceOf({ takesPart, isLost }: RolloutPeer): 'lost' | 'not_taking_part' | undefined {

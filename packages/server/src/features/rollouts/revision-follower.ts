@@ -21,6 +21,7 @@ export class RevisionFollower {
   /** By the id of a rollout; the own files before the first one have an empty id. */
   readonly #refusals = new Map<string, { readonly why: string; readonly at: number }>()
   #problem: string | undefined
+  #isSwitching = false
   /** The rollout for which the files that are served were read again. */
   #rereadFor: string | undefined
 
@@ -37,6 +38,11 @@ export class RevisionFollower {
   get serving(): string | null {
     const { applied } = this.#server.loader.reloader
     return applied === undefined || applied.isOwn ? null : hashOf(applied)
+  }
+
+  /** Whether a revision is being compiled, so that `serving` is about to change. */
+  get isSwitching(): boolean {
+    return this.#isSwitching
   }
 
   /** Why this server does not serve what it should. */
@@ -109,25 +115,34 @@ export class RevisionFollower {
     rollout: Rollout | undefined,
     content: string | null,
   ): Promise<string | undefined> {
-    const { fleet, loader } = this.#server
+    const { fleet } = this.#server
     if (this.serving === content) return undefined
     const packed = content === null ? undefined : await this.#obtain(content)
     if (content !== null && packed === undefined) return printLack(rollout)
     const id = rollout?.id ?? ''
     for (const [key, { at }] of this.#refusals) if (fleet.clock.now() - at >= RETRY_MS) this.#refusals.delete(key)
     if (!this.#refusals.has(id)) {
-      await this.keepOwn(ledger)
-      const revision = packed?.revision ?? this.own.revisionFor(rollout)
-      const isWayBack = rollout?.kind !== 'apply' || rollout.doneAt !== undefined
-      const outcome = await loader.reloader.apply(revision, rollout?.author ?? 'rollout', { isWayBack })
-      if (outcome.reloaded) {
-        this.#rereadFor = revision === undefined ? id : undefined
-        if (revision?.isOwn) await this.keepOwn(ledger)
-        return undefined
-      }
+      const outcome = await this.#switchTo(ledger, rollout, packed)
+      if (outcome.reloaded) return undefined
       this.#refusals.set(id, { why: printRefusal(outcome), at: fleet.clock.now() })
     }
     return `refuses ${content === null ? 'its own files' : `the revision of rollout ${id}`}: ${this.#refusals.get(id)!.why}`
+  }
+
+  async #switchTo(ledger: RolloutLedger, rollout?: Rollout, packed?: PackedRevision): Promise<ReloadOutcome> {
+    this.#isSwitching = true
+    try {
+      await this.keepOwn(ledger)
+      const revision = packed?.revision ?? this.own.revisionFor(rollout)
+      const isWayBack = rollout?.kind !== 'apply' || rollout.doneAt !== undefined
+      const outcome = await this.#server.loader.reloader.apply(revision, rollout?.author ?? 'rollout', { isWayBack })
+      if (!outcome.reloaded) return outcome
+      this.#rereadFor = revision === undefined ? rollout?.id : undefined
+      if (revision?.isOwn) await this.keepOwn(ledger)
+      return outcome
+    } finally {
+      this.#isSwitching = false
+    }
   }
 }
 

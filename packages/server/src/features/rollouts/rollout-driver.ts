@@ -258,7 +258,8 @@ export class RolloutDriver {
 
   #ownPart(): RolloutsPart {
     if (this.unavailable !== undefined) return { isOff: true, ledger: NO_ROLLOUTS, serving: null }
-    return { ledger: this.#ledger, serving: this.#follower.serving, problem: this.#follower.problem }
+    const { serving, isSwitching, problem } = this.#follower
+    return { ledger: this.#ledger, serving: isSwitching ? SWITCHING : serving, problem }
   }
 
   #publish(): void {
@@ -307,6 +308,8 @@ export class RolloutDriver {
 }
 
 const NO_ROLLOUTS: RolloutLedger = []
+/** No hash, so that all releases take this server for behind: its present revision may be replaced by one that is aborted already. */
+const SWITCHING = 'switching'
 const STEP_MS = 100
 /** A revision may take some beats longer to arrive than its rollout. */
 const PROBLEM_MS = 10_000

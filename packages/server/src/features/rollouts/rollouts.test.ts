@@ -143,6 +143,26 @@ test('a rollback ends only the rollout that its caller has seen', async () => {
   expect(server.rollouts.ledger).toHaveLength(2)
 })
 
+test('the fleet is not settled while a server compiles an aborted revision, or has not heard of the abort', async () => {
+  await open()
+  const realApply = server.reloader.apply.bind(server.reloader)
+  let compile = () => undefined
+  const spy = jest.spyOn(server.reloader, 'apply').mockImplementationOnce(async (...asked) => {
+    await new Promise((resolve) => (compile = resolve))
+    return realApply(...asked)
+  })
+  await apply(WAITING)
+  await until(() => spy.mock.calls.length > 0)
+  const reported = { ledger: server.rollouts.ledger, serving: null }
+  await rollBack()
+  expect(server.rollouts.list().settled).toBe(false)
+  compile()
+  await until(() => server.rollouts.list().settled)
+  expect(server.reloader.applied.isOwn).toBe(true)
+  jest.spyOn(RolloutPeers.prototype, 'all', 'get').mockReturnValue([{ server: 'a/b', takesPart: true, reported }])
+  expect(server.rollouts.list().settled).toBe(false)
+})
+
 test('--to ends a running rollout, and begins the rollback', async () => {
   await open()
   const first = await ended(await apply(filesOf(61)))
