@@ -97,6 +97,9 @@ async function search({
   const endsAt = performance.now() + minutes * 60_000
   const speeds = new Map<number, { playedMs: number; realMs: number }>()
   let [seed, broken] = [first, 0]
+  // Node ends without a word if a judge waits for something that needs simulated time.
+  const onStuck = (): void => console.error(`seed ${seed} is stuck: a judge waits, and no time passes`)
+  process.once('beforeExit', onStuck)
   for (; seed < first + count && performance.now() < endsAt && (broken === 0 || keepsGoing); seed++) {
     const draw = (): History => (set === undefined ? drawHistory(seed, subjects) : SETS[set]!(seed))
     const history = steps === undefined ? draw() : withSteps(draw(), steps)
@@ -116,6 +119,7 @@ async function search({
     const again = `--seed ${seed}${choice} --steps ${failure.kept.join() || ','}`
     console.log(`\n${printFailure(draw(), failure)}\n\nagain with: npm run simulate:fleet -- ${again} --trace\n`)
   }
+  process.off('beforeExit', onStuck)
   console.log(`seeds ${first} to ${seed - 1}: ${broken} of ${seed - first} histories broke a promise`)
   for (const [servers, { playedMs, realMs }] of [...speeds].sort(([one], [other]) => one - other)) {
     console.log(

@@ -99,7 +99,7 @@ export class Ledger {
 }
 
 /** Undefined while the route waits for the disk: no time passes while judges look. */
-async function listAtOnce(world: World, server: ServerMachine): Promise<RolloutsBody | undefined> {
+export async function listAtOnce(world: World, server: ServerMachine): Promise<RolloutsBody | undefined> {
   let body: RolloutsBody | undefined
   void read(world, server, 'GET /api/v1/rollouts').then((response) => {
     body = response?.body

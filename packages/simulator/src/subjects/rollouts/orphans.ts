@@ -8,6 +8,7 @@ import { call, read } from '../../world/user.ts'
 import type { World } from '../../world/world.ts'
 import { hasHad } from '../sources/hearing.ts'
 import { editionAt, lacksLegacy, settingsOf } from './editions.ts'
+import { listAtOnce } from './ledger.ts'
 import { isRunning } from './operators.ts'
 
 /** Gives the service `legacy`, which some editions remove, a drain, a list and a token, and judges R6. */
@@ -100,7 +101,7 @@ async function judgeStatus(world: World, server: ServerMachine, seen: Map<Server
   seen.delete(server)
   if (edition === undefined || hasHad(world, 'starved', server.name, LATEST_MS)) return
   const orphans = lacksLegacy(edition) ? await referrersAt(world, server) : []
-  const rollouts = lacksLegacy(edition) ? (await read(world, server, 'GET /api/v1/rollouts'))?.body.rollouts : []
+  const rollouts = lacksLegacy(edition) ? (await listAtOnce(world, server))?.rollouts : []
   if (orphans === undefined || rollouts === undefined) return
   const running = rollouts.find(isRunning)?.id
   // A whole rollout may pass between two looks.
