@@ -30,8 +30,10 @@ export class RevisionFollower {
     this.#obtain = obtain
     this.own = new OwnSettings(server)
     this.#atStart = this.serving
-    // The operator may have repaired what made this server refuse.
-    server.loader.reloader.follow(({ outcome }) => outcome.reloaded && this.#refusals.clear())
+    // The operator may have repaired what made this server refuse, also by an edit that fails the reload because it is hidden.
+    server.loader.reloader.follow(
+      ({ outcome, trigger }) => (outcome.reloaded || trigger !== 'apply') && this.#refusals.clear(),
+    )
   }
 
   /** The hash of the revision that is served; null for the own files. */
