@@ -14,6 +14,7 @@ export function addLoss(history: History, asked: string, lost: string): void {
   const atMs = WARM_MS + history.busyMs + SETTLE_ALL_MS + 4000
   history.endMs = Math.max(history.endMs, atMs + SETTLE_ALL_MS + 10_000)
   let served: readonly Client[] = []
+  let heard: readonly string[] = []
   history.steps.push({
     atMs,
     text: `if the status of ${asked} says that the loss of ${lost} is survived, that is lost`,
@@ -33,14 +34,16 @@ export function addLoss(history: History, asked: string, lost: string): void {
       const clients = Object.keys(history.settings.zone.steer).flatMap((label) =>
         world.layout.sites.map((site) => ({ label, site })),
       )
+      // The rule: the prediction "speaks only for the servers that this one hears".
+      heard = status!.servers.flatMap(({ name, state }) => (state === 'silent' ? [] : name))
       // What a fault has taken before is not lost now.
-      served = clients.filter((client) => findUnserved(world, [client]) === undefined)
+      served = clients.filter((client) => findUnserved(world, heard, [client]) === undefined)
       world.begin(lost === ALL_STORES ? { kind: 'storeless', at: FLEET } : { kind: 'burn', at: lost })
     },
   })
   history.judges.push((world) => {
     if (served.length === 0 || world.timeline.now % EVERY_MS !== 0 || quietMs(world) < SETTLE_ALL_MS) return
-    const unserved = findUnserved(world, served)
+    const unserved = findUnserved(world, heard, served)
     if (unserved !== undefined)
       world.breach('S7', `${asked} said that the loss of ${lost} is survived, but ${unserved}`)
   })
@@ -54,10 +57,10 @@ interface Client {
 }
 
 /** Describes a client that gets no address or a dead one from some server. */
-function findUnserved(world: World, clients: readonly Client[]): string | undefined {
+function findUnserved(world: World, heard: readonly string[], clients: readonly Client[]): string | undefined {
   const servers = world.servers.filter((server) => isAsked(world, server) && server.dns !== undefined)
   if (servers.length === 0) return 'no server answers'
-  for (const server of servers) {
+  for (const server of servers.filter(({ name }) => heard.includes(name))) {
     for (const { label, site } of clients) {
       const answer = ask(world, server, label, site)
       if (answer === undefined || answer.addresses.some((address) => world.network.isUp(address))) continue

@@ -16,7 +16,7 @@ import {
   type PoolOptions,
   printList,
 } from './pool.ts'
-import { type Reading, Readings, votersOf } from './readings.ts'
+import { hasJustFoundStore, type Reading, Readings, votersOf } from './readings.ts'
 
 /** A file of endpoints, which some tool writes on all servers. */
 export class EndpointFile {
@@ -111,6 +111,7 @@ export class EndpointFile {
       return 'listed'
     }
     listed.delete(address)
+    if (hasJustFoundStore(moment, server)) return undefined
     const isWanted = (reading: Reading): boolean => reading === undefined || reading.includes(address)
     if (witnesses.some((one) => recent(one).every((reading) => reading?.length && !isWanted(reading)))) return 'dropped'
     return witnesses.length > 0 && !possible.some((one) => recent(one).some(isWanted)) ? 'dropped' : undefined
