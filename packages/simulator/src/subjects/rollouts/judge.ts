@@ -61,8 +61,8 @@ export class RolloutJudge {
   #judgeShop(world: World, { server, edition }: Shown): void {
     const { outside, layout } = world
     const isWrong = (id: string): boolean => isAmong(WRONG_CHECKS, this.#ledger.editionOf(id))
-    const isOwnWrong = this.#operators.attempts.some(
-      (one) => isAmong(WRONG_CHECKS, one.edition) && this.#ledger.mayOwn(one.edition!.number),
+    const isOwnWrong = this.#operators.edits.some(
+      (one) => isAmong(WRONG_CHECKS, one) && this.#ledger.mayOwn(one.number),
     )
     outside.isMisconfigured ||= isOwnWrong || [...this.#ledger.doneAt.keys()].some(isWrong)
     if (outside.isMisconfigured || hasHad(world, 'starved', server.name, REJOIN_MS)) return

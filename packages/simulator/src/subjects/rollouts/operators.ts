@@ -22,9 +22,8 @@ export interface Attempt {
 }
 
 /** An own file that has held an edition. `to` is Infinity while it does. */
-export interface Edit {
+export interface Edit extends Edition {
   readonly server: ServerMachine
-  readonly number: number
   readonly from: number
   to: number
   /** Whether somebody has asked the server to read it. */
@@ -89,7 +88,7 @@ export class Operators {
     const { now } = world.timeline
     for (const one of this.edits) if (one.server === server) one.to = Math.min(one.to, now)
     world.configure(settingsOf(this.#history, edition), [server])
-    const edit = { server, number: edition.number, from: now, to: Number.POSITIVE_INFINITY, isReloaded: false }
+    const edit = { ...edition, server, from: now, to: Number.POSITIVE_INFINITY, isReloaded: false }
     this.edits.push(edit)
     return edit
   }
