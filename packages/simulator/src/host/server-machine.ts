@@ -22,6 +22,8 @@ import type { SimulatedProcess } from './process.ts'
 
 /** Runs a real server with all its features. Others reach it only as users do: by DNS, and by the control API. */
 export class ServerMachine extends Machine {
+  /** When a request to reload last arrived. */
+  reloadAskedAt: number = Number.NEGATIVE_INFINITY
   #ports: { readonly process: SimulatedProcess; http?: FastifyInstance; dns?: SimulatedAnswering } | undefined
 
   /** Undefined while no process listens. */

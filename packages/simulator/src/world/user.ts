@@ -139,6 +139,7 @@ async function inject(
 ): Promise<Response> {
   const url = path.startsWith('/') ? path : `/api/v1/${path}`
   const headers = { host: 'localhost', authorization: `Bearer ${tokenOf(token)}` }
+  if (path === 'reload') server.reloadAskedAt = world.timeline.now
   const reply = await server.http!.inject({ method, url, headers, ...(body && { payload: body }) })
   if (reply.statusCode === 500) world.breach('no bug', `${server.name} responds to ${method} ${url} with ${reply.body}`)
   return {

@@ -150,6 +150,8 @@ export class RolloutJudge {
     const known = new Set([id, ...attempt.before.rollouts.flatMap((one) => (isRunning(one) ? [] : one.id))])
     const isAlone = this.#ledger.shown.every(({ fleet }) => fleet.rollouts.every((one) => known.has(one.id)))
     if (phase === 'lost' || !isAlone || this.#hearing.wholeSince > attempt.sentAt - REJOIN_MS) return
+    // Rule: a rollback ends a rollout even if other servers finish it at that moment.
+    if (phase === 'done' && this.#wasCancelled(id)) return
     const other = this.#ledger.shown.find((shown) => !this.#ledger.serves(shown, wanted))
     if (other !== undefined)
       world.breach('R1', `${what} is ${phase}, and ${other.server.name} answers with edition ${other.edition}`)

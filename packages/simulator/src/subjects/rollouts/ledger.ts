@@ -88,10 +88,11 @@ export class Ledger {
       ({ fault: { kind, at } }) => at === server.name && ['wiped', 'restored', 'full'].includes(kind),
     )
     const { startedAt = 0 } = server.process ?? {}
-    for (const { number, from, to, isReloaded, ...edit } of this.#operators.edits) {
+    for (const { number, from, to, ...edit } of this.#operators.edits) {
       if (edit.server !== server) continue
       const mayHaveRead =
         startedAt + STARTING_MS > from && startedAt < to && !this.#tried.has(`${server.name} ${number}`)
+      const isReloaded = server.reloadAskedAt >= from && server.reloadAskedAt <= to
       if (isReloaded || hasLostDisk || mayHaveRead) own.add(number)
     }
     if (edition !== undefined && !own.has(edition)) this.#tried.add(`${server.name} ${edition}`)

@@ -26,8 +26,6 @@ export interface Edit extends Edition {
   readonly server: ServerMachine
   readonly from: number
   to: number
-  /** Whether somebody has asked the server to read it. */
-  isReloaded: boolean
 }
 
 /** People who do what the commands do. The methods add steps. */
@@ -69,7 +67,6 @@ export class Operators {
       if (this.edits.some((one) => one.server === server && one.to > world.timeline.now)) return
       const [edit, { process }] = [this.#edit(world, server, edition), server]
       const served = editionAt(server)
-      edit.isReloaded = true
       const response = await call(world, server, { method: 'POST', path: 'reload' })
       const isStill = server.process === process && served !== undefined && editionAt(server) === served
       if (response?.status === 200 && isStill)
@@ -88,7 +85,7 @@ export class Operators {
     const { now } = world.timeline
     for (const one of this.edits) if (one.server === server) one.to = Math.min(one.to, now)
     world.configure(settingsOf(this.#history, edition), [server])
-    const edit = { ...edition, server, from: now, to: Number.POSITIVE_INFINITY, isReloaded: false }
+    const edit = { ...edition, server, from: now, to: Number.POSITIVE_INFINITY }
     this.edits.push(edit)
     return edit
   }
