@@ -33,8 +33,8 @@ export function findOrphans(configuration: Configuration, referrers: Referrers):
 }
 
 /**
- * The orphans, and the other overrides that match no endpoint now, such as patterns. These are no problem, but whoever changes the
- * configuration should hear of them. It reads all endpoints.
+ * The orphans, plus overrides that match no endpoint now, such as unused patterns. Those do not count as problems in `status`, but a
+ * change of the configuration warns of them. It reads all endpoints.
  */
 export function findIneffective(configuration: Configuration, referrers: Referrers): readonly Orphan[] {
   const orphans = findOrphans(configuration, referrers)

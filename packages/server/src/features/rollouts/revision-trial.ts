@@ -106,7 +106,7 @@ export class RevisionTrial {
   /** There may be a hundred thousand names, so they are read once for each configuration. */
   #findNeeded(): Needed {
     const { sites, services } = this.#fleet.endpointIndex.configuration
-    if (this.#needed?.of === sites && this.#needed !== undefined) return this.#needed
+    if (this.#needed?.of === sites) return this.#needed
     const names = new Map<number, string>()
     for (const { name, service } of this.#names())
       if (service < services.length && !names.has(service) && this.#served.has(name)) names.set(service, name)

@@ -1,4 +1,5 @@
 import { SILENCE_MS } from '@windrose/health'
+import { maxOf, minOf } from '@windrose/system'
 import { printSpan } from '@windrose/text'
 import {
   doneRollouts,
@@ -69,8 +70,8 @@ export function nextRollout(
 ): Rollout {
   const head = headOf(ledger)
   const generations = doneRollouts(ledger).map((one) => one.generation)
-  const generation = generations.reduce((max, one) => Math.max(max, one), 0) + 1
-  const forgot = generations.reduce((min, one) => Math.min(min, one), generation) - 1
+  const generation = maxOf([0, ...generations]) + 1
+  const forgot = minOf([generation, ...generations]) - 1
   const knew = ledger.flatMap(({ id, doneAt }) => (doneAt === undefined ? [] : id))
   // A server with a slow clock must not make a record that counts as the oldest, and is the first to be forgotten.
   const at = ledger.reduce((max, one) => (one.generation === generation ? Math.max(max, one.at + 1) : max), asked.at)
