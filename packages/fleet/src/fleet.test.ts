@@ -357,6 +357,13 @@ describe('servers that share a store', () => {
     expect(predictLossOfStores(two.fleet)).toEqual(['this server sees no endpoint up with its own checks'])
   })
 
+  test('servers do not claim that their store could be lost while a service is answered only because one of them sees it up', async () => {
+    const [one, two] = await meet({ sites: ['ams', 'ord'] })
+    two.see('down', 'down')
+    await passTogether(4, one, two)
+    expect(predictLossOfStores(one.fleet)).toContain('the checks of ord/ord confirm no healthy endpoint of web')
+  })
+
   test('servers that share a store do not claim that a site could be lost while it is not known where name servers stand', async () => {
     const [{ fleet }] = await meet({ sites: ['fra', 'iad'] })
     const losses = predictLosses(fleet, { vantage: 'ams', name: 'ams' })

@@ -1,6 +1,6 @@
 import type { Configuration } from '@windrose/config'
 import { countVotes, isUpState, TargetState, type Vote } from '@windrose/health'
-import { cellVerdict, DRAINED, FORCED, listFences, type Service, Verdict } from '@windrose/steering'
+import { cellVerdict, DISPUTED, DRAINED, FORCED, listFences, type Service, Verdict } from '@windrose/steering'
 import { printFirst } from '@windrose/text'
 import type { Fleet } from '../fleet.ts'
 import { stateOn } from '../verdicts/endpoint-index.ts'
@@ -82,6 +82,11 @@ function isDown({ endpointIndex }: Fleet, index: number): boolean {
   return cellVerdict(cell) === Verdict.down && (cell & (DRAINED | FORCED)) === 0
 }
 
+/** Down by the votes, but some place sees it up. It is answered if its service has nothing better. */
+function isDisputed(fleet: Fleet, index: number): boolean {
+  return isDown(fleet, index) && (fleet.endpointIndex.table.health.cells[index]! & DISPUTED) !== 0
+}
+
 /** Says which clients would get no healthy endpoint without a site, and without its votes. */
 function findMissing(fleet: Fleet, groups: readonly Group[], site: number): readonly string[] {
   const { configuration, endpoints } = fleet.endpointIndex
@@ -110,7 +115,10 @@ export function predictLossOfStores(fleet: Fleet): readonly string[] {
   const { targets, list } = fleet.endpointIndex
   if (targets.length > 0 && !fleet.prober.states(list).some(isUpState))
     return ['this server sees no endpoint up with its own checks']
-  const groups = findHealthy(fleet).filter(({ healthy }) => healthy.length > 0)
+  const groups = findHealthy(fleet).flatMap((group) => {
+    const healthy = group.healthy.length > 0 ? group.healthy : group.endpoints.filter((one) => isDisputed(fleet, one))
+    return healthy.length === 0 ? [] : { ...group, healthy }
+  })
   const agents = new Set<string | undefined>(fleet.peers.flatMap(({ kind, key }) => (kind === 'agent' ? key : [])))
   return fleet.voters().flatMap((voter) => {
     if (agents.has(voter.key)) return []
