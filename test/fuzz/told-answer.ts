@@ -1,6 +1,6 @@
 import { EdnsOption, equalNames, type Message, nameKey, Rcode, type Rr, Rtype, SvcParamKey } from '@windrose/dns'
 import type { ExplainedDecision, ExplainedHint, ExplainedName, Explanation, Snapshot } from '@windrose/nameserver'
-import type { Endpoint } from '@windrose/steering'
+import { type Endpoint, wholeAnswer } from '@windrose/steering'
 
 /**
  * Compares the response with the decisions of its explanation. Returns a sentence for each difference. The response inside the
@@ -109,7 +109,8 @@ function isAnswered(name: ExplainedName): boolean {
 }
 
 function answeredEndpoints({ decision, variant = -1 }: Partial<ExplainedDecision>): readonly Endpoint[] {
-  return decision?.variants[variant]?.endpoints ?? []
+  const answered = decision?.variants[variant]
+  return answered === undefined ? [] : wholeAnswer(answered)
 }
 
 function recordOf({ kind, target }: Endpoint): [number, number[]] {

@@ -1,6 +1,7 @@
 import { printName } from '@windrose/dns'
 import type { Table } from '@windrose/fleet'
 import { createSignatures, piecesOf, type Signing, type Snapshot } from '@windrose/nameserver'
+import { FEW, type Service } from '@windrose/steering'
 import { maxOf } from '@windrose/system'
 import { openZones, rrsetCount } from '@windrose/zone'
 import { aliasesByPool } from './alias/alias-names.ts'
@@ -56,9 +57,20 @@ export function continueSigning(
   const pieces = signers.map(
     (signer) => signer?.zoneKeys.reduce((sum, key) => sum + piecesOf(key.signatureOctets), 0) ?? 0,
   )
-  const table = createSignatures((rrsets + steered * SETS_PER_NAME) * maxOf(pieces), before?.table)
+  const sets = steered * SETS_PER_NAME + countLargeSets(configuration.services)
+  const table = createSignatures((rrsets + sets) * maxOf(pieces), before?.table)
   return signers === before?.signers && table === before.table ? before : { signers, table }
 }
 
 /** Estimated number of address sets that a steered name is answered with at any time, about one per site. */
 const SETS_PER_NAME = 3
+
+/** A large pool has about one set for each endpoint. Rounded up, so that a source that grows seldom makes a new table. */
+function countLargeSets(services: readonly Service[]): number {
+  const counts = services.map(({ pools }) => pools.reduce((sum, { endpoints }) => sum + endpoints.length, 0))
+  const endpoints = counts.reduce((sum, count) => sum + (count > FEW ? count : 0), 0)
+  return endpoints === 0 ? 0 : 2 ** Math.ceil(Math.log2(endpoints)) * SIGNATURES_PER_ENDPOINT
+}
+
+/** For several names, and for the lengths to which an answer is cut. */
+const SIGNATURES_PER_ENDPOINT = 16

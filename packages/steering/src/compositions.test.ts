@@ -1,9 +1,9 @@
 import fc from 'fast-check'
 import { decide } from './decide.ts'
-import { type Decision, VARIANTS_MAX } from './decision.ts'
+import type { Decision } from './decision.ts'
 import type { Family } from './service.ts'
 import { anyComposition } from './testing/compositions.ts'
-import { anyClient } from './testing/fixtures.ts'
+import { anyClient, SMALL_DECISION_MAX } from './testing/fixtures.ts'
 
 const anyQuestion = fc.record({
   composition: anyComposition,
@@ -17,7 +17,7 @@ function outcome({ trace: _, leftOut: __, buckets, ...rest }: Decision): object 
 }
 
 describe('a composition of services', () => {
-  test('shares are above 0 and sum to 1, there are at most 64 answers, buckets refer to existing ones, and clients get equal decisions if the decision does not depend on the client', () => {
+  test('shares are above 0 and sum to 1, the answers are bounded, buckets refer to existing ones, and clients get equal decisions if the decision does not depend on the client', () => {
     fc.assert(
       fc.property(anyQuestion, anyClient, ({ composition, family, client }, other) => {
         const { service, health, shares } = composition
@@ -27,7 +27,7 @@ describe('a composition of services', () => {
           expect(outcome(decide(service, family, other, health, shares))).toEqual(outcome(decision))
         }
         if (variants.length === 0) return
-        expect(variants.length).toBeLessThanOrEqual(VARIANTS_MAX)
+        expect(variants.length).toBeLessThanOrEqual(SMALL_DECISION_MAX)
         expect(Math.min(...variants.map(({ share }) => share))).toBeGreaterThan(0)
         expect(Math.abs(variants.reduce((sum, { share }) => sum + share, 0) - 1)).toBeLessThan(1e-9)
         if (buckets === undefined) return

@@ -2,13 +2,28 @@ import type { Endpoint } from './service.ts'
 
 /** One complete answer: its endpoints in the order in which they are written, and its share of all answers. */
 export interface Variant {
-  /** Empty if these clients are sent to a site without addresses of the family. */
+  /** Empty if these clients are sent to a site without addresses of the family. With `turn`, only the first ANSWERS_MAX. */
   readonly endpoints: readonly Endpoint[]
+  /** Only if the answer is a whole circle: the position at which it begins. */
+  readonly turn?: { readonly circle: Circle; readonly first: number }
   /** 0 to 1; the shares of a decision sum to 1. */
   readonly share: number
   /** Index of the site that these clients prefer, if they are sent elsewhere because it is full or down. Only with `capacity`. */
   readonly from?: number
 }
+
+/**
+ * More than ANSWERS_MAX addresses that are all in one answer. Each of them is first in a variant of its own, and these variants
+ * share the list, because a copy for each would take quadratic memory.
+ */
+export interface Circle {
+  readonly endpoints: readonly Endpoint[]
+  /** Of the endpoints and their order. */
+  readonly hash: number
+}
+
+/** The variant of each bucket of clients. It has BUCKETS or FINE_BUCKETS entries. */
+export type BucketTable = Uint8Array | Uint16Array | Uint32Array
 
 /** The stages of an evaluation, in the order in which they always run. */
 export type Stage = 'client' | 'candidates' | 'eligible' | 'panic' | 'tier' | 'spill' | 'order' | 'answers' | 'ttl'
@@ -47,16 +62,16 @@ export type Basis =
 
 /** What to answer, for how long, for which clients, and why: a distribution over whole answers, not a draw. */
 export interface Decision {
-  /** Empty when there is nothing to serve: then `empty` names that answer. At most VARIANTS_MAX. */
+  /** Empty when there is nothing to serve: then `empty` names that answer. Their number grows linearly with the endpoints. */
   readonly variants: readonly Variant[]
   readonly empty: 'nodata' | 'servfail'
   /** How a variant is picked for one query: by a random draw, or by the client's place in a table of buckets. */
   readonly pick: 'random' | 'client'
   /**
-   * If the pick is by client: the position in `variants` for each of BUCKETS buckets; a variant's share is its share of the
+   * If the pick is by client: the position in `variants` for each bucket; a variant's share is its share of the
    * buckets. Undefined with fewer than two variants.
    */
-  readonly buckets: Uint8Array | undefined
+  readonly buckets: BucketTable | undefined
   /**
    * Only under a partial drain: the decisions that clients get, by their bucket under COHORT_SEED. `variants` is then the sum of
    * all cohorts, and the trace is that of the last one.
@@ -77,8 +92,11 @@ export interface Decision {
   readonly leftOut: readonly LeftOut[]
 }
 
-/** Most variants in a decision. This bounds how many answers are composed and signed for it. */
-export const VARIANTS_MAX = 64
+/** The largest number that `answers` may be. Only an answer with all addresses is longer. */
+export const ANSWERS_MAX = 64
+
+/** Up to this many answers, a pool is small: it lists every order of its addresses, and BUCKETS are fine enough for it. */
+export const FEW = 64
 
 /** Clients to which the same partial drains apply. */
 export interface Cohort {

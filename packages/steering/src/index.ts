@@ -5,12 +5,22 @@
  * shares, and `explain/` says why.
  */
 
-export { BUCKETS, bucketOf, bucketSeed } from './answers/client-bucket.ts'
+export { answerLength, wholeAnswer } from './answers/circle.ts'
+export { BUCKETS, bucketOf, bucketSeed, FINE_BUCKETS } from './answers/client-bucket.ts'
 export { mixHash } from './answers/mix-hash.ts'
 export { type Move, movesBetween, NOBODY, type Outcome, outcomeOf, outcomeOfVariant } from './answers/outcome.ts'
 export { type ClientClass, type ClientMap, DEFAULT_AREA, SPECIAL_CLASS, UNPLACED } from './client-map.ts'
 export { decide } from './decide.ts'
-export { type Cohort, type Decision, type Stage, VARIANTS_MAX, type Variant } from './decision.ts'
+export {
+  ANSWERS_MAX,
+  type BucketTable,
+  type Circle,
+  type Cohort,
+  type Decision,
+  FEW,
+  type Stage,
+  type Variant,
+} from './decision.ts'
 export {
   cellDrainedPercent,
   cellRamp,

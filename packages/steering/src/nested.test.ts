@@ -1,9 +1,8 @@
 import { decide } from './decide.ts'
-import { VARIANTS_MAX } from './decision.ts'
 import { healthCell, STABILITY_MAX, Verdict } from './health-table.ts'
 import { failedPools } from './pools/failed-pools.ts'
 import type { Endpoint, Pool, Service } from './service.ts'
-import { fixture, placedAt, probabilities, served, table } from './testing/fixtures.ts'
+import { fixture, placedAt, probabilities, SMALL_DECISION_MAX, served, table } from './testing/fixtures.ts'
 
 /** `eu` and `us` are services of two endpoints each; `web` has a pool for each of them and one endpoint of its own, `w1`. */
 function family(verdicts: string, changes: { web?: Partial<Service>; eu?: Partial<Service> } = {}) {
@@ -107,9 +106,9 @@ test('a nested service that sends its clients to a site without IPv6 is passed o
   expect(served(decide({ ...service, steps, pools: [pool, c] }, 'ipv6', placedAt(0), health))).toEqual(['c1'])
 })
 
-test('nested services never give more variants than a decision can hold', () => {
+test('nested services give a bounded number of variants', () => {
   const web = { steps: [{ kind: 'weighted' }] } as const
-  expect(family('UUUUU', { web }).variants.length).toBeLessThanOrEqual(VARIANTS_MAX)
+  expect(family('UUUUU', { web }).variants.length).toBeLessThanOrEqual(SMALL_DECISION_MAX)
 })
 
 test('the explanation of a service contains the explanations of its nested services', () => {

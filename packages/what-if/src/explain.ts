@@ -41,7 +41,15 @@ import {
   type Snapshot,
 } from '@windrose/nameserver'
 import type { Geography } from '@windrose/snapshot'
-import { allSteps, BUCKETS, type ClientClass, type Decision, type Service, type Step } from '@windrose/steering'
+import {
+  allSteps,
+  answerLength,
+  type ClientClass,
+  type Decision,
+  type Service,
+  type Step,
+  wholeAnswer,
+} from '@windrose/steering'
 
 /** A question with its client and resolver. */
 export interface ClientQuestion {
@@ -235,15 +243,27 @@ function explainClass(
   }
 }
 
-function printPick({ client, bucket, variant }: ClientPick, { variants }: Decision): PickBody {
-  const endpoints = variants[variant]!.endpoints.map(({ id }) => id)
-  return { client: printPrefix(client), bucket, buckets: BUCKETS, variant, endpoints }
+function printPick({ client, bucket, variant }: ClientPick, { variants, buckets }: Decision): PickBody {
+  const endpoints = wholeAnswer(variants[variant]!).map(({ id }) => id)
+  return { client: printPrefix(client), bucket, buckets: buckets!.length, variant, endpoints }
 }
+
+/** Lists whole answers, unless that takes more than LISTED_MAX ids: their number is the square of a pool's size. */
+function printVariants(variants: Decision['variants']): DecisionBody['variants'] {
+  const isWhole = variants.reduce((sum, variant) => sum + answerLength(variant), 0) <= LISTED_MAX
+  return variants.map((variant) => {
+    const endpoints = (isWhole ? wholeAnswer(variant) : variant.endpoints).map(({ id }) => id)
+    const more = answerLength(variant) - endpoints.length
+    return { share: variant.share, endpoints, ...(more > 0 && { more }) }
+  })
+}
+
+const LISTED_MAX = 65_536
 
 function printDecision(decision: Decision): DecisionBody {
   const { variants, pick, basis, ttl, dependsOnClient, validUntil, trace, leftOut } = decision
   return {
-    variants: variants.map(({ share, endpoints }) => ({ share, endpoints: endpoints.map(({ id }) => id) })),
+    variants: printVariants(variants),
     pick,
     ground: basis,
     ttl,

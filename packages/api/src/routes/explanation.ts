@@ -60,7 +60,16 @@ export const PickBody = named('PickBody', () =>
 export type DecisionBody = BodyOf<typeof DecisionBody>
 export const DecisionBody = named('DecisionBody', () =>
   z.object({
-    variants: z.array(z.object({ share, endpoints: z.array(z.string()) })),
+    variants: z.array(
+      z.object({
+        share,
+        endpoints: z.array(z.string()),
+        more: z
+          .number()
+          .exactOptional()
+          .describe('addresses of the answer that are not listed, because it has all of a large pool'),
+      }),
+    ),
     pick: z.string().describe('how a variant is chosen: random or client'),
     ground: z.string(),
     ttl: z.number(),

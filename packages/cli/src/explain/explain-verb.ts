@@ -8,7 +8,7 @@ import type {
   UnitsBody,
 } from '@windrose/api'
 import { learntText, routeText } from '@windrose/api'
-import { printNumber, printPrecisePercent } from '@windrose/text'
+import { printMore, printNumber, printPrecisePercent } from '@windrose/text'
 import { clientOf } from '../client/api-options.ts'
 import { WHAT_IF_TIMEOUT_MS } from '../client/waits.ts'
 import { paint, print, printJson } from '../output.ts'
@@ -103,8 +103,8 @@ function decisionLines({ service, clientClass, decision, picked }: Partial<Expla
     ...(clientClass?.routes ?? []).map((route) => line('distance', `${route.site}: ${routeText(route)}`)),
     ...(clientClass?.learnt === undefined ? [] : [line('learnt', learntText(clientClass.learnt))]),
     ...decision.trace.map(({ stage, text }) => line(stage, text)),
-    ...decision.variants.map(({ share, endpoints }) =>
-      line(`${(share * 100).toFixed(1)} %`.padStart(8), endpoints.join(', ')),
+    ...decision.variants.map(({ share, endpoints, more = 0 }) =>
+      line(`${(share * 100).toFixed(share < 0.01 ? 3 : 1)} %`.padStart(8), endpoints.join(', ') + printMore(more)),
     ),
     ...(picked === undefined ? [] : [line('pick', pickText(picked))]),
     ...leftOutTexts(decision.leftOut).map((text) => line('left out', text)),

@@ -2,6 +2,7 @@ import { type Name, Rtype } from '@windrose/dns'
 import type { Answer } from '../answer.ts'
 import type { Exchange } from '../exchange.ts'
 import type { Runtime } from '../runtime.ts'
+import { countSigned } from '../steered/answer-shape.ts'
 import { RECORD_FIXED } from '../steered/compose-variant.ts'
 import { excessOctets } from '../wire/write-response.ts'
 import { dnssecRecordsFor } from './dnssec-records.ts'
@@ -13,7 +14,9 @@ import { dnssecRecordsFor } from './dnssec-records.ts'
 export function shortenSigned(exchange: Exchange, runtime: Runtime, whole: Answer, owner: Name, last: Answer): Answer {
   const excess = last.spareAnswers === 0 ? 0 : excessOctets(exchange, runtime, whole)
   if (excess <= 0) return whole
-  const dropped = Math.min(last.spareAnswers, Math.ceil(excess / (RECORD_FIXED + last.answers[0]!.rdata.length)))
+  const { length } = last.answers
+  const fitting = length - Math.ceil(excess / (RECORD_FIXED + last.answers[0]!.rdata.length))
+  const dropped = Math.min(last.spareAnswers, length - countSigned(fitting, length))
   const kept = { ...last, answers: last.answers.slice(0, -dropped) }
   const renewed = dnssecRecordsFor(runtime, owner, exchange.query.qtype, kept).answers
   const records = whole.answers.filter(({ rtype }) => rtype !== Rtype.RRSIG)

@@ -15,7 +15,7 @@ import {
 import type { Exchange } from '../exchange.ts'
 import type { Runtime } from '../runtime.ts'
 import { negativeBody } from '../static/body-image.ts'
-import { Entry, Variant } from '../steered/answer-cache.ts'
+import { Entry, Variant } from '../steered/cache-words.ts'
 import { HEADER_LENGTH } from '../wire/parse-query.ts'
 import { copyOctets } from '../wire/slice.ts'
 import { clearType } from './proof.ts'

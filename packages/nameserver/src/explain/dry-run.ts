@@ -1,5 +1,5 @@
 import { composeMessage, MESSAGE_OCTETS_MAX, type Message, parseMessage, queryMessage } from '@windrose/dns'
-import type { Decision, Service } from '@windrose/steering'
+import { type Circle, type Decision, FEW, type Service, type Variant } from '@windrose/steering'
 import { Exchange } from '../exchange.ts'
 import { isServed } from '../is-served.ts'
 import { SILENCE } from '../respond.ts'
@@ -94,7 +94,7 @@ export class DryRun {
 
   /**
    * All possible answers to the question, with shares that sum to 1. Answers with the same records in another order are different
-   * answers. Empty if the question does not fit into a message.
+   * answers, except for the turns of a circle. Empty if the question does not fit into a message.
    */
   likelyAnswers(question: ComposedQuestion): LikelyAnswer[] {
     const answers: LikelyAnswer[] = []
@@ -106,16 +106,11 @@ export class DryRun {
       const drawn = this.#journal.decisions.filter(
         ({ decision: { variants, buckets } }) => variants.length > 1 && buckets === undefined,
       )[draws.length]
-      if (drawn === undefined || share <= SHARE_MIN) {
+      if (drawn === undefined || (draws.length > 0 && isTooRare(share, drawn.decision))) {
         answers.push({ share, response })
         return
       }
-      let sum = 0
-      for (const variant of drawn.decision.variants) {
-        // The middle of the variant's range of draws.
-        explore([...draws, Math.floor((sum + variant.share / 2) * DRAW_RANGE)], share * variant.share)
-        sum += variant.share
-      }
+      for (const one of listDraws(drawn.decision)) explore([...draws, one.draw], share * one.share)
     }
     explore([], 1)
     return answers
@@ -131,6 +126,24 @@ export class DryRun {
     this.#journal.clear()
     return askOverTcp(this.#exchange, this.#runtime, packet, resolver)
   }
+}
+
+/** A draw for each answer, and the share of that answer. One turn of a circle stands for all. */
+function listDraws({ variants }: Decision): readonly { readonly draw: number; readonly share: number }[] {
+  const draws = new Map<Variant | Circle, { readonly draw: number; share: number }>()
+  let sum = 0
+  for (const variant of variants) {
+    const key = variant.turn?.circle ?? variant
+    // The middle of the variant's range of draws.
+    if (!draws.has(key)) draws.set(key, { draw: Math.floor((sum + variant.share / 2) * DRAW_RANGE), share: 0 })
+    draws.get(key)!.share += variant.share
+    sum += variant.share
+  }
+  return [...draws.values()]
+}
+
+function isTooRare(share: number, { variants: { length } }: Decision): boolean {
+  return share <= SHARE_MIN * (length > FEW ? length : 1)
 }
 
 /** Every draw may open another one in a chain of services. Below this share, one answer stands for all the rest. */

@@ -124,7 +124,7 @@ export class Journal {
         : {
             picked: {
               client: clientKey(exchange),
-              bucket: clientBucket(exchange, cache.seedOf(entry)),
+              bucket: clientBucket(exchange, cache.seedOf(entry), cache.bucketsOf(entry)),
               variant: position,
             },
           }),

@@ -1,11 +1,22 @@
-import { bucketSeed, type Cohort, type Decision, type Variant as SteeredVariant } from '@windrose/steering'
+import {
+  type BucketTable,
+  bucketSeed,
+  type Circle,
+  type Cohort,
+  type Decision,
+  type Endpoint,
+  type Variant as SteeredVariant,
+} from '@windrose/steering'
 import { viewOf } from '../exchange.ts'
 import { isServed } from '../is-served.ts'
 import type { Snapshot } from '../snapshot.ts'
-import { hasCname, mayShorten, shorten } from './answer-shape.ts'
-import { BUCKET_WORDS, bucketVariant, equalBuckets, writeBuckets } from './bucket-words.ts'
+import { composedFor, countRecords, hasCname, listComposed, mayShorten } from './answer-shape.ts'
+import { bucketVariant, bucketWords, countBuckets, equalWords, writeBuckets } from './bucket-words.ts'
+import { BASIC_ROOM, type Room, roomFor } from './cache-room.ts'
+import { ENTRY_WORDS, Entry, EntryFlag, flagsOf, VARIANT_WORDS, Variant, VariantKind } from './cache-words.ts'
 import { COHORT_WORDS, linkCohort } from './cohort-words.ts'
-import { composeVariant, variantLength } from './compose-variant.ts'
+import { composeRecords, RECORD_FIXED, recordsLength } from './compose-variant.ts'
+import { KnownVariants } from './known-variants.ts'
 import { cellsByEndpoint } from './load-cells.ts'
 
 /**
@@ -19,8 +30,8 @@ import { cellsByEndpoint } from './load-cells.ts'
  *   entry -> epoch, flags, TTL, variants (upper bound of the draw, body, octets, records, kind, load cell), a bucket table if
  *            variants are picked by client, and a load cell per record for variants with records from several pools
  *
- * Entries with equal bucket tables share one table: many client classes are served by the same endpoints, and a table takes a
- * thousand words.
+ * Many client classes are served by the same endpoints, so entries share equal bucket tables, and the variants of a large pool. The
+ * records of a circle are written twice in a row, and each of its variants is a slice of them.
  *
  * Entries, tables and bodies are only appended. When a store is full, the whole cache is cleared and fills again on demand.
  */
@@ -42,9 +53,11 @@ export class AnswerCache {
   readonly #pairs: { readonly first: number; readonly sites: number }
   /** Positions of bucket tables, by their hash. */
   readonly #tables = new Map<number, number>()
+  readonly #known = new KnownVariants()
+  #room: Room = BASIC_ROOM
   #entries: Int32Array = new Int32Array(ENTRY_WORDS * 64)
   #entryEnd: number = FIRST_ENTRY
-  #bodies: Uint8Array = new Uint8Array(BODY_OCTETS >> 7)
+  #bodies: Uint8Array = new Uint8Array(BASIC_ROOM.octets >> 7)
   #view: DataView = viewOf(this.#bodies)
   #bodyEnd = 0
 
@@ -79,6 +92,7 @@ export class AnswerCache {
     const { services, epochs, zones, maps } = this.#snapshot
     if (snapshot.epochs !== epochs || snapshot.maps !== maps) return false
     this.#snapshot = snapshot
+    if (snapshot.zones !== zones) this.#known.clear()
     if (snapshot.health.endpoints > this.#cells.length) {
       this.#cells = lengthen(this.#cells, snapshot.health.endpoints)
       this.#sites = lengthen(this.#sites, snapshot.health.endpoints)
@@ -129,43 +143,28 @@ export class AnswerCache {
    * `find` never returns the entry. Returns the entry. With `cohort`, the entry joins those of the key's other cohorts.
    */
   put(key: CacheKey, decision: Decision, cohort?: Cohort): number {
-    const { buckets } = decision
-    const isShortened = mayShorten(this.#snapshot.services[key.service]!)
-    const variants = decision.variants.map(shorten)
-    const fixed = ENTRY_WORDS + variants.length * VARIANT_WORDS
-    const records = variants.reduce((sum, { endpoints }) => sum + endpoints.length, 0)
-    const words = COHORT_WORDS + fixed + (buckets === undefined ? 0 : PICK_WORDS + BUCKET_WORDS) + records
-    const octets = variants.reduce((sum, variant) => sum + variantLength(variant), 0)
-    if (this.#entryEnd + words > ENTRIES_MAX || this.#bodyEnd + octets > BODY_OCTETS) this.#forget()
-    this.#makeRoom(this.#entryEnd + words, this.#bodyEnd + octets)
+    const { buckets, variants, ttl } = decision
+    const { service } = key
+    let words = COHORT_WORDS + ENTRY_WORDS + variants.length * VARIANT_WORDS + (buckets ? bucketWords(buckets) : 0)
+    let octets = 0
+    for (const endpoints of listComposed(variants)) {
+      words += endpoints.length
+      octets += recordsLength(endpoints)
+    }
+    this.#makeRoom(words, octets)
     if (cohort !== undefined) this.#entryEnd += COHORT_WORDS
     const entry = this.#entryEnd
-    this.#entryEnd += buckets === undefined ? fixed : fixed + PICK_WORDS
+    this.#entryEnd += ENTRY_WORDS
     const entries = this.#entries
+    const isShortened = mayShorten(this.#snapshot.services[service]!)
     entries[entry + Entry.epoch] = key.epoch
     entries[entry + Entry.flags] = flagsOf(decision) | (isShortened ? EntryFlag.mayShorten : 0)
-    entries[entry + Entry.ttl] = decision.ttl
+    entries[entry + Entry.ttl] = ttl
     entries[entry + Entry.variants] = variants.length
-    let shares = 0
-    for (let i = 0; i < variants.length; i++) {
-      const variant = variants[i]!
-      const at = entry + ENTRY_WORDS + i * VARIANT_WORDS
-      shares += variant.share
-      entries[at + Variant.bound] = i === variants.length - 1 ? DRAW_MAX : drawBound(shares)
-      entries[at + Variant.start] = this.#bodyEnd
-      entries[at + Variant.records] = variant.endpoints.length
-      entries[at + Variant.kind] = this.#kindOf(variant)
-      entries[at + Variant.entry] = entry
-      entries[at + Variant.cell] = this.#keepCells(variant)
-      entries[at + Variant.move] = this.#moveCell(variant)
-      const length = variantLength(variant)
-      entries[at + Variant.length] = length
-      composeVariant(variant, decision.ttl, this.#bodies, this.#bodyEnd)
-      this.#bodyEnd += length
-    }
+    entries[entry + Entry.first] = this.#known.keep({ service, variants, ttl }, () => this.#compose(entry, decision))
     if (buckets !== undefined) {
-      entries[entry + fixed + PickWord.seed] = this.#seeds[key.service]!
-      entries[entry + fixed + PickWord.table] = this.#keepBuckets(buckets)
+      entries[entry + Entry.seed] = this.#seeds[service]!
+      entries[entry + Entry.table] = this.#keepBuckets(buckets)
     }
     if (cohort !== undefined) {
       const other = this.find(key.service, key.isIpv6, key.clientClass, key.epoch)
@@ -179,19 +178,25 @@ export class AnswerCache {
 
   /** Converts the position of a variant in the cache to its index in the decision's variants. */
   indexOf(entry: number, variant: number): number {
-    return (variant - entry - ENTRY_WORDS) / VARIANT_WORDS
+    return (variant - this.#entries[entry + Entry.first]!) / VARIANT_WORDS
   }
 
   /** Position of the variant that a draw selects. Calls `random` only if there are several. */
   draw(entry: number, random: () => number): number {
-    return this.#entries[entry + Entry.variants] === 1 ? entry + ENTRY_WORDS : this.variantAt(entry, random())
+    const entries = this.#entries
+    return entries[entry + Entry.variants] === 1 ? entries[entry + Entry.first]! : this.variantAt(entry, random())
   }
 
   /** Position of the variant for a draw: a 32-bit integer. */
   variantAt(entry: number, draw: number): number {
-    let at = entry + ENTRY_WORDS
-    const last = at + (this.#entries[entry + Entry.variants]! - 1) * VARIANT_WORDS
-    while (at < last && draw >>> 1 >= this.#entries[at + Variant.bound]!) at += VARIANT_WORDS
+    const entries = this.#entries
+    const point = draw >>> 1
+    let at = entries[entry + Entry.first]!
+    // A binary search with a mask in place of a branch, which the processor could not predict.
+    for (let count = entries[entry + Entry.variants]!; count > 1; count -= count >> 1) {
+      const step = (count >> 1) * VARIANT_WORDS
+      at += step & ~((point - entries[at + step - VARIANT_WORDS + Variant.bound]!) >> 31)
+    }
     return at
   }
 
@@ -210,7 +215,7 @@ export class AnswerCache {
   variantsAt(entry: number, pool: number): readonly number[] {
     const positions: number[] = []
     for (let i = 0; i < this.#entries[entry + Entry.variants]!; i++) {
-      const at = entry + ENTRY_WORDS + i * VARIANT_WORDS
+      const at = this.#entries[entry + Entry.first]! + i * VARIANT_WORDS
       if (this.#entries[at + Variant.records]! > 0 && this.poolOf(at) === pool) positions.push(at)
     }
     return positions
@@ -219,7 +224,7 @@ export class AnswerCache {
   /** Like `draw`, but only among the variants at these positions. */
   drawOf(entry: number, positions: readonly number[], random: () => number): number {
     if (positions.length === 1) return positions[0]!
-    const first = entry + ENTRY_WORDS
+    const first = this.#entries[entry + Entry.first]!
     const sizes = positions.map((at) => {
       const start = at === first ? 0 : this.#entries[at - VARIANT_WORDS + Variant.bound]!
       return this.#entries[at + Variant.bound]! - start
@@ -234,13 +239,52 @@ export class AnswerCache {
 
   /** The seed of the client hash. Only for an entry whose variants are picked by client. */
   seedOf(entry: number): number {
-    return this.#entries[this.#pick(entry) + PickWord.seed]!
+    return this.#entries[entry + Entry.seed]!
+  }
+
+  /** The number of buckets. Only for an entry whose variants are picked by client. */
+  bucketsOf(entry: number): number {
+    return countBuckets(this.#entries, this.#entries[entry + Entry.table]!)
   }
 
   /** Position of the variant for a bucket. Only for an entry whose variants are picked by client. */
   variantOf(entry: number, bucket: number): number {
-    const table = this.#entries[this.#pick(entry) + PickWord.table]!
-    return entry + ENTRY_WORDS + bucketVariant(this.#entries, table, bucket) * VARIANT_WORDS
+    const entries = this.#entries
+    return entries[entry + Entry.first]! + bucketVariant(entries, entries[entry + Entry.table]!, bucket) * VARIANT_WORDS
+  }
+
+  /** Writes the variants of a decision at the end, which must have room for them. Returns the position of the first. */
+  #compose(entry: number, { variants, ttl }: Decision): number {
+    const entries = this.#entries
+    const first = this.#entryEnd
+    this.#entryEnd += variants.length * VARIANT_WORDS
+    let circles: Map<Circle, Written> | undefined
+    let shares = 0
+    for (const [i, variant] of variants.entries()) {
+      const { endpoints, turn } = variant
+      const at = first + i * VARIANT_WORDS
+      const written = (turn && circles?.get(turn.circle)) ?? this.#write(composedFor(variant), ttl)
+      if (turn !== undefined) circles = (circles ?? new Map<Circle, Written>()).set(turn.circle, written)
+      const skipped = turn?.first ?? 0
+      const records = countRecords(variant)
+      const size = RECORD_FIXED + (endpoints[0]?.target.length ?? 0)
+      shares += variant.share
+      entries[at + Variant.bound] = i === variants.length - 1 ? DRAW_MAX : drawBound(shares)
+      entries[at + Variant.start] = written.start + skipped * size
+      entries[at + Variant.length] = records * size
+      entries[at + Variant.records] = records
+      entries[at + Variant.kind] = this.#kindOf(variant)
+      entries[at + Variant.entry] = entry
+      entries[at + Variant.cell] = written.cell < 0 ? written.cell - skipped : written.cell
+      entries[at + Variant.move] = this.#moveCell(variant)
+    }
+    return first
+  }
+
+  #write(endpoints: readonly Endpoint[], ttl: number): Written {
+    const start = this.#bodyEnd
+    this.#bodyEnd = composeRecords(endpoints, ttl, this.#bodies, start)
+    return { start, cell: this.#keepCells(endpoints) }
   }
 
   /** The cell that counts clients of one site who are sent to another site, or -1 if this variant sends none elsewhere. */
@@ -256,18 +300,14 @@ export class AnswerCache {
     return isServed(this.#snapshot.zones, first.target) ? VariantKind.chain : VariantKind.cname
   }
 
-  #pick(entry: number): number {
-    return entry + ENTRY_WORDS + this.#entries[entry + Entry.variants]! * VARIANT_WORDS
-  }
-
   /** Writes a table at the end, which must have room for it, and keeps it there only if it is new. Returns its position. */
-  #keepBuckets(buckets: Uint8Array): number {
+  #keepBuckets(buckets: BucketTable): number {
     const table = this.#entryEnd
     const hash = writeBuckets(buckets, this.#entries, table)
     const known = this.#tables.get(hash)
-    if (known !== undefined && equalBuckets(this.#entries, known, table)) return known
+    if (known !== undefined && equalWords(this.#entries, known, table, bucketWords(buckets))) return known
     this.#tables.set(hash, table)
-    this.#entryEnd += BUCKET_WORDS
+    this.#entryEnd += bucketWords(buckets)
     return table
   }
 
@@ -275,7 +315,7 @@ export class AnswerCache {
    * The load cell of a variant whose endpoints are all in one pool; otherwise ~ the position of a list of cells, written at the
    * end.
    */
-  #keepCells({ endpoints }: SteeredVariant): number {
+  #keepCells(endpoints: readonly Endpoint[]): number {
     if (endpoints.length === 0) return 0
     const list = this.#entryEnd
     let isOfOne = true
@@ -295,24 +335,35 @@ export class AnswerCache {
   #forget(): void {
     this.#slots.fill(0)
     this.#tables.clear()
+    this.#known.clear()
     this.#entryEnd = FIRST_ENTRY
     this.#bodyEnd = 0
   }
 
-  /** Both stores start small and double up to their limit: most servers have few services. */
-  #makeRoom(entryEnd: number, bodyEnd: number): void {
+  /** Both stores start small and double up to their limit: most servers have few services. A single decision always fits. */
+  #makeRoom(words: number, octets: number): void {
+    const isFull = (): boolean =>
+      this.#entryEnd + words > this.#room.words || this.#bodyEnd + octets > this.#room.octets
+    if (isFull()) this.#room = roomFor(this.#snapshot.services)
+    if (isFull()) this.#forget()
+    const entryEnd = this.#entryEnd + words
+    const bodyEnd = this.#bodyEnd + octets
     if (entryEnd > this.#entries.length) {
-      const grown = new Int32Array(Math.min(ENTRIES_MAX, Math.max(entryEnd, this.#entries.length * 2)))
-      grown.set(this.#entries)
-      this.#entries = grown
+      this.#entries = lengthen(this.#entries, Math.max(entryEnd, Math.min(this.#room.words, this.#entries.length * 2)))
     }
     if (bodyEnd > this.#bodies.length) {
-      const grown = new Uint8Array(Math.min(BODY_OCTETS, Math.max(bodyEnd, this.#bodies.length * 2)))
+      const grown = new Uint8Array(Math.max(bodyEnd, Math.min(this.#room.octets, this.#bodies.length * 2)))
       grown.set(this.#bodies)
       this.#bodies = grown
       this.#view = viewOf(grown)
     }
   }
+}
+
+/** Composed records: the position of the first, and their `Variant.cell`. */
+interface Written {
+  readonly start: number
+  readonly cell: number
 }
 
 /** The first draw (31 bits) after the variants that together have this share of the answers. */
@@ -328,57 +379,13 @@ export interface CacheKey {
   readonly epoch: number
 }
 
-/** Words of an entry. Its variants follow, then `PickWord` if they are picked by client. `ttl` is in seconds. */
-export const Entry = { epoch: 0, flags: 1, ttl: 2, variants: 3 } as const
-
-/**
- * Bits of an entry's flags. `dependsOnClient`: the decision depends on the client's class. `byClient`: variants are picked by
- * client. `servfail`: answer SERVFAIL if there are no variants. `mayShorten`: addresses that do not fit may be left out. `moves`:
- * clients of a full site are sent to others. `cohort`: the entry is for one cohort of a partial drain.
- */
-export const EntryFlag = { dependsOnClient: 1, byClient: 2, servfail: 4, mayShorten: 8, moves: 16, cohort: 32 } as const
-
-function flagsOf({ dependsOnClient, buckets, empty, variants }: Decision): number {
-  return (
-    (dependsOnClient ? EntryFlag.dependsOnClient : 0) |
-    (buckets === undefined ? 0 : EntryFlag.byClient) |
-    (empty === 'servfail' ? EntryFlag.servfail : 0) |
-    (variants.some(({ from }) => from !== undefined) ? EntryFlag.moves : 0)
-  )
-}
-
 function lengthen(numbers: Int32Array, length: number): Int32Array {
   const longer = new Int32Array(length)
   longer.set(numbers)
   return longer
 }
 
-/** Words after the variants that are picked by client: the seed of the hash, and the position of the bucket table. */
-const PickWord = { seed: 0, table: 1 } as const
-const PICK_WORDS = 2
-
-/**
- * What a variant answers with. `addresses`; `cname`: a CNAME to a name outside our zones; `chain`: a CNAME to a name that may be
- * in our zones, which is then looked up; `alias`: the addresses of the name that an `alias` points to.
- */
-export const VariantKind = { addresses: 0, cname: 1, chain: 2, alias: 3 } as const
-export type VariantKind = (typeof VariantKind)[keyof typeof VariantKind]
-
-/**
- * Words of a variant. `bound`: the first draw (31 bits) that selects the next variant. `cell`: its load cell, or ~ the position
- * of a list with a cell per record. `move`: the cell of a pair of sites, or -1. `entry`: the entry it belongs to.
- */
-export const Variant = { bound: 0, start: 1, length: 2, records: 3, cell: 4, move: 5, kind: 6, entry: 7 } as const
-
-const ENTRY_WORDS = 4
-const VARIANT_WORDS = 8
 /** Entry 0 means "none". */
 const FIRST_ENTRY = 1
 const DRAW_RANGE = 2 ** 31
 const DRAW_MAX = 2 ** 31 - 1
-/**
- * Room for any decision: 64 variants (VARIANTS_MAX) of less than 64 kB take 4 MB. 8 MB hold over 100,000 variants of two IPv4
- * addresses.
- */
-const BODY_OCTETS = 8 << 20
-const ENTRIES_MAX = 4 << 20

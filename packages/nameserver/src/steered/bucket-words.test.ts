@@ -1,7 +1,10 @@
 import { BUCKETS, type Decision } from '@windrose/steering'
 import { Fixture } from '../testing/fixture.ts'
-import { AnswerCache, Variant } from './answer-cache.ts'
-import { BUCKET_WORDS, bucketVariant, writeBuckets } from './bucket-words.ts'
+import { AnswerCache } from './answer-cache.ts'
+import { bucketVariant, bucketWords, writeBuckets } from './bucket-words.ts'
+import { Variant } from './cache-words.ts'
+
+const BUCKET_WORDS = bucketWords(new Uint8Array(BUCKETS))
 
 /** Variants for all buckets: the first ones are the bits of the seed. */
 function bucketsOf(seed: number): Uint8Array {
@@ -10,13 +13,16 @@ function bucketsOf(seed: number): Uint8Array {
   return buckets
 }
 
-test('a bucket table holds the variant of every bucket, and writes nothing outside its range', () => {
-  const buckets = Uint8Array.from({ length: BUCKETS }, (_, i) => (i * 37) & 63)
-  const words = new Int32Array(BUCKET_WORDS + 20).fill(-1)
-  writeBuckets(buckets, words, 10)
-  expect(Array.from(buckets, (_, bucket) => bucketVariant(words, 10, bucket))).toEqual([...buckets])
-  expect([...words.slice(0, 10), ...words.slice(-10)]).toEqual(Array<number>(20).fill(-1))
-})
+test.each([Uint8Array, Uint16Array, Uint32Array])(
+  'a bucket table holds the variant of every bucket, and writes nothing outside its range: %p',
+  (Table) => {
+    const buckets = Table.from({ length: BUCKETS }, (_, i) => i * 37)
+    const words = new Int32Array(bucketWords(buckets) + 20).fill(-1)
+    writeBuckets(buckets, words, 10)
+    expect(Array.from(buckets, (_, bucket) => bucketVariant(words, 10, bucket))).toEqual([...buckets])
+    expect([...words.slice(0, 10), ...words.slice(-10)]).toEqual(Array<number>(20).fill(-1))
+  },
+)
 
 describe('the answer cache', () => {
   const server = new Fixture({

@@ -1,26 +1,46 @@
-import { BUCKETS } from '@windrose/steering'
+import type { BucketTable } from '@windrose/steering'
 
-/** Length of a bucket table in 32-bit words: four buckets per word, the first in the lowest octet. */
-export const BUCKET_WORDS: number = BUCKETS / 4
+/*
+ * A bucket table in 32-bit words: the number of its buckets, the bits of an entry (8, 16 or 32), and then the entries, the first in
+ * the lowest bits.
+ */
+const TableWord = { buckets: 0, bits: 1, entries: 2 } as const
+
+/** The length of a table in words. */
+export function bucketWords(buckets: BucketTable): number {
+  return TableWord.entries + buckets.byteLength / 4
+}
+
+/** The number of buckets in the table at this position. */
+export function countBuckets(words: Int32Array, table: number): number {
+  return words[table + TableWord.buckets]!
+}
 
 /** The variant that a bucket maps to, in the table at this position. */
 export function bucketVariant(words: Int32Array, table: number, bucket: number): number {
-  return (words[table + (bucket >> 2)]! >>> ((bucket & 3) << 3)) & 0xff
+  const bits = words[table + TableWord.bits]!
+  const at = bucket * bits
+  return (words[table + TableWord.entries + (at >> 5)]! >> (at & 31)) & (-1 >>> (32 - bits))
 }
 
 /** Writes a table; returns its hash. */
-export function writeBuckets(buckets: Uint8Array, words: Int32Array, table: number): number {
+export function writeBuckets(buckets: BucketTable, words: Int32Array, table: number): number {
+  const bits = buckets.BYTES_PER_ELEMENT * 8
+  words[table + TableWord.buckets] = buckets.length
+  words[table + TableWord.bits] = bits
   let hash = 0
-  for (let i = 0; i < BUCKET_WORDS; i++) {
-    const at = i * 4
-    const word = buckets[at]! | (buckets[at + 1]! << 8) | (buckets[at + 2]! << 16) | (buckets[at + 3]! << 24)
-    words[table + i] = word
-    hash = Math.imul(hash ^ word, 0x01000193) ^ (hash >>> 15)
+  for (let at = table + TableWord.entries, bucket = 0; bucket < buckets.length; at++) {
+    let word = 0
+    for (let shift = 0; shift < 32; shift += bits) word |= buckets[bucket++]! << shift
+    words[at] = word
+    hash = imul(hash ^ word, 0x01000193) ^ (hash >>> 15)
   }
   return hash
 }
 
-export function equalBuckets(words: Int32Array, one: number, other: number): boolean {
-  for (let i = 0; i < BUCKET_WORDS; i++) if (words[one + i] !== words[other + i]) return false
+export function equalWords(words: Int32Array, one: number, other: number, length: number): boolean {
+  for (let i = 0; i < length; i++) if (words[one + i] !== words[other + i]) return false
   return true
 }
+
+const { imul } = Math

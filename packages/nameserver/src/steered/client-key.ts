@@ -1,6 +1,6 @@
 import type { Prefix } from '@windrose/ip'
 import { maskAddress } from '@windrose/ip'
-import { bucketOf, mixHash } from '@windrose/steering'
+import { BUCKETS, bucketOf, mixHash } from '@windrose/steering'
 import { hashName } from '@windrose/zone'
 import type { Exchange } from '../exchange.ts'
 import type { Query } from '../wire/query.ts'
@@ -15,14 +15,14 @@ import type { Query } from '../wire/query.ts'
 const KEY_BITS = { ipv4: 24, ipv6: 56 } as const
 
 /** The client's bucket under the seed of a service (`bucketSeed`). Allocates nothing. */
-export function clientBucket(exchange: Exchange, seed: number): number {
+export function clientBucket(exchange: Exchange, seed: number, buckets: number = BUCKETS): number {
   const { query } = exchange
   // Bits after the source prefix length are zero, so leaving out whole octets is enough to mask the subnet.
   const { bySubnet } = query
   const octets = bySubnet ? query.subnetAddress : exchange.source
   const first = (octets[0]! << 24) | (octets[1]! << 16) | (octets[2]! << 8)
-  if (bySubnet ? query.subnetFamily === 1 : exchange.family === 4) return bucketOf(seed, first, 0)
-  return bucketOf(seed, first | octets[3]!, (octets[4]! << 24) | (octets[5]! << 16) | (octets[6]! << 8))
+  if (bySubnet ? query.subnetFamily === 1 : exchange.family === 4) return bucketOf(seed, first, 0, buckets)
+  return bucketOf(seed, first | octets[3]!, (octets[4]! << 24) | (octets[5]! << 16) | (octets[6]! << 8), buckets)
 }
 
 /**

@@ -1,13 +1,13 @@
 import { Rclass, Rtype } from '@windrose/dns'
-import type { Endpoint, Variant } from '@windrose/steering'
+import type { Endpoint } from '@windrose/steering'
 
 /**
  * Composes a variant's records: addresses, or one CNAME (also used for an alias). The owner is a pointer to the question (RFC
- * 1035 4.1.4), so the result can be copied for any name. Writes `variantLength` octets.
+ * 1035 4.1.4), so the result can be copied for any name. Writes `recordsLength` octets, and returns their end.
  */
-export function composeVariant(variant: Variant, ttl: number, octets: Uint8Array, start: number): void {
+export function composeRecords(endpoints: readonly Endpoint[], ttl: number, octets: Uint8Array, start: number): number {
   let at = start
-  for (const endpoint of variant.endpoints) {
+  for (const endpoint of endpoints) {
     const length = endpoint.target.length
     octets[at] = 0xc0
     octets[at + 1] = 12
@@ -25,12 +25,13 @@ export function composeVariant(variant: Variant, ttl: number, octets: Uint8Array
     octets.set(endpoint.target, at + RECORD_FIXED)
     at += RECORD_FIXED + length
   }
+  return at
 }
 
-/** Octets of a variant's records. */
-export function variantLength(variant: Variant): number {
+/** Octets of the records of these endpoints. */
+export function recordsLength(endpoints: readonly Endpoint[]): number {
   let length = 0
-  for (const endpoint of variant.endpoints) length += RECORD_FIXED + endpoint.target.length
+  for (const endpoint of endpoints) length += RECORD_FIXED + endpoint.target.length
   return length
 }
 

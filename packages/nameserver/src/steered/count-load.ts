@@ -1,4 +1,5 @@
-import { type AnswerCache, Variant } from './answer-cache.ts'
+import type { AnswerCache } from './answer-cache.ts'
+import { Variant } from './cache-words.ts'
 
 /**
  * Counts one answer with the first `records` addresses of a variant. If they belong to several pools, each pool counts its

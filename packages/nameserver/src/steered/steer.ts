@@ -3,7 +3,8 @@ import { Counter } from '../counters.ts'
 import type { Exchange } from '../exchange.ts'
 import type { Runtime } from '../runtime.ts'
 import type { Snapshot } from '../snapshot.ts'
-import { type CacheKey, Entry, EntryFlag, Variant } from './answer-cache.ts'
+import type { CacheKey } from './answer-cache.ts'
+import { Entry, EntryFlag, Variant } from './cache-words.ts'
 import { clientBucket, clientKeyScope, sharedDraw } from './client-key.ts'
 import { findCohort } from './cohort-words.ts'
 import { identifyClient } from './identify-client.ts'
@@ -37,7 +38,7 @@ export function steer(exchange: Exchange, runtime: Runtime, service: Service, is
   let choices: readonly number[] | undefined
   if (cache.entries[entry + Entry.variants] !== 0) {
     if (isByClient) {
-      variant = cache.variantOf(entry, clientBucket(exchange, cache.seedOf(entry)))
+      variant = cache.variantOf(entry, clientBucket(exchange, cache.seedOf(entry), cache.bucketsOf(entry)))
       if (pool >= 0 && cache.poolOf(variant) !== pool) variant = ~entry
     } else if (pool < 0) {
       const isShared = (flags & EntryFlag.moves) !== 0 && protection !== undefined

@@ -1,5 +1,6 @@
 import { type Name, Rclass, type Rr } from '@windrose/dns'
-import { type AnswerCache, Variant } from './answer-cache.ts'
+import type { AnswerCache } from './answer-cache.ts'
+import { Variant } from './cache-words.ts'
 import { RECORD_FIXED } from './compose-variant.ts'
 
 /** Reads a cached variant as records of this owner, for use in a longer answer. */

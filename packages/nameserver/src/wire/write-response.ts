@@ -6,7 +6,8 @@ import { type Exchange, isAtItsAddress } from '../exchange.ts'
 import type { Runtime } from '../runtime.ts'
 import { Body, BodyHalf, bodyHalf, bodyWord } from '../static/body-image.ts'
 import { composeAnswer } from '../static/compose-answer.ts'
-import { Variant } from '../steered/answer-cache.ts'
+import { countSigned } from '../steered/answer-shape.ts'
+import { Variant } from '../steered/cache-words.ts'
 import { countLoad } from '../steered/count-load.ts'
 import type { AnswerPart } from './answer-part.ts'
 import { HEADER_LENGTH } from './parse-query.ts'
@@ -71,7 +72,8 @@ export function writeVariant(exchange: Exchange, runtime: Runtime, part: AnswerP
   slice.length = entries[variant + Variant.length]!
   if (slice.length > room) {
     const size = slice.length / records
-    records = mayShorten ? Math.floor(room / size) : 0
+    const fitting = mayShorten ? Math.floor(room / size) : 0
+    records = proofLength === 0 ? fitting : countSigned(fitting, records)
     // A truncated response is not counted: the client asks again.
     if (records <= 0) return writeTruncated(exchange, runtime, Rcode.NOERROR, AA)
     slice.length = records * size

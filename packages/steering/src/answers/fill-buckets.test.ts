@@ -1,9 +1,9 @@
 import fc from 'fast-check'
-import { VARIANTS_MAX } from '../decision.ts'
 import { orderByTieBreak } from '../policies/tie-break.ts'
 import type { Endpoint } from '../service.ts'
 import { makeEndpoint, probabilities } from '../testing/fixtures.ts'
-import { BUCKETS, bucketOf, bucketSeed } from './client-bucket.ts'
+import { answerLength, wholeAnswer } from './circle.ts'
+import { BUCKETS, bucketOf, bucketSeed, FINE_BUCKETS, shiftTo } from './client-bucket.ts'
 import { fillBuckets } from './fill-buckets.ts'
 
 function endpoints(weights: readonly number[], kind: Endpoint['kind'] = 'ipv4'): Endpoint[] {
@@ -13,8 +13,9 @@ function endpoints(weights: readonly number[], kind: Endpoint['kind'] = 'ipv4'):
 /** The answer of each bucket, as labels; `up` are the candidates that serve. */
 function answersOf(candidates: readonly Endpoint[], answers: number, up = candidates): string[][] {
   const { variants, buckets } = fillBuckets('web', orderByTieBreak('web', up), answers, candidates)
-  const lists = variants.map((variant) => variant.endpoints.map(({ label }) => label))
-  return Array.from({ length: BUCKETS }, (_, bucket) => lists[buckets?.[bucket] ?? 0]!)
+  const lists = variants.map((variant) => wholeAnswer(variant).map(({ label }) => label))
+  // Of a fine table, one part of each bucket.
+  return Array.from({ length: BUCKETS }, (_, bucket) => lists[buckets?.[(bucket * buckets.length) / BUCKETS] ?? 0]!)
 }
 
 const anyWeights = (minLength: number, maxLength: number) =>
@@ -29,17 +30,17 @@ describe('the buckets', () => {
         const list = endpoints(weights)
         const { variants, buckets } = fillBuckets('web', orderByTieBreak('web', list), answers, list)
         if (buckets === undefined) return expect(variants.map(({ share }) => share)).toEqual([1])
-        expect(buckets).toHaveLength(BUCKETS)
-        expect(variants.length).toBeLessThanOrEqual(VARIANTS_MAX)
+        expect(buckets).toHaveLength(weights.length > 64 ? FINE_BUCKETS : BUCKETS)
+        expect(variants.length).toBeLessThanOrEqual(Math.max(64, weights.length))
         const counts = new Map<number, number>()
         for (const variant of buckets) counts.set(variant, (counts.get(variant) ?? 0) + 1)
-        expect(variants.map((_, i) => counts.get(i)! / BUCKETS)).toEqual(variants.map(({ share }) => share))
-        for (const { endpoints: set } of variants) expect(set).toHaveLength(Math.min(answers, weights.length))
+        expect(variants.map((_, i) => counts.get(i)! / buckets.length)).toEqual(variants.map(({ share }) => share))
+        for (const variant of variants) expect(answerLength(variant)).toBe(Math.min(answers, weights.length))
         const texts = variants.map(({ endpoints: set }) => set.map(({ label }) => label).join())
         return expect(new Set(texts).size).toBe(texts.length)
       }),
-      // More endpoints than can come first, and every answer has all of them.
-      { ...RUNS, examples: [[new Array<number>(VARIANTS_MAX + 1).fill(1), Number.POSITIVE_INFINITY]] },
+      // The smallest circle.
+      { ...RUNS, examples: [[new Array<number>(65).fill(1), Number.POSITIVE_INFINITY]] },
     )
   })
 
@@ -82,6 +83,8 @@ describe('the buckets', () => {
     [3, 12],
     [Number.POSITIVE_INFINITY, 7],
     [2, 40],
+    [3, 100],
+    [2, 300],
   ])(
     'buckets with %d answers of %d endpoints change only where an endpoint goes down, and then change back',
     (answers, count) => {
@@ -128,18 +131,42 @@ describe('the buckets', () => {
     )
   })
 
-  test('with too many endpoints, 64 come first, among them the heavy ones, and a failure moves few buckets', () => {
-    const list = endpoints(Array.from({ length: 100 }, (_, i) => (i < 10 ? 50 : 1)))
-    const before = answersOf(list, 1)
-    const serving = new Set(before.flat())
-    expect(serving.size).toBe(VARIANTS_MAX)
-    for (let i = 0; i < 10; i++) expect(serving).toContain(`e${i}`)
-    const rest = list.filter(({ label }) => label !== 'e3')
-    const after = answersOf(list, 1, rest)
-    const coming = [...new Set(after.flat())].filter((label) => !serving.has(label))
-    expect(coming).toHaveLength(1)
-    const others = before.filter(([had], bucket) => had !== 'e3' && ![had, ...coming].includes(after[bucket]![0]))
-    expect(others).toEqual([])
+  /** The index of the first endpoint of each fine bucket. */
+  const firstsOf = (list: readonly Endpoint[]): Uint32Array => {
+    const { variants, buckets } = fillBuckets('web', orderByTieBreak('web', list), 1, list)
+    const shift = shiftTo(buckets!, FINE_BUCKETS)
+    return new Uint32Array(FINE_BUCKETS).map((_, at) => variants[buckets![at >> shift]!]!.endpoints[0]!.index)
+  }
+  const mixed = (count: number): Endpoint[] => endpoints(Array.from({ length: count }, (_, i) => 1 + (i % 4)))
+
+  test('every one of 1,000 endpoints has its share of the fine buckets, also beside one with half of the weight', () => {
+    const list = mixed(1000).map((one) => (one.index === 0 ? { ...one, weight: 2499 } : one))
+    const counts = new Uint32Array(list.length)
+    for (const index of firstsOf(list)) counts[index]!++
+    const due = ({ weight }: Endpoint): number => (FINE_BUCKETS * weight) / 4998
+    expect(list.filter((one) => Math.abs(counts[one.index]! - due(one)) > 4 * Math.sqrt(due(one)))).toEqual([])
+  })
+
+  test.each([
+    [64, 0],
+    [65, 1 / 64],
+    [100, 1 / 64],
+    [129, 0],
+    [1000, 0],
+  ])('an endpoint that is removed from a pool of %d moves at most %d of the clients of the others', (count, most) => {
+    const list = mixed(count)
+    const [before, after] = [firstsOf(list), firstsOf(list.slice(1))]
+    const moved = before.filter((index, bucket) => index !== 0 && index !== after[bucket])
+    expect(moved.length / FINE_BUCKETS).toBeLessThanOrEqual(most)
+  })
+
+  test('a new weight in a large pool moves buckets only to its endpoint', () => {
+    const [before, after] = [firstsOf(mixed(300)), firstsOf(mixed(300).with(7, { ...mixed(8)[7]!, weight: 90 }))]
+    expect(new Set(after.filter((index, bucket) => index !== before[bucket]))).toEqual(new Set([7]))
+  })
+
+  test('fine buckets are the same on every server and in every version', () => {
+    expect(firstsOf(mixed(200)).slice(0, 12).join()).toBe('114,168,21,74,107,194,3,59,102,147,139,165')
   })
 
   test('buckets are the same on every server and in every version', () => {

@@ -1,16 +1,18 @@
-import { VARIANTS_MAX, type Variant } from '../decision.ts'
+import { ANSWERS_MAX, type BucketTable, FEW, type Variant } from '../decision.ts'
 import type { Endpoint } from '../service.ts'
-import { BUCKETS } from './client-bucket.ts'
+import { closeCircle, turnCircle } from './circle.ts'
+import { claimBuckets } from './claim-buckets.ts'
+import { BUCKETS, FINE_BUCKETS, packBuckets } from './client-bucket.ts'
 import { groupPositions } from './group-targets.ts'
 import { mixHash } from './mix-hash.ts'
 import { bestOfRow, type Contender, type Contest, openContest, rankRow } from './rendezvous.ts'
-import { answerSize, targetKey } from './variants.ts'
+import { answerSize, targetKey, variantKey } from './variants.ts'
 
 /** Answers with their shares, and the answer that each bucket of clients gets. */
 export interface Spread {
   readonly variants: readonly Variant[]
   /** Undefined with fewer than two variants. */
-  readonly buckets: Uint8Array | undefined
+  readonly buckets: BucketTable | undefined
 }
 
 /**
@@ -20,14 +22,12 @@ export interface Spread {
  * An endpoint that goes down changes only the answers that contain it, and these return when it is up again. A new weight changes
  * only the answers that its endpoint enters, leaves, or moves within.
  *
- * A decision holds at most VARIANTS_MAX different answers. If the endpoints could give more, precision is given up in this order:
+ * Larger pools have too many rankings to list, and too many endpoints for BUCKETS:
  *
- *   1. The addresses after the first. The first address of a bucket is still its best endpoint and moves as little as before. The
- *      others are ranked by first address and lane instead of by bucket. There are only a few lanes (bucket modulo 1, 2, 4 or 8),
- *      and the ranking is again by rendezvous, so an endpoint still changes only answers that contain it.
- *   2. The first position for endpoints beyond VARIANTS_MAX. Endpoints that win a row of their own come first in some bucket,
- *      which favours heavy ones; when one of them goes down, one other takes its place. The remaining endpoints only follow
- *      others.
+ *   1. With more than FEW rankings, the first address of a bucket is still its best endpoint. The others are ranked by first
+ *      address and lane instead of by bucket. There are only a few lanes (bucket modulo 1, 2, 4 or 8), and the ranking is again by
+ *      rendezvous, so an endpoint still changes only answers that contain it.
+ *   2. With more than FEW endpoints, buckets are split into fine ones: see `firstTargets`.
  *
  * The rule is chosen by `candidates`, all endpoints of the tier whatever their health. So a verdict never changes the rule, which
  * would change unrelated answers. `endpoints` are the ones that serve, in tie-break order, with weights above 0.
@@ -41,120 +41,138 @@ export function fillBuckets(
   if (endpoints.length === 0) return { variants: [], buckets: undefined }
   const contest = openContest(service, endpoints)
   const size = answerSize(endpoints, answers, groupPositions(contest.targets).length)
-  const lanes = countLanes(new Set(candidates.map(targetKey)).size, answers)
-  const lists = size > 1 && lanes === WHOLE ? wholeLists(contest, size) : laneLists(contest, size, lanes)
-  return spread(contest, lists)
+  const count = new Set(candidates.map(targetKey)).size
+  const lanes = countLanes(count, answers)
+  if (size > 1 && lanes === WHOLE) return spread(wholeLists(contest, size))
+  return spread(laneLists(contest, { size, count, lanes: Math.max(1, lanes) }))
 }
 
-/** How to find the answer of a bucket: buckets with the same key have the same list of targets. */
+/** Buckets with the same key have the same answer. */
 interface Lists {
-  readonly keyOf: (bucket: number) => number
-  /** Call this right after `keyOf`. */
-  readonly listOf: (key: number) => readonly number[]
+  /** By bucket. */
+  readonly keys: Uint32Array
+  readonly answerOf: (key: number, bucket: number) => Omit<Variant, 'share'>
 }
 
 /** One lane per bucket: every bucket is ranked completely. */
 const WHOLE = 0
 
 /**
- * WHOLE if all rankings of `answers` out of so many targets fit into a decision. Otherwise a power of two such that each target
- * can come first in every lane; most configuration changes do not change it.
+ * WHOLE if all rankings of `answers` out of so many targets are FEW. Otherwise a power of two that leaves
+ * FEW answers, or one for each target; most configuration changes do not change it.
  */
 function countLanes(targets: number, answers: number): number {
   let rankings = 1
   for (let place = 0; place < Math.min(answers, targets); place++) rankings *= targets - place
-  if (rankings <= VARIANTS_MAX) return WHOLE
+  if (rankings <= FEW) return WHOLE
   let lanes = 1
-  while (lanes * 2 * Math.min(targets, VARIANTS_MAX) <= VARIANTS_MAX) lanes *= 2
+  while (lanes * 2 * targets <= FEW) lanes *= 2
   return lanes
 }
 
-/** There are at most 8 targets, otherwise the rankings would not fit: so a list is a number with one digit for each position. */
-function wholeLists({ targets, contenders }: Contest, size: number): Lists {
-  let list: readonly number[] = []
-  const keyOf = (bucket: number): number => {
-    list = rankGroups(targets, contenders, bucket, size)
-    let key = 0
-    for (const target of list) key = key * targets.length + target
-    return key
-  }
-  return { keyOf, listOf: () => list }
-}
-
-function laneLists(contest: Contest, size: number, lanes: number): Lists {
-  const laneCount = Math.max(1, lanes)
-  const { contenders, targets } = contest
-  const isGrouped = hasGroups(targets)
-  const heads = limitTargets(contest)
-  const keyOf = (bucket: number): number => bestOfRow(heads, bucket) * laneCount + (bucket % laneCount)
-  const listOf = (key: number): readonly number[] => {
-    const first = Math.floor(key / laneCount)
-    if (size === 1) return [first]
-    const { seed } = contenders.find(({ target }) => target === first)!
-    const others = contenders.filter(({ target }) => target !== first)
-    const row = mixHash(seed + (key % laneCount))
-    if (!isGrouped) return [first, ...rankRow(others, row, size - 1)]
-    return oneOfGroup(targets, [first, ...rankRow(others, row, targets.length)], size)
-  }
-  return { keyOf, listOf }
-}
-
-function rankGroups(
-  targets: readonly Endpoint[],
-  contenders: readonly Contender[],
-  row: number,
-  size: number,
-): readonly number[] {
-  if (!hasGroups(targets)) return rankRow(contenders, row, size)
-  return oneOfGroup(targets, rankRow(contenders, row, targets.length), size)
-}
-
-function hasGroups(targets: readonly Endpoint[]): boolean {
-  return targets.some(({ group }) => group !== undefined)
-}
-
-/** The best of each group, at most `size` of them. */
-function oneOfGroup(targets: readonly Endpoint[], ranked: readonly number[], size: number): readonly number[] {
-  const taken = new Set<number>()
-  const list: number[] = []
-  for (const target of ranked) {
-    const { group } = targets[target]!
-    if (group !== undefined && taken.has(group)) continue
-    if (group !== undefined) taken.add(group)
-    list.push(target)
-    if (list.length === size) break
-  }
-  return list
-}
-
-/** Numbers the variants in the order in which buckets use them. Two lanes with the same list share a variant. */
-function spread({ targets }: Contest, { keyOf, listOf }: Lists): Spread {
-  const buckets = new Uint8Array(BUCKETS)
-  const byKey: number[] = []
-  const byList = new Map<string, number>()
-  const found: { readonly endpoints: readonly Endpoint[]; buckets: number }[] = []
+/** There are at most 8 targets, otherwise the rankings would not be few: so a list is a number with one digit for each position. */
+function wholeLists(contest: Contest, size: number): Lists {
+  const { targets } = contest
+  const rank = ranking(contest)
+  const keys = new Uint32Array(BUCKETS)
   for (let bucket = 0; bucket < BUCKETS; bucket++) {
-    const key = keyOf(bucket)
-    let number = byKey[key]
-    if (number === undefined) {
-      const list = listOf(key)
-      const endpoints = list.map((target) => targets[target]!)
-      number = byList.get(list.join()) ?? found.push({ endpoints, buckets: 0 }) - 1
-      byList.set(list.join(), number)
-      byKey[key] = number
-    }
-    found[number]!.buckets++
-    buckets[bucket] = number
+    for (const target of rank(bucket, size)) keys[bucket] = keys[bucket]! * targets.length + target
   }
-  const variants = found.map((variant) => ({ endpoints: variant.endpoints, share: variant.buckets / BUCKETS }))
-  return { variants, buckets: variants.length > 1 ? buckets : undefined }
+  return { keys, answerOf: (_, bucket) => ({ endpoints: rank(bucket, size).map((target) => targets[target]!) }) }
 }
 
-function limitTargets({ contenders, targets }: Contest): readonly Contender[] {
-  if (targets.length <= VARIANTS_MAX) return contenders
-  const chosen = new Set(rankRow(contenders, SELECTION_ROW, VARIANTS_MAX))
-  return contenders.filter(({ target }) => chosen.has(target))
+interface Lanes {
+  /** Of an answer. */
+  readonly size: number
+  /** The number of candidates. */
+  readonly count: number
+  readonly lanes: number
 }
 
-/** The row after those of the buckets. */
-const SELECTION_ROW = BUCKETS
+function laneLists(contest: Contest, { size, count, lanes }: Lanes): Lists {
+  const { contenders, targets } = contest
+  const firsts = firstTargets(contenders, count)
+  if (size === 1) return { keys: firsts, answerOf: (first) => ({ endpoints: [targets[first]!] }) }
+  if (size > ANSWERS_MAX && size === targets.length) {
+    const circle = closeCircle(targets)
+    return { keys: firsts, answerOf: (first) => turnCircle(circle, first) }
+  }
+  const seeds = new Map(contenders.toReversed().map(({ target, seed }) => [target, seed]))
+  const rankAll = ranking(contest)
+  // Ranking the whole pool for each first address takes quadratic time, so a huge pool is ranked in sections.
+  const mask = (1 << (32 - Math.clz32((count - 1) / SECTION))) - 1
+  const sections = Array.from({ length: mask + 1 }, (_, section) =>
+    mask === 0 ? rankAll : ranking({ targets, contenders: contenders.filter(({ seed }) => (seed & mask) === section) }),
+  )
+  const answerOf = (key: number): Omit<Variant, 'share'> => {
+    const first = Math.floor(key / lanes)
+    const seed = seeds.get(first)!
+    const row = mixHash(seed + (key % lanes))
+    const near = sections[seed & mask]!(row, size - 1, first)
+    const others = near.length === size - 1 ? near : rankAll(row, size - 1, first)
+    return { endpoints: [first, ...others].map((target) => targets[target]!) }
+  }
+  return { keys: lanes === 1 ? firsts : firsts.map((first, bucket) => first * lanes + (bucket % lanes)), answerOf }
+}
+
+/** Most candidates in a section, on average. */
+const SECTION = 1024
+
+/**
+ * By bucket: the best target. Each candidate beyond FEW has one in FEW of the buckets split, until all are. A pool that grew past a
+ * single threshold would move all its clients at once.
+ */
+function firstTargets(contenders: readonly Contender[], count: number): Uint32Array {
+  if (count <= FEW) return new Uint32Array(BUCKETS).map((_, bucket) => bestOfRow(contenders, bucket))
+  const firsts = claimBuckets(contenders)
+  const parts = FINE_BUCKETS / BUCKETS
+  for (let bucket = ((count - FEW) * BUCKETS) / FEW; bucket < BUCKETS; bucket++) {
+    firsts.fill(bestOfRow(contenders, bucket), bucket * parts, (bucket + 1) * parts)
+  }
+  return firsts
+}
+
+/** The `size` best targets of a row, at most one of a group. With `first`: those that may follow this target. */
+type Ranking = (row: number, size: number, first?: number) => readonly number[]
+
+function ranking({ targets, contenders }: Contest): Ranking {
+  const groups = groupPositions(targets)
+  const groupOf = new Uint32Array(targets.length)
+  for (const [group, positions] of groups.entries()) for (const position of positions) groupOf[position] = group
+  const members = groups.map((): Contender[] => [])
+  for (const contender of contenders) members[groupOf[contender.target]!]!.push(contender)
+  // A group ranks as its best member does.
+  const asGroups = contenders.map((contender) => ({ ...contender, target: groupOf[contender.target]! }))
+  return (row, size, first) => {
+    const ranked =
+      first === undefined
+        ? rankRow(asGroups, row, size)
+        : rankRow(asGroups, row, size + 1).filter((group) => group !== groupOf[first])
+    if (groups.length === targets.length) return ranked.length > size ? ranked.slice(0, size) : ranked
+    return ranked.slice(0, size).map((group) => bestOfRow(members[group]!, row))
+  }
+}
+
+/** Numbers the variants in the order in which buckets use them. Two lanes with the same answer share a variant. */
+function spread({ keys, answerOf }: Lists): Spread {
+  const numbers = new Uint32Array(keys.length)
+  let keyMax = 0
+  for (let bucket = 0; bucket < keys.length; bucket++) if (keys[bucket]! > keyMax) keyMax = keys[bucket]!
+  const byKey = new Int32Array(keyMax + 1).fill(-1)
+  const counts = new Uint32Array(keyMax + 1)
+  const byAnswer = new Map<string, number>()
+  const answers: Omit<Variant, 'share'>[] = []
+  for (let bucket = 0; bucket < keys.length; bucket++) {
+    const key = keys[bucket]!
+    if (byKey[key]! < 0) {
+      const answer = answerOf(key, bucket)
+      const text = variantKey(answer)
+      byKey[key] = byAnswer.get(text) ?? answers.push(answer) - 1
+      byAnswer.set(text, byKey[key]!)
+    }
+    counts[byKey[key]!]!++
+    numbers[bucket] = byKey[key]!
+  }
+  const variants = answers.map((answer, number) => ({ ...answer, share: counts[number]! / keys.length }))
+  return { variants, buckets: packBuckets(numbers, variants.length) }
+}

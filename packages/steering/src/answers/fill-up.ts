@@ -1,14 +1,16 @@
 import type { Variant } from '../decision.ts'
-import { orderByTieBreak } from '../policies/tie-break.ts'
 import type { Tiers } from '../policies/tiers.ts'
-import type { Endpoint, Service } from '../service.ts'
+import type { Endpoint } from '../service.ts'
+import { append } from './append.ts'
 import { type Choice, serveUp } from './choice.ts'
+import type { Spread } from './fill-buckets.ts'
+import { type SpreadRule, spreadFollowers } from './spread-members.ts'
 import { targetKey } from './variants.ts'
 
-/** Variants with what was added to them. */
+/** Answers with what was added to them. */
 export interface Filled {
-  readonly variants: readonly Variant[]
-  /** What the next tiers added to every answer, in order. */
+  readonly spread: Spread
+  /** The endpoints of the next tiers that are added to some answer. */
   readonly added: readonly Endpoint[]
   /** The last tier that was asked; -1 if none was. */
   readonly lastTier: number
@@ -16,38 +18,61 @@ export interface Filled {
 
 /**
  * If the serving tier has fewer addresses than `minAnswers`, every answer is filled up from the next tiers that are up, in order.
+ * A tier that has more than are missing shares them out by the policy's draw.
+ *
  * Added addresses come last, because most clients try the first address first. Names (CNAME targets) stand alone: they are not
  * added, and nothing is added to them. An answer that is meant to have no address stays empty.
  */
 export function fillUp(
-  service: Service,
-  variants: readonly Variant[],
+  rule: SpreadRule,
+  spread: Spread,
   { plan, choice, isRefused }: { plan: Pick<Tiers, 'tiers'>; choice: Choice; isRefused: boolean },
 ): Filled {
-  const lengths = variants.map(({ endpoints }) => endpoints.length || Number.POSITIVE_INFINITY)
-  const missing = service.minAnswers - Math.min(...lengths)
-  const isAlone = variants.some(({ endpoints }) => endpoints.some(({ kind }) => kind === 'name'))
-  if (!(missing > 0) || choice.basis !== 'up' || isRefused || isAlone) return { variants, added: [], lastTier: -1 }
+  const { minAnswers, answers } = rule.service
+  const { variants } = spread
+  const missing = variants.reduce((most, { endpoints: { length } }) => Math.max(most, length && minAnswers - length), 0)
+  if (missing === 0 || choice.basis !== 'up' || isRefused || variants.some(hasName)) {
+    return { spread, added: [], lastTier: -1 }
+  }
   const { tiers } = plan
-  const served = new Set(variants.flatMap(({ endpoints }) => endpoints.map(targetKey)))
-  const groups = new Set(variants.flatMap(({ endpoints }) => endpoints.flatMap(({ group }) => group ?? [])))
-  const added: Endpoint[] = []
+  const served = listEndpoints(spread)
+  const targets = new Set(served.map(targetKey))
+  const groups = new Set(served.flatMap(({ group }) => group ?? []))
+  const isNew = (endpoint: Endpoint): boolean =>
+    !targets.has(targetKey(endpoint)) && (endpoint.group === undefined || !groups.has(endpoint.group))
+  const followers: Spread[] = []
   let lastTier = choice.tier
-  while (added.length < missing && lastTier < tiers.length - 1) {
-    lastTier++
-    const next = serveUp(tiers[lastTier]!)?.endpoints ?? []
-    for (const endpoint of orderByTieBreak(service.name, next)) {
-      const isNew = !served.has(targetKey(endpoint)) && (endpoint.group === undefined || !groups.has(endpoint.group))
-      if (added.length === missing || endpoint.kind === 'name' || !isNew) continue
-      added.push(endpoint)
-      served.add(targetKey(endpoint))
+  for (let left = missing; left > 0 && lastTier < tiers.length - 1; ) {
+    const tier = tiers[++lastTier]!
+    const more = spreadFollowers(rule, serveUp(tier)?.endpoints.filter(isNew) ?? [], tier, left)
+    const { length } = more.variants[0]!.endpoints
+    if (length === 0) continue
+    followers.push(more)
+    left -= length
+    for (const endpoint of listEndpoints(more)) {
+      targets.add(targetKey(endpoint))
       if (endpoint.group !== undefined) groups.add(endpoint.group)
     }
   }
-  const filled = variants.map((variant) => {
-    const { length } = variant.endpoints
-    const max = length === 0 ? 0 : Math.max(length, service.answers)
-    return { ...variant, endpoints: [...variant.endpoints, ...added].slice(0, max) }
+  if (followers.length === 0) return { spread, added: [], lastTier }
+  const wanted = variants.map(({ endpoints: { length }, turn }) =>
+    length > 0 && length < answers && !turn ? followers : [],
+  )
+  const join = (variant: Variant, { endpoints }: Variant): Variant => ({
+    ...variant,
+    endpoints: [...variant.endpoints, ...endpoints].slice(0, answers),
   })
-  return { variants: added.length === 0 ? variants : filled, added, lastTier }
+  return {
+    spread: append(spread, { byClient: rule.byClient, wanted, join }),
+    added: followers.flatMap(listEndpoints),
+    lastTier,
+  }
+}
+
+function hasName({ endpoints }: Variant): boolean {
+  return endpoints.some(({ kind }) => kind === 'name')
+}
+
+function listEndpoints({ variants }: Spread): readonly Endpoint[] {
+  return [...new Set(variants.flatMap(({ endpoints }) => endpoints))]
 }

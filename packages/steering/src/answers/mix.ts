@@ -1,7 +1,8 @@
-import { VARIANTS_MAX, type Variant } from '../decision.ts'
-import { BUCKETS } from './client-bucket.ts'
+import { type BucketTable, FEW, type Variant } from '../decision.ts'
+import { BUCKETS, FINE_BUCKETS, packBuckets, shiftTo } from './client-bucket.ts'
 import type { Spread } from './fill-buckets.ts'
 import { mixHash } from './mix-hash.ts'
+import { variantKey } from './variants.ts'
 
 /** One of several sources of answers. */
 export interface MixPart {
@@ -10,66 +11,80 @@ export interface MixPart {
   readonly spread: Spread
 }
 
+/** The answer of a site without addresses of the family. */
+export const NO_ADDRESS: Spread = { variants: [{ endpoints: [], share: 1 }], buckets: undefined }
+
 /** Mixes the answers of all parts by the share of each part, for answers that are drawn. */
 export function mixByDraw(parts: readonly MixPart[]): Spread {
   if (parts.length === 1) return parts[0]!.spread
-  const merged = new Map<string, Variant & { share: number }>()
+  const merged = new Merged()
   for (const { share, spread } of parts) {
-    for (const variant of spread.variants) {
-      const key = variantKey(variant)
-      const known = merged.get(key)
-      if (known === undefined) merged.set(key, { ...variant, share: variant.share * share })
-      else known.share += variant.share * share
-    }
+    for (const variant of spread.variants) merged.add(variant, variant.share * share)
   }
-  return { variants: thinOut([...merged.values()]), buckets: undefined }
+  return { variants: merged.variants, buckets: undefined }
+}
+
+/** Lists each answer once, with the sum of its shares. */
+export function mergeVariants(variants: readonly Variant[]): readonly Variant[] {
+  const merged = new Merged()
+  for (const variant of variants) merged.add(variant, variant.share)
+  return merged.variants
+}
+
+class Merged {
+  readonly variants: (Variant & { share: number })[] = []
+  readonly #positions = new Map<string, number>()
+
+  /** Returns the position of the variant. */
+  add(variant: Variant, share: number): number {
+    const key = variantKey(variant)
+    const position = this.#positions.get(key) ?? this.variants.push({ ...variant, share: 0 }) - 1
+    this.#positions.set(key, position)
+    this.variants[position]!.share += share
+    return position
+  }
 }
 
 /**
- * Mixes the answers of all parts, for answers that are picked by client. `partOf` gives the part of a bucket: a position in
- * `parts`.
+ * Mixes the answers of all parts, for answers that are picked by client. `partOf` gives the part of each of `buckets` buckets: a
+ * position in `parts`.
  */
-export function mixByClient(parts: readonly MixPart[], partOf: (bucket: number) => number): Spread {
+export function mixByClient(
+  parts: readonly MixPart[],
+  partOf: (bucket: number) => number,
+  buckets: number = BUCKETS,
+): Spread {
   if (parts.length === 1) return parts[0]!.spread
-  const numbers = parts.map(({ spread }) => numberBuckets(spread))
-  const counts = parts.map(({ spread }) => new Uint32Array(spread.variants.length))
-  const partsOfBuckets = new Uint8Array(BUCKETS)
-  for (let bucket = 0; bucket < BUCKETS; bucket++) {
+  const tables = parts.map(({ spread }) => numberBuckets(spread))
+  const size = tables.reduce((max, { length }) => Math.max(max, length), buckets)
+  // The variants of all parts are numbered in one row.
+  const starts = [0]
+  for (const { spread } of parts) starts.push(starts.at(-1)! + spread.variants.length)
+  const counts = new Uint32Array(starts.at(-1)!)
+  const numbers = new Uint32Array(size)
+  const step = size / buckets
+  for (let bucket = 0; bucket < buckets; bucket++) {
     const part = partOf(bucket)
-    partsOfBuckets[bucket] = part
-    counts[part]![numbers[part]![bucket]!]!++
+    const table = tables[part]!
+    const start = starts[part]!
+    const shift = shiftTo(table, size)
+    for (let at = bucket * step; at < (bucket + 1) * step; at++) {
+      numbers[at] = start + table[at >> shift]!
+      counts[numbers[at]!]!++
+    }
   }
-  const kept = keepVariants(parts, counts)
-  const found = new Map<string, number>()
-  const variants: Variant[] = []
-  /** By part and number of its variant: the position among all variants. */
-  const positions = parts.map(({ spread }, part) =>
-    spread.variants.map((variant, number) => {
-      if (!kept[part]!.includes(number)) return -1
-      const position = found.get(variantKey(variant)) ?? variants.push(variant) - 1
-      found.set(variantKey(variant), position)
-      return position
-    }),
-  )
-  const buckets = new Uint8Array(BUCKETS)
-  const sizes = new Uint32Array(variants.length)
-  for (let bucket = 0; bucket < BUCKETS; bucket++) {
-    const part = partsOfBuckets[bucket]!
-    const list = kept[part]!
-    const own = positions[part]![numbers[part]![bucket]!]!
-    const position = own >= 0 ? own : positions[part]![list[(mixHash(bucket) >>> 0) % list.length]!]!
-    buckets[bucket] = position
-    sizes[position]!++
-  }
-  return {
-    variants: variants.map((variant, position) => ({ ...variant, share: sizes[position]! / BUCKETS })),
-    buckets: variants.length > 1 ? buckets : undefined,
-  }
+  const merged = new Merged()
+  const positions = parts
+    .flatMap(({ spread }) => spread.variants)
+    .map((variant, number) => (counts[number] === 0 ? 0 : merged.add(variant, counts[number]! / size)))
+  for (let at = 0; at < size; at++) numbers[at] = positions[numbers[at]!]!
+  return { variants: merged.variants, buckets: packBuckets(numbers, merged.variants.length) }
 }
 
-/** The variant of each bucket. If a part has no table, each of its variants gets its share of the buckets, by hash. */
-export function numberBuckets({ variants, buckets }: Spread): Uint8Array {
+/** The variant of each bucket. If a part has no table, each of its variants gets its share of the buckets. */
+export function numberBuckets({ variants, buckets }: Spread): BucketTable {
   if (buckets !== undefined) return buckets
+  if (variants.length > FEW) return numberFineBuckets(variants)
   const numbers = new Uint8Array(BUCKETS)
   if (variants.length === 1) return numbers
   for (let bucket = 0; bucket < BUCKETS; bucket++) {
@@ -81,39 +96,20 @@ export function numberBuckets({ variants, buckets }: Spread): Uint8Array {
   return numbers
 }
 
-/**
- * By part: the variants that stay if there are more than a decision holds. The ones with most clients stay, at least one per
- * part.
- */
-function keepVariants(parts: readonly MixPart[], counts: readonly Uint32Array[]): readonly (readonly number[])[] {
-  const used = parts.map((_, part) => [...counts[part]!.keys()].filter((number) => counts[part]![number]! > 0))
-  const total = used.reduce((sum, numbers) => sum + numbers.length, 0)
-  if (total <= VARIANTS_MAX) return used
-  return used.map((numbers, part) => {
-    const room = Math.max(1, Math.floor((VARIANTS_MAX * numbers.length) / total))
-    return numbers
-      .sort((a, b) => counts[part]![b]! - counts[part]![a]! || a - b)
-      .slice(0, room)
-      .sort((a, b) => a - b)
-  })
-}
-
-/** Reduces the variants to the number that a decision holds, by an even sample of their draws. */
-function thinOut(variants: readonly Variant[]): readonly Variant[] {
-  if (variants.length <= VARIANTS_MAX) return variants
-  const sampled = new Map<number, number>()
+/** Counts the fine buckets out. Those of one variant are in neighbouring buckets, which `isMoved` splits evenly. */
+function numberFineBuckets(variants: readonly Variant[]): BucketTable {
+  const numbers = new Uint32Array(FINE_BUCKETS)
+  const parts = FINE_BUCKETS / BUCKETS
   let number = 0
-  let end = variants[0]!.share
-  for (let tooth = 0; tooth < VARIANTS_MAX; tooth++) {
-    const point = (tooth + 0.5) / VARIANTS_MAX
-    while (end <= point && number < variants.length - 1) end += variants[++number]!.share
-    sampled.set(number, (sampled.get(number) ?? 0) + 1 / VARIANTS_MAX)
+  let end = variants[0]!.share * FINE_BUCKETS
+  for (let part = 0; part < parts; part++) {
+    for (let bucket = 0; bucket < BUCKETS; bucket++) {
+      const point = part * BUCKETS + bucket + 0.5
+      while (end <= point && number < variants.length - 1) end += variants[++number]!.share * FINE_BUCKETS
+      numbers[bucket * parts + part] = number
+    }
   }
-  return [...sampled].map(([sample, share]) => ({ ...variants[sample]!, share }))
-}
-
-function variantKey({ endpoints, from }: Variant): string {
-  return `${from ?? ''}:${endpoints.map(({ index }) => index).join()}`
+  return packBuckets(numbers, variants.length)!
 }
 
 const SPREAD_SEED = 0x51ed270b

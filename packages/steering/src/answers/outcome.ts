@@ -1,6 +1,6 @@
 import type { Decision, Variant } from '../decision.ts'
 import type { Endpoint } from '../service.ts'
-import { BUCKETS } from './client-bucket.ts'
+import { shiftTo } from './client-bucket.ts'
 
 /** The group of clients that get no address. */
 export const NOBODY = -1
@@ -24,7 +24,7 @@ export function outcomeOf({ variants, buckets }: Decision, groupOf: (endpoint: E
   for (const [i, { share }] of variants.entries()) shares.set(groups[i]!, (shares.get(groups[i]!) ?? 0) + share)
   // A single group has all clients, whatever rounding made of the sum.
   if (shares.size === 1) return outcomeIn(groups[0]!)
-  return { shares, buckets: buckets && Int32Array.from(buckets, (variant) => groups[variant]!) }
+  return { shares, buckets: buckets && new Int32Array(buckets).map((variant) => groups[variant]!) }
 }
 
 /** The outcome for clients that are known to get this variant. */
@@ -61,9 +61,10 @@ export function movesBetween(before: Outcome, after: Outcome, sameBuckets: boole
 
 function moveBuckets(before: Int32Array, after: Int32Array): readonly Move[] {
   const counts = new Map<number, Map<number, number>>()
-  for (let bucket = 0; bucket < BUCKETS; bucket++) {
-    const from = before[bucket]!
-    const to = after[bucket]!
+  const size = Math.max(before.length, after.length)
+  for (let bucket = 0; bucket < size; bucket++) {
+    const from = before[bucket >> shiftTo(before, size)]!
+    const to = after[bucket >> shiftTo(after, size)]!
     let row = counts.get(from)
     if (row === undefined) {
       row = new Map()
@@ -71,7 +72,7 @@ function moveBuckets(before: Int32Array, after: Int32Array): readonly Move[] {
     }
     row.set(to, (row.get(to) ?? 0) + 1)
   }
-  return [...counts].flatMap(([from, row]) => [...row].map(([to, count]) => ({ from, to, share: count / BUCKETS })))
+  return [...counts].flatMap(([from, row]) => [...row].map(([to, count]) => ({ from, to, share: count / size })))
 }
 
 function moveShares(before: ReadonlyMap<number, number>, after: ReadonlyMap<number, number>): readonly Move[] {

@@ -1,5 +1,7 @@
 import type { DrawKind, Endpoint, Service } from '../service.ts'
+import { BUCKETS } from './client-bucket.ts'
 import { fillBuckets, type Spread } from './fill-buckets.ts'
+import type { MixPart } from './mix.ts'
 
 /** What the answers of a pool are made from. A pool belongs to one service, so only what may differ between decisions is here. */
 interface Spreading {
@@ -7,15 +9,13 @@ interface Spreading {
   readonly answers: number
   /** The ones that serve, among `candidates`. */
   readonly endpoints: readonly Endpoint[]
-  /** All endpoints of the pool for the family. This list is the key of the pool. */
+  /** All endpoints of the pool for the family; of a tier, those of its first pool. This list is the key. */
   readonly candidates: readonly Endpoint[]
 }
 
 /**
  * Caches the latest answers of each pool: most decisions end there, and making these answers takes most of their time. While
  * endpoints come back, each decision needs several sets of answers.
- *
- * A pool has at most VARIANTS_MAX answers, so each set takes at most 512 octets for each of its endpoints.
  */
 export function rememberedSpread(asked: Spreading, make: () => Spread): Spread {
   const { candidates } = asked
@@ -61,8 +61,36 @@ export function rememberedBuckets(
   const spread = known ?? fillBuckets(service.name, endpoints, answers, candidates)
   remembered.set(key, spread)
   if (remembered.size > SPREADS_MAX) remembered.delete(remembered.keys().next().value!)
+  if (known === undefined && isFine(spread)) {
+    const fine = [...remembered].filter(([, one]) => isFine(one))
+    if (fine.length > FINE_PER_POOL * service.pools.length) remembered.delete(fine[0]![0])
+  }
   return spread
 }
+
+function isFine({ buckets }: Spread): boolean {
+  return buckets !== undefined && buckets.length > BUCKETS
+}
+
+/**
+ * `make`, with a cache of the last mix of these parts. While an endpoint returns to a large pool, mixing takes milliseconds, and
+ * all classes of clients of the pool need the same mix.
+ */
+export function rememberedMix(parts: readonly MixPart[], make: () => Spread): Spread {
+  const key = parts[0]!.spread.variants
+  const known = mixes.get(key)
+  const isKnown =
+    known?.parts.length === parts.length &&
+    known.parts.every(
+      ({ share, spread }, i) => share === parts[i]!.share && spread.variants === parts[i]!.spread.variants,
+    )
+  if (isKnown) return known.spread
+  const spread = make()
+  mixes.set(key, { parts, spread })
+  return spread
+}
+
+const mixes = new WeakMap<Spread['variants'], { readonly parts: readonly MixPart[]; readonly spread: Spread }>()
 
 /** Everything that a contest depends on, except the name of the service. */
 function contestKey(endpoints: readonly Endpoint[]): string {
@@ -74,3 +102,5 @@ const bucketSpreads = new WeakMap<Service, Map<string, Spread>>()
 
 /** 4 KiB each. */
 const SPREADS_MAX = 64
+/** Tables of fine buckets take up to 512 KiB each. This many serve both families. */
+const FINE_PER_POOL = 2 * SETS

@@ -1,8 +1,6 @@
 import fc from 'fast-check'
 import { type SetSample, sampleSets } from './sample-sets.ts'
 
-const MAX = 64
-
 /** The probability of each position in the resulting sets. */
 function inclusionOf(sample: SetSample, positions: number): number[] {
   const sums = Array<number>(positions).fill(0)
@@ -24,9 +22,9 @@ function expectedInclusion(weights: readonly number[], size: number): number[] {
 
 const anyWeight = fc.oneof(fc.constant(1), fc.integer({ min: 1, max: 100 }), fc.integer({ min: 1, max: 1_000_000 }))
 
-const sampleOf = (maxLength: number, minLength = 1) =>
+const sampleOf = (maxLength: number) =>
   fc
-    .array(anyWeight, { minLength, maxLength, size: 'max' })
+    .array(anyWeight, { minLength: 1, maxLength, size: 'max' })
     .chain((weights) => fc.record({ weights: fc.constant(weights), size: fc.integer({ min: 1, max: weights.length }) }))
 
 describe('sampleSets', () => {
@@ -61,35 +59,22 @@ describe('sampleSets', () => {
       ],
     ],
   ] as [string, number[], number, [number[], number][]][])('%s', (_, weights, size, sets) => {
-    const sample = sampleSets(weights, size, MAX)
+    const sample = sampleSets(weights, size)
     expect(sample.sets.map(({ members }) => members)).toEqual(sets.map(([members]) => members))
     sample.sets.forEach(({ share }, i) => {
       expect(share).toBeCloseTo(sets[i]![1], 12)
     })
   })
 
-  test('up to 64 positions every inclusion probability is exact, and no more sets than positions are needed', () => {
+  test('every inclusion probability is exact, and no more sets than positions are needed', () => {
     fc.assert(
-      fc.property(sampleOf(MAX), ({ weights, size }) => {
-        const sample = sampleSets(weights, size, MAX)
+      fc.property(sampleOf(300), ({ weights, size }) => {
+        const sample = sampleSets(weights, size)
         const expected = expectedInclusion(weights, size)
         expect(sample.sets.length).toBeLessThanOrEqual(weights.length)
         inclusionOf(sample, weights.length).forEach((chance, i) => {
           expect(Math.abs(chance - expected[i]!)).toBeLessThan(1e-9)
           expect(chance).toBeGreaterThan(0)
-        })
-      }),
-    )
-  })
-
-  test('beyond 64 positions inclusion probabilities are correct within 1/64', () => {
-    fc.assert(
-      fc.property(sampleOf(300, MAX + 1), ({ weights, size }) => {
-        const sample = sampleSets(weights, size, MAX)
-        const expected = expectedInclusion(weights, size)
-        expect(sample.sets.length).toBeLessThanOrEqual(MAX)
-        inclusionOf(sample, weights.length).forEach((chance, i) => {
-          expect(Math.abs(chance - expected[i]!)).toBeLessThan(1 / MAX + 1e-9)
         })
       }),
       { numRuns: 40 },
@@ -100,7 +85,7 @@ describe('sampleSets', () => {
     fc.assert(
       fc.property(sampleOf(100), ({ weights, size }) => {
         const expected = expectedInclusion(weights, size)
-        sampleSets(weights, size, MAX).inclusion.forEach((chance, i) => {
+        sampleSets(weights, size).inclusion.forEach((chance, i) => {
           expect(Math.abs(chance - expected[i]!)).toBeLessThan(1e-9)
         })
       }),
@@ -110,7 +95,7 @@ describe('sampleSets', () => {
   test('every set has the requested size and ascending members, and occurs once; the shares sum to 1', () => {
     fc.assert(
       fc.property(sampleOf(100), ({ weights, size }) => {
-        const { sets } = sampleSets(weights, size, MAX)
+        const { sets } = sampleSets(weights, size)
         for (const { members, share } of sets) {
           expect(members.length).toBe(size)
           expect(members.every((member, i) => i === 0 || member > members[i - 1]!)).toBe(true)

@@ -21,16 +21,14 @@ export interface SetSample {
  *   |----a----|--b--|------c------|--d--|      size 2: a tooth in each half
  *        u         |       u+1       |
  *
- * so there are at most as many sets as positions, and each has an exact share. With more positions than `max`, the comb is
- * laid at `max` offsets (j + 0.5) / most instead: then an inclusion probability is met within 1 / most.
+ * so there are at most as many sets as positions, and each has an exact share.
  *
  * Weights are integers above 0; lengths are kept as integers (in units of the weight that is left when certain positions are
  * taken out), so that shares have no slivers made by rounding. `size` is 1 to the number of positions.
  */
-export function sampleSets(weights: readonly number[], size: number, max: number): SetSample {
+export function sampleSets(weights: readonly number[], size: number): SetSample {
   const line = layOut(weights, size)
-  const sets = weights.length <= max ? everySet(line, size) : evenSets(line, size, max)
-  return { sets, inclusion: line.lengths.map((length) => length / line.unit) }
+  return { sets: everySet(line, size), inclusion: line.lengths.map((length) => length / line.unit) }
 }
 
 /** Lengths of the positions on the line, and the distance between the teeth of the comb, in the same unit. */
@@ -58,38 +56,25 @@ function layOut(weights: readonly number[], size: number): Line {
   return { lengths: weights.map((weight, position) => (certain.has(position) ? unit : sizeLeft * weight)), unit }
 }
 
-function everySet(line: Line, size: number): SampledSet[] {
+function everySet({ lengths, unit }: Line, size: number): SampledSet[] {
   const changes = new Set<number>([0])
-  let end = 0
-  for (const length of line.lengths) {
-    end = (end + length) % line.unit
-    changes.add(end)
+  const ends: number[] = []
+  for (const length of lengths) {
+    const end = (ends.at(-1) ?? 0) + length
+    ends.push(end)
+    changes.add(end % unit)
   }
   const offsets = [...changes].sort((a, b) => a - b)
-  return offsets.map((offset, i) => ({
-    members: membersAt(line, size, offset),
-    share: ((offsets[i + 1] ?? line.unit) - offset) / line.unit,
-  }))
-}
-
-/** Equal sets are neighbours, because the teeth only ever move forward. */
-function evenSets(line: Line, size: number, max: number): SampledSet[] {
-  const sets: { members: readonly number[]; share: number }[] = []
-  for (let j = 0; j < max; j++) {
-    const members = membersAt(line, size, ((j + 0.5) / max) * line.unit)
-    const last = sets.at(-1)
-    if (last?.members.every((member, i) => member === members[i])) last.share += 1 / max
-    else sets.push({ members, share: 1 / max })
-  }
-  return sets
-}
-
-function membersAt(line: Line, size: number, offset: number): number[] {
-  const members: number[] = []
-  let end = 0
-  for (const [position, length] of line.lengths.entries()) {
-    end += length
-    if (members.length < size && offset + members.length * line.unit < end) members.push(position)
-  }
-  return members
+  // The teeth only ever move forward, so each goes on from the position where it was.
+  let members: readonly number[] = []
+  return offsets.map((offset, i) => {
+    const moved: number[] = []
+    for (let tooth = 0; tooth < size; tooth++) {
+      let position = members[tooth] ?? moved.at(-1) ?? 0
+      while (ends[position]! <= offset + tooth * unit) position++
+      moved.push(position)
+    }
+    members = moved
+    return { members, share: ((offsets[i + 1] ?? unit) - offset) / unit }
+  })
 }

@@ -1,14 +1,17 @@
+import { FEW } from '../decision.ts'
 import { orderByTieBreak, tieBreakHash } from '../policies/tie-break.ts'
 import type { Tier } from '../policies/tier.ts'
 import { sumWeights } from '../pools/pool-state.ts'
 import type { DrawKind, Endpoint, Service } from '../service.ts'
 import type { Members } from './choice.ts'
+import { closeCircle, turnCircle } from './circle.ts'
 import { BUCKETS } from './client-bucket.ts'
 import type { Spread } from './fill-buckets.ts'
+import { groupPositions } from './group-targets.ts'
 import { type MixPart, mixByClient, mixByDraw } from './mix.ts'
 import { rememberedBuckets, rememberedSpread } from './remembered-spreads.ts'
 import { rankRow } from './rendezvous.ts'
-import { buildVariants } from './variants.ts'
+import { buildVariants, mergeTargets } from './variants.ts'
 
 /** How the answers of one service are spread. */
 export interface SpreadRule {
@@ -24,11 +27,24 @@ export interface SpreadRule {
  * decisions. Weights decide between the endpoints and each nested service.
  */
 export function spreadMembers(rule: SpreadRule, members: Members, tier: Tier): Spread {
-  if (tier.length !== 1 || members.nested.length > 0 || rule.byClient) return spreadAll(rule, members, tier)
+  const isWorthKeeping = tier.length === 1 || members.endpoints.length > FEW
+  if (!isWorthKeeping || members.nested.length > 0 || rule.byClient) return spreadAll(rule, members, tier)
   const { draw, answers = rule.service.answers } = rule
   const { endpoints } = members
   const { candidates } = tier[0]!
   return rememberedSpread({ draw, answers, endpoints, candidates }, () => spreadAll(rule, members, tier))
+}
+
+/** At most `count` of these endpoints of a tier, to follow other addresses in an answer. Names cannot follow. */
+export function spreadFollowers(rule: SpreadRule, endpoints: readonly Endpoint[], tier: Tier, count: number): Spread {
+  const addresses = endpoints.filter(({ kind }) => kind !== 'name')
+  const own = orderByTieBreak(rule.service.name, addresses)
+  const targets = mergeTargets(own)
+  // If there is nothing to choose, their order does not matter.
+  if (count >= targets.length && groupPositions(targets).length === targets.length) {
+    return { variants: [{ endpoints: targets.map(({ endpoint }) => endpoint), share: 1 }], buckets: undefined }
+  }
+  return spreadEndpoints({ ...rule, draw: rule.draw === 'all' ? 'weighted' : rule.draw, answers: count }, own, tier)
 }
 
 function spreadAll(rule: SpreadRule, members: Members, tier: Tier): Spread {
@@ -66,9 +82,12 @@ function spreadEndpoints(
     : { variants: buildVariants(endpoints, answers), buckets: undefined }
   if (!isAlike) return spread
   const byIndex = new Map(own.map((endpoint) => [endpoint.index, endpoint]))
+  const restore = (alike: readonly Endpoint[]): readonly Endpoint[] => alike.map(({ index }) => byIndex.get(index)!)
+  const whole = spread.variants[0]?.turn?.circle
+  const circle = whole && closeCircle(restore(whole.endpoints))
   const variants = spread.variants.map((variant) => ({
     ...variant,
-    endpoints: variant.endpoints.map(({ index }) => byIndex.get(index)!),
+    ...(circle ? turnCircle(circle, variant.turn!.first) : { endpoints: restore(variant.endpoints) }),
   }))
   return { ...spread, variants }
 }
@@ -113,10 +132,14 @@ function foldAliases(endpoints: readonly Endpoint[]): readonly Endpoint[] {
 /** Answers each alias that was drawn with all of its addresses that are among `serving`. */
 function unfoldAliases(spread: Spread, serving: readonly Endpoint[]): Spread {
   if (serving.every(({ addressOf }) => addressOf === undefined)) return spread
-  const unfold = (endpoint: Endpoint): readonly Endpoint[] => {
-    const addresses = serving.filter(({ addressOf }) => addressOf?.index === endpoint.index)
-    return addresses.length === 0 ? [endpoint] : addresses
+  const addresses = new Map<number, Endpoint[]>()
+  for (const endpoint of serving) {
+    const alias = endpoint.addressOf?.index
+    if (alias === undefined) continue
+    if (!addresses.has(alias)) addresses.set(alias, [])
+    addresses.get(alias)!.push(endpoint)
   }
+  const unfold = (endpoint: Endpoint): readonly Endpoint[] => addresses.get(endpoint.index) ?? [endpoint]
   const variants = spread.variants.map((variant) => ({ ...variant, endpoints: variant.endpoints.flatMap(unfold) }))
   return { ...spread, variants }
 }

@@ -1,7 +1,8 @@
+import assert from 'node:assert/strict'
 import fc from 'fast-check'
-import { VARIANTS_MAX } from '../decision.ts'
 import type { Endpoint } from '../service.ts'
 import { makeEndpoint, probabilities } from '../testing/fixtures.ts'
+import { wholeAnswer } from './circle.ts'
 import { buildVariants } from './variants.ts'
 
 /** Endpoints e0, e1, ... with these weights. */
@@ -70,63 +71,55 @@ describe('buildVariants', () => {
     fc.assert(
       fc.property(anyWeights(150), anyAnswers, (weights, answers) => {
         const variants = buildVariants(endpoints(weights), answers)
-        expect(variants.length).toBeLessThanOrEqual(VARIANTS_MAX)
+        expect(variants.length).toBeLessThanOrEqual(Math.max(64, 3 * weights.length))
         expect(Math.abs(variants.reduce((sum, v) => sum + v.share, 0) - 1)).toBeLessThan(1e-9)
-        for (const { endpoints: list, share } of variants) {
-          expect(share).toBeGreaterThan(0)
-          expect(list.length).toBe(Math.min(answers, weights.length))
-          expect(new Set(list).size).toBe(list.length)
+        for (const variant of variants) {
+          const list = wholeAnswer(variant)
+          assert.ok(variant.share > 0)
+          assert.equal(list.length, Math.min(answers, weights.length))
+          assert.equal(new Set(list).size, list.length)
         }
         expect(new Set(variants.map((v) => v.endpoints.map((e) => e.label).join())).size).toBe(variants.length)
       }),
     )
   })
 
-  test('every one of up to 64 endpoints is in some answer', () => {
+  test('every endpoint is in some answer', () => {
     fc.assert(
-      fc.property(anyWeights(64), anyAnswers, (weights, answers) => {
+      fc.property(anyWeights(150), anyAnswers, (weights, answers) => {
         const seen = probabilities({ variants: buildVariants(endpoints(weights), answers) }, 'anywhere')
         expect(Object.keys(seen).length).toBe(weights.length)
       }),
     )
   })
 
-  test('endpoints come first exactly in proportion to their weights, if all rotations fit', () => {
-    const anyFitting = fc
-      .array(fc.integer({ min: 1, max: 1000 }), { minLength: 1, maxLength: 20, size: 'max' })
-      .chain((weights) => fc.tuple(fc.constant(weights), fc.integer({ min: 1, max: Math.floor(64 / weights.length) })))
+  const expectFirstByWeight = (list: readonly Endpoint[], answers: number): void => {
+    const firsts = probabilities({ variants: buildVariants(list, answers) }, 'first')
+    const sum = list.reduce((total, { weight }) => total + weight, 0)
+    for (const { label, weight } of list) assert.ok(Math.abs((firsts[label]! * sum) / weight - 1) < 1e-5, label)
+  }
+
+  test('endpoints come first exactly in proportion to their weights, with and without groups', () => {
+    const anyWeight = fc.oneof(fc.integer({ min: 1, max: 10 }), fc.integer({ min: 1, max: 65_535 }))
+    const anyPool = fc.array(anyWeight, { minLength: 1, maxLength: 150, size: 'max' })
     fc.assert(
-      fc.property(anyFitting, ([weights, answers]) => {
-        const firsts = probabilities({ variants: buildVariants(endpoints(weights), answers) }, 'first')
-        const sum = weights.reduce((total, weight) => total + weight, 0)
-        weights.forEach((weight, i) => {
-          expect(firsts[`e${i}`]).toBeCloseTo(weight / sum, 9)
-        })
+      fc.property(anyPool, anyAnswers, fc.nat(30), (weights, answers, groups) => {
+        expectFirstByWeight(endpoints(weights), answers)
+        expectFirstByWeight(
+          endpoints(weights).map((one) => ({ ...one, group: one.index % (groups + 1) })),
+          answers,
+        )
       }),
     )
   })
 
-  test('draws 64 of 1,000 equal endpoints, evenly spread over their order', () => {
-    const variants = buildVariants(endpoints(Array<number>(1000).fill(1)), 1)
-    expect(variants.map((v) => v.endpoints[0]!.index)).toEqual(
-      Array.from({ length: 64 }, (_, j) => Math.floor(((j + 0.5) / 64) * 1000)),
-    )
-  })
-
-  test('a heavy endpoint among 100 comes first as often as its weight requires', () => {
-    const weights = Array.from({ length: 100 }, (_, i) => (i === 41 ? 300 : 1))
-    const firsts = probabilities({ variants: buildVariants(endpoints(weights), 100) }, 'first')
-    expect(Math.abs(firsts['e41']! - 300 / 399)).toBeLessThan(1 / 64)
-  })
-
-  test('endpoints come first roughly in proportion to their weights, if not all rotations fit', () => {
-    const weights = Array.from({ length: 40 }, (_, i) => 100 + i)
-    const variants = buildVariants(endpoints(weights), 10)
-    const firsts = probabilities({ variants }, 'first')
-    const sum = weights.reduce((total, weight) => total + weight, 0)
-    weights.forEach((weight, i) => {
-      expect(Math.abs((firsts[`e${i}`] ?? 0) - weight / sum)).toBeLessThan(1 / 20)
-    })
-    expect(Object.keys(firsts).length).toBeGreaterThan(20)
-  })
+  test.each([1, 4, 64, Number.POSITIVE_INFINITY])(
+    'with %d answers, the lightest of 1,000 endpoints has its share beside the heaviest, in linear memory',
+    (answers) => {
+      const list = endpoints(Array.from({ length: 1000 }, (_, i) => (i % 3 === 0 ? 1 : 65_535 - i)))
+      expectFirstByWeight(list, answers)
+      const listed = buildVariants(list, answers).reduce((sum, variant) => sum + variant.endpoints.length, 0)
+      expect(listed).toBeLessThanOrEqual(3 * 1000 * Math.min(answers, 64))
+    },
+  )
 })

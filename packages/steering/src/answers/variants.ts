@@ -1,7 +1,10 @@
-import { VARIANTS_MAX, type Variant } from '../decision.ts'
+import { ANSWERS_MAX, FEW, type Variant } from '../decision.ts'
 import type { Endpoint } from '../service.ts'
-import { chooseOfGroups, type Grouped, groupPositions } from './group-targets.ts'
-import { type SampledSet, type SetSample, sampleSets } from './sample-sets.ts'
+import { closeCircle, turnCircle } from './circle.ts'
+import { deal } from './deal.ts'
+import { type Grouped, groupPositions } from './group-targets.ts'
+import type { SampledSet } from './sample-sets.ts'
+import { turnSets } from './turn-sets.ts'
 
 /**
  * The possible answers with their shares: a selection of sets that respects the weights, not all combinations.
@@ -12,9 +15,9 @@ import { type SampledSet, type SetSample, sampleSets } from './sample-sets.ts'
  *   1 < m < n ..... sets by weighted sampling without replacement, each turned so that any of its members may be first
  *   m = n ......... n rotations of the whole list
  *
- * All three are one rule, and it is exact where it fits into VARIANTS_MAX: an endpoint is in an answer with probability
+ * All three are one rule, and it is exact for any n: an endpoint is in an answer with probability
  * min(1, m * weight / sum), and it is the *first* address with probability weight / sum, because many clients try the first
- * address only. Beyond that bound, sets and turns are sampled evenly.
+ * address only.
  *
  * `endpoints` come in tie-break order with weights above 0. An address that occurs twice is answered once, with the weight of
  * both. An answer has at most one endpoint of a group: sets are made of groups, and each group chooses a member by weight. If one
@@ -25,55 +28,49 @@ export function buildVariants(endpoints: readonly Endpoint[], answers: number): 
   const targets = mergeTargets(endpoints)
   const groups = groupPositions(targets)
   const size = answerSize(endpoints, answers, groups.length)
-  const turned = rememberedSets(
-    groups.map((group) => group.reduce((sum, position) => sum + targets[position]!.weight, 0)),
-    size,
-  )
+  const weights = groups.map((group) => group.reduce((sum, position) => sum + targets[position]!.weight, 0))
+  if (size > ANSWERS_MAX && size === targets.length) {
+    const circle = closeCircle(targets.map(({ endpoint }) => endpoint))
+    const sum = weights.reduce((total, weight) => total + weight, 0)
+    return weights.map((weight, first) => ({ ...turnCircle(circle, first), share: weight / sum }))
+  }
+  const turned = rememberedSets(weights, size)
   if (groups.length === targets.length) {
     return turned.map(({ members, share }) => ({
       endpoints: members.map((member) => targets[member]!.endpoint),
       share,
     }))
   }
-  const max = Math.max(1, Math.floor(VARIANTS_MAX / turned.length))
-  return turned.flatMap(({ members, share }) =>
-    chooseOfGroups(
-      members.map((member) => groups[member]!),
-      targets,
-      max,
-    ).map((choice) => ({
-      endpoints: choice.members.map((position) => targets[position]!.endpoint),
-      share: share * choice.share,
+  const later = groups.map((group, i) =>
+    group.map((position) => ({
+      endpoint: targets[position]!.endpoint,
+      share: targets[position]!.weight / weights[i]!,
     })),
   )
+  // The first place is dealt from lists of its own, so that it also goes by weight.
+  const first = later.map((members) => [...members])
+  const hands = turned.map(({ members, share }) => ({
+    share,
+    lists: members.map((group, place) => (place === 0 ? first : later)[group]!),
+  }))
+  return deal(hands).map(({ items, share }) => ({ endpoints: items.map(({ endpoint }) => endpoint), share }))
 }
 
-/** Most pools have equal weights. Their sets depend only on their size, which a source changes all the time. */
+/** Most pools are small and have equal weights. Their sets depend only on their size, which a source changes all the time. */
 function rememberedSets(weights: readonly number[], size: number): readonly SampledSet[] {
-  if (size > REMEMBERED_SIZE_MAX || weights.some((weight) => weight !== weights[0])) return turnedSets(weights, size)
+  const isSmall = size <= REMEMBERED_SIZE_MAX && weights.length <= FEW
+  if (!isSmall || weights.some((weight) => weight !== weights[0])) return turnSets(weights, size)
   const key = `${weights.length} ${weights[0]} ${size}`
   if (evenSets.size >= REMEMBERED_MAX) evenSets.clear()
-  const sets = evenSets.get(key) ?? turnedSets(weights, size)
+  const sets = evenSets.get(key) ?? turnSets(weights, size)
   evenSets.set(key, sets)
   return sets
 }
 
-/** With at most VARIANTS_MAX sets each, these take about a megabyte. */
+/** Together these take about a megabyte. */
 const REMEMBERED_SIZE_MAX = 8
 const REMEMBERED_MAX = 128
 const evenSets = new Map<string, readonly SampledSet[]>()
-
-/** Sets of positions with the share of each, turned so that any member may be first. */
-function turnedSets(weights: readonly number[], size: number): readonly SampledSet[] {
-  const sample = sampleSets(weights, size, VARIANTS_MAX)
-  const turnsEach = Math.floor(VARIANTS_MAX / sample.sets.length)
-  const firstGivenMember = chancesToBeFirst(weights, sample)
-  return sample.sets.flatMap((set, index) => {
-    const chances = set.members.map((member) => firstGivenMember[member]!)
-    const turns = set.members.length <= turnsEach ? chances : sampleTurns(chances, turnsEach, phaseOf(index))
-    return turnSet(set, turns)
-  })
-}
 
 /** Endpoints in one answer: as many as asked for and available, at least one; exactly one if there is a name. */
 export function answerSize(endpoints: readonly Endpoint[], answers: number, targets: number): number {
@@ -85,7 +82,8 @@ interface Target extends Grouped {
   readonly endpoint: Endpoint
 }
 
-function mergeTargets(endpoints: readonly Endpoint[]): readonly Target[] {
+/** Each address once, with the weights of all endpoints that have it. */
+export function mergeTargets(endpoints: readonly Endpoint[]): readonly Target[] {
   const byOctets = new Map<string, { endpoint: Endpoint; weight: number; group: number | undefined }>()
   for (const endpoint of endpoints) {
     const octets = targetKey(endpoint)
@@ -101,39 +99,8 @@ export function targetKey({ id, kind, target, isAlias }: Endpoint): string {
   return isAlias === true ? id : `${kind} ${String.fromCharCode(...target)}`
 }
 
-/**
- * How probable it is that a member of the set drawn is its first: weight / sum, divided by the probability to be in the set.
- * Over the members of any set these sum to 1: a set holds all certain positions, and as many of the others as fit, which all
- * have the same quotient.
- */
-function chancesToBeFirst(weights: readonly number[], sample: SetSample): readonly number[] {
-  const sum = weights.reduce((total, weight) => total + weight, 0)
-  return weights.map((weight, position) => weight / sum / sample.inclusion[position]!)
-}
-
-/** One answer for every member that may be first; the others follow in circular order. */
-function turnSet(set: SampledSet, turns: readonly number[]): readonly SampledSet[] {
-  return turns.flatMap((chance, first) => {
-    if (chance === 0) return []
-    return [{ members: [...set.members.slice(first), ...set.members.slice(0, first)], share: set.share * chance }]
-  })
-}
-
-/** The same chances, of which at most `count` are not 0: `count` even samples, shifted by `phase`. */
-function sampleTurns(chances: readonly number[], count: number, phase: number): readonly number[] {
-  const sampled = chances.map(() => 0)
-  const sum = chances.reduce((total, chance) => total + chance, 0)
-  let member = 0
-  let end = chances[0]!
-  for (let j = 0; j < count; j++) {
-    const point = ((j + phase) / count) * sum
-    while (end <= point && member < chances.length - 1) end += chances[++member]!
-    sampled[member]! += 1 / count
-  }
-  return sampled
-}
-
-/** A shift in [0, 1) that differs from set to set and is spread evenly over any run of them (the golden ratio's multiples). */
-function phaseOf(index: number): number {
-  return ((index + 0.5) * 0.6180339887498949) % 1
+/** Equal for variants that give the same answer to clients of the same site. */
+export function variantKey({ endpoints, turn, from }: Omit<Variant, 'share'>): string {
+  if (turn !== undefined) return `${from ?? ''}:${endpoints[0]!.index} of ${turn.circle.hash}`
+  return `${from ?? ''}:${endpoints.map(({ index }) => index).join()}`
 }

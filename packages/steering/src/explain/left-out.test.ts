@@ -119,8 +119,10 @@ describe('what is left out', () => {
     ])
   })
 
-  test('lists a member of a group if a heavier one has its whole share', () => {
-    const grouped = fixture({ a: ['U w100000 g1', 'U w1 g1'] }, { answers: 1 })
+  test('lists a member of a group if a heavier one has all its buckets', () => {
+    const pools = { a: ['U w100000 g1', 'U w1 g1'] }
+    expect(linesOf(fixture(pools, { answers: 1 }))).toEqual([])
+    const grouped = fixture(pools, { answers: 1, steps: [{ kind: 'consistent' }] })
     expect(linesOf(grouped)).toEqual([
       expect.stringMatching(
         /^a2 answers: every answer already has an endpoint of its group \(distinct_by\): web\/a\/a1$/,

@@ -1,10 +1,11 @@
 import { printMore, printNumber, printPrecisePercent } from '@windrose/text'
 import type { Choice } from '../answers/choice.ts'
+import { answerLength } from '../answers/circle.ts'
 import { BUCKETS } from '../answers/client-bucket.ts'
 import type { Filled } from '../answers/fill-up.ts'
 import type { Lifetime } from '../answers/ttl.ts'
 import type { ClientClass } from '../client-map.ts'
-import type { Decision, TraceLine } from '../decision.ts'
+import { ANSWERS_MAX, type Decision, type TraceLine, type Variant } from '../decision.ts'
 import type { HealthTable } from '../health-table.ts'
 import { getsNothing } from '../policies/geo.ts'
 import { orderByTieBreak } from '../policies/tie-break.ts'
@@ -195,7 +196,7 @@ function traceOrder({ name }: Service, { choice, plan, outcome, ramping }: Findi
       ? plan.draw === 'round_robin'
         ? 'picked at random'
         : 'picked at random by weight'
-      : `by the client's bucket of ${printNumber(BUCKETS)}, filled by weight`
+      : `by the client's bucket of ${printNumber(outcome.buckets?.length ?? BUCKETS)}, filled by weight`
   const back = ramping.map(({ endpoint, percent }) => `${endpoint.label} for ${percent} % of the clients`)
   return [
     { stage: 'order', text: `by hash: ${names}; ${how}` },
@@ -208,23 +209,20 @@ function traceAnswers(service: Service, { choice, outcome, filled }: Findings): 
   if (variants.length === 0) {
     return [{ stage: 'answers', text: `none: the answer is ${outcome.empty === 'servfail' ? 'SERVFAIL' : 'NODATA'}` }]
   }
-  const size = Math.max(...variants.map(({ endpoints }) => endpoints.length))
+  const size = variants.reduce((max, variant) => Math.max(max, answerLength(variant)), 0)
   const name = choice.endpoints.some((endpoint) => endpoint.kind === 'name')
   const max = Number.isFinite(service.answers) ? service.answers : 'all'
   const why = name ? ' (a CNAME is answered alone)' : service.answers < size ? '' : ` (answers: ${max})`
-  const shares = variants.map(({ share, endpoints }) => `${printPrecisePercent(share)} ${printAnswer(endpoints)}`)
+  const shares = variants.map((variant) => `${printPrecisePercent(variant.share)} ${printAnswer(variant)}`)
   const of = choice.nested.length === 0 ? ` of ${choice.endpoints.length + filled.added.length}` : ''
   const added = filled.added.length === 0 ? '' : `; topped up with ${listLabels(filled.added)}`
   return [{ stage: 'answers', text: `${size}${of}${why}: ${listTexts(shares)}${added}` }]
 }
 
-function printAnswer(endpoints: readonly Endpoint[]): string {
-  const labels = endpoints.slice(0, ANSWER_LISTED).map(({ label }) => label)
-  return labels.length === 0 ? 'no address' : labels.join(' ') + printMore(endpoints.length - labels.length)
+function printAnswer(variant: Variant): string {
+  const labels = variant.endpoints.slice(0, ANSWERS_MAX).map(({ label }) => label)
+  return labels.length === 0 ? 'no address' : labels.join(' ') + printMore(answerLength(variant) - labels.length)
 }
-
-/** The largest value of `answers`. Without that key an answer has the whole pool, however large. */
-const ANSWER_LISTED = 64
 
 function traceTtl({ service, client }: SteeringQuestion, { lifetime, outcome }: Findings): TraceLine[] {
   const { min, max } = service.ttl

@@ -52,16 +52,16 @@ export function evaluateFamily(
   const spill = takesPart
     ? spillOver(rule, main, { tiers, preferred, serving: choice.tier, shares })
     : withoutSpill(main)
-  const filled = fillUp(service, spill.spread.variants, { plan: { tiers }, choice, isRefused })
+  const filled = fillUp(rule, spill.spread, { plan: { tiers }, choice, isRefused })
   const asksAll = plan.readsVerdicts || (plan.trickle > 0 && backup < 0)
   const lastTier = asksAll ? tiers.length - 1 : Math.max(backup, filled.lastTier, spill.lastTier)
   const consulted = listWithIpv6(choice, { tiers: plan.tiers, lastTier, ipv6 })
   const lifetime = limitLifetime(service, consulted, client.view, health)
   const outcome: BareDecision = {
-    variants: filled.variants,
+    variants: filled.spread.variants,
     empty: last?.empty ?? (isRefused && service.onAllDown === 'servfail' ? 'servfail' : 'nodata'),
     pick: last?.pick ?? (byClient ? 'client' : 'random'),
-    buckets: spill.spread.buckets,
+    buckets: filled.spread.buckets,
     basis: last !== undefined ? 'all-down' : isForcedDown(plan, choice) ? 'forced-down' : choice.basis,
     ttl: client.endsSoon
       ? Math.min(lifetime.ttl, service.ttl.min)

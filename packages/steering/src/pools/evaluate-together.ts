@@ -1,18 +1,16 @@
-import { type Choice, chooseLevel, levelOf, type Members, serveAlike } from '../answers/choice.ts'
+import { chooseLevel, levelOf, type Members, serveAlike } from '../answers/choice.ts'
 import type { Spread } from '../answers/fill-buckets.ts'
 import { fillUp } from '../answers/fill-up.ts'
-import { type MixPart, mixByClient, mixByDraw, numberBuckets } from '../answers/mix.ts'
+import { NO_ADDRESS } from '../answers/mix.ts'
 import { type SpreadRule, spreadMembers } from '../answers/spread-members.ts'
 import { shorterLifetime } from '../answers/ttl.ts'
-import { targetKey } from '../answers/variants.ts'
 import { isAbsent } from '../answers/whole-sites.ts'
-import type { Variant } from '../decision.ts'
 import type { Findings, SteeringQuestion } from '../explain/trace.ts'
-import { orderByTieBreak } from '../policies/tie-break.ts'
 import type { Tier } from '../policies/tier.ts'
 import { splitTiers, type Tiers } from '../policies/tiers.ts'
 import type { Endpoint } from '../service.ts'
 import { type DecideNested, evaluateFamily } from './evaluate-family.ts'
+import { followSites } from './follow-sites.ts'
 import { type PoolState, readPools } from './pool-state.ts'
 
 /**
@@ -114,11 +112,9 @@ function follow(question: SteeringQuestion, { lead, sites, ipv6, witnesses }: Le
   const rule: SpreadRule = { service, draw: plan.draw, byClient }
   const isOneSite =
     served.size === 1 && main.variants.every((one) => one.from === undefined && one.endpoints.length > 0)
-  const spread = isOneSite
-    ? answerHere(rule, members, present)
-    : followSpread(rule, main, { sites, sources: sourcesOf(basis, present) })
+  const spread = isOneSite ? answerHere(rule, members, present) : followSites(rule, main, { sites, basis, present })
   const choice = { ...basis, ...members }
-  const filled = fillUp(service, spread.variants, { plan, choice, isRefused: false })
+  const filled = fillUp(rule, spread, { plan, choice, isRefused: false })
   const taken = new Map(
     [...lead.spill.taken].flatMap(([{ position }, share]) => {
       const state = ipv6.find((other) => other.position === position)
@@ -141,10 +137,10 @@ function follow(question: SteeringQuestion, { lead, sites, ipv6, witnesses }: Le
     lifetime,
     ramping,
     outcome: {
-      variants: filled.variants,
+      variants: filled.spread.variants,
       empty: outcome.empty,
       pick: byClient ? 'client' : 'random',
-      buckets: spread.buckets,
+      buckets: filled.spread.buckets,
       basis: choice.basis,
       ttl: outcome.ttl,
       dependsOnClient: outcome.dependsOnClient,
@@ -200,72 +196,3 @@ class FollowedPlan implements Tiers {
 function answerHere(rule: SpreadRule, members: Members, present: readonly PoolState[]): Spread {
   return present.length === 0 ? NO_ADDRESS : spreadMembers(rule, members, present)
 }
-
-function sourcesOf(basis: Choice, present: readonly PoolState[]): Sources['sources'] {
-  return new Map(present.map((state) => [state.position, { state, members: serveAlike(basis, [state]) }]))
-}
-
-interface Sources {
-  readonly sites: SitesServed
-  /** By pool position: what the pool answers with. */
-  readonly sources: ReadonlyMap<number, { readonly state: PoolState; readonly members: ReturnType<typeof serveAlike> }>
-}
-
-/** One answer for each of `main`, with as many endpoints from the same pools; an empty one if these pools have none. */
-function followSpread(rule: SpreadRule, main: Spread, { sites, sources }: Sources): Spread {
-  const parts: (MixPart & { share: number })[] = []
-  const byKey = new Map<string, number>()
-  const numbers = main.variants.map(({ endpoints, share, from }) => {
-    const counts = new Map<number, number>()
-    for (const { index } of endpoints) counts.set(sites.get(index)!, (counts.get(sites.get(index)!) ?? 0) + 1)
-    const key = `${from ?? ''}:${[...counts].join(' ')}`
-    const number = byKey.get(key)
-    if (number !== undefined) {
-      parts[number]!.share += share
-      return number
-    }
-    byKey.set(key, parts.length)
-    const spread = answerFrom(rule, counts, sources)
-    const variants = spread.variants.map((variant) => (from === undefined ? variant : { ...variant, from }))
-    return parts.push({ share, spread: { ...spread, variants } }) - 1
-  })
-  if (!rule.byClient) return mixByDraw(parts)
-  const buckets = numberBuckets(main)
-  return mixByClient(parts, (bucket) => numbers[buckets[bucket]!]!)
-}
-
-function answerFrom(rule: SpreadRule, counts: ReadonlyMap<number, number>, sources: Sources['sources']): Spread {
-  const [first, ...others] = [...counts.keys()].flatMap((position) => {
-    const source = sources.get(position)
-    return source === undefined ? [] : [{ ...source, count: counts.get(position)! }]
-  })
-  if (first === undefined) return NO_ADDRESS
-  const isAll = rule.draw === 'all' || rule.service.answers === Number.POSITIVE_INFINITY
-  const answers = isAll || counts.size === 1 ? rule.service.answers : first.count
-  const spread = spreadMembers({ ...rule, answers }, first.members, [first.state])
-  if (others.length === 0) return spread
-  const variants = spread.variants.map((variant): Variant => {
-    const endpoints = [...variant.endpoints]
-    for (const { members, count } of others) {
-      const max = isAll ? Number.POSITIVE_INFINITY : endpoints.length + count
-      for (const endpoint of orderByTieBreak(rule.service.name, members.endpoints)) {
-        if (endpoints.length < max && fits(endpoint, endpoints)) endpoints.push(endpoint)
-      }
-    }
-    return { ...variant, endpoints }
-  })
-  return { ...spread, variants }
-}
-
-/** Whether an endpoint can join an answer: a name stands alone, and a group has one member in an answer. */
-function fits(endpoint: Endpoint, others: readonly Endpoint[]): boolean {
-  return !others.some(
-    (other) =>
-      other.kind === 'name' ||
-      endpoint.kind === 'name' ||
-      targetKey(other) === targetKey(endpoint) ||
-      (endpoint.group !== undefined && other.group === endpoint.group),
-  )
-}
-
-const NO_ADDRESS: Spread = { variants: [{ endpoints: [], share: 1 }], buckets: undefined }

@@ -3,11 +3,11 @@ import fc from 'fast-check'
 import { BUCKETS } from '../answers/client-bucket.ts'
 import { UNPLACED } from '../client-map.ts'
 import { decide } from '../decide.ts'
-import { type Decision, VARIANTS_MAX } from '../decision.ts'
+import type { Decision } from '../decision.ts'
 import { DRAINED, type HealthTable, partlyDrained } from '../health-table.ts'
 import type { Family } from '../service.ts'
 import { anyComposition } from '../testing/compositions.ts'
-import { anyClient, type Fixture, fixture, probabilities, served } from '../testing/fixtures.ts'
+import { anyClient, type Fixture, fixture, probabilities, SMALL_DECISION_MAX, served } from '../testing/fixtures.ts'
 
 /** Drains each endpoint for the percentage at its index. */
 const drain = (health: HealthTable, percents: readonly number[]): HealthTable => ({
@@ -92,7 +92,7 @@ test('in every composition of policies, a cohort gets the decision of full drain
         assert.ok(answered.every(({ index }) => reach(index) <= start || reach(index) >= end))
         assert.ok(whole.ttl <= decision.ttl)
       }
-      assert.ok(whole.variants.length <= VARIANTS_MAX)
+      assert.ok(whole.variants.length <= SMALL_DECISION_MAX)
       if (whole.variants.length > 0)
         assert.ok(Math.abs(whole.variants.reduce((sum, { share }) => sum + share, 0) - 1) < 1e-9)
     },

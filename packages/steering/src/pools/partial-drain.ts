@@ -1,6 +1,5 @@
 import { BUCKETS, bucketSeed } from '../answers/client-bucket.ts'
-import type { Spread } from '../answers/fill-buckets.ts'
-import { mixByDraw } from '../answers/mix.ts'
+import { mixByDraw, NO_ADDRESS } from '../answers/mix.ts'
 import type { Cohort } from '../decision.ts'
 import type { BareDecision, Findings, SteeringQuestion } from '../explain/trace.ts'
 import { cellAt, cellDrainedPercent } from '../health-table.ts'
@@ -58,5 +57,3 @@ export function sumCohorts(cohorts: readonly Cohort[]): BareDecision {
     dependsOnClient: true,
   }
 }
-
-const NO_ADDRESS: Spread = { variants: [{ endpoints: [], share: 1 }], buckets: undefined }

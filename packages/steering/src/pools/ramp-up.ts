@@ -1,4 +1,5 @@
 import { mixByClient } from '../answers/mix.ts'
+import { rememberedMix } from '../answers/remembered-spreads.ts'
 import { isMoved } from '../answers/spread-members.ts'
 import type { BareDecision, Findings, SteeringQuestion } from '../explain/trace.ts'
 import { cellAt, cellRamp } from '../health-table.ts'
@@ -43,7 +44,8 @@ export function rampUp(question: SteeringQuestion, evaluate: (question: Steering
   }
   if (ends.length === 0) return { ...whole, outcome: { ...whole.outcome, ...lifetime } }
   const shares = parts.map((spread, i) => ({ spread, share: ((ends[i] ?? 100) - (ends[i - 1] ?? 0)) / 100 }))
-  const mixed = mixByClient(shares, (bucket) => ends.filter((percent) => !isMoved(bucket, percent / 100)).length)
+  const partOf = (bucket: number): number => ends.filter((percent) => !isMoved(bucket, percent / 100)).length
+  const mixed = rememberedMix(shares, () => mixByClient(shares, partOf))
   const outcome: BareDecision = { ...whole.outcome, ...mixed, ...lifetime, pick: 'client' }
   return { ...whole, ramping: [...ramping.values()], outcome }
 }

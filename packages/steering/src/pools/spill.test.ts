@@ -1,7 +1,7 @@
 import { decide } from '../decide.ts'
-import { type Decision, VARIANTS_MAX } from '../decision.ts'
+import type { Decision } from '../decision.ts'
 import type { Step } from '../service.ts'
-import { fixture, placedAt } from '../testing/fixtures.ts'
+import { fixture, placedAt, SMALL_DECISION_MAX } from '../testing/fixtures.ts'
 import { WHOLE } from './site-shares.ts'
 
 const NEAREST: readonly Step[] = [{ kind: 'nearest' }]
@@ -118,6 +118,6 @@ test('a decision never has too many answers, however many sites take a part', ()
   const { service, health } = fixture(pools, { steps: NEAREST, capacity: true, answers: 1 })
   const half = new Uint16Array(12).fill(WHOLE / 2)
   const { variants } = decide(service, 'ipv4', placedAt(0), health, { keeps: half, takes: half })
-  expect(variants.length).toBeLessThanOrEqual(VARIANTS_MAX)
+  expect(variants.length).toBeLessThanOrEqual(SMALL_DECISION_MAX)
   expect(percents({ variants } as Decision)['s']).toBeCloseTo(100, 1)
 })

@@ -67,7 +67,7 @@ export function spillOver(rule: SpreadRule, main: Spread, { tiers, preferred, se
   }
   const isRefused = [...ways.values()].some((way) => way.isRefused)
   return {
-    spread: numbers === undefined ? mixByDraw(parts) : mixByClient(parts, partOf),
+    spread: numbers === undefined ? mixByDraw(parts) : mixByClient(parts, partOf, numbers.length),
     taken,
     lastTier: isRefused
       ? tiers.length - 1

@@ -1,4 +1,5 @@
 import fc from 'fast-check'
+import { wholeAnswer } from '../answers/circle.ts'
 import type { ClientClass } from '../client-map.ts'
 import type { Decision } from '../decision.ts'
 import {
@@ -84,15 +85,18 @@ export function served(decision: Decision): string[] {
   return [...new Set(decision.variants.flatMap((variant) => variant.endpoints.map((e) => e.label)))].sort()
 }
 
+/** No decision for a few small pools has more variants. */
+export const SMALL_DECISION_MAX = 512
+
 /** The probability of each endpoint to be the first of an answer, or anywhere in it, by label. */
 export function probabilities(
   decision: Pick<Decision, 'variants'>,
   where: 'first' | 'anywhere',
 ): Record<string, number> {
   const sums: Record<string, number> = {}
-  for (const { endpoints, share } of decision.variants) {
-    for (const { label } of where === 'first' ? endpoints.slice(0, 1) : endpoints)
-      sums[label] = (sums[label] ?? 0) + share
+  for (const variant of decision.variants) {
+    for (const { label } of where === 'first' ? variant.endpoints.slice(0, 1) : wholeAnswer(variant))
+      sums[label] = (sums[label] ?? 0) + variant.share
   }
   return sums
 }

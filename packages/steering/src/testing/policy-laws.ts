@@ -1,11 +1,24 @@
+import assert from 'node:assert/strict'
 import fc from 'fast-check'
+import { BUCKETS } from '../answers/client-bucket.ts'
 import type { ClientClass } from '../client-map.ts'
 import { decide } from '../decide.ts'
-import { type Decision, type Stage, VARIANTS_MAX } from '../decision.ts'
+import type { Decision, Stage } from '../decision.ts'
+import { FEW } from '../decision.ts'
 import { DISPUTED, DRAINED, FORCED, LAPSED, RAMP_SHIFT, STABILITY_MAX, VERDICT_MASK, Verdict } from '../health-table.ts'
+import { splitTiers } from '../policies/tiers.ts'
 import type { SiteShares } from '../pools/site-shares.ts'
 import { allSteps, type Endpoint, type Family, type Pool, type Step } from '../service.ts'
-import { anyClient, anyFixture, anyShares, type Fixture, served } from './fixtures.ts'
+import {
+  anyClient,
+  anyFixture,
+  anyShares,
+  type Fixture,
+  probabilities,
+  SMALL_DECISION_MAX,
+  served,
+} from './fixtures.ts'
+import { anyLargeFixture } from './large-pools.ts'
 
 /**
  * Rules that hold for every policy, whatever its steps, over random services, verdicts and clients.
@@ -115,7 +128,7 @@ export function obeysPolicyLaws(name: string, kinds: fc.Arbitrary<readonly Step[
 
     holds('has shares above 0 that sum to 1, and a bounded number of variants', ({ decision }) => {
       if (decision.variants.length === 0) return
-      expect(decision.variants.length).toBeLessThanOrEqual(VARIANTS_MAX)
+      expect(decision.variants.length).toBeLessThanOrEqual(SMALL_DECISION_MAX)
       expect(Math.abs(decision.variants.reduce((sum, { share }) => sum + share, 0) - 1)).toBeLessThan(1e-9)
       expect(Math.min(...decision.variants.map(({ share }) => share))).toBeGreaterThan(0)
     })
@@ -132,6 +145,15 @@ export function obeysPolicyLaws(name: string, kinds: fc.Arbitrary<readonly Step[
         return !isDistinct || isEmpty || endpoints.length > (hasName ? 1 : max)
       })
       expect(wrong).toEqual([])
+    })
+
+    test('gives every endpoint its share by weight, however large its pool', () => {
+      const anyLarge = fc.record({ fixture: kinds.chain(anyLargeFixture), client: anyClient, shares: anyShares })
+      for (const { fixture, client, shares } of fc.sample(anyLarge, { seed, numRuns: LARGE_RUNS })) {
+        for (const family of ['ipv4', 'ipv6'] as const) {
+          checkShares(fixture, { family, client, shares })
+        }
+      }
     })
 
     holds('has a whole TTL within the bounds', ({ decision, service }) => {
@@ -189,6 +211,7 @@ let policies = 0
 
 /** Number of runs for every law and policy: enough to notice each law that is removed from the code. */
 const RUNS = 100
+const LARGE_RUNS = 4
 
 const STAGES: readonly Stage[] = [
   'client',
@@ -296,6 +319,46 @@ const LAST = { drained: 4, lapsed: 5, disputed: 6 }
 function servedRows(decision: Decision, rows: readonly Row[]): readonly Row[] {
   const labels = new Set(served(decision))
   return rows.filter((row) => labels.has(row.endpoint.label))
+}
+
+/**
+ * Compares the endpoints of a pool that are equals: of one family, and alike in health and standby. They come first in proportion to
+ * their weights: exactly if answers are drawn, and within five standard deviations of their buckets otherwise. Wherever they are in a
+ * drawn answer, none is there less often than one that weighs no more.
+ */
+function checkShares(
+  { service, health }: Fixture,
+  { family, client, shares }: Pick<Question, 'family' | 'client' | 'shares'>,
+): void {
+  const decision = decide(service, family, client, health, shares)
+  const firsts = probabilities(decision, 'first')
+  const anywhere = probabilities(decision, 'anywhere')
+  const buckets = decision.buckets?.length ?? Number.POSITIVE_INFINITY
+  const isAlike = splitTiers(service.steps, [], { client, health }).draw === 'round_robin'
+  const weigh = ({ weight }: Endpoint): number => (isAlike ? 1 : weight)
+  const stateOf = ({ kind, index, standby }: Endpoint): string => `${kind} ${health.cells[index]} ${standby}`
+  for (const { endpoints } of service.pools) {
+    for (const state of new Set(endpoints.filter(({ kind }) => kind === family).map(stateOf))) {
+      const equals = endpoints.filter((endpoint) => stateOf(endpoint) === state).sort((a, b) => weigh(a) - weigh(b))
+      const share = equals.reduce((sum, { label }) => sum + (firsts[label] ?? 0), 0)
+      const weight = equals.reduce((sum, endpoint) => sum + weigh(endpoint), 0)
+      let most = 0
+      for (const endpoint of equals) {
+        const { label } = endpoint
+        const due = (share * weigh(endpoint)) / weight
+        // Not all buckets of a smaller pool are split.
+        const chance =
+          5 * Math.sqrt(due / (equals.length < 2 * FEW && buckets < Number.POSITIVE_INFINITY ? BUCKETS : buckets)) +
+          3 / buckets
+        const found = firsts[label] ?? 0
+        assert.ok(Math.abs(found - due) <= chance + 1e-9, `${label} is first in ${found} instead of ${due}`)
+        // A client that leaves a full site also leaves the other addresses of its answer.
+        if (decision.buckets !== undefined || decision.variants.some(({ from }) => from !== undefined)) continue
+        assert.ok((anywhere[label] ?? 0) >= most - 1e-9, `${label} is in ${anywhere[label]} instead of ${most}`)
+        most = anywhere[label] ?? 0
+      }
+    }
+  }
 }
 
 /** A table of buckets as text: comparing 4,096 numbers one by one takes a hundred times as long. */

@@ -3,11 +3,11 @@ import {
   allSteps,
   cellDrainedPercent,
   cellRamp,
+  FEW,
   FULL_RAMP,
   type HealthTable,
   type Service,
   STABILITY_MAX,
-  VARIANTS_MAX,
 } from '@windrose/steering'
 import type { RecentByService } from '../compare-states.ts'
 import type { Side } from '../side.ts'
@@ -90,10 +90,10 @@ function withoutSiteWeights(service: Service): Service {
   return { ...service, pools }
 }
 
-/** Whether hashes of the name decide the last percent of the shares: answers are given by bucket, or are too many to list. */
+/** Whether hashes of the name decide the last percent of the shares: answers are given by bucket, or not all combinations are listed. */
 function isSampled({ steps, pools, capacity }: Service, hasCohorts: boolean): boolean {
   const endpoints = pools.reduce((sum, pool) => sum + pool.endpoints.length, 0)
   // Each set of endpoints is listed in each rotation, and again for each full site that sends clients to it.
   const variants = endpoints ** (capacity === true ? 3 : 2)
-  return hasCohorts || variants > VARIANTS_MAX || allSteps(steps).some(({ kind }) => kind === 'consistent')
+  return hasCohorts || variants > FEW || allSteps(steps).some(({ kind }) => kind === 'consistent')
 }

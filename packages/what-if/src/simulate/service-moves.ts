@@ -85,6 +85,8 @@ class ClassOutcomes {
   readonly #sided: SidedService
   readonly #family: Family
   readonly #byClass: Map<number, NumberedOutcome> = new Map()
+  /** Classes that one pool serves share their variants, and the table of a large pool takes long to read. */
+  readonly #byVariants: WeakMap<object, NumberedOutcome> = new WeakMap()
   /** The distinct results. */
   readonly #distinct: Map<string, NumberedOutcome> = new Map()
 
@@ -96,19 +98,25 @@ class ClassOutcomes {
   of(clientClass: number): NumberedOutcome {
     const known = this.#byClass.get(clientClass)
     if (known !== undefined) return known
-    const outcome = this.#decide(clientClass)
-    const key = `${[...outcome.shares].join(' ')} ${outcome.buckets?.join() ?? ''}`
-    const numbered = this.#distinct.get(key) ?? { number: this.#distinct.size, outcome }
-    this.#distinct.set(key, numbered)
+    const numbered = this.#decide(clientClass)
     this.#byClass.set(clientClass, numbered)
     return numbered
   }
 
-  #decide(clientClass: number): Outcome {
+  #decide(clientClass: number): NumberedOutcome {
     const { side, service, siteOf } = this.#sided
-    if (service === undefined) return NOWHERE
-    const key = { service: service.index, isIpv6: this.#family === 'ipv6', clientClass }
-    return outcomeOf(decideFor(side.snapshot, key), siteOf)
+    if (service === undefined) return this.#number(NOWHERE)
+    const decision = decideFor(side.snapshot, { service: service.index, isIpv6: this.#family === 'ipv6', clientClass })
+    const numbered = this.#byVariants.get(decision.variants) ?? this.#number(outcomeOf(decision, siteOf))
+    this.#byVariants.set(decision.variants, numbered)
+    return numbered
+  }
+
+  #number(outcome: Outcome): NumberedOutcome {
+    const key = `${[...outcome.shares].join(' ')} ${outcome.buckets?.join() ?? ''}`
+    const numbered = this.#distinct.get(key) ?? { number: this.#distinct.size, outcome }
+    this.#distinct.set(key, numbered)
+    return numbered
   }
 }
 

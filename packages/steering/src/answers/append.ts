@@ -1,0 +1,80 @@
+import type { Variant } from '../decision.ts'
+import { tieBreakHash } from '../policies/tie-break.ts'
+import { BUCKETS, packBuckets, shiftTo } from './client-bucket.ts'
+import { deal } from './deal.ts'
+import type { Spread } from './fill-buckets.ts'
+import { mergeVariants, numberBuckets } from './mix.ts'
+import { mixHash } from './mix-hash.ts'
+import { variantKey } from './variants.ts'
+
+/** What is appended to the answers of a spread. */
+export interface Appendix {
+  readonly byClient: boolean
+  /** By variant: it gets one answer of each of these. */
+  readonly wanted: readonly (readonly Spread[])[]
+  /** Appends one of those answers. */
+  readonly join: (variant: Variant, more: Variant) => Variant
+}
+
+/** Lengthens answers by those of other spreads, each of which keeps its shares. */
+export function append(base: Spread, { byClient, wanted, join }: Appendix): Spread {
+  if (byClient) return appendByClient(base, wanted, join)
+  const hands = base.variants.map(({ share }, i) => ({ share, lists: wanted[i]!.map(({ variants }) => variants) }))
+  const variants = deal(hands).map(({ hand, items, share }) => ({ ...items.reduce(join, base.variants[hand]!), share }))
+  return { variants: mergeVariants(variants), buckets: undefined }
+}
+
+/**
+ * A bucket gets what it has in each spread, so its addresses change only if they change there. If that gives too many
+ * combinations, the buckets of a variant form a few lanes, and each lane gets what one bucket has.
+ */
+function appendByClient(base: Spread, wanted: Appendix['wanted'], join: Appendix['join']): Spread {
+  const next = wanted.map(([spread]) => spread)
+  if (next.every((spread) => spread === undefined)) return mergeBuckets(base)
+  const own = numberBuckets(base)
+  const tables = new Map([...new Set(next)].map((spread) => [spread, spread && numberBuckets(spread)]))
+  const size = [...tables.values()].reduce((max, table) => Math.max(max, table?.length ?? BUCKETS), own.length)
+  const lanes = 1 << (31 - Math.clz32(Math.max(1, COMBINATIONS_MAX / base.variants.length)))
+  const rows = base.variants.map(({ endpoints }, i) => {
+    const table = tables.get(next[i])
+    const hasLanes = (next[i]?.variants.length ?? 0) > lanes
+    const seed = hasLanes ? tieBreakHash('lanes', endpoints.map(({ id }) => id).join() || `${i}`) : undefined
+    return { table, shift: table ? shiftTo(table, size) : 0, seed, numbers: new Map<number, number>() }
+  })
+  const found: { readonly variant: Variant; readonly rest: readonly Spread[]; buckets: number }[] = []
+  const buckets = new Uint32Array(size)
+  const ownShift = shiftTo(own, size)
+  for (let bucket = 0; bucket < size; bucket++) {
+    const row = own[bucket >> ownShift]!
+    const { table, shift, seed, numbers } = rows[row]!
+    const at = seed === undefined ? bucket : mixHash(seed + (bucket % lanes)) & (size - 1)
+    const more = table === undefined ? 0 : table[at >> shift]!
+    let number = numbers.get(more)
+    if (number === undefined) {
+      const variant = table ? join(base.variants[row]!, next[row]!.variants[more]!) : base.variants[row]!
+      number = found.push({ variant, rest: wanted[row]!.slice(1), buckets: 0 }) - 1
+      numbers.set(more, number)
+    }
+    found[number]!.buckets++
+    buckets[bucket] = number
+  }
+  const variants = found.map(({ variant, buckets: count }) => ({ ...variant, share: count / size }))
+  const rests = found.map(({ rest }) => rest)
+  return appendByClient({ variants, buckets: packBuckets(buckets, variants.length) }, rests, join)
+}
+
+/** Different rows may have led to the same answer. */
+function mergeBuckets(spread: Spread): Spread {
+  const positions = new Map<string, number>()
+  const numbers = spread.variants.map((variant) => {
+    const key = variantKey(variant)
+    if (!positions.has(key)) positions.set(key, positions.size)
+    return positions.get(key)!
+  })
+  if (positions.size === numbers.length) return spread
+  const merged = new Uint32Array(numberBuckets(spread)).map((number) => numbers[number]!)
+  return { variants: mergeVariants(spread.variants), buckets: packBuckets(merged, positions.size) }
+}
+
+/** Enough for every order of three addresses with each of 4,096 others. */
+const COMBINATIONS_MAX = 32_768

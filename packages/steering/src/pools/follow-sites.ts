@@ -1,0 +1,156 @@
+import { append } from '../answers/append.ts'
+import { type Choice, type Members, serveAlike } from '../answers/choice.ts'
+import { closeCircle, turnCircle } from '../answers/circle.ts'
+import type { Spread } from '../answers/fill-buckets.ts'
+import { NO_ADDRESS, numberBuckets } from '../answers/mix.ts'
+import { type SpreadRule, spreadFollowers, spreadMembers } from '../answers/spread-members.ts'
+import { targetKey } from '../answers/variants.ts'
+import { ANSWERS_MAX, type Circle, type Variant } from '../decision.ts'
+import type { Endpoint } from '../service.ts'
+import type { PoolState } from './pool-state.ts'
+
+/** Where the IPv4 answers lead, and what these sites have of IPv6. */
+export interface Followed {
+  /** By endpoint in the IPv4 answers: the position of its pool. */
+  readonly sites: ReadonlyMap<number, number>
+  readonly basis: Choice
+  /** The pools that answer with IPv6. */
+  readonly present: readonly PoolState[]
+}
+
+/** For each IPv4 answer in `main`, answers with as many endpoints from the same pools; an empty one if these pools have none. */
+export function followSites(rule: SpreadRule, main: Spread, followed: Followed): Spread {
+  const pools = new Pools(rule, followed)
+  const rows: Row[] = []
+  const byKey = new Map<string, number>()
+  const numbers = main.variants.map((variant) => {
+    const { share, from } = variant
+    const counts = pools.count(variant)
+    const key = `${from ?? ''}:${[...counts].join(' ')}`
+    if (!byKey.has(key)) {
+      const begun = { endpoints: [], share: 0, ...(from === undefined ? {} : { from }) }
+      byKey.set(key, rows.push({ begun, wanted: pools.answer(counts) }) - 1)
+    }
+    rows[byKey.get(key)!]!.begun.share += share
+    return byKey.get(key)!
+  })
+  const own = rule.byClient ? numberBuckets(main) : undefined
+  const base = {
+    variants: rows.map(({ begun }) => begun),
+    buckets: own && new Uint32Array(own).map((number) => numbers[number]!),
+  }
+  return append(base, { byClient: rule.byClient, wanted: rows.map(({ wanted }) => wanted), join })
+}
+
+/** The IPv4 answers that have equally many endpoints of the same pools. */
+interface Row {
+  readonly begun: Variant & { share: number }
+  readonly wanted: readonly Spread[]
+}
+
+/** By position of a pool, in the order of the answer: the number of its endpoints. */
+type Counts = ReadonlyMap<number, number>
+
+/** Makes the IPv6 answers of each pool once, so that the rows that need them share them out. */
+class Pools {
+  readonly #rule: SpreadRule
+  readonly #sites: Followed['sites']
+  readonly #sources: ReadonlyMap<number, { readonly state: PoolState; readonly members: Members }>
+  readonly #isAll: boolean
+  readonly #spreads = new Map<string, Spread>()
+  readonly #poolsOfCircles = new Map<Circle, readonly number[]>()
+  readonly #circles = new Map<string, { readonly circle: Circle; readonly places: Map<string, number> } | undefined>()
+
+  constructor(rule: SpreadRule, { sites, basis, present }: Followed) {
+    this.#rule = rule
+    this.#sites = sites
+    this.#sources = new Map(present.map((state) => [state.position, { state, members: serveAlike(basis, [state]) }]))
+    this.#isAll = rule.draw === 'all' || rule.service.answers === Number.POSITIVE_INFINITY
+  }
+
+  count({ endpoints, turn }: Variant): Counts {
+    const counts = new Map<number, number>()
+    for (const { index } of turn ? endpoints.slice(0, 1) : endpoints) {
+      const pool = this.#sites.get(index)!
+      counts.set(pool, (counts.get(pool) ?? 0) + 1)
+    }
+    if (turn === undefined) return counts
+    const { circle } = turn
+    if (!this.#poolsOfCircles.has(circle)) {
+      this.#poolsOfCircles.set(circle, [
+        ...new Set(circle.endpoints.flatMap(({ index }) => this.#sites.get(index) ?? [])),
+      ])
+    }
+    for (const pool of this.#poolsOfCircles.get(circle)!) counts.set(pool, ANSWERS_MAX)
+    return counts
+  }
+
+  /** The parts of the answer: one for each pool that has IPv6. */
+  answer(counts: Counts): readonly Spread[] {
+    const rule = this.#rule
+    const [first, ...others] = [...counts.keys()].filter((pool) => this.#sources.has(pool))
+    if (first === undefined) return [NO_ADDRESS]
+    const long = this.#isAll && others.length > 0 ? this.#longAnswers(first, others) : undefined
+    if (long !== undefined) return [long]
+    const answers = this.#isAll || counts.size === 1 ? rule.service.answers : counts.get(first)!
+    const { members, state } = this.#sources.get(first)!
+    const head = this.#once(`${answers} first of ${first}`, () => spreadMembers({ ...rule, answers }, members, [state]))
+    const tails = others.map((pool) => {
+      const count = this.#isAll ? Number.POSITIVE_INFINITY : counts.get(pool)!
+      const source = this.#sources.get(pool)!
+      return this.#once(`${count} of ${pool}`, () =>
+        spreadFollowers(rule, source.members.endpoints, [source.state], count),
+      )
+    })
+    return [head, ...tails]
+  }
+
+  /** If all addresses of these pools make a circle: its turns that begin in the first pool. */
+  #longAnswers(first: number, others: readonly number[]): Spread | undefined {
+    const pools = [first, ...others].sort((a, b) => a - b)
+    const key = pools.join()
+    if (!this.#circles.has(key)) {
+      const circle = this.#circleOf(pools)
+      const places = new Map(circle?.endpoints.map((endpoint, place) => [targetKey(endpoint), place]))
+      this.#circles.set(key, circle && { circle, places })
+    }
+    const known = this.#circles.get(key)
+    const { members, state } = this.#sources.get(first)!
+    if (known === undefined || members.nested.length > 0) return undefined
+    return this.#once(`${first} leads ${key}`, () => {
+      const { variants, buckets } = spreadMembers(this.#rule, members, [state])
+      const turned = variants.map(({ endpoints, share }) => ({
+        ...turnCircle(known.circle, known.places.get(targetKey(endpoints[0]!))!),
+        share,
+      }))
+      return { variants: turned, buckets }
+    })
+  }
+
+  #circleOf(pools: readonly number[]): Circle | undefined {
+    const all = pools.flatMap((pool) => this.#sources.get(pool)!.members.endpoints)
+    const isPlain = ({ kind, group, addressOf }: Endpoint): boolean =>
+      kind !== 'name' && group === undefined && !addressOf
+    if (all.length <= ANSWERS_MAX || !all.every(isPlain)) return undefined
+    const { endpoints } = spreadFollowers(this.#rule, all, [], all.length).variants[0]!
+    return endpoints.length > ANSWERS_MAX ? closeCircle(endpoints) : undefined
+  }
+
+  #once(key: string, make: () => Spread): Spread {
+    if (!this.#spreads.has(key)) this.#spreads.set(key, make())
+    return this.#spreads.get(key)!
+  }
+}
+
+/** A name stands alone, a group has one member in an answer, and a circle is closed. */
+function join(variant: Variant, more: Variant): Variant {
+  const { endpoints, turn, from } = variant
+  if (endpoints.length === 0) return from === undefined ? more : { ...more, from }
+  if (turn !== undefined || endpoints.some(({ kind }) => kind === 'name')) return variant
+  const targets = new Set(endpoints.map(targetKey))
+  const groups = new Set(endpoints.map(({ group }) => group))
+  const fitting = more.endpoints.filter(
+    (endpoint) => !targets.has(targetKey(endpoint)) && (endpoint.group === undefined || !groups.has(endpoint.group)),
+  )
+  return { ...variant, endpoints: [...endpoints, ...fitting] }
+}
