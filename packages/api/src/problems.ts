@@ -3,6 +3,7 @@ export const PROBLEMS = {
   service_unhealthy: 'Restore an endpoint. If only the check is wrong: windrose override set SERVICE up --reason TEXT',
   service_unresolved: 'Fix the resolver or the alias name, or add an endpoint to the service.',
   service_drained: 'Undrain the site or add endpoints elsewhere before you shut it down.',
+  pool_too_small: 'Add or repair endpoints of the pool, or lower its min_healthy.',
   alias_failing: 'Fix the resolver or the alias name.',
   lapsed_endpoints_answered:
     'Let the machines renew their leases, or add endpoints. "windrose endpoint remove" takes one away at once.',

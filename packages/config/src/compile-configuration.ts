@@ -29,7 +29,7 @@ import { compileTemplates } from './templates/compile-templates.ts'
 import { warnOfOverruledAreas, warnOfUnknownAreas } from './warnings/areas.ts'
 import { warnOfLargeAnswers } from './warnings/large-answers.ts'
 import { warnOfGroupedDigits, warnOfLowRates } from './warnings/numbers.ts'
-import { warnOfMissingFamilies, warnOfNestedKeys } from './warnings/services.ts'
+import { warnOfMissingFamilies, warnOfNestedKeys, warnOfSmallPools } from './warnings/services.ts'
 import { warnOfMisplacedSites } from './warnings/sites.ts'
 import { warnOfUnused } from './warnings/unused.ts'
 import { compileZones } from './zones/compile-zones.ts'
@@ -77,6 +77,7 @@ export function compileConfiguration(
   warnOfMisplacedSites(compilation)
   warnOfGroupedDigits(compilation)
   warnOfNestedKeys(compilation, services)
+  warnOfSmallPools(compilation, services)
   warnOfUnknownAreas(compilation, opened, namedAreas)
   warnOfOverruledAreas(compilation, rules, namedAreas)
   const configuration: Configuration = {

@@ -123,6 +123,8 @@ export interface ConfiguredEndpoint {
   readonly targets: readonly string[]
   /** Only of an endpoint of a source: these targets. They come and go with it, so they are not among `probeTargets`. */
   readonly probes?: readonly ProbeTarget[]
+  /** A source has added it while this server ran, so `health.ramp` warms it up. */
+  readonly isNew?: true
   /** What these checks must report for the endpoint to be up. */
   readonly rule: CheckRule
 }

@@ -20,3 +20,9 @@ test('the target "." is no target', async () => {
 test('too many targets are refused', async () => {
   await expect(lookUp(() => SRV, 3)).rejects.toThrow('_web. has 4 targets: the limit is 3')
 })
+
+test('targets of later priorities come last, and are cut at the limit', async () => {
+  const mixed = records('_web. 9 SRV 3 1 80 n1.\n_web. 9 SRV 2 1 80 n2.\n_web. 9 SRV 1 1 80 n3.')
+  const { targets } = await lookUp(() => mixed, 2)
+  expect(targets.map(({ address, priority }) => `${address[3]} ${priority}`)).toEqual(['3 1', '2 2'])
+})

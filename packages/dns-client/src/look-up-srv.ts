@@ -4,17 +4,19 @@ import { ResolverFailure, type Resolvers } from './resolvers.ts'
 
 /** Where the SRV records of a name lead. */
 export interface SrvLookup {
-  /** An address comes once for each record that leads to it. */
-  readonly targets: readonly { readonly address: Uint8Array; readonly weight: number }[]
+  /** Lowest priority first. An address comes once for each record that leads to it. */
+  readonly targets: readonly { readonly address: Uint8Array; readonly priority: number; readonly weight: number }[]
   /** The shortest TTL of all records that were used, in seconds; Infinity without any. */
   readonly ttl: number
   /** Why there may be more targets than these. */
   readonly doubt?: string
+  /** Why the addresses of some targets of a later priority are missing. */
+  readonly laterFailure?: string
 }
 
 /**
- * The addresses of the targets with the lowest priority (RFC 2782). A name without records has none. Rejects with a
- * ResolverFailure if any part is unknown, or if there are more than `targetsMax` targets.
+ * The addresses of the targets (RFC 2782). A name without records has none. Rejects with a ResolverFailure if any part of the lowest
+ * priority is unknown, or if it has more than `targetsMax` targets. Later priorities are cut at that limit.
  */
 export async function lookUpSrv(resolvers: Resolvers, name: Name, targetsMax: number): Promise<SrvLookup> {
   const { answers, additionals, doubt } = await askForAll(resolvers, name)
@@ -22,11 +24,13 @@ export async function lookUpSrv(resolvers: Resolvers, name: Name, targetsMax: nu
   const all = answers.flatMap((record) =>
     record.rtype === Rtype.SRV && record.rdata.length > 7 ? readSrv(record) : [],
   )
-  const lowest = all.reduce((min, { priority }) => Math.min(min, priority), Number.POSITIVE_INFINITY)
-  const records = all.filter(({ priority }) => priority === lowest)
-  const hosts = new Map(records.map(({ target }) => [nameKey(target), target]))
-  if (hosts.size > targetsMax) {
-    throw new ResolverFailure(`${printName(name)} has ${hosts.size} targets: the limit is ${targetsMax}`, 'limit')
+  const records = all.sort((a, b) => a.priority - b.priority || Buffer.compare(a.target, b.target))
+  const first = new Set(
+    records.flatMap(({ priority, target }) => (priority === records[0]!.priority ? nameKey(target) : [])),
+  )
+  const hosts = new Map([...new Map(records.map(({ target }) => [nameKey(target), target]))].slice(0, targetsMax))
+  if (first.size > targetsMax) {
+    throw new ResolverFailure(`${printName(name)} has ${first.size} targets: the limit is ${targetsMax}`, 'limit')
   }
   let ttl = answers.reduce((min, record) => Math.min(min, record.ttl), Number.POSITIVE_INFINITY)
   const addresses = new Map<string, Uint8Array[]>()
@@ -39,7 +43,9 @@ export async function lookUpSrv(resolvers: Resolvers, name: Name, targetsMax: nu
     ttl = Math.min(ttl, own)
   }
   const unknown = [...hosts].filter(([key]) => !addresses.has(key))
-  while (unknown.length > 0) {
+  let failure: ResolverFailure | undefined
+  // After one failure the other targets of later priorities are not asked for: each may take a timeout.
+  while (unknown.length > 0 && failure === undefined) {
     const lookUp = async ([key, host]: [string, Name]): Promise<void> => {
       const [a, aaaa] = await Promise.all([
         lookUpAddresses(resolvers, host, Rtype.A),
@@ -48,12 +54,20 @@ export async function lookUpSrv(resolvers: Resolvers, name: Name, targetsMax: nu
       addresses.set(key, [...a.addresses, ...aaaa.addresses])
       ttl = Math.min(ttl, a.ttl, aaaa.ttl)
     }
-    await Promise.all(unknown.splice(0, HOSTS_AT_ONCE).map(lookUp))
+    const spare = (key: string, error: unknown): void => {
+      if (first.has(key) || !(error instanceof ResolverFailure)) throw error
+      failure ??= error
+    }
+    await Promise.all(
+      unknown.splice(0, HOSTS_AT_ONCE).map((host) => lookUp(host).catch((error) => spare(host[0], error))),
+    )
   }
-  const targets = records.flatMap(({ target, weight }) =>
-    addresses.get(nameKey(target))!.map((address) => ({ address, weight })),
+  const targets = records.flatMap(({ target, priority, weight }) =>
+    (addresses.get(nameKey(target)) ?? []).map((address) => ({ address, priority, weight })),
   )
-  return { targets, ttl, ...(doubt !== undefined && { doubt }) }
+  // If the first priority has no address, the missing ones may be those that take its place.
+  if (failure !== undefined && targets[0]?.priority !== records[0]!.priority) throw failure
+  return { targets, ttl, ...(doubt !== undefined && { doubt }), ...(failure && { laterFailure: failure.message }) }
 }
 
 /** Some servers, such as Consul by default, shorten an answer over UDP to as few as three records without saying so. */

@@ -7,11 +7,13 @@ import type { QueryRates } from './entries/server-body.ts'
 import type { SavedInstructions } from './instructions/instructions.ts'
 import type { SavedPushes } from './instructions/pushes.ts'
 import type { RestoredFleet } from './state/read-saved-fleet.ts'
+import type { SavedNewcomers } from './verdicts/newcomers.ts'
 import type { SavedVerdicts, VerdictChange } from './verdicts/verdicts.ts'
 
 /** State that survives a restart, in one file. */
 export interface SavedFleet extends SavedInstructions {
   readonly verdicts: SavedVerdicts
+  readonly newcomers: SavedNewcomers
   readonly pushes: SavedPushes
   /** The shares of clients that full sites keep and take. */
   readonly shares: unknown

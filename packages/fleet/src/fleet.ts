@@ -85,7 +85,7 @@ export class Fleet {
     this.problems = new Problems(log, this.clock)
     this.capacity = new LoadSharing(options.counted ?? (() => NOTHING_COUNTED), saved?.shares)
     this.#saver = new StateSaver({ ...options, now, problems: this.problems, state: () => this.#saveInSteps() })
-    this.verdicts = new Verdicts(saved?.verdicts ?? {}, now())
+    this.verdicts = new Verdicts(saved?.verdicts ?? {}, now(), saved?.newcomers)
     // When a site with thousands of endpoints fails, its results arrive one after the other, and a step reads all of them.
     const soon = (run: () => void): (() => void) => {
       const throttle = new Throttle(timing, STEP_MS, run)
@@ -330,6 +330,7 @@ export class Fleet {
     const verdicts = yield* this.verdicts.save(now)
     return {
       verdicts,
+      newcomers: this.verdicts.newcomers.saved,
       ...this.#instructions.saved,
       pushes: this.pushes.save(this.#endpointIndex, now),
       shares: this.capacity.state,

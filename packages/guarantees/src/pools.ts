@@ -10,6 +10,22 @@ export function leafPools(service: Service): readonly Pool[] {
   return treeOf(service).flatMap(({ pools }) => pools.filter(({ nested }) => nested === undefined))
 }
 
+/** The service as it will be when sources have brought their pools up to `minHealthy`. A site fails as a whole, so that key can go. */
+export function withReachedMinimums(service: Service, fed: ReadonlySet<string>): Service {
+  if (leafPools(service).every(({ minHealthy }) => minHealthy === undefined)) return service
+  const pools = service.pools.map((pool): Pool => {
+    const { minHealthy: _, ...rest } = pool
+    const { nested, endpoints, siteName } = pool
+    if (nested !== undefined)
+      return { ...pool, nested: { ...nested, service: withReachedMinimums(nested.service, fed) } }
+    const grows =
+      endpoints.length === 0 ||
+      endpoints.some(({ id, isAlias }) => isAlias || fed.has(`${id.split('/')[0]}/${siteName}`))
+    return grows ? rest : pool
+  })
+  return { ...service, pools }
+}
+
 /**
  * The service as it will be when sources have filled its empty pools: each gets one endpoint of every family that the service has,
  * or of IPv4. They take the rows of the health table from `firstRow` on.
@@ -50,9 +66,10 @@ export function shapeOf(service: Service, cells: Uint32Array): string {
     new Set(endpoints.map(({ label }) => label)).size < endpoints.length ||
     pools.some(({ nested }) => nested !== undefined)
   if (hasTies) return name
-  const shapes = pools.map(({ site, allWhileAnyUp, endpoints: own }) => [
+  const shapes = pools.map(({ site, allWhileAnyUp, minHealthy, endpoints: own }) => [
     site,
     allWhileAnyUp,
+    minHealthy,
     own.map(({ index, kind, weight, standby, group, resolved }) => [
       cells[index],
       kind,

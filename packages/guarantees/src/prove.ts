@@ -3,7 +3,7 @@ import { type Configuration, type Guarantee, templateOf } from '@windrose/config
 import { allSteps, type ClientMap, type Service } from '@windrose/steering'
 import { Clients, type Group } from './clients.ts'
 import { measureRoom, type Tightest } from './measure-room.ts'
-import { leafPools, shapeOf, treeOf, withFilledPools } from './pools.ts'
+import { leafPools, shapeOf, treeOf, withFilledPools, withReachedMinimums } from './pools.ts'
 import { printBreach, printState } from './print-breach.ts'
 import { type GuaranteeProof, type Room, underLoad } from './proof.ts'
 import { proveSites } from './prove-sites.ts'
@@ -117,9 +117,16 @@ function proveOne(task: Task): GuaranteeProof {
 }
 
 /** On a running server the copies of a template answer in its place. */
-function servicesOf({ guarantee, configuration: { services, templates, hosts }, isFile }: Task): readonly Service[] {
+function servicesOf({
+  guarantee,
+  configuration: { services, templates, hosts, declaredSources },
+  isFile,
+}: Task): readonly Service[] {
   const named = guarantee.services.map((index) => services[index]!)
-  if (isFile) return named
+  if (isFile) {
+    const fed = new Set([...declaredSources.values()].map(({ service, site }) => `${service}/${site}`))
+    return named.map((service) => withReachedMinimums(service, fed))
+  }
   const copies = services.slice(services.length - hosts.length)
   return [
     ...named.filter(({ index }) => !templates.some(({ service }) => service === index)),
@@ -170,6 +177,10 @@ function listAssumptions(
   const isPlaced = clients !== undefined || claim.kind === 'within'
   const databases = configuration.geo.databases.map((path) => basename(path)).join(', ')
   const waits = isFile && services.some((service) => leafPools(service).some(({ endpoints }) => endpoints.length === 0))
+  const countMinimums = (some: readonly Service[]): number =>
+    some.flatMap(leafPools).filter(({ minHealthy }) => minHealthy !== undefined).length
+  const grows =
+    isFile && countMinimums(services) < countMinimums(services.map(({ index }) => configuration.services[index]!))
   const isOpen = least !== undefined && claim.kind === 'survives' && claim.load === undefined
   return [
     isPlaced && `clients are where the geo databases place them (${databases})`,
@@ -177,6 +188,7 @@ function listAssumptions(
     claim.kind === 'within' && 'distances are great circles, and clients without a known place have none',
     lost !== undefined && 'a site is either down as a whole or up',
     waits && 'sources fill the empty pools, in each address family of their service',
+    grows && 'pools with sources or aliases reach their min_healthy',
     isOpen && `the load stays below ${Math.round(least.load)}, which ${least.service} holds ${least.when}`,
     isWeighed && 'load is spread over the clients like IPv4 addresses',
   ].filter((text) => text !== false)

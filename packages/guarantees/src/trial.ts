@@ -79,7 +79,9 @@ export class Trial {
     this.sites = [...this.#rowsAt.keys()].sort((a, b) => a - b)
     this.limited = [...new Set(spilling)].filter((site) => ground.sites[site]?.capacity !== undefined)
     this.#families = (['ipv4', 'ipv6'] as const).filter((family) => kinds.has(family) || kinds.has('name'))
-    const isUneven = [...this.#rowsAt.values()].some((rows) => rows.some((row) => cells[row] !== cells[rows[0]!]))
+    const isUneven =
+      pools.some(({ minHealthy }) => minHealthy !== undefined) ||
+      [...this.#rowsAt.values()].some((rows) => rows.some((row) => cells[row] !== cells[rows[0]!]))
     this.#consultsAll = treeOf(service).some(
       ({ missingFamily, pools: own }) =>
         missingFamily === 'same_site' && (isUneven || own.some(({ nested, isLastResort }) => nested && !isLastResort)),

@@ -8,4 +8,7 @@ export interface AddedEndpoint {
   readonly source: string
   /** Of the sources that list an address in a service, the earliest keeps it. Default 0. */
   readonly since?: number
+  readonly standby?: true
+  /** It has just joined its list, and was not merely unknown to this server. */
+  readonly isNew?: true
 }

@@ -126,7 +126,7 @@ function bySeniority({ added: a }: Placement, { added: b }: Placement): number {
 
 function compileAdded(
   configuration: Configuration,
-  { service: name, site: siteName, address, weight = 1, source }: AddedEndpoint,
+  { service: name, site: siteName, address, weight = 1, source, standby, isNew }: AddedEndpoint,
   id: string,
 ): CompiledEndpoint {
   const { joinRules, checks, sites, services } = configuration
@@ -144,6 +144,7 @@ function compileAdded(
     label: address,
     weight,
     source,
+    ...(standby && { standby }),
     ...(group === undefined ? {} : { group }),
   } as const
   const probes: ProbeTarget[] = []
@@ -153,5 +154,5 @@ function compileAdded(
     probes.push(probe)
     return { ...leaf, target: probe.id }
   })
-  return withRule({ ...ofService, endpoint, site, rule, targets: [], probes }, own)
+  return withRule({ ...ofService, endpoint, site, rule, targets: [], probes, ...(isNew && { isNew }) }, own)
 }

@@ -8,8 +8,8 @@ import type { RampStep } from './pools/ramp.ts'
  *   bit  3     forced: an operator's override made the verdict; forced down is never served
  *   bit  4     degraded
  *   bit  5     by verdict. Flapping: lapsed, recently down for long. Down: disputed, some place sees it up. Unknown: stale, it
- *              was up when somebody last saw it
- *   bits 6-7   ramp, of an endpoint that came back: 0 all clients may be sent there, 1 a tenth, 2 a quarter, 3 half of them
+ *              was up when somebody last saw it. Up: warming, its ramp is that of a new endpoint
+ *   bits 6-7   ramp, of a new or recovered one: 0 all clients may be sent there, 1 a tenth, 2 a quarter, 3 half of them
  *   bits 8-24  stability: seconds before checks can change the verdict; all ones when they never can
  *   bits 25-31 percentage of the clients for which the endpoint is drained; 0 without a partial drain
  *
@@ -47,6 +47,7 @@ export const DEGRADED: number = 1 << 4
 export const LAPSED: number = 1 << 5
 export const DISPUTED: number = LAPSED
 export const STALE: number = LAPSED
+export const WARMING: number = LAPSED
 
 export const RAMP_SHIFT = 6
 const PARTIAL_SHIFT = 25

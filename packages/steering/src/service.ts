@@ -44,6 +44,8 @@ export interface Pool {
   readonly endpoints: readonly Endpoint[]
   /** While one of its endpoints in service is up, the others of the same family count as up, too. */
   readonly allWhileAnyUp?: true
+  /** With fewer endpoints of a family up and in service, it is passed over like a pool below `Service.panic`. */
+  readonly minHealthy?: number
   /** The service that this pool stands for, and its weight against endpoints and other services of the same tier. */
   readonly nested?: { readonly service: Service; readonly weight: number }
   /** The service of weight 0 that answers when all other pools are down (`on_all_down`). Clients behind a fence never get it. */

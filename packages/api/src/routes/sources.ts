@@ -39,6 +39,10 @@ export const SourceListBody = named('SourceListBody', () =>
         z.object({
           address: z.string(),
           weight: z.number(),
+          standby: z
+            .boolean()
+            .exactOptional()
+            .describe('of a later SRV priority: answered only when nothing else is up'),
           heldUntil: time.exactOptional().describe('the source no longer lists it; it stays until this time'),
         }),
       ),

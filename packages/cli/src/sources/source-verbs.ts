@@ -107,9 +107,9 @@ export async function listEndpoints(input: InputOf<typeof ENDPOINT_LIST>): Promi
     source === undefined ? { id, status: statuses.get(`${id} ${source}`)!, weight, source: null, expiresAt: null } : [],
   )
   const added = lists.flatMap(({ service, site, source, expiresAt, endpoints: own }) =>
-    own.map(({ address, weight, heldUntil }): ListedEndpoint => {
+    own.map(({ address, weight, standby, heldUntil }): ListedEndpoint => {
       const id = `${service}/${site}/${address}`
-      const status = `${statuses.get(`${id} ${source}`) ?? 'ignored'}${heldUntil === undefined ? '' : ' held'}`
+      const status = `${statuses.get(`${id} ${source}`) ?? 'ignored'}${standby ? ' standby' : ''}${heldUntil === undefined ? '' : ' held'}`
       return { id, status, weight, source, expiresAt: [heldUntil, expiresAt].sort()[0] ?? null }
     }),
   )

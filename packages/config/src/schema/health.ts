@@ -60,7 +60,9 @@ export const healthSchema = z
       })
       .prefault('off')
       .transform((ramp) => (typeof ramp === 'number' ? ramp : 0))
-      .describe('Slow start: how long a recovered endpoint takes to get all its clients back: a duration, or off.'),
+      .describe(
+        'Slow start: how long an endpoint that has recovered, or that a source adds, takes to get all its clients: a duration, or off.',
+      ),
     vantages: z.record(nameSchema, vantageSchema).prefault({}).describe('The vantages for `views`, by name.'),
     views: z
       .enum(['off', 'areas', 'nearest'])

@@ -50,6 +50,11 @@ const poolOptionsSchema = z.strictObject({
   all_while_any_up: switchSchema
     .optional()
     .describe('Whether all endpoints are answered as long as one is up. By default only the ones that are up.'),
+  min_healthy: integerBetween(1, 10_000)
+    .optional()
+    .describe(
+      'The pool is skipped while fewer of its endpoints of an address family are up and another pool has enough.',
+    ),
 })
 
 const poolSchema = z.union([z.array(endpointSchema), nestedSchema, poolOptionsSchema], {

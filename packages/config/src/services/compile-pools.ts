@@ -90,8 +90,9 @@ export function compilePools(compilation: Compilation, service: PoolSource, inve
         }),
       ]
     })
-    const isWhole = !('length' in list) && list.all_while_any_up === true
-    return [{ site, siteName, endpoints, ...(isWhole ? { allWhileAnyUp: true } : {}) }]
+    if ('length' in list) return [{ site, siteName, endpoints }]
+    const { all_while_any_up: isWhole, min_healthy: minHealthy } = list
+    return [{ site, siteName, endpoints, ...(isWhole && { allWhileAnyUp: true }), ...(minHealthy && { minHealthy }) }]
   })
 }
 

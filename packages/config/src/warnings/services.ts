@@ -1,4 +1,5 @@
 import { allSteps, type Family, type Pool, type Service } from '@windrose/steering'
+import { printPlainCount } from '@windrose/text'
 import { type Compilation, reportAtKey } from '../compilation.ts'
 import { valueAt } from '../yaml/source-document.ts'
 
@@ -64,6 +65,30 @@ export function warnOfNestedKeys(compilation: Compilation, services: readonly Se
     for (const key of nested === own.length ? ['checks', 'panic'] : []) {
       if (valueAt(compilation.document, ['services', name, key]) === undefined) continue
       warn(key, 'has no effect: all pools are other services', 'move it to those services')
+    }
+  }
+}
+
+/** Warns of pools whose endpoints cannot reach `min_healthy`. Empty pools wait for sources, and an alias may have many addresses. */
+export function warnOfSmallPools(compilation: Compilation, services: readonly Service[]): void {
+  for (const { name, pools } of services) {
+    for (const { siteName, endpoints, minHealthy } of pools) {
+      if (minHealthy === undefined || endpoints.some(({ isAlias }) => isAlias)) continue
+      const path = ['services', name, 'pools', siteName]
+      if (valueAt(compilation.document, [...path, 'sources']) !== undefined) continue
+      const counts = (['ipv4', 'ipv6'] as const).flatMap((family) => {
+        const own = endpoints.filter(({ kind, weight }) => weight > 0 && (kind === family || kind === 'name'))
+        return own.length === 0 ? [] : { family, count: own.filter(({ standby }) => !standby).length }
+      })
+      const small = counts.find(({ count }) => count < minHealthy)
+      if (small === undefined) continue
+      const has = printPlainCount(small.count, small.family === 'ipv4' ? 'IPv4 endpoint' : 'IPv6 endpoint')
+      reportAtKey(compilation, {
+        severity: 'warning',
+        path: [...path, 'min_healthy'],
+        message: `the pool has ${has} in service and needs ${minHealthy}: it is skipped while another pool has enough`,
+        hint: 'lower it or add endpoints, unless a source adds them at run time',
+      })
     }
   }
 }

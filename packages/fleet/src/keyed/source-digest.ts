@@ -1,5 +1,5 @@
 import { BEAT_MS } from '@windrose/health'
-import type { Endpoint } from '@windrose/steering'
+import { cellVerdict, type Endpoint, Verdict, WARMING } from '@windrose/steering'
 import { ANSWER_BITS, comparableCells } from '../table/comparable-cells.ts'
 import type { EndpointIndex } from '../verdicts/endpoint-index.ts'
 
@@ -25,8 +25,10 @@ export class SourceDigest {
     const sums = new Int32Array(GROUPS)
     for (let row = comparableCells(endpointIndex).length; row < configuration.endpoints.length; row++) {
       const { endpoint, service } = configuration.endpoints[row]!
-      if (endpoint.source === undefined) continue
-      sums[service % GROUPS]! += mix(hashOf(endpoint), table.health.cells[row]! & ANSWER_BITS)
+      // Earlier releases have no standby endpoints of sources. Ramps are not compared.
+      if (endpoint.source === undefined || endpoint.standby) continue
+      const cell = table.health.cells[row]! & ANSWER_BITS
+      sums[service % GROUPS]! += mix(hashOf(endpoint), cellVerdict(cell) === Verdict.up ? cell & ~WARMING : cell)
     }
     const words = [...sums].map((sum, group) => {
       if (sum !== this.#sums[group]) this.#changedAt[group] = now

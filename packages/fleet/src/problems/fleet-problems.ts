@@ -9,11 +9,12 @@ import {
   listFences,
   type Service,
   STALE,
+  smallPools,
   UNPLACED,
   Verdict,
 } from '@windrose/steering'
 import type { Store } from '@windrose/store'
-import { printSpan } from '@windrose/text'
+import { printPlainCount, printSpan } from '@windrose/text'
 import type { SiteUse } from '../capacity/load-sharing.ts'
 import type { ServerBody } from '../entries/server-body.ts'
 import { sourcesDiffer } from '../keyed/source-digest.ts'
@@ -94,8 +95,27 @@ export function findServiceProblems(
         left.filter(({ index }) => drained.has(index)),
       ),
     ],
+    [
+      'pool_too_small',
+      configuration.services.flatMap((service) =>
+        templates.has(service.index) ? [] : findSmallPools(service, health),
+      ),
+    ],
   ])
 }
+
+function findSmallPools(service: Service, health: EndpointIndex['table']['health']): readonly FoundProblem[] {
+  return smallPools(service, health).map(({ position, healthy, family }): FoundProblem => {
+    const { siteName, minHealthy } = service.pools[position]!
+    const subject = `${service.name}/${siteName}`
+    const has = printPlainCount(healthy, family === 'ipv6' ? 'healthy IPv6 endpoint' : 'healthy endpoint')
+    const message = `pool ${subject} has ${has} and needs ${minHealthy} (min_healthy): it is skipped while another pool has enough`
+    return { level: 'warn', subject, service: service.name, message, afterMs: FIRST_VERDICTS_MS }
+  })
+}
+
+/** Endpoints that start together get their first verdicts one after the other. */
+const FIRST_VERDICTS_MS = 5000
 
 function findDeadFences(service: Service, dead: ReadonlySet<number>): readonly FoundProblem[] {
   return listFences(service).flatMap(({ label, pools }): FoundProblem[] => {

@@ -3,11 +3,13 @@ import type { ReplicatorMemory } from '@windrose/store'
 import * as z from 'zod'
 import { fieldsOf } from '../entries/fields-of.ts'
 import { goodFields } from '../entries/foreign-data.ts'
+import type { SavedNewcomers } from '../verdicts/newcomers.ts'
 import type { SavedVerdicts } from '../verdicts/verdicts.ts'
 
 /** A SavedFleet that another release may have written. Any field may be missing; those that are `unknown` are checked when used. */
 export interface RestoredFleet {
   readonly verdicts?: SavedVerdicts
+  readonly newcomers?: SavedNewcomers | undefined
   readonly prober?: ProberMemory | undefined
   readonly exchange?: ReplicatorMemory | undefined
   readonly overrides?: unknown
@@ -32,6 +34,7 @@ const VIEW = z
 
 const SAVED_FLEET = z.object({
   verdicts: goodFields(VIEW),
+  newcomers: goodFields(z.number()).optional(),
   prober: z
     .object({
       seenUp: TEXTS,

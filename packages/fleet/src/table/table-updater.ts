@@ -57,6 +57,10 @@ export class TableUpdater {
   replaceRows(endpointIndex: EndpointIndex, before: EndpointIndex, changed: readonly number[]): void {
     this.#sources.verdicts.follow(endpointIndex, before, changed, this.#moved)
     this.#moveEpochs(endpointIndex)
+    // A pool that shrinks changes no verdict.
+    const { services, endpoints } = before.configuration
+    const touched = new Set(changed.flatMap((row) => services[endpoints[row]?.service ?? -1] ?? []))
+    if ([...touched].some(({ pools }) => pools.some(({ minHealthy }) => minHealthy !== undefined))) this.expectChange()
   }
 
   /** Makes the next update check all services, even if nothing has changed. */

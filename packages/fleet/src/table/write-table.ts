@@ -38,6 +38,8 @@ export interface EndpointFacts {
   readonly override: Override | undefined
   readonly planned: readonly Override[]
   readonly failures: FirstFailures
+  /** A source has added it, and clients are to wait for it. */
+  readonly isNewcomer: boolean
 }
 
 /** Writes all views of an endpoint. */
@@ -45,7 +47,7 @@ export function writeEndpoint(
   { table: { health }, configuration, targets }: EndpointIndex,
   endpoint: IndexedEndpoint,
   { states, seenUp, hasFailed, isCut, now, timeMs }: Situation,
-  { memories, override, planned, failures }: EndpointFacts,
+  { memories, override, planned, failures, isNewcomer }: EndpointFacts,
 ): { readonly isNew: boolean; readonly changesWithTime: boolean } {
   const { counting } = endpoint
   const isKept = counting.every((i) => states[0]![i] !== TargetState.none || targets[i]!.check.withoutData === 'keep')
@@ -64,7 +66,18 @@ export function writeEndpoint(
     const isContradicted = memory.isRecalled && !isCut && counting.some(hasFailed)
     const isUnconfirmed = state === TargetState.none && (isContradicted || (isStale(memory, now) && !isKept))
     const isSeenUp = !isUpState(state) && isUpState(stateOn(endpoint, seenUp))
-    const written = endpointCell({ state, memory, isCut, isSeenUp, isUnconfirmed, stability, override, rampMs, now })
+    const written = endpointCell({
+      state,
+      memory,
+      isCut,
+      isSeenUp,
+      isUnconfirmed,
+      stability,
+      override,
+      rampMs,
+      isNewcomer,
+      now,
+    })
     const place = view * health.endpoints + endpoint.index
     isNew ||= health.cells[place] !== written.cell
     health.cells[place] = written.cell

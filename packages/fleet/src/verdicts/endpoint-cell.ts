@@ -21,6 +21,7 @@ import {
   STABILITY_MAX,
   STALE,
   Verdict,
+  WARMING,
 } from '@windrose/steering'
 
 /** Everything that determines the cell of one endpoint in one view. */
@@ -37,6 +38,8 @@ export interface CellSource {
   readonly stability: number
   readonly override: Override | undefined
   readonly rampMs: number
+  /** It has a ramp from its first "up", too. */
+  readonly isNewcomer: boolean
   /** Milliseconds of LivedClock. */
   readonly now: number
 }
@@ -51,16 +54,19 @@ export interface EndpointCell {
 
 /** Computes the verdict that steering uses, with its flags. */
 export function endpointCell(source: CellSource): EndpointCell {
-  const { state, memory, isCut, isSeenUp, isUnconfirmed, stability, override, rampMs, now } = source
+  const { state, memory, isCut, isSeenUp, isUnconfirmed, stability, override, rampMs, isNewcomer, now } = source
   const flaps = !isCut && isFlapping(memory, now)
   const known = verdictOfState(isCut && state !== TargetState.none ? state : memory.verdict)
   const isStale = !flaps && known === Verdict.up && isUnconfirmed
   const verdict = flaps ? Verdict.flapping : isStale ? Verdict.unknown : known
-  const ramp = verdict === Verdict.up ? rampAt(now - returnedAt(memory), rampMs) : NO_RAMP
+  const isFirstUp = isNewcomer && memory.verdict === TargetState.up && !Number.isFinite(returnedAt(memory))
+  const ramp =
+    verdict === Verdict.up ? rampAt(now - (isFirstUp ? memory.turnedAt : returnedAt(memory)), rampMs) : NO_RAMP
   const flags =
     (flaps && isLapsed(memory, now) ? LAPSED : 0) |
     (isStale ? STALE : 0) |
     (verdict === Verdict.down && isSeenUp ? DISPUTED : 0) |
+    (isFirstUp && ramp !== NO_RAMP ? WARMING : 0) |
     (ramp.step << RAMP_SHIFT)
   return {
     cell: underOverride(healthCell(verdict, flags, stability), override),
@@ -82,7 +88,7 @@ export function underOverride(cell: number, override: Override | undefined): num
   return healthCell(override.action === 'up' ? Verdict.up : Verdict.down, FORCED, STABILITY_MAX)
 }
 
-/** The share of its clients that a recovered endpoint gets, in four steps of equal length. */
+/** The share of its clients that a new or recovered endpoint gets, in four steps of equal length. */
 function rampAt(wellForMs: number, rampMs: number): { readonly step: RampStep; readonly endsInMs: number } {
   if (rampMs === 0 || wellForMs >= (rampMs * 3) / 4) return NO_RAMP
   const quarter = Math.max(0, Math.floor((wellForMs * 4) / rampMs))

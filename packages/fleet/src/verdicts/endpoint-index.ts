@@ -19,7 +19,7 @@ export type IndexedConfiguration = Pick<
   Configuration,
   'endpoints' | 'services' | 'sites' | 'probeTargets' | 'health' | 'revision' | 'bareRevision'
 > &
-  Partial<Pick<Configuration, 'templates'>>
+  Partial<Pick<Configuration, 'templates' | 'joinRules'>>
 
 /** The endpoints of one configuration, with the table that holds their verdicts. */
 export interface EndpointIndex {

@@ -160,7 +160,9 @@ function hearsMost({ vantage, peers }: FailbackSituation): boolean {
  * its drain is cleared has not failed again.
  */
 function findFailedPools({ configuration, table }: EndpointIndex): ReadonlyMap<string, FailedPool> {
-  const services = new Set(configuration.endpoints.filter((one) => one.manualFailback).map(({ service }) => service))
+  // A service may have lost all its endpoints.
+  const rules = configuration.joinRules ?? configuration.endpoints
+  const services = new Set(rules.filter((one) => one.manualFailback).map(({ service }) => service))
   if (services.size === 0) return new Map()
   const health = { ...table.health, cells: table.health.cells.map((cell) => cell & ~DRAINED) }
   return new Map(

@@ -23,6 +23,7 @@ import { type EndpointIndex, type IndexedEndpoint, stateOn } from './endpoint-in
 import { FirstFailures } from './first-failures.ts'
 import { findFormerIds } from './former-ids.ts'
 import { HeldVerdicts } from './held-verdicts.ts'
+import { Newcomers, type SavedNewcomers } from './newcomers.ts'
 
 /** A change of an endpoint's global verdict. */
 export interface VerdictChange {
@@ -40,6 +41,7 @@ export type SavedVerdicts = Readonly<Record<string, Readonly<Record<string, Save
  */
 export class Verdicts {
   readonly failures: FirstFailures = new FirstFailures()
+  readonly newcomers: Newcomers
   readonly #memories = new Map<string, Map<string, EndpointMemory>>()
   readonly #held = new HeldVerdicts()
   #before: Situation | undefined
@@ -52,7 +54,8 @@ export class Verdicts {
   /** When the endpoints that have lost their votes lately become stale. */
   #nextStaleAt = Number.NEGATIVE_INFINITY
 
-  constructor(saved: SavedVerdicts, now: number) {
+  constructor(saved: SavedVerdicts, now: number, newcomers: SavedNewcomers = {}) {
+    this.newcomers = new Newcomers(newcomers)
     for (const [view, endpoints] of Object.entries(saved)) {
       const memories = Object.entries(endpoints).map(([id, one]) => [id, loadMemory(one, now)] as const)
       this.#memories.set(view, new Map(memories))
@@ -80,6 +83,7 @@ export class Verdicts {
       const written = writeEndpoint(endpointIndex, held ?? endpoint, situation, {
         memories,
         failures: this.failures,
+        isNewcomer: this.newcomers.isRamping(endpoint.id),
         ...overrides,
       })
       this.#noteVotes(held ?? endpoint, memories[0]!, situation)
@@ -116,6 +120,8 @@ export class Verdicts {
    */
   reset(endpointIndex: EndpointIndex, before: EndpointIndex): void {
     const { endpoints } = endpointIndex
+    this.#forgetWarm(before)
+    this.newcomers.forgetGone(endpointIndex)
     this.#before = undefined
     this.#stale.clear()
     this.#followRenamed(endpointIndex, before.endpoints)
@@ -142,6 +148,11 @@ export class Verdicts {
     }
   }
 
+  #forgetWarm({ configuration }: EndpointIndex): void {
+    if (this.#before === undefined) return
+    this.newcomers.forgetWarm(configuration.health.rampMs, (id) => this.memoryOf(id), this.#before.now)
+  }
+
   #forgetGone(endpoints: readonly IndexedEndpoint[]): void {
     for (const memories of [...this.#memories.values(), this.#noDataSince]) {
       if (memories.size <= 2 * endpoints.length + GONE_MAX) continue
@@ -166,6 +177,8 @@ export class Verdicts {
 
   /** Switches to other endpoints of the same configuration in the `rows`. When this returns, new rows are filled. */
   follow(endpointIndex: EndpointIndex, before: EndpointIndex, rows: readonly number[], moved: Set<number>): void {
+    this.#forgetWarm(before)
+    this.newcomers.follow(endpointIndex, before, rows)
     this.#forgetUnlisted(endpointIndex, before, rows, rows)
     if (this.#before === undefined) return
     const changed = rows.flatMap((row) => {
@@ -197,7 +210,11 @@ export class Verdicts {
     for (const index of indexes) {
       const endpoint = endpointIndex.endpoints[index]!
       const facts = { memories: this.#recall(endpoint.id, endpointIndex), failures: this.failures, override: undefined }
-      writeEndpoint(other, endpoint, this.#before, { ...facts, planned: plannedOf(endpoint.id) })
+      writeEndpoint(other, endpoint, this.#before, {
+        ...facts,
+        planned: plannedOf(endpoint.id),
+        isNewcomer: this.newcomers.isRamping(endpoint.id),
+      })
     }
   }
 

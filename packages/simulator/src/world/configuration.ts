@@ -23,6 +23,8 @@ export interface Settings {
   readonly records: string[]
   /** Further top-level keys. */
   readonly more: Record<string, unknown>
+  /** `health.ramp`. Only the judges of sources allow for it. */
+  rampMs?: number
   /** Further files beside windrose.yaml, by name. */
   readonly files: Record<string, string>
   /** The grants of tokens.yaml, by name. `tokenOf` gives the secret. */
@@ -95,6 +97,7 @@ function configurationOf({ name, site }: Member, layout: Layout, settings: Setti
       vantage: site,
       stores: layout.stores.map(urlOf),
       control: [CONTROL_SERVER],
+      ...(settings.rampMs !== undefined && { ramp: `${settings.rampMs / 1000}s` }),
       ...(layout.isSigned && { keys: 'fleet.yaml', signing_key: 'fleet.key' }),
     },
     ...(layout.isSigned && { revisions: 'on' }),

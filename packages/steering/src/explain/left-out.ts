@@ -6,7 +6,7 @@ import { getsNothing } from '../policies/geo.ts'
 import { type PoolState, servesFamily } from '../pools/pool-state.ts'
 import type { Endpoint, Family, Pool, Service } from '../service.ts'
 import type { Findings, SteeringQuestion } from './trace.ts'
-import { describeCell, listSites } from './trace-pools.ts'
+import { describeCell, listSites, nameThreshold } from './trace-pools.ts'
 import { listTexts } from './trace-text.ts'
 
 type Reason = Omit<LeftOut, 'endpoint'>
@@ -155,7 +155,7 @@ class Reasons {
     const health = this.#health(endpoint)
     const isConsidered = this.#isIn(state.considered, endpoint)
     if (isConsidered && this.#isIn(state.inService.up, endpoint)) {
-      return { stage: 'panic', reason: `its pool is below the panic threshold (${health.reason})` }
+      return { stage: 'panic', reason: `its pool is below ${nameThreshold(state)} (${health.reason})` }
     }
     const isStandby = endpoint.standby === true && !isConsidered && health.state !== 'drained'
     return isStandby ? { ...health, reason: `on standby, ${health.reason}` } : health

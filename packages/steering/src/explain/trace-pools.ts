@@ -10,7 +10,7 @@ import {
   LAPSED,
   Verdict,
 } from '../health-table.ts'
-import { allOf, type PoolState, servesFamily, sumWeights } from '../pools/pool-state.ts'
+import { allOf, isTooFew, type PoolState, servesFamily, sumWeights } from '../pools/pool-state.ts'
 import type { Endpoint, Family, Pool, Service } from '../service.ts'
 import { listLabels, listTexts } from './trace-text.ts'
 
@@ -144,11 +144,18 @@ export function listSites(pools: readonly PoolState[]): string {
 /** Which pools count as failed for the policy, and why. */
 export function tracePanic(pools: readonly PoolState[], panic: number): readonly TraceLine[] {
   const failed = pools.filter((state) => state.condition !== 'ok')
-  if (failed.length === 0) return [{ stage: 'panic', text: `no pool has less than ${panic} of its weight up` }]
+  const minimum = pools.some(({ pool }) => pool.minHealthy !== undefined) ? ', or is below its min_healthy' : ''
+  if (failed.length === 0)
+    return [{ stage: 'panic', text: `no pool has less than ${panic} of its weight up${minimum}` }]
   return failed.map((state) => ({ stage: 'panic', text: `${state.pool.siteName} ${explainCondition(state, panic)}` }))
 }
 
-function explainCondition({ condition, inService }: PoolState, panic: number): string {
+/** The limit that a pool in panic is below. */
+export function nameThreshold({ pool, healthy }: PoolState): string {
+  return isTooFew(pool, healthy) ? 'min_healthy' : 'the panic threshold'
+}
+
+function explainCondition({ pool, healthy, condition, inService }: PoolState, panic: number): string {
   const { up } = inService
   const known = allOf({ ...inService, unknown: [] })
   switch (condition) {
@@ -156,7 +163,10 @@ function explainCondition({ condition, inService }: PoolState, panic: number): s
       return 'has enough endpoints up'
     case 'panic': {
       const weights = `weight ${sumWeights(up)} of ${sumWeights(known)} < ${panic}`
-      return `has ${up.length} of ${known.length} up (${weights}): it is skipped while another pool has enough`
+      const has = isTooFew(pool, healthy)
+        ? `${healthy} up (min_healthy is ${pool.minHealthy})`
+        : `${up.length} of ${known.length} up (${weights})`
+      return `has ${has}: it is skipped while another pool has enough`
     }
     case 'unsure':
       return 'has no endpoint up, but not all are down: it ranks below every pool with an endpoint up'

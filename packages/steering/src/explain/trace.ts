@@ -16,7 +16,15 @@ import type { Ramping } from '../pools/ramp.ts'
 import type { SiteShares } from '../pools/site-shares.ts'
 import type { Spill } from '../pools/spill.ts'
 import type { Endpoint, Family, Service } from '../service.ts'
-import { listSites, traceCandidates, traceEligible, traceNested, tracePanic, traceWeightless } from './trace-pools.ts'
+import {
+  listSites,
+  nameThreshold,
+  traceCandidates,
+  traceEligible,
+  traceNested,
+  tracePanic,
+  traceWeightless,
+} from './trace-pools.ts'
 import { listLabels, listTexts } from './trace-text.ts'
 
 /** What `decide` was asked. */
@@ -159,12 +167,13 @@ const BASES: Readonly<Record<Choice['basis'], string>> = {
 function listConditions(tier: Tier): string {
   const words = {
     ok: 'without IPv6, which another site has up',
-    panic: 'below the panic threshold',
     unsure: 'no endpoint up',
     down: 'all down',
     aside: 'out of service',
   }
-  return listTexts(tier.map((state) => `${state.pool.siteName} ${words[state.condition]}`))
+  const describe = (state: PoolState): string =>
+    state.condition === 'panic' ? `below ${nameThreshold(state)}` : words[state.condition]
+  return listTexts(tier.map((state) => `${state.pool.siteName} ${describe(state)}`))
 }
 
 function traceSpill({ plan, backup, choice, spill }: Findings): TraceLine[] {

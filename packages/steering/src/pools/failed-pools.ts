@@ -2,11 +2,53 @@ import { UNPLACED } from '../client-map.ts'
 import { decide } from '../decide.ts'
 import type { HealthTable } from '../health-table.ts'
 import type { Family, Service } from '../service.ts'
-import { type PoolState, readPools } from './pool-state.ts'
+import { isTooFew, type PoolState, readPools } from './pool-state.ts'
 
-/** Positions of the pools that have failed in the global view, for at least one family: too little of their weight is up. */
+/**
+ * Positions of the pools that have failed in the global view, for at least one family: too little of their weight is up, or they
+ * have fallen below `minHealthy`. Endpoints that have no verdict, or that an operator has forced down, have not failed.
+ */
 export function failedPools(service: Service, health: HealthTable): ReadonlySet<number> {
-  return findPools(service, health, ({ condition }) => condition === 'down' || condition === 'panic')
+  const byShare = { ...service, pools: service.pools.map(({ minHealthy: _, ...pool }) => pool) }
+  const hasMinimum = service.pools.some(({ minHealthy }) => minHealthy !== undefined)
+  const failed = findPools(
+    hasMinimum ? byShare : service,
+    health,
+    ({ condition }) => condition === 'down' || condition === 'panic',
+  )
+  if (!hasMinimum) return failed
+  const small = findPools(service, health, ({ pool, healthy, inService, forcedDown }) =>
+    isTooFew(pool, healthy + inService.unknown.length + forcedDown.length),
+  )
+  return new Set([...failed, ...small, ...emptyPools(service).map(({ position }) => position)])
+}
+
+/** A pool below its `minHealthy`. */
+export interface SmallPool {
+  readonly position: number
+  readonly healthy: number
+  /** Left out if the pool is empty. */
+  readonly family?: Family
+}
+
+/** The pools that have too few endpoints up in the global view, each once. Those that are down or drained as a whole are not. */
+export function smallPools(service: Service, health: HealthTable): readonly SmallPool[] {
+  if (service.pools.every(({ minHealthy }) => minHealthy === undefined)) return []
+  const found = new Map<number, SmallPool>()
+  for (const family of FAMILIES) {
+    for (const { pool, position, healthy } of readGlobal(service, family, health)) {
+      if (healthy > 0 && isTooFew(pool, healthy) && !found.has(position))
+        found.set(position, { position, healthy, family })
+    }
+  }
+  return [...found.values(), ...emptyPools(service)]
+}
+
+/** Pools that name a minimum, and have no endpoint at all. */
+function emptyPools({ pools }: Service): readonly SmallPool[] {
+  return pools.flatMap((pool, position) =>
+    pool.endpoints.length === 0 && isTooFew(pool, 0) ? { position, healthy: 0 } : [],
+  )
 }
 
 /**
@@ -36,10 +78,17 @@ function findPools(
   isOne: (state: PoolState, all: readonly PoolState[]) => boolean,
 ): ReadonlySet<number> {
   const found = new Set<number>()
-  for (const family of ['ipv4', 'ipv6'] satisfies Family[]) {
-    const question = { service, family, view: 0, health, ramped: 0 }
-    const pools = readPools(question, (nested) => decide(nested, family, UNPLACED, health))
+  for (const family of FAMILIES) {
+    const pools = readGlobal(service, family, health)
     for (const state of pools) if (isOne(state, pools)) found.add(state.position)
   }
   return found
 }
+
+function readGlobal(service: Service, family: Family, health: HealthTable): readonly PoolState[] {
+  return readPools({ service, family, view: 0, health, ramped: 0 }, (nested) =>
+    decide(nested, family, UNPLACED, health),
+  )
+}
+
+const FAMILIES: readonly Family[] = ['ipv4', 'ipv6']

@@ -9,6 +9,7 @@ import {
   type HealthTable,
   LAPSED,
   Verdict,
+  WARMING,
 } from '../health-table.ts'
 import type { Endpoint, Family, Pool, Service } from '../service.ts'
 import { FULL_RAMP, rampPercent } from './ramp.ts'
@@ -35,6 +36,8 @@ export interface PoolState {
   readonly standby: ByHealth
   readonly drained: ByHealth
   readonly forcedDown: readonly Endpoint[]
+  /** How many of `considered` are up by their own verdicts. */
+  readonly healthy: number
   readonly condition: Condition
   /** The decision of the nested service that the pool stands for, for the same client. */
   readonly nested: NestedDecision | undefined
@@ -63,8 +66,8 @@ export interface NestedDecision {
 
 /**
  * - `ok`: enough of it is up; it serves its up endpoints.
- * - `panic`: something is up, but too little: the policy moves on to the next pool that has enough. If there is none, what
- *   is up serves.
+ * - `panic`: something is up, but too little of its weight, or fewer than `minHealthy`: the policy moves on to the next pool that
+ *   has enough. If there is none, what is up serves.
  * - `unsure`: nothing is up, and not all of it is down.
  * - `down`: all of it is down.
  * - `aside`: it has candidates, but all are drained, forced down or on standby.
@@ -80,7 +83,7 @@ export interface PoolQuestion {
   readonly family: Family
   readonly view: number
   readonly health: HealthTable
-  /** Endpoints that came back count as down while their ramp is at most this percentage, as they did before. 0 for none. */
+  /** Endpoints whose ramp is at most this percentage count as they did before: recovered ones as down, new ones as unknown. */
   readonly ramped: number
 }
 
@@ -106,11 +109,25 @@ export function readPools(question: PoolQuestion, decideNested: NestedDecider): 
       states.push(whole)
       return
     }
-    const sorted = sortByHealth(whole.candidates, question)
-    const inService = pool.allWhileAnyUp ? allOrNone(sorted) : sorted.inService
-    states.push({ ...whole, ...sorted, inService, condition: poolCondition(inService, service.panic) })
+    const state = readPool(whole, question, question.ramped)
+    // Clients wait for a new endpoint only within its pool: growth must not send them to another site.
+    states.push(state.condition === 'ok' || question.ramped === 0 ? state : readPool(whole, question, 0))
   })
   return states
+}
+
+/** `warmed` takes the place of `ramped` for new endpoints. */
+function readPool(whole: PoolState, question: PoolQuestion, warmed: number): PoolState {
+  const { pool, candidates } = whole
+  const sorted = sortByHealth(candidates, question, warmed)
+  const healthy = sorted.inService.up.length
+  const inService = pool.allWhileAnyUp ? allOrNone(sorted) : sorted.inService
+  const condition = healthy > 0 && isTooFew(pool, healthy) ? 'panic' : poolCondition(inService, question.service.panic)
+  return { ...whole, ...sorted, inService, healthy, condition }
+}
+
+export function isTooFew({ minHealthy = 0 }: Pool, count: number): boolean {
+  return count < minHealthy
 }
 
 /**
@@ -135,7 +152,9 @@ function wellPool(service: string, pool: Pool, position: number): WellPool {
     if (candidates.length === 0) return undefined
     const rest = { standby: NOTHING, drained: NOTHING, forcedDown: NOBODY, nested: undefined }
     const inService = { ...NOTHING, up: candidates }
-    return { pool, position, candidates, considered: candidates, inService, condition: 'ok', ...rest }
+    const healthy = candidates.length
+    const condition = isTooFew(pool, healthy) ? 'panic' : 'ok'
+    return { pool, position, candidates, considered: candidates, inService, healthy, condition, ...rest }
   }
   const made = { service, position, ipv4: of('ipv4'), ipv6: of('ipv6') }
   rememberedPools.set(pool, made)
@@ -171,6 +190,7 @@ function nestedState(pool: Pool, position: number, nested: NestedDecision): Pool
     standby: NOTHING,
     drained: NOTHING,
     forcedDown: [],
+    healthy: 0,
     condition: CONDITIONS[nested.decision.basis],
     nested,
   }
@@ -218,13 +238,13 @@ export function sumWeights(endpoints: readonly Endpoint[]): number {
 
 type Sorted = Pick<PoolState, 'considered' | 'inService' | 'standby' | 'drained' | 'forcedDown'>
 
-function sortByHealth(candidates: readonly Endpoint[], { view, health, ramped }: PoolQuestion): Sorted {
+function sortByHealth(candidates: readonly Endpoint[], { view, health, ramped }: PoolQuestion, warmed: number): Sorted {
   const considered: Endpoint[] = []
   const sorted = { inService: NOTHING, standby: NOTHING, drained: NOTHING }
   const forcedDown: Endpoint[] = []
   for (const endpoint of candidates) {
     const cell = cellAt(health, view, endpoint.index)
-    const state = healthOf(cell, ramped)
+    const state = healthOf(cell, (cell & WARMING) === 0 ? ramped : warmed)
     const isStandby = endpoint.standby === true
     const place = (cell & DRAINED) !== 0 ? 'drained' : isStandby ? 'standby' : 'inService'
     if ((cell & FORCED) !== 0 && (state === 'down' || state === 'disputed')) forcedDown.push(endpoint)
@@ -251,7 +271,8 @@ function withEndpoint(sorted: ByHealth, state: keyof ByHealth, endpoint: Endpoin
 function healthOf(cell: number, ramped: number): keyof ByHealth {
   switch (cellVerdict(cell)) {
     case Verdict.up:
-      return ramped > 0 && cellRamp(cell) !== FULL_RAMP && rampPercent(cellRamp(cell)) <= ramped ? 'down' : 'up'
+      if (cellRamp(cell) === FULL_RAMP || rampPercent(cellRamp(cell)) > ramped) return 'up'
+      return (cell & WARMING) === 0 ? 'down' : 'unknown'
     case Verdict.flapping:
       return (cell & LAPSED) === 0 ? 'flapping' : 'lapsed'
     case Verdict.down:

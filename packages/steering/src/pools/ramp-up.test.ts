@@ -82,3 +82,37 @@ test('the trace shows for which share of the clients an endpoint is back', () =>
   const { trace } = ask({ a: ['U r2'], b: ['U'] }, POLICIES['nearest']!)
   expect(trace.map(({ text }) => text)).toContain('ramping up: a1 for 25 % of the clients')
 })
+
+describe('an endpoint that a source adds', () => {
+  const percents = (pools: Record<string, string[]>, minHealthy = 1) => {
+    const { service, health } = fixture(pools, { steps: [{ kind: 'nearest' }, { kind: 'weighted' }], answers: 1 })
+    const decision = decide(
+      { ...service, pools: service.pools.map((pool, i) => (i === 0 ? { ...pool, minHealthy } : pool)) },
+      'ipv4',
+      placedAt(0, 1),
+      health,
+    )
+    const found = probabilities(decision, 'first')
+    const isRamping = decision.trace.some(({ text }) => text.startsWith('ramping up'))
+    return [
+      ...Object.keys(found)
+        .sort()
+        .map((label) => `${label} ${Math.round(found[label]! * 20) * 5}`),
+      isRamping,
+    ]
+  }
+
+  test('takes its clients from its own pool, even if it is most of the pool', () => {
+    expect(percents({ a: ['U', 'U n3 w4'], b: ['U'] })).toEqual(['a1 60', 'a2 40', true])
+  })
+
+  test.each([
+    ['is the only one', ['U n1'], 1, ['a1 100']],
+    ['is the only healthy one', ['D', 'U n1'], 1, ['a2 100']],
+    ['replaces all others', ['U n1', 'U n1'], 1, ['a1 50', 'a2 50']],
+    ['keeps its pool above the panic threshold', ['U', 'D', 'D', 'U n1'], 1, ['a1 50', 'a4 50']],
+    ['keeps its pool at min_healthy', ['U', 'U n1'], 2, ['a1 50', 'a2 50']],
+  ])('serves at once if it %s', (_, a, minHealthy, expected) => {
+    expect(percents({ a, b: ['U'] }, minHealthy)).toEqual([...expected, false])
+  })
+})

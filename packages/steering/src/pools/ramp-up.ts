@@ -7,8 +7,8 @@ import type { Endpoint } from '../service.ts'
 import { type Ramping, rampPercent } from './ramp.ts'
 
 /**
- * Lets clients return step by step to endpoints that came back, whatever the policy: clients whose bucket is not yet in the share
- * are answered as if the endpoint were still down. If nothing else is up, nobody waits.
+ * Sends clients step by step to endpoints that came back or are new, whatever the policy: clients whose bucket is not yet in the
+ * share are answered as before. If nothing else is up, nobody waits.
  */
 export function rampUp(question: SteeringQuestion, evaluate: (question: SteeringQuestion) => Findings): Findings {
   const whole = evaluate(question)
@@ -21,7 +21,7 @@ export function rampUp(question: SteeringQuestion, evaluate: (question: Steering
   let waiting = question
   let found = findRamping(whole, waiting)
   while (found.length > 0) {
-    for (const one of found) ramping.set(one.endpoint.index, one)
+    const awaited = found
     waiting = {
       ...question,
       ramped: found.reduce((min, { percent }) => Math.min(min, percent), Number.POSITIVE_INFINITY),
@@ -34,6 +34,11 @@ export function rampUp(question: SteeringQuestion, evaluate: (question: Steering
     evaluated.push(outcome)
     const isWell = [outcome.basis, findings.basisOfIpv4 ?? 'up'].every((basis) => basis === 'up' || basis === 'panic')
     if (outcome.variants.length === 0 || !isWell) break
+    // A pool that cannot do without its new endpoints still serves them.
+    const served = new Set(findRamping(findings, question).map(({ endpoint }) => endpoint.index))
+    const withheld = awaited.filter(({ endpoint }) => !served.has(endpoint.index))
+    if (withheld.length === 0) continue
+    for (const one of withheld) ramping.set(one.endpoint.index, one)
     parts.push(outcome)
     ends.push(ramped)
   }
@@ -51,7 +56,7 @@ export function rampUp(question: SteeringQuestion, evaluate: (question: Steering
 }
 
 /**
- * Endpoints that came back, among those that clients are sent to by either family; without those that these clients still wait
+ * Endpoints with a ramp, among those that clients are sent to by either family; without those that these clients still wait
  * for.
  */
 function findRamping(

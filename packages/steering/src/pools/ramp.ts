@@ -1,7 +1,7 @@
 import type { Endpoint } from '../service.ts'
 
 /**
- * Share of the clients that may be sent to an endpoint that came back: two bits of its cell. 0 means all of them, also if no ramp
+ * Share of the clients that may be sent to a new or recovered endpoint: two bits of its cell. 0 means all of them, also if no ramp
  * is configured; 1 to 3 are the steps before that.
  */
 export type RampStep = 0 | 1 | 2 | 3
@@ -16,7 +16,7 @@ export function rampPercent(step: RampStep): number {
   return PERCENT[step]
 }
 
-/** An endpoint that came back, and the percentage of clients that may be sent there. */
+/** An endpoint with a ramp, and the percentage of clients that may be sent there. */
 export interface Ramping {
   readonly endpoint: Endpoint
   readonly percent: number

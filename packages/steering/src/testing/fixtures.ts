@@ -12,6 +12,7 @@ import {
   RAMP_SHIFT,
   STABILITY_MAX,
   Verdict,
+  WARMING,
 } from '../health-table.ts'
 import { type SiteShares, WHOLE } from '../pools/site-shares.ts'
 import type { Endpoint, Pool, Service, Step } from '../service.ts'
@@ -31,6 +32,7 @@ export interface Fixture {
  *   U cname  a name                U w3  weight 3 (1 if not written)          +U    on standby, up
  *   F       flapping               U g2  of group 2
  *   L       flapping after long    U r1  came back, first step of its ramp
+ *   U n1    new, first step
  *
  * The endpoints of site `p` are called p1, p2, ... Site indexes are positions.
  */
@@ -120,7 +122,7 @@ function readEndpoint(text: string): { cell: number } & Pick<Endpoint, 'kind' | 
   const group = / g(\d+)/.exec(rest!)?.[1]
   const { up, down, flapping, unknown } = Verdict
   const verdict = { U: up, D: down, F: flapping, L: flapping, '?': unknown }[letter]!
-  const ramp = Number(/ r(\d)/.exec(rest!)?.[1] ?? 0) << RAMP_SHIFT
+  const ramp = (Number(/ [rn](\d)/.exec(rest!)?.[1] ?? 0) << RAMP_SHIFT) | (/ n\d/.test(rest!) ? WARMING : 0)
   const flags =
     (marks.includes('!') ? FORCED : 0) | (marks.includes('~') ? DRAINED : 0) | (letter === 'L' ? LAPSED : 0) | ramp
   return {
@@ -219,6 +221,7 @@ export function anyService(kinds: readonly Step['kind'][]): fc.Arbitrary<Service
       shapes: fc.array(anyPoolShape, { minLength: 1, maxLength: 5 }),
       sites: fc.shuffledSubarray([...Array(SITES).keys()], { minLength: 5 }),
       groups: fc.array(fc.nat(3), { minLength: 5, maxLength: 5 }),
+      minimums: fc.array(fc.constantFrom(1, 1, 1, 2, 3), { minLength: 5, maxLength: 5 }),
       answers: fc.constantFrom(1, 1, 2, 3, 8, Number.POSITIVE_INFINITY),
       wanted: fc.constantFrom(1, 1, 1, 2, 3),
       missingFamily: fc.constantFrom<Service['missingFamily']>('next_site', 'next_site', 'same_site'),
@@ -232,11 +235,12 @@ export function anyService(kinds: readonly Step['kind'][]): fc.Arbitrary<Service
       onAllDown: fc.constantFrom<Service['onAllDown']>('serve_all', 'serve_all', 'nodata', 'servfail'),
       ttl: fc.tuple(fc.integer({ min: 1, max: 500 }), fc.nat(100)).map(([min, more]) => ({ min, max: min + more })),
     })
-    .map(({ shapes, sites, groups, wanted, circumstances, ...rest }) => {
+    .map(({ shapes, sites, groups, minimums, wanted, circumstances, ...rest }) => {
       let index = 0
       const pools: Pool[] = shapes.map((shape, position) => ({
         site: sites[position]!,
         siteName: `s${sites[position]}`,
+        ...(minimums[position]! > 1 && { minHealthy: minimums[position]! }),
         endpoints: shape.map((s, i) =>
           makeEndpoint({ ...s, index: index++, siteName: `s${sites[position]}`, label: `s${sites[position]}-${i}` }),
         ),

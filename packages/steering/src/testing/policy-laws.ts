@@ -75,8 +75,8 @@ export function obeysPolicyLaws(name: string, kinds: fc.Arbitrary<readonly Step[
         const hasEnough = (pool: number) => {
           const own = rows.filter((row) => row.pool === pool && row.isEligible && row.verdict !== Verdict.unknown)
           const weigh = (some: readonly Row[]) => some.reduce((sum, { endpoint }) => sum + endpoint.weight, 0)
-          const up = weigh(own.filter(({ verdict }) => verdict === Verdict.up))
-          return up > 0 && up + 1e-9 >= service.panic * weigh(own)
+          const up = own.filter(({ verdict }) => verdict === Verdict.up)
+          return up.length >= (service.pools[pool]!.minHealthy ?? 1) && weigh(up) + 1e-9 >= service.panic * weigh(own)
         }
         if (decision.basis === 'panic') expect(rows.some((row) => hasEnough(row.pool))).toBe(false)
         // Clients that wait for endpoints to come back are answered as if these were down: pools may have less for them.

@@ -96,6 +96,10 @@ function compareServices(from: Service, to: Service): readonly string[] {
     ...added.map((id) => `endpoint ${id} added`),
     ...removed.map((id) => `endpoint ${id} removed`),
     ...weighed.map(([id, weight]) => `weight of ${id} is ${weight}, was ${old.get(id)}`),
+    ...to.pools.flatMap(({ siteName, minHealthy }) => {
+      const before = from.pools.find((pool) => pool.siteName === siteName)
+      return compareValue(`min_healthy of ${siteName}`, before?.minHealthy, minHealthy)
+    }),
     ...compareValue('ttl', from.ttl.max, to.ttl.max, ' s'),
     ...(from.ttl.max === to.ttl.max ? compareValue('shortest ttl', from.ttl.min, to.ttl.min, ' s') : []),
     ...(policyOf(from) === policyOf(to) ? [] : ['policy changed']),

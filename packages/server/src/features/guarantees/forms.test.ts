@@ -31,6 +31,17 @@ const TWO = { fra: POOLS.fra, ams: POOLS.ams }
 test.each([
   ['a fence', EUROPE, { policy: FENCED }, CAPACITY],
   ['one loss of two near sites', { ...EUROPE, lost: 1 }],
+  [
+    'a source that reaches min_healthy',
+    { ...EUROPE, lost: 1 },
+    {
+      pools: {
+        ...POOLS,
+        fra: { min_healthy: 2 },
+        ams: { endpoints: POOLS.ams, min_healthy: 2, sources: { a: { file: 'a' } } },
+      },
+    },
+  ],
   ['a distance', { clients: 'west', within: '1000km', lost: 1 }],
   ['three losses of four', { survives: 3 }],
   ['a load that spills', { survives: 2, load: 2000 }, {}, CAPACITY],
@@ -47,6 +58,11 @@ test.each([
   ],
   ['5.1.7.0/24 goes to iad when ams and fra are down', { ...EUROPE, clients: '5.1.7.0/24' }],
   ['goes to iad when ams and fra are full', { ...EUROPE, lost: 0 }, {}, CAPACITY],
+  [
+    'goes to iad when ams is down',
+    { ...EUROPE, lost: 1 },
+    { pools: { ...POOLS, fra: { endpoints: POOLS.fra, min_healthy: 2 } } },
+  ],
   ['goes to iad when no site is down', { ...EUROPE, lost: 0 }, { min_answers: 3 }],
   ['goes to sin when ams and fra are down', EUROPE, { pools: TWO, on_all_down: 'sorry' }],
   ['goes to sin when ams and fra are down', EUROPE, { pools: { ...TWO, sin: [] } }],

@@ -107,8 +107,7 @@ function findAvoided(fleet: Fleet, at: number): readonly AvoidedPool[] {
   const ill = new Set<Service>()
   // Reads only endpoints that are not well: this follows every change.
   for (let row = 0; row < health.endpoints; row++) {
-    const verdict = cellVerdict(health.cells[row]!)
-    if (verdict !== Verdict.down && verdict !== Verdict.flapping) continue
+    if (!isIll(health.cells[row]!)) continue
     ill.add(configuration.services[configuration.endpoints[row]!.service]!)
   }
   if (ill.size === 0) return []
@@ -121,7 +120,12 @@ function findAvoided(fleet: Fleet, at: number): readonly AvoidedPool[] {
     const isServing = (position: number): boolean =>
       !troubled.has(position) &&
       service.pools[position]!.endpoints.some(({ index }) => isInService(health.cells[index]!))
-    const positions = [...troubledPools(service, unforced)].filter((position) => !isServing(position))
+    // A pool that is merely too small has no failure to report: it is the problem `pool_too_small`.
+    const hasFailure = (position: number): boolean =>
+      service.pools[position]!.endpoints.some(({ index }) => isIll(health.cells[index]!))
+    const positions = [...troubledPools(service, unforced)].filter(
+      (position) => hasFailure(position) && !isServing(position),
+    )
     return positions.map((position): AvoidedPool => {
       const pool = service.pools[position]!
       const failures = pool.endpoints
@@ -143,6 +147,10 @@ function findAvoided(fleet: Fleet, at: number): readonly AvoidedPool[] {
       }
     })
   })
+}
+
+function isIll(cell: number): boolean {
+  return cellVerdict(cell) === Verdict.down || cellVerdict(cell) === Verdict.flapping
 }
 
 function isInService(cell: number): boolean {

@@ -5,6 +5,7 @@ import { type ListedEndpoint, SOURCE_LIMITS } from './lists/source-list.ts'
 export interface GivenEndpoint {
   readonly address: string
   readonly weight?: number | undefined
+  readonly standby?: true
 }
 
 /** Checks the endpoints of one list, and puts them into canonical form and order. Of a repeated address, the last one counts. */
@@ -14,7 +15,7 @@ export function readEndpoints(
   const { endpoints: max } = SOURCE_LIMITS
   if (given.length > max) return { problem: `${given.length} endpoints: a source may have ${max} in one pool` }
   const endpoints = new Map<string, ListedEndpoint>()
-  for (const { address: text, weight = 1 } of given) {
+  for (const { address: text, weight = 1, standby } of given) {
     const octets = readAddress(text)
     const shown = JSON.stringify(text.slice(0, 60))
     if (octets === undefined) return { problem: `invalid endpoint ${shown}: expected an IP address without a port` }
@@ -27,9 +28,11 @@ export function readEndpoints(
       return { problem: `invalid weight ${weight} of ${shown}: expected a whole number from 0 to 65535` }
     }
     const address = printAddress(octets)
-    endpoints.set(address, weight === 1 ? { address } : { address, weight })
+    endpoints.set(address, { address, ...(weight !== 1 && { weight }), ...(standby && { standby }) })
   }
-  return [...endpoints.values()].sort((a, b) => (a.address < b.address ? -1 : 1))
+  return [...endpoints.values()].sort(
+    (a, b) => Number(a.standby ?? 0) - Number(b.standby ?? 0) || (a.address < b.address ? -1 : 1),
+  )
 }
 
 /** Link-local addresses also lead to the metadata services of clouds, and checks would send their secrets there. */

@@ -11,6 +11,7 @@ import {
   SOURCE_LIMITS,
   type SourceList,
   WHOLE_SITE,
+  withoutStandby,
 } from './lists/source-list.ts'
 import type { SourceRegistry } from './lists/source-registry.ts'
 import { answeredOf } from './lists/standing.ts'
@@ -38,6 +39,8 @@ export interface Listing {
   readonly content?: ListedContent | undefined
   /** The configuration names the source, so the limit of a pool does not apply. */
   readonly isDeclared?: boolean
+  /** See `SourceList.isInitial`. */
+  readonly isInitial?: boolean
   /** It comes from a server that knows nothing of its fleet, and loses against any list that the fleet has. */
   readonly isTentative?: boolean
   /** The endpoints go after this time, unless they are listed again. */
@@ -133,14 +136,14 @@ export class SourceWriter {
     }
   }
 
-  /** The endpoints of a list as its next version would repeat them. */
+  /** The endpoints of a list as its next version would repeat them. Standby ones are held only by `holdDropped`. */
   #sharedEndpoints(key: string): readonly ListedEndpoint[] {
     const { listed = [], held = [] } = this.registry.standingOf(key) ?? {}
     const { offsetMs } = this.registry.clock
-    const sudden = held.flatMap(({ why, until, address, weight }) =>
+    const sudden = withoutStandby(held).flatMap(({ why, until, address, weight }) =>
       why === 'sudden' ? { address, ...(weight !== undefined && { weight }), heldUntil: until + offsetMs } : [],
     )
-    return [...listed, ...sudden]
+    return [...withoutStandby(listed), ...sudden]
   }
 
   /** The lists to replace, by service. One wrong list of a whole listing does not stop the others. */
@@ -221,7 +224,12 @@ export class SourceWriter {
   #findOveruse(listing: Listing, next: readonly SourceList[]): string | undefined {
     const steps = next.map((list) => {
       const known = this.registry.get(listKey(list))
-      return { list, known, before: this.registry.endpointsOf(listKey(list)).length, after: list.endpoints.length }
+      return {
+        list,
+        known,
+        before: this.registry.endpointsOf(listKey(list)).length,
+        after: list.endpoints.length + (list.standby?.length ?? 0),
+      }
     })
     if (steps.every(({ before, after }) => after <= before)) return undefined
     const growth = { endpoints: 0, octets: 0 }
@@ -233,12 +241,8 @@ export class SourceWriter {
   }
 
   /** The next version of a list; undefined if the stores need not know. */
-  #next(
-    listing: Listing,
-    service: string,
-    endpoints: readonly ListedEndpoint[],
-    timeMs: number,
-  ): SourceList | undefined {
+  #next(listing: Listing, service: string, all: readonly ListedEndpoint[], timeMs: number): SourceList | undefined {
+    const [endpoints, standby] = [withoutStandby(all), all.filter((one) => one.standby)]
     const { source, site, author, content, forMs, isWhole } = listing
     const { registry } = this
     const key = listKey({ service, site, source })
@@ -262,6 +266,8 @@ export class SourceWriter {
       source,
       endpoints,
       ...(endpoints.length > 0 && { since: registry.sinceOf(key, endpoints) }),
+      ...(standby.length > 0 && { standby }),
+      ...(listing.isInitial && { isInitial: true }),
       ...(knewAt !== undefined && { knewAt }),
       at,
       writtenAt: timeMs,
@@ -288,7 +294,7 @@ interface ReadLists extends Pick<ListingEffect, 'refused'> {
 const REFUSED_MAX = 20
 
 function sizeOf(lists: Lists): number {
-  return [...lists.values()].reduce((sum, { length }) => sum + length, 0)
+  return [...lists.values()].reduce((sum, list) => sum + withoutStandby(list).length, 0)
 }
 
 /** A server with the writer of its lists. */

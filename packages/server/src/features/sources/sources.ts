@@ -28,6 +28,7 @@ export function startSources(server: Server, { registry, journal }: RestoredSour
   registry.server = {
     id: server.id,
     verdicts: fleet,
+    hasCaughtUp: () => fleet.hasCaughtUp,
     graceMs: () => served.current.compiled.configuration.sources.graceMs,
   }
   shareSources(registry, fleet, server.id)

@@ -30,7 +30,7 @@ export function addJudge(history: History, pool: Pool, ownerOf: (checks: Checks)
       if (answer === undefined) continue
       // Rule: a server with an empty disk that has not heard its fleet knows nothing. S6 has a judge of its own.
       if (answer.rcode === 'SERVFAIL' && Number.isFinite(hearing.forgotAt)) continue
-      if (!watches.has(process)) watches.set(process, new Watch(owner, checks, server))
+      if (!watches.has(process)) watches.set(process, new Watch(owner, checks, server, history.settings.rampMs ?? 0))
       await watches.get(process)!.judge(moment, answer)
     }
   })
@@ -48,13 +48,15 @@ class Watch {
   readonly #owner: Owner
   readonly #checks: Checks
   readonly #server: ServerMachine
+  readonly #rampMs: number
   readonly #claims = new Map<string, { readonly claim: Claim | undefined; readonly since: number }>()
   /** When each address was last listed and up. */
   readonly #servedAt = new Map<string, number>()
   readonly #askedAt = new Map<string, number>()
   #lastResortSince = Number.POSITIVE_INFINITY
 
-  constructor(owner: Owner, checks: Checks, server: ServerMachine) {
+  constructor(owner: Owner, checks: Checks, server: ServerMachine, rampMs: number) {
+    this.#rampMs = rampMs
     this.#owner = owner
     this.#checks = checks
     this.#server = server
@@ -95,11 +97,12 @@ class Watch {
   #mustServe(address: string, now: number): boolean {
     const { claim, since } = this.#claims.get(address)!
     if (claim !== 'listed' || this.#checks.upSince(address) > now) return false
-    return !this.#owner.pool.isChecked || now - since >= FIRST_CHECK_MS
+    return now - since >= this.#rampMs + (this.#owner.pool.isChecked ? FIRST_CHECK_MS : 0)
   }
 
   /** Why an address must not be in the answer. */
   #whyNot(address: string, serving: readonly string[], now: number): string | undefined {
+    if (address === this.#owner.pool.standby) return serving.length > 0 ? 'is of a later priority' : undefined
     const { claim, since } = this.#claims.get(address) ?? { claim: 'removed', since: 0 }
     if (claim === 'removed') return 'is not wanted by its owner'
     // Rule: lapsed endpoints with checks are answered while their service has no listed endpoint that is up.

@@ -13,6 +13,10 @@ export interface PoolOptions {
   readonly isNested?: boolean
   /** The configuration gives it an endpoint too. */
   readonly hasFixed?: boolean
+  /** Its service has no other pool, so no answer may depend on it. */
+  readonly minHealthy?: number
+  /** Its SRV name has a target of a later priority. */
+  readonly hasStandby?: boolean
 }
 
 /** A service with one pool and one owner. Its name is also that of its DNS name, its source, its token and its key. */
@@ -23,6 +27,7 @@ export interface Pool extends PoolOptions {
   /** Addresses at which there is no machine. */
   readonly dead: readonly string[]
   readonly fixed: string | undefined
+  readonly standby: string | undefined
   /** What its token or key may list. */
   readonly networks: readonly string[]
 }
@@ -56,7 +61,7 @@ export function addPool(
   declare?: (name: string) => object,
 ): Pool {
   const { layout, settings, addresses } = history
-  const { site, isChecked, isNested, hasFixed } = options
+  const { site, isChecked, isNested, hasFixed, hasStandby, minHealthy } = options
   const count = Object.keys(settings.tokens).filter((token) => token.endsWith('-pool')).length
   const [name, subnet] = [`${kind}${count + 1}-pool`, FIRST_SUBNET + count]
   const at = (where: string, host: number): string => addressAt(layout, where, subnet, host)
@@ -64,21 +69,23 @@ export function addPool(
   const networks = [site, OUTSIDE.site].map((where) => `${at(where, 0)}/24`)
   const fixed = hasFixed ? at(site, 9) : undefined
   const endpoints = fixed === undefined ? [] : [fixed]
-  const pools = { [site]: declare === undefined ? endpoints : { endpoints, sources: { [name]: declare(name) } } }
+  const standby = hasStandby ? at(site, 8) : undefined
+  const pools = { [site]: { endpoints, min_healthy: minHealthy, sources: declare && { [name]: declare(name) } } }
   settings.services[name] = { policy: 'all', panic: 0, pools, ...(isChecked && { checks: ['tcp'] }) }
   if (isNested) settings.services[`outer-${name}`] = { policy: 'failover', pools: { [site]: { service: name } } }
   settings.zone.steer[name] = isNested ? `outer-${name}` : `${name}/${site}`
   settings.tokens[name] = { role: 'register', sites: [site], services: [name], networks }
   settings.more['sources'] = { grace: `${GRACE_MS / 1000}s` }
   if (isChecked) addresses.push(living[0]!)
-  return { ...options, name, living, dead: [1, 2].map((host) => at(OUTSIDE.site, host)), fixed, networks }
+  return { ...options, name, living, dead: [1, 2].map((host) => at(OUTSIDE.site, host)), fixed, standby, networks }
 }
 
 const FIRST_SUBNET = 100
 
 export function drawPoolOptions({ layout }: History, draw: Draw): PoolOptions {
   const [isChecked, isNested, hasFixed] = [draw.chance(0.7), draw.chance(0.2), draw.chance(0.2)]
-  return { site: draw.pick(layout.sites), isChecked, isNested, hasFixed }
+  const site = draw.pick(layout.sites)
+  return { site, isChecked, isNested, hasFixed, ...(draw.chance(0.3) && { minHealthy: 3 }) }
 }
 
 /** The next list of an owner: it grows, shrinks, is suddenly empty, or is replaced by other or by dead addresses. */

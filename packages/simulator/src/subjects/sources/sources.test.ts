@@ -1,8 +1,9 @@
 import { beginHistory, faultStep } from '../../history.ts'
 import { play } from '../../play.ts'
+import { ZONE } from '../../world/configuration.ts'
 import { FLEET } from '../../world/faults.ts'
 import { layoutOf } from '../../world/layout.ts'
-import { call, read } from '../../world/user.ts'
+import { ask, call, read } from '../../world/user.ts'
 import { passDays } from './days.ts'
 import { EndpointFile } from './files.ts'
 import { Lists } from './lists.ts'
@@ -151,6 +152,47 @@ describe('files and SRV names', () => {
       fail({ kind: 'misled', at: 'ns3' }, 20_000)
     }
     expect(await breachOf(70, write, ['ams', 'ord', 'sin'])).toBeUndefined()
+  })
+
+  test('the later priority of an SRV name serves on all servers while the first is dead, although one resolver lies', async () => {
+    let answers = []
+    let standby = ''
+    const write = (history, fail) => {
+      const name = new SrvName(history, { site: 'ams', isChecked: true, hasStandby: true, minHealthy: 3 }, 2)
+      name.mislead('says NXDOMAIN')
+      fail({ kind: 'misled', at: 'ns3' }, 15_000)
+      name.change(20_000, name.pool.dead)
+      standby = name.pool.standby
+      history.judges.push((world) => {
+        answers = world.servers.map((server) => ask(world, server, name.pool.name)?.addresses.join())
+      })
+    }
+    expect(await breachOf(55, write, ['ams', 'ord', 'sin'])).toBeUndefined()
+    expect(answers).toEqual([standby, standby, standby])
+  })
+
+  test('servers warm up a new address together, also across a restart, but not one that a wiped server finds', async () => {
+    const seen = new Map()
+    const breach = await breachOf(100, (history, fail) => {
+      history.settings.rampMs = 40_000
+      const name = new SrvName(history, { site: 'ams', isChecked: true, hasFixed: true }, 2)
+      name.change(20_000, name.pool.living.slice(0, 3))
+      fail({ kind: 'stopped', at: 'ns2' }, 34_000, 1000)
+      fail({ kind: 'wiped', at: 'ns2' }, 70_000, 1000)
+      history.judges.push((world) => {
+        const at = [18, 30, 45, 68, 85].find((seconds) => world.timeline.now >= seconds * 1000 && !seen.has(seconds))
+        if (at === undefined) return
+        seen.set(at, [])
+        for (const server of world.servers) {
+          const path = `explain?name=${name.pool.name}.${ZONE}&type=A&client=192.0.2.1`
+          void call(world, server, { method: 'GET', path }).then(({ body }) => {
+            seen.get(at).push(/ramping up: (\S+)/.exec(JSON.stringify(body))?.[1].split('.')[3] ?? '-')
+          })
+        }
+      })
+    })
+    expect(breach).toBeUndefined()
+    expect([...seen.values()].map((hosts) => hosts.join(''))).toEqual(['--', '33', '33', '--', '--'])
   })
 
   test('answers that are cut to three, without TCP, keep the last list and are a problem', async () => {

@@ -56,7 +56,7 @@ export class SrvName {
       const draw = world.draw.fork(pool.name)
       const owner = `${pool.name}.service.test.`
       names.set(owner, ({ from, isTcp }) => this.#resolve(owner, this.#mannerOf(world, from), isTcp, draw))
-      for (const address of [...pool.living, ...pool.dead]) {
+      for (const address of [...pool.living, ...pool.dead, pool.standby ?? []].flat()) {
         const record = recordOf(hostOf(address), Rtype.A, readAddress(address)!)
         names.set(hostOf(address), ({ qtype }) => (qtype === Rtype.A ? [record] : []))
       }
@@ -105,7 +105,9 @@ export class SrvName {
     if (manner === 'gives other addresses') return this.pool.dead
     if (manner === 'gives its first addresses') return this.#first
     if (manner === 'says SERVFAIL') return undefined
-    return manner !== undefined && this.#addresses.length >= CUT_TO ? undefined : this.#addresses
+    return manner !== undefined && this.#addresses.length + Number(this.pool.hasStandby === true) >= CUT_TO
+      ? undefined
+      : this.#addresses
   }
 
   #read(world: World, { member, name }: ServerMachine): Reading {
@@ -119,9 +121,14 @@ export class SrvName {
     const addresses = isCut ? draw.some(this.#addresses, CUT_TO) : this.#readingOf(manner)
     if (addresses === undefined) return 'servfail'
     if (addresses.length === 0) return 'nxdomain'
-    return addresses.map((address) =>
-      recordOf(owner, Rtype.SRV, Uint8Array.of(0, 1, 0, 1, 0, 80, ...(readName(hostOf(address)) as Name))),
-    )
+    const srv = (address: string, priority: number): Rr =>
+      recordOf(owner, Rtype.SRV, Uint8Array.of(0, priority, 0, 1, 0, 80, ...(readName(hostOf(address)) as Name)))
+    const { standby } = this.pool
+    const records = [
+      ...addresses.map((address) => srv(address, 1)),
+      ...(standby === undefined ? [] : [srv(standby, 2)]),
+    ]
+    return isCut ? records.slice(0, CUT_TO) : records
   }
 
   /**
@@ -169,7 +176,7 @@ function recordOf(owner: string, rtype: number, rdata: Uint8Array): Rr {
 
 export function drawSrvName(history: History, draw: Draw): void {
   const count = draw.between(2, 4)
-  const name = new SrvName(history, drawPoolOptions(history, draw), count)
+  const name = new SrvName(history, { ...drawPoolOptions(history, draw), hasStandby: draw.chance(0.4) }, count)
   name.mislead(draw.pick(['says NXDOMAIN', 'gives other addresses', 'gives other addresses', ...MANNERS]))
   const at = draw.pick(history.layout.servers).name
   if (draw.chance(0.5)) history.steps.push(faultStep({ kind: 'misled', at }, drawTimes(history, draw, 1)[0]!, 30_000))

@@ -197,7 +197,7 @@ b. A 192.0.2.11\nb. AAAA 2001:db8::11\nc. A 192.0.2.12`)
     return { ...queryMessage({ qname, qtype, id: 1 }), qr: true, rcode, answers, additionals }
   }
   const server = await open(withPool('{ sources: { c: { srv: _web, resolver: 127.0.0.1 } } }'), 'ns1', { dns: { ask } })
-  const all = ['192.0.2.10 1', '192.0.2.11 7', '2001:db8::11 7']
+  const all = ['192.0.2.10 1', '192.0.2.11 7', '192.0.2.12 1', '2001:db8::11 7']
   const state = () => [server.pool(), server.failure('plain/fra/srv:c')]
   await pass()
   rcodes.set('b.', Rcode.SERVFAIL)

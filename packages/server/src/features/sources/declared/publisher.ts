@@ -2,18 +2,24 @@ import { readEarlierContent } from '@windrose/compat'
 import type { DeclaredSource } from '@windrose/config'
 import { printFirst } from '@windrose/text'
 import { printTime } from '../../../control/print-values.ts'
-import { type ListedEndpoint, listedIn, listKey, type SourceList } from '../lists/source-list.ts'
+import { type ListedEndpoint, listedIn, listKey, SOURCE_LIMITS, type SourceList } from '../lists/source-list.ts'
 import { type Standing, staleAtOf } from '../lists/standing.ts'
 import { type GivenEndpoint, readEndpoints } from '../read-endpoints.ts'
 import type { Listing, WithSources } from '../source-writer.ts'
-import { digestOf, type Reading, type Readings, vote } from './readings.ts'
+import { digestOf, firstPriorityOf, type Known, type Reading, type Readings, vote } from './readings.ts'
 
 /**
  * What a file or an SRV name lists, or why that is unknown. `modifiedAt` is the time of a file, in epoch milliseconds. `lagMs` is
- * how much later other servers may see a change. `part` are some of its endpoints, if the others are unknown.
+ * how much later other servers may see a change. `part` are some of its endpoints, if the others are unknown. `standbyProblem`
+ * is why some of its standby endpoints are unknown.
  */
 export type SourceReading =
-  | { readonly endpoints: readonly GivenEndpoint[]; readonly modifiedAt?: number; readonly lagMs?: number }
+  | {
+      readonly endpoints: readonly GivenEndpoint[]
+      readonly modifiedAt?: number
+      readonly lagMs?: number
+      readonly standbyProblem?: string
+    }
   | { readonly problem: string; readonly part?: readonly GivenEndpoint[] }
 
 /** A list that no server has renewed for so long counts as failing. */
@@ -35,6 +41,7 @@ export class Publisher {
   readonly #origin: string
   #own: OwnReading | undefined
   #problem: string | undefined
+  #standbyProblem: string | undefined
   #isReadElsewhere = true
   /** Another server has read the list against the first reading here. That holds also while the other one is away. */
   #isOverruled = false
@@ -56,14 +63,15 @@ export class Publisher {
 
   take(reading: SourceReading): void {
     this.#part = ('part' in reading && reading.part) || []
-    const endpoints = 'problem' in reading ? reading : readEndpoints(reading.endpoints)
+    const endpoints = 'problem' in reading ? reading : readEndpoints(this.#withKnownStandby(reading))
     if ('problem' in endpoints) {
       this.#problem = reading === endpoints ? endpoints.problem : `${this.#origin}: ${endpoints.problem}`
       return
     }
     if (this.#problem !== undefined) this.#change ??= 'recovered'
     this.#problem = undefined
-    const { modifiedAt, lagMs = 0 } = reading as Exclude<SourceReading, { problem: string }>
+    const { modifiedAt, lagMs = 0, standbyProblem } = reading as GoodReading
+    this.#standbyProblem = standbyProblem
     const [before, digest] = [this.#own, digestOf(endpoints)]
     let contentAt = modifiedAt
     if (before?.digest === digest) contentAt = before.contentAt
@@ -79,11 +87,19 @@ export class Publisher {
     this.#own = { endpoints, digest, modifiedAt, contentAt, isFirst, lagMs }
   }
 
+  /** The name servers of a backup may be down. That takes no standby endpoint away, and does not hold up the first priority. */
+  #withKnownStandby({ endpoints, standbyProblem }: GoodReading): readonly GivenEndpoint[] {
+    if (standbyProblem === undefined) return endpoints
+    const read = new Set(endpoints.map(({ address }) => address))
+    const kept = this.#readingOfList().endpoints.filter(({ address, standby }) => standby && !read.has(address))
+    return [...endpoints, ...kept.slice(0, Math.max(0, SOURCE_LIMITS.endpoints - endpoints.length))]
+  }
+
   /** Tells the other servers what this one reads, at the next `flush`. */
   announce(): void {
     const own = this.#problem === undefined ? this.#own : undefined
     const isListed = own?.digest === this.#readingOfList().digest
-    this.#readings.set(this.key, own && { digest: own.digest, endpoints: isListed ? undefined : own.endpoints })
+    this.#readings.set(this.key, own, isListed)
   }
 
   /** Writes the list if it has changed or is due, and reports what is wrong. */
@@ -93,7 +109,8 @@ export class Publisher {
     const [own, standing, listed] = [this.#own, registry.standingOf(this.key), this.#readingOfList()]
     const known = this.#readings.ofOthers(this.key)
     const others = new Map(known?.readings)
-    if (standing !== undefined && known?.silent.includes(standing.list.server)) others.set(standing.list.server, listed)
+    if (standing !== undefined && known?.silent.includes(standing.list.server))
+      others.set(standing.list.server, firstPriorityOf(listed))
     if (own === undefined || this.#problem !== undefined) {
       if (known !== undefined && others.size === 0) await this.#addPart()
       // Not every server needs to have the file, or to know the name.
@@ -107,13 +124,15 @@ export class Publisher {
     const now = registry.clock.now()
     if (decision === undefined) this.#refusal = undefined
     const problem = decision !== undefined && 'problem' in decision ? decision.problem : this.#refusal?.problem
-    this.#report(problem, new Map([[id, own], ...others]), own.lagMs)
+    this.#report(problem ?? this.#standbyProblem, new Map([[id, own], ...others]), own.lagMs)
     if (now < (this.#refusal?.until ?? now)) return
     const change = this.#change
     // A change that waits for the other servers is still a change.
     if (decision !== undefined || own.endpoints.length > 0 || own.digest === listed.digest) this.#change = undefined
     if (decision === undefined || 'problem' in decision) return
-    const effect = await this.#write(decision)
+    // A vote may bring in what has just changed at another server.
+    const isOwnReading = decision.endpoints === own.endpoints || listed.endpoints.length === 0
+    const effect = await this.#write({ ...decision, isInitial: own.isFirst && change === undefined && isOwnReading })
     this.#refusal = 'problem' in effect ? { problem: effect.problem, until: now + RETRY_MS } : undefined
     if ('problem' in effect) this.#change ??= change
   }
@@ -124,7 +143,8 @@ export class Publisher {
     const listed = new Set(this.#part.length === 0 ? [] : endpoints.map(({ address }) => address))
     const added = this.#part.filter(({ address }) => !listed.has(address))
     this.#part = []
-    if (added.length > 0) await this.#write({ endpoints: [...endpoints, ...added], author: this.#origin })
+    if (added.length > 0)
+      await this.#write({ endpoints: [...endpoints, ...added], author: this.#origin, isInitial: true })
   }
 
   #write({
@@ -225,17 +245,15 @@ function countVotes(
   const differing = [...others.values()].some(({ digest }) => digest !== own.digest)
   if (!differing) return own.endpoints
   const votes = [own, ...others.values()].map(
-    ({ digest, endpoints }) => endpoints ?? [own, listed].find((one) => one.digest === digest)?.endpoints,
+    ({ digest, endpoints }) =>
+      endpoints ?? [own, listed, firstPriorityOf(listed)].find((one) => one.digest === digest)?.endpoints,
   )
   return votes.includes(undefined) ? undefined : vote(votes as (readonly ListedEndpoint[])[])
 }
 
-interface Version extends Pick<Listing, 'author' | 'content'> {
-  readonly endpoints: readonly ListedEndpoint[]
-}
+type GoodReading = Exclude<SourceReading, { problem: string }>
 
-/** A reading with its endpoints. */
-interface Known extends Reading {
+interface Version extends Pick<Listing, 'author' | 'content' | 'isInitial'> {
   readonly endpoints: readonly ListedEndpoint[]
 }
 

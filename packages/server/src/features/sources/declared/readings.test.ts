@@ -16,3 +16,13 @@ test('the middle weight counts, whichever server counts', () => {
   const readings = [9, 2, 4].map((weight) => [{ address: '192.0.2.1', weight }])
   expect([vote(readings), vote(readings.toReversed())]).toEqual([readings[2], readings[2]])
 })
+
+test('standby endpoints are voted on too, and never stand in for a first priority without a majority', () => {
+  const standby = (text) => reading(text).map((one) => ({ ...one, standby: true }))
+  const readings = [
+    ['1', '89'],
+    ['2', '9'],
+    ['3', '9'],
+  ].map(([first, later]) => [...reading(first), ...standby(later)])
+  expect(vote(readings)).toEqual([...reading('123'), ...standby('9')])
+})

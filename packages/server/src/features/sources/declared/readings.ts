@@ -3,12 +3,17 @@ import { type Fleet, fieldsOf, guardOf, type SharedPart, type TypeGuard } from '
 import { SILENCE_MS } from '@windrose/health'
 import * as z from 'zod'
 import { hasCurrentParts, idOf } from '../lists/hearing.ts'
-import { LISTED_ENDPOINT, type ListedEndpoint, SOURCE_LIMITS } from '../lists/source-list.ts'
+import { LISTED_ENDPOINT, type ListedEndpoint, SOURCE_LIMITS, withoutStandby } from '../lists/source-list.ts'
 
 /** What one server reads in a file or an SRV name. Its endpoints travel only while they differ from the list. */
 export interface Reading {
   readonly digest: string
   readonly endpoints?: readonly ListedEndpoint[] | undefined
+}
+
+/** A reading with its endpoints. */
+export interface Known extends Reading {
+  readonly endpoints: readonly ListedEndpoint[]
 }
 
 export interface OtherReadings {
@@ -18,13 +23,18 @@ export interface OtherReadings {
   readonly silent: readonly string[]
 }
 
+/** Earlier releases know no standby endpoints, so they see a reading without them. `whole` has all, if there are any. */
+interface SharedReading extends Reading {
+  readonly whole?: Reading | undefined
+}
+
 type Body = ReadonlyMap<string, Reading>
 
 /** What each server reads in the sources that the configuration declares, by the keys of their lists. */
 export class Readings {
   readonly #fleet: Pick<Fleet, 'peers' | 'replicator'>
   readonly #part: SharedPart<Body>
-  readonly #own = new Map<string, Reading>()
+  readonly #own = new Map<string, SharedReading>()
   /** Also without any reading, the part shows that this release has it. */
   #isChanged = true
 
@@ -34,16 +44,16 @@ export class Readings {
   }
 
   /** Undefined: this server cannot read the source. */
-  set(key: string, reading: Reading | undefined): void {
-    const known = this.#own.get(key)
-    if (
-      known?.digest === reading?.digest &&
-      known?.endpoints === reading?.endpoints &&
-      this.#own.has(key) === (reading !== undefined)
-    )
-      return
-    if (reading === undefined) this.#own.delete(key)
-    else this.#own.set(key, reading)
+  set(key: string, own: Known | undefined, isListed = false): void {
+    const shared = this.#own.get(key)
+    const known = shared?.whole ?? shared
+    if (known?.digest === own?.digest && known?.endpoints === (isListed ? undefined : own?.endpoints)) return
+    const print = ({ digest, endpoints }: Known): Reading => ({ digest, endpoints: isListed ? undefined : endpoints })
+    if (own === undefined) this.#own.delete(key)
+    else {
+      const first = firstPriorityOf(own)
+      this.#own.set(key, first === own ? print(own) : { ...print(first), whole: print(own) })
+    }
     this.#isChanged = true
   }
 
@@ -73,11 +83,33 @@ export function digestOf(endpoints: readonly ListedEndpoint[]): string {
   return createHash('sha256').update(JSON.stringify(endpoints)).digest('base64url').slice(0, 16)
 }
 
+/** What an earlier release reads in its place. The same object if it has no standby endpoints. */
+export function firstPriorityOf(reading: Known): Known {
+  if (!reading.endpoints.at(-1)?.standby) return reading
+  if (!FIRST_PRIORITIES.has(reading)) {
+    const endpoints = withoutStandby(reading.endpoints)
+    FIRST_PRIORITIES.set(reading, { digest: digestOf(endpoints), endpoints })
+  }
+  return FIRST_PRIORITIES.get(reading)!
+}
+
+const FIRST_PRIORITIES = new WeakMap<Known, Known>()
+
 /**
  * The list that several readings of an SRV name agree on: the addresses that at least half of them have, or all if there is none.
- * A resolver that knows nothing of the name has no vote against one that does.
+ * A resolver that knows nothing of the name has no vote against one that does. The first priority is voted on alone, and what
+ * the readings agree on besides is on standby.
  */
 export function vote(readings: readonly (readonly ListedEndpoint[])[]): readonly ListedEndpoint[] {
+  const first = agreeOn(readings.map(withoutStandby))
+  const taken = new Set(first.map(({ address }) => address))
+  const standby = agreeOn(readings).flatMap((one): ListedEndpoint[] =>
+    taken.has(one.address) ? [] : [{ ...one, standby: true }],
+  )
+  return [...first, ...standby].slice(0, SOURCE_LIMITS.endpoints)
+}
+
+function agreeOn(readings: readonly (readonly ListedEndpoint[])[]): readonly ListedEndpoint[] {
   const voting = readings.filter(({ length }) => length > 0)
   const weights = new Map<string, number[]>()
   for (const { address, weight = 1 } of voting.flat()) weights.set(address, [...(weights.get(address) ?? []), weight])
@@ -92,9 +124,13 @@ export function vote(readings: readonly (readonly ListedEndpoint[])[]): readonly
 }
 
 function readBody(body: unknown): Body {
-  return new Map(Object.entries(fieldsOf(body)).filter((entry): entry is [string, Reading] => isReading(entry[1])))
+  return new Map(
+    Object.entries(fieldsOf(body)).flatMap(([key, one]) => (isReading(one) ? [[key, one.whole ?? one] as const] : [])),
+  )
 }
 
-const isReading: TypeGuard<Reading> = guardOf(
-  z.object({ digest: z.string().max(64), endpoints: z.array(LISTED_ENDPOINT).max(SOURCE_LIMITS.endpoints).optional() }),
-)
+const READING = z.object({
+  digest: z.string().max(64),
+  endpoints: z.array(LISTED_ENDPOINT).max(SOURCE_LIMITS.endpoints).optional(),
+})
+const isReading: TypeGuard<SharedReading> = guardOf(READING.extend({ whole: READING.optional() }))

@@ -6,9 +6,11 @@ import {
   ResolverFailure,
   Resolvers,
   resolverAddresses,
+  type SrvLookup,
 } from '@windrose/dns-client'
 import { printAddress } from '@windrose/ip'
 import { SOURCE_LIMITS } from '../lists/source-list.ts'
+import type { GivenEndpoint } from '../read-endpoints.ts'
 import type { SourceReading } from './publisher.ts'
 
 /** When a name is looked up again: after its TTL, or after a failure or an empty answer. */
@@ -22,24 +24,48 @@ export async function readSrv(
 ): Promise<LookupResult<SourceReading>> {
   try {
     const resolvers = new Resolvers(dns, resolverAddresses(dns, servers), { timeoutMs: TIMEOUT_MS })
-    const { targets, ttl, doubt } = await lookUpSrv(resolvers, readName(name) as Name, SOURCE_LIMITS.endpoints)
-    const weights = new Map<string, number>()
-    for (const { address, weight } of targets) {
-      const text = printAddress(address)
-      // In an SRV record, weight 0 is the smallest share, and the usual one where all are equal.
-      weights.set(text, Math.min(65_535, (weights.get(text) ?? 0) + Math.max(1, weight)))
-    }
-    const endpoints = [...weights].map(([address, weight]) => ({ address, weight }))
+    const { targets, ttl, doubt, laterFailure } = await lookUpSrv(
+      resolvers,
+      readName(name) as Name,
+      SOURCE_LIMITS.endpoints,
+    )
+    const endpoints = endpointsOf(targets)
     if (doubt !== undefined) return { known: { problem: `SRV ${name}: ${doubt}`, part: endpoints }, ttl }
     return {
-      known: { endpoints, lagMs: Math.min(SRV_WAITS.refreshMs[1], targets.length > 0 ? 1000 * ttl : 0) },
-      ttl: targets.length > 0 ? ttl : undefined,
+      known: {
+        endpoints,
+        lagMs: Math.min(SRV_WAITS.refreshMs[1], targets.length > 0 ? 1000 * ttl : 0),
+        ...(laterFailure !== undefined && { standbyProblem: `SRV ${name}: ${laterFailure}` }),
+      },
+      ttl: targets.length > 0 && laterFailure === undefined ? ttl : undefined,
     }
   } catch (error) {
     if (!(error instanceof ResolverFailure)) throw error
     const rcode = /^[A-Z]/.test(error.code) ? ` (${error.code})` : ''
     return { known: { problem: `SRV ${name}: ${error.message}${rcode}` } }
   }
+}
+
+/** An address counts with its lowest priority. All but the first priority are on standby, as far as the list has room. */
+function endpointsOf(targets: SrvLookup['targets']): readonly GivenEndpoint[] {
+  const found = new Map<string, { readonly priority: number; readonly weight: number }>()
+  for (const { address, priority, weight } of targets) {
+    const text = printAddress(address)
+    const known = found.get(text) ?? { priority, weight: 0 }
+    // In an SRV record, weight 0 is the smallest share, and the usual one where all are equal.
+    if (known.priority === priority)
+      found.set(text, { priority, weight: Math.min(65_535, known.weight + Math.max(1, weight)) })
+  }
+  return [...found]
+    .sort(([a, one], [b, other]) => one.priority - other.priority || (a < b ? -1 : 1))
+    .map(
+      ([address, { priority, weight }]): GivenEndpoint => ({
+        address,
+        weight,
+        ...(priority > targets[0]!.priority && { standby: true }),
+      }),
+    )
+    .filter(({ standby }, i) => !standby || i < SOURCE_LIMITS.endpoints)
 }
 
 const TIMEOUT_MS = 2000

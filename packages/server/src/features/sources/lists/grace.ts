@@ -1,4 +1,4 @@
-import { type ListedEndpoint, SOURCE_LIMITS, type SourceList, timeAfter } from './source-list.ts'
+import { type ListedEndpoint, SOURCE_LIMITS, type SourceList, timeAfter, withoutStandby } from './source-list.ts'
 import { answeredOf, FAILING_MS, type HeldEndpoint, type Sight, type Standing } from './standing.ts'
 
 /*
@@ -20,14 +20,15 @@ export function holdDropped(
     [...(before?.listed ?? []), ...heldBefore].map((one) => [one.address, one]),
   )
   const held = new Map<string, HeldEndpoint>()
-  const hold = ({ address, weight }: ListedEndpoint, why: HeldEndpoint['why'], forMs: number): void => {
+  const hold = ({ address, weight, standby }: ListedEndpoint, why: HeldEndpoint['why'], forMs: number): void => {
     const known = present.get(address)
     // A broken source repeats itself, which must not extend the grace period.
     const until = Math.min(
       sight.now + forMs,
       known !== undefined && 'until' in known ? known.until : Number.POSITIVE_INFINITY,
     )
-    if (until > sight.now) held.set(address, { address, ...(weight !== undefined && { weight }), why, until })
+    if (until > sight.now)
+      held.set(address, { address, ...(weight !== undefined && { weight }), ...(standby && { standby }), why, until })
   }
   for (const one of list.endpoints) {
     if (one.heldUntil === undefined) continue
@@ -41,11 +42,19 @@ export function holdDropped(
         Math.min(list.writtenAt === undefined ? Number.POSITIVE_INFINITY : forMs, one.heldUntil - wallMs),
       )
   }
-  if (before === undefined || isForced(before.list, list)) return [...held.values()]
+  if (before === undefined) return [...held.values()]
+  if (isForced(before.list, list)) {
+    // Release 3ca5e60c leaves out standby endpoints because it does not know them. An upgraded server lists them again.
+    for (const one of list.writtenAt === undefined ? present.values() : []) {
+      const isLeftOut = one.standby && !held.has(one.address) && !listed.some(({ address }) => address === one.address)
+      if (isLeftOut && sight.isHealthy(list, one.address)) hold(one, 'replaced', graceMs)
+    }
+    return [...held.values()]
+  }
 
   const wanted = new Set(listed.map(({ address }) => address))
-  const isSudden = !list.isWhole && listed.length < before.listed.length / 2
-  const hasRecovered = listed.length >= present.size / 2
+  const isSudden = !list.isWhole && isHalved(before.listed, listed)
+  const hasRecovered = !isHalved([...present.values()], listed)
   for (const [address, one] of present) {
     if (wanted.has(address) || held.has(address) || list.edits?.at[address] !== undefined) continue
     const staysSudden = 'why' in one && one.why === 'sudden' && !hasRecovered
@@ -53,6 +62,11 @@ export function holdDropped(
       hold(one, isSudden || staysSudden ? 'sudden' : 'replaced', graceMs)
   }
   return [...held.values()].slice(0, SOURCE_LIMITS.endpoints)
+}
+
+/** Standby endpoints do not hide the loss of the others. */
+function isHalved(before: readonly ListedEndpoint[], after: readonly ListedEndpoint[]): boolean {
+  return after.length < before.length / 2 || withoutStandby(after).length < withoutStandby(before).length / 2
 }
 
 /** Release 3ca5e60c does not say whether it was forced, so its lists hold only what they name. */
@@ -77,11 +91,11 @@ function review(one: HeldEndpoint, { list, listed }: Standing, sight: Sight): He
   if (why === 'replaced') {
     // A list that has become empty awaits nothing, so its clients go to other pools if there are any.
     const isAwaited =
-      sight.hasChecks(list, address) && !sight.hasListedUp(list, address, listed.length > 0 ? 'pool' : 'service')
+      sight.hasChecks(list, address) &&
+      !(listed.length > 0 ? sight.isReplaced(list, one) : sight.hasListedUp(list, address))
     return isAwaited ? one : undefined
   }
-  if (sight.hasListedUp(list, address, 'service'))
-    return isNeeded ? { ...one, isNeeded: undefined, failedAt: undefined } : one
+  if (sight.hasListedUp(list, address)) return isNeeded ? { ...one, isNeeded: undefined, failedAt: undefined } : one
   if (sight.isHealthy(list, address))
     return isNeeded && failedAt === undefined ? one : { ...one, isNeeded: true, failedAt: undefined }
   if (failedAt === undefined) return { ...one, isNeeded: true, failedAt: sight.now }

@@ -1,7 +1,7 @@
 import type { Fleet } from '@windrose/fleet'
 import { indexServices } from '@windrose/snapshot'
 import { cellVerdict, type Endpoint, Verdict } from '@windrose/steering'
-import { familyOf, listKey, type SourceList } from './source-list.ts'
+import { familyOf, listedIn, listKey, type SourceList } from './source-list.ts'
 import type { Sight } from './standing.ts'
 
 /** The verdicts of a server. A registry has none before the server has started. */
@@ -25,22 +25,38 @@ export function sightOf(
     endpoint === undefined ? Verdict.unknown : cellVerdict(verdicts!.endpointIndex.table.health.cells[endpoint.index]!)
 
   function lookAt(service: string): ServiceSight {
-    const sight: ServiceSight = { endpoints: new Map(), up: new Set() }
+    const sight: ServiceSight = { endpoints: new Map(), up: new Set(), pools: new Map() }
     const pools = verdicts && indexServices(verdicts.endpointIndex.configuration.services).get(service)?.pools
-    for (const { siteName: site, endpoints } of pools ?? []) {
+    for (const { siteName: site, endpoints, minHealthy = 1 } of pools ?? []) {
       for (const endpoint of endpoints) {
-        const { source, label, kind, weight } = endpoint
+        const { source, label, kind, weight, standby } = endpoint
         sight.endpoints.set(label, endpoint)
-        if (weight === 0 || verdictOf(endpoint) !== Verdict.up) continue
+        const verdict = verdictOf(endpoint)
+        if (weight === 0 || (verdict !== Verdict.up && verdict !== Verdict.unknown)) continue
         if (source !== undefined && !isListed(listKey({ service, site, source }), label)) continue
-        for (const family of kind === 'ipv4' ? [0] : kind === 'ipv6' ? [1] : [0, 1])
-          sight.up.add(`${family} ${site}`).add(`${family}`)
+        for (const family of kind === 'ipv4' ? [0] : kind === 'ipv6' ? [1] : [0, 1]) {
+          const pool = sight.pools.get(`${family} ${site}`) ?? { up: 0, standby: 0, unknown: 0, minHealthy }
+          sight.pools.set(`${family} ${site}`, pool)
+          if (verdict === Verdict.up) {
+            sight.up.add(family)
+            pool[standby ? 'standby' : 'up']++
+          } else if (!standby) pool.unknown++
+        }
       }
     }
     return sight
   }
 
   const find = (list: SourceList, address: string): Endpoint | undefined => serviceOf(list).endpoints.get(address)
+  const inTable = new Map<SourceList, boolean>()
+  const isInTable = (list: SourceList): boolean => {
+    if (!inTable.has(list))
+      inTable.set(
+        list,
+        listedIn(list).every(({ address }) => find(list, address) !== undefined),
+      )
+    return inTable.get(list)!
+  }
   return {
     now,
     hasVerdicts: verdicts !== undefined,
@@ -53,16 +69,23 @@ export function sightOf(
         endpoint !== undefined && verdicts!.endpointIndex.configuration.endpoints[endpoint.index]!.targets.length > 0
       )
     },
-    hasListedUp: (list, address, where) =>
-      serviceOf(list).up.has(`${familyOf(address)}${where === 'pool' ? ` ${list.site}` : ''}`),
+    hasListedUp: (list, address) => serviceOf(list).up.has(familyOf(address)),
+    isReplaced: (list, { address, standby }) => {
+      const pool = serviceOf(list).pools.get(`${familyOf(address)} ${list.site}`)
+      if (pool === undefined) return false
+      if (standby || pool.up === 0) return standby === true && pool.up + pool.standby > 0
+      return pool.up >= pool.minHealthy || (pool.unknown === 0 && isInTable(list))
+    },
   }
 }
 
 interface ServiceSight {
   /** By address. */
   readonly endpoints: Map<string, Endpoint>
-  /** The families that have a listed endpoint up, alone and with its site. */
-  readonly up: Set<string>
+  /** The families that have a listed endpoint up. */
+  readonly up: Set<number>
+  /** By `FAMILY SITE`: the numbers of listed endpoints. `standby` counts those that are up. */
+  readonly pools: Map<string, Record<'up' | 'standby' | 'unknown' | 'minHealthy', number>>
 }
 
 const HEALTHY: readonly Verdict[] = [Verdict.up, Verdict.flapping]

@@ -18,6 +18,10 @@ export interface SourceList {
    * as a whole, so it is a field of the list.
    */
   readonly since?: readonly number[]
+  /** The later priorities of an SRV name. They are not among `endpoints`, because earlier releases would answer them as equals. */
+  readonly standby?: readonly ListedEndpoint[]
+  /** It has what a server found when it began to read a file or an SRV name. Those endpoints may have run for long. */
+  readonly isInitial?: true
   /** The `at` of the latest version by another server that its own server knew. */
   readonly knewAt?: number
   /** When it was made, but always later than the list that it replaces. Of two lists, the later one counts. */
@@ -66,6 +70,7 @@ export interface ListedEndpoint {
   readonly address: string
   /** Default 1. */
   readonly weight?: number
+  readonly standby?: true
   /** The source has dropped it, but it stays until this time. */
   readonly heldUntil?: number
 }
@@ -95,8 +100,12 @@ export function listKey({ service, site, source }: Pick<SourceList, 'service' | 
 }
 
 /** The endpoints that the source wants, without those that stay for a grace period. */
-export function listedIn({ endpoints }: SourceList): readonly ListedEndpoint[] {
-  return endpoints.filter(({ heldUntil }) => heldUntil === undefined)
+export function listedIn({ endpoints, standby = [] }: SourceList): readonly ListedEndpoint[] {
+  return [...endpoints.filter(({ heldUntil }) => heldUntil === undefined), ...standby]
+}
+
+export function withoutStandby<One extends Pick<ListedEndpoint, 'standby'>>(endpoints: readonly One[]): readonly One[] {
+  return endpoints.filter(({ standby }) => !standby)
 }
 
 /** How long after the list was written one of its times comes. Only durations mean the same on all servers. */
@@ -127,6 +136,7 @@ const ADDRESS = z.string().refine(isCanonical)
 export const LISTED_ENDPOINT: z.ZodType = z.object({
   address: ADDRESS,
   weight: z.int().min(0).max(65_535).optional(),
+  standby: FLAG,
   heldUntil: TIME.optional(),
 })
 
@@ -141,6 +151,8 @@ export const isSourceList: TypeGuard<SourceList> = guardOf(
       .array(TIME)
       .max(2 * SOURCE_LIMITS.endpoints)
       .optional(),
+    standby: z.array(LISTED_ENDPOINT).max(SOURCE_LIMITS.endpoints).optional(),
+    isInitial: FLAG,
     knewAt: TIME.optional(),
     at: TIME,
     server: TEXT,

@@ -40,6 +40,8 @@ export interface RegistryServer {
   readonly id: string
   readonly verdicts: Verdicts
   readonly graceMs: () => number
+  /** Whether it has read the lists that its fleet had before its start. */
+  readonly hasCaughtUp?: () => boolean
 }
 
 /** A list with endpoints that count, or that may be needed again. */
@@ -284,7 +286,8 @@ export class SourceRegistry implements Source<readonly AddedEndpoint[]> {
     const key = listKey(list)
     const [known, replaced] = [this.#entries.get(key), this.get(key)]
     const before = known?.endpoints ?? NONE
-    const after = endpointsOf(standing, before)
+    const isLive = cause === 'taken' || (cause === 'received' && this.server?.hasCaughtUp?.() === true)
+    const after = endpointsOf(standing, before, isLive ? this.clock.wallMs() - NEW_MS : Number.POSITIVE_INFINITY)
     if (before.length > 0) this.usage.remove(replaced!, before.length)
     if (after.length > 0) this.usage.add(list, after.length)
     // An overdue lease without endpoints must still be marked when it ends.
@@ -309,6 +312,8 @@ export class SourceRegistry implements Source<readonly AddedEndpoint[]> {
   }
 }
 
+/** An endpoint that reaches this server later, as after a split, is warm by now. A wrong clock costs only that server's ramps. */
+const NEW_MS = 60_000
 const NONE: readonly AddedEndpoint[] = []
 
 /** Safe for a list that is not checked. */

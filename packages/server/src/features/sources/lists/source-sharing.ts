@@ -93,7 +93,7 @@ function isLeftToServer(list: SourceList, replaced: SourceList | undefined): boo
 
 function isRenewal(list: SourceList, replaced: SourceList | undefined): boolean {
   const contentOf = (one: SourceList): string =>
-    JSON.stringify([one.endpoints, one.since, leaseOf(one), one.hasLapsed, one.edits])
+    JSON.stringify([one.endpoints, one.standby, one.since, leaseOf(one), one.hasLapsed, one.edits])
   return replaced !== undefined && contentOf(replaced) === contentOf(list)
 }
 

@@ -19,7 +19,7 @@ export interface Standing extends SeenList {
 }
 
 /** An endpoint that its source no longer lists, but that was healthy when it left. */
-export interface HeldEndpoint extends Pick<ListedEndpoint, 'address' | 'weight'> {
+export interface HeldEndpoint extends Pick<ListedEndpoint, 'address' | 'weight' | 'standby'> {
   /**
    * `sudden`: the source has dropped most of its endpoints, and may be broken. `replaced`: nothing that is listed in its place is up
    * yet. `lapsed`: its lease has ended, and it is the last resort of its service.
@@ -40,8 +40,13 @@ export interface Sight {
   readonly isHealthy: (list: SourceList, address: string) => boolean
   readonly isDown: (list: SourceList, address: string) => boolean
   readonly hasChecks: (list: SourceList, address: string) => boolean
-  /** Whether an endpoint of the same family is up that is not merely held: in the pool of the list, or in its whole service. */
-  readonly hasListedUp: (list: SourceList, address: string, where: 'pool' | 'service') => boolean
+  /** Whether the service of the list has an endpoint of the same family up that is not merely held. */
+  readonly hasListedUp: (list: SourceList, address: string) => boolean
+  /**
+   * Whether such endpoints of its pool can take its place: one is up, and not on standby unless it is itself. While others await
+   * their first verdict, `min_healthy` must be up.
+   */
+  readonly isReplaced: (list: SourceList, one: ListedEndpoint) => boolean
 }
 
 /** The held endpoints that are answered. */
@@ -59,20 +64,26 @@ export function staleAtOf({ list, seenAt }: SeenList): number | undefined {
   return list.staleAt === undefined ? undefined : seenAt + timeAfter(list, list.staleAt)
 }
 
-/** The `since` of an address that is held only until something better is there: any source that lists it takes it over. */
+/** The `since` of an address on standby, or held only until something better is there: any source that lists it takes it over. */
 export const LAST: number = Number.MAX_SAFE_INTEGER
 
-/** The endpoints that count. The same array as `known` if nothing has changed. */
-export function endpointsOf(standing: Standing, known: readonly AddedEndpoint[]): readonly AddedEndpoint[] {
+/** The endpoints that count. The same array as `known` if nothing has changed. Others that are listed since `newFrom` are new. */
+export function endpointsOf(
+  standing: Standing,
+  known: readonly AddedEndpoint[],
+  newFrom: number,
+): readonly AddedEndpoint[] {
   const { list, listed } = standing
   const { service, site, source } = list
   const before = new Map(known.map((one) => [one.address, one]))
   const times = new Map(list.endpoints.map(({ address }, i) => [address, list.since?.[i] ?? 0]))
-  const endpoints = [...listed, ...answeredOf(standing)].map((one) => {
-    const { address, weight = 1 } = one
+  const endpoints = [...listed, ...answeredOf(standing)].map((one): AddedEndpoint => {
+    const { address, weight = 1, standby } = one
     const same = before.get(address)
-    const since = 'why' in one && one.why !== 'sudden' ? LAST : (times.get(address) ?? same?.since ?? 0)
-    return same?.weight === weight && same.since === since ? same : { service, site, address, weight, source, since }
+    const since = standby || ('why' in one && one.why !== 'sudden') ? LAST : (times.get(address) ?? same?.since ?? 0)
+    if (same?.weight === weight && same.since === since && same.standby === standby) return same
+    const isNew = same === undefined ? !list.isInitial && since !== LAST && since >= newFrom : same.isNew
+    return { service, site, address, weight, source, since, ...(standby && { standby }), ...(isNew && { isNew }) }
   })
   return known.length === endpoints.length && endpoints.every((one) => before.get(one.address) === one)
     ? known

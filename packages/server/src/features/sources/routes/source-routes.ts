@@ -121,9 +121,10 @@ function listSources(
     const whole = ofSite && timesOf(ofSite, offsetMs, timeMs)
     const staleAt = own.staleAt ?? whole?.staleAt
     const failure = (failures.get(listKey(list)) ?? failures.get(wholeKey))?.reason
-    const endpoints = present.map(({ address, weight = 1, heldUntil }) => ({
+    const endpoints = present.map(({ address, weight = 1, standby, heldUntil }) => ({
       address,
       weight,
+      ...(standby && { standby }),
       ...(heldUntil === undefined ? {} : { heldUntil: printTime(heldUntil) }),
     }))
     return [
