@@ -194,9 +194,14 @@ function traceSpill({ plan, backup, choice, spill }: Findings): TraceLine[] {
 
 function traceOrder({ name }: Service, { choice, plan, outcome, ramping }: Findings): TraceLine[] {
   const order = outcome.variants.length === 0 ? [] : orderByTieBreak(name, choice.endpoints)
+  const back = ramping.map(({ endpoint, percent }) => `${endpoint.label} for ${percent} % of the clients`)
+  const ramps: TraceLine[] = back.length === 0 ? [] : [{ stage: 'order', text: `ramping up: ${listTexts(back)}` }]
   if (order.length === 0) {
     const nested = choice.nested.map(({ service, weight }) => `${service.name} (weight ${weight})`)
-    return [{ stage: 'order', text: nested.length === 0 ? 'nothing to order' : `services: ${listTexts(nested)}` }]
+    return [
+      { stage: 'order', text: nested.length === 0 ? 'nothing to order' : `services: ${listTexts(nested)}` },
+      ...ramps,
+    ]
   }
   const isWeighted = plan.draw !== 'round_robin' && order.some((endpoint) => endpoint.weight !== order[0]!.weight)
   const names = isWeighted ? listTexts(order.map((e) => `${e.label} (weight ${e.weight})`)) : listLabels(order)
@@ -206,11 +211,7 @@ function traceOrder({ name }: Service, { choice, plan, outcome, ramping }: Findi
         ? 'picked at random'
         : 'picked at random by weight'
       : `by the client's bucket of ${printNumber(outcome.buckets?.length ?? BUCKETS)}, filled by weight`
-  const back = ramping.map(({ endpoint, percent }) => `${endpoint.label} for ${percent} % of the clients`)
-  return [
-    { stage: 'order', text: `by hash: ${names}; ${how}` },
-    ...(back.length === 0 ? [] : [{ stage: 'order' as const, text: `ramping up: ${listTexts(back)}` }]),
-  ]
+  return [{ stage: 'order', text: `by hash: ${names}; ${how}` }, ...ramps]
 }
 
 function traceAnswers(service: Service, { choice, outcome, filled }: Findings): TraceLine[] {
