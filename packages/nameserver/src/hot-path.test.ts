@@ -1,6 +1,8 @@
 import { respond } from './respond.ts'
 import { composeQuery, exchangeOf, Fixture, makeKey, type QueryParts } from './testing/fixture.ts'
 
+const MANY = Array.from({ length: 300 }, (_, i) => `10.0.${i >> 8}.${i & 255}`)
+
 const fixture = new Fixture({
   zones: {
     'example.org.':
@@ -15,9 +17,14 @@ const fixture = new Fixture({
     'same.example.org.': 'same',
     'near.example.org.': 'near',
     'mixed.example.org.': 'mixed',
+    'large.example.org.': 'large',
+    'large.signed.test.': 'large',
+    'fine.example.org.': 'fine',
   },
   services: {
     web: { pools: { fra: ['203.0.113.1', '203.0.113.2', '203.0.113.3'], iad: ['203.0.113.4'] }, answers: 2 },
+    large: { pools: { fra: MANY } },
+    fine: { pools: { fra: MANY }, policy: 'consistent', answers: 2 },
     cdn: { pools: { fra: ['www.example.net.'] } },
     same: { pools: { fra: ['203.0.113.5', '203.0.113.6'], iad: ['203.0.113.7'] }, policy: 'consistent', answers: 2 },
     near: {
@@ -70,6 +77,9 @@ test.each<[string, QueryParts]>([
   ['near.example.org. A', { ecs: '80.1.2.0/24' }],
   ['near.example.org. AAAA', { from: '2a00::ffff:ffff:ffff' }],
   ['mixed.example.org. A', { payload: 1232 }],
+  ['large.example.org. A', { payload: 1232 }],
+  ['fine.example.org. A', { ecs: '203.0.113.0/24' }],
+  ['large.signed.test. A', { dnssecOk: true }],
   ['www.signed.test. A', { dnssecOk: true }],
   ['x.wild.signed.test. TXT', { dnssecOk: true }],
   ['web.signed.test. A', { dnssecOk: true }],

@@ -86,6 +86,20 @@ describe('a large pool', () => {
     for (const site of ['a', 'b']) expectEach(probabilities(decision, 'anywhere'), site, 50, 0.04)
   })
 
+  test('with consistent, both families lead a client to one site, and keep it when an endpoint of another fails', () => {
+    const both = [...many(70), ...many(20, 'U v6')]
+    const changes = { steps: [{ kind: 'consistent' }], answers: 3, missingFamily: 'same_site' } as const
+    const firstsOf = (b: string[], family: Family): string[] => {
+      const { variants, buckets } = ask(fixture({ a: both, b, c: both }, changes), family)
+      assert.ok(variants.length < 1000 && variants.every(({ endpoints }) => new Set(endpoints).size === 3))
+      return Array.from({ length: 4096 }, (_, i) => variants[buckets![i * 64]!]!.endpoints[0]!.label)
+    }
+    const [ipv4, ipv6, after] = [firstsOf(both, 'ipv4'), firstsOf(both, 'ipv6'), firstsOf(both.with(0, 'D'), 'ipv6')]
+    expect(ipv6.map(([site]) => site)).toEqual(ipv4.map(([site]) => site))
+    expect(new Set(ipv6).size).toBe(60)
+    expect(ipv6.filter((label, i) => ipv4[i] !== 'b1' && label !== after[i])).toEqual([])
+  })
+
   test.each<Family>(['ipv4', 'ipv6'])('answers all %s addresses of two sites, from one list', (family) => {
     const both = [...many(100), ...many(50, 'U v6')]
     const { variants } = ask(

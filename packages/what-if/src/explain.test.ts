@@ -76,3 +76,21 @@ test.each([
   const rule = { prefix: '17.0.5.0/24', comment: 'office move', until: '2199-01-01T00:00:00.000Z' }
   if (client === '17.0.5.0/24') expect(body.names[0]!.clientClass!.rule).toEqual(rule)
 })
+
+test.each([
+  [100, 100, undefined],
+  [300, 64, 236],
+])('explains every answer of a pool of %d, and lists %d addresses of each', async (count, listed, more) => {
+  const pool = Array.from({ length: count }, (_, i) => `198.18.${i >> 8}.${i & 255}`)
+  const file = join(folder, `${count}.yaml`)
+  const large = `sorry: { policy: [failover, consistent], answers: all, pools: { ham: [${pool}] } }\n`
+  writeFileSync(file, CONFIGURATION.replace(/sorry: \{.*\n/, large).replace('near: near', 'near: sorry'))
+  const question = { name: 'near.example.org', client: '17.0.1.0/24' }
+  const { names, response } = (await explainFromFile(file, question)) as ExplanationBody
+  const { decision, picked } = names[0]!
+  expect(decision!.variants.map((one) => [one.endpoints.length, one.more])).toEqual(Array(count).fill([listed, more]))
+  expect(picked!.buckets).toBe(262_144)
+  const answered = response.answers.map((record) => `sorry/ham/${record.split(' ').at(-1)}`)
+  expect(picked!.endpoints.slice(0, answered.length)).toEqual(answered)
+  expect([picked!.endpoints.length, answered.length > 0]).toEqual([count, true])
+})

@@ -44,6 +44,29 @@ test('a repeated answer is not signed again, even after health, snapshot and thr
   expect(fixture.count('signatures')).toBe(2)
 })
 
+test.each(['web', 'alias'])(
+  'a large pool costs one signature for each set that %s sends, whatever sizes clients ask for',
+  (name) => {
+    const fixture = new Fixture({
+      zones: { 'example.org.': 'alias CNAME web\n' },
+      steer: { 'web.example.org.': 'web' },
+      services: { web: { pools: { fra: Array.from({ length: 100 }, (_, i) => `10.0.0.${i}`) } } },
+      signed: { 'example.org.': makeKey() },
+    })
+    const sets = new Set<string>()
+    for (let payload = 512; payload <= 1232; payload += 16) {
+      for (const draw of [0, 2 ** 31, 2 ** 32 - 1]) {
+        fixture.draws.push(draw)
+        const { answers } = fixture.ask(`${name}.example.org. A`, { dnssecOk: true, payload })
+        sets.add(answers.flatMap(({ rtype, rdata }) => (rtype === Rtype.A ? rdata[3]! : [])).join())
+      }
+    }
+    expect(sets.size).toBeLessThanOrEqual(3 * 8)
+    // A chain also signs its CNAME, and the whole pool before it is cut.
+    expect(fixture.count('signatures')).toBe(sets.size + (name === 'alias' ? 2 : 0))
+  },
+)
+
 test('all names below a steered wildcard share its signatures', () => {
   const fixture = fixtureOf()
   for (let i = 0; i < 50; i++) ask(fixture, `n${i}.app.example.org. A`)

@@ -145,3 +145,18 @@ test('for any configuration, questions for one name with equal keys have equal l
     { numRuns: 80 },
   )
 })
+
+test('likely answers have each endpoint of a large pool, and one answer for all orders of the whole pool', () => {
+  const pools = { fra: Array.from({ length: 200 }, (_, i) => `10.0.0.${i}`) }
+  const { snapshot } = new Fixture({
+    zones: { 'example.org.': '' },
+    steer: { 'one.example.org.': 'one', 'all.example.org.': 'all' },
+    services: { one: { pools, answers: 1 }, all: { pools } },
+  })
+  const likely = (name: string): unknown[] =>
+    new DryRun(snapshot)
+      .likelyAnswers(questionOf(`${name}.example.org. A`))
+      .map(({ share, response }) => [share.toFixed(6), response.answers.length])
+  expect(likely('one')).toEqual(Array(200).fill(['0.005000', 1]))
+  expect(likely('all')).toEqual([['1.000000', 200]])
+})

@@ -1,4 +1,4 @@
-import type { Variant } from '../decision.ts'
+import { FEW, type Variant } from '../decision.ts'
 import { tieBreakHash } from '../policies/tie-break.ts'
 import { BUCKETS, packBuckets, shiftTo } from './client-bucket.ts'
 import { deal } from './deal.ts'
@@ -34,11 +34,12 @@ function appendByClient(base: Spread, wanted: Appendix['wanted'], join: Appendix
   const own = numberBuckets(base)
   const tables = new Map([...new Set(next)].map((spread) => [spread, spread && numberBuckets(spread)]))
   const size = [...tables.values()].reduce((max, table) => Math.max(max, table?.length ?? BUCKETS), own.length)
-  const lanes = 1 << (31 - Math.clz32(Math.max(1, COMBINATIONS_MAX / base.variants.length)))
+  const lanes = countLanes(base.variants.length)
   const rows = base.variants.map(({ endpoints }, i) => {
     const table = tables.get(next[i])
-    const hasLanes = (next[i]?.variants.length ?? 0) > lanes
-    const seed = hasLanes ? tieBreakHash('lanes', endpoints.map(({ id }) => id).join() || `${i}`) : undefined
+    // The first address always goes by bucket, and BUCKETS cannot make too many combinations.
+    const hasLanes = size > BUCKETS && endpoints.length > 0 && (next[i]?.variants.length ?? 0) > lanes
+    const seed = hasLanes ? tieBreakHash('lanes', endpoints.map(({ id }) => id).join()) : undefined
     return { table, shift: table ? shiftTo(table, size) : 0, seed, numbers: new Map<number, number>() }
   })
   const found: { readonly variant: Variant; readonly rest: readonly Spread[]; buckets: number }[] = []
@@ -61,6 +62,12 @@ function appendByClient(base: Spread, wanted: Appendix['wanted'], join: Appendix
   const variants = found.map(({ variant, buckets: count }) => ({ ...variant, share: count / size }))
   const rests = found.map(({ rest }) => rest)
   return appendByClient({ variants, buckets: packBuckets(buckets, variants.length) }, rests, join)
+}
+
+/** A power of two. Many rows need few lanes each to reach all that is appended. */
+function countLanes(rows: number): number {
+  const most = 1 << (31 - Math.clz32(Math.max(1, COMBINATIONS_MAX / rows)))
+  return rows > FEW ? Math.min(most, 4) : most
 }
 
 /** Different rows may have led to the same answer. */

@@ -175,3 +175,17 @@ function expectShares(got: ReadonlyMap<number, number>, wanted: ReadonlyMap<numb
     expect(Math.abs((got.get(group) ?? 0) - (wanted.get(group) ?? 0))).toBeLessThan(1e-9)
   }
 }
+
+test('clients are followed from a bucket to its fine parts', () => {
+  const coarse = outcome(
+    [
+      [0.5, 0],
+      [0.5, 2],
+    ],
+    [0, 1],
+  )
+  // The first part of each bucket goes to a third site.
+  const buckets = new Int32Array(BUCKETS * 64).map((_, fine) => (fine % 64 === 0 ? 2 : (fine >> 6) % 2))
+  const moves = print(movesBetween(coarse, { shares: new Map(), buckets }, true))
+  expect(moves).toEqual([`0>0 ${63 / 128}`, `0>2 ${1 / 128}`, `1>1 ${63 / 128}`, `1>2 ${1 / 128}`])
+})

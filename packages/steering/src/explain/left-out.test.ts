@@ -120,7 +120,7 @@ describe('what is left out', () => {
   })
 
   test('lists a member of a group if a heavier one has all its buckets', () => {
-    const pools = { a: ['U w100000 g1', 'U w1 g1'] }
+    const pools = { a: ['U w100000000 g1', 'U w1 g1'] }
     expect(linesOf(fixture(pools, { answers: 1 }))).toEqual([])
     const grouped = fixture(pools, { answers: 1, steps: [{ kind: 'consistent' }] })
     expect(linesOf(grouped)).toEqual([

@@ -5,7 +5,7 @@ import type { Spread } from '../answers/fill-buckets.ts'
 import { NO_ADDRESS, numberBuckets } from '../answers/mix.ts'
 import { type SpreadRule, spreadFollowers, spreadMembers } from '../answers/spread-members.ts'
 import { targetKey } from '../answers/variants.ts'
-import { ANSWERS_MAX, type Circle, type Variant } from '../decision.ts'
+import { ANSWERS_MAX, type Circle, FEW, type Variant } from '../decision.ts'
 import type { Endpoint } from '../service.ts'
 import type { PoolState } from './pool-state.ts'
 
@@ -21,15 +21,17 @@ export interface Followed {
 /** For each IPv4 answer in `main`, answers with as many endpoints from the same pools; an empty one if these pools have none. */
 export function followSites(rule: SpreadRule, main: Spread, followed: Followed): Spread {
   const pools = new Pools(rule, followed)
+  const areMany = rule.byClient && main.variants.length > FEW
   const rows: Row[] = []
   const byKey = new Map<string, number>()
   const numbers = main.variants.map((variant) => {
     const { share, from } = variant
     const counts = pools.count(variant)
-    const key = `${from ?? ''}:${[...counts].join(' ')}`
+    const isLoose = areMany && counts.size > 1 && variant.turn === undefined
+    const key = `${from ?? ''}:${isLoose ? `led by ${pools.leader(counts)}` : [...counts].join(' ')}`
     if (!byKey.has(key)) {
       const begun = { endpoints: [], share: 0, ...(from === undefined ? {} : { from }) }
-      byKey.set(key, rows.push({ begun, wanted: pools.answer(counts) }) - 1)
+      byKey.set(key, rows.push({ begun, wanted: isLoose ? pools.answerLoosely(counts) : pools.answer(counts) }) - 1)
     }
     rows[byKey.get(key)!]!.begun.share += share
     return byKey.get(key)!
@@ -39,7 +41,7 @@ export function followSites(rule: SpreadRule, main: Spread, followed: Followed):
     variants: rows.map(({ begun }) => begun),
     buckets: own && new Uint32Array(own).map((number) => numbers[number]!),
   }
-  return append(base, { byClient: rule.byClient, wanted: rows.map(({ wanted }) => wanted), join })
+  return append(base, { byClient: rule.byClient, wanted: rows.map(({ wanted }) => wanted), join: pools.join })
 }
 
 /** The IPv4 answers that have equally many endpoints of the same pools. */
@@ -105,6 +107,40 @@ class Pools {
     return [head, ...tails]
   }
 
+  /** The first pool that has IPv6. */
+  leader(counts: Counts): number | undefined {
+    return [...counts.keys()].find((pool) => this.#sources.has(pool))
+  }
+
+  /**
+   * Only the first address is from the same pool; the others are from any that serves. Clients of large pools have too many
+   * combinations of pools to answer each by bucket.
+   */
+  answerLoosely(counts: Counts): readonly Spread[] {
+    const first = this.leader(counts)
+    if (first === undefined) return [NO_ADDRESS]
+    const rule = this.#rule
+    const { members, state } = this.#sources.get(first)!
+    const others = (): Spread => {
+      const sources = [...this.#sources.values()]
+      const endpoints = sources.flatMap((source) => source.members.endpoints)
+      const tier = sources.map((source) => source.state)
+      return spreadFollowers(rule, endpoints, tier, Math.min(rule.service.answers, ANSWERS_MAX))
+    }
+    const head = this.#once(`1 first of ${first}`, () => spreadMembers({ ...rule, answers: 1 }, members, [state]))
+    return [head, this.#once('others', others)]
+  }
+
+  /** A name stands alone, a group has one member in an answer, and a circle is closed. */
+  readonly join = (variant: Variant, more: Variant): Variant => {
+    const { endpoints, turn, from } = variant
+    if (endpoints.length === 0) return from === undefined ? more : { ...more, from }
+    if (turn !== undefined || endpoints.some(({ kind }) => kind === 'name')) return variant
+    const fitting = more.endpoints.filter((endpoint) => !endpoints.some((other) => exclude(endpoint, other)))
+    const room = this.#isAll ? fitting.length : Math.max(0, this.#rule.service.answers - endpoints.length)
+    return { ...variant, endpoints: endpoints.concat(fitting.slice(0, room)) }
+  }
+
   /** If all addresses of these pools make a circle: its turns that begin in the first pool. */
   #longAnswers(first: number, others: readonly number[]): Spread | undefined {
     const pools = [first, ...others].sort((a, b) => a - b)
@@ -142,15 +178,10 @@ class Pools {
   }
 }
 
-/** A name stands alone, a group has one member in an answer, and a circle is closed. */
-function join(variant: Variant, more: Variant): Variant {
-  const { endpoints, turn, from } = variant
-  if (endpoints.length === 0) return from === undefined ? more : { ...more, from }
-  if (turn !== undefined || endpoints.some(({ kind }) => kind === 'name')) return variant
-  const targets = new Set(endpoints.map(targetKey))
-  const groups = new Set(endpoints.map(({ group }) => group))
-  const fitting = more.endpoints.filter(
-    (endpoint) => !targets.has(targetKey(endpoint)) && (endpoint.group === undefined || !groups.has(endpoint.group)),
-  )
-  return { ...variant, endpoints: [...endpoints, ...fitting] }
+/** Whether two addresses are the same, or of one group. */
+function exclude({ group, target }: Endpoint, other: Endpoint): boolean {
+  if (group !== undefined && group === other.group) return true
+  // Addresses of one site differ at their end.
+  for (let i = target.length - 1; i >= 0; i--) if (target[i] !== other.target[i]) return false
+  return true
 }
