@@ -1,7 +1,7 @@
 import { spawnSync } from 'node:child_process'
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
-import { join } from 'node:path'
+import { join, resolve } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { parseArgs } from 'node:util'
 import { GeneratorProcess } from './load/generator-process.ts'
@@ -28,10 +28,12 @@ import { memory } from './suites/memory.ts'
 import { newEndpoint } from './suites/new-endpoint.ts'
 import { plan } from './suites/plan.ts'
 import { policies } from './suites/policies.ts'
+import { poolSize } from './suites/pool-size.ts'
 import { proof } from './suites/proof.ts'
 import { protection } from './suites/protection.ts'
 import { rollout } from './suites/rollout.ts'
 import { scrape } from './suites/scrape.ts'
+import { shares } from './suites/shares.ts'
 import { signed } from './suites/signed.ts'
 import { soak } from './suites/soak.ts'
 import { sources } from './suites/sources.ts'
@@ -47,6 +49,8 @@ const SUITES: Readonly<Record<string, Suite>> = {
   xdp,
   flood,
   policies,
+  shares,
+  pool: poolSize,
   decisions,
   growth,
   latency,
@@ -73,6 +77,8 @@ const SUITES: Readonly<Record<string, Suite>> = {
 
 /** Suites that need no other servers. */
 const ALONE: ReadonlySet<Suite> = new Set([
+  shares,
+  poolSize,
   plan,
   proof,
   newEndpoint,
@@ -97,6 +103,7 @@ The suites xdp and flood need root.
   --slice MS         length of one load (500)
   --soak SECONDS     length of the soak test (600)
   --changes N        reloads, rollouts and changes of health under load (100)
+  --against FOLDER   a built checkout of another version, for the suite pool
   --write            put the report into bench/RESULTS.md, COST.md, XDP.md, LOADING.md, SOURCES.md and ROLLOUT.md; with --only, into a file named after the suites
 `
 
@@ -108,6 +115,7 @@ async function main(): Promise<number> {
       slice: { type: 'string', default: '500' },
       soak: { type: 'string', default: '600' },
       changes: { type: 'string', default: '100' },
+      against: { type: 'string' },
       write: { type: 'boolean', default: false },
       help: { type: 'boolean', default: false },
     },
@@ -148,7 +156,9 @@ async function main(): Promise<number> {
   const failed: string[] = []
   try {
     // Writing it takes half a minute.
-    const needsDatabase = names.some((name) => !['plan', 'proof', 'sources', 'rollout', 'kubernetes'].includes(name))
+    const needsDatabase = names.some(
+      (name) => !['shares', 'pool', 'plan', 'proof', 'sources', 'rollout', 'kubernetes'].includes(name),
+    )
     const ipv6Blocks = needsDatabase ? writeCountryDatabase(database, IPV6_BLOCKS) : []
     const bench: Bench = {
       generator,
@@ -160,6 +170,7 @@ async function main(): Promise<number> {
       sliceMs,
       soakSeconds,
       changes,
+      against: values.against === undefined ? undefined : resolve(values.against),
       say,
     }
     for (const name of names) {
@@ -196,6 +207,7 @@ const IPV6_BLOCKS = 8192
 const OWN_PAGES: readonly { readonly title: string; readonly suites: readonly string[] }[] = [
   { title: 'Processor time, start and memory', suites: ['cost', 'policies', 'start', 'memory'] },
   { title: 'AF_XDP', suites: ['xdp', 'flood'] },
+  { title: 'Large pools', suites: ['shares', 'pool'] },
   { title: 'Plan', suites: ['plan'] },
   { title: 'Proofs', suites: ['proof'] },
   { title: 'Loading', suites: ['loading'] },
