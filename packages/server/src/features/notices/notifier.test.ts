@@ -155,6 +155,17 @@ test('a server that starts during an incident knows from the others, or from its
   expect(world.received).toEqual(['ns1: fra down', 'ns1: fra up'])
 })
 
+test('the end of an incident is sent days later, if all servers were stopped before they could send it', async () => {
+  const world = new World()
+  world.down()
+  await world.pass(60)
+  world.up()
+  world.time += 48 * HOUR
+  for (const name of world.alive) world.notifiers.set(name, world.start(name))
+  await world.pass(60)
+  expect(world.received).toEqual(['ns1: fra down', 'ns1: fra up'])
+})
+
 test('a message that cannot be delivered is tried seven times in five minutes, and then logged as an error', async () => {
   const world = new World()
   world.alive.splice(1)

@@ -211,7 +211,7 @@ function printTarget(target: NotifyTarget): string {
 }
 
 const NAME_LENGTH = 8
-/** A server that was away does not report an end that is older. */
+/** A server that was away reports an end that is older only if it has reported the start. */
 const RECENT_MS = 600_000
 const RANK_MS = 30_000
 const COMPUTING_MS = 5000

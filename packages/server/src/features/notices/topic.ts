@@ -32,7 +32,7 @@ export class Topic {
     return this.#isPending
   }
 
-  /** `isOld`: the incident ended long before this process saw it. */
+  /** `isOld`: the incident ended long before this process saw it. Then it is pending only if the receiver was told of this very one. */
   see(incident: Incident | undefined, sent: SentNotice | undefined, now: number, isOld: boolean): void {
     this.#followUnended(incident, sent, now)
     if (incident === undefined) return
@@ -41,7 +41,7 @@ export class Topic {
     const isSame = before?.id === incident.id && statusOf(before) === statusOf(incident)
     if (!isSame || before.worseAt !== incident.worseAt) {
       this.#grewFrom = isSame ? before.services.length : undefined
-      this.#isPending = before !== undefined || !isOld
+      this.#isPending = before !== undefined || !isOld || sent?.id === incident.id
       this.changedAt = now
       this.failures = 0
       this.nextAt = 0
