@@ -218,6 +218,9 @@ importers:
       '@windrose/guarantees':
         specifier: workspace:*
         version: link:../guarantees
+      '@windrose/health':
+        specifier: workspace:*
+        version: link:../health
       '@windrose/importers':
         specifier: workspace:*
         version: link:../importers

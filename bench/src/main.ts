@@ -26,6 +26,7 @@ import { loading } from './suites/loading.ts'
 import { maps } from './suites/maps.ts'
 import { memory } from './suites/memory.ts'
 import { newEndpoint } from './suites/new-endpoint.ts'
+import { outage } from './suites/outage.ts'
 import { plan } from './suites/plan.ts'
 import { policies } from './suites/policies.ts'
 import { poolSize } from './suites/pool-size.ts'
@@ -45,6 +46,7 @@ import { writeCountryDatabase } from './world/country-database.ts'
 
 /** In the order of execution and in the report. */
 const SUITES: Readonly<Record<string, Suite>> = {
+  outage,
   cost: costPerQuery,
   xdp,
   flood,
@@ -90,13 +92,13 @@ const ALONE: ReadonlySet<Suite> = new Set([
   kubernetes,
 ])
 
-/** Suites that make veth pairs and attach XDP programs. Of the other servers they need only gdnsd. */
-const AS_ROOT: ReadonlySet<Suite> = new Set([xdp, flood])
+/** Suites that make veth pairs, attach XDP programs or filter packets. Each has its own list of programs. */
+const AS_ROOT: ReadonlySet<Suite> = new Set([outage, xdp, flood])
 
 const USAGE = `Usage: npm run bench [-- OPTIONS]
 
 Measures windrose beside gdnsd, Knot and PowerDNS, on this machine, in network namespaces of its own. About half an hour.
-The suites xdp and flood need root.
+The suites outage, xdp and flood need root.
 
   --only SUITE,...   only these: ${Object.keys(SUITES).join(', ')}
   --rounds N         rounds of each comparison (15)
@@ -104,7 +106,7 @@ The suites xdp and flood need root.
   --soak SECONDS     length of the soak test (600)
   --changes N        reloads, rollouts and changes of health under load (100)
   --against FOLDER   a built checkout of another version, for the suite pool
-  --write            put the report into bench/RESULTS.md, COST.md, XDP.md, LOADING.md, SOURCES.md and ROLLOUT.md; with --only, into a file named after the suites
+  --write            put the report into bench/RESULTS.md, OUTAGE.md, COST.md, XDP.md, LOADING.md, SOURCES.md and ROLLOUT.md; with --only, into a file named after the suites
 `
 
 async function main(): Promise<number> {
@@ -144,7 +146,7 @@ async function main(): Promise<number> {
     return 1
   }
   const skipped = wanted.filter((name) => !names.includes(name))
-  if (skipped.length > 0) console.error(`skipped ${skipped.join(' and ')}: AF_XDP needs root`)
+  if (skipped.length > 0) console.error(`skipped for lack of root: ${skipped.join(', ')}`)
   if (names.length === 0) return 1
 
   const folder = mkdtempSync(join(tmpdir(), 'windrose-bench-'))
@@ -157,7 +159,7 @@ async function main(): Promise<number> {
   try {
     // Writing it takes half a minute.
     const needsDatabase = names.some(
-      (name) => !['shares', 'pool', 'plan', 'proof', 'sources', 'rollout', 'kubernetes'].includes(name),
+      (name) => !['outage', 'shares', 'pool', 'plan', 'proof', 'sources', 'rollout', 'kubernetes'].includes(name),
     )
     const ipv6Blocks = needsDatabase ? writeCountryDatabase(database, IPV6_BLOCKS) : []
     const bench: Bench = {
@@ -205,6 +207,7 @@ const IPV6_BLOCKS = 8192
 
 /** The pages of the suites that are not in RESULTS.md, so that no figure stands in two. The first suite names the file. */
 const OWN_PAGES: readonly { readonly title: string; readonly suites: readonly string[] }[] = [
+  { title: 'Outages', suites: ['outage'] },
   { title: 'Processor time, start and memory', suites: ['cost', 'policies', 'start', 'memory'] },
   { title: 'AF_XDP', suites: ['xdp', 'flood'] },
   { title: 'Large pools', suites: ['shares', 'pool'] },
@@ -242,7 +245,18 @@ function hasPrograms(suites: readonly Suite[]): boolean {
     { program: 'taskset', package: 'util-linux' },
     { program: 'ip', package: 'iproute2' },
   ]
-  if (suites.some((suite) => AS_ROOT.has(suite))) needed.push(gdnsd.from!, { program: 'ethtool', package: 'ethtool' })
+  if (suites.includes(xdp) || suites.includes(flood))
+    needed.push(gdnsd.from!, { program: 'ethtool', package: 'ethtool' })
+  if (suites.includes(outage)) {
+    const others = {
+      pdns_server: 'pdns-backend-bind',
+      unbound: 'unbound',
+      nft: 'nftables',
+      'redis-server': 'redis-server',
+    }
+    for (const [program, name] of Object.entries(others)) needed.push({ program, package: name })
+    needed.push(gdnsd.from!)
+  }
   if (suites.some((suite) => !AS_ROOT.has(suite) && !ALONE.has(suite))) {
     const chromium = { program: process.env['CHROMIUM'] ?? 'chromium', package: 'chromium' }
     needed.push(gdnsd.from!, knot.from!, powerdns.from!, chromium)

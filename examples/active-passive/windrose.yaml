@@ -4,8 +4,8 @@ sites:
   iad: { title: Ashburn, country: US }
 
 checks:
-  # Three failures in a row, 5 s apart, take an endpoint down.
-  app: { type: https, host: app.example.com, path: /healthz, interval: 5s, fall: 3 }
+  # A failover is expensive here, so a failure must last for 10 s.
+  app: { type: https, host: app.example.com, path: /healthz, interval: 5s, down_after: 10s }
 
 services:
   app:

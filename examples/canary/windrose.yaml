@@ -7,7 +7,7 @@ sites:
   iad: { title: Ashburn, at: [38.95, -77.45], country: US, capacity: { value: 6000, max_utilization: 0.7 } }
 
 checks:
-  api: { type: https, host: api.example.com, path: /healthz, interval: 5s }
+  api: { type: https, host: api.example.com, path: /healthz, interval: 5s, down_after: 2s }
 
 services:
   api:

@@ -41,7 +41,7 @@ geo:
       - country:SK
 
 checks:
-  portal: { type: https, host: portal.example.com, path: /healthz }
+  portal: { type: https, host: portal.example.com, path: /healthz, interval: 5s, down_after: 2s }
 
 services:
   portal:

@@ -10,7 +10,7 @@ sites:
   iad: { title: Ashburn, at: [38.95, -77.45], country: US }
 
 checks:
-  web: { type: https, host: www.example.com, path: /healthz }
+  web: { type: https, host: www.example.com, path: /healthz, interval: 5s, down_after: 2s }
 
 services:
   web:

@@ -8,7 +8,7 @@ sites:
   sin: { title: Singapore, at: [1.35, 103.99], country: SG }
 
 checks:
-  web: { type: https, host: www.example.com, path: /healthz }
+  web: { type: https, host: www.example.com, path: /healthz, interval: 5s, down_after: 2s }
 
 services:
   web:

@@ -20,6 +20,7 @@ import { type DurationCounts, DurationHistogram } from './schedule/duration-hist
 import { discountPause, LostTime } from './schedule/lost-time.ts'
 import { type ProbingThread, RunningLimit, thisThread } from './schedule/running-limit.ts'
 import { Scheduler, type SchedulerStats } from './schedule/scheduler.ts'
+import type { Turn } from './schedule/turns.ts'
 
 /** Probes targets until it is stopped, and keeps what this agent sees of them. */
 export interface Prober {
@@ -33,6 +34,12 @@ export interface Prober {
   changeTargets(added: readonly ProbeTarget[], gone: readonly string[]): void
   /** Reports whether the clocks of other processes contradict this machine's. Then dates of certificates prove nothing. */
   doubtClock(isDoubted: boolean): void
+  /** For checks with `down_after`: sets when in their interval this place probes. */
+  takeTurn(turn: Turn): void
+  /** The ids of the targets that the other places should look at, since the last call. `onStateChange` announces them. */
+  takeDoubts(): readonly string[]
+  /** Probes targets at once that another place doubts. */
+  hearDoubts(ids: readonly string[]): void
   /** Cut off: no control server answers, so this prober must not vote. */
   readonly isCut: boolean
   /** The `TargetState` for each position of the list, even while cut off. */
@@ -67,7 +74,7 @@ export interface ProberOptions {
   readonly random: () => number
   /** Epoch milliseconds, to check the dates of certificates. */
   readonly now: () => number
-  /** Called when a state or `isCut` changes, possibly many times in one turn of the event loop. */
+  /** Called when a state or `isCut` changes or a doubt arises, possibly many times in one turn of the event loop. */
   readonly onStateChange: () => void
   /** Called for every change of a target's state or details. */
   readonly onObservation?: (id: string, observation: Observation) => void
@@ -107,6 +114,7 @@ export function startProber(options: ProberOptions, host: ProberHost = { ...this
     localFiles,
   }
   let targets = new Map<string, ProbeTarget>()
+  const doubts: string[] = []
   let isClockDoubted = false
   let isAsking = false
   let isStopped = false
@@ -157,10 +165,15 @@ export function startProber(options: ProberOptions, host: ProberHost = { ...this
     maxRunning,
     mayRun: () => limit.value,
     isInTransition: ({ id }) => reporter.isInTransition(id),
+    mayFall: (id) => reporter.mayFall(id),
+    onDoubt: (id) => {
+      doubts.push(id)
+      onStateChange()
+    },
     probe: async (target, signal) => {
-      const lostBefore = lost.ms
+      const [lostBefore, previous] = [lost.ms, details.get(target.id)?.latest]
       const result = await host.probe(target, surroundings, signal)
-      const counted = discountPause(result, lost.ms - lostBefore, target.check, details.get(target.id)?.latest)
+      const counted = discountPause(result, lost.ms - lostBefore, target.check, previous)
       return counters.convert(target.id, counted, clock.monotonicMs())
     },
     onResult: (target, result) => {
@@ -205,6 +218,9 @@ export function startProber(options: ProberOptions, host: ProberHost = { ...this
     doubtClock: (isDoubted) => {
       isClockDoubted = isDoubted
     },
+    takeTurn: (turn) => scheduler.takeTurn(turn),
+    takeDoubts: () => doubts.splice(0),
+    hearDoubts: (ids) => scheduler.hearDoubts(ids),
     get isCut() {
       return observations.isCut
     },

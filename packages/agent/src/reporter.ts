@@ -71,6 +71,12 @@ export class Reporter {
     )
   }
 
+  /** Whether more failures could take a target down. */
+  mayFall(id: string): boolean {
+    const { riseFall = UNSEEN, address = '' } = this.#tracked.get(id) ?? {}
+    return riseFall.state !== TargetState.down && riseFall.blind === 0 && this.#seenUp.has(address)
+  }
+
   /** Known targets keep their state. `control` are DNS servers, `ADDRESS:PORT`; if empty, the network is assumed to work. */
   setTargets(targets: readonly ProbeTarget[], control: readonly string[], now: number): void {
     this.#controls.set(control)
@@ -95,7 +101,8 @@ export class Reporter {
   #add(id: string, address: string, wasDown: boolean, now: number): void {
     if (this.#tracked.has(id)) return
     const riseFall = wasDown ? { ...UNSEEN, state: TargetState.down } : UNSEEN
-    this.#review(id, { address, riseFall, failedAt: now, isBorneOut: false, shown: TargetState.none })
+    const times = { succeededAt: Number.NEGATIVE_INFINITY, failingSince: now, failedAt: now }
+    this.#review(id, { address, riseFall, ...times, isBorneOut: false, shown: TargetState.none })
   }
 
   #remove(id: string): void {
@@ -114,7 +121,13 @@ export class Reporter {
     const tracked = this.#tracked.get(id)
     if (tracked === undefined) return
     const { address } = tracked
+    const { downAfterMs } = check
+    const startedAt = now - durationMs
+    // Follow-ups overlap. One that was under way when another succeeded counts neither for `fall` nor for `rise`.
+    const isOvertaken = downAfterMs !== undefined && startedAt < tracked.succeededAt
+    if (isOvertaken && (outcome !== 'success' || tracked.riseFall.state === TargetState.down)) return
     if (outcome === 'success') {
+      tracked.succeededAt = now
       this.#seenUp.add(address)
       // A target answers again, so the network works. No need to wait for the next query to a control server.
       if (this.#isCut && this.#troubled.has(id)) this.#clear(now)
@@ -123,15 +136,17 @@ export class Reporter {
     }
     if (outcome === 'failure') {
       // The probe started while the network was down, so its failure proves nothing.
-      if (now - durationMs < this.#healedAt) return
+      if (startedAt < this.#healedAt) return
       const isFirst = tracked.riseFall.failures === 0 && tracked.riseFall.state !== TargetState.down
       if (isFirst) tracked.failedAt = now
+      tracked.failingSince = isFirst ? startedAt : Math.min(tracked.failingSince, startedAt)
       if (isFirst && this.#seenUp.has(address)) this.#changedAt = now
       // A probe that began before the control server answered may have been lost in this side's own network.
-      const isConfirmed = tracked.failedAt <= this.#clearedAt && now - durationMs >= this.#clearedAt
+      const isConfirmed = tracked.failedAt <= this.#clearedAt && startedAt >= this.#clearedAt
       tracked.isBorneOut = this.#controls.isEmpty || (!isFirst && (tracked.isBorneOut || isConfirmed))
     }
-    tracked.riseFall = applyResult(tracked.riseFall, outcome, check, this.#seenUp.has(address))
+    const hasLasted = now - tracked.failingSince >= (downAfterMs ?? 0)
+    tracked.riseFall = applyResult(tracked.riseFall, outcome, check, hasLasted && this.#seenUp.has(address))
     const wasWaiting = this.#undecided.size > 0
     if (outcome === 'success' || !isUpState(tracked.riseFall.state)) this.#undecided.delete(id)
     this.#review(id, tracked)
@@ -267,6 +282,10 @@ export type TakenResult = Pick<ProbeResult, 'outcome' | 'durationMs'>
 interface Tracked {
   readonly address: string
   riseFall: RiseFall
+  /** When the last successful probe ended. */
+  succeededAt: number
+  /** When the first probe of the present run of failures began. */
+  failingSince: number
   /** Time of the first failure in the present run. */
   failedAt: number
   /** Whether a control server has answered since then. */

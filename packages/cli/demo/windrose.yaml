@@ -9,7 +9,14 @@ sites:
 
 checks:
   http:
-    { type: http, port: 18080, path: /healthz, host: www.gslb.example, interval: 1s, timeout: 500ms, fall: 3, rise: 2 }
+    type: http
+    port: 18080
+    path: /healthz
+    host: www.gslb.example
+    interval: 1s
+    timeout: 500ms
+    down_after: 2s
+    rise: 2
 
 # The demo sends nothing to the Internet, not even to see whether it is cut off.
 health: { control: [] }

@@ -3,6 +3,7 @@ import type { Prober, ProberMemory } from '@windrose/agent'
 import type { ReplicatorMemory, Store, StoreProblem } from '@windrose/store'
 import type { Clock, FleetKeys, Log } from '@windrose/system'
 import type { CountedAnswers } from './capacity/load-sharing.ts'
+import type { DoubtingProber } from './entries/doubt-exchange.ts'
 import type { QueryRates } from './entries/server-body.ts'
 import type { SavedInstructions } from './instructions/instructions.ts'
 import type { SavedPushes } from './instructions/pushes.ts'
@@ -60,4 +61,5 @@ export type FleetProber = Pick<
   Prober,
   'setTargets' | 'states' | 'detail' | 'isCut' | 'revision' | 'memory' | 'stop' | 'stats'
 > &
+  DoubtingProber &
   Partial<Pick<Prober, 'changeTargets' | 'doubtClock'>>

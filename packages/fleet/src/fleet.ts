@@ -30,7 +30,7 @@ import { findServiceProblems } from './problems/fleet-problems.ts'
 import { type ProblemClock, Problems } from './problems/problems.ts'
 import { StateSaver } from './state/state-saver.ts'
 import { TableUpdater } from './table/table-updater.ts'
-import { type EndpointIndex, targetsBetween } from './verdicts/endpoint-index.ts'
+import { type EndpointIndex, targetsBetween, targetsToProbe } from './verdicts/endpoint-index.ts'
 import { type Peer, Peers } from './verdicts/peers.ts'
 import { Verdicts } from './verdicts/verdicts.ts'
 import { countTargets, VoteCounter, type Voter } from './verdicts/vote-counter.ts'
@@ -144,14 +144,15 @@ export class Fleet {
     if (changed !== undefined && endpointIndex.list === before.list) return
     this.pushes.forgetGone(before, endpointIndex)
     this.#peers.setList(endpointIndex.list, endpointIndex.common)
-    const { common, targets, configuration } = endpointIndex
+    const { common, configuration } = endpointIndex
     const control = configuration.health.control ?? []
     if (changed !== undefined && common === before.common) {
       const { added, gone } = targetsBetween(before, endpointIndex)
-      if (this.#prober.changeTargets === undefined) this.#prober.setTargets(targets, control)
+      if (this.#prober.changeTargets === undefined) this.#prober.setTargets(targetsToProbe(endpointIndex), control)
       else this.#prober.changeTargets(added, gone)
       this.#wants.change(added, gone)
     } else {
+      const targets = targetsToProbe(endpointIndex)
       this.#prober.setTargets(targets, control)
       this.#wants.set(targets.slice(common.ids.length))
       this.#replicator.publishPart('checks', printPublished(common, targets.slice(0, common.ids.length)), true)
@@ -215,6 +216,7 @@ export class Fleet {
     if (hasChanged) this.problems.setAll(findServiceProblems(endpointIndex, this.details(), isCut))
     const body = this.#announcer.publish(
       endpointIndex,
+      [...this.votes.vantages.keys()],
       {
         ...this.capacity.published,
         uptime: Math.round(this.#options.clock.monotonicMs()),

@@ -13,6 +13,7 @@ export {
   type SiteFlow,
   stepCapacity,
 } from './capacity/step-capacity.ts'
+export { DoubtExchange, type DoubtingProber } from './entries/doubt-exchange.ts'
 export { type ForeignFields, fieldsOf } from './entries/fields-of.ts'
 export { guardOf, TIME, type TypeGuard } from './entries/foreign-data.ts'
 export { Levels, levelNames } from './entries/levels.ts'

@@ -17,6 +17,7 @@ export {
   defaultTimeoutMs,
   detectionMs,
   EXPIRY_CONCERN_DAYS,
+  FOLLOW_UP_MS,
   type GrpcCheck,
   type HeaderExpectation,
   HTTP_DEFAULTS,
@@ -29,6 +30,7 @@ export {
   type LoadFigure,
   type MysqlCheck,
   type Octets,
+  OVERDUE_MIN_MS,
   type PortCheck,
   type PostgresCheck,
   type ProbedCheck,
@@ -37,6 +39,7 @@ export {
   type StatusRange,
   type TcpCheck,
   type TlsOptions,
+  upForMs,
 } from './checks/check.ts'
 export { allOf, type CheckLeaf, type CheckRule, evaluateRule, leavesOf } from './checks/check-rule.ts'
 export {

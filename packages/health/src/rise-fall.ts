@@ -22,10 +22,12 @@ export type RiseFallRule = Pick<Check, 'rise' | 'fall' | 'tolerant'>
 /**
  * The state after one more result.
  *
- *   none   the first success brings it up; `fall` failures take it down, but only if the endpoint was ever seen up: otherwise
- *          this reporter may simply be unable to reach it
+ *   none   the first success brings it up; `fall` failures take it down
  *   up     `fall` failures take it down; they add up until there are `tolerant` successes in a row (1 by default)
  *   down   `rise` successes in a row bring it up
+ *
+ * It goes down only if it `mayFall`: the endpoint was ever seen up, or this reporter may simply be unable to reach it, and the
+ * failures have lasted for `down_after`.
  *
  * An inconclusive result counts as neither. After `fall` of them in a row the state is unknown: otherwise a reporter without free
  * file descriptors would report a dead endpoint as up forever.
@@ -34,7 +36,7 @@ export function applyResult(
   riseFall: RiseFall,
   outcome: ProbeResult['outcome'],
   rule: RiseFallRule,
-  wasSeenUp: boolean,
+  mayFall: boolean,
 ): RiseFall {
   const { state, successes, failures, blind } = riseFall
   if (outcome === 'inconclusive') return blind + 1 >= rule.fall ? UNSEEN : { ...riseFall, blind: blind + 1 }
@@ -42,7 +44,7 @@ export function applyResult(
     const needed = state === TargetState.down ? rule.rise : state === TargetState.failing ? (rule.tolerant ?? 1) : 1
     return successes + 1 >= needed ? UP : { state, successes: successes + 1, failures, blind: 0 }
   }
-  if (state === TargetState.down || (failures + 1 >= rule.fall && wasSeenUp)) return DOWN
+  if (state === TargetState.down || (failures + 1 >= rule.fall && mayFall)) return DOWN
   return {
     state: state === TargetState.none ? TargetState.none : TargetState.failing,
     successes: 0,

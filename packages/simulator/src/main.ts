@@ -1,5 +1,6 @@
 import { parseArgs } from 'node:util'
 import { drawHistory } from './draw-history.ts'
+import { LOSSY_TRIALS, printFalseVerdicts } from './false-verdicts.ts'
 import { type History, printTime } from './history.ts'
 import { play } from './play.ts'
 import { SETS } from './sets.ts'
@@ -21,6 +22,7 @@ Plays the history of one seed, or searches the seeds from there on. Exits with 1
   --steps 1,4,7      play only these steps of the seed
   --planted          instead, plant faults one at a time, and search for each for two minutes; rollouts have their own
   --traffic          instead, measure what a server of a large fleet reads from a store
+  --lossy            instead, count false verdicts on a network that loses packets, with down_after and without
   --trace            print what the callers send and what the servers log`
 
 interface Search {
@@ -34,6 +36,7 @@ interface Search {
   readonly shrinks: boolean
   readonly isTraced: boolean
   readonly measuresTraffic: boolean
+  readonly isLossy: boolean
 }
 
 function readArguments(): Search {
@@ -50,6 +53,7 @@ function readArguments(): Search {
       'no-shrink': flag,
       trace: flag,
       traffic: flag,
+      lossy: flag,
       help: flag,
     },
   })
@@ -78,6 +82,7 @@ function readArguments(): Search {
     shrinks: !values['no-shrink'] && !values['keep-going'] && !values.trace && values.steps === undefined,
     isTraced: values.trace,
     measuresTraffic: values.traffic,
+    isLossy: values.lossy,
   }
 }
 
@@ -137,4 +142,5 @@ try {
   process.exit(2)
 }
 if (asked.measuresTraffic) console.log(printTraffic(await measureTraffic(LARGE_FLEET)))
+else if (asked.isLossy) for (const trial of LOSSY_TRIALS) console.log(await printFalseVerdicts(trial))
 else process.exitCode = (await search(asked)) > 0 ? 1 : 0

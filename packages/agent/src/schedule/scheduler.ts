@@ -1,7 +1,8 @@
-import { createHash } from 'node:crypto'
 import type { Check, ProbeResult, ProbeTarget } from '@windrose/health'
-import type { Cancel, Timing } from '@windrose/system'
+import type { Cancel, Clock, Timing } from '@windrose/system'
 import { CheckLoad, type CheckStats, type ProbeCounts, type SkipReason, sumCounts } from './check-load.ts'
+import { Doubts, type DoubtsOptions } from './doubts.ts'
+import { fractionOf, type Turn, Turns } from './turns.ts'
 
 /**
  * Decides when each target is probed.
@@ -10,7 +11,7 @@ import { CheckLoad, type CheckStats, type ProbeCounts, type SkipReason, sumCount
  *             target that a source adds later is probed at once
  *   then      once per interval, at an offset that depends on the target's id and the agent's name. So the load stays even,
  *             agents that were started together do not probe together, and delays do not add up. Each start is delayed by a
- *             random part of the jitter
+ *             random part of the jitter. With `down_after`, `Turns` sets the offset, and `Doubts` adds probes
  *   faster    at the check's fast interval, if it has one, while the latest results contradict the target's verdict
  *   skipped   if the target's last probe is still running, too many probes are running, or the check has reached its limit.
  *             There is no queue: it would delay all probes, and the next probe gives the same information
@@ -21,7 +22,7 @@ import { CheckLoad, type CheckStats, type ProbeCounts, type SkipReason, sumCount
  *
  * While this thread is busy, targets wait for their turn instead, because that ends soon, or there are too many for it anyway.
  *
- * Uses the monotonic clock, so setting the system's clock has no effect.
+ * Waits on the monotonic clock, so setting the system's clock at most moves a turn.
  */
 export class Scheduler {
   readonly #options: SchedulerOptions
@@ -30,10 +31,13 @@ export class Scheduler {
   readonly #loads = new Map<string, CheckLoad>()
   /** Targets that wait because this thread is busy, the longest waiting first. */
   readonly #waiting = new Set<Entry>()
+  readonly #turns = new Turns()
+  readonly #doubts: Doubts
   #running = 0
 
   constructor(options: SchedulerOptions) {
     this.#options = options
+    this.#doubts = new Doubts({ ...options, turns: this.#turns, probeNow: (id) => this.#probeNow(id) })
     this.#origin = this.#now()
   }
 
@@ -44,6 +48,7 @@ export class Scheduler {
     const added = [...wanted.values()].filter((target) => {
       const known = this.#entries.get(target.id)
       if (known !== undefined) known.target = target
+      this.#doubts.add(target)
       return known === undefined
     })
     for (const load of this.#loads.values()) load.targets = 0
@@ -59,8 +64,21 @@ export class Scheduler {
       this.#remove(entry)
     }
     const unknown = added.filter(({ id }) => !this.#entries.has(id))
-    for (const { check } of unknown) this.#loadOf(check).targets++
+    for (const target of unknown) {
+      this.#loadOf(target.check).targets++
+      this.#doubts.add(target)
+    }
     for (const target of unknown) this.#add(target, Math.min(FIRST_SPREAD_MAX_MS, unknown.length), unknown.length)
+  }
+
+  /** Takes effect for each target after its next probe. */
+  takeTurn(turn: Turn): void {
+    this.#turns.turn = turn
+  }
+
+  /** Looks at targets that another place doubts. */
+  hearDoubts(ids: readonly string[]): void {
+    for (const id of ids) this.#doubts.hear(id)
   }
 
   /** Stops all timers and running probes. Their results are dropped. */
@@ -75,7 +93,7 @@ export class Scheduler {
 
   /** `rivals` is the number of targets that share the rate of the check for their first probes. */
   #add(target: ProbeTarget, spreadMs: number, rivals: number): void {
-    const place = placeOf(target, this.#options.agent)
+    const place = fractionOf(`${this.#options.agent} ${target.id}`)
     const { intervalMs, initialDelayMs = 0, maxRate = Number.POSITIVE_INFINITY } = target.check
     const allowedMs = (rivals / maxRate) * 1000
     const startAt = this.#now() + initialDelayMs + place * Math.min(intervalMs, Math.max(spreadMs, allowedMs))
@@ -85,7 +103,9 @@ export class Scheduler {
       hurried: false,
       refusals: 0,
       cancel: undefined,
-      abort: undefined,
+      isRunning: false,
+      startedAt: startAt,
+      aborts: new Set(),
       firstSlotAt: this.#origin + place * intervalMs,
       slot: 0,
     }
@@ -112,7 +132,8 @@ export class Scheduler {
     this.#entries.delete(entry.target.id)
     this.#waiting.delete(entry)
     entry.cancel?.()
-    entry.abort?.abort()
+    for (const abort of entry.aborts) abort.abort()
+    this.#doubts.remove(entry.target.id)
   }
 
   #fireAt(entry: Entry, time: number): void {
@@ -128,7 +149,7 @@ export class Scheduler {
     const reason = this.#refuse(entry, now)
     if (reason === undefined) {
       const nextSlot = entry.refusals === 0 ? entry.slot + 1 : slotFrom(entry, now + entry.target.check.intervalMs)
-      this.#start(entry, now)
+      this.#start(entry, false)
       // At the fast interval, the result sets the time of the next probe.
       if (!entry.hurried) this.#fireInSlot(entry, nextSlot)
       return
@@ -144,8 +165,17 @@ export class Scheduler {
     else this.#fireInSlot(entry, entry.slot + 1)
   }
 
-  #refuse({ target, abort }: Entry, now: number): SkipReason | undefined {
-    if (abort !== undefined) return 'still_running'
+  /** Extra probes leave half of the room to those of the schedule. */
+  #probeNow(id: string): boolean {
+    const entry = this.#entries.get(id)!
+    const { check } = entry.target
+    if (2 * this.#running >= this.#options.mayRun() || this.#loadOf(check).refuse(check, this.#now())) return false
+    this.#start(entry, true)
+    return true
+  }
+
+  #refuse({ target, isRunning }: Entry, now: number): SkipReason | undefined {
+    if (isRunning) return 'still_running'
     if (this.#running >= this.#options.mayRun()) return 'too_many_running'
     return this.#loadOf(target.check).refuse(target.check, now)
   }
@@ -155,40 +185,62 @@ export class Scheduler {
    * repeated.
    */
   #fireInSlot(entry: Entry, slot: number): void {
-    const { intervalMs, jitter } = entry.target.check
+    const { intervalMs, jitter, downAfterMs } = entry.target.check
+    if (downAfterMs !== undefined) this.#moveToTurn(entry)
     entry.slot = Math.max(slot, slotFrom(entry, this.#now()))
     const late = this.#options.random() * (entry.refusals > 0 ? 1 : jitter)
     this.#fireAt(entry, entry.firstSlotAt + (entry.slot + late) * intervalMs)
   }
 
-  async #start(entry: Entry, startedAt: number): Promise<void> {
+  /** Moves the slots to earlier times, so that no probe is late. Only the drift of clocks moves them a little to later ones. */
+  #moveToTurn(entry: Entry): void {
+    const { intervalMs } = entry.target.check
+    const slotAt = entry.firstSlotAt + this.#options.clock.wallMs() - this.#now()
+    const late = slotAt / intervalMs - this.#turns.phaseOf(entry.target)
+    entry.firstSlotAt -= (late - Math.floor(late + DRIFT)) * intervalMs
+  }
+
+  async #start(entry: Entry, isExtra: boolean): Promise<void> {
     const abort = new AbortController()
     const load = this.#loadOf(entry.target.check)
-    entry.abort = abort
-    entry.started = true
-    entry.refusals = 0
+    const onEnd = this.#doubts.watch(entry.target.id)
+    entry.aborts.add(abort)
+    entry.startedAt = this.#now()
+    if (!isExtra) {
+      entry.isRunning = true
+      entry.started = true
+      entry.refusals = 0
+    }
     this.#running++
     load.begin(entry.target.check)
     const result = await this.#options.probe(entry.target, abort.signal)
     this.#running--
     load.end(abort.signal.aborted ? undefined : result)
-    entry.abort = undefined
+    entry.aborts.delete(abort)
+    if (!isExtra) entry.isRunning = false
     this.admit()
-    if (abort.signal.aborted) return
-    this.#options.onResult(entry.target, result)
+    // One pause of this process spoils all probes that overlap, and must count as one inconclusive result.
+    const counts = !abort.signal.aborted && !(isExtra && result.outcome === 'inconclusive')
+    if (counts) this.#options.onResult(entry.target, result)
+    onEnd?.(result)
     // `onResult` may have removed the target.
-    if (this.#entries.get(entry.target.id) === entry) this.#pace(entry, startedAt)
+    if (this.#entries.get(entry.target.id) !== entry) return
+    if (!entry.isRunning && !this.#waiting.has(entry)) this.#pace(entry)
   }
 
-  /** Switches a target to its fast interval and back. The normal interval then starts from the probe that settled the verdict. */
-  #pace(entry: Entry, startedAt: number): void {
-    const { intervalMs, fastIntervalMs } = entry.target.check
+  /**
+   * Switches a target to its fast interval and back. The normal interval then starts from the probe that settled the verdict, but a
+   * target with `down_after` misses no turn.
+   */
+  #pace(entry: Entry): void {
+    const { startedAt } = entry
+    const { intervalMs, fastIntervalMs, downAfterMs } = entry.target.check
     const hurried = fastIntervalMs !== undefined && this.#options.isInTransition(entry.target)
     if (!hurried && !entry.hurried) return
     entry.hurried = hurried
     entry.cancel?.()
     if (hurried) this.#fireAt(entry, startedAt + fastIntervalMs)
-    else this.#fireInSlot(entry, slotFrom(entry, startedAt + intervalMs))
+    else this.#fireInSlot(entry, slotFrom(entry, startedAt + (downAfterMs === undefined ? intervalMs : 1)))
   }
 
   #loadOf(check: Check): CheckLoad {
@@ -201,10 +253,10 @@ export class Scheduler {
   }
 }
 
-export interface SchedulerOptions {
+export interface SchedulerOptions extends Pick<DoubtsOptions, 'mayFall' | 'onDoubt'> {
   /** The agent's name. */
   readonly agent: string
-  readonly clock: Timing
+  readonly clock: Timing & Pick<Clock, 'wallMs'>
   /** Never rejects, and ends soon after the signal aborts. */
   readonly probe: (target: ProbeTarget, signal: AbortSignal) => Promise<ProbeResult>
   readonly onResult: (target: ProbeTarget, result: ProbeResult) => void
@@ -233,13 +285,17 @@ interface Entry {
   refusals: number
   /** Ends the timer of its next probe. */
   cancel: Cancel | undefined
-  /** Set while a probe is running. */
-  abort: AbortController | undefined
+  /** Whether a probe of the schedule is running. */
+  isRunning: boolean
+  /** When its latest probe began, extra ones included. */
+  startedAt: number
+  /** One for each running probe. */
+  readonly aborts: Set<AbortController>
   /**
    * The monotonic time of slot 0. There is one slot per interval. Slots are counted instead of adding up times, which would cause
    * rounding errors.
    */
-  readonly firstSlotAt: number
+  firstSlotAt: number
   /** The slot that the timer is set for. Before the first probe, the slot before that of the second. */
   slot: number
 }
@@ -252,10 +308,8 @@ const FIRST_SPREAD_MAX_MS = 1000
 const RETRY_MS = 50
 const RETRY_MAX_MS = 1000
 
-/** The target's offset in the interval, from 0 to below 1. */
-function placeOf({ id }: ProbeTarget, agent: string): number {
-  return createHash('sha256').update(`${agent} ${id}`).digest().readUInt32BE() / 2 ** 32
-}
+/** As a share of the interval. */
+const DRIFT = 0.05
 
 /** The first slot that starts at or after `time`. */
 function slotFrom({ firstSlotAt, target }: Entry, time: number): number {

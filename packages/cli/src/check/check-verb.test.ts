@@ -57,3 +57,31 @@ guarantees: [{ service: web, survives: ${survives} }]`,
     rmSync(folder, { recursive: true })
   }
 })
+
+test.each([
+  ['{ type: tcp, port: 80 }', 'for 23 s to 34 s, and in caches for up to 30 s more (service web, check c)'],
+  ['{ type: tcp, port: 80, interval: 5s, fast_interval: 1s }', 'for 8 s to 13 s, and in caches for up to 15 s more'],
+  ['{ type: tcp, port: 80, interval: 5s, down_after: 2s }', 'for 3 s to 9 s, and in caches for up to 15 s more'],
+  ['{ type: tcp, port: 80, interval: 5s, down_after: 20s }', 'for 20 s to 31 s, and in caches for up to 20 s more'],
+  ['{ type: push, ttl: 40s }', 'for 0 s to 40 s'],
+  [undefined, 'no service has a check, so a dead site stays in the answers until you drain it'],
+])('check says how long a dead site stays with the check %s', async (settings, line) => {
+  const folder = mkdtempSync(join(tmpdir(), 'windrose-check-'))
+  const printed = jest.spyOn(process.stdout, 'write').mockReturnValue(true)
+  jest.spyOn(process.stderr, 'write').mockReturnValue(true)
+  const file = join(folder, 'windrose.yaml')
+  writeFileSync(
+    file,
+    `sites: { fra: {} }
+checks: { ${settings ? `c: ${settings}` : ''} }
+services: { web: { policy: failover, checks: [${settings ? 'c' : ''}], pools: { fra: [] } } }
+`,
+  )
+  try {
+    await check({ file })
+    expect(printed.mock.calls.join('')).toContain(line)
+  } finally {
+    jest.restoreAllMocks()
+    rmSync(folder, { recursive: true })
+  }
+})

@@ -12,6 +12,7 @@ import { ExitCode } from '../exit-code.ts'
 import { print, printJson, printNote } from '../output.ts'
 import type { InputOf } from '../verbs/define-verb.ts'
 import type { CHECK } from '../verbs/start.ts'
+import { findOutageTime, printOutageTime } from './outage-time.ts'
 import { reportProblems } from './report-problems.ts'
 
 const OFF_SERVER =
@@ -33,12 +34,14 @@ export async function check({ file = 'windrose.yaml', json }: InputOf<typeof CHE
   const warnings = problems.length - errors
   const ok = configuration !== undefined && errors === 0
   const guarantees = proofs.length === 0 ? {} : { guarantees: proofs.map(proofAsJson) }
-  if (json) printJson({ ok, errors, warnings, problems: problems.map(withPlace), ...guarantees })
+  const outage = ok ? findOutageTime(configuration) : undefined
+  if (json) printJson({ ok, errors, warnings, problems: problems.map(withPlace), ...guarantees, outage })
   else {
     reportProblems(problems)
     const lacksOnlyFiles = problems.every(({ severity, hint }) => severity !== 'error' || hint === SERVER_NEEDS_FILE)
     if (!ok && lacksOnlyFiles && findServerOf(file) === undefined) printNote(OFF_SERVER)
     for (const line of printProven(proofs)) print(line)
+    if (ok && configuration.services.length > 0) print(printOutageTime(outage))
     const warned = printPlainCount(warnings, 'warning')
     print(`${file}: ${ok ? 'valid' : `refused, ${printPlainCount(errors, 'error')}`}, ${warned}`)
   }

@@ -41,8 +41,8 @@ function printSteering({ zone, sites, check }: Design): string {
       ? []
       : [
           `checks:
-  # Three failures in a row take an endpoint down. After the first one, it is probed every second.
-  web: { ${keys.join(', ')}, interval: 5s, fast_interval: 1s }`,
+  # An endpoint is down when it has failed for 2 s. A failed or slow probe is followed up at once, from all places.
+  web: { ${keys.join(', ')}, interval: 5s, fast_interval: 1s, down_after: 2s }`,
         ]),
     `services:
   web:

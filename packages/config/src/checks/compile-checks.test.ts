@@ -343,6 +343,7 @@ describe('a check is refused', () => {
     ['{ type: command, command: [] }', 'needs at least one entry'],
     ['{ type: command, command: [x], env: ["A=B"] }', 'not the name of an environment variable'],
     ['{ type: icmp, source_address: localhost }', 'not an IPv4 or IPv6 address'],
+    ['{ type: icmp, down_after: 2s, tolerant: 2 }', 'with "down_after" one success ends a failure'],
     ['{ type: icmp, interval: 1s, fast_interval: 1s }', '1s is not below the interval of 1s'],
     ['{ type: icmp, tolerant: 0 }', 'must be at least 1'],
     ['{ type: icmp, max_concurrent: 0 }', 'must be at least 1'],

@@ -48,6 +48,10 @@ function compileCommon(compilation: Compilation, name: string, check: CheckSetti
     const message = `${printDuration(fast_interval)} is not below the interval of ${printDuration(interval)}`
     reportError(compilation, [...path, 'fast_interval'], message)
   }
+  if (check.down_after !== undefined && (check.tolerant ?? 1) > 1) {
+    const message = '"tolerant" counts failures across successes, but with "down_after" one success ends a failure'
+    reportError(compilation, [...path, 'tolerant'], message, 'remove one of the two')
+  }
   if (source_address !== undefined && readAddress(source_address) === undefined)
     reportError(compilation, [...path, 'source_address'], 'not an IPv4 or IPv6 address')
   return withoutUndefined({
@@ -57,6 +61,7 @@ function compileCommon(compilation: Compilation, name: string, check: CheckSetti
     rise: check.rise ?? CHECK_DEFAULTS.rise,
     fall: check.fall ?? CHECK_DEFAULTS.fall,
     jitter: check.jitter ?? CHECK_DEFAULTS.jitter,
+    downAfterMs: check.down_after,
     tolerant: check.tolerant,
     initialDelayMs: check.initial_delay,
     withoutData: check.without_data === 'keep' ? check.without_data : undefined,

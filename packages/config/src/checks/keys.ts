@@ -75,6 +75,7 @@ const KEY_TYPES: Readonly<Record<string, readonly CheckType[]>> = {
   jitter: PROBED,
   rise: PROBED,
   fall: PROBED,
+  down_after: PROBED,
   tolerant: PROBED,
   initial_delay: PROBED,
   without_data: PROBED,

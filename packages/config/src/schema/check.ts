@@ -156,6 +156,11 @@ const checkSchema = z.strictObject({
   fall: integerBetween(1, 100)
     .optional()
     .describe(`Consecutive failed probes that mark an endpoint down. By default ${CHECK_DEFAULTS.fall}.`),
+  down_after: durationBetween(100, 3_600_000)
+    .optional()
+    .describe(
+      'How long a failure must last: an endpoint is down when `fall` probes in a row have failed and none has succeeded for this long. A failed or slow probe then starts further ones at once.',
+    ),
   tolerant: integerBetween(1, 100)
     .optional()
     .describe('Consecutive successful probes that reset the count of failures. By default one.'),

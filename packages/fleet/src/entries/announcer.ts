@@ -8,12 +8,13 @@ import { SourceDigest } from '../keyed/source-digest.ts'
 import { ANSWER_BITS, comparableCells } from '../table/comparable-cells.ts'
 import type { EndpointIndex } from '../verdicts/endpoint-index.ts'
 import { packedStates } from '../verdicts/peers.ts'
+import { DoubtExchange, type DoubtingProber } from './doubt-exchange.ts'
 import { SelfReport } from './self-report.ts'
 import type { ServerBody } from './server-body.ts'
 
-type Listeners = Pick<Replicator, 'publish' | 'publishPart'>
-type About = Pick<FleetOptions, 'version' | 'commit' | 'queryRates'>
-type OwnStates = Pick<Prober, 'isCut' | 'states' | 'detail' | 'revision'>
+type Listeners = Pick<Replicator, 'publish' | 'publishPart' | 'received'>
+type About = Pick<FleetOptions, 'self' | 'version' | 'commit' | 'queryRates'>
+type OwnStates = Pick<Prober, 'isCut' | 'states' | 'detail' | 'revision'> & DoubtingProber
 
 /** Sends this server's check results and the digest of its verdicts to the others. */
 export class Announcer {
@@ -22,6 +23,7 @@ export class Announcer {
   readonly #about: About
   readonly #report: SelfReport
   readonly #votes: VotesWriter
+  readonly #doubts: DoubtExchange
   readonly sourceDigest: SourceDigest = new SourceDigest()
   #published = ''
   #digest = { text: '', at: 0 }
@@ -33,11 +35,13 @@ export class Announcer {
     this.#about = about
     this.#report = new SelfReport(prober)
     this.#votes = new VotesWriter(replicator, prober)
+    this.#doubts = new DoubtExchange(about.self.vantage, prober)
   }
 
-  /** Call it at every beat, and at once when a check result changes. Returns what was sent. */
+  /** Call it at every beat, and at once when a check result changes. `vantages` are those that vote. Returns what was sent. */
   publish(
     endpointIndex: EndpointIndex,
+    vantages: readonly string[],
     more: Pick<ServerBody, 'load' | 'shares' | 'steady' | 'uptime'>,
     { now, timeMs }: { readonly now: number; readonly timeMs: number },
   ): ServerBody {
@@ -53,6 +57,9 @@ export class Announcer {
     if (digest !== this.#digest.text) this.#digest = { text: digest, at: timeMs }
     const lived = Math.round(now)
     const report = this.#report.make(targets, now, timeMs)
+    this.#doubts.hear(this.#replicator.received.values())
+    const doubts = this.#doubts.tell(now)
+    const places = this.#doubts.takeTurn(vantages)
     const body = {
       cut: isCut,
       words: states,
@@ -68,7 +75,7 @@ export class Announcer {
       ...queries,
       ...more,
     }
-    this.#replicator.publish(body, text !== this.#published)
+    this.#replicator.publish({ ...body, ...doubts.fields, places }, doubts.isUrgent || text !== this.#published)
     this.#published = text
     return body
   }

@@ -5,8 +5,8 @@ import { type KeyedEntries, KeyedReader } from './keyed-reader.ts'
 import { KeyedWriter } from './keyed-writer.ts'
 
 /**
- * Sends agents the targets that only endpoints of sources have. The id of a target has `[address, family, key of the check]`, and
- * each check stands once under its key.
+ * Sends agents the targets that only endpoints of sources have. The id of a target has `[address, family, key of the check, site?]`,
+ * and each check stands once under its key.
  */
 export class TargetPublisher {
   readonly #writer: KeyedWriter
@@ -30,14 +30,14 @@ export class TargetPublisher {
 
   change(added: readonly ProbeTarget[], gone: readonly string[]): void {
     for (const target of added) {
-      const { id, address, family, check } = target
+      const { id, address, family, check, site } = target
       if (check.type === 'push') continue
       const key = keyOf(check)
       if (!this.#uses.has(key)) this.#writer.set(key, toPublishedTarget(target).check)
       this.#uses.set(key, (this.#uses.get(key) ?? 0) + 1)
       this.#release(id)
       this.#checkOf.set(id, key)
-      this.#writer.set(id, [address, family, key])
+      this.#writer.set(id, site === undefined ? [address, family, key] : [address, family, key, site])
     }
     for (const id of gone) {
       this.#release(id)
@@ -79,8 +79,8 @@ export class TargetSubscriber {
   get(id: string): unknown {
     const value = this.#reader.get(id)
     if (!Array.isArray(value)) return undefined
-    const [address, family, check] = value
-    return { id, address, family, check: this.#reader.get(check) }
+    const [address, family, check, site] = value
+    return { id, address, family, check: this.#reader.get(check), ...(site !== undefined && { site }) }
   }
 }
 

@@ -1,4 +1,12 @@
-import { type Check, type EndpointMemory, isStale, isUpState, type Override, TargetState } from '@windrose/health'
+import {
+  type Check,
+  type EndpointMemory,
+  isStale,
+  isUpState,
+  type Override,
+  TargetState,
+  upForMs,
+} from '@windrose/health'
 import { STABILITY_MAX } from '@windrose/steering'
 import { minOf } from '@windrose/system'
 import { endpointCell } from '../verdicts/endpoint-cell.ts'
@@ -98,11 +106,13 @@ export function writeEndpoint(
 
 /** Seconds before probes can change a result; 0 if there is none. `failingMs` is the time since the first failure. */
 function steadySeconds(check: Check, state: number, failingMs: number): number {
-  const { intervalMs, fastIntervalMs = intervalMs, fall, rise } = check
-  if (state === TargetState.up) return (intervalMs * fall) / 1000
+  const { intervalMs, fastIntervalMs = intervalMs, fall, rise, downAfterMs } = check
+  if (state === TargetState.up) return upForMs(check) / 1000
   if (state === TargetState.down) return (intervalMs * rise) / 1000
+  if (state !== TargetState.failing) return 0
+  if (downAfterMs !== undefined) return Math.max(0, downAfterMs - check.timeoutMs - failingMs) / 1000
   const probesLeft = fall - 1 - Math.floor(failingMs / fastIntervalMs)
-  return state === TargetState.failing ? (Math.max(1, probesLeft) * fastIntervalMs) / 1000 : 0
+  return (Math.max(1, probesLeft) * fastIntervalMs) / 1000
 }
 
 /** Runs at most twice a second. Services with a planned change get new answers, whose TTL ends before the change. */

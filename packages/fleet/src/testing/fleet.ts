@@ -291,6 +291,7 @@ export class TestServer {
       }
     }
     return {
+      ...NO_DOUBTS,
       setTargets: () => undefined,
       get isCut() {
         return isCut()
@@ -313,3 +314,6 @@ export async function passTogether(seconds: number, ...servers: readonly TestSer
 }
 
 export const EPOCH = 1_700_000_000_000
+
+/** The part of a prober that only checks with `down_after` use. */
+export const NO_DOUBTS = { takeTurn: () => undefined, takeDoubts: () => [], hearDoubts: () => undefined }

@@ -119,15 +119,28 @@ function renewTargets(
   return { list, targets }
 }
 
-/** The targets that have come and gone. */
+/** All targets as probers get them. */
+export function targetsToProbe(endpointIndex: EndpointIndex): readonly ProbeTarget[] {
+  return endpointIndex.targets.map((_, position) => withSite(endpointIndex, position))
+}
+
+function withSite({ targets, usersOf, configuration }: EndpointIndex, position: number): ProbeTarget {
+  const [target, user] = [targets[position]!, usersOf[position]![0]]
+  if (target.check.downAfterMs === undefined || user === undefined) return target
+  const site = configuration.sites[configuration.endpoints[user.index]!.site]?.name
+  return site === undefined ? target : { ...target, site }
+}
+
+/** The targets that have come and gone, as probers get them. */
 export function targetsBetween(
   before: EndpointIndex,
-  { list, targets }: EndpointIndex,
+  after: EndpointIndex,
 ): { readonly added: readonly ProbeTarget[]; readonly gone: readonly string[] } {
+  const { list } = after
   const positions = changedPositions(before.list.ids, list.ids)
   const known = new Set(positions.map((position) => before.list.ids[position]))
-  const added = positions.flatMap((position) => targets[position] ?? []).filter(({ id }) => !known.has(id))
-  return { added, gone: goneFrom(before.list, list) }
+  const added = positions.filter((position) => position < list.ids.length && !known.has(list.ids[position]))
+  return { added: added.map((position) => withSite(after, position)), gone: goneFrom(before.list, list) }
 }
 
 function tableFor(

@@ -49,9 +49,24 @@ export function defaultTimeoutMs(intervalMs: number): number {
 }
 
 /** The longest time from the death of a target until a reporter reports it. */
-export function detectionMs({ intervalMs, fall, timeoutMs }: Check): number {
-  return intervalMs * fall + timeoutMs
+export function detectionMs({ intervalMs, fall, timeoutMs, downAfterMs = 0 }: Check): number {
+  return intervalMs * Math.max(fall, probesToCover(downAfterMs, intervalMs)) + timeoutMs
 }
+
+/** The time for which a target that is up stays so, whatever happens to it. It limits the TTL. */
+export function upForMs({ intervalMs, fall, downAfterMs }: Check): number {
+  return downAfterMs ?? intervalMs * fall
+}
+
+/** How many probes at an interval it takes until the first and the last are `spanMs` apart. */
+export function probesToCover(spanMs: number, intervalMs: number): number {
+  return 1 + Math.ceil(spanMs / intervalMs)
+}
+
+/** With `down_after`: the least time by which a probe must exceed the usual duration to start further ones. */
+export const OVERDUE_MIN_MS = 100
+/** With `down_after`: the least time between the starts of probes that follow up a doubt. */
+export const FOLLOW_UP_MS = 100
 
 /** The settings that all types of check have. */
 export interface CheckCommon {
@@ -65,6 +80,8 @@ export interface CheckCommon {
   readonly rise: number
   /** Number of failures after which a target is down: in a row, unless `tolerant` is set. */
   readonly fall: number
+  /** If set, a target is down only when no probe has succeeded for this long, and doubts start extra probes. */
+  readonly downAfterMs?: number
   /** Maximum random delay of a start, as a share of the interval (0 to 1). */
   readonly jitter: number
   /**

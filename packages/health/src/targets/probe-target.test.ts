@@ -1,5 +1,6 @@
 import { CHECK_DEFAULTS, type Check, defaultTimeoutMs, HTTP_DEFAULTS, PUSH_TIMING } from '../checks/check.ts'
 import { makeProbeTarget } from './probe-target.ts'
+import { fromPublishedTarget, toPublishedTarget } from './published-check.ts'
 
 const http: Check = {
   ...CHECK_DEFAULTS,
@@ -63,4 +64,11 @@ describe('the default timeout', () => {
   ])('the default timeout for an interval of %i ms is %i ms', (intervalMs, timeoutMs) => {
     expect(defaultTimeoutMs(intervalMs)).toBe(timeoutMs)
   })
+})
+
+test('an agent that does not know down_after gets a fall that takes as long, and others get the check back', () => {
+  const check = { name: 'c', type: 'tcp', intervalMs: 5000, fastIntervalMs: 1000, fall: 3, downAfterMs: 9500 }
+  const target = makeProbeTarget('192.0.2.1', 'ipv4', check)
+  expect(toPublishedTarget(target)).toMatchObject({ id: target.id, check: { fall: 11 } })
+  expect(fromPublishedTarget(toPublishedTarget(target))).toEqual(target)
 })

@@ -15,6 +15,8 @@ export interface ProbeTarget {
    * `address`.
    */
   readonly connectTo?: string
+  /** The site of an endpoint that uses it, if the check has `down_after`. The id does not cover it. */
+  readonly site?: string
 }
 
 /**

@@ -1,25 +1,29 @@
-import type { Check } from '../checks/check.ts'
+import { type Check, probesToCover } from '../checks/check.ts'
 import type { ProbeTarget } from './probe-target.ts'
 
 /**
- * A target as servers publish it to agents. Agents of b7b9a8c8 send the PROXY protocol only for tcp checks. They would run other
- * checks without it and vote "down", so these get a type that they do not know, and abstain from. This file can go
- * when such agents can no longer join a fleet.
+ * A target as servers publish it to agents. This file can go when agents of these releases can no longer join a fleet:
+ *
+ *   b7b9a8c8   sends the PROXY protocol only for tcp checks. It would run other checks without it and vote "down", so these get a
+ *              type that it does not know, and abstains from
+ *   3ca5e60c   does not know `down_after`. It gets a `fall` that takes at least as long, and others read `ownFall`
  */
 export function toPublishedTarget(target: ProbeTarget): ProbeTarget {
   const { check } = target
-  const isNew = check.type !== 'tcp' && 'proxyProtocol' in check
-  return isNew ? withType(target, `${check.type}${WITH_PROXY}`) : target
+  const { type, fall, downAfterMs = 0, intervalMs, fastIntervalMs = intervalMs } = check
+  const slowFall = probesToCover(downAfterMs, fastIntervalMs)
+  const changes = {
+    ...(type !== 'tcp' && 'proxyProtocol' in check && { type: `${type}${WITH_PROXY}` }),
+    ...(slowFall > fall && { fall: slowFall, ownFall: fall }),
+  }
+  return Object.keys(changes).length === 0 ? target : { ...target, check: { ...check, ...changes } as Check }
 }
 
 /** Undoes `toPublishedTarget`. */
 export function fromPublishedTarget(target: ProbeTarget): ProbeTarget {
-  const { type } = target.check
-  return type.endsWith(WITH_PROXY) ? withType(target, type.slice(0, -WITH_PROXY.length)) : target
+  if (!target.check.type.endsWith(WITH_PROXY) && !('ownFall' in target.check)) return target
+  const { type, fall, ownFall = fall, ...rest } = target.check as Check & { readonly ownFall?: number }
+  return { ...target, check: { ...rest, type: type.replace(WITH_PROXY, ''), fall: ownFall } as Check }
 }
 
 const WITH_PROXY = ' with proxy_protocol'
-
-function withType(target: ProbeTarget, type: string): ProbeTarget {
-  return { ...target, check: { ...target.check, type } as Check }
-}

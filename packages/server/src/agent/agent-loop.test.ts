@@ -10,7 +10,7 @@ import {
   TargetState,
 } from '@windrose/health'
 import { type PeerEntry, Replicator } from '@windrose/store'
-import { steppedClock } from '../../../fleet/src/testing/fleet.ts'
+import { NO_DOUBTS, steppedClock } from '../../../fleet/src/testing/fleet.ts'
 import { MemoryStore, SharedMemory } from '../../../store/src/testing/memory-store.ts'
 import { AgentLoop } from './agent-loop.ts'
 import { joinCheckLists } from './check-lists.ts'
@@ -46,6 +46,7 @@ class Fleet {
   constructor() {
     this.#replicator = this.#join('agent', 'probe')
     this.loop = new AgentLoop({
+      vantage: 'eu',
       replicator: this.#replicator,
       stores: [],
       control: [],
@@ -53,6 +54,7 @@ class Fleet {
       build: { version: '0', commit: 'unknown' },
       onLists: () => undefined,
       prober: {
+        ...NO_DOUBTS,
         setTargets: (targets) => this.probed.push(targets.map(({ address }) => address).sort()),
         states: ({ ids }) => new Uint8Array(ids.length).fill(this.state),
         detail: () => ({ isUp: this.state === 1, reason: `word ${this.state}` }),

@@ -1,5 +1,5 @@
 import type { Prober } from '@windrose/agent'
-import { SelfReport, type ServerBody, VotesWriter } from '@windrose/fleet'
+import { DoubtExchange, type DoubtingProber, SelfReport, type ServerBody, VotesWriter } from '@windrose/fleet'
 import { type ProbeTarget, packDetails, packStates } from '@windrose/health'
 import type { Replicator, Store } from '@windrose/store'
 import type { Clock } from '@windrose/system'
@@ -7,9 +7,11 @@ import { type CheckLists, joinCheckLists, serversWithChecks } from './check-list
 import { SourceTargets } from './source-targets.ts'
 
 interface AgentLoopOptions {
+  readonly vantage: string
   readonly replicator: Pick<Replicator, 'received' | 'publish' | 'publishPart' | 'beat'>
   readonly stores: readonly Pick<Store, 'label' | 'deniedUser'>[]
-  readonly prober: Pick<Prober, 'setTargets' | 'changeTargets' | 'states' | 'detail' | 'isCut' | 'revision' | 'stats'>
+  readonly prober: Pick<Prober, 'setTargets' | 'changeTargets' | 'states' | 'detail' | 'isCut' | 'revision' | 'stats'> &
+    DoubtingProber
   /** External DNS servers that show whether this agent is cut off. */
   readonly control: readonly string[]
   /** Its monotonic time is that of a LivedClock. */
@@ -24,6 +26,7 @@ export class AgentLoop {
   readonly #report: SelfReport
   readonly #ofSources = new SourceTargets()
   readonly #votes: VotesWriter
+  readonly #doubts: DoubtExchange
   /** The ids of the targets in `#lists`. */
   #listed: ReadonlySet<string> = new Set()
   #blind: ReturnType<SelfReport['make']>['blind']
@@ -39,6 +42,7 @@ export class AgentLoop {
     this.#options = options
     this.#report = new SelfReport(options.prober)
     this.#votes = new VotesWriter(options.replicator, options.prober)
+    this.#doubts = new DoubtExchange(options.vantage, options.prober)
   }
 
   /** The checks that this agent cannot run. */
@@ -68,6 +72,8 @@ export class AgentLoop {
       .map(({ key, incarnation, parts }) => `${key} ${incarnation} ${parts.get('checks')!.part}`)
       .join()
     if (servers.length === 0) return
+    this.#doubts.followTurns(servers, clock.monotonicMs())
+    this.#doubts.hear(servers)
     const { added, gone, isRedefined } = this.#ofSources.read(servers)
     if (versions !== this.#versions) {
       this.#versions = versions
@@ -89,7 +95,7 @@ export class AgentLoop {
     for (const target of this.#ofSources.targets) if (!this.#listed.has(target.id)) yield target
   }
 
-  /** Sends the results; at once if any result changed. */
+  /** Sends the results; at once if any result changed, or a doubt is new. */
   publish(): void {
     const { replicator, prober, build } = this.#options
     this.#votes.publish(this.#ofSources.list, 0)
@@ -104,9 +110,10 @@ export class AgentLoop {
       this.#options.clock.wallMs(),
     )
     this.#blind = report.blind
+    const doubts = this.#doubts.tell(this.#options.clock.monotonicMs())
     replicator.publish(
-      { ...body, ...report, skipped: this.#countSkipped(), ...this.#denials() },
-      text !== this.#published,
+      { ...body, ...report, ...doubts.fields, skipped: this.#countSkipped(), ...this.#denials() },
+      doubts.isUrgent || text !== this.#published,
     )
     this.#published = text
   }

@@ -72,6 +72,7 @@ export function startAgent(setup: AgentSetup): Agent {
     parts: AGENT_PARTS,
   })
   const loop = new AgentLoop({
+    vantage: self.vantage,
     replicator,
     stores,
     prober,

@@ -109,6 +109,11 @@ class ScriptedProber {
   get revision(): number {
     return this.seen.size
   }
+  takeTurn(): void {}
+  takeDoubts(): readonly string[] {
+    return []
+  }
+  hearDoubts(): void {}
   setTargets(targets: readonly ProbeTarget[]): void {
     this.#addresses = new Map(targets.map(({ id, address }) => [id, address]))
   }

@@ -111,7 +111,12 @@ function sharedKeysOf(layout: Layout, { sites, checks, services, zone, more }: S
   return {
     geo: { databases: [DATABASE], networks },
     sites,
-    checks,
+    checks: Object.fromEntries(
+      Object.entries(checks).map(([name, check]) => [
+        name,
+        layout.hasDownAfter && 'interval' in check ? { ...check, down_after: '2s' } : check,
+      ]),
+    ),
     // The capacity of a site would move the clients of all subjects.
     services: Object.fromEntries(Object.entries(services).map(([one, keys]) => [one, { capacity: 'off', ...keys }])),
     zones: { [ZONE]: { records: 'records.zone', ...zone } },

@@ -6,6 +6,8 @@ export interface Member {
   readonly name: string
   /** One of the sites of its layout, or a place without endpoints. */
   readonly site: string
+  /** An agent that ignores `down_after`, as release 3ca5e60c does. */
+  readonly isOld?: boolean
 }
 
 /** What stands where. */
@@ -16,6 +18,8 @@ export interface Layout {
   readonly stores: readonly Member[]
   /** Whether entries are signed, as in the fleets of `init`. */
   readonly isSigned: boolean
+  /** Whether all probed checks have `down_after: 2s`. */
+  readonly hasDownAfter?: boolean
 }
 
 /** The rest of the Internet: users, operators, control servers and the receiver of notices. It never fails. */
@@ -60,9 +64,11 @@ export function drawLayout(draw: Draw): Layout {
   return layoutOf(servers, { agents, stores, isSigned: draw.chance(0.25) })
 }
 
-export function printLayout({ servers, agents, stores, isSigned }: Layout): string {
-  const members = [...servers, ...agents, ...stores].map(({ name, site }) => `${name} at ${site}`)
-  return `${members.join(', ')}; entries are ${isSigned ? 'signed' : 'not signed'}`
+export function printLayout({ servers, agents, stores, isSigned, hasDownAfter }: Layout): string {
+  const members = [...servers, ...agents, ...stores].map(
+    ({ name, site, isOld }) => `${name} at ${site}${isOld ? ' (ignores down_after)' : ''}`,
+  )
+  return `${members.join(', ')}; entries are ${isSigned ? 'signed' : 'not signed'}${hasDownAfter ? '; checks have down_after' : ''}`
 }
 
 /** Each site has a network of its own, in which each subject takes the subnets that it needs. */

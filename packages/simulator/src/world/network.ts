@@ -1,5 +1,5 @@
 import type { ProbeResult } from '@windrose/health'
-import type { Draw } from '../draw.ts'
+import { Draw } from '../draw.ts'
 import type { Timeline } from '../host/timeline.ts'
 import { type Fault, type FaultKind, FLEET } from './faults.ts'
 import { type Layout, type Member, OUTSIDE, siteOf, somebodyAt } from './layout.ts'
@@ -14,6 +14,10 @@ export interface Episode {
 /** The truth: the faults until now, and what can reach what while they last. */
 export class Network {
   readonly episodes: Episode[] = []
+  /** The share of the packets of probes that is lost. If it is set, origins also answer with varying speed. */
+  loss = 0
+  /** The number of probes that were sent. */
+  probes = 0
   readonly #layout: Layout
   readonly #timeline: Timeline
   #faults: readonly Fault[] = []
@@ -108,6 +112,11 @@ export class Network {
       this.has('edge', site) || this.has('private', site) || this.has('deaf', from.name) || this.has('liar', from.name)
     const isOpen = this.reaches(from, somebodyAt(site)) && (from.site === site || !isShut)
     return isOpen && this.#lives(address, site) ? 'success' : 'failure'
+  }
+
+  /** With `loss`: an origin is slow for one in a hundred stretches of 5 s, for all places at once. */
+  isSlow(address: string): boolean {
+    return new Draw(`${address} ${Math.floor(this.#timeline.now / 5000)}`).chance(0.01)
   }
 
   /** Whether an endpoint works for users outside. */

@@ -39,6 +39,11 @@ class Prober {
   wholeLists = 0
   revision = 0
   isCut = false
+  takeTurn(): void {}
+  takeDoubts(): readonly string[] {
+    return []
+  }
+  hearDoubts(): void {}
   setTargets(targets) {
     this.wholeLists++
     this.targets = new Map(targets.map(({ id, address }) => [id, address]))

@@ -1,4 +1,4 @@
-import type { Observation, ProberMemory, ProberStats } from '@windrose/agent'
+import type { Observation, ProberMemory, ProberStats, Turn } from '@windrose/agent'
 import type { ProbeTarget } from '@windrose/health'
 
 /** The data that a prober thread starts with. */
@@ -16,6 +16,8 @@ export type ProberOrder =
   | { readonly kind: 'probe'; readonly targets: readonly ProbeTarget[]; readonly control: readonly string[] }
   | { readonly kind: 'change'; readonly added: readonly ProbeTarget[]; readonly gone: readonly string[] }
   | { readonly kind: 'clock'; readonly isDoubted: boolean }
+  | { readonly kind: 'turn'; readonly turn: Turn }
+  | { readonly kind: 'doubts'; readonly ids: readonly string[] }
   | { readonly kind: 'stop' }
 
 /** Messages from the thread. */
@@ -24,6 +26,7 @@ export type ProberMessage =
       readonly kind: 'observations'
       readonly isCut: boolean
       readonly updates: readonly (readonly [string, Observation])[]
+      readonly doubts: readonly string[]
     }
   /** Sent at intervals, as a heartbeat. `memory` is JSON that is parsed only when needed. */
   | { readonly kind: 'state'; readonly stats: ProberStats; readonly memory: string | undefined }

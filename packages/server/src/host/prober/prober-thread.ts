@@ -1,5 +1,5 @@
 import { Worker } from 'node:worker_threads'
-import { Observations, type Prober, type ProberMemory, type ProberStats } from '@windrose/agent'
+import { ALONE, Observations, type Prober, type ProberMemory, type ProberStats, type Turn } from '@windrose/agent'
 import type { ProbeTarget, TargetDetail, TargetIds } from '@windrose/health'
 import { keptFile } from '@windrose/system'
 import type { ProberOptions } from '../../core/host.ts'
@@ -36,6 +36,8 @@ class ProberThread implements Prober {
   #isNotifyDue = false
   #restUntil = 0
   #isClockDoubted = false
+  #turn = ALONE
+  readonly #doubts: string[] = []
   #restartTimer: NodeJS.Timeout | undefined
   #isStopping = false
 
@@ -80,6 +82,19 @@ class ProberThread implements Prober {
   doubtClock(isDoubted: boolean): void {
     if (isDoubted !== this.#isClockDoubted) this.#post({ kind: 'clock', isDoubted })
     this.#isClockDoubted = isDoubted
+  }
+
+  takeTurn(turn: Turn): void {
+    if (turn.index !== this.#turn.index || turn.of !== this.#turn.of) this.#post({ kind: 'turn', turn })
+    this.#turn = turn
+  }
+
+  takeDoubts(): readonly string[] {
+    return this.#doubts.splice(0)
+  }
+
+  hearDoubts(ids: readonly string[]): void {
+    this.#post({ kind: 'doubts', ids })
   }
 
   get isCut(): boolean {
@@ -131,6 +146,7 @@ class ProberThread implements Prober {
       this.#restart((error as Error).message)
       return
     }
+    this.#post({ kind: 'turn', turn: this.#turn })
     this.#postTargets()
     if (this.#isClockDoubted) this.#post({ kind: 'clock', isDoubted: true })
   }
@@ -170,6 +186,7 @@ class ProberThread implements Prober {
     if (report.kind === 'observations') {
       this.#observations.isCut = report.isCut
       for (const [id, observation] of report.updates) this.#observations.set(id, observation)
+      for (const id of report.doubts) this.#doubts.push(id)
       this.#notifySoon()
     } else {
       this.#stats = report.stats

@@ -12,7 +12,7 @@ let postedRevision = -1
 
 const postObservations = () => {
   isPostDue = false
-  post({ kind: 'observations', isCut: prober.isCut, updates: [...updates] })
+  post({ kind: 'observations', isCut: prober.isCut, updates: [...updates], doubts: prober.takeDoubts() })
   updates = new Map()
 }
 
@@ -38,21 +38,22 @@ const rhythm = setInterval(() => {
 }, STATE_MS)
 
 port.on('message', (order: ProberOrder) => {
-  if (order.kind === 'probe') {
-    prober.setTargets(order.targets, order.control)
-    return
+  switch (order.kind) {
+    case 'probe':
+      return prober.setTargets(order.targets, order.control)
+    case 'change':
+      for (const id of order.gone) updates.delete(id)
+      return prober.changeTargets(order.added, order.gone)
+    case 'clock':
+      return prober.doubtClock(order.isDoubted)
+    case 'turn':
+      return prober.takeTurn(order.turn)
+    case 'doubts':
+      return prober.hearDoubts(order.ids)
+    case 'stop':
+      clearInterval(rhythm)
+      void prober.stop()
+      // The thread ends when the last program started by a check has ended.
+      return port.close()
   }
-  if (order.kind === 'change') {
-    for (const id of order.gone) updates.delete(id)
-    prober.changeTargets(order.added, order.gone)
-    return
-  }
-  if (order.kind === 'clock') {
-    prober.doubtClock(order.isDoubted)
-    return
-  }
-  clearInterval(rhythm)
-  void prober.stop()
-  // The thread ends when the last program started by a check has ended.
-  port.close()
 })

@@ -18,7 +18,7 @@ export function healthHistory(
   steps: readonly Step[],
   busyMs: number = LASTS_MS,
 ): History {
-  const history = beginHistory(seed, layout, busyMs)
+  const history = beginHistory(seed, { ...layout, hasDownAfter: seed % 3 === 2 }, busyMs)
   judgeHealth(history, { isHeld: true })
   history.preparations.push(({ outside }) => Object.assign(outside, { isReceiverLocal: seed % 2 === 1 }))
   const inOrder = steps.toSorted((one, other) => one.atMs - other.atMs)

@@ -12,6 +12,9 @@ export interface Steered {
   readonly settleMs: number
 }
 
+/** The timing that `init` writes, but for `down_after`. */
+export const INIT_CHECK: object = { type: 'tcp', port: 443, interval: '5s', fast_interval: '1s' }
+
 /** The address of `web` at each site. */
 export function webAddresses({ layout }: Pick<History, 'layout'>): readonly string[] {
   return layout.sites.map((site) => addressAt(layout, site, 0, 1))
@@ -50,7 +53,7 @@ export function addApp(history: History, draw: Draw): Steered {
     ]),
   )
   for (const address of [...own.values()].flat()) history.addresses.push(address)
-  settings.checks['init'] = { type: 'tcp', port: 443, interval: '5s', fast_interval: '1s' }
+  settings.checks['init'] = INIT_CHECK
   const check = draw.pick(['tcp', 'init', 'init'])
   const pools: Record<string, object> = Object.fromEntries(own)
   const policy = draw.pick<string | object>(['all', 'nearest', 'nearest', { failover: sites }])

@@ -1,5 +1,5 @@
 import type { RolloutBody } from '@windrose/api'
-import type { History } from '../../history.ts'
+import type { History, Step } from '../../history.ts'
 import type { ServerMachine } from '../../host/server-machine.ts'
 import type { FaultKind } from '../../world/faults.ts'
 import { ask, printAnswer, read } from '../../world/user.ts'
@@ -16,6 +16,7 @@ export class RolloutJudge {
   readonly #ledger: Ledger
   readonly #hearing: Hearing
   readonly #shop: Checks
+  readonly #steps: readonly Step[]
   readonly #judged = new Set<Attempt>()
   /** The rollouts that all servers have had in force, with the time. */
   readonly #spreadAt = new Map<string, number>()
@@ -24,6 +25,7 @@ export class RolloutJudge {
 
   constructor(history: History, operators: Operators) {
     this.#operators = operators
+    this.#steps = history.steps
     this.#ledger = new Ledger(operators)
     this.#hearing = hearingOf(history)
     this.#shop = new Checks({ isChecked: true, living: shopAddresses(history.layout), dead: [], fixed: undefined })
@@ -126,9 +128,18 @@ export class RolloutJudge {
     if (edition === undefined && running?.kind === 'apply')
       return id === running.id && phase === 'aborted' ? undefined : ['R2', 'has not ended the running rollout']
     if (isAmong(GOOD, this.#ledger.editionOf(id)))
-      return phase === 'done' || !isAlone ? undefined : ['R2', `is ${phase}: ${aborted?.why}`]
+      return phase === 'done' || !isAlone || this.#isEmptiedMeanwhile(attempt)
+        ? undefined
+        : ['R2', `is ${phase}: ${aborted?.why}`]
     if (phase !== 'done' || edition === undefined || !this.#wasAllWell(attempt)) return undefined
     return [isAmong(EMPTYING, edition) ? 'R5' : 'R4', `is applied, with ${edition.change}`]
+  }
+
+  /** Rule: "a source that empties a name just while the revision is compiled aborts the rollout too". */
+  #isEmptiedMeanwhile({ sentAt, end }: Attempt): boolean {
+    const label = /([^ .]+)\S* has no healthy endpoint left/.exec(end?.rollout.aborted?.why ?? '')?.[1]
+    const isMeanwhile = ({ atMs }: Step): boolean => atMs > sentAt - RACE_MS && atMs < end!.at
+    return label !== undefined && this.#steps.some((step) => isMeanwhile(step) && step.text.includes(` ${label} `))
   }
 
   #isSameAsBefore({ before: { head, rollouts } }: Attempt): boolean {

@@ -1,0 +1,72 @@
+import { execFileSync } from 'node:child_process'
+import { once } from 'node:events'
+import { createServer } from 'node:http'
+import { WITH_SBIN } from '../network/own-network.ts'
+
+export const FAILURES = ['silence', 'refused connections', 'status 503'] as const
+export type Failure = (typeof FAILURES)[number]
+
+/** A site has two endpoints, and fails in one way. Its names then go to the spare site. */
+export interface Site {
+  readonly name: string
+  readonly addresses: readonly string[]
+  readonly failure: Failure
+}
+
+export const SITES_EACH = 16
+export const SITES: readonly Site[] = FAILURES.flatMap((failure, kind) =>
+  Array.from({ length: SITES_EACH }, (_, i) => {
+    const number = 1 + kind * SITES_EACH + i
+    return { name: `s${number}`, addresses: [`127.${number}.0.1`, `127.${number}.0.2`], failure }
+  }),
+)
+export const SPARE = '127.99.0.1'
+export const ORIGIN_PORT = 8080
+/** Probes from this address can be made to fail while the sites work. */
+export const LIAR = '127.0.0.3'
+
+/** The web servers of all sites. Silence and refusals are rules of the packet filter, so they need root. */
+export class Origins {
+  /** The number of probes by path. */
+  readonly probes: Map<string, number> = new Map()
+  isLying = false
+  readonly #unavailable = new Set<string>()
+  readonly #server = createServer(({ url = '', socket }, response) => {
+    this.probes.set(url, (this.probes.get(url) ?? 0) + 1)
+    const fails = this.#unavailable.has(socket.localAddress!) || (this.isLying && socket.remoteAddress === LIAR)
+    response.writeHead(fails ? 503 : 200).end('ok')
+  })
+
+  async start(): Promise<void> {
+    nft(`table ip outage {
+      set silent { type ipv4_addr; }
+      set refusing { type ipv4_addr; }
+      chain input {
+        type filter hook input priority 0
+        ip daddr @silent drop
+        ip daddr @refusing tcp dport ${ORIGIN_PORT} reject with tcp reset
+      }
+    }`)
+    // Only the wildcard address takes connections to all of 127.0.0.0/8. This runs only in the benchmark's own network namespace.
+    await once(this.#server.listen(ORIGIN_PORT, '0.0.0.0'), 'listening')
+  }
+
+  fail({ addresses, failure }: Site): void {
+    if (failure === 'status 503') for (const address of addresses) this.#unavailable.add(address)
+    else nft(`add element ip outage ${failure === 'silence' ? 'silent' : 'refusing'} { ${addresses} }`)
+  }
+
+  repair({ addresses, failure }: Site): void {
+    if (failure === 'status 503') for (const address of addresses) this.#unavailable.delete(address)
+    else nft(`delete element ip outage ${failure === 'silence' ? 'silent' : 'refusing'} { ${addresses} }`)
+  }
+
+  stop(): void {
+    this.#server.close().closeAllConnections()
+    nft('delete table ip outage')
+  }
+}
+
+function nft(rules: string): void {
+  execFileSync('nft', [rules], { env: WITH_SBIN })
+}

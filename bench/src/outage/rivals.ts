@@ -1,0 +1,161 @@
+import { execFileSync, spawn } from 'node:child_process'
+import { mkdirSync, readFileSync, writeFileSync } from 'node:fs'
+import { join } from 'node:path'
+import { RedisProcess } from '../health/redis-process.ts'
+import { type Command, endProcess, startPeer } from '../peers/peer.ts'
+import { COMMAND, serveCommand, writeConfiguration } from '../peers/windrose.ts'
+import { takePort } from '../suites/bench.ts'
+import { WORLD, ZONE } from '../world/world.ts'
+import { ORIGIN_PORT, SITES, SPARE } from './origins.ts'
+
+/** Each site has several names, so that a cache holds its addresses with several ages. */
+export const NAMES_EACH = 6
+export const TTL_S = 30
+
+/** A balancer that watches the origins, with a resolver in front of it. */
+export interface Rival {
+  readonly title: string
+  /** The path that it probes. */
+  readonly path: string
+  readonly places: number
+  readonly port: number
+  readonly resolverPort: number
+}
+
+/** Starts programs in a folder, and remembers how to stop them. */
+export class Rivals {
+  readonly #folder: string
+  readonly #stops: (() => Promise<void>)[] = []
+
+  constructor(folder: string) {
+    this.#folder = folder
+  }
+
+  /** Two servers and an agent with two stores, and the check that `init` writes. */
+  async windrose(title: string, path: string, edit: (check: string) => string = String): Promise<Rival> {
+    const stores = await Promise.all([RedisProcess.start(), RedisProcess.start()])
+    for (const store of stores) this.#stops.push(() => store.stop())
+    const yaml = windroseSettings(edit(this.#checkOfInit(path)))
+    const ports: number[] = []
+    for (const name of ['a', 'b']) {
+      const health = JSON.stringify({ control: [], stores: stores.map(({ url }) => url), name, vantage: name })
+      const port = await this.#start(name, (folder, port) => {
+        writeConfiguration(yaml, ZONE_HEAD, { world: WORLD, place: { folder, port }, health })
+        return serveCommand({ folder, port, database: '' })
+      })
+      ports.push(port)
+    }
+    const liar = ['--import', new URL('./probe-as-liar.js', import.meta.url).href]
+    const args = ['agent', '--vantage', 'c', '--name', 'c', '--no-control', '--state-dir', join(this.#folder, path)]
+    const agent = spawn(process.execPath, [...liar, COMMAND, ...args, ...stores.map(({ url }) => `--store=${url}`)], {
+      stdio: 'ignore',
+    })
+    this.#stops.push(() => endProcess(agent))
+    return this.#behindResolver({ title, path, places: 3, port: ports[0]! })
+  }
+
+  async gdnsd(): Promise<Rival> {
+    const resources = SITES.map(
+      ({ name, addresses }) =>
+        `${name} => { service_types => web, datacenters => [a, b], dcmap => { a => [${addresses}], b => ${SPARE} } }`,
+    )
+    const port = await this.#start('gdnsd', (folder, port) => {
+      mkdirSync(join(folder, 'zones'))
+      writeFileSync(
+        join(folder, 'config'),
+        `options => { listen => 127.0.0.1:${port}, run_dir => ${folder}, state_dir => ${folder} }
+service_types => { web => { plugin => http_status, port => ${ORIGIN_PORT}, url_path => /gdnsd } }
+plugins => { metafo => { resources => { ${resources.join('\n')} } } }\n`,
+      )
+      writeFileSync(
+        join(folder, 'zones', ZONE),
+        zoneWith(({ name }) => `DYNA metafo!${name}`),
+      )
+      return { program: 'gdnsd', args: ['-c', folder, 'start'] }
+    })
+    return this.#behindResolver({ title: 'gdnsd, defaults', path: '/gdnsd', places: 1, port })
+  }
+
+  async powerdns(): Promise<Rival> {
+    const url = `http://${ZONE}:${ORIGIN_PORT}/powerdns`
+    const port = await this.#start('powerdns', (folder, port) => {
+      writeFileSync(
+        join(folder, 'zone'),
+        zoneWith(({ addresses }) => `LUA A "ifurlup('${url}', {{'${addresses.join("','")}'}, {'${SPARE}'}})"`),
+      )
+      writeFileSync(join(folder, 'named.conf'), `zone "${ZONE}" { type master; file "${folder}/zone"; };`)
+      const settings = [
+        ...['no-config', 'launch=bind', `bind-config=${folder}/named.conf`, `socket-dir=${folder}`],
+        ...['enable-lua-records=shared', 'cache-ttl=0', 'security-poll-suffix=', `local-address=127.0.0.1:${port}`],
+      ]
+      return { program: 'pdns_server', args: settings.map((one) => `--${one}`) }
+    })
+    return this.#behindResolver({ title: 'PowerDNS `ifurlup`, defaults', path: '/powerdns', places: 1, port })
+  }
+
+  async stop(): Promise<void> {
+    for (const stop of this.#stops.reverse()) await stop()
+  }
+
+  #checkOfInit(path: string): string {
+    const folder = join(this.#folder, `init-${takePort()}`)
+    const answers = ['--zone', ZONE, '--site', 'fra=192.0.2.1', '--site', 'iad=192.0.2.2']
+    const url = `http://${ZONE}:${ORIGIN_PORT}${path}`
+    execFileSync(process.execPath, [COMMAND, 'init', '--dir', folder, ...answers, '--check', url], { stdio: 'pipe' })
+    return /^ {2}web: (\{ type: .*\})$/m.exec(readFileSync(join(folder, 'windrose.yaml'), 'utf8'))![1]!
+  }
+
+  async #behindResolver(rival: Omit<Rival, 'resolverPort'>): Promise<Rival> {
+    const resolverPort = await this.#start('unbound', (folder, port) => {
+      const settings = `server:
+  interface: 127.0.0.1@${port}
+  directory: "${folder}"
+  username: ""
+  chroot: ""
+  pidfile: ""
+  use-syslog: no
+  do-ip6: no
+  do-not-query-localhost: no
+  module-config: "iterator"
+  local-zone: "${ZONE}." transparent
+stub-zone:
+  name: "${ZONE}."
+  stub-addr: 127.0.0.1@${rival.port}\n`
+      writeFileSync(join(folder, 'unbound.conf'), settings)
+      return { program: 'unbound', args: ['-d', '-c', join(folder, 'unbound.conf')] }
+    })
+    return { ...rival, resolverPort }
+  }
+
+  /** Resolves with its port when the program answers. */
+  async #start(name: string, prepare: (folder: string, port: number) => Command): Promise<number> {
+    const port = takePort()
+    const folder = join(this.#folder, `outage-${name}-${port}`)
+    mkdirSync(folder)
+    const peer = { name, prepare: () => prepare(folder, port), isRight: () => true, answers: () => true }
+    this.#stops.push((await startPeer(peer, WORLD, { folder, port, database: '' }, '0,1')).stop)
+    return port
+  }
+}
+
+export function labelsOf(site: { readonly name: string }): readonly string[] {
+  return Array.from({ length: NAMES_EACH }, (_, i) => `${site.name}-${i}`)
+}
+
+const ZONE_HEAD = `$TTL ${TTL_S}\n@ SOA ns1 hostmaster 1 3600 900 604800 30\n@ NS ns1\nns1 A 127.0.0.1\n`
+
+function zoneWith(record: (site: (typeof SITES)[number]) => string): string {
+  return ZONE_HEAD + SITES.flatMap((site) => labelsOf(site).map((label) => `${label} ${record(site)}\n`)).join('')
+}
+
+function windroseSettings(check: string): string {
+  const services = SITES.map(({ name, addresses }) => [
+    name,
+    { policy: { failover: [name, 'spare'] }, checks: ['web'], pools: { [name]: addresses, spare: [SPARE] } },
+  ])
+  const steer = SITES.flatMap((site) => labelsOf(site).map((label) => [label, site.name]))
+  return `sites: { ${SITES.map(({ name }) => `${name}: {}`).join(', ')}, spare: {} }
+checks: { web: ${check} }
+services: ${JSON.stringify(Object.fromEntries(services))}
+zones: { ${ZONE}: { records: zone, steer: ${JSON.stringify(Object.fromEntries(steer))} } }\n`
+}

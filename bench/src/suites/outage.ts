@@ -1,0 +1,164 @@
+import { setTimeout as pause } from 'node:timers/promises'
+import { SeededRandom } from '../load/seeded-random.ts'
+import { MoveWatch } from '../outage/move-watch.ts'
+import { FAILURES, type Failure, Origins, SITES, SITES_EACH, type Site } from '../outage/origins.ts'
+import { labelsOf, NAMES_EACH, type Rival, Rivals, TTL_S } from '../outage/rivals.ts'
+import type { Goal, Section } from '../report/section.ts'
+import type { Bench, Suite } from './bench.ts'
+
+/** How long users are sent to a site that has died. All balancers watch the same origins at the same time. */
+export const outage: Suite = async (bench) => {
+  const [origins, rivals] = [new Origins(), new Rivals(bench.folder)]
+  const watched: Watched[] = []
+  await origins.start()
+  try {
+    for (const rival of [
+      await rivals.windrose('windrose, as `init` writes it', '/init'),
+      await rivals.windrose('the same without `down_after`', '/plain', (check) =>
+        check.replace(/, down_after: \w+/, ''),
+      ),
+      await rivals.powerdns(),
+      await rivals.gdnsd(),
+    ]) {
+      const [direct, cached] = [new MoveWatch(rival.port, DIRECT_MS), new MoveWatch(rival.resolverPort, CACHED_MS)]
+      watched.push({ rival, direct, cached })
+    }
+    return report(await measure(bench, origins, watched))
+  } finally {
+    for (const { direct, cached } of watched) for (const watch of [direct, cached]) watch.stop()
+    await rivals.stop()
+    origins.stop()
+  }
+}
+
+const DIRECT_MS = 100
+const CACHED_MS = 500
+const QUIET_MS = 30_000
+const LIE_MS = 15_000
+/** Time for every balancer to take a site back, except windrose after a verdict: that would be a miss anyway. */
+const RECOVER_MS = 30_000
+const DEATHS_MS = 20_000
+const WAIT_MS = 180_000
+
+interface Watched {
+  readonly rival: Rival
+  readonly direct: MoveWatch
+  readonly cached: MoveWatch
+}
+
+interface Figures {
+  readonly title: string
+  /** Mean seconds. */
+  readonly out: (failure: Failure) => number
+  readonly cached: (failure: Failure) => number
+  /** In a minute, of each endpoint from each place. */
+  readonly probes: number
+  /** Sites that lost their users; undefined if the balancer has one place. */
+  readonly byLie: number | undefined
+  readonly byBlip: number
+}
+
+async function measure(bench: Bench, origins: Origins, watched: readonly Watched[]): Promise<readonly Figures[]> {
+  const random = new SeededRandom(1)
+  const eachSite = (spanMs: number, run: (site: Site) => unknown): Promise<unknown> =>
+    Promise.all(SITES.map((site) => pause(random.below(spanMs)).then(() => run(site))))
+  const forget = (): void => {
+    for (const { direct, cached } of watched) for (const { movedAt } of [direct, cached]) movedAt.clear()
+  }
+  const countMoved = async (during: () => Promise<unknown>): Promise<readonly number[]> => {
+    forget()
+    await during()
+    return watched.map(({ direct }) => direct.movedAt.size)
+  }
+
+  bench.say('filling the caches')
+  for (const { direct } of watched) for (const site of SITES) direct.add(labelsOf(site)[0]!)
+  for (let i = 0; i < NAMES_EACH; i++) {
+    await pause((TTL_S * 1000) / NAMES_EACH)
+    for (const { cached } of watched) for (const site of SITES) cached.add(labelsOf(site)[i]!)
+  }
+  const before = new Map(origins.probes)
+  const moved = await countMoved(() => pause(QUIET_MS))
+  const probes = watched.map(({ rival: { path, places, title }, cached }, i) => {
+    if (moved[i]! > 0 || cached.answered.size < SITES.length * NAMES_EACH)
+      throw new Error(`${title} did not start well`)
+    return ((origins.probes.get(path)! - before.get(path)!) * 60_000) / QUIET_MS / (2 * SITES.length + 1) / places
+  })
+
+  bench.say('every site fails for one second, then one place lies')
+  const byBlip = await countMoved(async () => {
+    await eachSite(DEATHS_MS / 2, async (site) => {
+      origins.fail(site)
+      await pause(1000)
+      origins.repair(site)
+    })
+    await pause(RECOVER_MS)
+  })
+  const byLie = await countMoved(async () => {
+    origins.isLying = true
+    await pause(LIE_MS)
+    origins.isLying = false
+    await pause(RECOVER_MS)
+  })
+
+  bench.say('every site fails for good')
+  forget()
+  const diedAt = new Map<Site, number>()
+  await eachSite(DEATHS_MS, (site) => {
+    origins.fail(site)
+    diedAt.set(site, performance.now())
+  })
+  const end = performance.now() + WAIT_MS
+  while (!watched.every(({ direct, cached }) => direct.isDone && cached.isDone)) {
+    if (performance.now() > end) throw new Error(`a dead site is still answered after ${WAIT_MS / 1000} s`)
+    await pause(1000)
+  }
+  const meanOf = ({ movedAt }: MoveWatch, failure: Failure, title: string): number => {
+    const seconds = SITES.filter((site) => site.failure === failure).flatMap((site) =>
+      labelsOf(site).flatMap((label) => {
+        const afterMs = (movedAt.get(label) ?? Number.NaN) - diedAt.get(site)!
+        if (afterMs < 0) throw new Error(`${title}: ${label} was left ${Math.round(-afterMs)} ms before it died`)
+        return movedAt.has(label) ? afterMs / 1000 : []
+      }),
+    )
+    return seconds.reduce((sum, one) => sum + one) / seconds.length
+  }
+  return watched.map(({ rival: { title, places }, direct, cached }, i) => ({
+    title,
+    out: (failure) => meanOf(direct, failure, title),
+    cached: (failure) => meanOf(cached, failure, title),
+    probes: probes[i]!,
+    byLie: places > 1 ? byLie[i] : undefined,
+    byBlip: byBlip[i]!,
+  }))
+}
+
+function report(all: readonly Figures[]): Section {
+  const [init, plain, powerdns] = all as [Figures, Figures, Figures]
+  const goal = (what: string, value: number, max: number, unit = '×'): Goal => ({ what, value, max, unit })
+  const row = (title: string, cell: (figures: Figures) => string): string[] => [title, ...all.map(cell)]
+  return {
+    title: 'How long users are sent to a dead site',
+    text: `${SITES_EACH} sites for each kind of failure, with two endpoints each, die at random times, and their names fail over to a spare
+site. All balancers probe the same origins over loopback, in the same run. windrose has two servers and an agent, and needs two of
+these three places. Each server is asked every ${DIRECT_MS} ms. An unbound in front of it is asked every ${CACHED_MS} ms for ${NAMES_EACH} names of each site,
+whose cached answers have evenly spaced ages. The greatest TTL is ${TTL_S} s everywhere; windrose and gdnsd shorten it. Times are means.
+The lying place gets status 503 from all sites for ${LIE_MS / 1000} s.`,
+    columns: ['figure', ...all.map(({ title }) => title)],
+    rows: [
+      ...FAILURES.flatMap((failure) => [
+        row(`${failure}: seconds until the site is out of the answers`, ({ out }) => out(failure).toFixed(1)),
+        row(`${failure}: seconds for users behind a cache`, ({ cached }) => cached(failure).toFixed(1)),
+      ]),
+      row('probes of an endpoint in a minute from each place, while all is well', ({ probes }) => probes.toFixed(1)),
+      row(`sites of ${SITES.length} that lose their users for a failure of one second`, ({ byBlip }) => String(byBlip)),
+      row('sites that lose their users for one lying place', ({ byLie }) => String(byLie ?? 'has one place')),
+    ],
+    goals: [
+      goal('a silent site is out of the answers, against PowerDNS', init.out('silence') / powerdns.out('silence'), 1),
+      goal('users behind a cache leave it, against PowerDNS', init.cached('silence') / powerdns.cached('silence'), 0.7),
+      goal('probes while all is well, against a check without down_after', init.probes / plain.probes, 1.1),
+      goal('sites that lose their users for one second of failure, or for a liar', init.byBlip + init.byLie!, 0, ''),
+    ],
+  }
+}

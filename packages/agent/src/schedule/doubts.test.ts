@@ -1,0 +1,222 @@
+import { CHECK_DEFAULTS, makeProbeTarget, TargetState, toPublishedTarget } from '@windrose/health'
+import { realClock } from '@windrose/system'
+import { startProber } from '../prober.ts'
+
+const TIMING = { intervalMs: 5000, timeoutMs: 2500, fastIntervalMs: 1000, downAfterMs: 2000, jitter: 0 }
+const SILENT = { outcome: 'failure', afterMs: 2500 }
+const REFUSED = { outcome: 'failure', afterMs: 1 }
+const WELL = { outcome: 'success', afterMs: 10 }
+
+const started = []
+beforeEach(() => jest.useFakeTimers({ now: 0 }))
+afterEach(async () => {
+  for (const prober of started.splice(0)) await prober.stop()
+  jest.useRealTimers()
+})
+
+const pass = (ms) => jest.advanceTimersByTimeAsync(ms)
+
+/** A prober that has watched the endpoints of one site for half a minute. `origin` says how a probe that starts now ends. */
+async function watch(count = 1, timing = {}, turn = { index: 0, of: 1 }) {
+  const check = { ...CHECK_DEFAULTS, name: 'web', type: 'tcp', port: 80, ...TIMING, ...timing }
+  const targets = Array.from({ length: count }, (_, i) => ({
+    ...makeProbeTarget(`10.0.${i >> 8}.${i & 255}`, 'ipv4', check),
+    site: 'fra',
+  }))
+  const world = { targets, starts: [], origin: (_address) => WELL }
+  const probe = async ({ address }) => {
+    const { outcome, afterMs } = world.origin(address)
+    world.starts.push({ address, at: Date.now() })
+    await realClock.sleep(afterMs)
+    return { outcome, reason: outcome, degraded: false, durationMs: afterMs }
+  }
+  const clock = { ...realClock, wallMs: () => Date.now() }
+  const prober = startProber(
+    { name: `place${turn.index}`, random: () => 0.5, now: Date.now, onStateChange: () => undefined },
+    { clock, utilization: () => 0, probe, askControl: async () => true },
+  )
+  started.push(prober)
+  prober.takeTurn(turn)
+  prober.setTargets(targets.map(toPublishedTarget), [])
+  await pass(30_000)
+  const states = () => [...prober.states({ ids: targets.map(({ id }) => id) })]
+  return Object.assign(world, {
+    prober,
+    states,
+    /** Changes the origin, and waits for its next probe. */
+    async change(origin) {
+      world.origin = origin
+      world.starts = []
+      while (world.starts.length === 0) await pass(1)
+    },
+    async msUntil(state) {
+      const from = Date.now()
+      while (states().some((one) => one !== state) && Date.now() - from < 100_000) await pass(10)
+      return Date.now() - from
+    },
+  })
+}
+
+describe('a check with down_after', () => {
+  test('probes once in each interval while all is well', async () => {
+    const world = await watch(2)
+    world.starts = []
+    await pass(60_000)
+    expect(world.starts).toHaveLength(24)
+    expect(world.prober.takeDoubts()).toEqual([])
+  })
+
+  test('finds silence in little more than one timeout, and tells the other places once', async () => {
+    const world = await watch()
+    await world.change(() => SILENT)
+    expect(await world.msUntil(TargetState.down)).toBe(2710)
+    expect(world.prober.takeDoubts()).toEqual([world.targets[0].id])
+    expect(world.starts.length).toBeLessThanOrEqual(8)
+    expect(Object.values(world.prober.stats().skipped)).toEqual([0, 0, 0, 0])
+  })
+
+  test.each([
+    [2000, 2210],
+    [20_000, 20_210],
+  ])('lets refusals last for %i ms before the endpoint is down', async (downAfterMs, expected) => {
+    const world = await watch(1, { downAfterMs })
+    await world.change(() => REFUSED)
+    const ms = await world.msUntil(TargetState.down)
+    expect(ms).toBeGreaterThanOrEqual(downAfterMs)
+    expect(ms).toBeLessThanOrEqual(expected)
+  })
+
+  test.each([
+    ['silence', SILENT],
+    ['refusals', REFUSED],
+  ])('never takes an endpoint down for %s of less than that time', async (_, failure) => {
+    for (const lastsMs of [100, 1000, 1990]) {
+      const world = await watch()
+      await world.change(() => failure)
+      await pass(lastsMs)
+      world.origin = () => WELL
+      for (let i = 0; i < 100; i++) {
+        await pass(50)
+        expect(world.states()).not.toEqual([TargetState.down])
+      }
+      expect(world.states()).toEqual([TargetState.up])
+    }
+  })
+
+  test('takes a slow answer as a success, and soon stops following it up', async () => {
+    const world = await watch()
+    await world.change(() => ({ outcome: 'success', afterMs: 2400 }))
+    await pass(20_000)
+    expect(world.states()).toEqual([TargetState.up])
+    world.starts = []
+    await pass(60_000)
+    expect(world.starts).toHaveLength(12)
+  })
+
+  test('probes an endpoint that is down at its interval, and needs separate successes for a rise', async () => {
+    const world = await watch()
+    await world.change(() => SILENT)
+    await pass(10_000)
+    world.starts = []
+    await pass(60_000)
+    expect(world.starts).toHaveLength(12)
+    await world.change(() => WELL)
+    expect(await world.msUntil(TargetState.up)).toBe(4010)
+  })
+
+  test('gives an endpoint that fails again and again at most one extra probe in each interval', async () => {
+    const world = await watch(1, { fastIntervalMs: undefined })
+    let probes = 0
+    await world.change(() => (++probes % 3 === 0 ? WELL : REFUSED))
+    await pass(600_000)
+    expect(world.starts.length).toBeGreaterThan(200)
+    expect(world.starts.length).toBeLessThanOrEqual(2 * 121 + 14)
+  })
+
+  test('finds a whole site dead together with its first endpoint', async () => {
+    const world = await watch(20)
+    await world.change(() => SILENT)
+    expect(await world.msUntil(TargetState.down)).toBeLessThan(3500)
+  })
+
+  test('looks at only eight neighbours of one dead endpoint, and at none for one lost probe', async () => {
+    const world = await watch(30, { intervalMs: 30_000 })
+    await pass(60_000)
+    const probed = () => new Set(world.starts.map(({ address }) => address)).size
+    let isLost = true
+    await world.change(() => (isLost && !(isLost = false) ? SILENT : WELL))
+    await pass(250)
+    expect([world.starts.length, probed()]).toEqual([2, 1])
+    await world.change((address) => (address === (world.starts[0]?.address ?? address) ? REFUSED : WELL))
+    await pass(150)
+    expect(probed()).toBe(9)
+  })
+
+  test('starts at most 500 extra probes, and 100 a second, when a large site dies', async () => {
+    const world = await watch(1000, { intervalMs: 20_000, fastIntervalMs: undefined })
+    await world.change(() => REFUSED)
+    await pass(10_000)
+    expect(world.starts.length).toBeGreaterThan(1500)
+    expect(world.starts.length).toBeLessThanOrEqual(550 + 500 + 1000)
+    expect(world.prober.takeDoubts().length).toBeLessThanOrEqual(16 + 40)
+    expect(await world.msUntil(TargetState.down)).toBeLessThan(55_000)
+  }, 60_000)
+
+  test('obeys max_rate with its extra probes', async () => {
+    const world = await watch(1, { maxRate: 1 })
+    await world.change(() => REFUSED)
+    await pass(1500)
+    expect(world.starts).toHaveLength(2)
+  })
+
+  test('probes at once what another place doubts, but keeps enough probes for its own doubts', async () => {
+    const world = await watch()
+    world.starts = []
+    for (let i = 0; i < 100; i++) {
+      world.prober.hearDoubts([world.targets[0].id, 'unknown'])
+      await pass(20)
+    }
+    expect(world.starts.length).toBeGreaterThanOrEqual(7)
+    expect(world.starts.length).toBeLessThanOrEqual(8)
+    expect(world.states()).toEqual([TargetState.up])
+    await world.change(() => SILENT)
+    expect(await world.msUntil(TargetState.down)).toBe(2710)
+  })
+
+  test('takes turns with the other places and the other endpoints of its site', async () => {
+    const places = []
+    for (const index of [0, 1, 2]) places.push(await watch(2, { intervalMs: 6000 }, { index, of: 3 }))
+    for (const place of places) place.starts = []
+    await pass(12_000)
+    const times = places.flatMap(({ starts }) => starts.map(({ at }) => at)).sort((a, b) => a - b)
+    expect(times.slice(1).map((at, i) => Math.round((at - times[i]) / 10) * 10)).toEqual(Array(11).fill(1000))
+  })
+
+  test.each([3_601_700, -3_601_700])('misses no probe when the clock is set by %i ms', async (stepMs) => {
+    const world = await watch()
+    jest.setSystemTime(Date.now() + stepMs)
+    world.starts = []
+    await pass(30_000)
+    const gaps = world.starts.slice(1).map(({ at }, i) => at - world.starts[i].at)
+    expect(gaps.length).toBeGreaterThanOrEqual(5)
+    expect(Math.max(...gaps)).toBeLessThanOrEqual(5001)
+  })
+
+  test('starts no probe for a target that was removed while it was in doubt', async () => {
+    const world = await watch()
+    await world.change(() => SILENT)
+    await pass(300)
+    world.prober.setTargets([], [])
+    world.starts = []
+    await pass(10_000)
+    expect(world.starts).toEqual([])
+  })
+})
+
+test('a check without down_after follows up nothing, and ignores the doubts of others', async () => {
+  const world = await watch(1, { downAfterMs: undefined })
+  await world.change(() => SILENT)
+  world.prober.hearDoubts([world.targets[0].id])
+  expect(await world.msUntil(TargetState.down)).toBe(7510)
+  expect([world.starts.length, world.prober.takeDoubts()]).toEqual([3, []])
+})

@@ -1,0 +1,70 @@
+import { createHash } from 'node:crypto'
+import type { ProbeTarget } from '@windrose/health'
+
+/** The position of a prober's place among all places that probe. */
+export interface Turn {
+  readonly index: number
+  readonly of: number
+}
+
+export const ALONE: Turn = { index: 0, of: 1 }
+
+/**
+ * Knows which targets with `down_after` stand at one site, and spreads the probes of all places over the interval. Three places
+ * that probe two endpoints every 6 s then look at their site once a second.
+ */
+export class Turns {
+  turn: Turn = ALONE
+  /** The ids of the targets of each site. The one that `neighbours` has not returned for the longest time is first. */
+  readonly #sites = new Map<string, Set<string>>()
+
+  add(target: ProbeTarget): void {
+    const site = siteOf(target)
+    this.#sites.set(site, (this.#sites.get(site) ?? new Set<string>()).add(target.id))
+  }
+
+  remove(target: ProbeTarget): void {
+    const ids = this.#sites.get(siteOf(target))
+    ids?.delete(target.id)
+    if (ids?.size === 0) this.#sites.delete(siteOf(target))
+  }
+
+  /**
+   * When in its interval a target is probed, as a share of it. All places count intervals from the epoch, so a wrong clock costs
+   * only the even spacing.
+   */
+  phaseOf(target: ProbeTarget): number {
+    const { index, of } = this.turn
+    const ids = this.#sites.get(siteOf(target))
+    if (ids === undefined || ids.size > RANKED_MAX) return fractionOf(target.id) + index / of
+    const rank = [...ids].filter((id) => id < target.id).length
+    return fractionOf(siteOf(target)) + (index + rank / ids.size) / of
+  }
+
+  /** The ids of some other targets of the same site; the next call returns the next ones. */
+  neighbours(target: ProbeTarget, count: number): readonly string[] {
+    const ids = this.#sites.get(siteOf(target)) ?? new Set<string>()
+    const found: string[] = []
+    for (const id of ids) {
+      if (found.length === count) break
+      if (id !== target.id) found.push(id)
+    }
+    for (const id of found) {
+      ids.delete(id)
+      ids.add(id)
+    }
+    return found
+  }
+}
+
+/** More targets are spaced evenly enough by chance. */
+const RANKED_MAX = 16
+
+function siteOf({ site, id }: ProbeTarget): string {
+  return site ?? id
+}
+
+/** A number from 0 to below 1 that is the same in every process. */
+export function fractionOf(text: string): number {
+  return createHash('sha256').update(text).digest().readUInt32BE() / 2 ** 32
+}

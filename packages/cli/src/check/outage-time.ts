@@ -1,0 +1,62 @@
+import type { Configuration } from '@windrose/config'
+import { type Check, FOLLOW_UP_MS, leavesOf, OVERDUE_MIN_MS, upForMs } from '@windrose/health'
+import { printSpan } from '@windrose/text'
+
+/** How long users are sent to a site that has died without a sound, by the service and the check that take longest. */
+export interface OutageTime {
+  readonly service: string
+  readonly check: string
+  /** Seconds until it is out of the answers: if it dies just before a probe, and just after one. */
+  readonly minSeconds: number
+  readonly maxSeconds: number
+  /** The TTL of the last answer with it. */
+  readonly cachedSeconds: number
+}
+
+/** Undefined if no service has a check. */
+export function findOutageTime(configuration: Configuration): OutageTime | undefined {
+  const { endpoints, joinRules, services } = configuration
+  const checks = new Map(configuration.checks.map((check) => [check.name, check]))
+  let slowest: OutageTime | undefined
+  const totalOf = ({ maxSeconds, cachedSeconds }: OutageTime): number => maxSeconds + cachedSeconds
+  for (const { service: index, rule } of [...endpoints, ...joinRules]) {
+    const { name: service, ttl } = services[index]!
+    for (const leaf of leavesOf(rule).filter(({ observe }) => !observe)) {
+      const check = checks.get(leaf.check)
+      if (check === undefined) continue
+      const [minMs, maxMs] = verdictMs(check)
+      const time = {
+        service,
+        check: check.name,
+        minSeconds: Math.round(minMs / 1000),
+        maxSeconds: Math.ceil(maxMs / 1000),
+        cachedSeconds: Math.floor(Math.max(ttl.min, Math.min(ttl.max, upForMs(check) / 1000))),
+      }
+      if (slowest === undefined || totalOf(time) > totalOf(slowest)) slowest = time
+    }
+  }
+  return slowest
+}
+
+/** For one place. Several take turns, but the site may have had one of them, and their messages take time too. */
+function verdictMs(check: Check): readonly [min: number, max: number] {
+  if (check.type === 'push') return [0, check.ttlMs]
+  const { intervalMs, fastIntervalMs, timeoutMs, fall, jitter, downAfterMs } = check
+  if (downAfterMs === undefined) {
+    const stepMs = fastIntervalMs === undefined ? intervalMs : Math.max(fastIntervalMs, timeoutMs)
+    const failingMs = (fall - 1) * stepMs + timeoutMs
+    return [failingMs, failingMs + intervalMs * (1 + jitter)]
+  }
+  const followedMs = (fall - 1) * FOLLOW_UP_MS + timeoutMs
+  // The verdict comes with a result, and follow-ups are a quarter of `down_after` apart.
+  const lateMs = 2 * OVERDUE_MIN_MS + (followedMs < downAfterMs ? Math.min(downAfterMs / 4, intervalMs) : 0)
+  const failingMs = Math.max(followedMs, downAfterMs)
+  return [failingMs, failingMs + lateMs + intervalMs * (1 + jitter)]
+}
+
+export function printOutageTime(time: OutageTime | undefined): string {
+  if (time === undefined) return 'no service has a check, so a dead site stays in the answers until you drain it'
+  const { service, check, minSeconds, maxSeconds, cachedSeconds } = time
+  const [min, max, cached] = [minSeconds, maxSeconds, cachedSeconds].map((seconds) => printSpan(seconds * 1000))
+  return `a dead site stays in the answers for ${min} to ${max}, and in caches for up to ${cached} more (service ${service}, check ${check})`
+}

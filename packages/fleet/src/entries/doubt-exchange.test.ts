@@ -1,0 +1,43 @@
+import { DoubtExchange } from './doubt-exchange.ts'
+
+function open() {
+  const prober = { own: [], hearDoubts: jest.fn(), takeTurn: jest.fn(), takeDoubts: () => prober.own.splice(0) }
+  return { prober, exchange: new DoubtExchange('fra', prober) }
+}
+
+test('a doubt is sent at once, and stays in the beats for two seconds', () => {
+  const { prober, exchange } = open()
+  prober.own.push('a')
+  expect([0, 1999, 2000].map((now) => exchange.tell(now))).toEqual([
+    { fields: { doubts: ['a'] }, isUrgent: true },
+    { fields: { doubts: ['a'] }, isUrgent: false },
+    { fields: {}, isUrgent: false },
+  ])
+})
+
+test('each doubt of another process is heard once, and again after it has ended', () => {
+  const { prober, exchange } = open()
+  for (const doubts of [['a'], ['a', 'b'], ['a', 'b'], undefined, ['a']])
+    exchange.hear([{ key: 'x', body: { doubts } }])
+  expect(prober.hearDoubts.mock.calls).toEqual([[['a']], [['b']], [['a']]])
+})
+
+test('doubts of a wrong type, or more than 32, are left out', () => {
+  const { prober, exchange } = open()
+  const many = Array.from({ length: 1000 }, (_, i) => `t${i}`)
+  const bodies = [null, 'text', { doubts: 'a' }, { doubts: [1, null, {}] }, { doubts: many }]
+  exchange.hear(bodies.map((body, i) => ({ key: `x${i}`, body })))
+  expect(prober.hearDoubts.mock.calls).toEqual([[many.slice(0, 32)]])
+})
+
+test('an agent takes its turn by the first server that is heard and names places', () => {
+  const { prober, exchange } = open()
+  const servers = [
+    { key: 'server:d', receivedAt: 100_000, body: { places: ['zrh'] } },
+    { key: 'server:c', receivedAt: 99_000, body: { places: ['ams', 'iad'] } },
+    { key: 'server:b', receivedAt: 100_000, body: {} },
+    { key: 'server:a', receivedAt: 0, body: { places: ['fra'] } },
+  ]
+  exchange.followTurns(servers, 100_000)
+  expect(prober.takeTurn.mock.calls).toEqual([[{ index: 1, of: 3 }]])
+})

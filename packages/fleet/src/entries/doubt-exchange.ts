@@ -1,0 +1,72 @@
+import type { Prober } from '@windrose/agent'
+import { BEAT_MS } from '@windrose/health'
+import type { PeerEntry } from '@windrose/store'
+import { fieldsOf } from './fields-of.ts'
+
+export type DoubtingProber = Pick<Prober, 'takeDoubts' | 'hearDoubts' | 'takeTurn'>
+
+/**
+ * What probers tell each other for checks with `down_after`, in two fields of their beats. Neither changes a vote, so a process
+ * that lies or does not know them only moves probes in time. An agent reads only servers, and hears of another agent's doubt when a
+ * server shares it.
+ *
+ *   doubts   the ids of the targets that it has begun to doubt in the last beat
+ *   places   only of servers: the vantages that vote, in the order of their turns
+ */
+export class DoubtExchange {
+  readonly #vantage: string
+  readonly #prober: DoubtingProber
+  #own: readonly { readonly id: string; readonly at: number }[] = []
+  #heard: ReadonlyMap<string, readonly string[]> = new Map()
+
+  constructor(vantage: string, prober: DoubtingProber) {
+    this.#vantage = vantage
+    this.#prober = prober
+  }
+
+  /** The field for the next beat, and whether the others should hear of it at once. `now` is in milliseconds of LivedClock. */
+  tell(now: number): { readonly fields: { readonly doubts?: readonly string[] }; readonly isUrgent: boolean } {
+    const added = this.#prober.takeDoubts().map((id) => ({ id, at: now }))
+    this.#own = [...this.#own.filter(({ at }) => now - at < BEAT_MS), ...added].slice(-DOUBTS_MAX)
+    const doubts = this.#own.map(({ id }) => id)
+    return { fields: doubts.length === 0 ? {} : { doubts }, isUrgent: added.length > 0 }
+  }
+
+  /** Passes the new doubts of others to the prober. */
+  hear(received: Iterable<PeerEntry>): void {
+    const heard = new Map<string, readonly string[]>()
+    for (const { key, body } of received) {
+      const doubts = textsIn(fieldsOf(body)['doubts'], DOUBTS_MAX)
+      if (doubts.length === 0) continue
+      heard.set(key, doubts)
+      const added = doubts.filter((id) => !this.#heard.get(key)?.includes(id))
+      if (added.length > 0) this.#prober.hearDoubts(added)
+    }
+    this.#heard = heard
+  }
+
+  /** Gives the prober its turn among these vantages and its own. Returns them in order. */
+  takeTurn(vantages: readonly string[]): readonly string[] {
+    const places = [...new Set([this.#vantage, ...vantages])].sort()
+    this.#prober.takeTurn({ index: places.indexOf(this.#vantage), of: places.length })
+    return places.slice(0, PLACES_MAX)
+  }
+
+  /** For an agent: takes its turn by the places of one server, and stays with that one while it is heard. */
+  followTurns(servers: readonly PeerEntry[], now: number): void {
+    const placesOf = ({ body }: PeerEntry): readonly string[] => textsIn(fieldsOf(body)['places'], PLACES_MAX)
+    const [first] = servers
+      .filter((server) => now - server.receivedAt < HEARD_MS && placesOf(server).length > 0)
+      .sort((a, b) => (a.key < b.key ? -1 : 1))
+    if (first !== undefined) this.takeTurn(placesOf(first))
+  }
+}
+
+function textsIn(value: unknown, max: number): readonly string[] {
+  return Array.isArray(value) ? value.slice(0, max).filter((one) => typeof one === 'string') : []
+}
+
+const DOUBTS_MAX = 32
+const PLACES_MAX = 100
+/** An agent reads each server at least once a minute. */
+const HEARD_MS = 90_000
