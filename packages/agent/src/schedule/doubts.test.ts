@@ -143,8 +143,7 @@ describe('a check with down_after', () => {
     const world = await watch(30, { intervalMs: 30_000 })
     await pass(60_000)
     const probed = () => new Set(world.starts.map(({ address }) => address)).size
-    let isLost = true
-    await world.change(() => (isLost && !(isLost = false) ? SILENT : WELL))
+    await world.change(() => (world.starts.length === 0 ? SILENT : WELL))
     await pass(250)
     expect([world.starts.length, probed()]).toEqual([2, 1])
     await world.change((address) => (address === (world.starts[0]?.address ?? address) ? REFUSED : WELL))
