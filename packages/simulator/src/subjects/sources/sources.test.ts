@@ -81,6 +81,18 @@ describe('lists', () => {
     expect(breach).toBeUndefined()
   })
 
+  test('an empty listing of a site has its grace period, although its server has missed the listing before', async () => {
+    const breach = await breachOf(65, (history, fail) => {
+      const lists = new Lists(history, { site: 'ams' }, true)
+      lists.list(5000, 'ns1', lists.pool.living.slice(0, 3))
+      fail({ kind: 'stopped', at: 'ns2' }, 15_000, 35_000)
+      lists.list(26_000, 'ns1', lists.pool.living.slice(3, 4))
+      fail({ kind: 'storeless', at: FLEET }, 49_000, 5000)
+      lists.list(52_000, 'ns2', [])
+    })
+    expect(breach).toBeUndefined()
+  })
+
   test('a refused entry in the listing of a site is a problem that names the source', async () => {
     const breach = await breachOf(20, (history) => {
       const lists = new Lists(history, { site: 'ams' }, true)

@@ -1,4 +1,11 @@
-import { type ListedEndpoint, SOURCE_LIMITS, type SourceList, timeAfter, withoutStandby } from './source-list.ts'
+import {
+  hasMissed,
+  type ListedEndpoint,
+  SOURCE_LIMITS,
+  type SourceList,
+  timeAfter,
+  withoutStandby,
+} from './source-list.ts'
 import { answeredOf, FAILING_MS, type HeldEndpoint, type Sight, type Standing } from './standing.ts'
 
 /*
@@ -53,7 +60,8 @@ export function holdDropped(
   }
 
   const wanted = new Set(listed.map(({ address }) => address))
-  const isSudden = !list.isWhole && isHalved(before.listed, listed)
+  // The server that takes the listing of a whole site judges it, but only against what it knows.
+  const isSudden = (!list.isWhole || hasMissed(list, before.list)) && isHalved(before.listed, listed)
   const hasRecovered = !isHalved([...present.values()], listed)
   for (const [address, one] of present) {
     if (wanted.has(address) || held.has(address) || list.edits?.at[address] !== undefined) continue

@@ -1,4 +1,4 @@
-import type { SourceList } from './source-list.ts'
+import { hasMissed, type SourceList } from './source-list.ts'
 
 /**
  * A later version of a list, with the times of the `known` one that its server could not keep: it did not know that version, or
@@ -7,8 +7,7 @@ import type { SourceList } from './source-list.ts'
  */
 export function inheritSince(list: SourceList, known: SourceList | undefined): SourceList {
   if (known?.since === undefined) return list
-  const hasMissed = list.server !== known.server && (list.knewAt ?? 0) < known.at
-  return hasMissed || list.since === undefined ? withEarlierSince(list, known) : list
+  return hasMissed(list, known) || list.since === undefined ? withEarlierSince(list, known) : list
 }
 
 /** A list with the earlier of both times for each address. The same object if none is earlier. */

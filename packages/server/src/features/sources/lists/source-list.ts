@@ -99,6 +99,11 @@ export function listKey({ service, site, source }: Pick<SourceList, 'service' | 
   return `${service}/${site}/${source}`
 }
 
+/** Whether the server of a list wrote it without knowing an earlier version. */
+export function hasMissed(list: SourceList, earlier: SourceList): boolean {
+  return list.server !== earlier.server && (list.knewAt ?? 0) < earlier.at
+}
+
 /** The endpoints that the source wants, without those that stay for a grace period. */
 export function listedIn({ endpoints, standby = [] }: SourceList): readonly ListedEndpoint[] {
   return [...endpoints.filter(({ heldUntil }) => heldUntil === undefined), ...standby]
