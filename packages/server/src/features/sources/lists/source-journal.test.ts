@@ -112,3 +112,13 @@ test('a repair is given up when another process takes the state directory', asyn
   await clock.advance(1000)
   expect([server.lifecycle.ownsState.current, saved()]).toEqual([false, []])
 })
+
+test('the next process finds the time that a lease has gained while a server was not heard', async () => {
+  const { registry } = server.sources
+  receive([{ ...listOf('leased'), writtenAt: 1, expiresAt: 20_001 }])
+  await clock.advance(15_000)
+  registry.extendLeases(15_000)
+  const next = reopen()
+  next.journal.own()
+  expect(next.registry.inForce[0].endsAt - next.registry.clock.now()).toBeGreaterThanOrEqual(15_000)
+})

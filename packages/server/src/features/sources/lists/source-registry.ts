@@ -211,11 +211,13 @@ export class SourceRegistry implements Source<readonly AddedEndpoint[]> {
   /** Call it when a time has ended in which owners may have been unable to renew their leases. */
   extendLeases(silentMs: number): void {
     const now = this.clock.now()
-    for (const [key, entry] of this.#entries) {
-      const standing = extendLease(entry.standing, silentMs, now)
-      this.#entries.set(key, { ...entry, standing })
-      this.#plan.add(standing, now)
+    const batch: Batch = new Map()
+    for (const [key, { standing }] of this.#entries) {
+      const next = extendLease(standing, silentMs, now)
+      if (next !== standing) batch.set(key, next)
     }
+    // As a change, it reaches the journal and outlives kill -9.
+    this.#apply(batch, 'expired')
   }
 
   /** Forgets the lists that have ended long before this time of day. */
