@@ -1,6 +1,7 @@
-import { execFileSync } from 'node:child_process'
+import { execFile } from 'node:child_process'
 import { once } from 'node:events'
 import { createServer } from 'node:http'
+import { promisify } from 'node:util'
 import { WITH_SBIN } from '../network/own-network.ts'
 
 export const FAILURES = ['silence', 'refused connections', 'status 503'] as const
@@ -30,17 +31,19 @@ export class Origins {
   /** The number of probes by path. */
   readonly probes: Map<string, number> = new Map()
   isLying = false
-  readonly #unavailable = new Set<string>()
+  /** Until when each address answers with 503. */
+  readonly #unavailable = new Map<string, number>()
   readonly #server = createServer(({ url = '', socket }, response) => {
     this.probes.set(url, (this.probes.get(url) ?? 0) + 1)
-    const fails = this.#unavailable.has(socket.localAddress!) || (this.isLying && socket.remoteAddress === LIAR)
+    const isUnavailable = performance.now() < (this.#unavailable.get(socket.localAddress!) ?? 0)
+    const fails = isUnavailable || (this.isLying && socket.remoteAddress === LIAR)
     response.writeHead(fails ? 503 : 200).end('ok')
   })
 
   async start(): Promise<void> {
-    nft(`table ip outage {
-      set silent { type ipv4_addr; }
-      set refusing { type ipv4_addr; }
+    await nft(`table ip outage {
+      set silent { type ipv4_addr; flags timeout; }
+      set refusing { type ipv4_addr; flags timeout; }
       chain input {
         type filter hook input priority 0
         ip daddr @silent drop
@@ -51,22 +54,24 @@ export class Origins {
     await once(this.#server.listen(ORIGIN_PORT, '0.0.0.0'), 'listening')
   }
 
-  fail({ addresses, failure }: Site): void {
-    if (failure === 'status 503') for (const address of addresses) this.#unavailable.add(address)
-    else nft(`add element ip outage ${failure === 'silence' ? 'silent' : 'refusing'} { ${addresses} }`)
+  /** Without `forMs`, for good. */
+  async fail({ addresses, failure }: Site, forMs?: number): Promise<void> {
+    if (failure === 'status 503') {
+      for (const address of addresses)
+        this.#unavailable.set(address, performance.now() + (forMs ?? Number.POSITIVE_INFINITY))
+      return
+    }
+    const elements = addresses.map((address) => (forMs === undefined ? address : `${address} timeout ${forMs}ms`))
+    await nft(`add element ip outage ${failure === 'silence' ? 'silent' : 'refusing'} { ${elements} }`)
   }
 
-  repair({ addresses, failure }: Site): void {
-    if (failure === 'status 503') for (const address of addresses) this.#unavailable.delete(address)
-    else nft(`delete element ip outage ${failure === 'silence' ? 'silent' : 'refusing'} { ${addresses} }`)
-  }
-
-  stop(): void {
+  async stop(): Promise<void> {
     this.#server.close().closeAllConnections()
-    nft('delete table ip outage')
+    await nft('delete table ip outage')
   }
 }
 
-function nft(rules: string): void {
-  execFileSync('nft', [rules], { env: WITH_SBIN })
+/** It can take seconds on a busy machine, in which the origins must go on answering. */
+async function nft(rules: string): Promise<void> {
+  await promisify(execFile)('nft', [rules], { env: WITH_SBIN })
 }

@@ -27,7 +27,7 @@ export const outage: Suite = async (bench) => {
   } finally {
     for (const { direct, cached } of watched) for (const watch of [direct, cached]) watch.stop()
     await rivals.stop()
-    origins.stop()
+    await origins.stop()
   }
 }
 
@@ -56,6 +56,8 @@ interface Figures {
   /** Sites that lost their users; undefined if the balancer has one place. */
   readonly byLie: number | undefined
   readonly byBlip: number
+  /** Sites that were left before they died. They are not in the means. */
+  readonly early: number
 }
 
 async function measure(bench: Bench, origins: Origins, watched: readonly Watched[]): Promise<readonly Figures[]> {
@@ -80,18 +82,17 @@ async function measure(bench: Bench, origins: Origins, watched: readonly Watched
   const before = new Map(origins.probes)
   const moved = await countMoved(() => pause(QUIET_MS))
   const probes = watched.map(({ rival: { path, places, title }, cached }, i) => {
-    if (moved[i]! > 0 || cached.answered.size < SITES.length * NAMES_EACH)
-      throw new Error(`${title} did not start well`)
+    const unanswered = SITES.length * NAMES_EACH - cached.answered.size
+    if (moved[i]! + unanswered > 0)
+      throw new Error(
+        `${title}: while all was well, ${moved[i]} sites were left, and ${unanswered} names got no address`,
+      )
     return ((origins.probes.get(path)! - before.get(path)!) * 60_000) / QUIET_MS / (2 * SITES.length + 1) / places
   })
 
   bench.say('every site fails for one second, then one place lies')
   const byBlip = await countMoved(async () => {
-    await eachSite(DEATHS_MS / 2, async (site) => {
-      origins.fail(site)
-      await pause(1000)
-      origins.repair(site)
-    })
+    await eachSite(DEATHS_MS / 2, (site) => origins.fail(site, 1000))
     await pause(RECOVER_MS)
   })
   const byLie = await countMoved(async () => {
@@ -105,31 +106,30 @@ async function measure(bench: Bench, origins: Origins, watched: readonly Watched
   forget()
   const diedAt = new Map<Site, number>()
   await eachSite(DEATHS_MS, (site) => {
-    origins.fail(site)
     diedAt.set(site, performance.now())
+    return origins.fail(site)
   })
   const end = performance.now() + WAIT_MS
   while (!watched.every(({ direct, cached }) => direct.isDone && cached.isDone)) {
     if (performance.now() > end) throw new Error(`a dead site is still answered after ${WAIT_MS / 1000} s`)
     await pause(1000)
   }
-  const meanOf = ({ movedAt }: MoveWatch, failure: Failure, title: string): number => {
-    const seconds = SITES.filter((site) => site.failure === failure).flatMap((site) =>
-      labelsOf(site).flatMap((label) => {
-        const afterMs = (movedAt.get(label) ?? Number.NaN) - diedAt.get(site)!
-        if (afterMs < 0) throw new Error(`${title}: ${label} was left ${Math.round(-afterMs)} ms before it died`)
-        return movedAt.has(label) ? afterMs / 1000 : []
-      }),
-    )
-    return seconds.reduce((sum, one) => sum + one) / seconds.length
+  const secondsOf = ({ movedAt }: MoveWatch, site: Site): readonly number[] =>
+    labelsOf(site).flatMap((label) => (movedAt.has(label) ? (movedAt.get(label)! - diedAt.get(site)!) / 1000 : []))
+  const isEarly = (watch: MoveWatch, site: Site): boolean => secondsOf(watch, site).some((seconds) => seconds < 0)
+  const meanOf = (watch: MoveWatch, failure: Failure): number => {
+    const sites = SITES.filter((site) => site.failure === failure && !isEarly(watch, site))
+    const seconds = sites.flatMap((site) => secondsOf(watch, site))
+    return seconds.reduce((sum, one) => sum + one, 0) / seconds.length
   }
   return watched.map(({ rival: { title, places }, direct, cached }, i) => ({
     title,
-    out: (failure) => meanOf(direct, failure, title),
-    cached: (failure) => meanOf(cached, failure, title),
+    out: (failure) => meanOf(direct, failure),
+    cached: (failure) => meanOf(cached, failure),
     probes: probes[i]!,
     byLie: places > 1 ? byLie[i] : undefined,
     byBlip: byBlip[i]!,
+    early: SITES.filter((site) => isEarly(direct, site)).length,
   }))
 }
 
@@ -153,12 +153,18 @@ The lying place gets status 503 from all sites for ${LIE_MS / 1000} s.`,
       row('probes of an endpoint in a minute from each place, while all is well', ({ probes }) => probes.toFixed(1)),
       row(`sites of ${SITES.length} that lose their users for a failure of one second`, ({ byBlip }) => String(byBlip)),
       row('sites that lose their users for one lying place', ({ byLie }) => String(byLie ?? 'has one place')),
+      row('sites that were left before they died, and are not in the means', ({ early }) => String(early)),
     ],
     goals: [
       goal('a silent site is out of the answers, against PowerDNS', init.out('silence') / powerdns.out('silence'), 1),
       goal('users behind a cache leave it, against PowerDNS', init.cached('silence') / powerdns.cached('silence'), 0.7),
       goal('probes while all is well, against a check without down_after', init.probes / plain.probes, 1.1),
-      goal('sites that lose their users for one second of failure, or for a liar', init.byBlip + init.byLie!, 0, ''),
+      goal(
+        'sites that lose their users for one second of failure, for a liar, or for nothing',
+        init.byBlip + init.byLie! + init.early,
+        0,
+        '',
+      ),
     ],
   }
 }

@@ -174,7 +174,8 @@ export function startProber(options: ProberOptions, host: ProberHost = { ...this
       const [lostBefore, previous] = [lost.ms, details.get(target.id)?.latest]
       const result = await host.probe(target, surroundings, signal)
       const counted = discountPause(result, lost.ms - lostBefore, target.check, previous)
-      return counters.convert(target.id, counted, clock.monotonicMs())
+      const { downAfterMs, intervalMs } = target.check
+      return counters.convert(target.id, counted, clock.monotonicMs(), downAfterMs === undefined ? 0 : intervalMs / 2)
     },
     onResult: (target, result) => {
       if (result.outcome !== 'inconclusive') observe(durations, target.check.type, result.durationMs)

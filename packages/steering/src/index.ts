@@ -41,7 +41,7 @@ export {
   WARMING,
 } from './health-table.ts'
 export { listFences } from './policies/fences.ts'
-export { avoidedPools, failedPools, smallPools, troubledPools } from './pools/failed-pools.ts'
+export { avoidedPools, failedPools, mostlyDownPools, smallPools, troubledPools } from './pools/failed-pools.ts'
 export { COHORT_SEED } from './pools/partial-drain.ts'
 export { FULL_RAMP, type RampStep } from './pools/ramp.ts'
 export { createSiteShares, type SiteShares, WHOLE } from './pools/site-shares.ts'

@@ -147,3 +147,9 @@ test.each([
 ])('with the type "%s", the load of %s is its value', (type, name) => {
   expect(readings(type, name, [9000, 10])).toEqual([9000, 10])
 })
+
+test('readings that follow each other too closely give no rate, and do not spoil the next one', () => {
+  const rates = new CounterRates()
+  const read = (figure, now) => rates.convert('id', { load: { figure, isTotal: true } }, now, 1000).load.figure
+  expect([read(0, 0), read(100, 2000), read(101, 2001), read(200, 4000)]).toEqual([undefined, 50, undefined, 50])
+})

@@ -74,11 +74,15 @@ function toFigure(what: string, value: unknown): LoadFigure {
 export class CounterRates {
   readonly #readings = new Map<string, { readonly total: number; readonly at: number }>()
 
-  /** Returns the result with a rate in place of a total. `now` is in milliseconds of the monotonic clock. */
-  convert(id: string, result: ProbeResult, now: number): ProbeResult {
+  /**
+   * Returns the result with a rate in place of a total. `now` is in milliseconds of the monotonic clock. A reading less than `minMs`
+   * after the one before is skipped: follow-ups may end in the same millisecond, which is too short for a rate.
+   */
+  convert(id: string, result: ProbeResult, now: number, minMs = 0): ProbeResult {
     const { load } = result
     if (load === undefined || !('isTotal' in load)) return result
     const before = this.#readings.get(id)
+    if (before !== undefined && now - before.at < minMs) return { ...result, load: NO_RATE }
     this.#readings.set(id, { total: load.figure, at: now })
     // After a reset nobody knows how much was counted before it, and too low a rate would make a busy site look free.
     if (before === undefined || load.figure < before.total || now <= before.at) return { ...result, load: NO_RATE }

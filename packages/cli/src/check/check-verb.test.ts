@@ -85,3 +85,29 @@ services: { web: { policy: failover, checks: [${settings ? 'c' : ''}], pools: { 
     rmSync(folder, { recursive: true })
   }
 })
+
+test.each([
+  ['[quick, slow]', 'check quick); in plain an endpoint without checks stays for good'],
+  ['{ any: [quick, slow] }', 'check slow)'],
+])('check names the check that decides among %s, and a service without any', async (rule, line) => {
+  const folder = mkdtempSync(join(tmpdir(), 'windrose-check-'))
+  const printed = jest.spyOn(process.stdout, 'write').mockReturnValue(true)
+  jest.spyOn(process.stderr, 'write').mockReturnValue(true)
+  const file = join(folder, 'windrose.yaml')
+  writeFileSync(
+    file,
+    `sites: { fra: {} }
+checks: { quick: { type: tcp, port: 80 }, slow: { type: tcp, port: 81, interval: 1h } }
+services:
+  web: { policy: failover, checks: ${rule}, pools: { fra: [192.0.2.1] } }
+  plain: { policy: failover, pools: { fra: [192.0.2.2] } }
+`,
+  )
+  try {
+    await check({ file })
+    expect(printed.mock.calls.join('')).toContain(line)
+  } finally {
+    jest.restoreAllMocks()
+    rmSync(folder, { recursive: true })
+  }
+})

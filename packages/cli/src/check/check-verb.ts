@@ -41,7 +41,7 @@ export async function check({ file = 'windrose.yaml', json }: InputOf<typeof CHE
     const lacksOnlyFiles = problems.every(({ severity, hint }) => severity !== 'error' || hint === SERVER_NEEDS_FILE)
     if (!ok && lacksOnlyFiles && findServerOf(file) === undefined) printNote(OFF_SERVER)
     for (const line of printProven(proofs)) print(line)
-    if (ok && configuration.services.length > 0) print(printOutageTime(outage))
+    if (ok && configuration.services.length > 0) print(printOutageTime(outage, configuration))
     const warned = printPlainCount(warnings, 'warning')
     print(`${file}: ${ok ? 'valid' : `refused, ${printPlainCount(errors, 'error')}`}, ${warned}`)
   }

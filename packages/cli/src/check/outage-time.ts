@@ -1,5 +1,5 @@
 import type { Configuration } from '@windrose/config'
-import { type Check, FOLLOW_UP_MS, leavesOf, OVERDUE_MIN_MS, upForMs } from '@windrose/health'
+import { type Check, type CheckRule, FOLLOW_UP_MS, leavesOf, OVERDUE_MIN_MS, upForMs } from '@windrose/health'
 import { printSpan } from '@windrose/text'
 
 /** How long users are sent to a site that has died without a sound, by the service and the check that take longest. */
@@ -14,28 +14,36 @@ export interface OutageTime {
 }
 
 /** Undefined if no service has a check. */
-export function findOutageTime(configuration: Configuration): OutageTime | undefined {
-  const { endpoints, joinRules, services } = configuration
-  const checks = new Map(configuration.checks.map((check) => [check.name, check]))
-  let slowest: OutageTime | undefined
+export function findOutageTime({ endpoints, joinRules, services, checks }: Configuration): OutageTime | undefined {
+  const byName = new Map(checks.map((check) => [check.name, check]))
   const totalOf = ({ maxSeconds, cachedSeconds }: OutageTime): number => maxSeconds + cachedSeconds
+  let slowest: OutageTime | undefined
   for (const { service: index, rule } of [...endpoints, ...joinRules]) {
+    const check = findDeciding(rule, byName)
+    if (check === undefined) continue
     const { name: service, ttl } = services[index]!
-    for (const leaf of leavesOf(rule).filter(({ observe }) => !observe)) {
-      const check = checks.get(leaf.check)
-      if (check === undefined) continue
-      const [minMs, maxMs] = verdictMs(check)
-      const time = {
-        service,
-        check: check.name,
-        minSeconds: Math.round(minMs / 1000),
-        maxSeconds: Math.ceil(maxMs / 1000),
-        cachedSeconds: Math.floor(Math.max(ttl.min, Math.min(ttl.max, upForMs(check) / 1000))),
-      }
-      if (slowest === undefined || totalOf(time) > totalOf(slowest)) slowest = time
+    const [minMs, maxMs] = verdictMs(check)
+    const time = {
+      service,
+      check: check.name,
+      minSeconds: Math.round(minMs / 1000),
+      maxSeconds: Math.ceil(maxMs / 1000),
+      cachedSeconds: Math.floor(Math.max(ttl.min, Math.min(ttl.max, upForMs(check) / 1000))),
     }
+    if (slowest === undefined || totalOf(time) > totalOf(slowest)) slowest = time
   }
   return slowest
+}
+
+/** The check that takes an endpoint down when all of them begin to fail at once; undefined if none counts. */
+function findDeciding(rule: CheckRule, checks: ReadonlyMap<string, Check>): Check | undefined {
+  if (rule.kind === 'check') return rule.observe ? undefined : checks.get(rule.check)
+  const inOrder = (rules: readonly CheckRule[]): Check[] =>
+    rules.flatMap((one) => findDeciding(one, checks) ?? []).sort((a, b) => verdictMs(a)[1] - verdictMs(b)[1])
+  const all = inOrder(rule.of)
+  const last = all[rule.word === 'all' ? 0 : Math.max(0, all.length - rule.least)]
+  const [critical] = inOrder(leavesOf(rule).filter((leaf) => leaf.critical))
+  return last && critical && verdictMs(critical)[1] < verdictMs(last)[1] ? critical : last
 }
 
 /** For one place. Several take turns, but the site may have had one of them, and their messages take time too. */
@@ -54,9 +62,11 @@ function verdictMs(check: Check): readonly [min: number, max: number] {
   return [failingMs, failingMs + lateMs + intervalMs * (1 + jitter)]
 }
 
-export function printOutageTime(time: OutageTime | undefined): string {
+export function printOutageTime(time: OutageTime | undefined, { endpoints, services }: Configuration): string {
   if (time === undefined) return 'no service has a check, so a dead site stays in the answers until you drain it'
   const { service, check, minSeconds, maxSeconds, cachedSeconds } = time
   const [min, max, cached] = [minSeconds, maxSeconds, cachedSeconds].map((seconds) => printSpan(seconds * 1000))
-  return `a dead site stays in the answers for ${min} to ${max}, and in caches for up to ${cached} more (service ${service}, check ${check})`
+  const unchecked = endpoints.find(({ rule }) => leavesOf(rule).every(({ observe }) => observe))
+  const never = unchecked && `; in ${services[unchecked.service]!.name} an endpoint without checks stays for good`
+  return `a dead site stays in the answers for ${min} to ${max}, and in caches for up to ${cached} more (service ${service}, check ${check})${never ?? ''}`
 }

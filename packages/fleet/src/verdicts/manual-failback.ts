@@ -1,5 +1,5 @@
 import { BEAT_MS, drainAfterFall, type Override, printOverrideTarget, SILENCE_MS } from '@windrose/health'
-import { DISPUTED, DRAINED, failedPools, VERDICT_MASK, Verdict } from '@windrose/steering'
+import { DISPUTED, DRAINED, failedPools, mostlyDownPools, VERDICT_MASK, Verdict } from '@windrose/steering'
 import type { Log } from '@windrose/system'
 import type { FleetSet } from '../instructions/fleet-set.ts'
 import { EQUAL_MS } from '../instructions/peer-uptimes.ts'
@@ -7,6 +7,8 @@ import type { EndpointIndex } from './endpoint-index.ts'
 import { isVoting, type Peer } from './peers.ts'
 
 export interface FailedPool {
+  /** False if it is only below its `min_healthy`. */
+  readonly isDown: boolean
   readonly service: string
   readonly site: string
   /** Some place sees one of its dead endpoints up. */
@@ -46,7 +48,7 @@ export class ManualFailback {
   readonly #overrides: FleetSet<Override>
   /** When the drains of servers that are not heard were first seen, in milliseconds of LivedClock. */
   readonly #seenAt = new WeakMap<Override, number>()
-  #failed: ReadonlySet<string> | undefined
+  #failed: ReadonlyMap<string, FailedPool> | undefined
   /** Verdicts have changed since `#failed` was found. */
   #hasChanged = false
   #steadySince = 0
@@ -107,8 +109,12 @@ export class ManualFailback {
     timeMs,
   }: FailbackSituation): readonly { drain: Override; isDisputed: boolean }[] {
     const failed = findFailedPools(endpointIndex)
-    const fallen = [...failed].filter(([name]) => this.#failed?.has(name) === false)
-    this.#failed = new Set(failed.keys())
+    const before = this.#failed
+    // A pool that was only too small has served on, and can still fall.
+    const fallen = [...failed].filter(
+      ([name, { isDown }]) => before?.has(name) === false || (isDown && before?.get(name)?.isDown === false),
+    )
+    this.#failed = failed
     this.#hasChanged = false
     if (isCut) return []
     return fallen.flatMap(([name, pool]) => {
@@ -168,12 +174,13 @@ function findFailedPools({ configuration, table }: EndpointIndex): ReadonlyMap<s
   return new Map(
     [...services].flatMap((index) => {
       const service = configuration.services[index]!
+      const down = mostlyDownPools(service, health)
       return [...failedPools(service, health)].map((position): [string, FailedPool] => {
         const { siteName: site, endpoints } = service.pools[position]!
         const isDisputed = endpoints.some(
           ({ index }) => (health.cells[index]! & (VERDICT_MASK | DISPUTED)) === (Verdict.down | DISPUTED),
         )
-        return [`${service.name}/${site}`, { service: service.name, site, isDisputed }]
+        return [`${service.name}/${site}`, { service: service.name, site, isDisputed, isDown: down.has(position) }]
       })
     }),
   )

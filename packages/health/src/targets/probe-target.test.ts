@@ -67,8 +67,16 @@ describe('the default timeout', () => {
 })
 
 test('an agent that does not know down_after gets a fall that takes as long, and others get the check back', () => {
-  const check = { name: 'c', type: 'tcp', intervalMs: 5000, fastIntervalMs: 1000, fall: 3, downAfterMs: 9500 }
+  const check = {
+    name: 'c',
+    type: 'tcp',
+    intervalMs: 5000,
+    timeoutMs: 2500,
+    fastIntervalMs: 200,
+    fall: 3,
+    downAfterMs: 9500,
+  }
   const target = makeProbeTarget('192.0.2.1', 'ipv4', check)
-  expect(toPublishedTarget(target)).toMatchObject({ id: target.id, check: { fall: 11 } })
+  expect(toPublishedTarget(target)).toMatchObject({ id: target.id, check: { fall: 5, fastIntervalMs: 2500 } })
   expect(fromPublishedTarget(toPublishedTarget(target))).toEqual(target)
 })

@@ -6,24 +6,30 @@ import type { ProbeTarget } from './probe-target.ts'
  *
  *   b7b9a8c8   sends the PROXY protocol only for tcp checks. It would run other checks without it and vote "down", so these get a
  *              type that it does not know, and abstains from
- *   3ca5e60c   does not know `down_after`. It gets a `fall` that takes at least as long, and others read `ownFall`
+ *   3ca5e60c   does not know `down_after`. It gets a timing that takes about as long for refusals and for silence, and others
+ *              read `ownTiming`
  */
 export function toPublishedTarget(target: ProbeTarget): ProbeTarget {
   const { check } = target
-  const { type, fall, downAfterMs = 0, intervalMs, fastIntervalMs = intervalMs } = check
-  const slowFall = probesToCover(downAfterMs, fastIntervalMs)
+  const { type, fall, downAfterMs = 0, intervalMs, timeoutMs, fastIntervalMs } = check
+  const isTooQuick = probesToCover(downAfterMs, fastIntervalMs ?? intervalMs) > fall
+  const stepMs = Math.max(fastIntervalMs ?? intervalMs, timeoutMs)
   const changes = {
     ...(type !== 'tcp' && 'proxyProtocol' in check && { type: `${type}${WITH_PROXY}` }),
-    ...(slowFall > fall && { fall: slowFall, ownFall: fall }),
+    ...(isTooQuick && {
+      fall: Math.max(fall, probesToCover(downAfterMs, stepMs)),
+      ...(fastIntervalMs !== undefined && { fastIntervalMs: stepMs }),
+      ownTiming: { fall, ...(fastIntervalMs !== undefined && { fastIntervalMs }) },
+    }),
   }
   return Object.keys(changes).length === 0 ? target : { ...target, check: { ...check, ...changes } as Check }
 }
 
 /** Undoes `toPublishedTarget`. */
 export function fromPublishedTarget(target: ProbeTarget): ProbeTarget {
-  if (!target.check.type.endsWith(WITH_PROXY) && !('ownFall' in target.check)) return target
-  const { type, fall, ownFall = fall, ...rest } = target.check as Check & { readonly ownFall?: number }
-  return { ...target, check: { ...rest, type: type.replace(WITH_PROXY, ''), fall: ownFall } as Check }
+  if (!target.check.type.endsWith(WITH_PROXY) && !('ownTiming' in target.check)) return target
+  const { type, ownTiming, ...rest } = target.check as Check & { readonly ownTiming?: object }
+  return { ...target, check: { ...rest, ...ownTiming, type: type.replace(WITH_PROXY, '') } as Check }
 }
 
 const WITH_PROXY = ' with proxy_protocol'

@@ -32,7 +32,7 @@ export function startSimulatedProber(
 }
 
 function withoutDownAfter(target: ProbeTarget): ProbeTarget {
-  const { downAfterMs: _ms, ownFall: _fall, ...check } = target.check as Check & { readonly ownFall?: number }
+  const { downAfterMs: _ms, ownTiming: _timing, ...check } = target.check as Check & { readonly ownTiming?: object }
   return { ...target, check }
 }
 

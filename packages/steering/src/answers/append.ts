@@ -5,6 +5,7 @@ import { deal } from './deal.ts'
 import type { Spread } from './fill-buckets.ts'
 import { mergeVariants, numberBuckets } from './mix.ts'
 import { mixHash } from './mix-hash.ts'
+import { rememberedAppendix } from './remembered-spreads.ts'
 import { variantKey } from './variants.ts'
 
 /** What is appended to the answers of a spread. */
@@ -14,11 +15,16 @@ export interface Appendix {
   readonly wanted: readonly (readonly Spread[])[]
   /** Appends one of those answers. */
   readonly join: (variant: Variant, more: Variant) => Variant
+  /** All that the base and `join` depend on. The result is remembered for as long as the first of these exists. */
+  readonly madeOf: readonly [object, ...unknown[]]
 }
 
 /** Lengthens answers by those of other spreads, each of which keeps its shares. */
-export function append(base: Spread, { byClient, wanted, join }: Appendix): Spread {
-  if (byClient) return appendByClient(base, wanted, join)
+export function append(base: Spread, { byClient, wanted, join, madeOf }: Appendix): Spread {
+  if (byClient) {
+    const lists = wanted.flatMap((spreads) => [spreads.length, ...spreads.map(({ variants }) => variants)])
+    return rememberedAppendix([...madeOf, ...lists], () => appendByClient(base, wanted, join))
+  }
   const hands = base.variants.map(({ share }, i) => ({ share, lists: wanted[i]!.map(({ variants }) => variants) }))
   const variants = deal(hands).map(({ hand, items, share }) => ({ ...items.reduce(join, base.variants[hand]!), share }))
   return { variants: mergeVariants(variants), buckets: undefined }

@@ -63,7 +63,7 @@ export function fillUp(
     endpoints: [...variant.endpoints, ...endpoints].slice(0, answers),
   })
   return {
-    spread: append(spread, { byClient: rule.byClient, wanted, join }),
+    spread: append(spread, { byClient: rule.byClient, wanted, join, madeOf: [variants, answers] }),
     added: followers.flatMap(listEndpoints),
     lastTier,
   }

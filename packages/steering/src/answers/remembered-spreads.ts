@@ -92,6 +92,18 @@ export function rememberedMix(parts: readonly MixPart[], make: () => Spread): Sp
 
 const mixes = new WeakMap<Spread['variants'], { readonly parts: readonly MixPart[]; readonly spread: Spread }>()
 
+/** `make`, with a cache of the last tables of fine buckets that were made of these inputs. Each takes tens of milliseconds. */
+export function rememberedAppendix(inputs: readonly [object, ...unknown[]], make: () => Spread): Spread {
+  const known = appendices.get(inputs[0]) ?? []
+  const same = known.find((one) => one.inputs.length === inputs.length && one.inputs.every((it, i) => it === inputs[i]))
+  if (same !== undefined) return same.spread
+  const spread = make()
+  if (isFine(spread)) appendices.set(inputs[0], [{ inputs, spread }, ...known.slice(0, SETS - 1)])
+  return spread
+}
+
+const appendices = new WeakMap<object, readonly { readonly inputs: readonly unknown[]; readonly spread: Spread }[]>()
+
 /** Everything that a contest depends on, except the name of the service. */
 function contestKey(endpoints: readonly Endpoint[]): string {
   return endpoints.map(({ index, weight }) => `${index}*${weight}`).join()

@@ -9,18 +9,24 @@ import { isTooFew, type PoolState, readPools } from './pool-state.ts'
  * have fallen below `minHealthy`. Endpoints that have no verdict, or that an operator has forced down, have not failed.
  */
 export function failedPools(service: Service, health: HealthTable): ReadonlySet<number> {
-  const byShare = { ...service, pools: service.pools.map(({ minHealthy: _, ...pool }) => pool) }
-  const hasMinimum = service.pools.some(({ minHealthy }) => minHealthy !== undefined)
-  const failed = findPools(
-    hasMinimum ? byShare : service,
-    health,
-    ({ condition }) => condition === 'down' || condition === 'panic',
-  )
-  if (!hasMinimum) return failed
+  const failed = mostlyDownPools(service, health)
+  if (!hasMinimum(service)) return failed
   const small = findPools(service, health, ({ pool, healthy, inService, forcedDown }) =>
     isTooFew(pool, healthy + inService.unknown.length + forcedDown.length),
   )
   return new Set([...failed, ...small, ...emptyPools(service).map(({ position }) => position)])
+}
+
+/** The failed pools that have too little of their weight up, whatever their `minHealthy`. */
+export function mostlyDownPools(service: Service, health: HealthTable): ReadonlySet<number> {
+  const byShare = hasMinimum(service)
+    ? { ...service, pools: service.pools.map(({ minHealthy: _, ...pool }) => pool) }
+    : service
+  return findPools(byShare, health, ({ condition }) => condition === 'down' || condition === 'panic')
+}
+
+function hasMinimum({ pools }: Service): boolean {
+  return pools.some(({ minHealthy }) => minHealthy !== undefined)
 }
 
 /** A pool below its `minHealthy`. */
@@ -33,7 +39,7 @@ export interface SmallPool {
 
 /** The pools that have too few endpoints up in the global view, each once. Those that are down or drained as a whole are not. */
 export function smallPools(service: Service, health: HealthTable): readonly SmallPool[] {
-  if (service.pools.every(({ minHealthy }) => minHealthy === undefined)) return []
+  if (!hasMinimum(service)) return []
   const found = new Map<number, SmallPool>()
   for (const family of FAMILIES) {
     for (const { pool, position, healthy } of readGlobal(service, family, health)) {

@@ -41,7 +41,12 @@ export function followSites(rule: SpreadRule, main: Spread, followed: Followed):
     variants: rows.map(({ begun }) => begun),
     buckets: own && new Uint32Array(own).map((number) => numbers[number]!),
   }
-  return append(base, { byClient: rule.byClient, wanted: rows.map(({ wanted }) => wanted), join: pools.join })
+  return append(base, {
+    byClient: rule.byClient,
+    wanted: rows.map(({ wanted }) => wanted),
+    join: pools.join,
+    madeOf: [main.variants, rule.service, rule.draw, numbers.join()],
+  })
 }
 
 /** The IPv4 answers that have equally many endpoints of the same pools. */

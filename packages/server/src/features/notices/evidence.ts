@@ -1,6 +1,6 @@
 import type { Fleet } from '@windrose/fleet'
 import { isVoting } from '@windrose/fleet'
-import { BEAT_MS, isUpState, SILENCE_MS, TargetState } from '@windrose/health'
+import { BEAT_MS, detectionMs, isUpState, SILENCE_MS, TargetState } from '@windrose/health'
 import type { Endpoint } from '@windrose/steering'
 import type { Incident } from '../incidents/incident.ts'
 
@@ -89,7 +89,7 @@ export class RepairWatch {
     if (this.#recovery?.of !== targets) {
       const slowest = targets.reduce((most, { check }) => {
         const changeMs = (Math.max(check.rise, check.fall) + 1) * check.intervalMs + check.timeoutMs
-        return check.type === 'push' ? most : Math.max(most, changeMs)
+        return check.type === 'push' ? most : Math.max(most, changeMs, detectionMs(check))
       }, 0)
       this.#recovery = { of: targets, ms: Math.min(slowest, LONGEST_MS) + SILENCE_MS + BEAT_MS }
     }
