@@ -124,6 +124,15 @@ describe('min_healthy', () => {
     expect([answered(), drains()]).toEqual([[99], 1])
   })
 
+  test('with manual failback, a pool that has always been too small is drained when it goes down', async () => {
+    await open(configOf(`{ min_healthy: 2, endpoints: [${address(1)}] }`, { failback: 'manual' }))
+    await report(Verdict.up, 1)
+    await pass(10)
+    expect(drains()).toBe(0)
+    await report(Verdict.down, 1)
+    expect(drains()).toBe(1)
+  })
+
   test('status names a pool that is too small, which serves when the others are down', async () => {
     await open(configOf('{ min_healthy: 3 }'))
     await list([1])
