@@ -170,9 +170,9 @@ export function startProber(options: ProberOptions, host: ProberHost = { ...this
       doubts.push(id)
       onStateChange()
     },
-    probe: async (target, signal) => {
+    probe: async (target, signal, onConnect) => {
       const [lostBefore, previous] = [lost.ms, details.get(target.id)?.latest]
-      const result = await host.probe(target, surroundings, signal)
+      const result = await host.probe(target, onConnect ? { ...surroundings, onConnect } : surroundings, signal)
       const counted = discountPause(result, lost.ms - lostBefore, target.check, previous)
       const { downAfterMs, intervalMs } = target.check
       return counters.convert(target.id, counted, clock.monotonicMs(), downAfterMs === undefined ? 0 : intervalMs / 2)

@@ -13,7 +13,7 @@ export interface Probing {
   readonly surroundings: ProbeSurroundings
 }
 
-/** Shared by all probes of a process. */
+/** Shared by all probes of a process, but for `onConnect`. */
 export interface ProbeSurroundings {
   readonly resolveName: ResolveName
   readonly trust: TrustStore
@@ -24,4 +24,6 @@ export interface ProbeSurroundings {
   readonly isClockDoubted?: () => boolean
   /** Milliseconds in which the process did not run, since any fixed time. */
   readonly lostMs?: () => number
+  /** Called when the target has accepted a TCP connection. */
+  readonly onConnect?: () => void
 }

@@ -24,8 +24,9 @@ async function watch(count = 1, timing = {}, turn = { index: 0, of: 1 }) {
     site: 'fra',
   }))
   const world = { targets, starts: [], origin: (_address) => WELL }
-  const probe = async ({ address }) => {
-    const { outcome, afterMs } = world.origin(address)
+  const probe = async ({ address }, { onConnect }) => {
+    const { outcome, afterMs, connects } = world.origin(address)
+    if (connects) onConnect?.()
     world.starts.push({ address, at: Date.now() })
     await realClock.sleep(afterMs)
     return { outcome, reason: outcome, degraded: false, durationMs: afterMs }
@@ -111,6 +112,29 @@ describe('a check with down_after', () => {
     world.starts = []
     await pass(60_000)
     expect(world.starts).toHaveLength(12)
+  })
+
+  test.each([600, 1200])('leaves an origin up that takes %i ms for one request after the other', async (ms) => {
+    const world = await watch()
+    let freeAt = 0
+    await world.change(() => {
+      freeAt = Math.max(freeAt, Date.now()) + ms
+      const afterMs = freeAt - Date.now()
+      return { ...(afterMs < 2500 ? { outcome: 'success', afterMs } : SILENT), connects: true }
+    })
+    for (let i = 0; i < 300; i++) {
+      await pass(100)
+      expect(world.states()).not.toEqual([TargetState.down])
+    }
+    expect([world.starts.length, world.prober.takeDoubts()]).toEqual([7, []])
+  })
+
+  test('finds an origin that accepts connections and never answers in one and a half timeouts', async () => {
+    const world = await watch()
+    await world.change(() => ({ ...SILENT, connects: true }))
+    await pass(2400)
+    expect(world.starts).toHaveLength(3)
+    expect(2400 + (await world.msUntil(TargetState.down))).toBe(3850)
   })
 
   test('probes an endpoint that is down at its interval, and needs separate successes for a rise', async () => {

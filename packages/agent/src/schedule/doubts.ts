@@ -14,6 +14,13 @@ export interface DoubtsOptions {
   readonly onDoubt: (id: string) => void
 }
 
+/** What `Doubts` needs to know of one probe. */
+export interface ProbeWatch {
+  readonly onConnect: () => void
+  /** Call it when the result has been counted. */
+  readonly onEnd: (result: ProbeResult) => void
+}
+
 /**
  * Starts extra probes for targets with `down_after`. It changes no result: it only brings probes forward.
  *
@@ -22,6 +29,9 @@ export interface DoubtsOptions {
  *             They end with the first success, or with the verdict
  *   two       the doubt spreads, to the other places and to some endpoints of the same site. These spread it further only if
  *             they miss twice themselves, so one lost packet or one dead endpoint costs little, however large the site is
+ *
+ * An origin that accepts connections may only be busy, and more requests would queue there until they time out. So a probe with a
+ * connection is not late before half of its timeout, and only `fall` of these wait at a time.
  *
  * Extra probes are limited for each target and for the whole prober. Beyond the limits the schedule alone finds the verdict. Doubts
  * about another target or from another place get only half of each limit, so they cannot use up what a failure here needs.
@@ -46,7 +56,15 @@ export class Doubts {
     if (known !== undefined) known.target = target
     else {
       const probes = new Allowance(2 * (fall + SPACED_PROBES), intervalMs)
-      this.#watched.set(target.id, { target, probes, usual: undefined, running: 0, startedAt: 0, run: newRun() })
+      this.#watched.set(target.id, {
+        target,
+        probes,
+        usual: undefined,
+        running: 0,
+        connected: 0,
+        startedAt: 0,
+        run: newRun(),
+      })
     }
   }
 
@@ -58,28 +76,41 @@ export class Doubts {
     endRun(watched)
   }
 
-  /** Call it when any probe begins, and call the function that it returns when the result has been counted. */
-  watch(id: string): ((result: ProbeResult) => void) | undefined {
+  /** Call it when any probe begins. */
+  watch(id: string): ProbeWatch | undefined {
     const watched = this.#watched.get(id)
     if (watched === undefined) return undefined
     const { clock } = this.#options
-    const { run, usual } = watched
+    const { run, usual, target } = watched
+    const startedAt = clock.monotonicMs()
     watched.running++
-    watched.startedAt = clock.monotonicMs()
+    watched.startedAt = startedAt
     run.begun++
-    let isMissed = false
+    let [isMissed, isConnected] = [false, false]
     const miss = (): void => {
       if (!isMissed && watched.run === run) this.#miss(watched)
       isMissed = true
     }
-    const cancel = usual && clock.after(overdueMs(usual), miss)
-    return ({ outcome, durationMs }) => {
-      cancel?.()
-      watched.running--
-      if (outcome === 'failure') miss()
-      if (outcome !== 'success') return
-      watched.usual = smooth(watched.usual, durationMs)
-      endRun(watched)
+    let cancel = usual && clock.after(overdueMs(usual), miss)
+    return {
+      onConnect: () => {
+        if (isConnected) return
+        isConnected = true
+        watched.connected++
+        cancel?.()
+        const lateMs = usual && Math.max(overdueMs(usual), target.check.timeoutMs / 2)
+        cancel =
+          lateMs === undefined ? undefined : clock.after(Math.max(1, startedAt + lateMs - clock.monotonicMs()), miss)
+      },
+      onEnd: ({ outcome, durationMs }) => {
+        cancel?.()
+        watched.running--
+        if (isConnected) watched.connected--
+        if (outcome === 'failure') miss()
+        if (outcome !== 'success') return
+        watched.usual = smooth(watched.usual, durationMs)
+        endRun(watched)
+      },
     }
   }
 
@@ -111,7 +142,8 @@ export class Doubts {
     if (!mayFall(target.id)) return
     const spacedMs = Math.max(FOLLOW_UP_MS, downAfterMs / SPACED_PROBES)
     const waitMs = (): number => watched.startedAt + (run.begun < fall ? FOLLOW_UP_MS : spacedMs) - clock.monotonicMs()
-    const isRefused = waitMs() <= 0 && (watched.running >= fall + SPACED_PROBES || !this.#probe(watched, 0))
+    const isFull = watched.running >= fall + SPACED_PROBES || watched.connected >= fall
+    const isRefused = waitMs() <= 0 && (isFull || !this.#probe(watched, 0))
     run.cancel = clock.after(isRefused ? spacedMs : Math.max(1, waitMs()), () => this.#followUp(watched))
   }
 
@@ -141,6 +173,8 @@ interface Watched {
   /** Undefined before the first success. */
   usual: Usual | undefined
   running: number
+  /** The running probes that have a connection. */
+  connected: number
   /** When its latest probe began. */
   startedAt: number
   run: Run

@@ -203,7 +203,7 @@ export class Scheduler {
   async #start(entry: Entry, isExtra: boolean): Promise<void> {
     const abort = new AbortController()
     const load = this.#loadOf(entry.target.check)
-    const onEnd = this.#doubts.watch(entry.target.id)
+    const watch = this.#doubts.watch(entry.target.id)
     entry.aborts.add(abort)
     entry.startedAt = this.#now()
     if (!isExtra) {
@@ -213,7 +213,7 @@ export class Scheduler {
     }
     this.#running++
     load.begin(entry.target.check)
-    const result = await this.#options.probe(entry.target, abort.signal)
+    const result = await this.#options.probe(entry.target, abort.signal, watch?.onConnect)
     this.#running--
     load.end(abort.signal.aborted ? undefined : result)
     entry.aborts.delete(abort)
@@ -222,7 +222,7 @@ export class Scheduler {
     // One pause of this process spoils all probes that overlap, and must count as one inconclusive result.
     const counts = !abort.signal.aborted && !(isExtra && result.outcome === 'inconclusive')
     if (counts) this.#options.onResult(entry.target, result)
-    onEnd?.(result)
+    watch?.onEnd(result)
     // `onResult` may have removed the target.
     if (this.#entries.get(entry.target.id) !== entry) return
     if (!entry.isRunning && !this.#waiting.has(entry)) this.#pace(entry)
@@ -258,7 +258,7 @@ export interface SchedulerOptions extends Pick<DoubtsOptions, 'mayFall' | 'onDou
   readonly agent: string
   readonly clock: Timing & Pick<Clock, 'wallMs'>
   /** Never rejects, and ends soon after the signal aborts. */
-  readonly probe: (target: ProbeTarget, signal: AbortSignal) => Promise<ProbeResult>
+  readonly probe: (target: ProbeTarget, signal: AbortSignal, onConnect?: () => void) => Promise<ProbeResult>
   readonly onResult: (target: ProbeTarget, result: ProbeResult) => void
   /** Whether the latest results contradict the target's verdict. Called after `onResult`. */
   readonly isInTransition: (target: ProbeTarget) => boolean

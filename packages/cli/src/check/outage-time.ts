@@ -62,11 +62,13 @@ function verdictMs(check: Check): readonly [min: number, max: number] {
   return [failingMs, failingMs + lateMs + intervalMs * (1 + jitter)]
 }
 
-export function printOutageTime(time: OutageTime | undefined, { endpoints, services }: Configuration): string {
+export function printOutageTime(time: OutageTime | undefined, { endpoints, services, checks }: Configuration): string {
   if (time === undefined) return 'no service has a check, so a dead site stays in the answers until you drain it'
   const { service, check, minSeconds, maxSeconds, cachedSeconds } = time
   const [min, max, cached] = [minSeconds, maxSeconds, cachedSeconds].map((seconds) => printSpan(seconds * 1000))
   const unchecked = endpoints.find(({ rule }) => leavesOf(rule).every(({ observe }) => observe))
   const never = unchecked && `; in ${services[unchecked.service]!.name} an endpoint without checks stays for good`
-  return `a dead site stays in the answers for ${min} to ${max}, and in caches for up to ${cached} more (service ${service}, check ${check})${never ?? ''}`
+  const { maxConcurrent, maxRate } = checks.find(({ name }) => name === check)!
+  const longer = (maxConcurrent ?? maxRate) === undefined ? '' : ' (longer if max_concurrent or max_rate is reached)'
+  return `a dead site stays in the answers for ${min === max ? max : `${min} to ${max}`}${longer}, and in caches for up to ${cached} more (service ${service}, check ${check})${never ?? ''}`
 }
