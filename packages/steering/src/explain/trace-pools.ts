@@ -151,17 +151,20 @@ export function tracePanic(pools: readonly PoolState[], panic: number): readonly
 }
 
 /** The limit that a pool in panic is below. */
-export function nameThreshold({ pool, healthy }: PoolState): string {
+export function nameThreshold({ pool, healthy, nested }: PoolState): string {
+  if (nested !== undefined) return `the thresholds of service ${nested.service.name}`
   return isTooFew(pool, healthy) ? 'min_healthy' : 'the panic threshold'
 }
 
-function explainCondition({ pool, healthy, condition, inService }: PoolState, panic: number): string {
+function explainCondition({ pool, healthy, condition, inService, nested }: PoolState, panic: number): string {
   const { up } = inService
   const known = allOf({ ...inService, unknown: [] })
   switch (condition) {
     case 'ok':
       return 'has enough endpoints up'
     case 'panic': {
+      if (nested !== undefined)
+        return `is service ${nested.service.name}, in which no pool has enough up: it is skipped while another pool has enough`
       const weights = `weight ${sumWeights(up)} of ${sumWeights(known)} < ${panic}`
       const has = isTooFew(pool, healthy)
         ? `${healthy} up (min_healthy is ${pool.minHealthy})`

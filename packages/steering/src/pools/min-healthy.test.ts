@@ -49,3 +49,12 @@ test('the trace and the endpoints that are left out name min_healthy', () => {
   )
   expect(leftOut[0]!.reason).toBe('its pool is below min_healthy (up)')
 })
+
+test('the trace of an outer service names the nested one whose pools are too small', () => {
+  const [service, health] = needingThree('U D', 'D')
+  const pool: Pool = { site: 0, siteName: 'a', endpoints: [], nested: { service, weight: 1 } }
+  const outer = { ...service, name: 'outer', pools: [pool], steps: [] }
+  const texts = decide(outer, 'ipv4', placedAt(0), health).trace.map(({ text }) => text)
+  expect(texts.join()).toContain(`is service ${service.name}, in which no pool has enough up`)
+  expect(texts.join()).not.toContain('0 of 0')
+})
