@@ -49,13 +49,28 @@ test('a prober in a thread notices when an origin starts and stops', async () =>
   expect(prober.detail(list.ids[0]!)).toMatchObject({ reason: 'connection refused' })
 })
 
+test('a prober in a thread looks at what another place doubts, and reports its own doubt', async () => {
+  const server: Server = createServer((socket) => socket.on('error', () => undefined).resume())
+  await new Promise<void>((resolve) => server.listen(0, '127.0.0.1', resolve))
+  const { address, check } = targetOf((server.address() as AddressInfo).port)
+  const target = makeProbeTarget(address, 'ipv4', { ...check, intervalMs: 86_400_000, downAfterMs: 100 })
+  const list = listTargets([target.id])
+  const prober = start(ENTRY)
+  prober.setTargets([target], [])
+  await until(() => prober.states(list)[0] === 1)
+  await new Promise((resolve) => server.close(resolve))
+  prober.hearDoubts([target.id])
+  await until(() => prober.states(list)[0] === 2)
+  expect(prober.takeDoubts()).toEqual([target.id])
+})
+
 test('a thread that dies is replaced, and that is logged', async () => {
   const lines = `
     import { parentPort, workerData } from 'node:worker_threads'
     parentPort.on('message', ({ kind, targets }) => {
       if (kind === 'stop') process.exit()
       const state = workerData.memory === undefined ? 1 : 2
-      parentPort.postMessage({ kind: 'observations', isCut: false, updates: [[targets[0].id, { state }]] })
+      parentPort.postMessage({ kind: 'observations', isCut: false, doubts: [], updates: [[targets[0].id, { state }]] })
       parentPort.postMessage({ kind: 'state', stats: {}, memory: '{"seenUp":["a"]}' })
       if (state === 1) setImmediate(() => { throw new Error('out of luck') })
     })`
@@ -75,7 +90,7 @@ test('many messages that wait together cause one turn, not one each', async () =
     import { parentPort } from 'node:worker_threads'
     parentPort.once('message', ({ targets: [{ id, sent }] }) => {
       for (let i = 0; i < 200; i++) {
-        parentPort.postMessage({ kind: 'observations', isCut: false, updates: [[id, { state: 2 - (i & 1) }]] })
+        parentPort.postMessage({ kind: 'observations', isCut: false, doubts: [], updates: [[id, { state: 2 - (i & 1) }]] })
       }
       Atomics.store(sent, 0, 1)
       parentPort.once('message', () => parentPort.close())
@@ -101,7 +116,7 @@ test('a thread that hangs is replaced, and its last results are dropped', async 
   const lines = `
     import { parentPort } from 'node:worker_threads'
     parentPort.once('message', ({ targets }) => {
-      parentPort.postMessage({ kind: 'observations', isCut: false, updates: [[targets[0].id, { state: 1 }]] })
+      parentPort.postMessage({ kind: 'observations', isCut: false, doubts: [], updates: [[targets[0].id, { state: 1 }]] })
       setImmediate(() => { for (;;); })
     })`
   jest.useFakeTimers({ doNotFake: ['performance', 'setImmediate', 'nextTick', 'queueMicrotask', 'setTimeout'] })
@@ -150,11 +165,13 @@ test.each(['setTargets', 'changeTargets'])(
     prober.setTargets([{ ...target, check: { ...target.check, type: 'push' } }], control)
     prober.changeTargets([], ['gone'])
     prober.doubtClock(true)
+    prober.takeTurn({ index: 1, of: 3 })
     entry.href = `data:text/javascript,${encodeURIComponent(lines)}`
     prober[method]([target], method === 'setTargets' ? control : [])
-    await until(() => prober.stats().orders?.length === 2)
+    await until(() => prober.stats().orders?.length === 3)
     expect(prober.stats().orders).toEqual([
       { kind: 'probe', targets: [target], control },
+      { kind: 'turn', turn: { index: 1, of: 3 } },
       { kind: 'clock', isDoubted: true },
     ])
     expect(logged).toEqual([])

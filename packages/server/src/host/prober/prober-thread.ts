@@ -146,8 +146,8 @@ class ProberThread implements Prober {
       this.#restart((error as Error).message)
       return
     }
-    this.#post({ kind: 'turn', turn: this.#turn })
     this.#postTargets()
+    if (this.#turn.of > 1) this.#post({ kind: 'turn', turn: this.#turn })
     if (this.#isClockDoubted) this.#post({ kind: 'clock', isDoubted: true })
   }
 
