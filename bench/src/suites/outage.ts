@@ -1,3 +1,4 @@
+import { monitorEventLoopDelay } from 'node:perf_hooks'
 import { setTimeout as pause } from 'node:timers/promises'
 import { SeededRandom } from '../load/seeded-random.ts'
 import { MoveWatch } from '../outage/move-watch.ts'
@@ -23,7 +24,13 @@ export const outage: Suite = async (bench) => {
       const [direct, cached] = [new MoveWatch(rival.port, DIRECT_MS), new MoveWatch(rival.resolverPort, CACHED_MS)]
       watched.push({ rival, direct, cached })
     }
-    return report(await measure(bench, origins, watched))
+    const delay = monitorEventLoopDelay()
+    delay.enable()
+    const figures = await measure(bench, origins, watched)
+    // The origins run in this process. While it waits for a processor, they are really silent.
+    const lateMs = Math.round(delay.max / 1e6)
+    if (lateMs > LATE_MAX_MS) throw new Error(`the origins stalled for ${lateMs} ms: use an idle machine`)
+    return report(figures)
   } finally {
     for (const { direct, cached } of watched) for (const watch of [direct, cached]) watch.stop()
     await rivals.stop()
@@ -31,6 +38,7 @@ export const outage: Suite = async (bench) => {
   }
 }
 
+const LATE_MAX_MS = 1000
 const DIRECT_MS = 100
 const CACHED_MS = 500
 const QUIET_MS = 30_000

@@ -53,7 +53,7 @@ test('a prober in a thread looks at what another place doubts, and reports its o
   const server: Server = createServer((socket) => socket.on('error', () => undefined).resume())
   await new Promise<void>((resolve) => server.listen(0, '127.0.0.1', resolve))
   const { address, check } = targetOf((server.address() as AddressInfo).port)
-  const target = makeProbeTarget(address, 'ipv4', { ...check, intervalMs: 86_400_000, downAfterMs: 100 })
+  const target = makeProbeTarget(address, 'ipv4', { ...check, intervalMs: 86_400_000, fall: 3, downAfterMs: 100 })
   const list = listTargets([target.id])
   const prober = start(ENTRY)
   prober.setTargets([target], [])
