@@ -104,6 +104,16 @@ describe('a check with down_after', () => {
     }
   })
 
+  test('finds silence as quickly right after a short one, whose probes succeeded late', async () => {
+    const world = await watch()
+    await world.change(() => ({ outcome: 'success', afterMs: 1010 }))
+    await pass(1000)
+    world.origin = () => WELL
+    await pass(2000)
+    await world.change(() => SILENT)
+    expect(await world.msUntil(TargetState.down)).toBe(2710)
+  })
+
   test('takes a slow answer as a success, and soon stops following it up', async () => {
     const world = await watch()
     await world.change(() => ({ outcome: 'success', afterMs: 2400 }))

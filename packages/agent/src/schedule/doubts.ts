@@ -59,7 +59,7 @@ export class Doubts {
       this.#watched.set(target.id, {
         target,
         probes,
-        usual: undefined,
+        durationsMs: [],
         running: 0,
         connected: 0,
         startedAt: 0,
@@ -81,7 +81,8 @@ export class Doubts {
     const watched = this.#watched.get(id)
     if (watched === undefined) return undefined
     const { clock } = this.#options
-    const { run, usual, target } = watched
+    const { run, target } = watched
+    const lateMs = overdueMs(watched.durationsMs)
     const startedAt = clock.monotonicMs()
     watched.running++
     watched.startedAt = startedAt
@@ -91,16 +92,15 @@ export class Doubts {
       if (!isMissed && watched.run === run) this.#miss(watched)
       isMissed = true
     }
-    let cancel = usual && clock.after(overdueMs(usual), miss)
+    let cancel = lateMs === undefined ? undefined : clock.after(lateMs, miss)
     return {
       onConnect: () => {
         if (isConnected) return
         isConnected = true
         watched.connected++
+        if (lateMs === undefined || lateMs >= target.check.timeoutMs / 2) return
         cancel?.()
-        const lateMs = usual && Math.max(overdueMs(usual), target.check.timeoutMs / 2)
-        cancel =
-          lateMs === undefined ? undefined : clock.after(Math.max(1, startedAt + lateMs - clock.monotonicMs()), miss)
+        cancel = clock.after(Math.max(1, startedAt + target.check.timeoutMs / 2 - clock.monotonicMs()), miss)
       },
       onEnd: ({ outcome, durationMs }) => {
         cancel?.()
@@ -108,7 +108,8 @@ export class Doubts {
         if (isConnected) watched.connected--
         if (outcome === 'failure') miss()
         if (outcome !== 'success') return
-        watched.usual = smooth(watched.usual, durationMs)
+        // Follow-ups that were delayed together count once.
+        if (watched.run === run) watched.durationsMs = [durationMs, ...watched.durationsMs.slice(0, DURATIONS - 1)]
         endRun(watched)
       },
     }
@@ -154,7 +155,8 @@ export class Doubts {
   #lookAt(id: string): void {
     const watched = this.#watched.get(id)!
     // A target that has not answered its latest probe is looked after already.
-    if (watched.run.begun === 0 && watched.usual !== undefined && this.#options.mayFall(id)) this.#probe(watched, 1 / 2)
+    if (watched.run.begun === 0 && watched.durationsMs.length > 0 && this.#options.mayFall(id))
+      this.#probe(watched, 1 / 2)
   }
 
   #probe({ target, probes }: Watched, reserve: number): boolean {
@@ -170,8 +172,8 @@ interface Watched {
   target: ProbeTarget
   /** Its extra probes: enough for two doubts in a row, and then one in each interval. */
   readonly probes: Allowance
-  /** Undefined before the first success. */
-  usual: Usual | undefined
+  /** Of its latest successful probes. */
+  durationsMs: readonly number[]
   running: number
   /** The running probes that have a connection. */
   connected: number
@@ -197,25 +199,16 @@ function endRun(watched: Watched): void {
   watched.run = newRun()
 }
 
-/** How long successful probes take. Estimated as TCP estimates its round trips (RFC 6298). */
-interface Usual {
-  readonly meanMs: number
-  readonly deviationMs: number
+/**
+ * Twice the usual duration; undefined before the first success. The two slowest probes are left out: with a mean, one
+ * retransmission would delay every doubt for the next minute.
+ */
+function overdueMs(durationsMs: readonly number[]): number | undefined {
+  const usualMs = durationsMs.toSorted((a, b) => b - a)[Math.min(2, durationsMs.length >> 1)]
+  return usualMs === undefined ? undefined : usualMs + Math.max(OVERDUE_MIN_MS, usualMs)
 }
 
-function smooth(usual: Usual | undefined, durationMs: number): Usual {
-  if (usual === undefined) return { meanMs: durationMs, deviationMs: durationMs / 2 }
-  const errorMs = durationMs - usual.meanMs
-  return {
-    meanMs: usual.meanMs + errorMs / 8,
-    deviationMs: usual.deviationMs + (Math.abs(errorMs) - usual.deviationMs) / 4,
-  }
-}
-
-function overdueMs({ meanMs, deviationMs }: Usual): number {
-  return meanMs + Math.max(OVERDUE_MIN_MS, 4 * deviationMs)
-}
-
+const DURATIONS = 8
 /** The follow-ups that are spread over `down_after`, so that an endpoint that recovers in that time is seen. */
 const SPACED_PROBES = 4
 const NEIGHBOURS = 8
