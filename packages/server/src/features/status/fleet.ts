@@ -12,12 +12,16 @@ export function lossBodies({ fleet, self, stores }: Pick<Server, 'fleet' | 'self
   const sites = predictLosses(fleet, self).map(({ site, ...loss }) => ({ of: site, ...loss }))
   if (stores.length === 0) return sites
   const hasOthers = peers.some(({ kind, isAlive }) => kind === 'server' && isAlive)
+  const missing = predictLossOfStores(fleet)
+  const isUnsure = hasOthers && missing.length === 0 && fleet.problems.all.some(({ kind }) => kind === 'source_failing')
   return [
     ...sites,
-    { of: 'all stores', missing: predictLossOfStores(fleet) },
+    { of: 'all stores', missing, ...(isUnsure && { unknown: SOURCE_FAILS }) },
     ...(hasOthers ? [] : [{ of: 'this server', missing: ['no other name server shares its stores'] }]),
   ]
 }
+
+const SOURCE_FAILS = 'a source is failing, and without stores each server would follow its own reading: repair it first'
 
 export function storeBodies({ stores }: Pick<Server, 'stores'>): StatusBody['stores'] {
   return stores.map(({ label, link }) => ({
