@@ -26,8 +26,8 @@ export type RiseFallRule = Pick<Check, 'rise' | 'fall' | 'tolerant'>
  *   up     `fall` failures take it down; they add up until there are `tolerant` successes in a row (1 by default)
  *   down   `rise` successes in a row bring it up
  *
- * It goes down only if it `mayFall`: the endpoint was ever seen up, or this reporter may simply be unable to reach it, and the
- * failures have lasted for `down_after`.
+ * It goes down only if it `mayFall`: the failures have lasted for `down_after`, and the endpoint was seen up before. If it never
+ * was, this reporter may simply be unable to reach it.
  *
  * An inconclusive result counts as neither. After `fall` of them in a row the state is unknown: otherwise a reporter without free
  * file descriptors would report a dead endpoint as up forever.

@@ -19,7 +19,7 @@ export interface Appendix {
   readonly madeOf: readonly [object, ...unknown[]]
 }
 
-/** Lengthens answers by those of other spreads, each of which keeps its shares. */
+/** Appends addresses from other spreads to the answers of `base`. Every spread keeps its shares. */
 export function append(base: Spread, { byClient, wanted, join, madeOf }: Appendix): Spread {
   if (byClient) {
     const lists = wanted.flatMap((spreads) => [spreads.length, ...spreads.map(({ variants }) => variants)])
