@@ -143,7 +143,12 @@ ${fleet.health(vantage)}
       (mark) => mark === 'three',
     )
     await sin.halt('SIGKILL')
-    expect(statesOf(await endOf(ord, begun))).toEqual(['ams/ns1 agrees', 'ord/ns1 agrees', 'sin/ns1 lost'])
+    // Each server notices the silence by itself, so ord may learn of the end before it has lost sin.
+    const states = await eventually(
+      async () => statesOf(await endOf(ord, begun)),
+      (states) => !states.includes('sin/ns1 waiting'),
+    )
+    expect(states).toEqual(['ams/ns1 agrees', 'ord/ns1 agrees', 'sin/ns1 lost'])
     await sin.start()
     await allServe('three')
   })
