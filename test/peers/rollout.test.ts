@@ -74,6 +74,11 @@ ${fleet.health(vantage)}
       (rollout) => rollout?.endedAt !== undefined,
     )
   }
+  const ready = ({ api }) =>
+    eventually(
+      () => fetch(`${api}/readyz`),
+      ({ ok }) => ok,
+    )
   const statesOf = (rollout) => rollout.servers.map(({ server, state }) => `${server} ${state}`).sort()
 
   /** Waits until these servers know each other to be at one head, and asks them. */
@@ -236,10 +241,7 @@ ${fleet.health(vantage)}
     expect((await dig('127.0.0.1', sin.port, 'mark.gslb.example', 'TXT')).status).toBe('SERVFAIL')
     sin.write('windrose.yaml', withCommand(ownFile('sin')))
     await sin.reload()
-    await eventually(
-      () => fetch(`${sin.api}/readyz`),
-      ({ ok }) => ok,
-    )
+    await ready(sin)
     for (const mark of ['four', 'five']) {
       expect((await endOf(sin, await post(sin, 'rollbacks', {}))).phase).toBe('done')
       await allServe(mark)
@@ -250,6 +252,8 @@ ${fleet.health(vantage)}
     await fleet.stores[1].kill()
     await Promise.all(servers.map((server) => server.halt()))
     await Promise.all(servers.map((server) => server.start()))
+    // The rebuilt server starts with `early`.
+    await ready(sin)
     expect(await Promise.all(servers.map(markOf))).toEqual(['five', 'five', 'five'])
   })
 })
