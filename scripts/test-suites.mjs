@@ -15,7 +15,7 @@ import { JEST, ROOT } from './run.mjs'
 
 /** @type {readonly Group[]} */
 export const GROUPS = [
-  { command: 'npm test', files: 'packages/|bench/|test/scenarios/|test/[^/]+$' },
+  { command: 'npm test', files: 'packages/|bench/|test/(predictions|scenarios)/|test/[^/]+$' },
   {
     command: 'npm run test:peers',
     files: 'test/(browser|chaos|deploy|differential|fuzz|interop|process|releases|resources|xdp)/',

@@ -21,7 +21,7 @@ function schemasAt(schema: z.ZodType, path: DocumentPath): JsonSchema[] {
   return nodes.flatMap((node) => alternatives(node, root))
 }
 
-function jsonSchemaOf(schema: z.ZodType): JsonSchema {
+export function jsonSchemaOf(schema: z.ZodType): JsonSchema {
   const known = made.get(schema)
   if (known !== undefined) return known
   const jsonSchema = z.toJSONSchema(schema, { io: 'input' }) as JsonSchema
@@ -33,7 +33,7 @@ function jsonSchemaOf(schema: z.ZodType): JsonSchema {
 const made = new WeakMap<z.ZodType, JsonSchema>()
 
 /** The parts of a JSON Schema that the walk needs. */
-interface JsonSchema {
+export interface JsonSchema {
   readonly properties?: Readonly<Record<string, JsonSchema>>
   readonly additionalProperties?: JsonSchema | boolean
   readonly items?: JsonSchema
@@ -44,7 +44,8 @@ interface JsonSchema {
   readonly const?: unknown
 }
 
-function alternatives(node: JsonSchema, root: JsonSchema): readonly JsonSchema[] {
+/** The forms that a value may have. */
+export function alternatives(node: JsonSchema, root: JsonSchema): readonly JsonSchema[] {
   const named = node.$ref === undefined ? undefined : root.$defs?.[node.$ref.replace('#/$defs/', '')]
   if (named !== undefined) return alternatives(named, root)
   return node.anyOf === undefined ? [node] : node.anyOf.flatMap((each) => alternatives(each, root))
