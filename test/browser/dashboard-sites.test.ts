@@ -86,7 +86,7 @@ zones:
     failing.clear()
     await eventually(lasts, ([isOpen]) => isOpen === false)
     await page.unroute('**/api/v1/events')
-    await heading('se went down at')
+    await heading('se went down for web at')
   })
 
   test('shows the same load after a drain as simulate: that of all services, not only of the one on the map', async () => {

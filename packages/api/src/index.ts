@@ -99,8 +99,18 @@ export type { TrafficBody } from './routes/traffic.ts'
 export type { ZoneBody, ZonesBody } from './routes/zones.ts'
 export { type Input, type Output, type ParsedInput, ROUTES, type RouteKey } from './routes.ts'
 export { clock, hourMinute } from './texts/clock.ts'
-export { type Headline, isDown, statusHeadline, strandedBy } from './texts/headline.ts'
-export { incidentEnd, incidentText, largestMove } from './texts/incident-text.ts'
+export { type Headline, statusHeadline, strandedBy } from './texts/headline.ts'
+export {
+  extentWords,
+  isDown,
+  isLost,
+  presentExtent,
+  type SiteFacts,
+  stagesOf,
+  stageWords,
+  worstIncidentsFirst,
+} from './texts/incident-extent.ts'
+export { incidentEnd, incidentText, largestMove, ongoingServices } from './texts/incident-text.ts'
 export { learntText, routeText, splitLinks } from './texts/map-words.ts'
 export { actionWords, drainedWords, listLosses, rolloutOutcome, targetName, titlesOf } from './texts/status-words.ts'
 export {

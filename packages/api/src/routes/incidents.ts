@@ -25,6 +25,19 @@ export const IncidentBody = named('IncidentBody', () =>
             })
             .optional()
             .describe('rerouted clients, as weighted shares; absent until computed'),
+          joinedAt: time.exactOptional().describe('present if the service failed over a minute after the first'),
+          partialUntil: time
+            .nullable()
+            .exactOptional()
+            .describe(
+              'present if its pool still had endpoints up, but too few: when the last one failed, or null if it has not',
+            ),
+          now: z
+            .enum(['partial', 'over'])
+            .exactOptional()
+            .describe(
+              'present while the incident is ongoing, if the service is better: its pool has some endpoints up again, or has recovered or is gone',
+            ),
           endedAs: z
             .enum(['removed', 'emptied', 'forced'])
             .exactOptional()

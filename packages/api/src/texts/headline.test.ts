@@ -121,6 +121,24 @@ test.each<[string, Headline, boolean, string, string]>([
     'iad went down at 11:12:20: refused. ',
   ],
   [
+    'a lost site comes before one that failed later for one service, and the share is that of one service',
+    answer({
+      sites: [site('fra', 2), site('ams', 1), site('iad')],
+      incidents: [incidentAt('ams', { services: [{ service: 'billing', moved: [] }] }), incidentAt()],
+      now: second(90),
+    }),
+    true,
+    'fra is down; ams is down for billing: a quarter of client networks of web go to other sites.',
+    'fra went down at 11:12:14',
+  ],
+  [
+    'two lost sites move the clients of both',
+    answer({ sites: [...lost, site('ams', 2)], incidents: [incidentAt('ams'), incidentAt()], now: second(90) }),
+    true,
+    'ams and fra are down: half of client networks go to other sites.',
+    'ams went down at 11:12:14',
+  ],
+  [
     'nobody is sent to a lost site any more',
     answer({ sites: lost, incidents, now: second(90) }),
     true,

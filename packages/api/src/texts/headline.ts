@@ -4,7 +4,8 @@ import type { IncidentBody } from '../routes/incidents.ts'
 import type { OverrideBody } from '../routes/overrides.ts'
 import type { SiteBody, StatusBody } from '../routes/status.ts'
 import { clock } from './clock.ts'
-import { largestMove } from './incident-text.ts'
+import { extentWords, isLost, presentExtent, stagesOf, stageWords, worstIncidentsFirst } from './incident-extent.ts'
+import { largestMove, ongoingServices } from './incident-text.ts'
 import { drainedWords, titlesOf } from './status-words.ts'
 import { WEIGHT_WORDS } from './traffic-words.ts'
 
@@ -50,7 +51,8 @@ export function statusHeadline(status: Summary): Headline {
     const subjects = new Set(unhealthy.map(({ subject }) => subject))
     const isAll = status.services.every(({ name }) => subjects.has(name))
     const effect = `users${isAll ? '' : ` of ${printList([...subjects])}`} reach no healthy site`
-    const isCaused = incidents.some((incident) => strandedBy(incident, status).length > 0)
+    const caused = new Set(incidents.flatMap((incident) => strandedBy(incident, status)).map(({ subject }) => subject))
+    const isCaused = caused.size === subjects.size
     return afterOutage(status, effect, describeProblem(unhealthy[0]!), isCaused)
   }
   const total = sumEndpoints(sites)
@@ -96,11 +98,12 @@ export function statusHeadline(status: Summary): Headline {
 
 /** The services of an incident, or their fenced areas, that have no healthy endpoint now. */
 export function strandedBy(
-  { services }: IncidentBody,
+  incident: IncidentBody,
   { problems }: Pick<StatusBody, 'problems'>,
 ): readonly { readonly subject: string; readonly service: string }[] {
+  const down = new Set(presentExtent(incident).down)
   return problems.flatMap(({ kind, subject, service = serviceOfSubject(subject) }) =>
-    kind === 'service_unhealthy' && services.some((one) => one.service === service) ? { subject, service } : [],
+    kind === 'service_unhealthy' && down.has(service) ? { subject, service } : [],
   )
 }
 
@@ -163,51 +166,64 @@ function incidentHeadline(status: Summary, andFull: string): Headline {
     move === undefined
       ? 'some clients'
       : `${move.share > 0 ? printFraction(move.share) : 'no'} ${WEIGHT_WORDS[move.by]}`
-  return hurt(`${what}: ${part} go to other sites${andFull}.`, `${began}${moves}Cached answers have expired.`)
+  // The share is that of one service.
+  const isOneOfMany = new Set(incidents.flatMap(ongoingServices).map(({ service }) => service)).size > 1
+  const of = move !== undefined && move.share > 0 && isOneOfMany ? ` of ${move.service}` : ''
+  return hurt(`${what}: ${part}${of} go to other sites${andFull}.`, `${began}${moves}Cached answers have expired.`)
 }
 
-/** The sites that are down; when the last one failed, with its servers and stores; and where its clients go. */
-function describeOutage({
-  incidents,
-  causes,
-  sites,
-  services: known,
-  now,
-}: Summary): Record<'what' | 'began' | 'moves', string> {
-  const titleOf = titlesOf(sites)
-  const names = [...new Set(incidents.map(({ site }) => site))]
-  const isLost = (name: string): boolean =>
-    causes.some(({ subject }) => subject === name) || sites.some((site) => site.name === name && isDown(site))
-  const services = [...new Set(incidents.flatMap((one) => one.services.map(({ service }) => service)))]
-  const extent = names.every(isLost) ? '' : ` for ${printList(services)}`
-  const { site, downAt, reason } = incidents[0]!
-  const lost = causes.slice(0, 2).map((cause) => `${describeProblem(cause)} `)
+/** The sites that have failed; when the worst one did, with its servers and stores; and where its clients go. */
+function describeOutage(status: Summary): Record<'what' | 'began' | 'moves', string> {
+  const titleOf = titlesOf(status.sites)
+  const incidents = worstIncidentsFirst(status.incidents, status)
+  const worst = incidents[0]!
+  const [first, ...later] = stagesOf(worst)
+  const stages = [first, ...later.slice(-1)].map((stage) => {
+    const when = clock(stage.at, Date.parse(status.now))
+    const why = stage === first ? `: ${worst.reason}` : ''
+    return `${titleOf(worst.site)} ${stageWords(stage, worst, status)} at ${when}${why}. `
+  })
+  const lost = status.causes.slice(0, 2).map((cause) => `${describeProblem(cause)} `)
   return {
-    what: `${printList(names.map(titleOf))} ${names.length === 1 ? 'is' : 'are'} down${extent}`,
-    began: `${lost.join('')}${titleOf(site)} went down at ${clock(downAt, Date.parse(now))}: ${reason}. `,
+    what: describeSites(incidents, status),
+    began: [...lost, ...stages].join(''),
     moves: describeMoves(
-      incidents[0]!,
+      worst,
       titleOf,
-      known.map(({ name }) => name),
+      status.services.map(({ name }) => name),
     ),
   }
 }
 
+/** `fra and iad are down; ams is down for billing`. Sites share a clause only if the same is true of each. */
+function describeSites(incidents: readonly IncidentBody[], status: Summary): string {
+  const alike = new Map<string, IncidentBody[]>()
+  for (const incident of incidents) {
+    const { down, partial } = presentExtent(incident)
+    const key = isLost(incident, status) ? '' : JSON.stringify([[...down].sort(), [...partial].sort()])
+    alike.set(key, [...(alike.get(key) ?? []), incident])
+  }
+  const groups = [...alike.values()]
+  const named = groups.length > CLAUSES ? groups.slice(0, CLAUSES - 1) : groups
+  const titleOf = titlesOf(status.sites)
+  const clauses = named.map((group) => {
+    const verb = group.length === 1 ? 'is' : 'are'
+    const extent = isLost(group[0]!, status) ? `${verb} down` : extentWords(presentExtent(group[0]!), verb)
+    return `${printList(group.map(({ site }) => titleOf(site)))} ${extent}`
+  })
+  const others = incidents.length - named.flat().length
+  return [...clauses, ...(others === 0 ? [] : [`${others} more sites have failures`])].join('; ')
+}
+
+/** More would not be read as a heading. */
+const CLAUSES = 3
+
 /** Describes the first service in the configuration that lost clients, which is usually the main one. */
-function describeMoves(
-  { services }: IncidentBody,
-  titleOf: (site: string) => string,
-  order: readonly string[],
-): string {
-  const losers = services.filter(({ moved }) => moved !== null && moved.length > 0)
+function describeMoves(incident: IncidentBody, titleOf: (site: string) => string, order: readonly string[]): string {
+  const losers = ongoingServices(incident).filter(({ moved }) => moved !== null && moved.length > 0)
   const { service, moved } = losers.sort((a, b) => order.indexOf(a.service) - order.indexOf(b.service))[0] ?? {}
   const targets = moved?.flatMap(({ to }) => (to === null ? [] : titleOf(to))) ?? []
   return targets.length === 0 ? '' : `DNS now sends its ${service} traffic to ${printList(targets)}. `
-}
-
-/** Whether a site has endpoints, and all are down. */
-export function isDown({ endpoints }: Pick<SiteBody, 'endpoints'>): boolean {
-  return endpoints.total > 0 && endpoints.down === endpoints.total
 }
 
 function describeDrain(

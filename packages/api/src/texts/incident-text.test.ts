@@ -15,10 +15,15 @@ test.each([
 
 test('the service that loses most queries speaks for incidents, not the one that loses the largest share', () => {
   const services = [
-    { ...web, weighted: { by: 'queries', units: 300, moved: [{ to: 'iad', share: 0.9 }] } },
+    { ...web, service: 'api', weighted: { by: 'queries', units: 300, moved: [{ to: 'iad', share: 0.9 }] } },
     { ...web, weighted: { by: 'queries', units: 5000, moved } },
   ]
   expect(largestMove(incidentAt(), incidentAt('sin', { services }))).toMatchObject({ by: 'queries', share: 0.6 })
+})
+
+test('an incident does not count clients that get no answer as rerouted', () => {
+  const services = [{ ...web, moved: [...moved, { to: null, share: 0.1 }] }]
+  expect(incidentText(incidentAt('fra', { services }))).toMatch(/; 60 % of .* go to iad; 10 % of .* get no answer$/)
 })
 
 test('an incident calls every site by its title if it is given titles', () => {

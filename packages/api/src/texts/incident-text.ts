@@ -1,5 +1,6 @@
 import { printFirst, printRoughDuration, printWholePercent } from '@windrose/text'
 import type { IncidentBody } from '../routes/incidents.ts'
+import { extentWords, presentExtent } from './incident-extent.ts'
 import { WEIGHT_WORDS } from './traffic-words.ts'
 
 /**
@@ -7,19 +8,31 @@ import { WEIGHT_WORDS } from './traffic-words.ts'
  * names unless `titleOf` gives them others.
  */
 export function incidentText(incident: IncidentBody, titleOf: (site: string) => string = (site) => site): string {
-  const { services, reason, firstFailureAt, upAt } = incident
+  const { reason, firstFailureAt, upAt } = incident
   const site = titleOf(incident.site)
   if (upAt !== null) {
     return `site ${site} ${incidentEnd(incident)}, after ${printRoughDuration(Date.parse(upAt) - Date.parse(firstFailureAt))}`
   }
-  const moves = services.flatMap((one) => {
+  const moves = ongoingServices(incident).flatMap((one) => {
     const move = moveOf(one)
-    if (move === undefined || move.moved.length === 0) return []
-    const sites = move.moved.flatMap(({ to }) => to ?? []).map(titleOf)
-    const go = sites.length > 0 ? `go to ${sites.join(', ')}` : 'get no answer'
-    return [`${printWholePercent(move.share)} of the ${WEIGHT_WORDS[move.by]} of ${one.service} ${go}`]
+    if (move === undefined) return []
+    const answered = move.moved.filter(({ to }) => to !== null)
+    const refused = move.moved.filter(({ to }) => to === null)
+    const part = (some: typeof answered): string =>
+      `${printWholePercent(sumShares(some))} of the ${WEIGHT_WORDS[move.by]} of ${one.service}`
+    return [
+      ...(answered.length === 0
+        ? []
+        : [`${part(answered)} go to ${answered.map(({ to }) => titleOf(to!)).join(', ')}`]),
+      ...(refused.length === 0 ? [] : [`${part(refused)} get no answer`]),
+    ]
   })
-  return `site ${site} is down for ${namesOf(services)}: ${[reason, ...moves].join('; ')}`
+  return `site ${site} ${extentWords(presentExtent(incident), 'is', listNames)}: ${[reason, ...moves].join('; ')}`
+}
+
+/** The services of an incident, without those that have recovered before the others. */
+export function ongoingServices({ services }: Pick<IncidentBody, 'services'>): IncidentBody['services'] {
+  return services.filter(({ now }) => now !== 'over')
 }
 
 /** How an incident ended for each service: `is up again for web, and has no endpoints left for api`. */
@@ -27,7 +40,7 @@ export function incidentEnd({ services, isRemoved }: IncidentBody): string {
   const parts = Object.entries(ENDS).flatMap(([end, words]) => {
     // Earlier releases record only `isRemoved`.
     const some = services.filter(({ endedAs = isRemoved ? 'removed' : 'up' }) => endedAs === end)
-    return some.length === 0 ? [] : `${words} ${namesOf(some)}`
+    return some.length === 0 ? [] : `${words} ${listNames(some.map(({ service }) => service))}`
   })
   return parts.join(', and ')
 }
@@ -39,17 +52,15 @@ const ENDS = {
   removed: 'was removed from the configuration of',
 } as const
 
-function namesOf(services: IncidentBody['services']): string {
-  return printFirst(
-    services.map(({ service }) => service),
-    NAMED,
-  )
+function listNames(services: readonly string[]): string {
+  return printFirst(services, NAMED)
 }
 
 const NAMED = 5
 
 /** The clients that one service of an incident sends elsewhere. */
 interface IncidentMove extends NonNullable<IncidentBody['services'][number]['weighted']> {
+  readonly service: string
   readonly share: number
 }
 
@@ -57,17 +68,26 @@ interface IncidentMove extends NonNullable<IncidentBody['services'][number]['wei
  * Undefined until it is computed. Incidents that release b7b9a8c8 recorded lack `weighted`; the fallback to networks can go when
  * upgrades from that release end.
  */
-export function moveOf({ moved, weighted }: IncidentBody['services'][number]): IncidentMove | undefined {
+export function moveOf({ service, moved, weighted }: IncidentBody['services'][number]): IncidentMove | undefined {
   const known = weighted ?? (moved === null ? undefined : { by: 'networks' as const, units: 0, moved })
-  return known && { ...known, share: known.moved.reduce((sum, { share }) => sum + share, 0) }
+  return known && { ...known, service, share: sumShares(known.moved) }
+}
+
+function sumShares(moved: IncidentMove['moved']): number {
+  return moved.reduce((sum, { share }) => sum + share, 0)
 }
 
 /**
  * The move of the service that loses most queries, so that a small service does not speak for all. Without queries, the largest
- * share. Undefined until one is computed.
+ * share. A service that has lost several sites moves the clients of all. Undefined until one is computed.
  */
 export function largestMove(...incidents: readonly Pick<IncidentBody, 'services'>[]): IncidentMove | undefined {
-  const moves = incidents.flatMap(({ services }) => services.flatMap((service) => moveOf(service) ?? []))
+  const moves = new Map<string, IncidentMove>()
+  for (const move of incidents.flatMap(ongoingServices).flatMap((service) => moveOf(service) ?? [])) {
+    const key = `${move.by} ${move.service}`
+    const moved = [...(moves.get(key)?.moved ?? []), ...move.moved]
+    moves.set(key, { ...move, moved, share: Math.min(1, sumShares(moved)) })
+  }
   const queriesOf = ({ by, units, share }: IncidentMove): number => (by === 'queries' ? units * share : 0)
-  return moves.sort((a, b) => queriesOf(b) - queriesOf(a) || b.share - a.share)[0]
+  return [...moves.values()].sort((a, b) => queriesOf(b) - queriesOf(a) || b.share - a.share)[0]
 }

@@ -1,5 +1,5 @@
 import type { IncidentBody } from '@windrose/api'
-import { incidentText, largestMove, WEIGHT_WORDS } from '@windrose/api'
+import { extentWords, incidentText, largestMove, stagesOf, WEIGHT_WORDS } from '@windrose/api'
 import { paint } from '../output.ts'
 
 /** `site fra is down for web, api: timeout; up to 25 % of a service's recent queries go to iad, sin`: one move for all services. */
@@ -8,7 +8,9 @@ export function incidentLine(incident: IncidentBody): string {
     .flatMap((service) => largestMove({ services: [service] }) ?? [])
     .filter(({ moved }) => moved.length > 0)
   if (incident.upAt !== null || moves.length < 2) return incidentText(incident)
-  const services = incident.services.map(({ service }) => ({ service, moved: null }))
+  // One figure cannot stand for clients that get another site and for clients that get none.
+  if (new Set(moves.flatMap(({ moved }) => moved.map(({ to }) => to === null))).size > 1) return incidentText(incident)
+  const services = incident.services.map(({ weighted: _, ...service }) => ({ ...service, moved: null }))
   const { by } = largestMove(incident)!
   const shares = moves.filter((move) => move.by === by).map(({ share }) => Math.round(share * 100))
   const share = `${new Set(shares).size > 1 ? 'up to ' : ''}${shares.reduce((a, b) => Math.max(a, b))} %`
@@ -21,15 +23,21 @@ export function incidentLine(incident: IncidentBody): string {
 export function incidentRows(incident: IncidentBody): readonly (readonly [at: string, text: string])[] {
   const { site, servers, downAt, cachesExpireAt, full, upAt } = incident
   const isOver = upAt !== null
+  const [first, ...later] = stagesOf(incident)
+  const services = incident.services.flatMap(({ now: _, joinedAt, partialUntil, ...service }) =>
+    joinedAt === undefined ? { ...service, ...(partialUntil !== undefined && { partialUntil: null }) } : [],
+  )
+  const failed = `${first.down.length === 0 ? 'the failed endpoints of ' : ''}site ${site}`
   return [
-    [downAt, paint('red', incidentLine({ ...incident, upAt: null }))],
+    [downAt, paint('red', incidentLine({ ...incident, services, upAt: null }))],
+    ...later.map((stage) => [stage.at, paint('red', `site ${site} ${extentWords(stage)}`)] as const),
     ...servers.flatMap(({ server, answersChangedAt }): [string, string][] => {
-      if (answersChangedAt !== null) return [[answersChangedAt, `server ${server} stopped answering with site ${site}`]]
+      if (answersChangedAt !== null) return [[answersChangedAt, `server ${server} stopped answering with ${failed}`]]
       return isOver ? [] : [[downAt, paint('yellow', `server ${server} has not changed its answers yet`)]]
     }),
     ...(isOver && upAt < cachesExpireAt
       ? []
-      : [[cachesExpireAt, `last cached answers with site ${site} expire`] as const]),
+      : [[cachesExpireAt, `last cached answers with ${failed} expire`] as const]),
     ...periods(full).flatMap(({ site: name, since, until }): [string, string][] => [
       [since, paint('yellow', `site ${name} is over capacity`)],
       ...(until === null ? [] : [[until, `site ${name} is within capacity again`] as [string, string]]),

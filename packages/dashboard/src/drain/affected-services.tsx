@@ -1,5 +1,5 @@
 import type { PreviewBody } from '@windrose/api'
-import { clock } from '@windrose/api'
+import { clock, extentWords, stagesOf } from '@windrose/api'
 import { printCount, printList, printRoughDuration } from '@windrose/text'
 import type { JSX } from 'preact'
 import { useResponse } from '../client/use-response.ts'
@@ -63,7 +63,7 @@ export function AffectedServices({ site, affected, stranded, isDrained, mark }: 
       {more}
       {last && (
         <p class="note">
-          {site} last went down at {clock(last.downAt)}
+          Last incident: {site} {extentWords(stagesOf(last)[0], 'went')} at {clock(last.downAt)}
           {last.upAt !== null && `, for ${printRoughDuration(Date.parse(last.upAt) - Date.parse(last.downAt))}`}.
         </p>
       )}

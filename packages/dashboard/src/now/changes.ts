@@ -1,6 +1,15 @@
 import type { AuditBody, IncidentBody, TransitionBody } from '@windrose/api'
-import { clock, drainedWords, incidentEnd, largestMove, targetName, WEIGHT_WORDS } from '@windrose/api'
-import { printCount, printList, printPercent } from '@windrose/text'
+import {
+  clock,
+  drainedWords,
+  extentWords,
+  incidentEnd,
+  largestMove,
+  stagesOf,
+  targetName,
+  WEIGHT_WORDS,
+} from '@windrose/api'
+import { printCount, printPercent } from '@windrose/text'
 
 /** One line in the list of events. */
 export interface Change {
@@ -75,7 +84,7 @@ function describeGroup({ site, to, at, endpoints, reason }: Group): Change {
 
 /** The events of one outage: its start, its effects and its end. */
 function describeIncident(incident: IncidentBody, actions: Happened['actions']): readonly Change[] {
-  const { site, services, reason, firstFailureAt, downAt, cachesExpireAt, full, upAt, isRemoved } = incident
+  const { site, reason, firstFailureAt, downAt, cachesExpireAt, full, upAt, isRemoved } = incident
   const change = (at: string, subject: string, text: string, isHarm = false, detail?: string): Change => ({
     ...{ at: Date.parse(at), kind: 'health', isHarm, subject, text },
     ...(detail === undefined ? {} : { detail }),
@@ -86,7 +95,8 @@ function describeIncident(incident: IncidentBody, actions: Happened['actions']):
     const [service = '', where] = action.override.target.split('/')
     return where === site && Math.abs(Date.parse(action.at) - Date.parse(downAt)) < TOGETHER_MS ? service : []
   })
-  const down = [...new Set([...services.map(({ service }) => service), ...drained])]
+  const [first, ...later] = stagesOf(incident)
+  const down = [...new Set([...first.down, ...drained.filter((service) => !first.partial.includes(service))])]
   const move = largestMove(incident)
   const moved = move?.moved[0]
   const detail =
@@ -95,7 +105,8 @@ function describeIncident(incident: IncidentBody, actions: Happened['actions']):
       : `${printPercent(move.share)} of ${WEIGHT_WORDS[move.by]} rerouted, mostly to ${moved.to ?? 'nowhere'}`
   return [
     change(firstFailureAt, site, 'first failed a check'),
-    change(downAt, site, `is down for ${printList(down)}: ${reason}`, true, detail),
+    change(downAt, site, `${extentWords({ ...first, down })}: ${reason}`, true, detail),
+    ...later.map((stage) => change(stage.at, site, extentWords(stage), true)),
     ...(Date.parse(cachesExpireAt) < Date.now()
       ? [change(cachesExpireAt, 'Cached answers', `for ${site} have expired`)]
       : []),

@@ -1,5 +1,5 @@
 import type { ClientsBody, IncidentBody, StatusBody } from '@windrose/api'
-import { hourMinute, statusHeadline, strandedBy, titlesOf } from '@windrose/api'
+import { hourMinute, stagesOf, statusHeadline, titlesOf, worstIncidentsFirst } from '@windrose/api'
 import type { JSX } from 'preact'
 import { useState } from 'preact/hooks'
 import { markOf, useResponse } from '../client/use-response.ts'
@@ -16,6 +16,7 @@ import { WorldMap } from '../map/world-map.tsx'
 import { linkTo } from '../route.ts'
 import { ChangeList } from './change-list.tsx'
 import { listChanges } from './changes.ts'
+import { offerDrains } from './offer-drains.ts'
 import { NextLoss, ProblemList } from './problem-list.tsx'
 import { ServiceTable } from './service-table.tsx'
 import { SiteTable } from './site-table.tsx'
@@ -53,7 +54,7 @@ function Sites({ status }: { readonly status: StatusBody }): JSX.Element {
     // Ongoing incidents come with the status, which is updated more often.
     incidents: [...incidents, ...(past?.incidents ?? []).filter(({ upAt }) => upAt !== null)],
   })
-  const downSince = new Map(incidents.map(({ site, downAt }) => [site, Date.parse(downAt)]))
+  const downSince = new Map(incidents.map((one) => [one.site, Date.parse(stagesOf(one).at(-1)!.at)]))
   const colours = colourSites(sites)
   const fleet = fleetHeadline(status)
   const hasMoved = movedCountries(clients).length > 0
@@ -63,19 +64,15 @@ function Sites({ status }: { readonly status: StatusBody }): JSX.Element {
   return (
     <>
       <Answer {...statusHeadline(status)}>
-        {incidents.slice(0, CHARTS).map((incident) => (
-          <section key={incident.id} class="incident">
-            {incidents.length > 1 && <h2>{titleOf(incident.site)}</h2>}
-            <IncidentChart incident={incident} status={status} />
-            {!overrides.some(({ target }) => target === `site:${incident.site}`) && (
-              <KeepOut
-                site={incident.site}
-                title={titleOf(incident.site)}
-                service={strandedBy(incident, status)[0]?.service ?? incident.services[0]?.service}
-              />
-            )}
-          </section>
-        ))}
+        {worstIncidentsFirst(incidents, status)
+          .slice(0, CHARTS)
+          .map((incident) => (
+            <section key={incident.id} class="incident">
+              {incidents.length > 1 && <h2>{titleOf(incident.site)}</h2>}
+              <IncidentChart incident={incident} status={status} />
+              <KeepOut incident={incident} status={status} />
+            </section>
+          ))}
       </Answer>
       <div class="wide cols">
         <div class="stack">
@@ -143,7 +140,7 @@ function Sites({ status }: { readonly status: StatusBody }): JSX.Element {
   )
 }
 
-/** The heading names all sites that are down; more charts than this would push the tables off the screen. */
+/** The heading names the other sites; more charts than this would push the tables off the screen. */
 const CHARTS = 3
 
 const MOMENTS = { before: 'Normal', after: 'Now' } as const
@@ -155,31 +152,29 @@ function describeMap(clients: ClientsBody | undefined, hasMoved: boolean): strin
     : 'Each country or region has the colour of the site that serves it.'
 }
 
-interface KeepOutProps {
-  readonly site: string
-  readonly title: string
-  /** A service that has lost the site. */
-  readonly service: string | undefined
-}
-
-/** Offers to drain a site that is down, because it may come back by itself and fail again. */
-function KeepOut({ site, title, service }: KeepOutProps): JSX.Element {
+/** Offers to drain what has failed, because it may come back by itself and fail again. */
+function KeepOut({ incident, status }: IncidentProps): JSX.Element | null {
+  const offers = offerDrains(incident, status)
+  const service = offers[0]?.service
+  if (offers.length === 0) return null
   return (
     <div class="actions">
-      <OverrideButton target={`site:${site}`} action="drain" title={`Drain all services at ${title}`} />
+      {offers.map(({ target, title }) => (
+        <OverrideButton key={target} target={target} action="drain" title={title} />
+      ))}
       {service !== undefined && <a href={linkTo('service', { name: service })}>Show health checks</a>}
-      <span class="faint">Without a drain, it gets traffic again when its checks pass.</span>
+      <span class="faint">Without a drain, it gets its traffic back when its checks pass.</span>
     </div>
   )
 }
 
-interface IncidentChartProps {
+interface IncidentProps {
   readonly incident: IncidentBody
   readonly status: StatusBody
 }
 
 /** The effects on users and the reaction of DNS on a time scale. */
-function IncidentChart({ incident, status }: IncidentChartProps): JSX.Element {
+function IncidentChart({ incident, status }: IncidentProps): JSX.Element {
   const scale = scaleTime(Date.parse(incident.firstFailureAt) - 10_000, Date.parse(status.now))
   return (
     <ul class="felt" style={{ '--step': scale.at(scale.start + scale.stepMs) }}>

@@ -1,5 +1,5 @@
-import type { AuditBody, IncidentBody, SourceChangeBody } from '@windrose/api'
-import { clock, targetName } from '@windrose/api'
+import type { AuditBody, IncidentBody, SiteFacts, SourceChangeBody } from '@windrose/api'
+import { clock, stagesOf, stageWords, targetName, titlesOf, worstIncidentsFirst } from '@windrose/api'
 import { printRoughDuration } from '@windrose/text'
 import { isScheduled, recovery } from '../now/changes.ts'
 
@@ -15,19 +15,22 @@ export function beforeOutages(incidents: readonly IncidentBody[], from: string, 
   return new Date(Date.parse(first) - spanMs).toISOString()
 }
 
-/** Names the last outage of a site and the last change before it, which is the most likely cause. */
+/** Names the last outage, or the worst of those that overlap it, and the last change before it, which is the most likely cause. */
 export function timelineHeadline(
   { incidents, actions, sources = [] }: Happened,
   span: string,
   now: number,
-  titleOf: (site: string) => string,
+  status: SiteFacts,
   /** When the server started, if that is within the span. */
   startedAt?: string,
 ): { readonly heading: string; readonly lead: string } {
   const changes = [...actions.filter((action) => action.kind !== 'problem'), ...sources].sort((a, b) =>
     b.at.localeCompare(a.at),
   )
-  const [last] = [...incidents].sort((a, b) => b.downAt.localeCompare(a.downAt))
+  const lastFailure = (incident: IncidentBody): string => stagesOf(incident).at(-1)!.at
+  const newest = [...incidents].sort((a, b) => lastFailure(b).localeCompare(lastFailure(a)))
+  const together = newest.filter(({ upAt }) => upAt === null || upAt >= lastFailure(newest[0]!))
+  const [last, ...others] = worstIncidentsFirst(together, status)
   if (last === undefined) {
     const [change] = changes
     const lead =
@@ -38,8 +41,14 @@ export function timelineHeadline(
       startedAt === undefined ? `in the last ${span}` : `since this server started at ${clock(startedAt, now)}`
     return { heading: `No site went down ${when}.`, lead }
   }
-  const down = Date.parse(last.downAt)
-  const before = changes.find(({ at }) => at < last.firstFailureAt)
+  const describe = (incident: IncidentBody): string => {
+    const stage = worstStage(incident)
+    return `${titlesOf(status.sites)(incident.site)} ${stageWords(stage, incident, status)} at ${clock(stage.at, now)}`
+  }
+  const { at: failedAt } = worstStage(last)
+  const down = Date.parse(failedAt)
+  const before = changes.find(({ at }) => at < (failedAt === last.downAt ? last.firstFailureAt : failedAt))
+  const also = others.slice(0, 2).map((incident) => ` ${describe(incident)}.`)
   const after =
     before === undefined ? '' : `, ${printRoughDuration(down - Date.parse(before.at))} after the last change`
   const end =
@@ -47,9 +56,14 @@ export function timelineHeadline(
       ? ''
       : ` It ${last.isRemoved ? 'was removed' : recovery(last)} after ${printRoughDuration(Date.parse(last.upAt) - down)}.`
   return {
-    heading: `${titleOf(last.site)} went down at ${clock(down, now)}${after}.`,
-    lead: `${before === undefined ? `No change was recorded in the ${span} before.` : `That change was ${describeAction(before)}.`}${end}`,
+    heading: `${describe(last)}${after}.`,
+    lead: `${before === undefined ? `No change was recorded in the ${span} before.` : `That change was ${describeAction(before)}.`}${end}${also.join('')}`,
   }
+}
+
+/** The time at which most services went down; the first of equal ones. */
+function worstStage(incident: IncidentBody): ReturnType<typeof stagesOf>[number] {
+  return stagesOf(incident).reduce((worst, stage) => (stage.down.length > worst.down.length ? stage : worst))
 }
 
 function describeAction(action: Exclude<AuditBody['actions'][number], { kind: 'problem' }> | SourceChangeBody): string {

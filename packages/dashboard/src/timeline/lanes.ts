@@ -1,13 +1,14 @@
 import type { AuditBody, IncidentBody, StatusBody, TransitionBody } from '@windrose/api'
-import { targetName } from '@windrose/api'
+import { stagesOf, targetName } from '@windrose/api'
 import { isSiteFullEntry } from '@windrose/compat'
+import { printList } from '@windrose/text'
 
 /** A period on the timeline, in epoch milliseconds; a moment has the same start and end. */
 export interface Mark {
   readonly from: number
   readonly to: number
   /**
-   * `down`: clients got other sites; `part`: some endpoints were down; `full`; `set`: an override; `loaded`: a new configuration.
+   * `down`: the site was down for a service; `part`: some endpoints were down; `full`; `set`: an override; `loaded`: a new configuration.
    */
   readonly kind: 'down' | 'part' | 'full' | 'set' | 'loaded' | 'refused'
   readonly text?: string
@@ -44,8 +45,17 @@ export function layLanes(
   for (const { endpoint, from, to } of downtimes(transitions, start, end)) {
     add(endpoint.split('/')[1] ?? '', { from, to, kind: 'part' })
   }
-  for (const { site, downAt, upAt, full } of incidents) {
-    add(site, { from: Date.parse(downAt), to: upAt === null ? end : Date.parse(upAt), kind: 'down' })
+  for (const incident of incidents) {
+    const { site, upAt, full } = incident
+    const stages = stagesOf(incident).filter(({ down }) => down.length > 0)
+    for (const [i, { at }] of stages.entries()) {
+      const until = stages[i + 1]?.at ?? upAt
+      const text = `down for ${printList(
+        stages.slice(0, i + 1).flatMap(({ down }) => down),
+        2,
+      )}`
+      add(site, { from: Date.parse(at), to: until === null ? end : Date.parse(until), kind: 'down', text })
+    }
     for (const one of full) {
       addFull(one.site, Date.parse(one.since), one.until === null ? end : Date.parse(one.until))
     }

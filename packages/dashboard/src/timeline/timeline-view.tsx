@@ -1,5 +1,5 @@
 import type { StatusBody } from '@windrose/api'
-import { clock, hourMinute, titlesOf } from '@windrose/api'
+import { clock, hourMinute } from '@windrose/api'
 import type { JSX } from 'preact'
 import { useState } from 'preact/hooks'
 import { markOf, useResponse } from '../client/use-response.ts'
@@ -57,13 +57,7 @@ export function TimelineView({ status, asked }: TimelineViewProps): JSX.Element 
   const heading =
     audit === undefined || past === undefined
       ? { heading: 'Timeline', lead: error ?? 'Loading …' }
-      : timelineHeadline(
-          { incidents, ...audit },
-          span,
-          now,
-          titlesOf(status.sites),
-          isYoung ? status.startedAt : undefined,
-        )
+      : timelineHeadline({ incidents, ...audit }, span, now, status, isYoung ? status.startedAt : undefined)
   return (
     <>
       <Answer isHurt={false} isOld={isOld} {...heading} />

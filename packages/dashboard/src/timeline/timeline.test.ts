@@ -5,6 +5,8 @@ import { layLanes } from './lanes.ts'
 
 const [start, end] = [Date.parse(second(0)), Date.parse(second(120))]
 
+const NO_SITES = { sites: [], causes: [] }
+
 const override = {
   id: 'a',
   target: 'site:iad',
@@ -76,13 +78,22 @@ test('a site that was or is too full has a bar, although no other site was down'
 })
 
 test('the heading of the timeline names the last failure, and the change before it', () => {
-  expect(timelineHeadline({ incidents: [incidentAt()], actions }, 'hour', end, String)).toEqual({
-    heading: 'fra went down at 11:12:14, 12 s after the last change.',
+  expect(timelineHeadline({ incidents: [incidentAt()], actions }, 'hour', end, NO_SITES)).toEqual({
+    heading: 'fra went down for web at 11:12:14, 12 s after the last change.',
     lead: 'That change was the configuration 9d02c4417be0.',
   })
-  expect(timelineHeadline({ incidents: [], actions }, 'day', end, String)).toEqual({
+  expect(timelineHeadline({ incidents: [], actions }, 'day', end, NO_SITES)).toEqual({
     heading: 'No site went down in the last day.',
     lead: 'The last change was the drain of iad, cleared by bob, at 11:13:00.',
+  })
+})
+
+test('the heading of the timeline names a lost site before one that failed later for one service', () => {
+  const sites = [{ name: 'fra', title: 'Frankfurt', endpoints: { total: 2, down: 2 } }]
+  const incidents = [incidentAt('ams', { downAt: second(28) }), incidentAt()]
+  expect(timelineHeadline({ incidents, actions: [] }, 'hour', end, { sites, causes: [] })).toEqual({
+    heading: 'Frankfurt went down at 11:12:14.',
+    lead: 'No change was recorded in the hour before. ams went down for web at 11:12:28.',
   })
 })
 
@@ -92,7 +103,7 @@ test('changes are asked for from one span before the first outage of the timelin
 })
 
 test('the timeline makes no claim about the time before the server started', () => {
-  const { heading } = timelineHeadline({ incidents: [], actions: [] }, 'hour', end, String, second(0))
+  const { heading } = timelineHeadline({ incidents: [], actions: [] }, 'hour', end, NO_SITES, second(0))
   expect(heading).toBe('No site went down since this server started at 11:12:00.')
 })
 

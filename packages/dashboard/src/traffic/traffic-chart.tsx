@@ -126,7 +126,7 @@ export function trafficMarks(
   const down = [...sites].flatMap(([site, marks]) =>
     marks
       .filter(({ kind }) => kind === 'down')
-      .map(({ from, to }): TrafficMark => ({ kind: 'down', from, to, text: `${site} down` })),
+      .map(({ from, to, text }): TrafficMark => ({ kind: 'down', from, to, text: `${site} ${text}` })),
   )
   const drained = overrides
     .filter(({ to }) => to >= start)

@@ -138,6 +138,9 @@ function findAvoided(fleet: Fleet, at: number): readonly AvoidedPool[] {
         service: service.name,
         site: pool.siteName,
         isKeptOut: !avoided.has(position),
+        isPartial: pool.endpoints.some(
+          ({ index, weight }) => weight > 0 && cellVerdict(health.cells[index]!) === Verdict.up,
+        ),
         firstFailureAt: first.at,
         // Computed only when needed, once at the start of an incident.
         get reason() {

@@ -14,7 +14,7 @@ export interface Incident {
   readonly firstFailureAt: number
   /** When this server stopped answering with the site. */
   readonly downAt: number
-  /** When more services failed, over a minute after the others. `downAt` at first. */
+  /** When more services failed or lost their last endpoint, over a minute after the others. `downAt` at first. */
   readonly worseAt: number
   /** When the last cached answer that leads there expires. */
   readonly cachesExpireAt: number
@@ -29,6 +29,12 @@ export interface Incident {
 
 export interface HurtService {
   readonly service: string
+  /** When it failed, if that was after the start of the incident: the `worseAt` of that time. */
+  readonly joinedAt?: number
+  /** Present if its pool still had endpoints up, but too few: when the last one failed, or null if it has not. */
+  readonly partialUntil?: number | null
+  /** Present while the incident lasts, if the service is better: its pool has some endpoints up again, or has recovered or is gone. */
+  readonly now?: 'partial' | 'over'
   /** Why the incident is over for this service, although nobody has seen it up at the site. Absent if somebody has. */
   readonly endedAs?: EndWithoutRecovery
   /** The sites that the clients of this site get instead; undefined until they are computed. */
@@ -66,7 +72,12 @@ export interface FullSite {
 export function printIncident({ worseAt: _, ...incident }: Incident): IncidentBody {
   return {
     ...incident,
-    services: incident.services.map(({ moved = null, ...service }) => ({ ...service, moved })),
+    services: incident.services.map(({ moved = null, joinedAt, partialUntil, ...service }) => ({
+      ...service,
+      moved,
+      ...(joinedAt !== undefined && { joinedAt: printTime(joinedAt) }),
+      ...(partialUntil !== undefined && { partialUntil: printTimeOrNull(partialUntil ?? undefined) }),
+    })),
     firstFailureAt: printTime(incident.firstFailureAt),
     downAt: printTime(incident.downAt),
     cachesExpireAt: printTime(incident.cachesExpireAt),

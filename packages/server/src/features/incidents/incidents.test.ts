@@ -1,5 +1,5 @@
 import { setImmediate } from 'node:timers/promises'
-import type { IncidentBody, StatusBody } from '@windrose/api'
+import { type IncidentBody, type StatusBody, statusHeadline } from '@windrose/api'
 import type { IncidentsBody } from '@windrose/api/routes/incidents'
 import { Verdict } from '@windrose/steering'
 import { SharedMemory } from '../../../../store/src/testing/memory-store.ts'
@@ -74,7 +74,8 @@ test('a site that goes down is in the status with where its clients go, and stay
   expect((await incident(({ upAt }) => upAt !== null)).id).toBe(down.id)
   expect(((await api.get('/api/v1/status')).json() as StatusBody).incidents).toEqual([])
   expect(server.lines.flatMap(({ event, msg }) => (String(event).startsWith('incident') ? [msg] : []))).toEqual([
-    'site fra is down for web: as told',
+    // Its IPv6 endpoint stays up.
+    'site fra has too few healthy endpoints for web: as told',
     expect.stringMatching(/^site fra is up again for web, after \d+ s$/),
   ])
 })
@@ -148,8 +149,38 @@ async function loseTwoServices(pauseMs: number): Promise<ServerFixture> {
 test('services that fail at a site long after the first are logged', async () => {
   const { lines } = await loseTwoServices(600_000)
   expect(lines.filter(({ event }) => event === 'incident_grew')).toMatchObject([
-    { msg: expect.stringMatching(/^site fra is down for web, api: /) },
+    { msg: expect.stringMatching(/^site fra is down for api, and has too few healthy endpoints for web: /) },
   ])
+})
+
+test('a service that recovers before the others is no longer called down', async () => {
+  const server = await loseTwoServices(0)
+  await server.report('192.0.2.5', Verdict.up)
+  await clock.advance(2000)
+  expect(server.incidents.open[0]!.services.map(({ service, now }) => [service, now])).toEqual([
+    ['web', undefined],
+    ['api', 'over'],
+  ])
+})
+
+test('a site below min_healthy that still serves behind a fence is not called down', async () => {
+  const fenced = CONFIG.replace(
+    '[{ failover: [fra, iad] }]',
+    '[{ geo: { areas: { "continent:EU": { sites: [fra], fence: on }, default: [iad] } } }]',
+  ).replace('[192.0.2.1, "2001:db8::1"]', '{ endpoints: [192.0.2.1, 192.0.2.7], min_healthy: 2 }')
+  const server = await openFixture(fenced, { clock })
+  const api = await openApi(server)
+  closing.push(
+    () => server.close(),
+    () => api.close(),
+  )
+  for (const address of ['192.0.2.1', '192.0.2.7', '192.0.2.2']) await server.report(address, Verdict.up)
+  await server.report('192.0.2.1', Verdict.down)
+  while (server.incidents.open.length === 0) await setImmediate()
+  const status = (await api.get('/api/v1/status')).json() as StatusBody
+  const { heading, lead } = statusHeadline({ ...status, ready: true })
+  expect(heading).toMatch(/^fra has too few healthy endpoints for web: /)
+  expect(lead).toMatch(/^fra had too few healthy endpoints for web at /)
 })
 
 test('a restart during an incident does not add the services that joined it again, nor the time that caches take', async () => {

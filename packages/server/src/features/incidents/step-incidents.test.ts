@@ -38,6 +38,17 @@ test('a site whose endpoints become unknown is not up again', () => {
   expect(play([...steps, [20, {}]])).toMatchObject([{ upAt: after(20) }])
 })
 
+test('a pool that loses its last endpoint within a minute was down from the start', () => {
+  const partial = { avoided: [pool('fra', 'web', { isPartial: true })] }
+  const down = { avoided: [pool('fra', 'web', { isPartial: false })] }
+  const fallAt = (seconds: number) =>
+    play([
+      [0, partial],
+      [seconds, down],
+    ]).map(({ worseAt, services }) => [worseAt, services[0]!.partialUntil])
+  expect([fallAt(5), fallAt(90)]).toEqual([[[T, undefined]], [[after(90), after(90)]]])
+})
+
 test('a server that is cut off and has no other votes begins and ends no incident', () => {
   expect(
     play([

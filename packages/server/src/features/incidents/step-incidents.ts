@@ -43,6 +43,8 @@ export interface AvoidedPool {
    * no incident, and ends none.
    */
   readonly isKeptOut: boolean
+  /** Some of its endpoints are up, but too few for `panic` or `min_healthy`, or none of one family. */
+  readonly isPartial: boolean
   readonly firstFailureAt: number
   readonly reason: string
   /** The longest TTL of its service, in milliseconds. */
@@ -85,12 +87,15 @@ function begin(site: string, pools: readonly AvoidedPool[], at: number): Inciden
 }
 
 function endIfOver(incident: Incident, { at, stateOf }: IncidentInputs): Incident {
-  const services: HurtService[] = []
-  for (const hurt of incident.services) {
-    const state = stateOf(hurt.service, incident.site)
-    if (state !== 'unknown') services.push(state === 'up' ? hurt : { ...hurt, endedAs: state })
+  const states = incident.services.map(({ service }) => stateOf(service, incident.site))
+  const services = incident.services.map((hurt, i): HurtService => {
+    const [state, { now: _, ...ended }] = [states[i]!, hurt]
+    return state === 'up' || state === 'unknown' ? ended : { ...ended, endedAs: state }
+  })
+  if (states.includes('unknown')) {
+    const marked = incident.services.map((hurt, i) => (states[i] === 'unknown' ? hurt : markOver(hurt)))
+    return marked.every((hurt, i) => hurt === incident.services[i]) ? incident : { ...incident, services: marked }
   }
-  if (services.length < incident.services.length) return incident
   const isRemoved = services.every(({ endedAs }) => endedAs === 'removed')
   return {
     ...incident,
@@ -108,12 +113,25 @@ function goOn(incident: Incident, pools: readonly AvoidedPool[], inputs: Inciden
   const servers = followServers(incident, inputs.servers)
   const changes = servers.flatMap(({ answersChangedAt }) => answersChangedAt ?? [])
   const ttlMs = maxOf(pools.map((pool) => pool.ttlMs))
+  const poolOf = new Map(pools.map((pool) => [pool.service, pool]))
+  const hasFallen = incident.services.some(
+    ({ service, partialUntil }) => partialUntil === null && poolOf.get(service)?.isPartial === false,
+  )
+  const isWorse = (added.length > 0 || hasFallen) && Math.abs(at - incident.worseAt) > TOGETHER_MS
+  const worseAt = isWorse ? at : incident.worseAt
+  const joined = added.map(({ service, isPartial }): HurtService => {
+    const late = worseAt !== incident.downAt && { joinedAt: worseAt }
+    return { service, moved: undefined, ...late, ...(isPartial && { partialUntil: null }) }
+  })
+  const follow = (hurt: HurtService): HurtService => {
+    const pool = poolOf.get(hurt.service)
+    if (pool !== undefined) return followPool(hurt, pool, incident.downAt, worseAt)
+    return inputs.stateOf(hurt.service, incident.site) === 'unknown' ? hurt : markOver(hurt)
+  }
   const next: Incident = {
     ...incident,
-    worseAt: added.length > 0 && Math.abs(at - incident.worseAt) > TOGETHER_MS ? at : incident.worseAt,
-    services: [...incident.services, ...added.map(({ service }) => ({ service, moved: undefined }))].map((service) =>
-      followMoves(service, incident.site, inputs.moves),
-    ),
+    worseAt,
+    services: [...incident.services, ...joined].map((hurt) => followMoves(follow(hurt), incident.site, inputs.moves)),
     servers,
     cachesExpireAt: Math.max(
       incident.cachesExpireAt,
@@ -123,6 +141,19 @@ function goOn(incident: Incident, pools: readonly AvoidedPool[], inputs: Inciden
     full: followFull(incident.full, inputs.full, at),
   }
   return JSON.stringify(next) === JSON.stringify(incident) ? incident : next
+}
+
+function markOver(hurt: HurtService): HurtService {
+  return hurt.now === 'over' ? hurt : { ...hurt, now: 'over' }
+}
+
+function followPool(known: HurtService, { isPartial }: AvoidedPool, downAt: number, worseAt: number): HurtService {
+  const { now: _, ...hurt } = known
+  if (hurt.partialUntil !== null) return isPartial ? { ...hurt, now: 'partial' } : hurt
+  if (isPartial) return hurt
+  // The endpoints of a site that dies fail one after the other: that is one event.
+  const { partialUntil: __, ...down } = hurt
+  return worseAt === (hurt.joinedAt ?? downAt) ? down : { ...down, partialUntil: worseAt }
 }
 
 /** When a site fails, its services do so within this time, because of their different checks. */

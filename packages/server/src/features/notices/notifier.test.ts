@@ -130,6 +130,23 @@ test('one more message is sent when more services of a site fail later, even if 
   expect(world.received).toEqual(['ns1: fra down', 'ns1: fra down', 'ns1: fra up', 'ns1: iad down'])
 })
 
+test('one more message is sent when a pool that had too few endpoints up loses the last one', async () => {
+  const world = new World()
+  const fall = (partialUntil) => {
+    const services = [{ service: 'web', moved: [], partialUntil }]
+    world.incidents = world.incidents.map((incident) => ({ ...incident, services, worseAt: world.time }))
+  }
+  world.down()
+  fall(null)
+  await world.pass(900)
+  fall(world.time)
+  await world.pass(300)
+  expect(world.notices.map(({ text }) => text.split(':')[0])).toEqual([
+    'site fra has too few healthy endpoints for web',
+    'site fra is down for web',
+  ])
+})
+
 test('the next server sends the message if the first is lost, or cannot reach the receiver', async () => {
   const world = new World()
   world.online.delete('ns1')

@@ -21,7 +21,7 @@ export class Topic {
   isSending = false
   #incident: Incident | undefined
   #isPending = false
-  /** If the change is that more services failed: how many had failed before. */
+  /** If the change is that the incident got worse: how many services had failed before. */
   #grewFrom: number | undefined
   /** Since when this server sees nothing wrong, although the entry of this version is a "down". */
   #unended: { readonly version: number; readonly since: number } | undefined
@@ -59,11 +59,13 @@ export class Topic {
     return sent?.status === 'down' && sent.at !== this.#outdated
   }
 
-  #covers(sent: SentNotice | undefined, { upAt, worseAt }: Incident): boolean {
+  #covers(sent: SentNotice | undefined, { upAt, worseAt, services }: Incident): boolean {
     if (upAt !== undefined) return sent?.status !== 'down'
     if (!this.isOpen(sent)) return false
     if (this.#grewFrom === undefined) return true
-    return sent.services === undefined ? sent.at >= worseAt - CLOCKS_MS : sent.services > this.#grewFrom
+    // A pool that loses its last endpoint adds no service, so only the time shows whether the notice has that.
+    if (sent.services === undefined || services.length === this.#grewFrom) return sent.at >= worseAt - CLOCKS_MS
+    return sent.services > this.#grewFrom
   }
 
   #followUnended(incident: Incident | undefined, sent: SentNotice | undefined, now: number): void {

@@ -180,6 +180,8 @@ function findNeedless(
     return 'the fault is repaired'
   const last = before.at(-1)
   if (last?.status !== notice.status || last.incident.services.length < incident.services.length) return undefined
+  if (last.incident.services.some((one, i) => one.partialUntil === null && incident.services[i]?.partialUntil))
+    return undefined
   // The rule: "a server that dies before it has the receiver's response sends it again".
   const { startedAt } = world.server(last.from.name).process!
   if (startedAt >= last.at && startedAt < last.at + RESPONSE_MS) return undefined

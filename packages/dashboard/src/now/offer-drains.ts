@@ -1,0 +1,33 @@
+import type { IncidentBody, StatusBody } from '@windrose/api'
+import { isLost, presentExtent, strandedBy, titlesOf } from '@windrose/api'
+
+/** A button below an incident. */
+interface DrainOffer {
+  readonly target: string
+  readonly title: string
+  /** The service whose health checks show the failure. */
+  readonly service: string | undefined
+}
+
+/** Offers to drain a whole site only if it is down for all services; otherwise the pools that have failed, the worst first. */
+export function offerDrains(
+  incident: IncidentBody,
+  status: Pick<StatusBody, 'sites' | 'causes' | 'problems' | 'overrides'>,
+): readonly DrainOffer[] {
+  const { site } = incident
+  const overridden = new Set(status.overrides.map(({ target }) => target))
+  if (overridden.has(`site:${site}`)) return []
+  const title = titlesOf(status.sites)(site)
+  const { down, partial } = presentExtent(incident)
+  const services = [...new Set([...strandedBy(incident, status).map(({ service }) => service), ...down, ...partial])]
+  if (isLost(incident, status)) {
+    return [{ target: `site:${site}`, title: `Drain all services at ${title}`, service: services[0] }]
+  }
+  return services
+    .map((service) => ({ target: `${service}/${site}`, title: `Drain ${service} at ${title}`, service }))
+    .filter(({ target }) => !overridden.has(target))
+    .slice(0, OFFERS)
+}
+
+/** The next one appears when one of these is drained. */
+const OFFERS = 3
