@@ -1,3 +1,4 @@
+import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { eventually, Running, WINDROSE } from '../support/processes.ts'
 import { startServer, type TestServer } from '../support/server.ts'
@@ -41,6 +42,34 @@ test('Ctrl-C ends a drill', async () => {
   expect([await running.closed, running.output]).toEqual([1, expect.stringContaining('ended early')])
   expect((await server.verb('override', 'list')).output).toContain('no overrides')
 })
+
+/** Whether a connection to the control API holds bytes that the server has not read. */
+function hasUnreadRequest(): boolean {
+  const port = Number(new URL(server.api).port).toString(16).toUpperCase().padStart(4, '0')
+  const established = new RegExp(`^ *\\d+: \\w+:${port} \\S+ 01 \\w+:0*[1-9A-F]`, 'm')
+  return established.test(readFileSync('/proc/net/tcp', 'utf8'))
+}
+
+test.each([['SIGINT'], ['SIGINT SIGINT'], ['SIGKILL']])(
+  'a drill that is cancelled by %s while the server is busy starts no drain',
+  async (signals) => {
+    const drill = ['drill', 'fra', '--for', '30m', '--token-file', join(server.folder, 'state/token')]
+    // The prediction is cached now, so the server needs no other thread for it.
+    await server.verb(...drill, '--dry-run')
+    server.running.process.kill('SIGSTOP')
+    try {
+      const running = new Running(process.execPath, [WINDROSE, ...drill, '--reason', 'unwanted', '--api', server.api])
+      await eventually(hasUnreadRequest, (has) => has)
+      for (const signal of signals.split(' ')) running.process.kill(signal as NodeJS.Signals)
+      expect(await running.closed).not.toBe(0)
+    } finally {
+      server.running.process.kill('SIGCONT')
+    }
+    // This request is behind the cancelled one, and would be refused because of its drain.
+    expect((await server.verb(...drill, '--dry-run')).code).toBe(0)
+    expect(server.running.output).not.toContain('unwanted')
+  },
+)
 
 test('the server ends a drill whose command was killed, and refuses the next one', async () => {
   const running = await startDrill()

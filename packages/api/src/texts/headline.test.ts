@@ -189,7 +189,7 @@ test.each<[string, Headline, boolean, string, string]>([
     answer({ sites: lost, incidents, causes, now: second(90), problems: problem('service_unhealthy', 'web') }),
     true,
     'fra is down: users reach no healthy site.',
-    'Site fra is lost, with server fra/ns1 and store redis://fra. fra went down at 11:12:14: no answer in 2 s. Web is ill.',
+    'Site fra is lost, with server fra/ns1 and store redis://fra. fra went down at 11:12:14: no answer in 2 s. DNS now sends its web traffic to iad and sin. Web is ill.',
   ],
   [
     'a site is down, without blaming it for a service that is not there',

@@ -146,7 +146,7 @@ const DOUBTS: Readonly<Record<string, string>> = {
 function afterOutage(status: Summary, effect: string, detail: string, isCaused = false): Headline {
   if (status.incidents.length === 0) return hurt(`${capitalize(effect)}.`, detail)
   const { what, began, moves } = describeOutage(status)
-  return hurt(`${what}${isCaused ? ':' : ', and'} ${effect}.`, `${began}${detail} ${moves}`.trim())
+  return hurt(`${what}${isCaused ? ':' : ', and'} ${effect}.`, `${began}${moves}${detail}`)
 }
 
 /** Describes sites that clients were moved away from, while every service still has a healthy endpoint. */

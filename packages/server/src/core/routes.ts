@@ -1,6 +1,7 @@
 import type { Readable } from 'node:stream'
 import { type Output, type ParsedInput, ROUTES, type Route, type RouteKey, readRequest } from '@windrose/api'
 import type { Grant, KeptToken } from '@windrose/config'
+import type { Clock } from '@windrose/system'
 import type { FastifyInstance, FastifyReply, FastifyRequest } from 'fastify'
 import { ApiError } from './api-error.ts'
 
@@ -81,6 +82,18 @@ function signalOf({ raw }: FastifyReply): AbortSignal {
   else raw.once('close', abort)
   return controller.signal
 }
+
+/**
+ * Throws if the caller has gone. A busy server finds a request and the end of its connection waiting together, and Node reports
+ * the end only some turns of the event loop later.
+ */
+export async function throwIfCallerLeft(signal: AbortSignal, clock: Clock): Promise<void> {
+  for (let turn = 0; turn < CLOSING_TURNS; turn++) await clock.sleep(0)
+  signal.throwIfAborted()
+}
+
+/** Reading the end, shutting down and closing take a turn each; the rest is a margin. */
+const CLOSING_TURNS = 10
 
 /** Converts a path to Fastify's syntax. Its last parameter may contain slashes. */
 export function urlOf(path: string): string {

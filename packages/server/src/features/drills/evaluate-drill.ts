@@ -2,6 +2,7 @@ import { actionWords, type ClientsBody, type DrillMadeBody } from '@windrose/api
 import { printList } from '@windrose/text'
 import { orThrow } from '../../control/or-throw.ts'
 import { ApiError } from '../../core/api-error.ts'
+import { throwIfCallerLeft } from '../../core/routes.ts'
 import type { Server } from '../../core/server.ts'
 import { warnOfGuarantees } from '../guarantees/warn-of-guarantees.ts'
 import { preview } from '../overrides/overrides.ts'
@@ -38,6 +39,7 @@ export async function evaluateDrill(
   const services = clients.map(({ service, weighted: { moved, moves } }) => ({ service, moved, moves }))
   const drain = { id: 'drill', action: 'drain', reason: '', author: '', createdAt: clock.wallMs() } as const
   const broken = await warnOfGuarantees(server, { ...drain, target: { kind: 'site', site } }, signal)
+  await throwIfCallerLeft(signal, clock)
 
   // The prediction may have taken a while: everything from here on reads the present state.
   const { stranded, warnings } = preview(server, `site:${site}`, 'drain').effect
