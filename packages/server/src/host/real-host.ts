@@ -28,6 +28,6 @@ export function realHost(threads: Pick<Host, 'compiler' | 'whatIf' | 'startAnswe
 }
 
 export const realCompression: Compression = {
-  gzip: (content) => promisify(gzip)(content),
+  gzip: (content, options) => promisify(gzip)(content, options ?? {}),
   gunzip: (gzipped, maxOutputLength) => promisify(gunzip)(gzipped, { maxOutputLength }),
 }
