@@ -30,7 +30,7 @@ async function startDrill(): Promise<Running> {
 
 test('a drill runs its time and writes a report', async () => {
   const { code, output } = await server.verb('drill', 'fra', '--for', '1s', '--report', join(server.folder, 'drill.md'))
-  expect([code, output]).toEqual([0, expect.stringContaining('web: 100 % of the clients move')])
+  expect([code, output]).toEqual([0, expect.stringContaining('web: 100 % of clients (by population) move')])
   expect(server.read('drill.md')).toMatch(
     /^# Drill of fra: completed.*What was predicted.*What happened.*How long traffic/s,
   )

@@ -43,7 +43,7 @@ test('a plan finds a typo in the path of a check by asking the real endpoints', 
   const { code, output } = await plan('/healthz', '/helthz')
   expect(output).toContain('! www.gslb.example. loses its last healthy endpoint (web)')
   expect(output).toContain(`web/ams/${AMS}: status 404`)
-  expect(output).toContain('check health: path is /helthz, was /healthz')
+  expect(output).toContain('checks.health.path is /helthz, was /healthz')
   expect([code, await verdictOf(server, `web/ams/${AMS}`)]).toEqual([1, 'up'])
 })
 

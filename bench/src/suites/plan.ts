@@ -22,7 +22,7 @@ export const plan: Suite = async (bench) => {
   for (let run = 1; run <= RUNS; run++) {
     bench.say(`check and plan, run ${run} of ${RUNS}`)
     checks.push(processorSeconds(folder, ['check', 'new.yaml'], /valid/))
-    plans.push(processorSeconds(folder, ['plan', 'new.yaml', '--against', 'windrose.yaml'], /clients of s0 move/))
+    plans.push(processorSeconds(folder, ['plan', 'new.yaml', '--against', 'windrose.yaml'], / of s0 move/))
   }
   const times = median(plans) / median(checks)
   return {

@@ -57,6 +57,7 @@ export type {
   PlannedMoveBody,
   PlannedNameBody,
   PlannedRecordsBody,
+  PlannedSourceBody,
   PlanRequest,
 } from './routes/plan.ts'
 export type {

@@ -5,7 +5,7 @@ import type { Settings } from './schema/settings.ts'
 import type { DocumentPath } from './yaml/document-path.ts'
 import { type DocumentFinding, problemAt, type SourceDocument } from './yaml/source-document.ts'
 
-/** The state that all parts of the compilation share. Only the list of problems grows. */
+/** The state that all parts of the compilation share. Only the problems and the secrets grow. */
 export interface Compilation {
   /** The main file. */
   readonly file: string
@@ -19,6 +19,8 @@ export interface Compilation {
   readonly problems: Problem[]
   /** Fleet settings alone are read away from the servers, so keys and databases that only those have may be missing. */
   readonly isOffServer?: boolean
+  /** Gets a hash of each secret file and key folder that is compiled, by absolute path. The reader does not have them. */
+  readonly secrets?: Map<string, string>
 }
 
 /** Settings of the command line that replace those of the file. */

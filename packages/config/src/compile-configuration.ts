@@ -42,7 +42,7 @@ import { compileZones } from './zones/compile-zones.ts'
 export function compileConfiguration(
   compilation: Compilation,
   options: ConfigurationOptions,
-): { readonly configuration: Configuration; readonly zones: readonly ConfiguredZone[] } {
+): { readonly configuration: Omit<Configuration, 'settings'>; readonly zones: readonly ConfiguredZone[] } {
   const { file, settings, reader } = compilation
   const listen = compileListen(compilation, options)
   const control = compileControl(compilation, listen)
@@ -80,7 +80,7 @@ export function compileConfiguration(
   warnOfSmallPools(compilation, services)
   warnOfUnknownAreas(compilation, opened, namedAreas)
   warnOfOverruledAreas(compilation, rules, namedAreas)
-  const configuration: Configuration = {
+  const configuration: Omit<Configuration, 'settings'> = {
     file,
     revision: reader.revision(file, JSON.stringify(fleetSettings(settings))),
     files: reader.files(),

@@ -4,6 +4,7 @@ import type { Check, CheckRule, LoadField, ProbeTarget } from '@windrose/health'
 import type { Prefix } from '@windrose/ip'
 import type { ResponseSettings as NameServerSettings } from '@windrose/nameserver'
 import type { Endpoint, Service } from '@windrose/steering'
+import type { KeptSettings } from './compare/keep-settings.ts'
 import type { Guarantee } from './guarantees/guarantee.ts'
 import type { HealthConfiguration } from './process/health-configuration.ts'
 import type { LogLevel } from './schema/settings.ts'
@@ -25,6 +26,8 @@ export interface Configuration {
   readonly machineDigests?: Readonly<Record<string, string>>
   /** The same without keys and maps of the machine. Only the own files of a server that takes revisions have it. */
   readonly textRevision?: string | undefined
+  /** For `compareSettings`. */
+  readonly settings: KeptSettings
   /** Absolute paths of all files that were read: the configuration, master files and their includes, files of networks. */
   readonly files: readonly string[]
   readonly listen: readonly SocketAddress[]

@@ -5,6 +5,7 @@
  * one subject.
  */
 
+export { compareSettings } from './compare/compare-settings.ts'
 export type {
   Configuration,
   ControlConfiguration,

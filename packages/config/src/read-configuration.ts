@@ -3,6 +3,7 @@ import type { Problem } from '@windrose/dns'
 import { shared } from '@windrose/system'
 import { BuildCache } from '@windrose/zone'
 import type * as z from 'zod'
+import { keepSettings } from './compare/keep-settings.ts'
 import type { ConfigurationOptions } from './compilation.ts'
 import { compileConfiguration } from './compile-configuration.ts'
 import type { Configuration } from './configuration.ts'
@@ -20,7 +21,7 @@ import { type FileSettings, readFileSettings } from './read-file-settings.ts'
 import { joinRevision, mountBeside, withPathInRevision } from './revision/join-revision.ts'
 import { machineDigests, machinePathsIn } from './revision/owners.ts'
 import { packFiles } from './revision/pack-revision.ts'
-import { bareRevisionOf, storedRevisionOf } from './revision/remove-comments.ts'
+import { bareDigestsOf, bareRevisionOf, storedRevisionOf } from './revision/remove-comments.ts'
 import { MAIN_FILE, type RevisionFiles, revisionEntry, revisionIn } from './revision/revision-files.ts'
 import { textsOf } from './schema/findings.ts'
 import { nameSchema, textSchema } from './schema/name.ts'
@@ -80,8 +81,9 @@ export async function readConfiguration(file: string, options: ReadOptions = {})
 
   const settings = read && withMachineSettings(read.settings, options.env ?? process.env, problems)
   const isOffServer = options.allowsFleetFile === true && own !== undefined && isFleetFile(own)
+  const secrets = new Map<string, string>()
   const compiled =
-    settings && compileConfiguration({ ...read, settings, reader, cache, problems, isOffServer }, options)
+    settings && compileConfiguration({ ...read, settings, reader, cache, problems, isOffServer, secrets }, options)
   const shown = [
     ...(admitted?.problems ?? []),
     ...(revision ? showProblems(ownProblems, ownReader, file) : []),
@@ -98,12 +100,14 @@ export async function readConfiguration(file: string, options: ReadOptions = {})
     bareRevision: bareRevisionOf(read!, reader),
     ...(read!.settings.revisions && !revision && { textRevision: bareRevisionOf(read!, reader, true) }),
   }
+  const digests = new Map([...bareDigestsOf(read!, reader), ...secrets])
   const configuration = {
     ...compiled.configuration,
     file,
     files,
     ...hashes,
     machineDigests: machineDigests(own!.settings),
+    settings: keepSettings({ ...read!, settings: settings! }, digests, !revision && isFleetFile(own!)),
   }
   return { ...addHosts({ ...compiled, configuration }, hosts, cache), ...found }
 }

@@ -5,6 +5,7 @@
  */
 
 export type { AddedEndpoint } from './added-endpoint.ts'
+export { aliasNames } from './alias/alias-names.ts'
 export type { AliasResolver, SavedAliases } from './alias/alias-resolver.ts'
 export { outsideNames, traceAlias } from './alias/trace-alias.ts'
 export { buildSnapshot } from './build-snapshot.ts'

@@ -10,6 +10,7 @@ import {
   type CompileRefusal,
   type ConfigurationFiles,
   compileEverything,
+  type DatabaseSummary,
   type Geographies,
   withAliases,
 } from '@windrose/snapshot'
@@ -18,6 +19,7 @@ import { realMachine } from '@windrose/system'
 import { printFirst } from '@windrose/text'
 import type { Referrers } from './orphans.ts'
 import { newTargets } from './plan/try-checks.ts'
+import { changedSources } from './plan/try-sources.ts'
 import type { Side } from './side.ts'
 import type { MeasuredLoads } from './simulate/measured-loads.ts'
 import { NO_CHANGES, type RequestedChanges, readChanges, type TriedChanges } from './tried-changes.ts'
@@ -60,6 +62,15 @@ export interface ComparedStates {
   readonly notes: readonly string[]
   /** The warnings of the candidate. */
   readonly warnings: readonly Problem[]
+  /** Empty for a state that locates no clients. */
+  readonly databases: readonly [before: readonly DatabaseSummary[], after: readonly DatabaseSummary[]]
+}
+
+/** How a plan learns what only the candidate has. */
+export interface Trials {
+  /** The endpoints of all sources after the change. */
+  readonly sources: (candidate: Configuration) => Promise<readonly AddedEndpoint[]>
+  readonly checks: (candidate: Configuration, carried: CheckedEndpoints) => Promise<CheckedEndpoints>
 }
 
 /** Why nothing can be compared: the question is wrong (`problem`), or a configuration or database has errors. */
@@ -78,14 +89,14 @@ export async function presentFromFile(
 
 /**
  * Creates the two states: the present one, and one with the requested changes, in the candidate's configuration if there is one.
- * Endpoints keep their overrides, and their verdicts unless `evaluate` replaces them.
+ * Endpoints keep their overrides, and their verdicts unless `trials` replace them.
  */
 export async function compareStates(
   present: PresentState,
   candidate: ConfigurationFiles | undefined,
   requested: RequestedChanges | undefined,
   geographies: Geographies,
-  evaluate?: (candidate: Configuration, carried: CheckedEndpoints) => Promise<CheckedEndpoints>,
+  trials?: Trials,
 ): Promise<ComparedStates | WhatIfRefusal> {
   const { compiled, overrides, added, nowMs } = present
   geographies.know(compiled.configuration.geo, compiled.geography.maps)
@@ -98,24 +109,30 @@ export async function compareStates(
           geographies,
         )
   if ('refusal' in read) return read
-  const other = candidate === undefined ? read : withAliases(read, present.aliases, added)
+  const listed = (await trials?.sources(read.configuration)) ?? added
+  const other = candidate === undefined ? read : withAliases(read, present.aliases, listed)
   const tried = requested === undefined ? NO_CHANGES : readChanges(requested, other.configuration)
   if ('problem' in tried) return tried
   const known = checkedOf(present)
   const carried = other === compiled ? { ...known, unknown: [] } : carryOver(known, other.configuration)
   const before = sideOf(present, compiled, underOverrides(known, overrides, nowMs))
-  const evaluated = (await evaluate?.(other.configuration, carried)) ?? carried
+  const evaluated = (await trials?.checks(other.configuration, carried)) ?? carried
   const changed = underOverrides(assume(evaluated, tried.assumed), [...overrides, ...tried.drains], nowMs)
   const after = sideOf(present, other, changed)
   return {
     before,
     after,
+    databases: [compiled.geography.databases, other.geography.databases],
     changes: [...(candidate === undefined ? [] : [`configuration ${candidate.file}`]), ...tried.changes],
     notes: [
       ...tried.warnings,
       ...noteOn(carried.unknown, UNKNOWN),
       ...noteOn(forcedBy(tried, after), FORCED),
       ...noteOn(changedChecks(before, after), NOT_RUN),
+      ...noteOn(
+        changedSources(before.configuration, after.configuration).map(({ source }) => `source ${source}`),
+        NOT_RUN,
+      ),
     ],
     warnings: candidate !== undefined && 'warnings' in read ? (read.warnings as readonly Problem[]) : [],
   }

@@ -30,7 +30,7 @@ export async function simulateFromFile(file: string, request: SimulationRequest)
 export async function planFromFile(file: string, candidate: string): Promise<PlanBody> {
   const { runPlan } = await import('./plan/run-plan.ts')
   const files = { file: candidate, allowsFleetFile: true }
-  const plan = orThrow(await runPlan(file, files, { whyNotRun: 'checks need a running server' }, CLOCK))
+  const plan = orThrow(await runPlan(file, files, { whyNotRun: 'needs a running server' }, CLOCK))
   return { ...plan, warnings: plan.warnings.map(({ position, ...problem }) => ({ ...problem, ...position })) }
 }
 

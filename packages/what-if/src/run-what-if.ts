@@ -3,21 +3,22 @@ import { CLOCK } from './clock.ts'
 import { runExplainArea } from './explain-area/run-explain-area.ts'
 import { explainPast } from './explain-past.ts'
 import { runPlan } from './plan/run-plan.ts'
+import type { ReadSource } from './plan/try-sources.ts'
 import { proveServed } from './prove-served.ts'
 import { runReplay } from './replay/run-replay.ts'
 import { runClients } from './simulate/run-clients.ts'
 import { runSimulation } from './simulate/run-simulation.ts'
 import type { WhatIfResult, WhatIfTask } from './what-if-task.ts'
 
-/** Answers one question in the calling thread. */
-export function runWhatIf(task: WhatIfTask): Promise<WhatIfResult> {
+/** Answers one question in the calling thread. Without `readSource`, a plan reads no sources. */
+export function runWhatIf(task: WhatIfTask, readSource?: ReadSource): Promise<WhatIfResult> {
   switch (task.kind) {
     case 'simulate':
       return runSimulation(task.present, task.whatIf, CLOCK, task.candidate)
     case 'clients':
       return runClients(task.present, task.asked, task.counted)
     case 'plan':
-      return runPlan(task.present, task.candidate, task.trial, CLOCK)
+      return runPlan(task.present, task.candidate, task.trial, CLOCK, undefined, readSource)
     case 'prove':
       return Promise.resolve(proveServed(task))
     case 'replay':

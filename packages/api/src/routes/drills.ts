@@ -2,7 +2,7 @@ import { readDuration } from '@windrose/text'
 import * as z from 'zod'
 import type { BodyOf, Routes } from '../route.ts'
 import { ClientsBody } from './clients.ts'
-import { line, share, target, textFor, time } from './fields.ts'
+import { line, share, target, textFor, time, Weight } from './fields.ts'
 import { OverrideBody, ReachedServers } from './overrides.ts'
 import { MoveBody } from './simulation.ts'
 
@@ -13,7 +13,7 @@ export const DrillMadeBody = () =>
     warnings: z.array(z.string()),
     predicted: z.object({
       services: z
-        .array(z.object({ service: z.string(), moved: share, moves: z.array(MoveBody()) }))
+        .array(z.object({ service: z.string(), by: Weight.optional(), moved: share, moves: z.array(MoveBody()) }))
         .describe('the clients that move, for the first 5 services at the site'),
       loads: ClientsBody().shape.loads.describe('the load of each site with a capacity, before and during the drill'),
       ttlSeconds: z.number().describe('time until cached answers with the site have expired'),

@@ -17,7 +17,7 @@ export type Weight = z.output<typeof Weight>
 export const Weight = z
   .enum(['queries', 'population', 'networks'])
   .describe(
-    'what shares are weighted by: recent queries; population if there are too few; networks if no country is known',
+    'what shares are weighted by: recent queries; population, an estimate, if there are too few or the change splits the groups they are counted in; networks if no country is known',
   )
 
 /** A text that a function parses. For an invalid text, it returns undefined or a `problem`. */

@@ -36,6 +36,19 @@ export const PlannedCheckBody = () =>
     })
     .describe('A check with new or changed targets, and the result of one probe of each.')
 
+export type PlannedSourceBody = BodyOf<typeof PlannedSourceBody>
+export const PlannedSourceBody = () =>
+  z
+    .object({
+      source: z.string().describe('SERVICE/SITE/SOURCE'),
+      outcome: z.enum(['failed', 'not read', 'read']).describe('unless it was read, it keeps its endpoints'),
+      reason: z.string().nullable().describe('why it failed or was not read'),
+      endpoints: count.describe('after the change'),
+      added: count,
+      removed: count,
+    })
+    .describe('A new or changed file or SRV name, and the result of one reading.')
+
 export type PlannedMoveBody = BodyOf<typeof PlannedMoveBody>
 export const PlannedMoveBody = () =>
   PopulationBody()
@@ -46,7 +59,9 @@ export const PlannedMoveBody = () =>
       types: z.array(z.enum(['A', 'AAAA'])),
       by: Weight,
       moved: share.describe('0 if only clients without weight move, such as private networks'),
-      countries: z.array(z.object({ country: z.string(), share })).describe('where most of the moved clients are'),
+      countries: z
+        .array(z.object({ country: z.string(), share }))
+        .describe('where most of the moved clients are: always an estimate by population'),
     })
 
 export type PlannedLoadBody = BodyOf<typeof PlannedLoadBody>
@@ -89,11 +104,14 @@ export const PlanBody = () =>
   z.object({
     ...compared(),
     changed: z.boolean().describe('whether anything differs'),
+    comparedAll: z.boolean().optional().describe('false if something could not be compared; the notes say what'),
     failingChecks: count.describe('failed probes, without those of endpoints that are down already'),
     moved: share.describe("the largest share of one service's clients that moves; 1 if a name is removed or unserved"),
     names: z.array(PlannedNameBody()).describe('steered names, the most dangerous change first'),
     checks: z.array(PlannedCheckBody()).describe('most failures first'),
+    sources: z.array(PlannedSourceBody()).optional().describe('failed ones first'),
     moves: z.array(PlannedMoveBody()).describe('largest first'),
+    knowsMoves: z.boolean().optional().describe('false if other clients may move too; the notes say why'),
     loads: z.array(PlannedLoadBody()).describe('sites whose load or limit changes; empty without a running server'),
     losses: z.array(PlannedLossBody()).describe('losses that are survived before the change, but not after it'),
     orphans: z
@@ -101,7 +119,7 @@ export const PlanBody = () =>
       .optional()
       .describe('what was set at run time and loses what it names; tokens need the role administer'),
     records: z.array(PlannedRecordsBody()).describe('static records, removed ones first'),
-    settings: z.array(z.string()).describe('changed sites, checks, services, zones and other settings, in words'),
+    settings: z.array(z.string()).describe('each setting that differs, by its path, and each changed file, in words'),
     leftOut: z
       .object({ names: count, orphans: count.optional(), records: count, settings: count })
       .describe('entries beyond the first 1,000'),
@@ -127,7 +145,8 @@ const PlanRequest = z
 /** The route that shows what a candidate configuration changes. */
 export const PLAN_ROUTES = {
   'POST /api/v1/plan': {
-    summary: 'Show what a candidate configuration changes; with the role administer, run its new checks once',
+    summary:
+      'Show what a candidate configuration changes; with the role administer, run its new checks and read its new sources once',
     role: 'read',
     input: PlanRequest,
     output: PlanBody,

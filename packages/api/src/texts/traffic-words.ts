@@ -24,7 +24,7 @@ export const WEIGHT_WORDS: Readonly<Record<Weight, string>> = {
 /** How shares were weighted, as a note on the column with that heading. */
 export const WEIGHT_NOTES: Readonly<Record<Weight, string>> = {
   queries: "Traffic: shares are weighted by the service's recent queries.",
-  population: 'Population: shares are weighted by people, because too few recent queries are known.',
+  population: 'Population: shares are estimated by population, because recent queries say too little.',
   networks: 'Networks: shares count networks, not users.',
 }
 

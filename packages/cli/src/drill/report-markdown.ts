@@ -1,3 +1,4 @@
+import { WEIGHT_WORDS } from '@windrose/api'
 import { printPercent } from '@windrose/text'
 import { printTime } from '../times.ts'
 import type { DrillReport } from './drill-report.ts'
@@ -15,9 +16,9 @@ export function reportMarkdown(report: DrillReport): string {
 }
 
 function prediction({ predicted: { services, loads, ttlSeconds } }: DrillReport): readonly string[] {
-  const moves = services.map(({ service, moved, moves: all }) => {
+  const moves = services.map(({ service, by, moved, moves: all }) => {
     const targets = all.map(({ to, share }) => `${printPercent(share)} to ${to ?? 'no site'}`).join(', ')
-    return `${service}: ${printPercent(moved)} of the clients move${targets && `: ${targets}`}`
+    return `${service}: ${printPercent(moved)} of ${by === undefined ? 'the clients' : WEIGHT_WORDS[by]} move${targets && `: ${targets}`}`
   })
   return [
     '## What was predicted',

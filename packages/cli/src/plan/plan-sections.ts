@@ -7,6 +7,7 @@ import type {
   PlannedMoveBody,
   PlannedNameBody,
   PlannedRecordsBody,
+  PlannedSourceBody,
 } from '@windrose/api'
 import { WEIGHT_WORDS } from '@windrose/api'
 import { printAlignedPercent, printCount, printLargeNumber, printList } from '@windrose/text'
@@ -36,13 +37,18 @@ export function planSections(body: PlanBody, max: number): readonly PlanSection[
     body.checks.filter(({ failed }) => !failed),
   ]
   const settings = body.settings.map((text): PlanLine => ({ mark: markOf(text), text }))
+  const isEstimate = body.moves.some(({ by }) => by !== 'queries')
   const orphans = (body.orphans ?? []).map(({ message }): PlanLine => ({ mark: '!', text: message }))
   return [
     ...section('Names', body.names.map(nameLine), body.leftOut.names),
     ...section('Failing checks', failing.map(checkLine)),
+    ...section('Sources', (body.sources ?? []).map(sourceLine)),
     ...section('Orphans', orphans, body.leftOut.orphans),
     ...section('Moves', body.moves.map(moveLine)),
-    ...section('Load', body.loads.map(loadLine)),
+    ...section(
+      'Load',
+      body.loads.map((load) => loadLine(load, isEstimate)),
+    ),
     ...section('Losses that are no longer survived', body.losses.map(lossLine)),
     ...section('Records', body.records.map(recordsLine), body.leftOut.records),
     ...section('Checks', others.map(checkLine)),
@@ -52,19 +58,19 @@ export function planSections(body: PlanBody, max: number): readonly PlanSection[
 
 /** The plan in one sentence. */
 export function planHeadline(body: PlanBody): string {
-  const { changed, names, failingChecks, checks, moves, losses, loads, orphans = [] } = body
-  if (!changed) return 'No changes.'
+  const { changed, names, failingChecks, checks, losses, loads, orphans = [], sources = [] } = body
+  if (!changed) return body.comparedAll === false ? 'No changes in what was compared.' : 'No changes.'
   const named = (change: PlannedNameBody['change']): number => names.filter((one) => one.change === change).length
   const counted = (count: number, word: string, rest: string): string[] =>
     count === 0 ? [] : [`${printCount(count, word)} ${rest}`]
   const orphaned = (kind: OrphanBody['kind']): number =>
     new Set(orphans.flatMap((one) => (one.kind === kind ? one.name : []))).size
-  const moved = moves[0]?.moved ?? 0
   const parts = [
     ...counted(named('unserved'), 'name', 'without a healthy endpoint'),
     ...counted(named('removed'), 'name', 'removed'),
     ...counted(failingChecks, 'probe', 'failed'),
     ...counted(checks.filter(({ notRun }) => notRun > 0).length, 'check', 'not run in full'),
+    ...counted(sources.filter(({ outcome }) => outcome !== 'read').length, 'source', 'not read'),
     ...counted(orphaned('override'), 'override', 'orphaned'),
     ...counted(orphaned('list'), 'pool', 'with orphaned lists'),
     ...counted(orphaned('token'), 'token', 'orphaned'),
@@ -78,11 +84,20 @@ export function planHeadline(body: PlanBody): string {
           )} no longer survived`,
         ]
       : []),
-    moves.length === 0
-      ? 'no clients move between sites'
-      : `${moved === 0 ? 'some' : `${printAlignedPercent(moved)} of the`} clients of ${moves[0]!.service} move`,
+    movesText(body),
   ]
   return `Plan: ${parts.join('; ')}.`
+}
+
+function movesText({ moves: [largest], names, knowsMoves }: PlanBody): string {
+  if (largest === undefined) {
+    const clients = names.some(({ change }) => change === 'removed') ? 'no other clients' : 'no clients'
+    return `${clients} ${knowsMoves === false ? 'are known to move' : 'move'} between sites`
+  }
+  const { service, moved, by } = largest
+  return moved === 0
+    ? `some clients of ${service} move`
+    : `${printAlignedPercent(moved)} of the ${WEIGHT_WORDS[by]} of ${service} move`
 }
 
 function markOf(setting: string): PlanLine['mark'] {
@@ -121,6 +136,13 @@ function checkLine({ check, passed, failed, notRun, whyNotRun, failures }: Plann
   }
 }
 
+function sourceLine({ source, outcome, reason, endpoints, added, removed }: PlannedSourceBody): PlanLine {
+  if (outcome === 'failed') return { mark: '!', text: `${source} cannot be read: ${reason}` }
+  if (outcome === 'not read') return { mark: '?', text: `${source} changes, and was not read (${reason})` }
+  const text = `${source}: ${printCount(endpoints, 'endpoint')}, ${added} added, ${removed} removed`
+  return { mark: endpoints === 0 ? '!' : '~', text }
+}
+
 function moveLine({
   service,
   serviceAfter,
@@ -133,7 +155,7 @@ function moveLine({
   countries,
 }: PlannedMoveBody): PlanLine {
   const title = `${service}${service === serviceAfter ? '' : `, then ${serviceAfter}`} ${types.join(' and ')}`
-  if (moved === 0) return { mark: '~', text: `${title}: only networks outside the ${WEIGHT_WORDS[by]} move` }
+  if (moved === 0) return { mark: '~', text: `${title}: 0 % of ${WEIGHT_WORDS[by]} move, but some other networks do` }
   const sites = [...new Set(moves.flatMap(({ from, to }) => [from, to]))]
   const shares = sites.map((site) => `${printSite(site)} ${shareAt(before, site)} -> ${shareAt(after, site)}`)
   const from = countries.map(({ country, share }) => `${country} ${printAlignedPercent(share)}`)
@@ -144,7 +166,7 @@ function moveLine({
       ...firstOf(
         moves.map((move) => `${printSite(move.from)} -> ${printSite(move.to)}: ${printAlignedPercent(move.share)}`),
       ),
-      ...(from.length > 0 ? [`most in ${from.join(', ')}`] : []),
+      ...(from.length > 0 ? [`most in ${from.join(', ')}${by === 'queries' ? ESTIMATE : ''}`] : []),
       `shares: ${printList(shares, 8)}`,
     ],
   }
@@ -154,13 +176,17 @@ function isOver({ after, limit }: PlannedLoadBody): boolean {
   return after !== null && limit !== null && after > limit
 }
 
-function loadLine(load: PlannedLoadBody): PlanLine {
+function loadLine(load: PlannedLoadBody, isEstimate: boolean): PlanLine {
   const { site, unit, before, after, limit } = load
   const print = (value: number | null): string =>
     value === null ? 'unknown' : unit === 'share' ? printAlignedPercent(value) : printLargeNumber(value)
   const words = unit === 'share' ? 'of all answers' : unit === 'queries' ? 'QPS' : unit
+  const basis = isEstimate && after !== null && after !== before ? ESTIMATE : ''
   const bound = limit === null ? '' : `, ${isOver(load) ? 'over the limit of' : 'limit'} ${printLargeNumber(limit)}`
-  return { mark: isOver(load) ? '!' : '~', text: `${site}: ${print(before)} -> ${print(after)} ${words}${bound}` }
+  return {
+    mark: isOver(load) ? '!' : '~',
+    text: `${site}: ${print(before)} -> ${print(after)} ${words}${bound}${basis}`,
+  }
 }
 
 function lossLine({ of, unserved, isOverCapacity }: PlannedLossBody): PlanLine {
@@ -182,4 +208,5 @@ function firstOf(details: readonly string[]): readonly string[] {
   return more > 0 ? [...details.slice(0, DETAILS_MAX), `and ${more} more`] : details
 }
 
+const ESTIMATE = ' (estimated by population)'
 const DETAILS_MAX = 5

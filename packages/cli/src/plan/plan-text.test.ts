@@ -39,7 +39,7 @@ const FULL: PlanBody = {
   ],
   losses: [{ of: 'iad', unserved: ['web'], isOverCapacity: false }],
   records: [{ name: 'mail.test.', type: 'A', before: ['60 192.0.2.25'], after: ['60 192.0.2.26'] }],
-  settings: ['site sin added'],
+  settings: ['sites.sin added'],
 }
 
 test('a plan prints each kind of difference, the most dangerous first', () => {
@@ -54,7 +54,7 @@ Failing checks
 Moves
   ~ web A: 25.0 % of recent queries move
       fra -> iad: 25.0 %
-      most in DE 25.0 %
+      most in DE 25.0 % (estimated by population)
       shares: fra 25.0 % -> 0 % and iad 75.0 % -> 100 %
 
 Load
@@ -71,9 +71,9 @@ Checks
   ? check beat, 1 target: 1 not run (a push check is not probed)
 
 Settings
-  + site sin added
+  + sites.sin added
 
-Plan: 1 name removed; 1 probe failed; 1 check not run in full; 1 site over capacity; the loss of iad no longer survived; 25.0 % of the clients of web move.`)
+Plan: 1 name removed; 1 probe failed; 1 check not run in full; 1 site over capacity; the loss of iad no longer survived; 25.0 % of the recent queries of web move.`)
   expect(planText(EMPTY)).toMatch(/overrides\n\nNo changes\.$/)
 })
 

@@ -15,7 +15,9 @@ export function simulationText(body: SimulationBody): string {
     return false
   })
   const parts = [headText(body), ...shown.map((one) => serviceText(one, body, alike.get(one.service) ?? []))]
-  if (body.loads.length > 0 && body.changes.length > 0) parts.push(loadsText(body.loads))
+  const isEstimate = body.services.some(({ weighted }) => weighted.by !== 'queries' && weighted.moved > 0)
+  const basis = isEstimate ? '\nThe load after the change is estimated by population.' : ''
+  if (body.loads.length > 0 && body.changes.length > 0) parts.push(loadsText(body.loads) + basis)
   if (body.demand !== null) parts.push(demandText(body.demand))
   else if (body.services.some(({ weighted }) => weighted.capacity.length > 0))
     parts.push('Add --queries FILE to compare the capacities with recorded traffic.')

@@ -1,8 +1,9 @@
 import { readdirSync } from 'node:fs'
-import { join } from 'node:path'
+import { join, resolve } from 'node:path'
 import { type FileRr, type Name, type Position, printName, type Rr, Rtype, TTL_MAX } from '@windrose/dns'
 import type { Zone } from '@windrose/zone'
 import { type Compilation, report, reportError, reportUnchecked } from '../compilation.ts'
+import { buildKey } from '../files/build-key.ts'
 import { relativeFile } from '../files/relative-file.ts'
 import type { DocumentPath } from '../yaml/document-path.ts'
 import { sourceOf } from '../yaml/source-document.ts'
@@ -41,6 +42,8 @@ export function signZone(
   // would get answers that do not validate.
   for (const { name } of keys) compilation.reader.read(join(directory, `${name}.key`))
   const zone = printName(apex)
+  // Zones may share a folder.
+  compilation.secrets?.set(resolve(directory, `K${zone}*`), buildKey(keys.map(({ name, times }) => [name, times])))
   const generate = `windrose keys dnssec generate ${zone} --dir ${folder}`
   const signing = signingOf(apex, keys, Date.now() / 1000)
   if (signing !== undefined) return signing

@@ -3,6 +3,7 @@ import { type Compilation, report, reportUnchecked } from '../compilation.ts'
 import type { DocumentPath } from '../yaml/document-path.ts'
 import { sourceOf } from '../yaml/source-document.ts'
 import { findExposure } from './exposed-secret.ts'
+import { digestOf } from './file-content.ts'
 import { createFileReader } from './file-reader.ts'
 import { relativeFile } from './relative-file.ts'
 
@@ -44,5 +45,12 @@ export function readSecretFile(...asked: Parameters<typeof readOwnFile>): OwnFil
   const exposure = read.text === undefined ? undefined : findExposure(read.file)
   if (exposure !== undefined)
     report(compilation, { severity: 'warning', path, message: exposure.problem, hint: exposure.hint })
+  return read
+}
+
+/** The same for a secret that only a reload takes in, so that a plan can list its change. Servers follow all others by themselves. */
+export function readCompiledSecret(...asked: Parameters<typeof readOwnFile>): OwnFile {
+  const read = readSecretFile(...asked)
+  if (read.text !== undefined) asked[0].secrets?.set(read.file, digestOf({ octets: Buffer.from(read.text) }))
   return read
 }

@@ -4,7 +4,7 @@ import { buildPrefixList, readPrefix } from '@windrose/ip'
 import type { TsigKey } from '@windrose/nameserver'
 import { type Compilation, reportError } from '../compilation.ts'
 import type { ServerConfiguration } from '../configuration.ts'
-import { readSecretFile } from '../files/own-file.ts'
+import { readCompiledSecret } from '../files/own-file.ts'
 import { relativeFile } from '../files/relative-file.ts'
 import { listAny, readPrefixes } from '../geo/read-prefixes.ts'
 import type { ServerSettings } from '../schema/server.ts'
@@ -63,7 +63,7 @@ export function compileServer(
 
 function compileCookieSecret(compilation: Compilation, name: string, i: number): Uint8Array[] {
   const path = ['server', 'cookie_secrets', i]
-  const { file, text } = readSecretFile(compilation, path, name, 'error')
+  const { file, text } = readCompiledSecret(compilation, path, name, 'error')
   if (text === undefined) return []
   if (/^[0-9a-fA-F]{32}\s*$/.test(text)) return [Uint8Array.from(Buffer.from(text.trim(), 'hex'))]
   reportError(compilation, path, `${file} does not hold 32 hexadecimal digits`, 'make one with "openssl rand -hex 16"')

@@ -1,6 +1,6 @@
 import { resolve } from 'node:path'
 import { withoutTableComments } from '@windrose/geo'
-import { masterTextOf, textOf } from '../files/file-content.ts'
+import { digestOf, masterTextOf, textOf } from '../files/file-content.ts'
 import type { FileReader } from '../files/file-reader.ts'
 import { relativeFile } from '../files/relative-file.ts'
 import { isYamlName, siteTest } from '../geo/read-network-csv.ts'
@@ -46,22 +46,47 @@ export function storedRevisionOf(read: FileSettings, reader: FileReader): string
 
 /** A hash that comments and empty lines do not change. Files that are far too large for a revision have none: it takes time. */
 export function bareRevisionOf(read: FileSettings, reader: FileReader, skipsLocal = false): string | undefined {
-  const [remove, isLocal] = [commentRemover(read), localFileTest(read)]
+  return isTooLarge(read, reader) ? undefined : hashEdited(read, reader, bareEditor(read), skipsLocal)
+}
+
+/** A hash of each file that counts for the revision, by absolute path. Comments count only where `bareRevisionOf` has no hash. */
+export function bareDigestsOf(read: FileSettings, reader: FileReader): ReadonlyMap<string, string> {
+  const [isLocal, known] = [localFileTest(read), reader.knownFiles()]
+  const edit = isTooLarge(read, reader) ? undefined : bareEditor(read)
+  // A file that is missing differs from one that is there. In a sandbox it may just not have been sent.
+  const named = reader.sandbox === undefined ? reader.files().filter((path) => !reader.isCopy(path)) : []
+  const contents = reader.contents()
+  const digests = new Map(named.flatMap((path) => (contents.has(path) ? [] : [[path, 'missing']])))
+  reader.revision(read.file, '', (path, octets) => {
+    const isAsIs = edit === undefined || isLocal(path)
+    return void digests.set(path, digestOf(isAsIs ? (known.get(path) ?? { octets }) : { octets: edit(path, octets) }))
+  })
+  return digests
+}
+
+function isTooLarge(read: FileSettings, reader: FileReader): boolean {
+  const isLocal = localFileTest(read)
   const size = [...reader.contents()].reduce(
     (sum, [path, { length }]) => sum + (reader.isCopy(path) || isLocal(path) ? 0 : length),
     0,
   )
-  if (size > 2 * REVISION_OCTETS_MAX) return undefined
-  return hashEdited(
-    read,
-    reader,
-    (path, octets) => {
-      const lines = masterTextOf(remove(path, octets)).split('\n')
-      const filled = lines.map((line) => line.replace(/(?<!\\);$/, '').trimEnd()).filter((line) => line !== '')
-      return octetsOfText(filled.join('\n'))
-    },
-    skipsLocal,
-  )
+  return size > 2 * REVISION_OCTETS_MAX
+}
+
+const editors = new WeakMap<FileSettings, ReturnType<typeof commentRemover>>()
+
+/** Removes comments and empty lines. Each file is edited once for all hashes of a compilation. */
+function bareEditor(read: FileSettings): ReturnType<typeof commentRemover> {
+  if (editors.has(read)) return editors.get(read)!
+  const [remove, edited] = [commentRemover(read), new Map<string, Uint8Array>()]
+  editors.set(read, (path, octets) => {
+    if (edited.has(path)) return edited.get(path)!
+    const lines = masterTextOf(remove(path, octets)).split('\n')
+    const filled = lines.map((line) => line.replace(/(?<!\\);$/, '').trimEnd()).filter((line) => line !== '')
+    edited.set(path, octetsOfText(filled.join('\n')))
+    return edited.get(path)!
+  })
+  return editors.get(read)!
 }
 
 function hashEdited(

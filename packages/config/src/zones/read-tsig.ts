@@ -1,6 +1,6 @@
 import type { TsigKey } from '@windrose/nameserver'
 import { type Compilation, report, reportError } from '../compilation.ts'
-import { readSecretFile } from '../files/own-file.ts'
+import { readCompiledSecret } from '../files/own-file.ts'
 import type { DocumentPath } from '../yaml/document-path.ts'
 import { readTsigKey } from './tsig-key.ts'
 
@@ -11,7 +11,7 @@ export function readTsig(
   name: string,
   severityOfMissing: 'warning' | 'error',
 ): { readonly file: string; readonly key?: TsigKey } {
-  const { file, text } = readSecretFile(compilation, path, name, severityOfMissing)
+  const { file, text } = readCompiledSecret(compilation, path, name, severityOfMissing)
   const key = text === undefined ? undefined : readTsigKey(text)
   if (key === undefined) return { file }
   if ('problem' in key) {

@@ -15,6 +15,7 @@ import { MemoryStore, type SharedMemory } from '../../../store/src/testing/memor
 import type { Host } from '../core/host.ts'
 import { Lifecycle } from '../core/lifecycle.ts'
 import type { Loader, Server } from '../core/server.ts'
+import { onceReader } from '../features/sources/declared/read-once.ts'
 import { startFeatures } from '../features.ts'
 import { KERNEL_METRICS } from '../host/metrics/kernel-metrics.ts'
 import { PROCESS_METRICS } from '../host/metrics/process-metrics.ts'
@@ -49,7 +50,8 @@ interface FixtureOptions {
 
 /** Answers in the thread of the test. */
 const inlineWhatIf: WhatIfRunner = {
-  run: async <Task extends WhatIfTask>(task: Task) => (await runWhatIf(task)) as WhatIfResult<Task>,
+  run: async <Task extends WhatIfTask>(task: Task) =>
+    (await runWhatIf(task, onceReader(realMachine.disk, realDnsClient))) as WhatIfResult<Task>,
 }
 
 /** Compiles in the thread of the test. */

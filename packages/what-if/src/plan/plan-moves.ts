@@ -1,15 +1,12 @@
 import { isDeepStrictEqual } from 'node:util'
 import type { PlannedMoveBody } from '@windrose/api'
-import type { ClientMap, Family, Pool, Service } from '@windrose/steering'
+import type { Family, Pool, Service } from '@windrose/steering'
 import type { RecentByService } from '../compare-states.ts'
 import type { Side } from '../side.ts'
-import type { ClientSpace } from '../simulate/client-space.ts'
-import { type ClassCount, countClients } from '../simulate/count-clients.ts'
+import type { Census } from '../simulate/census.ts'
 import { ServiceKinds } from '../simulate/service-kinds.ts'
 import { ServiceMoves } from '../simulate/service-moves.ts'
 import { SiteNumbers } from '../simulate/site-numbers.ts'
-import { type CountryClasses, type WeighedClients, weighClients } from '../simulate/weigh-clients.ts'
-import { databaseNames } from './database-names.ts'
 import type { SteeredPair } from './plan-names.ts'
 
 /** The moves of a service's clients, and the part of its names that they concern. */
@@ -18,39 +15,35 @@ export interface ServiceMovement {
   readonly part: number
 }
 
-/**
- * Computes where the clients of names move that both states steer, largest move first. `openSpace` is slow, and is called only
- * if clients must be counted.
- */
+/** Computes where the clients of names move that both states steer, largest move first. */
 export function planMoves(
   before: Side,
   after: Side,
   pairs: readonly SteeredPair[],
-  openSpace: () => ClientSpace,
+  census: Census,
   recent: RecentByService | undefined,
 ): readonly ServiceMovement[] {
   const sites = new SiteNumbers()
   const [siteBefore, siteAfter] = [sites.reader(before.configuration), sites.reader(after.configuration)]
-  const census = new Census(openSpace, (recent?.size ?? 0) > 0 || namedClients(before) !== namedClients(after))
   const movesOf = (was: Service, is: Service): readonly KindMoves[] => {
-    const maps = [before.snapshot.maps[was.clientMap], after.snapshot.maps[is.clientMap]] as const
+    const sided = [
+      { side: before, service: was, siteOf: siteBefore },
+      { side: after, service: is, siteOf: siteAfter },
+    ] as const
+    const clients = census.of(...sided)
     const bodies: KindMoves[] = []
     for (const [type, family] of TYPES) {
       if (!hasFamily(was, family) && !hasFamily(is, family)) continue
-      const moves = new ServiceMoves(
-        { side: before, service: was, siteOf: siteBefore },
-        { side: after, service: is, siteOf: siteAfter },
-        family,
-      )
-      if (!census.classPairs(...maps).some((pair) => moves.moved(pair.before, pair.after) > 0)) continue
-      const weighed = census.weigh(...maps, recent?.get(was.name))
-      const { units, ...shares } = moves.sum(weighed.all).print((site) => sites.name(site))
-      const countries = weighed.names
-        .map((country, i) => ({ country, share: Math.min(1, moves.sum(weighed.countries[i]!).moved() / (units || 1)) }))
+      const moves = new ServiceMoves(...sided, family)
+      if (!clients.anyMove(moves)) continue
+      const { by, sums, movedByCountry } = clients.weighBriefly(moves, recent?.get(was.name))
+      const { units: _, ...shares } = sums.print((site) => sites.name(site))
+      const countries = [...movedByCountry()]
+        .map(([country, share]) => ({ country, share }))
         .filter(({ share }) => share > 0)
         .sort((a, b) => b.share - a.share)
         .slice(0, COUNTRIES_MAX)
-      const body = { types: [type], by: weighed.by, ...shares, countries }
+      const body = { types: [type], by, ...shares, countries }
       const isAsIpv4 = isDeepStrictEqual(bodies[0], { ...body, types: ['A'] })
       bodies[isAsIpv4 ? 0 : bodies.length] = isAsIpv4 ? { ...body, types: ['A', type] } : body
     }
@@ -71,16 +64,6 @@ export function planMoves(
 }
 
 type KindMoves = Omit<PlannedMoveBody, 'service' | 'serviceAfter'>
-
-/** All that can move IPv6 networks and leave the IPv4 networks of their places where they are. */
-function namedClients({ configuration: { geo } }: Side): string {
-  return JSON.stringify([
-    databaseNames(geo),
-    geo.rules,
-    geo.learnt?.map?.hash,
-    geo.mapSpecs.flatMap(({ areas = [] }) => areas),
-  ])
-}
 
 const TYPES = [
   ['A', 'ipv4'],
@@ -108,66 +91,6 @@ function distinctPairs(pairs: readonly SteeredPair[]): { was: Service; is: Servi
   }
   return [...distinct.values()]
 }
-
-type Maps = readonly [before: ClientMap | undefined, after: ClientMap | undefined]
-
-interface Counted {
-  readonly maps: Maps
-  readonly countries: readonly CountryClasses[]
-  /** Clients outside the IPv4 networks of countries; undefined if they were not counted. */
-  readonly elsewhere: readonly (readonly ClassCount[])[] | undefined
-  /** Each pair of classes that some client has. */
-  readonly pairs: readonly ClassCount[]
-}
-
-/** Counts the clients once for each pair of client maps. */
-class Census {
-  readonly #openSpace: () => ClientSpace
-  readonly #countsIpv6: boolean
-  #space: ClientSpace | undefined
-  readonly #known: Counted[] = []
-
-  /** IPv6 takes most of the time, and has no weight unless queries are known. */
-  constructor(openSpace: () => ClientSpace, countsIpv6: boolean) {
-    this.#countsIpv6 = countsIpv6
-    this.#openSpace = openSpace
-  }
-
-  /** Includes clients that have no weight. With one map in both states nothing needs to be counted. */
-  classPairs(...maps: Maps): readonly ClassCount[] {
-    if (maps[0] !== maps[1]) return this.#count(maps).pairs
-    return Array.from({ length: maps[0]?.classes.length ?? 1 }, (_, one) => ({ before: one, after: one, units: 0 }))
-  }
-
-  weigh(...[before, after, recent]: [...Maps, Float64Array | undefined]): WeighedClients & { names: string[] } {
-    if (before === undefined && after === undefined)
-      return { by: recent === undefined ? 'population' : 'queries', all: [EVERYBODY], countries: [], names: [] }
-    const { countries, elsewhere } = this.#count([before, after])
-    const weighed = weighClients(countries, recent && { counts: recent, elsewhere })
-    return { ...weighed, names: countries.map(({ country }) => country) }
-  }
-
-  #count(maps: Maps): Counted {
-    const known = this.#known.find((one) => one.maps[0] === maps[0] && one.maps[1] === maps[1])
-    if (known !== undefined) return known
-    this.#space ??= this.#openSpace()
-    const ipv4 = countClients(this.#space, ...maps, 4)
-    const ipv6 = maps[0] === maps[1] || !this.#countsIpv6 ? undefined : countClients(this.#space, ...maps, 6)
-    const elsewhere = ipv6 && [ipv6.countries.flat(), ipv4.named, ipv6.named]
-    const rows = [[EVERYBODY], ...ipv4.countries, ipv4.named, ...(elsewhere ?? [])].flat()
-    const counted = {
-      maps,
-      countries: this.#space.countries.map((country, i) => ({ country, classes: ipv4.countries[i]! })),
-      elsewhere,
-      pairs: [...new Map(rows.map((row) => [`${row.before} ${row.after}`, row])).values()],
-    }
-    this.#known.push(counted)
-    return counted
-  }
-}
-
-/** Class 0: all clients of a service without a client map, and those that a map cannot locate. */
-const EVERYBODY: ClassCount = { before: 0, after: 0, units: 1 }
 
 /** Whether any client may get another answer from `is` than from `was`. If not, there is no need to simulate them. */
 function canDiffer(before: Side, was: Service, after: Side, is: Service): boolean {

@@ -1,88 +1,77 @@
-import { dirname, resolve } from 'node:path'
-import type { Configuration } from '@windrose/config'
-import { ACME_SERVICE } from '@windrose/nameserver'
-import { steeredNames } from '@windrose/snapshot'
+import { readFileSync } from 'node:fs'
+import { type Configuration, compareSettings } from '@windrose/config'
+import { isDefaultDatabase } from '@windrose/geo'
+import type { ConfigurationFiles, DatabaseSummary } from '@windrose/snapshot'
 import { isSignedZone } from '@windrose/zone'
-import type { Side } from '../side.ts'
-import { databaseNames } from './database-names.ts'
-import { listChanges } from './list-changes.ts'
+import type { ComparedStates } from '../compare-states.ts'
 import { byApex } from './plan-records.ts'
 
+export interface PlannedSettings {
+  readonly settings: readonly string[]
+  /** A sentence for each part that could not be compared. */
+  readonly uncompared: readonly string[]
+}
+
+/** Lists all settings that differ. A candidate that was sent as text is compiled without the machine's keys and databases. */
+export function planSettings(
+  states: ComparedStates,
+  candidate: ConfigurationFiles,
+  isTrusted: boolean,
+): PlannedSettings {
+  const [was, is] = [states.before.configuration, states.after.configuration]
+  const isSent = candidate.sandbox !== undefined
+  const withMachine = comparesMachine(was, is, candidate, isTrusted)
+  const ofFiles = isSent ? [] : [...compareSigning(states), ...compareDatabases(states)]
+  return {
+    settings: [...ofFiles, ...compareSettings(was.settings, is.settings, withMachine)],
+    uncompared: [
+      ...(isSent ? [SENT] : []),
+      ...(withMachine ? [] : [is.settings.hasMachineSettings ? HIDDEN : FLEET_FILE]),
+    ],
+  }
+}
+
 /**
- * Describes all settings that differ. A candidate that was sent as text (`isSent`) is compiled without the machine's secrets,
- * keys and paths, so settings that depend on them are not compared.
+ * Whether the machine settings of the candidate stand in place of the present ones. A fleet file leaves them to each server. Unless
+ * `isTrusted`, the sender of a text must not find out a password among them by trying.
  */
-export function planSettings(before: Side, after: Side, isSent: boolean): readonly string[] {
-  const [was, is] = [before.configuration, after.configuration]
-  const sections = Object.entries({ ...SHARED, ...(isSent ? {} : OF_MACHINE) })
-  return [
-    ...(isSent ? [] : compareSigning(before, after)),
-    ...compareGuarantees(was, is),
-    ...compareChallenges(before, after),
-    // The names and records that change in a zone are listed one by one.
-    ...listChanges(was, is).filter((change) => !/^zone \S+: changed$/.test(change)),
-    ...sections.flatMap(([key, read]) => (differs(was, is, read) ? [`${key} changed`] : [])),
-  ]
+export function comparesMachine(
+  { settings: was }: Configuration,
+  { settings: is }: Configuration,
+  { sandbox }: ConfigurationFiles,
+  isTrusted: boolean,
+): boolean {
+  if (sandbox === undefined) return !(is.isFleetFile && was.hasMachineSettings)
+  return is.hasMachineSettings ? isTrusted : !was.hasMachineSettings
 }
 
-type Reader = (configuration: Configuration) => unknown
+const SENT = 'the candidate was sent as text: the files of keys and geo databases were not compared'
+const FLEET_FILE = 'the candidate has only fleet settings: machine settings were not compared'
+const HIDDEN = 'machine settings were not compared: that needs the role administer'
 
-const SHARED: Readonly<Record<string, Reader>> = {
-  'geo.networks': ({ geo }) => geo.rules,
-  'health.namespace': ({ health }) => health.namespace,
-  'health.ramp': ({ health }) => health.rampMs,
-  'health.vantages': ({ health }) => health.vantages,
-  'health.views': ({ health }) => health.views,
-}
-
-const OF_MACHINE: Readonly<Record<string, Reader>> = {
-  'geo.databases': ({ geo }) => databaseNames(geo),
-  'health.stores': ({ health }) => health.stores,
-  'health.control': ({ health }) => health.control,
-  'health.keys': ({ health }) => [health.keysFile, health.signingKeyFile],
-  'health.local_dir': ({ health }) => health.localDir,
-  'health.name': ({ health }) => health.name,
-  'health.vantage': ({ health }) => health.vantage,
-  control: ({ control }) => control,
-  notify: ({ notify }) => notify,
-  server: ({ server }) => server,
-  state_dir: ({ stateDir }) => stateDir,
-  log: ({ log }) => log,
-}
-
-/** A candidate in another folder is meant to replace the present file, so a path that is the same relative to both is the same. */
-function differs(before: Configuration, after: Configuration, read: Reader): boolean {
-  const [was = '', is = ''] = [before, after].map((one) => JSON.stringify(read(one)))
-  const [from, to] = [before, after].map(({ file }) => `"${dirname(resolve(file))}/`)
-  return was !== is && was !== is.replaceAll(to!, () => from!)
-}
-
-/** The candidate was compiled only because none of its guarantees is broken; a warning names each that is not proven. */
-function compareGuarantees(before: Configuration, after: Configuration): readonly string[] {
-  const only = ({ guarantees = [] }: Configuration, other: Configuration, what: string): string[] =>
-    guarantees
-      .filter(({ text }) => !other.guarantees?.some((one) => one.text === text))
-      .map(({ text }) => `guarantee "${text}" ${what}`)
-  return [...only(before, after, 'removed'), ...only(after, before, 'added')]
-}
-
-function compareChallenges(before: Side, after: Side): readonly string[] {
-  const [were, are] = [challengeNames(before), challengeNames(after)]
-  const only = (names: ReadonlySet<string>, others: ReadonlySet<string>, what: string): string[] =>
-    [...names].filter((name) => !others.has(name)).map((name) => `challenge ${name} ${what}`)
-  return [...only(were, are, 'removed'), ...only(are, were, 'added')]
-}
-
-function challengeNames({ snapshot: { zones } }: Side): ReadonlySet<string> {
-  const challenges = [...steeredNames(zones)].filter(({ service }) => service === ACME_SERVICE)
-  return new Set(challenges.map(({ name }) => name.toLowerCase()))
-}
-
-function compareSigning(before: Side, after: Side): readonly string[] {
+function compareSigning({ before, after }: ComparedStates): readonly string[] {
   const were = byApex(before.snapshot.zones)
   return [...byApex(after.snapshot.zones)].flatMap(([apex, image]) => {
     const was = were.get(apex)
     if (was === undefined || isSignedZone(was) === isSignedZone(image)) return []
     return [`zone ${apex}: ${isSignedZone(image) ? 'now signed' : 'no longer signed'}`]
   })
+}
+
+/** Databases are too large for a hash at each compilation. */
+function compareDatabases({ databases: [were, are] }: ComparedStates): readonly string[] {
+  return are.some((is, i) => were[i] !== undefined && !isSameDatabase(were[i], is))
+    ? ['geo.databases: content changed']
+    : []
+}
+
+/** The included database has several paths: the later threads of a server run from its own copy of the program. */
+function isSameDatabase(was: DatabaseSummary, is: DatabaseSummary): boolean {
+  if (was.file === is.file || (isDefaultDatabase(was.file) && isDefaultDatabase(is.file)))
+    return was.builtAt === is.builtAt
+  try {
+    return readFileSync(was.file).equals(readFileSync(is.file))
+  } catch {
+    return false
+  }
 }

@@ -86,12 +86,12 @@ test('names of whoami and of challenges are changes only when they come or go, a
   expect(await planOf(BUILT_IN, {}, undefined, BUILT_IN)).toMatchObject({ ...NOTHING, changed: false, moved: 0 })
   expect(await planOf(BUILT_IN)).toMatchObject({
     names: [{ name: 'me.example.org.', change: 'added', service: null, serviceAfter: 'whoami' }],
-    settings: ['challenge _acme-challenge.www.example.org. added'],
+    settings: ['zones["example.org"].steer.me is whoami, was not set', 'zones["example.org"].acme[0]: www added'],
     moved: 0,
   })
   expect(await planOf(BASE, {}, undefined, BUILT_IN)).toMatchObject({
     names: [{ name: 'me.example.org.', change: 'removed', service: 'whoami', serviceAfter: null }],
-    settings: ['challenge _acme-challenge.www.example.org. removed'],
+    settings: ['zones["example.org"].steer.me is not set, was whoami', 'zones["example.org"].acme[0]: www removed'],
     moved: 0,
   })
 })
@@ -160,9 +160,35 @@ test('moves are weighted by recent queries, and only the changed service has som
   expect(moved).toBeCloseTo(0.3)
 })
 
+test('a move is called an estimate if the change splits the clients that queries were counted for', async () => {
+  const { compiled } = await presentOf(BASE)
+  const recent = new Map([['web', new Float64Array(compiled.geography.maps[0]!.classes.length).fill(100)]])
+  const pinned = BASE.replace('mmdb]', 'mmdb], networks: [{ prefix: 80.0.0.0/9, sites: [sin] }]')
+  expect((await planOf(pinned, { recent })).moves).toMatchObject([{ service: 'web', by: 'population' }])
+  const whatIf = { type: 'A', kill: [], drain: [], set: [], service: 'web', config: join(folder, 'new.yaml') } as const
+  const simulated = await runSimulation({ compiled, recent, overrides: [], nowMs: 0 }, whatIf, CLOCK)
+  expect(simulated).toMatchObject({ services: [{ weighted: { by: 'population' } }] })
+})
+
+test.each([
+  ['an alias', '192.0.2.4]', '{ alias: lb.example.net }]'],
+  ['ecs', 'nearest,', 'nearest, ecs: off,'],
+  ['a source', '[192.0.2.4]', '{ endpoints: [192.0.2.4], sources: { a: { srv: _a._tcp.example.net } } }'],
+])('a plan says that it does not know all moves if it cannot follow %s', async (_, from, to) => {
+  expect(await planOf(BASE.replace(from, to))).toMatchObject({ knowsMoves: false })
+})
+
+test('a fleet file is compared without machine settings, and the plan says so', async () => {
+  const plan = await planOf(BASE, {}, undefined, `${BASE}listen: 127.0.0.1:5300`)
+  expect(plan).toMatchObject({ changed: false, comparedAll: false, notes: [expect.stringContaining('fleet settings')] })
+})
+
 test('a private network that moves is reported, although it has no weight', async () => {
   const plan = await planOf(BASE.replace('mmdb]', 'mmdb], networks: [{ prefix: 10.0.0.0/8, sites: [sin] }]'))
-  expect(plan).toMatchObject({ moves: [{ service: 'web', moved: 0 }], settings: ['geo.networks changed'] })
+  expect(plan).toMatchObject({
+    moves: [{ service: 'web', moved: 0 }],
+    settings: ['geo.networks[0]: { prefix: 10.0.0.0/8, sites: [sin] } added'],
+  })
 })
 
 const measured = {
@@ -187,7 +213,7 @@ test('a loss is no longer survived if one site is left, or too little capacity',
   ])
   const smaller = await planOf(BASE.replace('SG, capacity: 1000', 'SG, capacity: 100'), { measured })
   expect(smaller.losses.map(({ of, isOverCapacity }) => `${of} ${isOverCapacity}`)).toEqual(['fra true', 'iad true'])
-  expect(smaller.settings).toEqual(['site sin: capacity is 100, was 1000'])
+  expect(smaller.settings).toEqual(['sites.sin.capacity is 100, was 1000'])
 })
 
 test('a drained site is not a fallback', async () => {
@@ -212,7 +238,7 @@ test('an endpoint that fails a changed check counts as down, and its clients mov
     names: [],
     checks: [{ check: 'health', passed: 2, failures: [{ endpoint: 'web/fra/192.0.2.1', reason: 'status 404' }] }],
     moves: [{ moves: [{ from: 'fra' }] }],
-    settings: ['check health: path is /helthz, was /healthz'],
+    settings: ['checks.health.path is /helthz, was /healthz'],
   })
   expect((await planOf(TYPO, {}, () => 'failure')).names).toMatchObject([{ change: 'unserved', clients: [] }])
 })
@@ -220,7 +246,7 @@ test('an endpoint that fails a changed check counts as down, and its clients mov
 test('a failing check does not take an endpoint down if another one is enough', async () => {
   const plan = await planOf(BASE.replace('[health]', '{ any: [health, port] }'), {}, () => 'failure')
   expect(plan).toMatchObject({ failingChecks: 3, names: [], moves: [] })
-  expect(plan.settings).toEqual(['service web: checks is any of [health, port], was [health]'])
+  expect(plan.settings).toEqual(['services.web.checks is { any: [health, port] }, was [health]'])
 })
 
 test('beyond 200 targets each check is still tried, and the rest are counted', async () => {
@@ -236,12 +262,12 @@ test('a candidate that breaks a guarantee is refused, and one that drops it says
   const guarantee = 'guarantees: [{ service: web, clients: ["country:DE"], served_by: [fra], lost: 0 }]\n'
   await expect(planOf(WITHOUT_FRA + guarantee)).rejects.toThrow(/Germany goes to/)
   const { settings } = await planOf(BASE, {}, undefined, BASE + guarantee)
-  expect(settings).toEqual([expect.stringMatching(/^guarantee ".*country:DE.*" removed$/)])
+  expect(settings).toEqual([expect.stringMatching(/^guarantees.*country:DE.* removed$/)])
 })
 
 test('values of a check that may be secret are not shown', async () => {
   const { settings } = await planOf(BASE.replace('path: /healthz', 'path: "/h?key=hush", headers: { x-key: hush }'))
-  expect(settings).toEqual(expect.arrayContaining(['check health: path changed', 'check health: headers changed']))
+  expect(settings).toEqual(expect.arrayContaining(['checks.health.path changed', 'checks.health.headers added']))
 })
 
 test('a simulation and a replay name the changed checks that they do not run', async () => {

@@ -1,7 +1,7 @@
 import type { OrphanBody, PlanBody } from '@windrose/api'
-import { type Configuration, hasSameSettings } from '@windrose/config'
+import type { Configuration } from '@windrose/config'
 import type { Problem } from '@windrose/dns'
-import { type ConfigurationFiles, ConfigurationRefused, Geographies } from '@windrose/snapshot'
+import { type ConfigurationFiles, Geographies } from '@windrose/snapshot'
 import { realMachine } from '@windrose/system'
 import type { Clock } from '../clock.ts'
 import {
@@ -13,14 +13,17 @@ import {
   type WhatIfRefusal,
 } from '../compare-states.ts'
 import { findIneffective, findOrphans, type Referrers } from '../orphans.ts'
-import { type ClientSpace, clientSpace } from '../simulate/client-space.ts'
+import type { Census } from '../simulate/census.ts'
+import { openCensus, orRefusal } from '../simulate/open-census.ts'
+import { doubtMoves } from './plan-doubts.ts'
 import { planLoads } from './plan-loads.ts'
 import { Fallbacks } from './plan-losses.ts'
 import { planMoves } from './plan-moves.ts'
-import { pairNames, planNames } from './plan-names.ts'
+import { pairNames, planNames, type SteeredPair } from './plan-names.ts'
 import { planRecords } from './plan-records.ts'
-import { planSettings } from './plan-settings.ts'
+import { comparesMachine, planSettings } from './plan-settings.ts'
 import { type CheckTrial, type ProbeTargets, TRIAL_LIMITS, tryChecks } from './try-checks.ts'
+import { type ReadSource, type TriedSources, trySources } from './try-sources.ts'
 
 /** A plan whose warnings still have their text, which not every caller may see. */
 export type ComputedPlan = Omit<PlanBody, 'warnings'> & { readonly warnings: readonly Problem[] }
@@ -30,7 +33,7 @@ export const LISTED_MAX = 1000
 
 /**
  * Finds what a candidate changes, compared with the present state of a server, or with another configuration file with every
- * endpoint up. Unless `trial` forbids it, this probes endpoints.
+ * endpoint up. Unless `trial` forbids it, this probes endpoints and reads sources.
  */
 export async function runPlan(
   from: PresentState | string,
@@ -38,6 +41,7 @@ export async function runPlan(
   trial: CheckTrial,
   clock: Clock,
   probeTargets?: ProbeTargets,
+  readSource?: ReadSource,
 ): Promise<ComputedPlan | WhatIfRefusal> {
   const startedAt = clock.seconds()
   const geographies = new Geographies(realMachine)
@@ -46,60 +50,79 @@ export async function runPlan(
   if ('refusal' in present) return present
   const { configuration } = present.compiled
   let checks: PlanBody['checks'] = []
-  const proven = { ...candidate, holdsGuarantees: true }
-  const states = await compareStates(present, proven, undefined, geographies, async (other, carried) => {
-    const tried = await tryChecks(configuration, other, carried, trial, probeTargets ?? proberOf(configuration, clock))
-    checks = tried.checks
-    return tried.checked
+  let sources: TriedSources['sources'] = []
+  const isTrusted = trial.whyNotRun === undefined
+  const states = await compareStates(present, { ...candidate, holdsGuarantees: true }, undefined, geographies, {
+    sources: async (other) => {
+      const served = comparesMachine(configuration, other, candidate, isTrusted)
+        ? other
+        : { ...other, server: configuration.server }
+      const tried = await trySources(
+        configuration,
+        served,
+        present.added ?? [],
+        trial.whyNotRun ?? readSource ?? NO_READER,
+      )
+      sources = tried.sources
+      return tried.added
+    },
+    checks: async (other, carried) => {
+      const tried = await tryChecks(
+        configuration,
+        other,
+        carried,
+        trial,
+        probeTargets ?? proberOf(configuration, clock),
+      )
+      checks = tried.checks
+      return tried.checked
+    },
   })
   if (!('before' in states)) return states
-  try {
-    const differences = compare(states, present, () => openSpace(configuration, geographies), candidate)
-    const notRun = checks.reduce((sum, check) => sum + check.notRun, 0)
+  return orRefusal(() => {
+    const pairs = pairNames(states.before, states.after)
+    const { settings, uncompared } = planSettings(states, candidate, isTrusted)
+    const differences = compare(states, present, pairs, openCensus(configuration, geographies), settings)
+    const tried = { checks, sources, changed: differences.changed || checks.length + sources.length > 0 }
+    const doubts = doubtMoves(states, present, pairs, { ...differences, ...tried })
     return {
       ...describeSides(states, present.health === undefined),
       ...differences,
-      changed: differences.changed || checks.length > 0,
+      ...tried,
+      comparedAll: uncompared.length === 0,
+      knowsMoves: doubts.length === 0,
       failingChecks: checks.flatMap(({ failures }) => failures).filter(({ isDownNow }) => !isDownNow).length,
-      checks,
       warnings: states.warnings,
-      notes: [...(notRun > 0 ? [NOT_RUN] : []), ...(candidate.sandbox === undefined ? [] : [SENT])],
+      notes: [...doubts, ...uncompared],
       seconds: clock.seconds() - startedAt,
     }
-  } catch (error) {
-    if (error instanceof ConfigurationRefused) return { refusal: error.message, problems: error.problems }
-    throw error
-  }
+  })
 }
 
-const NOT_RUN = 'where a check was not run, endpoints keep their health, and new ones count as up'
-const SENT = 'the candidate was sent as text: DNSSEC, geo databases and the settings of the machine were not compared'
+const NO_READER = 'needs a running server'
 
 function compare(
   { before, after }: ComparedStates,
   { recent, measured, referrers }: PresentState,
-  space: () => ClientSpace,
-  candidate: ConfigurationFiles,
+  pairs: readonly SteeredPair[],
+  census: Census,
+  settings: readonly string[],
 ): Pick<
   PlanBody,
   'changed' | 'moved' | 'names' | 'moves' | 'loads' | 'losses' | 'orphans' | 'records' | 'settings' | 'leftOut'
 > {
-  const pairs = pairNames(before, after)
   const fallbacks = new Fallbacks(before, after)
   const names = planNames(pairs, (was, is) => fallbacks.unserved(was, is))
-  const moved = planMoves(before, after, pairs, space, recent)
+  const moved = planMoves(before, after, pairs, census, recent)
   const loads = planLoads(measured, before.configuration, after.configuration, moved)
   const { records, leftOut } = planRecords(before.snapshot.zones, after.snapshot.zones, LISTED_MAX)
-  const settings = [...planSettings(before, after, candidate.sandbox !== undefined)]
   const orphans = referrers === undefined ? [] : planOrphans(before.configuration, after.configuration, referrers)
-  const isListed = [names, moved, records, settings].some(({ length }) => length > 0)
-  if (!isListed && !hasSameSettings(before.configuration, after.configuration)) settings.push('other settings changed')
   const isLost =
     pairs.some((pair) => pair.before !== undefined && pair.after === undefined) ||
     names.some(({ change, service, clients }) => change === 'unserved' && service !== null && clients.length === 0)
   const beyond = ({ length }: readonly unknown[]): number => Math.max(0, length - LISTED_MAX)
   return {
-    changed: isListed || settings.length > 0,
+    changed: [names, moved, records, settings].some(({ length }) => length > 0),
     moved: isLost ? 1 : (moved[0]?.body.moved ?? 0),
     names: names.slice(0, LISTED_MAX),
     moves: moved.map(({ body }) => body),
@@ -131,10 +154,4 @@ function proberOf({ health: { localDir }, server: { resolvers } }: Configuration
     const { probeOnce } = await import('@windrose/agent')
     return probeOnce(targets, { localDir, resolvers, now }, AbortSignal.timeout(TRIAL_LIMITS.seconds * 1000))
   }
-}
-
-function openSpace({ geo }: Configuration, geographies: Geographies): ClientSpace {
-  const places = geographies.places(geo.databases, geo.mapSpecs)
-  if ('refusal' in places) throw new ConfigurationRefused(places.problems, places.refusal)
-  return clientSpace(places.map, undefined)
 }

@@ -9,14 +9,14 @@ import { type CheckedEndpoints, withVerdicts } from '../verdict-tables.ts'
 export interface CheckTrial {
   /** The states of the present targets, by id. Absent without a running server. */
   readonly states?: ReadonlyMap<string, number>
-  /** Why no check is run; absent: they are. */
+  /** Why no check is run and no source is read; absent: they are. */
   readonly whyNotRun?: string
 }
 
 /** Probes each target once. Targets without a result ran out of time. */
 export type ProbeTargets = (targets: readonly ProbeTarget[]) => Promise<ReadonlyMap<string, ProbeResult>>
 
-/** The most targets that one plan probes, and the time for all of them. */
+/** The most targets that one plan probes, and the time for all of them. It reads as many sources, in as much time. */
 export const TRIAL_LIMITS = { targets: 200, seconds: 15 } as const
 
 /** The results of the new targets, and the verdicts that follow from them. */

@@ -1,27 +1,22 @@
 import type { ClientsBody, ClientsRequest } from '@windrose/api'
-import { type CompileRefusal, Geographies } from '@windrose/snapshot'
+import { Geographies } from '@windrose/snapshot'
 import { realMachine } from '@windrose/system'
 import { compareStates, type PresentState, type WhatIfRefusal } from '../compare-states.ts'
-import { clientSpace } from './client-space.ts'
+import type { Census, CountedFamilies } from './census.ts'
 import { compareServices } from './compared-services.ts'
-import { type ClassCount, type CountedRegion, countClients } from './count-clients.ts'
 import { mapRegions } from './map-regions.ts'
 import type { ComparedSides } from './measure-demand.ts'
 import type { MovedService } from './measured-loads.ts'
+import { openCensus, orRefusal } from './open-census.ts'
 import { ServiceKinds } from './service-kinds.ts'
 import { ServiceMoves } from './service-moves.ts'
 import { SiteNumbers } from './site-numbers.ts'
-import { type CountryClasses, unitsOf, type WeighedClients, weighClients } from './weigh-clients.ts'
-
-/** The clients of a country, by class. */
-export interface CountedCountry extends CountryClasses {
-  readonly regions: readonly CountedRegion[]
-}
+import { unitsOf } from './weigh-clients.ts'
 
 /** Where clients go, and how many there are: the numbers are the same until the client map or a database changes. */
 export interface CountedClients {
   readonly body: Omit<ClientsBody, 'loads'>
-  readonly counted: readonly CountedCountry[]
+  readonly counted: CountedFamilies
   /** What a drain moves, of all services: a site serves them all. */
   readonly moved: readonly MovedService[]
 }
@@ -34,7 +29,7 @@ export interface CountedClients {
 export async function runClients(
   present: PresentState,
   { service: name, type, drain, only }: ClientsRequest,
-  known?: readonly CountedCountry[],
+  known?: CountedFamilies,
 ): Promise<CountedClients | WhatIfRefusal> {
   const geographies = new Geographies(realMachine)
   const sites = drain === undefined ? [] : [drain]
@@ -53,79 +48,55 @@ export async function runClients(
   if ('problem' in compared) return compared
   // Exactly one service was requested.
   const { before, after } = compared[0]!
-  const counted = known ?? countCountries(geographies, present, after.service!.clientMap, type)
-  if ('refusal' in counted) return counted
-  const moved = drain === undefined ? [] : moveAll(geographies, present, sides, numbers)
-  if ('refusal' in moved) return moved
-  const moves = new ServiceMoves(before, after, type === 'A' ? 'ipv4' : 'ipv6')
-  const print = (classes: readonly ClassCount[]) => moves.sum(classes).print((site) => numbers.name(site))
-  const weighed = weigh(counted, present, name)
-  const weighted = { by: weighed.by, ...print(weighed.all) }
-  const countries = counted.map(({ country, classes, regions }, index) => {
-    const { units, before, after } = print(classes)
-    const movedWeight = Math.min(1, moves.sum(weighed.countries[index]!).moved() / (weighted.units || 1))
-    return [
-      country,
-      { units, before, after, movedWeight, regions: mapRegions(regions, { before, after }, moves, numbers) },
-    ] as const
+  const census = openCensus(compiled.configuration, geographies)
+  return orRefusal(() => {
+    const clients = census.of(before, after, known)
+    const moves = new ServiceMoves(before, after, type === 'A' ? 'ipv4' : 'ipv6')
+    const nameOf = (site: number): string | null => numbers.name(site)
+    const { by, sums, movedByCountry } = clients.weigh(moves, present.recent?.get(name))
+    const movedWeights = movedByCountry()
+    const { byCountry, regions } = clients.count(type === 'A' ? 4 : 6)
+    const counted = byCountry
+      .map((one, index) => ({ ...one, regions: regions[index]! }))
+      .filter(({ classes }) => classes.length > 0)
+      .sort((a, b) => unitsOf(b.classes) - unitsOf(a.classes) || (a.country < b.country ? -1 : 1))
+    const countries = counted.map(({ country, classes, regions }) => {
+      const { units, before, after } = moves.sum(classes).print(nameOf)
+      const mapped = mapRegions(regions, { before, after }, moves, numbers)
+      return [country, { units, before, after, movedWeight: movedWeights.get(country)!, regions: mapped }] as const
+    })
+    const all = moves.sum(counted.flatMap(({ classes }) => classes)).print(nameOf)
+    const weighted = { by, ...sums.print(nameOf) }
+    return {
+      body: { service: name, type, ...all, weighted, countries: Object.fromEntries(countries) },
+      counted: clients.counted,
+      moved: drain === undefined ? [] : moveAll(census, present, sides, numbers),
+    }
   })
-  const all = print(counted.flatMap(({ classes }) => classes))
-  return { body: { service: name, type, ...all, weighted, countries: Object.fromEntries(countries) }, counted, moved }
-}
-
-function weigh(countries: readonly CountedCountry[], { recent }: PresentState, service: string): WeighedClients {
-  const counts = recent?.get(service)
-  return weighClients(countries, counts && { counts })
 }
 
 /** The moves of the clients of every service, as a simulation has them. Only sites with a capacity have a load to move. */
 function moveAll(
-  geographies: Geographies,
-  present: PresentState,
+  census: Census,
+  { measured, recent }: PresentState,
   sides: ComparedSides,
   numbers: SiteNumbers,
-): readonly MovedService[] | CompileRefusal {
-  if (!present.measured?.sites.length) return []
+): readonly MovedService[] {
+  if (!measured?.sites.length) return []
   const compared = compareServices({ service: undefined, name: undefined, type: 'A' }, sides)
   if ('problem' in compared) return []
-  const countries = new Map<number, readonly CountedCountry[]>()
-  const kinds = new ServiceKinds(sides.before.side, sides.after.side, present.recent)
+  const kinds = new ServiceKinds(sides.before.side, sides.after.side, recent)
   const byKind = new Map<string, MovedService['weighted']>()
-  const moved: MovedService[] = []
-  for (const { before, after } of compared) {
-    const { name, clientMap } = after.service!
-    if (!countries.has(clientMap)) {
-      const counted = countCountries(geographies, present, clientMap, 'A')
-      if ('refusal' in counted) return counted
-      countries.set(clientMap, counted)
-    }
+  return compared.map(({ before, after }) => {
+    const { name } = after.service!
     const kind = kinds.of(before.service, after.service)
     if (!byKind.has(kind)) {
-      const sums = new ServiceMoves(before, after, 'ipv4').sum(weigh(countries.get(clientMap)!, present, name).all)
+      const { sums } = census.of(before, after).weigh(new ServiceMoves(before, after, 'ipv4'), recent?.get(name))
       byKind.set(
         kind,
         sums.print((site) => numbers.name(site)),
       )
     }
-    moved.push({ service: name, weighted: byKind.get(kind)! })
-  }
-  return moved
-}
-
-/** The countries that have clients, the largest first. */
-function countCountries(
-  geographies: Geographies,
-  { compiled: { configuration, geography } }: PresentState,
-  clientMap: number,
-  type: ClientsRequest['type'],
-): readonly CountedCountry[] | CompileRefusal {
-  const places = geographies.places(configuration.geo.databases)
-  if ('refusal' in places) return places
-  const space = clientSpace(places.map, undefined)
-  const map = geography.maps[clientMap]
-  const { countries, regions } = countClients(space, map, map, type === 'A' ? 4 : 6)
-  return countries
-    .map((classes, index) => ({ country: space.countries[index]!, classes, regions: regions[index]! }))
-    .filter(({ classes }) => classes.length > 0)
-    .sort((a, b) => unitsOf(b.classes) - unitsOf(a.classes) || (a.country < b.country ? -1 : 1))
+    return { service: name, weighted: byKind.get(kind)! }
+  })
 }

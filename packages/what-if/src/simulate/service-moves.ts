@@ -107,7 +107,9 @@ class ClassOutcomes {
     const { side, service, siteOf } = this.#sided
     if (service === undefined) return this.#number(NOWHERE)
     const decision = decideFor(side.snapshot, { service: service.index, isIpv6: this.#family === 'ipv6', clientClass })
-    const numbered = this.#byVariants.get(decision.variants) ?? this.#number(outcomeOf(decision, siteOf))
+    // An alias whose name lacks this family is answered without an address.
+    const groupOf = (one: Endpoint): number => (one.resolved?.[this.#family] === false ? NOBODY : siteOf(one))
+    const numbered = this.#byVariants.get(decision.variants) ?? this.#number(outcomeOf(decision, groupOf))
     this.#byVariants.set(decision.variants, numbered)
     return numbered
   }

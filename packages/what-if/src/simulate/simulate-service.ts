@@ -1,5 +1,6 @@
 import type { FamiliesBody, SimulatedServiceBody } from '@windrose/api'
 import type { Family, Service } from '@windrose/steering'
+import type { Clients } from './census.ts'
 import { checkCapacity } from './check-capacity.ts'
 import type { ClientSpace } from './client-space.ts'
 import type { ClassCount, ClientCount } from './count-clients.ts'
@@ -8,7 +9,6 @@ import type { MoveSums } from './move-sums.ts'
 import { ServiceMoves, type SidedService } from './service-moves.ts'
 import type { SiteNumbers } from './site-numbers.ts'
 import { sumNetworks } from './sum-networks.ts'
-import { type CountryClasses, weighClients } from './weigh-clients.ts'
 
 /** A service in both states. */
 export interface ComparedService {
@@ -20,16 +20,6 @@ export interface ComparedService {
   readonly isBrief?: boolean
 }
 
-/** The clients of both families, by their classes in both states. */
-export interface ClientCounts {
-  readonly ipv4: ClientCount
-  readonly ipv6: ClientCount
-  /** The IPv4 networks of each country. */
-  readonly countries: readonly CountryClasses[]
-  /** Whether both states have the same client map. */
-  readonly isSameMap: boolean
-}
-
 /** All that alike services have in common. */
 export type SimulatedKind = Omit<SimulatedServiceBody, 'service' | 'serviceAfter' | 'queries'>
 
@@ -38,10 +28,11 @@ export function simulateService(
   { before, after, recent, isBrief }: ComparedService,
   family: Family,
   space: ClientSpace,
-  counts: ClientCounts,
+  clients: Clients,
   sites: SiteNumbers,
 ): SimulatedKind {
   const moves = new ServiceMoves(before, after, family)
+  const counts = { ipv4: clients.count(4), ipv6: clients.count(6) }
   const sumFamilies = (pick: (count: ClientCount) => readonly ClassCount[]): SummedFamilies => ({
     ipv4: moves.sum(pick(counts.ipv4)),
     ipv6: moves.sum(pick(counts.ipv6)),
@@ -51,17 +42,12 @@ export function simulateService(
     ipv6: ipv6.print((site) => sites.name(site)),
   })
   const all = sumFamilies(({ countries }) => countries.flat())
-  const elsewhere =
-    counts.isSameMap || recent === undefined
-      ? undefined
-      : [counts.ipv6.countries.flat(), counts.ipv4.named, counts.ipv6.named]
-  const weighed = weighClients(counts.countries, recent && { counts: recent, elsewhere })
-  const weighted = moves.sum(weighed.all)
+  const { by, sums: weighted, movedByCountry } = clients.weigh(moves, recent)
   const totals = {
     sites: [...new Set([before.service, after.service].flatMap((service) => (service ? siteNamesOf(service) : [])))],
     ...print(all),
     weighted: {
-      by: weighed.by,
+      by,
       ...weighted.print((site) => sites.name(site)),
       capacity: checkCapacity(weighted, [before, after], sites),
     },
@@ -74,6 +60,7 @@ export function simulateService(
     index,
     sums: sumFamilies((count) => count.countries[index]!),
   }))
+  const movedWeights = movedByCountry()
   const networkCounts = { ipv4: counts.ipv4.networks, ipv6: counts.ipv6.networks }
   const networks = sumNetworks(space.networks, networkCounts, moves, NETWORKS_MAX)
   return {
@@ -82,9 +69,8 @@ export function simulateService(
       .filter(({ sums: { ipv4, ipv6 } }) => ipv4.units > 0 || ipv6.units > 0)
       .map(({ country, index, sums }) => {
         const families = print(sums)
-        const movedWeight = Math.min(1, moves.sum(weighed.countries[index]!).moved() / (weighted.units || 1))
         const regions = mapRegions(counts.ipv4.regions[index]!, families.ipv4, moves, sites)
-        return { country, ...families, movedWeight, regions }
+        return { country, ...families, movedWeight: movedWeights.get(country)!, regions }
       })
       .sort((a, b) => b.ipv4.units - a.ipv4.units || (a.country < b.country ? -1 : 1)),
     networks: networks.first.map(({ network, ...sums }) => ({ ...network, ...print(sums) })),

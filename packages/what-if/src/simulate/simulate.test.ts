@@ -104,7 +104,7 @@ describe('a simulation', () => {
     expect(countries[0]).toMatchObject({ country: 'DE', movedWeight: expect.closeTo(DE / (DE + US), 9), regions: [] })
   })
 
-  test('weighs by recent queries, also with a candidate that has another client map', async () => {
+  test('follows recent queries into another client map, and calls the result an estimate by population', async () => {
     const present = await presentFromFile(join(folder, 'windrose.yaml'), new Geographies(realMachine), 0)
     const { classes } = present.compiled.geography.maps[0]
     // Only the classes of places have queries: 100 for Germany, 900 for the US.
@@ -112,7 +112,7 @@ describe('a simulation', () => {
     writeFileSync(join(folder, 'west.yaml'), CONFIG.replace('90.0.0.0/24', '90.0.0.0/17'))
     const request = SimulationRequest.parse({ config: join(folder, 'west.yaml') })
     const { services } = await runSimulation({ ...present, recent: new Map([['web', counts]]) }, request, CLOCK)
-    expect(services.map(({ weighted }) => weighted.by)).toEqual(['queries', 'population'])
+    expect(services.map(({ weighted }) => weighted.by)).toEqual(['population', 'population'])
     expect(services[0].weighted.moves).toEqual([
       { from: 'iad', to: 'fra', share: expect.closeTo((0.9 * 127) / 191, 9) },
     ])

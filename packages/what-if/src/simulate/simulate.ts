@@ -1,20 +1,14 @@
 import type { SimulatedServiceBody, SimulatedSiteBody, SimulationBody, WhatIf } from '@windrose/api'
-import type { ClientMap, Family } from '@windrose/steering'
+import type { Family } from '@windrose/steering'
 import type { RecentByService } from '../compare-states.ts'
 import { readQueryLog } from '../read-query-log.ts'
 import type { Side } from '../side.ts'
+import { Census } from './census.ts'
 import type { ClientSpace } from './client-space.ts'
 import { compareServices } from './compared-services.ts'
-import { countClients } from './count-clients.ts'
 import { type ComparedSides, measureDemand } from './measure-demand.ts'
 import { ServiceKinds } from './service-kinds.ts'
-import {
-  BRIEF,
-  type ClientCounts,
-  type ComparedService,
-  type SimulatedKind,
-  simulateService,
-} from './simulate-service.ts'
+import { BRIEF, type SimulatedKind, simulateService } from './simulate-service.ts'
 import { SiteNumbers } from './site-numbers.ts'
 
 /** The part of a simulation that is computed from both states. */
@@ -39,7 +33,7 @@ export function simulate(
   const compared = compareServices(asked, sides)
   if ('problem' in compared) return compared
   const family: Family = asked.type === 'AAAA' ? 'ipv6' : 'ipv4'
-  const counting = new Counting(space)
+  const census = new Census(() => space)
   const demand = asked.queries === undefined ? undefined : measureDemand(readQueryLog(asked.queries), sides, numbers)
   const kinds = new ServiceKinds(before, after, recent)
   const firsts = new Map<string, { readonly name: string; readonly simulated: SimulatedKind }>()
@@ -48,9 +42,9 @@ export function simulate(
     const { name } = (was ?? is)!
     const kind = kinds.of(was, is)
     if (!firsts.has(kind)) {
-      const counts = counting.of(mapOf(pair.before), mapOf(pair.after))
+      const clients = census.of(pair.before, pair.after)
       const own = { ...pair, recent: was && recent?.get(was.name), isBrief: firsts.size >= DETAILED_MAX }
-      firsts.set(kind, { name, simulated: simulateService(own, family, space, counts, numbers) })
+      firsts.set(kind, { name, simulated: simulateService(own, family, space, clients, numbers) })
     }
     const first = firsts.get(kind)!
     const queries = demand?.services.get(name)?.print((site) => numbers.name(site))
@@ -69,34 +63,6 @@ export function simulate(
 const DETAILED_MAX = 200
 
 const NO_QUERIES = { units: 0, before: [], after: [], moved: 0, moves: [] } as const
-
-function mapOf({ side, service }: ComparedService['before']): ClientMap | undefined {
-  return service === undefined ? undefined : side.snapshot.maps[service.clientMap]
-}
-
-/** Services that locate clients in the same way share a map, so clients are counted once for each pair of maps. */
-class Counting {
-  readonly #space: ClientSpace
-  readonly #known: { readonly maps: readonly (ClientMap | undefined)[]; readonly counts: ClientCounts }[] = []
-
-  constructor(space: ClientSpace) {
-    this.#space = space
-  }
-
-  of(before: ClientMap | undefined, after: ClientMap | undefined): ClientCounts {
-    const known = this.#known.find(({ maps }) => maps[0] === before && maps[1] === after)
-    if (known !== undefined) return known.counts
-    const ipv4 = countClients(this.#space, before, after, 4)
-    const counts = {
-      ipv4,
-      countries: this.#space.countries.map((country, i) => ({ country, classes: ipv4.countries[i]! })),
-      ipv6: countClients(this.#space, before, after, 6),
-      isSameMap: before === after,
-    }
-    this.#known.push({ maps: [before, after], counts })
-    return counts
-  }
-}
 
 /** The sites of both states. If both have a site of the same name, the location after the change counts. */
 function sitesOf(before: Side, after: Side): readonly SimulatedSiteBody[] {

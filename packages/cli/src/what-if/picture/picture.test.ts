@@ -206,6 +206,6 @@ test('a picture and a page divide a country into its regions, link the attributi
     expect(markup).toContain('<clipPath id="in-US">')
     expect(markup).toContain('<a href="https://db-ip.com">')
     expect(markup).not.toContain('<DB-IP>')
-    expect(markup).toContain('Population: shares are weighted')
+    expect(markup).toContain('Population: shares are estimated')
   }
 })

@@ -36,7 +36,7 @@ export async function evaluateDrill(
   }
   // The first has the loads that all services cause together.
   const loads = clients[0]?.loads ?? []
-  const services = clients.map(({ service, weighted: { moved, moves } }) => ({ service, moved, moves }))
+  const services = clients.map(({ service, weighted: { by, moved, moves } }) => ({ service, by, moved, moves }))
   const drain = { id: 'drill', action: 'drain', reason: '', author: '', createdAt: clock.wallMs() } as const
   const broken = await warnOfGuarantees(server, { ...drain, target: { kind: 'site', site } }, signal)
   await throwIfCallerLeft(signal, clock)

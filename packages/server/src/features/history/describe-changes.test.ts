@@ -14,7 +14,7 @@ async function changesOf(config: string): Promise<readonly string[]> {
   return describeChanges(before, server.served.current.compiled)
 }
 
-test('a reload is described by the sites, checks, services, endpoints and zones that it changed', async () => {
+test('a reload is described by the settings that it changed', async () => {
   const next = CONFIG.replace('capacity: 3000', 'capacity: 3500')
     .replace('sin: { at', 'nrt: { at: [35.68, 139.69] }\n  sin: { at')
     .replace('interval: 5s', 'interval: 6s')
@@ -22,13 +22,13 @@ test('a reload is described by the sites, checks, services, endpoints and zones 
     .replace('ttl: 60s', 'ttl: 20s')
     .replace(', plain: plain', '')
   expect(await changesOf(next)).toEqual([
-    'site iad: capacity is 3500, was 3000',
-    'site nrt added',
-    'check tcp: interval is 6 s, was 5 s',
-    'service web: endpoint iad/192.0.2.7 added',
-    'service web: weight of iad/192.0.2.2 is 3, was 1',
-    'service plain: ttl is 20 s, was 60 s',
-    'zone gslb.example.com.: changed',
+    'sites.iad.capacity is 3500, was 3000',
+    'sites.nrt: { at: [35.68, 139.69] } added',
+    'checks.tcp.interval is 6s, was 5s',
+    'services.web.pools.iad[0] is { address: 192.0.2.2, weight: 3 }, was 192.0.2.2',
+    'services.web.pools.iad[1]: 192.0.2.7 added',
+    'services.plain.ttl is 20s, was 60s',
+    'zones["gslb.example.com"].steer.plain is not set, was plain',
   ])
 })
 

@@ -1,14 +1,13 @@
 import { isDeepStrictEqual } from 'node:util'
-import { withRevisionUnpacked } from '@windrose/config'
+import { compareSettings, withRevisionUnpacked } from '@windrose/config'
 import type { Compiled } from '@windrose/snapshot'
-import { listChanges } from '@windrose/what-if'
 
 type Served = Pick<Compiled, 'configuration' | 'contents'>
 
 /** Describes what a reload changed, in short sentences. Their number is limited; the rest are counted. */
 export function describeChanges(before: Served, after: Served): readonly string[] {
-  const changes = listChanges(before.configuration, after.configuration)
-  // Changes of records and comments have no sentence of their own.
+  const changes = compareSettings(before.configuration.settings, after.configuration.settings)
+  // Changes of comments and of transferred zones have no sentence of their own.
   const all = changes.length > 0 ? changes : compareFiles(before, after)
   return all.length <= MAX ? all : [...all.slice(0, MAX), `${all.length - MAX} more changes`]
 }

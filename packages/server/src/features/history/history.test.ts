@@ -36,7 +36,7 @@ test('the audit shows who made and cleared overrides, and who loaded which confi
       kind: 'configuration',
       server: 'fra/ns1',
       by: 'administrator',
-      changes: ['service plain: ttl is 20 s, was 60 s'],
+      changes: ['services.plain.ttl is 20s, was 60s'],
       error: null,
     },
     { kind: 'override', action: 'cleared', by: 'bob', override: { target: 'site:fra' } },

@@ -1,7 +1,7 @@
+import { compareSettings } from '@windrose/config'
 import { printName, queryMessage, Rcode, ROOT, readMasterFile } from '@windrose/dns'
 import { cellVerdict, decide, RAMP_SHIFT, UNPLACED, Verdict } from '@windrose/steering'
 import { TestClock } from '../../../../system/src/testing/test-clock.ts'
-import { listChanges } from '../../../../what-if/src/plan/list-changes.ts'
 import { CONFIG, openFixture, type ServerFixture } from '../../testing/server.ts'
 
 let clock: TestClock
@@ -170,8 +170,8 @@ describe('min_healthy', () => {
     expect(await warnings(`{ ${endpoints} }`)).toBe('the pool has 1 IPv4 endpoint in service and needs 2')
     expect(await warnings(`{ ${endpoints}, sources: { a: { file: a } } }`)).toBeUndefined()
     expect(await warnings('{ min_healthy: 2 }')).toBeUndefined()
-    expect(listChanges(before, server.served.current.compiled.configuration)).toEqual([
-      'service app: min_healthy of fra is 2, was not set',
+    expect(compareSettings(before.settings, server.served.current.compiled.configuration.settings)).toEqual([
+      'services.app.pools.fra.min_healthy is 2, was not set',
     ])
   })
 })

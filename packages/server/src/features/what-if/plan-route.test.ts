@@ -1,5 +1,6 @@
-import { readFileSync } from 'node:fs'
+import { readFileSync, writeFileSync } from 'node:fs'
 import { type AddressInfo, createServer } from 'node:net'
+import { dirname, join } from 'node:path'
 import { packRevision } from '@windrose/config'
 import { AUTHORIZED, openApi, type TestApi } from '../../testing/control-api.ts'
 import { CONFIG, openFixture, type ServerFixture } from '../../testing/server.ts'
@@ -34,9 +35,49 @@ test('only an administrator runs the checks of a candidate', async () => {
   const connectionsOfReader = connections
   const run = (await api.post('/api/v1/plan', request)).json()
   origin.close()
-  expect(read.checks).toMatchObject([{ notRun: 1, whyNotRun: ['running checks needs the role administer'] }])
+  expect(read.checks).toMatchObject([{ notRun: 1, whyNotRun: ['needs the role administer'] }])
   expect(connectionsOfReader).toBe(0)
   expect(run.checks).toMatchObject([{ check: 'own', passed: 1, notRun: 0 }])
+})
+
+/** A candidate whose name `plain` gets a new service with a source. */
+function withSource(content: string, labels = '{}') {
+  writeFileSync(join(dirname(server.configFile), 'targets'), content)
+  const service = `own: { policy: all, pools: { fra: { sources: { asg: { file: targets, labels: ${labels} } } } } }`
+  const text = CONFIG.replace('services:\n', `services:\n  ${service}\n`).replace('plain: plain', 'plain: own')
+  return { config: 'new.yaml', files: { 'new.yaml': text } }
+}
+
+test('only an administrator reads the changed sources of a candidate, and others are told so', async () => {
+  const request = withSource('[{ "targets": ["192.0.2.77:80"], "labels": { "job": "web" } }]', '{ job: web }')
+  expect((await api.post('/api/v1/plan', request)).json()).toMatchObject({
+    sources: [{ source: 'own/fra/file:asg', outcome: 'read', endpoints: 1, added: 1 }],
+    names: [{ change: 'resteered' }],
+    knowsMoves: true,
+  })
+  expect((await asReader(request)).json()).toMatchObject({
+    sources: [{ outcome: 'not read', reason: 'needs the role administer' }],
+    knowsMoves: false,
+  })
+})
+
+test('a typo in the labels of a source leaves its name without an endpoint', async () => {
+  const request = withSource('[{ "targets": ["192.0.2.77:80"], "labels": { "job": "web" } }]', '{ job: wbe }')
+  expect((await api.post('/api/v1/plan', request)).json()).toMatchObject({ names: [{ change: 'unserved' }], moved: 1 })
+})
+
+test('a plan gives the line of an invalid list, and does not quote the file', async () => {
+  const plan = (await api.post('/api/v1/plan', withSource('192.0.2.77\nhush\n'))).json()
+  expect(plan.sources).toMatchObject([
+    { outcome: 'failed', reason: expect.stringContaining('targets:2: invalid list') },
+  ])
+  expect(JSON.stringify(plan)).not.toContain('hush')
+})
+
+test('the machine settings of a sent text are compared only for an administrator', async () => {
+  const request = { config: 'new.yaml', files: { 'new.yaml': CONFIG.replace('state_dir: state', 'state_dir: other') } }
+  expect((await api.post('/api/v1/plan', request)).json()).toMatchObject({ settings: ['state_dir changed'] })
+  expect((await asReader(request)).json()).toMatchObject({ settings: [], comparedAll: false })
 })
 
 test('the sent texts are planned, not another file at the same path', async () => {
@@ -45,7 +86,7 @@ test('the sent texts are planned, not another file at the same path', async () =
   expect(same.json()).toMatchObject({ changed: false, notes: [] })
   const other = await api.post('/api/v1/plan', { config, files: { [config]: CONFIG.replace('ttl: 60s', 'ttl: 20s') } })
   expect(other.json()).toMatchObject({
-    settings: ['service plain: ttl is 20 s, was 60 s'],
+    settings: ['services.plain.ttl is 20s, was 60s'],
     notes: [expect.stringContaining('sent as text')],
   })
 })
@@ -56,7 +97,7 @@ test('a revision is planned with the machine settings of a server that takes rev
   expect((await asReader({ revision })).statusCode).toBe(422)
   server.writeConfig(`${CONFIG}\nrevisions: on\n`)
   await server.reloader.reload('api')
-  expect((await asReader({ revision })).json().settings).toEqual(['service plain: ttl is 20 s, was 60 s'])
+  expect((await asReader({ revision })).json().settings).toEqual(['services.plain.ttl is 20s, was 60s'])
 })
 
 test.each([

@@ -11,7 +11,7 @@ import { recentQueries } from '../traffic/client-shares.ts'
 import type { Traffic } from '../traffic/traffic-meter.ts'
 import { admitCandidate, admitRevision, isOnDisk } from './candidate.ts'
 
-/** The route that shows what a candidate would change. Only an administrator's request runs the candidate's checks, and sees tokens. */
+/** The route that shows what a candidate would change. Only an administrator's request runs the candidate's checks, reads its sources and sees tokens. */
 export function addPlanRoute(
   { host, routes, served, fleet }: Server,
   traffic: Traffic,
@@ -34,7 +34,7 @@ export function addPlanRoute(
       referrers: { ...referrers(), ...(!isAdministrator && { tokens: [] }) },
       recent: recentQueries(traffic, compiled.configuration.services),
     }
-    // A check can send the secrets of this machine to any address, and start its programs.
+    // A check can send the secrets of this machine to any address, and start its programs. A source can name any file.
     const trial = { states: targetStates(fleet), ...(isAdministrator ? {} : { whyNotRun: NEEDS_ROLE }) }
     const task = { kind: 'plan', present, candidate: candidate.files, trial } as const
     const plan = orThrow(await whatIf.run(task, whoAsks(request), signal), candidate.conceal)
@@ -44,7 +44,7 @@ export function addPlanRoute(
   })
 }
 
-const NEEDS_ROLE = 'running checks needs the role administer'
+const NEEDS_ROLE = 'needs the role administer'
 
 function targetStates(fleet: Fleet): ReadonlyMap<string, number> {
   const { targets } = fleet.endpointIndex

@@ -1,0 +1,198 @@
+import { ownerOf } from '../revision/owners.ts'
+import { type DocumentPath, printPath } from '../yaml/document-path.ts'
+import type { KeptSettings, SettingsTree } from './keep-settings.ts'
+import { showValue } from './show-value.ts'
+
+/**
+ * Lists every setting that differs, by its path, and every named file whose content differs. It knows no key, so it misses none.
+ * Values that may be secret are not shown.
+ */
+export function compareSettings(before: KeptSettings, after: KeptSettings, withMachine = true): readonly string[] {
+  const files = [...after.files].flatMap(([name, digest]) =>
+    (before.files.get(name) ?? digest) === digest ? [] : `file ${name} changed`,
+  )
+  if (Buffer.compare(before.octets, after.octets) === 0) return files
+  const [was, is] = [treeOf(before), treeOf(after)]
+  const comparison = new Comparison(was.orders, is.orders, withMachine)
+  comparison.compare([], was, is)
+  return [...comparison.lines, ...files]
+}
+
+function treeOf({ octets }: KeptSettings): SettingsTree {
+  return JSON.parse(Buffer.from(octets.buffer, octets.byteOffset, octets.length).toString()) as SettingsTree
+}
+
+/** One setting of one configuration. */
+type Value = Pick<SettingsTree, 'parsed' | 'written'>
+
+const NOTHING: Value = { parsed: undefined, written: undefined }
+
+class Comparison {
+  readonly lines: string[] = []
+  readonly #orders: readonly [SettingsTree['orders'], SettingsTree['orders']]
+  /** Mappings in these may differ although their values are the same. */
+  readonly #reordered: ReadonlySet<string>
+  readonly #withMachine: boolean
+
+  constructor(before: SettingsTree['orders'], after: SettingsTree['orders'], withMachine: boolean) {
+    this.#orders = [before, after]
+    this.#withMachine = withMachine
+    const differing = Object.keys(before).filter((path) => path in after && !isSame(before[path], after[path]))
+    this.#reordered = new Set(differing)
+  }
+
+  compare(path: DocumentPath, was: Value, is: Value): void {
+    if (!this.#withMachine && ownerOf(path) === 'machine') return
+    const isEqual = isSame(was.parsed, is.parsed)
+    if (isEqual && this.#reordered.size === 0) return
+    const [one, other] = [formOf(was), formOf(is)]
+    if (one === 'mapping' && other === 'mapping') this.#compareMappings(path, was, is)
+    else if (one === 'list' && other === 'list') this.#compareLists(path, was, is)
+    else if (isOnlyItem(was) && isOnlyItem(is)) this.compare(path, onlyItem(was), onlyItem(is))
+    else if (!isEqual) this.#compareForms(path, was, is)
+  }
+
+  #compareMappings(path: DocumentPath, was: Value, is: Value): void {
+    const name = printPath(path)
+    const [old, now] = [was, is].map(({ parsed }, i) => this.#orders[i]![name] ?? Object.keys(parsed as object))
+    for (const key of new Set([...old!, ...now!])) this.compare([...path, key], inside(was, key), inside(is, key))
+    if (!keepsOrder(old!, now!)) this.lines.push(`${name}: order changed`)
+  }
+
+  /** Items are found by their values, so one that is inserted does not change all that follow. */
+  #compareLists(path: DocumentPath, was: Value, is: Value): void {
+    if (isSame(was.parsed, is.parsed)) {
+      for (const i of (is.parsed as unknown[]).keys()) this.compare([...path, i], inside(was, i), inside(is, i))
+      return
+    }
+    const isFlat = ({ written }: Value): boolean => Array.isArray(written) && written.every((one) => !isNested(one))
+    if (isFlat(was) && isFlat(is) && [was, is].every((one) => show(path, one) !== undefined)) {
+      this.#describe(path, was, is)
+      return
+    }
+    const [old, now] = [was.parsed as readonly unknown[], is.parsed as readonly unknown[]]
+    const earlier = pairItems(old, now)
+    const kept = new Set(earlier)
+    for (const i of old.keys()) if (!kept.has(i)) this.#describe([...path, i], inside(was, i), NOTHING)
+    for (const [i, from] of earlier.entries()) {
+      if (from === undefined) this.#describe([...path, i], NOTHING, inside(is, i))
+      else this.compare([...path, i], inside(was, from), inside(is, i))
+    }
+    const order = earlier.filter((from) => from !== undefined)
+    if (order.some((from, i) => from < (order[i - 1] ?? 0))) this.lines.push(`${printPath(path)}: order changed`)
+  }
+
+  /** A list may be the short form of a mapping that has it under a key, as that of a pool is. */
+  #compareForms(path: DocumentPath, was: Value, is: Value): void {
+    const asLong = (short: Value, long: Value): Value | undefined => {
+      if (formOf(short) !== 'list' || formOf(long) !== 'mapping') return undefined
+      const items = short.parsed as readonly unknown[]
+      const isAlike = (list: unknown): boolean =>
+        Array.isArray(list) &&
+        (items.length === 0 || pairItems(items, list, [itself]).some((from) => from !== undefined))
+      const key = Object.keys(long.parsed as object).find((one) => isAlike(inside(long, one).parsed))
+      return key === undefined ? undefined : { parsed: { [key]: short.parsed }, written: { [key]: short.written } }
+    }
+    const [old, now] = [asLong(was, is), asLong(is, was)]
+    const { length } = this.lines
+    if (old !== undefined || now !== undefined) this.#compareMappings(path, old ?? was, now ?? is)
+    if (this.lines.length === length) this.#describe(path, was, is)
+  }
+
+  #describe(path: DocumentPath, was: Value, is: Value): void {
+    const name = printPath(path)
+    const [from, to] = [show(path, was), show(path, is)]
+    const isEntry = typeof path.at(-1) === 'number' || isNested(was.written) || isNested(is.written)
+    const entry = (text: string | undefined, what: string): string =>
+      text === undefined ? `${name} ${what}` : `${name}: ${text} ${what}`
+    if (was.parsed === undefined && (isEntry || to === undefined)) this.lines.push(entry(to, 'added'))
+    else if (is.parsed === undefined && (isEntry || from === undefined)) this.lines.push(entry(from, 'removed'))
+    else if (from === undefined || to === undefined || from === to) this.lines.push(`${name} changed`)
+    else this.lines.push(`${name} is ${to}, was ${from}`)
+  }
+}
+
+function show(path: DocumentPath, { written, parsed }: Value): string | undefined {
+  return written === undefined || written === null ? 'not set' : showValue(path, written, parsed)
+}
+
+function isNested(value: unknown): value is object {
+  return typeof value === 'object' && value !== null
+}
+
+/** A value that was written in a short form counts as a whole: its parts have no paths in the file. */
+function formOf({ parsed, written }: Value): 'list' | 'mapping' | 'whole' {
+  if (!isNested(parsed)) return 'whole'
+  const isShort = (written ?? null) !== null && (!isNested(written) || Array.isArray(written) !== Array.isArray(parsed))
+  return isShort ? 'whole' : Array.isArray(parsed) ? 'list' : 'mapping'
+}
+
+/** Whether a mapping was written in place of a list that has only it, such as the one step of a policy. */
+function isOnlyItem({ parsed, written }: Value): boolean {
+  return Array.isArray(parsed) && parsed.length === 1 && isNested(written) && !Array.isArray(written)
+}
+
+function onlyItem({ parsed, written }: Value): Value {
+  return { parsed: (parsed as readonly unknown[])[0], written }
+}
+
+function inside({ parsed, written }: Value, key: string | number): Value {
+  const of = (value: unknown): unknown =>
+    isNested(value) && Object.hasOwn(value, key) ? value[key as never] : undefined
+  return { parsed: of(parsed), written: of(written) }
+}
+
+/** The order of keys counts too. The schema has put its own keys in order, so only that of names is left. */
+function isSame(one: unknown, other: unknown): boolean {
+  if (!isNested(one) || !isNested(other)) return one === other
+  if (Array.isArray(one) !== Array.isArray(other)) return false
+  if (Array.isArray(one)) {
+    return one.length === (other as unknown[]).length && one.every((item, i) => isSame(item, other[i as never]))
+  }
+  const [keys, others] = [Object.keys(one), Object.keys(other)]
+  return (
+    keys.length === others.length &&
+    keys.every((key, i) => key === others[i] && isSame(one[key as never], other[key as never]))
+  )
+}
+
+function keepsOrder(old: readonly string[], now: readonly string[]): boolean {
+  const [were, are] = [new Set(old), new Set(now)]
+  return isSame(
+    old.filter((key) => are.has(key)),
+    now.filter((key) => were.has(key)),
+  )
+}
+
+/**
+ * For each item of `now`, the index of the item of `old` that it is or replaces: an equal one, or else one with the same first
+ * value, such as an address, or else one that has gone from the same position.
+ */
+function pairItems(
+  old: readonly unknown[],
+  now: readonly unknown[],
+  keys = [itself, firstValue, position],
+): readonly (number | undefined)[] {
+  const earlier: (number | undefined)[] = now.map(() => undefined)
+  const taken = new Set<number | undefined>()
+  for (const keyOf of keys) {
+    const free = new Map<string, number[]>()
+    for (let i = old.length - 1; i >= 0; i--) {
+      if (taken.has(i)) continue
+      const key = JSON.stringify(keyOf(old[i], i))
+      if (!free.has(key)) free.set(key, [])
+      free.get(key)!.push(i)
+    }
+    for (const [i, item] of now.entries()) {
+      earlier[i] ??= free.get(JSON.stringify(keyOf(item, i)))?.pop()
+      taken.add(earlier[i])
+    }
+  }
+  return earlier
+}
+
+type KeyOf = (item: unknown, index: number) => unknown
+
+const itself: KeyOf = (item) => item
+const firstValue: KeyOf = (item) => (isNested(item) ? Object.values(item)[0] : item)
+const position: KeyOf = (_, index) => index

@@ -1,0 +1,59 @@
+import { isDeepStrictEqual } from 'node:util'
+import type { PlanBody } from '@windrose/api'
+import { aliasNames } from '@windrose/snapshot'
+import type { Service } from '@windrose/steering'
+import { printFirst } from '@windrose/text'
+import type { ComparedStates, PresentState } from '../compare-states.ts'
+import type { Side } from '../side.ts'
+import type { SteeredPair } from './plan-names.ts'
+
+/** A sentence for each reason why other clients may move than the plan shows. */
+export function doubtMoves(
+  { before, after }: ComparedStates,
+  { added, measured }: PresentState,
+  pairs: readonly SteeredPair[],
+  { checks, sources = [], loads, changed }: Pick<PlanBody, 'checks' | 'sources' | 'loads' | 'changed'>,
+): readonly string[] {
+  if (!changed) return []
+  const about = (names: readonly string[], what: string): string[] =>
+    names.length === 0 ? [] : [`${printFirst([...new Set(names)], 5)}: ${what}`]
+  const resolved = new Set(aliasesOf(before).map(({ key }) => key))
+  const aliases = aliasesOf(after).flatMap(({ key, text }) => (resolved.has(key) ? [] : text))
+  const relocated = pairs.flatMap(({ before: was, after: is }) =>
+    was !== undefined && is !== undefined && !isDeepStrictEqual(subnetsRead(before, was), subnetsRead(after, is))
+      ? is.name
+      : [],
+  )
+  const limits = new Map(measured?.sites.map(({ site, limit }) => [site, limit]))
+  const full = loads.flatMap(({ site, before: was, after: is, limit }) =>
+    (is ?? 0) > (limit ?? Infinity) || (was ?? 0) >= HELD * (limits.get(site) ?? Infinity) ? site : [],
+  )
+  const unlisted = added === undefined ? [before, after].flatMap(servicesWithSources) : []
+  return [
+    ...(checks.some(({ notRun }) => notRun > 0) ? [NOT_RUN] : []),
+    ...(added !== undefined && sources.some(({ outcome }) => outcome !== 'read') ? [NOT_READ] : []),
+    ...about(unlisted, 'the endpoints of sources are left out: they need a running server'),
+    ...about(aliases, 'new alias target, not resolved here'),
+    ...about(relocated, '"ecs" changes, so clients far from their resolver may move'),
+    ...about(full, 'full before or after the change; clients that spill over are not predicted'),
+  ]
+}
+
+const NOT_RUN = 'where a check was not run, endpoints keep their health, and new ones count as up'
+const NOT_READ = 'where a source was not read, it keeps its endpoints'
+
+/** The load of a site that spills over stays near its limit, not exactly at it. */
+const HELD = 0.9
+
+function aliasesOf({ configuration, snapshot }: Side): ReturnType<typeof aliasNames> {
+  return aliasNames(configuration, snapshot.zones)
+}
+
+function servicesWithSources({ configuration }: Side): readonly string[] {
+  return [...configuration.declaredSources.values()].map(({ service }) => service)
+}
+
+/** The resolvers whose client subnets locate the clients of a service. All other clients are located by their resolver. */
+function subnetsRead({ snapshot: { settings } }: Side, { byResolver }: Service): unknown {
+  return settings.clientSubnet && byResolver !== true && (settings.subnetResolvers ?? 'all')
+}
