@@ -71,7 +71,10 @@ class Pools {
   constructor(rule: SpreadRule, { sites, basis, present }: Followed) {
     this.#rule = rule
     this.#sites = sites
-    this.#sources = new Map(present.map((state) => [state.position, { state, members: serveAlike(basis, [state]) }]))
+    const sources = present.map((state) => ({ state, members: serveAlike(basis, [state]) }))
+    // All of a pool's IPv6 may be forced down.
+    const serving = sources.filter(({ members }) => members.endpoints.length + members.nested.length > 0)
+    this.#sources = new Map(serving.map((source) => [source.state.position, source]))
     this.#isAll = rule.draw === 'all' || rule.service.answers === Number.POSITIVE_INFINITY
   }
 
