@@ -365,6 +365,9 @@ importers:
       '@windrose/config':
         specifier: workspace:*
         version: link:../config
+      '@windrose/guarantees':
+        specifier: workspace:*
+        version: link:../guarantees
       '@windrose/health':
         specifier: workspace:*
         version: link:../health
@@ -416,6 +419,9 @@ importers:
       '@windrose/geo':
         specifier: workspace:*
         version: link:../geo
+      '@windrose/health':
+        specifier: workspace:*
+        version: link:../health
       '@windrose/ip':
         specifier: workspace:*
         version: link:../ip

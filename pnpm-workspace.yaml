@@ -16,9 +16,9 @@ packages:
   - packages/api
   - packages/config
   - packages/importers
+  - packages/guarantees
   - packages/fleet
   - packages/answering
-  - packages/guarantees
   - packages/snapshot
   - packages/what-if
   - packages/dashboard

@@ -25,6 +25,7 @@ import { compileSites } from './services/compile-sites.ts'
 import { compileSources } from './services/compile-sources.ts'
 import { withServedBy } from './services/nest-services.ts'
 import { reportCircles } from './services/report-circles.ts'
+import { findWaysToServices } from './services/steered-services.ts'
 import { compileTemplates } from './templates/compile-templates.ts'
 import { warnOfOverruledAreas, warnOfUnknownAreas } from './warnings/areas.ts'
 import { warnOfLargeAnswers } from './warnings/large-answers.ts'
@@ -88,6 +89,7 @@ export function compileConfiguration(
     sites: sitesWithLoad,
     checks,
     services,
+    ...findWaysToServices({ services, templates, transfers }, zones),
     endpoints: withServedBy(inventory.endpoints, services),
     joinRules,
     sources: { graceMs: settings.sources.grace },
@@ -98,7 +100,7 @@ export function compileConfiguration(
     zones: zones.map(summariseZone),
     transfers,
     updates,
-    ...compileGuarantees(compilation, { sites, services, templates, databases: opened }),
+    ...compileGuarantees(compilation, { sites, services, templates, zones, databases: opened }),
     geo: {
       databases,
       rules,

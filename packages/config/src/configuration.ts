@@ -35,6 +35,13 @@ export interface Configuration {
   readonly sites: readonly Site[]
   readonly checks: readonly Check[]
   readonly services: readonly Service[]
+  /** The indexes of the services that no name is steered to. They have clients only as part of another service. */
+  readonly unsteered: readonly number[]
+  /**
+   * The names of `cname` and `alias` endpoints that lead to a steered name, each with the name of its service. Undefined where that
+   * is not known yet, because the zone has no copy.
+   */
+  readonly steeredTargets: ReadonlyMap<string, string | undefined>
   /** Row i is row i of the health table. */
   readonly endpoints: readonly ConfiguredEndpoint[]
   /** By service. */

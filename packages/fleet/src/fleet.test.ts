@@ -1,7 +1,7 @@
 import type { Override } from '@windrose/health'
 import { SharedMemory } from '../../store/src/testing/memory-store.ts'
-import { predictLosses, predictLossOfStores } from './problems/survival.ts'
 import { EPOCH, passTogether, TCP, TestServer } from './testing/fleet.ts'
+import { lossesOfSites, lossOfStores } from './testing/losses.ts'
 import { createReporter } from './verdicts/endpoint-report.ts'
 
 const drainOf = (id: string, site: string, change: Partial<Override> = {}): Override => {
@@ -327,7 +327,7 @@ describe('servers that share a store', () => {
 
   test('servers that share a store warn when one of them is lost, and report what the loss of a site would cost', async () => {
     const [one, two] = await meet({ sites: ['ams', 'ord'] })
-    expect(predictLosses(one.fleet, { vantage: 'ams', name: 'ams' })).toEqual([
+    expect(lossesOfSites(one.fleet, { vantage: 'ams', name: 'ams' })).toEqual([
       { site: 'ams', missing: [] },
       { site: 'ord', missing: [] },
     ])
@@ -335,7 +335,7 @@ describe('servers that share a store', () => {
     expect(one.lines).toContain('warn: server ord/ord lost: last heartbeat 8 s ago')
     await one.pass(60)
     expect(one.fleet.problems.all).toMatchObject([{ message: expect.stringMatching(/last heartbeat 7\d s ago$/) }])
-    expect(predictLosses(one.fleet, { vantage: 'ams', name: 'ams' })[0]!.missing).toEqual([
+    expect(lossesOfSites(one.fleet, { vantage: 'ams', name: 'ams' })[0]!.missing).toEqual([
       'no other site has a name server',
     ])
     expect(two.verdicts()).toBe('up up')
@@ -344,32 +344,39 @@ describe('servers that share a store', () => {
   test('a server that is cut off claims of no site that it could be lost', async () => {
     const [one] = await meet({ sites: ['ams', 'ord'] })
     one.isCut = true
-    const losses = predictLosses(one.fleet, { vantage: 'ams', name: 'ams' })
+    const losses = lossesOfSites(one.fleet, { vantage: 'ams', name: 'ams' })
     expect(losses.map(({ unknown }) => unknown)).toEqual(Array(2).fill('this server is cut off: ask another one'))
   })
 
   test('servers that share a store do not claim that it could be lost while one of them confirms no healthy endpoint', async () => {
     const [one, two] = await meet({ sites: ['ams', 'ord'] })
-    expect(predictLossOfStores(one.fleet)).toEqual([])
+    expect(lossOfStores(one.fleet).missing).toEqual([])
     two.see('none', 'none')
     await passTogether(4, one, two)
-    expect(predictLossOfStores(one.fleet)).toEqual(['the checks of ord/ord confirm no healthy endpoint of web'])
-    expect(predictLossOfStores(two.fleet)).toEqual(['this server sees no endpoint up with its own checks'])
+    expect(lossOfStores(one.fleet).missing).toEqual(['the checks of ord/ord confirm no healthy endpoint of web'])
+    expect(lossOfStores(two.fleet).missing).toEqual(['this server sees no endpoint up with its own checks'])
+  })
+
+  test('it is unknown whether the loss of all stores is survived while a source is failing', async () => {
+    const [{ fleet }] = await meet({ sites: ['ams', 'ord'] })
+    expect(lossOfStores(fleet)).toEqual({ missing: [] })
+    fleet.problems.set('source_failing', [{ level: 'warn', subject: 'web/fra/file', message: 'the servers disagree' }])
+    expect(lossOfStores(fleet).unknown).toContain('a source is failing')
   })
 
   test('servers do not claim that their store could be lost while a service is answered only because one of them sees it up', async () => {
     const [one, two] = await meet({ sites: ['ams', 'ord'] })
     two.see('down', 'down')
     await passTogether(4, one, two)
-    expect(predictLossOfStores(one.fleet)).toContain('the checks of ord/ord confirm no healthy endpoint of web')
+    expect(lossOfStores(one.fleet).missing).toContain('the checks of ord/ord confirm no healthy endpoint of web')
   })
 
   test('servers that share a store do not claim that a site could be lost while it is not known where name servers stand', async () => {
     const [{ fleet }] = await meet({ sites: ['fra', 'iad'] })
-    const losses = predictLosses(fleet, { vantage: 'ams', name: 'ams' })
+    const losses = lossesOfSites(fleet, { vantage: 'ams', name: 'ams' })
     const unknown = 'set health.vantage to the site of each name server; it is missing on ams, ord'
     expect(losses).toEqual(['fra', 'iad'].map((site) => ({ site, missing: [], unknown })))
-    const placed = predictLosses(fleet, { vantage: 'fra', name: 'ams' })
+    const placed = lossesOfSites(fleet, { vantage: 'fra', name: 'ams' })
     expect(placed.map((loss) => loss.unknown !== undefined)).toEqual([true, false])
   })
 })

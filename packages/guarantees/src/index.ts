@@ -1,9 +1,22 @@
 /**
- * Proves the guarantees of a configuration for every client and every loss of sites, or finds the smallest counterexample.
+ * Says what a loss does, and proves the guarantees of a configuration for every client and every loss of sites.
  *
- * Read `prove.ts` first. `clients.ts` finds the classes of an area, `trial.ts` asks `decide()`, and `search.ts` chooses the losses.
+ * Read `loss/loss-predictor.ts` first, then `proof/prove.ts`. `model/` says what proofs make of every setting.
  */
 
+export type { Dependants } from './loss/dependants.ts'
+export { type Demand, fillSites } from './loss/fill-sites.ts'
+export { printOverload, printUse } from './loss/find-overloads.ts'
+export { isHealthy, type Loss, NO_LOSS } from './loss/loss.ts'
+export {
+  type LossPrediction,
+  LossPredictor,
+  type PredictedConfiguration,
+  type PredictedState,
+  type UnservedClients,
+} from './loss/loss-predictor.ts'
+export type { MeasuredLoads } from './loss/measured-load.ts'
 export { shapeOf } from './pools.ts'
-export { type GuaranteeProof, problemsOf, type Room, underLoad } from './proof.ts'
-export { proveGuarantees } from './prove.ts'
+export { underPresentLoad } from './proof/present-load.ts'
+export { type GuaranteeProof, problemsOf } from './proof/proof.ts'
+export { proveGuarantees } from './proof/prove.ts'

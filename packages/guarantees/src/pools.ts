@@ -1,3 +1,4 @@
+import type { Configuration } from '@windrose/config'
 import type { Endpoint, Pool, Service } from '@windrose/steering'
 
 /** The service and all services that are nested in it. */
@@ -10,18 +11,33 @@ export function leafPools(service: Service): readonly Pool[] {
   return treeOf(service).flatMap(({ pools }) => pools.filter(({ nested }) => nested === undefined))
 }
 
+/** Whether all its clients leave a full site for any other that they can get. Nested services spill only in part. */
+export function spills({ capacity, pools }: Service): boolean {
+  return capacity === true && pools.every(({ nested, isLastResort }) => nested === undefined || isLastResort)
+}
+
+/** Whether the file shows that sources add endpoints to a pool. */
+export function isFed({ declaredSources, updates }: Configuration, service: Service, pool: Pool): boolean {
+  if (pool.nested !== undefined) return false
+  if (pool.endpoints.length === 0 || updates.some(({ site }) => site === pool.siteName)) return true
+  if (!fed.has(declaredSources)) {
+    fed.set(declaredSources, new Set([...declaredSources.values()].map(({ service, site }) => `${service}/${site}`)))
+  }
+  // `web/fra` has a pool of `web`.
+  return fed.get(declaredSources)!.has(`${service.name.split('/')[0]}/${pool.siteName}`)
+}
+
+const fed = new WeakMap<Configuration['declaredSources'], ReadonlySet<string>>()
+
 /** The service as it will be when sources have brought their pools up to `minHealthy`. A site fails as a whole, so that key can go. */
-export function withReachedMinimums(service: Service, fed: ReadonlySet<string>): Service {
+export function withReachedMinimums(service: Service, configuration: Configuration): Service {
   if (leafPools(service).every(({ minHealthy }) => minHealthy === undefined)) return service
   const pools = service.pools.map((pool): Pool => {
     const { minHealthy: _, ...rest } = pool
-    const { nested, endpoints, siteName } = pool
+    const { nested, endpoints } = pool
     if (nested !== undefined)
-      return { ...pool, nested: { ...nested, service: withReachedMinimums(nested.service, fed) } }
-    const grows =
-      endpoints.length === 0 ||
-      endpoints.some(({ id, isAlias }) => isAlias || fed.has(`${id.split('/')[0]}/${siteName}`))
-    return grows ? rest : pool
+      return { ...pool, nested: { ...nested, service: withReachedMinimums(nested.service, configuration) } }
+    return isFed(configuration, service, pool) || endpoints.some(({ isAlias }) => isAlias) ? rest : pool
   })
   return { ...service, pools }
 }

@@ -22,6 +22,7 @@ export {
   type Variant,
 } from './decision.ts'
 export {
+  cellAt,
   cellDrainedPercent,
   cellRamp,
   cellStability,
@@ -40,9 +41,10 @@ export {
   Verdict,
   WARMING,
 } from './health-table.ts'
-export { listFences } from './policies/fences.ts'
+export { listFences, reachPools } from './policies/fences.ts'
 export { avoidedPools, failedPools, mostlyDownPools, smallPools, troubledPools } from './pools/failed-pools.ts'
 export { COHORT_SEED } from './pools/partial-drain.ts'
+export { isCandidate } from './pools/pool-state.ts'
 export { FULL_RAMP, type RampStep } from './pools/ramp.ts'
 export { createSiteShares, type SiteShares, WHOLE } from './pools/site-shares.ts'
 export {

@@ -38,7 +38,8 @@ export function knownNames({ sites, services, endpoints }: Configuration): Targe
   }
 }
 
-/** `web`, or `web/fra` if only this pool of the service is nested. */
+/** `web`, or `web/fra` if only this pool of the service is nested. A pool that stands for itself has none. */
 function referenceTo({ name, index, pools }: Service, services: readonly Service[]): string {
-  return pools.length === services[index]!.pools.length ? name : `${name}/${pools[0]!.siteName}`
+  const [first] = pools
+  return first === undefined || pools.length === services[index]!.pools.length ? name : `${name}/${first.siteName}`
 }

@@ -24,7 +24,7 @@ export function presentState(
     health: checked,
     overrides: fleet.overrides.inForce,
     shares: table.shares,
-    measured: { sites: fleet.capacity.sites(fleet.endpointIndex), answers: fleet.capacity.answers },
+    measured: fleet.capacity.measured(fleet.endpointIndex),
     aliases: snapshot.aliases,
     nowMs,
   }

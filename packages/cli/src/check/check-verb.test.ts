@@ -38,7 +38,8 @@ test('check prints the guarantees that it proved, and refuses a broken one', asy
     writeFileSync(
       file,
       `sites: { fra: {}, ams: {} }
-services: { web: { policy: failover, pools: { fra: [192.0.2.1], ams: [192.0.2.2] } } }
+checks: { up: { type: tcp, port: 80 } }
+services: { web: { policy: failover, checks: [up], pools: { fra: [192.0.2.1], ams: [192.0.2.2] } } }
 geo: { databases: [${FEW_PLACES}] }
 guarantees: [{ service: web, survives: ${survives} }]`,
     )

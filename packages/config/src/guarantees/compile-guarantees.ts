@@ -1,8 +1,10 @@
+import { printName } from '@windrose/dns'
 import { type AreaMatcher, areaProblem, type Database, readAreaKey } from '@windrose/geo'
 import type { Service } from '@windrose/steering'
 import { printPlainCount } from '@windrose/text'
 import { type Compilation, isLeftOut, reportError, reportUnchecked } from '../compilation.ts'
 import type { Configuration } from '../configuration.ts'
+import type { ConfiguredZone } from '../dnssec/sign-zone.ts'
 import { embeddingProblem } from '../geo/embedding-prefix.ts'
 import { membersOfArea } from '../geo/named-areas.ts'
 import { didYouMean } from '../problems/did-you-mean.ts'
@@ -16,6 +18,7 @@ import type { GuaranteeSettings } from './guarantee-settings.ts'
 
 /** What guarantees refer to. */
 interface Known extends Pick<Configuration, 'sites' | 'services' | 'templates'> {
+  readonly zones: readonly ConfiguredZone[]
   readonly databases: readonly Database[] | undefined
 }
 
@@ -48,12 +51,33 @@ export function compileGuarantees(compilation: Compilation, known: Known): Pick<
       const at = { position, ...(sourceLine === undefined ? {} : { sourceLine }) }
       const lost = written.survives ?? written.lost
       const indexes = services.map(({ index }) => index)
-      return [{ name: `guarantees[${i}]`, text: printGuarantee(written), at, clients, services: indexes, lost, claim }]
+      return [
+        {
+          name: `guarantees[${i}]`,
+          text: printGuarantee(written),
+          at,
+          clients,
+          services: indexes,
+          lost,
+          claim,
+
+          copiedZones: findCopiedZones(known, new Set(indexes)),
+        },
+      ]
     }),
   }
   if (known.databases !== undefined || compilation.isOffServer !== true) return compiled
   reportUnchecked(compilation, ['guarantees'], 'a proof needs the geo databases')
   return {}
+}
+
+function findCopiedZones({ zones, templates }: Known, services: ReadonlySet<number>): readonly string[] {
+  return zones.flatMap(({ apex, secondaries, steered }) => {
+    if (secondaries === undefined) return []
+    const name = printName(apex).toLowerCase()
+    const answering = [...steered, ...templates.filter(({ zone }) => zone === name)]
+    return answering.some(({ service }) => services.has(service)) ? name : []
+  })
 }
 
 function findServices(

@@ -12,6 +12,8 @@ export interface Guarantee {
   readonly clients: readonly AreaMatcher[] | undefined
   /** Without the copies of templates. */
   readonly services: readonly number[]
+  /** The zones with secondaries in which one of its services answers. */
+  readonly copiedZones: readonly string[]
   /** The most sites that are down at once; undefined for any failure. */
   readonly lost: number | undefined
   readonly claim:

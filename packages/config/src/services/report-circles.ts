@@ -67,7 +67,7 @@ function isAlias({ isAlias }: Endpoint): boolean {
  * Returns a function that finds the service which answers for a name, if any: the name is steered, matches a steered wildcard (RFC
  * 4592), or has a CNAME record that leads to such a name.
  */
-function nameFollower(zones: readonly Zone[]): (name: Name) => number | undefined {
+export function nameFollower(zones: readonly Zone[]): (name: Name) => number | undefined {
   const set = linkZones(zones)
   return (name) => {
     let found = lookupName(set, name, Rtype.A)

@@ -1,3 +1,4 @@
+import type { MeasuredLoads } from '@windrose/guarantees'
 import { type DetailLookup, positionsIn, TargetState, type Vote } from '@windrose/health'
 import { cellVerdict, DRAINED, Verdict, WHOLE } from '@windrose/steering'
 import * as z from 'zod'
@@ -57,6 +58,8 @@ export class LoadSharing {
   readonly #counted: () => CountedAnswers
   #before: { readonly counts: CountedAnswers; readonly at: number } = { counts: { pools: [], moved: [] }, at: 0 }
   #own: ServerBody['load'] = {}
+  /** The answers a second of this server by pool, smoothed. Empty if no site has a capacity. */
+  #rates: CountedAnswers['pools'] = []
   #state: CapacityState = NOBODY_MOVED
   #measured: readonly MeasuredSite[] = []
   #steppedAt = 0
@@ -73,9 +76,15 @@ export class LoadSharing {
     return this.#state
   }
 
-  /** The answers of this server since its start, if any site has a capacity. */
-  get answers(): CountedAnswers['pools'] {
-    return this.#before.counts.pools
+  /** The load of the fleet. Only this server knows its answers by pool, so they stand for those of all servers. */
+  measured(endpointIndex: EndpointIndex): MeasuredLoads {
+    const own = new Map<string, number>()
+    for (const { site, answers } of this.#rates) own.set(site, (own.get(site) ?? 0) + answers)
+    const all = new Map(this.#measured.map(({ name, flow }) => [name, flow.fixed + flow.own + flow.taken]))
+    const answers = this.#rates.map(({ service, site, answers: rate }) => {
+      return { service, site, answers: rate === 0 ? 0 : (rate / own.get(site)!) * (all.get(site) || own.get(site)!) }
+    })
+    return { sites: this.sites(endpointIndex), answers }
   }
 
   /** Sites with a capacity, in the order of the configuration. */
@@ -108,7 +117,9 @@ export class LoadSharing {
   measure(endpointIndex: EndpointIndex, now: number): void {
     if (!isLimited(endpointIndex)) return
     const counts = this.#counted()
-    this.#own = flowsBetween(this.#before.counts, counts, (now - this.#before.at) / 1000, endpointIndex)
+    const seconds = (now - this.#before.at) / 1000
+    this.#own = flowsBetween(this.#before.counts, counts, seconds, endpointIndex)
+    this.#rates = smoothRates(this.#rates, this.#before.counts, counts, seconds)
     this.#before = { counts, at: now }
   }
 
@@ -176,6 +187,22 @@ function isBefore(a: ServerName, b: ServerName): boolean {
 function isLimited({ configuration }: EndpointIndex): boolean {
   return configuration.sites.some(({ capacity }) => capacity !== undefined)
 }
+
+function smoothRates(
+  rates: CountedAnswers['pools'],
+  before: CountedAnswers,
+  after: CountedAnswers,
+  seconds: number,
+): CountedAnswers['pools'] {
+  const [rateOf, countOf] = [countsBefore(rates), countsBefore(before.pools)]
+  const weight = 1 - 2 ** (-seconds / RATE_HALF_LIFE_SECONDS)
+  return after.pools.map(({ service, site, answers }, i) => {
+    const rate = Math.max(0, answers - countOf(service, site, i)) / Math.max(1, seconds)
+    return { service, site, answers: rateOf(service, site, i) * (1 - weight) + rate * weight }
+  })
+}
+
+const RATE_HALF_LIFE_SECONDS = 30
 
 /** Answers a second of one server, by site. */
 function flowsBetween(

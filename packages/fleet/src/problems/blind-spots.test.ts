@@ -1,7 +1,7 @@
 import { decide, UNPLACED } from '@windrose/steering'
 import { SharedMemory } from '../../../store/src/testing/memory-store.ts'
 import { EPOCH, passTogether, TCP, TestServer } from '../testing/fleet.ts'
-import { predictLosses } from './survival.ts'
+import { lossesOfSites } from '../testing/losses.ts'
 
 const problems = ({ fleet }: TestServer, kind: string) => fleet.problems.all.filter((one) => one.kind === kind)
 const decided = ({ fleet: { endpointIndex } }: TestServer, more = {}) =>
@@ -147,7 +147,7 @@ test('the TTL shrinks by one interval with each failure', async () => {
 
 describe('the loss of a site is not called survivable', () => {
   const missing = ({ fleet }: TestServer) =>
-    predictLosses(fleet, { vantage: 'iad', name: 'iad' }).map((loss) => loss.missing)
+    lossesOfSites(fleet, { vantage: 'iad', name: 'iad' }).map((loss) => loss.missing)
 
   test('if it has the only endpoints of a service, drained or not', async () => {
     const [, iad] = await meet({ sites: ['fra'] })

@@ -100,7 +100,7 @@ export function readPools(question: PoolQuestion, decideNested: NestedDecider): 
       // A refusal is an answer, too. Having no address of the family at the chosen site is not.
       const isRefusal = decision.basis === 'all-down' || decision.basis === 'forced-down'
       if (decision.variants.length === 0 && !isRefusal) return
-      states.push(nestedState(pool, position, { service: pool.nested.service, weight, decision }))
+      states.push(emptyState(pool, position, { service: pool.nested.service, weight, decision }))
       return
     }
     const whole = well[position]
@@ -179,8 +179,8 @@ function isWell(candidates: readonly Endpoint[], { view, health, ramped }: PoolQ
   return true
 }
 
-/** The state of a nested service follows from the basis of its decision. */
-function nestedState(pool: Pool, position: number, nested: NestedDecision): PoolState {
+/** A pool without candidates. The condition of a nested service follows from the basis of its decision. */
+export function emptyState(pool: Pool, position: number, nested?: NestedDecision): PoolState {
   return {
     pool,
     position,
@@ -191,7 +191,7 @@ function nestedState(pool: Pool, position: number, nested: NestedDecision): Pool
     drained: NOTHING,
     forcedDown: [],
     healthy: 0,
-    condition: CONDITIONS[nested.decision.basis],
+    condition: CONDITIONS[nested?.decision.basis ?? 'none'],
     nested,
   }
 }
@@ -224,7 +224,7 @@ const CONDITIONS: Readonly<Record<Decision['basis'], Condition>> = {
  * Whether an endpoint answers questions of a family: it is of this family or a name, and its weight is above 0 (0 is never
  * served).
  */
-function isCandidate(endpoint: Endpoint, family: Family): boolean {
+export function isCandidate(endpoint: Endpoint, family: Family): boolean {
   return servesFamily(endpoint, family) && endpoint.weight > 0
 }
 

@@ -1,7 +1,8 @@
 import type { PlannedLoadBody } from '@windrose/api'
-import type { Configuration } from '@windrose/config'
+import type { MeasuredLoads } from '@windrose/guarantees'
 import { predictLoads } from '../predict-loads.ts'
-import type { MeasuredLoads } from '../simulate/measured-loads.ts'
+import { predictorOf, type Side } from '../side.ts'
+import { partsOf } from '../simulate/measured-loads.ts'
 import type { ServiceMovement } from './plan-moves.ts'
 
 /** The load of a site, and whether it or the limit changes. */
@@ -16,25 +17,24 @@ export interface PlannedLoad {
  */
 export function planLoads(
   measured: MeasuredLoads | undefined,
-  before: Configuration,
-  after: Configuration,
+  was: Side,
+  is: Side,
   moved: readonly ServiceMovement[],
 ): readonly PlannedLoad[] {
   if (measured === undefined) return []
+  const [before, after] = [was.configuration, is.configuration]
   const answers = new Map<string, number>()
-  const add = (key: string, more: number): unknown => answers.set(key, (answers.get(key) ?? 0) + more)
-  for (const { service, site, answers: count } of measured.answers) {
-    for (const key of ['', site, `${service} ${site}`]) add(key, count)
+  for (const { site, answers: rate } of measured.answers) {
+    for (const key of ['', site]) answers.set(key, (answers.get(key) ?? 0) + rate)
   }
+  const partOf = partsOf(predictorOf(was, measured).answers, before.services.length)
+  const predictor = predictorOf(is, measured)
   const moving = moved
     .filter(({ part }) => part > 0)
     .map(({ body, part }) => ({
       ...body,
-      partOf: (site: string) =>
-        part *
-        (answers.get(site)
-          ? (answers.get(`${body.service} ${site}`) ?? 0) / answers.get(site)!
-          : 1 / before.services.length),
+      partOf: (site: string) => part * partOf(body.service, site),
+      spillsTo: (site: string) => predictor.spillsTo(body.serviceAfter, site),
     }))
   const uses = new Map(measured.sites.map((use) => [use.site, use]))
   const capacities = new Map(after.sites.map(({ name, capacity }) => [name, capacity]))
@@ -42,7 +42,14 @@ export function planLoads(
   const isNew = (site: string): boolean => !before.sites.some(({ name }) => name === site)
   const inUnits = names.map((name) => {
     const unit = uses.get(name)?.unit ?? (isNew(name) ? capacities.get(name)?.unit : undefined)
-    return { name, load: unit === undefined ? null : { unit, value: isNew(name) ? 0 : (uses.get(name)?.load ?? null) } }
+    const capacity = capacities.get(name)
+    const limit =
+      capacity !== undefined && capacity.unit === unit ? capacity.value * capacity.maxUtilization : undefined
+    return {
+      name,
+      limit,
+      load: unit === undefined ? null : { unit, value: isNew(name) ? 0 : (uses.get(name)?.load ?? null) },
+    }
   })
   const total = answers.get('') ?? 0
   const inShares = names.map((name) => ({
@@ -50,14 +57,11 @@ export function planLoads(
     load: { unit: 'share', value: total === 0 ? null : (answers.get(name) ?? 0) / total },
   }))
   const [loads, shares] = [predictLoads(inUnits, moving), predictLoads(inShares, moving)]
-  const touched = new Set(moving.flatMap(({ moves }) => moves.flatMap(({ from, to }) => [from, to])))
   return names.map((site, i) => {
-    const { load } = inUnits[i]!
+    const { load, limit = null } = inUnits[i]!
     const { unit, value } = load ?? inShares[i]!.load
-    const capacity = capacities.get(site)
-    const limit = capacity?.unit === unit ? capacity.value * capacity.maxUtilization : null
     const body = { site, unit, before: value, after: (load === null ? shares : loads).get(site) ?? null, limit }
-    const isMoved = touched.has(site) && value !== null && body.after !== value
+    const isMoved = value !== null && body.after !== value
     return { body, isChanged: isMoved || limit !== (uses.get(site)?.limit ?? null) }
   })
 }

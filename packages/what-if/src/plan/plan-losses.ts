@@ -1,111 +1,94 @@
-import type { PlannedLoadBody, PlannedLossBody } from '@windrose/api'
-import { listDependants } from '@windrose/fleet'
-import { cellVerdict, DRAINED, type Service, Verdict } from '@windrose/steering'
-import type { Side } from '../side.ts'
+import type { PlannedLossBody } from '@windrose/api'
+import { type Loss, type LossPredictor, type MeasuredLoads, NO_LOSS, type UnservedClients } from '@windrose/guarantees'
+import { cellVerdict, type Service, VERDICT_MASK, Verdict } from '@windrose/steering'
+import { predictorOf, type Side } from '../side.ts'
 import type { SteeredPair } from './plan-names.ts'
 
-/** By service index, then by what follows its name (nothing, ` over IPv6`, ` in country:DE`): the sites that can serve them. */
-type Supports = readonly ReadonlyMap<string, ReadonlySet<string>>[]
-
-/** Compares on which sites the clients of each service can fall back, before and after a change. */
+/** Compares who is left without a healthy address, before and after a change: now, and after each loss. */
 export class Fallbacks {
   readonly #sides: readonly [Side, Side]
-  readonly #before: Supports
-  readonly #after: Supports
+  readonly #before: LossPredictor
+  readonly #after: LossPredictor
+  /** Without any loss. */
+  readonly #unserved: readonly [ByService, ByService]
+  readonly #withIpv6: readonly [ReadonlySet<Service>, ReadonlySet<Service>]
 
-  constructor(before: Side, after: Side) {
+  constructor(before: Side, after: Side, measured: MeasuredLoads | undefined) {
     this.#sides = [before, after]
-    this.#before = supportsOf(before)
-    this.#after = supportsOf(after)
+    this.#before = predictorOf(withoutDoubts(before), measured)
+    this.#after = predictorOf(withoutDoubts(after), measured)
+    this.#unserved = [byService(this.#before.unserved(NO_LOSS)), byService(this.#after.unserved(NO_LOSS))]
+    this.#withIpv6 = [withIpv6(this.#before), withIpv6(this.#after)]
   }
 
   /** The clients that have no healthy endpoint after the change, but had one before, or are new. */
   unserved(before: Service | undefined, after: Service): readonly string[] {
-    return this.#compare(before, after).flatMap(({ clients, had, has }) =>
-      has.size === 0 && had?.size !== 0 ? [clients] : [],
-    )
+    const [were, are] = this.#unserved
+    const isIpv6Gone = before !== undefined && this.#withIpv6[0].has(before) && !this.#withIpv6[1].has(after)
+    const names = newlyUnserved(before && were.get(before), are.get(after))
+    return names.length === 0 && isIpv6Gone && !were.has(before) ? [`${after.name} over IPv6`] : names
   }
 
-  /** The sites and risk groups whose loss is survived before the change, but not after it. `loads` has all sites with a capacity. */
-  losses(pairs: readonly SteeredPair[], loads: readonly PlannedLoadBody[]): readonly PlannedLossBody[] {
+  /** The sites and risk groups whose loss is survived before the change, but not after it. */
+  losses(pairs: readonly SteeredPair[]): readonly PlannedLossBody[] {
     const [before, after] = this.#sides
-    const compared = pairs.flatMap((pair) =>
-      pair.before && pair.after ? this.#compare(pair.before, pair.after).filter(({ has }) => has.size > 0) : [],
-    )
-    const lostBefore = new Map(lossesOf(before))
-    const [servedBefore, servedAfter] = [servingSites(this.#before), servingSites(this.#after)]
-    return lossesOf(after).flatMap(([of, sites]) => {
-      const were = lostBefore.get(of) ?? sites
-      const hurt = compared.filter(({ had, has }) => isWithin(has, sites) && !isWithin(had!, were))
-      const isOverCapacity =
-        lacksRoom(after, servedAfter, sites, loads) && !lacksRoom(before, servedBefore, were, loads)
-      const unserved = [...new Set(hurt.map(({ clients }) => clients))]
-      return unserved.length > 0 || isOverCapacity ? [{ of, unserved, isOverCapacity }] : []
+    const lossesBefore = lossesOf(before)
+    const kept = pairs.flatMap((pair) => (pair.before && pair.after ? { was: pair.before, is: pair.after } : []))
+    return [...lossesOf(after)].flatMap(([of, loss]) => {
+      const is = this.#after.predict(loss)
+      if (is.unserved.length + is.unnoticed.length + is.overloads.length === 0) return []
+      const was = this.#before.predict(lossesBefore.get(of) ?? NO_LOSS)
+      const [were, are] = [byService(was.unserved), byService(is.unserved)]
+      const [wereBlind, areBlind] = [was, is].map(({ unnoticed }) => new Set(unnoticed.map(({ service }) => service)))
+      const unserved = kept.flatMap((pair) => {
+        const anyway = [were.get(pair.was), this.#unserved[0].get(pair.was), this.#unserved[1].get(pair.is)]
+        const names = newlyUnserved(
+          anyway.flatMap((some) => some ?? []),
+          are.get(pair.is),
+        )
+        const isBlind =
+          areBlind!.has(pair.is) && !wereBlind!.has(pair.was) && anyway.every((some) => some === undefined)
+        return names.length === 0 && isBlind ? pair.is.name : names
+      })
+      const isOverCapacity = is.overloads.length > 0 && was.overloads.length === 0
+      return unserved.length > 0 || isOverCapacity ? [{ of, unserved: [...new Set(unserved)], isOverCapacity }] : []
     })
   }
-
-  #compare(before: Service | undefined, after: Service) {
-    const were = before && this.#before[before.index]!
-    const are = this.#after[after.index]!
-    // A fence that is new takes clients that all sites served. A family that is gone has no site left.
-    const parts = new Set([...are.keys(), ...(were?.has(IPV6) && !this.#hasIpv6(after) ? [IPV6] : [])])
-    return [...parts].map((part) => ({
-      clients: after.name + part,
-      had: were?.get(part) ?? were?.get(''),
-      has: are.get(part) ?? NO_SITES,
-    }))
-  }
-
-  #hasIpv6({ pools }: Service): boolean {
-    return pools.some(
-      ({ endpoints, nested }) =>
-        endpoints.some(({ kind, weight }) => kind !== 'ipv4' && weight > 0) ||
-        (nested !== undefined && this.#hasIpv6(nested.service)),
-    )
-  }
 }
 
-const IPV6 = ' over IPv6'
-const NO_SITES: ReadonlySet<string> = new Set()
+type ByService = ReadonlyMap<Service, readonly UnservedClients[]>
 
-function supportsOf({ configuration, snapshot: { health } }: Side): Supports {
-  const { services, sites, endpoints } = configuration
-  const isInService = (index: number): boolean =>
-    cellVerdict(health.cells[index]!) !== Verdict.down && (health.cells[index]! & DRAINED) === 0
-  const supports = services.map(() => new Map<string, ReadonlySet<string>>())
-  for (const { part, service, endpoints: some } of listDependants(configuration)) {
-    const serving = some.filter(isInService).map((index) => sites[endpoints[index]!.site]?.name ?? '')
-    supports[service]!.set(part, new Set(serving))
-  }
-  return supports
+function byService(all: readonly UnservedClients[]): ByService {
+  const groups = new Map<Service, readonly UnservedClients[]>()
+  for (const one of all) groups.set(one.dependants.service, [...(groups.get(one.dependants.service) ?? []), one])
+  return groups
 }
 
-function servingSites(supports: Supports): ReadonlySet<string> {
-  return new Set(supports.flatMap((parts) => [...(parts.get('') ?? [])]))
+function withIpv6({ dependants }: LossPredictor): ReadonlySet<Service> {
+  return new Set(dependants.flatMap(({ service, families }) => (families.includes('ipv6') ? service : [])))
 }
 
-function lossesOf({ configuration: { sites } }: Side): readonly (readonly [string, readonly string[]])[] {
+/** A fence that is new takes clients that all sites served. */
+function newlyUnserved(were: readonly UnservedClients[] = [], are: readonly UnservedClients[] = []): string[] {
+  const covers = (was: UnservedClients, is: UnservedClients): boolean =>
+    (was.area === undefined || was.area === is.area) && (was.family === 'ipv4' || was.family === is.family)
+  return are.flatMap((is) => (were.some((was) => covers(was, is)) ? [] : is.name))
+}
+
+/** An endpoint that flaps or has no verdict yet must not hide that a change takes it away. */
+function withoutDoubts(side: Side): Side {
+  const { health } = side.snapshot
+  const cells = health.cells.map((cell) =>
+    cellVerdict(cell) === Verdict.down ? cell : (cell & ~VERDICT_MASK) | Verdict.up,
+  )
+  return { ...side, snapshot: { ...side.snapshot, health: { ...health, cells } } }
+}
+
+function lossesOf({ configuration: { sites } }: Side): ReadonlyMap<string, Loss> {
   const groups = [...new Set(sites.flatMap(({ riskGroups }) => riskGroups))].map((group) => {
-    const members = sites.filter(({ riskGroups }) => riskGroups.includes(group)).map(({ name }) => name)
+    const members = sites.flatMap(({ riskGroups }, index) => (riskGroups.includes(group) ? index : []))
     return [`risk group ${group}`, members] as const
   })
-  return [...sites.map(({ name }) => [name, [name]] as const), ...groups]
-}
-
-function isWithin(sites: ReadonlySet<string>, lost: readonly string[]): boolean {
-  return sites.size <= lost.length && [...sites].every((site) => lost.includes(site))
-}
-
-/** Whether the present load is more than the remaining sites take together. False if capacities are missing or not comparable. */
-function lacksRoom(
-  { configuration: { sites } }: Side,
-  serving: ReadonlySet<string>,
-  lost: readonly string[],
-  loads: readonly PlannedLoadBody[],
-): boolean {
-  const left = sites.filter(({ name }) => serving.has(name) && !lost.includes(name)).map(({ capacity }) => capacity)
-  const unit = left[0]?.unit
-  if (unit === undefined || left.some((capacity) => capacity?.unit !== unit)) return false
-  const load = loads.reduce((sum, one) => sum + (one.unit === unit ? (one.before ?? 0) : 0), 0)
-  return load > left.reduce((sum, capacity) => sum + capacity!.value, 0)
+  const all = [...sites.map(({ name }, index) => [name, [index]] as const), ...groups]
+  return new Map(all.map(([of, lost]) => [of, { how: 'failure', sites: lost }]))
 }

@@ -111,10 +111,10 @@ function compare(
   PlanBody,
   'changed' | 'moved' | 'names' | 'moves' | 'loads' | 'losses' | 'orphans' | 'records' | 'settings' | 'leftOut'
 > {
-  const fallbacks = new Fallbacks(before, after)
+  const fallbacks = new Fallbacks(before, after, measured)
   const names = planNames(pairs, (was, is) => fallbacks.unserved(was, is))
   const moved = planMoves(before, after, pairs, census, recent)
-  const loads = planLoads(measured, before.configuration, after.configuration, moved)
+  const loads = planLoads(measured, before, after, moved)
   const { records, leftOut } = planRecords(before.snapshot.zones, after.snapshot.zones, LISTED_MAX)
   const orphans = referrers === undefined ? [] : planOrphans(before.configuration, after.configuration, referrers)
   const isLost =
@@ -127,10 +127,7 @@ function compare(
     names: names.slice(0, LISTED_MAX),
     moves: moved.map(({ body }) => body),
     loads: loads.filter(({ isChanged }) => isChanged).map(({ body }) => body),
-    losses: fallbacks.losses(
-      pairs,
-      loads.map(({ body }) => body),
-    ),
+    losses: fallbacks.losses(pairs),
     orphans: orphans.slice(0, LISTED_MAX),
     records,
     settings: settings.slice(0, LISTED_MAX),

@@ -1,13 +1,6 @@
 import type { SimulatedServiceBody, SimulationBody } from '@windrose/api'
-import type { CountedAnswers, SiteUse } from '@windrose/fleet'
+import type { LossPredictor, MeasuredLoads } from '@windrose/guarantees'
 import { predictLoads } from '../predict-loads.ts'
-
-/** The load of a running server. */
-export interface MeasuredLoads {
-  readonly sites: readonly Pick<SiteUse, 'site' | 'load' | 'unit' | 'limit'>[]
-  /** The answers of each service that led to a site. */
-  readonly answers: CountedAnswers['pools']
-}
 
 /** Where the clients of a service are before a change, and which of them move. */
 export interface MovedService {
@@ -15,44 +8,41 @@ export interface MovedService {
   readonly weighted: Pick<SimulatedServiceBody['weighted'], 'before' | 'moves'>
 }
 
-/** The load of each site before and after a change; empty without a running server. */
+/** The load of each site before and after a change; empty without a running server. `after` says where clients can spill after it. */
 export function loadsAfter(
   measured: MeasuredLoads | undefined,
   services: readonly MovedService[],
+  after: Pick<LossPredictor, 'answers' | 'spillsTo'>,
 ): SimulationBody['loads'] {
   if (measured === undefined) return []
   const sites = measured.sites.map(({ site, load = null, ...rest }) => ({ ...rest, name: site, load }))
-  const partOf = partsOf(measured.answers, services)
+  const partOf = partsOf(after.answers, services.length)
   const moving = services.map(({ service, weighted }) => ({
     ...weighted,
     partOf: (site: string) => partOf(service, site),
+    spillsTo: (site: string) => after.spillsTo(service, site),
   }))
-  const after = predictLoads(
-    sites.map(({ name, load, unit }) => ({ name, load: { value: load, unit } })),
+  const loads = predictLoads(
+    sites.map(({ name, load, unit, limit }) => ({ name, limit, load: { value: load, unit } })),
     moving,
   )
   return sites.map(({ name, load, unit, limit }) => ({
     site: name,
     unit,
     before: load,
-    after: after.get(name) ?? null,
+    after: loads.get(name) ?? null,
     limit,
   }))
 }
 
-/** The part of each site's answers that come from a service, among those that are simulated. */
-function partsOf(
+/** The part of each site's answers that come from a service. At a site without answers, all `services` have the same. */
+export function partsOf(
   answers: MeasuredLoads['answers'],
-  simulated: readonly MovedService[],
+  services: number,
 ): (service: string, site: string) => number {
-  const names = new Set(simulated.map((one) => one.service))
   const sums = new Map<string, number>()
-  for (const { service, site, answers: count } of answers) {
-    if (!names.has(service)) continue
-    for (const key of [site, `${service} ${site}`]) sums.set(key, (sums.get(key) ?? 0) + count)
+  for (const { service, site, answers: rate } of answers) {
+    for (const key of [site, `${service} ${site}`]) sums.set(key, (sums.get(key) ?? 0) + rate)
   }
-  return (service, site) => {
-    const all = sums.get(site) ?? 0
-    return all === 0 ? 1 / names.size : (sums.get(`${service} ${site}`) ?? 0) / all
-  }
+  return (service, site) => (sums.get(site) ? (sums.get(`${service} ${site}`) ?? 0) / sums.get(site)! : 1 / services)
 }

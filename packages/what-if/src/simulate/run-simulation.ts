@@ -16,6 +16,7 @@ import {
   presentFromFile,
   type WhatIfRefusal,
 } from '../compare-states.ts'
+import { predictorOf } from '../side.ts'
 import { type ClientSpace, clientSpace } from './client-space.ts'
 import { loadsAfter } from './measured-loads.ts'
 import { simulate } from './simulate.ts'
@@ -44,7 +45,7 @@ export async function runSimulation(
     changes: states.changes,
     databases: databasesOf(places),
     ...simulated,
-    loads: loadsAfter(present.measured, simulated.services),
+    loads: loadsAfter(present.measured, simulated.services, predictorOf(states.after, present.measured)),
     notes: [...states.notes, ...noteBrief(simulated.services)],
     seconds: clock.seconds() - startedAt,
   }

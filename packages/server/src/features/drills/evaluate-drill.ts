@@ -1,4 +1,5 @@
 import { actionWords, type ClientsBody, type DrillMadeBody } from '@windrose/api'
+import { printOverload } from '@windrose/guarantees'
 import { printList } from '@windrose/text'
 import { orThrow } from '../../control/or-throw.ts'
 import { ApiError } from '../../core/api-error.ts'
@@ -8,7 +9,7 @@ import { warnOfGuarantees } from '../guarantees/warn-of-guarantees.ts'
 import { preview } from '../overrides/overrides.ts'
 import { printOverride } from '../overrides/print-override.ts'
 import type { ClientShares } from '../traffic/client-shares.ts'
-import { findTroubles, printUse } from './find-troubles.ts'
+import { findTroubles } from './find-troubles.ts'
 
 type Evaluation = Pick<DrillMadeBody, 'refusals' | 'warnings' | 'predicted'>
 
@@ -57,8 +58,8 @@ export async function evaluateDrill(
     ...findTroubles(fleet, site),
     ...(stranded.length === 0 ? [] : [`no other site can serve all clients of ${printList(stranded, 5)}`]),
     ...loads.flatMap(({ site: other, after, limit, unit }) =>
-      other !== site && after !== null && after > limit
-        ? `${other} lacks room: its load would be ${printUse(after, limit, unit)}`
+      other !== site && after !== null && after > limit * (1 + ROUNDING)
+        ? printOverload({ sites: [other], load: after, limit, unit })
         : [],
     ),
   ]
@@ -70,6 +71,8 @@ export async function evaluateDrill(
 }
 
 const SERVICES_PREDICTED = 5
+/** Spill fills a site exactly to its limit. */
+const ROUNDING = 1e-9
 
 function warnOfUnknownRoom({ fleet }: Server, site: string, loads: ClientsBody['loads']): readonly string[] {
   const known = new Set(loads.flatMap((one) => (one.before === null || one.after === null ? [] : one.site)))

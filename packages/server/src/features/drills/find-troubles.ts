@@ -1,4 +1,5 @@
 import type { Fleet } from '@windrose/fleet'
+import { printUse } from '@windrose/guarantees'
 import { cellVerdict, DRAINED, troubledPools, Verdict } from '@windrose/steering'
 import { printList } from '@windrose/text'
 
@@ -28,11 +29,6 @@ export function findTroubles(
     ...printPools(drained, 'drained'),
     ...full.map(({ site: name, load = 0, limit, unit }) => `${name} is over its limit: ${printUse(load, limit, unit)}`),
   ]
-}
-
-/** `4200 of 4000 qps`. */
-export function printUse(load: number, limit: number, unit: string): string {
-  return `${Number(load.toFixed(2))} of ${Number(limit.toFixed(2))} ${unit}`
 }
 
 function printPools(pools: readonly string[], state: string): string[] {

@@ -11,22 +11,34 @@ const CAPACITY = { capacity: { value: 1000, max_utilization: 1 } }
 
 function settings(guarantee, web = {}, site = {}) {
   return {
+    checks: { up: { type: 'tcp', port: 80 } },
     sites: Object.fromEntries(Object.entries(SITES).map(([name, at]) => [name, { at, ...site }])),
     services: {
-      web: { policy: 'nearest', pools: POOLS, ...web },
+      web: { policy: 'nearest', checks: ['up'], pools: POOLS, ...web },
       sorry: { policy: 'failover', pools: { sin: ['192.0.2.9'] } },
     },
     ...(guarantee && { guarantees: [guarantee] }),
   }
 }
 
-async function prove(guarantee, web, site, options) {
-  const compiled = await compileSettings(settings(guarantee, web, site))
+async function prove(guarantee, web, site, options, more) {
+  const compiled = await compileSettings({ ...settings(guarantee, web, site), ...more })
   expect(compiled.problems).toBeUndefined()
   return proveGuarantees(compiled.configuration, compiled.geography.maps, options)[0]
 }
 
 const TWO = { fra: POOLS.fra, ams: POOLS.ams }
+const STANDBY = { pools: { ...TWO, iad: [{ address: '192.0.2.3', standby: true, checks: [] }] } }
+const SIZES = { fra: 1000, ams: 1000, iad: 10, sin: 10 }
+const SMALL_SPARES = {
+  sites: Object.fromEntries(
+    Object.entries(SIZES).map(([name, value]) => [name, { at: SITES[name], capacity: { value, max_utilization: 1 } }]),
+  ),
+}
+const RAMP = { health: { ramp: '5m' } }
+const zoneWith = (keys) => ({
+  zones: { 'example.com': { records: 'zone', steer: { www: 'web', sorry: 'sorry' }, ...keys } },
+})
 
 test.each([
   ['a fence', EUROPE, { policy: FENCED }, CAPACITY],
@@ -46,9 +58,13 @@ test.each([
   ['three losses of four', { survives: 3 }],
   ['a load that spills', { survives: 2, load: 2000 }, {}, CAPACITY],
   ['a load that does not spill', { survives: 2, load: 1000 }, { capacity: false }, CAPACITY],
+  ['a standby without a check that no allowed loss needs', { survives: 1 }, STANDBY],
+  ['IPv6 at one site', { survives: 1 }, { pools: { ...TWO, fra: ['192.0.2.1', '2001:db8::1'] } }],
+  ['a fence under a ramp', EUROPE, { policy: FENCED }, {}, RAMP],
+  ['healthy addresses under a ramp', { survives: 1 }, {}, {}, RAMP],
   ['a last resort', { survives: 2 }, { pools: TWO, on_all_down: 'sorry' }],
-])('a guarantee is proven: %s', async (...[, guarantee, web, site]) => {
-  expect((await prove(guarantee, web, site)).result).toBe('proven')
+])('a guarantee is proven: %s', async (...[, guarantee, web, site, more]) => {
+  expect((await prove(guarantee, web, site, {}, more)).result).toBe('proven')
 })
 
 test.each([
@@ -76,25 +92,89 @@ test.each([
   ['web holds a load of 2000 when ams and fra are down, less than 2001', { survives: 2, load: 2001 }, {}, CAPACITY],
   ['web holds a load of 2000 when', { survives: 2, load: 2001 }, { policy: 'weighted', capacity: false }, CAPACITY],
   ['web holds a load of 2000 when fra is down', { survives: 1, load: 2500 }, { policy: FENCED }, CAPACITY],
-])('a guarantee is refuted: %s', async (...[message, guarantee, web, site]) => {
-  expect(await prove(guarantee, web, site)).toMatchObject({
+  ['web holds a load of 10 when ams and fra are down', { survives: 2, load: 11 }, STANDBY, {}, SMALL_SPARES],
+  [
+    'web holds a load of 10 when ams and fra are down',
+    { survives: 2, load: 11 },
+    { pools: TWO, on_all_down: 'sorry' },
+    {},
+    SMALL_SPARES,
+  ],
+  ['web holds a load of 1000 when fra is down', { survives: 1, load: 1001 }, STANDBY, {}, SMALL_SPARES],
+  [
+    'gets no healthy address when fra is down (service web, client 5.1.0.0/24, AAAA)',
+    { clients: 'country:DE', survives: 1 },
+    { missing_family: 'next_site', pools: { ...TWO, fra: ['192.0.2.1', '2001:db8::1'] } },
+  ],
+])('a guarantee is refuted: %s', async (...[message, guarantee, web, site, more]) => {
+  expect(await prove(guarantee, web, site, {}, more)).toMatchObject({
     result: 'broken',
     message: expect.stringContaining(message),
   })
 })
 
 test.each([
-  ['too many cases', { survives: 3 }, {}, { steps: 5 }],
+  ['too many cases', { survives: 3 }, {}, { steps: 2 }],
   ['a latency step', { ...EUROPE, lost: 1 }, { policy: 'latency' }],
   ['no client in this area', { ...EUROPE, clients: 'country:BR' }],
-])('what is not proven is a warning: %s', async (...[message, guarantee, web, options]) => {
-  const problems = problemsOf([await prove(guarantee, web, {}, options)])
+  ['web/fra/192.0.2.1 has no check', { survives: 1 }, { checks: [], pools: TWO, policy: 'failover' }],
+  ['has no check, so it would stay', { survives: 1 }, { checks: [{ check: 'up', observe: true }] }],
+  [
+    'web/iad/192.0.2.3 has no check',
+    { survives: 3 },
+    { pools: { ...STANDBY.pools, sin: [{ address: '192.0.2.4', standby: true }] } },
+  ],
+  ['no check for the endpoints of sources', { survives: 1 }, { checks: [], pools: { fra: [], ams: [] } }],
+  [
+    'only some endpoints at fra have a check',
+    { ...EUROPE, lost: 1 },
+    { pools: { ...POOLS, fra: ['192.0.2.1', { address: '192.0.2.5', checks: [] }] } },
+  ],
+  ['health.ramp keeps clients away', { ...EUROPE, lost: 1 }, {}, {}, RAMP],
+  ['so the others may lack room', { survives: 1, load: 10 }, {}, {}, { ...RAMP, ...SMALL_SPARES }],
+  ['"failback: manual" keeps clients away', { ...EUROPE, lost: 1 }, { policy: { failover: { failback: 'manual' } } }],
+  ['leads to a steered name', EUROPE, { pools: { fra: [{ alias: 'sorry.example.com' }] } }, {}, zoneWith()],
+  ['leads to a steered name', { survives: 1 }, { pools: { fra: [{ cname: 'sorry.example.com' }] } }, {}, zoneWith()],
+  [
+    'leads to a steered name',
+    EUROPE,
+    { pools: { fra: [{ cname: 'a.apps.example.com' }] } },
+    {},
+    zoneWith({ templates: { '*.apps': 'sorry' } }),
+  ],
+])('what is not proven is a warning: %s', async (...[message, guarantee, web, options, more]) => {
+  const problems = problemsOf([await prove({ service: 'web', ...guarantee }, web, {}, options, more)])
   expect(problems).toMatchObject([{ severity: 'warning', message: expect.stringContaining(message) }])
 })
 
 test('a proof lists what it assumes', async () => {
   const { assumes } = await prove({ clients: 'west', survives: 1 }, { pools: { ...TWO, sin: [] } }, CAPACITY)
   expect(assumes.join('\n')).toMatch(/city\.mmdb.*its resolver.*sources fill.*load stays below 2000/s)
+})
+
+test('a proof that needs no assumption prints none', async () => {
+  expect(await prove({ served_by: ['fra', 'ams'], lost: 1 }, { pools: TWO })).toMatchObject({
+    result: 'proven',
+    assumes: [],
+  })
+})
+
+test.each([
+  ['no resolver asks a secondary of example.com.', {}, zoneWith({ secondaries: { allow: ['127.0.0.1/32'] } })],
+  ['each cname and alias leads to the site', { pools: { ...TWO, iad: [{ cname: 'cdn.example.net' }] } }],
+  ['a check_address fails together', { pools: { ...TWO, iad: [{ address: '192.0.2.3', check_address: '10.0.0.1' }] } }],
+  ['without_data: keep', {}, { checks: { up: { type: 'tcp', port: 80, without_data: 'keep' } } }],
+  ['no lost endpoint is flapping', { on_all_down: 'sorry' }],
+  ['client subnets are not used', { ecs: false }],
+  [
+    'sources add no address family',
+    { pools: { ...TWO, iad: { endpoints: POOLS.iad, sources: { a: { file: 'a' } } } } },
+  ],
+  ['other services leave this room free', {}, SMALL_SPARES],
+])('a proof prints an assumption only where it applies: %s', async (...[text, web, more]) => {
+  const guarantee = { service: 'web', clients: 'west', survives: 1 }
+  expect((await prove(guarantee, web, {}, {}, more)).assumes).toContainEqual(expect.stringContaining(text))
+  expect((await prove(guarantee)).assumes).not.toContainEqual(expect.stringContaining(text))
 })
 
 test.each([
@@ -127,7 +207,7 @@ test('guarantees are part of the revision', async () => {
 })
 
 test('a service with a drained endpoint does not share the proof of its twin', async () => {
-  const web = { policy: 'nearest', pools: TWO }
+  const web = { policy: 'nearest', checks: ['up'], pools: TWO }
   const { configuration, geography } = await compileSettings({
     ...settings({ survives: 1 }),
     services: { web, twin: web },

@@ -1,10 +1,12 @@
+import { Verdict } from '@windrose/steering'
 import { runWhatIf } from '@windrose/what-if/run-what-if'
 import { TestClock } from '../../../../system/src/testing/test-clock.ts'
 import { openApi } from '../../testing/control-api.ts'
 import { CONFIG, openFixture } from '../../testing/server.ts'
 import { warnOfGuarantees } from './warn-of-guarantees.ts'
 
-const HOLDS = `${CONFIG}guarantees: [{ service: plain, survives: 1 }]\n`
+const CHECKED = CONFIG.replace('ttl: 60s', 'ttl: 60s\n    checks: [tcp]')
+const HOLDS = `${CHECKED}guarantees: [{ service: plain, survives: 1 }]\n`
 const BROKEN = `${CONFIG}guarantees: [{ service: web, served_by: [fra] }]\n`
 
 /** `problems` waits for the next poll of the guarantees, and lists what it has found. */
@@ -74,19 +76,55 @@ test('a pool that no source has filled is a problem on a running server', () =>
     expect(await problems()).toEqual([expect.stringContaining('gets no healthy address when fra is down')])
   }))
 
+/** Gives the pools these answers a second, and all endpoints the verdict up. */
+async function setLoads(server, pools) {
+  for (const address of ['192.0.2.1', '192.0.2.2', '192.0.2.3', '192.0.2.4']) await server.report(address, Verdict.up)
+  const answers = Object.entries(pools).map(([pool, answers]) => ({
+    service: pool.split('/')[0],
+    site: pool.split('/')[1],
+    answers,
+  }))
+  const loadAt = (site) => answers.reduce((sum, one) => sum + (one.site === site ? one.answers : 0), 0)
+  const { capacity, endpointIndex } = server.fleet
+  const sites = capacity.sites(endpointIndex).map((use) => ({ ...use, load: loadAt(use.site) }))
+  capacity.measured = () => ({ sites, answers })
+}
+
 test('the present load breaks a guarantee without a new proof', () =>
-  withServer(
-    `${CONFIG.replace('iad: [192.0.2.2]', 'iad: [192.0.2.2, "2001:db8::2"]')}guarantees: [{ service: web, survives: 1 }]`,
-    async (server, problems) => {
-      expect(await problems()).toEqual([])
-      jest.spyOn(server.fleet.capacity, 'sites').mockReturnValue([{ site: 'fra', load: 3500 }])
-      expect(await problems()).toEqual([
-        expect.stringMatching(/web holds a load of \d+ when fra is down, less than 3500/),
-      ])
-      expect(server.host.whatIf.run).toHaveBeenCalledTimes(1)
-      jest.restoreAllMocks()
-    },
-  ))
+  withServer(`${CONFIG}guarantees: [{ service: web, survives: 1 }]`, async (server, problems) => {
+    expect(await problems()).toEqual([])
+    await setLoads(server, { 'web/fra': 2500 })
+    expect(await problems()).toEqual([
+      expect.stringContaining(
+        'web has no room when fra is down: iad lacks room: its load would be 2500 of 2400 queries',
+      ),
+    ])
+    expect(server.host.whatIf.run).toHaveBeenCalledTimes(1)
+  }))
+
+const SMALL_SIN = HOLDS.replace('title: Singapore', 'capacity: 25')
+
+test.each([
+  ['does not count where it does not go', SMALL_SIN, []],
+  [
+    'counts where it goes',
+    SMALL_SIN.replace('[fra, iad]', '[fra, sin]').replace('iad: [192', 'sin: [192'),
+    [expect.stringContaining('plain has no room when fra is down: sin lacks room: its load would be 101 of 20')],
+  ],
+])('the load of another service %s', (_, config, expected) =>
+  withServer(config, async (server, problems) => {
+    await setLoads(server, { 'web/fra': 100, 'plain/fra': 1 })
+    expect(await problems()).toEqual(expected)
+  }),
+)
+
+test('a site that is down is a part of the loss that a guarantee allows, not one more', () =>
+  withServer(`${SMALL_SIN.replace('sin: [192.0.2.4]', '$&\n      iad: [192.0.2.5]')}`, async (server, problems) => {
+    await setLoads(server, { 'plain/iad': 100 })
+    await server.report('192.0.2.5', Verdict.up)
+    for (const address of ['192.0.2.1', '2001:db8::1', '192.0.2.3']) await server.report(address, Verdict.down)
+    expect(await problems()).toEqual([])
+  }))
 
 test('a proof that cannot run is a problem, and is tried again', () =>
   withServer(HOLDS, async (server, problems) => {

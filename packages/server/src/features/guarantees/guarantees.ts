@@ -1,7 +1,7 @@
 import type { FoundProblem } from '@windrose/fleet'
 import type { GuaranteeProof } from '@windrose/guarantees'
 import type { Server } from '../../core/server.ts'
-import { provePresent, underPresentLoad } from './prove-present.ts'
+import { provePresent, withPresentLoad } from './prove-present.ts'
 
 const POLL_MS = 1000
 /** After a proof the thread rests this many times as long, because sources may change all the time. */
@@ -50,7 +50,7 @@ class GuaranteeWatch {
       this.#failure = typeof proofs === 'string' ? proofs : undefined
       if (typeof proofs !== 'string') [this.#proofs, this.#inputs] = [proofs, inputs]
     }
-    const proofs = underPresentLoad(this.#server, this.#proofs)
+    const proofs = withPresentLoad(this.#server, this.#proofs)
     const list = (wanted: GuaranteeProof['result'], level: FoundProblem['level'], words: string): FoundProblem[] =>
       proofs.flatMap(({ name, result, message }) =>
         result === wanted ? { level, subject: name, message: `${name} ${words}: ${message}` } : [],

@@ -1,4 +1,5 @@
-import { type GuaranteeProof, underLoad } from '@windrose/guarantees'
+import { stateBeforeLoss } from '@windrose/fleet'
+import { type GuaranteeProof, underPresentLoad } from '@windrose/guarantees'
 import type { Override } from '@windrose/health'
 import type { Server } from '../../core/server.ts'
 
@@ -20,14 +21,12 @@ export async function provePresent(
   }
 }
 
-/** The proofs, with `survives` held against the load that the sites of each service have now. */
-export function underPresentLoad(
-  { fleet }: Pick<Server, 'fleet'>,
+/** The proofs, with `survives` held against the present load. */
+export function withPresentLoad(
+  { fleet, served }: Pick<Server, 'fleet' | 'served'>,
   proofs: readonly GuaranteeProof[],
 ): readonly GuaranteeProof[] {
   if (proofs.every(({ rooms }) => rooms.length === 0)) return proofs
-  const loads = new Map(fleet.capacity.sites(fleet.endpointIndex).map(({ site, load }) => [site, load ?? 0]))
-  return proofs.map((proof) =>
-    underLoad(proof, ({ sites }) => sites.reduce((sum, site) => sum + (loads.get(site) ?? 0), 0)),
-  )
+  const { configuration, geography } = served.current.compiled
+  return underPresentLoad(proofs, configuration, stateBeforeLoss(fleet, geography.maps))
 }

@@ -1,7 +1,7 @@
 import type { Override } from '@windrose/health'
 import { within } from '@windrose/system'
 import type { Server } from '../../core/server.ts'
-import { provePresent, underPresentLoad } from './prove-present.ts'
+import { provePresent, withPresentLoad } from './prove-present.ts'
 
 /** The response to a drain must come before its client gives up. */
 const WAIT_MS = 5000
@@ -17,7 +17,7 @@ export async function warnOfGuarantees(
   const proving = provePresent(server, [...others, override], signal)
   const proofs = (await within(server.host.clock, WAIT_MS, proving)) ?? `it takes more than ${WAIT_MS / 1000} s`
   if (typeof proofs === 'string') return [`guarantees not proven with this override: ${proofs}`]
-  return underPresentLoad(server, proofs).flatMap(({ name, result, message }) =>
+  return withPresentLoad(server, proofs).flatMap(({ name, result, message }) =>
     result === 'broken' ? [`${name} is broken with this override: ${message}`] : [],
   )
 }

@@ -1,133 +1,122 @@
-import type { Configuration } from '@windrose/config'
-import { DRAINED, type Endpoint, healthCell, Verdict } from '@windrose/steering'
+import { createTable } from '@windrose/fleet'
+import { DRAINED, healthCell, Verdict } from '@windrose/steering'
+import { compileSettings, removeSettings, SITES } from '../../testing/guarantees.ts'
 import { predictOverride } from './override-effect.ts'
 
-interface Drawn {
-  /** `web/fra/192.0.2.1`; with a colon in the address it is IPv6. */
-  readonly id: string
-  readonly weight?: number
-  readonly verdict?: Verdict
-  readonly drained?: boolean
-}
+afterAll(removeSettings)
 
-/** How often the service of an endpoint was read. */
-let reads = 0
+const UP = healthCell(Verdict.up, 0, 0)
+const DOWN = healthCell(Verdict.down, 0, 0)
+const [FRA, IAD] = [['192.0.2.1'], ['192.0.2.2']]
+const BOTH = { pools: { fra: FRA, iad: IAD } }
+const fencedTo = (sites) => ({ geo: { areas: { 'country:DE': { sites, fence: true }, default: [] } } })
 
-function foresee(
-  site: string,
-  drawn: readonly Drawn[],
-  capacities: Readonly<Record<string, number | undefined>>,
-  /** The sites of clients in Europe, who never get others. */
-  fenced: readonly string[] = [],
-) {
-  const sites = Object.entries(capacities).map(([name, value]) => ({
-    name,
-    riskGroups: [],
-    ...(value === undefined ? {} : { capacity: { value, target: 0.8, low: 0.65 } }),
-  }))
-  const services = [...new Set(drawn.map(({ id }) => id.split('/')[0]!))]
-  const endpoints = drawn.map(({ id, weight = 1 }, index) => {
-    const [service, at, label] = id.split('/')
-    const kind = label!.includes(':') ? 'ipv6' : label!.endsWith('.') ? 'name' : 'ipv4'
-    const endpoint = { index, id, kind, label, weight } as Endpoint
-    const place = { service: services.indexOf(service!), site: Object.keys(capacities).indexOf(at!) }
-    return {
-      endpoint,
-      site: place.site,
-      targets: [],
-      get service() {
-        reads++
-        return place.service
-      },
-    }
+/** All services but `inner` are steered. `cells` are by site, and `loads` are those of `web`. */
+async function predict(services, { site = 'fra', action = 'drain', cells = {}, loads = {} } = {}) {
+  const steered = Object.keys(services).filter((name) => name !== 'inner')
+  const { configuration, geography } = await compileSettings({
+    sites: Object.fromEntries(Object.entries(SITES).map(([name, at]) => [name, { at, capacity: 125 }])),
+    services: Object.fromEntries(
+      Object.entries(services).map(([name, keys]) => [name, { policy: 'failover', ...keys }]),
+    ),
+    zones: {
+      'example.com': { records: 'zone', steer: Object.fromEntries(steered.map((name) => [`to-${name}`, name])) },
+    },
   })
-  const inside = drawn.flatMap(({ id }, position) => (fenced.includes(id.split('/')[1]!) ? position : []))
-  const configuration = {
-    sites,
-    services: services.map((name, index) => ({
-      ...{ name, index, ttl: { max: name === 'slow' ? 300 : 30, min: 5 } },
-      pools: endpoints.map(({ endpoint }) => ({ endpoints: [endpoint] })),
-      steps: [{ kind: 'geo', areas: [{ label: 'continent:EU', fence: true, tiers: [inside] }] }],
-    })),
-    endpoints,
-  } as unknown as Configuration
-  const cells = Uint32Array.from(drawn, ({ verdict = Verdict.up, drained = false }) =>
-    healthCell(verdict, drained ? DRAINED : 0, 0),
-  )
-  return predictOverride([{ target: { kind: 'site', site }, action: 'drain' }], configuration, cells)
+  const { health } = createTable(configuration)
+  for (const { endpoint, site: at } of configuration.endpoints)
+    health.cells[endpoint.index] = cells[configuration.sites[at].name] ?? UP
+  const measured = {
+    sites: Object.keys(SITES).map((name) => ({ site: name, unit: 'queries', limit: 100, load: loads[name] ?? 0 })),
+    answers: Object.entries(loads).map(([name, answers]) => ({ service: 'web', site: name, answers })),
+  }
+  return predictOverride([{ target: { kind: 'site', site }, action }], configuration, {
+    health,
+    maps: geography.maps,
+    measured,
+  })
 }
 
-const FRA = 'web/fra/192.0.2.1'
-const IAD = 'web/iad/192.0.2.2'
-
-test('the TTL is the longest one of the affected services, and 0 if none is affected', () => {
-  const drawn = [{ id: FRA }, { id: 'slow/iad/192.0.2.3' }]
-  expect(foresee('fra', drawn, { fra: 1, iad: 1 })).toMatchObject({ affected: { services: ['web'] }, ttlSeconds: 30 })
-  expect(foresee('*', drawn, { fra: 1, iad: 1 })).toMatchObject({
+test('the TTL is the longest one of the affected services, and 0 if none is affected', async () => {
+  const services = { web: { pools: { fra: FRA } }, slow: { ttl: '5m', pools: { iad: IAD } } }
+  expect(await predict(services)).toMatchObject({ affected: { services: ['web'] }, ttlSeconds: 30 })
+  expect(await predict(services, { site: '*' })).toMatchObject({
     affected: { services: ['web', 'slow'] },
     ttlSeconds: 300,
   })
-  expect(foresee('x*', drawn, { fra: 1, iad: 1 })).toMatchObject({
+  expect(await predict(services, { site: 'x*' })).toMatchObject({
     affected: { endpoints: [], services: [] },
     ttlSeconds: 0,
   })
 })
 
-test('the work does not grow with services times endpoints', () => {
-  const drawn = Array.from({ length: 200 }, (_, i) => ({ id: `web${i}/fra/192.0.2.1` }))
-  reads = 0
-  expect(foresee('fra', drawn, { fra: 1 }).affected.services).toHaveLength(200)
-  expect(reads).toBeLessThan(1000)
+test('an override affects the services that contain its endpoints, and strands only those that have clients', async () => {
+  const services = {
+    web: { ttl: '5m', pools: { near: { service: 'inner' }, iad: IAD } },
+    inner: { pools: { fra: FRA } },
+  }
+  expect(await predict(services)).toMatchObject({
+    affected: { services: ['web', 'inner'] },
+    ttlSeconds: 300,
+    stranded: [],
+  })
 })
 
-test.each<[string, readonly Drawn[], Record<string, number | undefined>, readonly string[]]>([
-  ['enough capacity remains', [{ id: FRA }, { id: IAD }], { fra: 100, iad: 100 }, []],
+const NO_IPV4 = ['web: nothing else is up for IPv4']
+const ONE_IPV6 = { fra: [...FRA, '2001:db8::1'], iad: IAD }
+const LAST_RESORT = { web: { pools: { fra: FRA }, on_all_down: 'inner' }, inner: { pools: { iad: IAD } } }
+
+test.each([
+  ['another site has room', { web: BOTH }, { loads: { fra: 60, iad: 40 } }, []],
   [
-    'less capacity remains than leaves',
-    [{ id: FRA }, { id: IAD }],
-    { fra: 4000, iad: 3000 },
-    ['web: the remaining sites have capacity 3000, less than the 4000 that leave'],
-  ],
-  ['a site has no capacity', [{ id: FRA }, { id: IAD }], { fra: 4000, iad: undefined }, []],
-  ['nothing else is there', [{ id: FRA }], { fra: 1 }, ['web: nothing else is up for IPv4']],
-  [
-    'the others are down',
-    [{ id: FRA }, { id: IAD, verdict: Verdict.down }],
-    { fra: 1, iad: 1 },
-    ['web: nothing else is up for IPv4'],
+    'no other site has room',
+    { web: BOTH },
+    { loads: { fra: 60, iad: 41 } },
+    ['iad lacks room: its load would be 101 of 100 queries'],
   ],
   [
-    'the others are drained',
-    [{ id: FRA }, { id: IAD, drained: true }],
-    { fra: 1, iad: 1 },
-    ['web: nothing else is up for IPv4'],
+    'the load spills on',
+    { web: { pools: { ...BOTH.pools, sin: ['192.0.2.3'] } } },
+    { loads: { fra: 90, iad: 90 } },
+    [],
   ],
+  ['another site is over its limit anyway', { web: { ...BOTH, capacity: false } }, { loads: { iad: 200 } }, []],
+  ['nothing else is there', { web: { pools: { fra: FRA } } }, {}, NO_IPV4],
+  ['the others are down', { web: BOTH }, { cells: { iad: DOWN } }, NO_IPV4],
+  ['the others are drained', { web: BOTH }, { cells: { iad: UP | DRAINED } }, NO_IPV4],
+  ['the others have weight 0', { web: { pools: { fra: FRA, iad: [{ address: IAD[0], weight: 0 }] } } }, {}, NO_IPV4],
+  ['IPv6 follows IPv4', { web: { pools: ONE_IPV6 } }, {}, []],
   [
-    'the others have weight 0',
-    [{ id: FRA }, { id: IAD, weight: 0 }],
-    { fra: 1, iad: 1 },
-    ['web: nothing else is up for IPv4'],
-  ],
-  [
-    'one family is left alone',
-    [{ id: FRA }, { id: 'web/fra/2001:db8::1' }, { id: IAD }],
-    { fra: 1, iad: 1 },
+    'IPv6 is left alone',
+    { web: { pools: ONE_IPV6, missing_family: 'next_site' } },
+    {},
     ['web: nothing else is up for IPv6'],
   ],
   [
     'a name serves both families',
-    [{ id: FRA }, { id: 'web/fra/2001:db8::1' }, { id: 'web/iad/cdn.example.' }],
-    { fra: 1, iad: 1 },
+    { web: { pools: { ...ONE_IPV6, iad: [{ cname: 'cdn.example' }] }, missing_family: 'next_site' } },
+    {},
     [],
   ],
-  ['what leaves was down anyway', [{ id: FRA, verdict: Verdict.down }, { id: IAD }], { fra: 9, iad: 1 }, []],
-])('the warnings about a drain are right when %s', (_when, drawn, capacities, warnings) => {
-  expect(foresee('fra', drawn, capacities).warnings).toEqual(warnings)
-})
-
-test('a drain warns if clients behind a fence have no other site that is up', () => {
-  const drawn = [{ id: FRA }, { id: IAD }, { id: 'web/ams/192.0.2.4' }]
-  const warned = (fenced: readonly string[]) => foresee('fra', drawn, { fra: 1, iad: 1, ams: 1 }, fenced).warnings
-  expect(warned(['fra'])).toEqual(['web: nothing else is up for IPv4 in the area continent:EU, which has a fence'])
-  expect(warned(['fra', 'ams'])).toEqual([])
+  ['what leaves was down anyway', { web: { pools: { fra: FRA } } }, { cells: { fra: DOWN } }, []],
+  ['a drain keeps clients from the last resort', LAST_RESORT, {}, NO_IPV4],
+  ['the last resort takes over', LAST_RESORT, { action: 'down' }, []],
+  ['a fence has another site', { web: { ...BOTH, policy: fencedTo(['fra', 'iad']) } }, {}, []],
+  [
+    'a fence has only a nested service there',
+    {
+      web: { policy: fencedTo(['fra']), pools: { fra: { service: 'inner' }, iad: IAD } },
+      inner: { pools: { fra: FRA } },
+    },
+    {},
+    ['web: nothing else is up for IPv4 in the area country:DE, which has a fence'],
+  ],
+  [
+    'an alias leads to a stranded service',
+    { web: { pools: { fra: FRA } }, shop: { pools: { iad: [{ alias: 'to-web.example.com' }] } } },
+    {},
+    [...NO_IPV4, expect.stringMatching(/^shop: the result is unknown/)],
+  ],
+])('the warnings about an override are right when %s', async (_, services, options, warnings) => {
+  expect((await predict(services, options)).warnings).toEqual(warnings)
 })

@@ -1,4 +1,5 @@
 import type { OverridesBody, PreviewBody } from '@windrose/api'
+import { stateBeforeLoss } from '@windrose/fleet'
 import {
   differInShare,
   type GrowingSet,
@@ -171,8 +172,8 @@ export function preview(
 }
 
 function effectOf({ fleet, served }: Server, overrides: readonly Pick<Override, 'target' | 'action'>[]): PreviewBody {
-  const { configuration } = served.current.compiled
-  return predictOverride(overrides, configuration, fleet.endpointIndex.table.health.cells)
+  const { configuration, geography } = served.current.compiled
+  return predictOverride(overrides, configuration, stateBeforeLoss(fleet, geography.maps))
 }
 
 /** Two drains of one site can be in force. After one is cleared, warns that the other remains. */

@@ -1,6 +1,6 @@
 import { Verdict } from '@windrose/steering'
 import { openApi } from '../../testing/control-api.ts'
-import { openFixture } from '../../testing/server.ts'
+import { CONFIG, openFixture } from '../../testing/server.ts'
 
 test('a reader can preview an override: it covers exactly its target, and changes nothing', async () => {
   const server = await openFixture()
@@ -22,6 +22,14 @@ test('a reader can preview an override: it covers exactly its target, and change
   expect((await preview('site:fra', 'up')).json().stranded).toEqual([])
   expect((await preview('site:frq')).statusCode).toBe(400)
   expect(server.fleet.overrides.inForce).toEqual([])
+  await api.close()
+  await server.close()
+})
+
+test('a site can be drained although a pool stands for itself', async () => {
+  const server = await openFixture(CONFIG.replace('sin: [192.0.2.4]', 'sin: { service: plain/sin }'))
+  const api = await openApi(server)
+  expect((await api.get('/api/v1/overrides/preview?target=fra&action=drain')).json().stranded).toEqual(['plain'])
   await api.close()
   await server.close()
 })

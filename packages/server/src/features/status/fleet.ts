@@ -1,5 +1,6 @@
 import type { KnownAgentBody, KnownServerBody, StatusBody } from '@windrose/api'
-import { type Peer, predictLosses, predictLossOfStores } from '@windrose/fleet'
+import { type Peer, predictLosses, predictLossOfStores, stateBeforeLoss } from '@windrose/fleet'
+import { LossPredictor } from '@windrose/guarantees'
 import { isUpState, TargetState } from '@windrose/health'
 import { printTime } from '../../control/print-values.ts'
 import { findDiffering, peerState } from '../../core/fleet-summary.ts'
@@ -7,21 +8,18 @@ import type { Server } from '../../core/server.ts'
 import { type Dashboards, openDashboardUrl } from './dashboard-url.ts'
 
 /** What users would miss without each site, and without all stores, when servers use only their own checks. */
-export function lossBodies({ fleet, self, stores }: Pick<Server, 'fleet' | 'self' | 'stores'>): StatusBody['losses'] {
-  const { peers } = fleet
-  const sites = predictLosses(fleet, self).map(({ site, ...loss }) => ({ of: site, ...loss }))
+export function lossBodies({ fleet, served, self, stores }: Server): StatusBody['losses'] {
+  const { configuration, geography } = served.current.compiled
+  const predictor = new LossPredictor(configuration, stateBeforeLoss(fleet, geography.maps))
+  const sites = predictLosses(fleet, predictor, self).map(({ site, ...loss }) => ({ of: site, ...loss }))
   if (stores.length === 0) return sites
-  const hasOthers = peers.some(({ kind, isAlive }) => kind === 'server' && isAlive)
-  const missing = predictLossOfStores(fleet)
-  const isUnsure = hasOthers && missing.length === 0 && fleet.problems.all.some(({ kind }) => kind === 'source_failing')
+  const hasOthers = fleet.peers.some(({ kind, isAlive }) => kind === 'server' && isAlive)
   return [
     ...sites,
-    { of: 'all stores', missing, ...(isUnsure && { unknown: SOURCE_FAILS }) },
+    { of: 'all stores', ...predictLossOfStores(fleet, predictor) },
     ...(hasOthers ? [] : [{ of: 'this server', missing: ['no other name server shares its stores'] }]),
   ]
 }
-
-const SOURCE_FAILS = 'a source is failing, and without stores each server would follow its own reading: repair it first'
 
 export function storeBodies({ stores }: Pick<Server, 'stores'>): StatusBody['stores'] {
   return stores.map(({ label, link }) => ({

@@ -1,4 +1,6 @@
 import type { ClientsBody, ClientsRequest } from '@windrose/api'
+import { stateBeforeLoss } from '@windrose/fleet'
+import { LossPredictor } from '@windrose/guarantees'
 import type { Compiled } from '@windrose/snapshot'
 import {
   type ClientsTask,
@@ -70,10 +72,11 @@ export class ClientShares {
     signal?.addEventListener('abort', leave)
     const result = await kept.computed.finally(() => signal?.removeEventListener('abort', leave))
     if (!('counted' in result)) return result
-    const { capacity, endpointIndex } = this.#server.fleet
+    if (!withLoads) return { ...result.body, loads: [] }
     // Clients move in the same way until a state changes, but the load changes all the time.
-    const measured = { sites: capacity.sites(endpointIndex), answers: capacity.answers }
-    return { ...result.body, loads: withLoads ? loadsAfter(measured, result.moved) : [] }
+    const { configuration, geography } = this.#server.served.current.compiled
+    const state = stateBeforeLoss(this.#server.fleet, geography.maps)
+    return { ...result.body, loads: loadsAfter(state.measured, result.moved, new LossPredictor(configuration, state)) }
   }
 
   #findOrBegin(asked: ClientsRequest, caller: string | undefined, withLoads: boolean): Kept {

@@ -12,7 +12,10 @@ export interface Breach {
 }
 
 /** Evaluates one group after one loss. If all is well, returns the sites whose loss can change the group's answers. */
-export type Evaluate = (group: Group, down: readonly number[]) => Breach | { readonly consulted: readonly number[] }
+export type Evaluate<Clients = Group, Found = Breach> = (
+  group: Clients,
+  down: readonly number[],
+) => Found | { readonly consulted: readonly number[] }
 
 /**
  * Finds a breach with the fewest lost sites, among all losses of up to `most`.
@@ -20,7 +23,11 @@ export type Evaluate = (group: Group, down: readonly number[]) => Breach | { rea
  * The loss of a site that a decision did not consult leaves its answers as they are. So every loss has the answers of a loss that
  * is reached by taking away consulted sites one by one, and only those are tried: with `nearest` that is one of each size.
  */
-export function searchLosses(groups: readonly Group[], most: number, evaluate: Evaluate): Breach | undefined {
+export function searchLosses<Clients, Found extends object>(
+  groups: readonly Clients[],
+  most: number,
+  evaluate: Evaluate<Clients, Found>,
+): Found | undefined {
   let open = groups.map((group) => ({ group, losses: [[]] as readonly (readonly number[])[] }))
   for (let size = 0; size <= most && open.length > 0; size++) {
     const next: typeof open = []
@@ -40,6 +47,17 @@ export function searchLosses(groups: readonly Group[], most: number, evaluate: E
     open = next
   }
   return undefined
+}
+
+/** All losses of up to `most` of these sites, the smallest first. */
+export function* listLosses(sites: readonly number[], most: number): Generator<readonly number[]> {
+  function* choose(size: number, from: number): Generator<readonly number[]> {
+    if (size === 0) yield []
+    for (let i = from; size > 0 && i <= sites.length - size; i++) {
+      for (const rest of choose(size - 1, i + 1)) yield [sites[i]!, ...rest]
+    }
+  }
+  for (let size = 0; size <= Math.min(most, sites.length); size++) yield* choose(size, 0)
 }
 
 /** A sorted list with one more site. */

@@ -34,14 +34,19 @@ export interface Room {
   readonly load: number
   /** The worst loss in words: `when fra is down`. */
   readonly when: string
+  /** Whether it depends on how the load is distributed over the clients. */
+  readonly isWeighed: boolean
+  /** Whether clients leave a site that is full. */
+  readonly spills: boolean
 }
 
 /** The same proof, but broken if a service has less room than its load. */
 export function underLoad(proof: GuaranteeProof, loadOf: (room: Room) => number): GuaranteeProof {
   const tight = proof.rooms.find((room) => loadOf(room) > room.load * (1 + ROUNDING))
   if (tight === undefined || proof.result === 'broken') return proof
-  const { service, load, when } = tight
-  const message = `${service} holds a load of ${Math.round(load)} ${when}, less than ${Math.round(loadOf(tight))}`
+  const { service, load, when, isWeighed } = tight
+  const estimate = isWeighed ? ' (an estimate: load is spread like IPv4 addresses)' : ''
+  const message = `${service} holds a load of ${Math.round(load)} ${when}, less than ${Math.round(loadOf(tight))}${estimate}`
   return { ...proof, result: 'broken', message, hint: 'add capacity or a site' }
 }
 

@@ -1,13 +1,14 @@
-import { basename } from 'node:path'
 import { type Configuration, type Guarantee, templateOf } from '@windrose/config'
-import { allSteps, type ClientMap, type Service } from '@windrose/steering'
+import type { ClientMap, Service } from '@windrose/steering'
+import { noticesFailure } from '../loss/loss-predictor.ts'
+import { MODEL } from '../model/model.ts'
+import { leafPools, shapeOf, treeOf, withFilledPools, withReachedMinimums } from '../pools.ts'
 import { Clients, type Group } from './clients.ts'
 import { measureRoom, type Tightest } from './measure-room.ts'
-import { leafPools, shapeOf, treeOf, withFilledPools, withReachedMinimums } from './pools.ts'
 import { printBreach, printState } from './print-breach.ts'
 import { type GuaranteeProof, type Room, underLoad } from './proof.ts'
 import { proveSites } from './prove-sites.ts'
-import { proveSurvival } from './prove-survival.ts'
+import { proveSurvival, type Survival } from './prove-survival.ts'
 import type { Breach } from './search.ts'
 import { type Ground, TooLarge, Trial, UP } from './trial.ts'
 
@@ -49,14 +50,15 @@ export function proveGuarantees(
     }))
   }
   const spare = 2 * services.reduce((most, service) => Math.max(most, leafPools(service).length), 0)
-  const allUp = new Uint32Array(endpoints.length + spare).fill(UP)
-  const present = allUp.slice()
+  const present = new Uint32Array(endpoints.length + spare).fill(UP)
   present.set(cells?.subarray(0, endpoints.length) ?? [])
+  // Whether the endpoints that sources will add have a check is a row of the model.
+  const isChecked = (row: number): boolean => row >= endpoints.length || noticesFailure(endpoints[row]!.rule)
   let left = ALL_STEPS_MAX
   return guarantees.map((guarantee) => {
     const allowed = Math.min(steps, left)
     const ground = { sites, cells: present, steps: allowed }
-    const proof = proveOne({ guarantee, configuration, clients, ground, allUp, isFile: cells === undefined })
+    const proof = proveOne({ guarantee, configuration, clients, ground, isChecked, isFile: cells === undefined })
     left -= allowed - Math.max(0, ground.steps)
     return proof
   })
@@ -67,14 +69,15 @@ interface Task {
   readonly configuration: Configuration
   readonly clients: Clients
   readonly ground: Ground
-  readonly allUp: Uint32Array
+  readonly isChecked: (row: number) => boolean
   readonly isFile: boolean
 }
 
-/** What was found for one service. */
-interface Finding {
-  readonly breach?: Breach | undefined
-  readonly doubt?: string | undefined
+/** What the search has found for one service. */
+interface Finding extends Survival {
+  /** Why the search says nothing. */
+  readonly doubt?: string
+  readonly restsOnOrder?: boolean
   readonly tightest?: Tightest
 }
 
@@ -82,27 +85,57 @@ function proveOne(task: Task): GuaranteeProof {
   const { guarantee, configuration, ground } = task
   const { name, text, at, claim } = guarantee
   const names = (sites: readonly number[]): string[] => sites.map((site) => ground.sites[site]!.name)
-  const services = servicesOf(task)
   const byShape = new Map<string, Finding>()
   const doubts: string[] = []
   const rooms: Room[] = []
+  const assumed = new Set<string | false>()
   let smallest: { readonly breach: Breach; readonly service: string } | undefined
-  for (const service of services) {
-    const shape = shapeOf(service, ground.cells)
+  for (const service of servicesOf(task)) {
+    const tree = treeOf(service)
+    const endpoints = tree.flatMap(({ pools }) => pools.flatMap((pool) => pool.endpoints))
+    const shape = shapeOf(service, ground.cells) + endpoints.map(({ index }) => Number(task.isChecked(index))).join('')
     const finding = byShape.get(shape) ?? proveService(task, service)
     byShape.set(shape, finding)
-    const { breach, doubt, tightest } = finding
-    if (doubt !== undefined) doubts.push(`service ${service.name}: ${doubt}`)
-    if (breach !== undefined && breach.down.length < (smallest?.breach.down.length ?? Number.POSITIVE_INFINITY)) {
+    const { breach, tightest, restsOnOrder = false, unnoticed } = finding
+    const room =
+      tightest === undefined || !Number.isFinite(tightest.load)
+        ? undefined
+        : {
+            load: tightest.load,
+            isWeighed: tightest.isWeighed,
+            spills: tightest.spills,
+            service: service.name,
+            sites: names([...new Set(leafPools(service).map(({ site }) => site))]),
+            when: printState(names(tightest.down)),
+          }
+    const proof = {
+      ...task,
+      service,
+      tree,
+      endpoints,
+      restsOnOrder,
+      room,
+      unnoticed,
+      spills: tightest?.spills === true,
+    }
+    const voiding = MODEL.map((row) => row.voidsBreach && row.doubt?.(proof)).find(Boolean)
+    if (!voiding && room !== undefined) rooms.push(room)
+    if (
+      !voiding &&
+      breach !== undefined &&
+      breach.down.length < (smallest?.breach.down.length ?? Number.POSITIVE_INFINITY)
+    ) {
       smallest = { breach, service: service.name }
     }
-    if (tightest === undefined || !Number.isFinite(tightest.load)) continue
-    const sites = names([...new Set(leafPools(service).map(({ site }) => site))])
-    rooms.push({ service: service.name, sites, load: tightest.load, when: printState(names(tightest.down)) })
+    const doubt = voiding || finding.doubt || MODEL.map((row) => row.doubt?.(proof)).find(Boolean)
+    if (doubt) doubts.push(`service ${service.name}: ${doubt}`)
+    for (const row of MODEL) for (const text of row.assumes?.(proof) ?? []) assumed.add(text)
   }
-  rooms.sort((a, b) => a.load - b.load)
-  const isWeighed = [...byShape.values()].some(({ tightest }) => tightest?.isWeighed)
-  const common = { name, text, at, assumes: listAssumptions(task, services, rooms[0], isWeighed), rooms }
+  const [least] = rooms.sort((a, b) => a.load - b.load)
+  if (least !== undefined && claim.kind === 'survives' && claim.load === undefined) {
+    assumed.add(`the load stays below ${Math.round(least.load)}, which ${least.service} holds ${least.when}`)
+  }
+  const common = { name, text, at, assumes: [...assumed].filter((one) => one !== false), rooms }
   if (smallest !== undefined) {
     return {
       ...common,
@@ -117,16 +150,10 @@ function proveOne(task: Task): GuaranteeProof {
 }
 
 /** On a running server the copies of a template answer in its place. */
-function servicesOf({
-  guarantee,
-  configuration: { services, templates, hosts, declaredSources },
-  isFile,
-}: Task): readonly Service[] {
+function servicesOf({ guarantee, configuration, isFile }: Task): readonly Service[] {
+  const { services, templates, hosts } = configuration
   const named = guarantee.services.map((index) => services[index]!)
-  if (isFile) {
-    const fed = new Set([...declaredSources.values()].map(({ service, site }) => `${service}/${site}`))
-    return named.map((service) => withReachedMinimums(service, fed))
-  }
+  if (isFile) return named
   const copies = services.slice(services.length - hosts.length)
   return [
     ...named.filter(({ index }) => !templates.some(({ service }) => service === index)),
@@ -146,50 +173,23 @@ function proveService(task: Task, service: Service): Finding {
 }
 
 function tryLosses(
-  { guarantee, configuration, ground, allUp, isFile }: Task,
-  service: Service,
+  { guarantee: { claim, lost }, configuration, ground, isFile, isChecked }: Task,
+  written: Service,
   groups: readonly Group[],
 ): Finding {
-  const { claim, lost } = guarantee
-  const filled = withFilledPools(service, configuration.endpoints.length)
-  const trial = new Trial(isFile ? filled : service, ground)
-  const isMeasured = treeOf(service).some(({ steps }) => allSteps(steps).some(({ kind }) => kind === 'latency'))
-  const doubt = isMeasured ? 'it holds while round trips follow distance, but a latency step measures them' : undefined
+  const firstFreeRow = configuration.endpoints.length
+  const service = isFile ? withFilledPools(withReachedMinimums(written, configuration), firstFreeRow) : written
+  const trial = new Trial(service, ground)
   if (claim.kind !== 'survives') {
     const found = proveSites(trial, groups, claim, lost)
-    return found === 'always' ? {} : found === 'holds' ? { doubt } : { breach: found }
+    return typeof found === 'string' ? { restsOnOrder: found === 'holds' } : { breach: found }
   }
-  const breach = proveSurvival(trial, new Trial(filled, { ...ground, cells: allUp }), groups, lost!)
+  const state = { health: trial.health, isChecked, spend: (steps: number) => trial.spend(steps) }
+  const survival = proveSurvival(service, groups, state, lost!)
   const units = new Set(trial.sites.flatMap((site) => ground.sites[site]!.capacity?.unit ?? []))
-  if (breach !== undefined || units.size === 0) return { breach }
+  if (survival.breach !== undefined || units.size === 0) return survival
   if (units.size > 1)
     return { doubt: `clients get an answer, but capacities in ${[...units].join(' and ')} do not add up` }
   const tightest = measureRoom(trial, groups, lost!)
-  return { tightest, doubt: service.capacity === true ? undefined : doubt }
-}
-
-function listAssumptions(
-  { guarantee: { clients, claim, lost }, configuration, isFile }: Task,
-  services: readonly Service[],
-  least: Room | undefined,
-  isWeighed: boolean,
-): string[] {
-  const isPlaced = clients !== undefined || claim.kind === 'within'
-  const databases = configuration.geo.databases.map((path) => basename(path)).join(', ')
-  const waits = isFile && services.some((service) => leafPools(service).some(({ endpoints }) => endpoints.length === 0))
-  const countMinimums = (some: readonly Service[]): number =>
-    some.flatMap(leafPools).filter(({ minHealthy }) => minHealthy !== undefined).length
-  const grows =
-    isFile && countMinimums(services) < countMinimums(services.map(({ index }) => configuration.services[index]!))
-  const isOpen = least !== undefined && claim.kind === 'survives' && claim.load === undefined
-  return [
-    isPlaced && `clients are where the geo databases place them (${databases})`,
-    isPlaced && 'a client without a usable subnet is where its resolver is',
-    claim.kind === 'within' && 'distances are great circles, and clients without a known place have none',
-    lost !== undefined && 'a site is either down as a whole or up',
-    waits && 'sources fill the empty pools, in each address family of their service',
-    grows && 'pools with sources or aliases reach their min_healthy',
-    isOpen && `the load stays below ${Math.round(least.load)}, which ${least.service} holds ${least.when}`,
-    isWeighed && 'load is spread over the clients like IPv4 addresses',
-  ].filter((text) => text !== false)
+  return { ...survival, tightest, restsOnOrder: Number.isFinite(tightest.load) || claim.load !== undefined }
 }

@@ -1,12 +1,9 @@
 import type { Site } from '@windrose/config'
 import {
   type ClientClass,
-  cellVerdict,
   type Decision,
-  DRAINED,
   decide,
   type Family,
-  FORCED,
   type HealthTable,
   healthCell,
   type Service,
@@ -15,10 +12,10 @@ import {
   Verdict,
   WHOLE,
 } from '@windrose/steering'
-import { leafPools, treeOf } from './pools.ts'
+import { cellAfter, NO_LOSS } from '../loss/loss.ts'
+import { leafPools, treeOf } from '../pools.ts'
 
 export const UP: number = healthCell(Verdict.up, 0, STABILITY_MAX)
-const DOWN = healthCell(Verdict.down, 0, STABILITY_MAX)
 
 /** Thrown when a proof has used up its steps. */
 export class TooLarge extends Error {}
@@ -44,8 +41,6 @@ export interface TrialAnswer {
   readonly decision: Decision
   /** The sites of all addresses in all answers. */
   readonly sites: readonly number[]
-  /** Whether one of these addresses is down or drained. */
-  readonly isUnwell: boolean
   /** The sites whose loss can change the answers: the above, and those that serve but are too small to be drawn. */
   readonly consulted: readonly number[]
 }
@@ -58,8 +53,9 @@ export class Trial {
   /** The sites from which clients may spill. */
   readonly limited: readonly number[]
   readonly ground: Ground
+  /** The state before any loss. */
+  readonly health: HealthTable
   readonly #families: readonly Family[]
-  readonly #health: HealthTable
   /** With `same_site`, any site can decide whether a pool that has lost only its IPv6 is avoided. */
   readonly #consultsAll: boolean
   readonly #siteOf = new Map<number, number>()
@@ -86,7 +82,7 @@ export class Trial {
       ({ missingFamily, pools: own }) =>
         missingFamily === 'same_site' && (isUneven || own.some(({ nested, isLastResort }) => nested && !isLastResort)),
     )
-    this.#health = { cells, endpoints: cells.length, changesAt: NO_TIMES, roundTrips: NO_ROUND_TRIPS, vantages: [] }
+    this.health = { cells, endpoints: cells.length, changesAt: NO_TIMES, roundTrips: NO_ROUND_TRIPS, vantages: [] }
   }
 
   /** One answer for each family that the service has. Overrides outlast a loss, as they do on a server. */
@@ -95,10 +91,10 @@ export class Trial {
     const rows = down.flatMap((site) => this.#rowsAt.get(site) ?? [])
     this.spend(this.#families.length)
     const before = rows.map((row) => cells[row]!)
-    for (const row of rows) if ((cells[row]! & FORCED) === 0) cells[row] = DOWN | (cells[row]! & DRAINED)
+    for (const row of rows) cells[row] = cellAfter(NO_LOSS, cells[row]!)
     const shares = full && this.#sharesOf(full)
     const answers = this.#families.map((family) =>
-      this.#read(family, decide(this.service, family, client, this.#health, shares), down),
+      this.#read(family, decide(this.service, family, client, this.health, shares)),
     )
     for (const [i, row] of rows.entries()) cells[row] = before[i]!
     return answers
@@ -121,21 +117,19 @@ export class Trial {
     return { keeps, takes: keeps }
   }
 
-  #read(family: Family, decision: Decision, down: readonly number[]): TrialAnswer {
+  #read(family: Family, decision: Decision): TrialAnswer {
     const sites: number[] = []
-    let isUnwell = false
     for (const { endpoints } of decision.variants) {
       for (const { index } of endpoints) {
-        const [site, cell] = [this.siteOf(index), this.ground.cells[index]!]
+        const site = this.siteOf(index)
         if (!sites.includes(site)) sites.push(site)
-        isUnwell ||= cellVerdict(cell) !== Verdict.up || (cell & DRAINED) !== 0 || down.includes(site)
       }
     }
-    if (this.#consultsAll) return { family, decision, sites, isUnwell, consulted: this.sites }
+    if (this.#consultsAll) return { family, decision, sites, consulted: this.sites }
     const isSampled = decision.pick === 'client' || decision.variants.length >= SAMPLED_FROM
     const hidden = isSampled ? decision.leftOut.filter(({ stage }) => stage === 'order' || stage === 'answers') : []
     const consulted = [...sites, ...hidden.map(({ endpoint }) => this.siteOf(endpoint.index))]
-    return { family, decision, sites, isUnwell, consulted }
+    return { family, decision, sites, consulted }
   }
 }
 

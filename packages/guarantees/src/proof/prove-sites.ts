@@ -50,7 +50,7 @@ export function proveSites(
     }
     return { consulted }
   }
-  if (lost !== undefined) return searchLosses(exposed, lost, evaluate) ?? 'holds'
+  if (lost !== undefined) return searchLosses<Group, Breach>(exposed, lost, evaluate) ?? 'holds'
 
   // It is broken. What remains is to find a small counterexample, which is not worth many steps.
   const known = shrink(worst(first)!, 'down', (down) => breachAt(first, down))
@@ -60,7 +60,7 @@ export function proveSites(
       if (tries-- === 0) throw new TooLarge()
       return evaluate(group, down)
     }
-    return searchLosses(exposed, known.down.length - 1, bounded) ?? known
+    return searchLosses<Group, Breach>(exposed, known.down.length - 1, bounded) ?? known
   } catch (error) {
     if (error instanceof TooLarge) return known
     throw error

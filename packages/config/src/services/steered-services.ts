@@ -1,0 +1,28 @@
+import { equalNames, isWithin } from '@windrose/dns'
+import type { Configuration } from '../configuration.ts'
+import type { ConfiguredZone } from '../dnssec/sign-zone.ts'
+import { templateOf } from '../templates/template.ts'
+import { nameFollower } from './report-circles.ts'
+
+/** Finds how clients come to each service: by a steered name, or through the name of an endpoint. */
+export function findWaysToServices(
+  { services, templates, transfers }: Pick<Configuration, 'services' | 'templates' | 'transfers'>,
+  zones: readonly ConfiguredZone[],
+): Pick<Configuration, 'unsteered' | 'steeredTargets'> {
+  const unsteered = new Set(services.keys())
+  for (const { steered } of zones) for (const { service } of steered) unsteered.delete(service)
+
+  const steeredTargets = new Map<string, string | undefined>()
+  const names = services.flatMap(({ pools }) =>
+    pools.flatMap(({ endpoints }) => endpoints.filter(({ kind }) => kind === 'name')),
+  )
+  const serviceAt = names.length === 0 ? undefined : nameFollower(zones)
+  const awaited = transfers.filter(({ apex }) => !zones.some((zone) => equalNames(zone.apex, apex)))
+  for (const { target, label } of names) {
+    const [service, host] = [serviceAt!(target), label.toLowerCase().slice(0, -1)]
+    if (templateOf(templates, host) !== undefined && service === undefined) steeredTargets.set(label, host)
+    else if (service !== undefined) steeredTargets.set(label, services[service]?.name)
+    else if (awaited.some(({ apex }) => isWithin(target, apex))) steeredTargets.set(label, undefined)
+  }
+  return { unsteered: [...unsteered], steeredTargets }
+}

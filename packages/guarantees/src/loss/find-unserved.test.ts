@@ -1,0 +1,134 @@
+import { cellAt, cellVerdict, DRAINED, decide, FORCED, healthCell, partlyDrained, Verdict } from '@windrose/steering'
+import { anyComposition } from '@windrose/steering/testing/compositions'
+import { anyClient } from '@windrose/steering/testing/fixtures'
+import fc from 'fast-check'
+import { leafPools } from '../pools.ts'
+import { listDependants } from './dependants.ts'
+import { findSupport, findUnnoticed, findUnserved } from './find-unserved.ts'
+
+const UP = healthCell(Verdict.up, 0, 0)
+const FAMILIES = ['ipv4', 'ipv6']
+
+/** Compositions with last resorts, any mix of `missing_family`, and mostly calm tables, as predictions meet them. */
+const anyCase = fc
+  .record({
+    composition: anyComposition,
+    clients: fc.array(anyClient, { minLength: 1, maxLength: 6 }),
+    sameSite: fc.array(fc.boolean(), { minLength: 3, maxLength: 3 }),
+    resorts: fc.array(fc.constantFrom(false, false, true), { minLength: 3, maxLength: 3 }),
+    states: fc.array(fc.constantFrom('up', 'up', 'up', 'up', 'up', 'drawn', 'drawn', 'share'), { minLength: 1 }),
+    how: fc.constantFrom('failure', 'failure', 'drain', 'down'),
+    sites: fc.uniqueArray(fc.nat(6), { maxLength: 5 }),
+    rows: fc.option(fc.uniqueArray(fc.nat(12)), { nil: undefined }),
+  })
+  .map(({ composition: { service, services, health }, sameSite, resorts, states, rows, how, sites, clients }) => {
+    const vary = (one) => {
+      const pools = one.pools.map((pool) =>
+        pool.nested ? { ...pool, nested: { ...pool.nested, service: vary(pool.nested.service) } } : pool,
+      )
+      const resort = resorts[one.index] && services[one.index + 1]
+      if (resort)
+        pools.push({ site: -1, endpoints: [], isLastResort: true, nested: { service: vary(resort), weight: 0 } })
+      return { ...one, pools, missingFamily: sameSite[one.index] ? 'same_site' : 'next_site' }
+    }
+    const cells = health.cells.map(
+      (drawn, at) => ({ up: UP, drawn, share: partlyDrained(UP, 30) })[states[(at % health.endpoints) % states.length]],
+    )
+    return {
+      service: vary(service),
+      health: { ...health, cells },
+      clients,
+      loss: { how, sites, ...(rows && { rows: new Set(rows) }) },
+    }
+  })
+
+function lostRows(service, { sites, rows }) {
+  const isLost = (site, index) => sites.includes(site) || rows?.has(index)
+  return new Set(
+    leafPools(service).flatMap(({ site, endpoints }) =>
+      endpoints.flatMap(({ index }) => (isLost(site, index) ? index : [])),
+    ),
+  )
+}
+
+/** The table that a server has after the loss. */
+function after(health, lost, how) {
+  const cellOf = {
+    failure: (cell) => (cell & FORCED ? cell : healthCell(Verdict.down, cell & DRAINED, 0)),
+    drain: (cell) => cell | DRAINED,
+    down: () => healthCell(Verdict.down, FORCED, 0),
+  }[how]
+  return { ...health, cells: health.cells.map((cell, at) => (lost.has(at % health.endpoints) ? cellOf(cell) : cell)) }
+}
+
+const answered = (service, family, client, health) =>
+  decide(service, family, client, health).variants.flatMap(({ endpoints }) => endpoints.map(({ index }) => index))
+
+/** By `decide()` alone: whether a client gets a dead address, or misses a family that it cannot do without. */
+function isUnserved({ service, health, loss }, { families, sameSite }, client) {
+  const lost = lostRows(service, loss)
+  const table = after(health, lost, loss.how)
+  const isWell = (row) => {
+    const cell = cellAt(table, client.view, row)
+    return !lost.has(row) && cellVerdict(cell) === Verdict.up && !(cell & DRAINED)
+  }
+  return FAMILIES.some((family) => {
+    const rows = answered(service, family, client, table)
+    if (rows.length > 0) return !rows.every(isWell)
+    return family === families[0] || (families.includes(family) && sameSite === 'none')
+  })
+}
+
+test('clients are called unserved after a loss exactly if decide() gives one of them no healthy address', () => {
+  const seen = { supported: 0, unserved: 0, decided: 0 }
+  fc.assert(
+    fc.property(anyCase, (one) => {
+      const { service, health, clients, loss } = one
+      for (const dependants of listDependants(service, clients)) {
+        const found = findUnserved(dependants, { health, isChecked: () => true }, loss)
+        const unserved = dependants.clients.filter((client) => isUnserved(one, dependants, client))
+        if (found === undefined) expect(unserved).toEqual([])
+        else expect(unserved).toContain(found.client)
+        seen[found ? 'unserved' : findSupport(dependants, health, loss) ? 'supported' : 'decided']++
+      }
+    }),
+    { numRuns: 3000 },
+  )
+  expect(Math.min(...Object.values(seen))).toBeGreaterThan(20)
+})
+
+test('no state gives a client an endpoint outside the pools that it depends on', () => {
+  fc.assert(
+    fc.property(anyCase, ({ service, health, clients, loss }) => {
+      const all = listDependants(service, clients)
+      const table = after(health, lostRows(service, loss), loss.how)
+      for (const [client, family] of clients.flatMap((client) => FAMILIES.map((family) => [client, family]))) {
+        const pools = all.find((dependants) => dependants.clients.includes(client))?.pools ?? []
+        const reached = pools.flatMap((pool) => pool[family].map(({ index }) => index))
+        expect(answered(service, family, client, table).filter((row) => !reached.includes(row))).toEqual([])
+      }
+    }),
+    { numRuns: 500 },
+  )
+})
+
+test('a lost endpoint without a check is reported whenever a client that seems served would get it', () => {
+  fc.assert(
+    fc.property(anyCase, fc.nat(2), ({ service, health, clients, loss: drawn }, unchecked) => {
+      const loss = { ...drawn, how: 'failure' }
+      const isChecked = (row) => row % 3 !== unchecked
+      const table = { ...health, cells: health.cells.map((cell, at) => (isChecked(at % health.endpoints) ? cell : UP)) }
+      const lost = lostRows(service, loss)
+      const real = after(table, new Set([...lost].filter(isChecked)), 'failure')
+      const state = { health: table, isChecked }
+      for (const dependants of listDependants(service, clients)) {
+        if (findUnserved(dependants, state, loss) || findUnnoticed(dependants, state, loss)) continue
+        const rows = dependants.clients.flatMap((client) =>
+          FAMILIES.flatMap((family) => answered(service, family, client, real)),
+        )
+        expect(rows.filter((row) => lost.has(row))).toEqual([])
+      }
+    }),
+    { numRuns: 1500 },
+  )
+})

@@ -1,0 +1,158 @@
+import {
+  type ClientClass,
+  cellAt,
+  cellDrainedPercent,
+  decide,
+  type Endpoint,
+  type Family,
+  type HealthTable,
+} from '@windrose/steering'
+import type { Dependants, ReachedPool } from './dependants.ts'
+import { cellAfter, isHealthy, isTaken, type Loss } from './loss.ts'
+
+/** A client that gets an address that is not healthy, or none. */
+export interface Unserved {
+  readonly client: ClientClass
+  readonly family: Family
+}
+
+/** The state before a loss. */
+export interface LossState {
+  readonly health: HealthTable
+  /** Whether a check takes the endpoint in this row down when it fails. */
+  readonly isChecked: (row: number) => boolean
+  /** Called with the number of decisions that are about to be made. */
+  readonly spend?: (decisions: number) => void
+}
+
+/**
+ * Finds a client that a loss leaves without a healthy address. Clients of a site without IPv6 use IPv4 if the service sends both
+ * families to one site.
+ *
+ * `decide()` has the last word. Nearly always the pools alone show the result, which saves a decision for each class of clients:
+ * an address that is up beats all others, in whatever order the policy puts them.
+ */
+export function findUnserved(dependants: Dependants, state: LossState, loss: Loss): Unserved | undefined {
+  if (findSupport(dependants, state.health, loss) !== undefined) return undefined
+  const { clients, pools, families } = dependants
+  const family = families[0]!
+  if (!pools.some((pool) => mayServe(pool, family, state.health, loss))) return { client: clients[0]!, family }
+  state.spend?.(clients.length * families.length)
+  return withLoss(dependants, state.health, loss, (health) => {
+    for (const one of families) {
+      const client = clients.find((each) => !isServed(dependants, health, loss, each, one))
+      if (client !== undefined) return { client, family: one }
+    }
+    return undefined
+  })
+}
+
+/** The pools that keep all these clients served, whatever else fails. Undefined if that takes a closer look. */
+export function findSupport(
+  { pools, families, sameSite, isNested }: Dependants,
+  health: HealthTable,
+  loss: Loss,
+): readonly ReachedPool[] | undefined {
+  if (loss.how === 'failure' && pools.some((pool) => staysForcedUp(pool, health, loss))) return undefined
+  const hasSolid = (pool: ReachedPool, family: Family): boolean =>
+    !pool.isLastResort && pool[family].some((endpoint) => isSolid(pool, endpoint, health, loss))
+  const first = pools.find((pool) => hasSolid(pool, families[0]!))
+  if (first === undefined || families.length === 1) return first && [first]
+  // IPv4 may choose any pool in which it is up, and IPv6 may have to follow.
+  const canFollow = (isFine: (pool: ReachedPool) => boolean): boolean =>
+    pools.every((pool) => pool.isLastResort || isFine(pool) || !mayServe(pool, 'ipv4', health, loss))
+  const second = pools.find((pool) => hasSolid(pool, 'ipv6'))
+  if (second !== undefined && (!isNested || sameSite === 'none')) return [first, second]
+  if (sameSite === 'all' && canFollow((pool) => pool.ipv6.length === 0 || hasSolid(pool, 'ipv6'))) return [first]
+  return second && canFollow((pool) => hasSolidInService(pool, 'ipv6', health, loss)) ? [first] : undefined
+}
+
+/**
+ * An endpoint without a check that fails in a loss, and may stay in the answers. One on standby, or of a last resort, is in no
+ * answer while others serve.
+ */
+export function findUnnoticed(dependants: Dependants, state: LossState, loss: Loss): Endpoint | undefined {
+  if (loss.how !== 'failure') return undefined
+  const { pools, families } = dependants
+  const { health, isChecked } = state
+  const isSpared = (): boolean =>
+    findSupport(dependants, health, loss) !== undefined &&
+    families.every((family) => pools.some((pool) => hasSolidInService(pool, family, health, loss)))
+  for (const { pool, isLastResort, ...candidates } of pools) {
+    if (loss.rows === undefined && !loss.sites.includes(pool.site)) continue
+    for (const endpoint of families.flatMap((family) => candidates[family])) {
+      const { index, standby } = endpoint
+      if (!isTaken(loss, pool.site, index) || !isHealthy(health.cells[index]!) || isChecked(index)) continue
+      if (!((isLastResort || standby) && isSpared())) return endpoint
+    }
+  }
+  return undefined
+}
+
+/** Whether a lost endpoint of the pool is still answered. */
+export function staysForcedUp({ pool }: ReachedPool, health: HealthTable, loss: Loss): boolean {
+  if (loss.rows === undefined && !loss.sites.includes(pool.site)) return false
+  const stays = (cell: number): boolean => isHealthy(cellAfter(loss, cell))
+  return pool.endpoints.some(({ index }) => isTaken(loss, pool.site, index) && isInSomeView(health, index, stays))
+}
+
+function isInSomeView({ cells, endpoints }: HealthTable, row: number, is: (cell: number) => boolean): boolean {
+  for (let at = row; at < cells.length; at += endpoints) if (is(cells[at]!)) return true
+  return false
+}
+
+/** Healthy for every client, in every view. */
+function isSolid({ pool }: ReachedPool, { index }: Endpoint, health: HealthTable, loss: Loss): boolean {
+  return !isTaken(loss, pool.site, index) && !isInSomeView(health, index, isShaky)
+}
+
+function isShaky(cell: number): boolean {
+  return !isHealthy(cell) || cellDrainedPercent(cell) > 0
+}
+
+function hasSolidInService(pool: ReachedPool, family: Family, health: HealthTable, loss: Loss): boolean {
+  return !pool.isLastResort && pool[family].some((one) => one.standby !== true && isSolid(pool, one, health, loss))
+}
+
+/** Whether the pool has an endpoint that is healthy in some view. */
+function mayServe(reached: ReachedPool, family: Family, health: HealthTable, loss: Loss): boolean {
+  const { site } = reached.pool
+  return reached[family].some(({ index }) => !isTaken(loss, site, index) && isInSomeView(health, index, isHealthy))
+}
+
+/** Calls `use` with the table after the loss. The real one lies on shared memory, and a copy for each loss would be slow. */
+function withLoss<T>({ pools }: Dependants, health: HealthTable, loss: Loss, use: (health: HealthTable) => T): T {
+  const scratch = scratches.get(health) ?? { ...health, cells: new Uint32Array(health.cells.length) }
+  scratches.set(health, scratch)
+  for (const { site, endpoints } of pools.map(({ pool }) => pool)) {
+    for (const { index } of endpoints) {
+      for (let at = index; at < health.cells.length; at += health.endpoints) {
+        scratch.cells[at] = isTaken(loss, site, index) ? cellAfter(loss, health.cells[at]!) : health.cells[at]!
+      }
+    }
+  }
+  return use(scratch)
+}
+
+const scratches = new WeakMap<HealthTable, HealthTable>()
+
+function isServed(
+  { service, pools, families, sameSite }: Dependants,
+  health: HealthTable,
+  loss: Loss,
+  client: ClientClass,
+  family: Family,
+): boolean {
+  const well = new Set<number>()
+  for (const { pool, [family]: candidates } of pools) {
+    const up = candidates.filter(
+      ({ index }) => !isTaken(loss, pool.site, index) && isHealthy(cellAt(health, client.view, index)),
+    )
+    // The operator has asked for all addresses of such a pool.
+    const isWhole = pool.allWhileAnyUp && up.some(({ standby }) => standby !== true)
+    for (const { index } of isWhole ? candidates : up) well.add(index)
+  }
+  const { variants } = decide(service, family, client, health)
+  if (variants.length === 0) return family !== families[0] && sameSite !== 'none'
+  return variants.every(({ endpoints }) => endpoints.every(({ index }) => well.has(index)))
+}

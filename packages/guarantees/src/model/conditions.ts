@@ -1,0 +1,118 @@
+import { basename } from 'node:path'
+import { leavesOf } from '@windrose/health'
+import type { Pool } from '@windrose/steering'
+import { printList } from '@windrose/text'
+import { noticesFailure } from '../loss/loss-predictor.ts'
+import { isFed } from '../pools.ts'
+import type { ProofCase } from './row.ts'
+
+/*
+ * When the rows of `model.ts` apply, and their sentences.
+ */
+
+export function assumePlaces({ guarantee: { clients, claim }, configuration, service }: ProofCase): (string | false)[] {
+  if (clients === undefined && claim.kind !== 'within') return []
+  const { geo, server } = configuration
+  const isByResolver = service.byResolver === true || !server.settings.clientSubnet
+  const byDatabase = claim.kind === 'within' || clients!.some(({ kind }) => kind !== 'prefix')
+  return [
+    byDatabase &&
+      `clients are where the geo databases place them (${geo.databases.map((path) => basename(path)).join(', ')})`,
+    isByResolver
+      ? 'a client is where its resolver is, since client subnets are not used'
+      : 'a client without a usable subnet is where its resolver is',
+    claim.kind === 'within' && 'distances are great circles, and clients without a known place have none',
+  ]
+}
+
+export function assumeLoad({ guarantee, configuration, tree, endpoints, room }: ProofCase): (string | false)[] {
+  if (room === undefined) return []
+  const own = new Set(tree.map(({ index }) => index))
+  const isShared = ({ site }: Pool): boolean =>
+    configuration.sites[site]?.capacity !== undefined && room.sites.includes(configuration.sites[site].name)
+  const hasBoth = ['ipv4', 'ipv6'].every((family) => endpoints.some(({ kind }) => kind === family))
+  return [
+    room.isWeighed && 'load is spread over the clients like IPv4 addresses',
+    hasBoth &&
+      tree.some(({ missingFamily }) => missingFamily === 'next_site') &&
+      'the load of IPv6 goes where that of IPv4 goes',
+    configuration.services.some(({ index, pools }) => !own.has(index) && pools.some(isShared)) &&
+      'other services leave this room free; a running server counts their load',
+    guarantee.clients !== undefined && 'other clients leave this room free',
+  ]
+}
+
+/** The pools of the tree that get endpoints at run time, as far as the file shows. */
+function growingPools({ tree, configuration }: ProofCase): readonly { service: number; pool: Pool }[] {
+  return tree.flatMap((service) =>
+    service.pools.flatMap((pool) => (isFed(configuration, service, pool) ? { service: service.index, pool } : [])),
+  )
+}
+
+export function doubtSources(proof: ProofCase): string | false {
+  const { guarantee, configuration, isFile } = proof
+  if (!isFile || guarantee.claim.kind !== 'survives' || guarantee.lost === 0) return false
+  const blind = growingPools(proof).find(({ service }) => !noticesFailure(configuration.joinRules[service]!.rule))
+  if (blind === undefined) return false
+  const { name } = configuration.services[blind.service]!
+  return `${name} has no check for the endpoints of sources, so they would stay in the answers when ${blind.pool.siteName} is down`
+}
+
+export function assumeSources(proof: ProofCase): (string | false)[] {
+  const { guarantee, isFile, restsOnOrder, tree } = proof
+  if (!isFile) return []
+  const pools = growingPools(proof).map(({ pool }) => pool)
+  const aliased = tree.flatMap((one) => one.pools.filter(({ endpoints }) => endpoints.some(({ isAlias }) => isAlias)))
+  return [
+    pools.some(({ endpoints }) => endpoints.length === 0) &&
+      'sources fill the empty pools, in each address family of their service',
+    (restsOnOrder || guarantee.claim.kind === 'survives') &&
+      pools.some(({ endpoints }) => endpoints.length > 0) &&
+      'sources add no address family to a pool',
+    [...pools, ...aliased].some(({ minHealthy }) => minHealthy !== undefined) &&
+      'pools with sources or aliases reach their min_healthy',
+  ]
+}
+
+export function doubtChecks({
+  guarantee,
+  configuration,
+  endpoints,
+  restsOnOrder,
+  unnoticed,
+}: ProofCase): string | false {
+  if (unnoticed !== undefined)
+    return `${unnoticed.id} has no check, so it would stay in the answers when its site is down`
+  if (guarantee.claim.kind === 'survives' || !restsOnOrder || guarantee.lost === 0) return false
+  const [checked, unchecked] = [new Set<number>(), new Set<number>()]
+  for (const { index } of endpoints) {
+    const { rule, site } = configuration.endpoints[index]!
+    ;(noticesFailure(rule) ? checked : unchecked).add(site)
+  }
+  const mixed = [...checked].flatMap((site) => (unchecked.has(site) ? configuration.sites[site]!.name : []))
+  return (
+    mixed.length > 0 &&
+    `only some endpoints at ${printList(mixed, 5)} have a check, so no site is down as a whole there`
+  )
+}
+
+export function assumeChecks({ guarantee: { claim, lost }, configuration, endpoints }: ProofCase): (string | false)[] {
+  if (claim.kind !== 'survives' || lost === 0) return []
+  const configured = endpoints.map(({ index }) => configuration.endpoints[index]!)
+  const keeping = new Set(configuration.checks.flatMap(({ name, withoutData }) => (withoutData ? name : [])))
+  return [
+    configured.some(({ checkAddress }) => checkAddress !== undefined) && 'a check_address fails together with its site',
+    keeping.size > 0 &&
+      configured.some(({ rule }) => leavesOf(rule).some(({ check }) => keeping.has(check))) &&
+      'another place still runs the checks that have "without_data: keep"',
+  ]
+}
+
+/** A site that is up again, and still avoided, is one more lost site, and there may be any number of them. */
+export function doubtReturns({ restsOnOrder, guarantee }: ProofCase, setting: string): string | false {
+  if (!restsOnOrder) return false
+  const avoids = `${setting} keeps clients away from a site that is up again`
+  if (guarantee.claim.kind === 'survives')
+    return `clients get healthy addresses, but ${avoids}, so the others may lack room`
+  return `${avoids}, so they may go farther; a fence prevents that`
+}

@@ -1,0 +1,42 @@
+import type { Configuration, Guarantee } from '@windrose/config'
+import type { Endpoint, Service } from '@windrose/steering'
+import type { Room } from '../proof/proof.ts'
+
+/** What is known about one service after the search has found no breach of a guarantee. */
+export interface ProofCase {
+  readonly guarantee: Guarantee
+  readonly configuration: Configuration
+  /** A file is proven, not what a server serves. */
+  readonly isFile: boolean
+  readonly service: Service
+  /** With its nested services and last resorts. */
+  readonly tree: readonly Service[]
+  readonly endpoints: readonly Endpoint[]
+  /** The result rests on which healthy site clients prefer. If not, it follows from the pools that they can get at all. */
+  readonly restsOnOrder: boolean
+  /** Of `survives`, if its sites have a capacity. */
+  readonly room: Room | undefined
+  /** Of `survives`: clients leave a site that is full, so their order does not limit the load. */
+  readonly spills: boolean
+  /** Of `survives`: an endpoint without a check that may stay in the answers after a loss. */
+  readonly unnoticed: Endpoint | undefined
+}
+
+/** What some settings and some state mean for proofs. */
+export interface Row {
+  /**
+   * - `modelled`: the proof tries it, through `decide()`.
+   * - `no effect`: it does not change which addresses a client gets.
+   * - `not proven`: where it matters, `doubt` gives the reason.
+   */
+  readonly treatment: 'modelled' | 'no effect' | 'not proven'
+  /** Keys of windrose.yaml, separated by spaces, by the key that contains them. */
+  readonly keys?: Readonly<Record<string, string>>
+  /** State at run time: fields of a snapshot, of its health table and of an override, and the flags of a cell. */
+  readonly state?: Readonly<Partial<Record<'snapshot' | 'health' | 'override' | 'cell', string>>>
+  readonly doubt?: (proof: ProofCase) => string | false
+  /** With this doubt, a counterexample proves nothing either. */
+  readonly voidsBreach?: true
+  /** What must be true outside windrose for the model to be right. */
+  readonly assumes?: (proof: ProofCase) => readonly (string | false)[]
+}

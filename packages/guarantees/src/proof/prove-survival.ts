@@ -1,0 +1,65 @@
+import type { ClientClass, Endpoint, Service } from '@windrose/steering'
+import { type Dependants, listDependants } from '../loss/dependants.ts'
+import { findSupport, findUnnoticed, findUnserved, type LossState, staysForcedUp } from '../loss/find-unserved.ts'
+import type { Loss } from '../loss/loss.ts'
+import type { Group } from './clients.ts'
+import { type Breach, searchLosses } from './search.ts'
+
+/** Whether clients get healthy addresses after any loss of up to `lost` sites, and what keeps that from being proven. */
+export interface Survival {
+  readonly breach?: Breach
+  /** It has no check, and may stay in the answers after one of these losses. */
+  readonly unnoticed?: Endpoint
+}
+
+/** Spill and trickle only add sites that are up, so they cannot break this. */
+export function proveSurvival(
+  service: Service,
+  groups: readonly Group[],
+  state: Required<LossState>,
+  lost: number,
+): Survival {
+  const all = listDependants(service, classesOf(groups))
+  const { health, isChecked } = state
+  /** The sites whose loss matters beside those that `isRisky` finds. */
+  const search = <Found extends object>(
+    find: (dependants: Dependants, loss: Loss) => Found | undefined,
+    isRisky: (pool: Dependants['pools'][number]) => boolean,
+  ): Found | undefined =>
+    searchLosses<Dependants, Found>(all, lost, (dependants, down) => {
+      const loss = { how: 'failure', sites: down } as const
+      state.spend(1)
+      const found = find(dependants, loss)
+      if (found !== undefined) return found
+      const support = findSupport(dependants, health, loss) ?? dependants.pools
+      return { consulted: [...support, ...dependants.pools.filter(isRisky)].map(({ pool }) => pool.site) }
+    })
+
+  const breach = search(
+    (dependants, loss): Breach | undefined => {
+      const unserved = findUnserved(dependants, state, loss)
+      if (unserved === undefined) return undefined
+      const [member] = groups.find(({ client }) => client === unserved.client)!.members
+      return { member: member!, family: unserved.family, down: loss.sites, full: [], site: undefined }
+    },
+    (pool) => staysForcedUp(pool, health, { how: 'failure', sites: [pool.pool.site] }),
+  )
+  if (breach !== undefined) return { breach }
+  const hasUnchecked = ({ pool }: Dependants['pools'][number]): boolean =>
+    pool.endpoints.some(({ index }) => !isChecked(index))
+  if (!all.some(({ pools }) => pools.some(hasUnchecked))) return {}
+  const unnoticed = search((dependants, loss) => findUnnoticed(dependants, state, loss), hasUnchecked)
+  return unnoticed === undefined ? {} : { unnoticed }
+}
+
+/** The same list for the same groups, so that it is split by areas only once. */
+function classesOf(groups: readonly Group[]): readonly ClientClass[] {
+  if (!classes.has(groups))
+    classes.set(
+      groups,
+      groups.map(({ client }) => client),
+    )
+  return classes.get(groups)!
+}
+
+const classes = new WeakMap<readonly Group[], readonly ClientClass[]>()
