@@ -35,10 +35,26 @@ export class SimulatedAnswering implements Answering {
     this.runtime.protection!.setTime(this.#process.clock.wallMs())
     EXCHANGE.take(packet)
     EXCHANGE.source.set(source)
+    EXCHANGE.family = source.length === 4 ? 4 : 6
     EXCHANGE.tcp = true
     const length = respond(EXCHANGE, this.runtime)
     if (length === RELAYED) return this.#onUpdate({ packet, source, isTcp: true })
     return length === SILENCE ? undefined : EXCHANGE.out.slice(0, length)
+  }
+
+  /** Each query of `send` counts as `times` queries: heavy traffic is cheap to play, and with 0 a judge brings no load. */
+  weigh<T>(times: number, send: () => T): T {
+    const counts = [this.runtime.load, this.runtime.questions].map((cells) => ({ cells, before: cells.slice() }))
+    const result = send()
+    for (const { cells, before } of counts) cells.set(before.map((count, i) => count + times * (cells[i]! - count)))
+    return result
+  }
+
+  /** Counts answers for a site that no spill can move. */
+  burden(site: string, answers: number): void {
+    const { snapshot, load } = this.runtime
+    const cell = snapshot.services.flatMap(({ pools }) => pools).findIndex(({ siteName }) => siteName === site)
+    if (cell >= 0) load[cell]! += answers
   }
 
   readonly publish: Answering['publish'] = (snapshot) => this.runtime.take(snapshot)

@@ -36,11 +36,13 @@ function withoutDownAfter(target: ProbeTarget): ProbeTarget {
   return { ...target, check }
 }
 
-async function probe(process: SimulatedProcess, { address, connectTo, check }: ProbeTarget): Promise<ProbeResult> {
+async function probe(process: SimulatedProcess, target: ProbeTarget): Promise<ProbeResult> {
+  const { address, family, connectTo, check } = target
   const { clock, chance, network, member } = process
   const startedAt = clock.monotonicMs()
   network.probes++
-  const found = network.probe(member, connectTo ?? address, 'port' in check ? check.port : undefined)
+  const host = connectTo ?? (family === 'name' ? network.findHost(address, member) : undefined) ?? address
+  const found = network.probe(member, host, 'port' in check ? check.port : undefined)
   const takesMs =
     found === 'failure'
       ? check.timeoutMs

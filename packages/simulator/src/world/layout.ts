@@ -76,8 +76,10 @@ export function addressAt(layout: Layout, site: string, subnet: number, host: nu
   return `10.${layout.sites.indexOf(site) + 1}.${subnet}.${host}`
 }
 
+/** The first site has 10.1.0.0/16 and 2001:db8:1::/48. */
 export function siteOf(layout: Layout, address: string): string {
-  return layout.sites[Number(address.split('.')[1]) - 1] ?? OUTSIDE.site
+  const number = address.includes(':') ? address.split(':')[2] : address.split('.')[1]
+  return layout.sites[Number(number) - 1] ?? OUTSIDE.site
 }
 
 /** A machine at a site that is no part of the fleet. */

@@ -18,6 +18,8 @@ export class Network {
   loss = 0
   /** The number of probes that were sent. */
   probes = 0
+  /** The address that a prober finds for a host name. By default no name leads to a machine. */
+  findHost: (name: string, from: Member) => string | undefined = () => undefined
   readonly #layout: Layout
   readonly #timeline: Timeline
   #faults: readonly Fault[] = []

@@ -1,0 +1,134 @@
+import { askClients, familiesOf, fareOf, printClient } from './client-answers.ts'
+import { namesOf } from './loss-settings.ts'
+import { isAssumed, JUDGED, printProof, prove } from './run-judge.ts'
+import { withFleet } from './simulated-fleet.ts'
+import { siteOf } from './world.ts'
+
+/**
+ * Asks `status`, a drill, both previews and `check` about the loss of each site, then loses it in each way and looks at the wire.
+ * Each prediction is held to its own kind of loss, so they differ only where the wire does: a drain needs no check to notice it.
+ */
+export async function judgeLosses(trial) {
+  const { settings, draw } = trial
+  // A name for one site of a service is meant to fail with that site.
+  const names = namesOf(settings).filter(({ service }) => !service.includes('/'))
+  const services = [...new Set(names.map(({ service }) => service))]
+  if (services.length === 0) return
+  const proofs = await prove(
+    trial,
+    services.map((service) => ({ service, survives: 1 })),
+  )
+  await withFleet(trial, async (fleet) => {
+    const trouble = await beginTrouble(fleet, names)
+    const sites = Object.keys(settings.sites).filter((site) => site !== trouble?.site)
+    for (const site of draw.some(sites, 3)) {
+      const loss = new Loss(fleet, names, site, trouble?.site)
+      const predictions = await askPredictions(fleet, site)
+      for (const action of ['drain', 'down']) {
+        await fleet.override(site, action)
+        await fleet.wait(2000)
+        for (const service of services) loss.judge(service, predictions[action])
+        await fleet.clear(`site:${site}`)
+      }
+      await fleet.lose(site, () => {
+        for (const service of services) loss.judge(service, predictions.death)
+        for (const proof of trouble === undefined ? proofs : [])
+          loss.judge(proof.guarantee.service, predictionsOf(proof, site))
+      })
+    }
+  })
+}
+
+/** Made before a site is lost, so that it knows which clients had a healthy address. */
+class Loss {
+  /** `out` is a site that is dead or drained already. */
+  constructor(fleet, names, site, out) {
+    Object.assign(this, { fleet, site, out, before: askClients(fleet, 8, { names }) })
+    const isHealthy = (address) => fleet.lives(address) && siteOf(address) !== out
+    this.served = this.before.filter((client) => {
+      const families = familiesOf(this.before, client)
+      return families.length > 0 && fareOf(fleet.settings, client, families, isHealthy) === 'served'
+    })
+  }
+
+  judge(service, predictions) {
+    const glance = this.#look(service, 4)
+    if (glance.fare === 'left') JUDGED.strandings++
+    for (const { who, said, named, isPartial } of predictions) {
+      const fail = (seen) => {
+        throw new Error(`about ${this.site}, ${who} says ${JSON.stringify(said)}, but ${seen}`)
+      }
+      if (!named.includes(service)) {
+        if (glance.fare === 'left' && !isPartial) fail(printClient(glance.client))
+        continue
+      }
+      // A service that had unserved clients before the loss may be named again.
+      const wasWhole = this.before.every((client) => client.service !== service || this.served.includes(client))
+      // A small weight or trickle shows only in many answers.
+      if (wasWhole && glance.fare === 'served' && this.#look(service, 400).fare === 'served')
+        fail(`all clients of ${service} are served`)
+    }
+  }
+
+  /** The worst that a client gets now. A drained site that lives is neither a loss nor a sure place. */
+  #look(service, times) {
+    const { fleet, site, out } = this
+    let fare = 'served'
+    for (const before of this.served.filter((client) => client.service === service)) {
+      const [client] = askClients(fleet, times, { names: [before], networks: [before.network] })
+      const without = (...sites) =>
+        fareOf(
+          fleet.settings,
+          client,
+          familiesOf(this.before, before),
+          (one) => fleet.lives(one) && !sites.includes(siteOf(one)),
+        )
+      if (without(site) === 'left') return { fare: 'left', client }
+      if (without(site, out) !== 'served') fare = 'mixed'
+    }
+    return { fare }
+  }
+}
+
+/** In some fleets a site or an endpoint is out already. `check` knows nothing of that. */
+async function beginTrouble(fleet, names) {
+  const { draw } = fleet
+  const address = draw.pick(askClients(fleet, 2, { names }).flatMap(({ answers }) => Object.values(answers).flat(2)))
+  const kind = draw.pick(['none', 'none', 'none', 'endpoint', 'site', 'drain'])
+  if (kind === 'none' || address === undefined) return undefined
+  if (kind === 'drain') await fleet.override(siteOf(address), 'drain')
+  else fleet.kill(kind === 'site' ? siteOf(address) : address)
+  await fleet.wait()
+  return kind === 'endpoint' ? {} : { site: siteOf(address) }
+}
+
+/** By kind of loss: who has said what, and the services that it names as left without a healthy address. */
+async function askPredictions(fleet, site) {
+  const wordsOf = (lines) => lines.filter((line) => STRANDED.test(line)).flatMap((line) => line.split(/[^\w/-]+/))
+  const { missing = [] } = (await fleet.status()).losses.find(({ of }) => of === site) ?? {}
+  const { refusals = [] } = (await fleet.request('POST', 'drills', { site, for: '1m', dryRun: true })) ?? {}
+  const preview = async (action) => {
+    const { stranded = [] } =
+      (await fleet.request('GET', `overrides/preview?target=site:${site}&action=${action}`)) ?? {}
+    return { who: `the preview of ${action}`, said: stranded, named: stranded }
+  }
+  // A drill that is refused for another trouble need not name everything.
+  const isPartial = refusals.some((line) => !STRANDED.test(line))
+  return {
+    death: [{ who: 'status', said: missing, named: wordsOf(missing) }],
+    drain: [await preview('drain'), { who: 'drill', said: refusals, named: wordsOf(refusals), isPartial }],
+    down: [await preview('down')],
+  }
+}
+
+/** The other lines are about name servers, votes, room, and troubles that exist already. */
+const STRANDED = /healthy|no check/
+
+/** A proof may be "not proven", and one that is broken names only one of the sites. Only a server knows the lists of sources. */
+function predictionsOf(proof, site) {
+  const { guarantee, result, counterexample } = proof
+  const named = `${counterexample?.down}` === site ? [guarantee.service] : []
+  return isAssumed(proof, /source/)
+    ? []
+    : [{ who: 'check', said: printProof(proof), named, isPartial: result !== 'proven' }]
+}
