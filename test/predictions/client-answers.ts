@@ -94,7 +94,7 @@ export function familiesOf(clients, { name, network }) {
 }
 
 /**
- * How a client fares in the families that it had: `left` if an answer has no healthy address, `mixed` if one has healthy and dead
+ * How a client fares in the families that it had: `left` if an answer has no healthy address, `mixed` if it also gets dead
  * ones, `served` otherwise. An empty AAAA answer is no loss where IPv4 chooses the site (docs/decisions/one-site-for-both-families.md).
  */
 export function fareOf(settings, { answers, service }, families, isHealthy) {
@@ -104,7 +104,7 @@ export function fareOf(settings, { answers, service }, families, isHealthy) {
     answers[family].filter((addresses) => addresses.length > 0 || family === 'ipv4' || !followsIpv4),
   )
   if (counted.some((addresses) => !addresses.some(isHealthy))) return 'left'
-  return counted.flat().every(isHealthy) ? 'served' : 'mixed'
+  return Object.values(answers).flat(2).every(isHealthy) ? 'served' : 'mixed'
 }
 
 /** Whether some clients get an empty answer on purpose. */

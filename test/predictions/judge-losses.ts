@@ -54,7 +54,8 @@ class Loss {
   judge(service, predictions) {
     const glance = this.#look(service, 4)
     if (glance.fare === 'left') JUDGED.strandings++
-    for (const { who, said, named, isPartial } of predictions) {
+    for (const { who, said, named, isPartial, unknown = [] } of predictions) {
+      if (unknown.includes(service)) continue
       const fail = (seen) => {
         throw new Error(`about ${this.site}, ${who} says ${JSON.stringify(said)}, but ${seen}`)
       }
@@ -102,27 +103,29 @@ async function beginTrouble(fleet, names) {
   return kind === 'endpoint' ? {} : { site: siteOf(address) }
 }
 
-/** By kind of loss: who has said what, and the services that it names as left without a healthy address. */
+/** By kind of loss: who has said what, the services that it names as left without a healthy address, and those it calls unknown. */
 async function askPredictions(fleet, site) {
-  const wordsOf = (lines) => lines.filter((line) => STRANDED.test(line)).flatMap((line) => line.split(/[^\w/-]+/))
-  const { missing = [] } = (await fleet.status()).losses.find(({ of }) => of === site) ?? {}
-  const { refusals = [] } = (await fleet.request('POST', 'drills', { site, for: '1m', dryRun: true })) ?? {}
+  const { missing = [], unknown = '' } = (await fleet.status()).losses.find(({ of }) => of === site) ?? {}
+  const { refusals = [], warnings = [] } = (await fleet.request('POST', 'drills', { site, for: '1m', dryRun: true })) ?? {}
   const preview = async (action) => {
-    const { stranded = [] } =
-      (await fleet.request('GET', `overrides/preview?target=site:${site}&action=${action}`)) ?? {}
-    return { who: `the preview of ${action}`, said: stranded, named: stranded }
+    const { stranded = [], warnings = [] } = (await fleet.request('GET', `overrides/preview?target=site:${site}&action=${action}`)) ?? {}
+    return { ...readLines(`the preview of ${action}`, [...stranded, ...warnings]), named: stranded }
   }
   // A drill that is refused for another trouble need not name everything.
-  const isPartial = refusals.some((line) => !STRANDED.test(line))
-  return {
-    death: [{ who: 'status', said: missing, named: wordsOf(missing) }],
-    drain: [await preview('drain'), { who: 'drill', said: refusals, named: wordsOf(refusals), isPartial }],
-    down: [await preview('down')],
-  }
+  const drill = { ...readLines('drill', [...refusals, ...warnings.filter((line) => UNKNOWN.test(line))]), isPartial: refusals.some((line) => !STRANDED.test(line)) }
+  // An endpoint without a check may be answered for any service that nests its own.
+  const status = { ...readLines('status', [...missing, unknown]), isPartial: /without a check/.test(unknown) }
+  return { death: [status], drain: [await preview('drain'), drill], down: [await preview('down')] }
 }
 
 /** The other lines are about name servers, votes, room, and troubles that exist already. */
-const STRANDED = /healthy|no check/
+const STRANDED = /healthy/
+const UNKNOWN = /the result is unknown/
+
+function readLines(who, said) {
+  const wordsOf = (kind) => said.filter((line) => kind.test(line)).flatMap((line) => line.split(/[^\w/-]+/))
+  return { who, said, named: wordsOf(STRANDED), unknown: wordsOf(UNKNOWN) }
+}
 
 /** A proof may be "not proven", and one that is broken names only one of the sites. Only a server knows the lists of sources. */
 function predictionsOf(proof, site) {
