@@ -60,7 +60,8 @@ class Loss {
         throw new Error(`about ${this.site}, ${who} says ${JSON.stringify(said)}, but ${seen}`)
       }
       if (!named.includes(service)) {
-        if (glance.fare === 'left' && !isPartial) fail(printClient(glance.client))
+        // A name that leads to itself fails some of its clients with or without a loss.
+        if (glance.fare === 'left' && !isPartial && !this.fleet.hasCnameLoop) fail(printClient(glance.client))
         continue
       }
       // A service that had unserved clients before the loss may be named again.

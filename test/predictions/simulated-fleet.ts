@@ -29,6 +29,8 @@ class SimulatedFleet {
   dead = new Map()
   /** Runs once a second. */
   traffic = undefined
+  /** Whether a resolver has given up on a chain of CNAME records. */
+  hasCnameLoop = false
 
   constructor(folder, settings, draw, steps) {
     const places = draw.some(SITE_NAMES, draw.pick([1, 1, 1, 1, 2]))
@@ -183,6 +185,7 @@ class SimulatedFleet {
       if (addresses.length > 0 || cname === undefined) return addresses
       next = printName(cname.rdata)
     }
+    this.hasCnameLoop = true
     return []
   }
 
