@@ -120,15 +120,14 @@ export function compileServices(
 
 /** Services for names that are steered to a single site of a service: `web/fra`. */
 function steeredParts(compilation: Compilation, drafts: readonly DraftService[]): DraftService[] {
-  const names = [...steeredServices(compilation)].filter((name) => name.includes('/'))
   const byName = new Map(drafts.map((draft) => [draft.name, draft]))
-  return names.flatMap((name, i) => {
-    const found = findService(byName, name)
-    if (found === undefined) return []
+  const names = [...steeredServices(compilation)].filter((name) => name.includes('/') && findService(byName, name))
+  return names.map((name, i) => {
+    const found = findService(byName, name)!
     const [{ site, siteName }] = found.pools as [DraftPool]
     const pool = { site, siteName, endpoints: [], standsFor: { service: name, weight: 1 } }
     const { capacity: _, ...settings } = found
-    return [{ ...settings, name, index: drafts.length + i, pools: [pool], steps: [], tables: 0 }]
+    return { ...settings, name, index: drafts.length + i, pools: [pool], steps: [], tables: 0 }
   })
 }
 

@@ -139,3 +139,10 @@ test('refuses an unknown service in on_all_down, and a circular reference', asyn
     'services.b.on_all_down: circular reference: b -> b (a service cannot contain itself)',
   ])
 })
+
+test('a name for a pool that does not exist is refused, also before a name for one that does', async () => {
+  const { errors } = await read(`  web: { policy: failover, pools: { fra: [192.0.2.1] } }
+zones: { gslb.example.com: { records: zone, steer: { one: web/iad, two: web/fra } } }
+`)
+  expect(errors).toContainEqual(expect.stringContaining('"web" has no pool at "iad"'))
+})
