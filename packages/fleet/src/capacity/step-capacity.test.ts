@@ -65,6 +65,22 @@ const EUROPE: Day = {
 }
 
 describe('load above the limit of a site', () => {
+  test('refuses guests whose pool is down at a site that is still up', () => {
+    const none = { fixed: 0, own: 0, taken: 0, gone: 0 }
+    let state = NOBODY_MOVED
+    for (let step = 0; step < 120 / STEP_S; step++) {
+      const taken = 100 * (state.sites['fra']?.takes ?? 1)
+      const sites = [
+        { name: 'sin', flow: { ...none, gone: 100 }, isUp: true, most: 800 },
+        { name: 'fra', flow: { ...none, taken }, isUp: true, most: 80 },
+        { name: 'ams', flow: { ...none, taken: 100 - taken }, isUp: true, most: 80 },
+      ]
+      state = stepCapacity(state, sites, STEP_S * 1000)
+    }
+    expect(state.sites['fra']!.takes).toBeGreaterThan(0.7)
+    expect(state.sites['fra']!.takes).toBeLessThanOrEqual(0.8)
+  })
+
   test('moves within two minutes to the next sites that have room, nearest first', () => {
     const fleet = new Fleet(EUROPE)
     fleet.run(120, [100, 0])

@@ -80,7 +80,7 @@ export function stepCapacity(
     return { was, next: { isUp: site.isUp, mean, reported, most, keeps }, name: site.name }
   })
   const isLost = compared.some(({ was, next }) => was.isUp && !next.isUp)
-  const sought = compared.reduce((sum, { next }) => sum + demandOf(next.mean) * (next.isUp ? 1 - next.keeps : 1), 0)
+  const sought = compared.reduce((sum, { next }) => sum + soughtBy(next), 0)
   const soughtMean = state.sought + (sought - state.sought) * weight
   const sites = compared.map(({ name, was, next }): [string, SiteState] => {
     const { most, mean, keeps } = next
@@ -112,6 +112,14 @@ function compareWithLimit(
 /** The demand of clients that prefer a site, wherever they are sent. */
 function demandOf({ own, gone }: SiteFlow): number {
   return own + gone
+}
+
+/** The demand of a site's clients that needs another site. Some may have left a pool that is down at a site that is up. */
+function soughtBy({ isUp, keeps, mean }: Pick<SiteState, 'isUp' | 'keeps' | 'mean'>): number {
+  const demand = demandOf(mean)
+  if (!isUp) return demand
+  const withoutPool = Math.max(0, mean.gone - demand * (1 - mean.keeps))
+  return Math.min(demand, demand * (1 - keeps) + withoutPool)
 }
 
 interface Own {
