@@ -10,8 +10,9 @@ export const JUDGED = { proofs: 0, counterexamples: 0, loads: 0, strandings: 0 }
 /** Gives a judge a random configuration. If it throws, the error gets the seed, the settings and the steps. */
 export async function runJudge(configurations, seed, judge) {
   const draw = new Draw(`${judge.name} ${seed}`)
-  const trial = { configurations, draw, steps: [], settings: await drawSettings(configurations, draw.fork('settings')) }
+  const trial = { configurations, draw, steps: [] }
   try {
+    trial.settings = await drawSettings(configurations, draw.fork('settings'))
     await judge(trial)
   } catch (error) {
     const lines = [`seed ${seed}: ${error.message}`, JSON.stringify(trial.settings), ...trial.steps]
