@@ -23,6 +23,7 @@ import { hang } from './suites/hang.ts'
 import { kubernetes } from './suites/kubernetes.ts'
 import { latency } from './suites/latency.ts'
 import { loading } from './suites/loading.ts'
+import { losses } from './suites/losses.ts'
 import { maps } from './suites/maps.ts'
 import { memory } from './suites/memory.ts'
 import { newEndpoint } from './suites/new-endpoint.ts'
@@ -61,6 +62,7 @@ const SUITES: Readonly<Record<string, Suite>> = {
   simulate: whatIf,
   plan,
   proof,
+  losses,
   start: startUp,
   loading,
   memory,
@@ -83,6 +85,7 @@ const ALONE: ReadonlySet<Suite> = new Set([
   poolSize,
   plan,
   proof,
+  losses,
   newEndpoint,
   sources,
   rollout,
@@ -105,7 +108,7 @@ The suites outage, xdp and flood need root.
   --slice MS         length of one load (500)
   --soak SECONDS     length of the soak test (600)
   --changes N        reloads, rollouts and changes of health under load (100)
-  --against FOLDER   a built checkout of another version, for the suite pool
+  --against FOLDER   a built checkout of another version, for the suites pool, proof and losses
   --write            put the report into bench/RESULTS.md, OUTAGE.md, COST.md, XDP.md, LOADING.md, SOURCES.md and ROLLOUT.md; with --only, into a file named after the suites
 `
 
@@ -159,7 +162,8 @@ async function main(): Promise<number> {
   try {
     // Writing it takes half a minute.
     const needsDatabase = names.some(
-      (name) => !['outage', 'shares', 'pool', 'plan', 'proof', 'sources', 'rollout', 'kubernetes'].includes(name),
+      (name) =>
+        !['outage', 'shares', 'pool', 'plan', 'proof', 'losses', 'sources', 'rollout', 'kubernetes'].includes(name),
     )
     const ipv6Blocks = needsDatabase ? writeCountryDatabase(database, IPV6_BLOCKS) : []
     const bench: Bench = {
@@ -212,7 +216,7 @@ const OWN_PAGES: readonly { readonly title: string; readonly suites: readonly st
   { title: 'AF_XDP', suites: ['xdp', 'flood'] },
   { title: 'Large pools', suites: ['shares', 'pool'] },
   { title: 'Plan', suites: ['plan'] },
-  { title: 'Proofs', suites: ['proof'] },
+  { title: 'Proofs', suites: ['proof', 'losses'] },
   { title: 'Loading', suites: ['loading'] },
   { title: 'Sources', suites: ['sources'] },
   { title: 'Rollouts', suites: ['rollout'] },

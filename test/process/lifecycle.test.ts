@@ -111,19 +111,17 @@ describe('a running server', () => {
     expect((await statusOf(server)).config.lastError).toBeUndefined()
   })
 
-  test('a drain warns if the remaining sites have too little capacity, and --wait returns when the TTL has passed', async () => {
+  test('a drain whose load fits elsewhere causes no warning, and --wait returns when the TTL has passed', async () => {
     const startedAt = performance.now()
     const drained = await server.verb('drain', 'fra', '--reason', 'kernel update', '--author', 'alice', '--wait')
     expect(performance.now() - startedAt).toBeGreaterThanOrEqual(2000)
     expect(drained.code).toBe(0)
-    expect(drained.output).toContain(
-      'warning: web: the remaining sites have capacity 1000, less than the 4000 that leave',
-    )
+    expect(drained.output).not.toContain('warning')
     expect(drained.output).toContain('waiting 2 s')
     expect(await askGermany()).toBe(ASHBURN)
   })
 
-  test('a drain of the smaller site causes no warning about capacity', async () => {
+  test('a drain warns only while the site is the last one', async () => {
     const { code, output } = await server.verb('drain', 'iad', '--reason', 'x', '--dry-run', '--json')
     expect(code).toBe(0)
     // Frankfurt is already drained, so Ashburn is the last site.

@@ -7,34 +7,43 @@ import type { Goal } from '../report/section.ts'
 import { sitesOf, WORLD } from '../world/world.ts'
 import type { Suite } from './bench.ts'
 
-const RUNS = 3
+const RUNS = 5
 const COMMAND = fileURLToPath(new URL('../../../packages/cli/bin/windrose.js', import.meta.url))
 const SIZES = [
   { sites: 6, lost: 5, what: 'all 63 losses', max: 5 },
   { sites: 30, lost: 3, what: 'all losses of up to three', max: 60 },
 ]
 
-/** Measures proofs of guarantees against one simulation of the same file. */
+/** Measures proofs of guarantees against one simulation of the same file, and against the version of `--against`. */
 export const proof: Suite = async (bench) => {
   const rows: string[][] = []
   const goals: Goal[] = []
   for (const { sites, lost, what, max } of SIZES) {
     bench.say(`proof, ${sites} sites`)
     const file = writeFiles(join(bench.folder, `proof-${sites}`), sites, lost)
-    const seconds = (args: readonly string[], expected: RegExp): number =>
-      median(Array.from({ length: RUNS }, () => processorSeconds(args, expected)))
     const site = sitesOf({ ...WORLD, sites })[0]!.name
-    const simulated = seconds(['simulate', '-c', file, '--kill', site, '--json'], /"seconds"/)
-    const proven = seconds(['check', file], /(^proven: .*\n){3}/m)
-    rows.push([String(sites), what, simulated.toFixed(2), proven.toFixed(2), (proven / simulated).toFixed(1)])
+    const other = bench.against && join(bench.against, 'packages/cli/bin/windrose.js')
+    const check = (command: string): number => processorSeconds(command, ['check', file], /(^proven: .*\n){3}/m)
+    const runs = Array.from({ length: RUNS }, () => ({
+      simulated: processorSeconds(COMMAND, ['simulate', '-c', file, '--kill', site, '--json'], /"seconds"/),
+      proven: check(COMMAND),
+      before: other ? check(other) : Number.NaN,
+    }))
+    const [simulated, proven] = [median(runs.map((run) => run.simulated)), median(runs.map((run) => run.proven))]
+    const change = other ? median(runs.map((run) => run.proven / run.before)) : undefined
+    const figures = [simulated.toFixed(2), proven.toFixed(2), (proven / simulated).toFixed(1), change?.toFixed(2) ?? '']
+    rows.push([String(sites), what, ...figures])
     goals.push({ what: `proof for ${sites} sites and ${what}`, value: proven / simulated, max, unit: ' times' })
+    if (change !== undefined) {
+      goals.push({ what: `proof for ${sites} sites, against the other version`, value: change, max: 1, unit: ' times' })
+    }
   }
   return {
     title: 'Proof of guarantees',
     text: `Processor seconds of the whole command, the median of ${RUNS} runs, with the included geo database. The service uses \`nearest\`
 for both families. \`check\` proves three guarantees for all clients: \`survives\` with a load, \`within\` and \`served_by\`. Spill is off,
 so the load of every loss is summed. \`served_by\` forbids only the last resort, so every class is searched. \`within\` is wide enough to hold.`,
-    columns: ['sites', 'losses', '`simulate` s', '`check` s', 'times'],
+    columns: ['sites', 'losses', '`simulate` s', '`check` s', 'times', '`check` / other version'],
     rows,
     goals,
   }
@@ -47,9 +56,11 @@ function writeFiles(folder: string, count: number, lost: number): string {
   const configuration = {
     state_dir: 'state',
     sites: { ...bySite((i) => ({ at: sites[i]!.at, capacity: 10_000 })), spare: { at: [-89, 0] } },
+    checks: { up: { type: 'tcp', port: 80 } },
     services: {
       web: {
         policy: 'nearest',
+        checks: ['up'],
         capacity: false,
         on_all_down: 'sorry',
         pools: bySite((i) => [`192.0.2.${i + 1}`, `2001:db8::${i + 1}`]),
@@ -70,9 +81,9 @@ function writeFiles(folder: string, count: number, lost: number): string {
 }
 
 /** User and system time of the command with all its threads. */
-function processorSeconds(args: readonly string[], expected: RegExp): number {
+function processorSeconds(command: string, args: readonly string[], expected: RegExp): number {
   const script = 'TIMEFORMAT="%U %S"; time "$@"'
-  const { stdout, stderr } = spawnSync('bash', ['-c', script, 'bash', process.execPath, COMMAND, ...args], {
+  const { stdout, stderr } = spawnSync('bash', ['-c', script, 'bash', process.execPath, command, ...args], {
     encoding: 'utf8',
     maxBuffer: 1 << 28,
     env: { ...process.env, LC_ALL: 'C' },

@@ -57,9 +57,12 @@ export function withEarlierFields<Body>(route: string, body: Body): Body {
 /** One object of a response, with the fields of release 8ff3baa beside today's. */
 export function addEarlierFields(schema: Schema, body: object): Fields {
   const whole: Fields = { ...body }
-  for (const [name, { from }] of Object.entries(EARLIER_FIELDS[schema])) whole[name] = from(whole)
+  for (const [name, { from }] of FIELD_LISTS.get(schema)!) whole[name] = from(whole)
   return whole
 }
+
+/** A status has these fields for each of up to 100,000 endpoints. */
+const FIELD_LISTS = new Map(Object.entries(EARLIER_FIELDS).map(([schema, fields]) => [schema, Object.entries(fields)]))
 
 /** The author of the drain that keeps a pool with manual failback out of service. */
 export const FAILBACK_AUTHOR = 'windrose'

@@ -79,10 +79,11 @@ export class LoadSharing {
   /** The load of the fleet. Only this server knows its answers by pool, so they stand for those of all servers. */
   measured(endpointIndex: EndpointIndex): MeasuredLoads {
     const own = new Map<string, number>()
-    for (const { site, answers } of this.#rates) own.set(site, (own.get(site) ?? 0) + answers)
+    const rates = this.#rates.filter(({ answers }) => answers > RATE_MIN)
+    for (const { site, answers } of rates) own.set(site, (own.get(site) ?? 0) + answers)
     const all = new Map(this.#measured.map(({ name, flow }) => [name, flow.fixed + flow.own + flow.taken]))
-    const answers = this.#rates.map(({ service, site, answers: rate }) => {
-      return { service, site, answers: rate === 0 ? 0 : (rate / own.get(site)!) * (all.get(site) || own.get(site)!) }
+    const answers = rates.map(({ service, site, answers: rate }) => {
+      return { service, site, answers: (rate / own.get(site)!) * (all.get(site) || own.get(site)!) }
     })
     return { sites: this.sites(endpointIndex), answers }
   }
@@ -203,6 +204,8 @@ function smoothRates(
 }
 
 const RATE_HALF_LIFE_SECONDS = 30
+/** Below this a pool has had no answer for minutes. */
+const RATE_MIN = 1e-5
 
 /** Answers a second of one server, by site. */
 function flowsBetween(

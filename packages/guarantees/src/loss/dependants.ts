@@ -52,13 +52,6 @@ export function listDependants(service: Service, classes: readonly ClientClass[]
 /** A new configuration, and a change of a source, make new services. */
 const listed = new WeakMap<Service, { classes: readonly ClientClass[]; dependants: readonly Dependants[] }>()
 
-/** By the name of their service. */
-export function groupByService(all: readonly Dependants[]): ReadonlyMap<string, readonly Dependants[]> {
-  const groups = new Map<string, Dependants[]>()
-  for (const one of all) if (groups.get(one.service.name)?.push(one) === undefined) groups.set(one.service.name, [one])
-  return groups
-}
-
 /** The order of sites and the view do not decide which pools a client can get. */
 function splitByAreas(classes: readonly ClientClass[]): readonly (readonly ClientClass[])[] {
   const known = split.get(classes)

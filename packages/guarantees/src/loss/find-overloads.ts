@@ -1,24 +1,26 @@
 import type { Site } from '@windrose/config'
-import type { HealthTable, Pool } from '@windrose/steering'
+import type { HealthTable } from '@windrose/steering'
 import { printList } from '@windrose/text'
-import { treeOf } from '../pools.ts'
-import { type Dependants, groupByService } from './dependants.ts'
+import type { Dependants } from './dependants.ts'
+import type { DependencyIndex } from './dependency-index.ts'
 import { type Demand, fillSites } from './fill-sites.ts'
 import { isHealthy, isTaken, type Loss } from './loss.ts'
-import { divideLoads, type MeasuredLoads } from './measured-load.ts'
+import type { PoolLoad } from './measured-load.ts'
 
-/** Measured load, and where it can go. Sites are indexes. */
+/** The sites at which some clients have healthy endpoints: those in service, those on standby, and those of the last resort. */
+export type Choices = readonly (readonly number[])[]
+
+/** Measured load, and where it can go. */
 export interface Flow {
   load: number
   readonly unit: string
-  /** Where it is now; -1 if that site is gone. */
+  /** The site where it is now; -1 if it has no pool there any more. */
   readonly at: number
   /** Whether it leaves a site that is full. */
   readonly spills: boolean
-  /** For each group of its clients, the sites with healthy endpoints: those in service, on standby, and of the last resort. */
-  readonly choices: readonly (readonly (readonly number[])[])[]
-  /** The indexes of the services that it may belong to. */
-  readonly services: Set<number>
+  /** Of all clients that it may belong to. */
+  readonly choices: readonly Choices[]
+  readonly users: (readonly Dependants[])[]
 }
 
 /** Sites that get more load than they hold together. */
@@ -27,85 +29,54 @@ export interface Overload {
   readonly load: number
   readonly limit: number
   readonly unit: string
-  /** The indexes of the services with clients that can go nowhere else. */
-  readonly services: ReadonlySet<number>
+  /** The flows that can go nowhere else. */
+  readonly flows: readonly Flow[]
 }
 
-/** Answers are counted by pool, so the load of a pool may belong to any clients that can get it. */
-export function listFlows(
-  all: readonly Dependants[],
-  sites: readonly Site[],
-  { health, measured }: { readonly health: HealthTable; readonly measured: MeasuredLoads },
-  loss: Loss,
-): readonly Flow[] {
-  const users = listUsers(all)
-  // A plan may take a pool away that has load now.
-  const byName = groupByService(all)
-  for (const { service, site, answers } of measured.answers) {
-    const key = `${service} ${site}`
-    if (answers > 0 && !users.has(key)) users.set(key, { service, site, dependants: new Set(byName.get(service)) })
-  }
-  const choices = new Map(all.map((one) => [one, choicesOf(one, health, loss)]))
-  const indexes = new Map(sites.map(({ name }, index) => [name, index]))
-  const pools = [...users.values()]
-  const flows = new Map<string, Flow>()
-  for (const [i, { site, load, unit }] of divideLoads(measured, pools).entries()) {
-    const dependants = [...pools[i]!.dependants]
-    const shape = {
-      unit,
-      at: indexes.get(site) ?? -1,
-      spills: dependants.some(({ service }) => treeOf(service).some(({ capacity }) => capacity === true)),
-      choices: dependants.map((one) => choices.get(one)!),
+/** Answers are counted by pool, so the load of a pool may belong to any clients that can get it. Pools that are alike make one flow. */
+export function listFlows(index: DependencyIndex, loads: readonly PoolLoad[], health: HealthTable, loss: Loss): Flow[] {
+  const known = new Map<Dependants, { readonly key: string; readonly choices: Choices }>()
+  const read = (dependants: Dependants): { readonly key: string; readonly choices: Choices } => {
+    if (!known.has(dependants)) {
+      const choices = choicesOf(dependants, health, loss)
+      known.set(dependants, { key: choices.join(';'), choices })
     }
-    const key = `${unit} ${shape.at} ${shape.spills} ${shape.choices.map((tiers) => tiers.join(';')).join('/')}`
-    const flow = flows.get(key) ?? { ...shape, load: 0, services: new Set() }
-    flows.set(key, flow)
-    flow.load += load
-    for (const { service } of dependants) flow.services.add(service.index)
+    return known.get(dependants)!
+  }
+  const flows = new Map<string, Flow>()
+  for (const { service, site, load, unit } of loads) {
+    // A plan may take a pool away that has load now.
+    const {
+      site: at = -1,
+      spills = true,
+      users = index.byService.get(service) ?? [],
+    } = index.pools.get(service)?.get(site) ?? {}
+    const key = users.reduce((text, one) => `${text}/${read(one).key}`, `${unit} ${at} ${spills}`)
+    if (!flows.has(key))
+      flows.set(key, { load: 0, unit, at, spills, choices: users.map((one) => read(one).choices), users: [] })
+    flows.get(key)!.load += load
+    flows.get(key)!.users.push(users)
   }
   return [...flows.values()]
 }
 
-/** The clients that can get each pool, by `SERVICE SITE`. */
-export function listUsers(all: readonly Dependants[]): Map<string, PoolUsers> {
-  const users = new Map<string, PoolUsers>()
-  for (const one of all) {
-    for (const { pool } of one.pools) {
-      if (pool.endpoints.length === 0) continue
-      const [service, site] = [ownerOf(pool), pool.siteName]
-      const key = `${service} ${site}`
-      if (!users.has(key)) users.set(key, { service, site, dependants: new Set() })
-      users.get(key)!.dependants.add(one)
-    }
-  }
-  return users
-}
-
-interface PoolUsers {
-  readonly service: string
-  readonly site: string
-  readonly dependants: Set<Dependants>
-}
-
-/** The service in whose `pools` it is written. */
-export function ownerOf({ endpoints: [first] }: Pool): string {
-  return first?.id.slice(0, first.id.indexOf('/')) ?? ''
-}
-
-export function choicesOf(
-  { pools, families }: Dependants,
-  { cells }: HealthTable,
-  loss: Loss,
-): Flow['choices'][number] {
-  const tiers = [new Set<number>(), new Set<number>(), new Set<number>()] as const
-  for (const { pool, isLastResort, [families[0]!]: candidates } of pools) {
-    for (const { index, standby } of candidates) {
-      if (!isHealthy(cells[index]!) || isTaken(loss, pool.site, index)) continue
-      tiers[isLastResort ? 2 : standby ? 1 : 0].add(pool.site)
+export function choicesOf({ pools, families }: Dependants, { cells }: HealthTable, loss: Loss): Choices {
+  const tiers: number[][] = [[], [], []]
+  for (const reached of pools) {
+    const { site } = reached.pool
+    for (const { index, standby } of reached[families[0]!]) {
+      if (!isHealthy(cells[index]!) || isTaken(loss, site, index)) continue
+      const tier = tiers[reached.isLastResort ? 2 : standby ? 1 : 0]!
+      if (!tier.includes(site)) tier.push(site)
       if (!standby) break
     }
   }
-  return tiers.map((sites) => [...sites])
+  return tiers
+}
+
+/** The sites that serve these clients when some are lost. */
+export function bestLeft(choices: Choices, lost: readonly number[]): readonly number[] {
+  return choices.map((tier) => tier.filter((site) => !lost.includes(site))).find(({ length }) => length > 0) ?? []
 }
 
 /**
@@ -115,27 +86,21 @@ export function choicesOf(
 export function findOverloads(flows: readonly Flow[], sites: readonly Site[], lost: readonly number[]): Overload[] {
   const limits = [...limitsOf(sites), Number.POSITIVE_INFINITY]
   const demands = flows.map(({ load, unit, at, spills, choices }): Demand => {
-    const left = choices.map((tiers) => tiers.map((tier) => tier.filter((site) => !lost.includes(site))))
-    const best = left.flatMap((tiers) => tiers.find(({ length }) => length > 0) ?? [])
-    const stays = (spills ? best : left.flat(2)).includes(at)
+    const best = choices.flatMap((some) => bestLeft(some, lost))
+    const stays = !lost.includes(at) && (spills ? best : choices.flat(2)).includes(at)
     const open = stays ? [at, ...(spills ? best : [])] : best
     return {
       load,
       sites: [...new Set(open.map((site) => (sites[site]!.capacity?.unit === unit ? site : sites.length)))],
     }
   })
-  return fillSites(limits, demands).bottlenecks.map(({ sites: full, load, limit }) => {
-    const caught = flows.filter(
-      (_, i) => demands[i]!.sites.length > 0 && demands[i]!.sites.every((one) => full.includes(one)),
-    )
-    return {
-      sites: full.map((site) => sites[site]!.name).sort(),
-      load,
-      limit,
-      unit: sites[full[0]!]!.capacity!.unit,
-      services: new Set(caught.flatMap(({ services }) => [...services])),
-    }
-  })
+  return fillSites(limits, demands).bottlenecks.map(({ sites: full, load, limit }) => ({
+    sites: full.map((site) => sites[site]!.name).sort(),
+    load,
+    limit,
+    unit: sites[full[0]!]!.capacity!.unit,
+    flows: flows.filter((_, i) => demands[i]!.sites.length > 0 && demands[i]!.sites.every((one) => full.includes(one))),
+  }))
 }
 
 /** By site: the load up to which it is filled. */
@@ -144,7 +109,7 @@ export function limitsOf(sites: readonly Site[]): readonly number[] {
 }
 
 /** `iad lacks room: its load would be 4000 of 3200 queries`. */
-export function printOverload({ sites, load, limit, unit }: Omit<Overload, 'services'>): string {
+export function printOverload({ sites, load, limit, unit }: Omit<Overload, 'flows'>): string {
   const lacks = sites.length === 1 ? 'lacks room: its' : 'lack room: their'
   return `${printList(sites, 5)} ${lacks} load would be ${printUse(load, limit, unit)}`
 }

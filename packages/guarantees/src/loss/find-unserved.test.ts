@@ -4,7 +4,7 @@ import { anyClient } from '@windrose/steering/testing/fixtures'
 import fc from 'fast-check'
 import { leafPools } from '../pools.ts'
 import { listDependants } from './dependants.ts'
-import { findSupport, findUnnoticed, findUnserved } from './find-unserved.ts'
+import { findSupport, findUnnoticed, findUnserved, isForcedUp, listReliedOn } from './find-unserved.ts'
 
 const UP = healthCell(Verdict.up, 0, 0)
 const FAMILIES = ['ipv4', 'ipv6']
@@ -89,12 +89,26 @@ test('clients are called unserved after a loss exactly if decide() gives one of 
         const unserved = dependants.clients.filter((client) => isUnserved(one, dependants, client))
         if (found === undefined) expect(unserved).toEqual([])
         else expect(unserved).toContain(found.client)
-        seen[found ? 'unserved' : findSupport(dependants, health, loss) ? 'supported' : 'decided']++
+        seen[found ? 'unserved' : findSupport(dependants, { health }, loss) ? 'supported' : 'decided']++
       }
     }),
     { numRuns: 3000 },
   )
   expect(Math.min(...Object.values(seen))).toBeGreaterThan(20)
+})
+
+test('the failure of a site that clients do not rely on changes nothing for them', () => {
+  fc.assert(
+    fc.property(anyCase, fc.nat(6), ({ service, health, clients, loss: { sites } }, site) => {
+      const [loss, more] = [sites, [...sites, site]].map((lost) => ({ how: 'failure', sites: lost }))
+      const state = { health, isChecked: () => true, isUnforced: !health.cells.some(isForcedUp) }
+      for (const dependants of listDependants(service, clients)) {
+        if (listReliedOn(dependants, state, loss).includes(site)) continue
+        expect(findUnserved(dependants, state, more)).toEqual(findUnserved(dependants, state, loss))
+      }
+    }),
+    { numRuns: 1000 },
+  )
 })
 
 test('no state gives a client an endpoint outside the pools that it depends on', () => {

@@ -8,7 +8,7 @@ import {
   type HealthTable,
 } from '@windrose/steering'
 import type { Dependants, ReachedPool } from './dependants.ts'
-import { cellAfter, isHealthy, isTaken, type Loss } from './loss.ts'
+import { cellAfter, isHealthy, isTaken, type Loss, NO_LOSS } from './loss.ts'
 
 /** A client that gets an address that is not healthy, or none. */
 export interface Unserved {
@@ -21,6 +21,8 @@ export interface LossState {
   readonly health: HealthTable
   /** Whether a check takes the endpoint in this row down when it fails. */
   readonly isChecked: (row: number) => boolean
+  /** No endpoint is forced up, which saves looking for one in every pool. */
+  readonly isUnforced?: boolean
   /** Called with the number of decisions that are about to be made. */
   readonly spend?: (decisions: number) => void
 }
@@ -33,7 +35,7 @@ export interface LossState {
  * an address that is up beats all others, in whatever order the policy puts them.
  */
 export function findUnserved(dependants: Dependants, state: LossState, loss: Loss): Unserved | undefined {
-  if (findSupport(dependants, state.health, loss) !== undefined) return undefined
+  if (findSupport(dependants, state, loss) !== undefined) return undefined
   const { clients, pools, families } = dependants
   const family = families[0]!
   if (!pools.some((pool) => mayServe(pool, family, state.health, loss))) return { client: clients[0]!, family }
@@ -50,10 +52,10 @@ export function findUnserved(dependants: Dependants, state: LossState, loss: Los
 /** The pools that keep all these clients served, whatever else fails. Undefined if that takes a closer look. */
 export function findSupport(
   { pools, families, sameSite, isNested }: Dependants,
-  health: HealthTable,
+  { health, isUnforced }: LossState,
   loss: Loss,
 ): readonly ReachedPool[] | undefined {
-  if (loss.how === 'failure' && pools.some((pool) => staysForcedUp(pool, health, loss))) return undefined
+  if (!isUnforced && loss.how === 'failure' && pools.some((pool) => staysForcedUp(pool, health, loss))) return undefined
   const hasSolid = (pool: ReachedPool, family: Family): boolean =>
     !pool.isLastResort && pool[family].some((endpoint) => isSolid(pool, endpoint, health, loss))
   const first = pools.find((pool) => hasSolid(pool, families[0]!))
@@ -76,24 +78,48 @@ export function findUnnoticed(dependants: Dependants, state: LossState, loss: Lo
   const { pools, families } = dependants
   const { health, isChecked } = state
   const isSpared = (): boolean =>
-    findSupport(dependants, health, loss) !== undefined &&
+    findSupport(dependants, state, loss) !== undefined &&
     families.every((family) => pools.some((pool) => hasSolidInService(pool, family, health, loss)))
-  for (const { pool, isLastResort, ...candidates } of pools) {
+  for (const reached of pools) {
+    const { pool, isLastResort } = reached
     if (loss.rows === undefined && !loss.sites.includes(pool.site)) continue
-    for (const endpoint of families.flatMap((family) => candidates[family])) {
-      const { index, standby } = endpoint
-      if (!isTaken(loss, pool.site, index) || !isHealthy(health.cells[index]!) || isChecked(index)) continue
-      if (!((isLastResort || standby) && isSpared())) return endpoint
+    const isUnnoticed = ({ index, standby }: Endpoint): boolean =>
+      isTaken(loss, pool.site, index) &&
+      !isChecked(index) &&
+      isHealthy(health.cells[index]!) &&
+      !((isLastResort || standby) && isSpared())
+    for (const family of families) {
+      const endpoint = reached[family].find(isUnnoticed)
+      if (endpoint !== undefined) return endpoint
     }
   }
   return undefined
 }
 
+/** The sites whose failure on top of a loss can change what `findUnserved` says. */
+export function listReliedOn(dependants: Dependants, state: LossState, loss: Loss): readonly number[] {
+  const { health, isUnforced } = state
+  const support = findSupport(dependants, state, loss)
+  const sites: number[] = []
+  for (const reached of (isUnforced && support) || dependants.pools) {
+    const { site, endpoints } = reached.pool
+    const matters =
+      support === undefined
+        ? reached.ipv4.length + reached.ipv6.length > 0
+        : support.includes(reached) || endpoints.some(({ index }) => isInSomeView(health, index, isForcedUp))
+    if (matters && !sites.includes(site)) sites.push(site)
+  }
+  return sites
+}
+
+export function isForcedUp(cell: number): boolean {
+  return isHealthy(cellAfter(NO_LOSS, cell))
+}
+
 /** Whether a lost endpoint of the pool is still answered. */
-export function staysForcedUp({ pool }: ReachedPool, health: HealthTable, loss: Loss): boolean {
+function staysForcedUp({ pool }: ReachedPool, health: HealthTable, loss: Loss): boolean {
   if (loss.rows === undefined && !loss.sites.includes(pool.site)) return false
-  const stays = (cell: number): boolean => isHealthy(cellAfter(loss, cell))
-  return pool.endpoints.some(({ index }) => isTaken(loss, pool.site, index) && isInSomeView(health, index, stays))
+  return pool.endpoints.some(({ index }) => isTaken(loss, pool.site, index) && isInSomeView(health, index, isForcedUp))
 }
 
 function isInSomeView({ cells, endpoints }: HealthTable, row: number, is: (cell: number) => boolean): boolean {

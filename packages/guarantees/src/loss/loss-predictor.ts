@@ -1,22 +1,11 @@
-import type { Configuration } from '@windrose/config'
-import { type CheckRule, evaluateRule, TargetState } from '@windrose/health'
-import {
-  type ClientMap,
-  type Endpoint,
-  type Family,
-  type HealthTable,
-  type Service,
-  UNPLACED,
-} from '@windrose/steering'
+import type { ClientMap, Endpoint, Family, HealthTable, Service } from '@windrose/steering'
 import { spills } from '../pools.ts'
-import { type Dependants, groupByService, listDependants, type ReachedPool } from './dependants.ts'
-import { choicesOf, type Flow, findOverloads, listFlows, listUsers, type Overload } from './find-overloads.ts'
-import { findUnnoticed, findUnserved, type LossState } from './find-unserved.ts'
+import type { Dependants, ReachedPool } from './dependants.ts'
+import { type DependencyIndex, indexDependencies, type PredictedConfiguration } from './dependency-index.ts'
+import { choicesOf, type Flow, findOverloads, listFlows, type Overload } from './find-overloads.ts'
+import { findUnnoticed, findUnserved, isForcedUp, type LossState, listReliedOn } from './find-unserved.ts'
 import { isTaken, type Loss, NO_LOSS } from './loss.ts'
-import type { MeasuredLoads } from './measured-load.ts'
-
-export type PredictedConfiguration = Pick<Configuration, 'services' | 'sites' | 'endpoints'> &
-  Partial<Pick<Configuration, 'unsteered' | 'steeredTargets'>>
+import { divideLoads, type MeasuredLoads, type PoolLoad } from './measured-load.ts'
 
 /** What is true before a loss. */
 export interface PredictedState {
@@ -52,60 +41,59 @@ export interface UnservedClients {
  * drills and plans ask it. Proofs ask the same functions for the clients of one guarantee.
  */
 export class LossPredictor {
-  /** Of all services that a name is steered to. */
-  readonly dependants: readonly Dependants[]
+  readonly index: DependencyIndex
   readonly #configuration: PredictedConfiguration
   readonly #state: PredictedState & LossState
-  /** By the row of an endpoint that is a steered name: the name of its service. */
-  readonly #leads = new Map<number, string | undefined>()
+  /** By site. */
+  #exposed: readonly (readonly Dependants[])[] | undefined
+  #loads: readonly PoolLoad[] | undefined
   #flows: readonly Flow[] | undefined
-  #byName: ReadonlyMap<string, readonly Dependants[]> | undefined
 
   constructor(configuration: PredictedConfiguration, state: PredictedState) {
-    const { services, endpoints, steeredTargets } = configuration
-    for (const { endpoint } of steeredTargets?.size ? endpoints : []) {
-      if (steeredTargets!.has(endpoint.label)) this.#leads.set(endpoint.index, steeredTargets!.get(endpoint.label))
-    }
-    const unsteered = new Set(configuration.unsteered)
-    this.dependants = services.flatMap((service) =>
-      unsteered.has(service.index) ? [] : listDependants(service, state.maps[service.clientMap]?.classes ?? EVERYBODY),
-    )
+    this.index = indexDependencies(configuration, state.maps)
     this.#configuration = configuration
-    this.#state = { ...state, isChecked: (row) => noticesFailure(endpoints[row]!.rule) }
+    this.#state = {
+      ...state,
+      isUnforced: !state.health.cells.some(isForcedUp),
+      isChecked: (row) => !this.index.unchecked.rows.has(row),
+    }
   }
 
   /** Only clients that can get a lost endpoint are looked at. */
   predict(asked: Loss): LossPrediction {
     // A name that is steered itself is at no site.
-    const loss = asked.how === 'failure' ? { ...asked, spared: new Set(this.#leads.keys()) } : asked
+    const loss =
+      asked.how === 'failure' && this.index.leads.size > 0
+        ? { ...asked, spared: new Set(this.index.leads.keys()) }
+        : asked
     const touched = this.#touchedBy(loss)
-    const unserved = this.unserved(loss, touched)
+    const unserved = this.unserved(loss, this.#exposedTo(loss) ?? touched)
     return {
       unserved,
       following: this.#findFollowing(unserved.map(({ dependants }) => dependants.service)),
-      unnoticed: touched.flatMap((one) => {
-        const endpoint = findUnnoticed(one, this.#state, loss)
-        return endpoint === undefined ? [] : { service: one.service, endpoint }
-      }),
+      unnoticed: touched
+        .filter((one) => this.index.unchecked.users.has(one))
+        .flatMap((one) => {
+          const endpoint = findUnnoticed(one, this.#state, loss)
+          return endpoint ? { service: one.service, endpoint } : []
+        }),
       overloads: touched.length === 0 ? [] : this.#moreOverloads(loss),
     }
   }
 
   /** A service whose clients all go without is named once. */
-  unserved(loss: Loss, among: readonly Dependants[] = this.dependants): readonly UnservedClients[] {
-    const found = among.flatMap((dependants) => {
+  unserved(loss: Loss, among: readonly Dependants[] = this.index.all): readonly UnservedClients[] {
+    const found: Pick<UnservedClients, 'dependants' | 'family'>[] = []
+    for (const dependants of among) {
       const family = findUnserved(dependants, this.#state, loss)?.family
-      return family === undefined ? [] : { dependants, family }
-    })
+      if (family !== undefined) found.push({ dependants, family })
+    }
     const hurt = new Set(
       found.flatMap(({ dependants, family }) => (family === dependants.families[0] ? dependants : [])),
     )
-    const spared = new Set(
-      found.length === 0 ? [] : this.dependants.flatMap((one) => (hurt.has(one) ? [] : one.service)),
-    )
     const named = found.map(({ dependants, family }): UnservedClients => {
       const { service, families } = dependants
-      const area = spared.has(service) ? dependants.area : undefined
+      const area = this.index.byService.get(service.name)!.every((one) => hurt.has(one)) ? undefined : dependants.area
       const name = `${service.name}${family === families[0] ? '' : ' over IPv6'}${area === undefined ? '' : ` in ${area}`}`
       return { dependants, family, area, name }
     })
@@ -117,28 +105,42 @@ export class LossPredictor {
     return [...new Set(this.#touchedBy({ ...NO_LOSS, rows }).map(({ service }) => service))]
   }
 
+  /** Callers ask for the failure of each site in turn, and nearly all clients rely on one site only. Undefined for other losses. */
+  #exposedTo({ how, sites, rows }: Loss): readonly Dependants[] | undefined {
+    if (how !== 'failure' || sites.length !== 1 || rows !== undefined) return undefined
+    if (this.#exposed === undefined) {
+      const exposed = this.index.bySite.map((): Dependants[] => [])
+      for (const one of this.index.all) {
+        for (const site of listReliedOn(one, this.#state, NO_LOSS)) exposed[site]!.push(one)
+      }
+      this.#exposed = exposed
+    }
+    return this.#exposed[sites[0]!]
+  }
+
   #findFollowing(unserved: readonly Service[]): readonly Service[] {
     const failing = new Set(unserved)
-    for (const { name } of this.#leads.size === 0 ? [] : failing) {
-      const rows = new Set([...this.#leads].flatMap(([row, target]) => (target === name ? row : [])))
+    for (const { name } of this.index.leads.size === 0 ? [] : failing) {
+      const rows = new Set([...this.index.leads].flatMap(([row, target]) => (target === name ? row : [])))
       for (const service of this.servicesOf(rows)) failing.add(service)
     }
     return [...failing].slice(new Set(unserved).size)
   }
 
   #touchedBy(loss: Loss): readonly Dependants[] {
+    const { all, bySite } = this.index
     if (loss.sites.length === 0 && !loss.rows?.size) return []
+    if (loss.sites.length === 1 && loss.rows === undefined) return bySite[loss.sites[0]!]!
     const isTouched = ({ pool: { site, endpoints } }: ReachedPool): boolean =>
       (loss.rows !== undefined || loss.sites.includes(site)) &&
       endpoints.some(({ index, weight }) => weight > 0 && isTaken(loss, site, index))
-    return this.dependants.filter(({ pools }) => pools.some(isTouched))
+    return all.filter(({ pools }) => pools.some(isTouched))
   }
 
   /** The sites to which all clients of a service that come to this site go on if it is full. */
   spillsTo(service: string, site: string): readonly string[] {
     const { sites } = this.#configuration
-    this.#byName ??= groupByService(this.dependants)
-    const [first = [], ...others] = (this.#byName.get(service) ?? [])
+    const [first = [], ...others] = (this.index.byService.get(service) ?? [])
       .filter((one) => spills(one.service))
       .map((one) => choicesOf(one, this.#state.health, NO_LOSS)[0]!.map((index) => sites[index]!.name))
       .filter((open) => open.includes(site))
@@ -150,12 +152,9 @@ export class LossPredictor {
    * service without a name are divided among the services that contain it.
    */
   get answers(): MeasuredLoads['answers'] {
-    this.#byName ??= groupByService(this.dependants)
-    const users = listUsers(this.dependants)
+    const { byService, pools } = this.index
     return (this.#state.measured?.answers ?? []).flatMap((pool) => {
-      const using = this.#byName!.has(pool.service)
-        ? []
-        : [...(users.get(`${pool.service} ${pool.site}`)?.dependants ?? [])]
+      const using = byService.has(pool.service) ? [] : (pools.get(pool.service)?.get(pool.site)?.users ?? [])
       const names = [...new Set(using.map(({ service }) => service.name))]
       return names.length === 0
         ? pool
@@ -163,35 +162,31 @@ export class LossPredictor {
     })
   }
 
-  /** The measured load, and where it can go. Empty if no site has a capacity. */
-  get flows(): readonly Flow[] {
-    this.#flows ??= this.#listFlows(NO_LOSS)
-    return this.#flows
+  /** The measured load of each pool. Empty if no site has a capacity. */
+  get loads(): readonly PoolLoad[] {
+    const { measured } = this.#state
+    const isLimited = this.#configuration.sites.some(({ capacity }) => capacity !== undefined)
+    this.#loads ??= measured !== undefined && isLimited ? divideLoads(measured, this.index) : []
+    return this.#loads
   }
 
-  #listFlows(loss: Loss): readonly Flow[] {
-    const { health, measured } = this.#state
-    const { sites } = this.#configuration
-    if (measured === undefined || sites.every(({ capacity }) => capacity === undefined)) return []
-    return listFlows(this.dependants, sites, { health, measured }, loss)
+  /** The same by where it can go. */
+  get flows(): readonly Flow[] {
+    this.#flows ??= listFlows(this.index, this.loads, this.#state.health, NO_LOSS)
+    return this.#flows
   }
 
   #moreOverloads(loss: Loss): readonly Overload[] {
     const { sites } = this.#configuration
-    const after = findOverloads(loss.rows === undefined ? this.flows : this.#listFlows(loss), sites, loss.sites)
+    const flows = loss.rows === undefined ? this.flows : listFlows(this.index, this.loads, this.#state.health, loss)
+    const after = findOverloads(flows, sites, loss.sites)
     if (after.length === 0) return []
     const excessOf = (all: readonly Overload[]): number => all.reduce((sum, { load, limit }) => sum + load - limit, 0)
     return excessOf(after) > excessOf(findOverloads(this.flows, sites, [])) * (1 + ROUNDING) ? after : []
   }
 }
 
-const EVERYBODY = [UNPLACED]
 const ROUNDING = 1e-9
-
-/** Whether an endpoint with this rule is down when all its probes fail. */
-export function noticesFailure(rule: CheckRule): boolean {
-  return evaluateRule(rule, () => TargetState.down) === TargetState.down
-}
 
 function onceBy<T>(keyOf: (one: T) => string): (one: T) => boolean {
   const seen = new Set<string>()

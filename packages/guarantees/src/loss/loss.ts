@@ -1,3 +1,4 @@
+import { type CheckRule, evaluateRule, TargetState } from '@windrose/health'
 import { cellVerdict, DRAINED, FORCED, healthCell, STABILITY_MAX, Verdict } from '@windrose/steering'
 
 /** Endpoints that go out of service together. */
@@ -28,4 +29,9 @@ export function cellAfter({ how }: Pick<Loss, 'how'>, cell: number): number {
 /** Up, and not drained. */
 export function isHealthy(cell: number): boolean {
   return cellVerdict(cell) === Verdict.up && (cell & DRAINED) === 0
+}
+
+/** Whether an endpoint with this rule is down when all its probes fail. */
+export function noticesFailure(rule: CheckRule): boolean {
+  return evaluateRule(rule, () => TargetState.down) === TargetState.down
 }

@@ -1,3 +1,5 @@
+import type { DependencyIndex } from './dependency-index.ts'
+
 /** The load of a running server's fleet. */
 export interface MeasuredLoads {
   /** The sites that have a capacity. */
@@ -22,25 +24,23 @@ export interface PoolLoad {
 
 /**
  * Divides the load of each site among its pools, like their answers. A site without a capacity has the load of its answers, and
- * one without answers is divided equally.
+ * one without answers is divided equally. Pools without load are left out.
  */
-export function divideLoads(
-  { sites, answers }: MeasuredLoads,
-  pools: readonly Pick<PoolLoad, 'service' | 'site'>[],
-): readonly PoolLoad[] {
+export function divideLoads({ sites, answers }: MeasuredLoads, { pools }: DependencyIndex): readonly PoolLoad[] {
   const uses = new Map(sites.map((use) => [use.site, use]))
-  const rates = new Map(answers.map(({ service, site, answers: rate }) => [`${service} ${site}`, rate]))
-  const rateOf = ({ service, site }: (typeof pools)[number]): number => rates.get(`${service} ${site}`) ?? 0
-  const sums = new Map<string, { pools: number; rate: number }>()
-  for (const pool of pools) {
-    const sum = sums.get(pool.site) ?? { pools: 0, rate: 0 }
-    sums.set(pool.site, { pools: sum.pools + 1, rate: sum.rate + rateOf(pool) })
-  }
-  return pools.map((pool) => {
-    const { service, site } = pool
-    const [use, sum] = [uses.get(site), sums.get(site)!]
-    if (use === undefined) return { service, site, load: rateOf(pool), unit: 'queries' }
-    const part = sum.rate > 0 ? rateOf(pool) / sum.rate : 1 / sum.pools
-    return { service, site, load: (use.load ?? 0) * part, unit: use.unit }
+  const answered = answers.filter((pool) => pool.answers > 0)
+  const busy = new Set(answered.map(({ site }) => site))
+  const guessed = sites.flatMap(({ site, load }) =>
+    busy.has(site) || !load
+      ? []
+      : [...pools].flatMap(([service, own]) => (own.has(site) ? { service, site, answers: 1 } : [])),
+  )
+  const all = [...answered, ...guessed]
+  const sums = new Map<string, number>()
+  for (const { site, answers: rate } of all) sums.set(site, (sums.get(site) ?? 0) + rate)
+  return all.map(({ service, site, answers: rate }) => {
+    const use = uses.get(site)
+    if (use === undefined) return { service, site, load: rate, unit: 'queries' }
+    return { service, site, load: ((use.load ?? 0) * rate) / sums.get(site)!, unit: use.unit }
   })
 }

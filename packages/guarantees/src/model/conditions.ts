@@ -2,7 +2,7 @@ import { basename } from 'node:path'
 import { leavesOf } from '@windrose/health'
 import type { Pool } from '@windrose/steering'
 import { printList } from '@windrose/text'
-import { noticesFailure } from '../loss/loss-predictor.ts'
+import { noticesFailure } from '../loss/loss.ts'
 import { isFed } from '../pools.ts'
 import type { ProofCase } from './row.ts'
 

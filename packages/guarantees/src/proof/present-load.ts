@@ -1,8 +1,10 @@
 import type { Guarantee } from '@windrose/config'
 import { cellVerdict, FORCED, Verdict } from '@windrose/steering'
-import { findOverloads, ownerOf, printOverload } from '../loss/find-overloads.ts'
-import { LossPredictor, type PredictedConfiguration, type PredictedState } from '../loss/loss-predictor.ts'
-import { divideLoads } from '../loss/measured-load.ts'
+import type { Dependants } from '../loss/dependants.ts'
+import type { PredictedConfiguration } from '../loss/dependency-index.ts'
+import { bestLeft, choicesOf, findOverloads, type Overload, printOverload } from '../loss/find-overloads.ts'
+import { NO_LOSS } from '../loss/loss.ts'
+import { LossPredictor, type PredictedState } from '../loss/loss-predictor.ts'
 import { printState } from './print-breach.ts'
 import { type GuaranteeProof, type Room, underLoad } from './proof.ts'
 import { listLosses } from './search.ts'
@@ -16,14 +18,33 @@ export function underPresentLoad(
   configuration: PredictedConfiguration & { readonly guarantees?: readonly Guarantee[] },
   state: PredictedState,
 ): readonly GuaranteeProof[] {
-  const { flows } = new LossPredictor(configuration, state)
-  const { sites, services, guarantees = [] } = configuration
-  const indexes = new Map(services.map(({ name, index }) => [name, index]))
-  const serving = new Set(flows.flatMap(({ choices }) => choices.flat(2)))
-  const sizeOf = (site: number): number => sites[site]!.capacity?.value ?? Number.MAX_VALUE
-  const largest = [...serving].sort((a, b) => sizeOf(b) - sizeOf(a) || a - b)
+  const { index, flows, loads } = new LossPredictor(configuration, state)
+  const { sites, guarantees = [] } = configuration
   const down = findDownSites(configuration, state)
-  const loads = sumLoads(configuration, state)
+  const sizeOf = (site: number): number => sites[site]!.capacity?.value ?? Number.MAX_VALUE
+  const largest = [...sites.keys()]
+    .filter((site) => index.bySite[site]!.length > 0 && !down.includes(site))
+    .sort((a, b) => sizeOf(b) - sizeOf(a) || a - b)
+
+  /** The first service that has load at these sites which cannot leave, or clients that can go nowhere else. */
+  const findCaught = (rooms: readonly Room[], overload: Overload, lost: readonly number[]): string | undefined => {
+    const loaded = new Set(overload.flows.flatMap(({ users }) => users.flat()))
+    const isCaught = (dependants: Dependants): boolean => {
+      const left = bestLeft(choicesOf(dependants, state.health, NO_LOSS), lost)
+      return (
+        loaded.has(dependants) || (left.length > 0 && left.every((site) => overload.sites.includes(sites[site]!.name)))
+      )
+    }
+    return rooms.find(
+      (room) =>
+        room.sites.some((site) => overload.sites.includes(site)) && index.byService.get(room.service)?.some(isCaught),
+    )?.service
+  }
+  const limited = new Set(sites.flatMap(({ name, capacity }) => (capacity === undefined ? [] : name)))
+  const ownLoads = new Map<string, number>()
+  for (const { service, site, load } of loads) {
+    if (limited.has(site)) ownLoads.set(service, (ownLoads.get(service) ?? 0) + load)
+  }
 
   return proofs.map((proof) => {
     const guarantee = guarantees.find(({ name }) => name === proof.name)
@@ -33,9 +54,7 @@ export function underPresentLoad(
     for (const lost of listLosses(largest, guarantee.lost! - down.length)) {
       if (tried++ === LOSSES_MAX) break
       for (const overload of findOverloads(flows, sites, lost)) {
-        const isCaught = (room: Room): boolean =>
-          overload.services.has(indexes.get(room.service)!) && overload.sites.some((site) => room.sites.includes(site))
-        const service = proof.rooms.find(isCaught)?.service
+        const service = findCaught(proof.rooms, overload, lost)
         if (service === undefined) continue
         const when = printState([...down, ...lost].map((site) => sites[site]!.name))
         const message = `at the present load of all services, ${service} has no room ${when}: ${printOverload(overload)}`
@@ -44,7 +63,7 @@ export function underPresentLoad(
     }
     if (guarantee.clients !== undefined) return proof
     // Where the policy sends clients that do not spill, only the proof knows.
-    return underLoad(proof, ({ service, spills }) => (spills ? 0 : (loads.get(service) ?? 0)))
+    return underLoad(proof, ({ service, spills }) => (spills ? 0 : (ownLoads.get(service) ?? 0)))
   })
 }
 
@@ -58,18 +77,4 @@ function findDownSites({ endpoints }: PredictedConfiguration, { health }: Predic
     if (cellVerdict(cell) !== Verdict.down || (cell & FORCED) !== 0) alive.add(site)
   }
   return [...all].filter((site) => !alive.has(site))
-}
-
-/** By service: the load of its own pools, at the sites that have a capacity. */
-function sumLoads({ services, sites }: PredictedConfiguration, { measured }: PredictedState): Map<string, number> {
-  const pools = services.flatMap(({ name, pools: own }) =>
-    own.flatMap((pool) =>
-      ownerOf(pool) === name && sites[pool.site]?.capacity !== undefined ? { service: name, site: pool.siteName } : [],
-    ),
-  )
-  const sums = new Map<string, number>()
-  for (const { service, load } of measured === undefined ? [] : divideLoads(measured, pools)) {
-    sums.set(service, (sums.get(service) ?? 0) + load)
-  }
-  return sums
 }

@@ -1,6 +1,6 @@
 import type { ClientClass, Endpoint, Service } from '@windrose/steering'
 import { type Dependants, listDependants } from '../loss/dependants.ts'
-import { findSupport, findUnnoticed, findUnserved, type LossState, staysForcedUp } from '../loss/find-unserved.ts'
+import { findUnnoticed, findUnserved, type LossState, listReliedOn } from '../loss/find-unserved.ts'
 import type { Loss } from '../loss/loss.ts'
 import type { Group } from './clients.ts'
 import { type Breach, searchLosses } from './search.ts'
@@ -13,43 +13,42 @@ export interface Survival {
 }
 
 /** Spill and trickle only add sites that are up, so they cannot break this. */
-export function proveSurvival(
-  service: Service,
-  groups: readonly Group[],
-  state: Required<LossState>,
-  lost: number,
-): Survival {
+export function proveSurvival(service: Service, groups: readonly Group[], state: LossState, lost: number): Survival {
   const all = listDependants(service, classesOf(groups))
-  const { health, isChecked } = state
-  /** The sites whose loss matters beside those that `isRisky` finds. */
+  const { isChecked } = state
+  /** Loses the sites that clients rely on one after the other, and those with a risky pool. */
   const search = <Found extends object>(
     find: (dependants: Dependants, loss: Loss) => Found | undefined,
-    isRisky: (pool: Dependants['pools'][number]) => boolean,
+    isRisky: (pool: Dependants['pools'][number]) => boolean = () => false,
   ): Found | undefined =>
     searchLosses<Dependants, Found>(all, lost, (dependants, down) => {
       const loss = { how: 'failure', sites: down } as const
-      state.spend(1)
+      state.spend?.(1)
       const found = find(dependants, loss)
       if (found !== undefined) return found
-      const support = findSupport(dependants, health, loss) ?? dependants.pools
-      return { consulted: [...support, ...dependants.pools.filter(isRisky)].map(({ pool }) => pool.site) }
+      const risky = dependants.pools.filter(isRisky).map(({ pool }) => pool.site)
+      return { consulted: [...listReliedOn(dependants, state, loss), ...risky] }
     })
 
-  const breach = search(
-    (dependants, loss): Breach | undefined => {
-      const unserved = findUnserved(dependants, state, loss)
-      if (unserved === undefined) return undefined
-      const [member] = groups.find(({ client }) => client === unserved.client)!.members
-      return { member: member!, family: unserved.family, down: loss.sites, full: [], site: undefined }
-    },
-    (pool) => staysForcedUp(pool, health, { how: 'failure', sites: [pool.pool.site] }),
-  )
+  const breach = search((dependants, loss): Breach | undefined => {
+    const unserved = findUnserved(dependants, state, loss)
+    if (unserved === undefined) return undefined
+    const [member] = groups.find(({ client }) => client === unserved.client)!.members
+    return { member: member!, family: unserved.family, down: loss.sites, full: [], site: undefined }
+  })
   if (breach !== undefined) return { breach }
   const hasUnchecked = ({ pool }: Dependants['pools'][number]): boolean =>
     pool.endpoints.some(({ index }) => !isChecked(index))
   if (!all.some(({ pools }) => pools.some(hasUnchecked))) return {}
   const unnoticed = search((dependants, loss) => findUnnoticed(dependants, state, loss), hasUnchecked)
   return unnoticed === undefined ? {} : { unnoticed }
+}
+
+/** The sites that these clients can get. */
+export function listSites(service: Service, groups: readonly Group[]): readonly number[] {
+  return [
+    ...new Set(listDependants(service, classesOf(groups)).flatMap(({ pools }) => pools.map(({ pool }) => pool.site))),
+  ]
 }
 
 /** The same list for the same groups, so that it is split by areas only once. */

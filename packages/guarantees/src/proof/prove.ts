@@ -1,6 +1,6 @@
 import { type Configuration, type Guarantee, templateOf } from '@windrose/config'
 import type { ClientMap, Service } from '@windrose/steering'
-import { noticesFailure } from '../loss/loss-predictor.ts'
+import { noticesFailure } from '../loss/loss.ts'
 import { MODEL } from '../model/model.ts'
 import { leafPools, shapeOf, treeOf, withFilledPools, withReachedMinimums } from '../pools.ts'
 import { Clients, type Group } from './clients.ts'
@@ -8,7 +8,7 @@ import { measureRoom, type Tightest } from './measure-room.ts'
 import { printBreach, printState } from './print-breach.ts'
 import { type GuaranteeProof, type Room, underLoad } from './proof.ts'
 import { proveSites } from './prove-sites.ts'
-import { proveSurvival, type Survival } from './prove-survival.ts'
+import { listSites, proveSurvival, type Survival } from './prove-survival.ts'
 import type { Breach } from './search.ts'
 import { type Ground, TooLarge, Trial, UP } from './trial.ts'
 
@@ -79,6 +79,8 @@ interface Finding extends Survival {
   readonly doubt?: string
   readonly restsOnOrder?: boolean
   readonly tightest?: Tightest
+  /** With `tightest`: the sites that the clients of the guarantee can get. */
+  readonly sites?: readonly number[]
 }
 
 function proveOne(task: Task): GuaranteeProof {
@@ -105,7 +107,7 @@ function proveOne(task: Task): GuaranteeProof {
             isWeighed: tightest.isWeighed,
             spills: tightest.spills,
             service: service.name,
-            sites: names([...new Set(leafPools(service).map(({ site }) => site))]),
+            sites: names(finding.sites!),
             when: printState(names(tightest.down)),
           }
     const proof = {
@@ -191,5 +193,10 @@ function tryLosses(
   if (units.size > 1)
     return { doubt: `clients get an answer, but capacities in ${[...units].join(' and ')} do not add up` }
   const tightest = measureRoom(trial, groups, lost!)
-  return { ...survival, tightest, restsOnOrder: Number.isFinite(tightest.load) || claim.load !== undefined }
+  return {
+    ...survival,
+    tightest,
+    sites: listSites(service, groups),
+    restsOnOrder: Number.isFinite(tightest.load) || claim.load !== undefined,
+  }
 }

@@ -64,8 +64,8 @@ function byService(all: readonly UnservedClients[]): ByService {
   return groups
 }
 
-function withIpv6({ dependants }: LossPredictor): ReadonlySet<Service> {
-  return new Set(dependants.flatMap(({ service, families }) => (families.includes('ipv6') ? service : [])))
+function withIpv6({ index }: LossPredictor): ReadonlySet<Service> {
+  return new Set(index.all.flatMap(({ service, families }) => (families.includes('ipv6') ? service : [])))
 }
 
 /** A fence that is new takes clients that all sites served. */

@@ -1,0 +1,82 @@
+import type { Configuration } from '@windrose/config'
+import { type ClientMap, type Pool, UNPLACED } from '@windrose/steering'
+import { treeOf } from '../pools.ts'
+import { type Dependants, listDependants } from './dependants.ts'
+import { noticesFailure } from './loss.ts'
+
+export type PredictedConfiguration = Pick<Configuration, 'services' | 'sites' | 'endpoints'> &
+  Partial<Pick<Configuration, 'unsteered' | 'steeredTargets'>>
+
+/** Who depends on what, in one configuration. Only services that a name is steered to have clients. */
+export interface DependencyIndex {
+  readonly all: readonly Dependants[]
+  /** By the name of their service. */
+  readonly byService: ReadonlyMap<string, readonly Dependants[]>
+  /** By site: those that can get an endpoint there. */
+  readonly bySite: readonly (readonly Dependants[])[]
+  /** By the service in whose `pools` it is written, then by the name of its site. */
+  readonly pools: ReadonlyMap<string, ReadonlyMap<string, UsedPool>>
+  /** The rows of the endpoints that no check takes down, and those who can get one. */
+  readonly unchecked: { readonly rows: ReadonlySet<number>; readonly users: ReadonlySet<Dependants> }
+  /** By the row of an endpoint that is a steered name: the name of its service. */
+  readonly leads: ReadonlyMap<number, string | undefined>
+}
+
+/** A pool with endpoints, and the clients that can get it. */
+export interface UsedPool {
+  readonly site: number
+  readonly users: Dependants[]
+  /** Whether some of them leave a site that is full. */
+  spills: boolean
+}
+
+/** Made once for each configuration and its client maps. */
+export function indexDependencies(configuration: PredictedConfiguration, maps: readonly ClientMap[]): DependencyIndex {
+  const known = indexed.get(configuration)
+  if (known?.maps === maps) return known.index
+  const { services, sites, endpoints, steeredTargets } = configuration
+  const unsteered = new Set(configuration.unsteered)
+  const byService = new Map<string, readonly Dependants[]>()
+  const bySite = sites.map(() => new Set<Dependants>())
+  const rows = new Set(endpoints.flatMap(({ endpoint, rule }) => (noticesFailure(rule) ? [] : endpoint.index)))
+  const unchecked = { rows, users: new Set<Dependants>() }
+  const pools = new Map<string, Map<string, UsedPool>>()
+  for (const service of services.filter(({ index }) => !unsteered.has(index))) {
+    const all = listDependants(service, maps[service.clientMap]?.classes ?? EVERYBODY)
+    const spills = treeOf(service).some(({ capacity }) => capacity === true)
+    byService.set(service.name, all)
+    for (const dependants of all) {
+      for (const { pool, ipv4, ipv6 } of dependants.pools) {
+        if (ipv4.length + ipv6.length === 0) continue
+        bySite[pool.site]!.add(dependants)
+        if (pool.endpoints.some(({ index }) => rows.has(index))) unchecked.users.add(dependants)
+        const own = pools.get(ownerOf(pool)) ?? new Map<string, UsedPool>()
+        const used = own.get(pool.siteName) ?? { site: pool.site, users: [], spills: false }
+        used.users.push(dependants)
+        used.spills ||= spills
+        pools.set(ownerOf(pool), own.set(pool.siteName, used))
+      }
+    }
+  }
+  const leads = new Map<number, string | undefined>()
+  for (const { endpoint } of steeredTargets?.size ? endpoints : []) {
+    if (steeredTargets!.has(endpoint.label)) leads.set(endpoint.index, steeredTargets!.get(endpoint.label))
+  }
+  const index = {
+    all: [...byService.values()].flat(),
+    byService,
+    bySite: bySite.map((some) => [...some]),
+    pools,
+    unchecked,
+    leads,
+  }
+  indexed.set(configuration, { maps, index })
+  return index
+}
+
+const indexed = new WeakMap<PredictedConfiguration, { maps: readonly ClientMap[]; index: DependencyIndex }>()
+const EVERYBODY = [UNPLACED]
+
+function ownerOf({ endpoints: [first] }: Pool): string {
+  return first!.id.slice(0, first!.id.indexOf('/'))
+}
