@@ -105,9 +105,9 @@ function answersDiffer(...sides) {
 /** Where a plan does not state that it knows too little, its moves are those of the clients. */
 function judgeMoves(plan, headline, before, after) {
   // An address shows the site where it is, and a plan counts an alias of our own zone for the site of its pool.
-  const leadsOn = [before, after].some(({ settings }) => JSON.stringify(settings.services).includes(ZONE))
+  const leadsOn = [before, after].some(({ settings }) => JSON.stringify(settings.services ?? {}).includes(ZONE))
   if (leadsOn || plan.checks.some(({ notRun }) => notRun > 0) || plan.knowsMoves === false) return []
-  const [were, are] = [before, after].map(({ settings }) => settings.zones[ZONE]?.steer ?? {})
+  const [were, are] = [before, after].map(({ settings }) => settings.zones?.[ZONE]?.steer ?? {})
   const removed = plan.names.flatMap(({ name, change }) => (change === 'removed' ? name : []))
   const isKept = (label) => label in are && !removed.includes(label === '@' ? `${ZONE}.` : `${label}.${ZONE}.`)
   return Object.keys(were).flatMap((label) =>
