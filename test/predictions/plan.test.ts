@@ -7,7 +7,7 @@ import { CLOCK } from '@windrose/what-if/clock'
 import { runPlan } from '@windrose/what-if/plan/run-plan'
 import { drawKey, KEYS, RandomConfigurations, seedsOf } from './random-configurations.ts'
 import { ask, openConfiguration, readSource, siteOfTarget, sitesOf, stateUnder } from './served-answers.ts'
-import { CLIENTS, SITE_NAMES, ZONE } from './world.ts'
+import { CLIENTS, MOVED_CLIENTS, SITE_NAMES, ZONE } from './world.ts'
 
 /*
  * Changes one key of a random configuration, and holds the plan to what the name server answers before and after. It reads only
@@ -102,11 +102,16 @@ function answersDiffer(...sides) {
   })
 }
 
+const CLIENTS_OF = { 'clients.mmdb': CLIENTS, 'moved.mmdb': MOVED_CLIENTS }
+
 /** Where a plan does not state that it knows too little, its moves are those of the clients. */
 function judgeMoves(plan, headline, before, after) {
   // An address shows the site where it is, and a plan counts an alias of our own zone for the site of its pool.
   const leadsOn = [before, after].some(({ settings }) => JSON.stringify(settings.services ?? {}).includes(ZONE))
-  if (leadsOn || plan.checks.some(({ notRun }) => notRun > 0) || plan.knowsMoves === false) return []
+  // The included database has too many networks to ask for.
+  const database = before.settings.geo?.databases?.[0]
+  if (leadsOn || !(database in CLIENTS_OF) || plan.checks.some(({ notRun }) => notRun > 0) || plan.knowsMoves === false)
+    return []
   const [were, are] = [before, after].map(({ settings }) => settings.zones?.[ZONE]?.steer ?? {})
   const removed = plan.names.flatMap(({ name, change }) => (change === 'removed' ? name : []))
   const isKept = (label) => label in are && !removed.includes(label === '@' ? `${ZONE}.` : `${label}.${ZONE}.`)
@@ -124,7 +129,7 @@ function judgeMoves(plan, headline, before, after) {
       ) {
         return [`${label} ${type}: clients move: "${headline}"`]
       }
-      const count = (step) => countClients(before.dryRun, after.dryRun, label, type, step)
+      const count = (step) => countClients(CLIENTS_OF[database], before.dryRun, after.dryRun, label, type, step)
       if (agrees(planned, count(128), 1e-6)) return []
       const seen = count(1)
       if (agrees(planned, seen, seen.isByClient ? SAMPLED : 1e-6)) return []
@@ -150,12 +155,13 @@ function agrees(planned, { least, most, before, after }, tolerance) {
  * Asks for every `step`th /24 of the world, weighted by the people of its country. If answers are drawn, or given by client, it is
  * open who moves: `least` counts the shares of each /17, `most` those of each client.
  */
-function countClients(was, is, label, type, step) {
-  const countries = CLIENTS.filter(({ prefix }) => !prefix.includes(':'))
-  const people = countries.reduce((sum, { country }) => sum + POPULATIONS[country], 0)
+function countClients(clients, was, is, label, type, step) {
+  const countries = clients.filter(({ prefix }) => !prefix.includes(':'))
+  const peopleIn = (country) => POPULATIONS[country] / countries.filter((one) => one.country === country).length
+  const people = countries.reduce((sum, { country }) => sum + peopleIn(country), 0)
   const seen = { least: 0, most: 0, before: new Map(), after: new Map(), isByClient: false }
   for (const { prefix, country } of countries) {
-    const weight = (POPULATIONS[country] / people) * (step / 256)
+    const weight = (peopleIn(country) / people) * (step / 256)
     for (const half of [0, 128]) {
       const sums = [new Map(), new Map()]
       const kinds = new Set()

@@ -23,6 +23,9 @@ export const CLIENTS = [
   { prefix: '14.1.0.0/16', country: 'JP', continent: 'AS', latitude: 35.7, longitude: 139.7 },
 ]
 
+/** The same networks, each at the place of the next. */
+export const MOVED_CLIENTS = CLIENTS.map(({ prefix }, i) => ({ ...CLIENTS[(i + 1) % CLIENTS.length], prefix }))
+
 /** An address shows its site, so a judge needs no configuration to know where a client goes. */
 export function addressAt(site, family, host) {
   const number = SITE_NAMES.indexOf(site) + 1
@@ -58,8 +61,7 @@ export function writeWorld(folder) {
     'records.zone': RECORDS,
     'more.zone': `${RECORDS}note TXT hello\n`,
     'clients.mmdb': databaseOf(CLIENTS),
-    // The same networks, each at the place of the next.
-    'moved.mmdb': databaseOf(CLIENTS.map(({ prefix }, i) => ({ ...CLIENTS[(i + 1) % CLIENTS.length], prefix }))),
+    'moved.mmdb': databaseOf(MOVED_CLIENTS),
     'networks.yaml': '[{ prefix: 5.2.0.0/17, sites: [iad] }]',
     'names.txt': 'listed shop\n',
     'part.yaml': 'services: { extra: { policy: all, pools: { fra: [10.1.0.250] } } }',

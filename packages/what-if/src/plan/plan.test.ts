@@ -12,6 +12,7 @@ import fc from 'fast-check'
 import { CLOCK } from '../clock.ts'
 import { type ComparedStates, compareStates, type PresentState, presentFromFile } from '../compare-states.ts'
 import { runReplay } from '../replay/run-replay.ts'
+import { runClients } from '../simulate/run-clients.ts'
 import { runSimulation } from '../simulate/run-simulation.ts'
 import { type ComputedPlan, runPlan } from './run-plan.ts'
 
@@ -182,6 +183,19 @@ test('a fleet file is compared without machine settings, and the plan says so', 
   const plan = await planOf(BASE, {}, undefined, `${BASE}listen: 127.0.0.1:5300`)
   expect(plan).toMatchObject({ changed: false, comparedAll: false, notes: [expect.stringContaining('fleet settings')] })
 })
+
+test.each(['A', 'AAAA'])(
+  'a plan, a simulation and a drain move the same share of clients that ask for %s',
+  async (type) => {
+    const base = BASE.replace(/\[192\.0\.2\.([123])\]/g, '[192.0.2.$1, "2001:db8::$1"]')
+    const [{ by, moved, moves }] = (await planOf(base.replace(/fra: \[.*?\], /, ''), {}, undefined, base)).moves
+    const weighted = { by, moved: expect.closeTo(moved, 12), moves: moves.map(({ from, to }) => ({ from, to })) }
+    const present = await presentOf(base)
+    const whatIf = { type, kill: [], drain: ['fra'], set: [], service: 'web' }
+    expect(await runSimulation(present, whatIf, CLOCK)).toMatchObject({ services: [{ weighted }] })
+    expect(await runClients(present, { service: 'web', type, drain: 'fra' })).toMatchObject({ body: { weighted } })
+  },
+)
 
 test('a private network that moves is reported, although it has no weight', async () => {
   const plan = await planOf(BASE.replace('mmdb]', 'mmdb], networks: [{ prefix: 10.0.0.0/8, sites: [sin] }]'))
