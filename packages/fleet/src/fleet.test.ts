@@ -341,6 +341,15 @@ describe('servers that share a store', () => {
     expect(two.verdicts()).toBe('up up')
   })
 
+  test('it is unknown whether the loss of a site is survived if no check would notice it', async () => {
+    const [{ fleet }] = await meet({ sites: ['ams', 'ord'], observe: true })
+    expect(lossesOfSites(fleet, { vantage: 'ams', name: 'ams' })[0]).toEqual({
+      site: 'ams',
+      missing: [],
+      unknown: 'endpoints without a check would stay in the answers: web/ams/192.0.2.1',
+    })
+  })
+
   test('a server that is cut off claims of no site that it could be lost', async () => {
     const [one] = await meet({ sites: ['ams', 'ord'] })
     one.isCut = true

@@ -1,5 +1,6 @@
 import { SharedMemory } from '../../../store/src/testing/memory-store.ts'
 import { EPOCH, passTogether, TestServer } from '../testing/fleet.ts'
+import { lossesOfSites } from '../testing/losses.ts'
 
 /** All clients prefer fra, which can take 50 answers a second. */
 const LIMITED = { sites: ['fra', 'iad'], capacity: 50 }
@@ -25,6 +26,27 @@ test('a full site keeps as many clients as it has room for, on every server', as
   expect(other).toBe(kept)
   expect(80 * kept!).toBeGreaterThan(40)
   expect(80 * kept!).toBeLessThanOrEqual(50 * 1.05)
+})
+
+test('the answers of a pool are the recent ones of all servers', async () => {
+  const memory = new SharedMemory()
+  const servers = [startServer('ams', memory), startServer('ord', memory)]
+  await passTogether(10, ...servers)
+  await answerTogether(20, 20, ...servers)
+  await answerTogether(5, 20, ...servers)
+  const { capacity, endpointIndex } = servers[0].fleet
+  expect(capacity.measured(endpointIndex).answers).toEqual([
+    { service: 'web', site: 'fra', answers: expect.closeTo(10) },
+  ])
+})
+
+test('a site is not called safe to lose if its load would not fit elsewhere', async () => {
+  const server = startServer('ams', new SharedMemory())
+  const missing = () => lossesOfSites(server.fleet, { vantage: 'sin', name: 'ams' }).map((loss) => loss.missing)
+  await answerTogether(40, 20, server)
+  expect(missing()).toEqual([[], []])
+  await answerTogether(80, 120, server)
+  expect(missing()).toEqual(['iad', 'fra'].map((site) => [`${site} lacks room: its load would be 80 of 50 queries`]))
 })
 
 test('one server decides on the load, even if two vantages have servers of the same name', async () => {

@@ -230,6 +230,11 @@ test('a loss is no longer survived if one site is left, or too little capacity',
   expect(smaller.settings).toEqual(['sites.sin.capacity is 100, was 1000'])
 })
 
+test('a loss is no longer survived if no check would notice it', async () => {
+  const { losses } = await planOf(BASE.replace('fra: [192.0.2.1]', 'fra: [{ address: 192.0.2.1, checks: [] }]'))
+  expect(losses).toEqual([{ of: 'fra', unserved: ['web'], isOverCapacity: false }])
+})
+
 test('a drained site is not a fallback', async () => {
   const drain = {
     id: 'a',

@@ -61,6 +61,20 @@ test('a drill predicts the loads and drains with an expiry; a dry run changes no
   expect((await stateOf(drain.id)).end).toEqual({ at: drain.expiresAt, clearedBy: null })
 })
 
+const THREE_SITES = TWO_SITES.replace('title: Singapore', 'capacity: 4000')
+  .replace('iad: [192.0.2.2]', '$&\n      sin: [192.0.2.5]')
+  .replace('iad: [192.0.2.4]', '$&\n      sin: [192.0.2.6]')
+
+test('a drill counts on clients to spill from a full site', async () => {
+  await open(THREE_SITES)
+  await server.report('192.0.2.5', Verdict.up)
+  setLoads({ fra: 2000, iad: 2000, sin: 0 })
+  expect(await start({ dryRun: true })).toMatchObject({
+    refusals: [],
+    predicted: { loads: [{ after: 0 }, { after: 2400 }, { after: 1600 }] },
+  })
+})
+
 const FENCED = TWO_SITES.replace(
   '[{ failover: [fra, iad] }]',
   '[{ geo: { areas: { "country:DE": { sites: [fra], fence: on }, default: [fra, iad] } } }]',
@@ -72,6 +86,25 @@ test.each<[string, string, () => unknown, string]>([
     TWO_SITES,
     () => setLoads({ fra: 2000, iad: 2000 }),
     'iad lacks room: its load would be 4000 of',
+  ],
+  [
+    'the next site lacks room, and its clients do not spill',
+    THREE_SITES.replaceAll('    pools:', '    capacity: off\n    pools:'),
+    async () => {
+      await server.report('192.0.2.5', Verdict.up)
+      setLoads({ fra: 2000, iad: 2000, sin: 0 })
+    },
+    'iad lacks room: its load would be 4000 of',
+  ],
+  [
+    'the load of a site without a capacity would not fit',
+    TWO_SITES.replace(', capacity: 4000', ''),
+    () => {
+      const { capacity, endpointIndex } = server.fleet
+      const answers = [{ service: 'web', site: 'fra', answers: 2500 }]
+      jest.spyOn(capacity, 'measured').mockReturnValue({ sites: capacity.sites(endpointIndex), answers })
+    },
+    'iad lacks room: its load would be 2500 of',
   ],
   ['another site is full', TWO_SITES, () => setLoads({ fra: 0, iad: 3500 }), 'iad is over its limit: 3500 of'],
   [

@@ -1,5 +1,6 @@
 import { actionWords, type ClientsBody, type DrillMadeBody } from '@windrose/api'
-import { printOverload } from '@windrose/guarantees'
+import { stateBeforeLoss } from '@windrose/fleet'
+import { LossPredictor, printOverload } from '@windrose/guarantees'
 import { printList } from '@windrose/text'
 import { orThrow } from '../../control/or-throw.ts'
 import { ApiError } from '../../core/api-error.ts'
@@ -57,15 +58,15 @@ export async function evaluateDrill(
       .map((one) => `${actionWords(one)} of ${one.target} is in force or planned (${one.author}: ${one.reason})`),
     ...findTroubles(fleet, site),
     ...(stranded.length === 0 ? [] : [`no other site can serve all clients of ${printList(stranded, 5)}`]),
-    ...loads.flatMap(({ site: other, after, limit, unit }) =>
-      other !== site && after !== null && after > limit * (1 + ROUNDING)
-        ? printOverload({ sites: [other], load: after, limit, unit })
-        : [],
-    ),
+    ...findLackOfRoom(server, site, loads),
   ]
   return {
     refusals,
-    warnings: [...warnings, ...broken, ...warnOfUnknownRoom(server, site, loads)],
+    warnings: [
+      ...warnings.filter((text) => !refusals.includes(text)),
+      ...broken,
+      ...warnOfUnknownRoom(server, site, loads),
+    ],
     predicted: { services, loads, ttlSeconds },
   }
 }
@@ -73,6 +74,19 @@ export async function evaluateDrill(
 const SERVICES_PREDICTED = 5
 /** Spill fills a site exactly to its limit. */
 const ROUNDING = 1e-9
+
+/** `loads` knows where each client goes, but not the load of a site without a capacity. */
+function findLackOfRoom({ fleet, served }: Server, site: string, loads: ClientsBody['loads']): readonly string[] {
+  const { configuration, geography } = served.current.compiled
+  const drain = { how: 'drain', sites: [configuration.sites.findIndex(({ name }) => name === site)] } as const
+  const { overloads } = new LossPredictor(configuration, stateBeforeLoss(fleet, geography.maps)).predict(drain)
+  if (overloads.length > 0) return overloads.map(printOverload)
+  return loads.flatMap(({ site: other, after, limit, unit }) =>
+    other !== site && after !== null && after > limit * (1 + ROUNDING)
+      ? printOverload({ sites: [other], load: after, limit, unit })
+      : [],
+  )
+}
 
 function warnOfUnknownRoom({ fleet }: Server, site: string, loads: ClientsBody['loads']): readonly string[] {
   const known = new Set(loads.flatMap((one) => (one.before === null || one.after === null ? [] : one.site)))
