@@ -62,7 +62,9 @@ function send(fleet, { name }, count, load = 0) {
   const shares = {}
   for (let i = 0; i < count; i++) {
     const resolver = addressOf(neighbourOf(SPREAD[i % SPREAD.length], fleet.draw.between(0, 127)))
-    const addresses = fleet.resolve({ name, family: 'ipv4', resolver, weight: load / count })
+    const ask = (family) => fleet.resolve({ name, family, resolver, weight: load / count })
+    const ipv4 = ask('ipv4')
+    const addresses = ipv4.length > 0 ? ipv4 : ask('ipv6')
     for (const site of addresses.map(siteOf)) shares[site] = (shares[site] ?? 0) + 1 / addresses.length / count
   }
   return shares
