@@ -2,7 +2,7 @@ import { askClients, familiesOf, fareOf, printClient } from './client-answers.ts
 import { namesOf } from './loss-settings.ts'
 import { isAssumed, JUDGED, printProof, prove } from './run-judge.ts'
 import { withFleet } from './simulated-fleet.ts'
-import { siteOf } from './world.ts'
+import { siteOf, ZONE } from './world.ts'
 
 /**
  * Asks `status`, a drill, both previews and `check` about the loss of each site, then loses it in each way and looks at the wire.
@@ -54,7 +54,7 @@ class Loss {
   judge(service, predictions) {
     const glance = this.#look(service, 4)
     if (glance.fare === 'left') JUDGED.strandings++
-    for (const { who, said, named, isPartial, unknown = [] } of predictions) {
+    for (const { who, said, named, isPartial, isCautious, unknown = [] } of predictions) {
       if (unknown.includes(service)) continue
       const fail = (seen) => {
         throw new Error(`about ${this.site}, ${who} says ${JSON.stringify(said)}, but ${seen}`)
@@ -67,7 +67,7 @@ class Loss {
       // A service that had unserved clients before the loss may be named again.
       const wasWhole = this.before.every((client) => client.service !== service || this.served.includes(client))
       // A small weight or trickle shows only in many answers.
-      if (wasWhole && glance.fare === 'served' && this.#look(service, 400).fare === 'served')
+      if (wasWhole && !isCautious && glance.fare === 'served' && this.#look(service, 400).fare === 'served')
         fail(`all clients of ${service} are served`)
     }
   }
@@ -106,14 +106,23 @@ async function beginTrouble(fleet, names) {
 
 /** By kind of loss: who has said what, the services that it names as left without a healthy address, and those it calls unknown. */
 async function askPredictions(fleet, site) {
-  const { missing = [], unknown = '' } = (await fleet.status()).losses.find(({ of }) => of === site) ?? {}
-  const { refusals = [], warnings = [] } = (await fleet.request('POST', 'drills', { site, for: '1m', dryRun: true })) ?? {}
+  const { losses, endpoints } = await fleet.status()
+  // An override takes every endpoint of the site's pools, also a name whose addresses are at other sites.
+  const isCautious = endpoints.some((one) => one.site === site && one.target.endsWith(`${ZONE}.`))
+  const { missing = [], unknown = '' } = losses.find(({ of }) => of === site) ?? {}
+  const { refusals = [], warnings = [] } =
+    (await fleet.request('POST', 'drills', { site, for: '1m', dryRun: true })) ?? {}
   const preview = async (action) => {
-    const { stranded = [], warnings = [] } = (await fleet.request('GET', `overrides/preview?target=site:${site}&action=${action}`)) ?? {}
-    return { ...readLines(`the preview of ${action}`, [...stranded, ...warnings]), named: stranded }
+    const { stranded = [], warnings = [] } =
+      (await fleet.request('GET', `overrides/preview?target=site:${site}&action=${action}`)) ?? {}
+    return { ...readLines(`the preview of ${action}`, [...stranded, ...warnings]), named: stranded, isCautious }
   }
   // A drill that is refused for another trouble need not name everything.
-  const drill = { ...readLines('drill', [...refusals, ...warnings.filter((line) => UNKNOWN.test(line))]), isPartial: refusals.some((line) => !STRANDED.test(line)) }
+  const drill = {
+    ...readLines('drill', [...refusals, ...warnings.filter((line) => UNKNOWN.test(line))]),
+    isCautious,
+    isPartial: refusals.some((line) => !STRANDED.test(line)),
+  }
   // An endpoint without a check may be answered for any service that nests its own.
   const status = { ...readLines('status', [...missing, unknown]), isPartial: /without a check/.test(unknown) }
   return { death: [status], drain: [await preview('drain'), drill], down: [await preview('down')] }
