@@ -1,13 +1,11 @@
-import { spawnSync } from 'node:child_process'
 import { mkdirSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { fileURLToPath } from 'node:url'
+import { processorSeconds } from '../measure/processor-seconds.ts'
 import { median } from '../measure/statistics.ts'
 import type { Suite } from './bench.ts'
 
 const SERVICES = 1000
 const RUNS = 5
-const COMMAND = fileURLToPath(new URL('../../../packages/cli/bin/windrose.js', import.meta.url))
 const SITES = { fra: 'DE', iad: 'US', sin: 'SG', gru: 'BR', syd: 'AU', jnb: 'ZA' }
 
 /** Compares the processor time of a plan with that of checking the same file. */
@@ -21,8 +19,8 @@ export const plan: Suite = async (bench) => {
   const plans: number[] = []
   for (let run = 1; run <= RUNS; run++) {
     bench.say(`check and plan, run ${run} of ${RUNS}`)
-    checks.push(processorSeconds(folder, ['check', 'new.yaml'], /valid/))
-    plans.push(processorSeconds(folder, ['plan', 'new.yaml', '--against', 'windrose.yaml'], / of s0 move/))
+    checks.push(processorSeconds(['check', 'new.yaml'], /valid/, { cwd: folder }))
+    plans.push(processorSeconds(['plan', 'new.yaml', '--against', 'windrose.yaml'], / of s0 move/, { cwd: folder }))
   }
   const times = median(plans) / median(checks)
   return {
@@ -55,13 +53,4 @@ zones:
     records: zone
     steer: { ${numbers.map((i) => `n${i}: s${i}`).join(', ')} }
 `
-}
-
-/** Runs the command under the `time` of bash, which adds up user and system time of all threads. */
-function processorSeconds(cwd: string, args: readonly string[], expected: RegExp): number {
-  const timed = ['-c', 'TIMEFORMAT="%U %S"; time "$@"', 'bash', process.execPath, COMMAND, ...args]
-  const { stdout, stderr } = spawnSync('bash', timed, { cwd, encoding: 'utf8', env: { ...process.env, LC_ALL: 'C' } })
-  if (!expected.test(stdout)) throw new Error(`windrose ${args.join(' ')} said: ${stdout}${stderr}`)
-  const [user, system] = stderr.trim().split(/\s/).slice(-2)
-  return Number(user) + Number(system)
 }

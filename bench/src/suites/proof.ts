@@ -1,14 +1,12 @@
-import { spawnSync } from 'node:child_process'
 import { mkdirSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { fileURLToPath } from 'node:url'
+import { processorSeconds } from '../measure/processor-seconds.ts'
 import { median } from '../measure/statistics.ts'
 import type { Goal } from '../report/section.ts'
 import { sitesOf, WORLD } from '../world/world.ts'
 import type { Suite } from './bench.ts'
 
 const RUNS = 5
-const COMMAND = fileURLToPath(new URL('../../../packages/cli/bin/windrose.js', import.meta.url))
 const SIZES = [
   { sites: 6, lost: 5, what: 'all 63 losses', max: 5 },
   { sites: 30, lost: 3, what: 'all losses of up to three', max: 60 },
@@ -23,11 +21,11 @@ export const proof: Suite = async (bench) => {
     const file = writeFiles(join(bench.folder, `proof-${sites}`), sites, lost)
     const site = sitesOf({ ...WORLD, sites })[0]!.name
     const other = bench.against && join(bench.against, 'packages/cli/bin/windrose.js')
-    const check = (command: string): number => processorSeconds(command, ['check', file], /(^proven: .*\n){3}/m)
+    const check = (options = {}): number => processorSeconds(['check', file], /(^proven: .*\n){3}/m, options)
     const runs = Array.from({ length: RUNS }, () => ({
-      simulated: processorSeconds(COMMAND, ['simulate', '-c', file, '--kill', site, '--json'], /"seconds"/),
-      proven: check(COMMAND),
-      before: other ? check(other) : Number.NaN,
+      simulated: processorSeconds(['simulate', '-c', file, '--kill', site, '--json'], /"seconds"/),
+      proven: check(),
+      before: other ? check({ command: other }) : Number.NaN,
     }))
     const [simulated, proven] = [median(runs.map((run) => run.simulated)), median(runs.map((run) => run.proven))]
     const change = other ? median(runs.map((run) => run.proven / run.before)) : undefined
@@ -78,17 +76,4 @@ function writeFiles(folder: string, count: number, lost: number): string {
   writeFileSync(join(folder, 'zone'), '$TTL 60\n@ SOA ns1 h 1 2h 15m 1w 30\n@ NS ns1\nns1 A 192.0.2.53\n')
   writeFileSync(join(folder, 'windrose.yaml'), JSON.stringify(configuration))
   return join(folder, 'windrose.yaml')
-}
-
-/** User and system time of the command with all its threads. */
-function processorSeconds(command: string, args: readonly string[], expected: RegExp): number {
-  const script = 'TIMEFORMAT="%U %S"; time "$@"'
-  const { stdout, stderr } = spawnSync('bash', ['-c', script, 'bash', process.execPath, command, ...args], {
-    encoding: 'utf8',
-    maxBuffer: 1 << 28,
-    env: { ...process.env, LC_ALL: 'C' },
-  })
-  if (!expected.test(stdout)) throw new Error(`windrose ${args.join(' ')} said: ${stdout}${stderr}`)
-  const [user, system] = stderr.trim().split('\n').at(-1)!.split(' ').map(Number)
-  return user! + system!
 }

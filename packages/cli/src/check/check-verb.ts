@@ -23,8 +23,7 @@ const OFF_SERVER =
  * servers have. Returns the exit code.
  */
 export async function check({ file = 'windrose.yaml', json }: InputOf<typeof CHECK>): Promise<ExitCode> {
-  const allowsFleetFile = basename(file) !== MAIN_FILE && findServerOf(file) === undefined
-  const { configuration, zones, problems: ofFiles } = await readConfiguration(file, { allowsFleetFile })
+  const { configuration, zones, problems: ofFiles } = await readAsItIsUsed(file)
   const { proofs, problems: ofGuarantees } = checkGuarantees(configuration)
   const problems =
     configuration === undefined
@@ -46,6 +45,13 @@ export async function check({ file = 'windrose.yaml', json }: InputOf<typeof CHE
     print(`${file}: ${ok ? 'valid' : `refused, ${printPlainCount(errors, 'error')}`}, ${warned}`)
   }
   return ok ? ExitCode.done : ExitCode.refused
+}
+
+/** Looking for a server with this file parses it once more, and matters only if something is missing. */
+async function readAsItIsUsed(file: string): ReturnType<typeof readConfiguration> {
+  const read = await readConfiguration(file)
+  const mayLack = read.configuration === undefined && basename(file) !== MAIN_FILE && findServerOf(file) === undefined
+  return mayLack ? readConfiguration(file, { allowsFleetFile: true }) : read
 }
 
 /** Proves the guarantees of a configuration. Client maps are compiled only if it has some. */

@@ -32,10 +32,13 @@ describe('a client is led to one site for both families', () => {
     expect(ask(pools).map(served)).toEqual([ipv4, ipv6])
   })
 
-  test.each(['weighted', 'consistent'])('and gets no IPv6 if all of it is forced down while %s serves two sites', (kind) => {
-    const [, ipv6] = ask({ a: ['U', '!D v6'], b: ['U'] }, { ...NEAREST, steps: [{ kind }], answers: 1 })
-    expect(ipv6).toMatchObject({ variants: [], empty: 'nodata' })
-  })
+  test.each(['weighted', 'consistent'])(
+    'and gets no IPv6 if all of it is forced down while %s serves two sites',
+    (kind) => {
+      const [, ipv6] = ask({ a: ['U', '!D v6'], b: ['U'] }, { ...NEAREST, steps: [{ kind }], answers: 1 })
+      expect(ipv6).toMatchObject({ variants: [], empty: 'nodata' })
+    },
+  )
 
   test('the families are decided separately if the operator wants it', () => {
     const alone = { ...NEAREST, missingFamily: 'next_site' } as const

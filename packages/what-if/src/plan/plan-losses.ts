@@ -1,32 +1,34 @@
 import type { PlannedLossBody } from '@windrose/api'
 import { type Loss, type LossPredictor, type MeasuredLoads, NO_LOSS, type UnservedClients } from '@windrose/guarantees'
-import { cellVerdict, type Service, VERDICT_MASK, Verdict } from '@windrose/steering'
+import { cellVerdict, isCandidate, type Service, VERDICT_MASK, Verdict } from '@windrose/steering'
 import { predictorOf, type Side } from '../side.ts'
 import type { SteeredPair } from './plan-names.ts'
 
 /** Compares who is left without a healthy address, before and after a change: now, and after each loss. */
 export class Fallbacks {
   readonly #sides: readonly [Side, Side]
-  readonly #before: LossPredictor
-  readonly #after: LossPredictor
-  /** Without any loss. */
-  readonly #unserved: readonly [ByService, ByService]
-  readonly #withIpv6: readonly [ReadonlySet<Service>, ReadonlySet<Service>]
+  readonly #measured: MeasuredLoads | undefined
+  readonly #after: Outlook
+  #known: Outlook | undefined
 
   constructor(before: Side, after: Side, measured: MeasuredLoads | undefined) {
     this.#sides = [before, after]
-    this.#before = predictorOf(withoutDoubts(before), measured)
-    this.#after = predictorOf(withoutDoubts(after), measured)
-    this.#unserved = [byService(this.#before.unserved(NO_LOSS)), byService(this.#after.unserved(NO_LOSS))]
-    this.#withIpv6 = [withIpv6(this.#before), withIpv6(this.#after)]
+    this.#measured = measured
+    this.#after = outlookOf(after, measured)
+  }
+
+  /** Needed only if something is wrong after the change. */
+  get #before(): Outlook {
+    this.#known ??= outlookOf(this.#sides[0], this.#measured)
+    return this.#known
   }
 
   /** The clients that have no healthy endpoint after the change, but had one before, or are new. */
   unserved(before: Service | undefined, after: Service): readonly string[] {
-    const [were, are] = this.#unserved
-    const isIpv6Gone = before !== undefined && this.#withIpv6[0].has(before) && !this.#withIpv6[1].has(after)
-    const names = newlyUnserved(before && were.get(before), are.get(after))
-    return names.length === 0 && isIpv6Gone && !were.has(before) ? [`${after.name} over IPv6`] : names
+    const are = this.#after.unserved.get(after)
+    if (are !== undefined) return newlyUnserved(before && this.#before.unserved.get(before), are)
+    const isIpv6Gone = before !== undefined && hasIpv6(before) && !hasIpv6(after) && !this.#before.unserved.has(before)
+    return isIpv6Gone ? [`${after.name} over IPv6`] : []
   }
 
   /** The sites and risk groups whose loss is survived before the change, but not after it. */
@@ -35,13 +37,13 @@ export class Fallbacks {
     const lossesBefore = lossesOf(before)
     const kept = pairs.flatMap((pair) => (pair.before && pair.after ? { was: pair.before, is: pair.after } : []))
     return [...lossesOf(after)].flatMap(([of, loss]) => {
-      const is = this.#after.predict(loss)
+      const is = this.#after.predictor.predict(loss)
       if (is.unserved.length + is.unnoticed.length + is.overloads.length === 0) return []
-      const was = this.#before.predict(lossesBefore.get(of) ?? NO_LOSS)
+      const was = this.#before.predictor.predict(lossesBefore.get(of) ?? NO_LOSS)
       const [were, are] = [byService(was.unserved), byService(is.unserved)]
       const [wereBlind, areBlind] = [was, is].map(({ unnoticed }) => new Set(unnoticed.map(({ service }) => service)))
       const unserved = kept.flatMap((pair) => {
-        const anyway = [were.get(pair.was), this.#unserved[0].get(pair.was), this.#unserved[1].get(pair.is)]
+        const anyway = [were.get(pair.was), this.#before.unserved.get(pair.was), this.#after.unserved.get(pair.is)]
         const names = newlyUnserved(
           anyway.flatMap((some) => some ?? []),
           are.get(pair.is),
@@ -58,14 +60,29 @@ export class Fallbacks {
 
 type ByService = ReadonlyMap<Service, readonly UnservedClients[]>
 
+/** One state, and who is unserved in it without any loss. */
+interface Outlook {
+  readonly predictor: LossPredictor
+  readonly unserved: ByService
+}
+
+function outlookOf(side: Side, measured: MeasuredLoads | undefined): Outlook {
+  const predictor = predictorOf(withoutDoubts(side), measured)
+  return { predictor, unserved: byService(predictor.unserved(NO_LOSS)) }
+}
+
 function byService(all: readonly UnservedClients[]): ByService {
   const groups = new Map<Service, readonly UnservedClients[]>()
   for (const one of all) groups.set(one.dependants.service, [...(groups.get(one.dependants.service) ?? []), one])
   return groups
 }
 
-function withIpv6({ index }: LossPredictor): ReadonlySet<Service> {
-  return new Set(index.all.flatMap(({ service, families }) => (families.includes('ipv6') ? service : [])))
+function hasIpv6({ pools }: Service): boolean {
+  return pools.some(({ endpoints, nested }) =>
+    nested === undefined
+      ? endpoints.some((one) => isCandidate(one, 'ipv6'))
+      : nested.weight > 0 && hasIpv6(nested.service),
+  )
 }
 
 /** A fence that is new takes clients that all sites served. */
