@@ -7,7 +7,7 @@
 export type { Dependants } from './loss/dependants.ts'
 export type { PredictedConfiguration } from './loss/dependency-index.ts'
 export { type Demand, fillSites } from './loss/fill-sites.ts'
-export { printOverload, printUse } from './loss/find-overloads.ts'
+export { printOverload, printPossibleOverload, printUse } from './loss/find-overloads.ts'
 export { isHealthy, type Loss, NO_LOSS } from './loss/loss.ts'
 export {
   type LossPrediction,

@@ -16,10 +16,11 @@ export interface ProofTask {
 export function proveServed({ configuration, maps, overrides }: ProofTask): {
   readonly proofs: readonly GuaranteeProof[]
 } {
-  // A guarantee is about every client at every time, so each override counts in full and now.
-  const whole = overrides.map(({ id, target, action, reason, author, createdAt }) => {
-    return { id, target, action, reason, author, createdAt }
-  })
-  const { cells } = underOverrides(allUp(configuration), whole, Date.now())
+  const { cells } = underOverrides(allUp(configuration), overrides.map(inFull), Date.now())
   return { proofs: proveGuarantees(configuration, maps, { cells }) }
+}
+
+/** A guarantee is about every client at every time, so each override counts in full and now. */
+export function inFull({ id, target, action, reason, author, createdAt }: Override): Override {
+  return { id, target, action, reason, author, createdAt }
 }

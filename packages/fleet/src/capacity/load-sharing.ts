@@ -58,7 +58,7 @@ export class LoadSharing {
   readonly #counted: () => CountedAnswers
   #before: { readonly counts: CountedAnswers; readonly at: number } = { counts: { pools: [], moved: [] }, at: 0 }
   #own: ServerBody['load'] = {}
-  /** The answers a second of this server by pool, smoothed. Empty if no site has a capacity. */
+  /** The answers a second of this server by pool, smoothed. Measured only if some site has a capacity. */
   #rates: CountedAnswers['pools'] = []
   #state: CapacityState = NOBODY_MOVED
   #measured: readonly MeasuredSite[] = []
@@ -79,7 +79,7 @@ export class LoadSharing {
   /** The load of the fleet. Only this server knows its answers by pool, so they stand for those of all servers. */
   measured(endpointIndex: EndpointIndex): MeasuredLoads {
     const own = new Map<string, number>()
-    const rates = this.#rates.filter(({ answers }) => answers > RATE_MIN)
+    const rates = isLimited(endpointIndex) ? this.#rates.filter(({ answers }) => answers > RATE_MIN) : []
     for (const { site, answers } of rates) own.set(site, (own.get(site) ?? 0) + answers)
     const all = new Map(this.#measured.map(({ name, flow }) => [name, flow.fixed + flow.own + flow.taken]))
     const answers = rates.map(({ service, site, answers: rate }) => {

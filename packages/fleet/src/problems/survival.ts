@@ -1,9 +1,9 @@
 import {
   isHealthy,
-  type LossPrediction,
   type LossPredictor,
   type PredictedState,
   printOverload,
+  printPossibleOverload,
 } from '@windrose/guarantees'
 import { countVotes, isUpState, TargetState, type Vote } from '@windrose/health'
 import { type ClientMap, cellVerdict, DISPUTED, DRAINED, FORCED, Verdict } from '@windrose/steering'
@@ -34,15 +34,11 @@ export function predictLosses(fleet: Fleet, predictor: LossPredictor, self: Stan
   const placed = servers.filter((server) => !unplaced.includes(server))
   return configuration.sites.map(({ name }, site) => {
     const isServed = placed.some(({ vantage }) => vantage !== name)
-    const { sentences, unnoticed } = findMissing(fleet, predictor, site)
+    const { sentences, doubt } = findMissing(fleet, predictor, site)
     const missing = [...sentences, ...(isServed || unplaced.length > 0 ? [] : ['no other site has a name server'])]
     if (missing.length > 0) return { site: name, missing }
     if (fleet.prober.isCut) return { site: name, missing, unknown: 'this server is cut off: ask another one' }
-    if (isServed && unnoticed.length === 0) return { site: name, missing }
-    if (isServed) {
-      const names = printFirst([...new Set(unnoticed.map(({ endpoint }) => endpoint.id))], NAMED)
-      return { site: name, missing, unknown: `endpoints without a check would stay in the answers: ${names}` }
-    }
+    if (isServed) return { site: name, missing, ...(doubt !== undefined && { unknown: doubt }) }
     const unknown =
       servers.length === 1
         ? 'there is no other name server'
@@ -71,13 +67,13 @@ function findMissing(
   fleet: Fleet,
   predictor: LossPredictor,
   site: number,
-): Pick<LossPrediction, 'unnoticed'> & { readonly sentences: readonly string[] } {
+): { readonly sentences: readonly string[]; readonly doubt: string | undefined } {
   const { configuration, endpoints } = fleet.endpointIndex
   const siteOf = (index: number): number => configuration.endpoints[index]!.site
   const left = fleet.voters().filter(({ vantage }) => vantage !== configuration.sites[site]!.name)
   const { lost, kept } = withVotesOf(fleet, left)
   const loss = { how: 'failure', sites: [site] } as const
-  const { unserved, following, unnoticed, overloads } = predictor.predict(loss)
+  const { unserved, following, unnoticed, overloads, possibleOverload } = predictor.predict(loss)
   const rows = new Set([...lost].filter((one) => siteOf(one) !== site && isInService(fleet, one)))
   const unconfirmed = rows.size === 0 ? [] : predictor.predict({ ...loss, rows }).unserved
   const named = new Set(unserved.map(({ name }) => name))
@@ -95,7 +91,9 @@ function findMissing(
     ),
     ...overloads.map(printOverload),
   ]
-  return { sentences, unnoticed }
+  const unchecked = [...new Set(unnoticed.map(({ endpoint }) => endpoint.id))]
+  if (unchecked.length === 0) return { sentences, doubt: possibleOverload && printPossibleOverload(possibleOverload) }
+  return { sentences, doubt: `endpoints without a check would stay in the answers: ${printFirst(unchecked, NAMED)}` }
 }
 
 /** What users would miss without any store. Each server then has only its own checks, and its own readings of sources. */

@@ -1,6 +1,6 @@
 import type { Configuration } from '@windrose/config'
 import { type ClientMap, type Pool, UNPLACED } from '@windrose/steering'
-import { treeOf } from '../pools.ts'
+import { spills, treeOf } from '../pools.ts'
 import { type Dependants, listDependants } from './dependants.ts'
 import { noticesFailure } from './loss.ts'
 
@@ -28,6 +28,8 @@ export interface UsedPool {
   readonly users: Dependants[]
   /** Whether some of them leave a site that is full. */
   spills: boolean
+  /** Whether all do, and for any other site that they can get. */
+  spillsFreely: boolean
 }
 
 /** Made once for each configuration and its client maps. */
@@ -43,7 +45,7 @@ export function indexDependencies(configuration: PredictedConfiguration, maps: r
   const pools = new Map<string, Map<string, UsedPool>>()
   for (const service of services.filter(({ index }) => !unsteered.has(index))) {
     const all = listDependants(service, maps[service.clientMap]?.classes ?? EVERYBODY)
-    const spills = treeOf(service).some(({ capacity }) => capacity === true)
+    const spillsAtAll = treeOf(service).some(({ capacity }) => capacity === true)
     byService.set(service.name, all)
     for (const dependants of all) {
       for (const { pool, ipv4, ipv6 } of dependants.pools) {
@@ -51,9 +53,10 @@ export function indexDependencies(configuration: PredictedConfiguration, maps: r
         bySite[pool.site]!.add(dependants)
         if (pool.endpoints.some(({ index }) => rows.has(index))) unchecked.users.add(dependants)
         const own = pools.get(ownerOf(pool)) ?? new Map<string, UsedPool>()
-        const used = own.get(pool.siteName) ?? { site: pool.site, users: [], spills: false }
+        const used = own.get(pool.siteName) ?? { site: pool.site, users: [], spills: false, spillsFreely: true }
         used.users.push(dependants)
-        used.spills ||= spills
+        used.spills ||= spillsAtAll
+        used.spillsFreely &&= spills(service)
         pools.set(ownerOf(pool), own.set(pool.siteName, used))
       }
     }

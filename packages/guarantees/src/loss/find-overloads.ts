@@ -18,6 +18,8 @@ export interface Flow {
   readonly at: number
   /** Whether it leaves a site that is full. */
   readonly spills: boolean
+  /** Whether all of it does, and for any other site of its choice. */
+  readonly spillsFreely: boolean
   /** Of all clients that it may belong to. */
   readonly choices: readonly Choices[]
   readonly users: (readonly Dependants[])[]
@@ -49,11 +51,20 @@ export function listFlows(index: DependencyIndex, loads: readonly PoolLoad[], he
     const {
       site: at = -1,
       spills = true,
+      spillsFreely = true,
       users = index.byService.get(service) ?? [],
     } = index.pools.get(service)?.get(site) ?? {}
-    const key = users.reduce((text, one) => `${text}/${read(one).key}`, `${unit} ${at} ${spills}`)
+    const key = users.reduce((text, one) => `${text}/${read(one).key}`, `${unit} ${at} ${spills} ${spillsFreely}`)
     if (!flows.has(key))
-      flows.set(key, { load: 0, unit, at, spills, choices: users.map((one) => read(one).choices), users: [] })
+      flows.set(key, {
+        load: 0,
+        unit,
+        at,
+        spills,
+        spillsFreely,
+        choices: users.map((one) => read(one).choices),
+        users: [],
+      })
     flows.get(key)!.load += load
     flows.get(key)!.users.push(users)
   }
@@ -84,15 +95,61 @@ export function bestLeft(choices: Choices, lost: readonly number[]): readonly nu
  * so an overload is certain. Load that reaches a site with another unit counts as absorbed.
  */
 export function findOverloads(flows: readonly Flow[], sites: readonly Site[], lost: readonly number[]): Overload[] {
+  return fillWith(flows, sites, (flow) => openTo(flow, lost))
+}
+
+/**
+ * Finds a site that may get too full, depending on which clients the load belongs to and on where their policy sends them. Only a
+ * count of the clients can tell.
+ */
+export function findPossibleOverload(
+  flows: readonly Flow[],
+  sites: readonly Site[],
+  lost: readonly number[],
+): Overload | undefined {
+  const known = new Map(flows.map((flow) => [flow, openTo(flow, lost)]))
+  const unsure = new Map(
+    flows.flatMap((flow) => {
+      const open = known.get(flow)!
+      const each = flow.choices.map((some) => bestLeft(some, lost)).sort((a, b) => a.length - b.length)
+      return open.length > 1 && (!flow.spillsFreely || each[0]!.length < open.length) ? [[flow, each]] : []
+    }),
+  )
+  const [limits, reaching] = [limitsOf(sites), sites.map(() => 0)]
+  for (const [{ load }, open] of known) for (const site of open) reaching[site]! += load
+  const isTight = (site: number): boolean => reaching[site]! > limits[site]!
+  if (![...unsure.values()].flat(2).some(isTight)) return undefined
+  // Each tight site in turn gets all load that has to move and can reach it.
+  const moving = [...unsure].flatMap(([flow, each]) => (known.get(flow)![0] === flow.at ? [] : each.flat()))
+  for (const site of moving.some(isTight) ? new Set(moving.filter(isTight)) : [-1]) {
+    const [overload] = fillWith(flows, sites, (flow) => {
+      const open = known.get(flow)!
+      const stays = open[0] === flow.at
+      const narrowest = unsure.get(flow)?.find((some) => some.includes(stays ? flow.at : site))
+      if (narrowest === undefined) return open
+      return flow.spillsFreely ? narrowest : [stays ? flow.at : site]
+    })
+    if (overload !== undefined) return overload
+  }
+  return undefined
+}
+
+/** The sites that a flow can go to, first the one where it is. */
+function openTo({ at, spills, choices }: Flow, lost: readonly number[]): readonly number[] {
+  const best = choices.flatMap((some) => bestLeft(some, lost))
+  const stays = !lost.includes(at) && (spills ? best : choices.flat(2)).includes(at)
+  return [...new Set(stays ? [at, ...(spills ? best : [])] : best)]
+}
+
+function fillWith(
+  flows: readonly Flow[],
+  sites: readonly Site[],
+  openTo: (flow: Flow) => readonly number[],
+): Overload[] {
   const limits = [...limitsOf(sites), Number.POSITIVE_INFINITY]
-  const demands = flows.map(({ load, unit, at, spills, choices }): Demand => {
-    const best = choices.flatMap((some) => bestLeft(some, lost))
-    const stays = !lost.includes(at) && (spills ? best : choices.flat(2)).includes(at)
-    const open = stays ? [at, ...(spills ? best : [])] : best
-    return {
-      load,
-      sites: [...new Set(open.map((site) => (sites[site]!.capacity?.unit === unit ? site : sites.length)))],
-    }
+  const demands = flows.map((flow): Demand => {
+    const open = openTo(flow).map((site) => (sites[site]!.capacity?.unit === flow.unit ? site : sites.length))
+    return { load: flow.load, sites: [...new Set(open)] }
   })
   return fillSites(limits, demands).bottlenecks.map(({ sites: full, load, limit }) => ({
     sites: full.map((site) => sites[site]!.name).sort(),
@@ -112,6 +169,12 @@ export function limitsOf(sites: readonly Site[]): readonly number[] {
 export function printOverload({ sites, load, limit, unit }: Omit<Overload, 'flows'>): string {
   const lacks = sites.length === 1 ? 'lacks room: its' : 'lack room: their'
   return `${printList(sites, 5)} ${lacks} load would be ${printUse(load, limit, unit)}`
+}
+
+/** `iad may lack room: its load could reach 4000 of 3200 queries; ...`. */
+export function printPossibleOverload({ sites, load, limit, unit }: Overload): string {
+  const reach = `${sites.length === 1 ? 'its' : 'their'} load could reach ${printUse(load, limit, unit)}`
+  return `${printList(sites, 5)} may lack room: ${reach}; "windrose drill --dry-run" says where clients go`
 }
 
 /** `4200 of 4000 queries`. */

@@ -2,7 +2,14 @@ import type { ClientMap, Endpoint, Family, HealthTable, Service } from '@windros
 import { spills } from '../pools.ts'
 import type { Dependants, ReachedPool } from './dependants.ts'
 import { type DependencyIndex, indexDependencies, type PredictedConfiguration } from './dependency-index.ts'
-import { choicesOf, type Flow, findOverloads, listFlows, type Overload } from './find-overloads.ts'
+import {
+  choicesOf,
+  type Flow,
+  findOverloads,
+  findPossibleOverload,
+  listFlows,
+  type Overload,
+} from './find-overloads.ts'
 import { findUnnoticed, findUnserved, isForcedUp, type LossState, listReliedOn } from './find-unserved.ts'
 import { isTaken, type Loss, NO_LOSS } from './loss.ts'
 import { divideLoads, type MeasuredLoads, type PoolLoad } from './measured-load.ts'
@@ -24,6 +31,8 @@ export interface LossPrediction {
   readonly following: readonly Service[]
   /** Empty unless the loss puts more load over a limit than there is now. */
   readonly overloads: readonly Overload[]
+  /** Only without a certain one. */
+  readonly possibleOverload?: Overload | undefined
 }
 
 /** Clients that get no healthy address. */
@@ -77,7 +86,7 @@ export class LossPredictor {
           const endpoint = findUnnoticed(one, this.#state, loss)
           return endpoint ? { service: one.service, endpoint } : []
         }),
-      overloads: touched.length === 0 ? [] : this.#moreOverloads(loss),
+      ...(touched.length === 0 ? { overloads: [] } : this.#findOverloads(loss)),
     }
   }
 
@@ -130,7 +139,7 @@ export class LossPredictor {
   #touchedBy(loss: Loss): readonly Dependants[] {
     const { all, bySite } = this.index
     if (loss.sites.length === 0 && !loss.rows?.size) return []
-    if (loss.sites.length === 1 && loss.rows === undefined) return bySite[loss.sites[0]!]!
+    if (loss.sites.length === 1 && loss.rows === undefined) return bySite[loss.sites[0]!] ?? []
     const isTouched = ({ pool: { site, endpoints } }: ReachedPool): boolean =>
       (loss.rows !== undefined || loss.sites.includes(site)) &&
       endpoints.some(({ index, weight }) => weight > 0 && isTaken(loss, site, index))
@@ -176,13 +185,14 @@ export class LossPredictor {
     return this.#flows
   }
 
-  #moreOverloads(loss: Loss): readonly Overload[] {
+  #findOverloads(loss: Loss): Pick<LossPrediction, 'overloads' | 'possibleOverload'> {
     const { sites } = this.#configuration
     const flows = loss.rows === undefined ? this.flows : listFlows(this.index, this.loads, this.#state.health, loss)
-    const after = findOverloads(flows, sites, loss.sites)
-    if (after.length === 0) return []
     const excessOf = (all: readonly Overload[]): number => all.reduce((sum, { load, limit }) => sum + load - limit, 0)
-    return excessOf(after) > excessOf(findOverloads(this.flows, sites, [])) * (1 + ROUNDING) ? after : []
+    const overloads = findOverloads(flows, sites, loss.sites)
+    if (overloads.length === 0) return { overloads, possibleOverload: findPossibleOverload(flows, sites, loss.sites) }
+    const isWorse = excessOf(overloads) > excessOf(findOverloads(this.flows, sites, [])) * (1 + ROUNDING)
+    return { overloads: isWorse ? overloads : [] }
   }
 }
 

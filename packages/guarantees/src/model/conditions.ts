@@ -1,6 +1,6 @@
 import { basename } from 'node:path'
 import { leavesOf } from '@windrose/health'
-import type { Pool } from '@windrose/steering'
+import type { Endpoint, Pool } from '@windrose/steering'
 import { printList } from '@windrose/text'
 import { noticesFailure } from '../loss/loss.ts'
 import { isFed } from '../pools.ts'
@@ -115,4 +115,21 @@ export function doubtReturns({ restsOnOrder, guarantee }: ProofCase, setting: st
   if (guarantee.claim.kind === 'survives')
     return `clients get healthy addresses, but ${avoids}, so the others may lack room`
   return `${avoids}, so they may go farther; a fence prevents that`
+}
+
+function steeredNames({ configuration, endpoints }: ProofCase): readonly Endpoint[] {
+  return endpoints.filter(({ label, weight }) => weight > 0 && configuration.steeredTargets.has(label))
+}
+
+export function doubtNames(proof: ProofCase): string | false {
+  const [first] = steeredNames(proof)
+  return first !== undefined && `${first.id} leads to a steered name; use { service: NAME } as the pool instead`
+}
+
+/** A steered name is at no site, and fails with none. A forbidden site of plain addresses, while all is up, is certain. */
+export function restsOnNames(proof: ProofCase): boolean {
+  const sites = steeredNames(proof).map(({ index }) => proof.configuration.endpoints[index]!.site)
+  const { breach } = proof
+  const isCertain = breach?.site !== undefined && breach.down.length === 0 && !sites.includes(breach.site)
+  return sites.length > 0 && !isCertain
 }

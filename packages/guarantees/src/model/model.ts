@@ -5,8 +5,10 @@ import {
   assumePlaces,
   assumeSources,
   doubtChecks,
+  doubtNames,
   doubtReturns,
   doubtSources,
+  restsOnNames,
 } from './conditions.ts'
 import type { Row } from './row.ts'
 
@@ -142,18 +144,15 @@ export const MODEL: readonly Row[] = [
     treatment: 'not proven',
     keys: { [ENDPOINT]: 'cname alias', 'sites.*': 'client_subnet', 'zones.*': 'records' },
     state: { snapshot: 'aliases zones' },
-    voidsBreach: true,
-    doubt: ({ configuration, endpoints }) => {
-      const led = endpoints.find(({ label, weight }) => weight > 0 && configuration.steeredTargets.has(label))
-      return led !== undefined && `${led.id} leads to a steered name; use { service: NAME } as the pool instead`
-    },
+    doubt: doubtNames,
+    voids: restsOnNames,
     assumes: ({ endpoints }) => [
       endpoints.some(({ kind }) => kind === 'name') && 'each cname and alias leads to the site of its pool',
     ],
   },
   {
-    // Only the answers of windrose are modelled.
-    treatment: 'modelled',
+    // Not on the answers of windrose. A secondary that stands by is in no NS record, so this is no reason for a warning.
+    treatment: 'no effect',
     keys: { 'zones.*': 'secondaries' },
     state: { snapshot: 'copies' },
     assumes: ({ guarantee }) =>

@@ -1,8 +1,9 @@
 import type { Configuration, Guarantee } from '@windrose/config'
 import type { Endpoint, Service } from '@windrose/steering'
 import type { Room } from '../proof/proof.ts'
+import type { Breach } from '../proof/search.ts'
 
-/** What is known about one service after the search has found no breach of a guarantee. */
+/** What is known about one service after the search for a breach of a guarantee. */
 export interface ProofCase {
   readonly guarantee: Guarantee
   readonly configuration: Configuration
@@ -12,6 +13,7 @@ export interface ProofCase {
   /** With its nested services and last resorts. */
   readonly tree: readonly Service[]
   readonly endpoints: readonly Endpoint[]
+  readonly breach: Breach | undefined
   /** The result rests on which healthy site clients prefer. If not, it follows from the pools that they can get at all. */
   readonly restsOnOrder: boolean
   /** Of `survives`, if its sites have a capacity. */
@@ -35,8 +37,8 @@ export interface Row {
   /** State at run time: fields of a snapshot, of its health table and of an override, and the flags of a cell. */
   readonly state?: Readonly<Partial<Record<'snapshot' | 'health' | 'override' | 'cell', string>>>
   readonly doubt?: (proof: ProofCase) => string | false
-  /** With this doubt, a counterexample proves nothing either. */
-  readonly voidsBreach?: true
+  /** Whether the counterexample and the room are in doubt, too. */
+  readonly voids?: (proof: ProofCase) => boolean
   /** What must be true outside windrose for the model to be right. */
   readonly assumes?: (proof: ProofCase) => readonly (string | false)[]
 }

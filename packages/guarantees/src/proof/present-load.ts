@@ -1,74 +1,150 @@
-import type { Guarantee } from '@windrose/config'
+import type { Configuration, Site } from '@windrose/config'
 import { cellVerdict, FORCED, Verdict } from '@windrose/steering'
 import type { Dependants } from '../loss/dependants.ts'
 import type { PredictedConfiguration } from '../loss/dependency-index.ts'
-import { bestLeft, choicesOf, findOverloads, type Overload, printOverload } from '../loss/find-overloads.ts'
+import {
+  bestLeft,
+  choicesOf,
+  type Flow,
+  findOverloads,
+  limitsOf,
+  type Overload,
+  printOverload,
+} from '../loss/find-overloads.ts'
 import { NO_LOSS } from '../loss/loss.ts'
 import { LossPredictor, type PredictedState } from '../loss/loss-predictor.ts'
+import { divideLoads } from '../loss/measured-load.ts'
 import { printState } from './print-breach.ts'
 import { type GuaranteeProof, type Room, underLoad } from './proof.ts'
 import { listLosses } from './search.ts'
 
-/** The most losses that are tried for one guarantee, those of the fewest and largest sites first. */
-const LOSSES_MAX = 500
+/** The most losses times flows that one call tries. It runs on the main thread of a server. */
+const STEPS_MAX = 20_000
+
+/** One service of a guarantee. */
+interface Claim {
+  readonly proof: GuaranteeProof
+  readonly room: Room
+  /** Its sites that are down now. They are a part of the loss that it must survive. */
+  readonly down: readonly string[]
+  /** How many more sites may fail. */
+  readonly allowed: number
+}
 
 /** The proofs, with `survives` held against the load that all services have now. */
 export function underPresentLoad(
   proofs: readonly GuaranteeProof[],
-  configuration: PredictedConfiguration & { readonly guarantees?: readonly Guarantee[] },
+  configuration: PredictedConfiguration & Pick<Configuration, 'guarantees'>,
   state: PredictedState,
+  steps: number = STEPS_MAX,
 ): readonly GuaranteeProof[] {
-  const { index, flows, loads } = new LossPredictor(configuration, state)
-  const { sites, guarantees = [] } = configuration
-  const down = findDownSites(configuration, state)
-  const sizeOf = (site: number): number => sites[site]!.capacity?.value ?? Number.MAX_VALUE
-  const largest = [...sites.keys()]
-    .filter((site) => index.bySite[site]!.length > 0 && !down.includes(site))
-    .sort((a, b) => sizeOf(b) - sizeOf(a) || a - b)
-
-  /** The first service that has load at these sites which cannot leave, or clients that can go nowhere else. */
-  const findCaught = (rooms: readonly Room[], overload: Overload, lost: readonly number[]): string | undefined => {
-    const loaded = new Set(overload.flows.flatMap(({ users }) => users.flat()))
-    const isCaught = (dependants: Dependants): boolean => {
-      const left = bestLeft(choicesOf(dependants, state.health, NO_LOSS), lost)
-      return (
-        loaded.has(dependants) || (left.length > 0 && left.every((site) => overload.sites.includes(sites[site]!.name)))
-      )
-    }
-    return rooms.find(
-      (room) =>
-        room.sites.some((site) => overload.sites.includes(site)) && index.byService.get(room.service)?.some(isCaught),
-    )?.service
-  }
-  const limited = new Set(sites.flatMap(({ name, capacity }) => (capacity === undefined ? [] : name)))
-  const ownLoads = new Map<string, number>()
-  for (const { service, site, load } of loads) {
-    if (limited.has(site)) ownLoads.set(service, (ownLoads.get(service) ?? 0) + load)
-  }
-
-  return proofs.map((proof) => {
-    const guarantee = guarantees.find(({ name }) => name === proof.name)
-    if (guarantee === undefined || proof.result === 'broken' || proof.rooms.length === 0) return proof
-    let tried = 0
-    // What is down now is a part of the loss.
-    for (const lost of listLosses(largest, guarantee.lost! - down.length)) {
-      if (tried++ === LOSSES_MAX) break
-      for (const overload of findOverloads(flows, sites, lost)) {
-        const service = findCaught(proof.rooms, overload, lost)
-        if (service === undefined) continue
-        const when = printState([...down, ...lost].map((site) => sites[site]!.name))
-        const message = `at the present load of all services, ${service} has no room ${when}: ${printOverload(overload)}`
-        return { ...proof, result: 'broken', message, hint: 'add capacity or a site' }
-      }
-    }
-    if (guarantee.clients !== undefined) return proof
+  const predictor = new LossPredictor(configuration, state)
+  const guarantees = new Map(configuration.guarantees?.map((one) => [one.name, one]))
+  const allDown = findDownSites(configuration, state)
+  const claims = proofs.flatMap((proof) =>
+    (proof.result === 'broken' ? [] : proof.rooms).map((room): Claim => {
+      const down = allDown.filter((site) => room.sites.includes(site))
+      return { proof, room, down, allowed: (guarantees.get(proof.name)?.lost ?? -1) - down.length }
+    }),
+  )
+  const { breaches, tried } = searchOverloads(claims, predictor, configuration.sites, state, steps)
+  const untried = new Set(claims.flatMap(({ proof, allowed }) => (allowed > tried ? proof : [])))
+  const ownLoads = sumOwnLoads(predictor, state)
+  return proofs.map((proof): GuaranteeProof => {
+    const message = breaches.get(proof)
+    if (message !== undefined) return { ...proof, result: 'broken', message, hint: 'add capacity or a site' }
     // Where the policy sends clients that do not spill, only the proof knows.
-    return underLoad(proof, ({ service, spills }) => (spills ? 0 : (ownLoads.get(service) ?? 0)))
+    const isOfAll = guarantees.get(proof.name)?.clients === undefined
+    const loaded = underLoad(proof, ({ service, spills }) => (isOfAll && !spills ? (ownLoads.get(service) ?? 0) : 0))
+    if (loaded.result !== 'proven' || !untried.has(proof)) return loaded
+    return {
+      ...proof,
+      result: 'unproven',
+      message: 'too many losses to try with the present load; allow fewer lost sites',
+    }
   })
 }
 
-/** Sites at which the checks see every endpoint down. */
-function findDownSites({ endpoints }: PredictedConfiguration, { health }: PredictedState): readonly number[] {
+/** Tries each loss once for all claims. `tried` is the number of lost sites up to which that is complete. */
+function searchOverloads(
+  claims: readonly Claim[],
+  { index, flows }: LossPredictor,
+  sites: readonly Site[],
+  { health }: PredictedState,
+  steps: number,
+): { readonly breaches: ReadonlyMap<GuaranteeProof, string>; readonly tried: number } {
+  const breaches = new Map<GuaranteeProof, string>()
+  const most = claims.reduce((max, { allowed }) => Math.max(max, allowed), -1)
+  const limits = limitsOf(sites)
+  if (hasAmpleRoom(flows, limits, most)) return { breaches, tried: most }
+  const serving = new Set(flows.flatMap(({ choices }) => choices.flat(2)))
+  const largest = [...serving].sort((a, b) => limits[b]! - limits[a]! || a - b)
+
+  /** Whether a service has load at these sites that cannot leave, or clients that can go nowhere else. */
+  const catcher = ({ flows: stuck, sites: full }: Overload, lost: readonly number[]): ((room: Room) => boolean) => {
+    const loaded = new Set(stuck.flatMap(({ users }) => users.flat()))
+    const isCaught = (dependants: Dependants): boolean => {
+      const left = bestLeft(choicesOf(dependants, health, NO_LOSS), lost)
+      return loaded.has(dependants) || (left.length > 0 && left.every((site) => full.includes(sites[site]!.name)))
+    }
+    return (room) =>
+      room.sites.some((site) => full.includes(site)) && index.byService.get(room.service)?.some(isCaught) === true
+  }
+
+  let [open, left] = [claims, steps]
+  for (const lost of listLosses(largest, most)) {
+    open = open.filter(({ proof, allowed }) => allowed >= lost.length && !breaches.has(proof))
+    if (open.length === 0) break
+    left -= flows.length
+    if (left < 0) return { breaches, tried: lost.length - 1 }
+    for (const overload of findOverloads(flows, sites, lost)) {
+      const isCaught = catcher(overload, lost)
+      left -= open.length
+      for (const { proof, room, down } of open) {
+        if (breaches.has(proof) || !isCaught(room)) continue
+        const when = printState([...down, ...lost.map((site) => sites[site]!.name)])
+        breaches.set(
+          proof,
+          `at the present load of all services, ${room.service} has no room ${when}: ${printOverload(overload)}`,
+        )
+      }
+    }
+  }
+  return { breaches, tried: most }
+}
+
+/** Whether no loss can cause an overload: each flow has only sites that hold all that can reach them, or enough to spill to. */
+function hasAmpleRoom(flows: readonly Flow[], limits: readonly number[], lost: number): boolean {
+  const total = flows.reduce((sum, { load }) => sum + load, 0)
+  const reaching = limits.map(() => 0)
+  for (const { load, choices } of flows) for (const site of new Set(choices.flat(2))) reaching[site]! += load
+  const holdsAll = (tier: readonly number[]): boolean => {
+    const left = tier
+      .map((site) => limits[site]!)
+      .sort((a, b) => b - a)
+      .slice(lost)
+    return left.reduce((sum, limit) => sum + limit, 0) >= total
+  }
+  return flows.every(
+    ({ spills, choices }) =>
+      choices.flat(2).every((site) => reaching[site]! <= limits[site]!) ||
+      (spills && choices.every(([inService]) => holdsAll(inService!))),
+  )
+}
+
+/** By service: its load at the sites that have a capacity. */
+function sumOwnLoads({ index, answers }: LossPredictor, { measured }: PredictedState): ReadonlyMap<string, number> {
+  const { sites = [] } = measured ?? {}
+  const limited = new Set(sites.map(({ site }) => site))
+  const sums = new Map<string, number>()
+  for (const { service, site, load } of divideLoads({ sites, answers }, index)) {
+    if (limited.has(site)) sums.set(service, (sums.get(service) ?? 0) + load)
+  }
+  return sums
+}
+
+/** The names of the sites at which the checks see every endpoint down. */
+function findDownSites({ endpoints, sites }: PredictedConfiguration, { health }: PredictedState): readonly string[] {
   const [all, alive] = [new Set<number>(), new Set<number>()]
   for (const { endpoint, site } of endpoints) {
     if (endpoint.weight === 0) continue
@@ -76,5 +152,5 @@ function findDownSites({ endpoints }: PredictedConfiguration, { health }: Predic
     all.add(site)
     if (cellVerdict(cell) !== Verdict.down || (cell & FORCED) !== 0) alive.add(site)
   }
-  return [...all].filter((site) => !alive.has(site))
+  return [...all].flatMap((site) => (alive.has(site) ? [] : sites[site]!.name))
 }

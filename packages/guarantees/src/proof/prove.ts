@@ -2,6 +2,7 @@ import { type Configuration, type Guarantee, templateOf } from '@windrose/config
 import type { ClientMap, Service } from '@windrose/steering'
 import { noticesFailure } from '../loss/loss.ts'
 import { MODEL } from '../model/model.ts'
+import type { ProofCase } from '../model/row.ts'
 import { leafPools, shapeOf, treeOf, withFilledPools, withReachedMinimums } from '../pools.ts'
 import { Clients, type Group } from './clients.ts'
 import { measureRoom, type Tightest } from './measure-room.ts'
@@ -84,52 +85,19 @@ interface Finding extends Survival {
 }
 
 function proveOne(task: Task): GuaranteeProof {
-  const { guarantee, configuration, ground } = task
+  const { guarantee, configuration } = task
   const { name, text, at, claim } = guarantee
-  const names = (sites: readonly number[]): string[] => sites.map((site) => ground.sites[site]!.name)
   const byShape = new Map<string, Finding>()
   const doubts: string[] = []
   const rooms: Room[] = []
   const assumed = new Set<string | false>()
   let smallest: { readonly breach: Breach; readonly service: string } | undefined
   for (const service of servicesOf(task)) {
-    const tree = treeOf(service)
-    const endpoints = tree.flatMap(({ pools }) => pools.flatMap((pool) => pool.endpoints))
-    const shape = shapeOf(service, ground.cells) + endpoints.map(({ index }) => Number(task.isChecked(index))).join('')
-    const finding = byShape.get(shape) ?? proveService(task, service)
-    byShape.set(shape, finding)
-    const { breach, tightest, restsOnOrder = false, unnoticed } = finding
-    const room =
-      tightest === undefined || !Number.isFinite(tightest.load)
-        ? undefined
-        : {
-            load: tightest.load,
-            isWeighed: tightest.isWeighed,
-            spills: tightest.spills,
-            service: service.name,
-            sites: names(finding.sites!),
-            when: printState(names(tightest.down)),
-          }
-    const proof = {
-      ...task,
-      service,
-      tree,
-      endpoints,
-      restsOnOrder,
-      room,
-      unnoticed,
-      spills: tightest?.spills === true,
-    }
-    const voiding = MODEL.map((row) => row.voidsBreach && row.doubt?.(proof)).find(Boolean)
-    if (!voiding && room !== undefined) rooms.push(room)
-    if (
-      !voiding &&
-      breach !== undefined &&
-      breach.down.length < (smallest?.breach.down.length ?? Number.POSITIVE_INFINITY)
-    ) {
+    const { breach, doubt, room, proof } = judgeService(task, service, byShape)
+    if (room !== undefined) rooms.push(room)
+    if (breach !== undefined && breach.down.length < (smallest?.breach.down.length ?? Number.POSITIVE_INFINITY)) {
       smallest = { breach, service: service.name }
     }
-    const doubt = voiding || finding.doubt || MODEL.map((row) => row.doubt?.(proof)).find(Boolean)
     if (doubt) doubts.push(`service ${service.name}: ${doubt}`)
     for (const row of MODEL) for (const text of row.assumes?.(proof) ?? []) assumed.add(text)
   }
@@ -149,6 +117,33 @@ function proveOne(task: Task): GuaranteeProof {
   const proof: GuaranteeProof =
     doubts.length === 0 ? { ...common, result: 'proven' } : { ...common, result: 'unproven', message: doubts[0] + more }
   return underLoad(proof, () => (claim.kind === 'survives' ? (claim.load ?? 0) : 0))
+}
+
+/** What the search finds for a service, and what the model makes of that. Services that are alike share a search. */
+function judgeService(
+  task: Task,
+  service: Service,
+  byShape: Map<string, Finding>,
+): { breach: Breach | undefined; doubt: string | false | undefined; room: Room | undefined; proof: ProofCase } {
+  const { configuration, ground, isFile, isChecked } = task
+  const tree = treeOf(service)
+  const endpoints = tree.flatMap(({ pools }) => pools.flatMap((pool) => pool.endpoints))
+  const tried = isFile
+    ? withFilledPools(withReachedMinimums(service, configuration), configuration.endpoints.length)
+    : service
+  const shape = shapeOf(tried, ground.cells) + endpoints.map(({ index }) => Number(isChecked(index))).join('')
+  const finding = byShape.get(shape) ?? proveService(task, tried)
+  byShape.set(shape, finding)
+  const { breach, tightest, restsOnOrder = false, unnoticed } = finding
+  const names = (sites: readonly number[]): string[] => sites.map((site) => ground.sites[site]!.name)
+  const room = Number.isFinite(tightest?.load)
+    ? { ...tightest!, service: service.name, sites: names(finding.sites!), when: printState(names(tightest!.down)) }
+    : undefined
+  const spills = tightest?.spills === true
+  const proof = { ...task, service, tree, endpoints, restsOnOrder, room, unnoticed, spills, breach }
+  const voiding = MODEL.find((row) => row.voids?.(proof))
+  if (voiding !== undefined) return { breach: undefined, doubt: voiding.doubt!(proof), room: undefined, proof }
+  return { breach, doubt: finding.doubt ?? MODEL.map((row) => row.doubt?.(proof)).find(Boolean), room, proof }
 }
 
 /** On a running server the copies of a template answer in its place. */
@@ -175,12 +170,10 @@ function proveService(task: Task, service: Service): Finding {
 }
 
 function tryLosses(
-  { guarantee: { claim, lost }, configuration, ground, isFile, isChecked }: Task,
-  written: Service,
+  { guarantee: { claim, lost }, ground, isChecked }: Task,
+  service: Service,
   groups: readonly Group[],
 ): Finding {
-  const firstFreeRow = configuration.endpoints.length
-  const service = isFile ? withFilledPools(withReachedMinimums(written, configuration), firstFreeRow) : written
   const trial = new Trial(service, ground)
   if (claim.kind !== 'survives') {
     const found = proveSites(trial, groups, claim, lost)

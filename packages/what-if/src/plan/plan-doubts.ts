@@ -12,7 +12,13 @@ export function doubtMoves(
   { before, after }: ComparedStates,
   { added, measured }: PresentState,
   pairs: readonly SteeredPair[],
-  { checks, sources = [], loads, changed }: Pick<PlanBody, 'checks' | 'sources' | 'loads' | 'changed'>,
+  {
+    checks,
+    sources = [],
+    loads,
+    changed,
+    settings,
+  }: Pick<PlanBody, 'checks' | 'sources' | 'loads' | 'changed' | 'settings'>,
 ): readonly string[] {
   if (!changed) return []
   const about = (names: readonly string[], what: string): string[] =>
@@ -29,7 +35,9 @@ export function doubtMoves(
     (is ?? 0) > (limit ?? Infinity) || (was ?? 0) >= HELD * (limits.get(site) ?? Infinity) ? site : [],
   )
   const unlisted = added === undefined ? [before, after].flatMap(servicesWithSources) : []
+  const hasSameDatabases = isDeepStrictEqual(before.configuration.geo.databases, after.configuration.geo.databases)
   return [
+    ...(hasSameDatabases && settings.some((text) => text.startsWith('geo.databases')) ? [SAME_DATABASES] : []),
     ...(checks.some(({ notRun }) => notRun > 0) ? [NOT_RUN] : []),
     ...(added !== undefined && sources.some(({ outcome }) => outcome !== 'read') ? [NOT_READ] : []),
     ...about(unlisted, 'the endpoints of sources are left out: they need a running server'),
@@ -40,6 +48,7 @@ export function doubtMoves(
 }
 
 const NOT_RUN = 'where a check was not run, endpoints keep their health, and new ones count as up'
+const SAME_DATABASES = 'geo.databases changes, but clients were placed with the present databases'
 const NOT_READ = 'where a source was not read, it keeps its endpoints'
 
 /** The load of a site that spills over stays near its limit, not exactly at it. */

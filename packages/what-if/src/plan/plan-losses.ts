@@ -41,7 +41,9 @@ export class Fallbacks {
       if (is.unserved.length + is.unnoticed.length + is.overloads.length === 0) return []
       const was = this.#before.predictor.predict(lossesBefore.get(of) ?? NO_LOSS)
       const [were, are] = [byService(was.unserved), byService(is.unserved)]
-      const [wereBlind, areBlind] = [was, is].map(({ unnoticed }) => new Set(unnoticed.map(({ service }) => service)))
+      const [wereBlind, areBlind] = [was, is].map(
+        ({ unnoticed, following }) => new Set([...unnoticed.map(({ service }) => service), ...following]),
+      )
       const unserved = kept.flatMap((pair) => {
         const anyway = [were.get(pair.was), this.#before.unserved.get(pair.was), this.#after.unserved.get(pair.is)]
         const names = newlyUnserved(

@@ -235,6 +235,13 @@ test('a loss is no longer survived if no check would notice it', async () => {
   expect(losses).toEqual([{ of: 'fra', unserved: ['web'], isOverCapacity: false }])
 })
 
+test('moves are not called known if another geo database is named, and the present one was used', async () => {
+  expect(await planOf(BASE.replace('[places.mmdb]', '[./places.mmdb]'))).toMatchObject({
+    knowsMoves: false,
+    notes: [expect.stringContaining('geo.databases changes')],
+  })
+})
+
 test('a drained site is not a fallback', async () => {
   const drain = {
     id: 'a',

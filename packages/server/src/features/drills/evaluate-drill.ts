@@ -7,6 +7,7 @@ import { ApiError } from '../../core/api-error.ts'
 import { throwIfCallerLeft } from '../../core/routes.ts'
 import type { Server } from '../../core/server.ts'
 import { warnOfGuarantees } from '../guarantees/warn-of-guarantees.ts'
+import { predictOverride } from '../overrides/override-effect.ts'
 import { preview } from '../overrides/overrides.ts'
 import { printOverride } from '../overrides/print-override.ts'
 import type { ClientShares } from '../traffic/client-shares.ts'
@@ -44,7 +45,15 @@ export async function evaluateDrill(
   await throwIfCallerLeft(signal, clock)
 
   // The prediction may have taken a while: everything from here on reads the present state.
-  const { stranded, warnings } = preview(server, `site:${site}`, 'drain').effect
+  const { configuration, geography } = server.served.current.compiled
+  const { measured, ...state } = stateBeforeLoss(fleet, geography.maps)
+  const { stranded, warnings } = predictOverride(
+    [{ target: { kind: 'site', site }, action: 'drain' }],
+    configuration,
+    state,
+  )
+  const loss = { how: 'drain', sites: [configuration.sites.findIndex(({ name }) => name === site)] } as const
+  const { overloads } = new LossPredictor(configuration, { ...state, measured }).predict(loss)
   const endsAt = clock.wallMs() + durationMs
   const overrides = [
     ...fleet.overrides.inForce,
@@ -58,15 +67,12 @@ export async function evaluateDrill(
       .map((one) => `${actionWords(one)} of ${one.target} is in force or planned (${one.author}: ${one.reason})`),
     ...findTroubles(fleet, site),
     ...(stranded.length === 0 ? [] : [`no other site can serve all clients of ${printList(stranded, 5)}`]),
-    ...findLackOfRoom(server, site, loads),
+    // `loads` knows where each client goes, but not the load of a site without a capacity.
+    ...(overloads.length > 0 ? overloads : findFullSites(site, loads)).map(printOverload),
   ]
   return {
     refusals,
-    warnings: [
-      ...warnings.filter((text) => !refusals.includes(text)),
-      ...broken,
-      ...warnOfUnknownRoom(server, site, loads),
-    ],
+    warnings: [...warnings, ...broken, ...warnOfUnknownRoom(server, site, loads)],
     predicted: { services, loads, ttlSeconds },
   }
 }
@@ -75,15 +81,10 @@ const SERVICES_PREDICTED = 5
 /** Spill fills a site exactly to its limit. */
 const ROUNDING = 1e-9
 
-/** `loads` knows where each client goes, but not the load of a site without a capacity. */
-function findLackOfRoom({ fleet, served }: Server, site: string, loads: ClientsBody['loads']): readonly string[] {
-  const { configuration, geography } = served.current.compiled
-  const drain = { how: 'drain', sites: [configuration.sites.findIndex(({ name }) => name === site)] } as const
-  const { overloads } = new LossPredictor(configuration, stateBeforeLoss(fleet, geography.maps)).predict(drain)
-  if (overloads.length > 0) return overloads.map(printOverload)
+function findFullSites(site: string, loads: ClientsBody['loads']): Parameters<typeof printOverload>[0][] {
   return loads.flatMap(({ site: other, after, limit, unit }) =>
     other !== site && after !== null && after > limit * (1 + ROUNDING)
-      ? printOverload({ sites: [other], load: after, limit, unit })
+      ? { sites: [other], load: after, limit, unit }
       : [],
   )
 }

@@ -80,6 +80,13 @@ test.each([
     { pools: { ...POOLS, fra: { endpoints: POOLS.fra, min_healthy: 2 } } },
   ],
   ['goes to iad when no site is down', { ...EUROPE, lost: 0 }, { min_answers: 3 }],
+  [
+    'goes to iad when no site is down',
+    { service: 'web', clients: 'country:US', served_by: ['fra'], lost: 0 },
+    { pools: { fra: [{ alias: 'sorry.example.com' }], iad: POOLS.iad } },
+    {},
+    zoneWith(),
+  ],
   ['goes to sin when ams and fra are down', EUROPE, { pools: TWO, on_all_down: 'sorry' }],
   ['goes to sin when ams and fra are down', EUROPE, { pools: { ...TWO, sin: [] } }],
   [
@@ -223,5 +230,19 @@ test('a service with a drained endpoint does not share the proof of its twin', a
   expect(proveDrained('twin/ams/192.0.2.2')).toMatchObject({
     result: 'broken',
     counterexample: { service: 'twin', down: ['fra'] },
+  })
+})
+
+test('a pool that no source fills does not share the proof of a twin that has a source', async () => {
+  const serviceWith = (more) => ({
+    policy: 'nearest',
+    pools: { fra: { endpoints: POOLS.fra, min_healthy: 2, ...more }, iad: POOLS.iad },
+  })
+  const services = { web: serviceWith({ sources: { a: { file: 'a' } } }), sorry: serviceWith() }
+  expect(
+    await prove({ clients: 'west', served_by: ['fra'], lost: 0 }, {}, {}, {}, { services, ...zoneWith() }),
+  ).toMatchObject({
+    result: 'broken',
+    counterexample: { service: 'sorry' },
   })
 })

@@ -118,6 +118,15 @@ test.each([
   }),
 )
 
+test('a dry run warns of a drain after which the present load would not survive another loss', () =>
+  withServer(SMALL_SIN.replace('sin: [192.0.2.4]', '$&\n      iad: [192.0.2.5]'), async (server, problems) => {
+    await setLoads(server, { 'plain/fra': 100 })
+    await server.report('192.0.2.5', Verdict.up)
+    expect(await problems()).toEqual([])
+    const drain = { id: 'a', action: 'drain', target: { kind: 'site', site: 'iad' }, createdAt: 0 }
+    expect(await warnOfGuarantees(server, drain)).toEqual([expect.stringContaining('when fra is down: sin lacks room')])
+  }))
+
 test('a site that is down is a part of the loss that a guarantee allows, not one more', () =>
   withServer(`${SMALL_SIN.replace('sin: [192.0.2.4]', '$&\n      iad: [192.0.2.5]')}`, async (server, problems) => {
     await setLoads(server, { 'plain/iad': 100 })

@@ -1,6 +1,7 @@
 import { stateBeforeLoss } from '@windrose/fleet'
 import { type GuaranteeProof, underPresentLoad } from '@windrose/guarantees'
 import type { Override } from '@windrose/health'
+import { inFull, underOverrides } from '@windrose/what-if'
 import type { Server } from '../../core/server.ts'
 
 /** Proves the guarantees for what is served now, in the what-if thread. Returns the reason if that fails. */
@@ -21,12 +22,18 @@ export async function provePresent(
   }
 }
 
-/** The proofs, with `survives` held against the present load. */
+/** The proofs, with `survives` held against the present load. `coming` need not be in force yet. */
 export function withPresentLoad(
-  { fleet, served }: Pick<Server, 'fleet' | 'served'>,
+  { fleet, served, host }: Pick<Server, 'fleet' | 'served' | 'host'>,
   proofs: readonly GuaranteeProof[],
+  coming?: Override,
 ): readonly GuaranteeProof[] {
   if (proofs.every(({ rooms }) => rooms.length === 0)) return proofs
   const { configuration, geography } = served.current.compiled
-  return underPresentLoad(proofs, configuration, stateBeforeLoss(fleet, geography.maps))
+  const state = stateBeforeLoss(fleet, geography.maps)
+  const health =
+    coming === undefined
+      ? state.health
+      : underOverrides({ configuration, health: state.health }, [inFull(coming)], host.clock.wallMs())
+  return underPresentLoad(proofs, configuration, { ...state, health })
 }

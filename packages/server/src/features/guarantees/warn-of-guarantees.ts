@@ -17,7 +17,7 @@ export async function warnOfGuarantees(
   const proving = provePresent(server, [...others, override], signal)
   const proofs = (await within(server.host.clock, WAIT_MS, proving)) ?? `it takes more than ${WAIT_MS / 1000} s`
   if (typeof proofs === 'string') return [`guarantees not proven with this override: ${proofs}`]
-  return withPresentLoad(server, proofs).flatMap(({ name, result, message }) =>
+  return withPresentLoad(server, proofs, override).flatMap(({ name, result, message }) =>
     result === 'broken' ? [`${name} is broken with this override: ${message}`] : [],
   )
 }

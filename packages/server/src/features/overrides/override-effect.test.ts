@@ -62,6 +62,7 @@ test('an override affects the services that contain its endpoints, and strands o
   })
 })
 
+const THREE = { ...BOTH.pools, sin: ['192.0.2.3'] }
 const NO_IPV4 = ['web: nothing else is up for IPv4']
 const ONE_IPV6 = { fra: [...FRA, '2001:db8::1'], iad: IAD }
 const LAST_RESORT = { web: { pools: { fra: FRA }, on_all_down: 'inner' }, inner: { pools: { iad: IAD } } }
@@ -74,12 +75,20 @@ test.each([
     { loads: { fra: 60, iad: 41 } },
     ['iad lacks room: its load would be 101 of 100 queries'],
   ],
+  ['the load spills on', { web: { pools: THREE } }, { loads: { fra: 90, iad: 90 } }, []],
   [
-    'the load spills on',
-    { web: { pools: { ...BOTH.pools, sin: ['192.0.2.3'] } } },
+    'the load does not spill on',
+    { web: { pools: THREE, capacity: false } },
     { loads: { fra: 90, iad: 90 } },
-    [],
+    [expect.stringMatching(/^iad may lack room: its load could reach 180 of 100 queries/)],
   ],
+  [
+    'a fence may keep the load from spilling on',
+    { web: { pools: THREE, policy: fencedTo(['fra', 'iad']) } },
+    { loads: { fra: 90, iad: 90 } },
+    [expect.stringMatching(/^iad may lack room/)],
+  ],
+  ['the load fits wherever it goes', { web: { pools: THREE, capacity: false } }, { loads: { fra: 50, iad: 50 } }, []],
   ['another site is over its limit anyway', { web: { ...BOTH, capacity: false } }, { loads: { iad: 200 } }, []],
   ['nothing else is there', { web: { pools: { fra: FRA } } }, {}, NO_IPV4],
   ['the others are down', { web: BOTH }, { cells: { iad: DOWN } }, NO_IPV4],

@@ -5,6 +5,7 @@ import {
   type PredictedConfiguration,
   type PredictedState,
   printOverload,
+  printPossibleOverload,
   type UnservedClients,
 } from '@windrose/guarantees'
 import { matchesOverride, type Override } from '@windrose/health'
@@ -32,9 +33,9 @@ export function predictOverride(
   const rows = new Set(
     matched.map(({ endpoint }) => endpoint.index).filter((row) => isHealthy(state.health.cells[row]!)),
   )
-  const { unserved, following, overloads } =
+  const { unserved, following, overloads, possibleOverload } =
     how === undefined || how === 'up'
-      ? { unserved: [], following: [], overloads: [] }
+      ? { unserved: [], following: [], overloads: [], possibleOverload: undefined }
       : new LossPredictor(configuration, state).predict({ how, sites: [], rows })
   const stranded = new Set(unserved.map(({ dependants }) => dependants.service))
   for (const { index } of stranded) touched.add(index)
@@ -52,6 +53,7 @@ export function predictOverride(
           `${name}: the result is unknown, since a cname or alias leads to a service without healthy endpoints`,
       ),
       ...overloads.map(printOverload),
+      ...(possibleOverload === undefined ? [] : [printPossibleOverload(possibleOverload)]),
     ],
     stranded: [...stranded].map(({ name }) => name),
   }
