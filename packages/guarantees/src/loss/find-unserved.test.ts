@@ -75,7 +75,9 @@ function isUnserved({ service, health, loss }, { families, sameSite }, client) {
   return FAMILIES.some((family) => {
     const rows = answered(service, family, client, table)
     if (rows.length > 0) return !rows.every(isWell)
-    return family === families[0] || (families.includes(family) && sameSite === 'none')
+    if (family === families[0]) return true
+    if (!families.includes(family) || service.missingFamily === 'same_site') return false
+    return sameSite === 'none' || answered(service, family, client, health).length > 0
   })
 }
 

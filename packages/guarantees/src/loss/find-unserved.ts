@@ -42,7 +42,7 @@ export function findUnserved(dependants: Dependants, state: LossState, loss: Los
   state.spend?.(clients.length * families.length)
   return withLoss(dependants, state.health, loss, (health) => {
     for (const one of families) {
-      const client = clients.find((each) => !isServed(dependants, health, loss, each, one))
+      const client = clients.find((each) => !isServed(dependants, [state.health, health], loss, each, one))
       if (client !== undefined) return { client, family: one }
     }
     return undefined
@@ -164,7 +164,7 @@ const scratches = new WeakMap<HealthTable, HealthTable>()
 
 function isServed(
   { service, pools, families, sameSite }: Dependants,
-  health: HealthTable,
+  [before, health]: readonly [before: HealthTable, after: HealthTable],
   loss: Loss,
   client: ClientClass,
   family: Family,
@@ -179,6 +179,8 @@ function isServed(
     for (const { index } of isWhole ? candidates : up) well.add(index)
   }
   const { variants } = decide(service, family, client, health)
-  if (variants.length === 0) return family !== families[0] && sameSite !== 'none'
-  return variants.every(({ endpoints }) => endpoints.every(({ index }) => well.has(index)))
+  if (variants.length > 0) return variants.every(({ endpoints }) => endpoints.every(({ index }) => well.has(index)))
+  if (family === families[0] || sameSite === 'none') return false
+  // A nested service may have left this client without IPv6 all along.
+  return service.missingFamily === 'same_site' || decide(service, family, client, before).variants.length === 0
 }
