@@ -60,9 +60,10 @@ function nameCells({ services, shares }: CountedSnapshot): readonly string[] {
   return names
 }
 
-/** Names by index, of all sites where a service has a pool. */
+/** Names by index, of all sites where a service has a pool. A last resort, and some nested services, have no site. */
 function siteNamesOf(services: Snapshot['services']): ReadonlyMap<number, string> {
-  return new Map(services.flatMap(({ pools }) => pools.map(({ site, siteName }) => [site, siteName] as const)))
+  const placed = services.flatMap(({ pools }) => pools.filter(({ site }) => site >= 0))
+  return new Map(placed.map(({ site, siteName }) => [site, siteName]))
 }
 
 /** Cannot be the name of a pool, because a site's name has no space. */
