@@ -23,6 +23,8 @@ export interface Dependants {
   /** How many of the services on their way send both families to one site. */
   readonly sameSite: 'all' | 'some' | 'none'
   readonly isNested: boolean
+  /** One answer may have addresses of several sites. Each gets a part of its load, and spill cannot take that away. */
+  readonly mixesSites: boolean
 }
 
 /** A pool, and its endpoints that can be answered for each family. */
@@ -73,11 +75,13 @@ function follow(service: Service, client: ClientClass): Omit<Dependants, 'client
   const services: Service[] = []
   const areas: string[] = []
   let key = ''
+  let mixesSites = false
   const visit = (one: Service, isLastResort: boolean): void => {
-    const { positions, fences } = reachPools(one, client)
+    const { positions, fences, mixesPools } = reachPools(one, client)
     services.push(one)
+    mixesSites ||= mixesPools
     if (!isLastResort && positions.length > 0) areas.push(...fences)
-    key += `${fences} ${positions};`
+    key += `${fences} ${positions} ${mixesPools};`
     for (const position of positions) {
       const pool = one.pools[position]!
       const of = (family: Family): Endpoint[] => pool.endpoints.filter((endpoint) => isCandidate(endpoint, family))
@@ -97,5 +101,6 @@ function follow(service: Service, client: ClientClass): Omit<Dependants, 'client
     families: families.length === 0 ? ['ipv4'] : families,
     sameSite: length === 0 ? 'none' : length === services.length ? 'all' : 'some',
     isNested: services.length > 1,
+    mixesSites,
   }
 }

@@ -56,7 +56,7 @@ export function indexDependencies(configuration: PredictedConfiguration, maps: r
         const used = own.get(pool.siteName) ?? { site: pool.site, users: [], spills: false, spillsFreely: true }
         used.users.push(dependants)
         used.spills ||= spillsAtAll
-        used.spillsFreely &&= spills(service)
+        used.spillsFreely &&= spills(service) && !dependants.mixesSites
         pools.set(ownerOf(pool), own.set(pool.siteName, used))
       }
     }

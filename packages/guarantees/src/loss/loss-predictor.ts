@@ -150,7 +150,7 @@ export class LossPredictor {
   spillsTo(service: string, site: string): readonly string[] {
     const { sites } = this.#configuration
     const [first = [], ...others] = (this.index.byService.get(service) ?? [])
-      .filter((one) => spills(one.service))
+      .filter((one) => spills(one.service) && !one.mixesSites)
       .map((one) => choicesOf(one, this.#state.health, NO_LOSS)[0]!.map((index) => sites[index]!.name))
       .filter((open) => open.includes(site))
     return first.filter((other) => other !== site && others.every((open) => open.includes(other)))

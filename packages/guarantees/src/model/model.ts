@@ -25,7 +25,7 @@ export const MODEL: readonly Row[] = [
     keys: {
       '': 'include sites services zones guarantees geo health',
       guarantees: 'clients service served_by within lost survives load',
-      'services.*': 'policy answers min_answers distinct_by panic pools',
+      'services.*': 'policy distinct_by panic pools',
       'services.*.policy': 'geo geo.areas geo.fence failover failover.tiers failover.trickle',
       'services.*.policy.geo.areas.*': 'sites fence policy',
       [ENDPOINT]: 'address weight standby service endpoints all_while_any_up',
@@ -126,6 +126,14 @@ export const MODEL: readonly Row[] = [
       !spills &&
       tree.some(({ steps }) => allSteps(steps).some(({ kind }) => kind === 'latency')) &&
       'it holds while round trips follow distance, but a latency step measures them',
+  },
+  {
+    // Modelled, but for the room: a site that is in the answers of others has load that no share takes away.
+    treatment: 'not proven',
+    keys: { 'services.*': 'answers min_answers' },
+    doubt: ({ dependants }) =>
+      dependants.some(({ mixesSites }) => mixesSites) &&
+      'clients get healthy addresses, but an answer may have those of several sites, so the load of each is unknown; set "answers: 1"',
   },
   {
     treatment: 'not proven',

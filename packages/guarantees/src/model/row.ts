@@ -1,5 +1,6 @@
 import type { Configuration, Guarantee } from '@windrose/config'
 import type { Endpoint, Service } from '@windrose/steering'
+import type { Dependants } from '../loss/dependants.ts'
 import type { Room } from '../proof/proof.ts'
 import type { Breach } from '../proof/search.ts'
 
@@ -18,6 +19,8 @@ export interface ProofCase {
   readonly restsOnOrder: boolean
   /** Of `survives`, if its sites have a capacity. */
   readonly room: Room | undefined
+  /** Of `survives`, if a site has a capacity. */
+  readonly dependants: readonly Dependants[]
   /** Of `survives`: clients leave a site that is full, so their order does not limit the load. */
   readonly spills: boolean
   /** Of `survives`: an endpoint without a check that may stay in the answers after a loss. */

@@ -14,7 +14,7 @@ export interface Survival {
 
 /** Spill and trickle only add sites that are up, so they cannot break this. */
 export function proveSurvival(service: Service, groups: readonly Group[], state: LossState, lost: number): Survival {
-  const all = listDependants(service, classesOf(groups))
+  const all = dependantsOf(service, groups)
   const { isChecked } = state
   /** Loses the sites that clients rely on one after the other, and those with a risky pool. */
   const search = <Found extends object>(
@@ -44,21 +44,15 @@ export function proveSurvival(service: Service, groups: readonly Group[], state:
   return unnoticed === undefined ? {} : { unnoticed }
 }
 
-/** The sites that these clients can get. */
-export function listSites(service: Service, groups: readonly Group[]): readonly number[] {
-  return [
-    ...new Set(listDependants(service, classesOf(groups)).flatMap(({ pools }) => pools.map(({ pool }) => pool.site))),
-  ]
-}
-
-/** The same list for the same groups, so that it is split by areas only once. */
-function classesOf(groups: readonly Group[]): readonly ClientClass[] {
+/** These clients, split by the fences of a service. */
+export function dependantsOf(service: Service, groups: readonly Group[]): readonly Dependants[] {
   if (!classes.has(groups))
     classes.set(
       groups,
       groups.map(({ client }) => client),
     )
-  return classes.get(groups)!
+  return listDependants(service, classes.get(groups)!)
 }
 
+/** The same list for the same groups, so that it is split by areas only once. */
 const classes = new WeakMap<readonly Group[], readonly ClientClass[]>()

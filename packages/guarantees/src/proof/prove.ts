@@ -1,5 +1,6 @@
 import { type Configuration, type Guarantee, templateOf } from '@windrose/config'
 import type { ClientMap, Service } from '@windrose/steering'
+import type { Dependants } from '../loss/dependants.ts'
 import { noticesFailure } from '../loss/loss.ts'
 import { MODEL } from '../model/model.ts'
 import type { ProofCase } from '../model/row.ts'
@@ -9,7 +10,7 @@ import { measureRoom, type Tightest } from './measure-room.ts'
 import { printBreach, printState } from './print-breach.ts'
 import { type GuaranteeProof, type Room, underLoad } from './proof.ts'
 import { proveSites } from './prove-sites.ts'
-import { listSites, proveSurvival, type Survival } from './prove-survival.ts'
+import { dependantsOf, proveSurvival, type Survival } from './prove-survival.ts'
 import type { Breach } from './search.ts'
 import { type Ground, TooLarge, Trial, UP } from './trial.ts'
 
@@ -80,8 +81,8 @@ interface Finding extends Survival {
   readonly doubt?: string
   readonly restsOnOrder?: boolean
   readonly tightest?: Tightest
-  /** With `tightest`: the sites that the clients of the guarantee can get. */
-  readonly sites?: readonly number[]
+  /** With `tightest`: the clients of the guarantee. */
+  readonly dependants?: readonly Dependants[]
 }
 
 function proveOne(task: Task): GuaranteeProof {
@@ -134,13 +135,14 @@ function judgeService(
   const shape = shapeOf(tried, ground.cells) + endpoints.map(({ index }) => Number(isChecked(index))).join('')
   const finding = byShape.get(shape) ?? proveService(task, tried)
   byShape.set(shape, finding)
-  const { breach, tightest, restsOnOrder = false, unnoticed } = finding
-  const names = (sites: readonly number[]): string[] => sites.map((site) => ground.sites[site]!.name)
+  const { breach, tightest, restsOnOrder = false, unnoticed, dependants = [] } = finding
+  const sites = [...new Set(dependants.flatMap(({ pools }) => pools.map(({ pool }) => pool.site)))]
+  const names = (some: readonly number[]): string[] => some.map((site) => ground.sites[site]!.name)
   const room = Number.isFinite(tightest?.load)
-    ? { ...tightest!, service: service.name, sites: names(finding.sites!), when: printState(names(tightest!.down)) }
+    ? { ...tightest!, service: service.name, sites: names(sites), when: printState(names(tightest!.down)) }
     : undefined
   const spills = tightest?.spills === true
-  const proof = { ...task, service, tree, endpoints, restsOnOrder, room, unnoticed, spills, breach }
+  const proof = { ...task, service, tree, endpoints, restsOnOrder, room, unnoticed, spills, breach, dependants }
   const voiding = MODEL.find((row) => row.voids?.(proof))
   if (voiding !== undefined) return { breach: undefined, doubt: voiding.doubt!(proof), room: undefined, proof }
   return { breach, doubt: finding.doubt ?? MODEL.map((row) => row.doubt?.(proof)).find(Boolean), room, proof }
@@ -189,7 +191,7 @@ function tryLosses(
   return {
     ...survival,
     tightest,
-    sites: listSites(service, groups),
+    dependants: dependantsOf(service, groups),
     restsOnOrder: Number.isFinite(tightest.load) || claim.load !== undefined,
   }
 }

@@ -21,20 +21,24 @@ export interface Fence {
   readonly pools: readonly Pool[]
 }
 
-/**
- * The pools that a client can ever get, by their positions, and the areas whose fences keep it from others. Health, load and round
- * trips only choose among these pools.
- */
-export function reachPools(
-  { steps, pools }: Pick<Service, 'steps' | 'pools'>,
-  client: ClientClass,
-): { readonly positions: readonly number[]; readonly fences: readonly string[] } {
+export interface Reach {
+  readonly positions: readonly number[]
+  /** The areas whose fences keep the client from other pools. */
+  readonly fences: readonly string[]
+  /** Whether one answer may have addresses of several pools. */
+  readonly mixesPools: boolean
+}
+
+/** The pools that a client can ever get. Health, load and round trips only choose among them. */
+export function reachPools({ steps, pools, answers, minAnswers }: Service, client: ClientClass): Reach {
   const states = pools.flatMap((pool, position) => (pool.nested?.weight === 0 ? [] : emptyState(pool, position)))
-  const { tiers, areas } = splitTiers(steps, states, { client, health: NO_HEALTH })
+  const { tiers, areas, readsVerdicts } = splitTiers(steps, states, { client, health: NO_HEALTH })
   const positions = tiers.flatMap((tier) => tier.map(({ position }) => position)).sort((a, b) => a - b)
   const fences = areas.flatMap(({ fence, label }) => (fence ? label : []))
   const lastResort = fences.length > 0 ? -1 : pools.findIndex(({ isLastResort }) => isLastResort)
-  return { positions: lastResort < 0 ? positions : [...positions, lastResort], fences }
+  const hasTies = readsVerdicts || minAnswers > 1 || tiers.length < positions.length
+  const mixesPools = answers > 1 && positions.length > 1 && hasTies
+  return { positions: lastResort < 0 ? positions : [...positions, lastResort], fences, mixesPools }
 }
 
 const NO_HEALTH: HealthTable = {

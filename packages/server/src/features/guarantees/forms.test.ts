@@ -137,6 +137,8 @@ test.each([
     { ...EUROPE, lost: 1 },
     { pools: { ...POOLS, fra: ['192.0.2.1', { address: '192.0.2.5', checks: [] }] } },
   ],
+  ['those of several sites', { survives: 1, load: 10 }, { policy: 'all' }, {}, SMALL_SPARES],
+  ['those of several sites', { survives: 1, load: 10 }, { min_answers: 2 }, {}, SMALL_SPARES],
   ['health.ramp keeps clients away', { ...EUROPE, lost: 1 }, {}, {}, RAMP],
   ['so the others may lack room', { survives: 1, load: 10 }, {}, {}, { ...RAMP, ...SMALL_SPARES }],
   ['"failback: manual" keeps clients away', { ...EUROPE, lost: 1 }, { policy: { failover: { failback: 'manual' } } }],
