@@ -79,7 +79,7 @@ export class LossPredictor {
     const unserved = this.unserved(loss, this.#exposedTo(loss) ?? touched)
     return {
       unserved,
-      following: this.#findFollowing(unserved.map(({ dependants }) => dependants.service)),
+      following: this.index.leads.size === 0 ? [] : this.#findFollowing(loss, touched, unserved),
       unnoticed: touched
         .filter((one) => this.index.unchecked.users.has(one))
         .flatMap((one) => {
@@ -127,13 +127,19 @@ export class LossPredictor {
     return this.#exposed[sites[0]!]
   }
 
-  #findFollowing(unserved: readonly Service[]): readonly Service[] {
-    const failing = new Set(unserved)
-    for (const { name } of this.index.leads.size === 0 ? [] : failing) {
-      const rows = new Set([...this.index.leads].flatMap(([row, target]) => (target === name ? row : [])))
-      for (const service of this.servicesOf(rows)) failing.add(service)
-    }
-    return [...failing].slice(new Set(unserved).size)
+  #findFollowing(loss: Loss, touched: readonly Dependants[], unserved: readonly UnservedClients[]): readonly Service[] {
+    const { leads, byService } = this.index
+    const serviceOf = ({ dependants }: UnservedClients): Service => dependants.service
+    const followersOf = ({ name }: Service): readonly Service[] =>
+      this.servicesOf(new Set([...leads].flatMap(([row, target]) => (target === name ? row : []))))
+    const named = new Set(unserved.map(serviceOf))
+    // The loss may also move clients to a name whose service fails already.
+    const targets = [...new Set(leads.values())].flatMap((name) => byService.get(name ?? '') ?? [])
+    const moving = new Set(touched.map(({ service }) => service))
+    const arriving = this.unserved(loss, targets).map(serviceOf).flatMap(followersOf)
+    const failing = new Set([...named, ...arriving.filter((service) => moving.has(service))])
+    for (const service of failing) for (const follower of followersOf(service)) failing.add(follower)
+    return [...failing].filter((service) => !named.has(service))
   }
 
   #touchedBy(loss: Loss): readonly Dependants[] {

@@ -126,6 +126,12 @@ test.each([
     {},
     [...NO_IPV4, expect.stringMatching(/^shop: the result is unknown/)],
   ],
+  [
+    'clients move to an alias whose service is down already',
+    { web: { pools: { fra: FRA, iad: [{ alias: 'to-shop.example.com' }] } }, shop: { pools: { sin: ['192.0.2.3'] } } },
+    { cells: { sin: DOWN } },
+    [expect.stringMatching(/^web: the result is unknown/)],
+  ],
 ])('the warnings about an override are right when %s', async (_, services, options, warnings) => {
   expect((await predict(services, options)).warnings).toEqual(warnings)
 })
