@@ -122,7 +122,7 @@ zones:
       await openView(page, `${server.api}/#${view}`)
       if (view === 'now') {
         await page.locator('.dense tr', { hasText: 'Data centre of ZA' }).getByText('down').waitFor()
-        await page.getByText('Shares are weighted').waitFor()
+        await page.getByText('shares are estimated').waitFor()
         expect((await listRows(page, 'Sites'))[0]).toBe('za')
       }
       if (view.startsWith('service')) expect((await listRows(page, 'Health checks'))[0]).toBe('za')

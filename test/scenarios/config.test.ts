@@ -56,6 +56,7 @@ test("what is in force is pulled, changed by the manual's program, and not undon
     expect(await apply('gslb.yaml')).toMatchObject(says(0, /: applied/))
     addToCopy('192.0.2.13')
     server.write('windrose.yaml', `${server.read('windrose.yaml')}log: { level: warn }\n`)
+    expect(await server.verb('plan', path('windrose.yaml'))).toMatchObject(says(0, /were left out, .*: log\n/))
     expect(await apply('windrose.yaml')).toMatchObject(says(0, /are not applied: log\n.*: applied/s))
     expect(await answer()).toEqual(['192.0.2.11', '192.0.2.12', '192.0.2.13'])
   } finally {

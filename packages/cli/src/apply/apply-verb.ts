@@ -1,9 +1,8 @@
-import type { Output } from '@windrose/api'
 import { outlineFile, packRevision, type RevisionFiles } from '@windrose/config'
 import { printCount } from '@windrose/text'
 import { reportProblems } from '../check/report-problems.ts'
 import { clientOf } from '../client/api-options.ts'
-import { type ControlClient, Forbidden, NotFound } from '../client/control-client.ts'
+import { compareMachine } from '../config/compare-machine.ts'
 import { findServerOf } from '../config/find-own-file.ts'
 import { pulledContentOf } from '../config/pulled-header.ts'
 import { CommandFailure, ExitCode } from '../exit-code.ts'
@@ -29,7 +28,7 @@ export async function apply(input: InputOf<typeof APPLY>): Promise<ExitCode> {
   const plan = await askPlan(client, file)
   ;(input.json ? printNote : print)(planText(plan))
   const { fleetFile = file, machineSettings = {} } = outlineFile(file) ?? {}
-  const compared = await compare(client, machineSettings)
+  const compared = await compareMachine(client, machineSettings)
   const notApplied = compared?.differing ?? Object.keys(machineSettings)
   if (notApplied.length > 0) {
     const which = compared === undefined ? 'could not be compared with' : 'differ from'
@@ -64,19 +63,6 @@ export async function apply(input: InputOf<typeof APPLY>): Promise<ExitCode> {
   const origin = compared && originOf(fleetFile)
   const request = { ...revision, parent: head, plan: planSummary(plan).join('\n').slice(0, PLAN_MAX), origin }
   return runRollout(client, 'POST /api/v1/rollouts', request, input, { plan, notApplied })
-}
-
-/** Undefined for a server of an earlier release, and for a token that may plan but not apply. */
-async function compare(
-  client: ControlClient,
-  machineSettings: Readonly<Record<string, string>>,
-): Promise<Output<'POST /api/v1/config/compare'> | undefined> {
-  try {
-    return await client.call('POST /api/v1/config/compare', { machineSettings })
-  } catch (error) {
-    if (error instanceof NotFound || error instanceof Forbidden) return undefined
-    throw error
-  }
 }
 
 const PLAN_MAX = 4000

@@ -1,23 +1,35 @@
 import { resolve } from 'node:path'
 import type { PlanBody, PlanRequest } from '@windrose/api'
-import { mainFileBeside, packRevision } from '@windrose/config'
+import { mainFileBeside, outlineFile, packRevision } from '@windrose/config'
 import { ConfigurationRefused } from '@windrose/snapshot'
 import { reportProblems } from '../check/report-problems.ts'
 import { type ControlClient, FilesRefused } from '../client/control-client.ts'
 import { WHAT_IF_TIMEOUT_MS } from '../client/waits.ts'
+import { compareMachine } from '../config/compare-machine.ts'
 import { CommandFailure, ExitCode } from '../exit-code.ts'
 import { readTexts } from '../what-if/from-configuration.ts'
 
 /**
  * Asks the running server for the plan of a configuration: as a revision if the server takes them, otherwise as a replacement of
  * its file. The texts are always sent: on the server's machine the same path may be another file. Throws a CommandFailure.
+ * `apply` warns of the machine settings that a revision leaves out in its own words.
  */
-export async function askPlan(client: ControlClient, file: string): Promise<PlanBody> {
+export async function askPlan(client: ControlClient, file: string, notesMachineSettings = false): Promise<PlanBody> {
   const config = resolve(file)
   const request = (await takesRevisions(client)) ? await revisionOf(file) : { config, files: await readTexts(config) }
   const nameFile = (named: string): string => (named === mainFileBeside(named) ? file : named)
   const body = await client.call('POST /api/v1/plan', request, { timeoutMs: WHAT_IF_TIMEOUT_MS, nameFile })
-  return { ...body, after: { ...body.after, file } }
+  const leftOut = notesMachineSettings && 'revision' in request ? await findMachineChanges(client, file) : []
+  const note = `a revision has no machine settings, so these were left out, and may differ from the server's: ${leftOut.join(', ')}`
+  const uncompared = leftOut.length > 0 && { comparedAll: false, notes: [...body.notes, note] }
+  return { ...body, after: { ...body.after, file }, ...uncompared }
+}
+
+/** The keys that the file sets, unless the server says that it has the same values. */
+async function findMachineChanges(client: ControlClient, file: string): Promise<readonly string[]> {
+  const { machineSettings = {} } = outlineFile(file) ?? {}
+  const keys = Object.keys(machineSettings)
+  return keys.length === 0 ? [] : ((await compareMachine(client, machineSettings))?.differing ?? keys)
 }
 
 /** A server of an earlier release does not have this route. */

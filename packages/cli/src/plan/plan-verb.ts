@@ -52,7 +52,7 @@ async function makePlan(client: ControlClient, input: InputOf<typeof PLAN>): Pro
     throw error
   }
   if (current !== undefined) return fromConfiguration(() => planFromFile(current, file).catch(report))
-  return askPlan(client, file).catch((error: Error) => {
+  return askPlan(client, file, true).catch((error: Error) => {
     if (!(error instanceof CommandFailure) || error.code !== ExitCode.unreachable) return report(error)
     throw new CommandFailure(`${error.message}; or compare two files with --against FILE`, error.code)
   })

@@ -95,60 +95,9 @@ export function bestLeft(choices: Choices, lost: readonly number[]): readonly nu
  * so an overload is certain. Load that reaches a site with another unit counts as absorbed.
  */
 export function findOverloads(flows: readonly Flow[], sites: readonly Site[], lost: readonly number[]): Overload[] {
-  return fillWith(flows, sites, (flow) => openTo(flow, lost))
-}
-
-/**
- * Finds a site that may get too full, depending on which clients the load belongs to and on where their policy sends them. Only a
- * count of the clients can tell.
- */
-export function findPossibleOverload(
-  flows: readonly Flow[],
-  sites: readonly Site[],
-  lost: readonly number[],
-): Overload | undefined {
-  const known = new Map(flows.map((flow) => [flow, openTo(flow, lost)]))
-  const unsure = new Map(
-    flows.flatMap((flow) => {
-      const open = known.get(flow)!
-      const each = flow.choices.map((some) => bestLeft(some, lost)).sort((a, b) => a.length - b.length)
-      return open.length > 1 && (!flow.spillsFreely || each[0]!.length < open.length) ? [[flow, each]] : []
-    }),
-  )
-  const [limits, reaching] = [limitsOf(sites), sites.map(() => 0)]
-  for (const [{ load }, open] of known) for (const site of open) reaching[site]! += load
-  const isTight = (site: number): boolean => reaching[site]! > limits[site]!
-  if (![...unsure.values()].flat(2).some(isTight)) return undefined
-  // Each tight site in turn gets all load that has to move and can reach it.
-  const moving = [...unsure].flatMap(([flow, each]) => (known.get(flow)![0] === flow.at ? [] : each.flat()))
-  for (const site of moving.some(isTight) ? new Set(moving.filter(isTight)) : [-1]) {
-    const [overload] = fillWith(flows, sites, (flow) => {
-      const open = known.get(flow)!
-      const stays = open[0] === flow.at
-      const narrowest = unsure.get(flow)?.find((some) => some.includes(stays ? flow.at : site))
-      if (narrowest === undefined) return open
-      return flow.spillsFreely ? narrowest : [stays ? flow.at : site]
-    })
-    if (overload !== undefined) return overload
-  }
-  return undefined
-}
-
-/** The sites that a flow can go to, first the one where it is. */
-function openTo({ at, spills, choices }: Flow, lost: readonly number[]): readonly number[] {
-  const best = choices.flatMap((some) => bestLeft(some, lost))
-  const stays = !lost.includes(at) && (spills ? best : choices.flat(2)).includes(at)
-  return [...new Set(stays ? [at, ...(spills ? best : [])] : best)]
-}
-
-function fillWith(
-  flows: readonly Flow[],
-  sites: readonly Site[],
-  openTo: (flow: Flow) => readonly number[],
-): Overload[] {
   const limits = [...limitsOf(sites), Number.POSITIVE_INFINITY]
   const demands = flows.map((flow): Demand => {
-    const open = openTo(flow).map((site) => (sites[site]!.capacity?.unit === flow.unit ? site : sites.length))
+    const open = openTo(flow, lost).map((site) => (sites[site]!.capacity?.unit === flow.unit ? site : sites.length))
     return { load: flow.load, sites: [...new Set(open)] }
   })
   return fillSites(limits, demands).bottlenecks.map(({ sites: full, load, limit }) => ({
@@ -158,6 +107,52 @@ function fillWith(
     unit: sites[full[0]!]!.capacity!.unit,
     flows: flows.filter((_, i) => demands[i]!.sites.length > 0 && demands[i]!.sites.every((one) => full.includes(one))),
   }))
+}
+
+/**
+ * Finds sites that may get too full. Some load that has to move can go only there, or does not spill. Such sites cannot turn it away,
+ * and a site's own clients do not make room for it. So they must hold their own load and all moving load that can reach them.
+ */
+export function findPossibleOverload(
+  flows: readonly Flow[],
+  sites: readonly Site[],
+  lost: readonly number[],
+): Overload | undefined {
+  const limits = limitsOf(sites)
+  const staying = sites.map(() => 0)
+  const moving: (readonly [Flow, readonly number[]])[] = []
+  const corners = new Map<string, { readonly corner: readonly number[]; readonly unit: string }>()
+  for (const flow of flows) {
+    const open = openTo(flow, lost)
+    if (open[0] === flow.at) {
+      staying[flow.at]! += flow.load
+      continue
+    }
+    moving.push([flow, open])
+    for (const corner of flow.spillsFreely
+      ? flow.choices.map((some) => bestLeft(some, lost))
+      : open.map((site) => [site])) {
+      corners.set(`${flow.unit} ${corner}`, { corner, unit: flow.unit })
+    }
+  }
+  for (const { corner, unit } of corners.values()) {
+    if (corner.length === 0 || corner.some((site) => sites[site]!.capacity?.unit !== unit)) continue
+    const coming = moving.flatMap(([flow, open]) =>
+      flow.unit === unit && open.some((site) => corner.includes(site)) ? flow : [],
+    )
+    const load =
+      coming.reduce((sum, flow) => sum + flow.load, 0) + corner.reduce((sum, site) => sum + staying[site]!, 0)
+    const limit = corner.reduce((sum, site) => sum + limits[site]!, 0)
+    if (load > limit) return { sites: corner.map((site) => sites[site]!.name).sort(), load, limit, unit, flows: coming }
+  }
+  return undefined
+}
+
+/** The sites that a flow can go to, first the one where it is. */
+function openTo({ at, spills, choices }: Flow, lost: readonly number[]): readonly number[] {
+  const best = choices.flatMap((some) => bestLeft(some, lost))
+  const stays = !lost.includes(at) && (spills ? best : choices.flat(2)).includes(at)
+  return [...new Set(stays ? [at, ...(spills ? best : [])] : best)]
 }
 
 /** By site: the load up to which it is filled. */

@@ -1,6 +1,6 @@
 import { basename } from 'node:path'
 import { leavesOf } from '@windrose/health'
-import type { Endpoint, Pool } from '@windrose/steering'
+import { allSteps, type Endpoint, type Pool, type Service } from '@windrose/steering'
 import { printList } from '@windrose/text'
 import { noticesFailure } from '../loss/loss.ts'
 import { isFed } from '../pools.ts'
@@ -132,4 +132,16 @@ export function restsOnNames(proof: ProofCase): boolean {
   const { breach } = proof
   const isCertain = breach?.site !== undefined && breach.down.length === 0 && !sites.includes(breach.site)
   return sites.length > 0 && !isCertain
+}
+
+export function hasRefusedArea({ steps }: Service): boolean {
+  return allSteps(steps).some(
+    (step) => step.kind === 'geo' && step.areas.some(({ fence, tiers }) => fence && tiers.length === 0),
+  )
+}
+
+export function doubtSpill({ guarantee: { claim }, room }: ProofCase): string | false {
+  if (claim.kind !== 'survives' || room?.sure === undefined || (claim.load ?? 0) <= room.sure.load) return false
+  const holds = `it holds a load of ${Math.round(room.sure.load)} ${room.sure.when}`
+  return `${holds}; more needs spill, and other clients do not make room for those behind a fence`
 }

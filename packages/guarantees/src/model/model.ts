@@ -8,6 +8,8 @@ import {
   doubtNames,
   doubtReturns,
   doubtSources,
+  doubtSpill,
+  hasRefusedArea,
   restsOnNames,
 } from './conditions.ts'
 import type { Row } from './row.ts'
@@ -32,7 +34,8 @@ export const MODEL: readonly Row[] = [
       'zones.*': 'steer steer_file',
     },
     state: { snapshot: 'services health', health: 'cells endpoints', cell: 'VERDICT_MASK' },
-    assumes: ({ guarantee: { lost, claim }, restsOnOrder }) => [
+    assumes: ({ guarantee: { lost, claim }, restsOnOrder, tree }) => [
+      claim.kind === 'survives' && tree.some(hasRefusedArea) && 'clients in an area with "nodata" need no address',
       lost !== undefined && (restsOnOrder || claim.kind === 'survives') && 'a site is either down as a whole or up',
     ],
   },
@@ -86,13 +89,14 @@ export const MODEL: readonly Row[] = [
     ],
   },
   {
-    treatment: 'modelled',
+    treatment: 'not proven',
     keys: {
       'sites.*': 'capacity capacity.value capacity.max_utilization capacity.unit capacity.source',
       'sites.*.capacity.source': 'check header json metric labels combine',
       'services.*': 'capacity missing_family',
     },
     state: { snapshot: 'shares' },
+    doubt: doubtSpill,
     assumes: assumeLoad,
   },
   {

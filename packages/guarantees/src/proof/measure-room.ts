@@ -13,6 +13,8 @@ export interface Tightest {
   /** Whether it depends on how the load is distributed over the clients. */
   readonly isWeighed: boolean
   readonly spills: boolean
+  /** The load that fits without spill, if spill may not reach `load`: a full site cannot turn away clients behind a fence. */
+  readonly sure?: Tightest
 }
 
 /**
@@ -42,7 +44,8 @@ interface Kind {
 }
 
 /** Clients spill to every site that serves them on the best basis. When all these are lost, they go where the policy sends them. */
-function withSpill({ trial, weighed, limits, lost }: Asked): Tightest {
+function withSpill(asked: Asked): Tightest {
+  const { trial, weighed, limits, lost } = asked
   const kinds = listKinds(trial, weighed)
   const resort = trial.service.pools.find(({ isLastResort }) => isLastResort)?.nested?.service
   const resortTrial = resort && spills(resort) ? new Trial(resort, trial.ground) : undefined
@@ -67,7 +70,10 @@ function withSpill({ trial, weighed, limits, lost }: Asked): Tightest {
     const isWeighed = tightest.isWeighed || (demands.length > 1 && weighed.length > 1)
     tightest = { ...tightest, isWeighed, ...(load < tightest.load * (1 - ROUNDING) && { load, down }) }
   }
-  return tightest
+  const isShared = kinds.some((kind, i) =>
+    kinds.slice(i + 1).some(({ sites }) => sites.some((site) => kind.sites.includes(site))),
+  )
+  return isShared ? { ...tightest, sure: withoutSpill(asked) } : tightest
 }
 
 function listKinds(trial: Trial, weighed: Asked['weighed']): readonly Kind[] {

@@ -7,9 +7,11 @@ import {
   choicesOf,
   type Flow,
   findOverloads,
+  findPossibleOverload,
   limitsOf,
   type Overload,
   printOverload,
+  printPossibleOverload,
 } from '../loss/find-overloads.ts'
 import { NO_LOSS } from '../loss/loss.ts'
 import { LossPredictor, type PredictedState } from '../loss/loss-predictor.ts'
@@ -47,7 +49,7 @@ export function underPresentLoad(
       return { proof, room, down, allowed: (guarantees.get(proof.name)?.lost ?? -1) - down.length }
     }),
   )
-  const { breaches, tried } = searchOverloads(claims, predictor, configuration.sites, state, steps)
+  const { breaches, doubts, tried } = searchOverloads(claims, predictor, configuration.sites, state, steps)
   const untried = new Set(claims.flatMap(({ proof, allowed }) => (allowed > tried ? proof : [])))
   const ownLoads = sumOwnLoads(predictor, state)
   return proofs.map((proof): GuaranteeProof => {
@@ -56,12 +58,10 @@ export function underPresentLoad(
     // Where the policy sends clients that do not spill, only the proof knows.
     const isOfAll = guarantees.get(proof.name)?.clients === undefined
     const loaded = underLoad(proof, ({ service, spills }) => (isOfAll && !spills ? (ownLoads.get(service) ?? 0) : 0))
-    if (loaded.result !== 'proven' || !untried.has(proof)) return loaded
-    return {
-      ...proof,
-      result: 'unproven',
-      message: 'too many losses to try with the present load; allow fewer lost sites',
-    }
+    const doubt =
+      doubts.get(proof) ??
+      (untried.has(proof) && 'too many losses to try with the present load; allow fewer lost sites')
+    return loaded.result === 'proven' && doubt ? { ...proof, result: 'unproven', message: doubt } : loaded
   })
 }
 
@@ -72,11 +72,11 @@ function searchOverloads(
   sites: readonly Site[],
   { health }: PredictedState,
   steps: number,
-): { readonly breaches: ReadonlyMap<GuaranteeProof, string>; readonly tried: number } {
-  const breaches = new Map<GuaranteeProof, string>()
+): Record<'breaches' | 'doubts', ReadonlyMap<GuaranteeProof, string>> & { readonly tried: number } {
+  const [breaches, doubts] = [new Map<GuaranteeProof, string>(), new Map<GuaranteeProof, string>()]
   const most = claims.reduce((max, { allowed }) => Math.max(max, allowed), -1)
   const limits = limitsOf(sites)
-  if (hasAmpleRoom(flows, limits, most)) return { breaches, tried: most }
+  if (hasAmpleRoom(flows, limits, most)) return { breaches, doubts, tried: most }
   const serving = new Set(flows.flatMap(({ choices }) => choices.flat(2)))
   const largest = [...serving].sort((a, b) => limits[b]! - limits[a]! || a - b)
 
@@ -91,26 +91,36 @@ function searchOverloads(
       room.sites.some((site) => full.includes(site)) && index.byService.get(room.service)?.some(isCaught) === true
   }
 
+  /** The proof has summed where the clients of a service go that does not spill, and no other service has load there. */
+  const isSummed = ({ service, spills }: Room, { sites: full }: Overload): boolean =>
+    !spills &&
+    flows.every(
+      ({ users, choices }) =>
+        !choices.flat(2).some((site) => full.includes(sites[site]!.name)) ||
+        users.flat().every((one) => one.service.name === service),
+    )
+
   let [open, left] = [claims, steps]
   for (const lost of listLosses(largest, most)) {
     open = open.filter(({ proof, allowed }) => allowed >= lost.length && !breaches.has(proof))
     if (open.length === 0) break
     left -= flows.length
-    if (left < 0) return { breaches, tried: lost.length - 1 }
-    for (const overload of findOverloads(flows, sites, lost)) {
+    if (left < 0) return { breaches, doubts, tried: lost.length - 1 }
+    const certain = findOverloads(flows, sites, lost)
+    const possible = certain.length === 0 ? findPossibleOverload(flows, sites, lost) : undefined
+    for (const overload of possible === undefined ? certain : [possible]) {
       const isCaught = catcher(overload, lost)
+      const found = overload === possible ? doubts : breaches
       left -= open.length
       for (const { proof, room, down } of open) {
-        if (breaches.has(proof) || !isCaught(room)) continue
+        if (found.has(proof) || !isCaught(room) || (overload === possible && isSummed(room, overload))) continue
         const when = printState([...down, ...lost.map((site) => sites[site]!.name)])
-        breaches.set(
-          proof,
-          `at the present load of all services, ${room.service} has no room ${when}: ${printOverload(overload)}`,
-        )
+        const what = overload === possible ? printPossibleOverload(overload) : printOverload(overload)
+        found.set(proof, `at the present load of all services, for ${room.service} ${when}: ${what}`)
       }
     }
   }
-  return { breaches, tried: most }
+  return { breaches, doubts, tried: most }
 }
 
 /** Whether no loss can cause an overload: each flow has only sites that hold all that can reach them, or enough to spill to. */
@@ -126,9 +136,9 @@ function hasAmpleRoom(flows: readonly Flow[], limits: readonly number[], lost: n
     return left.reduce((sum, limit) => sum + limit, 0) >= total
   }
   return flows.every(
-    ({ spills, choices }) =>
+    ({ spillsFreely, choices }) =>
       choices.flat(2).every((site) => reaching[site]! <= limits[site]!) ||
-      (spills && choices.every(([inService]) => holdsAll(inService!))),
+      (spillsFreely && choices.every(([inService]) => holdsAll(inService!))),
   )
 }
 

@@ -38,6 +38,8 @@ export interface Room {
   readonly isWeighed: boolean
   /** Whether clients leave a site that is full. */
   readonly spills: boolean
+  /** What it holds for certain, if that may be less. */
+  readonly sure?: Pick<Room, 'load' | 'when'> | undefined
 }
 
 /** The same proof, but broken if a service has less room than its load. */

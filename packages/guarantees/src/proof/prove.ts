@@ -102,7 +102,8 @@ function proveOne(task: Task): GuaranteeProof {
     if (doubt) doubts.push(`service ${service.name}: ${doubt}`)
     for (const row of MODEL) for (const text of row.assumes?.(proof) ?? []) assumed.add(text)
   }
-  const [least] = rooms.sort((a, b) => a.load - b.load)
+  rooms.sort((a, b) => a.load - b.load)
+  const [least] = rooms.map((room) => ({ ...room, ...room.sure })).sort((a, b) => a.load - b.load)
   if (least !== undefined && claim.kind === 'survives' && claim.load === undefined) {
     assumed.add(`the load stays below ${Math.round(least.load)}, which ${least.service} holds ${least.when}`)
   }
@@ -138,8 +139,15 @@ function judgeService(
   const { breach, tightest, restsOnOrder = false, unnoticed, dependants = [] } = finding
   const sites = [...new Set(dependants.flatMap(({ pools }) => pools.map(({ pool }) => pool.site)))]
   const names = (some: readonly number[]): string[] => some.map((site) => ground.sites[site]!.name)
-  const room = Number.isFinite(tightest?.load)
-    ? { ...tightest!, service: service.name, sites: names(sites), when: printState(names(tightest!.down)) }
+  const figureOf = ({ load, down }: Tightest): Pick<Room, 'load' | 'when'> => ({ load, when: printState(names(down)) })
+  const room = Number.isFinite((tightest?.sure ?? tightest)?.load)
+    ? {
+        ...tightest!,
+        ...figureOf(tightest!),
+        sure: tightest!.sure && figureOf(tightest!.sure),
+        service: service.name,
+        sites: names(sites),
+      }
     : undefined
   const spills = tightest?.spills === true
   const proof = { ...task, service, tree, endpoints, restsOnOrder, room, unnoticed, spills, breach, dependants }
@@ -192,6 +200,6 @@ function tryLosses(
     ...survival,
     tightest,
     dependants: dependantsOf(service, groups),
-    restsOnOrder: Number.isFinite(tightest.load) || claim.load !== undefined,
+    restsOnOrder: Number.isFinite((tightest.sure ?? tightest).load) || claim.load !== undefined,
   }
 }

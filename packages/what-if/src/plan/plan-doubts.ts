@@ -2,9 +2,10 @@ import { isDeepStrictEqual } from 'node:util'
 import type { PlanBody } from '@windrose/api'
 import { aliasNames } from '@windrose/snapshot'
 import type { Service } from '@windrose/steering'
-import { printFirst } from '@windrose/text'
+import { printFirst, printWholePercent } from '@windrose/text'
 import type { ComparedStates, PresentState } from '../compare-states.ts'
 import type { Side } from '../side.ts'
+import type { ServiceMovement } from './plan-moves.ts'
 import type { SteeredPair } from './plan-names.ts'
 
 /** A sentence for each reason why other clients may move than the plan shows. */
@@ -12,6 +13,7 @@ export function doubtMoves(
   { before, after }: ComparedStates,
   { added, measured }: PresentState,
   pairs: readonly SteeredPair[],
+  moved: readonly ServiceMovement[],
   {
     checks,
     sources = [],
@@ -40,6 +42,7 @@ export function doubtMoves(
     ...(hasSameDatabases && settings.some((text) => text.startsWith('geo.databases')) ? [SAME_DATABASES] : []),
     ...(checks.some(({ notRun }) => notRun > 0) ? [NOT_RUN] : []),
     ...(added !== undefined && sources.some(({ outcome }) => outcome !== 'read') ? [NOT_READ] : []),
+    ...new Set(moved.slice(0, 5).flatMap(doubtEstimate)),
     ...about(unlisted, 'the endpoints of sources are left out: they need a running server'),
     ...about(aliases, 'new alias target, not resolved here'),
     ...about(relocated, '"ecs" changes, so clients far from their resolver may move'),
@@ -53,6 +56,12 @@ const NOT_READ = 'where a source was not read, it keeps its endpoints'
 
 /** The load of a site that spills over stays near its limit, not exactly at it. */
 const HELD = 0.9
+
+function doubtEstimate({ body, queriesAtMost = 0 }: ServiceMovement): readonly string[] {
+  if (queriesAtMost <= body.moved + 0.001) return []
+  const how = 'the change splits clients whose queries are counted together, so population divides these queries'
+  return [`${body.service}: ${how}; up to ${printWholePercent(queriesAtMost)} of recent queries may move`]
+}
 
 function aliasesOf({ configuration, snapshot }: Side): ReturnType<typeof aliasNames> {
   return aliasNames(configuration, snapshot.zones)

@@ -82,7 +82,7 @@ function byService(all: readonly UnservedClients[]): ByService {
 function hasIpv6({ pools }: Service): boolean {
   return pools.some(({ endpoints, nested }) =>
     nested === undefined
-      ? endpoints.some((one) => isCandidate(one, 'ipv6'))
+      ? endpoints.some((one) => isCandidate(one, 'ipv6') && one.resolved?.ipv6 !== false)
       : nested.weight > 0 && hasIpv6(nested.service),
   )
 }

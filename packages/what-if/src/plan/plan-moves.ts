@@ -13,6 +13,8 @@ import type { SteeredPair } from './plan-names.ts'
 export interface ServiceMovement {
   readonly body: PlannedMoveBody
   readonly part: number
+  /** See `WeighedMoves`. */
+  readonly queriesAtMost: number | undefined
 }
 
 /** Computes where the clients of names move that both states steer, largest move first. */
@@ -36,14 +38,14 @@ export function planMoves(
       if (!hasFamily(was, family) && !hasFamily(is, family)) continue
       const moves = new ServiceMoves(...sided, family)
       if (!clients.anyMove(moves)) continue
-      const { by, sums, movedByCountry } = clients.weighBriefly(moves, recent?.get(was.name))
+      const { by, sums, movedByCountry, queriesAtMost } = clients.weighBriefly(moves, recent?.get(was.name))
       const { units: _, ...shares } = sums.print((site) => sites.name(site))
       const countries = [...movedByCountry()]
         .map(([country, share]) => ({ country, share }))
         .filter(({ share }) => share > 0)
         .sort((a, b) => b.share - a.share)
         .slice(0, COUNTRIES_MAX)
-      const body = { types: [type], by, ...shares, countries }
+      const body = { types: [type], by, ...shares, countries, queriesAtMost }
       const isAsIpv4 = isDeepStrictEqual(bodies[0], { ...body, types: ['A'] })
       bodies[isAsIpv4 ? 0 : bodies.length] = isAsIpv4 ? { ...body, types: ['A', type] } : body
     }
@@ -55,7 +57,8 @@ export function planMoves(
     if (!canDiffer(before, was, after, is)) return []
     const kind = kinds.of(was, is)
     if (!byKind.has(kind)) byKind.set(kind, movesOf(was, is))
-    return byKind.get(kind)!.map((moves) => ({
+    return byKind.get(kind)!.map(({ queriesAtMost, ...moves }) => ({
+      queriesAtMost,
       body: { service: was.name, serviceAfter: is.name, ...moves },
       part: moves.types[0] === 'A' || !hasFamily(was, 'ipv4') ? part : 0,
     }))
@@ -63,7 +66,7 @@ export function planMoves(
   return all.sort((a, b) => b.body.moved - a.body.moved)
 }
 
-type KindMoves = Omit<PlannedMoveBody, 'service' | 'serviceAfter'>
+type KindMoves = Omit<PlannedMoveBody, 'service' | 'serviceAfter'> & Pick<ServiceMovement, 'queriesAtMost'>
 
 const TYPES = [
   ['A', 'ipv4'],

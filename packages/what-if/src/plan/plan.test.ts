@@ -165,7 +165,11 @@ test('a move is called an estimate if the change splits the clients that queries
   const { compiled } = await presentOf(BASE)
   const recent = new Map([['web', new Float64Array(compiled.geography.maps[0]!.classes.length).fill(100)]])
   const pinned = BASE.replace('mmdb]', 'mmdb], networks: [{ prefix: 80.0.0.0/9, sites: [sin] }]')
-  expect((await planOf(pinned, { recent })).moves).toMatchObject([{ service: 'web', by: 'population' }])
+  expect(await planOf(pinned, { recent })).toMatchObject({
+    moves: [{ service: 'web', by: 'population' }],
+    knowsMoves: false,
+    notes: [expect.stringMatching(/^web: the change splits .* up to \d+ % of recent queries may move/)],
+  })
   const whatIf = { type: 'A', kill: [], drain: [], set: [], service: 'web', config: join(folder, 'new.yaml') } as const
   const simulated = await runSimulation({ compiled, recent, overrides: [], nowMs: 0 }, whatIf, CLOCK)
   expect(simulated).toMatchObject({ services: [{ weighted: { by: 'population' } }] })

@@ -13,12 +13,11 @@ import {
   type WhatIfRefusal,
 } from '../compare-states.ts'
 import { findIneffective, findOrphans, type Referrers } from '../orphans.ts'
-import type { Census } from '../simulate/census.ts'
 import { openCensus, orRefusal } from '../simulate/open-census.ts'
 import { doubtMoves } from './plan-doubts.ts'
 import { planLoads } from './plan-loads.ts'
 import { Fallbacks } from './plan-losses.ts'
-import { planMoves } from './plan-moves.ts'
+import { planMoves, type ServiceMovement } from './plan-moves.ts'
 import { pairNames, planNames, type SteeredPair } from './plan-names.ts'
 import { planRecords } from './plan-records.ts'
 import { comparesMachine, planSettings } from './plan-settings.ts'
@@ -82,9 +81,10 @@ export async function runPlan(
   return orRefusal(() => {
     const pairs = pairNames(states.before, states.after)
     const { settings, uncompared } = planSettings(states, candidate, isTrusted)
-    const differences = compare(states, present, pairs, openCensus(configuration, geographies), settings)
+    const moved = planMoves(states.before, states.after, pairs, openCensus(configuration, geographies), present.recent)
+    const differences = compare(states, present, pairs, moved, settings)
     const tried = { checks, sources, changed: differences.changed || checks.length + sources.length > 0 }
-    const doubts = doubtMoves(states, present, pairs, { ...differences, ...tried })
+    const doubts = doubtMoves(states, present, pairs, moved, { ...differences, ...tried })
     return {
       ...describeSides(states, present.health === undefined),
       ...differences,
@@ -103,9 +103,9 @@ const NO_READER = 'needs a running server'
 
 function compare(
   { before, after }: ComparedStates,
-  { recent, measured, referrers }: PresentState,
+  { measured, referrers }: PresentState,
   pairs: readonly SteeredPair[],
-  census: Census,
+  moved: readonly ServiceMovement[],
   settings: readonly string[],
 ): Pick<
   PlanBody,
@@ -113,7 +113,6 @@ function compare(
 > {
   const fallbacks = new Fallbacks(before, after, measured)
   const names = planNames(pairs, (was, is) => fallbacks.unserved(was, is))
-  const moved = planMoves(before, after, pairs, census, recent)
   const loads = planLoads(measured, before, after, moved)
   const { records, leftOut } = planRecords(before.snapshot.zones, after.snapshot.zones, LISTED_MAX)
   const orphans = referrers === undefined ? [] : planOrphans(before.configuration, after.configuration, referrers)

@@ -18,6 +18,8 @@ export type CountedFamilies = Partial<Record<4 | 6, CountedFamily>>
 export interface WeighedMoves {
   readonly by: Weight
   readonly sums: MoveSums
+  /** Only if population had to divide recent queries: the share of those that may move. */
+  readonly queriesAtMost?: number
   /** The clients of each country that move, as a share of all. Queries are assigned to countries by population. */
   readonly movedByCountry: () => ReadonlyMap<string, number>
 }
@@ -88,13 +90,25 @@ export class Clients {
       ? [this.count(6).countries.flat(), this.count(4).named, this.count(6).named]
       : undefined
     const asked = weighClients(byCountry, recent && { counts: recent, elsewhere })
-    const weighed = isFollowed && this.#splits(moves, recent) ? inUnitsOf(weighClients(byCountry), asked) : asked
+    const isSplit = isFollowed && this.#splits(moves, recent)
+    const weighed = isSplit ? inUnitsOf(weighClients(byCountry), asked) : asked
     const sums = moves.sum(weighed.all)
     const shareOf = (classes: readonly ClassCount[]): number =>
       Math.min(1, moves.sum(classes).moved() / (sums.units || 1))
     const movedByCountry = (): ReadonlyMap<string, number> =>
       new Map(byCountry.map(({ country }, i) => [country, shareOf(weighed.countries[i]!)]))
-    return { by: weighed.by, sums, movedByCountry }
+    return { by: weighed.by, sums, movedByCountry, ...(isSplit && { queriesAtMost: this.#mostMoved(moves, recent) }) }
+  }
+
+  /** All queries of a class may come from those of its clients that move most. */
+  #mostMoved(moves: ServiceMoves, recent: Float64Array): number {
+    const most = new Float64Array(recent.length)
+    for (const { before, after } of [...this.#pairsOf(4), ...this.#pairsOf(6)]) {
+      most[before] = Math.max(most[before] ?? 0, moves.moved(before, after))
+    }
+    return (
+      recent.reduce((sum, count, one) => sum + count * most[one]!, 0) / recent.reduce((sum, count) => sum + count, 0)
+    )
   }
 
   /** The same, but without countries where no client is located: the shares then need no database. */

@@ -139,6 +139,13 @@ test.each([
   ],
   ['those of several sites', { survives: 1, load: 10 }, { policy: 'all' }, {}, SMALL_SPARES],
   ['those of several sites', { survives: 1, load: 10 }, { min_answers: 2 }, {}, SMALL_SPARES],
+  [
+    'more needs spill',
+    { survives: 1, load: 1500 },
+    { policy: [FENCED[0], { failover: ['fra', 'ams'] }] },
+    {},
+    { sites: settings(undefined, {}, CAPACITY).sites },
+  ],
   ['health.ramp keeps clients away', { ...EUROPE, lost: 1 }, {}, {}, RAMP],
   ['so the others may lack room', { survives: 1, load: 10 }, {}, {}, { ...RAMP, ...SMALL_SPARES }],
   ['"failback: manual" keeps clients away', { ...EUROPE, lost: 1 }, { policy: { failover: { failback: 'manual' } } }],
@@ -174,6 +181,7 @@ test.each([
   ['a check_address fails together', { pools: { ...TWO, iad: [{ address: '192.0.2.3', check_address: '10.0.0.1' }] } }],
   ['without_data: keep', {}, { checks: { up: { type: 'tcp', port: 80, without_data: 'keep' } } }],
   ['no lost endpoint is flapping', { on_all_down: 'sorry' }],
+  ['need no address', { policy: { geo: { areas: { 'country:DE': 'nodata', default: [] } } } }],
   ['client subnets are not used', { ecs: false }],
   [
     'sources add no address family',

@@ -95,9 +95,7 @@ test('the present load breaks a guarantee without a new proof', () =>
     expect(await problems()).toEqual([])
     await setLoads(server, { 'web/fra': 2500 })
     expect(await problems()).toEqual([
-      expect.stringContaining(
-        'web has no room when fra is down: iad lacks room: its load would be 2500 of 2400 queries',
-      ),
+      expect.stringContaining('for web when fra is down: iad lacks room: its load would be 2500 of 2400 queries'),
     ])
     expect(server.host.whatIf.run).toHaveBeenCalledTimes(1)
   }))
@@ -109,7 +107,7 @@ test.each([
   [
     'counts where it goes',
     SMALL_SIN.replace('[fra, iad]', '[fra, sin]').replace('iad: [192', 'sin: [192'),
-    [expect.stringContaining('plain has no room when fra is down: sin lacks room: its load would be 101 of 20')],
+    [expect.stringContaining('for plain when fra is down: sin lacks room: its load would be 101 of 20')],
   ],
 ])('the load of another service %s', (_, config, expected) =>
   withServer(config, async (server, problems) => {

@@ -4,7 +4,7 @@ import type { Server } from '../../core/server.ts'
 import { provePresent, withPresentLoad } from './prove-present.ts'
 
 const POLL_MS = 1000
-/** After a proof the thread rests this many times as long, because sources may change all the time. */
+/** After a proof the thread rests this many times as long, because sources may change all the time. What a person changes need not wait. */
 const REST_FACTOR = 4
 
 /**
@@ -15,9 +15,8 @@ export function startGuarantees(server: Server): void {
   const { clock } = server.host
   const watch = new GuaranteeWatch(server)
   const poll = async (): Promise<void> => {
-    const began = clock.monotonicMs()
     await watch.poll()
-    clock.after(Math.max(POLL_MS, REST_FACTOR * (clock.monotonicMs() - began)), poll)
+    clock.after(POLL_MS, poll)
   }
   void poll()
 }
@@ -28,6 +27,8 @@ class GuaranteeWatch {
   #failure: string | undefined
   /** What the proofs were made from. */
   #inputs: readonly unknown[] = []
+  /** Monotonic milliseconds. */
+  #restsUntil = 0
 
   constructor(server: Server) {
     this.#server = server
@@ -35,16 +36,15 @@ class GuaranteeWatch {
 
   /** Brings the problems up to date. */
   async poll(): Promise<void> {
-    const { served, fleet, lifecycle } = this.#server
+    const { served, fleet, lifecycle, host } = this.#server
     const { configuration, geography } = served.current.compiled
     const { inForce } = fleet.overrides
-    const inputs = [
-      configuration.guarantees,
-      configuration.services,
-      geography.maps,
-      inForce.map(({ id }) => id).join(),
-    ]
-    if (inputs.some((input, i) => input !== this.#inputs[i])) {
+    const asked = [configuration.revision, inForce.map(({ id }) => id).join()]
+    const inputs = [...asked, configuration.services, geography.maps]
+    const differs = (input: unknown, i: number): boolean => input !== this.#inputs[i]
+    const began = host.clock.monotonicMs()
+    if (began < this.#restsUntil && (this.#failure !== undefined || !asked.some(differs))) return
+    if (inputs.some(differs)) {
       const proofs = await provePresent(this.#server, inForce, lifecycle.stopping)
       if (lifecycle.stopping.aborted) return
       this.#failure = typeof proofs === 'string' ? proofs : undefined
@@ -61,5 +61,7 @@ class GuaranteeWatch {
     }
     fleet.problems.set('guarantee_broken', list('broken', 'error', 'is broken'))
     fleet.problems.set('guarantee_unproven', unproven)
+    const ended = host.clock.monotonicMs()
+    this.#restsUntil = ended + REST_FACTOR * (ended - began)
   }
 }

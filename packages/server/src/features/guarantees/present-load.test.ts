@@ -19,7 +19,8 @@ async function prove(services, loads, { down = [], steps } = {}) {
     sites: Object.fromEntries(NAMES.map((name) => [name, { capacity: 125 }])),
     checks: { up: { type: 'tcp', port: 80 } },
     services,
-    guarantees: [{ survives: 1 }],
+    zones: { 'example.com': { records: 'zone', steer: { www: 'web', ...(services.other && { other: 'other' }) } } },
+    guarantees: [{ service: 'web', survives: 1 }],
   })
   const { health } = createTable(configuration)
   for (const { endpoint, site } of configuration.endpoints) {
@@ -55,6 +56,15 @@ test('a guarantee is not proven if there are too many losses to try with the pre
   expect(await prove(services, loads, { steps: 5 })).toMatchObject({
     result: 'unproven',
     message: expect.stringContaining('too many losses'),
+  })
+})
+
+test('a guarantee is not proven if its load fits only while the clients of another service make room', async () => {
+  const services = { web: serviceAt(['fra', 'iad']), other: serviceAt(['iad', 'sin']) }
+  expect((await prove(services, { 'web/fra': 60, 'other/iad': 30 })).result).toBe('proven')
+  expect(await prove(services, { 'web/fra': 60, 'other/iad': 50 })).toMatchObject({
+    result: 'unproven',
+    message: expect.stringContaining('when fra is down: iad may lack room: its load could reach 110 of 100'),
   })
 })
 

@@ -1,0 +1,15 @@
+import type { Output } from '@windrose/api'
+import { type ControlClient, Forbidden, NotFound } from '../client/control-client.ts'
+
+/** Asks which machine settings differ from the server's. Undefined for an earlier release, and for a token that may plan but not apply. */
+export async function compareMachine(
+  client: ControlClient,
+  machineSettings: Readonly<Record<string, string>>,
+): Promise<Output<'POST /api/v1/config/compare'> | undefined> {
+  try {
+    return await client.call('POST /api/v1/config/compare', { machineSettings })
+  } catch (error) {
+    if (error instanceof NotFound || error instanceof Forbidden) return undefined
+    throw error
+  }
+}
