@@ -48,15 +48,15 @@ export function withEarlierFields<Body>(route: string, body: Body): Body {
   if (!isFields(body) || PLACES[route] === undefined) return body
   const whole: Fields = { ...body }
   for (const [key, schema] of Object.entries(PLACES[route])) {
-    if (key === '') Object.assign(whole, addEarlierFields(schema, whole))
-    else if (key in body) whole[key] = listOf(body[key]).map((one) => addEarlierFields(schema, one))
+    if (key === '') addEarlierFields(schema, whole)
+    else if (key in body) whole[key] = listOf(body[key]).map((one) => addEarlierFields(schema, { ...one }))
   }
   return whole as Body
 }
 
-/** One object of a response, with the fields of release 8ff3baa beside today's. */
+/** Adds the fields of release 8ff3baa to one object of a response, and returns it. */
 export function addEarlierFields(schema: Schema, body: object): Fields {
-  const whole: Fields = { ...body }
+  const whole = body as Fields
   for (const [name, { from }] of FIELD_LISTS.get(schema)!) whole[name] = from(whole)
   return whole
 }

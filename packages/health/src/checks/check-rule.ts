@@ -34,7 +34,9 @@ export function allOf(checks: readonly { readonly check: string; readonly target
 
 /** All checks of a rule in the order of the file, including those that do not count. */
 export function leavesOf(rule: CheckRule): readonly CheckLeaf[] {
-  return rule.kind === 'check' ? [rule] : rule.of.flatMap(leavesOf)
+  if (rule.kind === 'check') return [rule]
+  // Most rules are plain lists, and a status reads that of every endpoint.
+  return rule.of.every((one) => one.kind === 'check') ? rule.of : rule.of.flatMap(leavesOf)
 }
 
 /** The state of an endpoint, from the states of its checks. Up if no check counts. */
