@@ -124,7 +124,10 @@ async function askPredictions(fleet, site) {
     isPartial: refusals.some((line) => !STRANDED.test(line)),
   }
   // An endpoint without a check may be answered for any service that nests its own.
-  const status = { ...readLines('status', [...missing, unknown]), isPartial: /without a check/.test(unknown) }
+  const status = {
+    ...readLines('status', [...missing, unknown]),
+    isPartial: /without a check/.test([...missing, unknown]),
+  }
   return { death: [status], drain: [await preview('drain'), drill], down: [await preview('down')] }
 }
 

@@ -42,6 +42,8 @@ export interface Configuration {
    * is not known yet, because the zone has no copy.
    */
   readonly steeredTargets: ReadonlyMap<string, string | undefined>
+  /** The names of such endpoints that are in a served zone, and do not exist there. */
+  readonly missingTargets: ReadonlySet<string>
   /** Row i is row i of the health table. */
   readonly endpoints: readonly ConfiguredEndpoint[]
   /** By service. */

@@ -1,6 +1,6 @@
 import { type Name, printName, Rtype } from '@windrose/dns'
 import type { Endpoint, Service } from '@windrose/steering'
-import { Found, linkZones, lookupName, rdataOf, type Zone } from '@windrose/zone'
+import { Found, linkZones, lookupName, rdataOf, type Zone, type ZoneSet } from '@windrose/zone'
 import { type Compilation, reportAtKey } from '../compilation.ts'
 import { servicesWithin } from './nest-services.ts'
 
@@ -67,13 +67,19 @@ function isAlias({ isAlias }: Endpoint): boolean {
  * Returns a function that finds the service which answers for a name, if any: the name is steered, matches a steered wildcard (RFC
  * 4592), or has a CNAME record that leads to such a name.
  */
-export function nameFollower(zones: readonly Zone[]): (name: Name) => number | undefined {
+function nameFollower(zones: readonly Zone[]): (name: Name) => number | undefined {
   const set = linkZones(zones)
   return (name) => {
-    let found = lookupName(set, name, Rtype.A)
-    for (let i = 0; i < CNAMES_MAX && found.kind === Found.cname; i++) {
-      found = lookupName(set, rdataOf(found.image, found.rrset, 0), Rtype.A)
-    }
+    const found = followName(set, name)
     return found.kind === Found.steered ? found.service : undefined
   }
+}
+
+/** Looks a name up, through CNAME records. The next look-up overwrites the result. */
+export function followName(set: ZoneSet, name: Name): ReturnType<typeof lookupName> {
+  let found = lookupName(set, name, Rtype.A)
+  for (let i = 0; i < CNAMES_MAX && found.kind === Found.cname; i++) {
+    found = lookupName(set, rdataOf(found.image, found.rrset, 0), Rtype.A)
+  }
+  return found
 }

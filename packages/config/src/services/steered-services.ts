@@ -1,14 +1,15 @@
 import { equalNames, isWithin } from '@windrose/dns'
+import { Found, linkZones } from '@windrose/zone'
 import type { Configuration } from '../configuration.ts'
 import type { ConfiguredZone } from '../dnssec/sign-zone.ts'
 import { templateOf } from '../templates/template.ts'
-import { nameFollower } from './report-circles.ts'
+import { followName } from './report-circles.ts'
 
 /** Finds how clients come to each service: by a steered name, or through the name of an endpoint. */
 export function findWaysToServices(
   { services, templates, transfers }: Pick<Configuration, 'services' | 'templates' | 'transfers'>,
   zones: readonly ConfiguredZone[],
-): Pick<Configuration, 'unsteered' | 'steeredTargets'> {
+): Pick<Configuration, 'unsteered' | 'steeredTargets' | 'missingTargets'> {
   const unsteered = new Set(services.keys())
   for (const { steered } of zones) for (const { service } of steered) unsteered.delete(service)
 
@@ -16,13 +17,15 @@ export function findWaysToServices(
   const names = services.flatMap(({ pools }) =>
     pools.flatMap(({ endpoints }) => endpoints.filter(({ kind }) => kind === 'name')),
   )
-  const serviceAt = names.length === 0 ? undefined : nameFollower(zones)
+  const missingTargets = new Set<string>()
+  const set = names.length === 0 ? undefined : linkZones(zones)
   const awaited = transfers.filter(({ apex }) => !zones.some((zone) => equalNames(zone.apex, apex)))
   for (const { target, label } of names) {
-    const [service, host] = [serviceAt!(target), label.toLowerCase().slice(0, -1)]
-    if (templateOf(templates, host) !== undefined && service === undefined) steeredTargets.set(label, host)
-    else if (service !== undefined) steeredTargets.set(label, services[service]?.name)
+    const [{ kind, service }, host] = [followName(set!, target), label.toLowerCase().slice(0, -1)]
+    if (kind === Found.steered) steeredTargets.set(label, services[service]?.name)
+    else if (templateOf(templates, host) !== undefined) steeredTargets.set(label, host)
     else if (awaited.some(({ apex }) => isWithin(target, apex))) steeredTargets.set(label, undefined)
+    else if (kind === Found.nxdomain) missingTargets.add(label)
   }
-  return { unsteered: [...unsteered], steeredTargets }
+  return { unsteered: [...unsteered], steeredTargets, missingTargets }
 }

@@ -36,7 +36,7 @@ export function predictLosses(fleet: Fleet, predictor: LossPredictor, self: Stan
     const isServed = placed.some(({ vantage }) => vantage !== name)
     const { sentences, doubt } = findMissing(fleet, predictor, site)
     const missing = [...sentences, ...(isServed || unplaced.length > 0 ? [] : ['no other site has a name server'])]
-    if (missing.length > 0) return { site: name, missing }
+    if (missing.length > 0) return { site: name, missing: doubt === undefined ? missing : [...missing, doubt] }
     if (fleet.prober.isCut) return { site: name, missing, unknown: 'this server is cut off: ask another one' }
     if (isServed) return { site: name, missing, ...(doubt !== undefined && { unknown: doubt }) }
     const unknown =

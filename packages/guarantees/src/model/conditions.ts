@@ -117,18 +117,21 @@ export function doubtReturns({ restsOnOrder, guarantee }: ProofCase, setting: st
   return `${avoids}, so they may go farther; a fence prevents that`
 }
 
-function steeredNames({ configuration, endpoints }: ProofCase): readonly Endpoint[] {
-  return endpoints.filter(({ label, weight }) => weight > 0 && configuration.steeredTargets.has(label))
+/** The endpoints whose names are steered themselves, or do not exist. */
+function strayNames({ configuration: { steeredTargets, missingTargets }, endpoints }: ProofCase): readonly Endpoint[] {
+  return endpoints.filter(({ label, weight }) => weight > 0 && (steeredTargets.has(label) || missingTargets.has(label)))
 }
 
 export function doubtNames(proof: ProofCase): string | false {
-  const [first] = steeredNames(proof)
-  return first !== undefined && `${first.id} leads to a steered name; use { service: NAME } as the pool instead`
+  const [first] = strayNames(proof)
+  if (first === undefined) return false
+  if (proof.configuration.missingTargets.has(first.label)) return `${first.id} leads to a name that does not exist`
+  return `${first.id} leads to a steered name; use { service: NAME } as the pool instead`
 }
 
-/** A steered name is at no site, and fails with none. A forbidden site of plain addresses, while all is up, is certain. */
+/** Such a name is at no site, and fails with none. A forbidden site of plain addresses, while all is up, is certain. */
 export function restsOnNames(proof: ProofCase): boolean {
-  const sites = steeredNames(proof).map(({ index }) => proof.configuration.endpoints[index]!.site)
+  const sites = strayNames(proof).map(({ index }) => proof.configuration.endpoints[index]!.site)
   const { breach } = proof
   const isCertain = breach?.site !== undefined && breach.down.length === 0 && !sites.includes(breach.site)
   return sites.length > 0 && !isCertain

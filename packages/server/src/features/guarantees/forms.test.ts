@@ -146,6 +146,7 @@ test.each([
     {},
     { sites: settings(undefined, {}, CAPACITY).sites },
   ],
+  ['a name that does not exist', { survives: 1 }, { pools: { ...TWO, ams: [{ cname: 'typo.example.com' }] } }],
   ['health.ramp keeps clients away', { ...EUROPE, lost: 1 }, {}, {}, RAMP],
   ['so the others may lack room', { survives: 1, load: 10 }, {}, {}, { ...RAMP, ...SMALL_SPARES }],
   ['"failback: manual" keeps clients away', { ...EUROPE, lost: 1 }, { policy: { failover: { failback: 'manual' } } }],
