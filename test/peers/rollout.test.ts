@@ -238,7 +238,12 @@ ${fleet.health(vantage)}
       () => statusOf(sin),
       ({ problems }) => problems.some(({ message }) => /refuses the revision.*SERVFAIL to every query/s.test(message)),
     )
-    expect((await dig('127.0.0.1', sin.port, 'mark.gslb.example', 'TXT')).status).toBe('SERVFAIL')
+    // The control API opens before the sockets of DNS.
+    const first = await eventually(
+      () => dig('127.0.0.1', sin.port, 'mark.gslb.example', 'TXT'),
+      ({ status }) => status !== 'none',
+    )
+    expect(first.status).toBe('SERVFAIL')
     sin.write('windrose.yaml', withCommand(ownFile('sin')))
     await sin.reload()
     await ready(sin)
