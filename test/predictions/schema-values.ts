@@ -52,7 +52,7 @@ function drawMapping({ properties, required = [], additionalProperties: named, m
 
 /**
  * Follows a way of `listSchemaKeys` into a value, and sets or removes what is at its end. What is missing on the way, or has
- * another form, is made anew. Returns the new value, and the path of the outermost part that was replaced.
+ * another form, is replaced by a new value. Returns the result, and the path of the outermost replaced part.
  */
 export function changeAlong(way, value, at) {
   const [{ form, segment, value: node }, ...rest] = way

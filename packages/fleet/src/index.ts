@@ -4,7 +4,8 @@
  * Read `fleet.ts` first, and there `step()`. `verdicts/` counts the votes, and `table/` hands the result to the answering threads.
  */
 
-export { type CountedAnswers, countsBefore, type SiteUse } from './capacity/load-sharing.ts'
+export { type CountedAnswers, countsBefore } from './capacity/counted-answers.ts'
+export type { SiteUse } from './capacity/load-sharing.ts'
 export {
   type CapacityState,
   INTERVAL_MS,

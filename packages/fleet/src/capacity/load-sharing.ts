@@ -1,10 +1,11 @@
-import type { MeasuredLoads } from '@windrose/guarantees'
+import { isHealthy, type MeasuredLoads } from '@windrose/guarantees'
 import { type DetailLookup, positionsIn, TargetState, type Vote } from '@windrose/health'
-import { cellVerdict, DRAINED, Verdict, WHOLE } from '@windrose/steering'
+import { WHOLE } from '@windrose/steering'
 import * as z from 'zod'
 import type { ServerBody } from '../entries/server-body.ts'
 import type { EndpointIndex, IndexedConfiguration } from '../verdicts/endpoint-index.ts'
 import type { Peer } from '../verdicts/peers.ts'
+import { type CountedAnswers, countsBefore, smoothRates } from './counted-answers.ts'
 import { FIGURE_STANDS_MS, NOTHING_REPORTED } from './reported-load.ts'
 import { figureOfSite, type LoadReport, type LoadTarget } from './site-figure.ts'
 import {
@@ -15,13 +16,6 @@ import {
   type SiteFlow,
   stepCapacity,
 } from './step-capacity.ts'
-
-/** The number of answers since the start. */
-export interface CountedAnswers {
-  readonly pools: readonly { readonly service: string; readonly site: string; readonly answers: number }[]
-  /** Answers to clients that prefer the site `from` and were sent to `to`. */
-  readonly moved: readonly { readonly from: string; readonly to: string; readonly answers: number }[]
-}
 
 /** The use of a site with a capacity. */
 export interface SiteUse {
@@ -189,21 +183,6 @@ function isLimited({ configuration }: EndpointIndex): boolean {
   return configuration.sites.some(({ capacity }) => capacity !== undefined)
 }
 
-function smoothRates(
-  rates: CountedAnswers['pools'],
-  before: CountedAnswers,
-  after: CountedAnswers,
-  seconds: number,
-): CountedAnswers['pools'] {
-  const [rateOf, countOf] = [countsBefore(rates), countsBefore(before.pools)]
-  const weight = 1 - 2 ** (-seconds / RATE_HALF_LIFE_SECONDS)
-  return after.pools.map(({ service, site, answers }, i) => {
-    const rate = Math.max(0, answers - countOf(service, site, i)) / Math.max(1, seconds)
-    return { service, site, answers: rateOf(service, site, i) * (1 - weight) + rate * weight }
-  })
-}
-
-const RATE_HALF_LIFE_SECONDS = 30
 /** Below this a pool has had no answer for minutes. */
 const RATE_MIN = 1e-5
 
@@ -236,22 +215,6 @@ function flowsBetween(
   return Object.fromEntries(flows)
 }
 
-/**
- * Returns a function that finds the earlier answers of a pool; 0 if there were none. It looks at the expected position first, which
- * differs only after a change of the configuration.
- */
-export function countsBefore(
-  pools: CountedAnswers['pools'],
-): (service: string, site: string, position: number) => number {
-  let byName: Map<string, number> | undefined
-  return (service, site, position) => {
-    const expected = pools[position]
-    if (expected?.service === service && expected.site === site) return expected.answers
-    byName ??= new Map(pools.map((pool) => [`${pool.service}/${pool.site}`, pool.answers]))
-    return byName.get(`${service}/${site}`) ?? 0
-  }
-}
-
 const NO_FLOW: { -readonly [Kind in keyof SiteFlow]: number } = { fixed: 0, own: 0, taken: 0, gone: 0 }
 
 function addFlow(sum: SiteFlow, flow: SiteFlow | undefined): SiteFlow {
@@ -269,7 +232,7 @@ function findUpSites({ configuration, table }: EndpointIndex): ReadonlySet<strin
   const up = new Set<string>()
   for (const { endpoint, site } of configuration.endpoints) {
     const cell = table.health.cells[endpoint.index]!
-    if (cellVerdict(cell) === Verdict.up && (cell & DRAINED) === 0) up.add(configuration.sites[site]!.name)
+    if (isHealthy(cell)) up.add(configuration.sites[site]!.name)
   }
   return up
 }

@@ -10,7 +10,7 @@ import {
 import { type Endpoint, type Service, WHOLE } from '@windrose/steering'
 import { type Clock, realClock } from '@windrose/system'
 import { MemoryStore, type SharedMemory } from '../../../store/src/testing/memory-store.ts'
-import type { CountedAnswers } from '../capacity/load-sharing.ts'
+import type { CountedAnswers } from '../capacity/counted-answers.ts'
 import { Fleet } from '../fleet.ts'
 import type { FleetOptions, FleetProber, SavedFleet } from '../fleet-options.ts'
 import { createTable } from '../table/table.ts'

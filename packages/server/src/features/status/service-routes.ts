@@ -1,7 +1,8 @@
 import type { FoundBody, ServiceBody, ServicesBody } from '@windrose/api'
 import { createReporter, type EndpointIndex } from '@windrose/fleet'
+import { isHealthy } from '@windrose/guarantees'
 import { namesByService, steeredNames } from '@windrose/snapshot'
-import { cellVerdict, DRAINED, Verdict } from '@windrose/steering'
+import { cellVerdict, Verdict } from '@windrose/steering'
 import { TimeSlice } from '@windrose/system'
 import { ApiError } from '../../core/api-error.ts'
 import { countedLoad } from '../../core/query-rates.ts'
@@ -74,7 +75,7 @@ function sitesByService({ served, fleet }: Server): readonly ServicesBody['servi
     const pool = pools[service]!.get(site) ?? { site: sites[site]!.name, endpoints: 0, up: 0, down: 0 }
     pools[service]!.set(site, pool)
     pool.endpoints++
-    if (cellVerdict(cell) === Verdict.up && (cell & DRAINED) === 0) pool.up++
+    if (isHealthy(cell)) pool.up++
     if (cellVerdict(cell) === Verdict.down) pool.down++
   }
   return pools.map((pool) => [...pool.values()])
