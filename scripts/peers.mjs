@@ -50,7 +50,7 @@ export const HEAVY_PEERS = {
 }
 
 /**
- * What test/peers needs from conda-forge: program -> its package. Unless all are on the PATH, micromamba installs them into
+ * What test/peers needs from conda-forge: program -> its packages. Unless all are on the PATH, micromamba installs them into
  * node_modules/.cache.
  */
 export const CONDA_PEERS = {
@@ -58,6 +58,7 @@ export const CONDA_PEERS = {
   helm: 'kubernetes-helm',
   'kube-apiserver': 'kubernetes-server',
   kubectl: 'kubernetes-client',
+  tofu: ['opentofu', 'terraform-provider-dns'],
 }
 
 /** The commits that tests in test/peers pass to `buildRelease`. They are built before the tests start. */

@@ -28,7 +28,7 @@ async function buildEarlierReleases() {
 
 /** Puts the programs from conda-forge on the PATH of the tests. If that fails, says what to install and ends with 1. */
 function installCondaPeers() {
-  const [programs, packages] = [Object.keys(CONDA_PEERS), Object.values(CONDA_PEERS)]
+  const [programs, packages] = [Object.keys(CONDA_PEERS), Object.values(CONDA_PEERS).flat()]
   /** @type {string[] | undefined} */
   const found = findPrograms(programs, packages, join(ROOT, 'node_modules/.cache'))
   if (found === undefined) {

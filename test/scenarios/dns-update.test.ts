@@ -85,6 +85,24 @@ describe.each(['signed', 'transferred'])('in a %s zone', (kind) => {
     expect(await answered()).toEqual(['192.0.2.1'])
   })
 
+  test('dig reads the records of a key back, with a valid TSIG and without an RRSIG', async () => {
+    const nsupdate = ['nsupdate', '-k', 'fra.key']
+    expect(await run(nsupdate, ['add www.gslb.example.com 900 A 192.0.2.4'])).toBe('')
+    for (const transport of ['+notcp', '+tcp']) {
+      const { answer, text } = await ask(
+        '-k',
+        join(servers[kind].folder, 'fra.key'),
+        'www.gslb.example.com',
+        '+dnssec',
+        transport,
+      )
+      expect(answer).toEqual(['www.gslb.example.com. 900 A 192.0.2.4'])
+      expect(text).not.toContain("Couldn't verify")
+    }
+    expect(await answered()).toEqual(['192.0.2.1', '192.0.2.4'])
+    expect(await run(nsupdate, ['delete www.gslb.example.com A 192.0.2.4'])).toBe('')
+  })
+
   test('knsupdate sets and deletes a challenge', async () => {
     const knsupdate = ['knsupdate', '-y', `hmac-sha256:acme:${btoa('secret of acme')}`]
     expect(await run(knsupdate, ['zone gslb.example.com.', `add ${CHALLENGE}. 60 TXT "token"`])).toBe('')

@@ -5,7 +5,9 @@ import { Counter } from './counters.ts'
 import { type Exchange, isAtItsAddress } from './exchange.ts'
 import { checkCookie } from './protection/cookie.ts'
 import type { Protection } from './protection/protection.ts'
+import type { TsigKey } from './protection/tsig.ts'
 import { answerChaos } from './records/answer-chaos.ts'
+import { readBack } from './records/read-back.ts'
 import type { Runtime } from './runtime.ts'
 import type { ResponseSettings } from './settings.ts'
 import { answer } from './walk.ts'
@@ -61,7 +63,7 @@ function answerSigned(exchange: Exchange, runtime: Runtime, rcode: number): numb
   let length: number
   if (!isUpdate(exchange, snapshot.settings, rcode)) {
     length = signed.isAccepted
-      ? answerParsed(exchange, runtime, rcode)
+      ? answerParsed(exchange, runtime, rcode, signed.key)
       : writeEmpty(exchange, runtime, Rcode.NOTAUTH, 0)
   } else if (!signed.isAccepted) length = rejectUpdate(exchange, runtime, Rcode.NOTAUTH, InfoCode.PROHIBITED)
   else if (runtime.relay?.hasRoom === true) return RELAYED
@@ -73,7 +75,8 @@ function answerSigned(exchange: Exchange, runtime: Runtime, rcode: number): numb
   return answer.length
 }
 
-function answerParsed(exchange: Exchange, runtime: Runtime, rcode: number): number {
+/** `key` has signed the query. */
+function answerParsed(exchange: Exchange, runtime: Runtime, rcode: number, key?: TsigKey): number {
   const { query } = exchange
   const { protection } = runtime
   const { settings } = runtime.snapshot
@@ -89,7 +92,7 @@ function answerParsed(exchange: Exchange, runtime: Runtime, rcode: number): numb
   if (query.subnetLength > 0) runtime.counters[Counter.clientSubnet]!++
   if (query.isProven) runtime.counters[Counter.proven]!++
   const isFree = protection === undefined || isAtItsAddress(exchange) || settings.rateLimit.mode === 'off'
-  return isFree ? answerClass(exchange, runtime) : answerWithin(exchange, runtime, protection)
+  return isFree ? answerClass(exchange, runtime, key) : answerWithin(exchange, runtime, protection, key)
 }
 
 /** Answers a message that is not a query. An UPDATE gets here only without a signature. */
@@ -115,10 +118,15 @@ function rejectUpdate(exchange: Exchange, runtime: Runtime, rcode: number, reaso
  * Answers a client without a valid cookie. If it has reached its rate limit, it gets a truncated response and asks again over
  * TCP.
  */
-function answerWithin(exchange: Exchange, runtime: Runtime, { gains, milliseconds }: Protection): number {
+function answerWithin(
+  exchange: Exchange,
+  runtime: Runtime,
+  { gains, milliseconds }: Protection,
+  key?: TsigKey,
+): number {
   const { mode, octets, exempt } = runtime.snapshot.settings.rateLimit
   if (!gains.isReached(exchange, milliseconds, octets)) {
-    const length = answerClass(exchange, runtime)
+    const length = answerClass(exchange, runtime, key)
     gains.charge(length - exchange.length)
     return length
   }
@@ -126,7 +134,7 @@ function answerWithin(exchange: Exchange, runtime: Runtime, { gains, millisecond
     runtime.counters[Counter.limited]!++
     if (mode === 'on') limit(exchange, runtime.snapshot.settings)
   }
-  return answerClass(exchange, runtime)
+  return answerClass(exchange, runtime, key)
 }
 
 /** Makes the response about as short as the query: no records, and no NSID. */
@@ -137,7 +145,7 @@ function limit(exchange: Exchange, settings: ResponseSettings): void {
   reply.optLength = measureOpt(exchange, settings)
 }
 
-function answerClass(exchange: Exchange, runtime: Runtime): number {
+function answerClass(exchange: Exchange, runtime: Runtime, key?: TsigKey): number {
   const { query } = exchange
   // The SOA record sends a secondary on to TCP (RFC 1995 section 2).
   if (query.qtype === Rtype.IXFR && !exchange.tcp && mayTransfer(exchange, runtime.snapshot.copies))
@@ -151,7 +159,7 @@ function answerClass(exchange: Exchange, runtime: Runtime): number {
     addExtendedError(exchange, InfoCode.NOT_READY)
     return writeEmpty(exchange, runtime, Rcode.SERVFAIL, 0)
   }
-  if (query.qclass === Rclass.IN) return answer(exchange, runtime)
+  if (query.qclass === Rclass.IN) return (key && readBack(exchange, runtime, key)) ?? answer(exchange, runtime)
   if (query.qclass === Rclass.CH) return answerChaos(exchange, runtime)
   if (query.qclass !== Rclass.ANY) return writeEmpty(exchange, runtime, Rcode.REFUSED, 0)
   // For class ANY the answer is not authoritative, because other classes may have more records: RFC 1035 6.2.

@@ -1,3 +1,4 @@
+import type { Name } from '@windrose/dns'
 import type { PrefixList } from '@windrose/ip'
 import type { RateLimit } from './protection/gain-limit.ts'
 import type { TsigKey } from './protection/tsig.ts'
@@ -25,8 +26,19 @@ export interface ResponseSettings {
   readonly tsigKeys: readonly TsigKey[]
   /** Whether any zone takes DNS UPDATE (RFC 2136). If not, the opcode is not implemented. */
   readonly takesUpdates?: boolean
+  readonly siteKeys?: readonly SiteKey[]
   /** The idle timeout sent to TCP clients in edns-tcp-keepalive (RFC 7828), in units of 100 ms; 0 omits the option. */
   readonly tcpKeepalive: number
+}
+
+/** A key that sets the endpoints of a site with DNS UPDATE in one zone, and reads them back. */
+interface SiteKey {
+  readonly apex: Name
+  readonly key: TsigKey
+  readonly site: string
+  readonly source: string
+  /** The owners that it may change, by the keys of their names. Left out: all. */
+  readonly names?: readonly string[]
 }
 
 /** 1280 (the least IPv6 MTU) - 40 (IPv6) - 8 (UDP): a response this long is never fragmented. */

@@ -22,6 +22,14 @@ export function poolAliasKey(cell: number, name: string): string {
   return `${cell} ${name}`
 }
 
+/** The key of the A or AAAA records that one source has in one pool. */
+export function updatedRrsetKey(
+  { service, site, source }: Readonly<Record<'service' | 'site' | 'source', string>>,
+  rtype: number,
+): string {
+  return `${service}/${site}/${source} ${rtype}`
+}
+
 /**
  * Everything that a query may read. Immutable, except for the health table and the shares, whose changes move the epochs.
  * Replaced as a whole.
@@ -43,6 +51,11 @@ export interface Snapshot {
   readonly aliases: ReadonlyMap<string, AliasAddresses>
   /** The current TXT rdata of names of the ACME_SERVICE, by the key of the name; undefined if there are none. */
   readonly challenges?: ReadonlyMap<string, readonly Uint8Array[]>
+  /**
+   * The records that the keys of sites have set with DNS UPDATE, by `updatedRrsetKey`. Spaces separate the addresses: one string is
+   * quickly copied to a thread.
+   */
+  readonly updated?: ReadonlyMap<string, { readonly ttl: number; readonly addresses: string }>
   /** Configured zones that have not been transferred yet; undefined if there are none. */
   readonly awaited?: readonly Name[]
   /** By zone: whether its copy is older than its SOA allows. Undefined if none is. */

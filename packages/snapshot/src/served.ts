@@ -1,10 +1,11 @@
+import { isDeepStrictEqual } from 'node:util'
 import { nameKey, readName } from '@windrose/dns'
 import { createTable, type Fleet, indexEndpoints, reindexChanged, type Table } from '@windrose/fleet'
 import type { Challenge } from '@windrose/health'
 import { type Snapshot, textRdata } from '@windrose/nameserver'
 import { cellVerdict, type Endpoint, Verdict } from '@windrose/steering'
 import { type Cancel, type Clock, type Log, type Source, TimeShare, Value } from '@windrose/system'
-import type { AddedEndpoint } from './added-endpoint.ts'
+import { type AddedEndpoint, updatedRrsets } from './added-endpoint.ts'
 import { AliasEndpoints, type AliasHealth } from './alias/alias-endpoints.ts'
 import { buildSnapshot, continueSigning } from './build-snapshot.ts'
 import type { Compiled } from './compile/compiled.ts'
@@ -42,7 +43,10 @@ export function createGeneration(
   const merged = mergeEndpoints(configured.configuration, added, expanded)
   const compiled = { ...configured, configuration: merged.configuration }
   const table = createTable(compiled.configuration)
-  const snapshot = buildSnapshot(compiled, table, aliases, continueSigning(compiled, undefined))
+  const snapshot = {
+    ...buildSnapshot(compiled, table, aliases, continueSigning(compiled, undefined)),
+    updated: updatedRrsets(added),
+  }
   return { compiled, table, snapshot, configured, aliasEndpoints, merged }
 }
 
@@ -161,8 +165,17 @@ export class Served extends Value<Generation> {
     const { table } = this.#fleet.endpointIndex
     const compiled = { ...files.current, configuration }
     const signing = continueSigning(compiled, this.current.snapshot.signing)
-    const snapshot = buildSnapshot(compiled, table, aliases.current, signing)
+    const snapshot = {
+      ...buildSnapshot(compiled, table, aliases.current, signing),
+      updated: this.#updatedRrsets(),
+    }
     this.set({ compiled, table, snapshot: this.#withRunTimeRecords(snapshot, configuration) })
+  }
+
+  /** The same object while only other sources change, so that the threads get no new copy. */
+  #updatedRrsets(): NonNullable<Snapshot['updated']> {
+    const [known, next] = [this.current.snapshot.updated, updatedRrsets(this.#sources.endpoints.current)]
+    return known !== undefined && isDeepStrictEqual(known, next) ? known : next
   }
 
   #aliasHealth(): AliasHealth {

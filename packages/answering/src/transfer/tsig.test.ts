@@ -47,3 +47,32 @@ test.each([
   expect([signed.isAccepted, client.check(octets)]).toEqual([false, expect.stringContaining(error)])
   expect(octets.length).toBeLessThanOrEqual(answer.length + signed.octets)
 })
+
+/** A signed message whose MAC of 32 octets is cut or padded to this length. */
+function withMacLength(signed: Uint8Array, length: number): Uint8Array {
+  const octets = Buffer.from(signed)
+  const macAt = octets.length - 6 - 32
+  const rdlengthAt = octets.indexOf('\x0bhmac-sha256') - 2
+  octets.writeUInt16BE(length, macAt - 2)
+  octets.writeUInt16BE(octets.readUInt16BE(rdlengthAt) + length - 32, rdlengthAt)
+  return Buffer.concat([octets.subarray(0, macAt + length), octets.subarray(-6)])
+}
+
+test.each([
+  [0, 'BADSIG'],
+  [15, 'malformed'],
+  [16, 'BADTRUNC'],
+  [31, 'BADTRUNC'],
+  [33, 'malformed'],
+])('a query with %i octets of the right signature is refused as %s', (length, error) => {
+  const client = new TsigSession(keyOf('a'), () => NOW * 1000)
+  const signed = checkTsig(withMacLength(client.sign(query), length), [keyOf('a')], NOW)
+  expect(signed?.isAccepted).not.toBe(true)
+  expect(signed === undefined ? 'malformed' : client.check(signed.sign(answer))).toContain(error)
+})
+
+test('an answer with a truncated signature is not accepted', () => {
+  const client = new TsigSession(keyOf('a'), () => NOW * 1000)
+  const signed = checkTsig(client.sign(query), [keyOf('a')], NOW)!
+  expect(client.check(withMacLength(signed.sign(answer), 16))).toBe('the signature is wrong')
+})

@@ -1,5 +1,5 @@
 import { createHmac, timingSafeEqual } from 'node:crypto'
-import { equalNames, HEADER_OCTETS, type Name, Rclass, Reader, Rtype, readName } from '@windrose/dns'
+import { equalNames, HEADER_OCTETS, type Name, Rclass, Rcode, Reader, Rtype, readName } from '@windrose/dns'
 import type { CheckTsig, TsigKey } from '@windrose/nameserver'
 
 /**
@@ -31,6 +31,11 @@ export class TsigSession {
     return this.#sign(message, timers, printError(BADTIME, printTimers(this.#now()).subarray(0, 6)))
   }
 
+  /** Signs the answer to a query whose signature is right, but truncated (RFC 8945 5.2.4). */
+  signTruncated(message: Uint8Array): Uint8Array {
+    return this.#sign(message, printTimers(this.#now()), printError(BADTRUNC))
+  }
+
   /** Checks the next message of the answer. Returns undefined if it is valid so far, otherwise the problem. */
   check(message: Uint8Array): string | undefined {
     const tsig = findTsig(message)
@@ -42,7 +47,7 @@ export class TsigSession {
     }
     if (tsig.error !== 0) return `the other side refused the key: ${printTsigError(tsig.error)}`
     if (!equalNames(tsig.name, this.#key.name)) return 'the answer is signed with another key'
-    if (!this.isRight(message, tsig)) return 'the signature is wrong'
+    if (this.verify(message, tsig) !== 0) return 'the signature is wrong'
     const seconds = this.lateness(tsig)
     return seconds === 0 ? undefined : `the clocks differ by ${seconds} s`
   }
@@ -52,15 +57,22 @@ export class TsigSession {
     return this.#signatures >= 2 && this.#unsigned.length === 0
   }
 
-  /** Whether the next message was signed with our key. If so, the following signatures also cover this one. */
-  isRight(message: Uint8Array, tsig: Tsig): boolean {
+  /**
+   * Checks the signature of the next message (RFC 8945 5.2.2): 0, BADSIG, BADTRUNC, or FORMERR for an impossible length. If our key
+   * made it, the following signatures also cover this one.
+   */
+  verify(message: Uint8Array, tsig: Tsig): number {
     const bare = Buffer.from(message.subarray(0, tsig.start))
     bare.writeUInt16BE(tsig.originalId, 0)
     bare.writeUInt16BE(bare.readUInt16BE(10) - 1, 10)
     const mac = this.#digest(bare, tsig.timers, printError(tsig.error, tsig.other))
-    if (mac.length !== tsig.mac.length || !timingSafeEqual(mac, tsig.mac)) return false
-    this.#keep(mac)
-    return true
+    const { length } = tsig.mac
+    if (length === 0) return BADSIG
+    if (length > mac.length || length < Math.max(MAC_OCTETS_MIN, mac.length / 2)) return Rcode.FORMERR
+    const expected = mac.subarray(0, length)
+    if (!timingSafeEqual(expected, tsig.mac)) return BADSIG
+    this.#keep(expected)
+    return length < mac.length ? BADTRUNC : 0
   }
 
   /** Seconds by which the clocks differ if this is more than the other side allows, otherwise 0. */
@@ -92,7 +104,7 @@ export class TsigSession {
   }
 }
 
-/** A signed query. `session` is set if one of our keys made the signature. `error` is a TSIG error, or 0. */
+/** A signed query. `session` is set if one of our keys made the signature. `error` is a TSIG error, FORMERR or 0. */
 export interface OpenedQuery {
   readonly tsig: Tsig
   readonly session?: TsigSession
@@ -110,7 +122,9 @@ export function openQuery(query: Uint8Array, keys: readonly TsigKey[], now: () =
   const named = keys.filter((key) => equalNames(key.name, tsig.name) && equalNames(algorithmName(key), tsig.algorithm))
   for (const key of named) {
     const session = new TsigSession(key, now)
-    if (session.isRight(query, tsig)) return { tsig, session, key, error: session.lateness(tsig) === 0 ? 0 : BADTIME }
+    const error = session.verify(query, tsig)
+    if (error === Rcode.FORMERR) return { tsig, error }
+    if (error !== BADSIG) return { tsig, session, key, error: session.lateness(tsig) === 0 ? error : BADTIME }
   }
   return { tsig, error: named.length === 0 ? BADKEY : BADSIG }
 }
@@ -118,15 +132,17 @@ export function openQuery(query: Uint8Array, keys: readonly TsigKey[], now: () =
 /** See CheckTsig. */
 export const checkTsig: CheckTsig = (query, keys, now) => {
   const opened = openQuery(query, keys, () => now * 1000)
-  if (opened === undefined) return undefined
-  const { tsig, session, error } = opened
+  if (opened === undefined || opened.error === Rcode.FORMERR) return undefined
+  const { tsig, session, key, error } = opened
   return {
     isAccepted: error === 0,
+    key,
     octets: tsig.name.length + tsig.algorithm.length + TSIG_REST,
     sign: (answer) => {
       if (session === undefined) {
         return withTsig(answer, tsig.name, tsig.algorithm, tsig.timers, new Uint8Array(0), printError(error))
       }
+      if (error === BADTRUNC) return session.signTruncated(answer)
       return error === 0 ? session.sign(answer) : session.signLate(answer, tsig)
     },
   }
@@ -219,14 +235,19 @@ const CLASS_AND_TTL: Buffer = Buffer.of(0, Rclass.ANY, 0, 0, 0, 0)
 const NO_ERROR: Buffer = printError(0)
 /** Octets of type, class, TTL and length, the fixed rdata fields, the longest signature (SHA-512), and a time. */
 const TSIG_REST = 10 + 16 + 64 + 6
+/** RFC 8945 5.2.2.1. */
+const MAC_OCTETS_MIN = 10
 /** RFC 8945 3. */
 const BADSIG = 16
 const BADKEY = 17
 const BADTIME = 18
+const BADTRUNC = 22
 const ERRORS: ReadonlyMap<number, string> = new Map([
   [BADSIG, 'BADSIG, the secrets differ'],
   [BADKEY, 'BADKEY, unknown key'],
   [BADTIME, 'BADTIME, the clocks differ'],
+  [BADTRUNC, 'BADTRUNC, the signature is truncated'],
+  [Rcode.FORMERR, 'FORMERR, the signature has an invalid length'],
 ])
 
 export function printTsigError(error: number): string {

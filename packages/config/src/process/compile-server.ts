@@ -55,7 +55,10 @@ export function compileServer(
       tsigKeys: [...transfers, ...secondaries, ...updates].flatMap(({ key }): readonly TsigKey[] =>
         key === undefined ? [] : [key],
       ),
-      ...(updates.length > 0 && { takesUpdates: true }),
+      ...(updates.length > 0 && {
+        takesUpdates: true,
+        siteKeys: updates.flatMap(({ site, networks: _, ...rule }) => (site === undefined ? [] : { ...rule, site })),
+      }),
       tcpKeepalive: Math.min(65535, Math.floor(idleTimeoutMs / 100)),
     },
   }

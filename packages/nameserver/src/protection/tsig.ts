@@ -1,4 +1,4 @@
-import type { Name } from '@windrose/dns'
+import { equalNames, type Name } from '@windrose/dns'
 
 /** A secret that two name servers share (RFC 8945). */
 export interface TsigKey {
@@ -9,10 +9,22 @@ export interface TsigKey {
   readonly secret: Uint8Array
 }
 
+/** Compares two configured keys. Keys of different zones may have the same name. */
+export function isSameKey(one: TsigKey, other: TsigKey): boolean {
+  return (
+    equalNames(one.name, other.name) &&
+    one.algorithm === other.algorithm &&
+    one.secret.length === other.secret.length &&
+    one.secret.every((octet, i) => octet === other.secret[i])
+  )
+}
+
 /** A query that had a TSIG record, and the function that signs its answer. */
 export interface SignedQuery {
   /** Whether one of our keys made the signature, recently enough. */
   readonly isAccepted: boolean
+  /** The key that made the signature, if it is one of ours. */
+  readonly key: TsigKey | undefined
   /** Maximum number of octets that `sign` adds. */
   readonly octets: number
   /** The answer with its TSIG record. If the query was not accepted, the record states why (RFC 8945 section 5.2). */

@@ -13,6 +13,8 @@ export interface UpdateOptions {
   /** The text of a key file; without it the message is not signed. */
   readonly key?: string
   readonly zone?: string
+  /** Of added records. */
+  readonly ttl?: number
   readonly timeMs?: number
   readonly edns?: boolean
   /** Replaces fields of the message. */
@@ -26,7 +28,7 @@ export function composeUpdate(
   lines: readonly string[],
   options: UpdateOptions = {},
 ): { packet: Uint8Array; session?: TsigSession } {
-  const { key, zone = 'gslb.example.com.', timeMs = Date.now(), edns = true, message } = options
+  const { key, zone = 'gslb.example.com.', timeMs = Date.now(), edns = true, ttl = 60, message } = options
   const apex = readName(zone) as Name
   const [answers, authorities]: [Rr[], Rr[]] = [[], []]
   for (const line of lines) {
@@ -41,7 +43,7 @@ export function composeUpdate(
       owner: readName(owner!, apex) as Name,
       rtype: Rtype[type],
       rclass,
-      ttl: verb === 'add' ? 60 : 0,
+      ttl: verb === 'add' ? ttl : 0,
       rdata,
     })
   }

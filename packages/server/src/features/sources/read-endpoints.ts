@@ -4,6 +4,7 @@ import { type ListedEndpoint, SOURCE_LIMITS } from './lists/source-list.ts'
 /** An endpoint as a source gives it. */
 export interface GivenEndpoint {
   readonly address: string
+  readonly ttl?: number | undefined
   readonly weight?: number | undefined
   readonly standby?: true
 }
@@ -15,7 +16,7 @@ export function readEndpoints(
   const { endpoints: max } = SOURCE_LIMITS
   if (given.length > max) return { problem: `${given.length} endpoints: a source may have ${max} in one pool` }
   const endpoints = new Map<string, ListedEndpoint>()
-  for (const { address: text, weight = 1, standby } of given) {
+  for (const { address: text, ttl, weight = 1, standby } of given) {
     const octets = readAddress(text)
     const shown = JSON.stringify(text.slice(0, 60))
     if (octets === undefined) return { problem: `invalid endpoint ${shown}: expected an IP address without a port` }
@@ -28,7 +29,12 @@ export function readEndpoints(
       return { problem: `invalid weight ${weight} of ${shown}: expected a whole number from 0 to 65535` }
     }
     const address = printAddress(octets)
-    endpoints.set(address, { address, ...(weight !== 1 && { weight }), ...(standby && { standby }) })
+    endpoints.set(address, {
+      address,
+      ...(ttl !== undefined && { ttl }),
+      ...(weight !== 1 && { weight }),
+      ...(standby && { standby }),
+    })
   }
   return [...endpoints.values()].sort(
     (a, b) => Number(a.standby ?? 0) - Number(b.standby ?? 0) || (a.address < b.address ? -1 : 1),

@@ -1,4 +1,4 @@
-import { type Name, printName, printRtype, Rcode, type Rr, Rtype } from '@windrose/dns'
+import { canonicalRdata, type Name, printName, printRtype, Rcode, type Rr, Rtype } from '@windrose/dns'
 import { InfoCode } from '@windrose/nameserver'
 import type { Update } from './read-update.ts'
 import { refusal, type UpdateOutcome, type UpdateRefusal } from './update-outcome.ts'
@@ -6,7 +6,7 @@ import { refusal, type UpdateOutcome, type UpdateRefusal } from './update-outcom
 /** The type of each record of a list, by its data as text. */
 export type RecordList = Map<string, number>
 
-/** The records that one key has set. An update sees and changes nothing else. */
+/** The records that one key has set. An update changes nothing else. */
 export interface KeyRecords {
   /** The types that the key may change. */
   readonly types: readonly number[]
@@ -17,27 +17,31 @@ export interface KeyRecords {
   textOf(rr: Rr): string
   /** Why this record may not be added. */
   checkNew(rr: Rr): UpdateOutcome
-  /** Replaces all these lists, or none. They are replaced before the call returns; it resolves when they are answered. */
-  replace(lists: ReadonlyMap<string, RecordList>): Promise<UpdateOutcome>
+  /**
+   * Replaces all these lists, which `changes` have made, or none. They are replaced before the call returns; it resolves when they
+   * are answered.
+   */
+  replace(lists: ReadonlyMap<string, RecordList>, changes: Update['changes']): Promise<UpdateOutcome>
 }
 
+/** Reads the records that no key can change: see `zoneRrset`. */
+type ZoneRrset = (rr: Rr) => readonly Rr[] | undefined
+
 /** Checks the prerequisites and makes all changes or none, with nothing in between (RFC 2136 3.7). */
-export async function applyUpdate(update: Update, records: KeyRecords): Promise<UpdateOutcome> {
-  const unmet = checkPrerequisites(update, records)
+export async function applyUpdate(update: Update, records: KeyRecords, inZone: ZoneRrset): Promise<UpdateOutcome> {
+  const unmet = checkPrerequisites(update, records, inZone)
   if (unmet !== undefined) return unmet
   const lists = new Map<string, RecordList>()
+  const changes: Update['changes'][number][] = []
   for (const change of update.changes) {
-    const { kind, owner, rtype } = change
-    if (rtype !== Rtype.ANY && !records.types.includes(rtype)) {
-      const allowed = records.types.map(printRtype).join(' and ')
-      return refusal(
-        Rcode.REFUSED,
-        `the key may change only ${allowed} records, not ${printRtype(rtype)}`,
-        InfoCode.NOT_SUPPORTED,
-      )
+    const { kind, rtype } = change
+    const name = listFor(change, records)
+    if (typeof name !== 'string') {
+      // Clients delete a CNAME or TXT record before they add an address, in case there is one.
+      if (deletesNothing(change, inZone(change))) continue
+      return name
     }
-    const name = records.listOf(owner)
-    if (typeof name !== 'string') return name
+    changes.push(change)
     const list = lists.get(name) ?? records.read(name)
     lists.set(name, list)
     if (kind === 'delete') list.delete(records.textOf(change))
@@ -48,37 +52,56 @@ export async function applyUpdate(update: Update, records: KeyRecords): Promise<
       list.set(records.textOf(change), rtype)
     }
   }
-  return lists.size === 0 ? undefined : records.replace(lists)
+  return lists.size === 0 ? undefined : records.replace(lists, changes)
 }
 
-/** RFC 2136 3.2.5. */
-function checkPrerequisites({ prerequisites }: Update, records: KeyRecords): UpdateOutcome {
-  const lists = new Map<string, RecordList>()
+/** The list that a record belongs to, or why the key may not set it. */
+function listFor({ owner, rtype }: Rr, records: KeyRecords): string | UpdateRefusal {
+  if (rtype === Rtype.ANY || records.types.includes(rtype)) return records.listOf(owner)
+  const reason = `the key may change only ${records.types.map(printRtype).join(' and ')} records, not ${printRtype(rtype)}`
+  return refusal(Rcode.REFUSED, reason, InfoCode.NOT_SUPPORTED)
+}
+
+function deletesNothing(change: Update['changes'][number], rrset: readonly Rr[] | undefined): boolean {
+  if (change.kind === 'add' || rrset === undefined) return false
+  return change.kind === 'delete' ? !rrset.map(dataOf).includes(dataOf(change)) : rrset.length === 0
+}
+
+/** RFC 2136 3.2.5. Where the key may set records, they see only the key's. Elsewhere they see the zone. */
+function checkPrerequisites({ prerequisites }: Update, records: KeyRecords, inZone: ZoneRrset): UpdateOutcome {
+  const rrsets = new Map<string, readonly string[]>()
   const expected = new Map<string, { readonly rrset: readonly string[]; readonly texts: Set<string> }>()
   for (const prerequisite of prerequisites) {
     const { kind, owner, rtype } = prerequisite
-    const name = records.listOf(owner)
-    if (typeof name !== 'string') return name
-    if (!lists.has(name)) lists.set(name, records.read(name))
-    const rrset = rrsetOf(lists.get(name)!, rtype)
+    const name = listFor(prerequisite, records)
+    const isOwn = typeof name === 'string'
     const isOfName = rtype === Rtype.ANY && kind !== 'equal'
     const what = `${isOfName ? '' : `${printRtype(rtype)} `}records of ${printName(owner).toLowerCase()}`
+    const rrset = rrsets.get(what) ?? (isOwn ? rrsetOf(records.read(name), rtype) : inZone(prerequisite)?.map(dataOf))
+    if (rrset === undefined) return name as UpdateRefusal
+    rrsets.set(what, rrset)
+    const has = isOwn ? 'the key has set' : 'the zone has'
     if (kind === 'absent') {
-      if (rrset.length > 0) return unmet(isOfName ? Rcode.YXDOMAIN : Rcode.YXRRSET, `has set ${what}`)
-    } else if (rrset.length === 0) return unmet(isOfName ? Rcode.NXDOMAIN : Rcode.NXRRSET, `has set no ${what}`)
+      if (rrset.length > 0) return unmet(isOfName ? Rcode.YXDOMAIN : Rcode.YXRRSET, `${has} ${what}`)
+    } else if (rrset.length === 0) return unmet(isOfName ? Rcode.NXDOMAIN : Rcode.NXRRSET, `${has} no ${what}`)
     if (kind !== 'equal') continue
-    const texts = expected.get(what)?.texts ?? new Set()
-    expected.set(what, { rrset, texts: texts.add(records.textOf(prerequisite)) })
+    const finding = `${has} other ${what}`
+    const texts = expected.get(finding)?.texts ?? new Set()
+    expected.set(finding, { rrset, texts: texts.add(isOwn ? records.textOf(prerequisite) : dataOf(prerequisite)) })
   }
-  for (const [what, { rrset, texts }] of expected) {
-    if (rrset.length !== texts.size || !rrset.every((text) => texts.has(text)))
-      return unmet(Rcode.NXRRSET, `has set other ${what}`)
+  for (const [finding, { rrset, texts }] of expected) {
+    if (rrset.length !== texts.size || !rrset.every((text) => texts.has(text))) return unmet(Rcode.NXRRSET, finding)
   }
   return undefined
 }
 
 function unmet(rcode: number, finding: string): UpdateRefusal {
-  return refusal(rcode, `prerequisite not met: the key ${finding}`)
+  return refusal(rcode, `prerequisite not met: ${finding}`)
+}
+
+/** The same for records whose data differs only in the case of names. */
+function dataOf({ rtype, rdata }: Rr): string {
+  return Buffer.from(canonicalRdata(rtype, rdata)).toString('hex')
 }
 
 function rrsetOf(list: RecordList, rtype: number): readonly string[] {

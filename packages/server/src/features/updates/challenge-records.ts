@@ -25,7 +25,7 @@ export class ChallengeRecords implements KeyRecords {
   listOf(owner: Name): string | UpdateRefusal {
     const { served } = this.#server
     const name = printName(foldName(owner))
-    const refused = checkOwner(served, this.#update, owner)
+    const refused = checkOwner(this.#update, owner)
     if (refused !== undefined) return refused
     if (hasChallenges(served.current.snapshot.zones, owner)) return name
     return prohibited(`${name} is not the _acme-challenge name of a name under "acme"`)

@@ -1,11 +1,13 @@
-import { type Name, printName, Rcode, type Rr, Rtype } from '@windrose/dns'
+import { type Name, printName, Rcode, type Rr, Rtype, TTL_MAX } from '@windrose/dns'
 import { containsAddress, printAddress } from '@windrose/ip'
 import { findOpenPool } from '@windrose/snapshot'
 import { lookupName } from '@windrose/zone'
 import type { Edit } from '../sources/lists/edits.ts'
-import { listKey } from '../sources/lists/source-list.ts'
+import { type ListedEndpoint, listKey } from '../sources/lists/source-list.ts'
+import type { GivenEndpoint } from '../sources/read-endpoints.ts'
 import type { WithSources } from '../sources/source-writer.ts'
 import type { KeyRecords, RecordList } from './apply-update.ts'
+import type { Update } from './read-update.ts'
 import type { ListVersion, ReplayGuard } from './replay-guard.ts'
 import { checkOwner, type SignedUpdate } from './signed-update.ts'
 import { OUTDATED, prohibited, refusal, type UpdateOutcome, type UpdateRefusal } from './update-outcome.ts'
@@ -27,7 +29,7 @@ export class EndpointRecords implements KeyRecords {
 
   listOf(owner: Name): string | UpdateRefusal {
     const { served } = this.#server
-    const refused = checkOwner(served, this.#update, owner)
+    const refused = checkOwner(this.#update, owner)
     if (refused !== undefined) return refused
     const { snapshot, compiled } = served.current
     const found = lookupName(snapshot.zones, owner, Rtype.A)
@@ -43,10 +45,8 @@ export class EndpointRecords implements KeyRecords {
     return 'problem' in pool ? prohibited(pool.problem) : service
   }
 
-  /** Without the endpoints that stay only for a grace period: the key has deleted those. */
   read(service: string): RecordList {
-    const listed = this.#server.sources.registry.standingOf(this.#keyOf(service))?.listed ?? []
-    return new Map(listed.map(({ address }) => [address, address.includes(':') ? Rtype.AAAA : Rtype.A]))
+    return new Map(this.#listed(service).map(({ address }) => [address, address.includes(':') ? Rtype.AAAA : Rtype.A]))
   }
 
   textOf({ rdata }: Rr): string {
@@ -59,19 +59,20 @@ export class EndpointRecords implements KeyRecords {
     return prohibited(`${printAddress(rdata)} is outside the "networks" of the key`)
   }
 
-  async replace(lists: ReadonlyMap<string, RecordList>): Promise<UpdateOutcome> {
-    const { rule, changes, signedBy } = this.#update
+  async replace(records: ReadonlyMap<string, RecordList>, changes: Update['changes']): Promise<UpdateOutcome> {
+    const { rule, signedBy } = this.#update
+    const lists = this.#withTtls(records, changes)
     const services = [...lists.keys()]
     if (services.some((service) => this.#replays.changedElsewhereAt(this.#version(service)) > signedBy)) {
       // A client that got no response may have tried the next server.
-      return services.every((service) => isSame(this.read(service), lists.get(service)!)) ? undefined : OUTDATED
+      return services.every((service) => isSame(this.#listed(service), lists.get(service)!)) ? undefined : OUTDATED
     }
     const kinds = new Set(changes.map(({ kind }) => kind))
     const effect = this.#server.sources.replace({
       source: rule.source,
       site: this.#site,
-      lists: new Map([...lists].map(([service, list]) => [service, [...list.keys()].map((address) => ({ address }))])),
-      edits: this.#edits(),
+      lists,
+      edits: this.#edits(changes),
       author: rule.source,
       // A client that names an address means it. One that deletes the RRset and adds nothing may have lost its own list.
       isForced: kinds.has('delete') && !kinds.has('delete_rrset'),
@@ -81,10 +82,37 @@ export class EndpointRecords implements KeyRecords {
     return 'problem' in result ? refusal(Rcode.REFUSED, result.problem) : undefined
   }
 
+  /** Without the endpoints that stay only for a grace period: the key has deleted those. */
+  #listed(service: string): readonly ListedEndpoint[] {
+    return this.#server.sources.registry.standingOf(this.#keyOf(service))?.listed ?? []
+  }
+
+  /** As in BIND, the last added record gives its TTL to the whole RRset. One with the highest bit set means 0 (RFC 2181 8). */
+  #withTtls(
+    lists: ReadonlyMap<string, RecordList>,
+    changes: Update['changes'],
+  ): ReadonlyMap<string, readonly GivenEndpoint[]> {
+    const added = new Map<string, number>()
+    for (const { kind, owner, rtype, ttl } of changes)
+      if (kind === 'add') added.set(`${this.listOf(owner)} ${rtype}`, ttl > TTL_MAX ? 0 : ttl)
+    return new Map(
+      [...lists].map(([service, list]) => {
+        const known = ttlsOf(this.#listed(service))
+        return [
+          service,
+          [...list].map(([address, rtype]) => ({
+            address,
+            ttl: added.get(`${service} ${rtype}`) ?? known.get(address),
+          })),
+        ]
+      }),
+    )
+  }
+
   /** What the message says of each list, so that servers which know other addresses keep those. */
-  #edits(): ReadonlyMap<string, Edit> {
+  #edits(changes: Update['changes']): ReadonlyMap<string, Edit> {
     const edits = new Map<string, { named: string[]; cleared: (0 | 1)[] }>()
-    for (const change of this.#update.changes) {
+    for (const change of changes) {
       const service = this.listOf(change.owner) as string
       const edit = edits.get(service) ?? { named: [], cleared: [] }
       edits.set(service, edit)
@@ -115,6 +143,15 @@ export class EndpointRecords implements KeyRecords {
   }
 }
 
-function isSame(one: RecordList, other: RecordList): boolean {
-  return one.size === other.size && [...one.keys()].every((address) => other.has(address))
+function ttlsOf(endpoints: readonly ListedEndpoint[]): ReadonlyMap<string, number | undefined> {
+  return new Map(endpoints.map(({ address, ttl }) => [address, ttl]))
+}
+
+/** An endpoint that release 3ca5e60c took has no TTL, and matches any. */
+function isSame(listed: readonly ListedEndpoint[], wanted: readonly GivenEndpoint[]): boolean {
+  const known = ttlsOf(listed)
+  return (
+    known.size === wanted.length &&
+    wanted.every(({ address, ttl }) => known.has(address) && (known.get(address) ?? ttl) === ttl)
+  )
 }

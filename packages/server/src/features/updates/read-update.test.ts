@@ -2,7 +2,7 @@ import { isWithin, parseMessage, Rclass, Rcode, Rtype } from '@windrose/dns'
 import fc from 'fast-check'
 import { composeUpdate } from '../../testing/update-messages.ts'
 import { applyUpdate } from './apply-update.ts'
-import { readUpdate } from './read-update.ts'
+import { readUpdate, readZone } from './read-update.ts'
 
 const address = fc.constantFrom('A 192.0.2.1', 'A 192.0.2.2', 'AAAA 2001:db8::1')
 const line = fc.oneof(
@@ -19,7 +19,8 @@ test('a damaged update is refused, or is read whole and lies in its zone', () =>
       for (const [at, octet] of octets) packet[at % packet.length] = octet
       const message = parseMessage(packet)
       if ('malformed' in message) return
-      const update = readUpdate(message)
+      const zone = readZone(message)
+      const update = 'rcode' in zone ? zone : readUpdate(zone, message)
       if ('rcode' in update) {
         expect(octets).not.toEqual([])
         expect([Rcode.FORMERR, Rcode.NOTAUTH, Rcode.NOTZONE]).toContain(update.rcode)
@@ -30,7 +31,7 @@ test('a damaged update is refused, or is read whole and lies in its zone', () =>
         message.authorities.length,
       ])
       for (const { kind, owner, rclass, rtype } of update.changes) {
-        expect(isWithin(owner, update.zone)).toBe(true)
+        expect(isWithin(owner, zone)).toBe(true)
         expect(rclass).toBe({ add: Rclass.IN, delete: Rclass.NONE, delete_rrset: Rclass.ANY }[kind])
         if (rtype === Rtype.ANY) expect(kind).toBe('delete_rrset')
       }
@@ -52,7 +53,10 @@ test('one message has the same effect as its changes one after another', async (
         kept = lists.get('web')
       },
     }
-    for (const lines of messages) await applyUpdate(readUpdate(parseMessage(composeUpdate(lines).packet)), records)
+    for (const lines of messages) {
+      const message = parseMessage(composeUpdate(lines).packet)
+      await applyUpdate(readUpdate(readZone(message), message), records, () => [])
+    }
     return kept
   }
   await fc.assert(

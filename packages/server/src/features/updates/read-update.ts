@@ -4,7 +4,6 @@ import { refusal, type UpdateRefusal } from './update-outcome.ts'
 
 /** An UPDATE message (RFC 2136 section 2). The type ANY stands for all RRsets of a name. */
 export interface Update {
-  readonly zone: Name
   /** `equal`: the RRset consists of the records of this kind, and no others. */
   readonly prerequisites: readonly (Rr & { readonly kind: 'present' | 'absent' | 'equal' })[]
   readonly changes: readonly (Rr & { readonly kind: 'add' | 'delete' | 'delete_rrset' })[]
@@ -13,15 +12,19 @@ export interface Update {
 /** Prerequisites and changes of one message together: enough to replace a full list, address by address. */
 const UPDATE_RECORDS_MAX = 2000
 
-/** Reads the sections of an UPDATE, with the checks of RFC 2136 3.1, 3.2 and 3.4.1 that need no zone data. */
-export function readUpdate({ questions, answers, authorities }: Message): Update | UpdateRefusal {
+/** The zone that an UPDATE names (RFC 2136 3.1.1). */
+export function readZone({ questions }: Message): Name | UpdateRefusal {
   const [question] = questions
   if (questions.length !== 1 || question?.qtype !== Rtype.SOA) {
     return refusal(Rcode.FORMERR, 'the zone section must have one entry of type SOA')
   }
   if (question.qclass !== Rclass.IN)
     return refusal(Rcode.NOTAUTH, 'only class IN is served', InfoCode.NOT_AUTHORITATIVE)
-  const zone = question.qname
+  return question.qname
+}
+
+/** Reads the other sections, with the checks of RFC 2136 3.2 and 3.4.1 that need no zone data. */
+export function readUpdate(zone: Name, { answers, authorities }: Message): Update | UpdateRefusal {
   const records = [...answers, ...authorities]
   if (records.length > UPDATE_RECORDS_MAX) {
     return refusal(Rcode.REFUSED, `${records.length} records: one message may have ${UPDATE_RECORDS_MAX}`)
@@ -30,7 +33,7 @@ export function readUpdate({ questions, answers, authorities }: Message): Update
   if (outside !== undefined) return refusal(Rcode.NOTZONE, `${printName(outside.owner)} is not in ${printName(zone)}`)
   const prerequisites = answers.flatMap((rr) => withKind(rr, prerequisiteKind(rr)))
   const changes = authorities.flatMap((rr) => withKind(rr, changeKind(rr)))
-  if (prerequisites.length + changes.length === records.length) return { zone, prerequisites, changes }
+  if (prerequisites.length + changes.length === records.length) return { prerequisites, changes }
   const section = prerequisites.length < answers.length ? 'prerequisite' : 'update'
   return refusal(Rcode.FORMERR, `a record of the ${section} section has an invalid class, type, TTL or data`)
 }

@@ -5,8 +5,8 @@ import { findName } from '@windrose/zone'
 import type { Update } from './read-update.ts'
 import { prohibited, refusal, type UpdateOutcome } from './update-outcome.ts'
 
-/** An update, with the rule of its key. */
-export interface SignedUpdate extends Update {
+/** The signature of an update, with the rule of its key. */
+export interface SignedUpdate {
   readonly rule: UpdateRule
   /** The signature in hexadecimal: the same for all copies of the message. */
   readonly mac: string
@@ -14,13 +14,19 @@ export interface SignedUpdate extends Update {
   readonly signedBy: number
 }
 
-/** Why a key may not touch this owner, whatever records it has. */
-export function checkOwner(served: Served, { rule }: SignedUpdate, owner: Name): UpdateOutcome {
+/** Refuses an update with a name that belongs to a zone below that of the rule. */
+export function checkZone(served: Served, { apex }: UpdateRule, { prerequisites, changes }: Update): UpdateOutcome {
   const { snapshot, compiled } = served.current
-  const zone = compiled.configuration.zones[findName(snapshot.zones, owner)?.zone ?? -1]?.apex
-  if (zone?.toLowerCase() !== printName(rule.apex).toLowerCase()) {
-    return refusal(Rcode.NOTZONE, `${printName(owner)} belongs to the zone ${zone}`)
+  const own = printName(apex).toLowerCase()
+  for (const { owner } of [...prerequisites, ...changes]) {
+    const zone = compiled.configuration.zones[findName(snapshot.zones, owner)?.zone ?? -1]?.apex
+    if (zone?.toLowerCase() !== own) return refusal(Rcode.NOTZONE, `${printName(owner)} belongs to the zone ${zone}`)
   }
+  return undefined
+}
+
+/** Why a key may not change this owner, whatever records it has. */
+export function checkOwner({ rule }: SignedUpdate, owner: Name): UpdateOutcome {
   if (rule.names === undefined || rule.names.includes(nameKey(owner))) return undefined
   return prohibited(`${printName(owner)} is not among the "names" of the key`)
 }

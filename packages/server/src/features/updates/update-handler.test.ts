@@ -114,6 +114,17 @@ test('healthy endpoints outlast the deletion of their RRset, but not their own',
   expect(listed()).toEqual([])
 })
 
+test('deletions that change nothing are accepted, and neither end nor begin a grace period', async () => {
+  await send('fra', ['add www A 192.0.2.32', 'add www A 192.0.2.33'])
+  await server.report('192.0.2.32', Verdict.up)
+  await server.report('192.0.2.33', Verdict.up)
+  await send('fra', ['delete www A'])
+  expect(await send('fra', ['delete www TXT old', 'delete none A 192.0.2.32'])).toBe('NOERROR')
+  expect(listed()).toEqual(['192.0.2.32 held', '192.0.2.33 held'])
+  expect(await send('fra', ['delete www CNAME', 'delete www A 192.0.2.32'])).toBe('NOERROR')
+  expect(listed()).toEqual([])
+})
+
 test.each([
   ['fra', 'add static A 192.0.2.9', 'REFUSED 18 static.gslb.example.com. is not steered to a service'],
   ['fra', 'add who A 192.0.2.9', 'REFUSED 18 who.gslb.example.com. is not steered to a service'],
@@ -131,7 +142,12 @@ test.each([
   ],
   ['fra', 'delete www AXFR', 'FORMERR 0 a record of the update section'],
   ['fra', 'add www A', 'FORMERR'],
-  ['fra', 'yxrrset static TXT', 'REFUSED 18 static.gslb.example.com. is not steered'],
+  ['fra', 'nxrrset static TXT', 'YXRRSET 0 prerequisite not met: the zone has TXT records of static.'],
+  ['fra', 'delete static', 'REFUSED 18 static.gslb.example.com. is not steered'],
+  ['fra', 'delete static TXT text', 'REFUSED 21 the key may change only A and AAAA'],
+  ['fra', 'delete _acme-challenge TXT', 'REFUSED 21 the key may change only A and AAAA'],
+  ['iad', 'yxrrset plain A', 'REFUSED 18 plain.gslb.example.com. is not among the "names"'],
+  ['acme', 'delete www A', 'REFUSED 21 the key may change only TXT'],
   ['iad', 'add @ A 192.0.2.9', 'REFUSED 18 gslb.example.com. is not among the "names" of the key'],
   ['iad', 'add www A 224.0.0.1', 'REFUSED 0 invalid endpoint "224.0.0.1"'],
   ['twin', 'add www A 192.0.2.9', 'REFUSED 18 the key is not listed under "updates" of gslb.example.com.'],
@@ -253,6 +269,15 @@ test('another process refuses a message that was signed before the last change',
   expect(own.sources.registry.endpointCount).toBe(0)
   expect(own.fleet.challenges.inForce.map(({ value }) => value)).toEqual(['new'])
   await own.close()
+})
+
+test('another process refuses an old message that would change only the TTL', async () => {
+  const lines = ['add www A 192.0.2.10']
+  await send('fra', lines, { ttl: 300 })
+  const late = (ttl) =>
+    deliver(compose('fra', lines, { ttl, timeMs: Date.now() - 60_000 }).packet, new UpdateHandler(server))
+  expect((await late(300)).published).toBe('NOERROR')
+  expect((await late(30)).published).toMatch(/^NOTAUTH/)
 })
 
 test('a message that is no longer remembered is not applied again', async () => {

@@ -1,17 +1,18 @@
 import { openQuery, RELAYED_MAX, type RelayedUpdate } from '@windrose/answering'
 import { equalNames, type Message, parseMessage, printName, printRcode, Rcode } from '@windrose/dns'
 import { printAddress } from '@windrose/ip'
-import { InfoCode, type TsigKey } from '@windrose/nameserver'
+import { InfoCode, isSameKey, type TsigKey } from '@windrose/nameserver'
 import { Usage } from '@windrose/system'
 import type { WithSources } from '../sources/source-writer.ts'
 import { applyUpdate } from './apply-update.ts'
 import { ChallengeRecords } from './challenge-records.ts'
 import { composeResponse } from './compose-response.ts'
 import { EndpointRecords } from './endpoint-records.ts'
-import { readUpdate } from './read-update.ts'
+import { readUpdate, readZone } from './read-update.ts'
 import { ReplayGuard } from './replay-guard.ts'
-import type { SignedUpdate } from './signed-update.ts'
+import { checkZone, type SignedUpdate } from './signed-update.ts'
 import { prohibited, refusal, type UpdateOutcome } from './update-outcome.ts'
+import { zoneRrset } from './zone-records.ts'
 
 /** Answers DNS UPDATE (RFC 2136). The answering threads pass on only messages with a valid signature. */
 export class UpdateHandler {
@@ -65,23 +66,29 @@ export class UpdateHandler {
     key: TsigKey,
     signature: Pick<SignedUpdate, 'mac' | 'signedBy'>,
   ): Promise<UpdateOutcome> {
-    const update = 'malformed' in message ? refusal(Rcode.FORMERR, message.malformed) : readUpdate(message)
-    if ('rcode' in update) return update
-    const { zones, updates } = this.#server.served.current.compiled.configuration
-    const zone = printName(update.zone).toLowerCase()
+    if ('malformed' in message) return refusal(Rcode.FORMERR, message.malformed)
+    const name = readZone(message)
+    if ('rcode' in name) return name
+    const { served } = this.#server
+    const { zones, updates } = served.current.compiled.configuration
+    const zone = printName(name).toLowerCase()
     const isServed = zones.some(({ apex }) => apex.toLowerCase() === zone)
-    const rule = updates.find((one) => equalNames(one.apex, update.zone) && isSameKey(one.key, key))
+    const rule = updates.find((one) => equalNames(one.apex, name) && isSameKey(one.key, key))
     if (rule === undefined) {
       if (isServed) return prohibited(`the key is not listed under "updates" of ${zone}`)
       return refusal(Rcode.NOTAUTH, `${zone} is not a zone of this server`, InfoCode.NOT_AUTHORITATIVE)
     }
     if (!isServed) return refusal(Rcode.SERVFAIL, `${zone} has not been transferred yet`, InfoCode.NOT_READY)
-    const signed = { ...update, ...signature, rule }
+    const update = readUpdate(name, message)
+    if ('rcode' in update) return update
+    const outside = checkZone(served, rule, update)
+    if (outside !== undefined) return outside
+    const signed = { ...signature, rule }
     const records =
       rule.site === undefined
         ? new ChallengeRecords(this.#server, signed, this.#replays)
         : new EndpointRecords(this.#server, signed, rule.site, this.#replays)
-    return applyUpdate(update, records)
+    return applyUpdate(update, records, (rr) => zoneRrset(served.current.snapshot.zones, rr))
   }
 
   #report(outcome: UpdateOutcome, key: string, request: Message | undefined, client: string): void {
@@ -101,12 +108,3 @@ export class UpdateHandler {
 }
 
 const WAITING = 'updates that wait for their response'
-
-/** Keys of different zones may have the same name. */
-function isSameKey(one: TsigKey, other: TsigKey): boolean {
-  return (
-    equalNames(one.name, other.name) &&
-    one.algorithm === other.algorithm &&
-    Buffer.compare(one.secret, other.secret) === 0
-  )
-}

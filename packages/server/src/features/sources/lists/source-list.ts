@@ -1,3 +1,4 @@
+import { TTL_MAX } from '@windrose/dns'
 import { guardOf, TIME, type TypeGuard } from '@windrose/fleet'
 import { printAddress, readAddress } from '@windrose/ip'
 import * as z from 'zod'
@@ -68,6 +69,8 @@ export interface ListedContent {
 export interface ListedEndpoint {
   /** An IP address in canonical form. */
   readonly address: string
+  /** The TTL that DNS UPDATE gave it, in seconds. Only its key sees that. */
+  readonly ttl?: number
   /** Default 1. */
   readonly weight?: number
   readonly standby?: true
@@ -140,6 +143,7 @@ const ADDRESS = z.string().refine(isCanonical)
 
 export const LISTED_ENDPOINT: z.ZodType = z.object({
   address: ADDRESS,
+  ttl: z.int().min(0).max(TTL_MAX).optional(),
   weight: z.int().min(0).max(65_535).optional(),
   standby: FLAG,
   heldUntil: TIME.optional(),

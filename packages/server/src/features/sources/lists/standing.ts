@@ -81,14 +81,28 @@ export function endpointsOf(
     const { address, weight = 1, standby } = one
     const same = before.get(address)
     const since = standby || ('why' in one && one.why !== 'sudden') ? LAST : (times.get(address) ?? same?.since ?? 0)
-    if (same?.weight === weight && same.since === since && same.standby === standby) return same
+    const ttl = 'why' in one || !source.startsWith('update:') ? undefined : (one.ttl ?? UNKNOWN_TTL)
+    if (same?.weight === weight && same.ttl === ttl && same.since === since && same.standby === standby) return same
     const isNew = same === undefined ? !list.isInitial && since !== LAST && since >= newFrom : same.isNew
-    return { service, site, address, weight, source, since, ...(standby && { standby }), ...(isNew && { isNew }) }
+    return {
+      service,
+      site,
+      address,
+      weight,
+      source,
+      since,
+      ...(ttl !== undefined && { ttl }),
+      ...(standby && { standby }),
+      ...(isNew && { isNew }),
+    }
   })
   return known.length === endpoints.length && endpoints.every((one) => before.get(one.address) === one)
     ? known
     : endpoints
 }
+
+/** Release 3ca5e60c kept no TTL of an UPDATE. This is the default of Terraform and Ansible. */
+const UNKNOWN_TTL = 3600
 
 /** An endpoint without a lease is gone when it has failed for so long. A short failure must not end it: nothing would bring it back. */
 export const FAILING_MS = 300_000
