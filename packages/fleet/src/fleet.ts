@@ -4,6 +4,7 @@ import {
   type Challenge,
   type Clearing,
   type DetailLookup,
+  failureOf,
   type Instruction,
   LivedClock,
   type Override,
@@ -142,7 +143,13 @@ export class Fleet {
     this.#endpointIndex = endpointIndex
     if (changed === undefined) this.#table.reset(endpointIndex, before)
     else this.#table.replaceRows(endpointIndex, before, changed)
-    if (changed !== undefined && endpointIndex.list === before.list) return
+    if (changed !== undefined && endpointIndex.list === before.list) {
+      // No probe announces what a source reports of readiness.
+      const failureIn = ({ endpoints }: EndpointIndex, row: number): string | undefined =>
+        failureOf(endpoints[row]?.rule)
+      if (changed.some((row) => failureIn(endpointIndex, row) !== failureIn(before, row))) this.step()
+      return
+    }
     this.pushes.forgetGone(before, endpointIndex)
     this.#peers.setList(endpointIndex.list, endpointIndex.common)
     const { common, configuration } = endpointIndex

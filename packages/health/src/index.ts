@@ -41,7 +41,16 @@ export {
   type TlsOptions,
   upForMs,
 } from './checks/check.ts'
-export { allOf, type CheckLeaf, type CheckRule, evaluateRule, leavesOf } from './checks/check-rule.ts'
+export {
+  allOf,
+  type CheckLeaf,
+  type CheckRule,
+  evaluateRule,
+  failureOf,
+  leavesOf,
+  withFailure,
+  withoutFailure,
+} from './checks/check-rule.ts'
 export {
   changesWithTime,
   type EndpointMemory,

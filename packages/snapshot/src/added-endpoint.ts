@@ -14,6 +14,8 @@ export interface AddedEndpoint {
   /** Of the sources that list an address in a service, the earliest keeps it. Default 0. */
   readonly since?: number
   readonly standby?: true
+  /** Its source reports that it cannot serve. */
+  readonly ready?: false
   /** It has just joined its list, and was not merely unknown to this server. */
   readonly isNew?: true
 }

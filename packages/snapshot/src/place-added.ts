@@ -1,5 +1,5 @@
 import { type Configuration, isUndeclared, withHost, withLoadField } from '@windrose/config'
-import { makeProbeTarget, type ProbeTarget } from '@windrose/health'
+import { makeProbeTarget, type ProbeTarget, withFailure } from '@windrose/health'
 import { readAddress } from '@windrose/ip'
 import type { Service } from '@windrose/steering'
 import type { AddedEndpoint } from './added-endpoint.ts'
@@ -126,7 +126,7 @@ function bySeniority({ added: a }: Placement, { added: b }: Placement): number {
 
 function compileAdded(
   configuration: Configuration,
-  { service: name, site: siteName, address, weight = 1, source, standby, isNew }: AddedEndpoint,
+  { service: name, site: siteName, address, weight = 1, source, standby, ready, isNew }: AddedEndpoint,
   id: string,
 ): CompiledEndpoint {
   const { joinRules, checks, sites, services } = configuration
@@ -154,5 +154,8 @@ function compileAdded(
     probes.push(probe)
     return { ...leaf, target: probe.id }
   })
-  return withRule({ ...ofService, endpoint, site, rule, targets: [], probes, ...(isNew && { isNew }) }, own)
+  return withRule(
+    { ...ofService, endpoint, site, rule, targets: [], probes, ...(isNew && { isNew }) },
+    ready === false ? withFailure(own, `source ${source} reports it as not ready`) : own,
+  )
 }

@@ -17,6 +17,17 @@ export const ListingBody = named('ListingBody', () =>
       refused: z
         .array(z.object({ service: z.string().exactOptional(), host: z.string().exactOptional(), problem: z.string() }))
         .describe('refused entries of "lists"; their services keep their last lists'),
+      refusedAddresses: z
+        .array(
+          z.object({
+            service: z.string().exactOptional(),
+            host: z.string().exactOptional(),
+            address: z.string(),
+            problem: z.string(),
+          }),
+        )
+        .exactOptional()
+        .describe('refused addresses in entries of "lists"; the other addresses of their services count'),
       expiresAt: time.exactOptional().describe('when the endpoints are removed, unless they are listed again'),
       kept: endpointIds()
         .exactOptional()
@@ -43,6 +54,7 @@ export const SourceListBody = named('SourceListBody', () =>
             .boolean()
             .exactOptional()
             .describe('of a later SRV priority: answered only when nothing else is up'),
+          ready: z.boolean().exactOptional().describe('false if the source reports it as not ready'),
           heldUntil: time.exactOptional().describe('the source no longer lists it; it stays until this time'),
         }),
       ),
@@ -84,12 +96,20 @@ const span = textFor(readDuration)
   .optional()
   .describe('a duration from 1s to 365d, such as 10m')
 
-const endpoints = z
-  .array(z.union([z.string(), z.strictObject({ address: z.string(), weight: z.number().optional() })]))
-  .describe('a list of IP addresses, or of { address, weight }')
+const weighted = z.strictObject({ address: z.string(), weight: z.number().optional() })
+
+const endpoints = z.array(z.union([z.string(), weighted])).describe('a list of IP addresses, or of { address, weight }')
+
+const siteEndpoints = z
+  .array(z.union([z.string(), weighted.extend({ ready: z.boolean().optional() })]))
+  .describe('a list of IP addresses, or of { address, weight, ready }; "ready": false counts as a failed check')
 
 const entry = z
-  .strictObject({ service: service.exactOptional(), host: z.string().max(255).exactOptional(), endpoints })
+  .strictObject({
+    service: service.exactOptional(),
+    host: z.string().max(255).exactOptional(),
+    endpoints: siteEndpoints,
+  })
   .refine((sent) => (sent.service === undefined) !== (sent.host === undefined))
 
 /** A thousand endpoints. */

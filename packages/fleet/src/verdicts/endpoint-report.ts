@@ -1,6 +1,7 @@
 import {
   evaluateRule,
   explainPush,
+  failureOf,
   isUpState,
   leavesOf,
   type Override,
@@ -70,8 +71,10 @@ export function createReporter(fleet: Fleet): (endpoint: IndexedEndpoint) => End
     detailOf: (position: number) => string | undefined,
     row: Uint8Array,
   ): string => {
+    const failure = failureOf(endpoint.rule)
+    if (failure !== undefined) return failure
     const leaves = leavesOf(endpoint.rule).filter(({ observe }) => !observe)
-    if (leaves.length === 0) return (endpoint.rule.kind === 'group' ? endpoint.rule.failure : undefined) ?? 'no checks'
+    if (leaves.length === 0) return 'no checks'
     const state = stateOn(endpoint, row)
     const deciding = leaves.find(
       ({ target }) => evaluateRule(endpoint.rule, () => row[endpoint.positions.get(target)!] as TargetState) === state,

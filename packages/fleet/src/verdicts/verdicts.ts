@@ -2,6 +2,7 @@ import {
   changedPositions,
   detectionMs,
   type EndpointMemory,
+  failureOf,
   isStale,
   isUpState,
   loadMemory,
@@ -185,16 +186,16 @@ export class Verdicts {
       const endpoint = endpointIndex.endpoints[row]
       return endpoint === undefined || endpoint.id === before.endpoints[row]?.id ? [] : [endpoint]
     })
-    const timed = [...this.#timed].flatMap(({ index, id }) => {
+    const timed = [...this.#timed].flatMap(({ index, id, rule }) => {
       const endpoint = endpointIndex.endpoints[index]
-      return endpoint?.id === id ? [endpoint] : []
+      return endpoint?.id === id && failureOf(endpoint.rule) === failureOf(rule) ? [endpoint] : []
     })
     this.#timed = new Set([...timed, ...changed])
     const states = this.#before.states.map((row) => placeStates(row, before.list, endpointIndex.list))
     const seenUp = placeStates(this.#before.seenUp, before.list, endpointIndex.list)
     this.#before = { ...this.#before, states, seenUp, hasFailed: () => false }
     this.step(endpointIndex, this.#before, moved)
-    // The rule of an alias changes with its addresses. The next step reports the change of verdict, if there is one.
+    // A rule changes with the addresses of an alias, and with readiness. The next step reports the change of verdict, if any.
     const ruled = rows.flatMap((row) =>
       endpointIndex.endpoints[row]?.rule === before.endpoints[row]?.rule ? [] : (endpointIndex.endpoints[row] ?? []),
     )

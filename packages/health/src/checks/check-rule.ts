@@ -22,7 +22,7 @@ export interface CheckGroup {
   /** How many of the counted checks must be up: all for `all`, one for `any`. */
   readonly least: number
   readonly of: readonly CheckRule[]
-  /** Why the group is down without any check, such as for an alias that has no address. */
+  /** Why the group is down whatever its checks report, such as for an alias that has no address. */
   readonly failure?: string
 }
 
@@ -30,6 +30,21 @@ export interface CheckGroup {
 export function allOf(checks: readonly { readonly check: string; readonly target: string }[]): CheckRule {
   const of = checks.map((leaf): CheckLeaf => ({ kind: 'check', ...leaf, critical: false, observe: false }))
   return { kind: 'group', word: 'all', least: of.length, of }
+}
+
+/** A rule that is down for this reason. Its checks still run, so their results are there when the failure ends. */
+export function withFailure(rule: CheckRule, failure: string): CheckRule {
+  return { kind: 'group', word: 'all', least: 1, of: [rule], failure }
+}
+
+/** Why a rule is down whatever its checks report; undefined if they decide. */
+export function failureOf(rule: CheckRule | undefined): string | undefined {
+  return rule?.kind === 'group' ? rule.failure : undefined
+}
+
+/** The rule that was given to `withFailure`, or else the rule itself. */
+export function withoutFailure(rule: CheckRule): CheckRule {
+  return (rule.kind === 'group' && rule.failure !== undefined && rule.of[0]) || rule
 }
 
 /** All checks of a rule in the order of the file, including those that do not count. */

@@ -1,4 +1,4 @@
-import { TargetState } from '@windrose/health'
+import { TargetState, withFailure } from '@windrose/health'
 import { indexEndpoints } from '../../../../fleet/src/verdicts/endpoint-index.ts'
 import { RevisionTrial } from './revision-trial.ts'
 
@@ -36,7 +36,7 @@ function indexOf(targets, sites = []) {
   const endpoints = Object.entries(targets).map(([id, target], index) => ({
     endpoint: { index, id, weight: 1 },
     servedBy: [0],
-    rule: { kind: 'check', target },
+    rule: target === 'unready' ? withFailure({ kind: 'check', target }, 'not ready') : { kind: 'check', target },
   }))
   const probeTargets = Object.values(targets).map((id) => ({
     id,
@@ -115,4 +115,10 @@ test.each([
   world.serve(endpoints)
   world.results = results
   expect(world.pollAt(0)).toBe('agrees')
+})
+
+test('an endpoint that its source reports as not ready during a rollout does not abort it', () => {
+  const world = openWorld({ a: 'old' }, { old: UP, unready: UP })
+  world.list({ a: 'unready' })
+  expect([world.pollAt(0), world.pollAt(600_000)]).toEqual(['agrees', 'agrees'])
 })

@@ -1,6 +1,6 @@
 import type { Fleet } from '@windrose/fleet'
 import { type IndexedEndpoint, stateOn } from '@windrose/fleet'
-import { type DetailLookup, isUpState, TargetState } from '@windrose/health'
+import { type DetailLookup, isUpState, TargetState, withoutFailure } from '@windrose/health'
 import { maxOf } from '@windrose/system'
 import type { RevisionFinding } from './step-rollouts.ts'
 
@@ -79,8 +79,9 @@ export class RevisionTrial {
     for (const endpoint of fleet.endpointIndex.endpoints) {
       const state = stateOn(endpoint, states)
       const ruleBefore = this.#healthy.get(endpoint.id)
-      // With the same checks it fails under the revision before, too.
-      const isSame = ruleBefore === JSON.stringify(endpoint.rule)
+      // With the same checks, or by the report of its source, it fails under the revision before, too.
+      const isReported = ruleBefore !== undefined && withoutFailure(endpoint.rule) !== endpoint.rule
+      const isSame = isReported || ruleBefore === JSON.stringify(endpoint.rule)
       for (const service of servicesOf(fleet, endpoint)) {
         if (isSame || isUpState(state)) sound.add(service)
         else if (state === TargetState.none) undecided.add(service)

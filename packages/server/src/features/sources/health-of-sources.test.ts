@@ -278,3 +278,15 @@ test('after any changes, a server watches and serves the same as one that starts
     { seed: 1, numRuns: 60 },
   )
 })
+
+test('an endpoint that is not ready is down at once, is still probed, and needs no new probe to return', async () => {
+  const one = openServer('one', [A])
+  one.prober.sees.set(A.address, TargetState.up)
+  await pass(20, one)
+  one.list([{ ...A, ready: false }])
+  expect(one.verdict(A.address)).toBe(Verdict.down)
+  await pass(8, one)
+  expect([one.verdict(A.address), [...one.prober.targets.values()].includes(A.address)]).toEqual([Verdict.down, true])
+  one.list([A])
+  expect(one.verdict(A.address)).toBe(Verdict.up)
+})

@@ -7,39 +7,53 @@ export interface GivenEndpoint {
   readonly ttl?: number | undefined
   readonly weight?: number | undefined
   readonly standby?: true
+  readonly ready?: boolean | undefined
 }
 
-/** Checks the endpoints of one list, and puts them into canonical form and order. Of a repeated address, the last one counts. */
+/**
+ * Checks the endpoints of one list, and puts them into canonical form and order. Of a repeated address, the last one counts, but it
+ * is ready if any is: several applications may share it.
+ */
 export function readEndpoints(
   given: readonly GivenEndpoint[],
 ): readonly ListedEndpoint[] | { readonly problem: string } {
   const { endpoints: max } = SOURCE_LIMITS
   if (given.length > max) return { problem: `${given.length} endpoints: a source may have ${max} in one pool` }
   const endpoints = new Map<string, ListedEndpoint>()
-  for (const { address: text, ttl, weight = 1, standby } of given) {
+  for (const { address: text, ttl, weight = 1, standby, ready = true } of given) {
     const octets = readAddress(text)
     const shown = JSON.stringify(text.slice(0, 60))
     if (octets === undefined) return { problem: `invalid endpoint ${shown}: expected an IP address without a port` }
-    if (NOT_SERVERS.some((prefix) => containsAddress(prefix, octets))) {
-      return {
-        problem: `invalid endpoint ${shown}: clients cannot connect to an unspecified, link-local, mapped or multicast address`,
-      }
-    }
+    if (isUnconnectable(octets)) return { problem: `invalid endpoint ${shown}: ${UNCONNECTABLE}` }
     if (!Number.isInteger(weight) || weight < 0 || weight > 65_535) {
       return { problem: `invalid weight ${weight} of ${shown}: expected a whole number from 0 to 65535` }
     }
     const address = printAddress(octets)
+    const isReady = ready || (endpoints.has(address) && endpoints.get(address)!.ready !== false)
     endpoints.set(address, {
       address,
       ...(ttl !== undefined && { ttl }),
       ...(weight !== 1 && { weight }),
       ...(standby && { standby }),
+      ...(!isReady && { ready: false }),
     })
   }
   return [...endpoints.values()].sort(
     (a, b) => Number(a.standby ?? 0) - Number(b.standby ?? 0) || (a.address < b.address ? -1 : 1),
   )
 }
+
+/** Why a well-formed address cannot be an endpoint; undefined if it can, or is not well-formed. */
+export function findUnconnectable(text: string): string | undefined {
+  const octets = readAddress(text)
+  return octets !== undefined && isUnconnectable(octets) ? UNCONNECTABLE : undefined
+}
+
+function isUnconnectable(octets: Uint8Array): boolean {
+  return NOT_SERVERS.some((prefix) => containsAddress(prefix, octets))
+}
+
+const UNCONNECTABLE = 'clients cannot connect to an unspecified, link-local, mapped or multicast address'
 
 /** Link-local addresses also lead to the metadata services of clouds, and checks would send their secrets there. */
 const NOT_SERVERS = [

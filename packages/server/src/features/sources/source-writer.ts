@@ -211,7 +211,7 @@ export class SourceWriter {
       [...after].map(([service, endpoints]) => {
         const listed = new Set(endpoints.map(({ address }) => address))
         const held = (isOver ? [] : before.get(service)!).flatMap((one) => {
-          if (listed.has(one.address)) return []
+          if (listed.has(one.address) || one.ready === false) return []
           if (one.heldUntil !== undefined) return [one]
           return healthy.has(`${service}/${site}/${one.address}`) ? [{ ...one, heldUntil: timeMs + graceMs }] : []
         })

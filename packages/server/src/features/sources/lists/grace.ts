@@ -64,6 +64,8 @@ export function holdDropped(
   const isSudden = (!list.isWhole || hasMissed(list, before.list)) && isHalved(before.listed, listed)
   const hasRecovered = !isHalved([...present.values()], listed)
   for (const [address, one] of present) {
+    // It may still count as flapping, and would be up without the report of its source.
+    if (one.ready === false) continue
     if (wanted.has(address) || held.has(address) || list.edits?.at[address] !== undefined) continue
     const staysSudden = 'why' in one && one.why === 'sudden' && !hasRecovered
     if ('why' in one || sight.isHealthy(list, address))

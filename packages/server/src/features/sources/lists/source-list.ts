@@ -74,6 +74,8 @@ export interface ListedEndpoint {
   /** Default 1. */
   readonly weight?: number
   readonly standby?: true
+  /** The source reports that it cannot serve, which counts as a failed check. Earlier releases ignore this. */
+  readonly ready?: false
   /** The source has dropped it, but it stays until this time. */
   readonly heldUntil?: number
 }
@@ -146,6 +148,7 @@ export const LISTED_ENDPOINT: z.ZodType = z.object({
   ttl: z.int().min(0).max(TTL_MAX).optional(),
   weight: z.int().min(0).max(65_535).optional(),
   standby: FLAG,
+  ready: z.literal(false).optional(),
   heldUntil: TIME.optional(),
 })
 

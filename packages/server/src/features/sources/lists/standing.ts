@@ -19,7 +19,7 @@ export interface Standing extends SeenList {
 }
 
 /** An endpoint that its source no longer lists, but that was healthy when it left. */
-export interface HeldEndpoint extends Pick<ListedEndpoint, 'address' | 'weight' | 'standby'> {
+export interface HeldEndpoint extends Pick<ListedEndpoint, 'address' | 'weight' | 'standby' | 'ready'> {
   /**
    * `sudden`: the source has dropped most of its endpoints, and may be broken. `replaced`: nothing that is listed in its place is up
    * yet. `lapsed`: its lease has ended, and it is the last resort of its service.
@@ -78,11 +78,12 @@ export function endpointsOf(
   const before = new Map(known.map((one) => [one.address, one]))
   const times = new Map(list.endpoints.map(({ address }, i) => [address, list.since?.[i] ?? 0]))
   const endpoints = [...listed, ...answeredOf(standing)].map((one): AddedEndpoint => {
-    const { address, weight = 1, standby } = one
+    const { address, weight = 1, standby, ready } = one
     const same = before.get(address)
     const since = standby || ('why' in one && one.why !== 'sudden') ? LAST : (times.get(address) ?? same?.since ?? 0)
     const ttl = 'why' in one || !source.startsWith('update:') ? undefined : (one.ttl ?? UNKNOWN_TTL)
-    if (same?.weight === weight && same.ttl === ttl && same.since === since && same.standby === standby) return same
+    const isAlike = same?.weight === weight && same.ttl === ttl && same.standby === standby && same.ready === ready
+    if (isAlike && same.since === since) return same
     const isNew = same === undefined ? !list.isInitial && since !== LAST && since >= newFrom : same.isNew
     return {
       service,
@@ -93,6 +94,7 @@ export function endpointsOf(
       since,
       ...(ttl !== undefined && { ttl }),
       ...(standby && { standby }),
+      ...(ready === false && { ready }),
       ...(isNew && { isNew }),
     }
   })

@@ -2,8 +2,8 @@ import type { ListingBody, ParsedInput } from '@windrose/api'
 import type { Grant } from '@windrose/config'
 import { findExcess, refuseExcess } from '../../../control/access/token-limits.ts'
 import { ApiError } from '../../../core/api-error.ts'
-import { listKey, type SourceList } from '../lists/source-list.ts'
-import type { GivenEndpoint } from '../read-endpoints.ts'
+import { listKey, SOURCE_LIMITS, type SourceList } from '../lists/source-list.ts'
+import { findUnconnectable, type GivenEndpoint } from '../read-endpoints.ts'
 import type { WithSources } from '../source-writer.ts'
 import { serviceOfHost } from '../template-hosts.ts'
 import { addressesOf, givenEndpoints, replaceLists } from './replace-lists.ts'
@@ -25,11 +25,14 @@ export async function replaceSite(
     for (const entry of byService.get(service) ?? []) if (!problems.has(entry)) problems.set(entry, problem)
   }
   const lists = new Map<string, readonly GivenEndpoint[]>()
+  const leftOut = new Map<string, RefusedAddresses>()
   for (const [service, own] of byService) {
-    const endpoints = own.flatMap((entry) => givenEndpoints(entry.endpoints))
+    const { endpoints, refused } = sortOutAddresses(caller, own)
     const excess = findExcess(caller, { service, addresses: endpoints.map(({ address }) => address) })
-    if (excess === undefined) lists.set(service, endpoints)
-    else refuse(service, excess)
+    if (excess === undefined) {
+      lists.set(service, endpoints)
+      leftOut.set(service, refused)
+    } else refuse(service, excess)
   }
   const services = new Map([...byService].flatMap(([service, own]) => own.map((entry) => [entry, service])))
   const refused = new Map([...problems].map(([entry, problem]) => [services.get(entry) ?? entry.host!, problem]))
@@ -44,8 +47,41 @@ export async function replaceSite(
     staleAfterMs,
     isForced,
   })
-  for (const { service, problem } of body.refused) refuse(service!, problem)
-  return { ...body, refused: [...problems].map(([{ endpoints: _, ...name }, problem]) => ({ ...name, problem })) }
+  for (const { service, problem } of body.refused) {
+    refuse(service!, problem)
+    leftOut.delete(service!)
+  }
+  const refusedAddresses = [...leftOut.values()].flat()
+  const warnings = new Set(refusedAddresses.map(({ address, problem }) => `${address} is refused: ${problem}`))
+  return {
+    ...body,
+    refused: [...problems].map(([{ endpoints: _, ...name }, problem]) => ({ ...name, problem })),
+    ...(refusedAddresses.length > 0 && { refusedAddresses }),
+    warnings: [...body.warnings, ...[...warnings].slice(0, SOURCE_LIMITS.endpoints)],
+  }
+}
+
+type RefusedAddresses = NonNullable<ListingBody['refusedAddresses']>
+
+/**
+ * Leaves out the addresses of a service that would be refused: some clouds report a private address beside the public one. If that
+ * would leave none, or the list is too long, it stays whole, so that it is refused and the last one is kept.
+ */
+function sortOutAddresses(
+  caller: Grant | undefined,
+  entries: readonly Entry[],
+): { readonly endpoints: readonly GivenEndpoint[]; readonly refused: RefusedAddresses } {
+  const whole = { endpoints: entries.flatMap((entry) => givenEndpoints(entry.endpoints)), refused: [] }
+  if (whole.endpoints.length <= 1 || whole.endpoints.length > SOURCE_LIMITS.endpoints) return whole
+  const refused = entries.flatMap(({ endpoints, ...name }) =>
+    givenEndpoints(endpoints).flatMap(({ address }) => {
+      const problem = findExcess(caller, { addresses: [address] }) ?? findUnconnectable(address)
+      return problem === undefined ? [] : { ...name, address, problem }
+    }),
+  )
+  const addresses = new Set(refused.map(({ address }) => address))
+  const endpoints = whole.endpoints.filter(({ address }) => !addresses.has(address))
+  return endpoints.length === 0 ? whole : { endpoints, refused }
 }
 
 /** Removes all endpoints of a source at a site, at once. */

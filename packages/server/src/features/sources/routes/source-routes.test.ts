@@ -272,3 +272,36 @@ test('the times of a list from a server whose clock is wrong are shown as this s
     2, 2,
   ])
 })
+
+test('a refused address in a listing of a site is named, and the other addresses of its service count', async () => {
+  const host = 'www.gslb.example.com'
+  const put = (endpoints, token) => send('PUT', SITE, { lists: [{ host, endpoints }] }, token)
+  expect(await put(['198.51.100.1', '10.0.0.2'], 'network')).toMatchObject({
+    added: ['web/fra/198.51.100.1'],
+    refused: [],
+    refusedAddresses: [{ host, address: '10.0.0.2', problem: expect.stringContaining('limited to the network') }],
+    warnings: [expect.stringContaining('10.0.0.2 is refused: ')],
+  })
+  expect((await put(['198.51.100.1', 'fe80::1'])).refusedAddresses).toMatchObject([{ address: 'fe80::1' }])
+  for (const endpoints of [
+    ['10.0.0.2', '10.0.0.3'],
+    ['198.51.100.2', '10.0.0.2', 'lb.example'],
+  ]) {
+    const { refused, refusedAddresses } = await put(endpoints, 'network')
+    expect([refused.length, refusedAddresses, added()]).toEqual([1, undefined, ['web/fra/198.51.100.1 asg 1']])
+  }
+})
+
+test('an address is down with a reason if all entries call it not ready, and has no grace period then', async () => {
+  const address = '192.0.2.30'
+  const put = (...states) =>
+    send('PUT', SITE, { lists: states.map((ready) => ({ service: 'plain', endpoints: [{ address, ready }] })) })
+  const status = async () =>
+    (await api.get('/api/v1/status?endpoints=all')).json().endpoints.find(({ id }) => id.endsWith(address))
+  await put(true, false)
+  expect(await status()).toMatchObject({ verdict: 'up' })
+  await put(false, false)
+  expect(await status()).toMatchObject({ verdict: 'down', reason: 'source asg reports it as not ready' })
+  expect((await lists())[0].endpoints).toEqual([{ address, weight: 1, ready: false }])
+  expect(await put()).toMatchObject({ removed: [`plain/fra/${address}`], held: [] })
+})

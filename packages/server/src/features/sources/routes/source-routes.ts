@@ -121,10 +121,11 @@ function listSources(
     const whole = ofSite && timesOf(ofSite, offsetMs, timeMs)
     const staleAt = own.staleAt ?? whole?.staleAt
     const failure = (failures.get(listKey(list)) ?? failures.get(wholeKey))?.reason
-    const endpoints = present.map(({ address, weight = 1, standby, heldUntil }) => ({
+    const endpoints = present.map(({ address, weight = 1, standby, ready, heldUntil }) => ({
       address,
       weight,
       ...(standby && { standby }),
+      ...(ready === false && { ready }),
       ...(heldUntil === undefined ? {} : { heldUntil: printTime(heldUntil) }),
     }))
     return [
