@@ -493,6 +493,12 @@ importers:
       '@windrose/text':
         specifier: workspace:*
         version: link:../text
+      yaml:
+        specifier: 2.9.1
+        version: 2.9.1
+      zod:
+        specifier: 4.6.7
+        version: 4.6.7
 
   packages/nameserver:
     dependencies:

@@ -9,11 +9,15 @@ afterAll(() => rmSync(folder, { recursive: true }))
 
 const kubeconfig = (server: string) => `
 clusters: [{ name: a, cluster: { server: "${server}" } }]
-contexts: [{ name: blue, context: { cluster: a } }]
+contexts: [{ name: blue, context: { cluster: a, user: a } }]
 current-context: blue
 `
 writeFileSync(join(folder, 'good'), kubeconfig('https://127.0.0.1:1'))
 writeFileSync(join(folder, 'no-url'), kubeconfig('127.0.0.1:1'))
+writeFileSync(
+  join(folder, 'no-token'),
+  `${kubeconfig('https://127.0.0.1:1')}users: [{ name: a, user: { tokenFile: none } }]`,
+)
 writeFileSync(join(folder, 'broken'), 'users: [{ token: secret\n')
 
 test.each([
@@ -24,6 +28,7 @@ test.each([
   ['--token-file=none', 'cannot read none: '],
   ['--kubeconfig=broken', 'cannot read the kubeconfig broken: '],
   ['--kubeconfig=no-url', 'invalid server "127.0.0.1:1"'],
+  ['--kubeconfig=no-token', 'cannot read the tokenFile '],
   ['--context=green', 'context "green": choose one with --context (it has: blue)'],
 ])('windrose kubernetes refuses %s', async (option, message) => {
   const args = ['kubernetes', '--site=fra', '--api=http://127.0.0.1:1', '--kubeconfig=good', option]

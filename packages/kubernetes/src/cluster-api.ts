@@ -6,11 +6,25 @@ import { printableText } from '@windrose/text'
 export class ClusterRefusal extends Error {
   /** The HTTP status, also of an error within a watch. */
   readonly status: number
+  /** How long the server wants to be left alone; 0 if it does not say. */
+  readonly retryAfterMs: number
 
-  constructor(status: number, message: unknown) {
+  /** `retryAfter` is a number of seconds, the only form that API servers send. */
+  constructor(status: number, message: unknown, retryAfter?: unknown) {
     super(`status ${status}${typeof message === 'string' ? `: ${printableText(message, 400)}` : ''}`)
     this.status = status
+    this.retryAfterMs = Math.min(RETRY_AFTER_MAX_MS, Math.max(0, Number(retryAfter) * 1000 || 0))
   }
+}
+
+/** The least pause before a request that has failed with this error is repeated. */
+export function retryAfterMs(error: unknown): number {
+  return error instanceof ClusterRefusal ? error.retryAfterMs : 0
+}
+
+/** Whether the API server has answered with this HTTP status. */
+export function hasStatus(error: unknown, status: number): boolean {
+  return error instanceof ClusterRefusal && error.status === status
 }
 
 /** What ends a request early. */
@@ -61,7 +75,8 @@ export class ClusterApi {
     const { statusCode = 0 } = response
     if (statusCode >= 200 && statusCode < 300) return response
     const text = await readBody(response)
-    throw new ClusterRefusal(statusCode, text.startsWith('{') ? (parseJson(text) as Error).message : text)
+    const message = text.startsWith('{') ? (parseJson(text) as Error).message : text
+    throw new ClusterRefusal(statusCode, message, response.headers['retry-after'])
   }
 }
 
@@ -98,3 +113,4 @@ function parseJson(text: string): unknown {
 /** By default, etcd stores objects of at most 1.5 MiB. */
 const LINE_MAX = 16 << 20
 const BODY_MAX = 128 << 20
+const RETRY_AFTER_MAX_MS = 300_000

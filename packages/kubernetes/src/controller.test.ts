@@ -5,7 +5,7 @@ import { setTimeout as pause } from 'node:timers/promises'
 import { createClient } from '@windrose/api'
 import { ClusterApi } from './cluster-api.ts'
 import { Controller } from './controller.ts'
-import { service } from './testing/manifests.ts'
+import { gateway, route, service, slice } from './testing/manifests.ts'
 import { TIMES } from './times.ts'
 
 const [A, B] = ['192.0.2.1', '192.0.2.2']
@@ -19,21 +19,22 @@ async function until(isDone) {
   while (!isDone()) await pause(2)
 }
 
-/** Faults that a real API server does not make on demand; test/peers has real ones. Each page has one Service. */
-async function openCluster(services) {
+/** Faults that a real API server does not make on demand; test/peers has real ones. Each page has one object. */
+async function openCluster(services, byPath = {}) {
   const cluster = { services, events: [], watches: [], asked: [], fault: (_url) => undefined, url: '' }
   const server = createServer(async (request, response) => {
     const { pathname, searchParams } = new URL(request.url, 'http://cluster')
     cluster.asked.push(request.url)
-    const fault = cluster.fault(request.url) ?? (pathname.includes('gateway') ? 404 : undefined)
-    if (fault !== undefined) return response.writeHead(fault).end('{"message":"fault"}')
+    const others = byPath[pathname.split('/').slice(-2).join('/')]
+    const fault = cluster.fault(request.url) ?? (pathname.includes('gateway') && !others ? 404 : undefined)
+    if (fault !== undefined) return response.writeHead(fault, cluster.headers).end('{"message":"fault"}')
     if (request.method === 'POST') {
       const event = JSON.parse(await text(request))
       if (cluster.events.some(({ metadata }) => metadata.name === event.metadata.name))
         return response.writeHead(409).end()
       cluster.events.push(event)
     }
-    const all = pathname.endsWith('services') ? cluster.services : []
+    const all = pathname.endsWith('services') ? cluster.services : (others ?? [])
     if (searchParams.has('watch')) {
       if (all === cluster.services) cluster.watches.push(response)
       return response.flushHeaders()
@@ -46,15 +47,17 @@ async function openCluster(services) {
   closers.push(() => server.close().closeAllConnections())
   cluster.url = `http://127.0.0.1:${server.address().port}`
   const emit = (type, object) => cluster.watches.at(-1).write(`${JSON.stringify({ type, object })}\n`)
-  return Object.assign(cluster, { emit })
+  return Object.assign(cluster, { emit, disconnect: () => server.closeAllConnections() })
 }
+
+const print = (one) => (one.ready === false ? `${one.address} not ready` : (one.address ?? one))
 
 /** `respond` runs when the good server has taken the lists. */
 function start(cluster, { times = {}, before = [], resolve = undefined, respond = undefined } = {}) {
   const [sent, logged] = [[], []]
   const put = async ({ path, body }, { signal }) => {
     expect(path).toBe('/api/v1/sites/fra/sources/k8s')
-    sent.push(body.lists.map(({ host, endpoints }) => `${host} ${endpoints}`).join('; '))
+    sent.push(body.lists.map(({ host, endpoints }) => `${host} ${endpoints.map(print)}`).join('; '))
     await respond?.(signal)
     return { refused: [] }
   }
@@ -79,6 +82,8 @@ test.each([
   ['ingresses', 403],
   ['ingresses', 404],
   ['httproutes', 503],
+  ['httproutes', 403],
+  ['endpointslices', 503],
   ['watch=true', 403],
 ])('sends nothing while %s fails with %d, and then all pages', async (part, status) => {
   const cluster = await openCluster([service('a', 'a', [A]), service('b', 'b', [B])])
@@ -195,3 +200,63 @@ test('writes one Event for each change, also for an outcome that returns or coul
   }
   expect(cluster.events.map(({ reason }) => reason)).toEqual(['NoAddress', 'Published', 'NoAddress'])
 })
+
+test('the last Event by name is the true one after a restart, and after the object is withdrawn', async () => {
+  const cluster = await openCluster([])
+  for (const [i, addresses] of [[A], [], [A]].entries()) {
+    cluster.services = [service('a', 'a', addresses)]
+    const { controller } = start(cluster)
+    await until(() => cluster.events.length > i)
+    if (i < 2) await controller.stop()
+  }
+  cluster.emit('MODIFIED', service('a', undefined, [A]))
+  await until(() => cluster.events.length > 3)
+  const sorted = cluster.events.toSorted((a, b) => (a.metadata.name < b.metadata.name ? -1 : 1))
+  expect(sorted.map(({ reason }) => reason)).toEqual(['Published', 'NoAddress', 'Published', 'Withdrawn'])
+})
+
+const UNREADY = { 'v1/endpointslices': [slice('a', false)] }
+
+test('works without the rights that a role may lack, says so once for each, and uses a right that is granted later', async () => {
+  const cluster = await openCluster([service('a', 'a', [A])], UNREADY)
+  cluster.fault = (url) => (/endpointslices|grpcroutes|tlsroutes|listenersets/.test(url) ? 403 : undefined)
+  const { controller, sent, logged } = start(cluster, { times: { absentMs: 2 } })
+  await until(() => logged.includes('lists_sent') && cluster.asked.length > 100)
+  expect([sent, controller.whatIsMissing()]).toEqual([[`a ${A}`], []])
+  expect(logged).toEqual([...Array(4).fill('watch_forbidden'), 'lists_sent'])
+  cluster.fault = () => undefined
+  await until(() => sent.at(-1) === `a ${A} not ready`)
+})
+
+test('does not give up a kind because an API server forbids everything while it starts', async () => {
+  const cluster = await openCluster([service('a', 'a', [A])], UNREADY)
+  cluster.fault = () => (cluster.asked.length < 50 ? 403 : undefined)
+  const { sent, logged } = start(cluster)
+  await until(() => sent.length > 0)
+  expect([sent[0], logged.includes('watch_forbidden')]).toEqual([`a ${A} not ready`, false])
+})
+
+test('finds TLSRoutes of an alpha version, and does not withdraw them when their right is taken away', async () => {
+  const routes = [route('a', ['a'], { name: 'edge' })]
+  const edge = { ...gateway('edge', [A]), spec: { listeners: [{ name: 'tls', port: 443, protocol: 'TLS' }] } }
+  const cluster = await openCluster([], { 'v1alpha2/tlsroutes': routes, 'v1/gateways': [edge] })
+  const { controller, sent } = start(cluster)
+  await until(() => sent.length > 0)
+  cluster.fault = (url) => (url.includes('tlsroutes') ? 403 : undefined)
+  cluster.disconnect()
+  await until(() => controller.stats().watches.some(({ failures }) => failures > 20))
+  expect(sent).toEqual([`a ${A}`])
+})
+
+test.each(['/ingresses', '/events', '/version'])(
+  'waits as long as Retry-After says before it asks for %s again',
+  async (path) => {
+    const cluster = await openCluster([service('a', 'a', [A])])
+    const times = []
+    cluster.headers = { 'retry-after': '1' }
+    cluster.fault = (url) => (url.includes(path) && times.push(performance.now()) ? 429 : undefined)
+    start(cluster, { times: { renewMs: 2 } })
+    await until(() => times.length > 1)
+    expect(times[1] - times[0]).toBeGreaterThan(500)
+  },
+)

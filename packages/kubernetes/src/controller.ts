@@ -1,11 +1,12 @@
 import { setMaxListeners } from 'node:events'
 import { setTimeout as pause } from 'node:timers/promises'
 import type { Log } from '@windrose/system'
-import { type ClusterApi, ClusterRefusal } from './cluster-api.ts'
-import { EventRecorder, type ObjectOutcome, outcomeOf } from './event-recorder.ts'
+import { type ClusterApi, hasStatus, retryAfterMs } from './cluster-api.ts'
+import { EventRecorder } from './event-recorder.ts'
 import { Informer } from './informer.ts'
+import { KINDS, type WatchedKind } from './kinds.ts'
 import { LoadBalancerNames, type NameLookup } from './load-balancer-names.ts'
-import { KINDS, type WatchedKind } from './objects.ts'
+import { type ObjectOutcome, outcomeOf } from './outcome.ts'
 import { planLists } from './plan-lists.ts'
 import { type Recipient, Sender } from './sender.ts'
 import { type ControllerTimes, TIMES } from './times.ts'
@@ -24,7 +25,7 @@ interface Parts {
 
 /** The figures for metrics. */
 export interface ControllerStats {
-  readonly watches: readonly Pick<Informer, 'kind' | 'problem' | 'failures'>[]
+  readonly watches: readonly Pick<Informer, 'kind' | 'problem' | 'lack' | 'failures'>[]
   readonly outcomes: readonly ObjectOutcome[]
   readonly requests: Readonly<Record<'success' | 'failure', number>>
   readonly events: Readonly<Record<'success' | 'failure', number>>
@@ -49,6 +50,8 @@ export class Controller {
   #wake = (): void => undefined
   /** The lists that the servers have, as JSON. */
   #sent: string | undefined
+  /** The API server does not want to be asked for a sign of life before this time. */
+  #askAt = 0
 
   /** Starts at once. */
   constructor(given: Parts) {
@@ -126,7 +129,10 @@ export class Controller {
     const { signal } = this.#abort
     if (signal.aborted || this.#informers.some(({ problem }) => problem !== undefined)) return 'skipped'
     const all = this.#informers.flatMap(({ objects }) => [...objects.values()])
-    const { lists, objects } = this.#names.follow((resolved) => planLists(all, resolved))
+    const slices = this.#informers.filter(({ kind, lack }) => kind === 'EndpointSlice' && lack === undefined)
+    const watched = new Set(slices.map(({ namespace }) => namespace))
+    const seesSlices = (namespace: string): boolean => watched.has(undefined) || watched.has(namespace)
+    const { lists, objects } = this.#names.follow((resolved) => planLists(all, resolved, seesSlices))
     const text = JSON.stringify(lists)
     const isRepeated = text === this.#sent
     const mustSend = isDue || !isRepeated || this.#sender.problem !== undefined
@@ -144,12 +150,14 @@ export class Controller {
   /** An idle watch looks like one whose server has vanished, so a renewal needs a sign of life. */
   async #isClusterThere(): Promise<boolean> {
     const { api, times } = this.#parts
+    if (performance.now() < this.#askAt) return false
     try {
       await api.request('/version', { signal: this.#abort.signal, silenceMs: times.requestMs })
       return true
     } catch (error) {
+      this.#askAt = performance.now() + retryAfterMs(error)
       // Some clusters forbid even this path.
-      return error instanceof ClusterRefusal && error.status === 403
+      return hasStatus(error, 403)
     }
   }
 }

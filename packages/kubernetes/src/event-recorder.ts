@@ -1,10 +1,9 @@
-import { createHash, randomUUID } from 'node:crypto'
+import { randomBytes } from 'node:crypto'
 import { setTimeout as pause } from 'node:timers/promises'
 import type { Log } from '@windrose/system'
-import { printableText, printFirst } from '@windrose/text'
-import { type ClusterApi, ClusterRefusal } from './cluster-api.ts'
-import { type ClusterObject, KINDS } from './objects.ts'
-import type { ObjectPlan } from './plan-lists.ts'
+import { type ClusterApi, retryAfterMs } from './cluster-api.ts'
+import type { ClusterObject } from './objects.ts'
+import { isRefusal, type ObjectOutcome } from './outcome.ts'
 import type { ControllerTimes } from './times.ts'
 
 interface Parts {
@@ -16,12 +15,13 @@ interface Parts {
 
 interface Entry extends ObjectOutcome {
   readonly object: ClusterObject
-  /** Whether this process has seen another outcome of the object before. */
-  readonly isChange: boolean
   hasFailed?: boolean
 }
 
-/** Writes an Event when the outcome of an object changes. The rate is limited, and only the latest one of each object waits. */
+/**
+ * Writes an Event when the outcome of an object changes, and after a start: the controller cannot read which one is the newest. The
+ * rate is limited, and only the latest one of each object waits.
+ */
 export class EventRecorder {
   readonly counts: { success: number; failure: number } = { success: 0, failure: 0 }
   readonly #parts: Parts
@@ -53,10 +53,10 @@ export class EventRecorder {
         if (known?.hasFailed) this.#routine.add(uid)
         continue
       }
-      latest.set(uid, { ...outcome, object, isChange: known !== undefined })
+      latest.set(uid, { ...outcome, object })
       this.#routine.delete(uid)
       ;(isStart && !isWarning(outcome) ? this.#routine : this.#urgent).add(uid)
-      if (!isWarning(outcome)) continue
+      if (!isRefusal(outcome)) continue
       const fields = { event: 'object_refused', kind, namespace, name, reason: outcome.message }
       this.#parts.log.warn(fields, `${kind} ${namespace}/${name}: ${outcome.message}`)
     }
@@ -73,49 +73,47 @@ export class EventRecorder {
       if (uid === undefined) break
       this.#urgent.delete(uid)
       this.#routine.delete(uid)
-      await this.#write(this.#latest.get(uid)!)
-      await pause(times.eventMs, undefined, { signal }).catch(() => undefined)
+      const waitMs = await this.#write(this.#latest.get(uid)!)
+      await pause(Math.max(times.eventMs, waitMs), undefined, { signal }).catch(() => undefined)
     }
     this.#isWriting = false
   }
 
-  async #write(entry: Entry): Promise<void> {
+  /** Resolves with the pause that the API server asks for. */
+  async #write(entry: Entry): Promise<number> {
     const { api, signal, times, log } = this.#parts
     const path = `/api/v1/namespaces/${entry.object.namespace}/events`
-    const create = (salt: string): Promise<unknown> =>
-      api.request(path, { signal, silenceMs: times.requestMs }, composeEvent(entry, salt))
-    const exists = (error: unknown): boolean => error instanceof ClusterRefusal && error.status === 409
     entry.hasFailed = false
     try {
-      // The name follows from the message, so a restart repeats no Event. An outcome that returns needs another name.
-      await create('').catch((error) =>
-        exists(error) && entry.isChange ? create(randomUUID()) : Promise.reject(error),
-      )
+      await api.request(path, { signal, silenceMs: times.requestMs }, composeEvent(entry))
       this.counts.success++
       this.#isFailing = false
+      return 0
     } catch (error) {
-      if (signal.aborted || exists(error)) return
+      if (signal.aborted) return 0
       const reason = (error as Error).message
       if (!this.#isFailing) log.warn({ event: 'event_not_written', reason }, `cannot write Events: ${reason}`)
       this.counts.failure++
       this.#isFailing = true
       entry.hasFailed = true
+      return retryAfterMs(error)
     }
   }
 }
 
-function isWarning({ reason }: ObjectOutcome): boolean {
-  return reason === 'Refused' || reason === 'Invalid'
+function isWarning(outcome: ObjectOutcome): boolean {
+  return isRefusal(outcome) || outcome.reason === 'NotReady'
 }
 
-function composeEvent(entry: Entry, salt: string): object {
+function composeEvent(entry: Entry): object {
   const { object, reason, message } = entry
-  const { kind, namespace, name, uid } = object
-  const hash = createHash('sha256').update(`${uid} ${salt} ${message}`).digest('hex').slice(0, 16)
-  const time = new Date().toISOString()
+  const { apiVersion, kind, namespace, name, uid } = object
+  const time = new Date()
+  // The API server keeps whole seconds, and lists by name. So the name orders the Events of one second.
+  const suffix = time.getTime().toString(16) + randomBytes(3).toString('hex')
   return {
-    metadata: { namespace, name: `${name.slice(0, 200).replace(/[.-]+$/, '')}.${hash}` },
-    involvedObject: { apiVersion: KINDS[kind].apiVersion, kind, namespace, name, uid },
+    metadata: { namespace, name: `${name.slice(0, 200).replace(/[.-]+$/, '')}.${suffix}` },
+    involvedObject: { apiVersion, kind, namespace, name, uid },
     type: isWarning(entry) ? 'Warning' : 'Normal',
     reason,
     message,
@@ -125,38 +123,3 @@ function composeEvent(entry: Entry, salt: string): object {
     count: 1,
   }
 }
-
-/** What has become of an object: the content of its Event. */
-export interface ObjectOutcome {
-  readonly reason: 'Published' | 'NoAddress' | 'Refused' | 'Invalid'
-  /** One printable line that fits into an Event. */
-  readonly message: string
-}
-
-/** Undefined while the outcome is open. The reason is the worst of what has happened, and the message has all of it. */
-export function outcomeOf(
-  { object, hosts, addresses, lack, isPending }: ObjectPlan,
-  refused: ReadonlyMap<string, string>,
-  site: string,
-): ObjectOutcome | undefined {
-  if (isPending) return undefined
-  const offered = addresses.length === 0 ? [] : hosts
-  const refusals = offered.flatMap((host) => (refused.has(host) ? `${host} refused: ${refused.get(host)}` : []))
-  const published = offered.filter((host) => !refused.has(host))
-  const weight = object.weight === 1 ? '' : ` with weight ${object.weight}`
-  const parts = [
-    ...object.problems,
-    ...refusals,
-    ...(lack === undefined ? [] : [lack]),
-    ...(published.length === 0
-      ? []
-      : [`${printFirst(published, NAMED)} published at site ${site}${weight}: ${printFirst(addresses, NAMED)}`]),
-  ]
-  const failure = object.problems.length > 0 ? 'Invalid' : refusals.length > 0 ? 'Refused' : undefined
-  return {
-    reason: failure ?? (published.length === 0 ? 'NoAddress' : 'Published'),
-    message: printableText(parts.join('; '), 1000),
-  }
-}
-
-const NAMED = 8

@@ -1,8 +1,8 @@
 /**
  * The controller of `windrose kubernetes`: it watches a cluster, and sends the addresses of annotated objects to the control API.
  *
- * Read `controller.ts` first. `objects.ts` has the annotations, `plan-lists.ts` turns objects into lists, and `informer.ts` follows
- * the API server.
+ * Read `controller.ts` first. `informer.ts` follows the API server, `objects.ts` keeps what matters of each object, and
+ * `plan-lists.ts` turns objects into lists.
  */
 export { Controller, type ControllerStats } from './controller.ts'
 export { resolveWith } from './load-balancer-names.ts'

@@ -2,8 +2,10 @@ import { setTimeout as pause } from 'node:timers/promises'
 import { isDeepStrictEqual } from 'node:util'
 import type { Log } from '@windrose/system'
 import { printableText } from '@windrose/text'
-import { type ClusterApi, ClusterRefusal } from './cluster-api.ts'
-import { type ClusterObject, KINDS, type Manifest, readObject, type WatchedKind } from './objects.ts'
+import { type ClusterApi, ClusterRefusal, hasStatus, retryAfterMs } from './cluster-api.ts'
+import { KINDS, pathsOf, type WatchedKind } from './kinds.ts'
+import type { Manifest } from './manifest.ts'
+import { type ClusterObject, readObject } from './objects.ts'
 import type { ControllerTimes } from './times.ts'
 
 interface Parts {
@@ -18,24 +20,27 @@ interface Parts {
 /** Follows the objects of one kind: lists them in pages, watches them, and lists them again after any failure. */
 export class Informer {
   readonly kind: WatchedKind
+  /** Undefined for all. */
+  readonly namespace: string | undefined
   /** `services`, or `services in shop`. */
   readonly label: string
   /** By UID. A list replaces them only when it is complete. */
   objects: Map<string, ClusterObject> = new Map()
   /** Why `objects` may be out of date; undefined while they are current. */
   problem: string | undefined = 'not listed yet'
+  /** Why the controller works without this kind: the cluster lacks it, or the role does. */
+  lack: 'absent' | 'forbidden' | undefined
   failures = 0
-  readonly #path: string
   readonly #parts: Parts
   #hasWarned = false
+  /** The API server has forbidden this kind, and has allowed another since. */
+  #expectsDenial = false
 
-  /** Without a namespace, it follows all. */
   constructor(kind: WatchedKind, namespace: string | undefined, parts: Parts) {
-    const { apiVersion, plural } = KINDS[kind]
-    const scope = namespace === undefined ? '' : `/namespaces/${namespace}`
+    const { plural } = KINDS[kind]
     this.kind = kind
+    this.namespace = namespace
     this.label = namespace === undefined ? plural : `${plural} in ${namespace}`
-    this.#path = `/${apiVersion === 'v1' ? 'api' : 'apis'}/${apiVersion}${scope}/${plural}`
     this.#parts = parts
   }
 
@@ -46,28 +51,61 @@ export class Informer {
       const startedAt = performance.now()
       let waitMs = times.absentMs
       try {
-        let version = await this.#list()
-        while (version !== undefined) version = await this.#watch(version)
+        await this.#followIfAllowed()
       } catch (error) {
         if (signal.aborted) return
         this.#fail(error as Error)
         if (performance.now() - startedAt > times.retryMaxMs) backoffMs = times.retryMs
-        waitMs = backoffMs * (0.5 + Math.random() / 2)
+        waitMs = Math.max(retryAfterMs(error), backoffMs * (0.5 + Math.random() / 2))
         backoffMs = Math.min(2 * backoffMs, times.retryMaxMs)
       }
       await pause(waitMs, undefined, { signal }).catch(() => undefined)
     }
   }
 
-  /** Returns the resource version of the list; undefined if the cluster lacks the kind. */
-  async #list(): Promise<string | undefined> {
+  /** Returns only if the controller has to work without this kind. */
+  async #followIfAllowed(): Promise<void> {
+    const { api, signal, times, log } = this.#parts
+    const { kind, label } = this
+    const { withoutRight } = KINDS[kind]
+    try {
+      await this.#follow()
+    } catch (error) {
+      // A right that is taken away must not withdraw names.
+      const isNeeded = withoutRight === undefined || (kind !== 'EndpointSlice' && this.objects.size > 0)
+      if (isNeeded || !hasStatus(error, 403)) throw error
+      if (!this.#expectsDenial) {
+        // An API server that has just started forbids everything, until it has read the roles.
+        await api.request(`${pathsOf('Service', this.namespace)[0]}?limit=1`, { signal, silenceMs: times.requestMs })
+        this.#expectsDenial = true
+        return this.#followIfAllowed()
+      }
+      if (this.lack !== 'forbidden') {
+        const fields = { event: 'watch_forbidden', kind, reason: (error as Error).message }
+        log.warn(fields, `watch of ${label} forbidden, so ${withoutRight}: let the role list and watch them`)
+      }
+      this.#settle('forbidden')
+    }
+  }
+
+  /** Returns only if the cluster lacks this kind. */
+  async #follow(): Promise<void> {
+    for (const path of pathsOf(this.kind, this.namespace)) {
+      let version = await this.#list(path)
+      while (version !== undefined) version = await this.#watch(path, version)
+    }
+    this.#settle('absent')
+  }
+
+  /** Returns the resource version of the list; undefined if the cluster does not serve the path. */
+  async #list(path: string): Promise<string | undefined> {
     const { api, signal, times } = this.#parts
     const objects = new Map<string, ClusterObject>()
     let metadata: Page['metadata'] | undefined
     try {
       do {
         const query = new URLSearchParams({ limit: `${PAGE_SIZE}`, continue: metadata?.continue ?? '' })
-        const page = await api.request<Page>(`${this.#path}?${query}`, { signal, silenceMs: times.requestMs })
+        const page = await api.request<Page>(`${path}?${query}`, { signal, silenceMs: times.requestMs })
         if (!page?.metadata?.resourceVersion || page.items === undefined) throw new Error('the answer is not a list')
         for (const manifest of page.items ?? []) {
           const object = readObject(this.kind, manifest, this.objects.get(manifest.metadata.uid))
@@ -76,19 +114,17 @@ export class Informer {
         metadata = page.metadata
       } while (metadata.continue)
     } catch (error) {
-      const isAbsent = error instanceof ClusterRefusal && error.status === 404 && metadata === undefined
-      if (!isAbsent || !KINDS[this.kind].isOptional) throw error
-      if (this.problem === undefined) return undefined
+      if (hasStatus(error, 404) && metadata === undefined && KINDS[this.kind].isOptional) return undefined
+      throw error
     }
     this.objects = objects
     // A list that cannot be watched is out of date at once, so the watch declares it current.
-    if (metadata === undefined) this.#recover()
-    else this.problem ??= 'not watched yet'
-    return metadata?.resourceVersion
+    this.problem ??= 'not watched yet'
+    return metadata.resourceVersion
   }
 
   /** Returns the resource version at which the server has ended the watch. */
-  async #watch(from: string): Promise<string> {
+  async #watch(path: string, from: string): Promise<string> {
     const { api, signal, times, onChange } = this.#parts
     const query = new URLSearchParams({
       watch: 'true',
@@ -99,11 +135,14 @@ export class Informer {
     })
     const startedAt = performance.now()
     const bounds = { signal, silenceMs: times.watchMs + times.requestMs }
-    const events = await api.watch<WatchEvent>(`${this.#path}?${query}`, bounds)
-    if (this.problem !== undefined) this.#recover()
+    const events = await api.watch<WatchEvent>(`${path}?${query}`, bounds)
+    this.#settle(undefined)
     let version = from
     for await (const event of events) {
-      if (event.type === 'ERROR') throw new ClusterRefusal(event.object.code, event.object.message)
+      if (event.type === 'ERROR') {
+        const { code, message, details } = event.object
+        throw new ClusterRefusal(code, message, details?.retryAfterSeconds)
+      }
       const { uid, resourceVersion } = event.object.metadata
       version = resourceVersion
       if (event.type === 'BOOKMARK') continue
@@ -119,10 +158,17 @@ export class Informer {
     return version
   }
 
-  #recover(): void {
+  /** Declares `objects` current. */
+  #settle(lack: Informer['lack']): void {
     const { log, onChange } = this.#parts
-    if (this.#hasWarned) log.info({ event: 'watch_restored', kind: this.kind }, `watch of ${this.label} restored`)
-    this.#hasWarned = false
+    this.#expectsDenial = lack === 'forbidden'
+    if (this.problem === undefined && this.lack === lack) return
+    if (this.#hasWarned && lack !== 'forbidden') {
+      log.info({ event: 'watch_restored', kind: this.kind }, `watch of ${this.label} restored`)
+    }
+    if (lack !== undefined) this.objects.clear()
+    this.#hasWarned = lack === 'forbidden'
+    this.lack = lack
     this.problem = undefined
     onChange()
   }
@@ -131,13 +177,14 @@ export class Informer {
     const { log } = this.#parts
     const reason = printableText(error.message || `${error.code}`, 500)
     const fields = { kind: this.kind, reason }
-    if (error instanceof ClusterRefusal && error.status === 410) {
+    if (hasStatus(error, 410)) {
       log.info({ event: 'watch_expired', ...fields }, `watch of ${this.label} expired, listing again`)
     } else if (reason !== this.problem) {
       log.warn({ event: 'watch_failed', ...fields }, `watch of ${this.label} failed, sending nothing: ${reason}`)
       this.#hasWarned = true
     }
     this.problem = reason
+    this.#expectsDenial = false
     this.failures++
   }
 }
@@ -151,4 +198,10 @@ interface Page {
 
 type WatchEvent =
   | { readonly type: 'ADDED' | 'MODIFIED' | 'DELETED' | 'BOOKMARK'; readonly object: Manifest }
-  | { readonly type: 'ERROR'; readonly object: { readonly code: number; readonly message: string } }
+  | { readonly type: 'ERROR'; readonly object: Failure }
+
+interface Failure {
+  readonly code: number
+  readonly message: string
+  readonly details?: { readonly retryAfterSeconds?: number }
+}

@@ -1,47 +1,88 @@
 import { existsSync } from 'node:fs'
 import { homedir } from 'node:os'
-import { delimiter, dirname, join } from 'node:path'
+import { delimiter, join } from 'node:path'
 // The index would also load the clients for exec, attach and port forwarding.
 import { KubeConfig } from '@kubernetes/client-node/dist/config.js'
 import { readText } from '@windrose/system'
 import { printableText } from '@windrose/text'
 import { ClusterApi } from './cluster-api.ts'
+import { type KubeCluster, type KubeUser, readKubeconfig } from './read-kubeconfig.ts'
 
 /**
  * Finds the cluster as kubectl does: in `file`, in KUBECONFIG, in ~/.kube/config, or by the pod's service account. Throws an Error
  * with a message for people.
  */
 export function loadKubeconfig(file: string | undefined, context: string | undefined): ClusterApi {
-  const config = new KubeConfig()
   const { KUBECONFIG, KUBERNETES_SERVICE_HOST } = process.env
-  const home = join(homedir(), '.kube/config')
-  const path = file ?? (KUBECONFIG || (existsSync(home) ? home : undefined))
-  if (path === undefined && !KUBERNETES_SERVICE_HOST) {
-    throw new Error('no cluster found: run this in a pod, or name a kubeconfig with --kubeconfig')
+  const searched = KUBECONFIG || join(homedir(), '.kube/config')
+  const files = file === undefined ? searched.split(delimiter).filter(existsSync) : [file]
+  if (files.length > 0 || context !== undefined) {
+    const { cluster, user } = readKubeconfig(files, context)
+    return connect(cluster, user)
   }
-  try {
-    if (path === undefined) config.loadFromCluster()
-    else if (file === undefined && path.includes(delimiter)) config.loadFromDefault()
-    else {
-      config.loadFromString(readText(path))
-      config.makePathsAbsolute(dirname(path))
-    }
-  } catch (error) {
-    // The other lines of a YAML error quote the file, which holds secrets.
-    const [reason = ''] = (error as Error).message.split('\n')
-    throw new Error(`cannot read the kubeconfig ${path}: ${printableText(reason)}`)
+  if (!KUBERNETES_SERVICE_HOST) {
+    throw new Error(`no cluster found in ${searched}: run this in a pod, or name a kubeconfig with --kubeconfig`)
   }
-  if (context !== undefined) config.setCurrentContext(context)
-  const server = config.getCurrentCluster()?.server
-  if (server === undefined) {
-    const known = printableText(config.contexts.map(({ name }) => name).join(', ')) || 'none'
-    const name = JSON.stringify(config.currentContext ?? '')
-    throw new Error(
-      `the kubeconfig has no cluster for the context ${name}: choose one with --context (it has: ${known})`,
-    )
-  }
+  const config = new KubeConfig()
+  config.loadFromCluster()
+  return new ClusterApi(config.getCurrentCluster()!.server, (options) => config.applyToHTTPSOptions(options))
+}
+
+/** The client library does TLS, proxies and credential plugins. This adds what kubectl does and the library does not. */
+function connect(cluster: KubeCluster, given: KubeUser): ClusterApi {
+  const server = cluster.server ?? ''
   if (!/^https?:$/.test(URL.parse(server)?.protocol ?? '')) {
     throw new Error(`invalid server "${printableText(server)}" in the kubeconfig: expected an https:// URL`)
   }
-  return new ClusterApi(server, (options) => config.applyToHTTPSOptions(options))
+  // As behind `kubectl proxy`. Credentials go over plain HTTP only if the file accepts an insecure connection.
+  const isPlain = server.startsWith('http:') && !cluster['insecure-skip-tls-verify']
+  const user = isPlain ? {} : given
+  const tokenOf = followToken(user)
+  const name = 'chosen'
+  const config = new KubeConfig()
+  config.loadFromString(
+    JSON.stringify({
+      clusters: [{ name, cluster: isPlain ? { ...cluster, 'insecure-skip-tls-verify': true } : cluster }],
+      users: [{ name, user: { ...user, exec: tokenOf() ? undefined : withExecInfo(user.exec, cluster) } }],
+      contexts: [{ name, context: { cluster: name, user: name } }],
+      'current-context': name,
+    }),
+  )
+  return new ClusterApi(server, async (options) => {
+    await config.applyToHTTPSOptions(options)
+    const token = tokenOf()
+    options.headers = {
+      ...options.headers,
+      ...(token && { Authorization: `Bearer ${token}` }),
+      ...(user['as-uid'] && { 'Impersonate-Uid': user['as-uid'] }),
+      ...(user['as-groups'] && { 'Impersonate-Group': user['as-groups'] }),
+    }
+  })
+}
+
+/** Reads `tokenFile` at each call. While a rotation leaves it missing or empty, the last token counts. */
+function followToken({ token, tokenFile }: KubeUser): () => KubeUser['token'] {
+  let last = token
+  return () => {
+    if (!tokenFile) return last
+    let problem = 'it is empty'
+    try {
+      last = readText(tokenFile).trim() || last
+    } catch (error) {
+      problem = (error as Error).message
+    }
+    if (last) return last
+    throw new Error(printableText(`cannot read the tokenFile ${tokenFile} of the kubeconfig: ${problem}`, 1000))
+  }
+}
+
+/** Credential plugins read from this variable which version to answer in, and that nobody can type a password. */
+function withExecInfo(exec: KubeUser['exec'], cluster: KubeCluster): KubeUser['exec'] {
+  if (!exec) return undefined
+  const { 'certificate-authority': file, ...rest } = cluster
+  const info = exec.provideClusterInfo && {
+    cluster: { ...rest, ...(file && { 'certificate-authority-data': Buffer.from(readText(file)).toString('base64') }) },
+  }
+  const request = { kind: 'ExecCredential', apiVersion: exec.apiVersion, spec: { interactive: false, ...info } }
+  return { ...exec, env: [...(exec.env ?? []), { name: 'KUBERNETES_EXEC_INFO', value: JSON.stringify(request) }] }
 }

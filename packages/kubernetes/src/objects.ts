@@ -1,162 +1,133 @@
-import { printableText } from '@windrose/text'
+import { type LoadBalancer, type Publication, readGivenAddresses, readPublication } from './annotations.ts'
+import { GATEWAY_GROUP, KINDS, type WatchedKind } from './kinds.ts'
+import type { GatewayListener, IngressBackend, Manifest, ParentRef, WithConditions } from './manifest.ts'
 
-/** The kinds that the controller watches. Optional ones are custom resources, which a cluster may lack. */
-export const KINDS = {
-  Service: { apiVersion: 'v1', plural: 'services', isOptional: false },
-  Ingress: { apiVersion: 'networking.k8s.io/v1', plural: 'ingresses', isOptional: false },
-  HTTPRoute: { apiVersion: 'gateway.networking.k8s.io/v1', plural: 'httproutes', isOptional: true },
-  Gateway: { apiVersion: 'gateway.networking.k8s.io/v1', plural: 'gateways', isOptional: true },
-} as const
-export type WatchedKind = keyof typeof KINDS
-
-/** The fields of all watched kinds that the controller reads. The API server has validated their types. */
-export interface Manifest {
-  readonly metadata: {
-    readonly namespace: string
-    readonly name: string
-    readonly uid: string
-    readonly resourceVersion: string
-    readonly deletionTimestamp?: string
-    readonly annotations?: Readonly<Record<string, string>>
-  }
-  readonly spec?: {
-    readonly type?: string
-    readonly rules?: readonly { readonly host?: string }[]
-    readonly hostnames?: readonly string[]
-    readonly parentRefs?: readonly ParentRef[]
-    readonly listeners?: readonly GatewayListener[]
-  }
-  readonly status?: {
-    readonly loadBalancer?: { readonly ingress?: readonly { readonly ip?: string; readonly hostname?: string }[] }
-    readonly addresses?: readonly { readonly type?: string; readonly value: string }[]
-    readonly parents?: readonly {
-      readonly parentRef: ParentRef
-      readonly conditions?: readonly { readonly type: string; readonly status: string }[]
-    }[]
-  }
-}
-
-interface ParentRef {
-  readonly group?: string
-  readonly kind?: string
-  readonly namespace?: string
-  readonly name: string
-  readonly sectionName?: string
-  readonly port?: number
-}
-
-interface GatewayListener {
-  readonly name: string
-  readonly port: number
-  readonly protocol: string
-  readonly hostname?: string | undefined
-}
-
-/** What the controller keeps of an annotated object, or of a Gateway. */
+/** What the controller keeps of an object. A change of anything else causes no work. */
 export interface ClusterObject {
+  readonly apiVersion: string
   readonly kind: WatchedKind
   readonly namespace: string
   readonly name: string
   readonly uid: string
-  /** In lower case, without the final dot. */
-  readonly hosts: readonly string[]
-  /** Whether the hosts come from the annotation, and not from the spec. */
-  readonly hasOwnHosts: boolean
-  readonly weight: number
-  /** IP addresses, or host names of load balancers. */
-  readonly addresses: readonly string[]
-  /** What is wrong with the annotations. */
-  readonly problems: readonly string[]
-  /** Of a route: the Gateways that have accepted it. */
+  /** Of an annotated object. */
+  readonly publication?: Publication
+  readonly backends?: readonly Backend[]
+  /** Of an annotated object or a Gateway. A route has one only by annotation. */
+  readonly balancer?: LoadBalancer | undefined
+  /** Of a route or a ListenerSet: the parents that have accepted it. */
   readonly parents?: readonly ParentRef[]
-  /** Of a Gateway. */
+  /** Of a Gateway or a ListenerSet. */
   readonly listeners?: readonly GatewayListener[]
+  /** Of a Service: whether Kubernetes makes its EndpointSlices. */
+  readonly selectsPods?: boolean
+  /** Of an EndpointSlice. */
+  readonly slice?: { readonly service: string; readonly hasReady: boolean }
 }
 
-const HOSTNAME = 'windrose/hostname'
-const PUBLISH = 'windrose/publish'
-const WEIGHT = 'windrose/weight'
-const HOSTS_MAX = 100
+export type AnnotatedObject = ClusterObject & { readonly publication: Publication }
 
-/** Undefined if the object is not to be published. An invalid weight keeps that of `before`, the object's last version. */
+/** Where requests go. */
+export interface Backend {
+  /** Only those for this host. */
+  readonly host?: string | undefined
+  readonly namespace: string
+  /** Undefined if it is not a Service. */
+  readonly service: string | undefined
+}
+
+/** Undefined if the object plays no part. `before` is its last version. */
 export function readObject(kind: WatchedKind, manifest: Manifest, before?: ClusterObject): ClusterObject | undefined {
-  const { metadata, spec = {}, status = {} } = manifest
-  const { namespace, name, uid, annotations = {} } = metadata
+  const { apiVersion = KINDS[kind].apiVersions[0]!, metadata } = manifest
+  const { namespace, name, uid } = metadata
   // A finalizer keeps the object while its load balancer is taken down.
-  if (metadata.deletionTimestamp !== undefined) return undefined
-  const empty = { kind, namespace, name, uid, hosts: [], hasOwnHosts: false, weight: 1, addresses: [], problems: [] }
-  if (kind === 'Gateway') {
-    const usable = status.addresses?.filter(({ type = 'IPAddress' }) => type === 'IPAddress' || type === 'Hostname')
+  const parts = metadata.deletionTimestamp === undefined ? readParts(kind, manifest, before) : undefined
+  return parts && { apiVersion, kind, namespace, name, uid, ...parts }
+}
+
+function readParts(kind: WatchedKind, manifest: Manifest, before?: ClusterObject): Partial<ClusterObject> | undefined {
+  const { metadata, spec = {}, status = {}, endpoints } = manifest
+  const { namespace, name } = metadata
+  if (kind === 'EndpointSlice') {
+    const service = metadata.labels?.['kubernetes.io/service-name']
+    // The API defines a missing condition as ready.
+    const hasReady = endpoints?.some(({ conditions }) => conditions?.ready !== false) ?? false
+    return service === undefined ? undefined : { slice: { service, hasReady } }
+  }
+  if (kind === 'Gateway') return { balancer: balancerOf(manifest), listeners: spec.listeners ?? [] }
+  if (kind === 'ListenerSet') {
+    const refused = status.listeners?.filter((one) => acceptanceOf(one) === 'False').map((one) => one.name)
     return {
-      ...empty,
-      addresses: usable?.map(({ value }) => value) ?? [],
-      listeners: (spec.listeners ?? []).map(({ name, port, protocol, hostname }) => ({
-        name,
-        port,
-        protocol,
-        hostname,
-      })),
+      parents: acceptanceOf(status) === 'True' && spec.parentRef !== undefined ? [spec.parentRef] : [],
+      listeners: spec.listeners?.filter((one) => !refused?.includes(one.name)) ?? [],
     }
   }
-  const { [HOSTNAME]: named, [PUBLISH]: publish, [WEIGHT]: weightText = '1' } = annotations
-  if (publish === 'false' || (named === undefined && publish === undefined)) return undefined
-  if (kind === 'Service' && spec.type !== 'LoadBalancer') {
-    return { ...empty, problems: [`the Service has the type ${spec.type}: expected LoadBalancer`] }
+  const publication = readPublication(kind, manifest, before?.publication)
+  if (kind === 'Service') {
+    const selectsPods = spec.type !== 'ExternalName' && spec.selector !== undefined
+    if (publication === undefined) return { selectsPods }
+    return { selectsPods, publication, balancer: balancerOf(manifest), backends: [{ namespace, service: name }] }
   }
-  const problems: string[] = []
-  if (publish !== undefined && publish !== 'true') {
-    problems.push(`invalid ${PUBLISH} ${quote(publish)}: expected "true" or "false"`)
-    // A typing error neither publishes an object nor withdraws it.
-    if (!before?.hosts.length && !before?.parents) return { ...empty, problems }
-  }
-  const inSpec = spec.hostnames ?? spec.rules?.flatMap(({ host }) => host ?? []) ?? []
-  const given = named?.split(/[\s,]+/).filter((word) => word !== '') ?? inSpec
-  // A route without hostnames has those of its listeners.
-  if (given.length === 0 && (kind !== 'HTTPRoute' || named !== undefined)) {
-    problems.push(`no host name: set the annotation ${HOSTNAME}`)
-  }
-  const isWeight = /^\d{1,5}$/.test(weightText.trim()) && Number(weightText) <= 65_535
-  const weight = isWeight ? Number(weightText) : (before?.weight ?? 1)
-  if (!isWeight) {
-    problems.push(`invalid ${WEIGHT} ${quote(weightText)}: expected a whole number from 0 to 65535; using ${weight}`)
-  }
+  if (publication === undefined) return undefined
+  if (kind === 'Ingress') return { publication, balancer: balancerOf(manifest), backends: backendsOfIngress(manifest) }
   return {
-    ...empty,
-    hosts: readHosts(given, problems),
-    hasOwnHosts: named !== undefined,
-    weight,
-    addresses: status.loadBalancer?.ingress?.flatMap(({ ip, hostname }) => ip || hostname || []) ?? [],
-    problems,
-    ...(kind === 'HTTPRoute' ? { parents: acceptingGateways(manifest) } : {}),
+    publication,
+    balancer: readGivenAddresses(manifest),
+    backends: backendsOfRoute(manifest),
+    parents: acceptingParents(manifest),
   }
 }
 
-function readHosts(given: readonly string[], problems: string[]): readonly string[] {
-  const hosts = [...new Set(given.map((text) => text.toLowerCase().replace(/\.$/, '')))]
-  const isHost = (text: string): boolean => text.length <= 253 && /^(\*\.)?[\w-]{1,63}(\.[\w-]{1,63})*$/.test(text)
-  const invalid = hosts.find((host) => !isHost(host))
-  if (invalid !== undefined) {
-    problems.push(`invalid host name ${quote(invalid)}: expected a DNS name in ASCII, such as www.gslb.example.com`)
-  }
-  const valid = hosts.filter(isHost)
-  if (valid.length > HOSTS_MAX) problems.push(`${valid.length} host names: only the first ${HOSTS_MAX} are published`)
-  return valid.slice(0, HOSTS_MAX)
+function balancerOf(manifest: Manifest): LoadBalancer {
+  const { loadBalancer, addresses = [] } = manifest.status ?? {}
+  const targets =
+    loadBalancer?.ingress?.flatMap(({ ip, hostname }) => ip || hostname || []) ??
+    addresses.flatMap(({ type = 'IPAddress', value }) => (type === 'IPAddress' || type === 'Hostname' ? value : []))
+  return readGivenAddresses(manifest) ?? { targets }
 }
 
-/** The status may still name a parent that has left the spec, so both must have it. */
-function acceptingGateways({ metadata, spec, status }: Manifest): readonly ParentRef[] {
-  const keyOf = ({ group = GROUP, kind = 'Gateway', namespace, name, sectionName, port }: ParentRef): string =>
-    [group, kind, namespace ?? metadata.namespace, name, sectionName, port].join('/')
-  const accepted = (status?.parents ?? [])
-    .filter(({ conditions }) => conditions?.some(({ type, status }) => type === 'Accepted' && status === 'True'))
-    .map(({ parentRef }) => keyOf(parentRef))
-  return (spec?.parentRefs ?? []).filter(
-    (parent) => keyOf(parent).startsWith(`${GROUP}/Gateway/`) && accepted.includes(keyOf(parent)),
+/** The default backend mostly serves error pages, so it counts only where there is no other. */
+function backendsOfIngress({ metadata: { namespace }, spec = {} }: Manifest): readonly Backend[] {
+  // With this port, the AWS Load Balancer Controller takes the name for that of an action.
+  const nameOf = ({ service }: IngressBackend): string | undefined =>
+    service?.port?.name === 'use-annotation' ? undefined : service?.name
+  return (spec.rules ?? [{}]).flatMap(({ host, http }) =>
+    (http?.paths ?? [{ backend: spec.defaultBackend ?? {} }]).map(({ backend }) => ({
+      host,
+      namespace,
+      service: nameOf(backend),
+    })),
   )
 }
 
-const GROUP = 'gateway.networking.k8s.io'
+function backendsOfRoute({ metadata, spec }: Manifest): readonly Backend[] {
+  return (spec?.rules ?? [])
+    .flatMap(({ backendRefs = [] }) => backendRefs.filter(({ weight }) => weight !== 0))
+    .map(({ group = '', kind = 'Service', namespace = metadata.namespace, name }) => ({
+      namespace,
+      service: group === '' && kind === 'Service' ? name : undefined,
+    }))
+}
 
-function quote(text: string): string {
-  return JSON.stringify(printableText(text, 60))
+/**
+ * The status may still name a parent that has left the spec, so both must have it. Gateways do not repeat the reference as it is
+ * written: NGINX Gateway Fabric may add a `sectionName`, and neither it nor Kong writes the `port`.
+ */
+function acceptingParents({ metadata, spec, status }: Manifest): readonly ParentRef[] {
+  const keyOf = ({
+    group = GATEWAY_GROUP,
+    kind = 'Gateway',
+    namespace = metadata.namespace,
+    name,
+  }: ParentRef): string => [group, kind, namespace, name].join('/')
+  const agree = (a: unknown, b: unknown): boolean => a === undefined || b === undefined || a === b
+  const isSame = (a: ParentRef, b: ParentRef): boolean =>
+    keyOf(a) === keyOf(b) && agree(a.sectionName, b.sectionName) && agree(a.port, b.port)
+  const accepted = status?.parents?.filter((parent) => acceptanceOf(parent) === 'True') ?? []
+  return (spec?.parentRefs ?? [])
+    .filter(({ group = GATEWAY_GROUP }) => group === GATEWAY_GROUP)
+    .filter((parent) => accepted.some(({ parentRef }) => isSame(parent, parentRef)))
+}
+
+function acceptanceOf({ conditions }: WithConditions): string | undefined {
+  return conditions?.find(({ type }) => type === 'Accepted')?.status
 }

@@ -1,20 +1,9 @@
 import fc from 'fast-check'
-import { outcomeOf } from './event-recorder.ts'
 import { readObject } from './objects.ts'
-import { planLists } from './plan-lists.ts'
-import { gateway, ingress, route, service } from './testing/manifests.ts'
+import { gateway, ingress, patched, route, service } from './testing/manifests.ts'
+import { plan } from './testing/plan.ts'
 
 const [A, B] = ['192.0.2.1', '192.0.2.2']
-
-function plan(byKind, resolved = {}, refused = {}) {
-  const all = Object.keys(byKind).flatMap((kind) => byKind[kind].flatMap((one) => readObject(kind, one) ?? []))
-  const { lists, objects } = planLists(all, (name) => resolved[name] ?? {})
-  const outcomes = objects.map((one) => outcomeOf(one, new Map(Object.entries(refused)), 'fra'))
-  return {
-    lists: Object.fromEntries(lists.map(({ host, endpoints }) => [host, endpoints])),
-    events: outcomes.map((outcome) => outcome && `${outcome.reason}: ${outcome.message}`),
-  }
-}
 
 test('objects with the same host add up, and a shared address has the highest weight', () => {
   const Service = [service('a', 'WWW.example., api.example', [B], { 'windrose/weight': '0' })]
@@ -51,6 +40,7 @@ test.each([
   [service('a', 'a..b www.example', [A]), 1, /^Invalid: invalid host name "a..b".*; www.example published/],
   [service('a', 'www.example', [A], { 'windrose/weight': '65536' }), 1, /^Invalid: .*"65536".*using 1/],
   [service('a', Array.from({ length: 101 }, (_, i) => `h${i}`).join(), [A]), 100, /only the first 100.*and 92 more/],
+  [service('a', 'www.example', [A], { 'windrose/scales-to-zero': 'yes' }), 1, /^Invalid: .*zero "yes": expected/],
   [service('a', 'other.example', [A]), 1, /^Refused: other.example refused: not steered$/],
 ])('the Event says what is wrong with a Service (%#)', (manifest, count, event) => {
   const { lists, events } = plan({ Service: [manifest] }, {}, { 'other.example': 'not steered' })
@@ -60,38 +50,9 @@ test.each([
 test('a typing error keeps a published object and its weight', () => {
   const before = readObject('Service', service('a', 'www.example', [A], { 'windrose/weight': '0' }))
   const wrong = service('a', 'www.example', [A], { 'windrose/weight': '1O', 'windrose/publish': 'ture' })
-  expect(readObject('Service', wrong, before)).toEqual({
-    ...before,
+  expect(readObject('Service', wrong, before).publication).toEqual({
+    ...before.publication,
     problems: [expect.any(String), expect.any(String)],
-  })
-})
-
-test.each([
-  [['a.example', 'a.other'], '*.example', ['a.example']],
-  [['*.example'], 'a.b.example', ['a.b.example']],
-  [undefined, 'a.example', ['a.example']],
-  [['a.example'], undefined, ['a.example']],
-  [['example'], '*.example', []],
-  [undefined, undefined, []],
-])('a route for %j on a listener for %s publishes %j', (hostnames, listener, hosts) => {
-  const HTTPRoute = [route('a', hostnames, { name: 'edge' })]
-  expect(Object.keys(plan({ HTTPRoute, Gateway: [gateway('edge', [A], listener)] }).lists)).toEqual(hosts)
-})
-
-const routeTo = (parent, accepted?) => route('a', ['www.example'], parent, accepted)
-
-test.each([
-  [routeTo({ name: 'edge' }, 'False'), 'no Gateway has accepted'],
-  [routeTo({ name: 'edge', kind: 'Service', group: '' }), 'no Gateway has accepted'],
-  [{ ...routeTo({ name: 'edge' }), spec: routeTo({ name: 'new' }).spec }, 'no Gateway has accepted'],
-  [routeTo({ name: 'edge', namespace: 'infra' }), 'the Gateway infra/edge does not exist'],
-  [routeTo({ name: 'new' }), 'the Gateway shop/new has no address yet'],
-  [routeTo({ name: 'edge', sectionName: 'other' }), 'the route has no host name that a listener'],
-  [routeTo({ name: 'edge', port: 80 }), 'the route has no host name that a listener'],
-])('a route that no Gateway serves is not published (%#)', (manifest, text) => {
-  expect(plan({ HTTPRoute: [manifest], Gateway: [gateway('edge', [A]), gateway('new', [])] })).toEqual({
-    lists: {},
-    events: [expect.stringContaining(`NoAddress: ${text}`)],
   })
 })
 
@@ -116,8 +77,10 @@ test('a load balancer that was never resolved stays in the list by its name, so 
 test('any annotations give valid lists and one printable line', () => {
   const text = fc.oneof(fc.string({ unit: 'binary' }), fc.domain(), fc.nat(70_000).map(String))
   fc.assert(
-    fc.property(fc.array(text), text, (hosts, weight) => {
-      const { lists, events } = plan({ Service: [service('a', hosts.join(), [A], { 'windrose/weight': weight })] })
+    fc.property(fc.array(text), text, fc.oneof(text, fc.ipV4()), (hosts, weight, address) => {
+      const { lists, events } = plan({
+        Service: [service('a', hosts.join(), [A], { 'windrose/weight': weight, 'windrose/address': address })],
+      })
       expect(events[0]).toMatch(/^[^\p{Cc}\p{Bidi_Control}]{1,1024}$/u)
       for (const [host, [{ weight = 1 }]] of Object.entries(lists)) {
         expect(/^[a-z\d_.*-]{1,253}$/.test(host) && Number.isInteger(weight) && weight <= 65_535).toBe(true)
@@ -125,3 +88,28 @@ test('any annotations give valid lists and one printable line', () => {
     }),
   )
 })
+
+test('the Event names a refused address, and only the others as published', () => {
+  const { events } = plan({ Service: [service('a', 'www', [A, '10.0.0.2'])] }, {}, { 'www 10.0.0.2': 'not allowed' })
+  expect(events).toEqual([`Refused: 10.0.0.2 refused: not allowed; www published at site fra: ${A}`])
+})
+
+test('an annotation replaces the addresses of a Service, a Gateway or a route', () => {
+  const at = (address) => ({ metadata: { annotations: { 'windrose/publish': 'true', 'windrose/address': address } } })
+  const { lists } = plan({
+    Service: [service('a', 'a', ['10.0.0.2'], { 'windrose/address': `${A}, 2001:db8::1` })],
+    Gateway: [patched(gateway('edge', ['10.0.0.3']), at(A))],
+    HTTPRoute: [route('b', ['b'], { name: 'edge' }), patched(route('c', ['c'], { name: 'edge' }), at(B))],
+  })
+  expect(lists).toEqual({ a: [A, '2001:db8::1'], b: [A], c: [B] })
+})
+
+test.each(['', `${A}, 192.0.2.300`, Array(101).fill(A).join()])(
+  'an invalid address makes the servers keep the last list, and the private one is not sent (%#)',
+  (text) => {
+    expect(plan({ Service: [service('a', 'a', ['10.0.0.2'], { 'windrose/address': text })] })).toEqual({
+      lists: { a: ['windrose/address'] },
+      events: [expect.stringMatching(/^Invalid: invalid windrose.address ".*": expected 1 to 100 IP addresses/)],
+    })
+  },
+)

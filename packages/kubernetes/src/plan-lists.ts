@@ -1,10 +1,16 @@
 import { isIP } from 'node:net'
-import type { ClusterObject } from './objects.ts'
+import { ADDRESS, type LoadBalancer } from './annotations.ts'
+import { attachRoutes, type Frontend } from './attach-routes.ts'
+import type { AnnotatedObject, ClusterObject } from './objects.ts'
+import { readReadiness } from './readiness.ts'
 
 /** The endpoints of one DNS name, as the control API takes them. */
 export interface HostList {
   readonly host: string
-  readonly endpoints: readonly (string | { readonly address: string; readonly weight: number })[]
+  readonly endpoints: readonly (
+    | string
+    | { readonly address: string; readonly weight?: number; readonly ready?: false }
+  )[]
 }
 
 /** What is known of the host name of a load balancer. */
@@ -17,9 +23,13 @@ export interface ResolvedName {
 
 /** What one object adds to the lists. */
 export interface ObjectPlan {
-  readonly object: ClusterObject
+  readonly object: AnnotatedObject
   readonly hosts: readonly string[]
+  /** Those of `hosts` for which it has no ready endpoint. */
+  readonly unready: readonly string[]
   readonly addresses: readonly string[]
+  /** What is wrong with its annotations, or with those of its Gateways. */
+  readonly problems: readonly string[]
   /** Why it has no address, or not all of them. */
   readonly lack: string | undefined
   /** Whether its load balancer is being looked up for the first time. */
@@ -33,76 +43,90 @@ export interface ClusterPlan {
   readonly objects: readonly ObjectPlan[]
 }
 
-/** Objects with the same host add up. If they share an address, the highest weight counts. */
-export function planLists(all: readonly ClusterObject[], resolved: (name: string) => ResolvedName): ClusterPlan {
-  const gateways = new Map(
-    all.flatMap((one) => (one.kind === 'Gateway' ? [[`${one.namespace}/${one.name}`, one]] : [])),
-  )
-  const weights = new Map<string, Map<string, number>>()
-  const plan = (object: ClusterObject): ObjectPlan => {
-    const ways = object.parents === undefined ? [object] : waysOfRoute(object, gateways)
-    const [hosts, addresses] = [new Set<string>(), new Set<string>()]
-    let lack = ways.length === 0 ? 'no Gateway has accepted the route' : undefined
+/** Objects with the same host add up. If they share an address, the highest weight counts, and one ready object is enough. */
+export function planLists(
+  all: readonly ClusterObject[],
+  resolved: (name: string) => ResolvedName,
+  seesSlices: (namespace: string) => boolean,
+): ClusterPlan {
+  const attach = attachRoutes(all)
+  const readinessOf = readReadiness(all, seesSlices)
+  const byHost = new Map<string, Map<string, { readonly weight: number; readonly isReady: boolean | undefined }>>()
+  const list = (object: AnnotatedObject, host: string, addresses: readonly string[]): void => {
+    const endpoints = byHost.get(host) ?? byHost.set(host, new Map()).get(host)!
+    for (const address of addresses) {
+      const known = endpoints.get(address)
+      const weight = Math.max(object.publication.weight, known?.weight ?? 0)
+      endpoints.set(address, { weight, isReady: known?.isReady || (readinessOf(object, host) ?? known?.isReady) })
+    }
+  }
+  const frontendsOf = (object: AnnotatedObject): readonly Frontend[] => {
+    const { state, hosts } = object.publication
+    if (state !== 'wanted') return []
+    return object.parents === undefined ? [{ hosts, balancer: object.balancer! }] : attach(object)
+  }
+  const plan = (object: AnnotatedObject): ObjectPlan => {
+    const [hosts, addresses, problems] = [new Set<string>(), new Set<string>(), new Set(object.publication.problems)]
+    let lack: string | undefined
     let isPending = false
-    for (const way of ways as readonly Way[]) {
-      lack ??= way.lack
-      for (const target of way.hosts.length === 0 ? [] : way.addresses) {
-        const { addresses: found, problem }: ResolvedName = isIP(target) ? { addresses: [target] } : resolved(target)
-        if (!found?.length && problem !== undefined) lack ??= `cannot resolve ${target}: ${problem}`
-        isPending ||= found === undefined && problem === undefined
-        for (const address of found ?? []) addresses.add(address)
-        for (const host of way.hosts) {
-          const list = weights.get(host) ?? new Map<string, number>()
-          // After a restart, the servers know addresses that the controller does not. They refuse a list with a name in it, and
-          // keep the last one, which a list without these addresses would replace.
-          for (const address of found ?? [target]) list.set(address, Math.max(object.weight, list.get(address) ?? 0))
-          if (list.size === 0) continue
-          weights.set(host, list)
-          hosts.add(host)
-        }
+    for (const frontend of frontendsOf(object)) {
+      lack ??= frontend.lack
+      if (frontend.hosts.length === 0) continue
+      if (frontend.balancer.problem !== undefined) problems.add(frontend.balancer.problem)
+      const found = findAddresses(frontend.balancer, resolved)
+      lack ??= found.lack
+      isPending ||= found.isPending
+      for (const address of found.addresses) addresses.add(address)
+      // The servers may know addresses that the controller does not, as after its restart. They refuse a list with a name in it,
+      // and keep the last one, which a list without these addresses would replace.
+      const listed = [...found.addresses, ...found.unknown]
+      for (const host of listed.length === 0 ? [] : frontend.hosts) {
+        list(object, host, listed)
+        hosts.add(host)
       }
     }
-    if (addresses.size === 0 && object.hosts.length > 0) lack ??= 'the load balancer has no address yet'
-    return { object, hosts: [...hosts], addresses: [...addresses].sort(), lack, isPending }
+    const unready = [...hosts].filter((host) => readinessOf(object, host) === false)
+    return {
+      object,
+      hosts: [...hosts],
+      unready,
+      addresses: [...addresses].sort(),
+      problems: [...problems],
+      lack,
+      isPending,
+    }
   }
-  const objects = all.filter(({ kind }) => kind !== 'Gateway').map(plan)
-  const lists = sorted(weights).map(([host, list]) => ({
+  const objects = all.filter((one): one is AnnotatedObject => one.publication !== undefined).map(plan)
+  const lists = sorted(byHost).map(([host, endpoints]) => ({
     host,
-    endpoints: sorted(list).map(([address, weight]) => (weight === 1 ? address : { address, weight })),
+    endpoints: sorted(endpoints).map(([address, { weight, isReady = true }]) =>
+      weight === 1 && isReady
+        ? address
+        : { address, ...(weight !== 1 && { weight }), ...(!isReady && { ready: isReady }) },
+    ),
   }))
   return { lists, objects }
 }
 
-/** Host names, and the load balancer that serves them. */
-interface Way extends Pick<ClusterObject, 'hosts' | 'addresses'> {
-  readonly lack?: string | undefined
+interface FoundAddresses extends Pick<ObjectPlan, 'addresses' | 'lack' | 'isPending'> {
+  /** Names in place of the addresses that are not known. */
+  readonly unknown: readonly string[]
 }
 
-function waysOfRoute(route: ClusterObject, gateways: ReadonlyMap<string, ClusterObject>): readonly Way[] {
-  return route.parents!.map(({ namespace = route.namespace, name, sectionName, port }) => {
-    const key = `${namespace}/${name}`
-    const gateway = gateways.get(key)
-    const none = (lack: string): Way => ({ hosts: [], addresses: [], lack })
-    if (gateway === undefined)
-      return none(`the Gateway ${key} does not exist, or is in a namespace that is not watched`)
-    if (gateway.addresses.length === 0) return none(`the Gateway ${key} has no address yet`)
-    if (route.hasOwnHosts) return { hosts: route.hosts, addresses: gateway.addresses }
-    const hosts = gateway
-      .listeners!.filter((one) => (sectionName ?? one.name) === one.name && (port ?? one.port) === one.port)
-      .filter(({ protocol }) => protocol === 'HTTP' || protocol === 'HTTPS')
-      .flatMap(({ hostname }) => intersect(route.hosts, hostname))
-    if (hosts.length === 0) return none(`the route has no host name that a listener of the Gateway ${key} serves`)
-    return { hosts, addresses: gateway.addresses }
-  })
-}
-
-/** The names that both a route and a listener match, as the Gateway API defines it for `HTTPRoute.spec.hostnames`. */
-function intersect(hosts: readonly string[], listener: string | undefined): readonly string[] {
-  if (listener === undefined) return hosts
-  if (hosts.length === 0) return [listener]
-  const covers = (pattern: string, name: string): boolean =>
-    pattern === name || (pattern.startsWith('*.') && name.endsWith(pattern.slice(1)))
-  return hosts.flatMap((host) => (covers(listener, host) ? host : covers(host, listener) ? listener : []))
+function findAddresses({ targets, problem }: LoadBalancer, resolved: (name: string) => ResolvedName): FoundAddresses {
+  const none = { addresses: [], unknown: [], lack: undefined, isPending: false }
+  if (problem !== undefined) return { ...none, unknown: [ADDRESS] }
+  if (targets.length === 0) return { ...none, lack: 'the load balancer has no address yet' }
+  const found = targets.map((target): ResolvedName & { target: string } =>
+    isIP(target) ? { target, addresses: [target] } : { target, ...resolved(target) },
+  )
+  const failed = found.find((one) => !one.addresses?.length && one.problem !== undefined)
+  return {
+    addresses: found.flatMap(({ addresses = [] }) => addresses),
+    unknown: found.flatMap(({ target, addresses }) => (addresses === undefined ? target : [])),
+    lack: failed && `cannot resolve ${failed.target}: ${failed.problem}`,
+    isPending: found.some((one) => one.addresses === undefined && one.problem === undefined),
+  }
 }
 
 function sorted<T>(map: ReadonlyMap<string, T>): [string, T][] {

@@ -1,4 +1,4 @@
-import type { ApiClient } from '@windrose/api'
+import type { ApiClient, ListingBody } from '@windrose/api'
 import type { Log } from '@windrose/system'
 import { printableText } from '@windrose/text'
 import type { HostList } from './plan-lists.ts'
@@ -21,7 +21,7 @@ interface SenderParts {
 export class Sender {
   /** Why the last lists have reached no server. */
   problem: string | undefined = 'nothing sent yet'
-  /** The problems of the lists that the server has refused, by host. */
+  /** Why the server has refused lists, by `HOST`, and single addresses, by `HOST ADDRESS`. */
   refused: ReadonlyMap<string, string> = new Map()
   readonly requests: { success: number; failure: number } = { success: 0, failure: 0 }
   /** Epoch milliseconds. */
@@ -29,6 +29,7 @@ export class Sender {
   readonly #recipients: Recipient[]
   readonly #parts: SenderParts
   readonly #failures = new Map<Recipient, string>()
+  readonly #withoutReadiness = new Set<Recipient>()
 
   constructor(parts: SenderParts) {
     this.#parts = parts
@@ -37,16 +38,17 @@ export class Sender {
 
   /** Resolves with whether a server has taken the lists. */
   async send(lists: readonly HostList[], signal: AbortSignal): Promise<boolean> {
-    const { site, source, log } = this.#parts
-    const input = { site, source, lists, staleAfter: '3m' }
+    const { log } = this.#parts
     for (const recipient of [...this.#recipients]) {
       if (signal.aborted) return false
-      const { label: server, client } = recipient
+      const { label: server } = recipient
       try {
-        const listing = await client.call('PUT /api/v1/sites/{site}/sources/{source}', input, { signal })
-        const { added = [], removed = [], refused } = listing
+        const { added = [], removed = [], refused, refusedAddresses = [] } = await this.#offer(recipient, lists, signal)
         if (!Array.isArray(refused)) throw new Error('the answer is not from windrose: check --api')
-        this.refused = new Map(refused.map(({ host = '', problem }) => [host, problem]))
+        this.refused = new Map([
+          ...refused.map(({ host = '', problem }) => [host, problem] as const),
+          ...refusedAddresses.map(({ host, address, problem }) => [`${host} ${address}`, problem] as const),
+        ])
         const hasFailed = this.#failures.delete(recipient)
         if (added.length + removed.length > 0 || hasFailed || this.problem !== undefined) {
           const counts = { hosts: lists.length, added: added.length, removed: removed.length }
@@ -70,5 +72,38 @@ export class Sender {
     }
     this.problem = [...new Set(this.#failures.values())].join('; ')
     return false
+  }
+
+  /** Servers of version 0.2 refuse the whole request if it has the field `ready`, so they get the lists without it. */
+  async #offer(recipient: Recipient, lists: readonly HostList[], signal: AbortSignal): Promise<ListingBody> {
+    const { site, source, log } = this.#parts
+    const { label: server, client } = recipient
+    const put = (sent: readonly HostList[]): Promise<ListingBody> =>
+      client.call(
+        'PUT /api/v1/sites/{site}/sources/{source}',
+        { site, source, lists: sent, staleAfter: '3m' },
+        { signal },
+      )
+    try {
+      return await put(lists)
+    } catch (error) {
+      if (!/^invalid lists\[\d+\]\.endpoints|"ready"/.test((error as Error).message)) throw error
+      const listing = await put(lists.map(withoutReadiness))
+      if (!this.#withoutReadiness.has(recipient)) {
+        const message = `readiness not sent to ${server}, so only checks notice applications without a ready pod: upgrade that server`
+        log.warn({ event: 'readiness_not_sent', server }, message)
+      }
+      this.#withoutReadiness.add(recipient)
+      return listing
+    }
+  }
+}
+
+function withoutReadiness({ host, endpoints }: HostList): HostList {
+  return {
+    host,
+    endpoints: endpoints.map((one) =>
+      typeof one === 'string' ? one : { address: one.address, weight: one.weight ?? 1 },
+    ),
   }
 }

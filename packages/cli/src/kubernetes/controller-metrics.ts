@@ -4,10 +4,10 @@ import type { MetricFamily } from '@windrose/server'
 /** The metrics of `windrose kubernetes` (docs/how-to/kubernetes.md). */
 export function controllerMetrics(stats: ControllerStats): readonly MetricFamily[] {
   const { watches, outcomes } = stats
-  const byKind = (read: (ofKind: typeof watches) => number): MetricFamily['samples'] =>
-    [...new Set(watches.map(({ kind }) => kind))].map((kind) => ({
+  const byKind = (read: (ofKind: typeof watches) => number, some = watches): MetricFamily['samples'] =>
+    [...new Set(some.map(({ kind }) => kind))].map((kind) => ({
       labels: { kind },
-      value: read(watches.filter((watch) => watch.kind === kind)),
+      value: read(some.filter((watch) => watch.kind === kind)),
     }))
   const byOutcome = (counts: ControllerStats['events']): MetricFamily['samples'] =>
     Object.entries(counts).map(([outcome, value]) => ({ labels: { outcome }, value }))
@@ -16,7 +16,16 @@ export function controllerMetrics(stats: ControllerStats): readonly MetricFamily
       name: 'windrose_kubernetes_watch_up',
       type: 'gauge',
       help: '1 while the controller has the current objects of a kind. At 0 it sends nothing.',
-      samples: byKind((all) => Number(all.every(({ problem }) => problem === undefined))),
+      samples: byKind(
+        (all) => Number(all.every(({ problem }) => problem === undefined)),
+        watches.filter(({ lack }) => lack !== 'forbidden'),
+      ),
+    },
+    {
+      name: 'windrose_kubernetes_watch_forbidden',
+      type: 'gauge',
+      help: '1 while the controller works without a kind, because its role may not list and watch it.',
+      samples: byKind((all) => Number(all.some(({ lack }) => lack === 'forbidden'))),
     },
     {
       name: 'windrose_kubernetes_watch_failures_total',
@@ -28,7 +37,7 @@ export function controllerMetrics(stats: ControllerStats): readonly MetricFamily
       name: 'windrose_kubernetes_objects',
       type: 'gauge',
       help: 'Annotated objects, by the reason of their last Event.',
-      samples: ['Published', 'NoAddress', 'Refused', 'Invalid'].map((reason) => ({
+      samples: ['Published', 'NotReady', 'NoAddress', 'Refused', 'Invalid'].map((reason) => ({
         labels: { reason },
         value: outcomes.filter((outcome) => outcome.reason === reason).length,
       })),

@@ -165,7 +165,7 @@ export const AGENT = defineVerb({
 export const KUBERNETES = defineVerb({
   name: 'kubernetes',
   summary: 'publish the load balancers of a Kubernetes cluster',
-  description: 'watch a Kubernetes cluster, and make its annotated Services, Ingresses and HTTPRoutes endpoints',
+  description: 'watch a Kubernetes cluster, and make its annotated Services, Ingresses and routes endpoints',
   options: {
     '--site <name>': { help: 'site of this cluster', required: true },
     '--source <name>': { help: 'owner of the endpoints; each cluster of a site needs its own', default: 'kubernetes' },

@@ -27,3 +27,15 @@ export const route = (name, hostnames, parentRef, accepted = 'True') => ({
   spec: { hostnames, parentRefs: [parentRef] },
   status: { parents: [{ parentRef, conditions: [{ type: 'Accepted', status: accepted }] }] },
 })
+
+/** One endpoint for each value of `ready`. */
+export const slice = (name, ...ready) => ({
+  metadata: { ...metadata(`${name}-${ready.length}`, {}), labels: { 'kubernetes.io/service-name': name } },
+  endpoints: ready.length === 0 ? null : ready.map((one) => ({ conditions: { ready: one } })),
+})
+
+/** A copy with more fields in `metadata`, `spec` or `status`. */
+export const patched = (manifest, patch) => ({
+  ...manifest,
+  ...Object.fromEntries(Object.entries(patch).map(([key, fields]) => [key, { ...manifest[key], ...fields }])),
+})

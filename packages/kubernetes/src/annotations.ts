@@ -1,0 +1,111 @@
+import { isIP } from 'node:net'
+import { printableText } from '@windrose/text'
+import type { WatchedKind } from './kinds.ts'
+import type { Manifest } from './manifest.ts'
+
+/** What the annotations of an object ask for. */
+export interface Publication {
+  /** `invalid` and `withdrawn` publish nothing, and only get an Event. */
+  readonly state: 'wanted' | 'invalid' | 'withdrawn'
+  /** In lower case, without the final dot. */
+  readonly hosts: readonly string[]
+  /** Whether the hosts come from the annotation, and not from the spec. */
+  readonly hasOwnHosts: boolean
+  readonly weight: number
+  /** It is answered also without a ready pod. */
+  readonly scalesToZero: boolean
+  /** What is wrong with the annotations. */
+  readonly problems: readonly string[]
+}
+
+/** Where clients connect to. */
+export interface LoadBalancer {
+  /** IP addresses or host names. */
+  readonly targets: readonly string[]
+  /** Why the addresses are unknown. */
+  readonly problem?: string
+}
+
+const HOSTNAME = 'windrose/hostname'
+const PUBLISH = 'windrose/publish'
+const WEIGHT = 'windrose/weight'
+const SCALES_TO_ZERO = 'windrose/scales-to-zero'
+/** The annotation that replaces the addresses in a status. */
+export const ADDRESS = 'windrose/address'
+/** Of host names, and of addresses. */
+const WORDS_MAX = 100
+const NOTHING = { hosts: [], hasOwnHosts: false, weight: 1, scalesToZero: false, problems: [] }
+
+/** Undefined if the object is not annotated. An invalid value keeps that of `before`, the object's last version. */
+export function readPublication(
+  kind: WatchedKind,
+  { metadata: { annotations = {} }, spec = {} }: Manifest,
+  before: Publication | undefined,
+): Publication | undefined {
+  const { [HOSTNAME]: named, [PUBLISH]: publish, [WEIGHT]: weightText = '1' } = annotations
+  if (publish === 'false' || (named === undefined && publish === undefined)) {
+    return before && { ...NOTHING, state: 'withdrawn' }
+  }
+  if (kind === 'Service' && spec.type !== 'LoadBalancer') {
+    return { ...NOTHING, state: 'invalid', problems: [`the Service has the type ${spec.type}: expected LoadBalancer`] }
+  }
+  const problems: string[] = []
+  const readSwitch = (key: string, byDefault: boolean): boolean | undefined => {
+    const text = annotations[key] ?? `${byDefault}`
+    if (text === 'true' || text === 'false') return text === 'true'
+    problems.push(`invalid ${key} ${quote(text)}: expected "true" or "false"`)
+    return undefined
+  }
+  // A typing error neither publishes an object nor withdraws it.
+  if (!(readSwitch(PUBLISH, true) ?? before?.state === 'wanted')) return { ...NOTHING, state: 'invalid', problems }
+  const inSpec = spec.hostnames ?? spec.rules?.flatMap(({ host }) => host ?? []) ?? []
+  const given = named === undefined ? inSpec : wordsOf(named)
+  // A route without hostnames has those of its listeners.
+  if (given.length === 0 && (!kind.endsWith('Route') || named !== undefined)) {
+    problems.push(`no host name: set the annotation ${HOSTNAME}`)
+  }
+  const isWeight = /^\d{1,5}$/.test(weightText.trim()) && Number(weightText) <= 65_535
+  const weight = isWeight ? Number(weightText) : (before?.weight ?? 1)
+  if (!isWeight) {
+    problems.push(`invalid ${WEIGHT} ${quote(weightText)}: expected a whole number from 0 to 65535; using ${weight}`)
+  }
+  return {
+    state: 'wanted',
+    hosts: readHosts(given, problems),
+    hasOwnHosts: named !== undefined,
+    weight,
+    scalesToZero: readSwitch(SCALES_TO_ZERO, false) ?? before?.scalesToZero ?? false,
+    problems,
+  }
+}
+
+/** The addresses that an annotation gives; undefined without one. */
+export function readGivenAddresses({ metadata }: Manifest): LoadBalancer | undefined {
+  const text = metadata.annotations?.[ADDRESS]
+  if (text === undefined) return undefined
+  const targets = wordsOf(text)
+  const invalid = targets.length === 0 || targets.length > WORDS_MAX ? text : targets.find((word) => !isIP(word))
+  if (invalid === undefined) return { targets }
+  const problem = `invalid ${ADDRESS} ${quote(invalid)}: expected 1 to ${WORDS_MAX} IP addresses, separated by commas`
+  return { targets: [], problem }
+}
+
+function readHosts(given: readonly string[], problems: string[]): readonly string[] {
+  const hosts = [...new Set(given.map((text) => text.toLowerCase().replace(/\.$/, '')))]
+  const isHost = (text: string): boolean => text.length <= 253 && /^(\*\.)?[\w-]{1,63}(\.[\w-]{1,63})*$/.test(text)
+  const invalid = hosts.find((host) => !isHost(host))
+  if (invalid !== undefined) {
+    problems.push(`invalid host name ${quote(invalid)}: expected a DNS name in ASCII, such as www.gslb.example.com`)
+  }
+  const valid = hosts.filter(isHost)
+  if (valid.length > WORDS_MAX) problems.push(`${valid.length} host names: only the first ${WORDS_MAX} are published`)
+  return valid.slice(0, WORDS_MAX)
+}
+
+function wordsOf(text: string): readonly string[] {
+  return text.split(/[\s,]+/).filter((word) => word !== '')
+}
+
+function quote(text: string): string {
+  return JSON.stringify(printableText(text, 60))
+}
