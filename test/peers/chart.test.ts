@@ -244,3 +244,9 @@ test('a pod has the keys of a signed zone from the Secret that docs/how-to/insta
   expect(made.output).toMatch(/^gslb\.example\. IN DS /)
   expect(await dsIn(join(root, 'etc/windrose-dnssec'))).toEqual(made)
 })
+
+test('the ports of the containers follow the values, and a value without a port is refused', async () => {
+  const manifests = await template({ ...ALL, listen: '[::]:5353 0.0.0.0:5353', metrics: '0.0.0.0:9200' })
+  expect(manifests.match(/(?<=containerPort: )\d+/g).sort()).toEqual(['5353', '5353', '9200', '9200'])
+  await expect(template({ metrics: '0.0.0.0' })).rejects.toThrow('metrics: "0.0.0.0" has no valid port')
+})

@@ -11,7 +11,7 @@ imagePullSecrets: []
 servers:
   enabled: true
 
-# "windrose kubernetes" makes endpoints of this cluster's annotated Services, Ingresses and HTTPRoutes.
+# "windrose kubernetes" makes endpoints of this cluster's annotated Services, Ingresses and routes.
 # Of the other values, it uses image, imagePullSecrets, metrics, priorityClassName, podAnnotations and podLabels.
 controller:
   enabled: false
@@ -60,7 +60,7 @@ zones:
          IN NS  ns1
     ns1  IN A   192.0.2.53
 
-# Where pods answer queries. On nodes without IPv6: "0.0.0.0:53".
+# Where pods answer queries; the Service sends to the first port. On nodes without IPv6: "0.0.0.0:53".
 listen: "0.0.0.0:53 [::]:53"
 
 # Where pods have metrics and probes. In a cluster with IPv6 only: "[::]:9153".

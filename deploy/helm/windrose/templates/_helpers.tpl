@@ -7,3 +7,12 @@
 {{- define "windrose.hasServers" -}}
 {{ if dig "enabled" true (.Values.servers | default dict) }}true{{ end }}
 {{- end }}
+
+{{/* The port of the first address in a value. Takes a list of the value's name and its text. */}}
+{{- define "windrose.port" -}}
+{{- $port := last . | regexFind "\\S+" | regexFind ":[0-9]+$" | trimPrefix ":" | atoi }}
+{{- if or (lt $port 1) (gt $port 65535) }}
+{{- fail (printf "%s: %q has no valid port: expected ADDRESS:PORT" (first .) (last .)) }}
+{{- end }}
+{{- $port }}
+{{- end }}

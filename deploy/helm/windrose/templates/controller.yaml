@@ -36,8 +36,9 @@ kind: {{ $kind }}
 metadata: {{ toJson $metadata }}
 rules:
   - { apiGroups: [""], resources: [services], verbs: [list, watch] }
+  - { apiGroups: [discovery.k8s.io], resources: [endpointslices], verbs: [list, watch] }
   - { apiGroups: [networking.k8s.io], resources: [ingresses], verbs: [list, watch] }
-  - { apiGroups: [gateway.networking.k8s.io], resources: [httproutes, gateways], verbs: [list, watch] }
+  - { apiGroups: [gateway.networking.k8s.io], resources: [gateways, listenersets, httproutes, grpcroutes, tlsroutes], verbs: [list, watch] }
   - { apiGroups: [""], resources: [events], verbs: [create] }
 ---
 apiVersion: rbac.authorization.k8s.io/v1
@@ -79,7 +80,7 @@ spec:
           image: {{ printf "%s:%s" .Values.image.repository (.Values.image.tag | default .Chart.AppVersion) }}
           imagePullPolicy: {{ .Values.image.pullPolicy }}
           args: {{ toJson $args }}
-          ports: [{ name: metrics, containerPort: 9153 }]
+          ports: [{ name: metrics, containerPort: {{ include "windrose.port" (list "metrics" .Values.metrics) }} }]
           readinessProbe: { httpGet: { path: /readyz, port: metrics }, periodSeconds: 5 }
           livenessProbe: { httpGet: { path: /livez, port: metrics }, periodSeconds: 10, failureThreshold: 12 }
           securityContext:

@@ -66,9 +66,9 @@ spec:
           envFrom: {{ toJson . }}
           {{- end }}
           ports:
-            - { name: dns, containerPort: 53, protocol: UDP }
-            - { name: dns-tcp, containerPort: 53, protocol: TCP }
-            - { name: metrics, containerPort: 9153 }
+            - { name: dns, containerPort: {{ include "windrose.port" (list "listen" .Values.listen) }}, protocol: UDP }
+            - { name: dns-tcp, containerPort: {{ include "windrose.port" (list "listen" .Values.listen) }}, protocol: TCP }
+            - { name: metrics, containerPort: {{ include "windrose.port" (list "metrics" .Values.metrics) }} }
           readinessProbe: { httpGet: { path: /readyz, port: metrics }, periodSeconds: 2 }
           livenessProbe: { httpGet: { path: /livez, port: metrics }, periodSeconds: 10, failureThreshold: 12 }
           # It answers on while Kubernetes takes its address out of the service.
