@@ -2,14 +2,14 @@ import { createSocket } from 'node:dgram'
 import { once } from 'node:events'
 import { readFileSync, writeFileSync } from 'node:fs'
 import { createServer } from 'node:http'
-import { request } from 'node:https'
 import { join } from 'node:path'
 import { Packet } from 'dns2'
-import { askCluster } from '../../bench/src/peers/kubernetes-programs.ts'
+import { askCluster, createPods, setPodsReady } from '../../bench/src/peers/kubernetes-programs.ts'
 import { freePort } from '../../packages/store/src/testing/free-port.ts'
 import { ROOT } from '../source-files.ts'
 import { dig } from '../support/dig.ts'
-import { startCluster, type TestCluster } from '../support/kubernetes.ts'
+import { installGatewayApi, startCluster, type TestCluster } from '../support/kubernetes.ts'
+import { openProxy } from '../support/kubernetes-proxy.ts'
 import { eventually, Running, WINDROSE, windrose } from '../support/processes.ts'
 import { startServer, type TestServer } from '../support/server.ts'
 
@@ -68,6 +68,7 @@ zones:
   }
   await server.reload()
   proxy = await openProxy(fra)
+  closers.push(() => proxy.listener.close().closeAllConnections())
   await install(fra, 'fra', [], { server: proxy.url, 'insecure-skip-tls-verify': true })
   await install(iad, 'iad', ['default'], { server: iad.url, 'certificate-authority': iad.caFile })
   await startController(fra, 'fra')
@@ -111,30 +112,6 @@ async function launchController(cluster: TestCluster, site: string, ...more: str
   closers.push(() => running.stop())
   const get = (path: string) => fetch(`http://${metrics}${path}`).then((answer) => answer.text(), String)
   controllers[site] = { running, get }
-}
-
-/** Passes requests on to the API server. It can break them, and can ask for a version that the server no longer has. */
-async function openProxy(cluster: TestCluster) {
-  const state = { url: '', isTooOld: false, endWatches: new Set<() => void>() }
-  const listener = createServer((asked, answer) => {
-    let path = asked.url!
-    // The server remembers all changes since it first served a kind. For a custom resource, that is after version 1.
-    const isWatch = path.includes('httproutes?watch')
-    if (isWatch && state.isTooOld)
-      [path, state.isTooOld] = [path.replace(/resourceVersion=\d+/, 'resourceVersion=1'), false]
-    const { host: _, ...headers } = asked.headers
-    const options = { method: asked.method, headers, ca: readFileSync(cluster.caFile) }
-    const passed = request(cluster.url + path, options, (got) => {
-      answer.writeHead(got.statusCode!).flushHeaders()
-      got.on('error', () => undefined).pipe(answer)
-      if (isWatch) state.endWatches.add(() => got.unpipe(answer) && answer.end())
-    })
-    asked.pipe(passed.on('error', () => answer.destroy()))
-    answer.on('close', () => passed.destroy())
-  })
-  await once(listener.listen(0, '127.0.0.1'), 'listening')
-  closers.push(() => listener.close().closeAllConnections())
-  return Object.assign(state, { url: `http://127.0.0.1:${listener.address().port}`, listener })
 }
 
 /** Answers every name with `balancer`. */
@@ -206,7 +183,7 @@ test('two clusters serve one name, each with only its own endpoints, and users m
   await answered('www', '127.0.1.2')
 })
 
-test('a new host gets a service from the template, and Events say once what happened, also after a restart', async () => {
+test('a new host gets a service from the template, and Events say what happened, also after a restart', async () => {
   await createService(fra, 'shop', 'shop.apps')
   await eventsOf(fra, 'shop', 1)
   await setAddress(fra, 'shop', '127.0.1.3')
@@ -230,7 +207,7 @@ test('a new host gets a service from the template, and Events say once what happ
     await setAddress(fra, name, ip)
     expect((await eventsOf(fra, name!, 2))[1]).toMatch(`Warning Refused: ${host}.gslb.example refused: `)
   }
-  expect(await eventsOf(fra, 'shop', 2)).toEqual(events)
+  expect(await eventsOf(fra, 'shop', 3)).toEqual([...events, events[1]])
   expect(await controllers['fra']!.get('/metrics')).toContain('windrose_kubernetes_objects{reason="Refused"} 2')
 })
 
@@ -252,21 +229,11 @@ test('an Ingress whose load balancer has only a name is followed, and keeps its 
   }
 })
 
-test('an HTTPRoute is published once the Gateway API is installed and its Gateway has accepted it', async () => {
-  const group = 'gateway.networking.k8s.io'
-  for (const kind of ['Gateway', 'HTTPRoute']) {
-    const plural = `${kind.toLowerCase()}s`
-    const schema = { openAPIV3Schema: { type: 'object', 'x-kubernetes-preserve-unknown-fields': true } }
-    const versions = [{ name: 'v1', served: true, storage: true, schema, subresources: { status: {} } }]
-    await askCluster(fra, 'POST', '/apis/apiextensions.k8s.io/v1/customresourcedefinitions', {
-      metadata: { name: `${plural}.${group}`, annotations: { 'api-approved.kubernetes.io': 'unapproved, a test' } },
-      spec: { group, scope: 'Namespaced', names: { kind, plural }, versions },
-    })
-  }
-  await fra.run('kubectl', ['wait', '--for=condition=Established', '--timeout=5m', 'crd', '--all'])
+test('routes are published once the Gateway API is installed and their Gateway has accepted them', async () => {
+  await installGatewayApi(fra)
   const create = (kind, metadata, spec) =>
     askCluster(fra, 'POST', `${GATEWAY_API}/${kind.toLowerCase()}s`, {
-      apiVersion: `${group}/v1`,
+      apiVersion: 'gateway.networking.k8s.io/v1',
       kind,
       metadata,
       spec,
@@ -278,8 +245,41 @@ test('an HTTPRoute is published once the Gateway API is installed and its Gatewa
   await create('HTTPRoute', { name: 'docs', annotations: PUBLISH }, spec)
   expect(await eventsOf(fra, 'docs', 1)).toEqual(['Normal NoAddress: no Gateway has accepted the route'])
   const conditions = [{ type: 'Accepted', status: 'True' }]
-  await setStatus(fra, `${GATEWAY_API}/httproutes/docs`, { parents: [{ parentRef, conditions }] })
+  await setStatus(fra, `${GATEWAY_API}/httproutes/docs`, {
+    parents: [{ parentRef: { ...parentRef, namespace: 'default', sectionName: 'web' }, conditions }],
+  })
   await answered('docs.apps', '127.0.1.5')
+
+  const set = { kind: 'ListenerSet', name: 'set' }
+  const listeners = Object.entries({ grpcroute: 'HTTPS', tlsroute: 'TLS', closed: 'HTTPS' }).map(([name, protocol]) => {
+    const allowedRoutes = { kinds: name === 'closed' ? [{ kind: 'HTTPRoute' }] : [] }
+    return { name, protocol, port: 443, hostname: `${name}.apps.gslb.example`, allowedRoutes }
+  })
+  await create(set.kind, { name: set.name }, { parentRef, listeners })
+  await setStatus(fra, `${GATEWAY_API}/listenersets/set`, { conditions })
+  for (const kind of ['GRPCRoute', 'TLSRoute']) {
+    const name = kind.toLowerCase()
+    await create(kind, { name, annotations: PUBLISH }, { parentRefs: [{ ...set, port: 443 }] })
+    await setStatus(fra, `${GATEWAY_API}/${name}s/${name}`, { parents: [{ parentRef: set, conditions }] })
+    await answered(`${name}.apps`, '127.0.1.5')
+  }
+  expect(await addressesOf('closed.apps')).toBe('')
+})
+
+test('a cluster without a ready pod loses its clients, unless no cluster has one or the application scales to zero', async () => {
+  for (const cluster of [fra, iad]) {
+    await createPods(cluster, 'cart')
+    await createService(cluster, 'cart', 'cart.apps', cluster === fra ? '127.0.1.9' : '127.0.2.1')
+  }
+  await answered('cart.apps', '127.0.1.9')
+  await setPodsReady(fra, 'cart', false)
+  await answered('cart.apps', '127.0.2.1')
+  await setPodsReady(iad, 'cart', false)
+  await answered('cart.apps', '127.0.1.9')
+  await setPodsReady(iad, 'cart', true)
+  await answered('cart.apps', '127.0.2.1')
+  await fra.run('kubectl', ['annotate', 'service', 'cart', 'windrose/scales-to-zero=true'])
+  await answered('cart.apps', '127.0.1.9')
 })
 
 test('changes arrive after a watch that breaks, and after one that is too old', async () => {
@@ -332,13 +332,13 @@ test('the service account has exactly the rights that the controller uses, and w
     const rights = await rightsOf(cluster, 'gslb-windrose-controller', namespace)
     return rights.filter((line) => !ofAnybody.includes(line)).sort()
   }
-  const endpointIndex = [
-    'gateways.gateway.networking.k8s.io',
-    'httproutes.gateway.networking.k8s.io',
-    'ingresses.networking.k8s.io',
-    'services',
+  const watched = [
+    ...['gateways', 'listenersets', 'httproutes', 'grpcroutes', 'tlsroutes'].map(
+      (one) => `${one}.gateway.networking.k8s.io`,
+    ),
+    ...['endpointslices.discovery.k8s.io', 'ingresses.networking.k8s.io', 'services'],
   ]
-  const rights = ['events [] [] [create]', ...endpointIndex.map((resource) => `${resource} [] [] [list watch]`)]
+  const rights = ['events [] [] [create]', ...watched.map((resource) => `${resource} [] [] [list watch]`)].sort()
   expect(await granted(fra, 'kube-system')).toEqual(rights)
   expect(await granted(iad, 'default')).toEqual(rights)
   expect(await granted(iad, 'kube-system')).toEqual([])

@@ -5,6 +5,7 @@ import { dirname, join } from 'node:path'
 import { promisify } from 'node:util'
 import {
   apiServerCommand,
+  askCluster,
   type ClusterAccess,
   etcdCommand,
   writeCredentials,
@@ -91,3 +92,18 @@ export async function startCluster(): Promise<TestCluster> {
 /** The start takes some seconds on an idle machine, and a request less than one. */
 const WAIT_MS = 600_000
 const LIFETIME_MS = 3_600_000
+
+/** Defines the kinds of the Gateway API, without their schemas and defaults. */
+export async function installGatewayApi(cluster: TestCluster) {
+  const group = 'gateway.networking.k8s.io'
+  for (const kind of ['Gateway', 'ListenerSet', 'HTTPRoute', 'GRPCRoute', 'TLSRoute']) {
+    const plural = `${kind.toLowerCase()}s`
+    const schema = { openAPIV3Schema: { type: 'object', 'x-kubernetes-preserve-unknown-fields': true } }
+    const versions = [{ name: 'v1', served: true, storage: true, schema, subresources: { status: {} } }]
+    await askCluster(cluster, 'POST', '/apis/apiextensions.k8s.io/v1/customresourcedefinitions', {
+      metadata: { name: `${plural}.${group}`, annotations: { 'api-approved.kubernetes.io': 'unapproved, a test' } },
+      spec: { group, scope: 'Namespaced', names: { kind, plural }, versions },
+    })
+  }
+  await cluster.run('kubectl', ['wait', '--for=condition=Established', '--timeout=5m', 'crd', '--all'])
+}

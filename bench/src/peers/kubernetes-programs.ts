@@ -89,3 +89,26 @@ export function apiServerCommand(port: number, store: string): string[] {
     '--request-timeout=10m',
   ]
 }
+
+const SLICES = '/apis/discovery.k8s.io/v1/namespaces/default/endpointslices'
+
+/** Gives a Service in the namespace default an EndpointSlice with three ready pods, as the controller manager would. */
+export function createPods(access: ClusterAccess, service: string): Promise<string> {
+  const metadata = { name: service, labels: { 'kubernetes.io/service-name': service } }
+  const slice = { metadata, addressType: 'IPv4', ports: [{ port: 8080 }], endpoints: podsOf(service, true) }
+  return askCluster(access, 'POST', SLICES, slice)
+}
+
+/** Changes all pods that `createPods` has made. */
+export function setPodsReady(access: ClusterAccess, service: string, isReady: boolean): Promise<string> {
+  return askCluster(access, 'PATCH', `${SLICES}/${service}`, { endpoints: podsOf(service, isReady) })
+}
+
+function podsOf(service: string, ready: boolean): readonly object[] {
+  return [1, 2, 3].map((i) => ({
+    addresses: [`198.51.100.${i}`],
+    conditions: { ready, serving: ready, terminating: false },
+    nodeName: `node-${i}`,
+    targetRef: { kind: 'Pod', namespace: 'default', name: `${service}-${i}` },
+  }))
+}

@@ -11,7 +11,9 @@ import {
   apiServerCommand,
   askCluster,
   type ClusterAccess,
+  createPods,
   etcdCommand,
+  setPodsReady,
   writeCredentials,
 } from '../peers/kubernetes-programs.ts'
 import { type Suite, takePort } from './bench.ts'
@@ -44,7 +46,7 @@ export const kubernetes: Suite = async ({ folder: outer, say }) => {
   resolver.setServers([`127.0.0.1:${dns}`])
   const untilAnswered = (name: string, address: string, everyMs: number): Promise<void> =>
     until(async () => (await resolver.resolve4(`${name}.bench.example`)).includes(address), everyMs)
-  const rows: { services: number; times: number[]; megabytes: number }[] = []
+  const rows: { services: number; times: number[]; losses: number[]; megabytes: number }[] = []
   try {
     start(...etcdCommand(`http://127.0.0.1:${store}`, `http://127.0.0.1:${store + 1}`))
     start(...apiServerCommand(api, `http://127.0.0.1:${store}`))
@@ -73,6 +75,7 @@ export const kubernetes: Suite = async ({ folder: outer, say }) => {
       else await untilAnswered(`s${services - 1}.apps`, addressOf(services - 1), 200)
       await pause(3000)
       const times: number[] = []
+      const losses: number[] = []
       for (let i = 1; i <= CHANGES; i++) {
         const address = `127.0.${2 + rows.length}.${i}`
         await openOrigin(address)
@@ -80,9 +83,15 @@ export const kubernetes: Suite = async ({ folder: outer, say }) => {
         await Promise.all([setAddress(access, 'www', address), untilAnswered('www', address, 5)])
         times.push(performance.now() - startedAt)
         await pause(500)
+        const lostAt = performance.now()
+        const isOut = async (): Promise<boolean> => !(await resolver.resolve4('www.bench.example')).includes(address)
+        await Promise.all([setPodsReady(access, 'www', false), until(isOut, 5)])
+        losses.push(performance.now() - lostAt)
+        await Promise.all([setPodsReady(access, 'www', true), untilAnswered('www', address, 50)])
+        await pause(500)
       }
       const peak = /VmHWM:\s*(\d+)/.exec(readFileSync(`/proc/${controller.pid}/status`, 'utf8'))![1]
-      rows.push({ services, times, megabytes: (Number(peak) * 1024) / 1e6 })
+      rows.push({ services, times, losses, megabytes: (Number(peak) * 1024) / 1e6 })
       controller.kill()
     }
   } finally {
@@ -94,15 +103,24 @@ export const kubernetes: Suite = async ({ folder: outer, say }) => {
   return {
     title: 'The Kubernetes controller',
     text: `The load balancer of a Service gets a new address, ${CHANGES} times. The time runs from the start of that request to the API
-server until the name server answers with the address, and includes the first HTTP probe. Every other Service has its own
-host name from a template, without checks. Memory is the controller's peak since its start. ${version} and etcd run on
+server until the name server answers with the address, and includes the first HTTP probe. Then the Service loses its ready
+pods, and the time runs until the address is out of the answers. Every Service has an EndpointSlice with three pods, and the
+others have their own host names from a template, without checks. Memory is the controller's peak since its start. ${version} and etcd run on
 the same cores.`,
-    columns: ['Services', 'median ms', 'worst ms', 'peak MB'],
-    rows: rows.map(({ services, times, megabytes }) =>
-      [services, median(times), Math.max(...times), megabytes].map((value) => Math.round(value).toLocaleString('en')),
+    columns: ['Services', 'new address, median ms', 'worst', 'no ready pod, median ms', 'worst', 'peak MB'],
+    rows: rows.map(({ services, times, losses, megabytes }) =>
+      [services, median(times), Math.max(...times), median(losses), Math.max(...losses), megabytes].map((value) =>
+        Math.round(value).toLocaleString('en'),
+      ),
     ),
     goals: [
       { what: 'from a changed Service to the answer, worst', value: worst, max: 1000, unit: ' ms' },
+      {
+        what: 'from the last ready pod to the answer, worst',
+        value: Math.max(...rows.flatMap(({ losses }) => losses)),
+        max: 2000,
+        unit: ' ms',
+      },
       { what: 'memory of the controller with 5,000 Services', value: rows[1]!.megabytes, max: 250, unit: ' MB' },
     ],
   }
@@ -126,6 +144,7 @@ async function createService(access: ClusterAccess, name: string, host: string, 
     'kubectl.kubernetes.io/last-applied-configuration': JSON.stringify({ metadata: { name }, spec }),
   }
   await askCluster(access, 'POST', PATH, { metadata: { name, labels: selector, annotations }, spec })
+  await createPods(access, name)
   await setAddress(access, name, address)
 }
 
