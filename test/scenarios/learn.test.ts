@@ -52,6 +52,18 @@ test('no map is written from old samples, from too few networks, in a dry run, o
   expect(existsSync(file('learnt.csv'))).toBe(false)
 })
 
+test('an unreadable line makes the exit code 1 in a CSV file, but not in an access log, where visitors write', async () => {
+  expect(await learn((i) => [200, i === 0 ? Number.NaN : 90], 0, '--dry-run')).toMatchObject({
+    code: 1,
+    output: expect.stringContaining('the result is incomplete'),
+  })
+  writeFileSync(file('log'), '81.2.69.7 - - [25/Dec/2026:19:00:00 +0000] "GET /?windrose-rtt=fra:x HTTP/1.1" 204 0\n')
+  expect(await learn(() => [200, 90], 0, '--dry-run', file('log'))).toMatchObject({
+    code: 0,
+    output: expect.stringContaining('skipped 1: unreadable lines'),
+  })
+})
+
 test('a map that is worse than distance for the networks kept back is refused', async () => {
   // Each network in turn is the only one for which Frankfurt is much better. Only one that was kept back can refute the map.
   const codes = []

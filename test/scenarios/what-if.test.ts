@@ -12,7 +12,7 @@ describe('what-if commands with a running server', () => {
 
   beforeAll(async () => {
     server = await startServer(WITH_COUNTRIES)
-    writeFileSync(path('queries'), 'www.gslb.example A 81.2.69.0/24\nwww.gslb.example A 8.8.8.0/24\nwww..x A\n')
+    writeFileSync(path('queries'), 'www.gslb.example A 81.2.69.0/24\nwww.gslb.example A 8.8.8.0/24\n')
     const own = readFileSync(path('windrose.yaml'), 'utf8').replace(THREE_SITES, '')
     writeFileSync(path('candidate.yaml'), own + THREE_SITES.replace(FRANKFURT, '192.0.2.11'))
   })
@@ -47,7 +47,6 @@ describe('what-if commands with a running server', () => {
     for (const line of [/^kill fra$/m, /^fra -> iad +[\d.]+ % +2\d\.\d %/m, /^GB .* fra -> iad$/m, /^fra +1 +0$/m]) {
       expect(output).toMatch(line)
     }
-    expect(output).toMatch(/^\S+\/queries:3: invalid name "www\.\.x"/m)
     for (const file of ['a.html', 'a.svg']) {
       const text = readFileSync(path(file), 'utf8')
       expect(text).toContain('United Kingdom (GB)')
@@ -66,13 +65,22 @@ describe('what-if commands with a running server', () => {
     expect(changed.code).toBe(1)
     expect(changed.output).toContain('1 of 2 queries get a different answer: records 1')
     expect(changed.output).toMatch(/records {2}192\.0\.2\.10 -> 192\.0\.2\.11/)
-    expect(changed.output).toMatch(/^\S+\/queries:3: invalid name "www\.\.x"/m)
     const same = await server.verb('replay', path('queries'), '--config', path('windrose.yaml'))
     expect([same.code, same.output]).toEqual([0, expect.stringContaining('0 of 2 queries get a different answer')])
     const args = ['-c', path('candidate.yaml'), '--against', path('windrose.yaml'), '--json']
     const files = await server.verb('replay', path('queries'), ...args)
     expect(files.code).toBe(1)
     expect(files.output).toContain('"verdicts": "all up"')
+  })
+
+  test.each([
+    [['replay'], '0 of 1 queries get a different answer'],
+    [['simulate', '--queries'], '1 unreadable lines'],
+  ])('%j prints its result, and exits with 1 if it has left out a line', async (verb, result) => {
+    writeFileSync(path('partly'), 'www.gslb.example A\nwww..x A\n')
+    const { code, output } = await server.verb(...verb, path('partly'), '--candidate', path('windrose.yaml'))
+    expect([code, output]).toEqual([1, expect.stringContaining(result)])
+    expect(output).toMatch(/^\S+\/partly:2: invalid name "www\.\.x".*\nthe result is incomplete/m)
   })
 
   test('a replay without a usable query fails: it has compared nothing', async () => {

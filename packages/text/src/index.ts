@@ -1,9 +1,11 @@
 /**
- * Prints durations, shares, numbers and lists for people, in English. No I/O, so it also runs in the browser.
+ * Prints durations, shares, numbers and lists for people, in English, and reads the cells of tables. No I/O, so it also runs in the
+ * browser.
  *
  * Read `lists.ts` first. Each file has the printers of one subject, with examples of what they print.
  */
 
+export { type DecimalMark, isFillerLine, readCellNumber, readCells } from './cells.ts'
 export { DURATION_PATTERN, printAge, printDuration, printRoughDuration, printSpan, readDuration } from './durations.ts'
 export { printFirst, printList, printMore } from './lists.ts'
 export { printCount, printLargeNumber, printNumber, printPlainCount } from './numbers.ts'

@@ -51,6 +51,39 @@ test.each([
   expect(bad).toMatch(reason)
 })
 
+test.each([
+  ['name,count\na.example,"1,200"', 1200],
+  ['name,count\na.example,1200.0', 1200],
+  ['name,count\na.example,1.505E+02', 150.5],
+  ['sep=;\nname;count\n;\na.example;1.200,0', 1200],
+  ['\tQuery name\tCount\n0\ta.example\t1,200', 1200],
+  ['name,note,count\na.example,"a; ""b"", c",7', 7],
+  ['a.example\t\tA', 1],
+  ['{"name":"a.example","count":"1200"}', 1200],
+])('%j is one query with the count %d', (text, count) => {
+  expect(read(text)).toEqual([`${text.split('\n').length} a.example. A - 127.0.0.1 - ${count}`])
+})
+
+test.each([
+  ['name,count\na.example,1.200', '2: invalid count "1.200": it may mean 1.2 or 1200'],
+  ['name;count\na.example;1,200', '2: invalid count "1,200": it may mean 1200 or 1.2'],
+  ['name,count\na.example,n/a', '2: invalid count "n/a": expected a number'],
+  ['name,count\na.example,1,200', '2: 3 cells, but the header has 2'],
+  ['name,type,count\nTotal,,1200', '2: a row of totals'],
+  ['```csv', '1: invalid name'],
+])('%j is refused with its cause', (text, reason) => {
+  expect(read(text)).toEqual([expect.stringContaining(reason)])
+})
+
+test('any name and type that a server logs is read', () => {
+  fc.assert(
+    fc.property(fc.uint8Array({ minLength: 1 }), fc.nat(65_535), (label, qtype) => {
+      const line = { name: printName(Uint8Array.of(label.length, ...label, 0)), type: printRtype(qtype) }
+      expect(readQueryLog(JSON.stringify(line))).toMatchObject({ queries: [{ qtype }], bad: [] })
+    }),
+  )
+})
+
 test('any text is read without an error, and each line is a query, bad, or nothing', () => {
   const anyLine = fc.oneof(
     fc.string(),

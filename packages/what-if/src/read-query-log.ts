@@ -1,6 +1,7 @@
 import { type Name, ROOT, readName, rtypeOf } from '@windrose/dns'
 import { type Address, type Prefix, readPrefix } from '@windrose/ip'
 import { readTime } from '@windrose/system'
+import { isFillerLine, readCellNumber, readCells } from '@windrose/text'
 import { ENTRY_MAX, type LogEntry, LogSplitter } from './log-splitter.ts'
 
 /** A recorded query, which may stand for several equal ones. */
@@ -67,8 +68,7 @@ export class QueryLogReader implements BadLines {
   }
 
   #take({ line, text }: LogEntry): RecordedQuery[] {
-    const words = text.trim()
-    const read = /^(#|[,;\s]*$)/.test(words) ? undefined : this.#reader.read(words, line)
+    const read = isFillerLine(text) ? undefined : this.#reader.read(text, line)
     if (typeof read !== 'string') return read === undefined ? [] : [read]
     if (this.bad.length < BAD_LINES_MAX) this.bad.push({ line, reason: read })
     else this.badLeftOut++
@@ -90,19 +90,23 @@ interface LineFields {
   readonly line?: unknown
 }
 
+type Columns = readonly (keyof LineFields | undefined)[]
+
 /** Caches names, types and resolvers, because most of them repeat. */
 class LineReader {
   readonly #names: Map<string, Name | string> = new Map()
   readonly #resolvers: Map<string, Address | undefined> = new Map()
 
-  #columns: readonly (keyof LineFields | undefined)[] | undefined
+  #columns: Columns | undefined
+  /** That of the header. Cells may contain the others. */
+  #separator: string | undefined
 
   /** Returns a string with the reason if the line is invalid, and undefined for a header. */
   read(text: string, line: number): RecordedQuery | string | undefined {
     if (text.length > ENTRY_MAX) return `longer than ${ENTRY_MAX} characters`
-    const fields = text.startsWith('{') ? readJson(text) : this.#readCells(text)
+    const fields = text.trimStart().startsWith('{') ? readJson(text.trim()) : this.#readCells(text)
     if (typeof fields !== 'object') return fields
-    const { name, type = 'A', client, resolver = LOOPBACK, time, count = 1 } = fields
+    const { name, type = 'A', client, resolver = LOOPBACK, time } = fields
     if (typeof name !== 'string') return 'name missing'
     const qname = this.#name(name)
     if (typeof qname === 'string') return `invalid name "${cut(name)}": ${qname}`
@@ -116,8 +120,8 @@ class LineReader {
     }
     const timeMs = timeOf(time)
     if (typeof timeMs === 'object') return timeMs.problem
-    if (typeof count !== 'number' || !(count > 0) || !Number.isFinite(count))
-      return `invalid count "${cut(count)}": expected a number above 0`
+    const count = countOf(fields.count, this.#separator)
+    if (typeof count === 'object') return `invalid count "${cut(fields.count)}": ${count.problem}`
     return {
       line: Number.isSafeInteger(fields.line) ? (fields.line as number) : line,
       qname,
@@ -130,28 +134,27 @@ class LineReader {
   }
 
   #readCells(text: string): LineFields | string | undefined {
-    const separator = [';', ',', '|', ...(this.#columns ? ['\t'] : [])].find((one) => text.includes(one))
-    const cells = separator === undefined ? text.split(/\s+/) : cellsOf(text, separator)
+    const separator = [this.#separator, ';', ',', '|', '\t'].find((one) => one !== undefined && text.includes(one))
+    const words = (): string[] => text.trim().split(/\s+/)
+    const cells = separator === undefined ? words() : readCells(text, separator)
     const headings = cells.map((cell) => HEADINGS.get(cell.toLowerCase().replace(/[^a-z]/g, '')))
     if (
       headings.includes('name') &&
-      (cells.length > 1 ? headings.filter(Boolean).length > 1 : text.toLowerCase() === 'name')
+      (cells.length > 1 ? headings.filter(Boolean).length > 1 : /^"?name"?$/i.test(cells[0]!))
     ) {
       this.#columns = headings
+      this.#separator = separator
       return undefined
     }
-    const given = cells.findLastIndex((cell) => cell !== '') + 1
-    if (this.#columns === undefined && given > 4) return `${given} words: expected NAME TYPE CLIENT RESOLVER`
-    const named = (this.#columns ?? USUAL_COLUMNS).flatMap((key, i) => (key && cells[i] ? [[key, cells[i]]] : []))
-    const { count, ...fields } = Object.fromEntries(named) as Record<string, string>
-    return { ...fields, count: count !== undefined && /^\d+$/.test(count) ? Number(count) : count }
+    // Without a header, tabs may only align the words.
+    return fieldsOf(this.#columns === undefined && separator === '\t' ? words() : cells, this.#columns)
   }
 
   #name(text: string): Name | string {
     if (this.#names.size > CACHED_MAX) this.#names.clear()
     const known = this.#names.get(text)
     if (known !== undefined) return known
-    const read = /:\/\/|[,;"\s]/.test(text) ? NO_NAME : readName(text, ROOT)
+    const read = readName(text, ROOT)
     const name = 'problem' in read ? read.problem : read
     this.#names.set(text, name)
     return name
@@ -167,7 +170,6 @@ class LineReader {
 
 const LOOPBACK = '127.0.0.1'
 const CACHED_MAX = 50_000
-const NO_NAME = { problem: 'expected one such as www.example.com' }
 const USUAL_COLUMNS = ['name', 'type', 'client', 'resolver'] as const
 
 /** The columns of a CSV file, by the letters of their headings. */
@@ -182,11 +184,32 @@ const HEADINGS = new Map(
   }).flatMap(([key, words]) => words.split(' ').map((word) => [word, key as keyof LineFields] as const)),
 )
 
-function cellsOf(text: string, separator: string): string[] {
-  const cells = text.matchAll(
-    new RegExp(` *"([^"]*)" *(?:[${separator}]|$)|([^${separator}]*)(?:[${separator}]|$)`, 'g'),
+/** Returns the reason if the cells are not a query. `header` is undefined if the file has none. */
+function fieldsOf(cells: readonly string[], header: Columns | undefined): LineFields | string {
+  const columns = header ?? USUAL_COLUMNS
+  const given = cells.findLastIndex((cell) => cell !== '') + 1
+  if (given > columns.length) {
+    return header === undefined
+      ? `${given} words: expected NAME TYPE CLIENT RESOLVER`
+      : `${given} cells, but the header has ${header.length}: put a value such as "1,200" in quotes`
+  }
+  const fields: Record<string, string> = Object.fromEntries(
+    columns.flatMap((key, i) => (key && cells[i] ? [[key, cells[i]]] : [])),
   )
-  return [...cells].map(([, quoted, plain]) => (quoted ?? plain!).trim())
+  const { name = '', type, count } = fields
+  if (/^(grand )?total$/i.test(name) && type === undefined && count !== undefined) return 'a row of totals: remove it'
+  // DNS allows these characters, and a server's log has whatever was asked. In a table they are a slip.
+  return /:\/\/|[,;"`\s]/.test(name) ? `invalid name "${cut(name)}": expected one such as www.example.com` : fields
+}
+
+/** `1,200` is 1200, except between semicolons: spreadsheets use those where the comma is the decimal mark. */
+function countOf(written: unknown, separator: string | undefined): number | { readonly problem: string } {
+  if (written === undefined) return 1
+  const refusal = { problem: 'expected a number above 0' }
+  if (typeof written === 'number') return written > 0 && Number.isFinite(written) ? written : refusal
+  if (typeof written !== 'string') return refusal
+  const count = readCellNumber(written, written.includes(',') && separator !== ';' ? '.' : undefined) ?? refusal
+  return typeof count === 'number' ? countOf(count, separator) : count
 }
 
 function readJson(text: string): LineFields | string {

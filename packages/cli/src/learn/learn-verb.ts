@@ -22,7 +22,7 @@ import type { LEARN } from '../verbs/manage.ts'
 import { PAGE_SCRIPT } from './page-script.ts'
 import { SampleReader } from './read-sample.ts'
 
-/** `windrose learn`. Returns the exit code: `refused` if no map was made. The file of the last map then stays. */
+/** `windrose learn`. Returns the exit code: `refused` if a line of CSV is unreadable, or if no map was made and the last one stays. */
 export async function learn(input: InputOf<typeof LEARN>): Promise<ExitCode> {
   const { files, config, out, dryRun, json } = input
   if (input.script) {
@@ -44,7 +44,7 @@ export async function learn(input: InputOf<typeof LEARN>): Promise<ExitCode> {
   }
   const learner = createLearner(configuration)
   const now = Date.now()
-  const { samples, skipped } = await readSamples(files, learner, now)
+  const { samples, skipped, incomplete } = await readSamples(files, learner, now)
   const lesson = learner.learn()
   const refusal = samples === 0 ? 'no usable sample' : findRefusal(lesson)
   const written = refusal === undefined && !dryRun ? file! : null
@@ -61,7 +61,9 @@ export async function learn(input: InputOf<typeof LEARN>): Promise<ExitCode> {
     if (written !== null)
       print(`wrote ${written}: copy it to every server and rename it into place; it expires in two weeks`)
   }
-  if (refusal === undefined) return ExitCode.done
+  for (const name of incomplete)
+    printNote(`the result is incomplete: correct or remove the unreadable lines of ${name}`)
+  if (refusal === undefined) return incomplete.length === 0 ? ExitCode.done : ExitCode.refused
   printNote(`no map written: ${refusal}`)
   return ExitCode.refused
 }
@@ -97,21 +99,29 @@ async function readSamples(
   files: readonly string[],
   learner: Learner,
   now: number,
-): Promise<{ readonly samples: number; readonly skipped: Readonly<Record<string, number>> }> {
+): Promise<{
+  readonly samples: number
+  readonly skipped: Readonly<Record<string, number>>
+  /** The CSV files with unreadable lines. Access logs do not count: any visitor can send an invalid report. */
+  readonly incomplete: readonly string[]
+}> {
   const skipped: Record<string, number> = {}
   const skip = (reason: string): number => {
     skipped[reason] = (skipped[reason] ?? 0) + 1
     return skipped[reason]
   }
   let samples = 0
+  const incomplete: string[] = []
   for (const file of files) {
     const reader = new SampleReader()
     let number = 0
+    let hasBadLine = false
     try {
       for await (const lines of streamLines(file, surroundings())) {
         for (const line of lines) {
           number++
           const read = reader.read(line)
+          hasBadLine ||= 'problem' in read
           if ('problem' in read && skip('unreadable lines') <= SHOWN_MAX)
             printNote(`${file}:${number}: ${read.problem}`)
           for (const { time, client, site, ms } of 'problem' in read ? [] : read) {
@@ -124,8 +134,9 @@ async function readSamples(
     } catch (error) {
       throw new CommandFailure(`cannot read ${file}: ${(error as Error).message}`)
     }
+    if (hasBadLine && reader.isCsv) incomplete.push(file)
   }
-  return { samples, skipped }
+  return { samples, skipped, incomplete }
 }
 
 const REASONS = {

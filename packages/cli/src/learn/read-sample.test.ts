@@ -52,11 +52,22 @@ test('other requests have no samples, even with a report in their referrer', () 
 
 test.each([
   [['time,client,site,ms', '2026-12-25T19:00:00Z,81.2.69.0/24,fra,23.5']],
+  [['sep=;', 'time;client;site;ms', ';;;', '1798225200;81.2.69.0;fra;2.350E+01']],
+  [['\ttime\tclient\tsite\tms', '0\t1798225200\t81.2.69.0\tfra\t23.500']],
   [['1798225200,81.2.69.0,fra,23.5']],
   [['\ufeffSite;MS;Note;Client;Time', '', '"fra";23,5;"a;b";81.2.69.0;2026-12-25 20:00 +01:00']],
   [['time\tclient\tsite\tms', '1798225200000\t81.2.69.0\tfra\t23.5']],
 ])('the CSV %j is one sample', (lines) => {
   expect(read(...lines)).toEqual(['19:00:00 81.2.69.0 fra 23.5'])
+})
+
+test.each([
+  ['23,5', '1.200', 'fra 1200'],
+  ['23.5', '1,200', 'fra 1200'],
+  ['23,5', '1,200', 'fra 1.2'],
+  ['23', '1,200', 'invalid round trip "1,200"'],
+])('after a round trip of %s, %s gives %s', (first, second, expected) => {
+  expect(read(...[first, second].map((ms) => `1798225200;81.2.69.0;fra;${ms}`))[1]).toContain(expected)
 })
 
 test('a line that cannot be read is refused with the part that is wrong', () => {

@@ -1,5 +1,6 @@
 import { type Address, readAddress } from '@windrose/ip'
 import { readTime } from '@windrose/system'
+import { type DecimalMark, isFillerLine, readCellNumber, readCells } from '@windrose/text'
 
 /** One measured round trip. */
 export interface Sample {
@@ -19,41 +20,45 @@ export type ReadLine = readonly Sample[] | { readonly problem: string }
 export class SampleReader {
   #csv: { readonly separator: string; readonly positions: readonly number[] } | undefined
   #isLog = false
+  /** As the rows so far have shown it. */
+  #mark: DecimalMark | undefined
 
-  read(text: string): ReadLine {
-    const line = text.trim()
-    if (line === '' || line.startsWith('#')) return []
+  get isCsv(): boolean {
+    return this.#csv !== undefined
+  }
+
+  read(line: string): ReadLine {
+    if (isFillerLine(line)) return []
     this.#isLog ||= this.#csv === undefined && LOGGED.test(line)
     if (this.#isLog) return readReport(line)
-    if (this.#csv !== undefined) return readRow(line, this.#csv.separator, this.#csv.positions)
+    if (this.#csv !== undefined) return this.#readRow(line, this.#csv.separator, this.#csv.positions)
     for (const separator of [',', ';', '\t']) {
-      const names = cellsOf(line.toLowerCase(), separator)
+      const names = readCells(line.toLowerCase(), separator)
       const positions = COLUMNS.map((name) => names.indexOf(name))
       if (!positions.includes(-1)) {
         this.#csv = { separator, positions }
         return []
       }
-      const row = readRow(line, separator, [...COLUMNS.keys()])
+      const row = this.#readRow(line, separator, [...COLUMNS.keys()])
       if ('problem' in row) continue
       this.#csv = { separator, positions: [...COLUMNS.keys()] }
       return row
     }
     return { problem: `expected the columns ${COLUMNS.join(',')}, or a line of an access log` }
   }
+
+  #readRow(line: string, separator: string, positions: readonly number[]): ReadLine {
+    const cells = readCells(line, separator)
+    const [time = '', client = '', site = '', written = ''] = positions.map((position) => cells[position])
+    this.#mark ??= /^\d+([.,])\d\d?$/.exec(written)?.[1] as DecimalMark | undefined
+    // Programs write microseconds as 23.456, with any separator.
+    const ms = readCellNumber(written, this.#mark ?? (written.includes('.') ? '.' : undefined))
+    if (typeof ms === 'object') return { problem: `invalid round trip "${written}": ${ms.problem}` }
+    return samplesOf(timeOf(time), client.replace(/\/(24|48)$/, ''), [[site, String(ms ?? '')]])
+  }
 }
 
 const COLUMNS = ['time', 'client', 'site', 'ms']
-
-function cellsOf(line: string, separator: string): readonly string[] {
-  const cells = line.matchAll(new RegExp(`\\s*"([^"]*)" *(?:${separator}|$)|([^${separator}]*)(?:${separator}|$)`, 'g'))
-  return [...cells].map(([, quoted, plain]) => (quoted ?? plain ?? '').trim())
-}
-
-function readRow(line: string, separator: string, positions: readonly number[]): ReadLine {
-  const cells = cellsOf(line, separator)
-  const [time = '', client = '', site = '', ms = ''] = positions.map((position) => cells[position])
-  return samplesOf(timeOf(time), client.replace(/\/(24|48)$/, ''), [[site, ms.replace(/^(\d+),(\d{1,2})$/, '$1.$2')]])
-}
 
 /** A time without a zone is taken as UTC: only the last week counts, so some hours make no difference. */
 function timeOf(text: string): number {

@@ -1,3 +1,4 @@
+import { printCount } from '@windrose/text'
 import { type CondensedLog, condenseQueryLog } from '@windrose/what-if'
 import { ExitCode } from '../exit-code.ts'
 import { printNote } from '../output.ts'
@@ -16,6 +17,15 @@ export function badLinesOf({ bad, badLeftOut }: CondensedLog): {
   badLinesLeftOut: number
 } {
   return { badLines: bad, badLinesLeftOut: badLeftOut }
+}
+
+/** Lists the lines that were left out of a result. Returns the exit code: `refused` if there are any. */
+export function reportBadLines(file: string, { badLines, badLinesLeftOut }: ReturnType<typeof badLinesOf>): ExitCode {
+  if (badLines.length === 0) return ExitCode.done
+  for (const { line, reason } of badLines) printNote(`${file}:${line}: ${reason}`)
+  const lines = printCount(badLines.length + badLinesLeftOut, 'unreadable line')
+  printNote(`the result is incomplete: correct or remove ${lines} of ${file}`)
+  return ExitCode.refused
 }
 
 export function noteSampled(file: string, { oneIn }: CondensedLog): void {

@@ -18,9 +18,9 @@ import { streamTextFile } from '../read-text-file.ts'
 import type { InputOf } from '../verbs/define-verb.ts'
 import type { REPLAY } from '../verbs/inspect.ts'
 import { fromConfiguration, fromServer } from './from-configuration.ts'
-import { badLinesOf, readQueries } from './read-queries.ts'
+import { badLinesOf, readQueries, reportBadLines } from './read-queries.ts'
 
-/** `windrose replay`. Returns the exit code: `refused` if any answer changes. Without a usable query it fails. */
+/** `windrose replay`. Returns the exit code: `refused` if any answer changes or a line is unreadable. Without a usable query it fails. */
 export async function replay(input: InputOf<typeof REPLAY>): Promise<ExitCode> {
   const client = clientOf(input)
   const { file, current, json } = input
@@ -32,13 +32,12 @@ export async function replay(input: InputOf<typeof REPLAY>): Promise<ExitCode> {
       : await fromConfiguration(() =>
           replayFromFile(current, { config: candidate, queries: streamTextFile(file, ExitCode.unreachable) }),
         )
-  for (const { line, reason } of body.badLines) printNote(`${file}:${line}: ${reason}`)
-  if (body.badLinesLeftOut > 0) printNote(`and ${body.badLinesLeftOut} more lines that could not be read`)
+  const code = reportBadLines(file, body)
   if (body.queries === 0) throw new CommandFailure(`${file} has no usable query: nothing was compared`)
   if (body.outside === body.queries) printNote(`warning: no query in ${file} is for a name in your zones`)
   if (json) printJson(body)
   else print(replayText(body, file))
-  return body.changed > 0 ? ExitCode.refused : ExitCode.done
+  return body.changed > 0 ? ExitCode.refused : code
 }
 
 /** A sample could miss a change, so a log that does not fit into a request is refused. */

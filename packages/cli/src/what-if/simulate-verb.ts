@@ -9,11 +9,11 @@ import { progress } from '../progress/progress.ts'
 import type { InputOf } from '../verbs/define-verb.ts'
 import type { SIMULATE } from '../verbs/inspect.ts'
 import { fromConfiguration, fromServer } from './from-configuration.ts'
-import { badLinesOf, noteSampled, readQueries } from './read-queries.ts'
+import { badLinesOf, noteSampled, readQueries, reportBadLines } from './read-queries.ts'
 import { simulationText } from './simulation-text.ts'
 
-/** `windrose simulate`. */
-export async function simulate(input: InputOf<typeof SIMULATE>): Promise<void> {
+/** `windrose simulate`. Returns the exit code: `refused` if a line of the queries is unreadable. */
+export async function simulate(input: InputOf<typeof SIMULATE>): Promise<ExitCode> {
   const client = clientOf(input)
   const log = input.queries === undefined ? undefined : await readQueries(input.queries)
   if (log !== undefined) noteSampled(input.queries!, log)
@@ -32,10 +32,11 @@ export async function simulate(input: InputOf<typeof SIMULATE>): Promise<void> {
       : await fromConfiguration(() => simulateFromFile(current, request))
   const { demand } = simulated
   const body = demand && log ? { ...simulated, demand: { ...demand, ...badLinesOf(log) } } : simulated
-  for (const { line, reason } of body.demand?.badLines ?? []) printNote(`${input.queries}:${line}: ${reason}`)
+  const code = log === undefined ? ExitCode.done : reportBadLines(input.queries!, badLinesOf(log))
   if (input.svg !== undefined || input.html !== undefined) await writePictures(body, input)
   if (input.json === true) printJson(body)
   else print(simulationText(body))
+  return code
 }
 
 /** A server of release b7b9a8c8 counts only networks, and knows no regions. This can go when that release is no longer supported. */
