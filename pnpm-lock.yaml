@@ -401,6 +401,9 @@ importers:
       '@windrose/system':
         specifier: workspace:*
         version: link:../system
+      '@windrose/text':
+        specifier: workspace:*
+        version: link:../text
       csv-parse:
         specifier: 7.0.3
         version: 7.0.3

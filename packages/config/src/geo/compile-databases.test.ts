@@ -94,6 +94,7 @@ test.each([
     'a.csv:2 until: invalid time "01/02/2030": day and month are ambiguous',
   ],
   ['networks', 'prefix,site\n10.1.0.0/16,"sjc', 'a.csv:2 invalid CSV'],
+  ['networks', '10.1.0.0/16,lax\n10.2.0.0/16,sjc', 'a.csv:1 there is no site "lax"'],
   ['networks', 'prefix,vlan\n10.1.0.0/16,7', 'a.csv:1 no line has a usable network'],
   ['networks', 'Office,10.1.0.0/16', 'a.csv:1 not a table of networks'],
   ['databases', 'prefix,vlan\n10.1.0.0/16,7', 'a.csv:1: no network has a place'],
@@ -101,4 +102,18 @@ test.each([
   const { databases, messages } = await read(`${key}: [a.csv]`, { 'a.csv': text })
   expect(databases).toBeUndefined()
   expect(messages.join()).toContain(message)
+})
+
+describe.each(['databases', 'networks'])('under geo.%s', (key) => {
+  test.each([
+    ['10.1.0.0/16,USA,US-CA,San Jose,', 'US,US-CA,San Jose,', 'invalid country "USA"'],
+    ['10.1.0.0/33,US,US-CA,San Jose,', 'US,US-CA,San Jose,', 'invalid prefix'],
+    ['10.1.0.O/16,sjc', 'sjc iad', 'invalid prefix'],
+    ['10.1.0.0/16,', 'SJC IAD', 'the network has no site'],
+  ])('the wrong first line %s gets one warning, and the next line counts', async (first, next, warning) => {
+    expect(await read(`${key}: [a.csv]`, { 'a.csv': `${first}\n10.2.0.0/16,${next}\n` })).toMatchObject({
+      rules: ['10.2.0.0/16 1,0'],
+      messages: [expect.stringContaining(`a.csv:1 ${warning}`)],
+    })
+  })
 })

@@ -228,6 +228,13 @@ geo:
     ])
   })
 
+  test('a file of networks without any text, as a failed export leaves it, gets a warning', async () => {
+    const { problems } = await readWritten({ 'windrose.yaml': 'geo: { networks: [more.yaml] }\n', 'more.yaml': '' })
+    expect(problems).toContainEqual(
+      expect.objectContaining({ severity: 'warning', message: 'geo.networks[0]: more.yaml is empty' }),
+    )
+  })
+
   test('a file of networks may be empty', async () => {
     const { configuration } = await readWritten({
       'windrose.yaml': 'geo: { networks: [more.yaml] }\n',

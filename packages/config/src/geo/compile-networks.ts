@@ -194,6 +194,10 @@ function* readNetworkFile(compilation: Compilation, name: string, path: Document
     reportError(compilation, path, read.problem, /\/\d+$/.test(name) ? PREFIX_HINT : undefined)
     return
   }
+  if (read.text === '') {
+    const hint = 'write it again; if it is meant to have no networks, write []'
+    report(compilation, { severity: 'warning', path, message: `${name} is empty`, hint })
+  }
   // The YAML library takes a lone CR for text: a comment in the first line would hide the whole list.
   const text = read.text.replace(/\r(?!\n)/g, '\n')
   let skipped = 0

@@ -8,7 +8,7 @@ import {
   readNetworkTable,
   type TableProblem,
 } from '@windrose/geo'
-import { printPrefix } from '@windrose/ip'
+import { printPrefix, readPrefix } from '@windrose/ip'
 import type { Compilation } from '../compilation.ts'
 import type { Site } from '../configuration.ts'
 import { relativeFile } from '../files/relative-file.ts'
@@ -43,10 +43,26 @@ function octetsOf({ reader, document }: Compilation, name: string): Uint8Array |
   return 'problem' in reader.readMaster(file) ? undefined : reader.contents().get(resolve(file))
 }
 
-/** Without a header, "de" is a site if there is one of that name, and "DE" is a country. */
-export function siteTest({ settings }: Pick<Compilation, 'settings'>): (cell: string) => boolean {
-  return (cell) => Object.hasOwn(settings.sites, cell) || cell.length > 2
+/**
+ * Without a header, the first row with a known site or a country code decides, so that a slip such as "USA" costs only its line.
+ * "de" is a site if there is one of that name, and "DE" is a country.
+ */
+export function siteTest({
+  settings: { sites },
+}: Pick<Compilation, 'settings'>): (cells: readonly string[]) => boolean {
+  const names = new Set(
+    Object.entries(sites).flatMap(([name, { title = name }]) => [name.toLowerCase(), title.toLowerCase()]),
+  )
+  const hasSite = (cell: string): boolean =>
+    Object.hasOwn(sites, cell) ||
+    (cell.length > 2 && [cell, ...cell.split(BETWEEN_SITES)].some((word) => names.has(word.toLowerCase())))
+  return (cells) => {
+    const clear = cells.find((cell) => hasSite(cell) || /^[a-z]{2}\s*(#|$)/i.test(cell))
+    return clear === undefined ? cells[0]!.length > 2 : hasSite(clear)
+  }
 }
+
+const BETWEEN_SITES = /[\s,;|]+/
 
 function hasPlace({ country, latitude }: NetworkRow): boolean {
   return country !== '' || latitude !== ''
@@ -68,7 +84,7 @@ export function* networksOfTable(
     sites.flatMap(({ name, title = name }) => [title, name].map((key) => [key.toLowerCase(), name])),
   )
   const sitesOf = ({ sites: cell }: NetworkRow): string[] =>
-    (names.has(cell.toLowerCase()) ? [cell] : cell.split(/[\s,;|]+/).filter((word) => word !== '')).map((word) =>
+    (names.has(cell.toLowerCase()) ? [cell] : cell.split(BETWEEN_SITES).filter((word) => word !== '')).map((word) =>
       Object.hasOwn(compilation.settings.sites, word) ? word : (names.get(word.toLowerCase()) ?? word),
     )
   const goesByPlace = (row: NetworkRow): boolean =>
@@ -84,7 +100,11 @@ export function* networksOfTable(
     if (place === undefined && goesByPlace(row)) continue
     const own = place === undefined ? sitesOf(row) : nearestFirst(place.point)
     if (own.length === 0) {
-      withoutSite.push({ line, problem: 'the network has no site and no place near one; the line is skipped' })
+      const problem =
+        readPrefix(row.prefix) === undefined
+          ? 'invalid prefix: expected one such as 192.0.2.0/24'
+          : 'the network has no site and no place near one'
+      withoutSite.push({ line, problem: `${problem}; the line is skipped` })
       continue
     }
     const prefix = place === undefined ? row.prefix : printPrefix(place.prefix)

@@ -62,7 +62,7 @@ test.each([
   ['# MARK\n10.0.0.0/8\tfra\t', '\n10.1.0.0/16\tfra\t'],
   ['10.0.0.0/8,DE,,', '\n10.1.0.0/16,DE,,'],
 ])('the table %j without its comments has the same rows on the same lines', (head, row) => {
-  const isSite = (cell) => cell === 'fra'
+  const isSite = ([cell]) => cell === 'fra'
   const read = (text) => {
     const rows = readNetworkTable(Buffer.from(text), isSite)
     return Array.isArray(rows) ? rows : undefined

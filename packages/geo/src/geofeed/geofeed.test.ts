@@ -5,7 +5,7 @@ import { placeRows } from './compose-geofeed.ts'
 import { type NetworkRow, ROWS_MAX, readNetworkTable, TABLE_OCTETS_MAX } from './network-table.ts'
 
 const read = (text, encoding?) =>
-  readNetworkTable(Buffer.from(text, encoding), (cell) => cell === 'fra') as NetworkRow[]
+  readNetworkTable(Buffer.from(text, encoding), ([cell]) => cell === 'fra') as NetworkRow[]
 const place = (text) => placeRows(read(text), placeInIncluded)
 
 test.each([
@@ -17,6 +17,7 @@ test.each([
   ],
   ['a netmask', 'address*,netmask*,EA-Site,comment\n10.20.0.0,255.255.0.0,fra,"Büro #2"'],
   ['a length', 'Network,CIDR,Site,Notes\r10.20.0.0,/16,fra,Büro #2'],
+  ['a length as pandas writes it', 'network,mask,site,comment\n10.20.0.0,16.0,fra,Büro #2'],
   ['UTF-16 and tabs', '\ufeffCIDR\tSite\tComment\n10.20.0.0/16\tfra\tBüro #2', 'utf16le'],
   ['Windows-1252', 'prefix,site,comment\n10.20.0.0/16,fra,Büro #2', 'latin1'],
 ])('a table with %s is read', (_, text, encoding = 'utf8') => {
@@ -36,6 +37,10 @@ test.each([
   ['prefix;lat;lon\n192.0.2.0/24;50,1;8,7', 50.1, 8.7, 1],
 ])('the entry %j is placed near %d, %d', (text, latitude, longitude, km) => {
   expect(greatCircleKm(place(text).placed[0].point, { latitude, longitude })).toBeLessThan(km)
+})
+
+test('a netmask is not taken for a number with separators of thousands', () => {
+  expect(read('network,mask\n10.20.0.0,255.255.255.128')).toMatchObject([{ prefix: '10.20.0.0/25' }])
 })
 
 test('invalid entries are left out with their lines, and the others stay', () => {

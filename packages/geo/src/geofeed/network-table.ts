@@ -1,5 +1,6 @@
 import { readAddress, readPrefix } from '@windrose/ip'
 import { decodeText, encodingOf, plainSpaces } from '@windrose/system'
+import { isFillerLine, readCellNumber } from '@windrose/text'
 import { parse } from 'csv-parse/sync'
 import { plainName } from './gazetteer.ts'
 
@@ -29,25 +30,29 @@ export interface TableProblem {
   readonly problem: string
 }
 
+/** Whether the second column of a table without a header has sites, not countries. It gets the cells of the first rows. */
+type SiteTest = (cells: readonly string[]) => boolean
+
 export const TABLE_OCTETS_MAX: number = 64 << 20
 export const ROWS_MAX = 500_000
 
 /**
  * Reads a geofeed (RFC 8805), or networks as address management tools and spreadsheets save them: with commas, semicolons or
  * tabs, with or without a header, in UTF-8, UTF-16 or Windows-1252. Without a header the columns are those of a geofeed, or
- * prefix, sites and comment if `isSite` accepts the second cell. Undefined if the file is not such a table at all.
+ * prefix, sites and comment if `areSites` accepts the second column. Undefined if the file is not such a table at all.
  */
 export function readNetworkTable(
   octets: Uint8Array,
-  isSite: (cell: string) => boolean = () => false,
+  areSites: SiteTest = () => false,
 ): NetworkRow[] | TableProblem | undefined {
-  const start = findStart(headOf(octets), isSite)
+  const start = findStart(headOf(octets), areSites)
   if (start === undefined) return undefined
   if (octets.length > TABLE_OCTETS_MAX) {
     return { line: 1, problem: `the file is larger than ${TABLE_OCTETS_MAX >> 20} MiB; convert it to an MMDB file` }
   }
   const { delimiter, columns, skipped } = start
-  const lines = plainSpaces(decodeText(octets)).split('\n').slice(skipped)
+  const lines = plainSpaces(decodeText(octets)).split('\n')
+  const head = lines.splice(0, skipped)
   if (lines.filter((line) => /^[^#]*\w/.test(line)).length > ROWS_MAX) {
     return { line: 1, problem: `the file has more than ${ROWS_MAX} networks; convert it to an MMDB file` }
   }
@@ -55,18 +60,23 @@ export function readNetworkTable(
   const records = split(lines.join('\n'), { delimiter, hasInfixComments }, (cells, line) =>
     rowOf(cells, columns, line + skipped),
   )
-  return Array.isArray(records) ? records : { ...records, line: records.line + skipped }
+  if (!Array.isArray(records)) return { ...records, line: records.line + skipped }
+  // Without a header, a line above the first valid prefix may be a title or a mistyped network. With no site it gets a warning.
+  const doubtful = (start.hasHeader ? [] : head).flatMap((line, i) =>
+    isFillerLine(line) ? [] : [rowOf(line.split(delimiter, 1), columns, i + 1)],
+  )
+  return [...doubtful, ...records]
 }
 
 /** Whether a table has a column of sites and none of places. Reads only its beginning. */
-export function hasOnlySites(octets: Uint8Array, isSite: (cell: string) => boolean): boolean {
-  const { columns = {} } = findStart(headOf(octets), isSite) ?? {}
+export function hasOnlySites(octets: Uint8Array, areSites: SiteTest): boolean {
+  const { columns = {} } = findStart(headOf(octets), areSites) ?? {}
   return columns.sites !== undefined && columns.country === undefined && columns.latitude === undefined
 }
 
 /** The text of a table without its comments, with the same rows on the same lines. Undefined if it is no table. */
-export function withoutTableComments(text: string, isSite: (cell: string) => boolean): string | undefined {
-  const start = findStart(text.slice(0, HEAD_OCTETS), isSite)
+export function withoutTableComments(text: string, areSites: SiteTest): string | undefined {
+  const start = findStart(text.slice(0, HEAD_OCTETS), areSites)
   if (start === undefined) return undefined
   const lines = text.split('\n')
   const head = lines.slice(0, start.skipped).map((line) => (line.trimStart().startsWith('#') ? '' : line))
@@ -99,9 +109,10 @@ interface Start {
 /** The header or the first network must be within so many octets. */
 const HEAD_OCTETS = 1 << 16
 
-function findStart(head: string, isSite: (cell: string) => boolean): Start | undefined {
+function findStart(head: string, areSites: SiteTest): Start | undefined {
   if (head.includes('\0')) return undefined
-  for (const [index, line] of head.split('\n').entries()) {
+  const lines = head.split('\n')
+  for (const [index, line] of lines.entries()) {
     // A list in YAML.
     if (/^\s*(- |\[)/.test(line)) return undefined
     for (const delimiter of line.trimStart().startsWith('#') ? [] : [',', ';', '\t', '|']) {
@@ -112,7 +123,10 @@ function findStart(head: string, isSite: (cell: string) => boolean): Start | und
       const columns = columnsOf(cells)
       if (columns !== undefined) return { delimiter, columns, skipped: index + 1, hasHeader: true }
       if (cells.length < 2 || readPrefix(cells[0]!) === undefined) continue
-      return { delimiter, columns: isSite(cells[1]!) ? SITE_LIST : GEOFEED, skipped: index, hasHeader: false }
+      // The head may end inside quotes, so the rows before an error count.
+      const second: string[] = []
+      split(lines.slice(index).join('\n'), { delimiter, hasInfixComments: false }, (row) => second.push(row[1] ?? ''))
+      return { delimiter, columns: areSites(second) ? SITE_LIST : GEOFEED, skipped: index, hasHeader: false }
     }
   }
   return undefined
@@ -180,7 +194,8 @@ function rowOf(cells: readonly string[], columns: Columns, line: number): Networ
 /** Joins an address and its mask, which may be a length or a netmask such as 255.255.0.0. */
 function withLength(prefix: string, maskCell: string): string {
   const [, address, own] = /^([^/]*)(?:\/(.*))?$/s.exec(prefix)!
-  const mask = own ?? maskCell.replace(/^.*\//, '')
+  const length = readCellNumber(maskCell)
+  const mask = own ?? (typeof length === 'number' && length <= 128 ? String(length) : maskCell.replace(/^.*\//, ''))
   if (mask === '' || address === '') return prefix
   const bits = [...(readAddress(mask) ?? [])].map((octet) => octet.toString(2).padStart(8, '0')).join('')
   return `${address!.trim()}/${/^(?=.)1*0*$/.test(bits) ? bits.lastIndexOf('1') + 1 : mask.trim()}`
