@@ -33,6 +33,7 @@ import { warnOfGroupedDigits, warnOfLowRates } from './warnings/numbers.ts'
 import { warnOfMissingFamilies, warnOfNestedKeys, warnOfSmallPools } from './warnings/services.ts'
 import { warnOfMisplacedSites } from './warnings/sites.ts'
 import { warnOfUnused } from './warnings/unused.ts'
+import { listSteerFiles } from './zones/compile-steer-file.ts'
 import { compileZones } from './zones/compile-zones.ts'
 
 /**
@@ -98,6 +99,7 @@ export function compileConfiguration(
     hosts: [],
     probeTargets,
     zones: zones.map(summariseZone),
+    steerFiles: listSteerFiles(compilation),
     transfers,
     updates,
     ...compileGuarantees(compilation, { sites, services, templates, zones, databases: opened }),

@@ -58,6 +58,7 @@ export interface Configuration {
   /** Each target once, however many endpoints use it. */
   readonly probeTargets: readonly ProbeTarget[]
   readonly zones: readonly ZoneSummary[]
+  readonly steerFiles: readonly SteerFile[]
   /** Zones that are transferred from primaries. Zones without a copy yet are not in `zones`. */
   readonly transfers: readonly TransferredZone[]
   /** The keys that may send DNS UPDATE, of all zones. */
@@ -222,6 +223,13 @@ export interface ZoneSummary {
   /** Whether it has names under `acme`. */
   readonly hasAcme?: true
   readonly leftOut?: readonly LeftOutHost[]
+}
+
+/** The `steer_file` of a zone. Both are named as the configuration writes them. */
+export interface SteerFile {
+  readonly zone: string
+  readonly name: string
+  readonly isEmpty: boolean
 }
 
 /** A host name that a template allows and a source lists, but that is not steered. */

@@ -41,6 +41,8 @@ test.each([
   ['a.example.org api\n', 'names:1:1: warning: "a.example.org" is relative'],
   ['a api\nwww api\n', 'names:2:1: '],
   ['a\n'.repeat(200), 'steer_file: stopped reading after 100 errors'],
+  ['', 'names:1:1: warning: the file has no names'],
+  ['# NAME SERVICE\n\n', 'names:1:1: warning: the file has no names'],
   [undefined, 'steer_file: cannot read names: no such file'],
 ])('reports a mistake in a steer_file with its position (%#)', async (names, expected) => {
   expect(await listProblems(files(names))).toContain(expected)

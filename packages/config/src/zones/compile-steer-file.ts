@@ -2,6 +2,7 @@ import { type Name, type Position, type Problem, readName } from '@windrose/dns'
 import type { Service } from '@windrose/steering'
 import type { SteeredName } from '@windrose/zone'
 import { type Compilation, reportError } from '../compilation.ts'
+import type { SteerFile } from '../configuration.ts'
 import type { FileReader } from '../files/file-reader.ts'
 import { relativeFile } from '../files/relative-file.ts'
 import type { ZoneSettings } from '../schema/zone.ts'
@@ -57,7 +58,21 @@ export function compileSteerFile(
     if (slip !== undefined) report({ severity: 'warning', position, ...slip })
     steered.push({ owner, ...steering, position, path })
   }
+  // No error: a server must start with it. The reloader refuses it if names would be lost.
+  if (steered.length === 0 && counts.error === 0) {
+    const hint = 'a server that has names from this file refuses it: write the file again, or remove "steer_file"'
+    report({ severity: 'warning', position: { file, line: 1, column: 1 }, message: 'the file has no names', hint })
+  }
   return steered
+}
+
+/** The `steer_file` of each zone that has one. Reports nothing. */
+export function listSteerFiles(compilation: Compilation): SteerFile[] {
+  return Object.entries(compilation.settings.zones).flatMap(([zone, settings]) => {
+    const read = openSteerFile(compilation, ['zones', zone], settings)
+    if (read === undefined || 'problem' in read) return []
+    return { zone, name: settings.steer_file!, isEmpty: readSteerFile(read.file, read.text).next().done === true }
+  })
 }
 
 /** What `steer` and `steer_file` of all zones refer to, in order: `web`, `web/fra`. Reports nothing. */

@@ -67,7 +67,10 @@ export class Reloader {
         ...this.#inputs(this.#keptFor(trigger)),
         skipsGuarantees: trigger === 'learnt',
       })
-      const checked = 'refusal' in prepared ? prepared : await this.#unlessHidden(prepared, trigger)
+      const checked =
+        'refusal' in prepared
+          ? prepared
+          : (this.#findEmptied(prepared) ?? (await this.#unlessHidden(prepared, trigger)))
       if (!('refusal' in checked)) return this.#serve(checked, trigger)
       const refused = this.#refuse(checked, trigger)
       status.noteReload(refused.failure)
@@ -108,7 +111,8 @@ export class Reloader {
     options: ApplyOptions = {},
   ): Promise<Compiled | CompileRefusal> {
     const prepared = await this.#context.queue.alone(() => this.#prepare(revision, options))
-    return 'refusal' in prepared ? prepared : prepared.compiled
+    if ('refusal' in prepared) return prepared
+    return (options.isSent ? this.#findEmptied(prepared) : undefined) ?? prepared.compiled
   }
 
   /** The way back takes the first own file that fits: as it was last read, as it is on the disk, or as it was before. */
@@ -149,6 +153,18 @@ export class Reloader {
     return [...contents].filter(([path]) =>
       trigger === 'learnt' ? path !== configuration.geo.learnt?.file : path === entry,
     )
+  }
+
+  /** Refuses a `steer_file` that has lost all its names, as after a failed export. Stored revisions are not held to this. */
+  #findEmptied({ compiled }: Prepared): CompileRefusal | undefined {
+    const { steerFiles } = this.#context.files.current.configuration
+    const filled = new Set(steerFiles.filter(({ isEmpty }) => !isEmpty).map(({ zone }) => zone))
+    const emptied = compiled.configuration.steerFiles.find(({ zone, isEmpty }) => isEmpty && filled.has(zone))
+    if (emptied === undefined) return undefined
+    const refusal = `${emptied.name} is empty, which would remove all its names from ${emptied.zone}`
+    const hint = 'write the file again; to remove the names, remove "steer_file" from the zone'
+    const position = { file: emptied.name, line: 1, column: 1 }
+    return { refusal, problems: [{ severity: 'error', position, message: refusal, hint }] }
   }
 
   /** Refuses a reload if a revision would hide what somebody has edited, or if the next start would fail. */

@@ -1,6 +1,6 @@
 import { mkdirSync, rmSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { packRevision, type RevisionFiles } from '@windrose/config'
+import { packRevision, type RevisionFiles, revisionIn } from '@windrose/config'
 import { exportZone } from '@windrose/snapshot'
 import { compileEverything } from '@windrose/snapshot/compile/compile-everything'
 import { realDisk, realMachine } from '@windrose/system'
@@ -65,6 +65,25 @@ test('a reload fails if a revision hides an edit of the own zone file, or if a b
   }
   expect(await failureAfter(`${ZONE}edited TXT yes\n`)).toContain('the applied revision hides them')
   expect(await failureAfter('broken')).toContain('cannot start again')
+})
+
+test('a steer_file that has become empty refuses a reload and a new revision, but no stored revision and no start', async () => {
+  const { reloader } = server
+  server.writeConfig(OWN.replace(/^( *)records: gslb\.zone$/m, '$&\n$1steer_file: names.txt'))
+  const reloadWith = (names) => {
+    writeFileSync(join(server.directory, 'names.txt'), names)
+    return reloader.reload('api')
+  }
+  expect(await reloadWith('')).toMatchObject({ reloaded: true })
+  expect(await reloadWith('shop web\n')).toMatchObject({ reloaded: true, changed: true })
+  const before = served()
+  expect((await reloadWith('')).failure.message).toContain('names.txt is empty')
+  expect(served()).toBe(before)
+  const empty = await packRevision(server.configFile)
+  expect((await reloader.tryRevision(empty, { isSent: true })).refusal).toContain('names.txt is empty')
+  expect(await reloader.apply(empty, 'ann')).toMatchObject({ reloaded: true, changed: true })
+  await saveRevision(empty)
+  expect(revisionIn((await start()).contents, server.configFile)).toEqual(empty)
 })
 
 test('applies are never merged, and a refused one changes nothing', async () => {
