@@ -74,6 +74,15 @@ export class Draft {
     this.#list({ kind: 'to do', position, message, hint })
   }
 
+  /** Reports a zone whose file has nothing in it, as a failed export leaves it. */
+  emptyZone(file: string): undefined {
+    this.toDo(
+      { file, line: 1, column: 1 },
+      `${file}: the file has no records`,
+      'make sure that the zone is meant to be empty',
+    )
+  }
+
   /** Reports clients that get no answer from the source, because windrose always gives one. */
   noAnswer(position: Position, name: string, area: string): undefined {
     const who = area === 'default' ? 'clients in no listed area' : `clients in ${area}`

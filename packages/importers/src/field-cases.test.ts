@@ -121,3 +121,36 @@ test('a comment that only CloudFormation knows does not keep a record out', asyn
   const { files } = await imported('route53', { template }, { input: 'template' })
   expect(files['zones/example.com.zone']).toMatch(/^www +A 192\.0\.2\.1$/m)
 })
+
+const APEX = '@ 60 SOA ns1 hostmaster 1 7200 1800 86400 60\n@ 60 NS ns.example.net.\n'
+
+test.each([
+  ['reflect', 'never with the client subnet'],
+  ['reflect!edns', 'never with the client subnet'],
+  ['reflect!both', 'never with the client subnet'],
+  ['reflect!dns', 'with TTL 0, and also answers TXT'],
+])('the import says how whoami differs from %s', async (key, how) => {
+  const { steer, findings } = await imported('gdnsd', { config: '', 'zones/example.com': `${APEX}me 60 DYNA ${key}\n` })
+  expect([steer, findings]).toEqual([{ me: 'whoami' }, [expect.stringMatching(`:3 changed: .*${how}$`)]])
+})
+
+const STATIC = `${APEX}www 60 A 192.0.2.1\n 60 AAAA 2001:db8::1\none 60 A 192.0.2.1\nWWW 60 A 192.0.2.2\n`
+
+test.each([
+  ['gdnsd', { config: '', 'zones/example.com': STATIC }],
+  ['powerdns', { 'example.com.zone': STATIC }],
+  [
+    'octodns',
+    { 'example.com.yaml': '"": { type: NS, value: a. }\n\nwww: { type: A, values: [192.0.2.1, 192.0.2.2] }' },
+  ],
+] as const)('the import from %s names the static addresses that are no longer rotated', async (source, texts) => {
+  const { findings } = await imported(source, texts)
+  expect(findings).toEqual([expect.stringMatching(/:3 to do: www\.example\.com A: .* in a fixed order/)])
+})
+
+test.each([
+  ['gdnsd', { config: '', 'zones/example.com': '' }],
+  ['octodns', { 'example.com.yaml': '' }],
+] as const)('the import from %s names a zone file that is empty', async (source, texts) => {
+  expect((await imported(source, texts)).findings).toContainEqual(expect.stringContaining('the file has no records'))
+})

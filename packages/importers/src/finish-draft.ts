@@ -2,9 +2,10 @@ import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { dirname, join } from 'node:path'
 import { factsOf, readConfiguration } from '@windrose/config'
-import { type Problem, printName } from '@windrose/dns'
+import { nameKey, type Problem, printName } from '@windrose/dns'
 import { type Draft, Noted, type Section, section, valueKey, type YamlValue, type ZoneFile } from './draft.ts'
 import type { Finding } from './finding.ts'
+import { groupBy } from './group-by.ts'
 import { quote } from './master-file.ts'
 import type { Piece } from './piece.ts'
 import { pathAt, printConfiguration } from './print-configuration.ts'
@@ -61,7 +62,22 @@ export async function finishDraft(draft: Draft, from: string): Promise<ImportRes
 /** Each round removes the errors that the last one revealed. Usually there are at most three. */
 const ROUNDS_MAX = 50
 
+/** gdnsd, PowerDNS and Route 53 vary the order of static addresses, and zones rely on that to spread their load. */
+function reportFixedOrder(draft: Draft, { pieces }: ZoneFile): void {
+  const addresses = pieces.flatMap(({ record, position }) =>
+    record?.type === 'A' || record?.type === 'AAAA' ? { owner: record.owner, type: record.type, position } : [],
+  )
+  for (const set of groupBy(addresses, ({ owner, type }) => `${nameKey(owner)} ${type}`).values()) {
+    if (set.length === 1) continue
+    const { owner, type, position } = set[0]!
+    const what = 'windrose answers these static addresses in a fixed order, and does not rotate them'
+    const hint = 'if they should share the load, steer the name to a service with "policy: all"'
+    draft.toDo(position, `${printName(owner).slice(0, -1)} ${type}: ${what}`, hint)
+  }
+}
+
 function resultOf(draft: Draft, files: readonly ImportedFile[]): ImportResult {
+  for (const zone of draft.zoneFiles.values()) reportFixedOrder(draft, zone)
   const { zones, services, checks, sites } = draft
   const counts = { zones: zones.size, services: services.size, checks: checks.size, sites: sites.size }
   return { files, findings: sortFindings(draft.findings), counts }

@@ -48,8 +48,8 @@ export class IncludedFiles {
 
   /** Returns the text of a file, or the reason why it cannot be read. After a text, and all that it includes, call `close`. */
   open(path: string): InputText | { readonly problem: string } {
-    if (this.#open.length > DEPTH_MAX) return { problem: `includes are nested deeper than ${DEPTH_MAX}` }
-    if (this.#count === FILES_MAX) return { problem: `more than ${FILES_MAX} files are included` }
+    const problem = includeLimitProblem(this.#open.length, this.#count)
+    if (problem !== undefined) return { problem }
     const input = readInput(path)
     if ('problem' in input) return input
     // Symbolic links give a file several paths.
@@ -63,6 +63,12 @@ export class IncludedFiles {
   close(): void {
     this.#open.pop()
   }
+}
+
+/** Why no file may be included below `depth` others, after `count` in all; undefined if one may. */
+export function includeLimitProblem(depth: number, count: number): string | undefined {
+  if (depth > DEPTH_MAX) return `includes are nested deeper than ${DEPTH_MAX}`
+  return count >= FILES_MAX ? `more than ${FILES_MAX} files are included` : undefined
 }
 
 /** As for master files that windrose serves. */

@@ -1,4 +1,4 @@
-import { dirname, isAbsolute, join } from 'node:path'
+import { dirname, isAbsolute, join, resolve } from 'node:path'
 import {
   type DocumentPath,
   entriesInOrder,
@@ -11,21 +11,32 @@ import {
 import type { Position } from '@windrose/dns'
 import { visit } from 'yaml'
 import type { Draft, Origin } from './draft.ts'
-import { readInput } from './input-files.ts'
+import { includeLimitProblem, readInput } from './input-files.ts'
+import { mergeEntries, numberMergeKeys } from './merge-keys.ts'
 
 /** How a program reads YAML, where that is not as in YAML 1.2. */
 export interface YamlDialect {
   /** The text that a scalar without quotes stands for, if it begins like a number. */
   readonly numeral?: (written: string) => string
-  /** Whether `!include PATH` stands for the value of that file. */
+  /** Whether `!include PATH` stands for the value of that file, also after `<<`. */
   readonly includes?: boolean
 }
 
 interface SourceFile {
+  /** Takes the mistakes that are found while values are read. */
+  readonly draft: Draft
   readonly document: SourceDocument
   readonly lines: readonly string[]
   /** Reads an included file; missing if the file includes none. */
   readonly include?: ((path: SourceValue) => SourceValue | undefined) | undefined
+  /** If its merge keys are numbered: the mappings that were merged so far. */
+  readonly merges?: Map<unknown, ReadonlyMap<string, SourceValue>> | undefined
+}
+
+/** The files that lead to an included one, and how many files the first of them has led to. */
+interface Inclusion {
+  readonly chain: readonly string[]
+  readonly total: { count: number }
 }
 
 /** A value in a YAML or JSON file, with its position. A missing value, or one of another type, is undefined or empty. */
@@ -56,8 +67,14 @@ export class SourceValue {
     const [key, ...rest] = keys
     if (key === undefined) return this
     const value = this.value as Readonly<Record<string, unknown>>
-    const isThere = typeof value === 'object' && value !== null && !Array.isArray(value) && Object.hasOwn(value, key)
-    return isThere ? this.#child(key, value[key]).at(...rest) : undefined
+    if (!this.isMapping) return undefined
+    const merged = this.#merged()
+    if (merged !== undefined) return merged.get(key)?.at(...rest)
+    return Object.hasOwn(value, key) ? this.#child(key, value[key]).at(...rest) : undefined
+  }
+
+  get isMapping(): boolean {
+    return typeof this.value === 'object' && this.value !== null && !Array.isArray(this.value)
   }
 
   /** The items of a list. Any other value counts as a list with one item. */
@@ -68,9 +85,7 @@ export class SourceValue {
 
   /** The entries of a mapping in the order of the file. */
   get entries(): readonly (readonly [key: string, value: SourceValue])[] {
-    if (typeof this.value !== 'object' || this.value === null || Array.isArray(this.value)) return []
-    const entries = entriesInOrder(this.#source.document, this.#path, this.value as Record<string, unknown>)
-    return entries.map(([key, value]) => [key, this.#child(key, value)])
+    return this.isMapping ? [...(this.#merged() ?? this.#written())] : []
   }
 
   /** The tag of the value in YAML, such as `!Ref`. */
@@ -88,15 +103,37 @@ export class SourceValue {
   }
 
   /** A number, also one in quotes. */
-  numberAt(...keys: readonly string[]): number | undefined {
-    const text = this.textAt(...keys)?.trim()
+  get number(): number | undefined {
+    const text = this.text?.trim()
     return text === undefined || text === '' || !Number.isFinite(Number(text)) ? undefined : Number(text)
+  }
+
+  /** Reports a value that is not a number, because the caller will use a default in its place. */
+  numberAt(...keys: readonly string[]): number | undefined {
+    const found = this.at(...keys)
+    if (found === undefined || found.number !== undefined) return found?.number
+    return this.#source.draft.leaveOut(
+      found.position,
+      `${keys.join('.')}: expected a number`,
+      'correct it in the source',
+    )
   }
 
   /** A switch, also one in quotes or in the words of YAML 1.1, which octoDNS and CloudFormation read. */
   flagAt(...keys: readonly string[]): boolean | undefined {
     const word = String(this.at(...keys)?.value)
     return /^(true|yes|on)$/i.test(word) ? true : /^(false|no|off)$/i.test(word) ? false : undefined
+  }
+
+  #written(): SourceValue['entries'] {
+    const entries = entriesInOrder(this.#source.document, this.#path, this.value as Record<string, unknown>)
+    return entries.map(([key, value]) => [key, this.#child(key, value)])
+  }
+
+  #merged(): ReadonlyMap<string, SourceValue> | undefined {
+    const { draft, merges } = this.#source
+    if (merges?.has(this.value) === false) merges.set(this.value, mergeEntries<SourceValue>(draft, this.#written()))
+    return merges?.get(this.value)
   }
 
   #child(key: string | number, value: unknown): SourceValue {
@@ -108,24 +145,42 @@ export class SourceValue {
 }
 
 /** Reads a YAML or JSON file. If it cannot be read, reports that and returns undefined. */
-export function readSource(draft: Draft, path: string, dialect: YamlDialect = {}): SourceValue | undefined {
+export function readSource(
+  draft: Draft,
+  path: string,
+  dialect: YamlDialect = {},
+  inclusion: Inclusion = { chain: [], total: { count: 0 } },
+): SourceValue | undefined {
   const input = readInput(path)
   if ('problem' in input) return draft.leaveOut(startOf(path), `cannot read ${path}: ${input.problem}`)
   const text = input.text.replace(/^%YAML 1\.1\b/m, '%YAML 1.2')
   const lines = text.split('\n')
-  const first = readDocument(path, text)
-  const quoted = first.document && dialect.numeral ? quoteNumerals(first.document, text, dialect.numeral) : text
-  const { document, problems } = quoted === text ? first : readDocument(path, quoted)
-  const include = dialect.includes === true && text.includes('!include') ? includer(draft, path, dialect) : undefined
-  const root = document && new SourceValue({ document, lines, include }, [], document.value)
+  const { document, problems, hasMerges } = readInDialect(path, text, dialect)
+  const include =
+    dialect.includes === true && text.includes('!include') ? includer(draft, path, dialect, inclusion) : undefined
+  const merges = hasMerges ? new Map() : undefined
+  const root = document && new SourceValue({ draft, document, lines, include, merges }, [], document.value)
   for (const problem of problems) {
     const { unknownTag } = factsOf(problem)
     // The importer of CloudFormation templates reads their tags.
-    const isRead = root?.at('Resources') !== undefined || (include !== undefined && unknownTag?.includes('!include'))
+    const isRead = (include !== undefined && unknownTag?.includes('!include')) || root?.at('Resources') !== undefined
     if (unknownTag !== undefined && isRead) continue
     draft.leaveOut(withinLine(problem.position, lines), problem.message, problem.hint)
   }
-  return root
+  return include !== undefined && root?.tag === '!include' ? include(root) : root
+}
+
+function readInDialect(
+  path: string,
+  written: string,
+  { numeral, includes }: YamlDialect,
+): ReturnType<typeof readDocument> & { readonly hasMerges: boolean } {
+  const plain = readDocument(path, written)
+  const hasMerges = includes === true && plain.document === undefined && written.includes('<<')
+  const text = hasMerges ? numberMergeKeys(written) : written
+  const read = hasMerges ? readDocument(path, text) : plain
+  const quoted = read.document && numeral ? quoteNumerals(read.document, text, numeral) : text
+  return { ...(quoted === text ? read : readDocument(path, quoted)), hasMerges }
 }
 
 export function startOf(file: string): Position {
@@ -133,11 +188,19 @@ export function startOf(file: string): Position {
 }
 
 /** Returns a function that reads each file that `file` includes once. */
-function includer(draft: Draft, file: string, dialect: YamlDialect): SourceFile['include'] {
+function includer(draft: Draft, file: string, dialect: YamlDialect, above: Inclusion): SourceFile['include'] {
   const known = new Map<string, SourceValue | undefined>()
-  return ({ text = '' }) => {
+  const [chain, total] = [[...above.chain, resolve(file)], above.total]
+  const read = (path: string, from: Position): SourceValue | undefined => {
+    const problem = chain.includes(resolve(path))
+      ? 'it includes itself'
+      : includeLimitProblem(chain.length, total.count++)
+    if (problem !== undefined) return draft.leaveOut(from, `cannot read ${path}: ${problem}`)
+    return readSource(draft, path, dialect, { chain, total })
+  }
+  return ({ text = '', position }) => {
     const path = isAbsolute(text) ? text : join(dirname(file), text)
-    if (!known.has(path)) known.set(path, readSource(draft, path, dialect))
+    if (!known.has(path)) known.set(path, read(path, position))
     return known.get(path)
   }
 }

@@ -8,6 +8,7 @@ import { type Draft, Noted, type Section, section } from '../draft.ts'
 import { listFolder } from '../input-files.ts'
 import { commentsAbove, type Dialect, quote, readPieces } from '../master-file.ts'
 import { steeredName } from '../names.ts'
+import type { Piece } from '../piece.ts'
 import { readGeoMaps } from './geo-maps.ts'
 import { Resources } from './resources.ts'
 import { readServiceTypes } from './service-types.ts'
@@ -93,7 +94,9 @@ interface Zone {
 /** Converts a zone: DYNA and DYNC records become `steer` entries, all others stay in the master file. */
 function readZone(draft: Draft, { path, apex, resources, ttls }: Zone): void {
   const steer: Section = new Map()
-  const pieces = readPieces(draft, path, apex, dialectOf(ttls)).filter((piece) => {
+  const all = readPieces(draft, path, apex, dialectOf(ttls))
+  if (all.every(({ record }) => record === undefined)) draft.emptyZone(path)
+  const pieces = all.filter((piece) => {
     const { record, position } = piece
     if (record === undefined || !/^DYN[AC]$/.test(record.type)) return true
     const leave = (why: string): undefined =>
@@ -104,8 +107,10 @@ function readZone(draft: Draft, { path, apex, resources, ttls }: Zone): void {
     const [max, min] = (record.ttl ?? String(ttls.usual)).split('/').map(readPeriod)
     if (!isWithin(record.owner, apex)) leave('the name is not in the zone')
     else if (max === undefined) leave('not a TTL')
-    else if (/^reflect(!|$)/.test(key)) steer.set(name, new Noted('whoami', origin))
-    else {
+    else if (/^reflect(!|$)/.test(key)) {
+      steer.set(name, new Noted('whoami', origin))
+      reportReflect(draft, piece, key)
+    } else {
       const plan = resources.plan(key, position)
       const request = { name: key.replace(/^[^!]*!/, '').replaceAll('/', '-'), own: key, origin: resources.origin(key) }
       const ttl = ttlValue(clampTtl(max, ttls), min ? clampTtl(min, ttls) : undefined)
@@ -116,6 +121,18 @@ function readZone(draft: Draft, { path, apex, resources, ttls }: Zone): void {
     return false
   })
   draft.zone(printName(apex), { header: `$TTL ${ttls.usual}\n`, pieces, steer })
+}
+
+/** All modes of `reflect` but `dns` answer with the client subnet if the query has one: gdnsd-plugin-reflect(8). */
+function reportReflect(draft: Draft, { text, position }: Piece, key: string): void {
+  const what = `${quote(text)}: the service "whoami" answers with TTL 0`
+  if (key === 'reflect!dns') draft.change(position, `${what}, and also answers TXT`)
+  else
+    draft.change(
+      position,
+      `${what} and the address of the resolver, never with the client subnet`,
+      'ask for TXT to see the subnet',
+    )
 }
 
 /**

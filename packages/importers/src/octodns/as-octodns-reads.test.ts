@@ -1,4 +1,5 @@
 import fc from 'fast-check'
+import { numberMergeKeys } from '../merge-keys.ts'
 import { route53, set } from '../testing/hosted-zone.ts'
 import { imported } from '../testing/imported.ts'
 import { readNumeral } from './yaml-files.ts'
@@ -8,6 +9,8 @@ const octodns = (text: string) =>
 const losses = (findings: readonly string[]) => findings.filter((finding) => !finding.includes('to do'))
 const alias = (name: string, type = 'A'): string => `{ name: "${name}", type: ${type} }`
 const aliases = (...values: string[]): string => `{ type: Route53Provider/ALIAS, values: [${values}] }`
+const naptr = (regexp: string): string =>
+  `{ type: NAPTR, value: { order: 1, preference: 1, flags: U, service: s, regexp: '${regexp}', replacement: . } }`
 const DYNAMIC = 'type: A, value: 192.0.2.1, dynamic: { pools: { a: { value: 192.0.2.1 } }, rules: [{ pool: a }] }'
 
 test('aliases of names outside the zone give what the import from Route 53 gives', async () => {
@@ -43,6 +46,9 @@ test('a LUA record for PowerDNS is imported as from PowerDNS', async () => {
 test.each([
   ['{ type: SPF, value: v=spf1 -all }', /^x +SPF "v=spf1 -all"$/m],
   ['{ type: CAA, value: { tag: issue, value: ca.example } }', /^x +CAA 0 issue "ca.example"$/m],
+  [naptr('!(.*)!\\\\1!'), /^x +NAPTR 1 1 "U" "s" "!\(\.\*\)!\\\\1!" \.$/m],
+  [naptr('!"!\\"!'), /^x +NAPTR 1 1 "U" "s" "!\\"!\\"!" \.$/m],
+  ['{ <<: { type: TXT }, value: "<<: a" }', /^x +TXT "<<: a"$/m],
   ['{ type: DS, value: { flags: 1, protocol: 8, algorithm: 9, public_key: ab } }', /^x +DS 1 8 9 ab$/m],
   ['{ type: SSHFP, value: { algorithm: 1, fingerprint_type: 9, fingerprint: 12e4 } }', /^x +SSHFP 1 9 12e4$/m],
   ['{ type: TXT, value: 12345678901234567890123 }', /^x +TXT "12345678901234567890123"$/m],
@@ -72,6 +78,7 @@ test.each([
     'changed: x.example.com A: imported without octodns.cloudflare',
   ],
   ['{ type: A, ttl: 5m, value: 192.0.2.1 }', 'changed: x.example.com A: the TTL is not a number'],
+  [naptr('!^\\+49!a!'), 'changed: x.example.com NAPTR: a single backslash'],
   ['{ type: SRV, value: { priority: 1 } }', 'left out: x.example.com SRV: the value has no weight'],
   ['{ type: TXT, value: [{ a: b }] }', 'left out: x.example.com TXT: expected a string'],
   [`{ ${DYNAMIC} }`, 'to do: x.example.com A: records without "ttl" get 3600 s'],
@@ -97,5 +104,14 @@ test('a number is read in each notation of YAML 1.1, and no text makes the reade
         expect(typeof readNumeral(text)).toBe('string')
       },
     ),
+  )
+})
+
+test('numbering the merge keys changes nothing else in any text', () => {
+  const unit = fc.constantFrom('<<', ': ', '!include ', ...'a \n"\'#[]{},|-&*')
+  fc.assert(
+    fc.property(fc.string({ unit, maxLength: 40 }), (text) => {
+      expect(numberMergeKeys(text).replace(/<<\d+/g, '<<')).toBe(text)
+    }),
   )
 })

@@ -34,6 +34,8 @@ export function findZones(draft: Draft, files: YamlFiles, input: string): Octodn
     const isInside = isFolder && resolve(path).startsWith(join(resolve(input), '/'))
     const all = isInside ? zonesIn(path) : configuredZones(new Draft(), files.peek(path)!)
     for (const zone of all.filter((one) => isInside || one.files.some((file) => paths.has(resolve(file.path))))) {
+      // Its mistakes count now: a file that it includes may be missing.
+      files.use(path, () => undefined)
       const first = zones.get(zone.name) ?? zone
       zones.set(zone.name, first)
       for (const file of zone.files) used.add(resolve(file.path))
@@ -43,13 +45,23 @@ export function findZones(draft: Draft, files: YamlFiles, input: string): Octodn
     }
   }
   const rest = found.filter(({ path }) => !used.has(resolve(path)))
-  for (const [name, own] of groupBy(rest, ({ zone }) => zone)) {
+  for (const [name, own] of groupBy(withoutYml(draft, rest, input), ({ zone }) => zone)) {
     if (name !== '' && !zones.has(name)) zones.set(name, { name, files: own })
     else
       for (const { path } of own)
         draft.leaveOut(startOf(path), `${path}: ${name === '' ? NO_ZONE : UNUSED}`, name === '' ? NAME_IT : undefined)
   }
   return [...zones.values()]
+}
+
+/** Reports and drops the files that octoDNS ignores for their extension, except one that the user has named. */
+function withoutYml(draft: Draft, found: readonly FoundFile[], input: string): FoundFile[] {
+  return found.filter(({ path }) => {
+    const isIgnored = path.endsWith('.yml') && path !== input
+    if (isIgnored)
+      draft.leaveOut(startOf(path), `${path}: octoDNS reads only files that end in ".yaml"`, 'rename it to import it')
+    return !isIgnored
+  })
 }
 
 const NO_ZONE = 'the path does not say which zone these records are in'
@@ -69,7 +81,7 @@ function configurationsNear(files: YamlFiles, folder: string): string[] {
     .flatMap((one) => yamlFilesIn(new Draft(), one))
     .filter((path) => {
       const input = readInput(path)
-      return 'text' in input && /\bproviders["']?\s*:/.test(input.text) && isConfiguration(files.peek(path))
+      return 'text' in input && /\bproviders["']?\s*:|^<<\s*:/m.test(input.text) && isConfiguration(files.peek(path))
     })
 }
 

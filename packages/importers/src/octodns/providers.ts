@@ -5,6 +5,7 @@ import { asciiName } from '@windrose/config'
 import type { Draft } from '../draft.ts'
 import { listFolder } from '../input-files.ts'
 import type { SourceValue } from '../source-value.ts'
+import { DEFAULT_TTL, ProviderSettings } from './provider-settings.ts'
 
 /** A zone, and the files that have its records. */
 export interface OctodnsZone {
@@ -13,6 +14,8 @@ export interface OctodnsZone {
   readonly files: readonly RecordFile[]
   /** Its entry in the configuration of octoDNS, if one was found. */
   readonly entry?: SourceValue
+  /** The settings of the sources of that entry that read YAML files. */
+  readonly settings?: readonly ProviderSettings[]
   /** The sources of that entry that gave no files. */
   readonly unread?: readonly SourceValue[]
   /** The names of the code that octoDNS runs over the records. */
@@ -26,9 +29,6 @@ export interface RecordFile {
   /** Whether its records replace those of earlier files. */
   readonly replaces?: boolean
 }
-
-/** In seconds. */
-export const DEFAULT_TTL = 3600
 
 /** Whether a file is a configuration of octoDNS, and not a zone. */
 export function isConfiguration(root: SourceValue | undefined): root is SourceValue {
@@ -45,7 +45,7 @@ export function zoneName(text: string): string {
 
 /** A provider that reads YAML files. */
 interface YamlProvider {
-  readonly view: SourceValue
+  readonly settings: ProviderSettings
   readonly folder: string
   /** What follows the zone in the name of a folder with its records; undefined if zones are not split. */
   readonly extension: string | undefined
@@ -54,8 +54,11 @@ interface YamlProvider {
 
 /** The zones of a configuration with their files, as octoDNS finds them. */
 export function configuredZones(draft: Draft, configuration: SourceValue): OctodnsZone[] {
-  const providerOf = ({ text = '' }: SourceValue): YamlProvider | undefined =>
-    readProvider(configuration.at('providers', text))
+  const settingsOf = ({ text = '' }: SourceValue): ProviderSettings | undefined => {
+    const view = configuration.at('providers', text)
+    return /\.(Split)?YamlProvider$/.test(view?.textAt('class') ?? '') ? new ProviderSettings(view!) : undefined
+  }
+  const providerOf = (source: SourceValue): YamlProvider | undefined => readProvider(settingsOf(source))
   const entries = configuration.at('zones')!.entries
   const listed = new Map(
     entries.flatMap(([key, entry]) => (key.startsWith('*') ? [] : [[zoneName(key), entry] as const])),
@@ -82,23 +85,25 @@ export function configuredZones(draft: Draft, configuration: SourceValue): Octod
       configuration.at('manager', 'post_processors'),
     ]
     const processors = lists.flatMap((list) => list?.items ?? [])
-    return { name, entry, processors, files: files.flat(), unread: sources.filter((_, i) => files[i]!.length === 0) }
+    const settings = sources.flatMap((source) => settingsOf(source) ?? [])
+    const unread = sources.filter((_, i) => files[i]!.length === 0)
+    return { name, entry, processors, settings, files: files.flat(), unread }
   })
 }
 
-function readProvider(view: SourceValue | undefined): YamlProvider | undefined {
-  const [kind = '', directory] = [view?.textAt('class'), view?.textAt('directory')]
-  if (view === undefined || directory === undefined || !/\.(Split)?YamlProvider$/.test(kind)) return undefined
+function readProvider(settings: ProviderSettings | undefined): YamlProvider | undefined {
+  const directory = settings?.text('directory')
+  if (settings === undefined || directory === undefined) return undefined
   // The path is relative to where octoDNS is run: the folder of the configuration, or one above it.
-  const folders = ['.', '..', '../..'].map((up) => join(dirname(view.position.file), up, directory))
+  const folders = ['.', '..', '../..'].map((up) => join(dirname(settings.file), up, directory))
   const folder = isAbsolute(directory) ? directory : (folders.find((one) => existsSync(one)) ?? folders[0]!)
-  if (kind.endsWith('SplitYamlProvider'))
-    return { view, folder, extension: view.textAt('extension') ?? '.', hasZoneFiles: false }
+  if (settings.text('class')!.endsWith('SplitYamlProvider'))
+    return { settings, folder, extension: settings.text('extension') ?? '.', hasZoneFiles: false }
   return {
-    view,
+    settings,
     folder,
-    extension: view.textAt('split_extension'),
-    hasZoneFiles: view.flagAt('disable_zonefile') !== true,
+    extension: settings.text('split_extension'),
+    hasZoneFiles: !settings.flag('disable_zonefile'),
   }
 }
 
@@ -110,19 +115,23 @@ function zonesOf(draft: Draft, { folder, extension, hasZoneFiles }: YamlProvider
   })
 }
 
-function filesOf(draft: Draft, { view, folder, extension, hasZoneFiles }: YamlProvider, zone: string): RecordFile[] {
+function filesOf(
+  draft: Draft,
+  { settings, folder, extension, hasZoneFiles }: YamlProvider,
+  zone: string,
+): RecordFile[] {
   const find = (suffix: string): string | undefined =>
     [domainToUnicode(zone) || zone, zone]
       .map((name) => join(folder, `${name}${suffix}`))
       .find((path) => existsSync(path))
   const split = extension === undefined ? undefined : find(extension)
-  const shared = view.textAt('shared_filename')
+  const shared = settings.text('shared_filename')
   const paths = [
-    split === undefined ? [] : yamlFilesIn(draft, split),
+    split === undefined ? [] : yamlFilesIn(draft, split).filter((path) => path.endsWith('.yaml')),
     (hasZoneFiles && find('.yaml')) || [],
     shared === undefined ? [] : join(folder, shared),
   ]
-  const [ttl, replaces] = [view.numberAt('default_ttl') ?? DEFAULT_TTL, view.flagAt('populate_should_replace') === true]
+  const [ttl, replaces] = [settings.ttl ?? DEFAULT_TTL, settings.flag('populate_should_replace')]
   return paths
     .flat()
     .sort()

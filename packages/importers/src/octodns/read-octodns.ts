@@ -10,8 +10,9 @@ import { startOf } from '../source-value.ts'
 import { findZones } from './find-zones.ts'
 import { type OctodnsRecord, title, valuesOf } from './plans.ts'
 import { planOfName, resolveAlias, STEERED, ttlOf, type ZoneNames } from './provider-records.ts'
-import { DEFAULT_TTL, type OctodnsZone } from './providers.ts'
-import { rdataOf } from './record-rdata.ts'
+import { DEFAULT_TTL } from './provider-settings.ts'
+import type { OctodnsZone } from './providers.ts'
+import { hasLoneBackslash, rdataOf } from './record-rdata.ts'
 import { YamlFiles } from './yaml-files.ts'
 import { ZoneRecords } from './zone-records.ts'
 
@@ -32,7 +33,9 @@ export function readOctodns(draft: Draft, input: string, options: ImportOptions)
 }
 
 /** Reports what the configuration adds to the files of a zone, or does to their records. */
-function reportSources(draft: Draft, { name, entry, files, unread = [], processors = [] }: OctodnsZone): void {
+function reportSources(draft: Draft, zone: OctodnsZone): void {
+  const { name, entry, files, settings = [], unread = [], processors = [] } = zone
+  for (const one of settings) one.report(draft)
   const hint = 'write the zone as it is served to YAML with octodns-dump, and import that'
   for (const { text, position } of unread) {
     draft.leaveOut(position, `${name}: the source "${text}" has no YAML files for this zone`, hint)
@@ -58,6 +61,7 @@ function readZone(draft: Draft, source: OctodnsZone, { files, siteOf }: { files:
   for (const file of source.files) files.use(file.path, (root) => records.addFile(root, file))
   const read = source.files.filter(({ path }) => files.peek(path) !== undefined)
   if (read.length === 0) return
+  if (read.every(({ path }) => files.peek(path)!.items.length === 0)) draft.emptyZone(read[0]!.path)
   const zone: SteeredZone = { draft, apex, steer: new Map(), lines: [] }
   const names: ZoneNames = { draft, apex, siteOf, owners: groupBy(records.all, ({ owner }) => nameKey(owner)) }
   for (const group of names.owners.values()) addName(zone, names, group)
@@ -93,6 +97,11 @@ function addRecords({ draft, lines }: SteeredZone, owner: Name, record: OctodnsR
   for (const value of values) {
     const { position } = value
     const rdata = rdataOf(type, value)
+    if (hasLoneBackslash(value)) {
+      const why =
+        'a single backslash in "regexp" is read as an escape of the master file, but a provider may have served it'
+      draft.change(position, `${title(record)}: ${why}`, 'double it if it belongs to the expression')
+    }
     if (typeof rdata === 'string') lines.push({ ...commentsOf(value.origin), owner, type, ttl, rdata, position })
     else draft.leaveOut(position, `${title(record)}: ${rdata.problem}`, 'write it to the master file by hand')
   }

@@ -31,12 +31,22 @@ export function rdataOf(type: string, value: SourceValue): string | { readonly p
     const names = spellings.split('|')
     const text = names.map((name) => value.textAt(name)).find((found) => found !== undefined) ?? usual
     if (text === undefined) return { problem: `the value has no ${names.join(' or ')}` }
-    words.push(field.startsWith('"') ? `"${text.replace(/(["\\])/g, '\\$1')}"` : text)
+    words.push(field.startsWith('"') ? quoteField(text) : text)
   }
   const parameters = (value.at('svcparams')?.entries ?? []).map(([key, { items }]) => {
     return items.length === 0 ? key : `${key}="${items.map(({ text }) => text).join(',')}"`
   })
   return [...words, ...parameters].join(' ')
+}
+
+/** Whether the regexp of a NAPTR value looks as if it was not written for a master file. */
+export function hasLoneBackslash(value: SourceValue): boolean {
+  return (value.textAt('regexp') ?? '').replace(/\\([\\"]|\d{3})/g, '').includes('\\')
+}
+
+/** octoDNS puts a field between quotes as it is, so it has the escapes of a master file already. It must not end the quotes early. */
+function quoteField(text: string): string {
+  return `"${text.replace(/\\.|["\\]/g, (found) => found.padStart(2, '\\'))}"`
 }
 
 /** octoDNS writes a semicolon as `\;`, and accepts a text that is already split: `"one" "two"`. */

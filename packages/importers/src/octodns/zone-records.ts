@@ -3,7 +3,8 @@ import { isWithin, type Name, nameKey, readName } from '@windrose/dns'
 import type { Draft, Origin } from '../draft.ts'
 import type { SourceValue } from '../source-value.ts'
 import { type OctodnsRecord, title, valuesOf } from './plans.ts'
-import { DEFAULT_TTL, type OctodnsZone, type RecordFile } from './providers.ts'
+import { DEFAULT_TTL } from './provider-settings.ts'
+import type { OctodnsZone, RecordFile } from './providers.ts'
 
 /** Reads the records of a zone's files, one after the other, and reports those that octoDNS would not send to its targets. */
 export class ZoneRecords {
@@ -25,7 +26,7 @@ export class ZoneRecords {
 
   addFile(root: SourceValue, file: RecordFile): void {
     const draft = this.#draft
-    if (root.entries.length === 0 && root.items.length > 0 && JSON.stringify(root.value) !== '{}') {
+    if (!root.isMapping && root.items.length > 0) {
       draft.leaveOut(root.position, `${file.path}: expected records by name`, CORRECT)
     }
     for (const [relative, entry] of root.entries) {
@@ -34,7 +35,7 @@ export class ZoneRecords {
       else
         for (const [i, view] of entry.items.entries()) {
           const origin = i === 0 && view !== entry ? joinComments(entry.origin, view.origin) : view.origin
-          const [type, ttl] = [view.textAt('type')?.toUpperCase() ?? '', view.numberAt('ttl') ?? file.ttl]
+          const [type, ttl] = [view.textAt('type')?.trim().toUpperCase() ?? '', view.at('ttl')?.number ?? file.ttl]
           this.#add({ owner, type, ttl: ttl ?? DEFAULT_TTL, isTtlAssumed: ttl === undefined, view, origin }, file)
         }
     }
@@ -52,7 +53,7 @@ export class ZoneRecords {
     else if (this.#records.has(key) && replaces !== true && !PROVIDER_TYPES.has(type)) {
       leave('the zone has this name and type already', 'join the two records')
     } else {
-      if (view.at('ttl') !== undefined && view.numberAt('ttl') === undefined) {
+      if (view.at('ttl') !== undefined && view.at('ttl')?.number === undefined) {
         this.#draft.change(
           view.at('ttl')!.position,
           `${title(record)}: the TTL is not a number; it is ${record.ttl} here`,
@@ -106,7 +107,7 @@ function reportOptions(draft: Draft, record: OctodnsRecord): void {
 /** A switch that is off has none. Checks take over the interval and threshold of Route 53; its latency graphs change no answer. */
 function hasEffect(path: string, option: SourceValue): boolean {
   if (/^route53\.healthcheck\.(request_interval|failure_threshold|measure_latency)$/.test(path)) return false
-  // A file may include itself, so the depth is limited.
+  // Included files can repeat each other many times, so the depth is limited.
   if (option.entries.length === 0 || path.split('.').length > 4)
     return option.flagAt() !== false && option.items.length > 0
   return option.entries.some(([key, inner]) => hasEffect(`${path}.${key}`, inner))

@@ -11,7 +11,10 @@ www 60 IN LUA A "ifurlup('https://www.example.com/up', {{'192.0.2.1', '192.0.2.2
     IN TXT "kept"
 fixed IN LUA A "all({'192.0.2.3', '192.0.2.4'})"`)
   const what = 'when all sets are down, windrose answers from the first one, not from all'
-  expect(findings).toEqual([`example.com.zone:6 changed: www.example.com A: ${what}`])
+  expect(findings).toEqual([
+    `example.com.zone:6 changed: www.example.com A: ${what}`,
+    expect.stringMatching(/:8 to do: fixed.* in a fixed order/),
+  ])
   expect(yaml).toBe(`sites:
   main: {}
   backup: {}

@@ -73,3 +73,17 @@ test('eight of many answers beside another routed name become a service of their
   expect(services[services['f'].pools.primary.service]).toMatchObject({ answers: 8 })
   expect(await warnings()).toEqual([])
 })
+
+test.each([
+  ['TTL: expected a number', { ...set('x.', 'TXT', '"a"'), TTL: 'n/a' }],
+  ['TTL: expected a number', { ...set('x.', 'A', '192.0.2.1'), TTL: null }],
+  ['Weight: expected a number', set('x.', 'A', '192.0.2.1', { SetIdentifier: 'a', Weight: '1,5' })],
+  ['x.example.com. A: the alias has no DNSName', set('x.', 'A', '->')],
+])('a damaged value is not replaced in silence: %s', async (message, damaged) => {
+  expect((await route53([damaged])).findings).toEqual([`sets:1 left out: ${message}`])
+})
+
+test('spaces around a type do not make the names in its values relative', async () => {
+  const { files } = await route53([set('x.', ' MX ', '10 mail.example.net')])
+  expect(files['zones/example.com.zone']).toMatch(/^x +MX 10 mail\.example\.net\.$/m)
+})

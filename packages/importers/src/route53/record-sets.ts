@@ -39,7 +39,7 @@ export function collectSets(draft: Draft, root: SourceValue, checks: HealthCheck
     const named = isTemplate ? view.at('HostedZoneName') : undefined
     const zone = named?.tag === undefined ? (named?.text ?? outer) : outer
     if (view.textAt('Action')?.toUpperCase() === 'DELETE') return
-    const [owner, type] = [view.textAt('Name'), view.textAt('Type')?.toUpperCase()]
+    const [owner, type] = [view.textAt('Name'), view.textAt('Type')?.trim().toUpperCase()]
     const isSet = ['ResourceRecords', 'AliasTarget', 'TrafficPolicyInstanceId'].some(
       (key) => view.at(key) !== undefined,
     )
@@ -47,7 +47,9 @@ export function collectSets(draft: Draft, root: SourceValue, checks: HealthCheck
     if (isSet && owner !== undefined && type !== undefined) {
       const read = readRoute53Name(owner)
       if ('problem' in read) draft.leaveOut(view.position, `${owner} ${type}: not a name: ${read.problem}`)
-      else sets.push({ owner: read, type, view, position: view.position, zone })
+      else if (view.at('AliasTarget')?.isMapping && !view.textAt('AliasTarget', 'DNSName')?.trim()) {
+        draft.leaveOut(view.position, `${owner} ${type}: the alias has no DNSName`, 'correct it in the source')
+      } else sets.push({ owner: read, type, view, position: view.position, zone })
     } else if (isSet) draft.leaveOut(view.position, 'a record set without Name or Type')
     else if (Array.isArray(view.value)) for (const item of view.items) visit(item, name, zone)
     else for (const [key, value] of view.entries) visit(value, key === 'Properties' ? name : key, zone)

@@ -36,7 +36,7 @@ export interface GeoipDomain {
 /** Reads a domain. `root` has the settings for all domains. */
 export function readDomain(draft: Draft, view: SourceValue, root: SourceValue): GeoipDomain | undefined {
   const apex = readAbsolute(view.textAt('domain') ?? '')
-  const ttl = view.numberAt('ttl')
+  const ttl = view.at('ttl')?.number
   if ('problem' in apex || ttl === undefined) {
     return draft.leaveOut(view.position, 'a domain needs a name in "domain" and a number in "ttl"', CORRECT)
   }
@@ -75,7 +75,7 @@ function readRecord(draft: Draft, item: SourceValue, usualTtl: number): GeoipRec
   if (type === undefined || value === undefined || content === undefined) {
     return draft.leaveOut(item.position, 'expected a record such as "a: 192.0.2.1"', CORRECT)
   }
-  const ttl = readPeriod(value.textAt('ttl') ?? '') ?? usualTtl
+  const ttl = readPeriod(value.textAt('ttl') ?? '') ?? value.numberAt('ttl') ?? usualTtl
   const weight = value.numberAt('weight')
   return { ...value.origin, type: type.toUpperCase(), content, ttl, weight, position: value.position }
 }
