@@ -75,7 +75,7 @@ export {
 export { splitLogin } from './values/url-login.ts'
 export type { DocumentPath } from './yaml/document-path.ts'
 export { readDocument } from './yaml/read-document.ts'
-export { entriesInOrder, positionOf, type SourceDocument, tagAt } from './yaml/source-document.ts'
+export { entriesInOrder, positionOf, type SourceDocument, scalarSource, tagAt } from './yaml/source-document.ts'
 export { readChallengeName } from './zones/compile-challenges.ts'
 export type { Secondaries } from './zones/compile-secondaries.ts'
 export type { Primary } from './zones/compile-transfer.ts'

@@ -5,7 +5,7 @@ const sourceSchema = z
   .strictObject({
     file: textSchema
       .optional()
-      .describe("A file with one address a line, or with the JSON of Prometheus's file_sd. Relative to this file."),
+      .describe("A file with one address a line, or Prometheus's file_sd in JSON or YAML. Relative to this file."),
     labels: z
       .record(textSchema, z.string({ error: 'expected a text\nput it in quotes' }))
       .optional()

@@ -1,5 +1,6 @@
 import fc from 'fast-check'
-import { parseEndpointFile } from './parse-endpoint-file.ts'
+import { stringify } from 'yaml'
+import { parseEndpointFile, YAML_LENGTH_MAX } from './parse-endpoint-file.ts'
 
 const anyAddress = fc.oneof(
   fc.nat(255).map((last) => `192.0.2.${last}`),
@@ -36,8 +37,11 @@ test('JSON gives each address once, and is refused if its end is missing', () =>
 
 test('any text gives endpoints or a short problem', () => {
   const anyGroups = fc.array(fc.record({ targets: fc.jsonValue(), labels: fc.jsonValue() })).map(JSON.stringify)
+  const unit = fc.constantFrom('- ', 'targets: ', 'labels: ', 'job: ', '<<: ', '192.0.2.1', ...' \n[]{}&*!"a')
+  const anyYaml = fc.oneof(fc.string({ unit }), anyGroups).map((text) => `---\n${text}`)
+  const anyText = fc.oneof(fc.string(), fc.json(), anyGroups, anyYaml)
   fc.assert(
-    fc.property(fc.oneof(fc.string(), fc.json(), anyGroups), fc.constantFrom({}, { job: 'web' }), (text, labels) => {
+    fc.property(anyText, fc.constantFrom({}, { job: 'web' }), (text, labels) => {
       const read = parseEndpointFile(text, labels)
       expect(Array.isArray(read) || read.problem.length < 500).toBe(true)
     }),
@@ -52,7 +56,10 @@ test('labels choose groups, and other groups may have any targets', () => {
     { targets: ['192.0.2.2'] },
   ]
   expect(parseEndpointFile(JSON.stringify(groups), { job: 'web', env: 'prod' })).toEqual([{ address: '192.0.2.1' }])
-  expect(parseEndpointFile('192.0.2.1\n', { job: 'web' }).problem).toContain('must be JSON')
+  expect(parseEndpointFile('192.0.2.1\n', { job: 'web' })).toEqual({
+    line: 1,
+    problem: expect.stringMatching(/must be JSON.*found "192.0.2.1"/),
+  })
 })
 
 test.each([
@@ -66,6 +73,38 @@ test.each([
   ['{"targets": []}', undefined, 'expected a list of groups'],
   ['["192.0.2.1"]', undefined, 'group 1: expected'],
   ['[{"targets": [1]}]', undefined, 'group 1: expected'],
+  ['- targets:\n  - 192.0.2.1\n  - web.internal:80\n', 3, 'invalid endpoint "web.internal"'],
+  ['- targets: []\n- target: [192.0.2.1]\n', 2, 'group 2: expected'],
+  ['- targets: []\n  targets: [192.0.2.1]\n', 2, 'given twice'],
+  ['- targets:\n\t- 192.0.2.1\n', 2, 'indent with spaces'],
+  ['- targets: [192.0.2.1,', 1, 'not valid YAML'],
+  ['targets: [192.0.2.1]\n', undefined, 'expected a list of groups'],
 ])('%j is refused', (text, line, problem) => {
   expect(parseEndpointFile(text, {})).toEqual({ line, problem: expect.stringContaining(problem) })
+})
+
+test('YAML in any style gives what JSON gives', () => {
+  const anyGroup = fc.record({
+    targets: fc.array(anyAddress.map(withPort)),
+    labels: fc.record({ job: fc.constantFrom('web', 'db') }),
+  })
+  const anyHead = fc.constantFrom('', '---\n', '# generated\n\n', '%YAML 1.1\n---\n')
+  fc.assert(
+    fc.property(fc.array(anyGroup), anyHead, fc.constantFrom('any', 'flow'), (groups, head, collectionStyle) => {
+      const read = (text) => parseEndpointFile(text, { job: 'web' })
+      expect(read(head + stringify(groups, { collectionStyle }))).toEqual(read(JSON.stringify(groups)))
+    }),
+  )
+})
+
+test('labels in YAML are compared as they are written, and are refused in the wrong place', () => {
+  const read = (labels) => parseEndpointFile(`- targets: [192.0.2.1]\n  labels:\n${labels}\n`, { version: '1.10' })
+  expect([read('    version: 1.10'), read('    version: 1.1')]).toEqual([[{ address: '192.0.2.1' }], []])
+  for (const wrong of ['  version: 1.10', '  - version: 1.10', '    version:1.10'])
+    expect(read(wrong).problem).toContain('expected "labels"')
+})
+
+test('YAML without groups is an empty list, and too much YAML is refused', () => {
+  for (const text of ['---\n', '# none\n', '# none\n[]\n']) expect(parseEndpointFile(text, { job: 'web' })).toEqual([])
+  expect(parseEndpointFile('---'.padEnd(YAML_LENGTH_MAX + 1), {}).problem).toContain('256 KiB allowed for YAML')
 })
