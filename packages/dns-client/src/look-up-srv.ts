@@ -1,22 +1,30 @@
 import { type Message, type Name, nameKey, printName, type Rr, Rtype } from '@windrose/dns'
-import { lookUpAddresses } from './look-up-addresses.ts'
+import { type AddressLookup, lookUpAddresses } from './look-up-addresses.ts'
 import { ResolverFailure, type Resolvers } from './resolvers.ts'
+
+interface SrvTarget {
+  /** Stands for the name of the target and one address family. It is the same in every lookup. */
+  readonly key: string
+  readonly priority: number
+  readonly weight: number
+}
 
 /** Where the SRV records of a name lead. */
 export interface SrvLookup {
   /** Lowest priority first. An address comes once for each record that leads to it. */
-  readonly targets: readonly { readonly address: Uint8Array; readonly priority: number; readonly weight: number }[]
+  readonly targets: readonly (SrvTarget & { readonly address: Uint8Array })[]
+  /** The targets whose addresses are unknown, lowest priority first. */
+  readonly unresolved: readonly (SrvTarget & { readonly failure: ResolverFailure })[]
   /** The shortest TTL of all records that were used, in seconds; Infinity without any. */
   readonly ttl: number
   /** Why there may be more targets than these. */
   readonly doubt?: string
-  /** Why the addresses of some targets of a later priority are missing. */
-  readonly laterFailure?: string
 }
 
 /**
- * The addresses of the targets (RFC 2782). A name without records has none. Rejects with a ResolverFailure if any part of the lowest
- * priority is unknown, or if it has more than `targetsMax` targets. Later priorities are cut at that limit.
+ * The addresses of the targets (RFC 2782). A name without records has none. Rejects with a ResolverFailure if the records are unknown,
+ * if failures leave no address at all, or if the lowest priority has more than `targetsMax` targets. Later priorities are cut at that
+ * limit.
  */
 export async function lookUpSrv(resolvers: Resolvers, name: Name, targetsMax: number): Promise<SrvLookup> {
   const { answers, additionals, doubt } = await askForAll(resolvers, name)
@@ -32,42 +40,66 @@ export async function lookUpSrv(resolvers: Resolvers, name: Name, targetsMax: nu
   if (first.size > targetsMax) {
     throw new ResolverFailure(`${printName(name)} has ${first.size} targets: the limit is ${targetsMax}`, 'limit')
   }
+  const given = addressesIn(additionals)
+  const missing = [...hosts.values()].filter((host) => !FAMILIES.some((rtype) => given.has(keyOf(host, rtype))))
+  const asked = await lookUpHosts(resolvers, missing)
+  const results = records
+    .filter(({ target }) => hosts.has(nameKey(target)))
+    .flatMap(({ target, ...rank }) => FAMILIES.map((rtype) => ({ key: keyOf(target, rtype), ...rank })))
+    .map((target) => ({ target, found: given.get(target.key) ?? asked.get(target.key) ?? NO_ADDRESSES }))
+  const targets: SrvLookup['targets'][number][] = []
+  const unresolved: SrvLookup['unresolved'][number][] = []
   let ttl = answers.reduce((min, record) => Math.min(min, record.ttl), Number.POSITIVE_INFINITY)
-  const addresses = new Map<string, Uint8Array[]>()
-  for (const { owner, rtype, rdata, ttl: own } of additionals) {
-    const key = nameKey(owner)
-    if (!hosts.has(key) || rdata.length !== ADDRESS_OCTETS.get(rtype)) continue
-    const known = addresses.get(key) ?? []
+  for (const { target, found } of results) {
+    if (found instanceof ResolverFailure) unresolved.push({ ...target, failure: found })
+    else {
+      for (const address of found.addresses) targets.push({ ...target, address })
+      ttl = Math.min(ttl, found.ttl)
+    }
+  }
+  if (targets.length === 0 && unresolved.length > 0) throw unresolved[0]!.failure
+  return { targets, unresolved, ttl, ...(doubt !== undefined && { doubt }) }
+}
+
+type Addresses = Pick<AddressLookup, 'addresses' | 'ttl'>
+
+function keyOf(host: Name, rtype: number): string {
+  return `${nameKey(host)} ${rtype}`
+}
+
+function addressesIn(additionals: readonly Rr[]): ReadonlyMap<string, Addresses> {
+  const found = new Map<string, Addresses>()
+  for (const { owner, rtype, rdata, ttl } of additionals) {
+    if (rdata.length !== ADDRESS_OCTETS.get(rtype)) continue
+    const known = found.get(keyOf(owner, rtype)) ?? NO_ADDRESSES
     // Consul repeats the address of a node for each of its ports.
-    if (!known.some((one) => Buffer.compare(one, rdata) === 0)) addresses.set(key, [...known, rdata])
-    ttl = Math.min(ttl, own)
+    const others = known.addresses.filter((one) => Buffer.compare(one, rdata) !== 0)
+    found.set(keyOf(owner, rtype), { addresses: [...others, rdata], ttl: Math.min(ttl, known.ttl) })
   }
-  const unknown = [...hosts].filter(([key]) => !addresses.has(key))
-  let failure: ResolverFailure | undefined
-  // After one failure the other targets of later priorities are not asked for: each may take a timeout.
-  while (unknown.length > 0 && failure === undefined) {
-    const lookUp = async ([key, host]: [string, Name]): Promise<void> => {
-      const [a, aaaa] = await Promise.all([
-        lookUpAddresses(resolvers, host, Rtype.A),
-        lookUpAddresses(resolvers, host, Rtype.AAAA),
-      ])
-      addresses.set(key, [...a.addresses, ...aaaa.addresses])
-      ttl = Math.min(ttl, a.ttl, aaaa.ttl)
-    }
-    const spare = (key: string, error: unknown): void => {
-      if (first.has(key) || !(error instanceof ResolverFailure)) throw error
-      failure ??= error
-    }
-    await Promise.all(
-      unknown.splice(0, HOSTS_AT_ONCE).map((host) => lookUp(host).catch((error) => spare(host[0], error))),
-    )
+  return found
+}
+
+/** After `TIMEOUTS_MAX` timeouts the remaining hosts fail unasked: waiting for each would hold up the others for minutes. */
+async function lookUpHosts(
+  resolvers: Resolvers,
+  hosts: readonly Name[],
+): Promise<ReadonlyMap<string, Addresses | ResolverFailure>> {
+  const found = new Map<string, Addresses | ResolverFailure>()
+  const questions = hosts.flatMap((host) => FAMILIES.map((rtype) => ({ host, rtype }))).values()
+  let timeouts = 0
+  async function lookUp(host: Name, rtype: (typeof FAMILIES)[number]): Promise<Addresses | ResolverFailure> {
+    if (timeouts >= TIMEOUTS_MAX) return new ResolverFailure(`target ${printName(host)}: not looked up`, 'silent')
+    return lookUpAddresses(resolvers, host, rtype).catch((error) => {
+      if (!(error instanceof ResolverFailure)) throw error
+      if (error.code === 'silent') timeouts++
+      return new ResolverFailure(`target ${printName(host)}: ${error.message}`, error.code)
+    })
   }
-  const targets = records.flatMap(({ target, priority, weight }) =>
-    (addresses.get(nameKey(target)) ?? []).map((address) => ({ address, priority, weight })),
-  )
-  // If the first priority has no address, the missing ones may be those that take its place.
-  if (failure !== undefined && targets[0]?.priority !== records[0]!.priority) throw failure
-  return { targets, ttl, ...(doubt !== undefined && { doubt }), ...(failure && { laterFailure: failure.message }) }
+  async function work(): Promise<void> {
+    for (const { host, rtype } of questions) found.set(keyOf(host, rtype), await lookUp(host, rtype))
+  }
+  await Promise.all(Array.from({ length: QUESTIONS_AT_ONCE }, work))
+  return found
 }
 
 /** Some servers, such as Consul by default, shorten an answer over UDP to as few as three records without saying so. */
@@ -89,4 +121,7 @@ const ADDRESS_OCTETS: ReadonlyMap<number, number> = new Map([
   [Rtype.A, 4],
   [Rtype.AAAA, 16],
 ])
-const HOSTS_AT_ONCE = 16
+const FAMILIES = [Rtype.A, Rtype.AAAA] as const
+const NO_ADDRESSES: Addresses = { addresses: [], ttl: Number.POSITIVE_INFINITY }
+const QUESTIONS_AT_ONCE = 32
+const TIMEOUTS_MAX = 64

@@ -210,6 +210,72 @@ b. A 192.0.2.11\nb. AAAA 2001:db8::11\nc. A 192.0.2.12`)
   expect(state()).toEqual([[], undefined])
 })
 
+describe('an SRV target that does not resolve', () => {
+  const OF_SRV = withPool('{ sources: { c: { srv: _web, resolver: 127.0.0.1 } } }')
+  /** Target `nN.` has the address 192.0.2.N, and a later priority from 20 on. */
+  let hosts: number[]
+  let failing: number[]
+  const ask = async ({ qname, qtype }) => {
+    const lines = hosts.map((n) => `_web. 1 SRV ${n < 20 ? 1 : 2} 1 80 n${n}.\nn${n}. 1 A 192.0.2.${n}`)
+    const { records } = readMasterFile({ file: '', origin: ROOT, text: lines.join('\n') })
+    const answers = records.filter((one) => printName(one.owner) === printName(qname) && one.rtype === qtype)
+    const rcode = failing.some((n) => printName(qname) === `n${n}.`) ? Rcode.SERVFAIL : Rcode.NOERROR
+    return { ...queryMessage({ qname, qtype, id: 1 }), qr: true, rcode, answers }
+  }
+  const listOf = ({ sources }) =>
+    sources.registry
+      .endpointsOf('plain/fra/srv:c')
+      .map(({ address, standby }) => `${address.slice(8)}${standby ? 's' : ''}`)
+      .join(' ')
+  async function start(name, ...state) {
+    ;[hosts, failing] = state
+    return open(OF_SRV, name, { dns: { ask } })
+  }
+  async function listAfter(server, ...state) {
+    ;[hosts, failing] = state
+    await pass(6000, [server])
+    return listOf(server)
+  }
+
+  test('is reported and keeps its address until its record goes, while other targets come and go', async () => {
+    const server = await start('ns1', [10, 11, 12], [12])
+    expect(await listAfter(server, [10, 11, 12], [12])).toBe('10 11')
+    expect(server.failure('plain/fra/srv:c')).toMatch(/target n12\.: .*SERVFAIL/)
+    expect(await listAfter(server, [11, 12, 13], [11, 12])).toBe('11 13')
+    expect(await listAfter(server, [11, 12, 13], [11, 12, 13])).toBe('11 13')
+    expect(await listAfter(server, [12, 13], [12])).toBe('13')
+    expect([await listAfter(server, [12, 13], []), server.failure('plain/fra/srv:c')]).toEqual(['12 13', undefined])
+  })
+
+  test('does not promote the standby targets', async () => {
+    const server = await start('ns1', [10, 20], [])
+    await pass(6000)
+    expect(await listAfter(server, [10, 20, 21], [10])).toBe('10 20s 21s')
+  })
+
+  test('keeps its address on a new server that gets the list after its first lookup', async () => {
+    const old = await start('ns1', [10, 11], [])
+    await pass(6000)
+    const fresh = await start('ns2', [10, 11], [11])
+    await pass(0, [fresh])
+    await pass(1, [])
+    const list = old.sources.registry.get('plain/fra/srv:c')
+    fresh.sources.registry.merge([{ ...list, at: clock.wallMs() + 1 }], 'received')
+    await pass(0, [fresh])
+    expect(listOf(fresh)).toBe('10 11')
+    expect(await listAfter(fresh, [11, 12], [11])).toBe('11 12')
+  })
+
+  test('does not keep the addresses of other targets when the source is changed', async () => {
+    const server = await start('ns1', [10, 11], [11])
+    await pass(6000)
+    hosts = [11, 12]
+    server.writeConfig(OF_SRV.replace('resolver: 127.0.0.1', 'resolver: 127.0.0.2'))
+    await server.reloader.reload('api')
+    expect(await listAfter(server, [11, 12], [11])).toBe('12')
+  })
+})
+
 const MANY = Array.from({ length: 1001 }, (_, i) => `s${i}: { file: a }`).join(', ')
 
 test.each([

@@ -1,5 +1,6 @@
 import { hasSameSettings, isUndeclared } from '@windrose/config'
 import { NameFollower } from '@windrose/dns-client'
+import { listKey } from '../lists/source-list.ts'
 import { type Standing, staleAtOf } from '../lists/standing.ts'
 import type { WithSources } from '../source-writer.ts'
 import { fileReader } from './file-reader.ts'
@@ -37,6 +38,7 @@ export function followDeclaredSources(server: WithSources): void {
   function adopt(): void {
     const { configuration } = served.current.compiled
     const before = followed
+    const publishers = new Map([...before.values()].map(({ publisher }) => [publisher.key, publisher]))
     followed = new Map()
     for (const given of configuration.declaredSources.values()) {
       const hasNoResolvers = given.kind === 'srv' && given.resolvers.length === 0
@@ -48,7 +50,11 @@ export function followDeclaredSources(server: WithSources): void {
           : { lookUp: () => readSrv(host.dns, declared.name, declared.resolvers) }
       followed.set(
         key,
-        before.get(key) ?? { ...reader, publisher: new Publisher(server, declared, readings), isBusy: false },
+        before.get(key) ?? {
+          ...reader,
+          publisher: new Publisher(server, declared, readings, publishers.get(listKey(declared))),
+          isBusy: false,
+        },
       )
     }
     for (const [key, { publisher }] of before) {
@@ -74,7 +80,7 @@ export function followDeclaredSources(server: WithSources): void {
       const reading = await one.readFile?.()
       if (followed.get(key) !== one || lifecycle.stopping.aborted) return
       if (reading !== undefined) one.publisher.take(reading)
-      one.publisher.announce()
+      one.publisher.announce(knowsLists())
       if (knowsLists()) await one.publisher.publish()
     } finally {
       one.isBusy = false

@@ -2,24 +2,19 @@ import { readEarlierContent } from '@windrose/compat'
 import type { DeclaredSource } from '@windrose/config'
 import { printFirst } from '@windrose/text'
 import { printTime } from '../../../control/print-values.ts'
-import { type ListedEndpoint, listedIn, listKey, SOURCE_LIMITS, type SourceList } from '../lists/source-list.ts'
+import { type ListedEndpoint, listedIn, listKey, type SourceList } from '../lists/source-list.ts'
 import { type Standing, staleAtOf } from '../lists/standing.ts'
 import { type GivenEndpoint, readEndpoints } from '../read-endpoints.ts'
 import type { Listing, WithSources } from '../source-writer.ts'
+import { KnownTargets, type TargetReading } from './known-targets.ts'
 import { digestOf, firstPriorityOf, type Known, type Reading, type Readings, vote } from './readings.ts'
 
 /**
  * What a file or an SRV name lists, or why that is unknown. `modifiedAt` is the time of a file, in epoch milliseconds. `lagMs` is
- * how much later other servers may see a change. `part` are some of its endpoints, if the others are unknown. `standbyProblem`
- * is why some of its standby endpoints are unknown.
+ * how much later other servers may see a change. `part` are some of its endpoints, if the others are unknown.
  */
 export type SourceReading =
-  | {
-      readonly endpoints: readonly GivenEndpoint[]
-      readonly modifiedAt?: number
-      readonly lagMs?: number
-      readonly standbyProblem?: string
-    }
+  | (TargetReading & { readonly modifiedAt?: number; readonly lagMs?: number })
   | { readonly problem: string; readonly part?: readonly GivenEndpoint[] }
 
 /** A list that no server has renewed for so long counts as failing. */
@@ -39,9 +34,11 @@ export class Publisher {
   readonly #declared: DeclaredSource
   readonly #readings: Readings
   readonly #origin: string
+  readonly #targets: KnownTargets
   #own: OwnReading | undefined
   #problem: string | undefined
-  #standbyProblem: string | undefined
+  /** The last reading if it has unresolved targets, and the list that their endpoints were taken from. */
+  #incomplete: { readonly reading: GoodReading; readonly listed: Known } | undefined
   #isReadElsewhere = true
   /** Another server has read the list against the first reading here. That holds also while the other one is away. */
   #isOverruled = false
@@ -53,7 +50,9 @@ export class Publisher {
   /** Why the last list from here was refused, and until when no other is tried. */
   #refusal: { readonly problem: string; readonly until: number } | undefined
 
-  constructor(server: WithSources, declared: DeclaredSource, readings: Readings) {
+  /** `before` has published the same list until its declaration changed. */
+  constructor(server: WithSources, declared: DeclaredSource, readings: Readings, before?: Publisher) {
+    this.#targets = before === undefined ? new KnownTargets() : before.#targets
     this.key = listKey(declared)
     this.#server = server
     this.#declared = declared
@@ -63,15 +62,16 @@ export class Publisher {
 
   take(reading: SourceReading): void {
     this.#part = ('part' in reading && reading.part) || []
-    const endpoints = 'problem' in reading ? reading : readEndpoints(this.#withKnownStandby(reading))
+    const listed = this.#readingOfList()
+    this.#incomplete = 'unresolved' in reading && reading.unresolved ? { reading, listed } : undefined
+    const endpoints = 'problem' in reading ? reading : readEndpoints(this.#targets.complete(reading, listed.endpoints))
     if ('problem' in endpoints) {
       this.#problem = reading === endpoints ? endpoints.problem : `${this.#origin}: ${endpoints.problem}`
       return
     }
     if (this.#problem !== undefined) this.#change ??= 'recovered'
     this.#problem = undefined
-    const { modifiedAt, lagMs = 0, standbyProblem } = reading as GoodReading
-    this.#standbyProblem = standbyProblem
+    const { modifiedAt, lagMs = 0 } = reading as GoodReading
     const [before, digest] = [this.#own, digestOf(endpoints)]
     let contentAt = modifiedAt
     if (before?.digest === digest) contentAt = before.contentAt
@@ -87,17 +87,14 @@ export class Publisher {
     this.#own = { endpoints, digest, modifiedAt, contentAt, isFirst, lagMs }
   }
 
-  /** The name servers of a backup may be down. That takes no standby endpoint away, and does not hold up the first priority. */
-  #withKnownStandby({ endpoints, standbyProblem }: GoodReading): readonly GivenEndpoint[] {
-    if (standbyProblem === undefined) return endpoints
-    const read = new Set(endpoints.map(({ address }) => address))
-    const kept = this.#readingOfList().endpoints.filter(({ address, standby }) => standby && !read.has(address))
-    return [...endpoints, ...kept.slice(0, Math.max(0, SOURCE_LIMITS.endpoints - endpoints.length))]
-  }
-
-  /** Tells the other servers what this one reads, at the next `flush`. */
-  announce(): void {
-    const own = this.#problem === undefined ? this.#own : undefined
+  /**
+   * Tells the other servers what this one reads, at the next `flush`. An incomplete reading follows the list, and waits until that
+   * is known: otherwise a new or restored server would vote with an empty or old one.
+   */
+  announce(isListKnown: boolean): void {
+    const incomplete = this.#incomplete
+    if (incomplete !== undefined && incomplete.listed !== this.#readingOfList()) this.take(incomplete.reading)
+    const own = this.#problem === undefined && (isListKnown || incomplete === undefined) ? this.#own : undefined
     const isListed = own?.digest === this.#readingOfList().digest
     this.#readings.set(this.key, own, isListed)
   }
@@ -124,7 +121,8 @@ export class Publisher {
     const now = registry.clock.now()
     if (decision === undefined) this.#refusal = undefined
     const problem = decision !== undefined && 'problem' in decision ? decision.problem : this.#refusal?.problem
-    this.#report(problem ?? this.#standbyProblem, new Map([[id, own], ...others]), own.lagMs)
+    const unresolved = this.#incomplete?.reading.unresolved
+    this.#report(problem ?? unresolved?.problem, new Map([[id, own], ...others]), own.lagMs)
     if (now < (this.#refusal?.until ?? now)) return
     const change = this.#change
     // A change that waits for the other servers is still a change.

@@ -15,6 +15,8 @@ export function onceReader(disk: Disk, dns: DnsClient): ReadSource {
         ? readFile(disk, declared.file, declared.labels)
         : (await readSrv(dns, declared.name, declared.resolvers)).known!
     if ('problem' in reading) return { problem: reading.problem }
+    // Which endpoints stay depends on what each server has resolved before.
+    if (reading.unresolved?.isStandby === false) return { problem: reading.unresolved.problem }
     const endpoints = readEndpoints(reading.endpoints)
     return 'problem' in endpoints ? endpoints : { endpoints }
   }
@@ -29,7 +31,7 @@ function readFile(disk: Disk, file: string, labels: Readonly<Record<string, stri
   if (!('problem' in endpoints)) return { endpoints }
   // The problem quotes the file, and the candidate may name one with a secret.
   const expected =
-    Object.keys(labels).length === 0 ? 'one address a line, or the JSON of file_sd' : 'the JSON of file_sd'
+    Object.keys(labels).length === 0 ? 'one address a line, or file_sd in JSON or YAML' : 'file_sd in JSON or YAML'
   return {
     problem: `${file}${endpoints.line === undefined ? '' : `:${endpoints.line}`}: invalid list: expected ${expected}`,
   }

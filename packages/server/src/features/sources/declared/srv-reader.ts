@@ -24,30 +24,41 @@ export async function readSrv(
 ): Promise<LookupResult<SourceReading>> {
   try {
     const resolvers = new Resolvers(dns, resolverAddresses(dns, servers), { timeoutMs: TIMEOUT_MS })
-    const { targets, ttl, doubt, laterFailure } = await lookUpSrv(
+    const { targets, ttl, doubt, unresolved } = await lookUpSrv(
       resolvers,
       readName(name) as Name,
       SOURCE_LIMITS.endpoints,
     )
-    const endpoints = endpointsOf(targets)
+    // A failed lookup must not promote the standby targets.
+    const first = Math.min(targets[0]?.priority ?? 0, unresolved[0]?.priority ?? Number.POSITIVE_INFINITY)
+    const endpoints = endpointsOf(targets, first)
     if (doubt !== undefined) return { known: { problem: `SRV ${name}: ${doubt}`, part: endpoints }, ttl }
     return {
       known: {
         endpoints,
         lagMs: Math.min(SRV_WAITS.refreshMs[1], targets.length > 0 ? 1000 * ttl : 0),
-        ...(laterFailure !== undefined && { standbyProblem: `SRV ${name}: ${laterFailure}` }),
+        targets: targets.map(({ key, address }) => ({ key, address: printAddress(address) })),
+        unresolved: unresolved[0] && {
+          keys: new Set(unresolved.map(({ key }) => key)),
+          isStandby: unresolved[0].priority > first,
+          problem: `${printFailure(name, unresolved[0].failure)}; the targets that resolve still count`,
+        },
       },
-      ttl: targets.length > 0 && laterFailure === undefined ? ttl : undefined,
+      ttl: targets.length > 0 ? ttl : undefined,
+      isIncomplete: unresolved.length > 0,
     }
   } catch (error) {
     if (!(error instanceof ResolverFailure)) throw error
-    const rcode = /^[A-Z]/.test(error.code) ? ` (${error.code})` : ''
-    return { known: { problem: `SRV ${name}: ${error.message}${rcode}` } }
+    return { known: { problem: printFailure(name, error) } }
   }
 }
 
+function printFailure(name: string, { message, code }: ResolverFailure): string {
+  return `SRV ${name}: ${message}${/^[A-Z]/.test(code) ? ` (${code})` : ''}`
+}
+
 /** An address counts with its lowest priority. All but the first priority are on standby, as far as the list has room. */
-function endpointsOf(targets: SrvLookup['targets']): readonly GivenEndpoint[] {
+function endpointsOf(targets: SrvLookup['targets'], first: number): readonly GivenEndpoint[] {
   const found = new Map<string, { readonly priority: number; readonly weight: number }>()
   for (const { address, priority, weight } of targets) {
     const text = printAddress(address)
@@ -62,7 +73,7 @@ function endpointsOf(targets: SrvLookup['targets']): readonly GivenEndpoint[] {
       ([address, { priority, weight }]): GivenEndpoint => ({
         address,
         weight,
-        ...(priority > targets[0]!.priority && { standby: true }),
+        ...(priority > first && { standby: true }),
       }),
     )
     .filter(({ standby }, i) => !standby || i < SOURCE_LIMITS.endpoints)
