@@ -4,8 +4,8 @@ import {
   type Challenge,
   type Clearing,
   type DetailLookup,
-  failureOf,
   type Instruction,
+  isUnready,
   LivedClock,
   type Override,
   type ProbeTarget,
@@ -145,9 +145,9 @@ export class Fleet {
     else this.#table.replaceRows(endpointIndex, before, changed)
     if (changed !== undefined && endpointIndex.list === before.list) {
       // No probe announces what a source reports of readiness.
-      const failureIn = ({ endpoints }: EndpointIndex, row: number): string | undefined =>
-        failureOf(endpoints[row]?.rule)
-      if (changed.some((row) => failureIn(endpointIndex, row) !== failureIn(before, row))) this.step()
+      const hasTurned = (row: number): boolean =>
+        isUnready(endpointIndex.endpoints[row]?.rule) !== isUnready(before.endpoints[row]?.rule)
+      if (changed.some(hasTurned)) this.step()
       return
     }
     this.pushes.forgetGone(before, endpointIndex)

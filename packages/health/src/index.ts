@@ -46,10 +46,10 @@ export {
   type CheckLeaf,
   type CheckRule,
   evaluateRule,
-  failureOf,
+  isUnready,
   leavesOf,
-  withFailure,
-  withoutFailure,
+  markUnready,
+  unmarked,
 } from './checks/check-rule.ts'
 export {
   changesWithTime,

@@ -82,7 +82,10 @@ test.each([
 
 test('if only labels of the namespace would tell, a route gets no name of the listener but keeps its own', () => {
   const rules = { a: ALL, b: team('admin') }
-  expect(attach(rules)).toEqual({ hosts: 'a', event: expect.stringMatching(/b is not published: .*sectionName/) })
+  expect(attach(rules)).toEqual({
+    hosts: 'a',
+    event: expect.stringMatching(/^Invalid: b is not published: .*sectionName/),
+  })
   expect(attach(rules, 'HTTPRoute', ['a', 'b']).hosts).toBe('a,b')
 })
 

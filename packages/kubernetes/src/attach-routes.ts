@@ -10,6 +10,8 @@ export interface Frontend {
   readonly balancer: LoadBalancer
   /** Why names or addresses are missing. */
   readonly lack?: string | undefined
+  /** What the owner of the route has to change. */
+  readonly problem?: string
 }
 
 /** Returns a function that follows a route to the listeners and the addresses of its Gateways, which are among `all`. */
@@ -53,7 +55,7 @@ function servedHosts(
   route: AnnotatedObject,
   parent: ClusterObject,
   { sectionName, port }: ParentRef,
-): Pick<Frontend, 'hosts' | 'lack'> {
+): Pick<Frontend, 'hosts' | 'lack' | 'problem'> {
   const own = route.publication.hosts
   const hostsOn = ({ hostname }: GatewayListener): readonly string[] => intersect(own, hostname)
   const possible = parent
@@ -71,7 +73,7 @@ function servedHosts(
   const unknown = possible.find((one) => hostsOn(one).some((host) => !hosts.includes(host)))
   if (unknown !== undefined) {
     const why = `the listener ${unknown.name} of ${label} selects namespaces by labels, which the controller cannot read`
-    return { hosts, lack: `${unknown.hostname} is not published: ${why}; name the listener in sectionName` }
+    return { hosts, problem: `${unknown.hostname} is not published: ${why}; name the listener in sectionName` }
   }
   return hosts.length > 0 ? { hosts } : { hosts, lack: `the route has no host name that a listener of ${label} serves` }
 }

@@ -9,7 +9,7 @@ export interface HostList {
   readonly host: string
   readonly endpoints: readonly (
     | string
-    | { readonly address: string; readonly weight?: number; readonly ready?: false }
+    | { readonly address: string; readonly weight?: number; readonly ready?: false | null }
   )[]
 }
 
@@ -28,7 +28,7 @@ export interface ObjectPlan {
   /** Those of `hosts` for which it has no ready endpoint. */
   readonly unready: readonly string[]
   readonly addresses: readonly string[]
-  /** What is wrong with its annotations, or with those of its Gateways. */
+  /** What is wrong with it, or with the annotations of its Gateways. */
   readonly problems: readonly string[]
   /** Why it has no address, or not all of them. */
   readonly lack: string | undefined
@@ -71,6 +71,7 @@ export function planLists(
     let isPending = false
     for (const frontend of frontendsOf(object)) {
       lack ??= frontend.lack
+      if (frontend.problem !== undefined) problems.add(frontend.problem)
       if (frontend.hosts.length === 0) continue
       if (frontend.balancer.problem !== undefined) problems.add(frontend.balancer.problem)
       const found = findAddresses(frontend.balancer, resolved)
@@ -99,7 +100,7 @@ export function planLists(
   const objects = all.filter((one): one is AnnotatedObject => one.publication !== undefined).map(plan)
   const lists = sorted(byHost).map(([host, endpoints]) => ({
     host,
-    endpoints: sorted(endpoints).map(([address, { weight, isReady = true }]) =>
+    endpoints: sorted(endpoints).map(([address, { weight, isReady = null }]) =>
       weight === 1 && isReady
         ? address
         : { address, ...(weight !== 1 && { weight }), ...(!isReady && { ready: isReady }) },

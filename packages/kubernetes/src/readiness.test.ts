@@ -44,7 +44,7 @@ test.each([
   ['the ready backend has weight 0', [[{ name: 'down' }, { name: 'up', weight: 0 }]], false],
   ['the Service does not exist', [[{ name: 'gone' }]], false],
   ['redirects stand beside a route that is not ready', [[], [{ name: 'down' }], []], false],
-  ['there is only a redirect', [[]], true],
+  ['there is only a redirect', [[]], null],
   ['the Service is an external name', [[{ name: 'outside' }]], true],
   ['the backend is not a Service', [[{ name: 'down', kind: 'ServiceImport' }]], true],
   ['the namespace of the backend is not watched', [[{ name: 'down', namespace: 'other' }]], true],

@@ -20,8 +20,8 @@ export function readReadiness(all: readonly ClusterObject[], seesSlices: (namesp
     const key = `${namespace}/${service}`
     return service === undefined || !seesSlices(namespace) || (bySlices.get(key) ?? withoutPods.has(key))
   }
-  return ({ publication, backends = [] }, host) => {
-    if (publication.scalesToZero) return true
+  return ({ namespace, publication, backends = [] }, host) => {
+    if (publication.scalesToZero || !seesSlices(namespace)) return true
     const own = backends.filter((backend) => backend.host === host)
     return backends.length === 0 ? undefined : (own.length > 0 ? own : backends).some(isReady)
   }

@@ -74,7 +74,7 @@ export class Sender {
     return false
   }
 
-  /** Servers of version 0.2 refuse the whole request if it has the field `ready`, so they get the lists without it. */
+  /** Servers of earlier releases refuse the whole request if it has the field `ready`, so they get the lists without it. */
   async #offer(recipient: Recipient, lists: readonly HostList[], signal: AbortSignal): Promise<ListingBody> {
     const { site, source, log } = this.#parts
     const { label: server, client } = recipient

@@ -1,5 +1,5 @@
 import { type Configuration, isUndeclared, withHost, withLoadField } from '@windrose/config'
-import { makeProbeTarget, type ProbeTarget, withFailure } from '@windrose/health'
+import { makeProbeTarget, markUnready, type ProbeTarget } from '@windrose/health'
 import { readAddress } from '@windrose/ip'
 import type { Service } from '@windrose/steering'
 import type { AddedEndpoint } from './added-endpoint.ts'
@@ -156,6 +156,6 @@ function compileAdded(
   })
   return withRule(
     { ...ofService, endpoint, site, rule, targets: [], probes, ...(isNew && { isNew }) },
-    ready === false ? withFailure(own, `source ${source} reports it as not ready`) : own,
+    ready === false ? markUnready(own, `source ${source} reports it as not ready`) : own,
   )
 }

@@ -101,7 +101,7 @@ const weighted = z.strictObject({ address: z.string(), weight: z.number().option
 const endpoints = z.array(z.union([z.string(), weighted])).describe('a list of IP addresses, or of { address, weight }')
 
 const siteEndpoints = z
-  .array(z.union([z.string(), weighted.extend({ ready: z.boolean().optional() })]))
+  .array(z.union([z.string(), weighted.extend({ ready: z.boolean().nullish() })]))
   .describe('a list of IP addresses, or of { address, weight, ready }; "ready": false counts as a failed check')
 
 const entry = z

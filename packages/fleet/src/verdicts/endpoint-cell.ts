@@ -30,6 +30,8 @@ export interface CellSource {
   readonly memory: EndpointMemory
   /** This server's own checks are cut off: the present result counts alone, and nothing is flapping. */
   readonly isCut: boolean
+  /** Its source reports that it cannot serve. That is certain, so it does not rank with flapping endpoints. */
+  readonly isUnready: boolean
   /** Some place sees the endpoint up. */
   readonly isSeenUp: boolean
   /** Nobody has confirmed the remembered verdict lately, so an "up" ranks as unknown. */
@@ -55,7 +57,7 @@ export interface EndpointCell {
 /** Computes the verdict that steering uses, with its flags. */
 export function endpointCell(source: CellSource): EndpointCell {
   const { state, memory, isCut, isSeenUp, isUnconfirmed, stability, override, rampMs, isNewcomer, now } = source
-  const flaps = !isCut && isFlapping(memory, now)
+  const flaps = !isCut && !source.isUnready && isFlapping(memory, now)
   const known = verdictOfState(isCut && state !== TargetState.none ? state : memory.verdict)
   const isStale = !flaps && known === Verdict.up && isUnconfirmed
   const verdict = flaps ? Verdict.flapping : isStale ? Verdict.unknown : known

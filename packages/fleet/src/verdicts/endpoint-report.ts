@@ -1,7 +1,6 @@
 import {
   evaluateRule,
   explainPush,
-  failureOf,
   isUpState,
   leavesOf,
   type Override,
@@ -71,8 +70,7 @@ export function createReporter(fleet: Fleet): (endpoint: IndexedEndpoint) => End
     detailOf: (position: number) => string | undefined,
     row: Uint8Array,
   ): string => {
-    const failure = failureOf(endpoint.rule)
-    if (failure !== undefined) return failure
+    if (endpoint.rule.kind === 'group' && endpoint.rule.failure !== undefined) return endpoint.rule.failure
     const leaves = leavesOf(endpoint.rule).filter(({ observe }) => !observe)
     if (leaves.length === 0) return 'no checks'
     const state = stateOn(endpoint, row)

@@ -1,4 +1,4 @@
-import { TargetState, withFailure } from '@windrose/health'
+import { markUnready, TargetState } from '@windrose/health'
 import { HeldVerdicts } from './held-verdicts.ts'
 
 const memoryOf = (id) => ({ verdict: id.startsWith('up') ? TargetState.up : TargetState.down })
@@ -26,9 +26,10 @@ test('a repaired check counts at once if the service has nothing else up', () =>
   expect(heldAfter({ up: 'old', down: 'old' }, { down: 'new' })).toEqual([])
 })
 
-test('a held endpoint goes down when its source reports it as not ready', () => {
+test('a held endpoint goes down when its source reports it as not ready, and can return', () => {
   const held = new HeldVerdicts()
   expect(heldAfter({ up: 'old' }, { up: 'new' }, held)).toEqual(['up'])
   const [endpoint] = endpointsOf({ up: 'new' })
-  expect(held.find({ ...endpoint, rule: withFailure(endpoint.rule, 'not ready') }, memoryOf)).toBeUndefined()
+  expect(held.find({ ...endpoint, rule: markUnready(endpoint.rule, 'not ready') }, memoryOf)).toBeUndefined()
+  expect(held.find(endpoint, memoryOf)).toBeUndefined()
 })

@@ -1,4 +1,4 @@
-import { type CheckRule, type EndpointMemory, failureOf, TargetState, withoutFailure } from '@windrose/health'
+import { type CheckRule, type EndpointMemory, isUnready, TargetState, unmarked } from '@windrose/health'
 import type { EndpointIndex, IndexedEndpoint } from './endpoint-index.ts'
 
 /** The endpoints whose checks a revision on trial has changed. They keep their verdicts, so a wrong check moves nobody. */
@@ -18,13 +18,13 @@ export class HeldVerdicts {
     memoryOf: (id: string) => EndpointMemory,
   ): void {
     if (this.#ids === undefined) return
-    const rules = new Map(before.map(({ id, rule }) => [id, withoutFailure(rule)]))
+    const rules = new Map(before.map(({ id, rule }) => [id, unmarked(rule)]))
     const servicesOf = ({ index }: IndexedEndpoint): readonly number[] => configuration.endpoints[index]!.servedBy
     const isUp = ({ id }: IndexedEndpoint): boolean => memoryOf(former.get(id) ?? id).verdict === TargetState.up
     const served = new Set(endpoints.filter(isUp).flatMap(servicesOf))
     for (const endpoint of endpoints) {
       const earlier = rules.get(former.get(endpoint.id) ?? endpoint.id)
-      if (earlier === undefined || JSON.stringify(earlier) === JSON.stringify(withoutFailure(endpoint.rule))) continue
+      if (earlier === undefined || JSON.stringify(earlier) === JSON.stringify(unmarked(endpoint.rule))) continue
       // A service with nothing up must not wait for a repaired check.
       if (servicesOf(endpoint).every((service) => served.has(service))) this.#ids.add(endpoint.id)
     }
@@ -33,8 +33,8 @@ export class HeldVerdicts {
   /** The endpoint with a rule that always gives its verdict; undefined if it is not held. */
   find(endpoint: IndexedEndpoint, memoryOf: (id: string) => EndpointMemory): IndexedEndpoint | undefined {
     // What a source reports is not on trial.
-    const isHeld = this.#ids?.has(endpoint.id) && failureOf(endpoint.rule) === undefined
-    const verdict = isHeld ? memoryOf(endpoint.id).verdict : TargetState.none
+    if (isUnready(endpoint.rule)) this.#ids?.delete(endpoint.id)
+    const verdict = this.#ids?.has(endpoint.id) ? memoryOf(endpoint.id).verdict : TargetState.none
     return verdict === TargetState.none ? undefined : { ...endpoint, rule: verdict === TargetState.up ? UP : DOWN }
   }
 

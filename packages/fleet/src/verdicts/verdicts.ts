@@ -2,8 +2,8 @@ import {
   changedPositions,
   detectionMs,
   type EndpointMemory,
-  failureOf,
   isStale,
+  isUnready,
   isUpState,
   loadMemory,
   matchOverrides,
@@ -188,7 +188,7 @@ export class Verdicts {
     })
     const timed = [...this.#timed].flatMap(({ index, id, rule }) => {
       const endpoint = endpointIndex.endpoints[index]
-      return endpoint?.id === id && failureOf(endpoint.rule) === failureOf(rule) ? [endpoint] : []
+      return endpoint?.id === id && isUnready(endpoint.rule) === isUnready(rule) ? [endpoint] : []
     })
     this.#timed = new Set([...timed, ...changed])
     const states = this.#before.states.map((row) => placeStates(row, before.list, endpointIndex.list))

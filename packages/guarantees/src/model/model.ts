@@ -204,7 +204,7 @@ export const MODEL: readonly Row[] = [
         'rate_limit rate_limit.mode rate_limit.octets rate_limit.exempt cookie_secrets resolvers',
     },
     state: {
-      snapshot: 'revision bodies epochs challenges awaited expired unheard signing',
+      snapshot: 'revision bodies epochs challenges updated awaited expired unheard signing',
       health: 'changesAt seenAt',
       cell: 'STABILITY_MAX DEGRADED',
     },

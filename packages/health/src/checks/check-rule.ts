@@ -32,19 +32,19 @@ export function allOf(checks: readonly { readonly check: string; readonly target
   return { kind: 'group', word: 'all', least: of.length, of }
 }
 
-/** A rule that is down for this reason. Its checks still run, so their results are there when the failure ends. */
-export function withFailure(rule: CheckRule, failure: string): CheckRule {
+/** The rule of an endpoint that its source reports as not ready. The checks still run, so their results are there when it is. */
+export function markUnready(rule: CheckRule, failure: string): CheckRule {
   return { kind: 'group', word: 'all', least: 1, of: [rule], failure }
 }
 
-/** Why a rule is down whatever its checks report; undefined if they decide. */
-export function failureOf(rule: CheckRule | undefined): string | undefined {
-  return rule?.kind === 'group' ? rule.failure : undefined
+/** The rule that was given to `markUnready`, or else the rule itself. */
+export function unmarked(rule: CheckRule): CheckRule {
+  return (rule.kind === 'group' && rule.failure !== undefined && rule.of[0]) || rule
 }
 
-/** The rule that was given to `withFailure`, or else the rule itself. */
-export function withoutFailure(rule: CheckRule): CheckRule {
-  return (rule.kind === 'group' && rule.failure !== undefined && rule.of[0]) || rule
+/** Whether `markUnready` has made this rule. */
+export function isUnready(rule: CheckRule | undefined): boolean {
+  return rule !== undefined && unmarked(rule) !== rule
 }
 
 /** All checks of a rule in the order of the file, including those that do not count. */

@@ -24,7 +24,7 @@ export const gateway = (name, addresses, hostname?) => ({
 
 export const route = (name, hostnames, parentRef, accepted = 'True') => ({
   metadata: metadata(name, { 'windrose/publish': 'true' }),
-  spec: { hostnames, parentRefs: [parentRef] },
+  spec: { hostnames, parentRefs: [parentRef], rules: [{ backendRefs: [{ kind: 'Bucket', name }] }] },
   status: { parents: [{ parentRef, conditions: [{ type: 'Accepted', status: accepted }] }] },
 })
 

@@ -1,4 +1,4 @@
-import { TargetState, withFailure } from '@windrose/health'
+import { markUnready, TargetState } from '@windrose/health'
 import { indexEndpoints } from '../../../../fleet/src/verdicts/endpoint-index.ts'
 import { RevisionTrial } from './revision-trial.ts'
 
@@ -36,7 +36,7 @@ function indexOf(targets, sites = []) {
   const endpoints = Object.entries(targets).map(([id, target], index) => ({
     endpoint: { index, id, weight: 1 },
     servedBy: [0],
-    rule: target === 'unready' ? withFailure({ kind: 'check', target }, 'not ready') : { kind: 'check', target },
+    rule: target === 'unready' ? markUnready({ kind: 'check', target }, 'not ready') : { kind: 'check', target },
   }))
   const probeTargets = Object.values(targets).map((id) => ({
     id,

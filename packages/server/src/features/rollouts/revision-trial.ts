@@ -1,6 +1,6 @@
 import type { Fleet } from '@windrose/fleet'
 import { type IndexedEndpoint, stateOn } from '@windrose/fleet'
-import { type DetailLookup, isUpState, TargetState, withoutFailure } from '@windrose/health'
+import { type DetailLookup, isUnready, isUpState, TargetState } from '@windrose/health'
 import { maxOf } from '@windrose/system'
 import type { RevisionFinding } from './step-rollouts.ts'
 
@@ -80,7 +80,7 @@ export class RevisionTrial {
       const state = stateOn(endpoint, states)
       const ruleBefore = this.#healthy.get(endpoint.id)
       // With the same checks, or by the report of its source, it fails under the revision before, too.
-      const isReported = ruleBefore !== undefined && withoutFailure(endpoint.rule) !== endpoint.rule
+      const isReported = ruleBefore !== undefined && isUnready(endpoint.rule)
       const isSame = isReported || ruleBefore === JSON.stringify(endpoint.rule)
       for (const service of servicesOf(fleet, endpoint)) {
         if (isSame || isUpState(state)) sound.add(service)

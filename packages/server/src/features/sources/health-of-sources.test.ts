@@ -290,3 +290,14 @@ test('an endpoint that is not ready is down at once, is still probed, and needs 
   one.list([A])
   expect(one.verdict(A.address)).toBe(Verdict.up)
 })
+
+test('an endpoint that is not ready for the second time is down, and flaps only when it returns', async () => {
+  const one = openServer('one', [A])
+  one.prober.sees.set(A.address, TargetState.up)
+  await pass(20, one)
+  const verdicts = [false, undefined, false, undefined].map((ready) => {
+    one.list([{ ...A, ready }])
+    return one.verdict(A.address)
+  })
+  expect(verdicts).toEqual([Verdict.down, Verdict.up, Verdict.down, Verdict.flapping])
+})

@@ -7,7 +7,8 @@ export interface GivenEndpoint {
   readonly ttl?: number | undefined
   readonly weight?: number | undefined
   readonly standby?: true
-  readonly ready?: boolean | undefined
+  /** Default true. `null` leaves it to other entries with this address. */
+  readonly ready?: boolean | null | undefined
 }
 
 /**
@@ -20,6 +21,7 @@ export function readEndpoints(
   const { endpoints: max } = SOURCE_LIMITS
   if (given.length > max) return { problem: `${given.length} endpoints: a source may have ${max} in one pool` }
   const endpoints = new Map<string, ListedEndpoint>()
+  const readiness = new Map<string, boolean>()
   for (const { address: text, ttl, weight = 1, standby, ready = true } of given) {
     const octets = readAddress(text)
     const shown = JSON.stringify(text.slice(0, 60))
@@ -29,13 +31,13 @@ export function readEndpoints(
       return { problem: `invalid weight ${weight} of ${shown}: expected a whole number from 0 to 65535` }
     }
     const address = printAddress(octets)
-    const isReady = ready || (endpoints.has(address) && endpoints.get(address)!.ready !== false)
+    if (ready !== null) readiness.set(address, readiness.get(address) || ready)
     endpoints.set(address, {
       address,
       ...(ttl !== undefined && { ttl }),
       ...(weight !== 1 && { weight }),
       ...(standby && { standby }),
-      ...(!isReady && { ready: false }),
+      ...(readiness.get(address) === false && { ready: false }),
     })
   }
   return [...endpoints.values()].sort(

@@ -38,7 +38,7 @@ export function holdDropped(
       held.set(address, { address, ...(weight !== undefined && { weight }), ...(standby && { standby }), why, until })
   }
   for (const one of list.endpoints) {
-    if (one.heldUntil === undefined) continue
+    if (one.heldUntil === undefined || present.get(one.address)?.ready === false) continue
     const forMs = timeAfter(list, one.heldUntil)
     if (present.has(one.address)) hold(one, 'sudden', forMs)
     // What has left here stays away. A new server may get the version long after it was written.
@@ -64,7 +64,7 @@ export function holdDropped(
   const isSudden = (!list.isWhole || hasMissed(list, before.list)) && isHalved(before.listed, listed)
   const hasRecovered = !isHalved([...present.values()], listed)
   for (const [address, one] of present) {
-    // It may still count as flapping, and would be up without the report of its source.
+    // If it were held, it would be up without the report of its source.
     if (one.ready === false) continue
     if (wanted.has(address) || held.has(address) || list.edits?.at[address] !== undefined) continue
     const staysSudden = 'why' in one && one.why === 'sudden' && !hasRecovered

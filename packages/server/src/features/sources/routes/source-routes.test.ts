@@ -292,7 +292,7 @@ test('a refused address in a listing of a site is named, and the other addresses
   }
 })
 
-test('an address is down with a reason if all entries call it not ready, and has no grace period then', async () => {
+test('an address is down with a reason if no entry calls it ready, and has no grace period then', async () => {
   const address = '192.0.2.30'
   const put = (...states) =>
     send('PUT', SITE, { lists: states.map((ready) => ({ service: 'plain', endpoints: [{ address, ready }] })) })
@@ -300,7 +300,7 @@ test('an address is down with a reason if all entries call it not ready, and has
     (await api.get('/api/v1/status?endpoints=all')).json().endpoints.find(({ id }) => id.endsWith(address))
   await put(true, false)
   expect(await status()).toMatchObject({ verdict: 'up' })
-  await put(false, false)
+  await put(null, false, false, null)
   expect(await status()).toMatchObject({ verdict: 'down', reason: 'source asg reports it as not ready' })
   expect((await lists())[0].endpoints).toEqual([{ address, weight: 1, ready: false }])
   expect(await put()).toMatchObject({ removed: [`plain/fra/${address}`], held: [] })
