@@ -3,6 +3,7 @@ import { tmpdir } from 'node:os'
 import { dirname, join } from 'node:path'
 import { factsOf, readConfiguration } from '@windrose/config'
 import { nameKey, type Problem, printName } from '@windrose/dns'
+import { printFirst } from '@windrose/text'
 import { type Draft, Noted, type Section, section, valueKey, type YamlValue, type ZoneFile } from './draft.ts'
 import type { Finding } from './finding.ts'
 import { groupBy } from './group-by.ts'
@@ -67,13 +68,13 @@ function reportFixedOrder(draft: Draft, { pieces }: ZoneFile): void {
   const addresses = pieces.flatMap(({ record, position }) =>
     record?.type === 'A' || record?.type === 'AAAA' ? { owner: record.owner, type: record.type, position } : [],
   )
-  for (const set of groupBy(addresses, ({ owner, type }) => `${nameKey(owner)} ${type}`).values()) {
-    if (set.length === 1) continue
-    const { owner, type, position } = set[0]!
-    const what = 'windrose answers these static addresses in a fixed order, and does not rotate them'
-    const hint = 'if they should share the load, steer the name to a service with "policy: all"'
-    draft.toDo(position, `${printName(owner).slice(0, -1)} ${type}: ${what}`, hint)
-  }
+  const sets = groupBy(addresses, ({ owner, type }) => `${nameKey(owner)} ${type}`)
+  const firsts = [...sets.values()].flatMap((set) => (set.length > 1 ? set[0]! : []))
+  if (firsts.length === 0) return
+  const names = firsts.map(({ owner, type }) => `${printName(owner).slice(0, -1)} ${type}`)
+  const what = 'windrose answers these static addresses in a fixed order, and does not rotate them'
+  const hint = 'if they should share the load, steer the name to a service with "policy: all"'
+  draft.toDo(firsts[0]!.position, `${printFirst(names, 20)}: ${what}`, hint)
 }
 
 function resultOf(draft: Draft, files: readonly ImportedFile[]): ImportResult {
