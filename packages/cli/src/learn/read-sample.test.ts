@@ -101,3 +101,7 @@ test('whatever a visitor sends, a report has at most five samples in range, all 
     }),
   )
 })
+
+test('a number whose comma adds a cell is refused', () => {
+  expect(read('time,client,site,ms', '1798225200,81.2.69.0,fra,1,200')).toEqual([expect.stringContaining('more cells')])
+})

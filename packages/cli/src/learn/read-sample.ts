@@ -19,6 +19,8 @@ export type ReadLine = readonly Sample[] | { readonly problem: string }
  */
 export class SampleReader {
   #csv: { readonly separator: string; readonly positions: readonly number[] } | undefined
+  /** The number of cells in the first line. */
+  #width = Number.POSITIVE_INFINITY
   #isLog = false
   /** As the rows so far have shown it. */
   #mark: DecimalMark | undefined
@@ -35,6 +37,7 @@ export class SampleReader {
     for (const separator of [',', ';', '\t']) {
       const names = readCells(line.toLowerCase(), separator)
       const positions = COLUMNS.map((name) => names.indexOf(name))
+      this.#width = names.length
       if (!positions.includes(-1)) {
         this.#csv = { separator, positions }
         return []
@@ -49,9 +52,12 @@ export class SampleReader {
 
   #readRow(line: string, separator: string, positions: readonly number[]): ReadLine {
     const cells = readCells(line, separator)
+    if (cells.slice(this.#width).some((cell) => cell !== '')) {
+      return { problem: `more cells than the first line has: put a value with "${separator}" in quotes` }
+    }
     const [time = '', client = '', site = '', written = ''] = positions.map((position) => cells[position])
     this.#mark ??= /^\d+([.,])\d\d?$/.exec(written)?.[1] as DecimalMark | undefined
-    // Programs write microseconds as 23.456, with any separator.
+    // Programs write microseconds as 23.456, with any separator. Only a decimal comma in another row says otherwise.
     const ms = readCellNumber(written, this.#mark ?? (written.includes('.') ? '.' : undefined))
     if (typeof ms === 'object') return { problem: `invalid round trip "${written}": ${ms.problem}` }
     return samplesOf(timeOf(time), client.replace(/\/(24|48)$/, ''), [[site, String(ms ?? '')]])

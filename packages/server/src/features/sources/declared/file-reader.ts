@@ -26,12 +26,14 @@ export function fileReader(
     const problem = binaryProblem(octets)
     if (problem !== undefined) return unreadable(problem)
     const text = plainSpaces(decodeText(octets))
-    // A writer may have paused after it has emptied the file, or in the middle of an address.
-    if (stillMs < UNFINISHED_MS && !/[\n\]]$/.test(text)) {
+    const endpoints = parseEndpointFile(text, labels)
+    // A writer may have paused after it has emptied the file, in the middle of an address, or before the group that is wanted.
+    const isEmpty = !('problem' in endpoints) && endpoints.length === 0
+    const looksWhole = isEmpty ? /^\s*\[/.test(text) : /[\n\]]$/.test(text)
+    if (stillMs < UNFINISHED_MS && !looksWhole) {
       watcher.reportAgain(UNFINISHED_MS)
       return undefined
     }
-    const endpoints = parseEndpointFile(text, labels)
     if ('problem' in endpoints) {
       return { problem: `${file}${endpoints.line === undefined ? '' : `:${endpoints.line}`}: ${endpoints.problem}` }
     }
