@@ -8,6 +8,8 @@ export interface SourceFailure {
   readonly author: string
   /** This server has never read the source, and another one reads it. That is no problem. */
   readonly isSpare: boolean
+  /** It concerns single addresses, and the rest of the list was taken. */
+  readonly isPartial: boolean
   /** It is a failure only if it lasts for so long. */
   readonly afterMs: number
   /** When it was first and last seen, by the SteadyClock. */
@@ -32,9 +34,9 @@ export class SourceFailures {
   set(
     { service, site, source }: Source,
     reason: string,
-    how: Partial<Pick<SourceFailure, 'author' | 'isSpare' | 'afterMs'>> = {},
+    how: Partial<Pick<SourceFailure, 'author' | 'isSpare' | 'isPartial' | 'afterMs'>> = {},
   ): void {
-    const { author = '', isSpare = false, afterMs = 0 } = how
+    const { author = '', isSpare = false, isPartial = false, afterMs = 0 } = how
     const key = listKey({ service, site, source })
     const [known, at] = [this.#failures.get(key), this.#registry.clock.now()]
     const since = known?.afterMs === afterMs ? known.since : at
@@ -42,10 +44,10 @@ export class SourceFailures {
     if (isLogged && !(known?.isLogged && known.reason === reason)) {
       this.#log.warn(
         { event: 'source_failed', service, site, source },
-        `${printSource(key)} failed, its last list stays: ${reason}`,
+        `${printSource(key)} failed${isPartial ? ' in part' : ', its last list stays'}: ${reason}`,
       )
     }
-    this.#failures.set(key, { service, site, source, reason, author, isSpare, afterMs, since, at, isLogged })
+    this.#failures.set(key, { service, site, source, reason, author, isSpare, isPartial, afterMs, since, at, isLogged })
     if (this.#failures.size <= 2 * FAILURES_MAX) return
     for (const [excess] of findOverflow([...this.#failures], FAILURES_MAX, ([, failure]) => failure.author))
       this.#failures.delete(excess)

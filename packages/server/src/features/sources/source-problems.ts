@@ -36,11 +36,12 @@ export function findSourceProblems(server: WithSources): ReadonlyMap<ProblemKind
     const kept = describeKept(standing, now)
     if (kept !== undefined) found.set(listKey(list), { author: list.author, ...kept })
   }
-  for (const [key, { reason, author, isSpare }] of failures.all) {
+  for (const [key, { reason, author, isSpare, isPartial }] of failures.all) {
     const kept = key.startsWith(`${WHOLE_SITE}/`)
       ? 'keeping the lists that it has'
       : printKept(registry.standingOf(key), now)
-    if (!isSpare) found.set(key, { author, text: `failed: ${reason}; ${kept}` })
+    if (!isSpare)
+      found.set(key, { author, text: isPartial ? `failed in part: ${reason}` : `failed: ${reason}; ${kept}` })
   }
   for (const [key] of findOverflow([...found], LISTED_MAX, ([, { author }]) => author)) found.delete(key)
   const failing = [...found].map(([subject, { text, afterMs = 0 }]): FoundProblem => {

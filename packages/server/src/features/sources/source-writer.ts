@@ -31,6 +31,8 @@ export interface Listing {
   readonly isWhole?: boolean
   /** Of a whole listing: why further lists of it are refused already, by service or host name. They stay as they are. */
   readonly refused?: ReadonlyMap<string, string>
+  /** Of a whole listing: the addresses that were refused, and are left out of `lists`, by service. */
+  readonly leftOut?: ReadonlyMap<string, readonly { readonly address: string; readonly problem: string }[]>
   /** Of a whole listing: whether its caller may empty the lists that there are now. Asked before it is taken again. */
   readonly isAllowed?: () => boolean
   /** The caller, whose part of the shared limits counts. */
@@ -121,7 +123,7 @@ export class SourceWriter {
 
   /** Whoever runs a source may not read the response. A name without a list is reported for the whole site. */
   #noteRefused(
-    { site, source, author, isWhole, refused: earlier = new Map() }: Listing,
+    { site, source, author, isWhole, leftOut, refused: earlier = new Map() }: Listing,
     { lists, refused }: ReadLists,
   ): void {
     for (const service of [...lists.keys(), ...(isWhole ? [WHOLE_SITE] : [])])
@@ -133,6 +135,10 @@ export class SourceWriter {
       const service = this.registry.endpointsOf(listKey({ service: name, site, source })).length > 0 ? name : WHOLE_SITE
       const reason = printableText(`the list of ${name} was refused: ${problem}`, 500)
       this.failures.set({ service, site, source }, reason, { author: author || source })
+    }
+    for (const [service, [first]] of [...(leftOut ?? [])].filter(([one]) => lists.has(one)).slice(0, REFUSED_MAX)) {
+      const reason = `${first!.address} was refused: ${first!.problem}`
+      this.failures.set({ service, site, source }, reason, { author: author || source, isPartial: true })
     }
   }
 

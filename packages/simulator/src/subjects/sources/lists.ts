@@ -62,12 +62,14 @@ export class Lists {
   /** The last list must stay. */
   listMistake(atMs: number, name: string): void {
     const mistake = this.#isOfSite ? '198.51.100.1' : 'localhost'
+    // In the listing of a site, an allowed address beside it would count.
+    const addresses = this.#isOfSite ? [mistake] : [this.pool.living[4]!, mistake]
     this.#history.steps.push({
       atMs,
       text: `${this.pool.name} lists ${mistake} at ${name}, which it may not`,
       run: async (world) => {
         const server = world.server(name)
-        const response = await call(world, server, this.#begin(world, [this.pool.living[4]!, mistake], false))
+        const response = await call(world, server, this.#begin(world, addresses, false))
         if (response !== undefined && response.status < 500 && this.#sentAt === atMs)
           this.#refused = { process: server.process, at: world.timeline.now }
       },

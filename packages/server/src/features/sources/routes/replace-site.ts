@@ -31,7 +31,7 @@ export async function replaceSite(
     const excess = findExcess(caller, { service, addresses: endpoints.map(({ address }) => address) })
     if (excess === undefined) {
       lists.set(service, endpoints)
-      leftOut.set(service, refused)
+      if (refused.length > 0) leftOut.set(service, refused)
     } else refuse(service, excess)
   }
   const services = new Map([...byService].flatMap(([service, own]) => own.map((entry) => [entry, service])))
@@ -43,6 +43,7 @@ export async function replaceSite(
     lists,
     isWhole: true,
     refused,
+    leftOut,
     isAllowed: () => findForeign(server, caller, { site, source }) === undefined,
     staleAfterMs,
     isForced,

@@ -282,6 +282,7 @@ test('a refused address in a listing of a site is named, and the other addresses
     refusedAddresses: [{ host, address: '10.0.0.2', problem: expect.stringContaining('limited to the network') }],
     warnings: [expect.stringContaining('10.0.0.2 is refused: ')],
   })
+  expect((await lists())[0].failure).toContain('10.0.0.2 was refused: ')
   expect((await put(['198.51.100.1', 'fe80::1'])).refusedAddresses).toMatchObject([{ address: 'fe80::1' }])
   for (const endpoints of [
     ['10.0.0.2', '10.0.0.3'],
