@@ -18,7 +18,7 @@ export const GROUPS = [
   { command: 'npm test', files: 'packages/|bench/|test/(predictions|scenarios)/|test/[^/]+$' },
   {
     command: 'npm run test:peers',
-    files: 'test/(browser|chaos|deploy|differential|fuzz|interop|process|releases|resources|xdp)/',
+    files: 'test/(browser|chaos|deploy|differential|fuzz|interop|manual|process|releases|resources|xdp)/',
   },
   // It tests that npm installs windrose. It runs what it has installed in a network of its own.
   { command: 'npm run test:peers', files: 'test/peers/install\\.', isSerial: true, needsRegistry: true },

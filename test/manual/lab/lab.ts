@@ -1,0 +1,111 @@
+import { chmodSync, mkdirSync, mkdtempSync, rmSync } from 'node:fs'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
+import { eventually } from '../../support/processes.ts'
+import { bootInternet, connect, PARENT, PARENT_ZONE, restartParent } from './internet.ts'
+import { bootMachine, type Machine } from './machine.ts'
+
+const ADDRESSES = { operator: '203.0.113.7', ns1: '192.0.2.53', ns2: '198.51.100.53', 'agent-sin': '203.0.113.40' }
+export const SERVERS = ['ns1', 'ns2'] as const
+
+/** The machines of the manual, in a network of their own. */
+export class Lab {
+  readonly folder: string = mkdtempSync(join(tmpdir(), 'windrose-lab-'))
+  readonly machines = new Map<string, Machine>()
+
+  /** Starts the internet, the operator's computer, and three machines on which nothing runs yet. */
+  async boot(): Promise<void> {
+    chmodSync(this.folder, 0o755)
+    mkdirSync(join(this.folder, 'disk'))
+    this.machines.set('internet', await bootInternet(this.folder))
+    for (const name of Object.keys(ADDRESSES)) await this.add(name)
+  }
+
+  on(name: string): Machine {
+    const machine = this.machines.get(name)
+    if (machine === undefined) throw new Error(`no machine ${name}: add it with lab.add`)
+    return machine
+  }
+
+  /** Starts an empty machine. It replaces one of the same name. */
+  async add(name: string, address: string = ADDRESSES[name]): Promise<Machine> {
+    await this.machines.get(name)?.destroy()
+    this.machines.set(name, await bootMachine(name, this.folder))
+    await connect(this.on('internet'), name, this.on(name), address)
+    return this.on(name)
+  }
+
+  /** Runs `init --servers` in the operator's home, does what it prints, and applies one change. */
+  async startFleet(): Promise<void> {
+    const operator = this.on('operator')
+    await operator.run(`windrose init --zone gslb.example.com --site fra=192.0.2.10 --site iad=198.51.100.10 \
+      --check https://www.example.com/healthz --servers fra=192.0.2.53,iad=198.51.100.53 --agent sin`)
+    this.nameControlServer('.')
+    const steps = operator.read('NEXT-STEPS.txt').split('\n\n')
+    const linesOf = (title: RegExp): string[] =>
+      steps.filter((step) => title.test(step)).flatMap((step) => step.match(/(?<=^ {5})(?!apt ).*/gm) ?? [])
+    await Promise.all(
+      [...SERVERS, 'agent-sin'].map(async (name) => {
+        await operator.run(`scp -r ${name}/* ${name}:`)
+        for (const line of linesOf(new RegExp(`On each .*\\b${name}\\b`))) await this.on(name).run(line)
+      }),
+    )
+    await this.addToParent(linesOf(/Add these records/).join('\n'))
+    await operator.run(
+      'export WINDROSE_API=https://192.0.2.53:8053 WINDROSE_CA_FILE=$PWD/operator/ca.crt WINDROSE_TOKEN_FILE=$PWD/operator/admin.token',
+    )
+    await this.untilShown('operator', 'windrose status --all', /^(?=.*iad\/ns2)(?=.*sin\/agent)(?=.*all healthy)/s)
+    await operator.run(`echo 'applied IN TXT "once"' >> gslb/gslb.example.com.zone`)
+    await operator.run('windrose apply gslb/gslb.yaml --yes --reason "first change"')
+  }
+
+  /** By default, servers and agents would ask the root name servers. `folder` has the files of `init`. */
+  nameControlServer(folder: string): void {
+    const operator = this.on('operator')
+    for (const name of SERVERS)
+      operator.merge(`${folder}/${name}/windrose/windrose.yaml`, { health: { control: [`${PARENT}:53`] } })
+    const options = `${folder}/agent-sin/windrose-agent`
+    operator.write(options, operator.read(options).replace('OPTIONS="', `OPTIONS="--control ${PARENT}:53 `))
+  }
+
+  /** Does what the provider of example.com would. */
+  async addToParent(records: string): Promise<void> {
+    const internet = this.on('internet')
+    internet.write(PARENT_ZONE, `${internet.read(PARENT_ZONE)}${records}\n`)
+    await restartParent(internet)
+  }
+
+  /** Makes an endpoint answer with status 503, or with 200 again. */
+  async setFailing(address: string, isFailing: boolean): Promise<void> {
+    await this.on('internet').run(`${isFailing ? 'touch' : 'rm'} ~/${address}.fails`)
+  }
+
+  /** Drops all packets from and to a network. Resolves with a function that ends this. */
+  async cutOff(network: string): Promise<() => Promise<unknown>> {
+    const table = `table ip cut${network.replace(/\W/g, '_')}`
+    const rules = `type filter hook prerouting priority 0; ip daddr ${network} drop; ip saddr ${network} drop;`
+    await this.on('internet').run(`nft '${table} { chain all { ${rules} }; }'`)
+    return () => this.on('internet').run(`nft delete ${table}`)
+  }
+
+  /** Repeats a command until its output matches, and returns that. */
+  untilShown(name: string, command: string, pattern: RegExp): Promise<string> {
+    return eventually(
+      async () => (await this.on(name).shell(command)).output,
+      (output) => pattern.test(output),
+    )
+  }
+
+  /** Waits until both servers give these records, sorted and joined by spaces, for the arguments of dig. */
+  async untilAnswered(question: string, records: string): Promise<void> {
+    for (const name of SERVERS) {
+      const ask = () => this.on('operator').run(`dig @${ADDRESSES[name]} +short ${question} | sort | xargs`)
+      await eventually(ask, (answer) => answer === records)
+    }
+  }
+
+  async close(): Promise<void> {
+    await Promise.all([...this.machines.values()].map((machine) => machine.destroy()))
+    rmSync(this.folder, { recursive: true })
+  }
+}

@@ -1,0 +1,74 @@
+import { spawn } from 'node:child_process'
+import { once } from 'node:events'
+import { mkdirSync, readFileSync, writeFileSync } from 'node:fs'
+import { dirname, join, resolve } from 'node:path'
+import { parseDocument } from 'yaml'
+import { ROOT } from '../../source-files.ts'
+import { type Shell, shellOf } from '../../support/transcript.ts'
+
+/** A Debian machine with windrose installed: namespaces for its network, files and processes. Paths are relative to its home. */
+export interface Machine {
+  /** Of its first process, for `nsenter`. */
+  readonly pid: number
+  /** The terminal of root. */
+  readonly shell: Shell
+  /** Types a command there, and returns its trimmed output. Throws if it fails. */
+  run(command: string): Promise<string>
+  /** The path by which the test reaches a file. */
+  pathOf(file: string): string
+  read(file: string): string
+  write(file: string, text: string): void
+  /** Adds settings to a YAML file. Mappings are joined, and other values replace what is there. */
+  merge(file: string, settings: object): void
+  /** Kills all its processes, and loses its files. */
+  destroy(): Promise<void>
+}
+
+const HOME = '/run/lab/home'
+
+export async function bootMachine(name: string, folder: string): Promise<Machine> {
+  const PATH = `/run/lab/bin:${process.env['PATH']}:/usr/sbin:/sbin`
+  const env = { HOME, PATH, USER: 'root', NODE_EXTRA_CA_CERTS: '/run/lab/shared/web.crt' }
+  const spaces = ['--net', '--mount', '--uts', '--pid']
+  const boot = [join(ROOT, 'test/manual/lab/boot.sh'), name, folder, ROOT, process.execPath]
+  const first = spawn('unshare', [...spaces, '--kill-child', ...boot], { env, stdio: ['pipe', 'pipe', 'inherit'] })
+  const ended = once(first, 'exit')
+  const [said] = await Promise.race([once(first.stdout, 'data'), ended.then(() => [])])
+  if (said === undefined) throw new Error(`${name} did not start`)
+  const pid = Number(said)
+  const shell = shellOf(
+    spawn('nsenter', [`--target=${pid}`, ...spaces, 'bash', '--norc'], { env, stdio: ['pipe', 'pipe', 'ignore'] }),
+  )
+  const pathOf = (file: string): string => `/proc/${pid}/root${resolve(HOME, file)}`
+  const machine: Machine = {
+    pid,
+    shell,
+    pathOf,
+    run: async (command) => {
+      const { code, output } = await shell(command)
+      if (code !== 0) throw new Error(`${name}# ${command}\nended with ${code}, and printed:\n${output}`)
+      return output.trim()
+    },
+    read: (file) => readFileSync(pathOf(file), 'utf8'),
+    write: (file, text) => {
+      mkdirSync(dirname(pathOf(file)), { recursive: true })
+      writeFileSync(pathOf(file), text)
+    },
+    merge: (file, settings) => {
+      const document = parseDocument(machine.read(file))
+      const isMapping = (value): boolean => typeof value === 'object' && value !== null && !Array.isArray(value)
+      const lay = (path: string[], value, known): void => {
+        if (!isMapping(value) || !isMapping(known)) document.setIn(path, value)
+        else for (const [key, inner] of Object.entries(value)) lay([...path, key], inner, known[key])
+      }
+      lay([], settings, document.toJS())
+      machine.write(file, document.toString({ lineWidth: 0 }))
+    },
+    destroy: async () => {
+      first.stdin.destroy()
+      await ended
+    },
+  }
+  await machine.run('cd')
+  return machine
+}
