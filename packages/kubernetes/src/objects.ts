@@ -86,16 +86,17 @@ function balancerOf(manifest: Manifest): LoadBalancer {
 }
 
 /** The default backend mostly serves error pages, so it counts only where there is no other. */
-function backendsOfIngress({ metadata: { namespace }, spec = {} }: Manifest): readonly Backend[] {
-  // With this port, the AWS Load Balancer Controller takes the name for that of an action.
-  const nameOf = ({ service }: IngressBackend): string | undefined =>
-    service?.port?.name === 'use-annotation' ? undefined : service?.name
+function backendsOfIngress({ metadata: { namespace, annotations }, spec = {} }: Manifest): readonly Backend[] {
+  const servicesOf = ({ service }: IngressBackend): readonly Backend['service'][] => {
+    if (service?.port?.name !== 'use-annotation') return [service?.name]
+    // With this port, the AWS Load Balancer Controller runs an action. Most only redirect.
+    return annotations?.[`alb.ingress.kubernetes.io/actions.${service.name}`]?.includes('forward') ? [undefined] : []
+  }
+  const byDefault = spec.defaultBackend === undefined ? [] : [{ backend: spec.defaultBackend }]
   return (spec.rules ?? [{}]).flatMap(({ host, http }) =>
-    (http?.paths ?? [{ backend: spec.defaultBackend ?? {} }]).map(({ backend }) => ({
-      host,
-      namespace,
-      service: nameOf(backend),
-    })),
+    (http?.paths ?? byDefault)
+      .flatMap(({ backend }) => servicesOf(backend))
+      .map((service) => ({ host, namespace, service })),
   )
 }
 

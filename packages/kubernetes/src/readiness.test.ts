@@ -34,7 +34,12 @@ test('each host of an Ingress is ready by its own backends, and by the default o
   const rules = [rule('a', 'up'), rule('b', 'down'), rule('c', 'action', { name: 'use-annotation' }), { host: 'd' }]
   for (const name of ['up', 'down']) {
     const Ingress = [patched(ingress('all', [], [A]), { spec: { rules, defaultBackend: { service: { name } } } })]
-    expect(plan({ ...BACKENDS, Ingress }).lists).toEqual({ a: [A], b: listOf(false), c: [A], d: listOf(name === 'up') })
+    expect(plan({ ...BACKENDS, Ingress }).lists).toEqual({
+      a: [A],
+      b: listOf(false),
+      c: listOf(null),
+      d: listOf(name === 'up'),
+    })
   }
 })
 
@@ -53,4 +58,18 @@ test.each([
     patched(route(`r${i}`, ['www'], { name: 'edge' }), { spec: { rules: [{ backendRefs }] } }),
   )
   expect(plan({ ...BACKENDS, HTTPRoute }).lists).toEqual({ www: listOf(ready) })
+})
+
+test.each([
+  ['redirect', false],
+  ['forward', true],
+])('beside a dead backend and a rule without paths, an action of the type %s makes a host ready: %s', (type, ready) => {
+  const annotations = { 'windrose/publish': 'true', 'alb.ingress.kubernetes.io/actions.act': JSON.stringify({ type }) }
+  const paths = [{ name: 'act', port: { name: 'use-annotation' } }, { name: 'down' }].map((one) => ({
+    backend: { service: one },
+  }))
+  const spec = { rules: [{ host: 'www' }, { host: 'www', http: { paths } }] }
+  expect(plan({ ...BACKENDS, Ingress: [{ ...ingress('a', [], [A], annotations), spec }] }).lists).toEqual({
+    www: listOf(ready),
+  })
 })

@@ -23,6 +23,8 @@ export function readReadiness(all: readonly ClusterObject[], seesSlices: (namesp
   return ({ namespace, publication, backends = [] }, host) => {
     if (publication.scalesToZero || !seesSlices(namespace)) return true
     const own = backends.filter((backend) => backend.host === host)
-    return backends.length === 0 ? undefined : (own.length > 0 ? own : backends).some(isReady)
+    // A name of the annotation stands for all hosts of the object.
+    const serving = own.length > 0 ? own : backends.filter((one) => publication.hasOwnHosts || one.host === undefined)
+    return serving.length === 0 ? undefined : serving.some(isReady)
   }
 }

@@ -8,7 +8,8 @@ export function readCells(line: string, separator: string): string[] {
 
 /** Whether a line of a table has no data: a comment, empty cells, or the `sep=;` that tells Excel the separator. */
 export function isFillerLine(line: string): boolean {
-  return /^(#|("?sep=)?[\s,;|"]*$)/i.test(line.trimStart())
+  // #N/A and #REF! are failed formulas.
+  return /^(#(?!N\/A\b|(?:REF|VALUE|NAME)[!?])|("?sep=)?[\s,;|"]*$)/i.test(line.trimStart())
 }
 
 export type DecimalMark = '.' | ','

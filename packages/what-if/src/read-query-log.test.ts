@@ -67,6 +67,8 @@ test.each([
 test.each([
   ['name,count\na.example,1.200', '2: invalid count "1.200": it may mean 1.2 or 1200'],
   ['name;count\na.example;1,200', '2: invalid count "1,200": it may mean 1200 or 1.2'],
+  ['name,count\n#N/A,900', '2: invalid name "#N/A"'],
+  ['name,count,\na.example,1,200', '2: 3 cells, but the header has 2'],
   ['name,count\na.example,n/a', '2: invalid count "n/a": expected a number'],
   ['name,count\na.example,1,200', '2: 3 cells, but the header has 2'],
   ['name,type,count\nTotal,,1200', '2: a row of totals'],

@@ -142,7 +142,7 @@ class LineReader {
       headings.includes('name') &&
       (cells.length > 1 ? headings.filter(Boolean).length > 1 : /^"?name"?$/i.test(cells[0]!))
     ) {
-      this.#columns = headings
+      this.#columns = headings.slice(0, cells.findLastIndex((cell) => cell !== '') + 1)
       this.#separator = separator
       return undefined
     }
@@ -199,7 +199,7 @@ function fieldsOf(cells: readonly string[], header: Columns | undefined): LineFi
   const { name = '', type, count } = fields
   if (/^(grand )?total$/i.test(name) && type === undefined && count !== undefined) return 'a row of totals: remove it'
   // DNS allows these characters, and a server's log has whatever was asked. In a table they are a slip.
-  return /:\/\/|[,;"`\s]/.test(name) ? `invalid name "${cut(name)}": expected one such as www.example.com` : fields
+  return /^#|:\/\/|[,;"`\s]/.test(name) ? `invalid name "${cut(name)}": expected one such as www.example.com` : fields
 }
 
 /** `1,200` is 1200, except between semicolons: spreadsheets use those where the comma is the decimal mark. */

@@ -6,6 +6,7 @@ import {
   isUpState,
   type Override,
   TargetState,
+  unmarked,
   upForMs,
 } from '@windrose/health'
 import { STABILITY_MAX } from '@windrose/steering'
@@ -60,6 +61,9 @@ export function writeEndpoint(
 ): { readonly isNew: boolean; readonly changesWithTime: boolean } {
   const { counting } = endpoint
   const isKept = counting.every((i) => states[0]![i] !== TargetState.none || targets[i]!.check.withoutData === 'keep')
+  // Passing checks dispute the report of a source, which may be gone. So the endpoint is still preferred to a dead one.
+  const probed =
+    isUnready(endpoint.rule) && counting.length > 0 ? { ...endpoint, rule: unmarked(endpoint.rule) } : endpoint
   let isNew = false
   let changesWithTime = false
   let changesInMs = Number.POSITIVE_INFINITY
@@ -74,7 +78,7 @@ export function writeEndpoint(
     // The disk may be old: one failed probe outweighs it.
     const isContradicted = memory.isRecalled && !isCut && counting.some(hasFailed)
     const isUnconfirmed = state === TargetState.none && (isContradicted || (isStale(memory, now) && !isKept))
-    const isSeenUp = !isUpState(state) && isUpState(stateOn(endpoint, seenUp))
+    const isSeenUp = !isUpState(state) && isUpState(stateOn(probed, seenUp))
     const written = endpointCell({
       state,
       memory,

@@ -12,7 +12,7 @@ export const service = (name, host, addresses, annotations = {}) => ({
 
 export const ingress = (name, hosts, addresses, annotations: object = { 'windrose/publish': 'true' }) => ({
   metadata: metadata(name, annotations),
-  spec: { rules: hosts.map((host) => ({ host })) },
+  spec: { rules: hosts.map((host) => ({ host })), defaultBackend: { resource: { kind: 'Bucket', name } } },
   status: balancer(addresses),
 })
 

@@ -1,7 +1,7 @@
 import type { Configuration } from '@windrose/config'
 import { createTable, Fleet, indexEndpoints, PARTS, reindexChanged, sourcesDiffer } from '@windrose/fleet'
 import { BEAT_MS, TargetState } from '@windrose/health'
-import { cellVerdict, decide, UNPLACED, Verdict } from '@windrose/steering'
+import { cellVerdict, DISPUTED, decide, UNPLACED, Verdict } from '@windrose/steering'
 import { Replicator } from '@windrose/store'
 import fc from 'fast-check'
 import { loadTargetsOf } from '../../../../fleet/src/capacity/load-sharing.ts'
@@ -300,4 +300,15 @@ test('an endpoint that is not ready for the second time is down, and flaps only 
     return one.verdict(A.address)
   })
   expect(verdicts).toEqual([Verdict.down, Verdict.up, Verdict.down, Verdict.flapping])
+})
+
+test('an endpoint that is not ready ranks above dead ones only while its checks pass', async () => {
+  const one = openServer(
+    'one',
+    [A, B].map((endpoint) => ({ ...endpoint, ready: false })),
+  )
+  one.prober.sees.set(A.address, TargetState.up).set(B.address, TargetState.down)
+  await pass(20, one)
+  const { cells } = one.fleet.endpointIndex.table.health
+  expect([A, B].map(({ address }) => cells[one.rowOf(address).index] & DISPUTED)).toEqual([DISPUTED, 0])
 })
