@@ -4,7 +4,7 @@ export interface Build {
   readonly commit?: string | undefined
 }
 
-/** `0.2.0 (3f9c2a71b0de)` */
+/** `0.3.0 (3f9c2a71b0de)` */
 export function printBuild({ version, commit }: Build): string {
   return commit === undefined ? version : `${version} (${commit})`
 }
