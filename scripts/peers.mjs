@@ -24,6 +24,7 @@ export const PEERS = {
 
 /** What `npm run test:peers` needs beyond these. */
 export const HEAVY_PEERS = {
+  bird: 'bird2',
   busybox: 'busybox',
   // The plugin brings certbot with it.
   certbot: 'python3-certbot-dns-rfc2136',

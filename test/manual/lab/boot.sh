@@ -16,7 +16,7 @@ mount --bind /proc "$disk/run/lab/proc"
 mount --rbind "$disk/run" /run
 mount -t proc proc /proc
 mount -t sysfs sysfs /sys
-for folder in /etc /srv /usr/local /var; do
+for folder in /etc /srv /usr/local /usr/share /var; do
   mkdir -p "$disk/upper$folder" "$disk/work$folder"
   mount -t overlay -o "lowerdir=$folder,upperdir=$disk/upper$folder,workdir=$disk/work$folder" overlay "$folder"
 done
@@ -35,6 +35,7 @@ cat /run/lab/shared/web.crt >> /etc/ssl/certs/ca-certificates.crt
 # As the Debian package does.
 id windrose > /dev/null 2>&1 || useradd --system --user-group --home-dir /var/lib/windrose windrose
 mkdir -p /etc/windrose /etc/systemd/system
+cp -rT /run/lab/checkout/deploy/drop-ins /usr/share/windrose
 install -d -m 700 -o windrose -g windrose /var/lib/windrose
 
 ln -sfn "/run/lab/proc/$outer_pid/root" "/run/lab/shared/$name.root"

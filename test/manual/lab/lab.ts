@@ -84,7 +84,7 @@ export class Lab {
   async cutOff(network: string): Promise<() => Promise<unknown>> {
     const table = `table ip cut${network.replace(/\W/g, '_')}`
     const rules = `type filter hook prerouting priority 0; ip daddr ${network} drop; ip saddr ${network} drop;`
-    await this.on('internet').run(`nft '${table} { chain all { ${rules} }; }'`)
+    await this.on('internet').run(`nft '${table} { chain packets { ${rules} }; }'`)
     return () => this.on('internet').run(`nft delete ${table}`)
   }
 
