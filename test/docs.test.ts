@@ -201,9 +201,12 @@ describe('the command', () => {
     for (const command of allCommands(program).slice(1)) {
       const verb = nameOf(command)
       const flags = command.options.map((option) => option.flags.replaceAll('|', '\\|'))
-      // The options that reach a server are listed once, at the start.
-      const common = flags.includes('--api <url>') ? rowsOf(start) : []
-      const rows = [...common, ...rowsOf(sections.find((section) => section.startsWith(`${verb}\n`)))]
+      const section = sections.find((text) => text.startsWith(`${verb}\n`)) ?? ''
+      // Options of many verbs have their row at the start. A section names them, except those that reach a server.
+      const named: string[] = section.match(/(?<=^Takes .*)--[a-z]+/gm) ?? []
+      if (flags.includes('--api <url>')) named.push('--api', '--token-file', '--ca-file')
+      const common = named.map((long) => rowsOf(start).find((row) => row.split(' ').includes(long)))
+      const rows = [...common, ...rowsOf(section)]
       expect({ verb, options: rows.sort() }).toEqual({ verb, options: flags.sort() })
     }
   })
