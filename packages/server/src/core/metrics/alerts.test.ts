@@ -105,7 +105,7 @@ const FAULTS: Readonly<Record<string, readonly [alert: string, metrics: Series]>
   'a list drops most of its endpoints': SOURCE_FAILING,
   'a list replaces its healthy endpoints': SOURCE_FAILING,
   'a source cannot be read, or its list is refused': SOURCE_FAILING,
-  'an SRV target of a later priority does not resolve': SOURCE_FAILING,
+  'an SRV target does not resolve': SOURCE_FAILING,
   'one resolver is wrong about an SRV name': SOURCE_FAILING,
   'the servers have different files of endpoints': SOURCE_FAILING,
   'two servers take writes to one list without hearing each other': ['WindroseProblem', problem('witness_lost')],
