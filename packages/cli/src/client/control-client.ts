@@ -71,6 +71,11 @@ export class ControlClient {
     if (exposure !== undefined) printNote(`warning: ${exposure.problem}; ${exposure.hint}`)
   }
 
+  /** Whether the server may be on another machine, with other files. */
+  get isRemote(): boolean {
+    return !/^(?:localhost|127\.[\d.]+|\[::1\])$/.test(new URL(this.#options.api).hostname)
+  }
+
   /**
    * The transport of `call`. A request that changes something or takes long has the server's token. A GET has a token only if one
    * was given: other machines need it even for reading.

@@ -1,8 +1,9 @@
+import { existsSync } from 'node:fs'
 import { readConfiguration } from '@windrose/config'
 import { ConfigurationRefused } from '@windrose/snapshot'
 import { decodeText } from '@windrose/system'
 import { reportProblems } from '../check/report-problems.ts'
-import { Forbidden } from '../client/control-client.ts'
+import { type ControlClient, Forbidden } from '../client/control-client.ts'
 import { WHAT_IF_TIMEOUT_MS } from '../client/waits.ts'
 import { CommandFailure, ExitCode } from '../exit-code.ts'
 import { withForeignTexts } from '../output.ts'
@@ -22,18 +23,22 @@ export async function fromConfiguration<Body>(compute: () => Promise<Body>): Pro
 
 /**
  * Sends the question to the server. If none runs, the error says how to work without one. If the token may not name the path of
- * the candidate, its texts are sent instead.
+ * the candidate, or the file is here and the server is not, its texts are sent instead.
  */
 export async function fromServer<Request extends { readonly config?: string | undefined }, Body>(
+  { isRemote }: ControlClient,
   request: Request,
   send: (request: Request, options: { readonly timeoutMs: number }) => Promise<Body>,
   without: string,
 ): Promise<Body> {
   const ask = (body: Request): Promise<Body> => send(body, { timeoutMs: WHAT_IF_TIMEOUT_MS })
+  const { config } = request
+  const askWithTexts = async (file: string): Promise<Body> => ask({ ...request, files: await readTexts(file) })
   try {
-    return await ask(request).catch(async (error: unknown) => {
-      if (!(error instanceof Forbidden) || request.config === undefined) throw error
-      return ask({ ...request, files: await readTexts(request.config) })
+    if (isRemote && config !== undefined && existsSync(config)) return await askWithTexts(config)
+    return await ask(request).catch((error: unknown) => {
+      if (!(error instanceof Forbidden) || config === undefined) throw error
+      return askWithTexts(config)
     })
   } catch (error) {
     if (!(error instanceof CommandFailure) || error.code !== ExitCode.unreachable) throw error

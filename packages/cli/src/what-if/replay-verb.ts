@@ -49,7 +49,7 @@ async function replayAtServer(client: ControlClient, file: string, config: strin
   }
   const request: ReplayRequest = { config, queries: log.text }
   const without = 'or compare two files with --current FILE'
-  const body = await fromServer(request, (...sent) => client.call('POST /api/v1/replay', ...sent), without)
+  const body = await fromServer(client, request, (...sent) => client.call('POST /api/v1/replay', ...sent), without)
   return { ...body, ...badLinesOf(log) }
 }
 

@@ -24,6 +24,7 @@ export async function simulate(input: InputOf<typeof SIMULATE>): Promise<ExitCod
     current === undefined
       ? withWeights(
           await fromServer(
+            client,
             request,
             (...sent) => client.call('POST /api/v1/simulate', ...sent),
             'or simulate a file with --current FILE',
