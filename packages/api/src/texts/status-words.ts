@@ -32,7 +32,7 @@ export function rolloutOutcome({ kind, phase, aborted, first }: RolloutBody): st
   if (phase === 'done') return kind === 'apply' ? 'applied' : 'rolled back'
   const why = aborted?.why ?? 'no reason is known'
   if (phase === 'lost') return `another apply won: ${why}`
-  return `${kind === 'apply' ? 'rolled back' : 'rollback undone'}, because ${aborted?.by ?? 'a server'} reports: ${why}`
+  return `aborted and undone, because ${aborted?.by ?? 'a server'} reports: ${why}`
 }
 
 /** `a`, `a or b`, `a, b or c`: things that may be lost. With more than eight, the rest are counted. */

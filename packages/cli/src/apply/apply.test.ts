@@ -54,7 +54,11 @@ function useServer(before = {}, ending = {}) {
 
 test.each([
   [{}, 0, 'rollout r2: applied'],
-  [{ phase: 'aborted', aborted: { by: 'iad/ns2', why: 'down' } }, 1, 'rolled back, because iad/ns2 reports: down'],
+  [
+    { phase: 'aborted', aborted: { by: 'iad/ns2', why: 'down' } },
+    1,
+    'aborted and undone, because iad/ns2 reports: down',
+  ],
   [{ phase: 'lost', aborted: { by: 'iad/ns2', why: 'r3' } }, 1, 'another apply won: r3'],
 ])('apply sends the fleet settings with the plan, and reports the end %j', async (ending, code, text) => {
   const client = useServer({}, ending)
@@ -167,7 +171,7 @@ test('rollback names what it returns to, and refuses what was never applied', as
 })
 
 test.each([
-  ['current', 0, 'rollout r2: rolled back'],
+  ['current', 0, 'rollout r2: aborted and undone'],
   ['behind', 1, 'not all servers are back yet'],
 ])('rollback ends a running rollout, and reports servers that are %s', async (state, code, text) => {
   const aborted = { ...NEW, phase: 'aborted', aborted: { by: 'fra/ns1', why: 'ann has ended it' } }

@@ -111,7 +111,7 @@ function isTakenBack({ phase }: RolloutBody, { servers }: RolloutsBody): boolean
   return phase === 'aborted' && servers.every(({ state }) => state !== 'behind')
 }
 
-/** "Rolled back" promises the earlier answers, on every server. */
+/** "Undone" promises the earlier answers, on every server. */
 function printOutcome(rollout: RolloutBody, fleet: RolloutsBody): string {
   if (rollout.aborted === undefined || rollout.phase !== 'aborted' || isTakenBack(rollout, fleet))
     return rolloutOutcome(rollout)

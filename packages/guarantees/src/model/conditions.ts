@@ -145,6 +145,6 @@ export function hasRefusedArea({ steps }: Service): boolean {
 
 export function doubtSpill({ guarantee: { claim }, room }: ProofCase): string | false {
   if (claim.kind !== 'survives' || room?.sure === undefined || (claim.load ?? 0) <= room.sure.load) return false
-  const holds = `it holds a load of ${Math.round(room.sure.load)} ${room.sure.when}`
-  return `${holds}; more needs spill, and other clients do not make room for those behind a fence`
+  const certain = `it has room for a load of ${Math.round(room.sure.load)} ${room.sure.when}`
+  return `${certain}; more fits only if clients leave full sites, but those behind a fence cannot, and others do not leave for them`
 }

@@ -48,7 +48,7 @@ export function underLoad(proof: GuaranteeProof, loadOf: (room: Room) => number)
   if (tight === undefined || proof.result === 'broken') return proof
   const { service, load, when, isWeighed } = tight
   const estimate = isWeighed ? ' (an estimate: load is spread like IPv4 addresses)' : ''
-  const message = `${service} holds a load of ${Math.round(load)} ${when}, less than ${Math.round(loadOf(tight))}${estimate}`
+  const message = `${service} has room for a load of only ${Math.round(load)} ${when}, but must carry ${Math.round(loadOf(tight))}${estimate}`
   return { ...proof, result: 'broken', message, hint: 'add capacity or a site' }
 }
 

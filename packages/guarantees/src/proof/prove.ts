@@ -105,7 +105,9 @@ function proveOne(task: Task): GuaranteeProof {
   rooms.sort((a, b) => a.load - b.load)
   const [least] = rooms.map((room) => ({ ...room, ...room.sure })).sort((a, b) => a.load - b.load)
   if (least !== undefined && claim.kind === 'survives' && claim.load === undefined) {
-    assumed.add(`the load stays below ${Math.round(least.load)}, which ${least.service} holds ${least.when}`)
+    assumed.add(
+      `the load stays below ${Math.round(least.load)}, the most that ${least.service} can carry ${least.when}`,
+    )
   }
   const common = { name, text, at, assumes: [...assumed].filter((one) => one !== false), rooms }
   if (smallest !== undefined) {

@@ -16,7 +16,7 @@ test('the trace explains a failed site at every stage, from the client to the TT
   )
   const { trace } = decide(service, 'ipv4', { rule: 2, view: 0, sites: [0, 1], areas: [] }, health)
   expect(trace.map((line) => `${line.stage}: ${line.text}`)).toEqual([
-    'client: the global view applies',
+    'client: health is judged by all vantages together',
     "client: listed in geo.networks; sites: fra, iad, then the configuration's order",
     'candidates: fra: fra1, fra2, fra3',
     'candidates: iad: iad1, iad2',
@@ -33,7 +33,7 @@ test('the trace explains a failed site at every stage, from the client to the TT
       /^order: by hash: iad(1 \(weight 3\), iad2 \(weight 1\)|2 \(weight 1\), iad1 \(weight 3\)); picked at random by weight$/,
     ),
     expect.stringMatching(/^answers: 1 of 2 \(answers: 1\): (75 % iad1, 25 % iad2|25 % iad2, 75 % iad1)$/),
-    'ttl: 15 s: fra1 could change in 12 s, bounds 15..30',
+    "ttl: 15 s: fra1 could change in 12 s; the service's ttl is 15 to 30 s",
     'ttl: other clients may get a different answer',
   ])
 })
@@ -117,7 +117,9 @@ describe('the trace shows', () => {
     const { service, health } = fixture({ fra: ['U'] })
     const views = { ...health, cells: Uint32Array.from([...health.cells, ...health.cells]), vantages: ['eu-west'] }
     const viewOf = (view: number) => linesOf({ service, health: views }, 'client', { ...UNPLACED, view })[0]
-    expect(viewOf(1)).toBe('the view of vantage eu-west applies')
-    expect(viewOf(2)).toBe('the global view applies: the health table has no view of its vantage')
+    expect(viewOf(1)).toBe('health is judged as vantage eu-west sees it')
+    expect(viewOf(2)).toBe(
+      'health is judged by all vantages together, because the vantage of this client has no view of its own',
+    )
   })
 })

@@ -111,11 +111,11 @@ function traceClient({ service, client, health }: SteeringQuestion, { plan }: Fi
 }
 
 function printView(view: number, vantages: readonly string[]): string {
-  if (view === 0) return 'the global view applies'
+  if (view === 0) return 'health is judged by all vantages together'
   const vantage = vantages[view - 1]
   return vantage === undefined
-    ? 'the global view applies: the health table has no view of its vantage'
-    : `the view of vantage ${vantage} applies`
+    ? 'health is judged by all vantages together, because the vantage of this client has no view of its own'
+    : `health is judged as vantage ${vantage} sees it`
 }
 
 function traceTiers(service: Service, findings: Findings): TraceLine[] {
@@ -239,7 +239,7 @@ function traceTtl({ service, client }: SteeringQuestion, { lifetime, outcome }: 
   const { first, stability } = lifetime
   const byChecks = first === undefined ? 'no check could change this' : `${first.label} could change in ${stability} s`
   const change = client.endsSoon ? 'the entry in geo.networks expires soon' : byChecks
-  const text = `${outcome.ttl} s: ${change}, bounds ${min}..${max}`
+  const text = `${outcome.ttl} s: ${change}; the service's ttl is ${min} to ${max} s`
   const scope =
     outcome.dependsOnClient || outcome.buckets !== undefined
       ? 'other clients may get a different answer'

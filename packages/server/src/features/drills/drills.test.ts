@@ -148,8 +148,8 @@ test('a drill needs one known site with endpoints, and a duration of at most a d
 })
 
 test.each([
-  [', capacity: 3000', 'room is unknown at iad'],
-  [', capacity: 4000', 'room is unknown: fra has no capacity'],
+  [', capacity: 3000', 'cannot tell whether there is room at iad'],
+  [', capacity: 4000', 'the other sites have room: fra has no capacity'],
 ])('a drill without "%s" runs, and says that room is unknown', async (capacity, warning) => {
   await open(TWO_SITES.replace(capacity, ''))
   expect(await start()).toMatchObject({

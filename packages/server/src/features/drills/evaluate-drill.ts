@@ -91,9 +91,12 @@ function findFullSites(site: string, loads: ClientsBody['loads']): Parameters<ty
 
 function warnOfUnknownRoom({ fleet }: Server, site: string, loads: ClientsBody['loads']): readonly string[] {
   const known = new Set(loads.flatMap((one) => (one.before === null || one.after === null ? [] : one.site)))
-  if (!known.has(site)) return [`room is unknown: ${site} has no capacity or no measured load`]
+  if (!known.has(site))
+    return [`cannot tell whether the other sites have room: ${site} has no capacity or no measured load`]
   const { sites, endpoints } = fleet.endpointIndex.configuration
   const used = new Set(endpoints.map((one) => one.site))
   const unknown = sites.flatMap(({ name }, index) => (used.has(index) && !known.has(name) ? name : []))
-  return unknown.length === 0 ? [] : [`room is unknown at ${printList(unknown, 5)}: no capacity, or no comparable load`]
+  return unknown.length === 0
+    ? []
+    : [`cannot tell whether there is room at ${printList(unknown, 5)}: a capacity or a comparable load is missing`]
 }

@@ -45,7 +45,7 @@ test('a service has the load of its nested services', async () => {
   const pools = { europe: { service: 'europe' }, ...serviceAt(['iad', 'sin']).pools }
   const services = { web: serviceAt([], { pools }), europe: serviceAt(['fra', 'ams']) }
   expect((await prove(services, { 'europe/fra': 60, 'europe/ams': 60 })).message).toMatch(
-    /holds a load of 100 .* less than 120/,
+    /has room for a load of only 100 .* but must carry 120/,
   )
 })
 
