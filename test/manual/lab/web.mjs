@@ -9,6 +9,8 @@ async function answer(request, response) {
   const body = await text(request).catch(() => '')
   if (method === 'POST') appendFileSync('posts', `${headers.host}${url} ${body}\n`)
   const isKnown = method === 'POST' || ['/', '/healthz', '/readyz'].includes(url)
+  const load = `${socket.localAddress}.load`
+  if (existsSync(load)) response.setHeader('X-Load', readFileSync(load, 'utf8'))
   response.writeHead(existsSync(`${socket.localAddress}.fails`) ? 503 : isKnown ? 200 : 404).end('ok\n')
 }
 
