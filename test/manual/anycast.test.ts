@@ -1,0 +1,58 @@
+import { SERVERS } from './lab/lab.ts'
+import { testHowTo } from './lab/page.ts'
+
+const ASK = 'dig @203.0.113.99 www.gslb.example.com +nsid +tries=1'
+
+/** It prefers ns1, so ns2 answers only while ns1 announces nothing. */
+const ROUTER = `router id 203.0.113.1;
+protocol device {}
+protocol kernel { ipv4 { export all; }; }
+template bgp server { local as 64496; connect delay time 1; error wait time 1, 1; }
+protocol bgp ns1 from server { neighbor 192.0.2.53 as 64500; ipv4 { import all; export none; preference 200; }; }
+protocol bgp ns2 from server { neighbor 198.51.100.53 as 64500; ipv4 { import all; export none; }; }
+`
+
+testHowTo('anycast', async (lab, page) => {
+  const [router, operator, ns1] = ['internet', 'operator', 'ns1'].map((name) => lab.on(name))
+  const untilAnsweredBy = (name: string) => lab.untilShown('operator', ASK, new RegExp(`NOERROR.*"${name}"`, 's'))
+  const signal = (name: string) => ns1.run(`kill -${name} -- -$(cat /run/lab/windrose.pid)`)
+  router.write('/etc/bird/bird.conf', ROUTER)
+  await router.run('systemctl start bird')
+  await page.through('check --live')
+  expect(await operator.run(`${ASK} +tcp`)).toContain('"ns1"')
+
+  await page.through('stop windrose-anycast')
+  await untilAnsweredBy('ns2')
+  await page.through('start windrose-anycast')
+  await untilAnsweredBy('ns1')
+
+  // It stops. A query without an answer would throw.
+  const stopped = ns1.run('systemctl stop windrose')
+  while ((await operator.run(`sleep 0.1; ${ASK} +timeout=30`)).includes('"ns1"'));
+  await stopped
+  await ns1.run('systemctl start windrose')
+  await untilAnsweredBy('ns1')
+
+  // It hangs.
+  await signal('STOP')
+  await untilAnsweredBy('ns2')
+  await signal('CONT')
+  await untilAnsweredBy('ns1')
+
+  await signal('KILL')
+  await untilAnsweredBy('ns2')
+
+  // With an empty disk and no store it answers, but is not ready.
+  for (const name of SERVERS) await lab.on(name).run('systemctl stop redis-server@windrose')
+  await ns1.run('rm -r /var/lib/windrose && systemctl start windrose')
+  expect(await operator.run('dig @192.0.2.53 applied.gslb.example.com TXT')).toContain('SERVFAIL')
+  for (let round = 0; round < 3; round++) {
+    expect(await ns1.run('sleep 1; curl -s 127.0.0.1:8053/readyz')).toContain('"ready":false')
+    expect(await operator.run(`${ASK} +timeout=30`)).toContain('"ns2"')
+  }
+  for (const name of SERVERS) await lab.on(name).run('systemctl start redis-server@windrose')
+  await untilAnsweredBy('ns1')
+
+  await lab.cutOff('192.0.2.53')
+  await untilAnsweredBy('ns2')
+})
