@@ -9,7 +9,6 @@ import { eventually, Running, WINDROSE, windrose } from '../support/processes.ts
 import { startServer, type TestServer } from '../support/server.ts'
 import { statusOf } from '../support/status.ts'
 
-/** The setup of docs/how-to/run-agents.md, command by command. */
 describe('two servers and an agent with keys, and a store whose users have the printed rules', () => {
   const folder = mkdtempSync(join(tmpdir(), 'windrose-fleet-'))
   const file = (name: string): string => join(folder, name)

@@ -5,18 +5,25 @@ import { basename, join } from 'node:path'
 import { ROOT } from '../../run.mjs'
 import { claim, figure } from './outcome.mjs'
 
+/** The drain at the end comes from the backup: in between it was cleared. */
+const BACKUP = [
+  'windrose drain iad --reason restored',
+  'tar -czf backup.tar.gz /etc/windrose /var/lib/windrose',
+  'windrose override clear iad',
+  'systemctl stop windrose',
+  'tar -xzf backup.tar.gz -C /',
+  'systemctl start windrose',
+  'windrose override list',
+]
+
 /** A clean Debian 12 with systemd, booted in namespaces of its own, does what docs/how-to/install.md says, word for word. */
 export function verifyDebianPackage(file, root) {
   const include = '--include=systemd,systemd-sysv,dbus,iproute2,ethtool'
   execFileSync('mmdebstrap', ['--quiet', '--variant=minbase', include, 'bookworm', root])
   cpSync(file, join(root, 'root', basename(file)))
   const page = readFileSync(join(ROOT, 'docs/how-to/install.md'), 'utf8').split('\n## npm')[0]
-  const commands = [...page.matchAll(/^# ((?:apt|windrose|systemctl|tar) .*)$/gm)].map(([, command]) => command)
-  // The restored drain comes from the backup: in between it was cleared.
-  const backup = commands.findIndex((command) => command.startsWith('tar -c'))
-  commands.splice(backup + 1, 0, 'windrose override clear iad')
-  commands.splice(backup, 0, 'windrose drain iad --reason restored')
-  commands.splice(commands.indexOf('apt remove windrose'), 0, 'windrose override list')
+  const commands = [...page.matchAll(/^\w+# (.*)$/gm)].map(([, command]) => command)
+  commands.splice(commands.indexOf('apt remove windrose'), 0, ...BACKUP)
   // The answer must be there as soon as the package is installed; the server may need a moment.
   const script = commands.map(
     (command) =>

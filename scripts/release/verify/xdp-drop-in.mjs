@@ -12,7 +12,7 @@ import { claim } from './outcome.mjs'
  */
 export function verifyXdpDropIn(root) {
   const page = readFileSync(join(ROOT, 'docs/how-to/xdp.md'), 'utf8')
-  const commands = [...page.matchAll(/^# ((?:mkdir|ln|systemctl|windrose) .*)$/gm)].map(([, command]) => command)
+  const commands = [...page.matchAll(/^ns1# (.*)$/gm)].map(([, command]) => command)
   writeFileSync(
     join(root, 'root/xdp.sh'),
     `ip netns add client

@@ -1,0 +1,16 @@
+import { PARENT } from './lab/internet.ts'
+import { testHowTo } from './lab/page.ts'
+
+testHowTo('run-agents', async (lab, page) => {
+  const agent = await lab.add('agent-syd', '203.0.113.41')
+  await page.through('OPTIONS=')
+  // In place of the root name servers.
+  await agent.run(`sed -i 's/OPTIONS="/&--control ${PARENT}:53 /' /etc/default/windrose-agent`)
+  await page.through('status --all')
+
+  // Its own probes reach both servers: it alone cannot reach an endpoint, and so has one disagreement among two targets.
+  await lab.on('internet').run(`nft 'table ip syd { chain packets {
+    type filter hook input priority 0; ip saddr 203.0.113.41 ip daddr 192.0.2.10 reject; }; }'`)
+  for (const server of ['ns1', 'ns2'])
+    await lab.untilShown(server, 'windrose status --all', /^syd\/agent +voting .* ago +2 +\d+ +1 /m)
+})
