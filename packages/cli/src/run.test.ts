@@ -38,7 +38,7 @@ test('runs that overlap each get their own output and exit code', async () => {
 test('a run has its own directory and variables, and the process gets its own back', async () => {
   const before = process.cwd()
   const [made, status, other] = await Promise.all([
-    windrose('keys token ann --role read', { directory: folder }),
+    windrose('keys token ann --role read --file tokens.yaml', { directory: folder }),
     windrose('status', { env: { WINDROSE_API: 'one' } }),
     windrose('status', { env: { WINDROSE_API: 'two' } }),
   ])

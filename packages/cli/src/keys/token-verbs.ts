@@ -1,17 +1,19 @@
 import { randomBytes } from 'node:crypto'
-import { existsSync } from 'node:fs'
+import { existsSync, fchmodSync, fstatSync } from 'node:fs'
 import type { TokenLimits } from '@windrose/config'
 import { findLimitProblem, hasExpired, hashToken, type KeptToken, printTokens, readTokens } from '@windrose/config'
 import { readText, replaceFileSync } from '@windrose/system'
 import { CommandFailure, ExitCode } from '../exit-code.ts'
 import { print, printNote, table } from '../output.ts'
+import { surroundings } from '../surroundings.ts'
 import { readDurationOption } from '../times.ts'
 import type { InputOf } from '../verbs/define-verb.ts'
 import type { KEYS_REVOKE, KEYS_TOKEN, KEYS_TOKENS } from '../verbs/manage.ts'
+import { findTokenFile } from './find-token-file.ts'
 
 /** `windrose keys token`: creates a token, shows it once, and stores its hash. */
 export function makeToken(input: InputOf<typeof KEYS_TOKEN>): void {
-  const { name, role, check, file, for: duration, site, service, source, network } = input
+  const { name, role, check, for: duration, site, service, source, network } = input
   const limits = {
     ...(site && { sites: site }),
     ...(service && { services: service }),
@@ -29,6 +31,7 @@ export function makeToken(input: InputOf<typeof KEYS_TOKEN>): void {
   }
   const problem = findLimitProblem({ role, ...limits })
   if (problem !== undefined) throw new CommandFailure(problem, ExitCode.usage)
+  const file = input.file ?? findTokenFile()
   const kept = readKept(file)
   if (kept.some((one) => one.name === name)) {
     throw new CommandFailure(`${file} has a token "${name}": choose another name, and revoke the old one later`)
@@ -36,11 +39,28 @@ export function makeToken(input: InputOf<typeof KEYS_TOKEN>): void {
   const token = randomBytes(32).toString('base64url')
   const grant = { name, role, ...(check === undefined ? {} : { check }), ...limits }
   write(file, [...kept, { ...grant, sha256: hashToken(token), ...expiry }])
+  protectOutput()
   if (role === 'register') printNote(warnOfChecks(limits))
-  printNote(
-    `added to ${file}; servers with "control: { tokens: FILE }" accept it within a second. It is not shown again:`,
-  )
+  printNote(`added to ${file}; copy that file to "control.tokens" of every other server. The token is not shown again:`)
   print(token)
+}
+
+/** The shell usually creates the file of `> FILE` readable by everybody. One that has content is a log, and keeps its mode. */
+function protectOutput(): void {
+  const { stdout } = surroundings()
+  if (!('fd' in stdout) || typeof stdout.fd !== 'number') return
+  const output = fstatSync(stdout.fd)
+  if (!output.isFile() || (output.mode & 0o004) === 0) return
+  if (output.size === 0) {
+    try {
+      fchmodSync(stdout.fd, output.mode & 0o740)
+      printNote('only the owner and the group of the output file can read it now')
+      return
+    } catch {
+      // It belongs to another user, or its file system has no modes.
+    }
+  }
+  printNote('warning: the token goes to a world-readable file; run: chmod o-r FILE')
 }
 
 function warnOfChecks(limits: TokenLimits): string {
@@ -59,7 +79,7 @@ function expiryAfter(duration: string): string {
 }
 
 /** `windrose keys tokens` */
-export function listTokens({ file }: InputOf<typeof KEYS_TOKENS>): void {
+export function listTokens({ file = findTokenFile() }: InputOf<typeof KEYS_TOKENS>): void {
   const rows = readKept(file).map((token) => {
     const { name, role, check = '', expires = '' } = token
     return [name, role, check, hasExpired(token, Date.now()) ? `${expires} (expired)` : expires, printLimits(token)]
@@ -75,7 +95,7 @@ function printLimits({ sites: site, services: service, sources: source, networks
 }
 
 /** `windrose keys revoke` */
-export function revokeToken({ name, file }: InputOf<typeof KEYS_REVOKE>): void {
+export function revokeToken({ name, file = findTokenFile() }: InputOf<typeof KEYS_REVOKE>): void {
   const kept = readKept(file)
   const left = kept.filter((one) => one.name !== name)
   if (left.length === kept.length) throw new CommandFailure(`${file} has no token "${name}"`)

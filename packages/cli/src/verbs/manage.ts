@@ -159,7 +159,7 @@ export const KEYS_FLEET = defineVerb({
 }).runs(async () => (await import('../keys/fleet-verb.ts')).makeFleetKeys)
 
 const TOKEN_FILE_OPTION = {
-  '--file <file>': { help: 'token file, as in "control.tokens" of the servers', default: 'tokens.yaml' },
+  '--file <file>': 'token file (default: ./tokens.yaml if it exists, else "control.tokens" of this machine)',
 }
 
 /** A copy of the list in the configuration package, which takes a while to load. */
