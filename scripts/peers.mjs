@@ -51,7 +51,7 @@ export const HEAVY_PEERS = {
 }
 
 /**
- * What test/peers needs from conda-forge: program -> its packages. Unless all are on the PATH, micromamba installs them into
+ * What the slow tests need from conda-forge: program -> its packages. Unless all are on the PATH, micromamba installs them into
  * node_modules/.cache.
  */
 export const CONDA_PEERS = {
@@ -62,7 +62,7 @@ export const CONDA_PEERS = {
   tofu: ['opentofu', 'terraform-provider-dns'],
 }
 
-/** The commits that tests in test/peers pass to `buildRelease`. They are built before the tests start. */
+/** The commits that slow tests pass to `buildRelease`. They are built before the tests start. */
 export const EARLIER_RELEASES = ['b7b9a8c8', '3ca5e60c']
 
 /** Makes sure that these peers are there. Without root, or off Debian, says what is missing and ends with 1. */

@@ -11,7 +11,7 @@ import { jestCommand, selectGroups } from './test-suites.mjs'
 const args = process.argv.slice(2)
 const groups = await selectGroups('npm run test:peers', args)
 installPeers({ ...PEERS, ...HEAVY_PEERS })
-if (groups.some(({ isSerial }) => isSerial)) {
+if (groups.some(({ needsCache }) => needsCache)) {
   installCondaPeers()
   await buildEarlierReleases()
 }

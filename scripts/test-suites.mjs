@@ -10,6 +10,7 @@ import { JEST, ROOT } from './run.mjs'
  * @property {'npm test' | 'npm run test:peers'} command
  * @property {string} files A regular expression for the start of their paths in the workspace.
  * @property {boolean} [isSerial] One file at a time: each needs the whole machine.
+ * @property {boolean} [needsCache] It runs programs from conda-forge or earlier releases, which node_modules/.cache keeps.
  * @property {boolean} [needsRegistry] It runs in the network of the machine.
  */
 
@@ -18,11 +19,18 @@ export const GROUPS = [
   { command: 'npm test', files: 'packages/|bench/|test/(predictions|scenarios)/|test/[^/]+$' },
   {
     command: 'npm run test:peers',
-    files: 'test/(browser|chaos|deploy|differential|fuzz|interop|manual|process|releases|resources|xdp)/',
+    files: 'test/(browser|chaos|deploy|differential|fuzz|interop|process|releases|resources|xdp)/',
   },
+  { command: 'npm run test:peers', files: 'test/manual/', needsCache: true },
   // It tests that npm installs windrose. It runs what it has installed in a network of its own.
-  { command: 'npm run test:peers', files: 'test/peers/install\\.', isSerial: true, needsRegistry: true },
-  { command: 'npm run test:peers', files: 'test/peers/(?!install\\.)', isSerial: true },
+  {
+    command: 'npm run test:peers',
+    files: 'test/peers/install\\.',
+    isSerial: true,
+    needsCache: true,
+    needsRegistry: true,
+  },
+  { command: 'npm run test:peers', files: 'test/peers/(?!install\\.)', isSerial: true, needsCache: true },
 ]
 
 /**

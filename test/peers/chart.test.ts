@@ -146,7 +146,7 @@ test('the controller gets each of its values, and the Service of the servers doe
 
 test('the values in docs/how-to/kubernetes.md install the controller alone', async () => {
   const page = readFileSync(join(ROOT, 'docs/how-to/kubernetes.md'), 'utf8')
-  const { items } = await dryRun(await template(parse(/^# values\.yaml\n(.*?)^```/ms.exec(page)![1]!)))
+  const { items } = await dryRun(await template(parse(/ file=values\.yaml\n(.*?)^```/ms.exec(page)![1]!)))
   expect(items.map(({ kind }) => kind)).toEqual(['ServiceAccount', 'ClusterRole', 'ClusterRoleBinding', 'Deployment'])
 })
 

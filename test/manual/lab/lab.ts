@@ -104,6 +104,13 @@ export class Lab {
     }
   }
 
+  /** Waits until both servers know the token in a file of ns1. */
+  async untilAccepted(file: string): Promise<void> {
+    const curl = `curl -so /dev/null -w '%{http_code}' --cacert /etc/windrose/ca.crt --oauth2-bearer "$(cat ${file})"`
+    for (const name of SERVERS)
+      await this.untilShown('ns1', `${curl} https://${ADDRESSES[name]}:8053/api/v1/status`, /200|403/)
+  }
+
   async close(): Promise<void> {
     await Promise.all([...this.machines.values()].map((machine) => machine.destroy()))
     rmSync(this.folder, { recursive: true })

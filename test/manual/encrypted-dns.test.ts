@@ -1,0 +1,14 @@
+import { testHowTo } from './lab/page.ts'
+
+testHowTo('encrypted-dns', async (lab, page) => {
+  const operator = lab.on('operator')
+  // Otherwise dnsdist asks its makers whether it is out of date.
+  lab.on('ns1').write('/etc/dnsdist/dnsdist.conf', 'setSecurityPollSuffix("")\n')
+  await page.through('kdig')
+  operator.merge('gslb/gslb.yaml', { zones: { 'gslb.example.com': { steer: { who: 'whoami' } } } })
+  await operator.run('windrose apply gslb/gslb.yaml --yes')
+  const ask = 'kdig @192.0.2.53 who.gslb.example.com TXT'
+  for (const transport of ['+notcp', '+tcp', '+tls', '+https'])
+    await lab.untilShown('operator', `${ask} ${transport}`, /"client-subnet 203\.0\.113\.0\/24"/)
+  await lab.untilShown('operator', `${ask} +subnet=81.2.69.0/24`, /"client-subnet 81\.2\.69\.0\/24"/)
+})

@@ -1,0 +1,34 @@
+import { testHowTo } from './lab/page.ts'
+
+const dayBefore = (_, year, month, day) =>
+  new Date(Date.UTC(year, month - 1, day - 1)).toISOString().slice(0, 10).replaceAll('-', '')
+
+testHowTo('sign-a-zone', async (lab, page) => {
+  const operator = lab.on('operator')
+  const untilValid = async (ds: string) => {
+    operator.write('trusted', ds.replace(/(\S+) IN DS (.*) (\w+)/, 'trust-anchors { $1 static-ds $2 "$3"; };'))
+    for (const server of ['192.0.2.53', '198.51.100.53'])
+      await lab.untilShown(
+        'operator',
+        `delv @${server} -a trusted +root=gslb.example.com www.gslb.example.com`,
+        /^; fully validated/,
+      )
+  }
+  await page.through('delv')
+  const first = operator.read('ds')
+  await lab.addToParent(first)
+  await page.upTo('--finish')
+  await untilValid(first)
+
+  // A day passes: the dates of the keys move back.
+  for (const file of (await operator.run('ls dnssec-keys/*')).split('\n'))
+    operator.write(file, operator.read(file).replace(/(?<=: )(\d{4})(\d\d)(\d\d)(?=\d{6}\b)/g, dayBefore))
+  await page.upTo('@ CDS')
+  expect(operator.read('ds')).not.toBe(first)
+  await untilValid(operator.read('ds'))
+
+  await page.through('windrose apply')
+  await lab.untilAnswered('gslb.example.com CDS', '0 0 0 00')
+  await page.through('windrose apply')
+  await lab.untilAnswered('gslb.example.com DNSKEY', '')
+})
