@@ -1,12 +1,17 @@
 /**
  * Makes the packages of this version in release/, all with the same program: for npm, Debian, containers and Kubernetes. They always
- * have the same octets. It needs dpkg-deb and mmdebstrap, on Debian. With --verify it then installs and runs each.
- * With --only npm it makes the npm package alone, without Debian's tools.
+ * have the same octets. It leaves out those whose tools are missing, and says so. With --verify it needs all, and installs and runs
+ * each. With --only npm it makes the npm package alone, without Debian's tools.
  */
 import { parseArgs } from 'node:util'
+import { notMade } from './release/missing-tools.mjs'
 
 const USAGE = 'usage: npm run release -- [--verify | --only npm]'
 const { only, verify } = readOptions()
+if (verify && notMade.length > 0) {
+  console.error(['--verify needs all packages:', ...notMade].join('\n  '))
+  process.exit(1)
+}
 await import('./setup.mjs')
 
 // With what has just been installed.

@@ -44,6 +44,16 @@ test.each([
   expect(release).toMatchObject({ status: 2, stdout: '', stderr: expect.stringContaining(message) })
 })
 
+test('release --verify names the missing tools before it builds anything', () => {
+  const options = { cwd: ROOT, encoding: 'utf8', env: { PATH: folder } }
+  const release = spawnSync(process.execPath, ['scripts/release.mjs', '--verify'], options)
+  expect(release).toMatchObject({
+    status: 1,
+    stdout: '',
+    stderr: expect.stringMatching(/dpkg-deb.*install mmdebstrap/s),
+  })
+})
+
 test('the command of a checkout that is not built says how to build it', () => {
   const command = join(folder, 'checkout/bin/windrose.mjs')
   cpSync(join(ROOT, 'bin/windrose.js'), command)

@@ -94,6 +94,19 @@ test('each machine gets a valid folder, and no secret is in two of them', async 
   }
 })
 
+test('each server opens its metrics, and has the URL for pages in a private file', async () => {
+  const url = 'https://hooks.example.com/secret?a=b'
+  const { output } = await init(...SITES, '--servers', 'fra=192.0.2.53,iad=2001:db8::53', '--notify', `slack=${url}`)
+  expect(output).not.toContain(url)
+  for (const [name, address] of Object.entries({ ns1: '192.0.2.53', ns2: '2001:db8::53' })) {
+    const urlFile = join(dir, name, 'windrose/notify.url')
+    expect(await readConfiguration(join(dir, name, 'windrose/windrose.yaml'))).toMatchObject({
+      configuration: { control: { metrics: { address, port: 9153 } }, notify: [{ format: 'slack', urlFile }] },
+    })
+    expect([readFileSync(urlFile, 'utf8'), statSync(urlFile).mode & 0o777]).toEqual([`${url}\n`, 0o600])
+  }
+})
+
 test('init writes the fleet settings for git, which check and plan accept without the keys and databases of the servers', async () => {
   await init(...SITES, '--servers', 'fra=192.0.2.53,iad=198.51.100.53')
   const [file, own] = [join(dir, 'gslb/gslb.yaml'), join(dir, 'ns1/windrose/windrose.yaml')]

@@ -93,6 +93,7 @@ export type {
   KnownAgentBody,
   KnownServerBody,
   ReadyBody,
+  SetupBody,
   SiteBody,
   StatusBody,
 } from './routes/status.ts'

@@ -51,9 +51,7 @@ export class Lab {
       }),
     )
     await this.addToParent(linesOf(/Add these records/).join('\n'))
-    await operator.run(
-      'export WINDROSE_API=https://192.0.2.53:8053 WINDROSE_CA_FILE=$PWD/operator/ca.crt WINDROSE_TOKEN_FILE=$PWD/operator/admin.token',
-    )
+    for (const line of linesOf(/On your own computer/)) await operator.run(line)
     await this.untilShown('operator', 'windrose status --all', /^(?=.*iad\/ns2)(?=.*sin\/agent)(?=.*all healthy)/s)
     await operator.run(`echo 'applied IN TXT "once"' >> gslb/gslb.example.com.zone`)
     await operator.run('windrose apply gslb/gslb.yaml --yes --reason "first change"')

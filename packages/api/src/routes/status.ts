@@ -271,6 +271,19 @@ export const StatusBody = named('StatusBody', () =>
   }),
 )
 
+export type SetupBody = BodyOf<typeof SetupBody>
+export const SetupBody = named('SetupBody', () =>
+  z.object({
+    receivers: count.describe('number of entries in "notify"'),
+    requiresSignatures: z.boolean().describe('whether only signed entries of the stores count'),
+    unchecked: z.array(z.string()).describe('services that have an address without a check, other than a last resort'),
+    certificates: z
+      .array(z.object({ file: z.string(), expires: time.nullable().describe('null if the file cannot be read') }))
+      .describe('the certificate files for the control API and for connections to stores'),
+    tokens: z.array(z.object({ name: z.string(), expires: time })).describe('the tokens that have an end'),
+  }),
+)
+
 const StatusRequest = z.strictObject({
   service: z.string().exactOptional().describe('the name of a service: only its endpoints are listed'),
   verdict: z
@@ -291,6 +304,11 @@ export const STATUS_ROUTES = {
     input: StatusRequest,
     output: StatusBody,
     errors: [404],
+  },
+  'GET /api/v1/setup': {
+    summary: 'Get the settings of this server that matter for production',
+    role: 'read',
+    output: SetupBody,
   },
   'GET /api/v1/events': {
     summary: 'Stream the status, without endpoints, as server-sent events: on every change, and every 2 s',

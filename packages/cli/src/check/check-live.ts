@@ -32,24 +32,19 @@ import type { InputOf } from '../verbs/define-verb.ts'
 import type { CHECK } from '../verbs/start.ts'
 
 type Surroundings = Parameters<typeof checkDelegation>[1]
-type Report = Awaited<ReturnType<typeof checkDelegation>>
+export type Report = Awaited<ReturnType<typeof checkDelegation>>
 
 /**
  * `windrose check --live ZONE`: compares the zone's delegation on the Internet with the configuration. If no file is named and there
  * is no `windrose.yaml`, it compares it with what the zone's name servers answer. Returns the exit code.
  */
 export async function checkLive(input: InputOf<typeof CHECK>): Promise<ExitCode> {
-  const { file: named, live: text = '', resolver, parent, json } = input
+  const { file: named, live: text = '', json } = input
   const apex = readName(text.endsWith('.') ? text : `${text}.`)
   if ('problem' in apex) throw new CommandFailure(`invalid zone "${text}": ${apex.problem}`)
   const file = named ?? (existsSync('windrose.yaml') ? 'windrose.yaml' : undefined)
   const configured = file === undefined ? undefined : await readConfigured(file, apex, text)
-  const surroundings = {
-    host: { dns: realDnsClient, clock: realClock },
-    resolvers:
-      resolver === undefined ? resolverAddresses(realDnsClient, configured?.resolvers ?? []) : [readServer(resolver)],
-    parent: parent === undefined ? undefined : readServer(parent),
-  }
+  const surroundings = surroundingsOf(input, configured?.resolvers)
   if (file === undefined)
     printNote('note: no windrose.yaml here: comparing the parent with what the name servers answer')
   progress('asking the parent and the name servers')
@@ -70,6 +65,18 @@ export async function checkLive(input: InputOf<typeof CHECK>): Promise<ExitCode>
     )
   }
   return errors === 0 ? ExitCode.done : ExitCode.refused
+}
+
+/** Whom to ask for a delegation. Throws a usage error for an invalid address. */
+export function surroundingsOf(
+  { resolver, parent }: InputOf<typeof CHECK>,
+  configured: readonly string[] = [],
+): Surroundings {
+  return {
+    host: { dns: realDnsClient, clock: realClock },
+    resolvers: resolver === undefined ? resolverAddresses(realDnsClient, configured) : [readServer(resolver)],
+    parent: parent === undefined ? undefined : readServer(parent),
+  }
 }
 
 async function readConfigured(
@@ -107,7 +114,7 @@ export async function checkServed(apex: Name, surroundings: Surroundings): Promi
     servers.length === 0
       ? [
           `the parent has no name server with an address for ${printName(apex)}`,
-          'add NS and glue records there; with a configuration file, this command prints them',
+          'add NS and glue records there; "windrose check FILE --live ZONE" prints them',
         ]
       : [
           `no name server answers for ${printName(apex)}: ${failures.join('; ')}`,

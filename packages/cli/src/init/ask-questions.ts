@@ -1,6 +1,6 @@
 import { CommandFailure } from '../exit-code.ts'
 import { DEFAULT_CHECK, design, type InitAnswers } from './design.ts'
-import { readCheck, readZone } from './read-answers.ts'
+import { readCheck, readReceiver, readZone } from './read-answers.ts'
 
 /** The terminal, as the questions use it. */
 export interface Dialogue {
@@ -45,5 +45,9 @@ export async function askQuestions(given: Partial<InitAnswers>, { ask, show }: D
   const serversQuestion =
     'Name servers, such as fra=192.0.2.53,iad=198.51.100.53 (Enter to try windrose on this machine): '
   const servers = given.servers ?? [await until(serversQuestion, (text) => design({ zone, site, servers: [text] }))]
-  return { zone, site, check: check || undefined, servers, agent: given.agent }
+  const answers = { ...given, zone, site, check: check || undefined, servers }
+  if (given.notify !== undefined || design(answers).servers.length === 0) return answers
+  const notifyQuestion = 'Where pages go: alertmanager=URL, slack=URL or json=URL (Enter to decide later): '
+  const notify = await until(notifyQuestion, (text) => text === '' || readReceiver(text))
+  return { ...answers, notify: notify || undefined }
 }

@@ -84,6 +84,10 @@ test.each([
   [{ servers: ['gslb=192.0.2.53'] }, 'reserved'],
   [{ servers: ['127.0.0.2,192.0.2.53'] }, 'loopback addresses, which the others cannot reach'],
   [{ servers: many(14, (i) => `192.0.2.${i}`) }, 'more than 13 servers'],
+  [{ notify: 'slack=https://example.com' }, '--notify needs --servers'],
+  [{ servers: ['192.0.2.53'], notify: 'https://example.com/secret' }, /^invalid receiver(?!.*secret)/],
+  [{ servers: ['192.0.2.53'], notify: 'slack=http://[' }, 'invalid receiver'],
+  [{ servers: ['192.0.2.53'], notify: `json=http://a/${'a'.repeat(1000)}` }, 'at most 1000'],
   [{ agent: ['sin'] }, '--agent needs --servers'],
   [{ servers: ['192.0.2.53'], agent: many(101, (i) => `a${i}`) }, 'more than 100 agents'],
 ])('init refuses wrong answer %#', (answers, message) => {
@@ -92,14 +96,14 @@ test.each([
 
 test('any text is refused with a message, or gives names that are safe in paths and files', () => {
   const piece = fc.oneof(
-    fc.constantFrom(...'fra = @ , . / : 192.0.2.1 ::1 tcp:1 http://a " \n'.split(' ')),
+    fc.constantFrom(...'fra json= = @ , . / : 192.0.2.1 ::1 tcp:1 http://a " \n'.split(' ')),
     fc.string(),
   )
   const text = fc.array(piece, { maxLength: 6 }).map((pieces) => pieces.join(''))
   fc.assert(
-    fc.property(fc.constantFrom('zone', 'site', 'check', 'servers', 'agent'), text, (key, value) => {
+    fc.property(fc.constantFrom('zone', 'site', 'check', 'servers', 'agent', 'notify'), text, (key, value) => {
       try {
-        const answer = key === 'zone' || key === 'check' ? value : [value]
+        const answer = ['zone', 'check', 'notify'].includes(key) ? value : [value]
         const { zone, sites, servers, agents } = design({ ...BASE, servers: ['192.0.2.53'], [key]: answer })
         const names = [
           zone,
@@ -118,9 +122,15 @@ test('any text is refused with a message, or gives names that are safe in paths 
 
 test('a wrong answer to a question is explained, and the question is asked again', async () => {
   const typed = ['com', 'gslb.example.com', '', 'dc=192.0.2.1', 'fra=192.0.2.1', '', 'ping', '', 'x', 'fra=192.0.2.53']
+  typed.push('me', 'slack=https://example.com')
   const shown = []
   const answers = await askQuestions({}, { ask: async () => typed.shift(), show: (text) => shown.push(text) })
-  expect(answers).toEqual({ zone: 'gslb.example.com', site: ['fra=192.0.2.1'], servers: ['fra=192.0.2.53'] })
+  expect(answers).toEqual({
+    zone: 'gslb.example.com',
+    site: ['fra=192.0.2.1'],
+    servers: ['fra=192.0.2.53'],
+    notify: 'slack=https://example.com',
+  })
   expect(shown.map((text) => text.split(' ', 2).join(' '))).toEqual([
     'invalid zone',
     'Name each',
@@ -128,5 +138,6 @@ test('a wrong answer to a question is explained, and the question is asked again
     'cannot tell',
     'invalid check',
     'invalid server',
+    'invalid receiver',
   ])
 })

@@ -4,9 +4,11 @@ import { CommandFailure, ExitCode } from '../exit-code.ts'
 import { placeSite, type SitePlace } from './place-site.ts'
 import {
   type GivenCheck,
+  type GivenReceiver,
   type GivenServer,
   readCheck,
   readLabel,
+  readReceiver,
   readServers,
   readSite,
   readZone,
@@ -18,6 +20,7 @@ export interface InitAnswers {
   readonly site: readonly string[]
   readonly check?: string | undefined
   readonly servers?: readonly string[] | undefined
+  readonly notify?: string | undefined
   readonly agent?: readonly string[] | undefined
 }
 
@@ -44,6 +47,7 @@ export interface Design {
   readonly stores: readonly DesignedServer[]
   /** The vantage of each agent. */
   readonly agents: readonly string[]
+  readonly receiver: GivenReceiver | undefined
   /** Whether all servers have loopback addresses, and so run on this machine. */
   readonly isTrial: boolean
   /** All that was guessed, in sentences. */
@@ -67,10 +71,14 @@ export function design(answers: InitAnswers): Design {
   limit('agents', agents)
   if (agents.length > 0 && servers.length === 0)
     throw usage('--agent needs --servers: agents report through their stores')
+  if (answers.notify !== undefined && servers.length === 0)
+    throw usage('--notify needs --servers: for a first try, add "notify" to windrose.yaml')
   const clash = servers.find(({ name }) => ['operator', 'gslb', 'www'].includes(name) || name.startsWith('agent-'))
   if (clash !== undefined) throw usage(`the name ${clash.name} is reserved: choose another for the server, such as ns1`)
   const kinds = new Set(servers.flatMap(({ addresses }) => addresses.map(isLoopback)))
   if (kinds.size > 1) throw usage('some servers have loopback addresses, which the others cannot reach')
+  if (answers.notify === undefined && kinds.has(false))
+    assumptions.push('nobody is paged when a site fails; --notify takes a receiver')
   return {
     zone,
     sites,
@@ -78,6 +86,7 @@ export function design(answers: InitAnswers): Design {
     servers,
     stores: chooseStores(servers),
     agents,
+    receiver: answers.notify === undefined ? undefined : readReceiver(answers.notify),
     isTrial: kinds.has(true),
     assumptions,
   }

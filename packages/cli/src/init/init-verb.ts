@@ -48,7 +48,7 @@ export async function init({ dir, json = false, ...flags }: InputOf<typeof INIT>
 }
 
 const OF_MACHINES = [
-  'each server has its address on an interface; behind NAT, put its private one into both "listen" keys and into "bind" of Redis',
+  'each server has its address on an interface; behind NAT, put its private one into both "listen" keys, "metrics", and "bind" of Redis',
   `you have no certificate authority, so operator/ has a new one; all certificates are valid for ${CERTIFICATE_YEARS} years`,
 ]
 

@@ -13,6 +13,7 @@ import {
   printFleetFile,
   printOwnFile,
   printZoneFile,
+  RECEIVER_FILE,
   STORE_PORT,
   storeUrl,
   userOf,
@@ -41,7 +42,7 @@ export function configurationFiles(design: Design, path: string, text: string): 
 
 /**
  * A folder for each server and agent, one for the operator, and one for git. `dir` is absolute. No secret is in two folders: the others get
- * its hash or its public key.
+ * its hash or its public key. Only the URL for pages is the same on all servers.
  */
 export async function machineFiles(design: Design, dir: string, authority: PrivateAuthority): Promise<NewFile[]> {
   const machines = machinesOf(design)
@@ -79,6 +80,8 @@ export async function machineFiles(design: Design, dir: string, authority: Priva
       path: `${name}/windrose/tokens.yaml`,
       text: `# Tokens of the control API, by their hashes\n${tokens}`,
     })
+    if (design.receiver !== undefined)
+      files.push({ path: `${name}/windrose/${RECEIVER_FILE}`, text: `${design.receiver.url}\n`, isSecret: true })
     if (!design.isTrial) files.push(...(await certify(`${name}/windrose/${name}`)))
     if (!design.stores.includes(server)) continue
     const text = printRedis(server, machines, design.isTrial ? join(dir, name, 'redis') : undefined)

@@ -1,7 +1,7 @@
 import { FLEET_FILE } from '../config/pulled-header.ts'
 import type { Design } from './design.ts'
 import { agentFolder, agentOptions } from './machine-files.ts'
-import { API_PORT, apiOf, FLEET_FOLDER, parentRecords, STORE_PORT } from './print-configuration.ts'
+import { API_PORT, apiOf, FLEET_FOLDER, METRICS_PORT, parentRecords, STORE_PORT } from './print-configuration.ts'
 import { withPort } from './read-answers.ts'
 
 /** What to do with the files, as numbered steps. Paths are relative to the folder that has them. */
@@ -54,7 +54,7 @@ function trial(design: Design): Step[] {
       `windrose query www.${zone} --server ${withPort(address, port)}`,
       `windrose status --api http://${apiOf(servers[0]!)}`,
     ],
-    change(`--api http://${apiOf(servers[0]!)} ${TOKEN}`),
+    change(`--api http://${apiOf(servers[0]!)}`, `--token-file ${TOKEN_FILE}`),
     [`With real addresses, you would add these records to the parent of ${zone}:`, ...parentRecords(design)],
   ]
 }
@@ -64,7 +64,6 @@ function production(design: Design): Step[] {
   const names = (some: Design['servers']): string => some.map(({ name }) => name).join(', ')
   const ports = [...new Set(servers.flatMap(({ addresses }) => addresses.map(({ port }) => port)))].join(', ')
   const install = 'install -o windrose -g windrose -m 600 windrose/* /etc/windrose/'
-  const access = `--api https://${apiOf(servers[0]!)} --ca-file operator/ca.crt ${TOKEN}`
   const onAgents: Step = [
     `On each agent (${agents.map(agentFolder).join(', ')}):`,
     install,
@@ -78,7 +77,8 @@ function production(design: Design): Step[] {
         "   The commands below run there as root, in that folder, and are for windrose's Debian package.",
     ],
     [
-      `Open port ${ports} (UDP and TCP) to everybody, ${STORE_PORT} to your servers and agents, and ${API_PORT} to operators.`,
+      `Open port ${ports} (UDP and TCP) to everybody, ${STORE_PORT} to your servers and agents, ${API_PORT} to operators,\n` +
+        `   and ${METRICS_PORT} only to Prometheus: the metrics need no token.`,
     ],
     [
       `On each machine with a store (${names(stores)}):`,
@@ -88,20 +88,30 @@ function production(design: Design): Step[] {
     ],
     [`On each name server (${names(servers)}):`, install, 'systemctl restart windrose'],
     ...(agents.length > 0 ? [onAgents] : []),
-    ['From here, see that every server and store is listed:', `windrose status --all ${access}`],
+    [
+      'On your own computer, in this folder, name a server for all commands. See that every server and store is listed:',
+      `export WINDROSE_API=https://${apiOf(servers[0]!)}`,
+      'export WINDROSE_CA_FILE="$PWD/operator/ca.crt"',
+      `export WINDROSE_TOKEN_FILE="$PWD/${TOKEN_FILE}"`,
+      'windrose status --all',
+    ],
     [`Add these records to the parent of ${zone}:`, ...parentRecords(design)],
-    ['Check the delegation:', `windrose check --live ${zone}`],
-    change(access),
+    change(),
+    [
+      'Before you send real traffic, ask each server what is still missing. This also checks the delegation:',
+      'windrose check --production',
+      ...servers.slice(1).map((server) => `windrose check --production --api https://${apiOf(server)}`),
+    ],
   ]
 }
 
-const TOKEN = '--token-file operator/admin.token'
+const TOKEN_FILE = 'operator/admin.token'
 
-function change(access: string): Step {
+function change(...options: readonly string[]): Step {
   const file = `${FLEET_FOLDER}/${FLEET_FILE}`
   return [
     `Keep ${FLEET_FOLDER}/ in git. To change sites, services or records, edit the files in it, and then:`,
     `windrose check ${file}`,
-    `windrose apply ${file} ${access}`,
+    ['windrose apply', file, ...options].join(' '),
   ]
 }

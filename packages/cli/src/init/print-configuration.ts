@@ -5,6 +5,8 @@ import { withPort } from './read-answers.ts'
 
 export const STORE_PORT = 6380
 export const API_PORT = 8053
+export const METRICS_PORT = 9153
+export const RECEIVER_FILE = 'notify.url'
 export const FLEET_FOLDER = 'gslb'
 
 /** Documentation addresses, for a zone whose servers are not known yet. */
@@ -61,9 +63,11 @@ listen: [127.0.0.1:5300]
 state_dir: state`
 
 /** A server's own file, with its machine settings. */
-export function printOwnFile({ stores, isTrial }: Design, server: DesignedServer): string {
+export function printOwnFile({ stores, receiver, isTrial }: Design, server: DesignedServer): string {
   const api = apiOf(server)
   const tls = isTrial ? '' : `\n  cert_file: ${server.name}.crt\n  key_file: ${server.name}.key`
+  const notify =
+    receiver === undefined ? '' : `\nnotify:\n  - { url_file: ${RECEIVER_FILE}, format: ${receiver.format} }\n`
   const login = `username: ${userOf(server.name)}, password_file: redis.password, ca_file: ca.crt`
   return `# Made by "windrose init". The settings of this machine. After a change: windrose check, then windrose reload.
 # For sites, checks, services and zones, edit and apply ${FLEET_FOLDER}/${FLEET_FILE}. This is a copy of it for the first start:
@@ -77,7 +81,9 @@ revisions: on
 control:
   listen: ${list(isTrial ? [api] : [`127.0.0.1:${API_PORT}`, api])}${tls}
   tokens: tokens.yaml
-
+  # /metrics, /livez and /readyz, without a token.
+  metrics: ${scalar(withPort(addressOf(server), METRICS_PORT))}
+${notify}
 health:
   name: ${scalar(server.name)}
   vantage: ${scalar(server.vantage)}

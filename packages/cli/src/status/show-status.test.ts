@@ -93,6 +93,13 @@ test('status begins with a lost site, and lists its consequences under it', () =
   ])
 })
 
+test.each([
+  { causes: [{ level: 'warn', subject: 'fra', message: 'site fra is lost', since: NOW, problems: [] }] },
+  { sites: [{ name: 'fra', load: null, endpoints: { total: 1, up: 0, down: 1 } }] },
+])('status does not say that it would survive the loss of a site that is already lost (%#)', (lost) => {
+  expect(firstLines({ ...HEALTHY, ...lost }).at(-1)).toBe('survives the loss of all stores')
+})
+
 test('status does not claim that the loss of a site is survived while that is not known', () => {
   const unknown = 'set health.vantage'
   const losses = [{ of: 'fra', missing: [], unknown }, { of: 'iad', missing: [], unknown }, HEALTHY.losses[1]!]

@@ -43,9 +43,13 @@ function problemLines({ causes = [], problems, incidents, sites, now }: StatusBo
   ]
 }
 
-/** Which single failures users would notice. */
-export function lossLines({ losses }: StatusBody): readonly string[] {
-  const survived = losses.filter(({ missing, unknown }) => missing.length === 0 && !unknown).map(({ of }) => of)
+/** Which single failures users would notice. A site that is already lost is not said to be survived. */
+export function lossLines({ losses, sites, causes = [] }: StatusBody): readonly string[] {
+  const down = sites.filter(({ endpoints }) => endpoints.total > 0 && endpoints.down === endpoints.total)
+  const lost = new Set([...causes.map(({ subject }) => subject), ...down.map(({ name }) => name)])
+  const survived = losses
+    .filter(({ of, missing, unknown }) => missing.length === 0 && !unknown && !lost.has(of))
+    .map(({ of }) => of)
   const [doubt] = losses.flatMap(({ unknown }) => unknown ?? [])
   const inDoubt = losses.filter(({ unknown }) => unknown).map(({ of }) => of)
   return [

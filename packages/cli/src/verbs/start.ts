@@ -53,6 +53,7 @@ export const INIT = defineVerb({
     '--servers <site=address...>':
       'name servers: fra=192.0.2.53,iad=198.51.100.53. Each gets a folder with its keys, Redis configuration and tokens',
     '--agent <place...>': 'with --servers: also write a folder for an agent at this place',
+    '--notify <format=url>': 'with --servers: where pages go: alertmanager=URL, slack=URL or json=URL',
     '--dir <dir>': { help: 'where to write; no file is ever overwritten', default: '.' },
     ...JSON_OPTION,
   },
@@ -66,21 +67,26 @@ export const INIT = defineVerb({
 
 export const CHECK = defineVerb({
   name: 'check',
-  summary: 'validate a configuration, or the delegation of a zone',
+  summary: 'validate a configuration, a delegation or a fleet',
   description: 'validate a configuration, and show every error with its file, line and column',
   arguments: { '[file]': 'configuration file (default: windrose.yaml; --live also works without one)' },
   options: {
     '--live <zone>': 'test the delegation of this zone: query its parent and all its name servers',
-    '--resolver <address:port>': 'with --live: resolver to use (default: the system resolver)',
-    '--parent <address:port>': 'with --live: name server of the parent zone (default: found by the resolver)',
-    ...JSON_OPTION,
+    '--production': {
+      help: 'ask the running fleet what it still needs before it gets real traffic',
+      conflicts: ['live'],
+    },
+    '--resolver <address:port>': 'with --live or --production: resolver to use (default: the system resolver)',
+    '--parent <address:port>':
+      'with --live or --production: name server of the parent zone (default: found by the resolver)',
+    ...JSON_AND_API,
   },
-  examples: ['/etc/windrose/windrose.yaml', '--live gslb.example.com'],
-}).runs(async ({ live }) =>
-  live === undefined
-    ? (await import('../check/check-verb.ts')).check
-    : (await import('../check/check-live.ts')).checkLive,
-)
+  examples: ['/etc/windrose/windrose.yaml', '--live gslb.example.com', '--production'],
+}).runs(async ({ live, production }) => {
+  if (production) return (await import('../check/check-production.ts')).checkProduction
+  if (live !== undefined) return (await import('../check/check-live.ts')).checkLive
+  return (await import('../check/check-verb.ts')).check
+})
 
 const COMPLETION = defineVerb({
   name: 'completion',

@@ -57,3 +57,13 @@ test('the status knows the number of probe targets before the prober has reporte
   expect(stats.targets).toBeGreaterThan(0)
   counting.mockRestore()
 })
+
+test('the setup shows what a server without receivers and keys lacks, and the services without checks', async () => {
+  expect((await api.get('/api/v1/setup')).json()).toEqual({
+    receivers: 0,
+    requiresSignatures: false,
+    unchecked: ['plain'],
+    certificates: [],
+    tokens: [],
+  })
+})

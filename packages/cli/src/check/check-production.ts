@@ -1,0 +1,69 @@
+import type { StatusBody } from '@windrose/api'
+import { readName } from '@windrose/dns'
+import { printPlainCount } from '@windrose/text'
+import { clientOf } from '../client/api-options.ts'
+import { NotFound } from '../client/control-client.ts'
+import { CommandFailure, ExitCode } from '../exit-code.ts'
+import { print, printJson } from '../output.ts'
+import { progress } from '../progress/progress.ts'
+import type { InputOf } from '../verbs/define-verb.ts'
+import type { CHECK } from '../verbs/start.ts'
+import { checkServed, type Report, surroundingsOf } from './check-live.ts'
+import { judgeDelegation, judgeRedundancy, judgeSetup, judgeState } from './production-findings.ts'
+
+/** `windrose check --production`: lists what stands between a running fleet and real traffic. Returns the exit code. */
+export async function checkProduction(input: InputOf<typeof CHECK>): Promise<ExitCode> {
+  if (input.file !== undefined)
+    throw new CommandFailure('--production asks a running server: leave out the file', ExitCode.usage)
+  const surroundings = surroundingsOf(input)
+  const client = clientOf(input)
+  const status = await client.call('GET /api/v1/status', { endpoints: 'off' })
+  const setup = await client.call('GET /api/v1/setup').catch((error: Error) => {
+    throw error instanceof NotFound
+      ? new CommandFailure(`version ${status.version} of the server cannot be checked: upgrade it first`)
+      : error
+  })
+  const findings = [...judgeState(status), ...judgeRedundancy(status), ...judgeSetup(setup, status)]
+  for (const { apex } of status.zones) {
+    progress(`checking the delegation of ${apex}`)
+    findings.push(...judgeDelegation(apex, await askDelegation(apex, surroundings), status))
+  }
+  const errors = findings.filter(({ level }) => level === 'error').length
+  const server = nameOf(status.servers[0]!)
+  const notChecked = listNotChecked(status)
+  if (input.json) printJson({ ok: errors === 0, server, findings, notChecked })
+  else {
+    for (const { level, message, hint } of findings)
+      print(`${level === 'warn' ? 'warning' : level}: ${message}\n    ${hint}`)
+    for (const text of notChecked) print(`not checked: ${text}`)
+    print(
+      `${server}: ${errors === 0 ? 'ready for production' : `not ready for production, ${printPlainCount(errors, 'error')}`}`,
+    )
+  }
+  return errors === 0 ? ExitCode.done : ExitCode.refused
+}
+
+/** A parent that does not answer is a finding, so that the others are still shown. */
+async function askDelegation(zone: string, surroundings: ReturnType<typeof surroundingsOf>): Promise<Report> {
+  try {
+    const apex = readName(zone)
+    if ('problem' in apex) throw new Error(apex.problem)
+    return await checkServed(apex, surroundings)
+  } catch (error) {
+    const message = `cannot ask the parent of ${zone}: ${(error as Error).message}`
+    return {
+      servers: [],
+      findings: [{ level: 'error', message, hint: 'name a server that answers with --resolver or --parent' }],
+    }
+  }
+}
+
+/** The other servers are not asked: their addresses come from the stores, and the token goes only where the user sends it. */
+function listNotChecked({ servers, stores }: StatusBody): readonly string[] {
+  const others = servers.slice(1).map((other) => `the machine settings of ${nameOf(other)}; ask it with --api`)
+  return stores.length === 0 ? others : [...others, 'the certificates of the stores and agents']
+}
+
+function nameOf({ vantage, name }: StatusBody['servers'][number]): string {
+  return `${vantage}/${name}`
+}

@@ -1,0 +1,128 @@
+import { PROBLEMS, type ProblemKind, type SetupBody, type StatusBody } from '@windrose/api'
+import { printFirst, printPlainCount } from '@windrose/text'
+import { incidentLine } from '../status/incident-rows.ts'
+import type { Report } from './check-live.ts'
+
+/** Something between a fleet and real traffic. `hint` is its remedy. */
+export interface Finding {
+  readonly level: 'error' | 'warn'
+  readonly kind: string
+  readonly message: string
+  readonly hint: string
+}
+
+/** With fewer, no majority can tell a dead site from a broken link. */
+const PLACES_MIN = 3
+const SOON_MS = 30 * 86_400_000
+const NAMED = 10
+
+function error(kind: string, message: string, hint: string): Finding {
+  return { level: 'error', kind, message, hint }
+}
+
+/** Whether the fleet can lose any one part. */
+export function* judgeRedundancy({ servers, agents, stores, losses }: StatusBody): Generator<Finding> {
+  const places = new Set([...servers, ...agents].flatMap(({ state, vantage }) => (state === 'voting' ? vantage : [])))
+  if (places.size < PLACES_MIN) {
+    const message = `checks run from ${printPlainCount(places.size, 'place')}: it takes ${PLACES_MIN} to tell a dead site from a broken link`
+    yield error('few_places', message, 'run "windrose agent" at another place')
+  }
+  if (stores.length < 2) {
+    const message = `this server has ${stores.length === 0 ? 'no' : 'only one'} store to share health and drains`
+    yield error('few_stores', message, 'run Redis at two sites, and list both in health.stores of each server')
+  }
+  for (const { of, missing, unknown } of losses) {
+    if (missing.length === 0 && unknown === undefined) continue
+    const message =
+      missing.length > 0
+        ? `would not survive the loss of ${of}: ${missing.join('; ')}`
+        : `may not survive the loss of ${of}: ${unknown}`
+    const hint =
+      of === 'all stores'
+        ? 'let each server reach the endpoints and their sources by itself'
+        : 'keep a name server, and checked endpoints with enough capacity, in service at another site'
+    yield error('loss_not_survived', message, hint)
+  }
+}
+
+/** What is wrong at present. */
+export function* judgeState({ ready, waitingFor, problems, incidents, config }: StatusBody): Generator<Finding> {
+  if (!ready) yield error('not_ready', `this server is not ready: ${waitingFor.join('; ')}`, 'wait, or read its log')
+  // A newer server may know more kinds.
+  for (const { kind, message } of problems)
+    yield error(kind, message, PROBLEMS[kind as ProblemKind] ?? 'see "windrose status"')
+  for (const incident of incidents)
+    yield error(
+      'site_down',
+      incidentLine(incident),
+      `repair the endpoints or their check: see "windrose status site:${incident.site}"`,
+    )
+  if (config.lastError !== undefined)
+    yield error(
+      'reload_failed',
+      `the last reload failed: ${config.lastError.message}`,
+      'correct what "windrose status" lists, and reload',
+    )
+  if (config.restartNeeded.length > 0)
+    yield error('restart_needed', `not yet in force: ${config.restartNeeded.join(', ')}`, 'restart this server')
+}
+
+/** The settings of the server that was asked. */
+export function* judgeSetup(setup: SetupBody, { now, stores }: StatusBody): Generator<Finding> {
+  if (setup.receivers === 0)
+    yield error(
+      'no_receiver',
+      'this server pages nobody when a site fails',
+      'add "notify" to windrose.yaml of each server, and reload',
+    )
+  if (setup.unchecked.length > 0) {
+    const message = `endpoints of ${printFirst(setup.unchecked, NAMED)} have no check, so they stay in the answers when they fail`
+    yield error('no_check', message, 'add "checks" to each of these services')
+  }
+  if (stores.length > 0 && !setup.requiresSignatures) {
+    const message = 'this server accepts unsigned entries: anyone who can write to a store can steer its answers'
+    yield error(
+      'unsigned_entries',
+      message,
+      'make keys with "windrose keys fleet", and set health.keys and health.signing_key',
+    )
+  }
+  const leftMs = (time: string): number => Date.parse(time) - Date.parse(now)
+  const ends = (time: string): string => `${leftMs(time) > 0 ? 'expires' : 'expired'} on ${time.slice(0, 10)}`
+  for (const { file, expires } of setup.certificates) {
+    if (expires === null)
+      yield error(
+        'certificate_unreadable',
+        `cannot read a certificate in ${file}`,
+        'restore the file, and let the server read it',
+      )
+    else if (leftMs(expires) < SOON_MS)
+      yield error('certificate_ends', `certificate ${file} ${ends(expires)}`, 'replace it with a new one')
+  }
+  for (const { name, expires } of setup.tokens) {
+    if (leftMs(expires) < SOON_MS)
+      yield error(
+        'token_ends',
+        `token ${name} ${ends(expires)}`,
+        'give its user a new one from "windrose keys token", and revoke this one',
+      )
+  }
+}
+
+/** The findings of `check --live`. They would also pass a zone that is still delegated to other name servers. */
+export function* judgeDelegation(
+  zone: string,
+  { findings, servers }: Report,
+  { listen }: StatusBody,
+): Generator<Finding> {
+  for (const { level, message, hint } of findings) yield { level, kind: 'delegation', message, hint }
+  const own = listen.map((address) => address.replace(/^\[|\]?:\d+$/g, ''))
+  if (servers.length === 0 || servers.some((server) => own.includes(server.split(' ').at(-1)!))) return
+  const message = `${zone} is delegated to ${printFirst(servers, NAMED)}, and this server listens on ${listen.join(', ')}`
+  yield {
+    level: 'warn',
+    kind: 'delegation',
+    message,
+    hint: 'if none of these addresses leads to this server, add it to the parent zone',
+  }
+}

@@ -1,0 +1,47 @@
+import { X509Certificate } from 'node:crypto'
+import type { SetupBody } from '@windrose/api'
+import { type Disk, maxOf, minOf } from '@windrose/system'
+import { printTime } from '../../control/print-values.ts'
+import type { Server } from '../../core/server.ts'
+
+/** What `windrose check --production` needs beyond the status. It reads files, which the status is asked too often for. */
+export function setupBody({ served, tokens, host }: Server): SetupBody {
+  const { notify, health, control, endpoints, services } = served.current.compiled.configuration
+  // A name may lead to a service that has checks. The predicted losses say if it does not.
+  const unchecked = endpoints.filter(
+    ({ endpoint, targets, service, lastResortOf }) =>
+      targets.length === 0 && endpoint.kind !== 'name' && !lastResortOf?.includes(service),
+  )
+  const chains = [control.tls?.certFile, ...health.stores.map(({ certFile }) => certFile)]
+  const authorities = health.stores.map(({ caFile }) => caFile)
+  return {
+    receivers: notify.length,
+    requiresSignatures: health.keysFile !== undefined,
+    unchecked: [...new Set(unchecked.map(({ service }) => services[service]!.name))],
+    // A chain needs all its certificates. A file of authorities may keep an old one beside its successor.
+    certificates: [...readEnds(host.disk, chains, minOf), ...readEnds(host.disk, authorities, maxOf)],
+    tokens: tokens.current.flatMap(({ name, expires }) =>
+      expires === undefined ? [] : { name, expires: printTime(Date.parse(expires)) },
+    ),
+  }
+}
+
+function readEnds(
+  disk: Disk,
+  files: readonly (string | undefined)[],
+  choose: (ends: number[]) => number,
+): SetupBody['certificates'] {
+  return [...new Set(files.flatMap((file) => file ?? []))].map((file) => {
+    try {
+      const ends = disk
+        .readText(file)
+        .match(PEM)
+        ?.map((pem) => Date.parse(new X509Certificate(pem).validTo))
+      return { file, expires: ends === undefined ? null : printTime(choose(ends)) }
+    } catch {
+      return { file, expires: null }
+    }
+  })
+}
+
+const PEM = /-----BEGIN CERTIFICATE-----[^-]+-----END CERTIFICATE-----/g

@@ -1,0 +1,13 @@
+/** Which packages this machine cannot make. The npm package and the chart need no tool of Debian. */
+import { spawnSync } from 'node:child_process'
+
+const lacks = (program) => spawnSync(program, ['--version']).error !== undefined
+
+export const makesDebian = !lacks('dpkg-deb')
+/** An image has the files of the Debian package. */
+export const makesImages = makesDebian && !lacks('mmdebstrap')
+
+export const notMade = [
+  ...(makesDebian ? [] : ['the Debian packages need dpkg-deb: build on Debian, or install dpkg']),
+  ...(makesImages ? [] : ['the container images need dpkg-deb and mmdebstrap: apt install mmdebstrap']),
+]

@@ -1,0 +1,22 @@
+import { testHowTo } from './lab/page.ts'
+
+testHowTo('production', async (lab, page) => {
+  const operator = lab.on('operator')
+  await page.upTo('scp -p operator/')
+  expect(await operator.run('curl -fs http://192.0.2.53:9153/metrics')).toContain('windrose_problems')
+  expect(await operator.run('stat -c %a operator/ns1.tar.gz')).toBe('600')
+
+  // The backup does not have this change.
+  await operator.run(`echo 'later IN TXT "kept"' >> gslb/gslb.example.com.zone`)
+  await operator.run('windrose apply gslb/gslb.yaml --yes --reason "after the backup"')
+  const rebuilt = await lab.add('ns1')
+  await page.through('windrose history')
+  await lab.untilAnswered('later.gslb.example.com TXT', 'kept')
+  expect(await operator.run('cat audit-*.json')).toContain('first change')
+
+  // Years later, the authority and a token are about to end.
+  await operator.run('openssl x509 -in operator/ca.crt -signkey operator/ca.key -days 5 -out ending.crt')
+  rebuilt.write('/etc/windrose/ca.crt', operator.read('ending.crt'))
+  rebuilt.merge('/etc/windrose/tokens.yaml', { admin: { expires: new Date(Date.now() + 86_400_000).toISOString() } })
+  await lab.untilShown('operator', 'windrose check --production --json', /"ok": ?false.*certificate_ends.*token_ends/s)
+})
