@@ -19,6 +19,7 @@ const load = () =>
     server: z.string(),
     by: z.string().describe('start, SIGHUP, or the name of a token; empty for another server'),
     revision: z.string().describe('the revision that is active after this event'),
+    reason: z.string().optional().describe('the reason of the apply or rollback; absent for another server'),
     changes: z.array(z.string()).describe('a summary of the changes; empty for another server'),
     error: z.string().nullable().describe('why the new configuration was rejected'),
   })

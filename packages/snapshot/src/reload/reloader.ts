@@ -17,13 +17,15 @@ import { logProblems, type ReloadOutcome, type ReloadTrigger } from './reload-ou
 export interface FinishedReload {
   /** Who asked for it. */
   readonly by: string
+  /** Why a revision was applied. */
+  readonly reason?: string | undefined
   readonly trigger: ReloadTrigger
   readonly outcome: ReloadOutcome
   readonly before: Compiled
   readonly after: Compiled
 }
 
-interface ApplyOptions extends Pick<Inputs, 'isSent' | 'signal'> {
+interface ApplyOptions extends Pick<Inputs, 'isSent' | 'signal'>, Pick<FinishedReload, 'reason'> {
   /** The revision was in force before, or is on other servers: neither a guarantee nor an edit of the own file refuses it. */
   readonly isWayBack?: boolean
 }
@@ -84,13 +86,18 @@ export class Reloader {
    * Serves a revision, or with undefined the server's own file. Each call takes its own turn. A refusal is no problem in the
    * status: the files of the server are not at fault, and the caller reports it.
    */
-  apply(revision: RevisionFiles | undefined, by: string, options: ApplyOptions = {}): Promise<ReloadOutcome> {
+  apply(
+    revision: RevisionFiles | undefined,
+    by: string,
+    { reason, ...options }: ApplyOptions = {},
+  ): Promise<ReloadOutcome> {
     const { files, queue } = this.#context
     return queue.alone(async () => {
       const before = files.current
       const prepared = await this.#prepare(revision, options)
       const outcome = 'refusal' in prepared ? this.#refuse(prepared, 'apply') : this.#serve(prepared, 'apply')
-      for (const onReload of this.#followers) onReload({ by, trigger: 'apply', outcome, before, after: files.current })
+      for (const onReload of this.#followers)
+        onReload({ by, reason, trigger: 'apply', outcome, before, after: files.current })
       if (!outcome.reloaded) return outcome
       this.#earlier = before.contents
       // People name a new key in the own file, and apply a revision that uses it.

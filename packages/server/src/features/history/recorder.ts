@@ -20,6 +20,8 @@ export interface ConfigurationLine extends HistoryLine {
   readonly server: string
   readonly by: string
   readonly revision: string
+  /** Why it was applied or rolled back. */
+  readonly reason?: string
   readonly changes: readonly string[]
   readonly error: string | null
 }
@@ -112,11 +114,11 @@ export class History {
   }
 
   /** Records who reloaded the configuration, and what changed or why it was refused. */
-  addReload({ by, outcome, before, after }: FinishedReload): void {
+  addReload({ by, reason, outcome, before, after }: FinishedReload): void {
     const { revision } = after.configuration
     const error = outcome.reloaded ? null : outcome.failure.message
     const changes = outcome.reloaded ? describeChanges(before, after) : []
-    this.#addConfiguration({ server: this.#server.id, by, revision, changes, error })
+    this.#addConfiguration({ server: this.#server.id, by, revision, ...(reason && { reason }), changes, error })
     if (outcome.reloaded) this.#addServed(revision, after.contents)
   }
 

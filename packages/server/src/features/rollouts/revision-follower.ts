@@ -24,6 +24,8 @@ export class RevisionFollower {
   #isSwitching = false
   /** The rollout for which the files that are served were read again. */
   #rereadFor: string | undefined
+  /** The rollout that this server last switched to. */
+  #switchedTo: string | undefined
 
   constructor(server: Server, obtain: Obtain) {
     this.#server = server
@@ -137,8 +139,14 @@ export class RevisionFollower {
       await this.keepOwn(ledger)
       const revision = packed?.revision ?? this.own.revisionFor(rollout)
       const isWayBack = rollout?.kind !== 'apply' || rollout.doneAt !== undefined
-      const outcome = await this.#server.loader.reloader.apply(revision, rollout?.author ?? 'rollout', { isWayBack })
+      const undone = ledger.find(({ id, aborted }) => id === this.#switchedTo && aborted !== undefined)
+      const reason = undone && isWayBack ? `undo of ${undone.reason || 'an aborted rollout'}` : rollout?.reason
+      const outcome = await this.#server.loader.reloader.apply(revision, rollout?.author ?? 'rollout', {
+        isWayBack,
+        reason,
+      })
       if (!outcome.reloaded) return outcome
+      this.#switchedTo = rollout?.id
       this.#rereadFor = revision === undefined ? rollout?.id : undefined
       if (revision?.isOwn) await this.keepOwn(ledger)
       return outcome

@@ -67,6 +67,18 @@ test('a server without stores applies, saves and rolls back, also to its own fil
   expect(server.lines.filter(({ event }) => event === 'rollout_done')).toHaveLength(4)
 })
 
+test('the audit has the reason of each apply, and names the one that was undone', async () => {
+  await open()
+  const { id } = await ended(await apply(filesOf(61), null, { reason: 'longer TTL' }))
+  const good = servedHash()
+  await apply(WAITING, id, { reason: 'new rack' })
+  await until(() => servedHash() !== good)
+  await rollBack()
+  await until(() => server.rollouts.list().settled)
+  const { actions } = (await api.get('/api/v1/audit')).json()
+  expect(actions.flatMap(({ reason }) => reason ?? [])).toEqual(['undo of new rack', 'new rack', 'longer TTL'])
+})
+
 test('calls are refused that are invalid, too large, stale, or come while a rollout runs', async () => {
   await open()
   expect(refusal(await apply({ '../x': '' }))).toMatch(/^400 invalid path/)
