@@ -1,5 +1,6 @@
 /** Builds the operators' page into static files: index.html, and a script and a style with a digest in their names. */
 import { readFile, writeFile } from 'node:fs/promises'
+import { createRequire } from 'node:module'
 import { basename, join } from 'node:path'
 import { build } from 'esbuild'
 import { ROOT } from '../run.mjs'
@@ -18,6 +19,10 @@ export async function bundleDashboard(out) {
     metafile: true,
     format: 'esm',
     target: 'es2023',
+    charset: 'utf8',
+    // Calls of `h` are shorter than those of the automatic runtime, which names `children` in each element.
+    tsconfigRaw: { compilerOptions: { jsx: 'react', jsxFactory: 'h', jsxFragmentFactory: 'Fragment' } },
+    inject: [createRequire(join(source, 'package.json')).resolve('preact')],
     legalComments: 'none',
     logLevel: 'warning',
     plugins: [directImports],

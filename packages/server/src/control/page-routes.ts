@@ -63,7 +63,7 @@ async function readFiles({ disk, compression }: Host): Promise<ReadonlyMap<strin
   const read = async (name: string): Promise<readonly [string, PageFile]> => {
     const plain = await disk.read(join(folder, name))
     // Shorter blocks give the map's outlines and the code their own Huffman tables, which saves 2 % of the script.
-    return [name, { plain, packed: await compression.gzip(plain, { memLevel: 7 }) }]
+    return [name, { plain, packed: await compression.gzip(plain, { memLevel: 6 }) }]
   }
   return new Map(await Promise.all(names.map(read)))
 }
