@@ -123,7 +123,7 @@ ${fleet.health(vantage)}
     await heading('All 3 servers are in sync.')
   })
 
-  test('greys the shares out while those after a change are loading', async () => {
+  test('greys the map out while the one after a change is loading', async () => {
     await openView(page, `${ord.api}/#now`)
     let release = (): void => {}
     const held = new Promise<void>((resolve) => {
@@ -131,17 +131,13 @@ ${fleet.health(vantage)}
     })
     await page.route('**/api/v1/clients', (route) => held.then(() => route.continue()))
     expect(await ord.verb('drain', 'web/sin', '--reason', 'test')).toMatchObject({ code: 0 })
-    const sites = page.locator('section', { has: page.locator('h2', { hasText: /^Sites/ }) })
+    const map = page.locator('section', { has: page.locator('h2', { hasText: /^Client map/ }) })
     await eventually(
-      () => sites.evaluate((section) => getComputedStyle(section).filter),
+      () => map.evaluate((section) => getComputedStyle(section).filter),
       (filter) => filter.startsWith('grayscale(1)'),
     )
     release()
-    await sites
-      .and(page.locator('[aria-busy=false]'))
-      .locator('tr', { hasText: 'Singapore' })
-      .getByText('was')
-      .waitFor()
+    await map.and(page.locator('[aria-busy=false]')).getByText('rerouted clients').waitFor()
     await button('Undrain web/sin').click()
     await eventually(overridden, (targets) => targets.length === 0)
   })
@@ -180,25 +176,8 @@ ${fleet.health(vantage)}
     expect(await findBarriers(page)).toEqual([])
   })
 
-  test.each([1440, 390])('shows every view of the outage on a screen that is %i px wide', async (width) => {
-    await page.setViewportSize({ width, height: 844 })
-    const views = [
-      'now',
-      'explain?client=NL',
-      'drain?site=ord',
-      'traffic',
-      'zones',
-      'fleet',
-      'timeline',
-      'service?name=admin',
-    ]
-    for (const view of views) {
-      expect([view, await openView(page, `${ord.api}/#${view}`)]).toEqual([view, width])
-      await keepPicture(page, `night-${width}-${view.split('?')[0]}`)
-    }
-  })
-
   test('searches on a phone, in a zone with whoami', async () => {
+    await page.setViewportSize({ width: 390, height: 844 })
     await page.getByRole('searchbox').fill('w')
     await page.getByRole('link', { name: 'www.gslb.example' }).click()
     await heading('This client gets')

@@ -122,9 +122,9 @@ zones:
       await openView(page, `${server.api}/#${view}`)
       if (view === 'now') {
         await page.locator('.dense tr', { hasText: 'Data centre of ZA' }).getByText('down').waitFor()
-        await page.getByText('shares are estimated').waitFor()
         expect((await listRows(page, 'Sites'))[0]).toBe('za')
       }
+      if (view.startsWith('drain')) await page.getByText('shares are estimated').waitFor()
       if (view.startsWith('service')) expect((await listRows(page, 'Health checks'))[0]).toBe('za')
       expect([view, await page.evaluate('document.documentElement.scrollWidth')]).toEqual([view, width])
       expect(await findBarriers(page)).toEqual([])

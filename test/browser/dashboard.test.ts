@@ -105,9 +105,9 @@ zones:
     return response.answers[0]?.split(' ').at(-1)
   }
 
-  test('says that all users reach a healthy site, and shows the share of each site', async () => {
+  test('says that all users reach a healthy site, and that no site has traffic yet', async () => {
     await heading('All users reach a healthy site.')
-    await row('fra', '%')
+    await row('fra', 'none')
     expect(await page.title()).toBe('All users reach a healthy site · windrose')
     expect(await findBarriers(page)).toEqual([])
     await keepPicture(page, 'now')
@@ -248,12 +248,12 @@ zones:
     await context.close()
   })
 
-  test('loads at most 68 kB of script, and nothing from another host', async () => {
+  test('loads at most 69 kB of script, and nothing from another host', async () => {
     expect(requests.filter(({ url }) => !url.startsWith(server.api) && !url.startsWith('data:'))).toEqual([])
     const scripts = requests.filter(({ url }) => url.endsWith('.js'))
     const [size] = await Promise.all(scripts.map((script) => script.size))
     expect(scripts).toHaveLength(1)
-    expect(size).toBeLessThanOrEqual(68_000)
+    expect(size).toBeLessThanOrEqual(69_000)
   })
 
   test('sends its page compressed only to a client that asks for gzip', async () => {
@@ -280,7 +280,7 @@ zones:
     const changedAt = performance.now()
     await heading('fra is down')
     expect(performance.now() - changedAt - lag.stop()).toBeLessThan(2000)
-    await row('fra', 'was')
+    await row('fra', 'down for')
     expect(await page.title()).toMatch(/^✕ fra is down/)
     await page.locator('.lead', { hasText: 'DNS now sends its web traffic to iad' }).waitFor()
     await page.locator('.felt li', { hasText: 'DNS' }).filter({ hasText: 'Detected in' }).waitFor()

@@ -1,5 +1,5 @@
 import type { StatusBody } from '@windrose/api'
-import { clock, printBuild } from '@windrose/api'
+import { clock, printBuild, statusHeadline } from '@windrose/api'
 import { printRoughDuration } from '@windrose/text'
 import type { JSX } from 'preact'
 import { type Live, useLive } from './client/live.ts'
@@ -44,12 +44,13 @@ export function App(): JSX.Element {
   const { view, asked } = useRoute()
   const View = VIEWS[view]?.View ?? NowView
   const { status } = live
+  const headline = status && live.link !== 'lost' ? statusHeadline(status) : undefined
   return (
     <SessionContext value={session}>
       <button type="button" class="skip" onClick={() => document.querySelector('main')?.focus()}>
         Skip to content
       </button>
-      <header class="top">
+      <header class={headline?.isHurt ? 'top alarmed' : 'top'}>
         <div class="wide">
           <b class="brand">windrose</b>
           <nav aria-label="Views">
@@ -66,6 +67,14 @@ export function App(): JSX.Element {
           <LiveMark {...live} />
           {!isStranger && <WhoIsIt />}
         </div>
+        {/* Now begins with the same sentence. */}
+        {headline?.isHurt && View !== NowView && (
+          <a class={live.link === 'stale' ? 'alarm aged' : 'alarm'} href={linkTo('now')}>
+            <p class="wide" role="status">
+              <b>{headline.heading}</b> <u class="whole">Show details</u>
+            </p>
+          </a>
+        )}
       </header>
       <main id="main" tabIndex={-1}>
         {isStranger && <SignInView />}

@@ -50,6 +50,15 @@ export function useResponse<Key extends CallableKey & `GET ${string}`>(
   return { body, error, isOld: body !== undefined && keptMark !== wanted.current }
 }
 
+/** The state of responses that are shown together. `missing` is the text to show instead while one has no body. */
+export function progressOf(...all: readonly Fetched<unknown>[]): {
+  readonly missing: string | undefined
+  readonly isOld: boolean
+} {
+  const absent = all.find(({ body }) => body === undefined)
+  return { missing: absent && (absent.error ?? 'Loading …'), isOld: all.some(({ isOld }) => isOld) }
+}
+
 /** A response with its request. */
 interface Kept<Body> extends Omit<Fetched<Body>, 'isOld'> {
   /** The mark at the time of the request; absent after an error. */

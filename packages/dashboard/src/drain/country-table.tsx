@@ -9,17 +9,18 @@ import { Chip } from '../now/site-table.tsx'
 interface CountryTableProps {
   readonly clients: ClientsBody | undefined
   readonly colours: ReadonlyMap<string, string>
+  readonly isOld: boolean
 }
 
 const SHOWN = 7
 
 /** The countries where clients move, each with the share of all clients that it moves: the content of the map as a table. */
-export function CountryTable({ clients, colours }: CountryTableProps): JSX.Element | undefined {
+export function CountryTable({ clients, colours, isOld }: CountryTableProps): JSX.Element | undefined {
   const [isOpen, open] = useState(false)
   const movers = movedCountries(clients)
   if (clients === undefined || movers.length === 0) return undefined
   return (
-    <section>
+    <section class="later" aria-busy={isOld}>
       <div class="head">
         <h2>Rerouted countries</h2>
         {movers.length > SHOWN && (

@@ -1,5 +1,5 @@
 import type { StatusBody } from '@windrose/api'
-import { hourMinute, titlesOf } from '@windrose/api'
+import { hourMinute, ongoingServices, titlesOf } from '@windrose/api'
 import { printPercent } from '@windrose/text'
 import type { JSX } from 'preact'
 import { useState } from 'preact/hooks'
@@ -14,7 +14,7 @@ import { AffectedServices } from './affected-services.tsx'
 import { CountryTable } from './country-table.tsx'
 import { fittingHours, nextFit } from './fitting-hours.ts'
 import { drainHeadline, keepsAllClients, overfilled, strandedHeadline } from './headline.ts'
-import { OverrideButton, usePreview } from './override-dialog.tsx'
+import { OverrideButton, type OverrideOptions, usePreview } from './override-dialog.tsx'
 import { OverrideList } from './override-list.tsx'
 import { RoomTable } from './room-table.tsx'
 
@@ -110,13 +110,14 @@ function DrainPreview({ status, site, service }: DrainPreviewProps): JSX.Element
       ? { heading: `Preview: drain ${what}.`, lead: error ?? 'Calculating which clients move …' }
       : drainHeadline({ site, sites, clients, isOneService, preview })
   const warning = stranded.length === 0 ? undefined : strandedHeadline(title, stranded)
+  const failed = status.incidents.filter((one) => one.site === site).flatMap(ongoingServices)
   const all = affected.length === 2 ? 'both' : `all ${affected.length}`
   const also = isDrained || (clients && !keepsAllClients(site, clients)) ? ` ${effect.heading}` : ''
   return (
     <>
       <Answer
         isHurt={false}
-        isOld={isPreviewOld}
+        isOld={isPreviewOld || (isOld && !isDrained)}
         {...(warning ? { heading: warning.heading, lead: `${warning.lead}${also}` } : effect)}
       >
         {!isDrained &&
@@ -126,17 +127,18 @@ function DrainPreview({ status, site, service }: DrainPreviewProps): JSX.Element
             </p>
           ))}
         {own.length > 0 && <OverrideList status={status} overrides={own} />}
-        {!own.some(covers) && (
+        {!own.some((one) => covers(one) && one.share === undefined) && (
           <DrainActions
             target={target}
             title={`Drain ${affected.length > 1 && !isOneService ? `${all} services at ` : ''}${what}`}
+            isLasting={affected.every((name) => failed.some((one) => one.service === name))}
             fitsAt={overfilled(loads) ? nextFit(hours, now) : undefined}
           />
         )}
       </Answer>
       <div class="wide cols">
         <div class="stack">
-          <section aria-busy={isOld}>
+          <section class="later" aria-busy={isOld}>
             <div class="head">
               <MapTitle services={mapped} value={shown} onChoice={choose}>
                 Rerouted clients of
@@ -150,6 +152,7 @@ function DrainPreview({ status, site, service }: DrainPreviewProps): JSX.Element
                 : (error ?? 'Loading the map …')}
             </MapNote>
           </section>
+          <CountryTable clients={clients} colours={colours} isOld={isOld} />
           {hours.some((full) => full !== undefined) && (
             <section class="last">
               <div class="head">
@@ -166,9 +169,8 @@ function DrainPreview({ status, site, service }: DrainPreviewProps): JSX.Element
           <AffectedServices {...{ site, affected, stranded, isDrained }} mark={markOf(status)} />
           <section aria-busy={isOld}>
             <h2>Sites after the drain</h2>
-            <RoomTable sites={sites} colours={colours} clients={clients} isDrained={isDrained} />
+            <RoomTable sites={sites} colours={colours} clients={clients} service={shown} isDrained={isDrained} />
           </section>
-          <CountryTable clients={clients} colours={colours} />
         </div>
       </div>
     </>
@@ -197,24 +199,21 @@ function Choice({ label, value, among, onChoice }: ChoiceProps): JSX.Element {
   )
 }
 
-interface DrainActionsProps {
-  readonly target: string
-  /** The action with its target: `Drain api at Frankfurt`. */
-  readonly title: string
+interface DrainActionsProps extends Pick<OverrideOptions, 'target' | 'title' | 'isLasting'> {
   /** When the other sites will have room, in epoch milliseconds; undefined if they have room now, or if it is unknown. */
   readonly fitsAt: number | undefined
 }
 
 /** Buttons to drain now, or at a time when the other sites have room. */
-function DrainActions({ target, title, fitsAt }: DrainActionsProps): JSX.Element {
-  const request = { target, title, action: 'drain' } as const
+function DrainActions({ fitsAt, ...options }: DrainActionsProps): JSX.Element {
+  const request = { ...options, action: 'drain' } as const
   return (
     <div class="actions">
       {fitsAt === undefined ? (
         <OverrideButton {...request} />
       ) : (
         <>
-          <OverrideButton {...request} from={fitsAt} label={`${title} at ${hourMinute(fitsAt, 60_000)} UTC`} />
+          <OverrideButton {...request} from={fitsAt} label={`${options.title} at ${hourMinute(fitsAt, 60_000)} UTC`} />
           <OverrideButton {...request} isLink label="Drain now anyway" />
         </>
       )}

@@ -17,6 +17,8 @@ export interface OverrideOptions {
   readonly title: string
   /** The suggested start in epoch milliseconds; default: now. */
   readonly from?: number | undefined
+  /** Suggests no end: a failed site must not return while nobody watches. */
+  readonly isLasting?: boolean
 }
 
 /** What an override would affect. It is requested again when `mark` changes. */
@@ -31,7 +33,13 @@ const MEANINGS: Readonly<Record<OverrideBody['action'], string>> = {
 }
 
 /** Suggested durations, because an override without an end is easily forgotten. */
-const SPANS = { '30m': 'after 30 minutes', '2h': 'after 2 hours', '8h': 'after 8 hours', '1d': 'after a day' } as const
+const SPANS = {
+  '30m': 'after 30 minutes',
+  '2h': 'after 2 hours',
+  '8h': 'after 8 hours',
+  '1d': 'after a day',
+  '': 'never',
+} as const
 
 /** Shows the effect of an override, asks for the reason, and makes the override. */
 function OverrideDialog({
@@ -39,6 +47,7 @@ function OverrideDialog({
   action,
   title,
   from,
+  isLasting,
   onClose,
 }: OverrideOptions & { readonly onClose: () => void }): JSX.Element {
   const { operate } = useSession()
@@ -46,9 +55,17 @@ function OverrideDialog({
   const [error, setError] = useState<string>()
   const send = (event: TargetedSubmitEvent<HTMLFormElement>): void => {
     event.preventDefault()
-    const { reason, start, span } = Object.fromEntries(new FormData(event.currentTarget))
+    const { reason, start, span, percent } = Object.fromEntries(new FormData(event.currentTarget))
     const begins = start === '' ? {} : { from: nextTime(String(start)) }
-    const input = { target, action, reason: String(reason), ...begins, ...(span === '' ? {} : { for: String(span) }) }
+    const part = percent === undefined ? {} : { share: Number(percent) / 100 }
+    const input = {
+      target,
+      action,
+      reason: String(reason),
+      ...begins,
+      ...part,
+      ...(span === '' ? {} : { for: String(span) }),
+    }
     operate(() => {
       // Without a signal: a change that was confirmed must be made even if its dialog closes.
       api.call('POST /api/v1/overrides', input).then(onClose, ({ message }: Error) => setError(message))
@@ -70,6 +87,12 @@ function OverrideDialog({
           Reason
           <input name="reason" required maxLength={500} autoComplete="off" />
         </label>
+        {action === 'drain' && (
+          <label>
+            Share of the clients to move, in %
+            <input name="percent" type="number" required min={1} max={100} defaultValue="100" />
+          </label>
+        )}
         <label>
           Start (UTC; leave empty to start now)
           <input name="start" type="time" defaultValue={from === undefined ? '' : hourMinute(from, 60_000)} />
@@ -78,11 +101,10 @@ function OverrideDialog({
           Expires
           <select name="span">
             {Object.entries(SPANS).map(([span, words]) => (
-              <option key={span} value={span} selected={span === '2h'}>
+              <option key={span} value={span} selected={span === (isLasting ? '' : '2h')}>
                 {words}
               </option>
             ))}
-            <option value="">never</option>
           </select>
         </label>
         {error !== undefined && (

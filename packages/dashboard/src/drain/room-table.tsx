@@ -10,11 +10,13 @@ interface RoomTableProps {
   readonly sites: readonly SiteBody[]
   readonly colours: ReadonlyMap<string, string>
   readonly clients: ClientsBody | undefined
+  /** The service of `clients`. The load is that of all services. */
+  readonly service: string | undefined
   readonly isDrained: boolean
 }
 
 /** The share and the load of each site, before and after a drain. Overloaded sites come first, then those down, then those that change most. */
-export function RoomTable({ sites, colours, clients, isDrained }: RoomTableProps): JSX.Element {
+export function RoomTable({ sites, colours, clients, service, isDrained }: RoomTableProps): JSX.Element {
   const loads = new Map(clients?.loads.map(({ site, after }) => [site, after]))
   const hasLoad = sites.some(({ load }) => load !== null)
   const shareOf = (moment: 'before' | 'after', name: string): number =>
@@ -31,8 +33,13 @@ export function RoomTable({ sites, colours, clients, isDrained }: RoomTableProps
         <thead>
           <tr>
             <th>Site</th>
-            <th class="n">{clients === undefined ? 'Clients' : WEIGHT_HEADINGS[clients.weighted.by]}</th>
-            {hasLoad && <th>{loads.size > 0 ? 'Load now (pale), after' : 'Load and limit'}</th>}
+            <th class="n">
+              {clients === undefined ? 'Clients' : WEIGHT_HEADINGS[clients.weighted.by]}
+              <small>of {service}</small>
+            </th>
+            {hasLoad && (
+              <th>Load of all services{clients && <small>{loads.size > 0 ? 'now (pale) and after' : 'now'}</small>}</th>
+            )}
           </tr>
         </thead>
         <tbody>
@@ -55,13 +62,15 @@ export function RoomTable({ sites, colours, clients, isDrained }: RoomTableProps
                 </td>
                 {hasLoad && (
                   <td>
-                    {load && (
-                      <LoadBar
-                        load={{ ...load, ...(loads.has(name) && { value: loads.get(name)! }) }}
-                        colour={colours.get(name)}
-                        {...(loads.has(name) && { before: load.value })}
-                      />
-                    )}
+                    {clients === undefined
+                      ? '…'
+                      : load && (
+                          <LoadBar
+                            load={{ ...load, ...(loads.has(name) && { value: loads.get(name)! }) }}
+                            colour={colours.get(name)}
+                            {...(loads.has(name) && { before: load.value })}
+                          />
+                        )}
                   </td>
                 )}
               </tr>

@@ -209,11 +209,11 @@ function Geography({ geo }: Pick<StatusBody, 'geo'>): JSX.Element {
 /** What was applied and rolled back, newest first. Nothing is shown where `windrose apply` was never used. */
 function RevisionList({ now }: Pick<StatusBody, 'now'>): JSX.Element | null {
   // Asks again every ten seconds: a rollout that is refused changes nothing in the status.
-  const { body } = useResponse('GET /api/v1/rollouts', {}, `${Math.floor(Date.parse(now) / 10_000)}`)
+  const { body, isOld } = useResponse('GET /api/v1/rollouts', {}, `${Math.floor(Date.parse(now) / 10_000)}`)
   const [rollouts, more] = useFirstRows(body?.rollouts ?? [], 5, 'revisions')
   if (rollouts.length === 0) return null
   return (
-    <section>
+    <section aria-busy={isOld}>
       <div class="head">
         <h2>Revisions</h2>
         <span class="note">Return to one with windrose rollback --to ID.</span>

@@ -1,7 +1,7 @@
-import type { ClientsBody, SiteBody } from '@windrose/api'
+import type { SiteBody } from '@windrose/api'
 import { orderSites } from './order-sites.ts'
 
-test('sites that are down, drained or nearly full come first, then those with most clients where there are many', () => {
+test('sites that are down, drained or nearly full come first, then those with most traffic where there are many', () => {
   const site = (name: string, { down = 0, drained = 0, value = 1 }): SiteBody =>
     ({ name, endpoints: { total: 4, down, drained }, load: { value, limit: 10 } }) as unknown as SiteBody
   const sites = [
@@ -11,8 +11,8 @@ test('sites that are down, drained or nearly full come first, then those with mo
     site('down', { down: 4 }),
     site('b', {}),
   ]
-  const clients = { weighted: { after: [{ site: 'b', share: 0.5 }] } } as unknown as ClientsBody
-  const names = (of: readonly SiteBody[]): readonly string[] => orderSites(of, clients).map(({ name }) => name)
+  const shares = new Map([['b', 0.5]])
+  const names = (of: readonly SiteBody[]): readonly string[] => orderSites(of, shares).map(({ name }) => name)
   expect(names(sites)).toEqual(['down', 'drained', 'full', 'a', 'b'])
   const many = [...sites, ...['c', 'd', 'e', 'f'].map((name) => site(name, {}))]
   expect(names(many).slice(0, 5)).toEqual(['down', 'drained', 'full', 'b', 'a'])

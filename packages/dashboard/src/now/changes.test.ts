@@ -66,3 +66,8 @@ test('a second outage of a site does not list its endpoints again', () => {
   const transitions = [transition(2, 'web/fra/1', 'down', 300), transition(1, 'web/fra/1', 'down', 14)]
   expect(linesOf({ transitions, actions: [], incidents }).filter((line) => line.startsWith('web/fra/1'))).toEqual([])
 })
+
+test('the share of rerouted clients names the service that it is true of', () => {
+  const details = listChanges({ transitions: [], actions: [], incidents: [incidentAt()] }).map(({ detail }) => detail)
+  expect(details).toContain('25.3 % of client networks of web rerouted, mostly to iad')
+})

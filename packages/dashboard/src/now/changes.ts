@@ -10,6 +10,7 @@ import {
   WEIGHT_WORDS,
 } from '@windrose/api'
 import { printCount, printPercent } from '@windrose/text'
+import { mergeLoads } from '../timeline/merge-loads.ts'
 
 /** One line in the list of events. */
 export interface Change {
@@ -47,7 +48,7 @@ export function listChanges({ transitions, actions, sources = [], incidents }: H
   const groups = groupTransitions(transitions).filter((group) => !isOutage(group))
   const changes = [
     ...groups.map(describeGroup),
-    ...actions.map(describeAction),
+    ...mergeLoads(actions).map(describeAction),
     ...sources.map(describeSourceChange),
     ...incidents.flatMap((one) => describeIncident(one, actions)),
   ]
@@ -102,7 +103,7 @@ function describeIncident(incident: IncidentBody, actions: Happened['actions']):
   const detail =
     move === undefined || moved === undefined
       ? undefined
-      : `${printPercent(move.share)} of ${WEIGHT_WORDS[move.by]} rerouted, mostly to ${moved.to ?? 'nowhere'}`
+      : `${printPercent(move.share)} of ${WEIGHT_WORDS[move.by]} of ${move.service} rerouted, mostly to ${moved.to ?? 'nowhere'}`
   return [
     change(firstFailureAt, site, 'first failed a check'),
     change(downAt, site, `${extentWords({ ...first, down })}: ${reason}`, true, detail),
@@ -133,7 +134,7 @@ function describeSourceChange({ at, service, site, source, message }: AuditBody[
 function describeAction(action: AuditBody['actions'][number]): Change {
   const at = Date.parse(action.at)
   if (action.kind === 'configuration') {
-    const { revision, server, by, changes, error } = action
+    const { reason, server, by, changes, error } = action
     const text =
       error === null
         ? `loaded by ${server}${by === 'start' ? ' at startup' : by === '' ? '' : ` (${by})`}`
@@ -143,7 +144,7 @@ function describeAction(action: AuditBody['actions'][number]): Change {
       at,
       kind: 'configuration',
       isHarm: false,
-      subject: error === null ? `Configuration ${revision}` : 'A configuration',
+      subject: reason === undefined ? 'Configuration' : `Configuration "${reason}"`,
       text,
       ...detail,
     }

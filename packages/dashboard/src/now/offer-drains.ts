@@ -15,7 +15,8 @@ export function offerDrains(
   status: Pick<StatusBody, 'sites' | 'causes' | 'problems' | 'overrides'>,
 ): readonly DrainOffer[] {
   const { site } = incident
-  const overridden = new Set(status.overrides.map(({ target }) => target))
+  // After a partial drain, the rest can still be drained.
+  const overridden = new Set(status.overrides.flatMap(({ target, share }) => (share === undefined ? target : [])))
   if (overridden.has(`site:${site}`)) return []
   const title = titlesOf(status.sites)(site)
   const { down, partial } = presentExtent(incident)

@@ -1,5 +1,6 @@
 import type { StatusBody } from '@windrose/api'
 import { clock, listLosses, PROBLEMS } from '@windrose/api'
+import { printCount } from '@windrose/text'
 import type { JSX } from 'preact'
 
 /** What to do about each kind of problem, and of cause. */
@@ -26,7 +27,15 @@ export function ProblemList({ status }: { readonly status: StatusBody }): JSX.El
   }
   return (
     <ul class="problems">
-      {causes.map((cause) => item(cause, <ul>{cause.problems.map((i) => item(problems[i]!))}</ul>))}
+      {causes.map((cause) =>
+        item(
+          cause,
+          <details>
+            <summary>{printCount(cause.problems.length, 'consequence')}</summary>
+            <ul>{cause.problems.map((i) => item(problems[i]!))}</ul>
+          </details>,
+        ),
+      )}
       {problems.filter((_, i) => !causes.some((cause) => cause.problems.includes(i))).map((problem) => item(problem))}
       {config.lastError !== undefined && (
         <li>

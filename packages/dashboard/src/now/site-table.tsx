@@ -1,33 +1,43 @@
-import type { ClientsBody, SiteBody, StatusBody } from '@windrose/api'
-import { isDown, WEIGHT_HEADINGS } from '@windrose/api'
+import type { SiteBody, StatusBody } from '@windrose/api'
+import { isDown } from '@windrose/api'
 import { printCount, printNumber, printPercent, printRoughDuration, printWholePercent } from '@windrose/text'
 import type { JSX } from 'preact'
+import { markOf, useResponse } from '../client/use-response.ts'
 import { useFirstRows } from '../common/first-rows.tsx'
 import { MANY_SITES, orderSites } from '../map/order-sites.ts'
 import { linkTo } from '../route.ts'
+import { type SiteShares, siteShares } from './site-shares.ts'
 
 interface SiteTableProps {
   readonly status: StatusBody
   readonly colours: ReadonlyMap<string, string>
-  readonly clients: ClientsBody | undefined
   readonly downSince: ReadonlyMap<string, number>
   readonly onPoint: (site: string | undefined) => void
 }
 
-/** The numbers for the map. If there are many sites, each is a single line. */
-export function SiteTable({ status, colours, clients, downSince, onPoint }: SiteTableProps): JSX.Element {
-  const sites = orderSites(status.sites, clients)
+/** The state, traffic and load of each site. If there are many sites, each is a single line. */
+export function SiteTable({ status, colours, downSince, onPoint }: SiteTableProps): JSX.Element {
+  // Traffic changes without an event, so it is requested every ten seconds.
+  const { body, error, isOld } = useResponse(
+    'GET /api/v1/traffic',
+    { limit: 1 },
+    `${markOf(status)} ${status.now.slice(0, 18)}`,
+  )
+  const failedAt = Math.min(...status.incidents.map(({ firstFailureAt }) => Date.parse(firstFailureAt)))
+  const shares = body && { now: siteShares(body.series), before: siteShares(body.series, failedAt) }
+  const sites = orderSites(status.sites, shares?.now)
   const isDense = sites.length > MANY_SITES
   const hasLoad = sites.some(({ load }) => load !== null)
   const troubled = sites.filter(({ endpoints }) => endpoints.down + endpoints.drained > 0).length
   const [shown, more] = useFirstRows(sites, Math.max(MANY_SITES + 2, troubled), 'sites')
   return (
-    <>
+    <section aria-busy={isOld}>
+      <h2>Sites</h2>
       <table class={isDense ? 'dense' : ''} onPointerLeave={() => onPoint(undefined)}>
         <thead>
           <tr>
             <th>Site</th>
-            <th class="n">{clients === undefined ? 'Clients' : WEIGHT_HEADINGS[clients.weighted.by]}</th>
+            <th class="n">Traffic</th>
             {hasLoad && <th>Load and limit</th>}
             {hasLoad && isDense && <th class="n">Used</th>}
           </tr>
@@ -45,7 +55,7 @@ export function SiteTable({ status, colours, clients, downSince, onPoint }: Site
                   <SiteState site={site} status={status} since={downSince.get(site.name)} />
                 )}
               </td>
-              <ShareCell clients={clients} site={site.name} />
+              <ShareCell shares={shares} site={site.name} />
               {hasLoad && (
                 <td>
                   {site.load === null ? (
@@ -61,7 +71,8 @@ export function SiteTable({ status, colours, clients, downSince, onPoint }: Site
         </tbody>
       </table>
       {more}
-    </>
+      <p class="note">Traffic: {error ?? 'the share of the answers for all services in the last minute'}.</p>
+    </section>
   )
 }
 
@@ -98,14 +109,20 @@ function SiteState({ site, status, since }: SiteStateProps): JSX.Element {
   )
 }
 
-function ShareCell({ clients, site }: { clients: ClientsBody | undefined; site: string }): JSX.Element {
-  if (clients === undefined) return <td class="n faint">…</td>
-  const find = (shares: ClientsBody['before']): number => shares.find((one) => one.site === site)?.share ?? 0
-  const [before, after] = [find(clients.weighted.before), find(clients.weighted.after)]
+interface ShareCellProps {
+  /** `before` is from before the present outage. */
+  readonly shares: Record<'before' | 'now', SiteShares> | undefined
+  readonly site: string
+}
+
+function ShareCell({ shares, site }: ShareCellProps): JSX.Element {
+  if (!shares?.now.size) return <td class="n faint">{shares ? 'none' : '…'}</td>
+  const after = shares.now.get(site) ?? 0
+  const before = shares.before.get(site) ?? after
   return (
     <td class="n">
       {printPercent(after)}
-      {Math.abs(before - after) > 0.0005 && <small>was {printPercent(before)}</small>}
+      {Math.abs(before - after) >= 0.01 && <small>was {printPercent(before)}</small>}
     </td>
   )
 }

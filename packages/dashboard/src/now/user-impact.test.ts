@@ -8,13 +8,13 @@ const rows = (now: number, incident = {}, status = {}): readonly string[] =>
 
 test('an incident is described by its effect on users, then by the reaction of DNS', () => {
   expect(rows(30)).toEqual([
-    'Errors: Ongoing for 26 s. Up to 25.3 % of client networks',
-    'Rerouted: Ongoing for 16 s. 25.3 % of client networks',
+    'Errors: Ongoing for 26 s. Up to 25.3 % of client networks of web',
+    'Rerouted: Ongoing for 16 s. 25.3 % of client networks of web',
     'DNS: Detected in 10 s, caches expire in 14 s',
   ])
   expect(rows(434, { full: [{ site: 'iad', since: second(50), until: null }] })).toEqual([
-    'Errors: Lasted 40 s. Up to 25.3 % of client networks',
-    'Rerouted: Ongoing for 7 min. 25.3 % of client networks',
+    'Errors: Lasted 40 s. Up to 25.3 % of client networks of web',
+    'Rerouted: Ongoing for 7 min. 25.3 % of client networks of web',
     'iad over capacity: Ongoing for 6 min.',
     'DNS: Detected in 10 s, caches expired after 40 s',
   ])

@@ -33,7 +33,8 @@ export function userImpact(
     Date.parse,
   ) as [number, number, number]
   const move = largestMove(incident)
-  const part = move === undefined ? 'Some clients' : `${printPercent(move.share)} of ${WEIGHT_WORDS[move.by]}`
+  const part =
+    move === undefined ? 'Some clients' : `${printPercent(move.share)} of ${WEIGHT_WORDS[move.by]} of ${move.service}`
   const extent = move?.share === 0 ? 'Few or no clients' : move ? `Up to ${part}` : part
   const isOver = expire <= now
   const titleOf = titlesOf(sites)

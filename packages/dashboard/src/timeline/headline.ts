@@ -2,6 +2,7 @@ import type { AuditBody, IncidentBody, SiteFacts, SourceChangeBody } from '@wind
 import { clock, stagesOf, stageWords, targetName, titlesOf, worstIncidentsFirst } from '@windrose/api'
 import { printRoughDuration } from '@windrose/text'
 import { isScheduled, recovery } from '../now/changes.ts'
+import { mergeLoads, nameLoad } from './merge-loads.ts'
 
 interface Happened {
   readonly incidents: readonly IncidentBody[]
@@ -24,7 +25,7 @@ export function timelineHeadline(
   /** When the server started, if that is within the span. */
   startedAt?: string,
 ): { readonly heading: string; readonly lead: string } {
-  const changes = [...actions.filter((action) => action.kind !== 'problem'), ...sources].sort((a, b) =>
+  const changes = [...mergeLoads(actions).filter((action) => action.kind !== 'problem'), ...sources].sort((a, b) =>
     b.at.localeCompare(a.at),
   )
   const lastFailure = (incident: IncidentBody): string => stagesOf(incident).at(-1)!.at
@@ -70,7 +71,7 @@ function describeAction(action: Exclude<AuditBody['actions'][number], { kind: 'p
   if (action.kind === 'source')
     return `to the endpoints of ${action.service}/${action.site}, by source ${action.source}`
   if (action.kind === 'configuration') {
-    return action.error === null ? `the configuration ${action.revision}` : 'a rejected configuration'
+    return action.error === null ? `to the configuration: ${nameLoad(action)}` : 'a rejected configuration'
   }
   const { target, action: what } = action.override
   const thing = `${what === 'drain' ? 'drain' : `override "${what}"`} of ${targetName(target)}`

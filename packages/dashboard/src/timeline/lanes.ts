@@ -2,6 +2,7 @@ import type { AuditBody, IncidentBody, StatusBody, TransitionBody } from '@windr
 import { stagesOf, targetName } from '@windrose/api'
 import { isSiteFullEntry } from '@windrose/compat'
 import { printList } from '@windrose/text'
+import { mergeLoads, nameLoad } from './merge-loads.ts'
 
 /** A period on the timeline, in epoch milliseconds; a moment has the same start and end. */
 export interface Mark {
@@ -71,6 +72,26 @@ export function layLanes(
   return { sites, overrides: layOverrides(actions, end), loads: layLoads(actions) }
 }
 
+/** The text of a mark with the period that it may fill. It ends with its mark, or begins with it if that `isEarly`. */
+interface Label extends Omit<Mark, 'kind'> {
+  readonly isEarly: boolean
+}
+
+/** Gives labels at least a quarter of the lane each. Of those that would cover each other, the latest is shown. */
+export function layLabels(marks: readonly Mark[], start: number, end: number): readonly Label[] {
+  const room = (end - start) / 4
+  const labels: Label[] = []
+  for (const { from, to, text } of [...marks].sort((a, b) => b.to - a.to || b.from - a.from)) {
+    const isEarly = to < start + room
+    const until = isEarly ? Math.max(from, start) + room : to
+    const later = labels.at(-1)
+    if (text === undefined || (later && later.to - until < room)) continue
+    if (later) labels[labels.length - 1] = { ...later, from: until }
+    labels.push({ from: isEarly ? from : start, to: until, text, isEarly })
+  }
+  return labels
+}
+
 interface Downtime {
   readonly endpoint: string
   readonly from: number
@@ -108,14 +129,14 @@ function layOverrides(actions: AuditBody['actions'], now: number): readonly Mark
 }
 
 function layLoads(actions: AuditBody['actions']): readonly Mark[] {
-  return actions.flatMap((action): Mark | readonly [] => {
+  return mergeLoads(actions).flatMap((action): Mark | readonly [] => {
     if (action.kind !== 'configuration') return []
     const at = Date.parse(action.at)
     return {
       from: at,
       to: at,
       kind: action.error === null ? 'loaded' : 'refused',
-      text: action.error === null ? action.revision : 'rejected',
+      text: action.error === null ? nameLoad(action) : 'rejected',
     }
   })
 }

@@ -1,8 +1,8 @@
 import type { StatusBody } from '@windrose/api'
 import { clock, hourMinute } from '@windrose/api'
 import type { JSX } from 'preact'
-import { useState } from 'preact/hooks'
-import { markOf, useResponse } from '../client/use-response.ts'
+import { useMemo, useState } from 'preact/hooks'
+import { markOf, progressOf, useResponse } from '../client/use-response.ts'
 import { Answer } from '../common/answer.tsx'
 import { worstFirst } from '../common/first-rows.tsx'
 import { Switch } from '../common/switch.tsx'
@@ -13,7 +13,7 @@ import { type Change, listChanges } from '../now/changes.ts'
 import { Chip } from '../now/site-table.tsx'
 import { linkTo } from '../route.ts'
 import { beforeOutages, timelineHeadline } from './headline.ts'
-import { layLanes, type Mark } from './lanes.ts'
+import { layLabels, layLanes, type Mark } from './lanes.ts'
 
 interface TimelineViewProps {
   readonly status: StatusBody
@@ -36,28 +36,35 @@ export function TimelineView({ status, asked }: TimelineViewProps): JSX.Element 
   const span = (['day', 'week'] as const).find((one) => one === asked.get('span')) ?? 'hour'
   const [off, setOff] = useState<readonly Change['kind'][]>([])
   const now = Date.parse(status.now)
-  // The request changes every minute; in between, it is repeated when the status changes.
   const from = new Date(Math.floor(now / 60_000) * 60_000 - SPANS[span]).toISOString()
+  // A new request would empty the page, so its start stays while the span does.
+  const askedFrom = useMemo(() => from, [span])
   const mark = markOf(status)
-  const { body: health } = useResponse('GET /api/v1/transitions', { limit: 1000, from }, mark)
-  const { body: past } = useResponse('GET /api/v1/incidents', { limit: 100 }, mark)
-  const incidents = (past?.incidents ?? []).filter(({ upAt }) => upAt === null || upAt > from)
-  const auditFrom = beforeOutages(incidents, from, SPANS[span])
-  const { body: audit, error, isOld } = useResponse('GET /api/v1/audit', { limit: 1000, from: auditFrom }, mark)
+  const health = useResponse('GET /api/v1/transitions', { limit: 1000, from: askedFrom }, mark)
+  const past = useResponse('GET /api/v1/incidents', { limit: 100 }, mark)
+  const incidents = (past.body?.incidents ?? []).filter(({ upAt }) => upAt === null || upAt > from)
+  const auditFrom = beforeOutages(incidents, askedFrom, SPANS[span])
+  const audit = useResponse('GET /api/v1/audit', { limit: 1000, from: auditFrom }, mark)
+  const { missing, isOld } = progressOf(health, past, audit)
+  // Empty lanes would say that nothing has happened.
+  if (missing !== undefined) return <Answer isHurt={false} heading="Timeline" lead={missing} />
   const happened = {
-    transitions: health?.transitions ?? [],
-    actions: (audit?.actions ?? []).filter(({ at }) => at >= from),
-    sources: (audit?.sources ?? []).filter(({ at }) => at >= from),
+    transitions: health.body!.transitions.filter(({ at }) => at >= from),
+    actions: audit.body!.actions.filter(({ at }) => at >= from),
+    sources: (audit.body!.sources ?? []).filter(({ at }) => at >= from),
     incidents,
     problems: status.problems,
   }
   const changes = listChanges(happened).filter(({ kind }) => !off.includes(kind))
   const scale = scaleTime(Date.parse(from), now)
   const isYoung = status.startedAt > from
-  const heading =
-    audit === undefined || past === undefined
-      ? { heading: 'Timeline', lead: error ?? 'Loading …' }
-      : timelineHeadline({ incidents, ...audit }, span, now, status, isYoung ? status.startedAt : undefined)
+  const heading = timelineHeadline(
+    { incidents, ...audit.body! },
+    span,
+    now,
+    status,
+    isYoung ? status.startedAt : undefined,
+  )
   return (
     <>
       <Answer isHurt={false} isOld={isOld} {...heading} />
@@ -178,23 +185,14 @@ function Lane({ marks, scale, colour, children }: LaneProps): JSX.Element {
       <div class="lane-name">{children}</div>
       <div class="lane">
         {colour !== undefined && <i class="well" style={{ '--c': colour }} />}
-        {marks.map(({ from, to, kind, text }) => {
-          // Of labels that would cover each other, the latest is shown. The others have a tooltip.
-          const isCrowded = marks.some(
-            (one) => one.text !== undefined && one.from > from && one.from - from < (scale.end - scale.start) / 4,
-          )
-          const ends = { '--a': scale.at(from), '--b': scale.at(to) }
-          return (
-            <>
-              <i key={`${from} ${kind}`} class={kind} style={ends} title={text} />
-              {text !== undefined && !isCrowded && (
-                <span class={from - scale.start > 0.75 * (scale.end - scale.start) ? 'before' : ''} style={ends}>
-                  {text}
-                </span>
-              )}
-            </>
-          )
-        })}
+        {marks.map(({ from, to, kind, text }) => (
+          <i key={`${from} ${kind}`} class={kind} style={{ '--a': scale.at(from), '--b': scale.at(to) }} title={text} />
+        ))}
+        {layLabels(marks, scale.start, scale.end).map(({ from, to, text, isEarly }) => (
+          <small key={to} class={isEarly ? '' : 'n'} style={{ '--a': scale.at(from), '--b': scale.at(to) }}>
+            {text}
+          </small>
+        ))}
       </div>
     </>
   )

@@ -1,7 +1,8 @@
 import type { AuditBody } from '@windrose/api'
 import { incidentAt, second } from '../../../api/src/testing/incident.ts'
 import { beforeOutages, timelineHeadline } from './headline.ts'
-import { layLanes } from './lanes.ts'
+import { layLabels, layLanes } from './lanes.ts'
+import { mergeLoads, nameLoad } from './merge-loads.ts'
 
 const [start, end] = [Date.parse(second(0)), Date.parse(second(120))]
 
@@ -23,6 +24,7 @@ const actions = [
     server: 'ns1',
     by: 'SIGHUP',
     revision: '9d02c4417be0',
+    reason: 'new rack',
     changes: [],
     error: null,
   },
@@ -50,7 +52,7 @@ test('what lasted is a bar in the lane of its site, of overrides or of configura
     ['fra', ['down', 14, 120]],
   ])
   expect(overrides).toMatchObject([{ text: 'iad, alice', from: start + 1000, to: start + 60_000 }])
-  expect(loads).toMatchObject([{ text: '9d02c4417be0', kind: 'loaded' }])
+  expect(loads).toMatchObject([{ text: 'new rack', kind: 'loaded' }])
 })
 
 test('a site that was or is too full has a bar, although no other site was down', () => {
@@ -80,7 +82,7 @@ test('a site that was or is too full has a bar, although no other site was down'
 test('the heading of the timeline names the last failure, and the change before it', () => {
   expect(timelineHeadline({ incidents: [incidentAt()], actions }, 'hour', end, NO_SITES)).toEqual({
     heading: 'fra went down for web at 11:12:14, 12 s after the last change.',
-    lead: 'That change was the configuration 9d02c4417be0.',
+    lead: 'That change was to the configuration: new rack.',
   })
   expect(timelineHeadline({ incidents: [], actions }, 'day', end, NO_SITES)).toEqual({
     heading: 'No site went down in the last day.',
@@ -114,4 +116,30 @@ test.each([
   const actions = [{ kind: 'problem', at: second(80), action: 'ended', problem, subject: 'iad', message }]
   const { sites } = layLanes({ incidents: [], transitions: [], actions, problems: [] }, start, end)
   expect(sites.has('iad')).toBe(hasBar)
+})
+
+test('servers that load a revision together are one event, and one that follows later has the same reason', () => {
+  const other = (server, at, more = {}) => ({
+    ...actions[1],
+    server,
+    at: second(at),
+    by: '',
+    reason: undefined,
+    ...more,
+  })
+  const loads = mergeLoads([other('ns4', 900), other('ns3', 5, { revision: 'other' }), actions[1], other('ns2', 1)])
+  expect(loads.map((load) => [load.server, load.at, nameLoad(load)])).toEqual([
+    ['ns4', second(900), 'new rack'],
+    ['ns3', second(5), 'reload of ns3'],
+    ['ns1, ns2', second(1), 'new rack'],
+  ])
+})
+
+test('labels of a lane never cover each other, and the latest of a crowd is shown', () => {
+  const marks = [2, 5, 60, 90, 95, 95].map((at) => ({ from: at, to: at, kind: 'loaded', text: `at ${at}` }))
+  expect(layLabels(marks, 0, 100).map(({ text, from, to }) => `${text}: ${from}-${to}`)).toEqual([
+    'at 95: 60-95',
+    'at 60: 30-60',
+    'at 5: 5-30',
+  ])
 })

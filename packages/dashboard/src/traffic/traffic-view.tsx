@@ -115,7 +115,7 @@ interface TopTableProps {
   /** All queries of the span. */
   readonly total: number
   readonly isEstimated?: boolean
-  /** For keys that are codes; others are shown as they are. */
+  /** For keys that are codes; others are shown without a final dot. */
   readonly nameOf?: (key: string) => string
 }
 
@@ -150,7 +150,7 @@ function TopTable({ title, column, rows, total, isEstimated, nameOf }: TopTableP
               const share = Math.min(1, queries / Math.max(1, total))
               return (
                 <tr key={key}>
-                  <td class={nameOf === undefined ? 'mono' : ''}>{nameOf?.(key) ?? key}</td>
+                  <td class={nameOf === undefined ? 'mono' : ''}>{nameOf?.(key) ?? key.replace(/(.)\.$/, '$1')}</td>
                   <td class="n">{printNumber(queries)}</td>
                   <td class="n share" style={{ '--v': String(share) }}>
                     {printPercent(share)}

@@ -1,4 +1,5 @@
 import type { Headline, StatusBody, ZoneBody, ZonesBody } from '@windrose/api'
+import { statusHeadline } from '@windrose/api'
 import { printCount, printList, printRoughDuration } from '@windrose/text'
 import type { JSX } from 'preact'
 import { markOf, useResponse } from '../client/use-response.ts'
@@ -94,7 +95,7 @@ function printAddress({ address, port }: { readonly address: string; readonly po
 }
 
 /** Names the zones that have a problem, or says that all are served. */
-function zonesHeadline({ zones, zonesLeftOut }: ZonesBody, status: Pick<StatusBody, 'problems'>): Headline {
+function zonesHeadline({ zones, zonesLeftOut }: ZonesBody, status: StatusBody): Headline {
   const troubled = zones.filter(({ serial, problems }) => serial === null || problems.length > 0)
   const delegation = status.problems.find(({ kind }) => kind === 'delegation')
   if (troubled.length > 0) {
@@ -113,7 +114,8 @@ function zonesHeadline({ zones, zonesLeftOut }: ZonesBody, status: Pick<StatusBo
   const transferred = zones.filter(({ primaries }) => primaries.length > 0).length
   return {
     isHurt: false,
-    isHealthy: true,
+    // Green would say that all is well.
+    isHealthy: !statusHeadline(status).isHurt,
     heading: `Serving ${printCount(zones.length + zonesLeftOut, 'zone')}.`,
     lead: `${signed} signed with DNSSEC, ${transferred} transferred from a primary.`,
   }

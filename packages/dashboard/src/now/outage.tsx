@@ -1,0 +1,93 @@
+import type { IncidentBody, StatusBody } from '@windrose/api'
+import { hourMinute, strandedBy, titlesOf, worstIncidentsFirst } from '@windrose/api'
+import type { JSX } from 'preact'
+import { scaleTime } from '../common/time-scale.ts'
+import { OverrideButton } from '../drain/override-dialog.tsx'
+import { linkTo } from '../route.ts'
+import { offerDrains } from './offer-drains.ts'
+import { userImpact } from './user-impact.ts'
+
+/** The heading names the other sites; more than this would push the tables off the screen. */
+const SHOWN = 3
+
+/** What to do about the worst incidents, and how they have affected users. */
+export function Outage({ status }: { readonly status: StatusBody }): JSX.Element {
+  const incidents = worstIncidentsFirst(status.incidents, status).slice(0, SHOWN)
+  return (
+    <>
+      <Remedies incidents={incidents} status={status} />
+      <ImpactChart incidents={incidents} status={status} />
+    </>
+  )
+}
+
+interface IncidentsProps {
+  readonly incidents: readonly IncidentBody[]
+  readonly status: StatusBody
+}
+
+/** Offers to drain what has failed, because it may come back by itself and fail again. */
+function Remedies({ incidents, status }: IncidentsProps): JSX.Element {
+  const [stranded] = incidents.flatMap((incident) => strandedBy(incident, status))
+  const offers = incidents.flatMap((incident) => offerDrains(incident, status))
+  const service = (stranded ?? offers[0])?.service
+  return (
+    <div class="actions remedies">
+      {service !== undefined && (
+        <p>
+          {stranded && <b>Repair an endpoint of {stranded.subject} first: a drain does not help its users. </b>}
+          <a href={linkTo('service', { name: service })}>Show the health checks of {service}</a>
+        </p>
+      )}
+      {offers.map(({ target, title }) => (
+        <OverrideButton key={target} target={target} action="drain" title={title} isLasting />
+      ))}
+      {offers.length > 0 && <small>Without a drain, traffic returns when the checks pass.</small>}
+    </div>
+  )
+}
+
+/** The effects on users and the reaction of DNS, for all incidents on one time scale. */
+function ImpactChart({ incidents, status }: IncidentsProps): JSX.Element {
+  const failedAt = Math.min(...incidents.map(({ firstFailureAt }) => Date.parse(firstFailureAt)))
+  const scale = scaleTime(failedAt - 10_000, Date.parse(status.now))
+  return (
+    <ul class="felt" style={{ '--step': scale.at(scale.start + scale.stepMs) }}>
+      {incidents.map((incident) => [
+        incidents.length > 1 && (
+          <li key={incident.id}>
+            <h2>{titlesOf(status.sites)(incident.site)}</h2>
+          </li>
+        ),
+        userImpact(incident, status).map(({ name, bars, verdict, detail }) => (
+          <li key={name}>
+            <b>{name}</b>
+            <span class="track">
+              {bars.map(({ from, to, kind }) => (
+                <i
+                  key={`${kind} ${from}`}
+                  class={`bar ${kind}`}
+                  style={{ '--a': scale.at(from), '--b': scale.at(to) }}
+                />
+              ))}
+            </span>
+            <span>
+              <b>{verdict}</b> {detail}
+            </span>
+          </li>
+        )),
+      ])}
+      <li class="axis" aria-hidden="true">
+        <span />
+        <span class="track">
+          {scale.ticks.map((tick) => (
+            <span key={tick} style={{ '--a': scale.at(tick) }}>
+              {hourMinute(tick, scale.stepMs)}
+            </span>
+          ))}
+          <span style={{ '--a': '100%' }}>now</span>
+        </span>
+      </li>
+    </ul>
+  )
+}
