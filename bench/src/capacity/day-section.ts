@@ -23,7 +23,7 @@ export function daySection(say: (line: string) => void): Section {
   })
   const nearest = reports.find(({ name }) => name === 'off')!.report
   return {
-    title: 'A day',
+    title: 'A day with full sites',
     text: `
 ${COUNTRIES} countries at their places, ${world.sites.length} sites, ${STEPS_A_DAY} steps of ${INTERVAL_S} s. Demand follows local time, with 3 % of
 noise; it doubles in Europe for 45 minutes, and the largest site fails for 90 minutes at its evening peak. Demand is simulated, not

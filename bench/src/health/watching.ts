@@ -51,7 +51,7 @@ export async function watching(say: (line: string) => void): Promise<Section> {
       title: 'Watching very many endpoints',
       text: `CPU of the main thread for a call, with ${endpoints} endpoints in ${SERVICES.toLocaleString('en')} services: the median of ${CALLS}, and the first. No endpoint
 passes its check here, and an endpoint that is unknown has no series of its own in /metrics. For /metrics with a series for each
-endpoint, see [RESULTS.md](RESULTS.md#metrics-and-status-of-many-endpoints).`,
+endpoint, see [above](#metrics-and-status-of-many-endpoints).`,
       columns: ['call', 'ms', 'the first', 'MB'],
       rows: rows.map(({ path, ms, first, bytes }) => [path, ms.toFixed(0), first.toFixed(0), (bytes / 1e6).toFixed(1)]),
       goals: rows.map(({ path, ms }) => ({ what: `main thread for ${path}`, value: ms, max: 50, unit: ' ms' })),

@@ -1,8 +1,9 @@
 import type { Goal, Section } from './section.ts'
 
-/** Prints a section as Markdown that is also readable as plain text. */
+/** Prints a section as Markdown that is also readable as plain text. Columns without any value are left out. */
 export function printSection({ title, text, columns, rows }: Section): string {
-  return `## ${title}\n\n${text.trim()}\n\n${printTable(columns, rows)}`
+  const filled = (cells: readonly string[]): readonly string[] => cells.filter((_, i) => rows.some((row) => row[i]))
+  return `## ${title}\n\n${text.trim()}\n\n${printTable(filled(columns), rows.map(filled))}`
 }
 
 /** Prints all goals with the measured values. */

@@ -36,7 +36,7 @@ export const losses: Suite = (bench) => {
       title: 'Losses in status',
       text: `\`GET /api/v1/status\` of a server with ${SERVICES.toLocaleString('en')} services at ${SITES.length} sites that have a capacity. Each has
 both families, a check and recent answers, and every fourth has a fence.
-Processor time of the main thread for one call; this version and that of \`--against\` take turns.`,
+Processor time of the main thread for one call${other ? '; this version and that of `--against` take turns' : ''}.`,
       columns: ['ms', 'ms of the other version', 'times'],
       rows: [[median(own!).toFixed(1), other ? median(other).toFixed(1) : '', ratio?.toFixed(2) ?? '']],
       goals:

@@ -43,8 +43,8 @@ export const poolSize: Suite = (bench) => {
       ])
     }
     return {
-      title: 'Processor time',
-      text: `A with a random IPv4 subnet, to servers with 6 and with 1,000 endpoints in the pool, and to the version of \`--against\` with 6.
+      title: 'CPU per query with a large pool',
+      text: `A with a random IPv4 subnet, to servers with 6 and with 1,000 endpoints in the pool${other.length > 0 ? ', and to the version of `--against` with 6' : ''}.
 They take turns. \`us\` is the CPU time of the thread that answers, in microseconds a query. Ratios are medians of the rounds.`,
       columns: ['policy', 'us with 6', '1,000 / 6', '95 %', '6 / other version', '95 %'],
       rows,

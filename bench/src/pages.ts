@@ -1,0 +1,137 @@
+import { daySection } from './capacity/day-section.ts'
+import { agentCapacity } from './health/agent-capacity.ts'
+import { fleetSize } from './health/fleet-size.ts'
+import { watching } from './health/watching.ts'
+import { gdnsd } from './peers/gdnsd.ts'
+import { knot } from './peers/knot.ts'
+import { powerdns } from './peers/powerdns.ts'
+import type { Suite } from './suites/bench.ts'
+import { changes as changesUnderLoad } from './suites/changes.ts'
+import { costPerQuery } from './suites/cost-per-query.ts'
+import { dashboard } from './suites/dashboard.ts'
+import { decisions } from './suites/decisions.ts'
+import { flood } from './suites/flood.ts'
+import { growth } from './suites/growth.ts'
+import { hang } from './suites/hang.ts'
+import { kubernetes } from './suites/kubernetes.ts'
+import { latency } from './suites/latency.ts'
+import { loading } from './suites/loading.ts'
+import { losses } from './suites/losses.ts'
+import { maps } from './suites/maps.ts'
+import { memory } from './suites/memory.ts'
+import { newEndpoint } from './suites/new-endpoint.ts'
+import { outage } from './suites/outage.ts'
+import { plan } from './suites/plan.ts'
+import { policies } from './suites/policies.ts'
+import { poolSize } from './suites/pool-size.ts'
+import { proof } from './suites/proof.ts'
+import { protection } from './suites/protection.ts'
+import { rollout } from './suites/rollout.ts'
+import { scrape } from './suites/scrape.ts'
+import { shares } from './suites/shares.ts'
+import { signed } from './suites/signed.ts'
+import { soak } from './suites/soak.ts'
+import { sources } from './suites/sources.ts'
+import { startUp } from './suites/start-up.ts'
+import { twoWorkers } from './suites/two-workers.ts'
+import { whatIf } from './suites/what-if.ts'
+import { xdp } from './suites/xdp.ts'
+
+/** A program that the benchmark does not install. */
+export interface Needed {
+  readonly program: string
+  readonly package: string
+}
+
+/** A suite, and what it needs. */
+export interface ListedSuite {
+  readonly run: Suite
+  readonly programs?: readonly Needed[]
+  /** It makes veth pairs, attaches XDP programs or filters packets. */
+  readonly needsRoot?: true
+  /** It does not read the country database, which takes half a minute to write. */
+  readonly skipsDatabase?: true
+}
+
+interface Page {
+  readonly file: string
+  readonly title: string
+  /** By their names in `--only`. */
+  readonly suites: Readonly<Record<string, ListedSuite>>
+}
+
+const debian = (program: string, name: string = program): Needed => ({ program, package: name })
+const GDNSD = [gdnsd.from!]
+const REDIS = [debian('redis-server')]
+const VETH = { programs: [...GDNSD, debian('ethtool')], needsRoot: true } as const
+const skipsDatabase = true
+
+/** The pages of results. Suites run in this order, and each is on one page. */
+export const PAGES: readonly Page[] = [
+  {
+    file: 'QUERIES.md',
+    title: 'Queries',
+    suites: {
+      cost: {
+        run: costPerQuery,
+        programs: [...GDNSD, { ...knot.from!, package: 'knot knot-module-geoip' }, powerdns.from!],
+      },
+      policies: { run: policies, programs: GDNSD },
+      xdp: { run: xdp, ...VETH },
+      flood: { run: flood, ...VETH },
+      latency: { run: latency, programs: GDNSD },
+      workers: { run: twoWorkers, programs: GDNSD },
+      signed: { run: signed },
+      protection: { run: protection },
+      growth: { run: growth, programs: GDNSD },
+      shares: { run: shares, skipsDatabase },
+      pool: { run: poolSize, skipsDatabase },
+      decisions: { run: decisions },
+      soak: { run: soak },
+    },
+  },
+  {
+    file: 'FLEET.md',
+    title: 'Failures, health and sources',
+    suites: {
+      outage: {
+        run: outage,
+        programs: [
+          ...GDNSD,
+          ...REDIS,
+          debian('pdns_server', 'pdns-backend-bind'),
+          debian('unbound'),
+          debian('nft', 'nftables'),
+        ],
+        needsRoot: true,
+        skipsDatabase,
+      },
+      hang: { run: hang },
+      capacity: { run: async ({ say }) => daySection(say), skipsDatabase },
+      fleet: { run: ({ say }) => fleetSize(say), programs: REDIS, skipsDatabase },
+      agent: { run: ({ say }) => agentCapacity(say), programs: REDIS, skipsDatabase },
+      endpoint: { run: newEndpoint },
+      sources: { run: sources, programs: REDIS, skipsDatabase },
+      kubernetes: { run: kubernetes, skipsDatabase },
+      scrape: { run: scrape },
+      watching: { run: ({ say }) => watching(say), skipsDatabase },
+      losses: { run: losses, skipsDatabase },
+      dashboard: { run: dashboard, programs: [debian(process.env['CHROMIUM'] ?? 'chromium', 'chromium')] },
+    },
+  },
+  {
+    file: 'CHANGES.md',
+    title: 'Starts, memory and changes',
+    suites: {
+      start: { run: startUp },
+      memory: { run: memory, programs: GDNSD },
+      loading: { run: loading, programs: [...GDNSD, knot.from!] },
+      maps: { run: maps },
+      changes: { run: changesUnderLoad },
+      rollout: { run: rollout, programs: REDIS, skipsDatabase },
+      plan: { run: plan, skipsDatabase },
+      proof: { run: proof, skipsDatabase },
+      simulate: { run: whatIf },
+    },
+  },
+]
