@@ -7,6 +7,7 @@ import { readPrefix } from '@windrose/ip'
 import { planFromFile } from '@windrose/what-if'
 import { parse, stringify } from 'yaml'
 import { allCommands, createProgram } from '../packages/cli/src/program.ts'
+import { readSteps } from './manual/lab/page.ts'
 import { ROOT } from './source-files.ts'
 
 type Command = ReturnType<typeof createProgram>
@@ -157,6 +158,17 @@ describe('links between the documents', () => {
     expect(broken).toEqual([])
   })
 })
+
+test.each(readdirSync(join(ROOT, 'docs/how-to')))(
+  'the how-to %s has a test, and each block is run or marked',
+  (file) => {
+    const name = basename(file, '.md')
+    expect(readSteps(name)).not.toEqual([])
+    expect(readFileSync(join(ROOT, `test/manual/${name}.test.ts`), 'utf8')).toMatch(
+      new RegExp(`testHowTo\\(\\s*'${name}'`),
+    )
+  },
+)
 
 test('packages and images are always mentioned with the present version', () => {
   const { version } = JSON.parse(readFileSync(join(ROOT, 'package.json'), 'utf8'))
