@@ -276,7 +276,9 @@ export const SetupBody = named('SetupBody', () =>
   z.object({
     receivers: count.describe('number of entries in "notify"'),
     requiresSignatures: z.boolean().describe('whether only signed entries of the stores count'),
-    unchecked: z.array(z.string()).describe('services that have an address without a check, other than a last resort'),
+    unchecked: z
+      .array(z.string())
+      .describe('services that have an address without a check that counts, other than a last resort'),
     certificates: z
       .array(z.object({ file: z.string(), expires: time.nullable().describe('null if the file cannot be read') }))
       .describe('the certificate files for the control API and for connections to stores'),

@@ -76,8 +76,8 @@ export function* judgeSetup(setup: SetupBody, { now, stores }: StatusBody): Gene
       'add "notify" to windrose.yaml of each server, and reload',
     )
   if (setup.unchecked.length > 0) {
-    const message = `endpoints of ${printFirst(setup.unchecked, NAMED)} have no check, so they stay in the answers when they fail`
-    yield error('no_check', message, 'add "checks" to each of these services')
+    const message = `endpoints of ${printFirst(setup.unchecked, NAMED)} have no check that counts, so they stay in the answers when they fail`
+    yield error('no_check', message, 'add "checks" without "observe" to each of these services')
   }
   if (stores.length > 0 && !setup.requiresSignatures) {
     const message = 'this server accepts unsigned entries: anyone who can write to a store can steer its answers'

@@ -1,5 +1,6 @@
 import { X509Certificate } from 'node:crypto'
 import type { SetupBody } from '@windrose/api'
+import { leavesOf } from '@windrose/health'
 import { type Disk, maxOf, minOf } from '@windrose/system'
 import { printTime } from '../../control/print-values.ts'
 import type { Server } from '../../core/server.ts'
@@ -9,8 +10,8 @@ export function setupBody({ served, tokens, host }: Server): SetupBody {
   const { notify, health, control, endpoints, services } = served.current.compiled.configuration
   // A name may lead to a service that has checks. The predicted losses say if it does not.
   const unchecked = endpoints.filter(
-    ({ endpoint, targets, service, lastResortOf }) =>
-      targets.length === 0 && endpoint.kind !== 'name' && !lastResortOf?.includes(service),
+    ({ endpoint, rule, service, lastResortOf }) =>
+      leavesOf(rule).every(({ observe }) => observe) && endpoint.kind !== 'name' && !lastResortOf?.includes(service),
   )
   const chains = [control.tls?.certFile, ...health.stores.map(({ certFile }) => certFile)]
   const authorities = health.stores.map(({ caFile }) => caFile)

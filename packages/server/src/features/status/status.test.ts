@@ -1,7 +1,7 @@
 import type { StatusBody } from '@windrose/api'
 import { Verdict } from '@windrose/steering'
 import { openApi, type TestApi } from '../../testing/control-api.ts'
-import { openFixture, type ServerFixture } from '../../testing/server.ts'
+import { CONFIG, openFixture, type ServerFixture } from '../../testing/server.ts'
 import { listEndpoints } from './endpoints.ts'
 
 let server: ServerFixture
@@ -66,4 +66,10 @@ test('the setup shows what a server without receivers and keys lacks, and the se
     certificates: [],
     tokens: [],
   })
+})
+
+test('a check that only observes leaves its service unchecked', async () => {
+  server.writeConfig(CONFIG.replace('checks: [tcp]', 'checks: [{ check: tcp, observe: on }]'))
+  await server.reloader.reload('SIGHUP')
+  expect((await api.get('/api/v1/setup')).json()).toMatchObject({ unchecked: ['web', 'plain'] })
 })
