@@ -19,7 +19,7 @@ testHowTo('anycast', async (lab, page) => {
   router.write('/etc/bird/bird.conf', ROUTER)
   await router.run('systemctl start bird')
   await page.through('check --live')
-  expect(await operator.run(`${ASK} +tcp`)).toContain('"ns1"')
+  await lab.untilShown('operator', `${ASK} +tcp`, /"ns1"/)
 
   await page.through('stop windrose-anycast')
   await untilAnsweredBy('ns2')

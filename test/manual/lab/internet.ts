@@ -35,7 +35,8 @@ view parent { recursion no; zone "." { type primary; file "root.zone"; }; zone e
     for address in ${RESOLVER} ${PARENT}; do ip address add $address dev lo; done
     for network in 192.0.2 198.51.100 203.0.113; do ip route add local $network.0/24 dev lo table main; done
     cp /run/lab/shared/web.* . && touch posts
-    node /run/lab/checkout/test/manual/lab/web.mjs > /run/lab/web.log 2>&1 &`)
+    # On a busy machine, slow endpoints would end drills and abort rollouts.
+    nice -n -10 node /run/lab/checkout/test/manual/lab/web.mjs > /run/lab/web.log 2>&1 &`)
   await restartParent(internet)
   await internet.run('curl -fs --retry 100 --retry-delay 1 --retry-connrefused https://www.example.com/')
   return internet
