@@ -1,5 +1,5 @@
 import { CST, isCollection, isMap, isNode, isSeq, Lexer, type Node, type Pair, parseDocument, visit } from 'yaml'
-import { aliasTargets } from '../services/alias-targets.ts'
+import { aliasTargets } from '../yaml/alias-targets.ts'
 import { keyText } from '../yaml/mapping-pairs.ts'
 import { ownerOf } from './owners.ts'
 

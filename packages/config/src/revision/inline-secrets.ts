@@ -1,6 +1,6 @@
 import type { Problem } from '@windrose/dns'
 import { isAlias, isMap, isScalar, isSeq, LineCounter, parseDocument, type Scalar, visit } from 'yaml'
-import { aliasTargets } from '../services/alias-targets.ts'
+import { aliasTargets } from '../yaml/alias-targets.ts'
 import { keyText } from '../yaml/mapping-pairs.ts'
 
 /**

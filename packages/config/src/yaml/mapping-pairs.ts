@@ -1,5 +1,5 @@
 import { isAlias, isMap, isScalar, isSeq, type Pair, type YAMLMap } from 'yaml'
-import type { AliasTargets } from '../services/alias-targets.ts'
+import type { AliasTargets } from './alias-targets.ts'
 
 /** The YAML merge key, which adds the entries of other mappings: `<<: *defaults`, or a list of them. */
 export const MERGE_KEY = '<<'

@@ -1,7 +1,7 @@
 import type { Problem } from '@windrose/dns'
 import { type Alias, CST, type Document, Lexer, type Node, type YAMLParseError, type YAMLWarning } from 'yaml'
 import { withFacts } from '../problems/problem-facts.ts'
-import { aliasTargets } from '../services/alias-targets.ts'
+import { aliasTargets } from './alias-targets.ts'
 import type { KnownPairs } from './mapping-pairs.ts'
 import { parseInSlices } from './parse-in-slices.ts'
 import type { SourceDocument } from './source-document.ts'

@@ -1,7 +1,7 @@
 import type { Position, Problem } from '@windrose/dns'
 import { type Document, isAlias, isMap, isNode, isScalar, isSeq, type Pair, type YAMLMap } from 'yaml'
 import { withFacts } from '../problems/problem-facts.ts'
-import type { AliasTargets } from '../services/alias-targets.ts'
+import type { AliasTargets } from './alias-targets.ts'
 import { type DocumentPath, printPath } from './document-path.ts'
 import { type KnownPairs, mappingPairs } from './mapping-pairs.ts'
 import { lineAt, positionAt, type SourceText } from './source-text.ts'

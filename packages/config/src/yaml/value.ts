@@ -1,5 +1,5 @@
 import { type Alias, type Document, isAlias, isMap, isScalar, isSeq, type YAMLMap } from 'yaml'
-import type { AliasTargets } from '../services/alias-targets.ts'
+import type { AliasTargets } from './alias-targets.ts'
 import { type KnownPairs, keyText, MERGE_KEY, mappingPairs } from './mapping-pairs.ts'
 
 /** A problem with a node, and its offset in the file. */

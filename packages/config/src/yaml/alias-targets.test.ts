@@ -1,7 +1,7 @@
 import fc from 'fast-check'
 import { type Alias, isAlias, parseDocument, visit } from 'yaml'
-import { readDocument } from '../yaml/read-document.ts'
 import { aliasTargets } from './alias-targets.ts'
+import { readDocument } from './read-document.ts'
 
 test('an alias stands for the last node with that anchor before it', () => {
   const { document } = readDocument('f', '[&x 1, *x, &x 2, *x, { a: &y [*x], b: *y }]')
