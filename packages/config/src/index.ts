@@ -74,7 +74,7 @@ export {
 } from './values/socket-address.ts'
 export { splitLogin } from './values/url-login.ts'
 export type { DocumentPath } from './yaml/document-path.ts'
-export { readDocument } from './yaml/read-document.ts'
+export { declareYaml12, readDocument } from './yaml/read-document.ts'
 export { entriesInOrder, positionOf, type SourceDocument, scalarSource, tagAt } from './yaml/source-document.ts'
 export { readChallengeName } from './zones/compile-challenges.ts'
 export type { Secondaries } from './zones/compile-secondaries.ts'

@@ -1,6 +1,7 @@
 import { dirname, isAbsolute, join, resolve } from 'node:path'
 import {
   type DocumentPath,
+  declareYaml12,
   entriesInOrder,
   factsOf,
   positionOf,
@@ -153,7 +154,7 @@ export function readSource(
 ): SourceValue | undefined {
   const input = readInput(path)
   if ('problem' in input) return draft.leaveOut(startOf(path), `cannot read ${path}: ${input.problem}`)
-  const text = input.text.replace(/^%YAML 1\.1\b/m, '%YAML 1.2')
+  const text = declareYaml12(input.text)
   const lines = text.split('\n')
   const { document, problems, hasMerges } = readInDialect(path, text, dialect)
   const include =

@@ -32,6 +32,11 @@ export function readList(file: string, text: string): Iterable<ReadDocument> {
   return readSlices(sourceText(file, text), true)
 }
 
+/** Lets `readDocument` take a file of another program that declares YAML 1.1. All positions stay the same. */
+export function declareYaml12(text: string): string {
+  return text.replace(/^%YAML 1\.1\b/m, '%YAML 1.2')
+}
+
 /** What a slice takes over from those before it. */
 interface Aliases {
   readonly named: Map<string, Node>

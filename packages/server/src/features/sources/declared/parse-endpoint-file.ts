@@ -1,4 +1,4 @@
-import { type DocumentPath, positionOf, readDocument, scalarSource } from '@windrose/config'
+import { type DocumentPath, declareYaml12, positionOf, readDocument, scalarSource } from '@windrose/config'
 import { type GivenEndpoint, readEndpoints } from '../read-endpoints.ts'
 
 /** What is wrong with a file, and in which line if that is known. */
@@ -79,7 +79,7 @@ function parseYaml(text: string): Groups | FileProblem {
   if (text.length > YAML_LENGTH_MAX) {
     return { problem: `more than the ${YAML_LENGTH_MAX >> 10} KiB allowed for YAML: write it as JSON, or split it` }
   }
-  const { document, problems } = readDocument('', text.replace(/^%YAML 1\.1\b/m, '%YAML 1.2'))
+  const { document, problems } = readDocument('', declareYaml12(text))
   if (document === undefined || problems.length > 0) {
     const { message, hint, position } = problems[0]!
     return { line: position.line, problem: (hint === undefined ? message : `${message}: ${hint}`).slice(0, 200) }
