@@ -7,7 +7,6 @@
 export type { Dependants } from './loss/dependants.ts'
 export type { PredictedConfiguration } from './loss/dependency-index.ts'
 export { type Demand, fillSites } from './loss/fill-sites.ts'
-export { printOverload, printPossibleOverload, printUse } from './loss/find-overloads.ts'
 export { isHealthy, type Loss, NO_LOSS } from './loss/loss.ts'
 export {
   type LossPrediction,
@@ -16,6 +15,7 @@ export {
   type UnservedClients,
 } from './loss/loss-predictor.ts'
 export type { MeasuredLoads } from './loss/measured-load.ts'
+export { printOverload, printPossibleOverload, printUse } from './loss/print-overload.ts'
 export { shapeOf } from './pools.ts'
 export { underPresentLoad } from './proof/present-load.ts'
 export { type GuaranteeProof, problemsOf } from './proof/proof.ts'

@@ -2,15 +2,9 @@ import type { ClientMap, Endpoint, Family, HealthTable, Service } from '@windros
 import { spills } from '../pools.ts'
 import type { Dependants, ReachedPool } from './dependants.ts'
 import { type DependencyIndex, indexDependencies, type PredictedConfiguration } from './dependency-index.ts'
-import {
-  choicesOf,
-  type Flow,
-  findOverloads,
-  findPossibleOverload,
-  listFlows,
-  type Overload,
-} from './find-overloads.ts'
+import { findOverloads, findPossibleOverload, type Overload } from './find-overloads.ts'
 import { findUnnoticed, findUnserved, isForcedUp, type LossState, listReliedOn } from './find-unserved.ts'
+import { choicesOf, type Flow, listFlows } from './flows.ts'
 import { isTaken, type Loss, NO_LOSS } from './loss.ts'
 import { divideLoads, type MeasuredLoads, type PoolLoad } from './measured-load.ts'
 

@@ -2,20 +2,12 @@ import type { Configuration, Site } from '@windrose/config'
 import { cellVerdict, FORCED, Verdict } from '@windrose/steering'
 import type { Dependants } from '../loss/dependants.ts'
 import type { PredictedConfiguration } from '../loss/dependency-index.ts'
-import {
-  bestLeft,
-  choicesOf,
-  type Flow,
-  findOverloads,
-  findPossibleOverload,
-  limitsOf,
-  type Overload,
-  printOverload,
-  printPossibleOverload,
-} from '../loss/find-overloads.ts'
+import { findOverloads, findPossibleOverload, limitsOf, type Overload } from '../loss/find-overloads.ts'
+import { bestLeft, choicesOf, type Flow } from '../loss/flows.ts'
 import { NO_LOSS } from '../loss/loss.ts'
 import { LossPredictor, type PredictedState } from '../loss/loss-predictor.ts'
 import { divideLoads } from '../loss/measured-load.ts'
+import { printOverload, printPossibleOverload } from '../loss/print-overload.ts'
 import { printState } from './print-breach.ts'
 import { type GuaranteeProof, type Room, underLoad } from './proof.ts'
 import { listLosses } from './search.ts'
