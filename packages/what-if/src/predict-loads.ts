@@ -1,5 +1,5 @@
 import type { MoveBody, SiteShareBody } from '@windrose/api'
-import { type Demand, fillSites } from '@windrose/guarantees'
+import { type Demand, fillSites, type MeasuredLoads } from '@windrose/guarantees'
 
 /** A site with its measured load; null if it is unknown. */
 export interface LoadedSite {
@@ -53,4 +53,16 @@ export function predictLoads(
   const fixed = staying.map((load, site) => ({ load: Math.max(0, load), sites: [site] }))
   const { loads } = fillSites(limits, [...fixed, ...demands])
   return new Map(known.flatMap(({ name }, site) => (unknown.has(name) ? [] : [[name, loads[site]!] as const])))
+}
+
+/** The part of each site's answers that come from a service. At a site without answers, all `services` have the same. */
+export function partsOf(
+  answers: MeasuredLoads['answers'],
+  services: number,
+): (service: string, site: string) => number {
+  const sums = new Map<string, number>()
+  for (const { service, site, answers: rate } of answers) {
+    for (const key of [site, `${service} ${site}`]) sums.set(key, (sums.get(key) ?? 0) + rate)
+  }
+  return (service, site) => (sums.get(site) ? (sums.get(`${service} ${site}`) ?? 0) / sums.get(site)! : 1 / services)
 }

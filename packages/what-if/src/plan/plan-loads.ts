@@ -1,8 +1,7 @@
 import type { PlannedLoadBody } from '@windrose/api'
 import type { MeasuredLoads } from '@windrose/guarantees'
-import { predictLoads } from '../predict-loads.ts'
+import { partsOf, predictLoads } from '../predict-loads.ts'
 import { predictorOf, type Side } from '../side.ts'
-import { partsOf } from '../simulate/measured-loads.ts'
 import type { ServiceMovement } from './plan-moves.ts'
 
 /** The load of a site, and whether it or the limit changes. */

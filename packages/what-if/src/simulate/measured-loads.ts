@@ -1,6 +1,6 @@
 import type { SimulatedServiceBody, SimulationBody } from '@windrose/api'
 import type { LossPredictor, MeasuredLoads } from '@windrose/guarantees'
-import { predictLoads } from '../predict-loads.ts'
+import { partsOf, predictLoads } from '../predict-loads.ts'
 
 /** Where the clients of a service are before a change, and which of them move. */
 export interface MovedService {
@@ -33,16 +33,4 @@ export function loadsAfter(
     after: loads.get(name) ?? null,
     limit,
   }))
-}
-
-/** The part of each site's answers that come from a service. At a site without answers, all `services` have the same. */
-export function partsOf(
-  answers: MeasuredLoads['answers'],
-  services: number,
-): (service: string, site: string) => number {
-  const sums = new Map<string, number>()
-  for (const { service, site, answers: rate } of answers) {
-    for (const key of [site, `${service} ${site}`]) sums.set(key, (sums.get(key) ?? 0) + rate)
-  }
-  return (service, site) => (sums.get(site) ? (sums.get(`${service} ${site}`) ?? 0) / sums.get(site)! : 1 / services)
 }
