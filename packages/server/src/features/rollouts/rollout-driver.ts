@@ -2,60 +2,43 @@ import { join } from 'node:path'
 import type { RolloutsBody } from '@windrose/api'
 import type { RevisionFiles } from '@windrose/config'
 import type { FoundProblem } from '@windrose/fleet'
-import type { StateFile } from '@windrose/system'
 import type { Server } from '../../core/server.ts'
 import { describeRollouts, findLost, logPhases } from './describe-rollouts.ts'
-import {
-  doneRollouts,
-  headOf,
-  LEDGER_LIMITS,
-  mergeLedgers,
-  type Rollout,
-  type RolloutLedger,
-  readLedger,
-  runningOf,
-} from './ledger.ts'
+import { headOf, mergeLedgers, type Rollout, type RolloutLedger, runningOf } from './ledger.ts'
 import { compressRevision, type PackedRevision, RevisionCache } from './revision-cache.ts'
 import { RevisionFollower } from './revision-follower.ts'
 import { type RolloutPeer, RolloutPeers, type RolloutsPart } from './rollout-peers.ts'
-import { REVISION_FILE, REVISION_FORMAT } from './saved-revision.ts'
+import { RolloutSaver } from './rollout-saver.ts'
 import { nextRollout, stepRollouts } from './step-rollouts.ts'
 
 /**
  * This server's share in rollouts (docs/decisions/servers-drive-a-rollout.md). It merges the ledgers of the others, adds its own
- * facts, and publishes and saves the result. The rules are in `step-rollouts.ts`.
+ * facts, publishes the result and has it saved. The rules are in `step-rollouts.ts`.
  */
 export class RolloutDriver {
   readonly #server: Server
-  readonly #ledgerFile: StateFile
-  readonly #revisionFile: StateFile
   /** Whoever can write to a store could then change every answer. Stores and keys change only with a restart. */
   readonly #isUnsigned: boolean
   readonly #peers: RolloutPeers
   readonly #cache: RevisionCache
   readonly #follower: RevisionFollower
+  readonly #saver: RolloutSaver
   readonly #merged = new WeakSet<RolloutsPart>()
   #ledger: RolloutLedger = []
   #running = { id: '', since: 0 }
-  #saved:
-    | { readonly ledger: RolloutLedger; readonly good: string | null | undefined; readonly offers: string }
-    | undefined
-  #saveAgainAt = 0
   #following: Promise<void> | undefined
-  #saving: Promise<void> | undefined
   #hasStarted = false
 
   constructor(server: Server) {
     const { host, served, stateDir } = server
     const { health } = served.current.compiled.configuration
     this.#server = server
-    this.#ledgerFile = server.stateFile('rollouts.json', 1)
-    this.#revisionFile = server.stateFile(REVISION_FILE, REVISION_FORMAT)
     this.#isUnsigned =
       health.stores.length > 0 && (health.keysFile === undefined || health.signingKeyFile === undefined)
     this.#peers = new RolloutPeers(server)
     this.#cache = new RevisionCache(host, join(stateDir, 'rollouts'))
     this.#follower = new RevisionFollower(server, (hash) => this.obtain(hash))
+    this.#saver = new RolloutSaver(server, this.#cache, this.#follower)
     this.#load()
     // The others wait for this server from its first beat on.
     this.#publish()
@@ -95,7 +78,7 @@ export class RolloutDriver {
     const good = this.#follower.goodIn(this.#ledger)
     if (good === null || this.#ledger.length === 0) return undefined
     if (serving === null) return problem ?? 'does not serve the revision in force yet'
-    return this.#saved?.good != null || this.#saveAgainAt > 0 ? undefined : 'has not saved the revision in force yet'
+    return this.#saver.hasSavedOrFailed ? undefined : 'has not saved the revision in force yet'
   }
 
   /** Whether this server has only its own files, while a living one serves the revision in force. */
@@ -112,7 +95,7 @@ export class RolloutDriver {
 
   /** Resolves when nothing is being written. */
   async settled(): Promise<void> {
-    await this.#saving
+    await this.#saver.saving
   }
 
   get #isRunning(): boolean {
@@ -184,10 +167,10 @@ export class RolloutDriver {
 
   /** Resolves when the present ledger and its revision are on the disk, or cannot be written. */
   async flush(): Promise<void> {
-    if (this.#ledger.length === 0 || this.#ledger === this.#saved?.ledger) return
-    await this.#saving
+    if (this.#ledger.length === 0 || this.#ledger === this.#saver.savedLedger) return
+    await this.#saver.saving
     this.#step()
-    await this.#saving
+    await this.#saver.saving
   }
 
   #step(): void {
@@ -219,10 +202,7 @@ export class RolloutDriver {
   }
 
   #saveSoon(): Promise<void> {
-    this.#saving ??= this.#save().finally(() => {
-      this.#saving = undefined
-    })
-    return this.#saving
+    return this.#saver.save(this.#ledger, this.#inUse())
   }
 
   #addFacts(peers: readonly RolloutPeer[]): void {
@@ -276,34 +256,8 @@ export class RolloutDriver {
   }
 
   #load(): void {
-    const content = this.#ledgerFile.load(this.#server.log, { level: 'error' })
-    if (content !== undefined) this.#ledger = mergeLedgers(this.#ledger, readLedger(content['ledger']))
-  }
-
-  /** Contents are written before the ledger that names them, and the ledger before the revision for the next start. */
-  async #save(): Promise<void> {
-    const { fleet, loader } = this.#server
-    const [ledger, before, inUse] = [this.#ledger, this.#saved, this.#inUse()]
-    const { serving } = this.#follower
-    const applied = serving === null ? undefined : loader.reloader.applied
-    // The next start must get a revision that this server is known to accept.
-    const isGood = serving === this.#follower.goodIn(ledger)
-    const good = isGood ? serving : before?.good
-    const offers = inUse.filter((hash) => this.#cache.peek(hash) !== undefined).join()
-    const isSaved = ledger === before?.ledger && good === before.good && offers === before.offers
-    if (isSaved || ledger.length === 0 || fleet.clock.now() < this.#saveAgainAt) return
-    try {
-      const done = doneRollouts(ledger).slice(0, LEDGER_LIMITS.done)
-      await this.#cache.keep(new Set([...inUse, ...done.map(({ content }) => content)]), new Set(inUse))
-      await this.#ledgerFile.save(() => ({ ledger }))
-      if (isGood && good !== before?.good) await this.#revisionFile.save(() => applied && { files: applied.files })
-      this.#saved = { ledger, good, offers }
-      fleet.problems.set('revision_not_saved', [])
-    } catch (error) {
-      this.#saveAgainAt = fleet.clock.now() + SAVE_AGAIN_MS
-      const message = `cannot save rollouts, so a restart would begin with an older revision: ${(error as Error).message}`
-      fleet.problems.set('revision_not_saved', [{ level: 'warn', subject: '', message }])
-    }
+    const saved = this.#saver.load()
+    if (saved !== undefined) this.#ledger = mergeLedgers(this.#ledger, saved)
   }
 }
 
@@ -313,4 +267,3 @@ const SWITCHING = 'switching'
 const STEP_MS = 100
 /** A revision may take some beats longer to arrive than its rollout. */
 const PROBLEM_MS = 10_000
-const SAVE_AGAIN_MS = 10_000
