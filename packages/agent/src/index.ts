@@ -7,6 +7,5 @@
 export { type Observation, Observations } from './observations.ts'
 export { probeOnce } from './probe-once.ts'
 export { type Prober, type ProberHost, type ProberMemory, type ProberStats, startProber } from './prober.ts'
-export { Reporter, type ReporterMemory } from './reporter.ts'
 export { DURATION_BOUNDS_MS, type DurationCounts } from './schedule/duration-histogram.ts'
 export { ALONE, type Turn } from './schedule/turns.ts'

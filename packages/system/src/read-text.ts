@@ -7,7 +7,7 @@ import { binaryProblem, decodeText, encodingOf, plainSpaces } from './decode-tex
 import { readOpenFile } from './read-regular-file.ts'
 
 /** Keys, tokens and certificates are far smaller. */
-export const TEXT_OCTETS_MAX: number = 16 << 20
+const TEXT_OCTETS_MAX = 16 << 20
 
 /** Reads a text file that a user wrote, however it was saved. It may be a pipe. Throws as `readFileSync` does. */
 export function readText(path: string, octetsMax: number = TEXT_OCTETS_MAX): string {

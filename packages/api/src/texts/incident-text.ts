@@ -68,7 +68,7 @@ interface IncidentMove extends NonNullable<IncidentBody['services'][number]['wei
  * Undefined until it is computed. Incidents that release b7b9a8c8 recorded lack `weighted`; the fallback to networks can go when
  * upgrades from that release end.
  */
-export function moveOf({ service, moved, weighted }: IncidentBody['services'][number]): IncidentMove | undefined {
+function moveOf({ service, moved, weighted }: IncidentBody['services'][number]): IncidentMove | undefined {
   const known = weighted ?? (moved === null ? undefined : { by: 'networks' as const, units: 0, moved })
   return known && { ...known, service, share: sumShares(known.moved) }
 }

@@ -10,7 +10,7 @@ type Owners<Section> = { readonly [Key in keyof Section]-?: Owner }
 type Split = 'server' | 'health'
 
 /** The owner of every key. The order of the fleet settings is part of the hash of a revision: add new ones at the end. */
-export const OWNERS: Owners<Omit<Settings, Split>> & { readonly [Key in Split]: Owners<Settings[Key]> } = {
+const OWNERS: Owners<Omit<Settings, Split>> & { readonly [Key in Split]: Owners<Settings[Key]> } = {
   include: 'fleet',
   sites: 'fleet',
   checks: 'fleet',

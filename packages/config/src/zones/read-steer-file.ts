@@ -11,7 +11,7 @@ export interface SteerLine {
   readonly serviceColumn: number
 }
 
-export const STEER_LINES_MAX = 1_000_000
+const STEER_LINES_MAX = 1_000_000
 
 /**
  * Reads lines of `NAME SERVICE`, with spaces or tabs between them. A word that starts with `#` begins a comment. Yields an error

@@ -54,7 +54,7 @@ export function composeTypeBitmap(writer: Writer, rtypes: readonly number[]): vo
 }
 
 /** The types of a bitmap that runs to the reader's end, in ascending order. */
-export function parseTypeBitmap(reader: Reader): number[] {
+function parseTypeBitmap(reader: Reader): number[] {
   const rtypes: number[] = []
   while (reader.remaining > 0) {
     const window = reader.u8()

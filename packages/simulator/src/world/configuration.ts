@@ -31,9 +31,6 @@ export interface Settings {
   readonly tokens: Record<string, { readonly role: Grant['role']; [limit: string]: unknown }>
 }
 
-/** The check `tcp` takes an endpoint down within this time. */
-export const CHECK_MS = 5000
-
 export function baseSettings({ sites }: Layout): Settings {
   return {
     sites: Object.fromEntries(sites.map((site, i) => [site, { at: [0, ((30 * i) % 330) - 150] }])),

@@ -16,7 +16,7 @@ export function freezeZone(zone: Zone, frozen: readonly Rr[]): Zone {
 }
 
 /** A secondary that is cut off must stop answering before its signatures end. They may be a day old when it last asked. */
-export const SIGNED_EXPIRE_MAX: number = VALID_SECONDS - 2 * 86_400
+const SIGNED_EXPIRE_MAX = VALID_SECONDS - 2 * 86_400
 
 /** The rdata of an SOA ends with expire and minimum (RFC 1035 section 3.3.13). */
 function withExpire(soa: Rr): Rr {

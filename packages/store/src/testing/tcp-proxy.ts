@@ -1,12 +1,12 @@
 import { connect, createServer, type Server, type Socket } from 'node:net'
 
 /**
- * A TCP proxy between a test's client and server. It can be slow, drop connections, cut an answer short, or lead to another port.
+ * A TCP proxy between a test's client and server. It can be slow, drop connections, or cut an answer short.
  */
 export class TcpProxy {
   readonly #server: Server
   readonly #sockets = new Set<Socket>()
-  #target: number
+  readonly #target: number
   /** Delay of every piece in each direction, in milliseconds. */
   delayMs = 0
   /** Ends the connection after this many octets of answers; Infinity for never. */
@@ -38,13 +38,6 @@ export class TcpProxy {
 
   restore(): void {
     this.#closed = false
-  }
-
-  /** Ends all connections; new ones go to this port. */
-  leadTo(port: number): void {
-    this.cut()
-    this.#target = port
-    this.restore()
   }
 
   async close(): Promise<void> {

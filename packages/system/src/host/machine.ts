@@ -17,7 +17,7 @@ export interface Chance {
   readonly hex: (octets: number) => string
 }
 
-export const realChance: Chance = {
+const realChance: Chance = {
   fraction: () => Math.random(),
   hex: (octets) => randomBytes(octets).toString('hex'),
 }
