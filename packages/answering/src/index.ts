@@ -3,7 +3,8 @@
  *
  * Read `answering.ts` first. `threads/` runs and replaces the threads, `transport/` moves the packets of UDP and `tcp/` those
  * of TCP, `sockets/` has the system calls for both, and `relay/` passes NOTIFY and UPDATE to the main thread.
- * `transfer/` fetches zones from primaries and sends them to secondaries, with TSIG.
+ * `transfer/` fetches zones from primaries and sends them to secondaries, with TSIG. `query-log/` and `traffic/` take queries
+ * out of the threads, for the log and for statistics.
  */
 
 export {

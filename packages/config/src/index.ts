@@ -1,8 +1,8 @@
 /**
  * Reads windrose.yaml and all files that it names, and compiles them into a configuration, or into problems with positions.
  *
- * Read `read-configuration.ts` first, then `compile-configuration.ts`. `schema/` has the keys, and each other folder compiles
- * one subject.
+ * Read `read-configuration.ts` first, then `compile-configuration.ts`. `yaml/` reads the text, `schema/` has the keys, and
+ * `revision/` packs fleet settings and joins them with those of a machine. Most other folders compile one subject.
  */
 
 export { compareSettings } from './compare/compare-settings.ts'

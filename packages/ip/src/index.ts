@@ -1,7 +1,8 @@
 /**
  * IP addresses and prefixes, and the table from a prefix to a class of clients. No I/O.
  *
- * Read `prefix-trie.ts` first: the flat table in which every steered query looks up its client. `binary-trie.ts` builds it.
+ * Read `prefix-trie.ts` first: the flat table in which every steered query looks up its client. `build-prefix-trie.ts` makes it
+ * from the tree of `binary-trie.ts`.
  */
 
 export { type Address, isWildcard, printAddress, readAddress } from './address.ts'

@@ -1,7 +1,7 @@
 /**
- * Explains answers, simulates failures and changes over the whole address space, and replays query logs.
+ * Explains answers, simulates failures over the whole address space, plans changes, and replays query logs.
  *
- * Read `explain.ts` first, then `simulate/simulate.ts`. All use the same `decide()` as the name server.
+ * Read `explain.ts` first, then `simulate/simulate.ts` and `plan/run-plan.ts`. All use the same `decide()` as the name server.
  */
 
 export type { RecentByService, WhatIfRefusal } from './compare-states.ts'
