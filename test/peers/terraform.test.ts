@@ -9,7 +9,9 @@ import { eventually, Running } from '../support/processes.ts'
 import { startServer, type TestServer } from '../support/server.ts'
 
 /** OpenTofu and the provider hashicorp/dns run the example of the manual against two servers. */
-const EXAMPLE = /```hcl file=main\.tf\n(.*?)```/s.exec(readFileSync(join(ROOT, 'docs/how-to/dns-update.md'), 'utf8'))![1]!
+const EXAMPLE = /```hcl file=main\.tf\n(.*?)```/s.exec(
+  readFileSync(join(ROOT, 'docs/how-to/dns-update.md'), 'utf8'),
+)![1]!
 /** Where conda-forge puts providers. With another tofu, name a folder that `tofu providers mirror` has filled. */
 const PLUGINS =
   process.env['TOFU_PLUGINS'] ?? join(execFileSync('which', ['tofu'], { encoding: 'utf8' }).trim(), '../../plugins')
