@@ -1,5 +1,7 @@
+import { lookup } from 'node:dns/promises'
 import http, { type IncomingMessage } from 'node:http'
 import https from 'node:https'
+import { networkInterfaces } from 'node:os'
 import type { PeerCertificate } from 'node:tls'
 import {
   type ApiClient,
@@ -9,7 +11,7 @@ import {
   type ErrorBody,
   type ProblemBody,
 } from '@windrose/api'
-import { findExposure } from '@windrose/config'
+import { findExposure, isLoopback } from '@windrose/config'
 import { readText } from '@windrose/system'
 import { CommandFailure, ExitCode } from '../exit-code.ts'
 import { printNote, withForeignTexts } from '../output.ts'
@@ -72,8 +74,11 @@ export class ControlClient {
   }
 
   /** Whether the server may be on another machine, with other files. */
-  get isRemote(): boolean {
-    return !/^(?:localhost|127\.[\d.]+|\[::1\])$/.test(new URL(this.#options.api).hostname)
+  async isRemote(): Promise<boolean> {
+    const host = new URL(this.#options.api).hostname.replace(/^\[|\]$/g, '')
+    const found = await lookup(host, { all: true }).catch(() => [])
+    const own = Object.values(networkInterfaces()).flatMap((all = []) => all.map(({ address }) => address))
+    return !found.some((one) => isLoopback(one) || own.includes(one.address))
   }
 
   /**

@@ -26,7 +26,7 @@ export async function fromConfiguration<Body>(compute: () => Promise<Body>): Pro
  * the candidate, or the file is here and the server is not, its texts are sent instead.
  */
 export async function fromServer<Request extends { readonly config?: string | undefined }, Body>(
-  { isRemote }: ControlClient,
+  client: ControlClient,
   request: Request,
   send: (request: Request, options: { readonly timeoutMs: number }) => Promise<Body>,
   without: string,
@@ -35,7 +35,7 @@ export async function fromServer<Request extends { readonly config?: string | un
   const { config } = request
   const askWithTexts = async (file: string): Promise<Body> => ask({ ...request, files: await readTexts(file) })
   try {
-    if (isRemote && config !== undefined && existsSync(config)) return await askWithTexts(config)
+    if (config !== undefined && existsSync(config) && (await client.isRemote())) return await askWithTexts(config)
     return await ask(request).catch((error: unknown) => {
       if (!(error instanceof Forbidden) || config === undefined) throw error
       return askWithTexts(config)
