@@ -6,12 +6,22 @@ testHowTo('production', async (lab, page) => {
   expect(await operator.run('curl -fs http://192.0.2.53:9153/metrics')).toContain('windrose_problems')
   expect(await operator.run('stat -c %a operator/ns1.tar.gz')).toBe('600')
 
-  // The backup does not have this change.
+  // The backup does not have this token, key and record.
+  await lab.on('ns2').run('windrose keys token later --role read > later.token')
+  await operator.run('scp root@ns2:later.token .')
+  await operator.run('windrose keys dnssec generate gslb.example.com --dir dnssec-keys')
+  operator.merge('gslb/gslb.yaml', { zones: { 'gslb.example.com': { dnssec: { keys: 'dnssec-keys' } } } })
+  for (const server of ['ns1', 'ns2']) {
+    await operator.run(`scp -r dnssec-keys gslb/* root@${server}:/etc/windrose/`)
+    await lab.on(server).run('chown -R windrose: /etc/windrose')
+  }
   await operator.run(`echo 'later IN TXT "kept"' >> gslb/gslb.example.com.zone`)
   await operator.run('windrose apply gslb/gslb.yaml --yes --reason "after the backup"')
   const rebuilt = await lab.add('ns1')
   await page.through('windrose history')
   await lab.untilAnswered('later.gslb.example.com TXT', 'kept')
+  expect(await operator.run('dig @192.0.2.53 www.gslb.example.com +dnssec')).toContain('RRSIG')
+  expect(await operator.run('windrose status --all --token-file later.token')).toContain('fra/ns1')
   expect(await operator.run('cat audit-*.json')).toContain('first change')
 
   // Years later, the authority and a token are about to end.

@@ -275,6 +275,8 @@ export type SetupBody = BodyOf<typeof SetupBody>
 export const SetupBody = named('SetupBody', () =>
   z.object({
     receivers: count.describe('number of entries in "notify"'),
+    receiverProblems: z.array(z.string()).describe('commands in "notify" that could not be run at the last load'),
+    isOwnFileValid: z.boolean().describe('whether the configuration on the disk, which a restart needs, has no errors'),
     requiresSignatures: z.boolean().describe('whether only signed entries of the stores count'),
     unchecked: z
       .array(z.string())

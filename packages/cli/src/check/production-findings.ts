@@ -75,6 +75,12 @@ export function* judgeSetup(setup: SetupBody, { now, stores }: StatusBody): Gene
       'this server pages nobody when a site fails',
       'add "notify" to windrose.yaml of each server, and reload',
     )
+  for (const message of setup.receiverProblems)
+    yield error('receiver_unusable', message, 'install the program, let the server run it, and reload')
+  if (!setup.isOwnFileValid) {
+    const message = 'this server cannot start again: the configuration on its disk has errors'
+    yield error('own_file_invalid', message, 'run "windrose reload" to see them')
+  }
   if (setup.unchecked.length > 0) {
     const message = `endpoints of ${printFirst(setup.unchecked, NAMED)} have no check that counts, so they stay in the answers when they fail`
     yield error('no_check', message, 'add "checks" without "observe" to each of these services')

@@ -6,8 +6,20 @@ import { printTime } from '../../control/print-values.ts'
 import type { Server } from '../../core/server.ts'
 
 /** What `windrose check --production` needs beyond the status. It reads files, which the status is asked too often for. */
-export function setupBody({ served, tokens, host }: Server): SetupBody {
-  const { notify, health, control, endpoints, services } = served.current.compiled.configuration
+export function addSetupRoute(server: Server): void {
+  // Requests share a compilation, so that readers cannot fill the queue in which rollouts wait.
+  let hashing: Promise<string | undefined> | undefined
+  server.routes.add('GET /api/v1/setup', async () => {
+    hashing ??= server.loader.reloader.hashOwnFile().finally(() => {
+      hashing = undefined
+    })
+    return setupBody(server, (await hashing) !== undefined)
+  })
+}
+
+function setupBody({ served, tokens, host }: Server, isOwnFileValid: boolean): SetupBody {
+  const { configuration, warnings } = served.current.compiled
+  const { notify, health, control, endpoints, services } = configuration
   // A name may lead to a service that has checks. The predicted losses say if it does not.
   const unchecked = endpoints.filter(
     ({ endpoint, rule, service, lastResortOf }) =>
@@ -17,6 +29,8 @@ export function setupBody({ served, tokens, host }: Server): SetupBody {
   const authorities = health.stores.map(({ caFile }) => caFile)
   return {
     receivers: notify.length,
+    receiverProblems: warnings.map(({ message }) => message).filter((text) => /^notify\S*\.command:/.test(text)),
+    isOwnFileValid,
     requiresSignatures: health.keysFile !== undefined,
     unchecked: [...new Set(unchecked.map(({ service }) => services[service]!.name))],
     // A chain needs all its certificates. A file of authorities may keep an old one beside its successor.

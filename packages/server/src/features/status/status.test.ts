@@ -61,6 +61,8 @@ test('the status knows the number of probe targets before the prober has reporte
 test('the setup shows what a server without receivers and keys lacks, and the services without checks', async () => {
   expect((await api.get('/api/v1/setup')).json()).toEqual({
     receivers: 0,
+    receiverProblems: [],
+    isOwnFileValid: true,
     requiresSignatures: false,
     unchecked: ['plain'],
     certificates: [],
@@ -72,4 +74,17 @@ test('a check that only observes leaves its service unchecked', async () => {
   server.writeConfig(CONFIG.replace('checks: [tcp]', 'checks: [{ check: tcp, observe: on }]'))
   await server.reloader.reload('SIGHUP')
   expect((await api.get('/api/v1/setup')).json()).toMatchObject({ unchecked: ['web', 'plain'] })
+})
+
+test('the setup shows a pager command that is missing', async () => {
+  server.writeConfig(`${CONFIG}notify: [{ command: ./missing }]`)
+  await server.reloader.reload('api')
+  expect((await api.get('/api/v1/setup')).json().receiverProblems).toEqual([expect.stringContaining('cannot run')])
+})
+
+test('the setup shows an error in the own file that no reload has seen, until it is corrected', async () => {
+  server.writeConfig('sites: [')
+  expect((await api.get('/api/v1/setup')).json().isOwnFileValid).toBe(false)
+  server.writeConfig(CONFIG)
+  expect((await api.get('/api/v1/setup')).json().isOwnFileValid).toBe(true)
 })

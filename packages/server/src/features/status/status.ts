@@ -8,7 +8,7 @@ import { shareDashboardUrl } from './dashboard-url.ts'
 import { type EndpointChoice, listEndpoints } from './endpoints.ts'
 import { addEventsRoute } from './events-route.ts'
 import { addServiceRoutes } from './service-routes.ts'
-import { setupBody } from './setup.ts'
+import { addSetupRoute } from './setup.ts'
 import { buildSummary, printControl, type Summary } from './summary.ts'
 
 export interface Status {
@@ -25,7 +25,7 @@ export function startStatus(server: Server, incidents: IncidentTracker): Status 
   const dashboards = shareDashboardUrl(server)
   const summary = (control: string): Summary => buildSummary(server, incidents.open, dashboards, control)
   addServiceRoutes(server)
-  routes.add('GET /api/v1/setup', async () => setupBody(server))
+  addSetupRoute(server)
   addEventsRoute(server, incidents, summary)
 
   routes.add('GET /api/v1/status', async ({ endpoints, service, verdict }, { request, reply }) => {
