@@ -20,8 +20,8 @@ export const dashboard: Suite = (bench) =>
         const page = await context.newPage()
         const start = performance.now()
         await page.goto(`http://${address}:${port + 1}`, { waitUntil: 'commit' })
-        await page.getByText('Shares are weighted').waitFor()
-        await page.getByText('Asking the server').waitFor({ state: 'detached' })
+        await page.getByText('Each country or region has the colour').waitFor()
+        await page.getByText('Loading').first().waitFor({ state: 'detached' })
         times.push((performance.now() - start) / 1000)
         await context.close()
       }
