@@ -160,8 +160,10 @@ export class Served extends Value<Generation> {
     for (const problem of refused) {
       if (!logged.has(problem)) this.#log.warn({ event: 'endpoint_ignored' }, problem)
     }
-    if (isSame) this.#fleet.adopt(reindexChanged(this.#fleet.endpointIndex, configuration, changed), changed)
-    else this.#fleet.adopt(indexEndpoints(configuration, createTable(configuration)))
+    const { maps } = files.current.geography
+    if (isSame)
+      this.#fleet.adopt({ ...reindexChanged(this.#fleet.endpointIndex, configuration, changed), maps }, changed)
+    else this.#fleet.adopt(indexEndpoints(configuration, createTable(configuration), maps))
     const { table } = this.#fleet.endpointIndex
     const compiled = { ...files.current, configuration }
     const signing = continueSigning(compiled, this.current.snapshot.signing)

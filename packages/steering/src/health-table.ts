@@ -84,6 +84,12 @@ export function cellVerdict(cell: number): Verdict {
   return (cell & VERDICT_MASK) as Verdict
 }
 
+/** What the votes say now, also of an endpoint that is flapping: up, down or unknown. */
+export function cellResult(cell: number): Verdict {
+  if (cellVerdict(cell) !== Verdict.flapping) return cellVerdict(cell)
+  return (cell & LAPSED) === 0 ? Verdict.up : Verdict.down
+}
+
 /** The percentage of clients for which the endpoint is drained; 0 without a partial drain. */
 export function cellDrainedPercent(cell: number): number {
   return cell >>> PARTIAL_SHIFT

@@ -25,6 +25,7 @@ export {
   cellAt,
   cellDrainedPercent,
   cellRamp,
+  cellResult,
   cellStability,
   cellVerdict,
   DISPUTED,

@@ -13,6 +13,7 @@ import {
   type TargetList,
   type TargetState,
 } from '@windrose/health'
+import type { ClientMap } from '@windrose/steering'
 import { renewRows, type Table } from '../table/table.ts'
 
 export type IndexedConfiguration = Pick<
@@ -25,6 +26,8 @@ export type IndexedConfiguration = Pick<
 export interface EndpointIndex {
   readonly configuration: IndexedConfiguration
   readonly table: Table
+  /** The client maps of its services. */
+  readonly maps: readonly ClientMap[]
   /** All targets: first those of `common`, then those that only endpoints of sources have, in no order. */
   readonly list: TargetIds
   /** The targets of the configuration and its aliases. Their results travel by position, those of the others by id. */
@@ -62,7 +65,8 @@ export function reindexChanged(
   changed: readonly number[],
 ): EndpointIndex {
   const table = tableFor(before, configuration, changed)
-  if (configuration.probeTargets !== before.configuration.probeTargets) return indexEndpoints(configuration, table)
+  if (configuration.probeTargets !== before.configuration.probeTargets)
+    return indexEndpoints(configuration, table, before.maps)
   const { list, targets } = renewTargets(before, configuration, changed)
   const rows = new Set(changed)
   const moved = changedPositions(before.list.ids, list.ids)
@@ -154,7 +158,11 @@ function tableFor(
   return renewRows(table, configuration, present)
 }
 
-export function indexEndpoints(configuration: IndexedConfiguration, table: Table): EndpointIndex {
+export function indexEndpoints(
+  configuration: IndexedConfiguration,
+  table: Table,
+  maps: readonly ClientMap[] = [],
+): EndpointIndex {
   const byId = new Map(configuration.probeTargets.map((target) => [target.id, target]))
   const common = listTargets(byId.keys())
   for (const { probes = [] } of configuration.endpoints) {
@@ -167,7 +175,8 @@ export function indexEndpoints(configuration: IndexedConfiguration, table: Table
   for (const endpoint of endpoints)
     for (const position of endpoint.positions.values()) usersOf[position]!.push(endpoint)
   const endpointsOf = usersOf.map((users, position) => countingOn(position, users))
-  return { configuration, table, list, common, targets, pushing: findPushing(targets), endpoints, usersOf, endpointsOf }
+  const pushing = findPushing(targets)
+  return { configuration, table, maps, list, common, targets, pushing, endpoints, usersOf, endpointsOf }
 }
 
 function findPushing(targets: readonly ProbeTarget[]): EndpointIndex['pushing'] {

@@ -1,12 +1,14 @@
 import {
   allSteps,
   type ClientClass,
+  type ClientMap,
   type Endpoint,
   type Family,
   isCandidate,
   type Pool,
   reachPools,
   type Service,
+  UNPLACED,
 } from '@windrose/steering'
 import { treeOf } from '../pools.ts'
 
@@ -34,6 +36,13 @@ export interface ReachedPool extends Readonly<Record<Family, readonly Endpoint[]
 }
 
 export const FAMILIES: readonly Family[] = ['ipv4', 'ipv6']
+
+/** The classes of clients that a service tells apart. */
+export function classesOf({ clientMap }: Service, maps: readonly ClientMap[]): readonly ClientClass[] {
+  return maps[clientMap]?.classes ?? EVERYBODY
+}
+
+const EVERYBODY = [UNPLACED]
 
 /** Splits classes of clients by the fences of a service. Clients of an area that gets no answer are left out. */
 export function listDependants(service: Service, classes: readonly ClientClass[]): readonly Dependants[] {

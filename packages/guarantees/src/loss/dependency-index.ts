@@ -1,7 +1,7 @@
 import type { Configuration } from '@windrose/config'
-import { type ClientMap, type Pool, UNPLACED } from '@windrose/steering'
+import type { ClientMap, Pool } from '@windrose/steering'
 import { spills, treeOf } from '../pools.ts'
-import { type Dependants, listDependants } from './dependants.ts'
+import { classesOf, type Dependants, listDependants } from './dependants.ts'
 import { noticesFailure } from './loss.ts'
 
 export type PredictedConfiguration = Pick<Configuration, 'services' | 'sites' | 'endpoints'> &
@@ -44,7 +44,7 @@ export function indexDependencies(configuration: PredictedConfiguration, maps: r
   const unchecked = { rows, users: new Set<Dependants>() }
   const pools = new Map<string, Map<string, UsedPool>>()
   for (const service of services.filter(({ index }) => !unsteered.has(index))) {
-    const all = listDependants(service, maps[service.clientMap]?.classes ?? EVERYBODY)
+    const all = listDependants(service, classesOf(service, maps))
     const spillsAtAll = treeOf(service).some(({ capacity }) => capacity === true)
     byService.set(service.name, all)
     for (const dependants of all) {
@@ -78,7 +78,6 @@ export function indexDependencies(configuration: PredictedConfiguration, maps: r
 }
 
 const indexed = new WeakMap<PredictedConfiguration, { maps: readonly ClientMap[]; index: DependencyIndex }>()
-const EVERYBODY = [UNPLACED]
 
 function ownerOf({ endpoints: [first] }: Pool): string {
   return first!.id.slice(0, first!.id.indexOf('/'))

@@ -5,6 +5,7 @@ import fc from 'fast-check'
 import { leafPools } from '../pools.ts'
 import { listDependants } from './dependants.ts'
 import { findSupport, findUnnoticed, findUnserved, isForcedUp, listReliedOn } from './find-unserved.ts'
+import { listUnserved } from './list-unserved.ts'
 
 const UP = healthCell(Verdict.up, 0, 0)
 const FAMILIES = ['ipv4', 'ipv6']
@@ -97,6 +98,29 @@ test('clients are called unserved after a loss exactly if decide() gives one of 
     { numRuns: 3000 },
   )
   expect(Math.min(...Object.values(seen))).toBeGreaterThan(20)
+})
+
+test('the list has exactly the clients to which decide() gives no healthy address under the assumed cells', () => {
+  let listed = 0
+  fc.assert(
+    fc.property(anyCase, ({ service, health, clients, loss }) => {
+      const lost = lostRows(service, loss)
+      const assume = (cell, row) => (lost.has(row) ? healthCell(Verdict.down, FORCED, 0) : cell)
+      const groups = listUnserved({ ...service, clientMap: 0 }, { health, maps: [{ classes: clients }], assume })
+      const present = { service, health: after(health, lost, 'down'), loss: { how: 'down', sites: [] } }
+      for (const dependants of listDependants(service, clients)) {
+        for (const client of dependants.clients) {
+          const families = groups.flatMap((group) => (group.clients.includes(client) ? group.family : []))
+          listed += families.length
+          if (isUnserved(present, dependants, client)) expect(families).not.toEqual([])
+          // A family without any healthy endpoint is also listed for clients whose site lacks it.
+          else expect(families.flatMap((family) => answered(service, family, client, present.health))).toEqual([])
+        }
+      }
+    }),
+    { numRuns: 1000 },
+  )
+  expect(listed).toBeGreaterThan(100)
 })
 
 test('the failure of a site that clients do not rely on changes nothing for them', () => {

@@ -9,6 +9,7 @@ import {
 } from '@windrose/steering'
 import type { Dependants, ReachedPool } from './dependants.ts'
 import { cellAfter, isHealthy, isTaken, type Loss, NO_LOSS } from './loss.ts'
+import { ScratchTable } from './scratch-table.ts'
 
 /** A client that gets an address that is not healthy, or none. */
 export interface Unserved {
@@ -40,19 +41,36 @@ export function findUnserved(dependants: Dependants, state: LossState, loss: Los
   const family = families[0]!
   if (!pools.some((pool) => mayServe(pool, family, state.health, loss))) return { client: clients[0]!, family }
   state.spend?.(clients.length * families.length)
-  return withLoss(dependants, state.health, loss, (health) => {
-    for (const one of families) {
-      const client = clients.find((each) => !isServed(dependants, [state.health, health], loss, each, one))
-      if (client !== undefined) return { client, family: one }
-    }
-    return undefined
-  })
+  const tables = withLoss(dependants, state.health, loss)
+  for (const one of families) {
+    const client = clients.find((each) => !isServed(dependants, tables, loss, each, one))
+    if (client !== undefined) return { client, family: one }
+  }
+  return undefined
 }
+
+/** Like `findUnserved`, but lists all such clients of one family. If no endpoint of the family is healthy, these are all. */
+export function unservedClients(
+  dependants: Dependants,
+  state: TableState,
+  loss: Loss,
+  family: Family,
+): readonly ClientClass[] {
+  const { clients, pools } = dependants
+  if (!pools.some((pool) => mayServe(pool, family, state.health, loss))) return clients
+  // The first family does not depend on the second.
+  const needs = family === dependants.families[0] ? { ...dependants, families: [family] } : dependants
+  if (findSupport(needs, state, loss) !== undefined) return []
+  const tables = withLoss(dependants, state.health, loss)
+  return clients.filter((client) => !isServed(dependants, tables, loss, client, family))
+}
+
+type TableState = Pick<LossState, 'health' | 'isUnforced'>
 
 /** The pools that keep all these clients served, whatever else fails. Undefined if that takes a closer look. */
 export function findSupport(
   { pools, families, sameSite, isNested }: Dependants,
-  { health, isUnforced }: LossState,
+  { health, isUnforced }: TableState,
   loss: Loss,
 ): readonly ReachedPool[] | undefined {
   if (!isUnforced && loss.how === 'failure' && pools.some((pool) => staysForcedUp(pool, health, loss))) return undefined
@@ -146,25 +164,20 @@ function mayServe(reached: ReachedPool, family: Family, health: HealthTable, los
   return reached[family].some(({ index }) => !isTaken(loss, site, index) && isInSomeView(health, index, isHealthy))
 }
 
-/** Calls `use` with the table after the loss. The real one lies on shared memory, and a copy for each loss would be slow. */
-function withLoss<T>({ pools }: Dependants, health: HealthTable, loss: Loss, use: (health: HealthTable) => T): T {
-  const scratch = scratches.get(health) ?? { ...health, cells: new Uint32Array(health.cells.length) }
-  scratches.set(health, scratch)
-  for (const { site, endpoints } of pools.map(({ pool }) => pool)) {
-    for (const { index } of endpoints) {
-      for (let at = index; at < health.cells.length; at += health.endpoints) {
-        scratch.cells[at] = isTaken(loss, site, index) ? cellAfter(loss, health.cells[at]!) : health.cells[at]!
-      }
-    }
-  }
-  return use(scratch)
+type Tables = readonly [before: HealthTable, after: HealthTable]
+
+function withLoss(dependants: Dependants, health: HealthTable, loss: Loss): Tables {
+  const after = AFTER_LOSS.write(dependants, health, (cell, row, { pool }) =>
+    isTaken(loss, pool.site, row) ? cellAfter(loss, cell) : cell,
+  )
+  return [health, after]
 }
 
-const scratches = new WeakMap<HealthTable, HealthTable>()
+const AFTER_LOSS = new ScratchTable()
 
 function isServed(
   { service, pools, families, sameSite }: Dependants,
-  [before, health]: readonly [before: HealthTable, after: HealthTable],
+  [before, health]: Tables,
   loss: Loss,
   client: ClientClass,
   family: Family,

@@ -60,7 +60,7 @@ export function openCore(base: ServerBase, options: ServerOptions, restored: Res
   const { fleet, stores } = openFleet(
     base,
     options,
-    indexEndpoints(first.compiled.configuration, first.table),
+    indexEndpoints(first.compiled.configuration, first.table, first.snapshot.maps),
     transitions,
     {
       counted: () => countedLoad(answering),
