@@ -1,4 +1,5 @@
 import { parseArgs } from 'node:util'
+import { Coverage } from './coverage.ts'
 import { drawHistory } from './draw-history.ts'
 import { LOSSY_TRIALS, printFalseVerdicts } from './false-verdicts.ts'
 import { type History, printTime } from './history.ts'
@@ -10,7 +11,8 @@ import { SUBJECTS } from './subjects/subjects.ts'
 
 const USAGE = `usage: npm run simulate:fleet -- [--seed NUMBER] [--minutes NUMBER | --count NUMBER] [options]
 
-Plays the history of one seed, or searches the seeds from there on. Exits with 1 if a promise breaks.
+Plays the history of one seed, or searches the seeds from there on. Prints how often each promise of docs/promises.md
+was judged and excused. Exits with 1 if one breaks.
 
   --seed NUMBER      default: by the time of day
   --minutes NUMBER   search for so long
@@ -101,6 +103,7 @@ async function search({
   const trace = isTraced ? (at: number, text: string) => console.log(printTime(at).padStart(8), text) : undefined
   const endsAt = performance.now() + minutes * 60_000
   const speeds = new Map<number, { playedMs: number; realMs: number }>()
+  const coverage = new Coverage()
   let [seed, broken] = [first, 0]
   // Node ends without a word if a judge waits for something that needs simulated time.
   const onStuck = (): void => console.error(`seed ${seed} is stuck: a judge waits, and no time passes`)
@@ -109,7 +112,7 @@ async function search({
     const draw = (): History => (set === undefined ? drawHistory(seed, subjects) : SETS[set]!(seed))
     const history = steps === undefined ? draw() : withSteps(draw(), steps)
     const startedAt = performance.now()
-    const { breach, playedMs } = await play(history, trace)
+    const { breach, playedMs } = await play(history, trace, coverage)
     const speed = speeds.get(history.layout.servers.length) ?? { playedMs: 0, realMs: 0 }
     speeds.set(history.layout.servers.length, {
       playedMs: speed.playedMs + playedMs,
@@ -125,6 +128,7 @@ async function search({
     console.log(`\n${printFailure(draw(), failure)}\n\nagain with: npm run simulate:fleet -- ${again} --trace\n`)
   }
   process.off('beforeExit', onStuck)
+  console.log(coverage.print())
   console.log(`seeds ${first} to ${seed - 1}: ${broken} of ${seed - first} histories broke a promise`)
   for (const [servers, { playedMs, realMs }] of [...speeds].sort(([one], [other]) => one - other)) {
     console.log(

@@ -1,4 +1,5 @@
 import { inspect } from 'node:util'
+import type { Coverage } from './coverage.ts'
 import { Draw } from './draw.ts'
 import type { History } from './history.ts'
 import { type Breach, World } from './world/world.ts'
@@ -11,8 +12,12 @@ export interface Outcome {
 }
 
 /** Plays a history to its end, or until a promise breaks. Only one history may be played at a time. */
-export async function play(history: History, trace?: (at: number, text: string) => void): Promise<Outcome> {
-  const world = new World(history.layout, new Draw(history.seed).fork('world'), trace)
+export async function play(
+  history: History,
+  trace?: (at: number, text: string) => void,
+  coverage?: Coverage,
+): Promise<Outcome> {
+  const world = new World(history.layout, new Draw(history.seed).fork('world'), trace, coverage)
   const { timeline, breaches } = world
   const onBug = (error: unknown): void => world.breach('no bug', inspect(error, { depth: 3 }))
   process.on('unhandledRejection', onBug)

@@ -2,7 +2,7 @@ import { type Prober, type ProberHost, startProber } from '@windrose/agent'
 import type { Check, ProbeResult, ProbeTarget } from '@windrose/health'
 import type { ProberOptions } from '@windrose/server'
 import { OUTSIDE } from '../world/layout.ts'
-import { lossyProbeMs } from '../world/lossy-probe.ts'
+import { lossyProbe } from '../world/lossy-probe.ts'
 import type { SimulatedProcess } from './process.ts'
 
 /** The real prober, with its schedule and its rules. Only the packets are simulated. */
@@ -14,7 +14,7 @@ export function startSimulatedProber(
   const host: ProberHost = {
     clock,
     utilization: () => 0,
-    probe: (target) => probe(process, target),
+    probe: (target, { onConnect }) => probe(process, target, onConnect),
     askControl: async (_, timeoutMs) => {
       const isAnswered = network.reaches(member, OUTSIDE)
       await clock.sleep(isAnswered ? 2 * network.delayMs(member, OUTSIDE, chance) : timeoutMs)
@@ -36,26 +36,55 @@ function withoutDownAfter(target: ProbeTarget): ProbeTarget {
   return { ...target, check }
 }
 
-async function probe(process: SimulatedProcess, target: ProbeTarget): Promise<ProbeResult> {
-  const { address, family, connectTo, check } = target
-  const { clock, chance, network, member } = process
+async function probe(process: SimulatedProcess, target: ProbeTarget, onConnect?: () => void): Promise<ProbeResult> {
+  const { clock, network } = process
+  const { timeoutMs } = target.check
   const startedAt = clock.monotonicMs()
   network.probes++
+  const { outcome, reason, connectMs = NEVER, endMs } = drawCourse(process, target)
+  if (onConnect !== undefined && connectMs < timeoutMs) clock.after(connectMs, onConnect)
+  await clock.sleep(Math.min(endMs, timeoutMs))
+  const result = endMs < timeoutMs ? { outcome, reason } : connectMs < timeoutMs ? NO_ANSWER : NO_CONNECTION
+  return { ...result, degraded: false, durationMs: clock.monotonicMs() - startedAt }
+}
+
+/** How a probe would go without its timeout. The times count from its start. */
+interface Course extends Pick<ProbeResult, 'outcome' | 'reason'> {
+  /** Left out if it gets no connection. */
+  readonly connectMs?: number
+  readonly endMs: number
+}
+
+function drawCourse({ chance, network, member }: SimulatedProcess, target: ProbeTarget): Course {
+  const { address, family, connectTo, check } = target
   const host = connectTo ?? (family === 'name' ? network.findHost(address, member) : undefined) ?? address
-  const found = network.probe(member, host, 'port' in check ? check.port : undefined)
-  const takesMs =
-    found === 'failure'
-      ? check.timeoutMs
-      : network.loss === 0
-        ? chance.between(1, Math.min(200, check.timeoutMs / 2))
-        : lossyMs(process, address)
-  await clock.sleep(Math.min(takesMs, check.timeoutMs))
-  const outcome = takesMs < check.timeoutMs ? found : 'failure'
-  return { outcome, reason: REASONS[outcome], degraded: false, durationMs: clock.monotonicMs() - startedAt }
+  const port = 'port' in check ? check.port : undefined
+  const outcome = network.probe(member, host, port)
+  if (outcome === 'failure' && !network.isHeard(member, host, port)) return { ...NO_CONNECTION, endMs: NEVER }
+  if (outcome === 'success' && network.loss > 0) {
+    const roundTripMs = 2 * network.delayMs(member, OUTSIDE, chance)
+    return { ...PASSED, ...lossyProbe(network.loss, roundTripMs, network.isSlow(address), chance) }
+  }
+  const endMs = chance.between(1, Math.min(200, check.timeoutMs / 2))
+  if (outcome === 'inconclusive') return { outcome, reason: 'the check cannot run', endMs }
+  const usual = { ...PASSED, connectMs: Math.floor(endMs / 2), endMs }
+  switch (network.has('flatterer', member.name) ? undefined : network.origins.conditionOf(host)) {
+    case 'restarting':
+      return { outcome, reason: 'connection refused', endMs }
+    case 'erring':
+      return { ...usual, outcome, reason: 'status 503' }
+    case 'overloaded':
+      return { ...usual, endMs: NEVER }
+    case 'patchy':
+      return chance.chance(1 / 3) ? { ...usual, endMs: NEVER } : usual
+    case 'slow':
+      return { ...usual, endMs: chance.between(check.timeoutMs / 2, check.timeoutMs - 1) }
+    default:
+      return usual
+  }
 }
 
-function lossyMs({ chance, network, member }: SimulatedProcess, address: string): number {
-  return lossyProbeMs(network.loss, 2 * network.delayMs(member, OUTSIDE, chance), network.isSlow(address), chance)
-}
-
-const REASONS = { success: 'connected', failure: 'timeout', inconclusive: 'the check cannot run' } as const
+const NEVER = Number.POSITIVE_INFINITY
+const PASSED = { outcome: 'success', reason: 'connected' } as const
+const NO_ANSWER = { outcome: 'failure', reason: 'no answer' } as const
+const NO_CONNECTION = { outcome: 'failure', reason: 'timeout' } as const

@@ -3,6 +3,7 @@ import { Draw } from '../draw.ts'
 import type { Timeline } from '../host/timeline.ts'
 import { type Fault, type FaultKind, FLEET } from './faults.ts'
 import { type Layout, type Member, OUTSIDE, siteOf, somebodyAt } from './layout.ts'
+import { Origins } from './origins.ts'
 
 /** A fault with its times on the timeline. `to` is Infinity while it lasts. */
 export interface Episode {
@@ -14,6 +15,8 @@ export interface Episode {
 /** The truth: the faults until now, and what can reach what while they last. */
 export class Network {
   readonly episodes: Episode[] = []
+  /** The networks of `statesSince` have only faults: their origins are all well. */
+  readonly origins: Origins
   /** The share of the packets of probes that is lost. If it is set, origins also answer with varying speed. */
   loss = 0
   /** The number of probes that were sent. */
@@ -28,6 +31,7 @@ export class Network {
   constructor(layout: Layout, timeline: Timeline) {
     this.#layout = layout
     this.#timeline = timeline
+    this.origins = new Origins(timeline)
   }
 
   /** Returns the function that ends it. */
@@ -109,11 +113,17 @@ export class Network {
     if (this.has('flatterer', from.name)) return 'success'
     if (this.has('blind', from.name) || this.has('unresolved', from.name) || this.has('unprobed', site))
       return 'inconclusive'
-    if (port === CLOSED_PORT || (port === FIRST_SITE_PORT && from.site !== this.#layout.sites[0])) return 'failure'
+    return this.isHeard(from, address, port) && !this.origins.isFailing(address) ? 'success' : 'failure'
+  }
+
+  /** Whether a probe gets any packet back. */
+  isHeard(from: Member, address: string, port?: number): boolean {
+    const site = siteOf(this.#layout, address)
+    if (port === CLOSED_PORT || (port === FIRST_SITE_PORT && from.site !== this.#layout.sites[0])) return false
     const isShut =
       this.has('edge', site) || this.has('private', site) || this.has('deaf', from.name) || this.has('liar', from.name)
     const isOpen = this.reaches(from, somebodyAt(site)) && (from.site === site || !isShut)
-    return isOpen && this.#lives(address, site) ? 'success' : 'failure'
+    return isOpen && this.#lives(address, site) && this.origins.conditionOf(address) !== 'off'
   }
 
   /** With `loss`: an origin is slow for one in a hundred stretches of 5 s, for all places at once. */
@@ -124,6 +134,7 @@ export class Network {
   /** Whether an endpoint works for users outside. */
   isUp(address: string): boolean {
     const site = siteOf(this.#layout, address)
+    if (this.origins.isFailing(address)) return false
     return this.#lives(address, site) && !this.has('edge', site) && this.reaches(OUTSIDE, somebodyAt(site))
   }
 

@@ -2,6 +2,7 @@ import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { type Logger, pino } from 'pino'
+import { Coverage, type Exception } from '../coverage.ts'
 import type { Draw } from '../draw.ts'
 import { AgentMachine } from '../host/agent-machine.ts'
 import type { Backup } from '../host/disk.ts'
@@ -43,8 +44,15 @@ export class World {
   readonly #backups = new Map<string, Backup>()
   readonly #dumps = new Map<string, () => void>()
   readonly #off = new Set<Machine>()
+  readonly #coverage: Coverage
 
-  constructor(layout: Layout, draw: Draw, trace?: (at: number, text: string) => void) {
+  constructor(
+    layout: Layout,
+    draw: Draw,
+    trace?: (at: number, text: string) => void,
+    coverage: Coverage = new Coverage(),
+  ) {
+    this.#coverage = coverage
     this.layout = layout
     this.draw = draw
     this.trace = trace && ((text) => trace(this.timeline.now, text))
@@ -114,6 +122,23 @@ export class World {
   /** Whether a fault keeps a machine from running. */
   isOff({ name, site }: Member): boolean {
     return SWITCH_OFF.some((kind) => this.network.has(kind, kind === 'burn' ? site : name))
+  }
+
+  /** A judge is about to demand a promise of one sample. A word may follow the number, for a line of its own: `R5 outcome`. */
+  judged(promise: string): void {
+    this.#coverage.count(promise, undefined, this.network.faults.length > 0)
+  }
+
+  /** A judge demands nothing of one sample, because of an exception. */
+  excuse(promise: string, exception: Exception): void {
+    this.#coverage.count(promise, exception, this.network.faults.length > 0)
+  }
+
+  /** Counts one sample: excused if it has an exception, and else judged. Returns whether the promise must hold. */
+  demands(promise: string, exception?: Exception | false): boolean {
+    if (exception) this.excuse(promise, exception)
+    else this.judged(promise)
+    return !exception
   }
 
   /** A judge has found that a promise does not hold. The history ends with this. */

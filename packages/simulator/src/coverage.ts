@@ -1,0 +1,54 @@
+/** The number of an exception in docs/promises.md. A test holds the judges to that page. */
+export type Exception = `E${'H' | 'C' | 'S' | 'R'}${number}`
+
+interface Count {
+  judged: number
+  excused: number
+}
+
+interface Row {
+  readonly all: Count
+  readonly duringFaults: Count
+  readonly exceptions: Map<Exception, number>
+}
+
+/** Counts how often each promise was judged, and how often an exception excused it. A judge that never judges finds nothing. */
+export class Coverage {
+  readonly #rows = new Map<string, Row>()
+
+  /** Counts one sample, which is judged unless it has an exception. */
+  count(promise: string, exception: Exception | undefined, isDuringFault: boolean): void {
+    const row = this.#rows.get(promise) ?? { all: newCount(), duringFaults: newCount(), exceptions: new Map() }
+    this.#rows.set(promise, row)
+    const outcome = exception === undefined ? 'judged' : 'excused'
+    row.all[outcome]++
+    if (isDuringFault) row.duringFaults[outcome]++
+    if (exception !== undefined) row.exceptions.set(exception, (row.exceptions.get(exception) ?? 0) + 1)
+  }
+
+  /** The number of samples in which a promise was judged. */
+  judged(promise: string): number {
+    return this.#rows.get(promise)?.all.judged ?? 0
+  }
+
+  /** A table with one line for each promise. */
+  print(): string {
+    const line = (promise: string, figures: readonly (string | number)[], rest: string): string =>
+      `${promise.padEnd(18)}${figures.map((one) => `${one}`.padStart(11)).join('')}  ${rest}`.trimEnd()
+    const lines = [...this.#rows]
+      .sort(([one], [other]) => one.localeCompare(other, 'en', { numeric: true }))
+      .map(([promise, { all, duringFaults, exceptions }]) => {
+        const used = [...exceptions].sort(([, one], [, other]) => other - one).map(([id, count]) => `${id}: ${count}`)
+        return line(promise, [all.judged, all.excused, printShare(all), printShare(duringFaults)], used.join(', '))
+      })
+    return [line('promise', ['judged', 'excused', 'share', 'in faults'], 'exceptions'), ...lines].join('\n')
+  }
+}
+
+function newCount(): Count {
+  return { judged: 0, excused: 0 }
+}
+
+function printShare({ judged, excused }: Count): string {
+  return judged + excused === 0 ? '-' : `${Math.floor((100 * judged) / (judged + excused))} %`
+}

@@ -1,0 +1,51 @@
+import type { Timeline } from '../host/timeline.ts'
+
+/**
+ * What an origin does on an ordinary day. None of this is a fault: all promises hold meanwhile.
+ *
+ *   restarting   it refuses connections
+ *   erring       it accepts connections, and its health page fails
+ *   overloaded   it accepts connections, and never answers in time
+ *   patchy       the same for a third of the probes, by chance
+ *   slow         it answers just in time
+ *   off          no machine answers at its address
+ */
+export type Condition = 'restarting' | 'erring' | 'overloaded' | 'patchy' | 'slow' | 'off'
+
+interface Spell {
+  readonly condition: Condition
+  readonly from: number
+  readonly to: number
+}
+
+/** The conditions of all origins until now, by address. */
+export class Origins {
+  readonly #timeline: Timeline
+  readonly #spells = new Map<string, Spell[]>()
+
+  constructor(timeline: Timeline) {
+    this.#timeline = timeline
+  }
+
+  /** Without `forMs` the condition lasts until the end. */
+  set(address: string, condition: Condition, forMs: number = Number.POSITIVE_INFINITY): void {
+    const from = this.#timeline.now
+    this.#spells.set(address, [...(this.#spells.get(address) ?? []), { condition, from, to: from + forMs }])
+  }
+
+  /** Undefined if the origin is well. Of conditions that overlap, the earliest counts. */
+  conditionOf(address: string): Condition | undefined {
+    return this.#spells.get(address)?.find(({ to }) => to > this.#timeline.now)?.condition
+  }
+
+  /** Whether the origin fails every probe now. */
+  isFailing(address: string): boolean {
+    const condition = this.conditionOf(address)
+    return condition !== undefined && condition !== 'slow' && condition !== 'patchy'
+  }
+
+  /** Whether the origin can have failed a probe since a time on the timeline. */
+  mayHaveFailed(address: string, since: number): boolean {
+    return this.#spells.get(address)?.some(({ condition, to }) => condition !== 'slow' && to >= since) === true
+  }
+}
