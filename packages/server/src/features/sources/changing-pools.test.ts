@@ -229,7 +229,7 @@ describe('SRV targets of later priorities', () => {
     ])
   })
 
-  test('go on serving when a server of release 3ca5e60c writes the list without them', async () => {
+  test('go on serving when a server of release 0.2.0 writes the list without them', async () => {
     await report(Verdict.down, 1)
     const { standby: _, writtenAt: __, since: ___, ...old } = server.sources.registry.get(KEY)!
     server.sources.registry.merge([{ ...old, at: old.at + 1, server: 'iad/ns2' }], 'received')

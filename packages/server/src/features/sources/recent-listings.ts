@@ -32,7 +32,7 @@ export class RecentListings<Listing extends WholeListing> {
 
   /** Call it when the listing is in the registry. */
   add(listing: Listing): void {
-    const { list, seenAt } = this.#registry.standingOf(keyOf(listing))!
+    const { list, seenAt } = this.#registry.stateOf(keyOf(listing))!
     this.#recent.set(keyOf(listing), { listing, at: list.at, takenAt: seenAt, isOvertaken: false })
     if (this.#recent.size > RECENT_MAX) this.#recent.delete(this.#recent.keys().next().value!)
   }

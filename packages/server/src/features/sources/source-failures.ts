@@ -63,7 +63,7 @@ export class SourceFailures {
     const now = registry.clock.now()
     for (const [key, failure] of this.#failures) {
       const { site, source, author, at } = failure
-      const lists = [key, listKey({ service: WHOLE_SITE, site, source })].map((one) => registry.standingOf(one))
+      const lists = [key, listKey({ service: WHOLE_SITE, site, source })].map((one) => registry.stateOf(one))
       const since = author === '' ? [] : lists.flatMap((one) => (one !== undefined && one.seenAt > at ? one : []))
       // A list that was written before the failure may arrive after it. Then the next one ends it, whatever its clock says.
       failure.lateAt ??= since[0]?.seenAt

@@ -1,6 +1,6 @@
 import type { Metric } from '../../core/metrics/metric.ts'
+import { answeredOf, type ListState } from './lists/list-state.ts'
 import { listKey } from './lists/source-list.ts'
-import { answeredOf, type Standing } from './lists/standing.ts'
 import type { WithSources } from './source-writer.ts'
 
 /** Metrics of sources. Callers choose the names of sources, so the series are by site and kind. */
@@ -9,13 +9,13 @@ export const SOURCE_METRICS: readonly Metric<WithSources>[] = [
     name: 'windrose_source_endpoints',
     type: 'gauge',
     help: 'Endpoints that sources list, including held ones.',
-    collect: (server) => sumLists(server, (standing) => standing.listed.length + answeredOf(standing).length),
+    collect: (server) => sumLists(server, (state) => state.listed.length + answeredOf(state).length),
   },
   {
     name: 'windrose_source_held_endpoints',
     type: 'gauge',
     help: 'Healthy endpoints that their source no longer lists, kept for a grace period or as a last resort.',
-    collect: (server) => sumLists(server, (standing) => answeredOf(standing).length),
+    collect: (server) => sumLists(server, (state) => answeredOf(state).length),
   },
 ]
 
@@ -23,13 +23,13 @@ const KINDS = ['endpoint', 'file', 'srv', 'update']
 
 function sumLists(
   { sources, served }: WithSources,
-  count: (standing: Standing) => number,
+  count: (state: ListState) => number,
 ): ReturnType<Metric<WithSources>['collect']> {
   const sums = new Map(served.current.compiled.configuration.sites.map(({ name }) => [name, new Map<string, number>()]))
   for (const list of sources.registry.lists) {
     const kind = KINDS.find((one) => list.source.startsWith(`${one}:`)) ?? 'api'
     const byKind = sums.get(list.site)
-    byKind?.set(kind, (byKind.get(kind) ?? 0) + count(sources.registry.standingOf(listKey(list))!))
+    byKind?.set(kind, (byKind.get(kind) ?? 0) + count(sources.registry.stateOf(listKey(list))!))
   }
   return [...sums].flatMap(([site, byKind]) => [...byKind].map(([kind, value]) => ({ labels: { site, kind }, value })))
 }

@@ -2,11 +2,11 @@ import type { ProblemKind } from '@windrose/api'
 import type { FoundProblem } from '@windrose/fleet'
 import { findOverflow } from '@windrose/system'
 import { printFirst, printPlainCount, printSpan } from '@windrose/text'
-import { GAP_MS } from './lists/hearing.ts'
 import { overdueAt } from './lists/leases.ts'
+import { answeredOf, type ListState, staleAtOf } from './lists/list-state.ts'
+import { GAP_MS } from './lists/peer-sync.ts'
 import { listKey, WHOLE_SITE } from './lists/source-list.ts'
 import { knowsSources } from './lists/source-sharing.ts'
-import { answeredOf, type Standing, staleAtOf } from './lists/standing.ts'
 import { printSource } from './source-failures.ts'
 import type { WithSources } from './source-writer.ts'
 
@@ -15,31 +15,31 @@ export function findSourceProblems(server: WithSources): ReadonlyMap<ProblemKind
   const { registry, failures } = server.sources
   const now = registry.clock.now()
   const found = new Map<string, { readonly author: string; readonly text: string; readonly afterMs?: number }>()
-  const noteIfStale = (standing: Standing | undefined): void => {
-    if (standing === undefined || (staleAtOf(standing) ?? Number.POSITIVE_INFINITY) > now) return
-    found.set(listKey(standing.list), {
-      author: standing.list.author,
-      text: `has stopped reporting; ${printKept(standing, now)}`,
+  const noteIfStale = (state: ListState | undefined): void => {
+    if (state === undefined || (staleAtOf(state) ?? Number.POSITIVE_INFINITY) > now) return
+    found.set(listKey(state.list), {
+      author: state.list.author,
+      text: `has stopped reporting; ${printKept(state, now)}`,
     })
   }
-  const lapsed = new Map<string, Standing[]>()
+  const lapsed = new Map<string, ListState[]>()
   // A silent source without endpoints has been retired.
-  for (const standing of registry.inForce) {
-    const { list } = standing
+  for (const state of registry.inForce) {
+    const { list } = state
     if (list.hasLapsed) {
-      if (answeredOf(standing).length > 0)
-        (lapsed.get(list.service) ?? lapsed.set(list.service, []).get(list.service)!).push(standing)
+      if (answeredOf(state).length > 0)
+        (lapsed.get(list.service) ?? lapsed.set(list.service, []).get(list.service)!).push(state)
       continue
     }
-    noteIfStale(registry.standingOf(listKey({ service: WHOLE_SITE, site: list.site, source: list.source })))
-    noteIfStale(standing)
-    const kept = describeKept(standing, now)
+    noteIfStale(registry.stateOf(listKey({ service: WHOLE_SITE, site: list.site, source: list.source })))
+    noteIfStale(state)
+    const kept = describeKept(state, now)
     if (kept !== undefined) found.set(listKey(list), { author: list.author, ...kept })
   }
   for (const [key, { reason, author, isSpare, isPartial }] of failures.all) {
     const kept = key.startsWith(`${WHOLE_SITE}/`)
       ? 'keeping the lists that it has'
-      : printKept(registry.standingOf(key), now)
+      : printKept(registry.stateOf(key), now)
     if (!isSpare)
       found.set(key, { author, text: isPartial ? `failed in part: ${reason}` : `failed: ${reason}; ${kept}` })
   }
@@ -51,7 +51,7 @@ export function findSourceProblems(server: WithSources): ReadonlyMap<ProblemKind
     ['source_failing', failing],
     [
       'lapsed_endpoints_answered',
-      [...lapsed].slice(0, LISTED_MAX).map(([service, standings]) => describeLastResort(service, standings)),
+      [...lapsed].slice(0, LISTED_MAX).map(([service, states]) => describeLastResort(service, states)),
     ],
     ['server_lacks_endpoints', findLacking(server)],
   ])
@@ -60,9 +60,9 @@ export function findSourceProblems(server: WithSources): ReadonlyMap<ProblemKind
 const LISTED_MAX = 100
 
 /** Why endpoints stay that the source has not asked for. */
-function describeKept(standing: Standing, now: number): { text: string; afterMs?: number } | undefined {
-  const { listed, held } = standing
-  if (listed.length > 0 && now - overdueAt(standing) > GAP_MS) {
+function describeKept(state: ListState, now: number): { text: string; afterMs?: number } | undefined {
+  const { listed, held } = state
+  if (listed.length > 0 && now - overdueAt(state) > GAP_MS) {
     return {
       text: `has not renewed its lease; keeping ${printPlainCount(listed.length, 'endpoint')} for a day at most, because not all servers were heard`,
     }
@@ -75,17 +75,17 @@ function describeKept(standing: Standing, now: number): { text: string; afterMs?
   return { text: `has dropped its endpoints, and none in their place is up; ${keeping}`, afterMs: 5000 }
 }
 
-function describeLastResort(service: string, standings: readonly Standing[]): FoundProblem {
-  const count = standings.reduce((sum, standing) => sum + answeredOf(standing).length, 0)
-  const sources = printFirst([...new Set(standings.map(({ list }) => list.source))], 3)
+function describeLastResort(service: string, states: readonly ListState[]): FoundProblem {
+  const count = states.reduce((sum, state) => sum + answeredOf(state).length, 0)
+  const sources = printFirst([...new Set(states.map(({ list }) => list.source))], 3)
   const message = `service ${service} has no listed endpoint that is up; answering ${printPlainCount(count, 'endpoint')} whose lease has ended, for a day at most (${sources})`
   return { level: 'error', subject: service, message }
 }
 
-function printKept(standing: Standing | undefined, now: number): string {
-  return standing === undefined
+function printKept(state: ListState | undefined, now: number): string {
+  return state === undefined
     ? 'it has no list yet'
-    : `keeping its list of ${printSpan(Math.max(0, now - standing.seenAt))} ago`
+    : `keeping its list of ${printSpan(Math.max(0, now - state.seenAt))} ago`
 }
 
 function findLacking({ fleet, sources }: WithSources): readonly FoundProblem[] {

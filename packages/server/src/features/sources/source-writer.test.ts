@@ -132,10 +132,7 @@ describe('the limits that callers share', () => {
 
   test('the search for problems reads no source that has ended', () => {
     receive(5000, (i) => ({ service: '*', source: `s${i}`, endpoints: [], at: clock.wallMs(), staleAt: 1 }))
-    const reads = [
-      jest.spyOn(server.sources.registry, 'lists', 'get'),
-      jest.spyOn(server.sources.registry, 'standingOf'),
-    ]
+    const reads = [jest.spyOn(server.sources.registry, 'lists', 'get'), jest.spyOn(server.sources.registry, 'stateOf')]
     expect(problems()).toEqual([])
     for (const read of reads) expect(read).not.toHaveBeenCalled()
   })

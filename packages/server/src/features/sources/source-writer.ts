@@ -2,6 +2,7 @@ import { cellVerdict, Verdict } from '@windrose/steering'
 import { printableText } from '@windrose/text'
 import type { Server } from '../../core/server.ts'
 import { type Edit, editsAfter } from './lists/edits.ts'
+import { answeredOf } from './lists/list-state.ts'
 import type { SourceJournal } from './lists/source-journal.ts'
 import {
   type ListedContent,
@@ -14,7 +15,6 @@ import {
   withoutStandby,
 } from './lists/source-list.ts'
 import type { SourceRegistry } from './lists/source-registry.ts'
-import { answeredOf } from './lists/standing.ts'
 import { type GivenEndpoint, readEndpoints } from './read-endpoints.ts'
 import { RecentListings } from './recent-listings.ts'
 import { SourceFailures } from './source-failures.ts'
@@ -107,7 +107,7 @@ export class SourceWriter {
     if (isWhole) this.recent.add(listing)
     if (!listing.isDeclared) this.#noteRefused(listing, read)
     const held = [...lists.keys()].flatMap((service) =>
-      answeredOf(this.registry.standingOf(keyOf(service)) ?? { held: [] }).map(({ address, until }) => ({
+      answeredOf(this.registry.stateOf(keyOf(service)) ?? { held: [] }).map(({ address, until }) => ({
         endpoint: `${service}/${site}/${address}`,
         until: until + this.registry.clock.offsetMs,
       })),
@@ -144,7 +144,7 @@ export class SourceWriter {
 
   /** The endpoints of a list as its next version would repeat them. Standby ones are held only by `holdDropped`. */
   #sharedEndpoints(key: string): readonly ListedEndpoint[] {
-    const { listed = [], held = [] } = this.registry.standingOf(key) ?? {}
+    const { listed = [], held = [] } = this.registry.stateOf(key) ?? {}
     const { offsetMs } = this.registry.clock
     const sudden = withoutStandby(held).flatMap(({ why, until, address, weight }) =>
       why === 'sudden' ? { address, ...(weight !== undefined && { weight }), heldUntil: until + offsetMs } : [],
@@ -201,7 +201,7 @@ export class SourceWriter {
   /**
    * A source that suddenly lists less than half as much may be broken, so the dropped endpoints that still pass their checks stay
    * for a while. Those that are held already keep their time: a broken source repeats itself. They are written into the list, because
-   * only this server sees all lists of a site change together, and release 3ca5e60c holds nothing else. `holdDropped` adds to them.
+   * only this server sees all lists of a site change together, and release 0.2.0 holds nothing else. `holdDropped` adds to them.
    */
   #hold(site: string, before: Lists, after: Lists, timeMs: number): Lists {
     const { configuration, table } = this.#server.fleet.endpointIndex
@@ -257,7 +257,7 @@ export class SourceWriter {
     // Only a listing of a whole site is large enough to leave out what is unchanged: `RecentListings` makes up for that.
     const isTimed = (forMs ?? known?.expiresAt ?? known?.staleAt) !== undefined
     const isSame = JSON.stringify(known?.endpoints ?? []) === JSON.stringify(endpoints)
-    if (isOfSite && isSame && !isTimed && !(listing.isForced && registry.standingOf(key)?.held.length)) return undefined
+    if (isOfSite && isSame && !isTimed && !(listing.isForced && registry.stateOf(key)?.held.length)) return undefined
     const at = listing.isTentative ? (known?.at ?? 0) + 1 : registry.nextAt(key)
     const server = this.#server.id
     const knewAt = known?.server === server ? known.knewAt : known?.at
@@ -285,7 +285,7 @@ export class SourceWriter {
       ...(isLeasedOnly && { isLeasedOnly }),
       ...(isOfSite && { isWhole: true }),
       ...(forcedAt !== undefined && { forcedAt }),
-      ...(edit !== undefined && { edits: editsAfter(known, edit, { endpoints, at }, registry.horizon.floor) }),
+      ...(edit !== undefined && { edits: editsAfter(known, edit, { endpoints, at }, registry.watermarks.floor) }),
     }
   }
 }

@@ -3,7 +3,7 @@ import { TimeShare } from '@windrose/system'
 import { printFirst } from '@windrose/text'
 import type { Server, ServerBase } from '../../core/server.ts'
 import { followDeclaredSources } from './declared/declared-sources.ts'
-import { GAP_MS, Hearing } from './lists/hearing.ts'
+import { GAP_MS, PeerSync } from './lists/peer-sync.ts'
 import { SourceJournal } from './lists/source-journal.ts'
 import { type ListChange, SourceRegistry } from './lists/source-registry.ts'
 import { shareSources } from './lists/source-sharing.ts'
@@ -55,11 +55,11 @@ export function startSources(server: Server, { registry, journal }: RestoredSour
 /** Ends leases, grace periods and the memory of removals. */
 function passTime({ host, fleet, served, transitions, sources }: WithSources): void {
   const { registry } = sources
-  const hearing = new Hearing(fleet, registry.heardAt)
+  const peerSync = new PeerSync(fleet, registry.heardAt)
   const review = (hasChanged: boolean): void => {
-    const silentMs = hearing.listen(registry.clock.now())
+    const silentMs = peerSync.listen(registry.clock.now())
     if (silentMs > 0) registry.extendLeases(silentMs)
-    registry.review(hearing.heardAt, hasChanged)
+    registry.review(peerSync.heardAt, hasChanged)
   }
   fleet.parts.onStep(() => review(false))
   const afterChange = new TimeShare(host.clock, REVIEW_SHARE, () => review(true))
@@ -67,15 +67,15 @@ function passTime({ host, fleet, served, transitions, sources }: WithSources): v
   served.follow(() => afterChange.ask())
   let lastWallMs = Number.NEGATIVE_INFINITY
   host.clock.every(FORGET_MS, () => {
-    // A wrong clock would forget early; it becomes a problem between two of these calls. The horizon needs all lists of the others.
+    // A wrong clock would forget early; it becomes a problem between two of these calls. The watermarks needs all lists of the others.
     const isSure =
-      registry.clock.now() - hearing.heardAt < GAP_MS && !fleet.problems.all.some(({ kind }) => kind === 'clock_wrong')
+      registry.clock.now() - peerSync.heardAt < GAP_MS && !fleet.problems.all.some(({ kind }) => kind === 'clock_wrong')
     if (isSure && fleet.hasCaughtUp) registry.forgetOld(Math.min(lastWallMs, host.clock.wallMs()))
     lastWallMs = host.clock.wallMs()
   })
   host.clock.every(POLL_MS, async () => {
     review(false)
-    for (const listing of sources.recent.takeOvertaken(hearing.heardAt))
+    for (const listing of sources.recent.takeOvertaken(peerSync.heardAt))
       if (listing.isAllowed?.() !== false) await sources.replace(listing)
   })
 }

@@ -84,7 +84,7 @@ export class EndpointRecords implements KeyRecords {
 
   /** Without the endpoints that stay only for a grace period: the key has deleted those. */
   #listed(service: string): readonly ListedEndpoint[] {
-    return this.#server.sources.registry.standingOf(this.#keyOf(service))?.listed ?? []
+    return this.#server.sources.registry.stateOf(this.#keyOf(service))?.listed ?? []
   }
 
   /** As in BIND, the last added record gives its TTL to the whole RRset. One with the highest bit set means 0 (RFC 2181 8). */
@@ -132,7 +132,7 @@ export class EndpointRecords implements KeyRecords {
   #version(service: string): ListVersion | undefined {
     const { registry } = this.#server.sources
     const key = this.#keyOf(service)
-    const standing = registry.standingOf(key)
+    const standing = registry.stateOf(key)
     return (
       standing && {
         key,

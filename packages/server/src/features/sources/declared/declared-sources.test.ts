@@ -130,7 +130,7 @@ test('servers with different files do not fight, and the newer file counts until
   expect(b.pool()).toEqual(['192.0.2.10 1'])
 })
 
-test('a list has the time of its content in a field, and one of release 3ca5e60c in its author', async () => {
+test('a list has the time of its content in a field, and one of release 0.2.0 in its author', async () => {
   const server = await open()
   server.write('192.0.2.10\n')
   await pass(60_000)

@@ -1,7 +1,7 @@
 import { hasSameSettings, isUndeclared } from '@windrose/config'
 import { NameFollower } from '@windrose/dns-client'
+import { type ListState, staleAtOf } from '../lists/list-state.ts'
 import { listKey } from '../lists/source-list.ts'
-import { type Standing, staleAtOf } from '../lists/standing.ts'
 import type { WithSources } from '../source-writer.ts'
 import { fileReader } from './file-reader.ts'
 import { Publisher, REMOVED, type SourceReading } from './publisher.ts'
@@ -114,7 +114,7 @@ async function emptyUndeclared({ served, fleet, sources, id }: WithSources): Pro
   if (others.some(({ body }) => !hasSameSettings(body, configuration))) return
   const now = sources.registry.clock.now()
   // A server that is cut off does not know whether the writer of a list has the source.
-  const isLeft = ({ list, seenAt }: Standing): boolean =>
+  const isLeft = ({ list, seenAt }: ListState): boolean =>
     list.author !== REMOVED &&
     isUndeclared(configuration.declaredSources, list) &&
     (list.server === id || (staleAtOf({ list, seenAt }) ?? 0) <= now)

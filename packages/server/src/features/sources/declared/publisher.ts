@@ -2,8 +2,8 @@ import { readEarlierContent } from '@windrose/compat'
 import type { DeclaredSource } from '@windrose/config'
 import { printFirst } from '@windrose/text'
 import { printTime } from '../../../control/print-values.ts'
+import { type ListState, staleAtOf } from '../lists/list-state.ts'
 import { type ListedEndpoint, listedIn, listKey, type SourceList } from '../lists/source-list.ts'
-import { type Standing, staleAtOf } from '../lists/standing.ts'
 import { type GivenEndpoint, readEndpoints } from '../read-endpoints.ts'
 import type { Listing, WithSources } from '../source-writer.ts'
 import { KnownTargets, type TargetReading } from './known-targets.ts'
@@ -103,11 +103,11 @@ export class Publisher {
   async publish(): Promise<void> {
     const { sources, id } = this.#server
     const { failures, registry } = sources
-    const [own, standing, listed] = [this.#own, registry.standingOf(this.key), this.#readingOfList()]
+    const [own, state, listed] = [this.#own, registry.stateOf(this.key), this.#readingOfList()]
     const known = this.#readings.ofOthers(this.key)
     const others = new Map(known?.readings)
-    if (standing !== undefined && known?.silent.includes(standing.list.server))
-      others.set(standing.list.server, firstPriorityOf(listed))
+    if (state !== undefined && known?.silent.includes(state.list.server))
+      others.set(state.list.server, firstPriorityOf(listed))
     if (own === undefined || this.#problem !== undefined) {
       if (known !== undefined && others.size === 0) await this.#addPart()
       // Not every server needs to have the file, or to know the name.
@@ -117,7 +117,7 @@ export class Publisher {
       return
     }
     if (known === undefined) return
-    const decision = this.#decide(own, standing, others)
+    const decision = this.#decide(own, state, others)
     const now = registry.clock.now()
     if (decision === undefined) this.#refusal = undefined
     const problem = decision !== undefined && 'problem' in decision ? decision.problem : this.#refusal?.problem
@@ -161,7 +161,7 @@ export class Publisher {
   /** The version of the list to write; undefined if the present one stays. */
   #decide(
     own: OwnReading,
-    standing: Standing | undefined,
+    state: ListState | undefined,
     others: ReadonlyMap<string, Reading>,
   ): Version | { readonly problem: string } | undefined {
     const { id, sources } = this.#server
@@ -169,10 +169,10 @@ export class Publisher {
     const endpoints = this.#declared.kind === 'srv' ? countVotes(own, listed, others) : own.endpoints
     if (endpoints === undefined) return undefined
     const version = (contentAt = own.contentAt): Version => ({ endpoints, ...this.#authorOf(contentAt) })
-    if (standing === undefined || standing.list.author === REMOVED) return endpoints.length > 0 ? version() : undefined
-    const { list } = standing
+    if (state === undefined || state.list.author === REMOVED) return endpoints.length > 0 ? version() : undefined
+    const { list } = state
     const isOwn = list.server === id
-    const leftMs = (staleAtOf(standing) ?? 0) - sources.registry.clock.now()
+    const leftMs = (staleAtOf(state) ?? 0) - sources.registry.clock.now()
     const content = list.content ?? readEarlierContent(list.author)
     const listAt = content?.file === this.#origin ? content.at : undefined
     if ((endpoints === own.endpoints ? own.digest : digestOf(endpoints)) === listed.digest) {
@@ -226,7 +226,7 @@ export class Publisher {
     return this.#listed.reading
   }
 
-  /** Release 3ca5e60c reads the time of the content in the author: keep this form while it may be in a fleet. */
+  /** Release 0.2.0 reads the time of the content in the author: keep this form while it may be in a fleet. */
   #authorOf(contentAt: number | undefined): Pick<Listing, 'author' | 'content'> {
     const file = this.#origin
     if (contentAt === undefined) return { author: file }

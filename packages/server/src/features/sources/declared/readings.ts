@@ -2,7 +2,7 @@ import { createHash } from 'node:crypto'
 import { type Fleet, fieldsOf, guardOf, type SharedPart, type TypeGuard } from '@windrose/fleet'
 import { SILENCE_MS } from '@windrose/health'
 import * as z from 'zod'
-import { hasCurrentParts, idOf } from '../lists/hearing.ts'
+import { hasCurrentParts, idOf } from '../lists/peer-sync.ts'
 import { LISTED_ENDPOINT, type ListedEndpoint, SOURCE_LIMITS, withoutStandby } from '../lists/source-list.ts'
 
 /** What one server reads in a file or an SRV name. Its endpoints travel only while they differ from the list. */
@@ -19,7 +19,7 @@ export interface Known extends Reading {
 export interface OtherReadings {
   /** By `VANTAGE/NAME`: the living servers that can read the source. */
   readonly readings: ReadonlyMap<string, Reading>
-  /** The living servers of release 3ca5e60c, which do not say what they read. */
+  /** The living servers of release 0.2.0, which do not say what they read. */
   readonly silent: readonly string[]
 }
 

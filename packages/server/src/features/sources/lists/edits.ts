@@ -1,4 +1,3 @@
-import { REMEMBERED_MS } from './ended-lists.ts'
 import {
   type Edits,
   familyOf,
@@ -8,6 +7,7 @@ import {
   SOURCE_LIMITS,
   type SourceList,
 } from './source-list.ts'
+import { TOMBSTONE_MS } from './tombstones.ts'
 
 /*
  * Lists that are changed address by address, as by DNS UPDATE. The machines of a site share one such list, and reach different
@@ -81,7 +81,7 @@ function prune(times: Edits['at'], given: readonly number[], endpoints: readonly
   const newestFirst = Object.entries(times).sort(([a, one], [b, other]) => other - one || (a < b ? -1 : 1))
   for (const [i, [address, at]] of newestFirst.filter(([address]) => !listed.has(address)).entries()) {
     const family = familyOf(address)
-    if (i >= SOURCE_LIMITS.removedAddresses || at < now - REMEMBERED_MS) others[family] = Math.max(others[family], at)
+    if (i >= SOURCE_LIMITS.removedAddresses || at < now - TOMBSTONE_MS) others[family] = Math.max(others[family], at)
   }
   const kept = newestFirst.filter(([address, at]) => listed.has(address) || at > others[familyOf(address)])
   return { at: Object.fromEntries(kept), others }

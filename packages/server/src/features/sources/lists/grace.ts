@@ -1,3 +1,4 @@
+import { answeredOf, FAILING_MS, type HealthView, type HeldEndpoint, type ListState } from './list-state.ts'
 import {
   hasMissed,
   type ListedEndpoint,
@@ -6,7 +7,6 @@ import {
   timeAfter,
   withoutStandby,
 } from './source-list.ts'
-import { answeredOf, FAILING_MS, type HeldEndpoint, type Sight, type Standing } from './standing.ts'
 
 /*
  * Where grace periods begin and end. The server that takes a list may know less than the others, so each server holds what it sees
@@ -16,10 +16,10 @@ import { answeredOf, FAILING_MS, type HeldEndpoint, type Sight, type Standing } 
 
 /** The endpoints to hold when `next` replaces `before`. `reviewHeld` then lets go of those that are not needed. */
 export function holdDropped(
-  before: Standing | undefined,
-  next: Standing,
+  before: ListState | undefined,
+  next: ListState,
   { graceMs, wallMs }: { readonly graceMs: number; readonly wallMs: number },
-  sight: Sight,
+  health: HealthView,
 ): readonly HeldEndpoint[] {
   const { list, listed } = next
   const heldBefore = before === undefined ? [] : answeredOf(before)
@@ -31,10 +31,10 @@ export function holdDropped(
     const known = present.get(address)
     // A broken source repeats itself, which must not extend the grace period.
     const until = Math.min(
-      sight.now + forMs,
+      health.now + forMs,
       known !== undefined && 'until' in known ? known.until : Number.POSITIVE_INFINITY,
     )
-    if (until > sight.now)
+    if (until > health.now)
       held.set(address, { address, ...(weight !== undefined && { weight }), ...(standby && { standby }), why, until })
   }
   for (const one of list.endpoints) {
@@ -51,10 +51,10 @@ export function holdDropped(
   }
   if (before === undefined) return [...held.values()]
   if (isForced(before.list, list)) {
-    // Release 3ca5e60c leaves out standby endpoints because it does not know them. An upgraded server lists them again.
+    // Release 0.2.0 leaves out standby endpoints because it does not know them. An upgraded server lists them again.
     for (const one of list.writtenAt === undefined ? present.values() : []) {
       const isLeftOut = one.standby && !held.has(one.address) && !listed.some(({ address }) => address === one.address)
-      if (isLeftOut && sight.isHealthy(list, one.address)) hold(one, 'replaced', graceMs)
+      if (isLeftOut && health.isHealthy(list, one.address)) hold(one, 'replaced', graceMs)
     }
     return [...held.values()]
   }
@@ -68,7 +68,7 @@ export function holdDropped(
     if (one.ready === false) continue
     if (wanted.has(address) || held.has(address) || list.edits?.at[address] !== undefined) continue
     const staysSudden = 'why' in one && one.why === 'sudden' && !hasRecovered
-    if ('why' in one || sight.isHealthy(list, address))
+    if ('why' in one || health.isHealthy(list, address))
       hold(one, isSudden || staysSudden ? 'sudden' : 'replaced', graceMs)
   }
   return [...held.values()].slice(0, SOURCE_LIMITS.endpoints)
@@ -79,7 +79,7 @@ function isHalved(before: readonly ListedEndpoint[], after: readonly ListedEndpo
   return after.length < before.length / 2 || withoutStandby(after).length < withoutStandby(before).length / 2
 }
 
-/** Release 3ca5e60c does not say whether it was forced, so its lists hold only what they name. */
+/** Release 0.2.0 does not say whether it was forced, so its lists hold only what they name. */
 function isForced(before: SourceList, { at, forcedAt, writtenAt, edits }: SourceList): boolean {
   // Edits name what was removed in the versions between.
   if (edits !== undefined) return forcedAt === at
@@ -87,27 +87,25 @@ function isForced(before: SourceList, { at, forcedAt, writtenAt, edits }: Source
 }
 
 /** Lets go of held endpoints that are dead, over or no longer needed, and calls in lapsed ones that are needed. */
-export function reviewHeld(standing: Standing, sight: Sight): Standing {
-  const held = standing.held.flatMap((one) => review(one, standing, sight) ?? [])
-  return held.length === standing.held.length && held.every((one, i) => one === standing.held[i])
-    ? standing
-    : { ...standing, held }
+export function reviewHeld(state: ListState, health: HealthView): ListState {
+  const held = state.held.flatMap((one) => review(one, state, health) ?? [])
+  return held.length === state.held.length && held.every((one, i) => one === state.held[i]) ? state : { ...state, held }
 }
 
-function review(one: HeldEndpoint, { list, listed }: Standing, sight: Sight): HeldEndpoint | undefined {
+function review(one: HeldEndpoint, { list, listed }: ListState, health: HealthView): HeldEndpoint | undefined {
   const { address, why, until, isNeeded, failedAt } = one
-  if (until <= sight.now || (why !== 'lapsed' && sight.isDown(list, address))) return undefined
-  if (why === 'sudden' || !sight.hasVerdicts) return one
+  if (until <= health.now || (why !== 'lapsed' && health.isDown(list, address))) return undefined
+  if (why === 'sudden' || !health.hasVerdicts) return one
   if (why === 'replaced') {
     // A list that has become empty awaits nothing, so its clients go to other pools if there are any.
     const isAwaited =
-      sight.hasChecks(list, address) &&
-      !(listed.length > 0 ? sight.isReplaced(list, one) : sight.hasListedUp(list, address))
+      health.hasChecks(list, address) &&
+      !(listed.length > 0 ? health.isReplaced(list, one) : health.hasListedUp(list, address))
     return isAwaited ? one : undefined
   }
-  if (sight.hasListedUp(list, address)) return isNeeded ? { ...one, isNeeded: undefined, failedAt: undefined } : one
-  if (sight.isHealthy(list, address))
+  if (health.hasListedUp(list, address)) return isNeeded ? { ...one, isNeeded: undefined, failedAt: undefined } : one
+  if (health.isHealthy(list, address))
     return isNeeded && failedAt === undefined ? one : { ...one, isNeeded: true, failedAt: undefined }
-  if (failedAt === undefined) return { ...one, isNeeded: true, failedAt: sight.now }
-  return sight.now - failedAt < FAILING_MS ? one : undefined
+  if (failedAt === undefined) return { ...one, isNeeded: true, failedAt: health.now }
+  return health.now - failedAt < FAILING_MS ? one : undefined
 }

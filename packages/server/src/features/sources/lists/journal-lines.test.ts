@@ -1,5 +1,5 @@
 import fc from 'fast-check'
-import { printSavedAt, printStanding, readJournal } from './journal-lines.ts'
+import { printSavedAt, printState, readJournal } from './journal-lines.ts'
 import { SourceRegistry } from './source-registry.ts'
 import { SteadyClock } from './steady-clock.ts'
 
@@ -20,13 +20,13 @@ const LIST = {
 function leftAfter(text, wallMs) {
   const registry = open(wallMs)
   readJournal(text, registry)
-  return registry.endpointCount === 0 ? 'ended' : (registry.standingOf(KEY).endsAt - wallMs) / MINUTE
+  return registry.endpointCount === 0 ? 'ended' : (registry.stateOf(KEY).endsAt - wallMs) / MINUTE
 }
 
 function journalAt(savedAt) {
   const registry = open(EPOCH)
   registry.merge([{ ...LIST, writtenAt: EPOCH }], 'taken')
-  return printStanding(registry.standingOf(KEY), 0) + printSavedAt(open(savedAt), true)
+  return printState(registry.stateOf(KEY), 0) + printSavedAt(open(savedAt), true)
 }
 
 test.each([
@@ -39,7 +39,7 @@ test.each([
   expect(leftAfter(journalAt(stop), stop + minutes * MINUTE)).toBe(left)
 })
 
-test('a lease that release 3ca5e60c has saved ends by the time of day', () => {
+test('a lease that release 0.2.0 has saved ends by the time of day', () => {
   expect([4, 11].map((minutes) => leftAfter(`${JSON.stringify(LIST)}\n`, EPOCH + minutes * MINUTE))).toEqual([
     6,
     'ended',
@@ -60,7 +60,7 @@ test('a line with any wrong field is skipped or well-formed, and the others coun
 test('a process that takes over drops what the old one has found to be removed', () => {
   const [old, next] = [open(EPOCH), open(EPOCH)]
   readJournal(journalAt(EPOCH), next)
-  old.horizon.adopt({ 'lease a/a': EPOCH })
+  old.watermarks.adopt({ 'lease a/a': EPOCH })
   readJournal(printSavedAt(old, true), next)
   expect(next.lists).toEqual([])
 })

@@ -1,15 +1,15 @@
 import { fieldsOf, guardOf, TIME, type TypeGuard } from '@windrose/fleet'
 import * as z from 'zod'
 import { holdDropped } from './grace.ts'
+import { viewHealth } from './health-view.ts'
 import { extendLease, OVERDUE_MS, overdueAt, startLease } from './leases.ts'
-import { sightOf } from './sight.ts'
+import { type HeldEndpoint, initialState, type ListState } from './list-state.ts'
 import { isSourceList, LISTED_ENDPOINT, type SourceList } from './source-list.ts'
 import type { SourceRegistry } from './source-registry.ts'
-import { type HeldEndpoint, plainStanding, type Standing } from './standing.ts'
 
 /*
- * The lines of `sources.jsonl`. Most are a list, with its standing on this server in the field `own`. The others have `savedAt`,
- * the last time at which the server was known to run, and may have its horizon. Times are those of the day. Release 3ca5e60c skips
+ * The lines of `sources.jsonl`. Most are a list, with its state on this server in the field `own`. The others have `savedAt`,
+ * the last time at which the server was known to run, and may have its watermarks. Times are those of the day. Release 0.2.0 skips
  * the second kind, and needs nothing but the list.
  */
 
@@ -21,9 +21,9 @@ interface Own {
   readonly held?: readonly HeldEndpoint[] | undefined
 }
 
-export function printStanding(standing: Standing, offsetMs: number): string {
-  const { list, seenAt, listed, endsAt, held } = shift(standing, offsetMs)
-  const isComplete = listed.length === plainStanding(list, 0).listed.length
+export function printState(state: ListState, offsetMs: number): string {
+  const { list, seenAt, listed, endsAt, held } = shift(state, offsetMs)
+  const isComplete = listed.length === initialState(list, 0).listed.length
   const own: Own = {
     seenAt,
     endsAt,
@@ -33,8 +33,8 @@ export function printStanding(standing: Standing, offsetMs: number): string {
   return `${JSON.stringify({ ...list, own })}\n`
 }
 
-export function printSavedAt({ clock, horizon, heardAt }: SourceRegistry, withHorizon: boolean): string {
-  return `${JSON.stringify({ savedAt: clock.wallMs(), silentMs: clock.now() - heardAt, horizon: withHorizon ? horizon.saved : undefined })}\n`
+export function printSavedAt({ clock, watermarks, heardAt }: SourceRegistry, withWatermarks: boolean): string {
+  return `${JSON.stringify({ savedAt: clock.wallMs(), silentMs: clock.now() - heardAt, horizon: withWatermarks ? watermarks.saved : undefined })}\n`
 }
 
 /** Reads the text of a journal into a registry. Lines that are damaged are skipped. */
@@ -46,45 +46,45 @@ export function readJournal(text: string, registry: SourceRegistry): void {
     (lines.findLast((line) => 'savedAt' in line && isSavedAt(line)) as SavedAt | undefined) ?? {}
   const downMs = wallMs - (savedAt ?? wallMs)
   registry.heardAt = now - Math.abs(downMs) - silentMs
-  const standings = lines.flatMap(({ own, ...list }): Standing[] => {
+  const states = lines.flatMap(({ own, ...list }): ListState[] => {
     if (!isSourceList(list)) return []
-    if (savedAt === undefined || !isOwn(own)) return [standingByWall(list, now, wallMs)]
+    if (savedAt === undefined || !isOwn(own)) return [stateByWall(list, now, wallMs)]
     const { seenAt, endsAt, listed: addresses, held = [] } = own
-    const plain = plainStanding(list, seenAt)
+    const plain = initialState(list, seenAt)
     const listed =
       addresses === undefined ? plain.listed : plain.listed.filter(({ address }) => addresses.includes(address))
     // If the clock is now behind, no time has passed. If it is ahead, the extension keeps the leases.
-    const standing = shift({ ...plain, listed, endsAt, held }, Math.min(0, downMs) - clock.offsetMs)
-    const extended = extendLease(standing, Math.abs(downMs), now)
+    const state = shift({ ...plain, listed, endsAt, held }, Math.min(0, downMs) - clock.offsetMs)
+    const extended = extendLease(state, Math.abs(downMs), now)
     // By that clock, the day for which a lease may be overdue could be over too.
     return [overdueAt(extended) + OVERDUE_MS / 2 < now ? { ...extended, seenAt: now } : extended]
   })
-  registry.restore(standings)
+  registry.restore(states)
   // A process that takes over reads the file again, and the old one may have dropped lists in between.
-  const marks = registry.horizon.restore(lines.find(({ horizon }) => horizon !== undefined)?.['horizon'])
-  if (registry.horizon.isBehind(marks)) registry.catchUp(marks, lines)
+  const marks = registry.watermarks.restore(lines.find(({ horizon }) => horizon !== undefined)?.['horizon'])
+  if (registry.watermarks.isBehind(marks)) registry.catchUp(marks, lines)
 }
 
-/** For a line that release 3ca5e60c has written. */
-function standingByWall(list: SourceList, now: number, wallMs: number): Standing {
-  const standing = startLease(plainStanding(list, now), true, wallMs)
+/** For a line that release 0.2.0 has written. */
+function stateByWall(list: SourceList, now: number, wallMs: number): ListState {
+  const state = startLease(initialState(list, now), true, wallMs)
   const isOver = (list.expiresAt ?? Number.POSITIVE_INFINITY) <= wallMs
   const held = isOver
     ? []
     : holdDropped(
         undefined,
-        standing,
+        state,
         { graceMs: 0, wallMs },
-        sightOf(undefined, () => false, now),
+        viewHealth(undefined, () => false, now),
       )
-  return { ...standing, held, seenAt: now - Math.max(0, wallMs - list.at) }
+  return { ...state, held, seenAt: now - Math.max(0, wallMs - list.at) }
 }
 
-function shift(standing: Standing, ms: number): Standing {
-  const { seenAt, endsAt, held } = standing
+function shift(state: ListState, ms: number): ListState {
+  const { seenAt, endsAt, held } = state
   const later = (time: number | undefined): number | undefined => time && time + ms
   return {
-    ...standing,
+    ...state,
     seenAt: seenAt + ms,
     endsAt: later(endsAt),
     held: held.map((one) => ({ ...one, until: one.until + ms, failedAt: later(one.failedAt) })),

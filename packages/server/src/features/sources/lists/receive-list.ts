@@ -1,9 +1,9 @@
 import { joinLists } from './edits.ts'
 import { holdDropped } from './grace.ts'
 import { inheritLastResort, lapse, startLease } from './leases.ts'
+import { type HealthView, initialState, type ListState } from './list-state.ts'
 import { inheritSince, mayHaveEarlierSince, withEarlierSince } from './seniority.ts'
 import { isLaterList, type SourceList } from './source-list.ts'
-import { plainStanding, type Sight, type Standing } from './standing.ts'
 
 interface Receiver {
   /** `VANTAGE/NAME` of this server. */
@@ -12,39 +12,39 @@ interface Receiver {
   readonly wallMs: number
 }
 
-/** The standing of a list after another version or copy of it has arrived. The same object if that changes nothing. */
+/** The state of a list after another version or copy of it has arrived. The same object if that changes nothing. */
 export function receiveList(
-  before: Standing | undefined,
+  before: ListState | undefined,
   sent: SourceList,
   receiver: Receiver,
-  sight: Sight,
-): Standing {
-  if (before === undefined) return begin(undefined, sent, receiver, sight)
+  health: HealthView,
+): ListState {
+  if (before === undefined) return begin(undefined, sent, receiver, health)
   const known = before.list
   if (sent.at === known.at && sent.server === known.server) {
     const list = withEarlierSince(known, sent)
     const copy = list === known ? before : { ...before, list }
-    return sent.hasLapsed && !list.hasLapsed ? lapse(copy, sight) : copy
+    return sent.hasLapsed && !list.hasLapsed ? lapse(copy, health) : copy
   }
   const isEdited = (sent.edits ?? known.edits) !== undefined
   const later = isEdited ? joinLists(known, sent, receiver.id) : isLaterList(sent, known) ? sent : known
   if (later === known) return before
-  return begin(before, isInForce(before) ? inheritSince(later, known) : later, receiver, sight)
+  return begin(before, isInForce(before) ? inheritSince(later, known) : later, receiver, health)
 }
 
-function isInForce(standing: Standing | undefined): boolean {
-  return standing !== undefined && standing.listed.length + standing.held.length > 0
+function isInForce(state: ListState | undefined): boolean {
+  return state !== undefined && state.listed.length + state.held.length > 0
 }
 
-function begin(before: Standing | undefined, list: SourceList, receiver: Receiver, sight: Sight): Standing {
+function begin(before: ListState | undefined, list: SourceList, receiver: Receiver, health: HealthView): ListState {
   const isByWall = list.writtenAt === undefined && !isInForce(before)
-  const next = startLease(plainStanding(list, sight.now), isByWall, receiver.wallMs)
-  if (!list.hasLapsed) return { ...next, held: holdDropped(before, next, receiver, sight) }
+  const next = startLease(initialState(list, health.now), isByWall, receiver.wallMs)
+  if (!list.hasLapsed) return { ...next, held: holdDropped(before, next, receiver, health) }
   if (before === undefined || !isInForce(before))
-    return { ...next, held: inheritLastResort(list, sight.now, receiver.wallMs) }
+    return { ...next, held: inheritLastResort(list, health.now, receiver.wallMs) }
   // This server has missed a renewal, and hears only of its end.
   const addresses = new Set(list.endpoints.map(({ address }) => address))
-  return lapse({ ...next, listed: before.listed.filter(({ address }) => addresses.has(address)) }, sight)
+  return lapse({ ...next, listed: before.listed.filter(({ address }) => addresses.has(address)) }, health)
 }
 
 /** Whether `receiveList` may change anything. Cheap, and safe for a list that is not checked. */

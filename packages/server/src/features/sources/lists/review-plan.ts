@@ -1,7 +1,7 @@
 import { OVERDUE_MS, overdueAt } from './leases.ts'
-import { FAILING_MS, type Standing } from './standing.ts'
+import { FAILING_MS, type ListState } from './list-state.ts'
 
-/** When the standings must next be reviewed. A review reads all lists, and a lease may stay overdue for a day. */
+/** When the states must next be reviewed. A review reads all lists, and a lease may stay overdue for a day. */
 export class ReviewPlan {
   #dueAt = Number.POSITIVE_INFINITY
   /** The first end of a lease that only waits for all servers to be heard. */
@@ -18,11 +18,11 @@ export class ReviewPlan {
     return now >= this.#dueAt || heardAt >= this.#awaited || (hasChanged && this.#needsVerdicts)
   }
 
-  add(standing: Standing, now: number): void {
-    const { endsAt = Number.POSITIVE_INFINITY, held } = standing
-    const overdue = overdueAt(standing)
+  add(state: ListState, now: number): void {
+    const { endsAt = Number.POSITIVE_INFINITY, held } = state
+    const overdue = overdueAt(state)
     for (const time of [overdue, endsAt, overdue + OVERDUE_MS]) this.#note(time, now)
-    for (const since of standing.failedAt?.values() ?? []) this.#note(since + FAILING_MS, now)
+    for (const since of state.failedAt?.values() ?? []) this.#note(since + FAILING_MS, now)
     for (const { until, failedAt = Number.POSITIVE_INFINITY } of held)
       for (const time of [until, failedAt + FAILING_MS]) this.#note(time, now)
     if (endsAt <= now) this.#awaited = Math.min(this.#awaited, endsAt)

@@ -2,7 +2,7 @@ import { hasMissed, type SourceList } from './source-list.ts'
 
 /**
  * A later version of a list, with the times of the `known` one that its server could not keep: it did not know that version, or
- * runs release 3ca5e60c, which writes no `since`. Otherwise a source that repeats its list there would lose its addresses to those
+ * runs release 0.2.0, which writes no `since`. Otherwise a source that repeats its list there would lose its addresses to those
  * who came after it. The test for a missing `since` can go when that release can no longer be in a fleet.
  */
 export function inheritSince(list: SourceList, known: SourceList | undefined): SourceList {

@@ -1,11 +1,11 @@
 import { join } from 'node:path'
 import type { AddedEndpoint } from '@windrose/snapshot'
 import type { Draft, Log, Machine } from '@windrose/system'
-import type { Marks } from './horizon.ts'
-import { printSavedAt, printStanding, readJournal } from './journal-lines.ts'
+import { printSavedAt, printState, readJournal } from './journal-lines.ts'
 import { listKey } from './source-list.ts'
 import { SourceRegistry } from './source-registry.ts'
 import { SteadyClock } from './steady-clock.ts'
+import type { Marks } from './tombstone-watermarks.ts'
 
 /** The endpoints of sources that a server has left in its state directory, or has there now. Writes nothing. */
 export function readSavedEndpoints(host: Machine, stateDir: string, log: Log): readonly AddedEndpoint[] {
@@ -58,9 +58,9 @@ export class SourceJournal {
 
   /** Call it every moment. The next process must know how long none ran, and the times in the file must follow a step of the clock. */
   keepTime(): void {
-    const { clock, horizon } = this.#registry
+    const { clock, watermarks } = this.#registry
     if (!this.#isWritable || this.#written === undefined) return
-    if (Math.abs(clock.offsetMs - this.#written.offsetMs) > STEP_MS || horizon.marks !== this.#written.marks)
+    if (Math.abs(clock.offsetMs - this.#written.offsetMs) > STEP_MS || watermarks.marks !== this.#written.marks)
       this.#rewrite()
     else if (clock.now() - this.#savedAt >= SAVED_AT_MS && this.#registry.hasTimes) this.#write('')
   }
@@ -162,7 +162,7 @@ export class SourceJournal {
 
   *#printAll(): Generator<string> {
     const registry = this.#registry
-    this.#written = { marks: registry.horizon.marks, offsetMs: registry.clock.offsetMs }
+    this.#written = { marks: registry.watermarks.marks, offsetMs: registry.clock.offsetMs }
     this.#savedAt = registry.clock.now()
     const head = printSavedAt(registry, true)
     yield* this.#printPieces(registry.lists.map(listKey), head)
@@ -172,8 +172,8 @@ export class SourceJournal {
     const { offsetMs } = this.#registry.clock
     let piece = head
     for (const key of keys) {
-      const standing = this.#registry.standingOf(key)
-      if (standing !== undefined) piece += printStanding(standing, offsetMs)
+      const state = this.#registry.stateOf(key)
+      if (state !== undefined) piece += printState(state, offsetMs)
       if (piece.length < PIECE_OCTETS) continue
       yield piece
       piece = ''

@@ -5,7 +5,7 @@ import * as z from 'zod'
 
 /**
  * The endpoints that one source has in one pool, as servers share them. Times are in epoch milliseconds by the clock of the server
- * that took it: `timeAfter` makes durations of them. What counts of a list on one server is its `Standing`.
+ * that took it: `timeAfter` makes durations of them. What counts of a list on one server is its `ListState`.
  */
 export interface SourceList {
   /** A service, a host name that a template allows, or WHOLE_SITE. */
@@ -15,7 +15,7 @@ export interface SourceList {
   readonly source: string
   readonly endpoints: readonly ListedEndpoint[]
   /**
-   * For each of `endpoints`: since when the source has listed it. Release 3ca5e60c does not write this, and compares `endpoints`
+   * For each of `endpoints`: since when the source has listed it. Release 0.2.0 does not write this, and compares `endpoints`
    * as a whole, so it is a field of the list.
    */
   readonly since?: readonly number[]
@@ -27,7 +27,7 @@ export interface SourceList {
   readonly knewAt?: number
   /** When it was made, but always later than the list that it replaces. Of two lists, the later one counts. */
   readonly at: number
-  /** What the clock of its server showed. Release 3ca5e60c writes neither this nor the fields from `hasLapsed` on. */
+  /** What the clock of its server showed. Release 0.2.0 writes neither this nor the fields from `hasLapsed` on. */
   readonly writtenAt?: number
   /** `VANTAGE/NAME` of the server that took it. */
   readonly server: string
@@ -92,7 +92,7 @@ export const SOURCE_LIMITS = {
   sources: 20_000,
   octets: 10_485_760,
   /** Of the lists that have ended and are still remembered. With twice `octets`, they fit into one part of an entry. */
-  endedOctets: 10_485_760,
+  tombstoneOctets: 10_485_760,
   /** Endpoints whose lease has ended, and that are remembered as a last resort. */
   lapsedEndpoints: 10_000,
   /** Addresses that were removed by name, and that one list remembers. */

@@ -94,7 +94,7 @@ test('past the limit of ended lists, the oldest ones of the author that has the 
   const hosts = Array.from({ length: 200 }, (_, i) => i)
   const expired = Array.from({ length: 2500 }, (_, i) => listOf(`gone${i}`, i, hosts, { expiresAt: EPOCH }))
   registry.merge([listOf('a', 0, [1]), listOf('b', -1, [], { author: 'other' }), ...expired], 'received')
-  expect(JSON.stringify(registry.lists).length).toBeLessThanOrEqual(SOURCE_LIMITS.endedOctets)
+  expect(JSON.stringify(registry.lists).length).toBeLessThanOrEqual(SOURCE_LIMITS.tombstoneOctets)
   const kept = (source) => registry.get(`web/fra/${source}`) !== undefined
   expect(['b', 'gone0', 'gone2499'].map(kept)).toEqual([true, false, true])
   expect(shown(registry)).toEqual(['a 192.0.2.1'])
@@ -125,7 +125,7 @@ describe('the time since which a source has had an address', () => {
     expect(sinceAfter(repeated, passedOn, repeated)[0]).toEqual([10, 30])
   })
 
-  test('it survives repeats at a server of release 3ca5e60c', () => {
+  test('it survives repeats at a server of release 0.2.0', () => {
     const repeats = [20, 30].map((at) => listOf('a', at, [1], { server: 'old/old' }))
     const [since, passedOn] = sinceAfter(first, ...repeats)
     expect([since, sinceAfter(repeats[1], passedOn)[0]]).toEqual([[10], [10]])
@@ -164,9 +164,7 @@ test('past the limit of lapsed endpoints, the oldest lists of the author that ha
   })
   registry.restore([lapsed('quiet', 0, 'other'), ...Array.from({ length: 50 }, (_, i) => lapsed(`s${i}`, i + 1, 'me'))])
   registry.review(EPOCH, true)
-  expect(['quiet', 's0', 's49'].map((source) => registry.standingOf(`web/fra/${source}`).held.length)).toEqual([
-    1, 0, 1,
-  ])
+  expect(['quiet', 's0', 's49'].map((source) => registry.stateOf(`web/fra/${source}`).held.length)).toEqual([1, 0, 1])
 })
 
 test('an overdue lease whose endpoints have all gone down is still marked when it ends', () => {

@@ -1,13 +1,12 @@
 import { fieldsOf } from '@windrose/fleet'
 import type { AddedEndpoint } from '@windrose/snapshot'
 import type { Source } from '@windrose/system'
-import { EndedLists } from './ended-lists.ts'
 import { reviewHeld } from './grace.ts'
-import { covers, Horizon, type Marks } from './horizon.ts'
+import { type Verdicts, viewHealth } from './health-view.ts'
 import { extendLease, findExcessLapsed, reviewLease } from './leases.ts'
+import { endpointsOf, type HealthView, type ListState, NO_SENIORITY, type SeenList } from './list-state.ts'
 import { mayBeNews, receiveList } from './receive-list.ts'
 import { ReviewPlan } from './review-plan.ts'
-import { sightOf, type Verdicts } from './sight.ts'
 import {
   isLaterList,
   isSourceList,
@@ -18,13 +17,14 @@ import {
   WHOLE_SITE,
 } from './source-list.ts'
 import { SourceUsage } from './source-usage.ts'
-import { endpointsOf, LAST, type SeenList, type Sight, type Standing } from './standing.ts'
 import type { SteadyClock } from './steady-clock.ts'
+import { covers, type Marks, TombstoneWatermarks } from './tombstone-watermarks.ts'
+import { Tombstones } from './tombstones.ts'
 
 /** What has happened to one list. */
 export interface ListChange {
   readonly list: SourceList
-  /** The version before. The same object if only its standing has changed. */
+  /** The version before. The same object if only its state has changed. */
   readonly replaced: SourceList | undefined
   /** `taken`: this server has made it. `received`: it is from another server or the disk. `expired`: time and verdicts did it. */
   readonly cause: 'taken' | 'received' | 'expired'
@@ -46,27 +46,27 @@ export interface RegistryServer {
 
 /** A list with endpoints that count, or that may be needed again. */
 interface Entry {
-  readonly standing: Standing
+  readonly state: ListState
   readonly endpoints: readonly AddedEndpoint[]
 }
 
-/** New standings by key, before they take effect together. */
-type Batch = Map<string, Standing>
+/** New states by key, before they take effect together. */
+type Batch = Map<string, ListState>
 
 /**
  * The latest list of every source, and the endpoints that they add. Servers that have seen the same lists, in any order, have the
- * same lists here. The rules are in `leases.ts`, `grace.ts`, `edits.ts` and `horizon.ts`.
+ * same lists here. The rules are in `leases.ts`, `grace.ts`, `edits.ts` and `tombstone-watermarks.ts`.
  */
 export class SourceRegistry implements Source<readonly AddedEndpoint[]> {
   readonly clock: SteadyClock
   readonly usage: SourceUsage = new SourceUsage()
-  readonly horizon: Horizon = new Horizon()
+  readonly watermarks: TombstoneWatermarks = new TombstoneWatermarks()
   /** Until it is set, nothing is known of health. */
   server: RegistryServer | undefined
   /** All servers have been heard since then, by the last `review` or by the disk. */
   heardAt: number
   readonly #entries = new Map<string, Entry>()
-  readonly #ended = new EndedLists()
+  readonly #tombstones = new Tombstones()
   readonly #followers: (() => void)[] = []
   readonly #listeners: ((changes: readonly ListChange[], forgotten: readonly string[]) => void)[] = []
   #current: readonly AddedEndpoint[] | undefined
@@ -99,23 +99,23 @@ export class SourceRegistry implements Source<readonly AddedEndpoint[]> {
   }
 
   /** The lists that have endpoints, be it only as a last resort. */
-  get inForce(): readonly Standing[] {
-    return [...this.#entries.values()].map(({ standing }) => standing)
+  get inForce(): readonly ListState[] {
+    return [...this.#entries.values()].map(({ state }) => state)
   }
 
   /** With those that have ended lately. There may be tens of thousands of those: what runs often reads `inForce`. */
   get lists(): readonly SourceList[] {
-    return [...this.inForce.map(({ list }) => list), ...this.#ended.lists]
+    return [...this.inForce.map(({ list }) => list), ...this.#tombstones.lists]
   }
 
   get(key: string): SourceList | undefined {
     return this.#seen(key)?.list
   }
 
-  standingOf(key: string): Standing | undefined {
-    const ended = this.#ended.get(key)
+  stateOf(key: string): ListState | undefined {
+    const ended = this.#tombstones.get(key)
     return ended === undefined
-      ? this.#entries.get(key)?.standing
+      ? this.#entries.get(key)?.state
       : { list: ended.list, seenAt: ended.seenAt, listed: [], held: [] }
   }
 
@@ -132,7 +132,7 @@ export class SourceRegistry implements Source<readonly AddedEndpoint[]> {
     const { list: { at } = { at: 0 }, seenAt = 0 } = this.#seen(key) ?? {}
     const wasAhead = at > 0 && at > seenAt + this.clock.offsetMs + 1000
     const after = at + Math.max(1, wasAhead ? this.clock.now() - seenAt : 0)
-    return Math.max(this.clock.wallMs(), after, this.horizon.floor + 1)
+    return Math.max(this.clock.wallMs(), after, this.watermarks.floor + 1)
   }
 
   /**
@@ -141,7 +141,7 @@ export class SourceRegistry implements Source<readonly AddedEndpoint[]> {
    */
   sinceOf(key: string, endpoints: readonly ListedEndpoint[]): readonly number[] {
     const known = new Map(
-      this.endpointsOf(key).map(({ address, since }) => [address, since === LAST ? undefined : since]),
+      this.endpointsOf(key).map(({ address, since }) => [address, since === NO_SENIORITY ? undefined : since]),
     )
     return endpoints.map(({ address }) => known.get(address) ?? Math.max(this.clock.wallMs(), this.#latestSince + 1))
   }
@@ -155,34 +155,34 @@ export class SourceRegistry implements Source<readonly AddedEndpoint[]> {
     this.#listeners.push(listener)
   }
 
-  /** Takes the lists that are well-formed and later than the known ones. `marks` are the horizon of the server that has sent them. */
+  /** Takes the lists that are well-formed and later than the known ones. `marks` are the watermarks of the server that has sent them. */
   merge(lists: readonly unknown[], cause: 'taken' | 'received', marks: Marks = {}): readonly ListChange[] {
     const batch: Batch = new Map()
-    const sight = this.#sight(batch)
+    const health = this.#health(batch)
     const { id = '', graceMs } = this.server ?? {}
     const receiver = { id, graceMs: graceMs?.() ?? 0, wallMs: this.clock.wallMs() }
     for (const sent of lists) {
       // Most are known, and cost less to look up than to check.
       const unchecked = fieldsOf(sent) as unknown as SourceList
       const key = keyOf(unchecked)
-      const before = batch.get(key) ?? this.standingOf(key)
+      const before = batch.get(key) ?? this.stateOf(key)
       if ((before !== undefined && !mayBeNews(unchecked, before.list)) || !isSourceList(sent)) continue
       if (before === undefined && this.#wasRemoved(sent, marks)) continue
-      this.horizon.note(sent)
-      const next = receiveList(before, sent, receiver, sight)
+      this.watermarks.note(sent)
+      const next = receiveList(before, sent, receiver, health)
       if (next !== before) batch.set(key, next)
     }
     return this.#apply(batch, cause)
   }
 
-  /** Takes standings from the disk. A later one of the same version replaces an earlier one. */
-  restore(standings: readonly Standing[]): void {
+  /** Takes states from the disk. A later one of the same version replaces an earlier one. */
+  restore(states: readonly ListState[]): void {
     const batch: Batch = new Map()
-    for (const standing of standings) {
-      const key = listKey(standing.list)
+    for (const state of states) {
+      const key = listKey(state.list)
       const known = (batch.get(key) ?? this.#seen(key))?.list
-      this.horizon.note(standing.list)
-      if (known === undefined || !isLaterList(known, standing.list)) batch.set(key, standing)
+      this.watermarks.note(state.list)
+      if (known === undefined || !isLaterList(known, state.list)) batch.set(key, state)
     }
     this.#apply(batch, 'received')
   }
@@ -196,12 +196,12 @@ export class SourceRegistry implements Source<readonly AddedEndpoint[]> {
     this.heardAt = heardAt
     if (!this.#plan.isDue(now, heardAt, hasChanged)) return
     const batch: Batch = new Map()
-    const sight = this.#sight(batch)
+    const health = this.#health(batch)
     this.#plan = new ReviewPlan()
-    for (const [key, { standing }] of this.#entries) {
-      const next = reviewLease(standing, heardAt, sight)
-      if (next !== standing || next.held.length > 0 || next.listed.length === 0) batch.set(key, next)
-      else this.#plan.add(standing, now)
+    for (const [key, { state }] of this.#entries) {
+      const next = reviewLease(state, heardAt, health)
+      if (next !== state || next.held.length > 0 || next.listed.length === 0) batch.set(key, next)
+      else this.#plan.add(state, now)
     }
     for (const excess of findExcessLapsed([...batch.values()]))
       batch.set(listKey(excess.list), { ...excess, held: [], endsAt: undefined })
@@ -212,9 +212,9 @@ export class SourceRegistry implements Source<readonly AddedEndpoint[]> {
   extendLeases(silentMs: number): void {
     const now = this.clock.now()
     const batch: Batch = new Map()
-    for (const [key, { standing }] of this.#entries) {
-      const next = extendLease(standing, silentMs, now)
-      if (next !== standing) batch.set(key, next)
+    for (const [key, { state }] of this.#entries) {
+      const next = extendLease(state, silentMs, now)
+      if (next !== state) batch.set(key, next)
     }
     // As a change, it reaches the journal and outlives kill -9.
     this.#apply(batch, 'expired')
@@ -229,9 +229,9 @@ export class SourceRegistry implements Source<readonly AddedEndpoint[]> {
       sources ??= new Set(this.inForce.map(({ list }) => `${list.site}/${list.source}`))
       return sources.has(`${site}/${source}`)
     }
-    const old = this.#ended.forgetOld(wallMs, isNeeded)
+    const old = this.#tombstones.forgetOld(wallMs, isNeeded)
     if (old.length === 0) return
-    this.horizon.pass(old)
+    this.watermarks.pass(old)
     this.#notify([], old.map(listKey))
   }
 
@@ -241,67 +241,68 @@ export class SourceRegistry implements Source<readonly AddedEndpoint[]> {
     const removed = this.lists.filter((list) => covers(marks, list) && !kept.has(listKey(list)))
     const changes = removed.flatMap((list) => {
       const change = this.#put({ list, seenAt: 0, listed: [], held: [] }, 'expired')
-      this.#ended.delete(listKey(list))
+      this.#tombstones.delete(listKey(list))
       return change.removed.length > 0 ? change : []
     })
-    this.horizon.adopt(marks)
+    this.watermarks.adopt(marks)
     this.#notify(changes, removed.map(listKey))
   }
 
   #seen(key: string): SeenList | undefined {
-    return this.#entries.get(key)?.standing ?? this.#ended.get(key)
+    return this.#entries.get(key)?.state ?? this.#tombstones.get(key)
   }
 
-  /** Whether an unknown list was known here before. A server with the same horizon can repair a damaged disk, except for leases. */
+  /** Whether an unknown list was known here before. A server with the same watermarks can repair a damaged disk, except for leases. */
   #wasRemoved(list: SourceList, marks: Marks): boolean {
     const isLasting = list.expiresAt === undefined && listedIn(list).length > 0
-    return covers(this.horizon.marks, list) && !(isLasting && !this.horizon.isAhead(marks))
+    return covers(this.watermarks.marks, list) && !(isLasting && !this.watermarks.isAhead(marks))
   }
 
-  /** What this server sees, with the standings of `batch` in place of the present ones. */
-  #sight(batch: Batch): Sight {
+  /** What this server sees, with the states of `batch` in place of the present ones. */
+  #health(batch: Batch): HealthView {
     const listed = new Map<string, ReadonlySet<string>>()
     const isListed = (key: string, address: string): boolean => {
-      const standing = batch.get(key) ?? this.#entries.get(key)?.standing
-      if (standing === undefined || standing.listed.length <= 1) return standing?.listed[0]?.address === address
-      if (!listed.has(key)) listed.set(key, new Set(standing.listed.map((one) => one.address)))
+      const state = batch.get(key) ?? this.#entries.get(key)?.state
+      if (state === undefined || state.listed.length <= 1) return state?.listed[0]?.address === address
+      if (!listed.has(key)) listed.set(key, new Set(state.listed.map((one) => one.address)))
       return listed.get(key)!.has(address)
     }
-    return sightOf(this.server?.verdicts, isListed, this.clock.now())
+    return viewHealth(this.server?.verdicts, isListed, this.clock.now())
   }
 
   /** Whether a held endpoint is needed depends on all other lists, so that is decided when all are known. */
   #apply(batch: Batch, cause: ListChange['cause']): readonly ListChange[] {
-    const sight = this.#sight(batch)
+    const health = this.#health(batch)
     const changes: ListChange[] = []
-    for (const [key, standing] of batch) {
-      const next = reviewHeld(standing, sight)
-      if (next !== this.#entries.get(key)?.standing) changes.push(this.#put(next, cause))
-      this.#plan.add(next, sight.now)
+    for (const [key, state] of batch) {
+      const next = reviewHeld(state, health)
+      if (next !== this.#entries.get(key)?.state) changes.push(this.#put(next, cause))
+      this.#plan.add(next, health.now)
     }
-    this.#notify(changes, this.#ended.forgetExcess())
+    this.#notify(changes, this.#tombstones.forgetExcess())
     return changes
   }
 
-  #put(standing: Standing, cause: ListChange['cause']): ListChange {
-    const { list, listed, held } = standing
+  #put(state: ListState, cause: ListChange['cause']): ListChange {
+    const { list, listed, held } = state
     const key = listKey(list)
     const [known, replaced] = [this.#entries.get(key), this.get(key)]
     const before = known?.endpoints ?? NONE
     const isLive = cause === 'taken' || (cause === 'received' && this.server?.hasCaughtUp?.() === true)
-    const after = endpointsOf(standing, before, isLive ? this.clock.wallMs() - NEW_MS : Number.POSITIVE_INFINITY)
+    const after = endpointsOf(state, before, isLive ? this.clock.wallMs() - NEW_MS : Number.POSITIVE_INFINITY)
     if (before.length > 0) this.usage.remove(replaced!, before.length)
     if (after.length > 0) this.usage.add(list, after.length)
     // An overdue lease without endpoints must still be marked when it ends.
-    if (listed.length + held.length === 0 && standing.endsAt === undefined) {
+    if (listed.length + held.length === 0 && state.endsAt === undefined) {
       this.#entries.delete(key)
-      this.#ended.set(key, standing)
+      this.#tombstones.set(key, state)
     } else {
-      this.#ended.delete(key)
-      this.#entries.set(key, { standing, endpoints: after })
+      this.#tombstones.delete(key)
+      this.#entries.set(key, { state, endpoints: after })
     }
     this.#count += after.length - before.length
-    for (const { since = 0 } of after) if (since !== LAST) this.#latestSince = Math.max(this.#latestSince, since)
+    for (const { since = 0 } of after)
+      if (since !== NO_SENIORITY) this.#latestSince = Math.max(this.#latestSince, since)
     const [added, removed] = [addressesOnlyIn(after, before), addressesOnlyIn(before, after)]
     return { list, replaced, cause: list.hasLapsed ? 'expired' : cause, before, after, added, removed }
   }

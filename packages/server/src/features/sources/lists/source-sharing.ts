@@ -1,11 +1,11 @@
 import { type Fleet, Levels } from '@windrose/fleet'
 import { SILENCE_MS } from '@windrose/health'
 import type { PeerEntry } from '@windrose/store'
-import { hasCurrentParts, idOf, LIST_PARTS } from './hearing.ts'
-import { covers, type Marks, readMarks } from './horizon.ts'
 import { leaseOf } from './leases.ts'
+import { hasCurrentParts, idOf, LIST_PARTS } from './peer-sync.ts'
 import { DAY_MS, listKey, type SourceList } from './source-list.ts'
 import type { SourceRegistry } from './source-registry.ts'
+import { covers, type Marks, readMarks } from './tombstone-watermarks.ts'
 
 /**
  * Exchanges the lists of sources with other servers. Call it before the first beat.
@@ -21,11 +21,11 @@ export function shareSources(
 ): void {
   const { parts } = fleet
   const levels: Levels<SourceList> = new Levels((level, lists, isUrgent) => shared[level]!.publish(lists, isUrgent))
-  const horizon = parts.share('horizon', { read: readMarks })
+  const watermarks = parts.share('horizon', { read: readMarks })
   const shared = LIST_PARTS.map((name) =>
     parts.share(name, {
       read: (body): readonly unknown[] => (Array.isArray(body) ? body : []),
-      onReceived: (lists, { key }) => registry.merge(lists, 'received', horizon.of(key)),
+      onReceived: (lists, { key }) => registry.merge(lists, 'received', watermarks.of(key)),
       onRecalled: (lists) => {
         registry.merge(lists, 'received')
         // The first write follows, and replaces that part.
@@ -62,8 +62,8 @@ export function shareSources(
   })
 
   parts.onStep(() => {
-    for (const { server, body: marks } of horizon.all()) {
-      if (!registry.horizon.isBehind(marks) || !hasCurrentParts(server)) continue
+    for (const { server, body: marks } of watermarks.all()) {
+      if (!registry.watermarks.isBehind(marks) || !hasCurrentParts(server)) continue
       registry.catchUp(
         marks,
         shared.flatMap((part) => part.of(server.key) ?? []),
@@ -73,7 +73,7 @@ export function shareSources(
 
   parts.beforeBeat(() => {
     const living = new Set(fleet.peers.flatMap((peer) => (peer.kind === 'server' && peer.isAlive ? idOf(peer) : [])))
-    const { marks } = registry.horizon
+    const { marks } = registry.watermarks
     for (const [server, keys] of left) {
       if (!living.has(server) && fleet.clock.now() > SILENCE_MS) passOn(keys, () => true)
       // Others take a list for removed if the marks cover it and it is not here.
@@ -81,7 +81,7 @@ export function shareSources(
       if (keys.size === 0) left.delete(server)
     }
     levels.flush(false)
-    if (marks !== published && Object.keys(marks).length > 0) horizon.publish(marks)
+    if (marks !== published && Object.keys(marks).length > 0) watermarks.publish(marks)
     published = marks
   })
 }

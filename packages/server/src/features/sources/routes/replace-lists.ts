@@ -72,13 +72,13 @@ export function givenEndpoints(sent: readonly (string | GivenEndpoint)[]): reado
 
 /** The addresses that a list has on this server, be it only as a last resort. */
 export function addressesOf({ sources }: WithSources, key: string): readonly string[] {
-  const { listed = [], held = [] } = sources.registry.standingOf(key) ?? {}
+  const { listed = [], held = [] } = sources.registry.stateOf(key) ?? {}
   return [...listed, ...held].map(({ address }) => address)
 }
 
 /** An address is in a service only once, so a listed one may be ignored. */
 function warnOfIgnored(server: WithSources, list: Pick<SourceList, 'service' | 'site' | 'source'>): readonly string[] {
-  const listed = server.sources.registry.standingOf(listKey(list))?.listed ?? []
+  const listed = server.sources.registry.stateOf(listKey(list))?.listed ?? []
   const weights = new Map(listed.map(({ address, weight = 1 }) => [address, weight]))
   return poolsOf(server, list.service).flatMap(({ siteName, endpoints }) =>
     endpoints.flatMap((holder) => {

@@ -9,8 +9,8 @@ import { explainError } from '../../../control/explain-error.ts'
 import { printTime } from '../../../control/print-values.ts'
 import { ApiError } from '../../../core/api-error.ts'
 import { urlOf } from '../../../core/routes.ts'
+import { answeredOf, type ListState } from '../lists/list-state.ts'
 import { type ListedEndpoint, listKey, WHOLE_SITE } from '../lists/source-list.ts'
-import { answeredOf, type Standing } from '../lists/standing.ts'
 import type { WithSources } from '../source-writer.ts'
 import { givenEndpoints, replacePool } from './replace-lists.ts'
 import { replaceSite, retireSource } from './replace-site.ts'
@@ -109,15 +109,15 @@ function listSources(
 ): SourcesBody {
   const timeMs = host.clock.wallMs()
   const [failures, { offsetMs }] = [sources.failures.all, sources.registry.clock]
-  const lists = sources.registry.inForce.flatMap((standing): SourceListBody[] => {
-    const { list, listed } = standing
+  const lists = sources.registry.inForce.flatMap((state): SourceListBody[] => {
+    const { list, listed } = state
     const { service, site, source, author, server } = list
-    const { listedAt, expiresAt, ...own } = timesOf(standing, offsetMs, timeMs)
-    const present = [...listed, ...heldOf(standing, offsetMs)]
+    const { listedAt, expiresAt, ...own } = timesOf(state, offsetMs, timeMs)
+    const present = [...listed, ...heldOf(state, offsetMs)]
     if (present.length === 0 || (only.service ?? service) !== service || (only.site ?? site) !== site) return []
     // A source that lists a whole site renews only this entry while its lists stay the same.
     const wholeKey = listKey({ service: WHOLE_SITE, site, source })
-    const ofSite = sources.registry.standingOf(wholeKey)
+    const ofSite = sources.registry.stateOf(wholeKey)
     const whole = ofSite && timesOf(ofSite, offsetMs, timeMs)
     const staleAt = own.staleAt ?? whole?.staleAt
     const failure = (failures.get(listKey(list)) ?? failures.get(wholeKey))?.reason
@@ -146,7 +146,7 @@ function listSources(
  * the list, as it does itself.
  */
 function timesOf(
-  { list, seenAt }: Standing,
+  { list, seenAt }: ListState,
   offsetMs: number,
   timeMs: number,
 ): Record<'expiresAt' | 'staleAt', number | undefined> & { listedAt: number } {
@@ -162,9 +162,9 @@ function timesOf(
 }
 
 /** With the end that the list names, so that all servers show the same, unless this server's is really another. */
-function heldOf(standing: Standing, offsetMs: number): readonly ListedEndpoint[] {
-  const named = new Map(standing.list.endpoints.map(({ address, heldUntil }) => [address, heldUntil]))
-  return answeredOf(standing).map((one) => {
+function heldOf(state: ListState, offsetMs: number): readonly ListedEndpoint[] {
+  const named = new Map(state.list.endpoints.map(({ address, heldUntil }) => [address, heldUntil]))
+  return answeredOf(state).map((one) => {
     const [own, written = 0] = [one.until + offsetMs, named.get(one.address)]
     return { ...one, heldUntil: Math.abs(own - written) < SKEW_MS ? written : own }
   })

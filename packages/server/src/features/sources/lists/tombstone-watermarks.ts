@@ -1,7 +1,7 @@
 import { fieldsOf } from '@windrose/fleet'
 import type { SourceList } from './source-list.ts'
 
-/** Values of `at`, by `KIND SERVER`: see `Horizon`. */
+/** Values of `at`, by `KIND SERVER`: see `TombstoneWatermarks`. */
 export type Marks = Readonly<Record<string, number>>
 
 /**
@@ -11,7 +11,7 @@ export type Marks = Readonly<Record<string, number>>
  * A mark never passes what was really received from its server, so a new server, or one side of a long split, covers nothing that
  * only the others have. Leases are forgotten sooner than other lists, and have marks of their own.
  */
-export class Horizon {
+export class TombstoneWatermarks {
   #marks: Marks = {}
   /** The latest `at` that was seen of each server. */
   readonly #latest = new Map<string, number>()

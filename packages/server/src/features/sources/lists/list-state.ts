@@ -8,7 +8,7 @@ export interface SeenList {
 }
 
 /** What counts of a list on this server. Each server works that out by its own clock and its own verdicts. */
-export interface Standing extends SeenList {
+export interface ListState extends SeenList {
   /** The endpoints that count because the source wants them. */
   readonly listed: readonly ListedEndpoint[]
   /** The end of the lease, while one runs. */
@@ -33,7 +33,7 @@ export interface HeldEndpoint extends Pick<ListedEndpoint, 'address' | 'weight' 
 }
 
 /** What this server sees of the endpoints of a list, and of those beside them. */
-export interface Sight {
+export interface HealthView {
   readonly now: number
   /** False while a server reads its disk: then only time ends anything. */
   readonly hasVerdicts: boolean
@@ -50,12 +50,12 @@ export interface Sight {
 }
 
 /** The held endpoints that are answered. */
-export function answeredOf({ held }: Pick<Standing, 'held'>): readonly HeldEndpoint[] {
+export function answeredOf({ held }: Pick<ListState, 'held'>): readonly HeldEndpoint[] {
   return held.filter(({ why, isNeeded }) => why !== 'lapsed' || isNeeded)
 }
 
-/** The standing of a list before its lease and its grace periods are looked at. */
-export function plainStanding(list: SourceList, seenAt: number): Standing {
+/** The state of a list before its lease and its grace periods are looked at. */
+export function initialState(list: SourceList, seenAt: number): ListState {
   return { list, seenAt, listed: list.hasLapsed ? [] : listedIn(list), held: [] }
 }
 
@@ -65,26 +65,27 @@ export function staleAtOf({ list, seenAt }: SeenList): number | undefined {
 }
 
 /** The `since` of an address on standby, or held only until something better is there: any source that lists it takes it over. */
-export const LAST: number = Number.MAX_SAFE_INTEGER
+export const NO_SENIORITY: number = Number.MAX_SAFE_INTEGER
 
 /** The endpoints that count. The same array as `known` if nothing has changed. Others that are listed since `newFrom` are new. */
 export function endpointsOf(
-  standing: Standing,
+  state: ListState,
   known: readonly AddedEndpoint[],
   newFrom: number,
 ): readonly AddedEndpoint[] {
-  const { list, listed } = standing
+  const { list, listed } = state
   const { service, site, source } = list
   const before = new Map(known.map((one) => [one.address, one]))
   const times = new Map(list.endpoints.map(({ address }, i) => [address, list.since?.[i] ?? 0]))
-  const endpoints = [...listed, ...answeredOf(standing)].map((one): AddedEndpoint => {
+  const endpoints = [...listed, ...answeredOf(state)].map((one): AddedEndpoint => {
     const { address, weight = 1, standby, ready } = one
     const same = before.get(address)
-    const since = standby || ('why' in one && one.why !== 'sudden') ? LAST : (times.get(address) ?? same?.since ?? 0)
+    const since =
+      standby || ('why' in one && one.why !== 'sudden') ? NO_SENIORITY : (times.get(address) ?? same?.since ?? 0)
     const ttl = 'why' in one || !source.startsWith('update:') ? undefined : (one.ttl ?? UNKNOWN_TTL)
     const isAlike = same?.weight === weight && same.ttl === ttl && same.standby === standby && same.ready === ready
     if (isAlike && same.since === since) return same
-    const isNew = same === undefined ? !list.isInitial && since !== LAST && since >= newFrom : same.isNew
+    const isNew = same === undefined ? !list.isInitial && since !== NO_SENIORITY && since >= newFrom : same.isNew
     return {
       service,
       site,
@@ -103,7 +104,7 @@ export function endpointsOf(
     : endpoints
 }
 
-/** Release 3ca5e60c kept no TTL of an UPDATE. This is the default of Terraform and Ansible. */
+/** Release 0.2.0 kept no TTL of an UPDATE. This is the default of Terraform and Ansible. */
 const UNKNOWN_TTL = 3600
 
 /** An endpoint without a lease is gone when it has failed for so long. A short failure must not end it: nothing would bring it back. */

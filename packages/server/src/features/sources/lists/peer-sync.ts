@@ -8,7 +8,7 @@ const SOURCE_PARTS = [...LIST_PARTS, 'horizon', 'readings']
 type Heard = Pick<Fleet, 'peers' | 'replicator' | 'prober' | 'hasHeard'>
 
 /** Since when this server knows all that every other server knows of sources. Times are those of the SteadyClock. */
-export class Hearing {
+export class PeerSync {
   readonly #fleet: Heard
   /** By key: the last beat whose parts were all read, and when. */
   #servers = new Map<string, { readonly beat: number; readonly at: number }>()

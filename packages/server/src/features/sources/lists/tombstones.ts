@@ -1,9 +1,9 @@
 import { findOverflow } from '@windrose/system'
+import type { SeenList } from './list-state.ts'
 import { DAY_MS, octetsOf, SOURCE_LIMITS, type SourceList } from './source-list.ts'
-import type { SeenList } from './standing.ts'
 
 /** The lists without endpoints, by key. They are remembered, so that a server that was away cannot bring back an older list. */
-export class EndedLists {
+export class Tombstones {
   readonly #entries = new Map<string, SeenList & { readonly octets: number }>()
   #octets = 0
   #dueAt = Number.POSITIVE_INFINITY
@@ -47,15 +47,15 @@ export class EndedLists {
 
   /** Past the limit, forgets the oldest lists of the authors that have the most, and returns their keys. */
   forgetExcess(): readonly string[] {
-    const { endedOctets } = SOURCE_LIMITS
-    if (this.#octets <= endedOctets) return []
+    const { tombstoneOctets } = SOURCE_LIMITS
+    if (this.#octets <= tombstoneOctets) return []
     const newestFirst = [...this.#entries].sort(
       ([one, a], [other, b]) => b.list.at - a.list.at || (one < other ? -1 : 1),
     )
     // Forgetting costs large writes, so it makes some room.
     const overflow = findOverflow(
       newestFirst,
-      0.9 * endedOctets,
+      0.9 * tombstoneOctets,
       ([, { list }]) => list.author,
       ([, { octets }]) => octets,
     )
@@ -65,12 +65,12 @@ export class EndedLists {
   }
 }
 
-/** After this, the `Horizon` keeps older versions out. */
-export const REMEMBERED_MS: number = 30 * DAY_MS
+/** After this, the `TombstoneWatermarks` keeps older versions out. */
+export const TOMBSTONE_MS: number = 30 * DAY_MS
 /** Machines that come and go leave many of these. */
-const LEASE_REMEMBERED_MS = 2 * DAY_MS
+const LEASE_TOMBSTONE_MS = 2 * DAY_MS
 
 /** At midnight, so that the large writes happen once a day. */
 function forgottenAt({ at, expiresAt = at, isLeasedOnly }: SourceList): number {
-  return Math.ceil((Math.max(at, expiresAt) + (isLeasedOnly ? LEASE_REMEMBERED_MS : REMEMBERED_MS)) / DAY_MS) * DAY_MS
+  return Math.ceil((Math.max(at, expiresAt) + (isLeasedOnly ? LEASE_TOMBSTONE_MS : TOMBSTONE_MS)) / DAY_MS) * DAY_MS
 }

@@ -1,7 +1,7 @@
 import fc from 'fast-check'
-import { readMarks } from './horizon.ts'
 import { SourceRegistry } from './source-registry.ts'
 import { SteadyClock } from './steady-clock.ts'
+import { readMarks } from './tombstone-watermarks.ts'
 
 const DAY = 86_400_000
 const open = (...lists) => {
@@ -24,8 +24,8 @@ const listOf = (source, at, more = {}) => {
 }
 const sourcesOf = ({ current }) => current.map(({ source }) => source).sort()
 const hear = (registry, other) => {
-  registry.merge(other.lists, 'received', other.horizon.marks)
-  if (registry.horizon.isBehind(other.horizon.marks)) registry.catchUp(other.horizon.marks, other.lists)
+  registry.merge(other.lists, 'received', other.watermarks.marks)
+  if (registry.watermarks.isBehind(other.watermarks.marks)) registry.catchUp(other.watermarks.marks, other.lists)
 }
 
 test('a backup from before a forgotten removal brings nothing back, and a new server gets the lists that are merely old', () => {
@@ -76,7 +76,7 @@ test('a backup that has marks of its own brings nothing back either, and equal m
   const fleet = open(listOf('x', 1), listOf('y', 2), listOf('first', 3, { endpoints: [] }))
   fleet.forgetOld(32 * DAY)
   const [restored, damaged] = [open(...fleet.lists), open()]
-  for (const { horizon } of [restored, damaged]) horizon.adopt(fleet.horizon.marks)
+  for (const { watermarks } of [restored, damaged]) watermarks.adopt(fleet.watermarks.marks)
   hear(damaged, fleet)
   fleet.merge([listOf('x', 33 * DAY, { endpoints: [], server: 'b/b' })], 'received')
   fleet.forgetOld(65 * DAY)

@@ -1,8 +1,8 @@
 import type { Fleet } from '@windrose/fleet'
 import { indexServices } from '@windrose/snapshot'
 import { cellVerdict, type Endpoint, Verdict } from '@windrose/steering'
+import type { HealthView } from './list-state.ts'
 import { familyOf, listedIn, listKey, type SourceList } from './source-list.ts'
-import type { Sight } from './standing.ts'
 
 /** The verdicts of a server. A registry has none before the server has started. */
 export type Verdicts = Pick<Fleet, 'endpointIndex' | 'prober'>
@@ -11,40 +11,40 @@ export type Verdicts = Pick<Fleet, 'endpointIndex' | 'prober'>
  * What a server sees at this moment. `isListed` tells whether a list still wants an address: the health table follows the lists a
  * moment later. It remembers its results, so make a new one after each change of what is listed.
  */
-export function sightOf(
+export function viewHealth(
   verdicts: Verdicts | undefined,
   isListed: (key: string, address: string) => boolean,
   now: number,
-): Sight {
-  const services = new Map<string, ServiceSight>()
-  const serviceOf = ({ service }: SourceList): ServiceSight => {
+): HealthView {
+  const services = new Map<string, ServiceHealth>()
+  const serviceOf = ({ service }: SourceList): ServiceHealth => {
     if (!services.has(service)) services.set(service, lookAt(service))
     return services.get(service)!
   }
   const verdictOf = (endpoint: Endpoint | undefined): Verdict =>
     endpoint === undefined ? Verdict.unknown : cellVerdict(verdicts!.endpointIndex.table.health.cells[endpoint.index]!)
 
-  function lookAt(service: string): ServiceSight {
-    const sight: ServiceSight = { endpoints: new Map(), up: new Set(), pools: new Map() }
+  function lookAt(service: string): ServiceHealth {
+    const health: ServiceHealth = { endpoints: new Map(), up: new Set(), pools: new Map() }
     const pools = verdicts && indexServices(verdicts.endpointIndex.configuration.services).get(service)?.pools
     for (const { siteName: site, endpoints, minHealthy = 1 } of pools ?? []) {
       for (const endpoint of endpoints) {
         const { source, label, kind, weight, standby } = endpoint
-        sight.endpoints.set(label, endpoint)
+        health.endpoints.set(label, endpoint)
         const verdict = verdictOf(endpoint)
         if (weight === 0 || (verdict !== Verdict.up && verdict !== Verdict.unknown)) continue
         if (source !== undefined && !isListed(listKey({ service, site, source }), label)) continue
         for (const family of kind === 'ipv4' ? [0] : kind === 'ipv6' ? [1] : [0, 1]) {
-          const pool = sight.pools.get(`${family} ${site}`) ?? { up: 0, standby: 0, unknown: 0, minHealthy }
-          sight.pools.set(`${family} ${site}`, pool)
+          const pool = health.pools.get(`${family} ${site}`) ?? { up: 0, standby: 0, unknown: 0, minHealthy }
+          health.pools.set(`${family} ${site}`, pool)
           if (verdict === Verdict.up) {
-            sight.up.add(family)
+            health.up.add(family)
             pool[standby ? 'standby' : 'up']++
           } else if (!standby) pool.unknown++
         }
       }
     }
-    return sight
+    return health
   }
 
   const find = (list: SourceList, address: string): Endpoint | undefined => serviceOf(list).endpoints.get(address)
@@ -79,7 +79,7 @@ export function sightOf(
   }
 }
 
-interface ServiceSight {
+interface ServiceHealth {
   /** By address. */
   readonly endpoints: Map<string, Endpoint>
   /** The families that have a listed endpoint up. */
