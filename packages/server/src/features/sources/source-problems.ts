@@ -26,7 +26,7 @@ export function findSourceProblems(server: WithSources): ReadonlyMap<ProblemKind
   // A silent source without endpoints has been retired.
   for (const state of registry.inForce) {
     const { list } = state
-    if (list.hasLapsed) {
+    if (state.lease.phase === 'lapsed') {
       if (answeredOf(state).length > 0)
         (lapsed.get(list.service) ?? lapsed.set(list.service, []).get(list.service)!).push(state)
       continue
@@ -70,7 +70,7 @@ function describeKept(state: ListState, now: number): { text: string; afterMs?: 
   const [first] = held
   if (first === undefined) return undefined
   const keeping = `keeping ${printPlainCount(held.length, 'healthy endpoint')} for ${printSpan(first.until - now)}`
-  if (first.why === 'sudden') return { text: `suddenly lists less than half as many endpoints; ${keeping}` }
+  if (first.hold === 'sudden') return { text: `suddenly lists less than half as many endpoints; ${keeping}` }
   // New endpoints need a moment for their first check.
   return { text: `has dropped its endpoints, and none in their place is up; ${keeping}`, afterMs: 5000 }
 }

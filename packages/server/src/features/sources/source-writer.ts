@@ -1,7 +1,7 @@
-import { cellVerdict, Verdict } from '@windrose/steering'
 import { printableText } from '@windrose/text'
 import type { Server } from '../../core/server.ts'
 import { type Edit, editsAfter } from './lists/edits.ts'
+import { markHeld } from './lists/grace.ts'
 import { answeredOf } from './lists/list-state.ts'
 import type { SourceJournal } from './lists/source-journal.ts'
 import {
@@ -9,7 +9,6 @@ import {
   type ListedEndpoint,
   listKey,
   octetsOf,
-  SOURCE_LIMITS,
   type SourceList,
   WHOLE_SITE,
   withoutStandby,
@@ -65,7 +64,7 @@ export interface ListingEffect {
   readonly refused: readonly { readonly service: string; readonly problem: string }[]
 }
 
-/** Nothing has changed. */
+/** Why a listing was refused. It has changed nothing. */
 export interface ListingRefusal {
   readonly kind: 'invalid' | 'no_pool' | 'limit'
   readonly problem: string
@@ -97,8 +96,7 @@ export class SourceWriter {
     if ('problem' in read) return read
     const { lists, refused } = read
     const keyOf = (service: string): string => listKey({ service, site, source })
-    const before = new Map([...lists.keys()].map((service) => [service, this.#sharedEndpoints(keyOf(service))]))
-    const after = listing.isForced ? lists : this.#hold(site, before, lists, timeMs)
+    const after = listing.isForced ? lists : this.#withHeld(listing, lists, timeMs)
     const next = [...after].flatMap(([service, endpoints]) => this.#next(listing, service, endpoints, timeMs) ?? [])
     const overuse = this.#findOveruse(listing, next)
     if (overuse !== undefined) return { kind: 'limit', problem: overuse }
@@ -121,7 +119,7 @@ export class SourceWriter {
     }
   }
 
-  /** Whoever runs a source may not read the response. A name without a list is reported for the whole site. */
+  /** Reports refusals as problems, because nobody may read the response. A name without a list is reported for the whole site. */
   #noteRefused(
     { site, source, author, isWhole, leftOut, refused: earlier = new Map() }: Listing,
     { lists, refused }: ReadLists,
@@ -140,16 +138,6 @@ export class SourceWriter {
       const reason = `${first!.address} was refused: ${first!.problem}`
       this.failures.set({ service, site, source }, reason, { author: author || source, isPartial: true })
     }
-  }
-
-  /** The endpoints of a list as its next version would repeat them. Standby ones are held only by `holdDropped`. */
-  #sharedEndpoints(key: string): readonly ListedEndpoint[] {
-    const { listed = [], held = [] } = this.registry.stateOf(key) ?? {}
-    const { offsetMs } = this.registry.clock
-    const sudden = withoutStandby(held).flatMap(({ why, until, address, weight }) =>
-      why === 'sudden' ? { address, ...(weight !== undefined && { weight }), heldUntil: until + offsetMs } : [],
-    )
-    return [...withoutStandby(listed), ...sudden]
   }
 
   /** The lists to replace, by service. One wrong list of a whole listing does not stop the others. */
@@ -198,35 +186,19 @@ export class SourceWriter {
     return { lists, refused }
   }
 
-  /**
-   * A source that suddenly lists less than half as much may be broken, so the dropped endpoints that still pass their checks stay
-   * for a while. Those that are held already keep their time: a broken source repeats itself. They are written into the list, because
-   * only this server sees all lists of a site change together, and release 0.2.0 holds nothing else. `holdDropped` adds to them.
-   */
-  #hold(site: string, before: Lists, after: Lists, timeMs: number): Lists {
-    const { configuration, table } = this.#server.fleet.endpointIndex
+  /** The lists with the endpoints that stay for a grace period. */
+  #withHeld({ site, source }: Listing, lists: Lists, wallMs: number): Lists {
+    const { registry } = this
     const { graceMs } = this.#server.served.current.compiled.configuration.sources
-    const listedBefore = [...before.values()].flat().filter(({ heldUntil }) => heldUntil === undefined).length
-    const isSudden = graceMs > 0 && sizeOf(after) < listedBefore / 2
-    const isUp = ({ endpoint }: (typeof configuration.endpoints)[number]): boolean =>
-      cellVerdict(table.health.cells[endpoint.index]!) === Verdict.up
-    const healthy = new Set(isSudden ? configuration.endpoints.filter(isUp).map(({ endpoint }) => endpoint.id) : [])
-    // The source has recovered.
-    const isOver = !isSudden && sizeOf(after) >= sizeOf(before) / 2
-    return new Map(
-      [...after].map(([service, endpoints]) => {
-        const listed = new Set(endpoints.map(({ address }) => address))
-        const held = (isOver ? [] : before.get(service)!).flatMap((one) => {
-          if (listed.has(one.address) || one.ready === false) return []
-          if (one.heldUntil !== undefined) return [one]
-          return healthy.has(`${service}/${site}/${one.address}`) ? [{ ...one, heldUntil: timeMs + graceMs }] : []
-        })
-        return [service, [...endpoints, ...held.slice(0, SOURCE_LIMITS.endpoints)]]
-      }),
-    )
+    const replacements = [...lists].map(([service, endpoints]) => ({
+      before: registry.stateOf(listKey({ service, site, source })),
+      endpoints,
+    }))
+    const marked = markHeld(replacements, { graceMs, wallMs, offsetMs: registry.clock.offsetMs }, registry.viewHealth())
+    return new Map([...lists.keys()].map((service, i) => [service, marked[i]!]))
   }
 
-  /** Why the author may not have these next versions of its lists. A listing that adds no endpoints is always taken. */
+  /** Returns an error message if these versions exceed the author's quota. A listing that adds no endpoints is always taken. */
   #findOveruse(listing: Listing, next: readonly SourceList[]): string | undefined {
     const steps = next.map((list) => {
       const known = this.registry.get(listKey(list))
@@ -298,10 +270,6 @@ interface ReadLists extends Pick<ListingEffect, 'refused'> {
 
 /** So many refused lists of one listing become problems and log lines. */
 const REFUSED_MAX = 20
-
-function sizeOf(lists: Lists): number {
-  return [...lists.values()].reduce((sum, list) => sum + withoutStandby(list).length, 0)
-}
 
 /** A server with the writer of its lists. */
 export type WithSources = Server & { readonly sources: SourceWriter }

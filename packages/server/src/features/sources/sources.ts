@@ -18,8 +18,9 @@ import { findHostProblems } from './template-hosts.ts'
  * Endpoints that are not in the configuration. Each source has one list in a pool, and replaces it as a whole: through the API
  * (`routes/`), or as a file or an SRV name that the configuration declares (`declared/`).
  *
- * `SourceWriter.replace` decides whether a list is taken. `lists/` keeps the latest lists, on disk and among the servers. Leases end
- * in `lists/leases.ts`, and grace periods in `lists/grace.ts`.
+ * `SourceWriter.replace` decides whether a list is taken. `lists/` keeps the latest lists, on disk and among the servers. Read it in
+ * this order: `source-list.ts` (what servers share), `list-state.ts` (what each makes of it), the rules in `leases.ts`,
+ * `last-resort.ts` and `grace.ts`, and `source-registry.ts`, which applies them.
  */
 export function startSources(server: Server, { registry, journal }: RestoredSources): SourceWriter {
   const { host, served, loader, fleet, metrics, log } = server
@@ -52,7 +53,7 @@ export function startSources(server: Server, { registry, journal }: RestoredSour
   return sources
 }
 
-/** Ends leases, grace periods and the memory of removals. */
+/** Ends leases, grace periods and tombstones. */
 function passTime({ host, fleet, served, transitions, sources }: WithSources): void {
   const { registry } = sources
   const peerSync = new PeerSync(fleet, registry.heardAt)
@@ -67,7 +68,8 @@ function passTime({ host, fleet, served, transitions, sources }: WithSources): v
   served.follow(() => afterChange.ask())
   let lastWallMs = Number.NEGATIVE_INFINITY
   host.clock.every(FORGET_MS, () => {
-    // A wrong clock would forget early; it becomes a problem between two of these calls. The watermarks needs all lists of the others.
+    // A clock that jumps ahead would expire tombstones early. It is reported before the next call, so the earlier time is used.
+    // The watermarks may rise only while this server has all lists of the others.
     const isSure =
       registry.clock.now() - peerSync.heardAt < GAP_MS && !fleet.problems.all.some(({ kind }) => kind === 'clock_wrong')
     if (isSure && fleet.hasCaughtUp) registry.forgetOld(Math.min(lastWallMs, host.clock.wallMs()))
@@ -82,7 +84,7 @@ function passTime({ host, fleet, served, transitions, sources }: WithSources): v
 
 const POLL_MS = 1000
 const FORGET_MS = 10_000
-/** Of the main thread's time: thousands of verdicts may change one after the other. */
+/** The share of the main thread's time that reviews may take. Thousands of verdicts may change one after the other. */
 const REVIEW_SHARE = 0.02
 
 interface RestoredSources {

@@ -4,9 +4,9 @@ import { printName, queryMessage, Rcode, ROOT, readMasterFile } from '@windrose/
 import { realMachine } from '@windrose/system'
 import { TestClock } from '../../../../../system/src/testing/test-clock.ts'
 import { CONFIG, openFixture } from '../../../testing/server.ts'
+import { STALE_MS } from './decide-list.ts'
 import { POLL_MS } from './declared-sources.ts'
 import { FILE_OCTETS_MAX } from './file-reader.ts'
-import { STALE_MS } from './publisher.ts'
 
 const KEY = 'plain/fra/file:asg'
 const withPool = (pool) => `${CONFIG.replace('fra: [192.0.2.3]', `fra: ${pool}`)}sources: { grace: 0s }\n`

@@ -16,13 +16,6 @@ export interface Known extends Reading {
   readonly endpoints: readonly ListedEndpoint[]
 }
 
-export interface OtherReadings {
-  /** By `VANTAGE/NAME`: the living servers that can read the source. */
-  readonly readings: ReadonlyMap<string, Reading>
-  /** The living servers of release 0.2.0, which do not say what they read. */
-  readonly silent: readonly string[]
-}
-
 /** Earlier releases know no standby endpoints, so they see a reading without them. `whole` has all, if there are any. */
 interface SharedReading extends Reading {
   readonly whole?: Reading | undefined
@@ -35,7 +28,7 @@ export class Readings {
   readonly #fleet: Pick<Fleet, 'peers' | 'replicator'>
   readonly #part: SharedPart<Body>
   readonly #own = new Map<string, SharedReading>()
-  /** Also without any reading, the part shows that this release has it. */
+  /** The part is published even if it is empty, because a server without it is taken for release 0.2.0. */
   #isChanged = true
 
   constructor(fleet: Pick<Fleet, 'parts' | 'peers' | 'replicator'>) {
@@ -63,19 +56,22 @@ export class Readings {
     this.#isChanged = false
   }
 
-  /** Undefined for a moment while that is not known: a server has just been found, or its readings are on their way. */
-  ofOthers(key: string): OtherReadings | undefined {
+  /**
+   * The readings of the other living servers that can read a source, by `VANTAGE/NAME`. Undefined for a moment while a server has
+   * just been found, or its readings are on their way. `writer` wrote the list in force, whose endpoints are `listed`.
+   */
+  ofOthers(key: string, writer: string | undefined, listed: Known): ReadonlyMap<string, Reading> | undefined {
     const readings = new Map<string, Reading>()
-    const silent: string[] = []
     for (const peer of this.#fleet.peers) {
       const entry = this.#fleet.replicator.received.get(peer.key)
       if (peer.kind !== 'server' || entry === undefined) continue
       if (peer.isAlive ? !hasCurrentParts(entry) : peer.knownMs < SILENCE_MS) return undefined
       const body = peer.isAlive ? this.#part.of(peer.key) : new Map<string, Reading>()
-      if (body === undefined) silent.push(idOf(peer))
-      else if (body.has(key)) readings.set(idOf(peer), body.get(key)!)
+      // Release 0.2.0 shares no readings, but the list that it has written shows what it reads.
+      const reading = body === undefined && idOf(peer) === writer ? firstPriorityOf(listed) : body?.get(key)
+      if (reading !== undefined) readings.set(idOf(peer), reading)
     }
-    return { readings, silent }
+    return readings
   }
 }
 

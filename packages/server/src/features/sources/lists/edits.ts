@@ -11,7 +11,7 @@ import { TOMBSTONE_MS } from './tombstones.ts'
 
 /*
  * Lists that are changed address by address, as by DNS UPDATE. The machines of a site share one such list, and reach different
- * servers, so two versions are joined: for each address the later change counts. Any other version changes all addresses at once.
+ * servers, so two versions are joined: for each address the last writer wins. Any other version changes all addresses at once.
  */
 
 /** What one message does to a list, besides giving its endpoints. */
@@ -38,7 +38,7 @@ export function editsAfter(
   return prune(times, others, endpoints, at)
 }
 
-/** Both versions together. One of them, if that has all changes; otherwise a new version by `server`. */
+/** Merges two versions. Returns the later one if it has all changes, and otherwise a new version by `server`. */
 export function joinLists(one: SourceList, other: SourceList, server: string): SourceList {
   const [later, earlier] = isLaterList(other, one) ? [other, one] : [one, other]
   const sides = [later, earlier].map((list) => {
@@ -74,7 +74,7 @@ function editsOf(list: SourceList): Edits {
   return list.edits ?? { at: Object.fromEntries(listedIn(list).map(({ address }) => [address, at])), others: [at, at] }
 }
 
-/** In one order, and without the removals that `others` implies. Old ones, and those past the limit, move into `others`. */
+/** Sorts edits, and drops the tombstones that `others` implies. Old tombstones, and those past the limit, raise `others`. */
 function prune(times: Edits['at'], given: readonly number[], endpoints: readonly ListedEndpoint[], now: number): Edits {
   const listed = new Set(endpoints.flatMap(({ address, heldUntil }) => (heldUntil === undefined ? address : [])))
   const others: [number, number] = [given[0]!, given[1]!]

@@ -1,111 +1,125 @@
-import { answeredOf, FAILING_MS, type HealthView, type HeldEndpoint, type ListState } from './list-state.ts'
-import {
-  hasMissed,
-  type ListedEndpoint,
-  SOURCE_LIMITS,
-  type SourceList,
-  timeAfter,
-  withoutStandby,
-} from './source-list.ts'
+import type { HealthView } from './health-view.ts'
+import { answeredOf, type Grace, type HeldEndpoint, type ListState } from './list-state.ts'
+import type { ListTerms } from './list-terms.ts'
+import { hasMissed, type ListedEndpoint, SOURCE_LIMITS, withoutStandby } from './source-list.ts'
 
 /*
- * Where grace periods begin and end. The server that takes a list may know less than the others, so each server holds what it sees
- * healthy itself. A removal by name or with `force` has no grace period, and neither has a list that keeps
- * at least half of its endpoints, one of them up.
+ * A healthy endpoint that its source drops stays for a grace period, unless it is removed by name or with `force`. `graceOf`
+ * decides that, and is asked twice. The server that takes a listing writes the result into the lists (`markHeld`), because only it
+ * sees all lists of a site change together. It may know less than the others, so each server also decides by its own verdicts when
+ * a list arrives (`holdDropped`).
  */
 
-/** The endpoints to hold when `next` replaces `before`. `reviewHeld` then lets go of those that are not needed. */
+/** An endpoint that is answered when a new version arrives. */
+type Present = ListedEndpoint | HeldEndpoint
+
+/** How much smaller a new version is. */
+interface Shrinkage {
+  /** It lists less than half of what the last version listed, so the source may be broken. */
+  readonly isSudden: boolean
+  /** It lists at least half of what is answered, held endpoints included. */
+  readonly hasRecovered: boolean
+}
+
+/** The grace period that a dropped endpoint gets; undefined if it goes at once. */
+function graceOf(one: Present, isHealthy: boolean, { isSudden, hasRecovered }: Shrinkage): Grace | undefined {
+  // A held endpoint loses the report of its source, so one that is not ready would come up.
+  if (one.ready === false) return undefined
+  if ('hold' in one) return isSudden || (one.hold === 'sudden' && !hasRecovered) ? 'sudden' : 'replaced'
+  if (!isHealthy) return undefined
+  return isSudden ? 'sudden' : 'replaced'
+}
+
+function measureShrinkage(present: readonly Present[], next: readonly ListedEndpoint[]): Shrinkage {
+  // Standby endpoints must not hide the loss of the others.
+  const halves = (before: readonly Present[]): boolean =>
+    next.length < before.length / 2 || withoutStandby(next).length < withoutStandby(before).length / 2
+  return { isSudden: halves(present.filter((one) => !('hold' in one))), hasRecovered: !halves(present) }
+}
+
+/** The endpoints that a source lists for one service, and the state of the list that they replace. */
+export interface Replacement {
+  readonly before: ListState | undefined
+  readonly endpoints: readonly ListedEndpoint[]
+}
+
+/**
+ * For each list of one listing: its endpoints, and with `heldUntil` those that it has dropped suddenly. `offsetMs` is that of the
+ * SteadyClock. Standby endpoints are left to `holdDropped`, because release 0.2.0 would answer them as equals.
+ */
+export function markHeld(
+  replacements: readonly Replacement[],
+  { graceMs, wallMs, offsetMs }: Readonly<Record<'graceMs' | 'wallMs' | 'offsetMs', number>>,
+  health: HealthView,
+): readonly (readonly ListedEndpoint[])[] {
+  const present = replacements.map(({ before }): readonly Present[] =>
+    before ? withoutStandby([...before.listed, ...before.held.filter(({ hold }) => hold === 'sudden')]) : [],
+  )
+  const shrinkage = measureShrinkage(present.flat(), withoutStandby(replacements.flatMap(({ endpoints }) => endpoints)))
+  return replacements.map(({ before, endpoints }, i) => {
+    const wanted = new Set(endpoints.map(({ address }) => address))
+    const held = present[i]!.flatMap((one): ListedEndpoint[] => {
+      const { address, weight } = one
+      if (wanted.has(address) || graceOf(one, health.isUp(before!.list, address), shrinkage) !== 'sudden') return []
+      if ('hold' in one) return [{ address, ...(weight !== undefined && { weight }), heldUntil: one.until + offsetMs }]
+      return graceMs > 0 ? [{ ...one, heldUntil: wallMs + graceMs }] : []
+    })
+    return [...endpoints, ...held.slice(0, SOURCE_LIMITS.endpoints)]
+  })
+}
+
+/** The endpoints to hold when `next` replaces `before`. `stepGrace` then releases those that are not needed. */
 export function holdDropped(
   before: ListState | undefined,
-  next: ListState,
-  { graceMs, wallMs }: { readonly graceMs: number; readonly wallMs: number },
+  { list, listed }: ListState,
+  { graceMs, graceFor, holdMs }: ListTerms & { readonly graceMs: number },
   health: HealthView,
 ): readonly HeldEndpoint[] {
-  const { list, listed } = next
-  const heldBefore = before === undefined ? [] : answeredOf(before)
-  const present = new Map<string, ListedEndpoint | HeldEndpoint>(
-    [...(before?.listed ?? []), ...heldBefore].map((one) => [one.address, one]),
+  const present = new Map<string, Present>(
+    before && [...before.listed, ...answeredOf(before)].map((one) => [one.address, one]),
   )
   const held = new Map<string, HeldEndpoint>()
-  const hold = ({ address, weight, standby }: ListedEndpoint, why: HeldEndpoint['why'], forMs: number): void => {
+  const keep = ({ address, weight, standby }: ListedEndpoint, hold: Grace, forMs: number): void => {
     const known = present.get(address)
     // A broken source repeats itself, which must not extend the grace period.
-    const until = Math.min(
-      health.now + forMs,
-      known !== undefined && 'until' in known ? known.until : Number.POSITIVE_INFINITY,
-    )
+    const until = Math.min(health.now + forMs, known && 'hold' in known ? known.until : Number.POSITIVE_INFINITY)
     if (until > health.now)
-      held.set(address, { address, ...(weight !== undefined && { weight }), ...(standby && { standby }), why, until })
+      held.set(address, { address, ...(weight !== undefined && { weight }), ...(standby && { standby }), hold, until })
   }
   for (const one of list.endpoints) {
-    if (one.heldUntil === undefined || present.get(one.address)?.ready === false) continue
-    const forMs = timeAfter(list, one.heldUntil)
-    if (present.has(one.address)) hold(one, 'sudden', forMs)
-    // What has left here stays away. A new server may get the version long after it was written.
-    else if (before === undefined)
-      hold(
-        one,
-        'sudden',
-        Math.min(list.writtenAt === undefined ? Number.POSITIVE_INFINITY : forMs, one.heldUntil - wallMs),
-      )
+    const known = present.get(one.address)
+    // An endpoint that this server has already released does not come back.
+    const canStay = known === undefined ? before === undefined : known.ready !== false
+    if (one.heldUntil !== undefined && canStay) keep(one, 'sudden', holdMs(one.heldUntil))
   }
-  if (before === undefined) return [...held.values()]
-  if (isForced(before.list, list)) {
-    // Release 0.2.0 leaves out standby endpoints because it does not know them. An upgraded server lists them again.
-    for (const one of list.writtenAt === undefined ? present.values() : []) {
-      const isLeftOut = one.standby && !held.has(one.address) && !listed.some(({ address }) => address === one.address)
-      if (isLeftOut && health.isHealthy(list, one.address)) hold(one, 'replaced', graceMs)
-    }
-    return [...held.values()]
-  }
+  if (before === undefined || graceFor === 'none') return [...held.values()]
 
   const wanted = new Set(listed.map(({ address }) => address))
-  // The server that takes the listing of a whole site judges it, but only against what it knows.
-  const isSudden = (!list.isWhole || hasMissed(list, before.list)) && isHalved(before.listed, listed)
-  const hasRecovered = !isHalved([...present.values()], listed)
-  for (const [address, one] of present) {
-    // If it were held, it would be up without the report of its source.
-    if (one.ready === false) continue
-    if (wanted.has(address) || held.has(address) || list.edits?.at[address] !== undefined) continue
-    const staysSudden = 'why' in one && one.why === 'sudden' && !hasRecovered
-    if ('why' in one || health.isHealthy(list, address))
-      hold(one, isSudden || staysSudden ? 'sudden' : 'replaced', graceMs)
+  const dropped = [...present.values()].filter(
+    ({ address }) => !wanted.has(address) && !held.has(address) && list.edits?.at[address] === undefined,
+  )
+  const measured = measureShrinkage([...present.values()], listed)
+  // The writer of a whole site has measured all its lists together. That stands unless it did not know the last version.
+  const shrinkage = list.isWhole && !hasMissed(list, before.list) ? { ...measured, isSudden: false } : measured
+  for (const one of dropped) {
+    const isHealthy = health.isHealthy(list, one.address)
+    const grace = graceOf(one, isHealthy, shrinkage)
+    if (graceFor === 'all' && grace !== undefined) keep(one, grace, graceMs)
+    else if (graceFor === 'standby' && one.standby && isHealthy) keep(one, 'replaced', graceMs)
   }
   return [...held.values()].slice(0, SOURCE_LIMITS.endpoints)
 }
 
-/** Standby endpoints do not hide the loss of the others. */
-function isHalved(before: readonly ListedEndpoint[], after: readonly ListedEndpoint[]): boolean {
-  return after.length < before.length / 2 || withoutStandby(after).length < withoutStandby(before).length / 2
-}
-
-/** Release 0.2.0 does not say whether it was forced, so its lists hold only what they name. */
-function isForced(before: SourceList, { at, forcedAt, writtenAt, edits }: SourceList): boolean {
-  // Edits name what was removed in the versions between.
-  if (edits !== undefined) return forcedAt === at
-  return writtenAt === undefined || (forcedAt !== undefined && forcedAt > before.at)
-}
-
-/** Lets go of held endpoints that are dead, over or no longer needed, and calls in lapsed ones that are needed. */
-export function reviewHeld(state: ListState, health: HealthView): ListState {
-  const held = state.held.flatMap((one) => review(one, state, health) ?? [])
-  return held.length === state.held.length && held.every((one, i) => one === state.held[i]) ? state : { ...state, held }
-}
-
-function review(one: HeldEndpoint, { list, listed }: ListState, health: HealthView): HeldEndpoint | undefined {
-  const { address, why, until, isNeeded, failedAt } = one
-  if (until <= health.now || (why !== 'lapsed' && health.isDown(list, address))) return undefined
-  if (why === 'sudden' || !health.hasVerdicts) return one
-  if (why === 'replaced') {
-    // A list that has become empty awaits nothing, so its clients go to other pools if there are any.
-    const isAwaited =
-      health.hasChecks(list, address) &&
-      !(listed.length > 0 ? health.isReplaced(list, one) : health.hasListedUp(list, address))
-    return isAwaited ? one : undefined
-  }
-  if (health.hasListedUp(list, address)) return isNeeded ? { ...one, isNeeded: undefined, failedAt: undefined } : one
-  if (health.isHealthy(list, address))
-    return isNeeded && failedAt === undefined ? one : { ...one, isNeeded: true, failedAt: undefined }
-  if (failedAt === undefined) return { ...one, isNeeded: true, failedAt: health.now }
-  return health.now - failedAt < FAILING_MS ? one : undefined
+/** An endpoint in its grace period, or undefined if it is down or no longer needed. */
+export function stepGrace(
+  one: HeldEndpoint,
+  { list, listed }: ListState,
+  health: HealthView,
+): HeldEndpoint | undefined {
+  const { address, hold } = one
+  if (health.isDown(list, address)) return undefined
+  if (hold === 'sudden' || !health.hasVerdicts) return one
+  // A list that has become empty awaits no new endpoint, so its clients go to other pools if there are any.
+  const isReplaced = listed.length > 0 ? health.isReplaced(list, one) : health.hasListedUp(list, address)
+  return isReplaced || !health.hasChecks(list, address) ? undefined : one
 }

@@ -1,8 +1,27 @@
 import type { Fleet } from '@windrose/fleet'
 import { indexServices } from '@windrose/snapshot'
 import { cellVerdict, type Endpoint, Verdict } from '@windrose/steering'
-import type { HealthView } from './list-state.ts'
-import { familyOf, listedIn, listKey, type SourceList } from './source-list.ts'
+import { familyOf, type ListedEndpoint, listedIn, listKey, type SourceList } from './source-list.ts'
+
+/** The time and the verdicts of this server, as the rules for leases and grace periods need them. */
+export interface HealthView {
+  /** By the SteadyClock. */
+  readonly now: number
+  /** False while a server reads its journal. Only time ends anything then. */
+  readonly hasVerdicts: boolean
+  readonly isUp: (list: SourceList, address: string) => boolean
+  /** Up or flapping. An isolated server cannot trust its probes, so it takes every endpoint for healthy and none for down. */
+  readonly isHealthy: (list: SourceList, address: string) => boolean
+  readonly isDown: (list: SourceList, address: string) => boolean
+  readonly hasChecks: (list: SourceList, address: string) => boolean
+  /** Whether the service of the list has an endpoint of the same family up that is not merely held. */
+  readonly hasListedUp: (list: SourceList, address: string) => boolean
+  /**
+   * Whether listed endpoints of the same pool and family can take the place of `one`. One of them must be up, or `min_healthy`
+   * while others await their first verdict. A standby endpoint replaces only another standby endpoint.
+   */
+  readonly isReplaced: (list: SourceList, one: ListedEndpoint) => boolean
+}
 
 /** The verdicts of a server. A registry has none before the server has started. */
 export type Verdicts = Pick<Fleet, 'endpointIndex' | 'prober'>
@@ -60,7 +79,7 @@ export function viewHealth(
   return {
     now,
     hasVerdicts: verdicts !== undefined,
-    // What a server sees while it is cut off takes nothing away.
+    isUp: (list, address) => verdictOf(find(list, address)) === Verdict.up,
     isHealthy: (list, address) => verdicts?.prober.isCut || HEALTHY.includes(verdictOf(find(list, address))),
     isDown: (list, address) => !verdicts?.prober.isCut && verdictOf(find(list, address)) === Verdict.down,
     hasChecks: (list, address) => {

@@ -20,7 +20,7 @@ const LIST = {
 function leftAfter(text, wallMs) {
   const registry = open(wallMs)
   readJournal(text, registry)
-  return registry.endpointCount === 0 ? 'ended' : (registry.stateOf(KEY).endsAt - wallMs) / MINUTE
+  return registry.endpointCount === 0 ? 'ended' : (registry.stateOf(KEY).lease.endsAt - wallMs) / MINUTE
 }
 
 function journalAt(savedAt) {
@@ -44,6 +44,16 @@ test('a lease that release 0.2.0 has saved ends by the time of day', () => {
     6,
     'ended',
   ])
+})
+
+test('held endpoints are read and written in the form of release 0.3.0', () => {
+  const forms = [{ why: 'sudden' }, { why: 'replaced' }, { why: 'lapsed' }, { why: 'lapsed', isNeeded: true }]
+  const held = forms.map((form, i) => ({ address: `192.0.2.${i}`, until: EPOCH + MINUTE, ...form }))
+  const line = { ...LIST, hasLapsed: true, own: { seenAt: EPOCH, held } }
+  const registry = open(EPOCH)
+  readJournal(`${JSON.stringify(line)}\n${printSavedAt(registry, true)}`, registry)
+  expect(registry.stateOf(KEY).held.map(({ hold }) => hold)).toEqual(['sudden', 'replaced', 'reserve', 'lastResort'])
+  expect(JSON.parse(printState(registry.stateOf(KEY), 0))).toEqual(line)
 })
 
 test('a line with any wrong field is skipped or well-formed, and the others count', () => {

@@ -1,38 +1,67 @@
 import { fieldsOf, guardOf, TIME, type TypeGuard } from '@windrose/fleet'
 import * as z from 'zod'
-import { holdDropped } from './grace.ts'
-import { viewHealth } from './health-view.ts'
-import { extendLease, OVERDUE_MS, overdueAt, startLease } from './leases.ts'
-import { type HeldEndpoint, initialState, type ListState } from './list-state.ts'
+import { type HealthView, viewHealth } from './health-view.ts'
+import { OVERDUE_MS, overdueAt, stepLease } from './leases.ts'
+import { type Grace, type HeldEndpoint, initialState, isGrace, type ListState } from './list-state.ts'
+import { readSavedTermsOfRelease020 } from './list-terms.ts'
+import { startVersion } from './receive-list.ts'
 import { isSourceList, LISTED_ENDPOINT, type SourceList } from './source-list.ts'
 import type { SourceRegistry } from './source-registry.ts'
 
 /*
  * The lines of `sources.jsonl`. Most are a list, with its state on this server in the field `own`. The others have `savedAt`,
- * the last time at which the server was known to run, and may have its watermarks. Times are those of the day. Release 0.2.0 skips
- * the second kind, and needs nothing but the list.
+ * the last time at which the server was known to run, and may have its tombstone watermarks in the field `horizon`. Times are in
+ * epoch milliseconds. Release 0.2.0 skips the second kind of line, and neither reads nor writes `own`.
  */
 
-interface Own {
+/** A `ListState` on disk. */
+interface SavedState {
   readonly seenAt: number
   readonly endsAt?: number | undefined
-  /** Only if fewer than all count. */
+  /** The addresses that still count, if those are not all. */
   readonly listed?: readonly string[] | undefined
-  readonly held?: readonly HeldEndpoint[] | undefined
+  readonly held?: readonly SavedHeld[] | undefined
 }
 
+/** An endpoint in reserve is `lapsed`, and a last resort also has `isNeeded`. */
+interface SavedHeld extends Omit<HeldEndpoint, 'hold'> {
+  readonly why: Grace | 'lapsed'
+  readonly isNeeded?: true | undefined
+}
+
+/** The line of one list. `offsetMs` is that of the SteadyClock. */
 export function printState(state: ListState, offsetMs: number): string {
-  const { list, seenAt, listed, endsAt, held } = shift(state, offsetMs)
+  const { list, seenAt, listed, lease, held } = shift(state, offsetMs)
   const isComplete = listed.length === initialState(list, 0).listed.length
-  const own: Own = {
+  const own: SavedState = {
     seenAt,
-    endsAt,
+    endsAt: 'endsAt' in lease ? lease.endsAt : undefined,
     listed: isComplete ? undefined : listed.map(({ address }) => address),
-    held: held.length > 0 ? held : undefined,
+    held: held.length > 0 ? held.map(printHeld) : undefined,
   }
   return `${JSON.stringify({ ...list, own })}\n`
 }
 
+function printHeld({ hold, ...one }: HeldEndpoint): SavedHeld {
+  return { ...one, why: isGrace(hold) ? hold : 'lapsed', isNeeded: hold === 'lastResort' || undefined }
+}
+
+function readHeld({ why, isNeeded, ...one }: SavedHeld): HeldEndpoint {
+  return { ...one, hold: why !== 'lapsed' ? why : isNeeded ? 'lastResort' : 'reserve' }
+}
+
+function readState(list: SourceList, { seenAt, endsAt, listed: addresses, held = [] }: SavedState): ListState {
+  const { listed, lease } = initialState(list, seenAt)
+  return {
+    list,
+    seenAt,
+    lease: endsAt === undefined ? lease : { phase: 'running', endsAt },
+    listed: addresses === undefined ? listed : listed.filter(({ address }) => addresses.includes(address)),
+    held: held.map(readHeld),
+  }
+}
+
+/** The line that says until when this server ran. */
 export function printSavedAt({ clock, watermarks, heardAt }: SourceRegistry, withWatermarks: boolean): string {
   return `${JSON.stringify({ savedAt: clock.wallMs(), silentMs: clock.now() - heardAt, horizon: withWatermarks ? watermarks.saved : undefined })}\n`
 }
@@ -46,17 +75,14 @@ export function readJournal(text: string, registry: SourceRegistry): void {
     (lines.findLast((line) => 'savedAt' in line && isSavedAt(line)) as SavedAt | undefined) ?? {}
   const downMs = wallMs - (savedAt ?? wallMs)
   registry.heardAt = now - Math.abs(downMs) - silentMs
+  const health = viewHealth(undefined, () => false, now)
   const states = lines.flatMap(({ own, ...list }): ListState[] => {
     if (!isSourceList(list)) return []
-    if (savedAt === undefined || !isOwn(own)) return [stateByWall(list, now, wallMs)]
-    const { seenAt, endsAt, listed: addresses, held = [] } = own
-    const plain = initialState(list, seenAt)
-    const listed =
-      addresses === undefined ? plain.listed : plain.listed.filter(({ address }) => addresses.includes(address))
+    if (savedAt === undefined || !isSavedState(own)) return [readStateOfRelease020(list, wallMs, health)]
     // If the clock is now behind, no time has passed. If it is ahead, the extension keeps the leases.
-    const state = shift({ ...plain, listed, endsAt, held }, Math.min(0, downMs) - clock.offsetMs)
-    const extended = extendLease(state, Math.abs(downMs), now)
-    // By that clock, the day for which a lease may be overdue could be over too.
+    const state = shift(readState(list, own), Math.min(0, downMs) - clock.offsetMs)
+    const extended = stepLease(state, { kind: 'extend', silentMs: Math.abs(downMs) }, health)
+    // A clock that is far ahead must not use up the day for which a lease may be overdue either.
     return [overdueAt(extended) + OVERDUE_MS / 2 < now ? { ...extended, seenAt: now } : extended]
   })
   registry.restore(states)
@@ -65,29 +91,18 @@ export function readJournal(text: string, registry: SourceRegistry): void {
   if (registry.watermarks.isBehind(marks)) registry.catchUp(marks, lines)
 }
 
-/** For a line that release 0.2.0 has written. */
-function stateByWall(list: SourceList, now: number, wallMs: number): ListState {
-  const state = startLease(initialState(list, now), true, wallMs)
-  const isOver = (list.expiresAt ?? Number.POSITIVE_INFINITY) <= wallMs
-  const held = isOver
-    ? []
-    : holdDropped(
-        undefined,
-        state,
-        { graceMs: 0, wallMs },
-        viewHealth(undefined, () => false, now),
-      )
-  return { ...state, held, seenAt: now - Math.max(0, wallMs - list.at) }
+function readStateOfRelease020(list: SourceList, wallMs: number, health: HealthView): ListState {
+  const state = startVersion(undefined, list, { ...readSavedTermsOfRelease020(list, wallMs), graceMs: 0 }, health)
+  return { ...state, seenAt: health.now - Math.max(0, wallMs - list.at) }
 }
 
 function shift(state: ListState, ms: number): ListState {
-  const { seenAt, endsAt, held } = state
-  const later = (time: number | undefined): number | undefined => time && time + ms
+  const { seenAt, lease, held } = state
   return {
     ...state,
     seenAt: seenAt + ms,
-    endsAt: later(endsAt),
-    held: held.map((one) => ({ ...one, until: one.until + ms, failedAt: later(one.failedAt) })),
+    lease: 'endsAt' in lease ? { ...lease, endsAt: lease.endsAt + ms } : lease,
+    held: held.map((one) => ({ ...one, until: one.until + ms, failedAt: one.failedAt && one.failedAt + ms })),
   }
 }
 
@@ -107,7 +122,7 @@ interface SavedAt {
 
 const isSavedAt: TypeGuard<SavedAt> = guardOf(z.object({ savedAt: TIME, silentMs: TIME.optional() }))
 
-const isOwn: TypeGuard<Own> = guardOf(
+const isSavedState: TypeGuard<SavedState> = guardOf(
   z.object({
     seenAt: TIME,
     endsAt: TIME.optional(),

@@ -1,106 +1,91 @@
-import { findOverflow } from '@windrose/system'
-import { answeredOf, FAILING_MS, type HealthView, type HeldEndpoint, type ListState } from './list-state.ts'
-import { DAY_MS, SOURCE_LIMITS, type SourceList, timeAfter } from './source-list.ts'
+import type { HealthView } from './health-view.ts'
+import { LAST_RESORT_MS, reserveHealthy } from './last-resort.ts'
+import { answeredOf, FAILING_MS, type ListState } from './list-state.ts'
+import { type SourceList, timeAfter } from './source-list.ts'
 
 /*
- * Where leases end. A lease is a duration, which each server counts from the moment when it sees it. It ends only when all servers
- * were heard after that: its owner may be renewing it at one that is not, or may be unable to reach it.
+ * A lease is a duration, which each server counts from the moment when it sees the list. A renewal is a new version of the list,
+ * and so begins at `none` again.
+ *
+ *           start              tick: its time is over              tick: all servers were heard
+ *   none ----------> running --------------------------> overdue ---------------------------------> lapsed
+ *                       |                                   |      after `endsAt`, or a day is over    ^
+ *                       +-----------------------------------+------------------------------------------+
+ *                                         lapse: another server has seen it end
+ *
+ * An overdue list still counts, because its owner may be renewing it at a server that is not heard, or may be unable to reach one.
+ * `last-resort.ts` says what becomes of the endpoints of a lapsed list.
  */
 
-/** The length of the lease of a list; undefined if it has none. */
+export type LeaseEvent =
+  /** `leftMs` is undefined for a list without a lease. */
+  | { readonly kind: 'start'; readonly leftMs: number | undefined }
+  /** The owner may have been unable to renew for `silentMs`, and gets that time back. */
+  | { readonly kind: 'extend'; readonly silentMs: number }
+  /** Time has passed, or verdicts have changed. All servers have been heard since `heardAt`. */
+  | { readonly kind: 'tick'; readonly heardAt: number }
+  | { readonly kind: 'lapse' }
+
+/** The state of a list after an event of its lease. Returns the same object if the event changes nothing. */
+export function stepLease(state: ListState, event: LeaseEvent, health: HealthView): ListState {
+  const { list, listed, lease, seenAt } = state
+  switch (event.kind) {
+    case 'start': {
+      if (event.leftMs === undefined || listed.length === 0) return state
+      if (event.leftMs <= 0) return { ...state, listed: [] }
+      return { ...state, lease: { phase: 'running', endsAt: seenAt + event.leftMs } }
+    }
+    case 'extend': {
+      const endsAt = health.now + Math.min(leaseOf(list) ?? 0, event.silentMs)
+      return 'endsAt' in lease && lease.endsAt < endsAt ? { ...state, lease: { ...lease, endsAt } } : state
+    }
+    case 'tick': {
+      if (!('endsAt' in lease) || health.now < overdueAt(state)) return state
+      const isOver = lease.endsAt <= event.heardAt || overdueAt(state) + OVERDUE_MS <= health.now
+      return isOver ? toLapsed(state, health) : toOverdue(state, lease.endsAt, health)
+    }
+    case 'lapse':
+      return toLapsed(state, health)
+  }
+}
+
+/** Drops endpoints that stay down. Otherwise machines that are gone would pile up, until the pool is skipped as mostly dead. */
+function toOverdue(state: ListState, endsAt: number, health: HealthView): ListState {
+  const { list, lease } = state
+  const before = lease.phase === 'overdue' ? lease.downSince : undefined
+  const downSince = new Map<string, number>()
+  const listed = state.listed.filter(({ address }) => {
+    if (!health.isDown(list, address)) return true
+    const since = before?.get(address) ?? health.now
+    if (health.now - since < FAILING_MS) downSince.set(address, since)
+    return downSince.has(address)
+  })
+  const isSame = before?.size === downSince.size && [...downSince.keys()].every((address) => before.has(address))
+  return isSame ? state : { ...state, listed, lease: { phase: 'overdue', endsAt, downSince } }
+}
+
+/** Marks the list for the other servers. Its grace periods run on. */
+function toLapsed(state: ListState, health: HealthView): ListState {
+  const reserve = reserveHealthy(state, Math.min(overdueAt(state), health.now), health)
+  const lastResort = reserve.map(({ address }) => address)
+  return {
+    list: { ...state.list, hasLapsed: true, ...(lastResort.length > 0 && { lastResort }) },
+    seenAt: state.seenAt,
+    lease: { phase: 'lapsed' },
+    listed: [],
+    held: [...reserve, ...answeredOf(state)],
+  }
+}
+
+/** The length of the lease of a list in milliseconds; undefined if it has none. */
 export function leaseOf(list: SourceList): number | undefined {
   return list.expiresAt === undefined ? undefined : Math.max(0, timeAfter(list, list.expiresAt))
 }
 
-/**
- * Starts the lease of a list. Release 0.2.0 does not mark leases that have ended, so what it has taken or saved (`isByWall`) is
- * judged by the time of day.
- */
-export function startLease(state: ListState, isByWall: boolean, wallMs: number): ListState {
-  const { list, listed, seenAt } = state
-  if (list.expiresAt === undefined || listed.length === 0) return state
-  const leftMs = isByWall ? list.expiresAt - wallMs : leaseOf(list)!
-  return leftMs > 0 ? { ...state, endsAt: seenAt + leftMs } : { ...state, listed: [] }
+/** When a lease would have ended without extensions; Infinity if it is neither running nor overdue. */
+export function overdueAt({ list, seenAt, lease }: ListState): number {
+  return 'endsAt' in lease ? Math.min(lease.endsAt, seenAt + leaseOf(list)!) : Number.POSITIVE_INFINITY
 }
 
-/** After a time in which its owner may have been unable to renew it, a lease gives it as long again to do so. */
-export function extendLease(state: ListState, silentMs: number, now: number): ListState {
-  const { list, endsAt } = state
-  const leastEnd = now + Math.min(leaseOf(list) ?? 0, silentMs)
-  return endsAt === undefined || endsAt >= leastEnd ? state : { ...state, endsAt: leastEnd }
-}
-
-/** When a lease would have ended without extensions; Infinity if none runs. */
-export function overdueAt({ list, seenAt, endsAt = Number.POSITIVE_INFINITY }: ListState): number {
-  return Number.isFinite(endsAt) ? Math.min(endsAt, seenAt + leaseOf(list)!) : endsAt
-}
-
-/** `heardAt`: all servers have been heard since then. */
-export function reviewLease(state: ListState, heardAt: number, health: HealthView): ListState {
-  const { endsAt } = state
-  const overdue = overdueAt(state)
-  if (overdue > health.now) return state
-  if (endsAt! <= heardAt || overdue + OVERDUE_MS <= health.now) return lapse(state, health)
-  return dropDead(state, health)
-}
-
-/** Without this, machines that are gone would pile up in an overdue list, until the pool is skipped as mostly dead. */
-function dropDead(state: ListState, health: HealthView): ListState {
-  const { list, listed, failedAt: before } = state
-  const down = listed.flatMap(({ address }): [string, number][] =>
-    health.isDown(list, address) ? [[address, before?.get(address) ?? health.now]] : [],
-  )
-  const failedAt = new Map(down.filter(([, since]) => health.now - since < FAILING_MS))
-  if (failedAt.size < down.length) {
-    const living = listed.filter(({ address }) => failedAt.has(address) || !health.isDown(list, address))
-    return { ...state, listed: living, failedAt }
-  }
-  const isSame = failedAt.size === (before?.size ?? 0) && down.every(([address]) => before?.has(address))
-  return isSame ? state : { ...state, failedAt }
-}
-
-/** Ends a lease. Its endpoints that pass a check are kept as a last resort, and grace periods run on. */
-export function lapse(state: ListState, health: HealthView): ListState {
-  const { list, seenAt, listed } = state
-  const until = Math.min(overdueAt(state), health.now) + OVERDUE_MS
-  const held = [...listed, ...answeredOf(state)].flatMap((one): HeldEndpoint[] => {
-    if ('why' in one) return [one]
-    const { address, weight } = one
-    if (!health.hasChecks(list, address) || !health.isHealthy(list, address)) return []
-    return [{ address, ...(weight !== undefined && { weight }), why: 'lapsed', until }]
-  })
-  const lastResort = held.flatMap(({ address, why }) => (why === 'lapsed' ? address : []))
-  return { list: { ...list, hasLapsed: true, ...(lastResort.length > 0 && { lastResort }) }, seenAt, listed: [], held }
-}
-
-/** The last resort of a list that had lapsed before this server first saw it. Only the time of day can tell how long ago. */
-export function inheritLastResort(
-  { endpoints, lastResort = [], expiresAt = 0 }: SourceList,
-  now: number,
-  wallMs: number,
-): readonly HeldEndpoint[] {
-  const until = now + OVERDUE_MS - Math.max(0, wallMs - expiresAt)
-  const addresses = new Set(lastResort)
-  return endpoints.flatMap(({ heldUntil: _, ...one }) =>
-    addresses.has(one.address) ? { ...one, why: 'lapsed', until } : [],
-  )
-}
-
-/** No endpoint is answered for longer after the end of its lease. */
-export const OVERDUE_MS: number = DAY_MS
-
-/** The lapsed lists, and overdue ones without endpoints, past the limit: the oldest of the authors that have the most. A list stays whole, so all its endpoints count. */
-export function findExcessLapsed(states: readonly ListState[]): Iterable<ListState> {
-  const lapsed = states.filter(
-    ({ list, listed, endsAt, held }) =>
-      listed.length === 0 && (list.hasLapsed ? held.length > 0 : endsAt !== undefined),
-  )
-  const sizeOf = ({ list }: ListState): number => list.endpoints.length
-  if (lapsed.reduce((sum, one) => sum + sizeOf(one), 0) <= SOURCE_LIMITS.lapsedEndpoints) return []
-  return findOverflow(
-    lapsed.sort((a, b) => b.seenAt - a.seenAt),
-    SOURCE_LIMITS.lapsedEndpoints,
-    ({ list }) => list.author,
-    sizeOf,
-  )
-}
+/** How long a lease can be overdue. No endpoint is answered for longer after the end of its lease. */
+export const OVERDUE_MS: number = LAST_RESORT_MS

@@ -9,54 +9,65 @@ export interface SeenList {
 
 /** What counts of a list on this server. Each server works that out by its own clock and its own verdicts. */
 export interface ListState extends SeenList {
+  readonly lease: Lease
   /** The endpoints that count because the source wants them. */
   readonly listed: readonly ListedEndpoint[]
-  /** The end of the lease, while one runs. */
-  readonly endsAt?: number | undefined
-  /** While its lease is overdue: the addresses of `listed` that are down, and since when. */
-  readonly failedAt?: ReadonlyMap<string, number> | undefined
   readonly held: readonly HeldEndpoint[]
 }
 
+/** `leases.ts` has the transitions. `endsAt` includes extensions. */
+export type Lease =
+  | { readonly phase: 'none' }
+  | { readonly phase: 'running'; readonly endsAt: number }
+  /** `downSince` has the listed endpoints that are down, by address. */
+  | { readonly phase: 'overdue'; readonly endsAt: number; readonly downSince: ReadonlyMap<string, number> }
+  | { readonly phase: 'lapsed' }
+
 /** An endpoint that its source no longer lists, but that was healthy when it left. */
 export interface HeldEndpoint extends Pick<ListedEndpoint, 'address' | 'weight' | 'standby' | 'ready'> {
-  /**
-   * `sudden`: the source has dropped most of its endpoints, and may be broken. `replaced`: nothing that is listed in its place is up
-   * yet. `lapsed`: its lease has ended, and it is the last resort of its service.
-   */
-  readonly why: 'sudden' | 'replaced' | 'lapsed'
+  readonly hold: Grace | Lapsed
+  /** It goes at this time at the latest. */
   readonly until: number
-  /** Only if `lapsed`. Without this it is neither answered nor probed. */
-  readonly isNeeded?: true | undefined
-  /** While it is needed: since when it has not been healthy. */
+  /** Since when it has been answered without being healthy. */
   readonly failedAt?: number | undefined
 }
 
-/** What this server sees of the endpoints of a list, and of those beside them. */
-export interface HealthView {
-  readonly now: number
-  /** False while a server reads its disk: then only time ends anything. */
-  readonly hasVerdicts: boolean
-  readonly isHealthy: (list: SourceList, address: string) => boolean
-  readonly isDown: (list: SourceList, address: string) => boolean
-  readonly hasChecks: (list: SourceList, address: string) => boolean
-  /** Whether the service of the list has an endpoint of the same family up that is not merely held. */
-  readonly hasListedUp: (list: SourceList, address: string) => boolean
-  /**
-   * Whether such endpoints of its pool can take its place: one is up, and not on standby unless it is itself. While others await
-   * their first verdict, `min_healthy` must be up.
-   */
-  readonly isReplaced: (list: SourceList, one: ListedEndpoint) => boolean
+/** Why an endpoint has a grace period: see `grace.ts`. */
+export type Grace =
+  /** The source has dropped most of its endpoints, and may be broken. */
+  | 'sudden'
+  /** The endpoints that are listed in its place are not up yet. */
+  | 'replaced'
+
+/** What an endpoint is after its lease has lapsed: see `last-resort.ts`. */
+type Lapsed =
+  /** It is remembered, but neither answered nor probed. */
+  | 'reserve'
+  /** It is answered, because nothing else is healthy. */
+  | 'lastResort'
+
+export function isGrace(hold: HeldEndpoint['hold']): hold is Grace {
+  return hold === 'sudden' || hold === 'replaced'
 }
 
 /** The held endpoints that are answered. */
 export function answeredOf({ held }: Pick<ListState, 'held'>): readonly HeldEndpoint[] {
-  return held.filter(({ why, isNeeded }) => why !== 'lapsed' || isNeeded)
+  return held.filter(({ hold }) => hold !== 'reserve')
 }
 
-/** The state of a list before its lease and its grace periods are looked at. */
+/** Whether a list has any endpoint, including those in reserve. */
+export function hasEndpoints({ listed, held }: ListState): boolean {
+  return listed.length + held.length > 0
+}
+
+/** The state of a list before its lease and its grace periods start. */
 export function initialState(list: SourceList, seenAt: number): ListState {
-  return { list, seenAt, listed: list.hasLapsed ? [] : listedIn(list), held: [] }
+  return { ...tombstoneState({ list, seenAt }), listed: list.hasLapsed ? [] : listedIn(list) }
+}
+
+/** The state of a list of which only the version counts. */
+export function tombstoneState({ list, seenAt }: SeenList): ListState {
+  return { list, seenAt, lease: { phase: list.hasLapsed ? 'lapsed' : 'none' }, listed: [], held: [] }
 }
 
 /** From when its source counts as failing; undefined if never. */
@@ -67,7 +78,7 @@ export function staleAtOf({ list, seenAt }: SeenList): number | undefined {
 /** The `since` of an address on standby, or held only until something better is there: any source that lists it takes it over. */
 export const NO_SENIORITY: number = Number.MAX_SAFE_INTEGER
 
-/** The endpoints that count. The same array as `known` if nothing has changed. Others that are listed since `newFrom` are new. */
+/** The endpoints to serve; `known` itself if nothing has changed. An added one counts as new if it was listed after `newFrom`. */
 export function endpointsOf(
   state: ListState,
   known: readonly AddedEndpoint[],
@@ -81,8 +92,8 @@ export function endpointsOf(
     const { address, weight = 1, standby, ready } = one
     const same = before.get(address)
     const since =
-      standby || ('why' in one && one.why !== 'sudden') ? NO_SENIORITY : (times.get(address) ?? same?.since ?? 0)
-    const ttl = 'why' in one || !source.startsWith('update:') ? undefined : (one.ttl ?? UNKNOWN_TTL)
+      standby || ('hold' in one && one.hold !== 'sudden') ? NO_SENIORITY : (times.get(address) ?? same?.since ?? 0)
+    const ttl = 'hold' in one || !source.startsWith('update:') ? undefined : (one.ttl ?? UNKNOWN_TTL)
     const isAlike = same?.weight === weight && same.ttl === ttl && same.standby === standby && same.ready === ready
     if (isAlike && same.since === since) return same
     const isNew = same === undefined ? !list.isInitial && since !== NO_SENIORITY && since >= newFrom : same.isNew
@@ -107,5 +118,5 @@ export function endpointsOf(
 /** Release 0.2.0 kept no TTL of an UPDATE. This is the default of Terraform and Ansible. */
 const UNKNOWN_TTL = 3600
 
-/** An endpoint without a lease is gone when it has failed for so long. A short failure must not end it: nothing would bring it back. */
+/** An endpoint that nobody renews goes when it has failed for so long. It outlasts a short failure, because nothing would bring it back. */
 export const FAILING_MS = 300_000

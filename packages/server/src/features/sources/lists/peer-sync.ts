@@ -7,7 +7,7 @@ const SOURCE_PARTS = [...LIST_PARTS, 'horizon', 'readings']
 
 type Heard = Pick<Fleet, 'peers' | 'replicator' | 'prober' | 'hasHeard'>
 
-/** Since when this server knows all that every other server knows of sources. Times are those of the SteadyClock. */
+/** Tracks up to when this server has read the lists of all other servers. Times are those of the SteadyClock. */
 export class PeerSync {
   readonly #fleet: Heard
   /** By key: the last beat whose parts were all read, and when. */

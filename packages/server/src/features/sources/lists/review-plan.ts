@@ -8,7 +8,7 @@ export class ReviewPlan {
   #awaited = Number.POSITIVE_INFINITY
   #needsVerdicts = false
 
-  /** Whether any endpoint ends with time. */
+  /** Whether any lease or hold is running. */
   get hasTimes(): boolean {
     return Number.isFinite(this.#dueAt)
   }
@@ -19,10 +19,11 @@ export class ReviewPlan {
   }
 
   add(state: ListState, now: number): void {
-    const { endsAt = Number.POSITIVE_INFINITY, held } = state
+    const { lease, held } = state
+    const endsAt = 'endsAt' in lease ? lease.endsAt : Number.POSITIVE_INFINITY
     const overdue = overdueAt(state)
     for (const time of [overdue, endsAt, overdue + OVERDUE_MS]) this.#note(time, now)
-    for (const since of state.failedAt?.values() ?? []) this.#note(since + FAILING_MS, now)
+    for (const since of lease.phase === 'overdue' ? lease.downSince.values() : []) this.#note(since + FAILING_MS, now)
     for (const { until, failedAt = Number.POSITIVE_INFINITY } of held)
       for (const time of [until, failedAt + FAILING_MS]) this.#note(time, now)
     if (endsAt <= now) this.#awaited = Math.min(this.#awaited, endsAt)

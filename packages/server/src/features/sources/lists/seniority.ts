@@ -1,9 +1,12 @@
 import { hasMissed, type SourceList } from './source-list.ts'
 
+/*
+ * If several sources list an address, it belongs to the one that has listed it longest. `SourceList.since` has those times.
+ */
+
 /**
- * A later version of a list, with the times of the `known` one that its server could not keep: it did not know that version, or
- * runs release 0.2.0, which writes no `since`. Otherwise a source that repeats its list there would lose its addresses to those
- * who came after it. The test for a missing `since` can go when that release can no longer be in a fleet.
+ * Copies the times of the `known` version into a later one whose writer could not keep them: it did not know that version, or it
+ * wrote none, like release 0.2.0. Otherwise a source that repeats its list there would lose its addresses to later sources.
  */
 export function inheritSince(list: SourceList, known: SourceList | undefined): SourceList {
   if (known?.since === undefined) return list
@@ -20,7 +23,7 @@ export function withEarlierSince(list: SourceList, other: SourceList): SourceLis
   return since.every((time, i) => time === (list.since?.[i] ?? 0)) ? list : { ...list, since }
 }
 
-/** Whether another server's copy of the `known` version may have inherited times. Cheap, and safe for a copy that is not checked. */
+/** Whether another server's copy of the `known` version may have inherited times. Cheap, and safe for a copy that is not validated yet. */
 export function mayHaveEarlierSince({ since }: SourceList, known: SourceList): boolean {
   return Array.isArray(since) && since.some((time, i) => known.since === undefined || time < known.since[i]!)
 }

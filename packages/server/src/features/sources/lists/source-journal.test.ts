@@ -120,5 +120,5 @@ test('the next process finds the time that a lease has gained while a server was
   registry.extendLeases(15_000)
   const next = reopen()
   next.journal.own()
-  expect(next.registry.inForce[0].endsAt - next.registry.clock.now()).toBeGreaterThanOrEqual(15_000)
+  expect(next.registry.inForce[0].lease.endsAt - next.registry.clock.now()).toBeGreaterThanOrEqual(15_000)
 })

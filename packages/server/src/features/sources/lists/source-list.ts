@@ -23,9 +23,9 @@ export interface SourceList {
   readonly standby?: readonly ListedEndpoint[]
   /** It has what a server found when it began to read a file or an SRV name. Those endpoints may have run for long. */
   readonly isInitial?: true
-  /** The `at` of the latest version by another server that its own server knew. */
+  /** The `at` of the latest version that its writer had received from another server. */
   readonly knewAt?: number
-  /** When it was made, but always later than the list that it replaces. Of two lists, the later one counts. */
+  /** Its version: when it was made, but always later than the list that it replaces. The last writer wins. */
   readonly at: number
   /** What the clock of its server showed. Release 0.2.0 writes neither this nor the fields from `hasLapsed` on. */
   readonly writtenAt?: number
@@ -40,9 +40,9 @@ export interface SourceList {
   readonly staleAt?: number
   /** A server has seen its lease end. The version stays the same, so any renewal replaces it. */
   readonly hasLapsed?: true
-  /** The addresses that this server saw healthy then, for servers that join later. */
+  /** The addresses that were healthy when it lapsed, for servers that join later. */
   readonly lastResort?: readonly string[]
-  /** It and all earlier versions that its server knew had a lease, or were empty. */
+  /** This version and all earlier ones that its writer knew had a lease, or were empty. Its tombstone expires sooner. */
   readonly isLeasedOnly?: true
   /** It is part of a listing of a whole site, whose endpoints count together for the grace period. */
   readonly isWhole?: true
@@ -91,7 +91,7 @@ export const SOURCE_LIMITS = {
   poolEndpoints: 10_000,
   sources: 20_000,
   octets: 10_485_760,
-  /** Of the lists that have ended and are still remembered. With twice `octets`, they fit into one part of an entry. */
+  /** The size of all tombstones. With twice `octets`, they fit into one part of an entry. */
   tombstoneOctets: 10_485_760,
   /** Endpoints whose lease has ended, and that are remembered as a last resort. */
   lapsedEndpoints: 10_000,

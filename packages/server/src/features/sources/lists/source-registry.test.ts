@@ -155,10 +155,11 @@ test('a lease ends when all servers were heard after it, and a day after its end
 test('past the limit of lapsed endpoints, the oldest lists of the author that has the most are no last resort', () => {
   const registry = open()
   const hosts = Array.from({ length: 250 }, (_, i) => i)
-  const held = [{ address: '192.0.2.1', why: 'lapsed', until: EPOCH + DAY }]
+  const held = [{ address: '192.0.2.1', hold: 'reserve', until: EPOCH + DAY }]
   const lapsed = (source, seenAt, author) => ({
     list: listOf(source, 0, hosts, { hasLapsed: true, author }),
     seenAt,
+    lease: { phase: 'lapsed' },
     listed: [],
     held,
   })
@@ -170,7 +171,7 @@ test('past the limit of lapsed endpoints, the oldest lists of the author that ha
 test('an overdue lease whose endpoints have all gone down is still marked when it ends', () => {
   const registry = open()
   const list = listOf('a', 0, [1], { writtenAt: EPOCH, expiresAt: EPOCH + 10 })
-  registry.restore([{ list, seenAt: EPOCH, endsAt: EPOCH + 10, listed: [], held: [] }])
+  registry.restore([{ list, seenAt: EPOCH, lease: { phase: 'running', endsAt: EPOCH + 10 }, listed: [], held: [] }])
   passTo(20, registry)
   expect([registry.lists, registry.inForce]).toEqual([[{ ...list, hasLapsed: true }], []])
 })

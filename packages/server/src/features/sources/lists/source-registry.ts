@@ -1,11 +1,12 @@
 import { fieldsOf } from '@windrose/fleet'
 import type { AddedEndpoint } from '@windrose/snapshot'
 import type { Source } from '@windrose/system'
-import { reviewHeld } from './grace.ts'
-import { type Verdicts, viewHealth } from './health-view.ts'
-import { extendLease, findExcessLapsed, reviewLease } from './leases.ts'
-import { endpointsOf, type HealthView, type ListState, NO_SENIORITY, type SeenList } from './list-state.ts'
+import { type HealthView, type Verdicts, viewHealth } from './health-view.ts'
+import { findExcessLapsed } from './last-resort.ts'
+import { stepLease } from './leases.ts'
+import { endpointsOf, hasEndpoints, type ListState, NO_SENIORITY, type SeenList, tombstoneState } from './list-state.ts'
 import { mayBeNews, receiveList } from './receive-list.ts'
+import { reviewHeld } from './review-held.ts'
 import { ReviewPlan } from './review-plan.ts'
 import {
   isLaterList,
@@ -26,7 +27,7 @@ export interface ListChange {
   readonly list: SourceList
   /** The version before. The same object if only its state has changed. */
   readonly replaced: SourceList | undefined
-  /** `taken`: this server has made it. `received`: it is from another server or the disk. `expired`: time and verdicts did it. */
+  /** `taken`: this server has made it. `received`: it is from another server or the disk. `expired`: a timer or a verdict changed it. */
   readonly cause: 'taken' | 'received' | 'expired'
   readonly before: readonly AddedEndpoint[]
   readonly after: readonly AddedEndpoint[]
@@ -55,15 +56,15 @@ type Batch = Map<string, ListState>
 
 /**
  * The latest list of every source, and the endpoints that they add. Servers that have seen the same lists, in any order, have the
- * same lists here. The rules are in `leases.ts`, `grace.ts`, `edits.ts` and `tombstone-watermarks.ts`.
+ * same lists here. The rules are in `leases.ts`, `last-resort.ts`, `grace.ts`, `edits.ts` and `tombstone-watermarks.ts`.
  */
 export class SourceRegistry implements Source<readonly AddedEndpoint[]> {
   readonly clock: SteadyClock
   readonly usage: SourceUsage = new SourceUsage()
   readonly watermarks: TombstoneWatermarks = new TombstoneWatermarks()
-  /** Until it is set, nothing is known of health. */
+  /** Set after the start: the saved lists make the first health table, whose verdicts then decide what the lists keep. */
   server: RegistryServer | undefined
-  /** All servers have been heard since then, by the last `review` or by the disk. */
+  /** All servers have been heard since this time. It comes from the last `review`, or from the journal. */
   heardAt: number
   readonly #entries = new Map<string, Entry>()
   readonly #tombstones = new Tombstones()
@@ -93,17 +94,17 @@ export class SourceRegistry implements Source<readonly AddedEndpoint[]> {
     return this.#count
   }
 
-  /** Whether any endpoint ends with time. */
+  /** Whether any lease or hold is running. */
   get hasTimes(): boolean {
     return this.#plan.hasTimes
   }
 
-  /** The lists that have endpoints, be it only as a last resort. */
+  /** The lists that have endpoints, including those in reserve. */
   get inForce(): readonly ListState[] {
     return [...this.#entries.values()].map(({ state }) => state)
   }
 
-  /** With those that have ended lately. There may be tens of thousands of those: what runs often reads `inForce`. */
+  /** All lists, including tombstones. There may be tens of thousands of those, so code that runs often reads `inForce`. */
   get lists(): readonly SourceList[] {
     return [...this.inForce.map(({ list }) => list), ...this.#tombstones.lists]
   }
@@ -113,10 +114,8 @@ export class SourceRegistry implements Source<readonly AddedEndpoint[]> {
   }
 
   stateOf(key: string): ListState | undefined {
-    const ended = this.#tombstones.get(key)
-    return ended === undefined
-      ? this.#entries.get(key)?.state
-      : { list: ended.list, seenAt: ended.seenAt, listed: [], held: [] }
+    const tombstone = this.#tombstones.get(key)
+    return tombstone === undefined ? this.#entries.get(key)?.state : tombstoneState(tombstone)
   }
 
   /** The endpoints of a list that count, also the held ones. */
@@ -158,11 +157,11 @@ export class SourceRegistry implements Source<readonly AddedEndpoint[]> {
   /** Takes the lists that are well-formed and later than the known ones. `marks` are the watermarks of the server that has sent them. */
   merge(lists: readonly unknown[], cause: 'taken' | 'received', marks: Marks = {}): readonly ListChange[] {
     const batch: Batch = new Map()
-    const health = this.#health(batch)
+    const health = this.viewHealth(batch)
     const { id = '', graceMs } = this.server ?? {}
     const receiver = { id, graceMs: graceMs?.() ?? 0, wallMs: this.clock.wallMs() }
     for (const sent of lists) {
-      // Most are known, and cost less to look up than to check.
+      // Most lists are known already, and a lookup is cheaper than validation.
       const unchecked = fieldsOf(sent) as unknown as SourceList
       const key = keyOf(unchecked)
       const before = batch.get(key) ?? this.stateOf(key)
@@ -196,34 +195,33 @@ export class SourceRegistry implements Source<readonly AddedEndpoint[]> {
     this.heardAt = heardAt
     if (!this.#plan.isDue(now, heardAt, hasChanged)) return
     const batch: Batch = new Map()
-    const health = this.#health(batch)
+    const health = this.viewHealth(batch)
     this.#plan = new ReviewPlan()
     for (const [key, { state }] of this.#entries) {
-      const next = reviewLease(state, heardAt, health)
+      const next = stepLease(state, { kind: 'tick', heardAt }, health)
       if (next !== state || next.held.length > 0 || next.listed.length === 0) batch.set(key, next)
       else this.#plan.add(state, now)
     }
-    for (const excess of findExcessLapsed([...batch.values()]))
-      batch.set(listKey(excess.list), { ...excess, held: [], endsAt: undefined })
+    for (const excess of findExcessLapsed([...batch.values()])) batch.set(listKey(excess.list), tombstoneState(excess))
     this.#apply(batch, 'expired')
   }
 
   /** Call it when a time has ended in which owners may have been unable to renew their leases. */
   extendLeases(silentMs: number): void {
-    const now = this.clock.now()
+    const health = this.viewHealth()
     const batch: Batch = new Map()
     for (const [key, { state }] of this.#entries) {
-      const next = extendLease(state, silentMs, now)
+      const next = stepLease(state, { kind: 'extend', silentMs }, health)
       if (next !== state) batch.set(key, next)
     }
     // As a change, it reaches the journal and outlives kill -9.
     this.#apply(batch, 'expired')
   }
 
-  /** Forgets the lists that have ended long before this time of day. */
+  /** Replaces the tombstones that have expired at this time of day by watermarks. */
   forgetOld(wallMs: number): void {
     let sources: ReadonlySet<string> | undefined
-    // When a source has last reported counts for as long as it has endpoints.
+    // The empty list of a whole site records when its source last reported, which matters while that source has endpoints.
     const isNeeded = ({ service, site, source }: SourceList): boolean => {
       if (service !== WHOLE_SITE) return false
       sources ??= new Set(this.inForce.map(({ list }) => `${list.site}/${list.source}`))
@@ -240,7 +238,7 @@ export class SourceRegistry implements Source<readonly AddedEndpoint[]> {
     const kept = new Set(lists.map((list) => keyOf(fieldsOf(list))))
     const removed = this.lists.filter((list) => covers(marks, list) && !kept.has(listKey(list)))
     const changes = removed.flatMap((list) => {
-      const change = this.#put({ list, seenAt: 0, listed: [], held: [] }, 'expired')
+      const change = this.#put(tombstoneState({ list, seenAt: 0 }), 'expired')
       this.#tombstones.delete(listKey(list))
       return change.removed.length > 0 ? change : []
     })
@@ -252,14 +250,17 @@ export class SourceRegistry implements Source<readonly AddedEndpoint[]> {
     return this.#entries.get(key)?.state ?? this.#tombstones.get(key)
   }
 
-  /** Whether an unknown list was known here before. A server with the same watermarks can repair a damaged disk, except for leases. */
+  /**
+   * Whether the watermarks show that an unknown list was removed. If a sender with the same watermarks still has a list without a
+   * lease, this server has lost it to a damaged disk, and takes it again.
+   */
   #wasRemoved(list: SourceList, marks: Marks): boolean {
     const isLasting = list.expiresAt === undefined && listedIn(list).length > 0
     return covers(this.watermarks.marks, list) && !(isLasting && !this.watermarks.isAhead(marks))
   }
 
   /** What this server sees, with the states of `batch` in place of the present ones. */
-  #health(batch: Batch): HealthView {
+  viewHealth(batch: ReadonlyMap<string, ListState> = new Map()): HealthView {
     const listed = new Map<string, ReadonlySet<string>>()
     const isListed = (key: string, address: string): boolean => {
       const state = batch.get(key) ?? this.#entries.get(key)?.state
@@ -272,7 +273,7 @@ export class SourceRegistry implements Source<readonly AddedEndpoint[]> {
 
   /** Whether a held endpoint is needed depends on all other lists, so that is decided when all are known. */
   #apply(batch: Batch, cause: ListChange['cause']): readonly ListChange[] {
-    const health = this.#health(batch)
+    const health = this.viewHealth(batch)
     const changes: ListChange[] = []
     for (const [key, state] of batch) {
       const next = reviewHeld(state, health)
@@ -284,7 +285,7 @@ export class SourceRegistry implements Source<readonly AddedEndpoint[]> {
   }
 
   #put(state: ListState, cause: ListChange['cause']): ListChange {
-    const { list, listed, held } = state
+    const { list, lease } = state
     const key = listKey(list)
     const [known, replaced] = [this.#entries.get(key), this.get(key)]
     const before = known?.endpoints ?? NONE
@@ -293,7 +294,7 @@ export class SourceRegistry implements Source<readonly AddedEndpoint[]> {
     if (before.length > 0) this.usage.remove(replaced!, before.length)
     if (after.length > 0) this.usage.add(list, after.length)
     // An overdue lease without endpoints must still be marked when it ends.
-    if (listed.length + held.length === 0 && state.endsAt === undefined) {
+    if (!hasEndpoints(state) && !('endsAt' in lease)) {
       this.#entries.delete(key)
       this.#tombstones.set(key, state)
     } else {
@@ -315,11 +316,11 @@ export class SourceRegistry implements Source<readonly AddedEndpoint[]> {
   }
 }
 
-/** An endpoint that reaches this server later, as after a split, is warm by now. A wrong clock costs only that server's ramps. */
+/** Only endpoints that were listed within this time get a slow start. One that arrives later, as after a split, is warm by now. */
 const NEW_MS = 60_000
 const NONE: readonly AddedEndpoint[] = []
 
-/** Safe for a list that is not checked. */
+/** `listKey` for a list that is not validated yet. */
 function keyOf({ service, site, source }: { service?: unknown; site?: unknown; source?: unknown }): string {
   return typeof service === 'string' && typeof site === 'string' && typeof source === 'string'
     ? listKey({ service, site, source })

@@ -33,7 +33,7 @@ export function shareSources(
       },
     }),
   )
-  /** The keys of the lists that are left to their servers, by server. */
+  /** The keys of the lists that only their writer shares, by writer. */
   const left = new Map<string, Set<string>>()
   let published: Marks | undefined
 
@@ -76,7 +76,7 @@ export function shareSources(
     const { marks } = registry.watermarks
     for (const [server, keys] of left) {
       if (!living.has(server) && fleet.clock.now() > SILENCE_MS) passOn(keys, () => true)
-      // Others take a list for removed if the marks cover it and it is not here.
+      // Other servers treat a list as removed if this server's marks cover it and its parts lack it.
       else if (marks !== published) passOn(keys, (list) => covers(marks, list))
       if (keys.size === 0) left.delete(server)
     }

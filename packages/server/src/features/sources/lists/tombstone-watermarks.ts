@@ -5,8 +5,8 @@ import type { SourceList } from './source-list.ts'
 export type Marks = Readonly<Record<string, number>>
 
 /**
- * What is left of the removals that a server has forgotten. For each server that has taken lists it has a mark: all its lists up to
- * that `at` were known here, so one that is not known any more was removed. That keeps a backup of any age from bringing it back.
+ * Stands in for expired tombstones. It has a mark for each server that has written lists: all lists of that server up to that `at`
+ * were known here, so one that is no longer known was removed. This stops a backup of any age from bringing a list back.
  *
  * A mark never passes what was really received from its server, so a new server, or one side of a long split, covers nothing that
  * only the others have. Leases are forgotten sooner than other lists, and have marks of their own.
@@ -16,7 +16,7 @@ export class TombstoneWatermarks {
   /** The latest `at` that was seen of each server. */
   readonly #latest = new Map<string, number>()
 
-  /** Another object after each change. */
+  /** A new object after each change, so callers can compare by identity. */
   get marks(): Marks {
     return this.#marks
   }
@@ -39,13 +39,13 @@ export class TombstoneWatermarks {
 
   note({ server, at }: Pick<SourceList, 'server' | 'at'>): void {
     if (at <= (this.#latest.get(server) ?? 0)) return
-    // Servers that write stay at the end, and those that are long gone make room.
+    // The map is in the order of the last write, so the server that has been silent longest is evicted.
     this.#latest.delete(server)
     this.#latest.set(server, at)
     if (this.#latest.size > SERVERS_MAX) this.#latest.delete(this.#latest.keys().next().value!)
   }
 
-  /** Moves past ended lists that are now forgotten. */
+  /** Raises the marks past tombstones that have expired. */
   pass(forgotten: readonly SourceList[]): void {
     const upTo = (lists: readonly SourceList[]): number => lists.reduce((max, { at }) => Math.max(max, at), 0)
     const ends = { lease: upTo(forgotten), list: upTo(forgotten.filter(({ isLeasedOnly }) => !isLeasedOnly)) }
@@ -63,7 +63,7 @@ export class TombstoneWatermarks {
     return exceeds(this.#marks, other)
   }
 
-  /** Call it only when this server has all lists that the owner of the marks has, and none that they cover besides. */
+  /** Takes the higher marks of another server. First take all its lists, and drop the other lists that its marks cover. */
   adopt(other: Marks): void {
     if (!this.isBehind(other)) return
     const higher = Object.entries(other).filter(([key, at]) => at > (this.#marks[key] ?? 0))

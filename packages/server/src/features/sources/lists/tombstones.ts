@@ -2,7 +2,7 @@ import { findOverflow } from '@windrose/system'
 import type { SeenList } from './list-state.ts'
 import { DAY_MS, octetsOf, SOURCE_LIMITS, type SourceList } from './source-list.ts'
 
-/** The lists without endpoints, by key. They are remembered, so that a server that was away cannot bring back an older list. */
+/** The lists without endpoints, by key. Such a tombstone stops a server that was away from bringing back an older version. */
 export class Tombstones {
   readonly #entries = new Map<string, SeenList & { readonly octets: number }>()
   #octets = 0
@@ -52,7 +52,7 @@ export class Tombstones {
     const newestFirst = [...this.#entries].sort(
       ([one, a], [other, b]) => b.list.at - a.list.at || (one < other ? -1 : 1),
     )
-    // Forgetting costs large writes, so it makes some room.
+    // Forgetting rewrites the journal and the shared parts, so it frees a tenth more than it must.
     const overflow = findOverflow(
       newestFirst,
       0.9 * tombstoneOctets,
@@ -65,12 +65,12 @@ export class Tombstones {
   }
 }
 
-/** After this, the `TombstoneWatermarks` keeps older versions out. */
+/** How long a tombstone is kept. After that, `TombstoneWatermarks` keeps older versions out. */
 export const TOMBSTONE_MS: number = 30 * DAY_MS
-/** Machines that come and go leave many of these. */
+/** The tombstones of leases go sooner, because machines that come and go leave many. */
 const LEASE_TOMBSTONE_MS = 2 * DAY_MS
 
-/** At midnight, so that the large writes happen once a day. */
+/** Tombstones expire at midnight, so that the large writes happen once a day. */
 function forgottenAt({ at, expiresAt = at, isLeasedOnly }: SourceList): number {
   return Math.ceil((Math.max(at, expiresAt) + (isLeasedOnly ? LEASE_TOMBSTONE_MS : TOMBSTONE_MS)) / DAY_MS) * DAY_MS
 }
