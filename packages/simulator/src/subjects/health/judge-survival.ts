@@ -36,8 +36,8 @@ export function addLoss(history: History, asked: string, lost: string): void {
       )
       // The rule: the prediction "speaks only for the servers that this one hears".
       heard = status!.servers.flatMap(({ name, state }) => (state === 'silent' ? [] : name))
-      // What a fault has taken before is not lost now.
-      served = clients.filter((client) => findUnserved(world, heard, [client]) === undefined)
+      // What a fault has taken before is not lost now. Answers may be drawn at random, so one good answer proves nothing.
+      served = clients.filter((client) => findUnserved(world, heard, Array(SAMPLES).fill(client)) === undefined)
       world.begin(lost === ALL_STORES ? { kind: 'storeless', at: FLEET } : { kind: 'burn', at: lost })
     },
   })
@@ -50,6 +50,7 @@ export function addLoss(history: History, asked: string, lost: string): void {
 }
 
 const EVERY_MS = 2000
+const SAMPLES = 64
 
 interface Client {
   readonly label: string
