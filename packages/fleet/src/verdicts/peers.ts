@@ -37,6 +37,8 @@ export interface Peer {
   readonly states: Uint8Array
   /** Its votes on the targets of sources are older than its beat, and are left out of `states`. */
   readonly isBehind?: boolean
+  /** Its beat has votes for a list of targets that has not arrived yet, so they are left out of `states`. */
+  readonly lacksList?: boolean
 }
 
 /** The results in a beat. */
@@ -45,6 +47,8 @@ interface Declared {
   readonly states: Uint8Array
   /** By id, if they were sent for other lists. */
   readonly byId?: ReadonlyMap<string, number>
+  /** None of these lists is known. */
+  readonly lacksList?: boolean
 }
 
 /** All results of one process. */
@@ -109,6 +113,7 @@ export class Peers {
         body,
         states: body.cut ? new Uint8Array(this.#all.ids.length) : row.of(this.#all),
         isBehind,
+        lacksList: declared.lacksList === true,
       }
     })
   }
@@ -171,7 +176,8 @@ export class Peers {
       const unpacked = list && unpackStates(packed, list.ids.length)
       for (const [i, state] of unpacked?.entries() ?? []) byId.set(list!.ids[i]!, state)
     }
-    return { states: Uint8Array.from(ids, (id) => byId.get(id) ?? TargetState.none), byId }
+    const lacksList = byId.size === 0 && Object.keys(words).some((hash) => this.#listOf(hash) === undefined)
+    return { states: Uint8Array.from(ids, (id) => byId.get(id) ?? TargetState.none), byId, lacksList }
   }
 
   /** Reorders values from another target list to the one of this server. */

@@ -1,6 +1,8 @@
-import { isUpState, SILENCE_MS, TargetState, type Vote } from '@windrose/health'
+import { type Check, isUpState, SILENCE_MS, TargetState, type Vote } from '@windrose/health'
 import type { EndpointIndex } from './endpoint-index.ts'
 import { isVoting, type Peer } from './peers.ts'
+
+const PARTS = ['isBehind', 'lacksList'] as const
 
 interface Presence {
   /** Since when it votes, in milliseconds of LivedClock; undefined while it does not. */
@@ -11,8 +13,8 @@ interface Presence {
   readonly outdated: Map<string, number>
   /** Its votes when it last counted, and the targets that they are for. */
   readonly last?: (Pick<Peer, 'states'> & Pick<EndpointIndex, 'targets'>) | undefined
-  /** Some of the votes that it brings along have not arrived yet. */
-  readonly isBehind?: boolean | undefined
+  /** The parts of the votes that it brings along which have not arrived yet. */
+  readonly awaited?: readonly (typeof PARTS)[number][]
 }
 
 /**
@@ -28,20 +30,22 @@ export class ReturningPeers {
     const presenceOf = (peer: Peer): Presence => {
       const known = this.#presences.get(peer.key)
       if (!isVoting(peer)) return { since: undefined, outdated: new Map(), last: known?.last }
-      const last = peer.isBehind ? known?.last : { states: peer.states, targets }
+      const awaited = PARTS.filter((part) => peer[part])
+      const last = awaited.length > 0 ? known?.last : { states: peer.states, targets }
       const hasRestarted = known?.start !== peer.start
-      if (known?.since !== undefined && !hasRestarted && !(known.isBehind && !peer.isBehind)) return { ...known, last }
+      if (known?.since !== undefined && !hasRestarted && known.awaited?.every((part) => peer[part])) {
+        // The time of its latest beat counts: a peer that has died meanwhile could not report the rise.
+        for (const [id, until] of known.outdated) if (now - peer.ageMs >= until) known.outdated.delete(id)
+        return { ...known, last }
+      }
       const reported = new Set(
         known?.last?.targets.flatMap(({ id }, i) => (known.last!.states[i] === TargetState.down ? id : [])),
       )
       // Those that are heard at the start were never away.
       const failed =
         now < SILENCE_MS ? [] : targets.filter(({ id }, i) => peer.states[i]! & TargetState.down && !reported.has(id))
-      // One interval more: the probe that was under way at the repair may still fail.
-      const rises = failed.map(
-        ({ id, check }) => [id, now + (check.rise + 1) * check.intervalMs + check.timeoutMs] as const,
-      )
-      return { since: known?.since ?? now, start: peer.start, outdated: new Map(rises), isBehind: peer.isBehind, last }
+      const rises = failed.map(({ id, check }) => [id, now + riseMs(check)] as const)
+      return { since: known?.since ?? now, start: peer.start, outdated: new Map(rises), awaited, last }
     }
     this.#presences = new Map(peers.map((peer) => [peer.key, presenceOf(peer)]))
   }
@@ -55,13 +59,11 @@ export class ReturningPeers {
   withhold<T extends Vote & { readonly key: string | undefined }>(
     voters: readonly T[],
     { list }: EndpointIndex,
-    now: number,
   ): readonly T[] {
     return voters.map((voter) => {
       const outdated = this.#presences.get(voter.key ?? '')?.outdated
       if (outdated === undefined || outdated.size === 0) return voter
       const states = voter.states.slice()
-      for (const [id, until] of outdated) if (now >= until) outdated.delete(id)
       for (const [i, id] of list.ids.entries()) {
         if (states[i] === TargetState.up) outdated.delete(id)
         else if (outdated.has(id) && voters.some((other) => other !== voter && isUpState(other.states[i]!))) {
@@ -71,4 +73,9 @@ export class ReturningPeers {
       return { ...voter, states }
     })
   }
+}
+
+/** The first success may take two intervals, because the probe that was under way at the repair may still fail. */
+function riseMs({ rise, intervalMs, fastIntervalMs = intervalMs, timeoutMs }: Check): number {
+  return 2 * intervalMs + (rise - 1) * Math.min(intervalMs, Math.max(fastIntervalMs, timeoutMs)) + timeoutMs
 }

@@ -71,7 +71,7 @@ export class VoteCounter {
     this.#peers = this.#reader.all(now)
     this.#returning.see(this.#peers, endpointIndex, now)
     const votes = countVotes(
-      this.#returning.withhold(this.voters(endpointIndex), endpointIndex, now),
+      this.#returning.withhold(this.voters(endpointIndex), endpointIndex),
       this.#prober.states(list),
     )
     this.#votes = votes

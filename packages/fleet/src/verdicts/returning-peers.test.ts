@@ -1,0 +1,34 @@
+import { listTargets, TargetState } from '@windrose/health'
+import { Peers, packedStates } from './peers.ts'
+import { ReturningPeers } from './returning-peers.ts'
+
+const LIST = listTargets(['a'])
+/** A rise takes 10.5 s. */
+const INDEX = { list: LIST, targets: [{ id: 'a', check: { intervalMs: 2000, timeoutMs: 500, rise: 4 } }] }
+const DOWN = packedStates(LIST, Uint8Array.of(TargetState.down))
+
+/** This server sees the target up. Returns a function that takes the latest beat of a peer, and says whether its "down" counts. */
+function openFleet() {
+  const received = new Map()
+  const [peers, returning] = [new Peers(() => received), new ReturningPeers()]
+  peers.setList(LIST, LIST)
+  return (now, receivedAt, words = DOWN) => {
+    const writer = { key: 'server:ams/ns1', kind: 'server', vantage: 'ams', name: 'ns1', start: 1 }
+    received.set(writer.key, { ...writer, receivedAt, body: { words }, parts: new Map(), versions: new Map() })
+    const all = peers.all(now)
+    returning.see(all, INDEX, now)
+    const [peer] = returning.withhold([...all, { states: Uint8Array.of(TargetState.up) }], INDEX)
+    return peer.states[0] === TargetState.down
+  }
+}
+
+test('an old failure of a returning peer counts only in a beat that it wrote after the time of a rise', () => {
+  const counts = openFleet()
+  expect([counts(60_000, 60_000), counts(71_000, 64_000), counts(71_500, 71_500)]).toEqual([false, false, true])
+})
+
+test('an old failure of a returning peer is withheld although its first beat was for an unknown list of targets', () => {
+  const counts = openFleet()
+  counts(60_000, 60_000, packedStates(listTargets(['a', 'b']), Uint8Array.of(TargetState.down, TargetState.up)))
+  expect([counts(60_200, 60_200), counts(71_000, 71_000)]).toEqual([false, true])
+})
