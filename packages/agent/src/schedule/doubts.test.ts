@@ -147,6 +147,14 @@ describe('a check with down_after', () => {
     expect(2400 + (await world.msUntil(TargetState.down))).toBe(3850)
   })
 
+  test('finds silence as quickly after many probes that have connected and ended', async () => {
+    const world = await watch()
+    await world.change(() => ({ ...WELL, connects: true }))
+    await pass(31_000)
+    await world.change(() => SILENT)
+    expect(await world.msUntil(TargetState.down)).toBe(2710)
+  })
+
   test('probes an endpoint that is down at its interval, and needs separate successes for a rise', async () => {
     const world = await watch()
     await world.change(() => SILENT)

@@ -152,6 +152,7 @@ describe('min_answers', () => {
 
   test.each([
     ['fills up from the next tiers that are up', { a: ['U', 'D', 'U'], b: ['D'], c: ['U', 'U'] }, 3, 3],
+    ['counts every address that a tier adds', { a: ['U'], b: ['U', 'U'], c: ['U'] }, 3, 3],
     ['adds nothing where there is enough', { a: ['U', 'U', 'U'], b: ['U'] }, 2, 3],
   ])('%s', (_, pools, minAnswers, size) => {
     for (const labels of answer(pools, { minAnswers })) expect(labels.length).toBe(size)

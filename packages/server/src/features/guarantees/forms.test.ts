@@ -260,6 +260,15 @@ test('a service with a drained endpoint does not share the proof of its twin', a
   })
 })
 
+test('a service without checks does not share the proof of a twin that has them', async () => {
+  const sorry = { policy: 'nearest', pools: TWO }
+  const services = { web: { ...sorry, checks: ['up'] }, sorry }
+  expect(await prove({ survives: 1 }, {}, {}, {}, { services, ...zoneWith() })).toMatchObject({
+    result: 'unproven',
+    message: expect.stringMatching(/^service sorry: .*has no check/),
+  })
+})
+
 test('a pool that no source fills does not share the proof of a twin that has a source', async () => {
   const serviceWith = (more) => ({
     policy: 'nearest',

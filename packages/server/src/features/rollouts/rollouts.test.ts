@@ -67,6 +67,19 @@ test('a server without stores applies, saves and rolls back, also to its own fil
   expect(server.lines.filter(({ event }) => event === 'rollout_done')).toHaveLength(4)
 })
 
+test('the checks of a rollback take endpoints down while it waits for another server', async () => {
+  await open()
+  await ended(await apply({ ...filesOf(60), 'windrose.yaml': FLEET.replace('port: 80', 'port: 81') }))
+  jest.spyOn(RolloutPeers.prototype, 'all', 'get').mockReturnValue([{ server: 'b/b', takesPart: true, isLost: false }])
+  await rollBack()
+  await until(() => server.rollouts.list().rollouts[0].phase === 'rest')
+  await clock.advance(500)
+  await server.report('192.0.2.2', Verdict.down)
+  const { endpoints } = (await api.get('/api/v1/status')).json()
+  expect(endpoints.find(({ target }) => target === '192.0.2.2').verdict).toBe('down')
+  expect(server.rollouts.list().rollouts[0].phase).toBe('rest')
+})
+
 test('the audit has the reason of each apply, and names the one that was undone', async () => {
   await open()
   const { id } = await ended(await apply(filesOf(61), null, { reason: 'longer TTL' }))
