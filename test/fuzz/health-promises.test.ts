@@ -1,7 +1,6 @@
 import { execFile } from 'node:child_process'
 import { join } from 'node:path'
 import { SINGLE_COUNT } from '../../packages/simulator/src/subjects/health/histories.ts'
-import { PROMISES } from '../../packages/simulator/src/subjects/health/judge-answers.ts'
 import { WRITTEN } from '../../packages/simulator/src/subjects/health/written.ts'
 
 /**
@@ -24,7 +23,7 @@ async function expectNoBreach(set: string, seed: number, count: number): Promise
 }
 
 test(
-  `every promise holds during any single fault, after its repair, and after restarts: ${Object.values(PROMISES).join('; ')}`,
+  'every promise holds during any single fault, after its repair, and after restarts',
   () => expectNoBreach('single', SEED, Math.min(COUNT, SINGLE_COUNT)),
   LIMIT_MS,
 )

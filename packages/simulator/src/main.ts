@@ -2,6 +2,7 @@ import { parseArgs } from 'node:util'
 import { Coverage } from './coverage.ts'
 import { drawHistory } from './draw-history.ts'
 import { LOSSY_TRIALS, printFalseVerdicts } from './false-verdicts.ts'
+import { printMoves } from './flapping-moves.ts'
 import { type History, printTime } from './history.ts'
 import { play } from './play.ts'
 import { SETS } from './sets.ts'
@@ -25,6 +26,7 @@ was judged and excused. Exits with 1 if one breaks.
   --planted          instead, plant faults one at a time, and search for each for two minutes; rollouts have their own
   --traffic          instead, measure what a server of a large fleet reads from a store
   --lossy            instead, count false verdicts on a network that loses packets, with down_after and without
+  --flapping         instead, count the moves of clients whose pool fails for 5 s in each minute of an hour
   --trace            print what the callers send and what the servers log`
 
 interface Search {
@@ -39,6 +41,7 @@ interface Search {
   readonly isTraced: boolean
   readonly measuresTraffic: boolean
   readonly isLossy: boolean
+  readonly countsMoves: boolean
 }
 
 function readArguments(): Search {
@@ -56,6 +59,7 @@ function readArguments(): Search {
       trace: flag,
       traffic: flag,
       lossy: flag,
+      flapping: flag,
       help: flag,
     },
   })
@@ -85,6 +89,7 @@ function readArguments(): Search {
     isTraced: values.trace,
     measuresTraffic: values.traffic,
     isLossy: values.lossy,
+    countsMoves: values.flapping,
   }
 }
 
@@ -146,5 +151,6 @@ try {
   process.exit(2)
 }
 if (asked.measuresTraffic) console.log(printTraffic(await measureTraffic(LARGE_FLEET)))
+else if (asked.countsMoves) console.log(await printMoves(asked.seed))
 else if (asked.isLossy) for (const trial of LOSSY_TRIALS) console.log(await printFalseVerdicts(trial))
 else process.exitCode = (await search(asked)) > 0 ? 1 : 0

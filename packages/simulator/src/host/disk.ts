@@ -1,6 +1,6 @@
 import { basename, dirname } from 'node:path'
 import { type Disk, type Draft, type FileInfo, reasonOf } from '@windrose/system'
-import type { SimulatedProcess } from './process.ts'
+import { HUNG_POLL_MS, type SimulatedProcess } from './process.ts'
 
 /** The octets of a file. Adding to them copies nothing, and leaves them as they are for a backup. */
 class Content {
@@ -104,6 +104,7 @@ export function openDisk(files: Files, process: SimulatedProcess): Disk {
     return { dev: 1, ino, size: content.length, mtimeMs: changedAt, ctimeMs: changedAt, isFile: () => true }
   }
   const change = (run: () => void): void => {
+    process.waitForDisk()
     if (process.step()) run()
   }
   const grow = (path: string, run: () => void): void => {
@@ -112,6 +113,7 @@ export function openDisk(files: Files, process: SimulatedProcess): Disk {
   }
   const later = async (run: () => void): Promise<void> => {
     await process.clock.sleep(process.chance.between(1, WRITE_MS))
+    while (process.network.has('hung', process.member.name)) await process.clock.sleep(HUNG_POLL_MS)
     run()
   }
   return {

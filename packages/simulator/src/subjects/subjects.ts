@@ -1,5 +1,6 @@
 import type { Subject } from '../history.ts'
 import { ALIASES } from './aliases/aliases.ts'
+import { CLIENTS } from './clients/clients.ts'
 import { HEALTH } from './health/health.ts'
 import { DEPLOYS, INSTRUCTIONS } from './instructions/instructions.ts'
 import { ROLLOUTS } from './rollouts/rollouts.ts'
@@ -8,6 +9,7 @@ import { START } from './start/start.ts'
 
 export const SUBJECTS: readonly Subject[] = [
   HEALTH,
+  CLIENTS,
   LEASES,
   LISTS,
   READINGS,

@@ -39,6 +39,7 @@ export const FAULTS = {
   clock: ['machine', 'has a clock that is'],
   misled: ['server', 'has a resolver that lies'],
   full: ['server', 'has a full disk'],
+  hung: ['server', 'has a disk whose writes hang'],
   wiped: ['server', 'is lost, and is installed again with an empty disk'],
   restored: ['server', 'is lost, and is restored from its last backup'],
   lost: ['store', 'answers nobody'],

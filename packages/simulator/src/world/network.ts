@@ -62,9 +62,9 @@ export class Network {
   }
 
   /** The network in each state that it has had since a time on the timeline. */
-  statesSince(since: number): readonly Network[] {
+  statesSince(since: number, until: number = this.#timeline.now): readonly Network[] {
     const changes = this.episodes.flatMap(({ from, to }) => [from, to])
-    return [Math.max(0, since), ...changes.filter((at) => at > since && at <= this.#timeline.now)].map((at) => {
+    return [Math.max(0, since), ...changes.filter((at) => at > since && at <= until)].map((at) => {
       const past = new Network(this.#layout, this.#timeline)
       past.#faults = this.episodes.flatMap(({ fault, from, to }) => (from <= at && at < to ? fault : []))
       return past

@@ -44,8 +44,11 @@ export class Origins {
     return condition !== undefined && condition !== 'slow' && condition !== 'patchy'
   }
 
-  /** Whether the origin can have failed a probe since a time on the timeline. */
+  /** Whether the origin can have failed a probe since a time on the timeline. One that has always been off does not count. */
   mayHaveFailed(address: string, since: number): boolean {
-    return this.#spells.get(address)?.some(({ condition, to }) => condition !== 'slow' && to >= since) === true
+    return (
+      this.#spells.get(address)?.some(({ condition, from, to }) => condition !== 'slow' && from > 0 && to >= since) ===
+      true
+    )
   }
 }

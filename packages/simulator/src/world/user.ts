@@ -20,6 +20,8 @@ import type { World } from './world.ts'
  * All that callers and judges may know of a server: its answers and its responses.
  */
 
+export type Family = 'ipv4' | 'ipv6'
+
 export interface Answer {
   /** Such as NOERROR. */
   readonly rcode: string
@@ -36,14 +38,16 @@ export function ask(
   server: ServerMachine,
   label: string,
   site: string = world.layout.sites[0]!,
+  family: Family = 'ipv4',
 ): Answer | undefined {
   if (!server.process?.isRunning) return undefined
   const client = readAddress(addressAt(world.layout, site, 255, 1))!
-  const response = server.dns?.respond(queryFor(label), client) as Uint8Array | undefined
+  const qtype = family === 'ipv4' ? Rtype.A : Rtype.AAAA
+  const response = server.dns?.respond(queryFor(label, qtype), client) as Uint8Array | undefined
   if (response === undefined) return undefined
   const { rcode, answers } = parseMessage(response) as Message
   if (printRcode(rcode) === 'SERVFAIL' && resolve(server, '', Rtype.SOA)?.rcode === 'SERVFAIL') return undefined
-  const addresses = answers.flatMap(({ rtype, rdata }) => (rtype === Rtype.A ? printAddress(rdata) : []))
+  const addresses = answers.flatMap(({ rtype, rdata }) => (rtype === qtype ? printAddress(rdata) : []))
   return { rcode: printRcode(rcode), addresses: addresses.sort() }
 }
 
@@ -53,11 +57,11 @@ export function printAnswer({ rcode, addresses }: Answer): string {
 
 const queries = new Map<string, Uint8Array>()
 
-function queryFor(label: string): Uint8Array {
+function queryFor(label: string, qtype: number): Uint8Array {
+  const key = `${label} ${qtype}`
   const known =
-    queries.get(label) ??
-    composeMessage(queryMessage({ qname: readName(`${label}.${ZONE}.`) as Name, qtype: Rtype.A, id: 1 }))
-  queries.set(label, known)
+    queries.get(key) ?? composeMessage(queryMessage({ qname: readName(`${label}.${ZONE}.`) as Name, qtype, id: 1 }))
+  queries.set(key, known)
   return known
 }
 

@@ -1,4 +1,5 @@
 import type { StatusBody } from '@windrose/api'
+import type { Exception } from '../../coverage.ts'
 import type { History } from '../../history.ts'
 import type { SimulatedProcess } from '../../host/process.ts'
 import type { ServerMachine } from '../../host/server-machine.ts'
@@ -10,8 +11,10 @@ import type { World } from '../../world/world.ts'
 import { type Steered, webAddresses } from './services.ts'
 import {
   episodesWithin,
+  INTERMITTENT,
   isAsked,
   knowsBetter,
+  mayFlap,
   membersOf,
   onlyEpisode,
   placesOf,
@@ -24,24 +27,6 @@ import {
   votersIn,
 } from './truth.ts'
 
-/** The promises of health. A breach has one of these names. */
-export const PROMISES = {
-  dead: 'no reachable server answers with a dead endpoint while another one is healthy',
-  inside: 'clients that are cut off together with a site get that site',
-  keeps: 'a server that reaches two other places keeps all healthy sites when one of three lies, starves or is cut off',
-  agree: 'servers that reach the same stores give the same answers',
-  still: 'answers do not change while nothing happens',
-  confirmed: 'an endpoint that no server or agent can check ranks behind confirmed ones, and is a problem',
-  last: 'disagreement never takes away the last endpoint',
-  repair: 'a repair takes no healthy site out of an answer',
-  uplink: 'nobody moves while only the uplink of a server is away',
-  holds: 'manual failback holds a pool that was down, and none that most places saw up',
-  start: 'a start does not answer with an endpoint that was known to be dead',
-  clock: 'a wrong clock moves nobody, and is a problem',
-  S7: 'if the status says that a loss is survived, it is',
-  S8: 'every notice is true and sent once, a repair pages nobody, and a server that is cut off reports only that',
-} as const
-
 /** What the judge remembers of one server. All addresses are those of `web`. */
 interface Past {
   process: SimulatedProcess | undefined
@@ -52,8 +37,8 @@ interface Past {
   worseSince: number
   /** Those that it, or a server that it can reach, called dead before its start. Cleared as they come back. */
   knownDead: readonly string[]
-  /** Its answer when the world had settled, and the addresses that were flapping then. */
-  settled: { readonly answer: readonly string[]; readonly flapping: readonly string[] } | undefined
+  /** Its answer when the world had settled, and whether an address may have been flapping then. */
+  settled: { readonly answer: readonly string[]; readonly mayFlap: boolean } | undefined
 }
 
 /** One server at one moment. */
@@ -66,10 +51,10 @@ interface Look {
   readonly isSimple: boolean
   readonly isOnly: (kind: FaultKind) => boolean
   readonly status: () => Promise<StatusBody>
-  readonly breaks: (promise: keyof typeof PROMISES, why: string) => void
+  readonly breaks: (promise: string, why: string) => void
 }
 
-/** Holds the answers of all servers to the promises of health. */
+/** Holds the answers of all servers to H1 to H5 and H11 to H16. */
 export class AnswerJudge {
   readonly #web: readonly string[]
   readonly #services: readonly Steered[]
@@ -91,8 +76,12 @@ export class AnswerJudge {
     for (const server of world.servers) this.#noteStart(world, server)
     const looks = world.servers.flatMap((server) => this.#look(world, server) ?? [])
     for (const look of looks) if (isAsked(world, look.server)) await this.#judgeAlways(look)
-    if (quietMs(world) < SETTLE_MS) for (const past of this.#pasts.values()) past.settled = undefined
-    else if (timeline.now % SETTLED_EVERY_MS === 0) for (const look of looks) await this.#judgeSettled(look, looks)
+    const isSettled = quietMs(world) >= SETTLE_MS
+    if (!isSettled) for (const past of this.#pasts.values()) past.settled = undefined
+    for (const look of timeline.now % SETTLED_EVERY_MS === 0 ? looks : []) {
+      if (isSettled) await this.#judgeSettled(look, looks)
+      else for (const promise of ['H1', 'H4', 'H5']) world.excuse(promise, 'EH1')
+    }
   }
 
   #noteStart(world: World, server: ServerMachine): void {
@@ -155,16 +144,11 @@ export class AnswerJudge {
     const isRepaired = only !== undefined && only.to <= timeline.now && only.to - only.from >= SETTLE_MS
     if (past.beforeRepair.every((address) => answer.includes(address))) past.worseSince = timeline.now
     else if (isRepaired && timeline.now - past.worseSince > ROUND_MS)
-      breaks('repair', `before the repair it had ${past.beforeRepair.join(' ')}`)
+      breaks('H12', `before the repair it had ${past.beforeRepair.join(' ')}`)
     if (well.length === 0) return
-    if (isSimple && answer.length === 0) breaks('last', `${well[0]} is healthy`)
-    const revived = answer.filter((address) => past.knownDead.includes(address))
-    // The rule: what it remembers as up goes down after one failed probe, "unless another place sees it up".
-    const known = revived.filter((address) => isSimple || tally(world, membersOf(world), address) === 'down')
-    if (known.length > 0 && (isSimple || knowsBetter(world, await look.status(), known, well)))
-      breaks('start', `${known[0]} was known to be dead before its start`)
-    past.knownDead = past.knownDead.filter((address) => !revived.includes(address))
-    for (const address of isSimple ? well : []) if (!answer.includes(address)) await judgeLeftOut(look, address)
+    if (world.demands('H12', !isSimple && 'EH4') && answer.length === 0) breaks('H12', `${well[0]} is healthy`)
+    if (past.knownDead.length > 0) await judgeStart(look, well)
+    for (const address of well) await judgeKept(look, address)
   }
 
   /** The promises that hold when checks and votes have had their time. */
@@ -176,49 +160,59 @@ export class AnswerJudge {
     if (isAsked(world, server)) for (const service of this.#services) await judgeDead(look, service)
     const seen = this.#web.filter((address) => network.probe(server.member, address) === 'success')
     const own = this.#web[layout.sites.indexOf(server.member.site)]!
-    if (network.has('cut', server.member.site) && seen.join() === own && answer.join() !== own)
-      breaks('inside', `it is cut off together with ${own}`)
+    if (network.has('cut', server.member.site) && seen.join() === own && world.demands('H3') && answer.join() !== own)
+      breaks('H3', `it is cut off together with ${own}`)
     if (answer.length === 0) {
       const voters = votersIn(world, await look.status())
       const disputed = this.#web.find((address) => ['up', 'disputed'].includes(tally(world, voters, address)))
-      if (disputed !== undefined) breaks('last', `a place that it hears sees ${disputed} up`)
+      if (disputed !== undefined) breaks('H12', `a place that it hears sees ${disputed} up`)
     }
     const unprobed = this.#web.filter((address) => network.has('unprobed', siteOf(layout, address)))
-    if (isOnly('unprobed') && unprobed.length > 0) {
-      if (answer.includes(unprobed[0]!) && (await flappingIn(look)).length === 0)
-        breaks('confirmed', `nobody can check ${unprobed[0]}`)
-      if (!(await hasProblem('endpoints_unconfirmed'))) breaks('confirmed', 'its status has no problem')
+    if (unprobed.length > 0 && world.demands('H11', !isOnly('unprobed') && 'EH4')) {
+      if (answer.includes(unprobed[0]!)) breaks('H11', `nobody can check ${unprobed[0]}`)
+      if (!(await hasProblem('endpoints_unconfirmed'))) breaks('H11', 'its status has no problem')
     }
     if (isOnly('clock') && network.faults.some(({ kind }) => kind === 'clock') && !(await hasProblem('clock_wrong')))
-      breaks('clock', 'its status has no problem')
-    // The rule: votes that "come and go" make endpoints flap.
-    if (!isSimple && network.faults.some(({ kind }) => INTERMITTENT.includes(kind))) return
-    past.settled ??= { answer, flapping: answer.length === this.#web.length && isSimple ? [] : await flappingIn(look) }
-    if (past.settled.flapping.length === 0 && past.settled.answer.join() !== answer.join())
-      breaks('still', `nothing has happened since it answered [${past.settled.answer.join(' ')}]`)
+      breaks('H16', 'its status has no problem')
+    if (!isSimple && network.faults.some(({ kind }) => INTERMITTENT.includes(kind))) return world.excuse('H5', 'EH2')
+    past.settled ??= { answer, mayFlap: this.#web.some((address) => mayFlap(world, address)) }
+    if (world.demands('H5', past.settled.mayFlap && 'EH5') && past.settled.answer.join() !== answer.join())
+      breaks('H5', `nothing has happened since it answered [${past.settled.answer.join(' ')}]`)
     for (const other of looks.slice(0, looks.indexOf(look))) await judgeAgreement(look, other)
   }
 }
 
 /** Faults after which a server may not have what it last knew. */
-const LOSE_DISK: readonly FaultKind[] = ['burn', 'wiped', 'restored', 'full']
-const INTERMITTENT: readonly FaultKind[] = ['starved', 'emptied']
+const LOSE_DISK: readonly FaultKind[] = ['burn', 'wiped', 'restored', 'full', 'hung']
 /** A fault that has ended counts for so long. */
 const SOON_MS = 30_000
 /** A process has loaded, and has waited a silence for the others. */
 const STARTING_MS = 10_000
 const SETTLED_EVERY_MS = 2000
 
-/** The rule: "an endpoint, repeatedly: other endpoints are preferred for 15 s up to 10 minutes". One fault makes nothing flap. */
-async function flappingIn({ world, status }: Look): Promise<readonly string[]> {
-  if (episodesWithin(world, Infinity).length <= 1) return []
-  return (await status()).endpoints.flatMap(({ service, verdict, target }) =>
-    service === 'web' && verdict === 'flapping' ? target : [],
-  )
+async function judgeStart(
+  { world, past, answer, isSimple, status, breaks }: Look,
+  well: readonly string[],
+): Promise<void> {
+  const revived = answer.filter((address) => past.knownDead.includes(address))
+  past.knownDead = past.knownDead.filter((address) => !revived.includes(address))
+  const known = revived.filter((address) => isSimple || tally(world, membersOf(world), address) === 'down')
+  const isMisled = revived.length > 0 && !isSimple && !knowsBetter(world, await status(), known, well)
+  if (world.demands('H15', isMisled && 'EH4') && known.length > 0)
+    breaks('H15', `${known[0]} was known to be dead before its start`)
 }
 
-async function judgeLeftOut(look: Look, address: string): Promise<void> {
-  const { world, server, isOnly, breaks } = look
+async function judgeKept(look: Look, address: string): Promise<void> {
+  const { world, answer, isSimple, isOnly, breaks } = look
+  const promise = isOnly('uplink') ? 'H13' : isOnly('clock') ? 'H16' : 'H2'
+  const isKept = answer.includes(address)
+  const exception = isSimple ? !isKept && (await whyLeftOut(look, address, promise === 'H2')) : 'EH4'
+  if (world.demands(promise, exception) && !isKept) breaks(promise, `${address} is healthy`)
+}
+
+/** `mayBeOutvoted`: the fault is of a kind that can turn votes. */
+async function whyLeftOut(look: Look, address: string, mayBeOutvoted: boolean): Promise<Exception | false> {
+  const { world, server } = look
   const members = membersOf(world)
   const states = world.network.statesSince(world.timeline.now - SOON_MS)
   const isDoubted = states.some((state) =>
@@ -226,31 +220,30 @@ async function judgeLeftOut(look: Look, address: string): Promise<void> {
   )
   const wasBlind = (state: Network): boolean => state.probe(server.member, address) === 'inconclusive'
   const [before, ...later] = world.network.statesSince(world.timeline.now - ROUND_MS)
-  if (later.length > 0 && wasBlind(before!) && !wasBlind(world.network)) return
-  const promise = isOnly('uplink') ? 'uplink' : isOnly('clock') ? 'clock' : 'keeps'
-  if (promise === 'keeps' && isDoubted) {
-    // The rules: an endpoint that most places cannot reach is down, and of two places one wrong report is enough.
-    if (states.some((state) => tally(world, members, address, state) !== 'up')) return
-    // The rule: a process that starts "has no vote until its checks have results, and hears the others within 8 s".
-    if (world.machines.some(({ process }) => world.timeline.now - process!.startedAt < STARTING_MS)) return
+  if (later.length > 0 && wasBlind(before!) && !wasBlind(world.network)) return 'EH1'
+  if (mayBeOutvoted && isDoubted) {
+    if (states.some((state) => tally(world, members, address, state) !== 'up')) return 'EH6'
+    if (world.machines.some(({ process }) => world.timeline.now - process!.startedAt < STARTING_MS)) return 'EH3'
     const { servers, agents } = await look.status()
     const heard = [...servers, ...agents].filter(({ state }) => state !== 'silent')
-    if (placesOf(members.filter(({ name }) => heard.some((one) => one.name === name))).length < 3) return
+    if (placesOf(members.filter(({ name }) => heard.some((one) => one.name === name))).length < 3) return 'EH6'
   }
-  if (!(await flappingIn(look)).includes(address)) breaks(promise, `${address} is healthy`)
+  return mayFlap(world, address) && 'EH5'
 }
 
 async function judgeDead(look: Look, { name, allowedAt, settleMs }: Steered): Promise<void> {
   const { world, server, isSimple } = look
   const { network, layout } = world
-  if (network.faults.length === 0 || quietMs(world) < settleMs) return
+  if (network.faults.length === 0) return
+  if (quietMs(world) < settleMs) return world.excuse('H1', 'EH1')
   for (const site of name === 'web' ? layout.sites.slice(0, 1) : layout.sites) {
     const dead = ask(world, server, name, site)!.addresses.filter((address) => !network.isUp(address))
     const living = allowedAt(site).filter((address) => network.isUp(address))
-    if (dead.length === 0 || living.length === 0) continue
-    if (isSimple || knowsBetter(world, await look.status(), dead, living)) {
+    if (living.length === 0) continue
+    const isMisled = dead.length > 0 && !isSimple && !knowsBetter(world, await look.status(), dead, living)
+    if (world.demands('H1', isMisled && 'EH4') && dead.length > 0) {
       world.breach(
-        'dead',
+        'H1',
         `${server.name} gives clients of ${name} at ${site} the dead ${dead[0]}, although ${living[0]} is healthy`,
       )
     }
@@ -260,11 +253,12 @@ async function judgeDead(look: Look, { name, allowedAt, settleMs }: Steered): Pr
 async function judgeAgreement(look: Look, other: Look): Promise<void> {
   const { world, server, answer, isSimple, breaks } = look
   const stores = storesOf(world, server.member)
-  if (answer.join() === other.answer.join() || stores === '' || stores !== storesOf(world, other.server.member)) return
-  if ((await flappingIn(look)).length + (await flappingIn(other)).length > 0) return
+  if (stores === '' || stores !== storesOf(world, other.server.member)) return
+  if (answer.join() === other.answer.join()) return world.judged('H4')
+  if (webAddresses(world).some((address) => mayFlap(world, address))) return world.excuse('H4', 'EH5')
   const [ours, theirs] = [votersIn(world, await look.status()), votersIn(world, await other.status())]
-  // The rule: where votes are missing, each server has its own checks and its last verdicts.
   const hasVotes = webAddresses(world).every((address) => tally(world, ours, address) !== 'unseen')
-  if (isSimple || (hasVotes && ours.length === theirs.length && ours.every((voter) => theirs.includes(voter))))
-    breaks('agree', `${other.server.name} reaches the same stores, and answers [${other.answer.join(' ')}]`)
+  const hasSameVotes = hasVotes && ours.length === theirs.length && ours.every((voter) => theirs.includes(voter))
+  if (world.demands('H4', !isSimple && !hasSameVotes && 'EH4'))
+    breaks('H4', `${other.server.name} reaches the same stores, and answers [${other.answer.join(' ')}]`)
 }

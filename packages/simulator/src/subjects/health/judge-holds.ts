@@ -4,16 +4,15 @@ import type { World } from '../../world/world.ts'
 import { webAddresses } from './services.ts'
 import { membersOf, onlyEpisode, quietMs, SETTLE_MS, tally } from './truth.ts'
 
-/** After the repair of one fault, `held` waits for an operator at each site that was down, and at none that most places saw up. */
+/** H14: after the repair of one fault, `held` waits for an operator at each site that was down, and at none that most places saw up. */
 export async function judgeHolds(world: World): Promise<void> {
   const { layout, network, timeline } = world
   const only = onlyEpisode(world)
   if (only === undefined || only.to > timeline.now || timeline.now % EVERY_MS !== 0 || quietMs(world) < AGREED_MS)
     return
   const [during] = network.statesSince(only.from)
-  // The rule: a process that starts "has no vote until its checks have results". If all restart, none is outvoted by that.
+  // EH3: a process that starts has no vote yet. If all restart, none is outvoted by that.
   const steady = world.machines.flatMap(({ member, process }) => (process!.startedAt < only.from ? member : []))
-  // The rule for a place that is isolated: "if no other server has run throughout, they stay, on all servers".
   const isApart = (one: Member): boolean =>
     layout.servers.some(
       (other) => !layout.stores.some((store) => [one, other].every((from) => during!.reachesStore(from, store))),
@@ -28,11 +27,12 @@ export async function judgeHolds(world: World): Promise<void> {
     for (const [i, address] of overrides === undefined ? [] : webAddresses(world).entries()) {
       const pool = `held/${layout.sites[i]}`
       const isHeld = overrides!.some(({ target }) => target === pool)
-      if (isHeld && !isUnopposed && during!.isUp(address) && wasSeenUp(address))
-        world.breach('holds', `${server.name} holds ${pool}, which most places saw up throughout`)
+      if (during!.isUp(address) && wasSeenUp(address) && world.demands('H14', isUnopposed && 'EH7') && isHeld)
+        world.breach('H14', `${server.name} holds ${pool}, which most places saw up throughout`)
       // Behind a firewall, nobody sees it go down.
-      if (!isHeld && network.episodes.length === 1 && !during!.isUp(address) && only.to - only.from >= SETTLE_MS)
-        world.breach('holds', `${server.name} does not hold ${pool}, which was down`)
+      const wasSeenDown = network.episodes.length === 1 && !during!.isUp(address) && only.to - only.from >= SETTLE_MS
+      if (wasSeenDown && world.demands('H14') && !isHeld)
+        world.breach('H14', `${server.name} does not hold ${pool}, which was down`)
     }
   }
 }

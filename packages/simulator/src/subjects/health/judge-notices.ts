@@ -20,7 +20,7 @@ interface Notice extends Omit<ReceivedNotice, 'body'> {
   readonly incident: IncidentBody
 }
 
-/** S8: holds the notices about the services of all subjects to the truth. */
+/** S8 and H17: holds the notices about the services of all subjects to the truth. */
 export class NoticeJudge {
   readonly #addresses: readonly string[]
   readonly #services: History['settings']['services']
@@ -40,12 +40,20 @@ export class NoticeJudge {
       const topic = `${notice.kind} ${notice.subject}`
       const before = this.#topics.get(topic) ?? []
       this.#topics.set(topic, [...before, notice])
-      if (world.outside.isMisconfigured) continue
+      if (!world.demands('S8', world.outside.isMisconfigured && 'EH9')) continue
       const status = await statusOf(world, world.server(notice.from.name))
-      const flaw = findNeedless(world, notice, before, status) ?? this.#findUntrue(world, notice, status)
+      const flaw =
+        findNeedless(world, notice, before, status, this.#isTroubled(world, notice)) ??
+        this.#findUntrue(world, notice, status)
       if (flaw !== undefined) world.breach('S8', `${notice.from.name} sends "${notice.text}", but ${flaw}`)
     }
     if (world.timeline.now % EVERY_MS === 0 && !world.outside.isMisconfigured) await this.#judgeMissing(world)
+  }
+
+  /** Whether the site of a notice has had trouble of its own since some time, which is not among the faults. */
+  #isTroubled({ network, layout, outside }: World, { subject, incident }: Notice, since = 0): boolean {
+    if (incident?.services.some(({ service }) => outside.reporting.has(service))) return true
+    return this.#addresses.some((one) => siteOf(layout, one) === subject && network.origins.mayHaveFailed(one, since))
   }
 
   /** `status` is that of the sender, if it still runs. */
@@ -60,12 +68,14 @@ export class NoticeJudge {
       return states.some(isSo) ? undefined : 'its network says otherwise'
     }
     if (kind === 'endpoints_unconfirmed') return undefined
-    // The rule: a server whose resolver is wrong about an alias "may report the site down for that service".
+    // EH9: a server believes its resolver about an alias.
     const isMisled = states.some((state) => state.has('misled', from.name) || state.has('unresolved', from.name))
     const hasAlias = ({ service }: { service: string }): boolean =>
       JSON.stringify(this.#services[service] ?? '').includes('"alias"')
     if (isMisled && incident.services.some(hasAlias)) return undefined
     if (notice.status === 'down') {
+      // C3 judges notices about the routine of origins.
+      if (this.#isTroubled(world, notice, at - SETTLE_ALL_MS)) return undefined
       const sick = world.network.episodes.flatMap(({ fault }) => (fault.kind === 'sick' ? fault.at : []))
       // A source may list an address that stands elsewhere.
       const listed = status?.endpoints.flatMap(({ site, target }) => (site === subject ? target : [])) ?? []
@@ -92,7 +102,7 @@ export class NoticeJudge {
       const addresses = listed?.map(({ target }) => target)
       // The addresses of an alias are not listed.
       if (addresses === undefined || addresses.some((address) => !this.#addresses.includes(address))) return false
-      return claimed.includes(service) && !sees(members, addresses, 'success')
+      return claimed.includes(service) && !world.outside.reporting.has(service) && !sees(members, addresses, 'success')
     })
     return unseen && `nobody has seen an endpoint of ${unseen.service} up there`
   }
@@ -111,7 +121,7 @@ export class NoticeJudge {
       world.breach('S8', `nobody has sent a notice of ${wanted} for ${only.fault.at}`)
     if (network.faults.length > 0 || quietMs(world) < endedMs(layout)) return
     for (const last of [...this.#topics.values()].map((notices) => notices.at(-1)!)) {
-      // The rule: "a server that loses its disk may not send the end of what it alone has reported".
+      // EH10: a server that loses its disk forgets what it alone has reported.
       const isForgotten = network.episodes.some(
         ({ fault: { kind, at }, to }) =>
           (kind === 'wiped' || kind === 'restored') && at === last.from.name && to > last.at,
@@ -119,7 +129,8 @@ export class NoticeJudge {
       if (
         last.status === 'down' &&
         !isForgotten &&
-        (only !== undefined || !(await isRecent(world, last.subject, endedMs(layout))))
+        ((only !== undefined && !this.#isTroubled(world, last)) ||
+          !(await isRecent(world, last.subject, endedMs(layout))))
       )
         world.breach('S8', `all is repaired, but nobody has ended "${last.text}"`)
     }
@@ -164,6 +175,7 @@ function findNeedless(
   notice: Notice,
   before: readonly Notice[],
   status: StatusBody | undefined,
+  isTroubled: boolean,
 ): string | undefined {
   const { kind, at, from, incident } = notice
   const cut = status?.problems.find((one) => one.kind === 'cut_off')
@@ -175,17 +187,17 @@ function findNeedless(
     return 'it is cut off'
   if (notice.status === 'up' && before.length === 0) return 'nobody has sent the beginning'
   const only = onlyEpisode(world)
-  if (only === undefined) return undefined
+  if (!world.demands('H17', (only === undefined || isTroubled) && 'EH4') || only === undefined) return undefined
   if (notice.status === 'down' && only.to - only.from >= PAGED_MS && at > only.to + EVERY_MS)
     return 'the fault is repaired'
   const last = before.at(-1)
   if (last?.status !== notice.status || last.incident.services.length < incident.services.length) return undefined
   if (last.incident.services.some((one, i) => one.partialUntil === null && incident.services[i]?.partialUntil))
     return undefined
-  // The rule: "a server that dies before it has the receiver's response sends it again".
+  // EH10: a server that dies before it has the receiver's response sends the notice again.
   const { startedAt } = world.server(last.from.name).process!
   if (startedAt >= last.at && startedAt < last.at + RESPONSE_MS) return undefined
-  // The rule: "Servers without a store in common may each send one." They need a moment to hear each other again.
+  // EH10: servers without a common store may each send one. They need a moment to hear each other again.
   const sharesStore = (state: Network): boolean =>
     world.layout.stores.some(
       (store) => !state.has('frozen', store.name) && [from, last.from].every((one) => state.reachesStore(one, store)),

@@ -23,18 +23,17 @@ export function addLoss(history: History, asked: string, lost: string): void {
       const status = await world.timeline.hold(statusOf(world, server))
       const isSurvived = (what: string): boolean =>
         status?.losses.some(({ of, missing, unknown }) => of === what && missing.length === 0 && !unknown) === true
-      // The rule: "windrose does not know where stores stand".
       const left = world.layout.stores.filter(({ site }) => site !== lost)
       const keepsStore = left.some((store) =>
         world.layout.servers.every((one) => one.site === lost || world.network.reachesStore(one, store)),
       )
-      // The rule: "a server follows the majority of the places that it hears. If these are wrong, so is its answer."
-      if (world.network.faults.some(({ kind }) => kind === 'flatterer')) return
-      if (!isSurvived(lost) || !(keepsStore || isSurvived(ALL_STORES))) return
+      if (!isSurvived(lost)) return
+      if (world.network.faults.some(({ kind }) => kind === 'flatterer')) return world.excuse('S7', 'EH4')
+      if (!world.demands('S7', !keepsStore && !isSurvived(ALL_STORES) && 'EH8')) return
       const clients = Object.keys(history.settings.zone.steer).flatMap((label) =>
         world.layout.sites.map((site) => ({ label, site })),
       )
-      // The rule: the prediction "speaks only for the servers that this one hears".
+      // EH8: the prediction speaks only for the servers that this one hears.
       heard = status!.servers.flatMap(({ name, state }) => (state === 'silent' ? [] : name))
       // What a fault has taken before is not lost now. Answers may be drawn at random, so one good answer proves nothing.
       served = clients.filter((client) => findUnserved(world, heard, Array(SAMPLES).fill(client)) === undefined)

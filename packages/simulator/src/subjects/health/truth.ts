@@ -15,10 +15,7 @@ export const SETTLE_MS = 24_000
 /** The same for all checks of the simulator. */
 export const SETTLE_ALL_MS = 36_000
 
-/**
- * One interval of the check `tcp`, and the way of its result. The rule: after a repair "endpoints return one by one, within one
- * interval".
- */
+/** One interval of the check `tcp`, and the way of its result. After a repair, endpoints return one by one in this time (EH1). */
 export const ROUND_MS = 3000
 
 /** For how long no fault has begun or ended, and no process has started. */
@@ -26,9 +23,8 @@ export function quietMs({ network, machines, timeline: { now } }: World): number
   let changedAt = 0
   for (const { from, to } of network.episodes) changedAt = Math.max(changedAt, to <= now ? to : from)
   for (const { process } of machines) changedAt = Math.max(changedAt, process?.startedAt ?? 0)
-  // The rule: a starved process "counts only the time in which it runs".
+  // EH2: a starved process and a slow store make everything late.
   const isSlow = network.episodes.length > 1 && network.faults.some(({ kind }) => kind === 'starved')
-  // The rule: through a store that takes seconds for each command, "everything arrives later".
   const isLate = network.episodes.length > 1 && network.faults.some(({ kind }) => kind === 'slow')
   return (now - changedAt) / (isSlow ? STARVED_SLOWER : isLate ? 2 : 1)
 }
@@ -61,6 +57,32 @@ export function onlyEpisode(world: World): Episode | undefined {
   const all = episodesWithin(world, Number.POSITIVE_INFINITY)
   return all.length === 1 ? all[0] : undefined
 }
+
+/** Faults under which votes come and go. */
+export const INTERMITTENT: readonly FaultKind[] = ['starved', 'emptied']
+
+/**
+ * Whether an address can have fallen so often that it is still flapping (EH5). One fault makes nothing flap. With several, each
+ * change of the world can turn the votes once while some place sees the address fail, and a fall with its recovery takes two turns.
+ */
+export function mayFlap(world: World, address: string): boolean {
+  const { network, timeline, machines } = world
+  const faults = episodesWithin(world, Number.POSITIVE_INFINITY)
+  if (faults.length <= 1) return false
+  const starts = machines.map(({ process }) => process!.startedAt)
+  const turns = [...new Set([...faults.flatMap(({ from, to }) => [from, to]), ...starts])].filter((at) => {
+    if (at === 0 || at > timeline.now) return false
+    const states = network.statesSince(at - SETTLE_MS, at)
+    return states.some((state) => membersOf(world).some((one) => state.probe(one, address) === 'failure'))
+  })
+  if (turns.length < 2) return false
+  if (faults.some(({ fault }) => INTERMITTENT.includes(fault.kind))) return true
+  // A process counts only the time in which it runs.
+  const lastAt = [...turns, ...starts].reduce((latest, at) => Math.max(latest, at))
+  return timeline.now < lastAt + SETTLE_MS + FIRST_FLAP_MS * 2 ** Math.floor(turns.length / 2 - 1)
+}
+
+const FIRST_FLAP_MS = 15_000
 
 /** Whether users outside reach a server. */
 export function isAsked({ network }: World, { member }: ServerMachine): boolean {
@@ -129,8 +151,7 @@ function hasSeenUp({ network, timeline }: World, voter: Member, address: string,
 }
 
 /**
- * Whether the votes that a server counts prefer one of the `living` addresses to a dead one. If not, this rule applies: under
- * several faults "a server follows the majority of the places that it hears".
+ * Whether the votes that a server counts prefer one of the `living` addresses to a dead one. If not, EH4 applies.
  */
 export function knowsBetter(
   world: World,

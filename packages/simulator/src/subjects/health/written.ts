@@ -106,8 +106,7 @@ function flappingLink(periodMs: number, hasLiar: boolean): History {
       const [known = [], answer] = [answers.get(server.name), ask(world, server, 'web')?.addresses.join()]
       if (world.timeline.now < WARM_MS || answer === undefined || answer === known.at(-1)) continue
       answers.set(server.name, [...known, answer])
-      if (known.length > 3 * minutes)
-        world.breach('still', `${server.name} has changed its answer ${known.length} times`)
+      if (known.length > 3 * minutes) world.breach('H5', `${server.name} has changed its answer ${known.length} times`)
     }
   })
   return { ...history, endMs: minutes * 60_000 }

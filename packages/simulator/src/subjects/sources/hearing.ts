@@ -80,14 +80,14 @@ export function hearingOf({ judges }: History): Hearing {
 
 const HEARINGS = new WeakMap<History['judges'], Hearing>()
 
-const BAD_STORE: readonly FaultKind[] = ['slow', 'frozen', 'emptied']
+export const BAD_STORE: readonly FaultKind[] = ['slow', 'frozen', 'emptied']
 
-/** A process whose disk was full takes with it what it could not save. */
+/** A process whose disk was full or hung takes with it what it could not save. */
 function isForgetting({ network, timeline }: World, { name, process }: ServerMachine): boolean {
   if (network.has('wiped', name) || network.has('restored', name)) return true
   if (process === undefined || process.isAlive) return false
   const faults = network.faultsWithin(timeline.now - process.startedAt)
-  return faults.some(({ kind, at }) => kind === 'full' && at === name)
+  return faults.some(({ kind, at }) => (kind === 'full' || kind === 'hung') && at === name)
 }
 
 /** Whether a machine has had a fault at some time in the last `ms`. */

@@ -1,0 +1,112 @@
+import type { StatusBody } from '@windrose/api'
+import { BEAT_MS, SILENCE_MS } from '@windrose/health'
+import { faultStep, type History, type Subject, WARM_MS } from '../../history.ts'
+import type { SimulatedProcess } from '../../host/process.ts'
+import type { ServerMachine } from '../../host/server-machine.ts'
+import { ask } from '../../world/user.ts'
+import type { World } from '../../world/world.ts'
+import { isAsked, statusOf } from '../health/truth.ts'
+import { hasHad, hearingOf } from '../sources/hearing.ts'
+import { allDownJudge, failbackJudge, judgeLiving, judgeStranded, lastResortJudge } from './judge-answers.ts'
+import { RoutineJudge } from './judge-routine.ts'
+import { STATUS_MS, statusJudge } from './judge-status.ts'
+import { Owner } from './owner.ts'
+import { Pusher } from './pusher.ts'
+import { addRoutine } from './routine.ts'
+import type { Sample, SampleJudge } from './sample.ts'
+import { clientsOf, configure, drawService, type Service } from './services.ts'
+import { type Callers, Truth } from './truth.ts'
+
+/** C1 to C6 and A1: what each client gets of services with many features, on a day with deploys and small failures. */
+export const CLIENTS: Subject = {
+  name: 'clients',
+  share: 0.6,
+  fears: ['burn', 'burn', 'burn', 'dead', 'sick', 'cut', 'killed', 'isolated', 'blind'],
+  add: (history, draw) => {
+    const { layout, steps, busyMs } = history
+    const server = (): string => draw.pick(layout.servers).name
+    for (let number = draw.between(2, 3); number > 0; number--) {
+      const own = draw.fork(`service ${number}`)
+      const service = drawService(layout, number, own)
+      for (const owner of addService(history, service, server()).owners.values()) owner.drawSteps(own)
+      addRoutine(history, service, own)
+    }
+    if (draw.chance(0.25))
+      steps.push(faultStep({ kind: 'hung', at: server() }, WARM_MS + draw.between(0, busyMs - HUNG_MS), HUNG_MS))
+  },
+}
+
+const HUNG_MS = 45_000
+
+/** Adds a service with its judges. Its callers send everything to one server. */
+export function addService(history: History, service: Service, server: string): Callers {
+  const pushing = service.check === 'pushed' ? service.pools.flatMap(({ addresses }) => addresses) : []
+  const callers = {
+    owners: new Map(service.pools.map((pool) => [pool, new Owner(history, pool, server)])),
+    pushers: new Map(pushing.map((address) => [address, new Pusher(history, address, server)])),
+  }
+  configure(history, service)
+  for (const { owner, feed } of service.pools) {
+    if (feed !== 'file' || pushing.length > 0) history.preparations.push(({ outside }) => outside.reporting.add(owner))
+  }
+  addJudges(history, service, new Truth(service, callers))
+  return callers
+}
+
+function addJudges(history: History, service: Service, truth: Truth): void {
+  const [hearing, clients, routine] = [hearingOf(history), clientsOf(history, service), new RoutineJudge(service)]
+  const silent = new Set<string>()
+  const newJudges = (): readonly SampleJudge[] => [
+    judgeLiving,
+    judgeStranded,
+    allDownJudge(truth.votes, (address) => silent.has(address)),
+    routine.judge,
+    failbackJudge(),
+    lastResortJudge(),
+    statusJudge(readProblems),
+  ]
+  /** By process, then by client. */
+  const judges = new Map<SimulatedProcess | undefined, readonly (readonly SampleJudge[])[]>()
+  history.judges.push(async (world) => {
+    const { network, timeline, machines, servers } = world
+    truth.observe({ world, hearing, now: timeline.now })
+    routine.observe(world, (server) => truth.factsAt(server))
+    for (const address of service.pools.flatMap(({ addresses }) => addresses))
+      if (machines.some(({ member }) => !network.isHeard(member, address))) silent.add(address)
+    for (const server of timeline.now < WARM_MS ? [] : servers) {
+      const own = judges.get(server.process) ?? clients.map(newJudges)
+      judges.delete(server.process)
+      for (const [i, client] of isAsked(world, server) ? clients.entries() : []) {
+        const answer = ask(world, server, service.name, client.site, client.family)?.addresses
+        if (answer === undefined || isExcused(world, server)) continue
+        judges.set(server.process, own)
+        const breaks = (promise: string, why: string): void =>
+          world.breach(
+            promise,
+            `${server.name} gives clients of ${service.name} at ${client.site} [${answer.join(' ')}] for ${client.family}, although ${why}`,
+          )
+        if (answer.some((address) => !client.addresses.includes(address))) return breaks('C1', 'they may not use that')
+        for (const judge of own[i]!)
+          await judge({ world, server, client, answer, facts: truth.factsAt(server), breaks })
+      }
+    }
+  })
+}
+
+/** Counts the sample as excused if its server has just started, or lacks processor time. */
+function isExcused(world: World, { name, process }: ServerMachine): boolean {
+  const isStarting = world.timeline.now - process!.startedAt < SILENCE_MS + 2 * BEAT_MS
+  const exception = hasHad(world, 'starved', name, SILENCE_MS) ? 'EH2' : isStarting ? 'EH3' : undefined
+  if (exception === undefined) return false
+  for (const promise of world.timeline.now % STATUS_MS === 0 ? ['C1', 'A1'] : ['C1']) world.excuse(promise, exception)
+  return true
+}
+
+/** All clients of all services share one status of each server. */
+async function readProblems({ world, server }: Sample): Promise<StatusBody['problems']> {
+  const at = world.timeline.now
+  if (statuses.get(server)?.at !== at) statuses.set(server, { at, status: (await statusOf(world, server))! })
+  return statuses.get(server)!.status.problems
+}
+
+const statuses = new WeakMap<ServerMachine, { readonly at: number; readonly status: StatusBody }>()

@@ -1,0 +1,88 @@
+import { BEAT_MS, SILENCE_MS } from '@windrose/health'
+import type { Machine } from '../../host/machine.ts'
+import type { SimulatedProcess } from '../../host/process.ts'
+import type { Member } from '../../world/layout.ts'
+import type { World } from '../../world/world.ts'
+import { BAD_STORE, REJOIN_MS } from '../sources/hearing.ts'
+
+/** How a server hears another server or an agent. */
+export interface Contact {
+  /** For how long it has surely got each of its entries at once. */
+  readonly sureMs: number
+  /** How old its latest entry may be; 0 while the contact is sure. */
+  readonly unsureMs: number
+  /** It has surely heard nothing for a whole silence. */
+  readonly isLost: boolean
+}
+
+interface Link {
+  /** The last times at which the contact was not sure, was sure, and was possible. */
+  brokenAt: number
+  sureAt: number
+  possibleAt: number
+}
+
+/** Whose votes each server counts, by the faults alone. */
+export class Contacts {
+  readonly #links = new Map<Machine, Map<Machine, Link>>()
+  readonly #started = new Set<SimulatedProcess | undefined>()
+  #now = 0
+
+  /** Call it twice a second. */
+  observe({ machines, servers, network, layout, timeline: { now } }: World): void {
+    this.#now = now
+    for (const machine of machines) {
+      const isServing = servers.find((one) => one === machine)?.http !== undefined || machine.member.role === 'agent'
+      if (isServing && now - machine.process!.startedAt > LOADED_MS) this.#started.add(machine.process)
+    }
+    const storesOf = new Map<Machine, readonly Member[]>(
+      machines.map((one) => [
+        one,
+        one.process?.isAlive ? layout.stores.filter((store) => network.reachesStore(one.member, store)) : [],
+      ]),
+    )
+    const isSteady = (one: Machine): boolean => this.hasStarted(one) && !network.has('starved', one.name)
+    // After a repair a server may find an entry that is new to it, although its writer is long gone.
+    const isRepaired = network.episodes.some(({ to }) => to <= now && to > now - REJOIN_MS)
+    for (const server of servers) {
+      const own = storesOf.get(server)!
+      const good = own.filter(({ name }) => !BAD_STORE.some((kind) => network.has(kind, name)))
+      // Other servers carry entries from store to store.
+      const near = new Set(own)
+      for (const store of near)
+        for (const carried of servers.map((one) => storesOf.get(one)!))
+          for (const other of carried.includes(store) ? carried : []) near.add(other)
+      for (const other of machines) {
+        const [link, theirs] = [this.#linkOf(server, other), storesOf.get(other)!]
+        const isGood = isSteady(server) && isSteady(other) && good.some((store) => theirs.includes(store))
+        // At the start of a history no old connection has to time out.
+        if (!isGood) link.brokenAt = now < SILENCE_MS ? now - REJOIN_MS + 2 * BEAT_MS : now
+        if (now - link.brokenAt >= REJOIN_MS) link.sureAt = now
+        if (isRepaired || !isSteady(server) || theirs.some((store) => near.has(store))) link.possibleAt = now
+      }
+    }
+  }
+
+  /** Whether the present process of a machine has loaded its configuration. */
+  hasStarted({ process }: Machine): boolean {
+    return this.#started.has(process)
+  }
+
+  between(server: Machine, other: Machine): Contact {
+    if (server === other) return { sureMs: this.#now - server.process!.startedAt, unsureMs: 0, isLost: false }
+    const { brokenAt, sureAt, possibleAt } = this.#linkOf(server, other)
+    return {
+      sureMs: Math.max(0, this.#now - brokenAt - REJOIN_MS),
+      unsureMs: this.#now - sureAt,
+      isLost: this.#now - possibleAt > SILENCE_MS + 4 * BEAT_MS,
+    }
+  }
+
+  #linkOf(server: Machine, other: Machine): Link {
+    const links = this.#links.get(server) ?? new Map<Machine, Link>()
+    if (!links.has(other)) this.#links.set(server, links.set(other, { brokenAt: 0, sureAt: 0, possibleAt: 0 }))
+    return links.get(other)!
+  }
+}
+
+const LOADED_MS = 2000

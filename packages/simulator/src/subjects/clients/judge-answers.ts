@@ -1,0 +1,114 @@
+import { OUTSIDE } from '../../world/layout.ts'
+import type { Sample, SampleJudge } from './sample.ts'
+import { addressesOf, CHECKS, type Pool, preferenceOf } from './services.ts'
+import { hasEnough, isDead, isHealthy, isOut } from './truth.ts'
+import type { Votes } from './votes.ts'
+
+/** C1, and C6 for a disk that hangs. */
+export function judgeLiving({ world, server, client, answer, facts, breaks }: Sample): void {
+  if (client.addresses.map(facts).every(isOut)) return
+  const healthy = client.addresses.find((address) => isHealthy(facts(address)))
+  const dead = answer.find((address) => isDead(facts(address)))
+  // An endpoint in doubt is waited for, but the others of the answer are judged meanwhile.
+  const isOpen = healthy === undefined || (dead === undefined && answer.some((one) => facts(one).result !== 'up'))
+  const promise = world.network.has('hung', server.name) ? 'C6 disk' : 'C1'
+  if (!world.demands(promise, isOpen && 'EC1')) return
+  const followsIpv4 = client.family === 'ipv6' && client.service.missingFamily === 'same_site'
+  if (dead !== undefined) breaks(promise, `${dead} is dead, and ${healthy} is healthy`)
+  else if (answer.length === 0 && !followsIpv4) breaks(promise, `${healthy} is healthy`)
+}
+
+/** C6 for pushes. */
+export function judgeStranded({ world, client, answer, facts, breaks }: Sample): void {
+  const stranded = client.addresses.find((one) => facts(one).listing === 'listed' && facts(one).result === 'stranded')
+  if (stranded === undefined) return
+  world.judged('C6 pushes')
+  if (answer.some((address) => isDead(facts(address)))) breaks('C6 pushes', `only the server of ${stranded} is lost`)
+}
+
+/** C2. `wasSilent` tells whether any prober has ever got no packet from an address. */
+export function allDownJudge(votes: Votes, wasSilent: (address: string) => boolean): SampleJudge {
+  const silentSince = new Map<string, number>()
+  const unreachable = new Set<string>()
+  return ({ world, server, client, answer, facts, breaks }) => {
+    const { network, timeline } = world
+    const { service, addresses } = client
+    const hasHealthy = addresses.map(facts).some(isHealthy)
+    for (const address of service.check === 'pushed' ? [] : addresses) {
+      const isWitness = votes.hasSeenUp(server, address) && network.reaches(server.member, OUTSIDE)
+      const isSilent = network.probe(server.member, address) === 'failure' && !network.isHeard(server.member, address)
+      if (!isWitness || !isSilent || facts(address).result !== 'down') {
+        silentSince.delete(address)
+        unreachable.delete(address)
+      } else if (!silentSince.has(address)) silentSince.set(address, timeline.now)
+      else if (hasHealthy && timeline.now - silentSince.get(address)! > CHECKS[service.check].fallMs + LOOK_MS)
+        unreachable.add(address)
+    }
+    if (!addresses.map(facts).every(isOut)) return
+    const down = addresses.filter((one) => facts(one).listing === 'listed' && facts(one).result === 'down')
+    if (down.length === 0) return
+    world.judged('C2')
+    const reachable = down.filter((address) => !wasSilent(address))
+    const wrong = answer.find((one) => facts(one).result === 'never' || (unreachable.has(one) && reachable.length > 0))
+    if (wrong !== undefined) return breaks('C2', `${wrong} has never passed, or was unreachable before the outage`)
+    // IPv4 chooses the site for both families, and prefers one whose IPv6 works.
+    if (service.missingFamily === 'same_site' && client.pools.some((pool) => addressesOf(pool, 'ipv6').length > 0))
+      return
+    if (answer.length === 0) return breaks('C2', `${down[0]} may only have a broken check`)
+    const usual = preferenceOf(client)[0]?.addresses.filter((address) => reachable.includes(address)) ?? []
+    const isPlain = addresses.map(facts).every(({ result, isDrained }) => result !== 'disputed' && isDrained === false)
+    if (isPlain && service.policy !== 'manual' && usual.length > 0 && !usual.some((one) => answer.includes(one)))
+      breaks('C2', `its usual site has ${usual[0]}, which is no worse`)
+  }
+}
+
+/** A server looks at the reasons of failures with each beat, and may miss one. */
+const LOOK_MS = 4000
+
+/** C4. Nobody runs `windrose failback` here. */
+export function failbackJudge(): SampleJudge {
+  const [served, failed] = [new Set<Pool>(), new Set<Pool>()]
+  return ({ world, server, client, answer, facts, breaks }) => {
+    const { service, family } = client
+    if (service.policy !== 'manual') return
+    const pools = preferenceOf(client)
+    for (const [rank, pool] of pools.entries()) {
+      const own = addressesOf(pool, family)
+      const isDown = own.every(
+        (one) => facts(one).listing === 'listed' && ['down', 'never'].includes(facts(one).result!),
+      )
+      const isWitness = world.network.reaches(server.member, OUTSIDE)
+      if (!isWitness || own.some((one) => facts(one).listing !== 'listed')) served.delete(pool)
+      else if (hasEnough(service, pool, family, facts)) served.add(pool)
+      else if (served.has(pool) && isDown && !own.some((one) => world.network.isUp(one))) failed.add(pool)
+      const other = pools.slice(rank + 1).find((one) => hasEnough(service, one, family, facts))
+      if (!failed.has(pool) || other === undefined || !world.demands('C4', pool.owner !== service.name && 'EC4'))
+        continue
+      if (own.some((one) => answer.includes(one))) breaks('C4', `${pool.site} has failed, and ${other.site} is up`)
+    }
+  }
+}
+
+/** C5 for leases: an endpoint stays if it was a client's only healthy address from before the end of its lease. */
+export function lastResortJudge(): SampleJudge {
+  const needed = new Set<string>()
+  return ({ world, client, answer, facts, breaks }) => {
+    for (const pool of client.pools.filter(({ feed }) => feed === 'lease')) {
+      const own = addressesOf(pool, client.family)
+      const others = client.addresses.filter((address) => !own.includes(address)).map(facts)
+      const isAlone = others.every((fact) => isOut(fact) || fact.isDrained === true)
+      for (const address of own) {
+        const { listing, result, isDrained } = facts(address)
+        if (!isAlone || result !== 'up' || isDrained !== false) needed.delete(address)
+        else if (listing === 'listed') needed.add(address)
+      }
+      const lapsed = own.find((address) => needed.has(address) && facts(address).listing === 'lapsed')
+      if (lapsed === undefined) continue
+      world.judged('C5')
+      // An empty answer for IPv6 may follow the site of IPv4, and a pool that manual failback holds is drained too.
+      const hasOther = answer.length === 0 ? client.family === 'ipv6' : client.service.policy === 'manual'
+      if (!hasOther && !own.some((one) => answer.includes(one)))
+        breaks('C5', `${lapsed} is up, and only its lease has ended`)
+    }
+  }
+}

@@ -1,0 +1,60 @@
+import type { IncidentBody } from '@windrose/api'
+import { WARM_MS } from '../../history.ts'
+import type { ServerMachine } from '../../host/server-machine.ts'
+import type { World } from '../../world/world.ts'
+import type { Sample } from './sample.ts'
+import { addressesOf, familyOf, type Pool, preferenceOf, type Service } from './services.ts'
+import { type Facts, hasEnough } from './truth.ts'
+
+/** C3: a pool that has always had enough endpoints up keeps its clients, and is in no notice. */
+export class RoutineJudge {
+  readonly #service: Service
+  /** The pools that all servers have surely seen with enough up, and those that some server may have seen fail. */
+  readonly #ready = new Set<Pool>()
+  readonly #doubted = new Set<Pool>()
+  #notices = 0
+
+  constructor(service: Service) {
+    this.#service = service
+  }
+
+  /** Call it twice a second. Manual failback makes the belief of one server matter to all. */
+  observe(world: World, factsAt: (server: ServerMachine) => Facts): void {
+    const { network, servers, outside } = world
+    const views = servers.filter(({ process }) => process?.isAlive).map(factsAt)
+    for (const pool of this.#service.pools.filter((one) => !this.#doubted.has(one))) {
+      const families = [...new Set(pool.addresses.map(familyOf))]
+      const isWell = (facts: Facts): boolean =>
+        facts(pool.addresses[0]!).isDrained === false &&
+        families.every((one) => hasEnough(this.#service, pool, one, facts))
+      const isUntouched = (): boolean =>
+        pool.feed === 'file' &&
+        network.episodes.length === 0 &&
+        pool.addresses.every((one) => !network.origins.mayHaveFailed(one, 0))
+      if (views.every(isWell)) this.#ready.add(pool)
+      else if (this.#ready.has(pool) || (world.timeline.now > WARM_MS && !isUntouched())) this.#doubted.add(pool)
+    }
+    for (const { from, body } of outside.notices.slice(this.#notices)) {
+      const { text, subject, incident } = body as { text: string; subject: string; incident?: IncidentBody }
+      const pool = this.#service.pools.find(({ site }) => site === subject)
+      if (
+        pool !== undefined &&
+        this.#isSteady(pool) &&
+        incident?.services.some(({ service }) => service === pool.owner)
+      )
+        world.breach('C3', `${from.name} sends "${text}", although ${pool.owner}/${subject} has always had enough up`)
+    }
+    this.#notices = outside.notices.length
+  }
+
+  readonly judge = ({ world, client, answer, breaks }: Sample): void => {
+    const [usual] = preferenceOf(client)
+    const own = usual === undefined ? [] : addressesOf(usual, client.family)
+    if (own.length === 0 || !world.demands('C3', !this.#isSteady(usual!) && 'EC3')) return
+    if (!own.some((address) => answer.includes(address))) breaks('C3', `${usual!.site} has always had enough up`)
+  }
+
+  #isSteady(pool: Pool): boolean {
+    return this.#ready.has(pool) && !this.#doubted.has(pool)
+  }
+}

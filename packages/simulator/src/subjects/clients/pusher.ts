@@ -1,0 +1,72 @@
+import { BEAT_MS } from '@windrose/health'
+import type { History } from '../../history.ts'
+import type { ServerMachine } from '../../host/server-machine.ts'
+import { siteOf, somebodyAt } from '../../world/layout.ts'
+import { CALL_MS, call } from '../../world/user.ts'
+import type { World } from '../../world/world.ts'
+import type { Contacts } from './contacts.ts'
+import { CHECKS, PUSH_TTL_MS } from './services.ts'
+import { HEARD_MS, type Result } from './votes.ts'
+
+/** An endpoint that pushes its state, always to the same server. */
+export class Pusher {
+  readonly #address: string
+  readonly #receiver: string
+  /** When it last sent an "ok" that may have arrived. */
+  #offeredAt = Number.NEGATIVE_INFINITY
+  /** The first and the last of the latest "ok" pushes in a row that were all acknowledged. */
+  #run: { readonly from: number; readonly to: number } | undefined
+  #acknowledgedAt = Number.NEGATIVE_INFINITY
+
+  constructor({ preparations }: History, address: string, receiver: string) {
+    this.#address = address
+    this.#receiver = receiver
+    preparations.push((world) => void this.#keepPushing(world))
+  }
+
+  /**
+   * Undefined if the pushes may say one thing or another. `stranded`: it pushed "ok" until the site of its server burnt, and stands
+   * elsewhere. `listedMs` is the time for which the server has surely had the endpoint.
+   */
+  resultAt(world: World, server: ServerMachine, contacts: Contacts, listedMs: number): Result | 'stranded' | undefined {
+    const { network, timeline, layout } = world
+    const [{ now }, receiver, run] = [timeline, world.server(this.#receiver), this.#run]
+    const { sureMs, unsureMs, isLost } = contacts.between(server, receiver)
+    const overMs = PUSH_TTL_MS + 3 * BEAT_MS
+    if (!Number.isFinite(this.#offeredAt) && listedMs > overMs && network.origins.conditionOf(this.#address) === 'off')
+      return Number.isFinite(this.#acknowledgedAt) ? undefined : 'never'
+    if (run !== undefined && Math.min(now - run.from, sureMs) > HEARD_MS && now - run.to < PUSH_TTL_MS / 2) return 'up'
+    if (now - this.#offeredAt < overMs) return undefined
+    // The server has surely got the last push.
+    const sinceMs = now - this.#acknowledgedAt
+    if (listedMs < sinceMs + CALL_MS) return undefined
+    if (sureMs > Math.max(overMs, sinceMs)) return 'down'
+    const { site } = receiver.member
+    const isBurnt = isLost && network.has('burn', site) && Math.abs(sinceMs - unsureMs) < CALL_MS
+    if (!isBurnt || run === undefined || run.to - run.from < PUSH_TTL_MS || network.episodes.length > 1)
+      return undefined
+    return siteOf(layout, this.#address) === site ? 'down' : 'stranded'
+  }
+
+  async #keepPushing(world: World): Promise<void> {
+    for (;;) {
+      await world.timeline.sleep(CHECKS.pushed.intervalMs)
+      void this.#push(world)
+    }
+  }
+
+  async #push(world: World): Promise<void> {
+    const { network, timeline, layout } = world
+    const [from, receiver] = [somebodyAt(siteOf(layout, this.#address)), world.server(this.#receiver)]
+    if (!network.isHeard(from, this.#address) || !network.reaches(from, receiver.member)) return
+    const [sentAt, isOk] = [timeline.now, !network.origins.isFailing(this.#address)]
+    if (isOk) this.#offeredAt = sentAt + network.pauseMs(receiver.member)
+    else this.#run = undefined
+    const body = { status: isOk ? 'ok' : 'critical' }
+    const response = await call(world, receiver, { method: 'PUT', path: `push/pushed/${this.#address}`, body }, from)
+    if (response === undefined || response.status >= 300 || timeline.now - sentAt > CHECKS.pushed.intervalMs) return
+    this.#acknowledgedAt = sentAt
+    const goesOn = this.#run !== undefined && sentAt - this.#run.to <= CHECKS.pushed.intervalMs
+    if (isOk) this.#run = { from: goesOn ? this.#run!.from : timeline.now, to: sentAt }
+  }
+}

@@ -1,0 +1,17 @@
+import type { ServerMachine } from '../../host/server-machine.ts'
+import type { World } from '../../world/world.ts'
+import type { Client } from './services.ts'
+import type { Facts } from './truth.ts'
+
+/** What one client gets from one server at one moment, and what that server must know by then. */
+export interface Sample {
+  readonly world: World
+  readonly server: ServerMachine
+  readonly client: Client
+  readonly answer: readonly string[]
+  readonly facts: Facts
+  readonly breaks: (promise: string, why: string) => void
+}
+
+/** Gets the samples of one client and one process, without a gap. After a gap a new judge is made. */
+export type SampleJudge = (sample: Sample) => void | Promise<void>

@@ -1,0 +1,115 @@
+import type { Machine } from '../../host/machine.ts'
+import type { SimulatedProcess } from '../../host/process.ts'
+import type { ServerMachine } from '../../host/server-machine.ts'
+import type { Family } from '../../world/user.ts'
+import type { World } from '../../world/world.ts'
+import type { Moment } from '../sources/hearing.ts'
+import { Contacts } from './contacts.ts'
+import type { Listing, Owner } from './owner.ts'
+import type { Pusher } from './pusher.ts'
+import { addressesOf, CHECKS, type Pool, type Service } from './services.ts'
+import { HEARD_MS, type Result, Votes } from './votes.ts'
+
+/** What a server must know of an endpoint by now. A field is undefined if the server may believe one thing or another. */
+export interface Fact {
+  readonly listing: Listing | undefined
+  readonly result: Result | 'stranded' | undefined
+  readonly isDrained: boolean | undefined
+}
+
+/** By address. */
+export type Facts = (address: string) => Fact
+
+export function isHealthy({ listing, result }: Fact): boolean {
+  return listing === 'listed' && result === 'up'
+}
+
+export function isDead({ result }: Fact): boolean {
+  return result === 'disputed' || result === 'down' || result === 'never'
+}
+
+/** It cannot be a client's healthy address. */
+export function isOut(fact: Fact): boolean {
+  return fact.listing === 'removed' || isDead(fact)
+}
+
+/** Whether a pool surely has enough endpoints of a family up for `panic` and `min_healthy`. */
+export function hasEnough({ panic }: Service, pool: Pool, family: Family, facts: Facts): boolean {
+  const all = addressesOf(pool, family).map(facts)
+  const counting = all.filter(({ listing, result }) => listing !== 'removed' && result !== 'never')
+  return all.filter(isHealthy).length >= Math.max(pool.minHealthy ?? 1, panic * counting.length)
+}
+
+/** The callers of one service. */
+export interface Callers {
+  readonly owners: ReadonlyMap<Pool, Owner>
+  /** By address. Empty unless the service has a push check. */
+  readonly pushers: ReadonlyMap<string, Pusher>
+}
+
+/** Joins what the world and the callers know about the endpoints of one service. It never asks a server. */
+export class Truth {
+  readonly votes: Votes
+  readonly #contacts = new Contacts()
+  readonly #service: Service
+  readonly #callers: Callers
+  /** By process and address: since when the process has surely had the endpoint. */
+  readonly #listedSince = new Map<SimulatedProcess | undefined, Map<string, number>>()
+  readonly #facts = new Map<ServerMachine, ReadonlyMap<string, Fact>>()
+
+  constructor(service: Service, callers: Callers) {
+    const timings = service.pools.flatMap((pool) => pool.addresses.map((one) => [one, CHECKS[service.check]] as const))
+    this.votes = new Votes(new Map(timings), this.#contacts)
+    this.#service = service
+    this.#callers = callers
+  }
+
+  /** Call it twice a second. */
+  observe(moment: Moment): void {
+    const { world } = moment
+    this.#contacts.observe(world)
+    for (const owner of this.#callers.owners.values()) owner.observe(moment)
+    this.votes.observe(world, (machine, address) => this.#isProbed(world, machine, address))
+    for (const server of world.servers) this.#facts.set(server, this.#findFacts(world, server))
+  }
+
+  factsAt(server: ServerMachine): Facts {
+    const facts = this.#facts.get(server)!
+    return (address) => facts.get(address)!
+  }
+
+  /** An agent probes what the servers that it hears want. */
+  #isProbed({ servers }: World, machine: Machine, address: string): boolean {
+    return servers.some((server) => {
+      if (server !== machine && machine.member.role === 'server') return false
+      const isHeard = this.#contacts.between(server, machine).unsureMs === 0
+      return isHeard && this.#listedSince.get(server.process)?.has(address) === true
+    })
+  }
+
+  #findFacts(world: World, server: ServerMachine): ReadonlyMap<string, Fact> {
+    const { now } = world.timeline
+    const listedSince = this.#listedSince.get(server.process) ?? new Map<string, number>()
+    this.#listedSince.set(server.process, listedSince)
+    const facts = new Map<string, Fact>()
+    for (const [pool, owner] of this.#callers.owners) {
+      for (const address of pool.addresses) {
+        const listing = owner.listingAt(world, server, address)
+        if (listing === undefined || listing === 'removed' || !this.#contacts.hasStarted(server))
+          listedSince.delete(address)
+        else if (!listedSince.has(address)) listedSince.set(address, now)
+        const listedMs = now - (listedSince.get(address) ?? now)
+        const result =
+          listing === 'unready' && listedMs > 0 ? 'disputed' : this.#resultAt(world, server, address, listedMs)
+        facts.set(address, { listing, result, isDrained: owner.isDrainedAt(server) })
+      }
+    }
+    return facts
+  }
+
+  #resultAt(world: World, server: ServerMachine, address: string, listedMs: number): Fact['result'] {
+    if (listedMs < CHECKS[this.#service.check].intervalMs + HEARD_MS) return undefined
+    const pusher = this.#callers.pushers.get(address)
+    return pusher ? pusher.resultAt(world, server, this.#contacts, listedMs) : this.votes.resultAt(server, address)
+  }
+}
