@@ -9,12 +9,16 @@ import type { SavedInstructions } from './instructions/instructions.ts'
 import type { SavedPushes } from './instructions/pushes.ts'
 import type { RestoredFleet } from './state/read-saved-fleet.ts'
 import type { SavedNewcomers } from './verdicts/newcomers.ts'
+import type { SavedPools } from './verdicts/pool-history.ts'
 import type { SavedVerdicts, VerdictChange } from './verdicts/verdicts.ts'
 
 /** State that survives a restart, in one file. */
 export interface SavedFleet extends SavedInstructions {
   readonly verdicts: SavedVerdicts
   readonly newcomers: SavedNewcomers
+  readonly pools: SavedPools
+  /** The ids of the endpoints at which no machine seems to be. */
+  readonly absent: readonly string[]
   readonly pushes: SavedPushes
   /** The shares of clients that full sites keep and take. */
   readonly shares: unknown

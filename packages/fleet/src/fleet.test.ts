@@ -183,9 +183,6 @@ test('a service whose endpoints all flapped before they died has no healthy endp
     await server.pass(2)
   }
   expect(server.verdicts()).toBe('flapping flapping')
-  expect(server.fleet.problems.all).toEqual([])
-  await server.pass(16)
-  expect(server.verdicts()).toBe('flapping flapping')
   expect(server.fleet.problems.all).toMatchObject([{ level: 'error', kind: 'service_unhealthy', subject: 'web' }])
 })
 

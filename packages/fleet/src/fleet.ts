@@ -28,8 +28,8 @@ import { PeerUptimes } from './instructions/peer-uptimes.ts'
 import { Pushes, PushSharing } from './instructions/pushes.ts'
 import { TargetPublisher } from './keyed/wanted-targets.ts'
 import { findProblems } from './problems/find-problems.ts'
-import { findServiceProblems } from './problems/fleet-problems.ts'
 import { type ProblemClock, Problems } from './problems/problems.ts'
+import { ServiceProblems } from './problems/service-problems.ts'
 import { StateSaver } from './state/state-saver.ts'
 import { TableUpdater } from './table/table-updater.ts'
 import { type EndpointIndex, targetsBetween, targetsToProbe } from './verdicts/endpoint-index.ts'
@@ -56,6 +56,7 @@ export class Fleet {
   readonly #peers: Peers
   readonly #voteCounter: VoteCounter
   readonly #table: TableUpdater
+  readonly #serviceProblems = new ServiceProblems()
   readonly #saver: StateSaver
   readonly #stepAfterPush: () => void
   readonly #onCaughtUp: (() => void)[] = []
@@ -87,7 +88,7 @@ export class Fleet {
     this.problems = new Problems(log, this.clock)
     this.capacity = new LoadSharing(options.counted ?? (() => NOTHING_COUNTED), saved?.shares)
     this.#saver = new StateSaver({ ...options, now, problems: this.problems, state: () => this.#saveInSteps() })
-    this.verdicts = new Verdicts(saved?.verdicts ?? {}, now(), saved?.newcomers)
+    this.verdicts = new Verdicts(saved?.verdicts ?? {}, now(), saved)
     // When a site with thousands of endpoints fails, its results arrive one after the other, and a step reads all of them.
     const soon = (run: () => void): (() => void) => {
       const throttle = new Throttle(timing, STEP_MS, run)
@@ -130,7 +131,7 @@ export class Fleet {
     this.revoked = this.#instructions.revoked
     this.resolved = this.#instructions.resolved
     this.pushes.merge(saved?.pushes, now())
-    this.#pushSharing = new PushSharing(this.pushes, this.#parts, this.clock, onReceived)
+    this.#pushSharing = new PushSharing(this.pushes, this.#parts, this.clock, self, onReceived)
     this.#pushSharing.publish(endpointIndex, false)
     const { verdicts, overrides, capacity } = this
     this.#table = new TableUpdater({ self, voteCounter: this.#voteCounter, verdicts, overrides, capacity, log })
@@ -172,10 +173,10 @@ export class Fleet {
   async beat(): Promise<void> {
     this.capacity.measure(this.#endpointIndex, this.clock.now())
     if (this.#pushSharing.hasUnsent) this.#pushSharing.publish(this.#endpointIndex, false)
-    // Endpoints that have never worked change no verdict: from time to time, check all services, also unchanged ones.
-    if (this.#beats % 5 === 0) this.#table.expectChange()
     this.#announcer.sourceDigest.update(this.#endpointIndex, this.clock.now())
     this.step()
+    // Some problems are reported only when they have lasted.
+    this.problems.setAll(this.#serviceProblems.all)
     this.#announcer.publishDetails(this.#endpointIndex, this.clock.now())
     this.#parts.prepareBeat()
     await this.#replicator.beat()
@@ -216,12 +217,12 @@ export class Fleet {
     this.#parts.step()
     this.#instructions.passTime(timeMs, this.#options.log)
     const situation = { ...this.#voteCounter.count(endpointIndex, this.pushes, this.verdicts, now), isCut, now, timeMs }
-    const { changes, mustSave, hasChanged } = this.#table.update(this, situation)
+    const { changes, mustSave } = this.#table.update(this, situation)
     // Answers follow the new table from here on. The rest informs the disk, the operators and the other servers.
     if (mustSave) this.#saver.noteVerdictChange()
     else if (changes.length > 0) this.#saver.noteMinorChange()
     if (changes.length > 0) this.#options.onVerdictChanges?.(changes)
-    if (hasChanged) this.problems.setAll(findServiceProblems(endpointIndex, this.details(), isCut))
+    if (this.#serviceProblems.update(endpointIndex, isCut)) this.problems.setAll(this.#serviceProblems.all)
     const body = this.#announcer.publish(
       endpointIndex,
       [...this.votes.vantages.keys()],
@@ -341,6 +342,8 @@ export class Fleet {
     return {
       verdicts,
       newcomers: this.verdicts.newcomers.saved,
+      pools: this.verdicts.pools.save(now),
+      absent: this.verdicts.absent.saved,
       ...this.#instructions.saved,
       pushes: this.pushes.save(this.#endpointIndex, now),
       shares: this.capacity.state,

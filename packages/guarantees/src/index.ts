@@ -8,7 +8,7 @@ export type { Dependants } from './loss/dependants.ts'
 export type { PredictedConfiguration } from './loss/dependency-index.ts'
 export { type Demand, fillSites } from './loss/fill-sites.ts'
 export { listUnserved, type UnservedGroup } from './loss/list-unserved.ts'
-export { isHealthy, type Loss, NO_LOSS } from './loss/loss.ts'
+export { isHealthy, type Loss, NO_LOSS, takesLoad } from './loss/loss.ts'
 export {
   LossPredictor,
   type PredictedState,
@@ -16,7 +16,7 @@ export {
 } from './loss/loss-predictor.ts'
 export type { MeasuredLoads } from './loss/measured-load.ts'
 export { printOverload, printPossibleOverload, printUse } from './loss/print-overload.ts'
-export { shapeOf } from './pools.ts'
+export { leafPools, shapeOf } from './pools.ts'
 export { underPresentLoad } from './proof/present-load.ts'
 export { type GuaranteeProof, problemsOf } from './proof/proof.ts'
 export { proveGuarantees } from './proof/prove.ts'

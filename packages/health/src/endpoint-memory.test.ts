@@ -3,7 +3,6 @@ import { BEAT_MS, LivedClock } from './beat.ts'
 import {
   type EndpointMemory,
   isFlapping,
-  isLapsed,
   loadMemory,
   NO_MEMORY,
   remember,
@@ -43,16 +42,6 @@ test('after 20 minutes without a failure, the next one counts as the first', () 
   expect(flapsFor(history('U0 D10 U20 D30 U40 D1300'), 1300)).toBe(0)
 })
 
-test('a flapping endpoint that is down for 16 s ranks behind the others, until it has been up for a minute', () => {
-  const down = history('U0 D10 U20 D30')
-  const at = (seconds: number): number => START + seconds * 1000
-  expect([isLapsed(down, at(45)), isLapsed(down, at(46))]).toEqual([false, true])
-  const back = remember(down, TargetState.up, at(50))
-  expect([isLapsed(back, at(109)), isLapsed(back, at(110))]).toEqual([true, false])
-  const shortly = remember(remember(back, TargetState.down, at(60)), TargetState.up, at(62))
-  expect(isLapsed(shortly, at(63))).toBe(true)
-})
-
 test('an endpoint has recovered when it is up and no longer flapping; one that never failed has no recovery', () => {
   expect(returnedAt(history('U0'))).toBe(Number.NEGATIVE_INFINITY)
   expect(returnedAt(history('U0 D10 U20'))).toBe(START + 20_000)
@@ -76,7 +65,7 @@ test('a saved memory behaves the same after a restart', () => {
         memory = remember(memory, isUp ? TargetState.up : TargetState.down, now)
       }
       const loaded = loadMemory(JSON.parse(JSON.stringify(saveMemory(memory, now))), START)
-      const look = (one: EndpointMemory, from: number) => [one.verdict, isFlapping(one, from), isLapsed(one, from)]
+      const look = (one: EndpointMemory, from: number) => [one.verdict, isFlapping(one, from)]
       expect(look(loaded, START + later)).toEqual(look(memory, now + later))
     }),
   )

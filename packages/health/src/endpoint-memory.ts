@@ -1,4 +1,3 @@
-import { BEAT_MS } from './beat.ts'
 import { isUpState, TargetState } from './target-state.ts'
 
 /**
@@ -14,8 +13,6 @@ export interface EndpointMemory {
   readonly fellAt: number
   /** The endpoint counts as flapping until then, whatever the checks report. */
   readonly flapsUntil: number
-  /** Whether the endpoint was down for long while it flapped, and has not been up for long since. */
-  readonly lapsed: boolean
   /** Nobody votes on the endpoint, so its verdict is stale from then on. Infinity while somebody votes. */
   readonly staleAt: number
   /** The verdict is from before the start of this process, and nobody has voted since. */
@@ -28,7 +25,6 @@ export const NO_MEMORY: EndpointMemory = {
   falls: 0,
   fellAt: Number.NEGATIVE_INFINITY,
   flapsUntil: Number.NEGATIVE_INFINITY,
-  lapsed: false,
   staleAt: Number.POSITIVE_INFINITY,
   isRecalled: false,
 }
@@ -54,7 +50,7 @@ export function remember(
   const confirmed =
     hadVote && !memory.isRecalled ? memory : { ...memory, staleAt: NO_MEMORY.staleAt, isRecalled: false }
   if (verdict === memory.verdict) return confirmed
-  const turned = { ...confirmed, verdict, turnedAt: now, lapsed: isLapsed(memory, now) }
+  const turned = { ...confirmed, verdict, turnedAt: now }
   if (memory.verdict !== TargetState.up) return turned
   const falls = now - memory.fellAt > WINDOW_MS ? 1 : memory.falls + 1
   const flapsForMs = falls < 2 ? 0 : Math.min(FIRST_MS * 2 ** (falls - 2), LONGEST_MS)
@@ -75,13 +71,9 @@ export function isFlapping({ flapsUntil }: EndpointMemory, now: number): boolean
   return now < flapsUntil
 }
 
-/**
- * Whether a flapping endpoint ranks behind the others: it was down for 8 beats in a row, and has not been up for 30 beats since.
- * Otherwise a site that flapped before it failed for good would stay in answers for minutes.
- */
-export function isLapsed({ verdict, turnedAt, lapsed }: EndpointMemory, now: number): boolean {
-  if (verdict === TargetState.down) return lapsed || now - turnedAt >= LAPSE_MS
-  return lapsed && now - turnedAt < REGAIN_MS
+/** Whether it has been up for so long that its next fall counts as the first. */
+export function isForgotten({ verdict, turnedAt }: EndpointMemory, now: number): boolean {
+  return verdict === TargetState.up && now - turnedAt > WINDOW_MS
 }
 
 /** When the endpoint recovered from its last fall, for the ramp-up; -Infinity if it never fell. */
@@ -92,7 +84,7 @@ export function returnedAt({ turnedAt, fellAt, flapsUntil }: EndpointMemory): nu
 /** Whether the state of the endpoint may change although no check result does. */
 export function changesWithTime(memory: EndpointMemory, now: number): boolean {
   const getsStale = Number.isFinite(memory.staleAt) && now < memory.staleAt
-  return getsStale || isFlapping(memory, now) || (memory.lapsed && now - memory.turnedAt < REGAIN_MS)
+  return getsStale || isFlapping(memory, now)
 }
 
 /** The format on disk. Times are ages, because the LivedClock starts at 0 in each process. */
@@ -102,20 +94,20 @@ export type SavedMemory = readonly [
   falls: number,
   fell: number,
   flapsFor: number,
-  lapsed: 0 | 1,
+  unused: 0 | 1,
   stale?: 1,
 ]
 
 export function saveMemory(memory: EndpointMemory, now: number): SavedMemory {
-  const { verdict, turnedAt, falls, fellAt, flapsUntil, lapsed } = memory
+  const { verdict, turnedAt, falls, fellAt, flapsUntil } = memory
   const age = (at: number): number => Math.min(MAX_MS, Math.round(now - at))
   const flapsFor = Math.max(0, Math.round(flapsUntil - now))
-  const saved = [verdict, age(turnedAt), falls, age(fellAt), flapsFor, lapsed ? 1 : 0] as const
+  const saved = [verdict, age(turnedAt), falls, age(fellAt), flapsFor, 0] as const
   return isStale(memory, now) ? [...saved, 1] : saved
 }
 
 export function loadMemory(saved: SavedMemory, now: number): EndpointMemory {
-  const [verdict, turned, falls, fell, flapsFor, lapsed, stale] = saved
+  const [verdict, turned, falls, fell, flapsFor, , stale] = saved
   const staleAt = stale === 1 ? now : NO_MEMORY.staleAt
   const at = (age: number): number => (age >= MAX_MS ? Number.NEGATIVE_INFINITY : now - age)
   const flapsUntil = flapsFor > 0 ? now + flapsFor : Number.NEGATIVE_INFINITY
@@ -125,7 +117,6 @@ export function loadMemory(saved: SavedMemory, now: number): EndpointMemory {
     falls,
     fellAt: at(fell),
     flapsUntil,
-    lapsed: lapsed === 1,
     staleAt,
     isRecalled: true,
   }
@@ -134,7 +125,5 @@ export function loadMemory(saved: SavedMemory, now: number): EndpointMemory {
 const WINDOW_MS = 20 * 60_000
 const FIRST_MS = 15_000
 const LONGEST_MS = 10 * 60_000
-const LAPSE_MS = 8 * BEAT_MS
-const REGAIN_MS = 30 * BEAT_MS
 /** A week. Older events make no difference. */
 const MAX_MS = 7 * 86_400_000

@@ -55,7 +55,7 @@ export {
   changesWithTime,
   type EndpointMemory,
   isFlapping,
-  isLapsed,
+  isForgotten,
   isStale,
   loadMemory,
   NO_MEMORY,
@@ -80,7 +80,7 @@ export {
 } from './growing-set.ts'
 export { hasId, idOfNumber, printRange, readRanges } from './id-ranges.ts'
 export type { AlertEnd, Challenge, Revocation } from './instructions.ts'
-export { drainAfterFall } from './overrides/drain-after-fall.ts'
+export { drainAfterFall, isDrainAfterFall } from './overrides/drain-after-fall.ts'
 export { isGlob, matchGlob } from './overrides/glob.ts'
 export {
   differInShare,
@@ -100,7 +100,13 @@ export type { ProbeResult } from './targets/probe-result.ts'
 export { makeProbeTarget, type ProbeTarget } from './targets/probe-target.ts'
 export { fromPublishedTarget, toPublishedTarget } from './targets/published-check.ts'
 export { StateRow } from './targets/state-row.ts'
-export { type DetailLookup, packDetails, readDetails, type TargetDetail } from './targets/target-detail.ts'
+export {
+  type DetailLookup,
+  isUnreachable,
+  packDetails,
+  readDetails,
+  type TargetDetail,
+} from './targets/target-detail.ts'
 export {
   changedPositions,
   goneFrom,

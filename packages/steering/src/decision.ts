@@ -54,11 +54,17 @@ export type Basis =
   | 'flapping'
   | 'unknown'
   | 'drained'
-  | 'lapsed'
   | 'disputed'
   | 'all-down'
+  | 'unreachable'
+  | 'never-up'
   | 'forced-down'
   | 'none'
+
+/** Whether `on_all_down` applies. It does not while no check has ever passed: the probes may not get through at all. */
+export function isAllDown(basis: Basis): boolean {
+  return basis === 'all-down' || basis === 'unreachable'
+}
 
 /** What to answer, for how long, for which clients, and why: a distribution over whole answers, not a draw. */
 export interface Decision {

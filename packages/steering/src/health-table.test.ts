@@ -4,11 +4,10 @@ import {
   cellRamp,
   cellStability,
   cellVerdict,
-  DEGRADED,
+  DISPUTED,
   DRAINED,
   FORCED,
   healthCell,
-  LAPSED,
   RAMP_SHIFT,
   STABILITY_MAX,
   Verdict,
@@ -29,13 +28,18 @@ describe('a cell', () => {
   })
 
   test('verdict, flags, ramp and stability of a cell do not affect each other', () => {
-    const anyFlags = fc.constantFrom(0, DRAINED, FORCED, DEGRADED, LAPSED, DRAINED | FORCED | DEGRADED | LAPSED)
+    const anyFlags = fc.constantFrom(0, DRAINED, FORCED, DISPUTED, DRAINED | FORCED | DISPUTED)
     const anyVerdict = fc.constantFrom(...Object.values(Verdict))
     fc.assert(
       fc.property(anyVerdict, anyFlags, fc.nat(3), fc.nat(STABILITY_MAX - 1), (verdict, flags, ramp, stability) => {
         const cell = Uint32Array.of(healthCell(verdict, flags | (ramp << RAMP_SHIFT), stability))[0]!
-        const read = [cellVerdict(cell), cell & 0b111100, cellRamp(cell), cellStability(cell)]
-        expect(read).toEqual([verdict, flags, ramp, stability])
+        const read = [cellVerdict(cell), cell & 0b101100, cellRamp(cell), cellStability(cell)]
+        expect(read).toEqual([
+          verdict,
+          flags,
+          verdict === Verdict.up || verdict === Verdict.flapping ? ramp : 0,
+          stability,
+        ])
       }),
     )
   })

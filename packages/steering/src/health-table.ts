@@ -3,15 +3,17 @@ import type { RampStep } from './pools/ramp.ts'
 /**
  * All verdicts by endpoint index, in the form that steering reads: one 32-bit cell for each endpoint and view.
  *
- *   bits 0-1   verdict: 0 unknown, 1 up, 2 down, 3 flapping
+ *   bits 0-1   the present result: 0 unknown, 1 up, 2 down, 3 up and rejoined
  *   bit  2     drained: served only when nothing else is up
  *   bit  3     forced: an operator's override made the verdict; forced down is never served
- *   bit  4     degraded
- *   bit  5     by verdict. Flapping: lapsed, recently down for long. Down: disputed, some place sees it up. Unknown: stale, it
- *              was up when somebody last saw it. Up: warming, its ramp is that of a new endpoint
- *   bits 6-7   ramp, of a new or recovered one: 0 all clients may be sent there, 1 a tenth, 2 a quarter, 3 half of them
+ *   bit  4     flapping: it has fallen repeatedly. People see this in place of the result
+ *   bit  5     by result. Down: disputed, some place sees it up. Unknown: stale, it was up when somebody last saw it. Up: warming,
+ *              its ramp is that of a new endpoint
+ *   bits 6-7   by result. Up: the ramp of a new or recovered one; 0 all clients may be sent there, 1 a tenth, 2 a quarter, 3 half of
+ *              them. Otherwise bit 6: absent
  *   bits 8-24  stability: seconds before checks can change the verdict; all ones when they never can
- *   bits 25-31 percentage of the clients for which the endpoint is drained; 0 without a partial drain
+ *   bits 25-31 percentage of the clients for which the endpoint is drained; 0 without a partial drain; all ones if manual
+ *              failback has made the drain
  *
  * Verdict and stability share one word (an idea of gdnsd).
  */
@@ -40,28 +42,33 @@ export interface HealthTable {
 export const Verdict = { unknown: 0, up: 1, down: 2, flapping: 3 } as const
 export type Verdict = (typeof Verdict)[keyof typeof Verdict]
 
-export const VERDICT_MASK = 0b11
+export const RESULT_MASK = 0b11
+/** Of an endpoint that is up: its pool has not failed lately. If it flaps or has a ramp, clients avoid it only within that pool. */
+export const REJOINED: number = 1 << 1
 export const DRAINED: number = 1 << 2
 export const FORCED: number = 1 << 3
-export const DEGRADED: number = 1 << 4
-export const LAPSED: number = 1 << 5
-export const DISPUTED: number = LAPSED
-export const STALE: number = LAPSED
-export const WARMING: number = LAPSED
+export const FLAPPING: number = 1 << 4
+export const DISPUTED: number = 1 << 5
+export const STALE: number = DISPUTED
+export const WARMING: number = DISPUTED
+/** No machine seems to be there. Unknown: it has failed every probe. Down: it was unreachable while others were still up. */
+export const ABSENT: number = 1 << 6
 
 export const RAMP_SHIFT = 6
 const PARTIAL_SHIFT = 25
+/** Drained by manual failback. */
+export const HELD: number = DRAINED | (0x7f << PARTIAL_SHIFT)
 
 /** Largest stability that a cell can hold. It also means that checks can never change the verdict. */
 export const STABILITY_MAX = 0x1ffff
 
 /**
  * The word of a cell. `stability` is in seconds: larger values saturate, fractions are rounded down so that a TTL is never too
- * long.
+ * long. The verdict `flapping` gives an endpoint that is up now.
  */
 export function healthCell(verdict: Verdict, flags: number, stability: number): number {
   const seconds = Math.max(0, Math.min(STABILITY_MAX, Math.floor(stability)))
-  return ((seconds << 8) | flags | verdict) >>> 0
+  return ((seconds << 8) | flags | (verdict === Verdict.flapping ? FLAPPING | Verdict.up : verdict)) >>> 0
 }
 
 /**
@@ -80,19 +87,28 @@ export function roundTripAt(health: HealthTable, view: number, endpoint: number)
   return health.roundTrips[view * health.endpoints + endpoint] ?? health.roundTrips[endpoint] ?? 0
 }
 
+/** The verdict as people see it. */
 export function cellVerdict(cell: number): Verdict {
-  return (cell & VERDICT_MASK) as Verdict
+  return (cell & FLAPPING) === 0 ? cellResult(cell) : Verdict.flapping
 }
 
 /** What the votes say now, also of an endpoint that is flapping: up, down or unknown. */
 export function cellResult(cell: number): Verdict {
-  if (cellVerdict(cell) !== Verdict.flapping) return cellVerdict(cell)
-  return (cell & LAPSED) === 0 ? Verdict.up : Verdict.down
+  return (cell & Verdict.up || cell & Verdict.down) as Verdict
+}
+
+export function isAbsentCell(cell: number): boolean {
+  return (cell & (Verdict.up | ABSENT)) === ABSENT
+}
+
+export function isHeldCell(cell: number): boolean {
+  return (cell & HELD) === HELD
 }
 
 /** The percentage of clients for which the endpoint is drained; 0 without a partial drain. */
 export function cellDrainedPercent(cell: number): number {
-  return cell >>> PARTIAL_SHIFT
+  const percent = cell >>> PARTIAL_SHIFT
+  return percent < 100 ? percent : 0
 }
 
 /** Drains a cell that has no partial drain for 1 to 99 percent of the clients. */
@@ -101,7 +117,7 @@ export function partlyDrained(cell: number, percent: number): number {
 }
 
 export function cellRamp(cell: number): RampStep {
-  return ((cell >>> RAMP_SHIFT) & 0b11) as RampStep
+  return (cell & Verdict.up && (cell >>> RAMP_SHIFT) & 0b11) as RampStep
 }
 
 /** Seconds before checks can change the verdict; Infinity when they never can. */

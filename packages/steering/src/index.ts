@@ -22,6 +22,7 @@ export {
   type Variant,
 } from './decision.ts'
 export {
+  ABSENT,
   cellAt,
   cellDrainedPercent,
   cellRamp,
@@ -30,20 +31,23 @@ export {
   cellVerdict,
   DISPUTED,
   DRAINED,
+  FLAPPING,
   FORCED,
+  HELD,
   type HealthTable,
   healthCell,
-  LAPSED,
+  isAbsentCell,
   partlyDrained,
   RAMP_SHIFT,
+  REJOINED,
+  RESULT_MASK,
   STABILITY_MAX,
   STALE,
-  VERDICT_MASK,
   Verdict,
   WARMING,
 } from './health-table.ts'
-export { listFences, reachPools } from './policies/fences.ts'
-export { avoidedPools, failedPools, mostlyDownPools, smallPools, troubledPools } from './pools/failed-pools.ts'
+export { reachPools } from './policies/fences.ts'
+export { avoidedPools, failedPools, presentState, smallPools, troubledPools } from './pools/failed-pools.ts'
 export { COHORT_SEED } from './pools/partial-drain.ts'
 export { isCandidate } from './pools/pool-state.ts'
 export { FULL_RAMP, type RampStep } from './pools/ramp.ts'

@@ -1,6 +1,5 @@
 import { decide } from './decide.ts'
 import { healthCell, STABILITY_MAX, Verdict } from './health-table.ts'
-import { failedPools } from './pools/failed-pools.ts'
 import type { Endpoint, Pool, Service } from './service.ts'
 import { fixture, placedAt, probabilities, SMALL_DECISION_MAX, served, table } from './testing/fixtures.ts'
 
@@ -53,12 +52,14 @@ test.each([
 })
 
 test.each([
-  ['has failed when all of it is down', 'D', [0]],
-  ['has not failed while any of it flaps, also after a long time down', 'L', []],
-])('a service in a pool %s', (_, verdict, expected) => {
-  const { service, health } = fixture({ eu: [verdict] })
-  const pool: Pool = { site: 0, siteName: 'eu', endpoints: [], nested: { service, weight: 1 } }
-  expect([...failedPools({ ...service, name: 'all', pools: [pool] }, health)]).toEqual(expected)
+  ['flaps and is down', 'L', 'F'],
+  ['was unreachable before the outage', 'X', 'D'],
+  ['has never been up', 'N', 'X'],
+])('a service in a pool is passed over if its endpoint %s', (_, inner, own) => {
+  const { service, health } = fixture({ eu: [inner], us: [own] })
+  const [eu, us] = service.pools
+  const pool: Pool = { ...eu, endpoints: [], nested: { service: { ...service, pools: [eu] }, weight: 1 } }
+  expect(served(decide({ ...service, pools: [pool, us] }, 'ipv4', placedAt(), health))).toEqual(['us1'])
 })
 
 test('a nested service shares its tier by weight with other services and endpoints', () => {

@@ -12,7 +12,16 @@ import {
   outsideNames,
   withAliases,
 } from '@windrose/snapshot'
-import { createSiteShares, type Service, type SiteShares, type Step, type Verdict, WHOLE } from '@windrose/steering'
+import {
+  cellVerdict,
+  createSiteShares,
+  type HealthTable,
+  type Service,
+  type SiteShares,
+  type Step,
+  Verdict,
+  WHOLE,
+} from '@windrose/steering'
 import { realMachine } from '@windrose/system'
 import type { PresentState, WhatIfRefusal } from './compare-states.ts'
 import { type ClientQuestion, DatabaseReaders, explainQuestion } from './explain.ts'
@@ -52,7 +61,7 @@ export async function explainPast(
   const snapshot = buildSnapshot(compiled, table, aliases)
   const explanation = explainQuestion(question, { ...compiled, snapshot }, new DatabaseReaders(), nowMs)
   if (explanation === undefined) return { problem: 'this question does not fit into a DNS message' }
-  const unknown = [...notes, ...problems, ...notKept(explanation, compiled, nowMs)]
+  const unknown = [...notes, ...problems, ...notKept(explanation, compiled, checked.health, nowMs)]
   return { ...explanation, past: { at: new Date(nowMs).toISOString(), notes: unknown } }
 }
 
@@ -95,12 +104,13 @@ function sharesOf(sites: readonly { readonly name: string }[], known: PastState[
 }
 
 /**
- * Notes on what may have decided on an earlier answer, but is not in the history: round trips, addresses of aliases, and geo
- * databases that were replaced after `nowMs`, the time of the answer in epoch milliseconds.
+ * Notes on what may have decided on an earlier answer, but is not in the history: the results of flapping endpoints, round
+ * trips, addresses of aliases, and geo databases that were replaced after `nowMs`, the time of the answer in epoch milliseconds.
  */
 function notKept(
   { names }: Pick<ExplanationBody, 'names'>,
   { configuration, zones, geography }: Pick<PresentState['compiled'], 'configuration' | 'zones' | 'geography'>,
+  { cells }: HealthTable,
   nowMs: number,
 ): readonly string[] {
   const decided = names.flatMap((name) => [name, ...(name.hints ?? [])])
@@ -112,9 +122,17 @@ function notKept(
       ? outsideNames(zones, configuration.services, target).map((name) => printName(name).replace(/\.$/, ''))
       : [],
   )
+  const flapping = configuration.endpoints.filter(
+    ({ endpoint, servedBy }) =>
+      cellVerdict(cells[endpoint.index]!) === Verdict.flapping &&
+      services.some(({ index }) => servedBy.includes(index)),
+  )
   const isByClient = decided.some(({ decision }) => decision?.dependsOnClient)
   const replaced = isByClient ? geography.databases.filter((database) => changedAt(database) > nowMs) : []
   return [
+    ...(flapping.length === 0
+      ? []
+      : [`${flapping[0]!.endpoint.id} was flapping: the history does not show whether it was up`]),
     ...services
       .filter(readsRoundTrips)
       .map(({ name }) => `the round trips for the service ${name} are the current ones`),

@@ -32,7 +32,7 @@ const site = () =>
   z.object({
     site: z.string(),
     endpoints: count,
-    up: count.describe('endpoints that are up and not drained'),
+    up: count.describe('endpoints that are up by the present votes, and not drained'),
     down: count,
   })
 const sites = () => z.array(site()).describe('the sites where the service has endpoints')

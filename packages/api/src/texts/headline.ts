@@ -72,7 +72,7 @@ export function statusHeadline(status: Summary): Headline {
         : `${titleOf(cause.subject)} is unreachable: endpoints at ${places} cannot be checked.`
     return hurt(heading, [...causes, unconfirmed[0]!].map(describeProblem).join(' '))
   }
-  if (status.basis === 'nobody' || total.up === 0) {
+  if (status.basis === 'nobody' || total.up + total.flapping === 0) {
     return hurt(
       'Status unknown: no health check reaches any endpoint.',
       'DNS answers from the last known health. Check the network of this server, and the agents that report to it.',

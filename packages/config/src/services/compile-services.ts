@@ -79,7 +79,7 @@ export function compileServices(
         report(compilation, { severity: 'warning', path: [...path, 'on_all_down'], message, hint })
       }
       const answers = countAnswers(compilation, name, service, policy)
-      if (policy.manualFailback) markManualFailback(inventory, pools)
+      if (policy.manualFailback) markManualFailback(compilation, path, inventory, pools)
       return {
         name,
         index,
@@ -170,7 +170,17 @@ function compileCapacity(
   return {}
 }
 
-function markManualFailback({ endpoints }: Inventory, pools: readonly DraftPool[]): void {
+function markManualFailback(
+  compilation: Compilation,
+  path: readonly string[],
+  { endpoints }: Inventory,
+  pools: readonly DraftPool[],
+): void {
+  for (const { siteName } of pools.filter((pool) => pool.standsFor !== undefined && !pool.isLastResort)) {
+    const message = `"failback: manual" cannot hold the pool ${siteName}, because it is another service`
+    const hint = 'write its endpoints here, or give that service "failback: manual" too'
+    report(compilation, { severity: 'warning', path: [...path, 'pools', siteName], message, hint })
+  }
   for (const { index } of pools.flatMap((pool) => pool.endpoints)) {
     endpoints[index] = { ...endpoints[index]!, manualFailback: true }
   }

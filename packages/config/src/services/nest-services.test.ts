@@ -146,3 +146,12 @@ zones: { gslb.example.com: { records: zone, steer: { one: web/iad, two: web/fra 
 `)
   expect(errors).toContainEqual(expect.stringContaining('"web" has no pool at "iad"'))
 })
+
+test('warns that manual failback cannot hold a pool that is another service', async () => {
+  const { problems } = await readWritten(`${SITES}services:
+  eu: { policy: all, pools: { fra: [192.0.2.1] } }
+  web: { policy: { failover: { failback: manual } }, pools: { fra: { service: eu }, iad: [192.0.2.2] } }\n`)
+  expect(problems.filter(({ message }) => message.includes('failback'))).toMatchObject([
+    { severity: 'warning', message: expect.stringContaining('cannot hold the pool fra') },
+  ])
+})

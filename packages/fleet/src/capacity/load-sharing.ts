@@ -1,4 +1,4 @@
-import { isHealthy, type MeasuredLoads } from '@windrose/guarantees'
+import { type MeasuredLoads, takesLoad } from '@windrose/guarantees'
 import { type DetailLookup, positionsIn, TargetState, type Vote } from '@windrose/health'
 import { WHOLE } from '@windrose/steering'
 import * as z from 'zod'
@@ -232,7 +232,7 @@ function findUpSites({ configuration, table }: EndpointIndex): ReadonlySet<strin
   const up = new Set<string>()
   for (const { endpoint, site } of configuration.endpoints) {
     const cell = table.health.cells[endpoint.index]!
-    if (isHealthy(cell)) up.add(configuration.sites[site]!.name)
+    if (takesLoad(cell)) up.add(configuration.sites[site]!.name)
   }
   return up
 }

@@ -5,7 +5,7 @@ import type { Replicator } from '@windrose/store'
 import type { FleetOptions } from '../fleet-options.ts'
 import { VotesWriter } from '../keyed/keyed-votes.ts'
 import { SourceDigest } from '../keyed/source-digest.ts'
-import { ANSWER_BITS, comparableCells } from '../table/comparable-cells.ts'
+import { comparableCells, comparedBits } from '../table/comparable-cells.ts'
 import type { EndpointIndex } from '../verdicts/endpoint-index.ts'
 import { packedStates } from '../verdicts/peers.ts'
 import { DoubtExchange, type DoubtingProber } from './doubt-exchange.ts'
@@ -93,7 +93,7 @@ export class Announcer {
 
 /** A digest of all verdicts that a server steers by. Servers with the same revision and digest give the same answers. */
 export function digestOf(endpointIndex: EndpointIndex): string {
-  const verdicts = new Uint8Array(comparableCells(endpointIndex)).map((cell) => cell & ANSWER_BITS)
+  const verdicts = new Uint8Array(comparableCells(endpointIndex)).map(comparedBits)
   return createHash('sha1').update(verdicts).digest('hex').slice(0, 12)
 }
 

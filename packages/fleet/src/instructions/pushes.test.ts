@@ -138,3 +138,34 @@ test('a state that is pushed again costs no step, but counts as a change when th
   push('ok')
   expect(server.verdicts()).toBe('up')
 })
+
+/** Both endpoints have pushed to the server at fra. */
+async function pushedToFra() {
+  const memory = new SharedMemory()
+  const [fra, iad] = ['fra', 'iad'].map((name) => new TestServer(name, [memory], { check: PUSH as Check }))
+  await passTogether(10, fra, iad)
+  for (const target of fra.fleet.endpointIndex.targets) fra.fleet.push(target, { status: 'ok', reason: '' })
+  await passTogether(4, fra, iad)
+  return { fra, iad }
+}
+
+test('a push that ends while its server is lost leaves its endpoint unconfirmed, but down at the site of that server', async () => {
+  const { fra, iad } = await pushedToFra()
+  await iad.pass(40)
+  expect(iad.verdicts()).toBe('down unknown')
+  expect(iad.fleet.problems.all).toContainEqual(
+    expect.objectContaining({ kind: 'endpoints_unconfirmed', message: expect.stringContaining('pushes at fra/fra') }),
+  )
+  await passTogether(20, fra, iad)
+  expect(iad.verdicts()).toBe('down unknown')
+  await passTogether(14, fra, iad)
+  expect(iad.verdicts()).toBe('down down')
+})
+
+test('a push that has ended while its server was heard stays over when that server is lost', async () => {
+  const { fra, iad } = await pushedToFra()
+  await passTogether(30, fra, iad)
+  await iad.pass(40)
+  expect(iad.verdicts()).toBe('down down')
+  expect(iad.fleet.problems.all.map(({ kind }) => kind)).not.toContain('endpoints_unconfirmed')
+})

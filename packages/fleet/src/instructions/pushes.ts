@@ -13,45 +13,62 @@ import { AMOUNT } from '../entries/foreign-data.ts'
 import type { SharedPart, Sharing } from '../entries/part-sharing.ts'
 import { readServerBody } from '../entries/server-body.ts'
 import type { ProblemClock } from '../problems/problems.ts'
-import type { EndpointIndex } from '../verdicts/endpoint-index.ts'
+import type { EndpointIndex, IndexedEndpoint } from '../verdicts/endpoint-index.ts'
+import { isVoting, type Peer } from '../verdicts/peers.ts'
 import type { Verdicts } from '../verdicts/verdicts.ts'
 
 /** The form in which servers exchange pushes and keep them on disk; ages are in milliseconds. */
-export type SavedPushes = Readonly<Record<string, readonly [PushStatus, reason: string, ageMs: number, count: number]>>
+export type SavedPushes = Readonly<
+  Record<string, readonly [PushStatus, reason: string, ageMs: number, count: number, server?: string]>
+>
 
 /**
  * The highest `count` is the newest push. It grows with every push of a target, on any server, whatever their clocks show. It is at
  * least the time of day in milliseconds, which puts pushes in order that servers received while they could not reach each other.
  */
-type CountedPush = Push & { readonly count: number }
+interface CountedPush extends Push {
+  readonly count: number
+  /** The server that received it, as `vantage/name`. */
+  readonly server: string | undefined
+  /** Since its end, that server has been heard, or the target is down anyway. */
+  isOver?: boolean
+  /** When that server was last lost, in milliseconds of LivedClock. */
+  lostAt?: number
+}
 
-/** The last push of each target, to any server. It counts for its whole time, even if the server that received it is gone. */
+/**
+ * The last push of each target, to any server. It counts for its whole time, even if the server that received it is gone. After
+ * that the target is down, unless its next push may be missing only because that server is lost: then it has no result.
+ */
 export class Pushes {
   /** By id of the probe target. */
   readonly #last = new Map<string, CountedPush>()
   /** Targets without a push whose endpoint has a verdict: since when both are so. */
   readonly #awaitedSince = new Map<string, number>()
+  /** By target: its server. */
+  readonly #stranded = new Map<string, string>()
 
   /** Records a push that this server received at the time of day `timeMs`, in epoch milliseconds. */
-  push(target: string, push: Push, timeMs: number): void {
+  push(target: string, push: Push, timeMs: number, server?: string): void {
     const count = Math.max((this.#last.get(target)?.count ?? 0) + 1, Math.floor(timeMs))
-    this.#last.set(target, { ...push, count })
+    this.#last.set(target, { ...push, count, server })
   }
 
   /**
    * Adds pushes that another server received, or this one before its restart. `readAt` is in milliseconds of LivedClock. True if
-   * any push is new.
+   * any push is new. Version 0.3.0 does not say which server received a push: then it is taken to be the `sender`.
    */
-  merge(saved: unknown, readAt: number): boolean {
+  merge(saved: unknown, readAt: number, sender?: string): boolean {
     let hasChanged = false
     // Without zod: each server may send thousands at every beat, and a schema takes several times as long.
     for (const [target, one] of Object.entries(fieldsOf(saved))) {
-      const [word, reason, ageMs, count] = Array.isArray(one) ? (one as unknown[]) : []
+      const [word, reason, ageMs, count, named] = Array.isArray(one) ? (one as unknown[]) : []
       const status = PUSH_STATUSES.find((known) => known === word)
       if (status === undefined || typeof reason !== 'string' || !isCount(ageMs) || !isCount(count)) continue
       const known = this.#last.get(target)
       if (known !== undefined && (known.count > count || (known.count === count && known.status <= status))) continue
-      this.#last.set(target, { status, reason, takenAt: readAt - ageMs, count })
+      const server = typeof named === 'string' ? named : sender
+      this.#last.set(target, { status, reason, takenAt: readAt - ageMs, count, server })
       hasChanged = true
     }
     return hasChanged
@@ -66,9 +83,9 @@ export class Pushes {
    * Adds the pushes of another server. `livedMs` is the time of that server's LivedClock in its beat, and `receivedAt` when this
    * server read that beat: together they give the age of the pushes.
    */
-  receive(published: unknown, livedMs: number, receivedAt: number): boolean {
+  receive(published: unknown, livedMs: number, receivedAt: number, sender?: string): boolean {
     const { lived, last } = SENT_PUSHES.parse(fieldsOf(published))
-    return this.merge(last, receivedAt - Math.max(0, livedMs - lived))
+    return this.merge(last, receivedAt - Math.max(0, livedMs - lived), sender)
   }
 
   of(target: string): Push | undefined {
@@ -81,6 +98,31 @@ export class Pushes {
       this.#last.delete(id)
       this.#awaitedSince.delete(id)
     }
+  }
+
+  /** Finds out which pushes have ended only because their server is lost. Call it at every step, before `overlay`. */
+  hear({ pushing, usersOf, configuration }: EndpointIndex, peers: readonly Peer[], now: number): void {
+    this.#stranded.clear()
+    if (pushing.length === 0) return
+    const servers = new Map(peers.flatMap((peer) => (peer.kind === 'server' ? [[nameOf(peer), peer]] : [])))
+    for (const { position, id, ttlMs } of pushing) {
+      const push = this.#last.get(id)
+      const server = servers.get(push?.server ?? '')
+      if (push === undefined || server === undefined || push.isOver || push.status === 'critical') continue
+      // A server that returns gives its targets a whole ttl to find it again.
+      if (!isVoting(server)) push.lostAt = now
+      if (now - push.takenAt < ttlMs) continue
+      const siteOf = ({ index }: IndexedEndpoint) => configuration.sites[configuration.endpoints[index]!.site]?.name
+      const isHeard = now - server.ageMs >= (push.lostAt ?? push.takenAt) + ttlMs
+      // An endpoint at the site of a lost server is most likely lost with it.
+      push.isOver = isHeard || usersOf[position]!.some((endpoint) => siteOf(endpoint) === server.vantage)
+      if (!push.isOver) this.#stranded.set(id, push.server!)
+    }
+  }
+
+  /** The server that received the last push of a target, if that push has ended and the server has not been heard since. */
+  strandedAt(target: string): string | undefined {
+    return this.#stranded.get(target)
   }
 
   /**
@@ -104,7 +146,7 @@ export class Pushes {
         if (isKnown) this.#awaitedSince.set(id, now)
       }
       const isLate = push === undefined && now - (this.#awaitedSince.get(id) ?? now) >= ttlMs
-      laid[position] = isLate ? TargetState.down : stateOfPush(push, ttlMs, now)
+      laid[position] = isLate ? TargetState.down : stateOfPush(this.#stranded.has(id) ? undefined : push, ttlMs, now)
     }
     return laid
   }
@@ -114,13 +156,20 @@ export class Pushes {
       targets.flatMap(({ id }) => {
         const push = this.#last.get(id)
         if (push === undefined) return []
-        return [[id, [push.status, push.reason, Math.max(0, Math.round(now - push.takenAt)), push.count]]]
+        const saved = [push.status, push.reason, Math.max(0, Math.round(now - push.takenAt)), push.count] as const
+        return [[id, push.server === undefined ? saved : [...saved, push.server]]]
       }),
     )
   }
 }
 
 const SENT_PUSHES = z.object({ lived: AMOUNT.catch(0), last: z.unknown().optional() })
+
+type Named = Pick<Peer, 'vantage' | 'name'>
+
+function nameOf({ vantage, name }: Named): string {
+  return `${vantage}/${name}`
+}
 
 function isCount(value: unknown): value is number {
   return Number.isSafeInteger(value) && (value as number) >= 0
@@ -131,18 +180,21 @@ export class PushSharing {
   readonly #pushes: Pushes
   readonly #part: SharedPart<unknown>
   readonly #clock: ProblemClock
+  readonly #self: string
   #hasUnsent = false
 
   /** `onReceived` is called when another server has sent a new push. */
-  constructor(pushes: Pushes, parts: Sharing, clock: ProblemClock, onReceived: () => void) {
+  constructor(pushes: Pushes, parts: Sharing, clock: ProblemClock, self: Named, onReceived: () => void) {
     this.#pushes = pushes
     this.#clock = clock
+    this.#self = nameOf(self)
     this.#part = parts.share('pushes', {
       read: (body) => body,
       // The age of an entry is known only after its writer was seen to write again.
       isReady: ({ receivedAt }) => Number.isFinite(receivedAt),
-      onReceived: (published, { body, receivedAt }) => {
-        if (pushes.receive(published, readServerBody(body).lived, receivedAt)) onReceived()
+      onReceived: (published, sender) => {
+        if (pushes.receive(published, readServerBody(sender.body).lived, sender.receivedAt, nameOf(sender)))
+          onReceived()
       },
     })
   }
@@ -156,7 +208,7 @@ export class PushSharing {
   add({ id, check }: ProbeTarget, push: Omit<Push, 'takenAt'>): boolean {
     const now = this.#clock.now()
     const before = this.#pushes.of(id)
-    this.#pushes.push(id, { ...push, takenAt: now }, this.#clock.timeMs())
+    this.#pushes.push(id, { ...push, takenAt: now }, this.#clock.timeMs(), this.#self)
     this.#hasUnsent = true
     return !(before?.status === push.status && check.type === 'push' && now - before.takenAt < check.ttlMs)
   }

@@ -1,6 +1,6 @@
 import { BEAT_MS } from '@windrose/health'
 import { cellVerdict, type Endpoint, Verdict, WARMING } from '@windrose/steering'
-import { ANSWER_BITS, comparableCells } from '../table/comparable-cells.ts'
+import { comparableCells, comparedBits } from '../table/comparable-cells.ts'
 import type { EndpointIndex } from '../verdicts/endpoint-index.ts'
 
 /**
@@ -27,8 +27,11 @@ export class SourceDigest {
       const { endpoint, service } = configuration.endpoints[row]!
       // Earlier releases have no standby endpoints of sources. Ramps are not compared.
       if (endpoint.source === undefined || endpoint.standby) continue
-      const cell = table.health.cells[row]! & ANSWER_BITS
-      sums[service % GROUPS]! += mix(hashOf(endpoint), cellVerdict(cell) === Verdict.up ? cell & ~WARMING : cell)
+      const cell = table.health.cells[row]!
+      sums[service % GROUPS]! += mix(
+        hashOf(endpoint),
+        comparedBits(cellVerdict(cell) === Verdict.up ? cell & ~WARMING : cell),
+      )
     }
     const words = [...sums].map((sum, group) => {
       if (sum !== this.#sums[group]) this.#changedAt[group] = now

@@ -1,4 +1,4 @@
-import { type DetailLookup, TargetState } from '@windrose/health'
+import { type DetailLookup, type ProbeTarget, type TargetDetail, TargetState } from '@windrose/health'
 import { printPlainCount } from '@windrose/text'
 import type { BlindChecks } from '../entries/server-body.ts'
 import type { EndpointIndex, IndexedEndpoint } from '../verdicts/endpoint-index.ts'
@@ -14,6 +14,8 @@ export interface Unconfirmed {
   /** This server's own results. */
   readonly detailOf: DetailLookup
   readonly peers: readonly Peer[]
+  /** The lost server to which a target has pushed. */
+  readonly strandedAt: (target: string) => string | undefined
 }
 
 /** One problem for each site with endpoints on which nobody votes. An endpoint that has never worked is a different problem. */
@@ -21,10 +23,11 @@ export function findUnconfirmed(
   { configuration, targets }: EndpointIndex,
   found: Unconfirmed,
 ): readonly FoundProblem[] {
-  const { stale, states, hasVerdict, detailOf, peers } = found
+  const { stale, states, hasVerdict, detailOf, peers, strandedAt } = found
+  const isAwaited = ({ id, check }: ProbeTarget): boolean => check.type === 'push' && strandedAt(id) === undefined
   const bySite = new Map<number, { readonly id: string; readonly position: number; count: number }>()
   for (const { index, id, counting } of stale) {
-    const position = counting.find((i) => states[i] === TargetState.none && targets[i]!.check.type !== 'push')
+    const position = counting.find((i) => states[i] === TargetState.none && !isAwaited(targets[i]!))
     if (position === undefined || (!hasVerdict(id) && detailOf(position)?.isBlind !== true)) continue
     const { site } = configuration.endpoints[index]!
     const first = bySite.get(site) ?? { id, position, count: 0 }
@@ -34,18 +37,20 @@ export function findUnconfirmed(
   const notVoting = peers.flatMap((one) => (isVoting(one) ? [] : `${one.vantage}/${one.name}`)).slice(0, 3)
   return [...bySite].map(([site, { id, position, count }]) => {
     const subject = configuration.sites[site]!.name
-    const { check } = targets[position]!
-    const detail = detailOf(position)
-    const here =
-      detail === undefined
-        ? `check ${check.name} has no result here`
-        : `check ${check.name} ${detail.isBlind ? 'cannot run' : 'cannot get through from'} here: ${detail.reason}`
+    const { check, id: target } = targets[position]!
+    const here = `check ${check.name} ${explainMissing(detailOf(position), strandedAt(target))}`
     const others = notVoting.length === 0 ? '' : `; ${notVoting.join(', ')} not voting`
     const which = count === 1 ? id : `${id} and ${count - 1} more at site ${subject}`
     const effect = check.withoutData === 'keep' ? 'keeping the last verdict' : 'preferring confirmed endpoints'
     const message = `no server or agent can check ${which}, ${effect}: ${here}${others}`
     return { level: 'error', subject, message, notVoting }
   })
+}
+
+function explainMissing(detail: TargetDetail | undefined, receiver: string | undefined): string {
+  if (receiver !== undefined) return `got its pushes at ${receiver}, so send them to another server`
+  if (detail === undefined) return 'has no result here'
+  return `${detail.isBlind ? 'cannot run' : 'cannot get through from'} here: ${detail.reason}`
 }
 
 /** The problem of a server or agent that cannot run some checks. `who` names it. */

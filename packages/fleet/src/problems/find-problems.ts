@@ -4,6 +4,7 @@ import { printSpan } from '@windrose/text'
 import type { LoadSharing } from '../capacity/load-sharing.ts'
 import type { ServerBody } from '../entries/server-body.ts'
 import type { FleetOptions } from '../fleet-options.ts'
+import type { Pushes } from '../instructions/pushes.ts'
 import type { EndpointIndex } from '../verdicts/endpoint-index.ts'
 import type { Peer } from '../verdicts/peers.ts'
 import type { Verdicts } from '../verdicts/verdicts.ts'
@@ -16,6 +17,7 @@ interface FleetState {
   readonly peers: readonly Peer[]
   readonly verdicts: Verdicts
   readonly votes: Votes
+  readonly pushes: Pushes
   readonly capacity: LoadSharing
   readonly clock: ProblemClock
   readonly replicator: { readonly isDisplaced: boolean }
@@ -36,6 +38,7 @@ export function findProblems(
     hasVerdict: (id) => verdicts.memoryOf(id).verdict !== TargetState.none,
     detailOf: fleet.details(),
     peers,
+    strandedAt: (target) => fleet.pushes.strandedAt(target),
   })
   return new Map([
     ...findFleetProblems({

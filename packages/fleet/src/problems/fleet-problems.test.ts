@@ -1,12 +1,8 @@
-import type { TargetDetail } from '@windrose/health'
-import { healthCell, Verdict } from '@windrose/steering'
 import type { SiteUse } from '../capacity/load-sharing.ts'
 import { readServerBody } from '../entries/server-body.ts'
-import { createTable } from '../table/table.ts'
-import { configurationFor, EPOCH } from '../testing/fleet.ts'
-import { type EndpointIndex, indexEndpoints } from '../verdicts/endpoint-index.ts'
+import { EPOCH } from '../testing/fleet.ts'
 import type { Peer } from '../verdicts/peers.ts'
-import { findDifferences, findFullSites, findServiceProblems } from './fleet-problems.ts'
+import { findDifferences, findFullSites } from './fleet-problems.ts'
 import { type FoundProblem, Problems } from './problems.ts'
 
 const lines: string[] = []
@@ -59,37 +55,4 @@ test('a site is full when it is more than 5 % above its limit', () => {
   const use = (load: number) => ({ site: 'fra', load, limit: 100, unit: 'answers/s', excess: load - 100 }) as SiteUse
   expect(findFullSites([use(104)])).toEqual([])
   expect(findFullSites([use(110)])).toMatchObject([{ subject: 'fra', message: expect.stringContaining('110 of 100') }])
-})
-
-test('a service is unhealthy for clients behind a fence if all their sites are down', () => {
-  const configuration = configurationFor({ sites: ['fra', 'ams', 'iad'] })
-  const [service] = configuration.services
-  const areas = [{ label: 'continent:EU', fence: true, tiers: [[0, 1]] }]
-  const services = [{ ...service!, steps: [{ kind: 'geo', table: 0, areas }] as const }]
-  const find = (...verdicts: readonly Verdict[]) => {
-    const cells = Uint32Array.from(verdicts, (verdict) => healthCell(verdict, 0, 0))
-    const endpointIndex = { configuration: { ...configuration, services }, table: { health: { cells } } }
-    return findServiceProblems(endpointIndex as unknown as EndpointIndex, () => undefined, false).get(
-      'service_unhealthy',
-    )
-  }
-  expect(find(Verdict.down, Verdict.up, Verdict.up)).toEqual([])
-  expect(find(Verdict.down, Verdict.down, Verdict.up)).toMatchObject([
-    {
-      subject: 'web in continent:EU',
-      service: 'web',
-      message: expect.stringContaining('its fence allows only fra, ams'),
-    },
-  ])
-})
-
-test('a service that never worked is unhealthy only if probes fail, not if they are inconclusive or the server is cut off', () => {
-  const configuration = configurationFor()
-  const endpointIndex = indexEndpoints(configuration, createTable(configuration))
-  const inconclusive = { isUp: false, reason: 'no descriptors' }
-  const failed = { isUp: false, reason: 'connection refused', hasFailed: true } as const
-  const find = (detail: TargetDetail, isCut: boolean) =>
-    findServiceProblems(endpointIndex, () => detail, isCut).get('service_unhealthy')
-  expect(find(failed, false)).toMatchObject([{ subject: 'web' }])
-  expect([find(inconclusive, false), find(failed, true)]).toEqual([[], []])
 })

@@ -1,141 +1,14 @@
 import type { ProblemKind } from '@windrose/api'
 import { hasSameSettings } from '@windrose/config'
-import { BEAT_MS, type DetailLookup, SILENCE_MS, type Votes } from '@windrose/health'
-import {
-  cellVerdict,
-  DRAINED,
-  decide,
-  LAPSED,
-  listFences,
-  type Service,
-  STALE,
-  smallPools,
-  UNPLACED,
-  Verdict,
-} from '@windrose/steering'
+import { BEAT_MS, SILENCE_MS, type Votes } from '@windrose/health'
 import type { Store } from '@windrose/store'
-import { printPlainCount, printSpan } from '@windrose/text'
+import { printSpan } from '@windrose/text'
 import type { SiteUse } from '../capacity/load-sharing.ts'
 import type { ServerBody } from '../entries/server-body.ts'
 import { sourcesDiffer } from '../keyed/source-digest.ts'
-import type { EndpointIndex } from '../verdicts/endpoint-index.ts'
 import type { Peer } from '../verdicts/peers.ts'
 import { findDeniedAgents } from './denied-agents.ts'
 import type { FoundProblem } from './problems.ts'
-
-/**
- * Finds services without a healthy endpoint, for all clients or for those behind a fence, and services with only drained ones:
- * they fail if the drained site is switched off.
- *
- * An endpoint that has never worked is unknown and may be answered, but it is not healthy after `fall` failures. What
- * this server sees while it is cut off does not count.
- */
-export function findServiceProblems(
-  { configuration, table: { health }, endpoints, targets }: EndpointIndex,
-  detailOf: DetailLookup,
-  isCut: boolean,
-): ReadonlyMap<ProblemKind, readonly FoundProblem[]> {
-  const healthy = new Set<number>()
-  const drained = new Set<number>()
-  const dead = new Set<number>()
-  const hurt = new Set<number>()
-  /** By service: how long its endpoints that have never worked take for `fall` failures. */
-  const waits = new Map<number, number>()
-  for (const { endpoint, servedBy, lastResortOf } of configuration.endpoints) {
-    const cell = health.cells[endpoint.index]!
-    // An endpoint that flaps and was down for long counts as down. Otherwise there would be no report for minutes.
-    const isLapsed = cellVerdict(cell) === Verdict.flapping && (cell & LAPSED) !== 0
-    if (cellVerdict(cell) === Verdict.down || isLapsed || endpoint.weight === 0) {
-      dead.add(endpoint.index)
-      for (const service of servedBy) hurt.add(service)
-      continue
-    }
-    const failing =
-      cellVerdict(cell) === Verdict.unknown && (cell & STALE) === 0 && !isCut
-        ? endpoints[endpoint.index]!.counting.find((position) => detailOf(position)?.hasFailed)
-        : undefined
-    if (failing !== undefined) {
-      const { fall, intervalMs } = targets[failing]!.check
-      for (const service of servedBy) waits.set(service, Math.max(waits.get(service) ?? 0, fall * intervalMs))
-      continue
-    }
-    for (const service of servedBy) {
-      if (!lastResortOf?.includes(service)) ((cell & DRAINED) === 0 ? healthy : drained).add(service)
-    }
-  }
-  const templates = new Set(configuration.templates?.map(({ service }) => service))
-  const left = configuration.services.filter(
-    ({ index, pools }) => !healthy.has(index) && pools.length > 0 && !templates.has(index),
-  )
-  const report = (level: FoundProblem['level'], has: string, services: readonly Service[]): readonly FoundProblem[] =>
-    services.map((service) => {
-      const sites = sitesAnswered(service, health)
-      const answering = sites === '' ? 'returning no addresses' : `answering ${sites} anyway`
-      const message = `service ${service.name} has ${has}, ${answering}`
-      return { level, subject: service.name, message, afterMs: waits.get(service.index) ?? 0 }
-    })
-  const fenced = configuration.services.filter(({ index }) => hurt.has(index) && healthy.has(index))
-  return new Map([
-    [
-      'service_unhealthy',
-      [
-        ...report(
-          'error',
-          'no healthy endpoints',
-          left.filter(({ index }) => !drained.has(index)),
-        ),
-        ...fenced.flatMap((service) => findDeadFences(service, dead)),
-      ],
-    ],
-    [
-      'service_drained',
-      report(
-        'warn',
-        'only drained endpoints',
-        left.filter(({ index }) => drained.has(index)),
-      ),
-    ],
-    [
-      'pool_too_small',
-      configuration.services.flatMap((service) =>
-        templates.has(service.index) ? [] : findSmallPools(service, health),
-      ),
-    ],
-  ])
-}
-
-function findSmallPools(service: Service, health: EndpointIndex['table']['health']): readonly FoundProblem[] {
-  return smallPools(service, health).map(({ position, healthy, family }): FoundProblem => {
-    const { siteName, minHealthy } = service.pools[position]!
-    const subject = `${service.name}/${siteName}`
-    const has = printPlainCount(healthy, family === 'ipv6' ? 'healthy IPv6 endpoint' : 'healthy endpoint')
-    const message = `pool ${subject} has ${has} and needs ${minHealthy} (min_healthy): it is skipped while another pool has enough`
-    return { level: 'warn', subject, service: service.name, message, afterMs: FIRST_VERDICTS_MS }
-  })
-}
-
-/** Endpoints that start together get their first verdicts one after the other. */
-const FIRST_VERDICTS_MS = 5000
-
-function findDeadFences(service: Service, dead: ReadonlySet<number>): readonly FoundProblem[] {
-  return listFences(service).flatMap(({ label, pools }): FoundProblem[] => {
-    // A pool without endpoints stands for another service.
-    const areDead = pools.every(
-      ({ endpoints }) => endpoints.length > 0 && endpoints.every(({ index }) => dead.has(index)),
-    )
-    if (!areDead) return []
-    const subject = `${service.name} in ${label}`
-    const sites = pools.map(({ siteName }) => siteName).join(', ')
-    const message = `service ${subject} has no healthy endpoints: its fence allows only ${sites}`
-    return [{ level: 'error', subject, service: service.name, message }]
-  })
-}
-
-function sitesAnswered(service: Service, health: EndpointIndex['table']['health']): string {
-  const answers = (['ipv4', 'ipv6'] as const).flatMap((family) => decide(service, family, UNPLACED, health).variants)
-  const sites = answers.flatMap(({ endpoints }) => endpoints.map(({ id }) => id.split('/')[1]!))
-  return [...new Set(sites)].join(', ')
-}
 
 export interface FleetSituation {
   readonly stores: readonly Pick<Store, 'label' | 'link'>[]

@@ -9,7 +9,7 @@ export interface FleetProblem {
   readonly kind: ProblemKind
   /** The name of the service, store or peer that has the problem. */
   readonly subject: string
-  /** The service, if the subject is one of its fenced areas. */
+  /** The service, if the subject is a part of it: a fenced area, a family or a pool. */
   readonly service?: string
   /** The servers and agents whose lost vote the message names, as `vantage/name`. */
   readonly notVoting?: readonly string[]

@@ -6,7 +6,7 @@ import {
   printPossibleOverload,
 } from '@windrose/guarantees'
 import { countVotes, isUpState, TargetState, type Vote } from '@windrose/health'
-import { type ClientMap, cellVerdict, DISPUTED, DRAINED, FORCED, Verdict } from '@windrose/steering'
+import { type ClientMap, cellResult, DISPUTED, DRAINED, FORCED, Verdict } from '@windrose/steering'
 import { printFirst } from '@windrose/text'
 import type { Fleet } from '../fleet.ts'
 import { stateOn } from '../verdicts/endpoint-index.ts'
@@ -54,7 +54,7 @@ function isInService({ endpointIndex }: Fleet, index: number): boolean {
 /** By its checks alone. */
 function isDown({ endpointIndex }: Fleet, index: number): boolean {
   const cell = endpointIndex.table.health.cells[index]!
-  return cellVerdict(cell) === Verdict.down && (cell & (DRAINED | FORCED)) === 0
+  return cellResult(cell) === Verdict.down && (cell & (DRAINED | FORCED)) === 0
 }
 
 /** Down by the votes, but some place sees it up. It is answered if its service has nothing better. */

@@ -4,12 +4,15 @@ import * as z from 'zod'
 import { fieldsOf } from '../entries/fields-of.ts'
 import { goodFields } from '../entries/foreign-data.ts'
 import type { SavedNewcomers } from '../verdicts/newcomers.ts'
+import type { SavedPools } from '../verdicts/pool-history.ts'
 import type { SavedVerdicts } from '../verdicts/verdicts.ts'
 
 /** A SavedFleet that another release may have written. Any field may be missing; those that are `unknown` are checked when used. */
 export interface RestoredFleet {
   readonly verdicts?: SavedVerdicts
   readonly newcomers?: SavedNewcomers | undefined
+  readonly pools?: SavedPools | undefined
+  readonly absent?: readonly string[] | undefined
   readonly prober?: ProberMemory | undefined
   readonly exchange?: ReplicatorMemory | undefined
   readonly overrides?: unknown
@@ -35,6 +38,8 @@ const VIEW = z
 const SAVED_FLEET = z.object({
   verdicts: goodFields(VIEW),
   newcomers: goodFields(z.number()).optional(),
+  pools: goodFields(VIEW).optional(),
+  absent: TEXTS.optional(),
   prober: z
     .object({
       seenUp: TEXTS,

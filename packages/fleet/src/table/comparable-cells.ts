@@ -1,3 +1,4 @@
+import { cellResult, cellVerdict, DISPUTED, DRAINED, FORCED, Verdict } from '@windrose/steering'
 import type { EndpointIndex } from '../verdicts/endpoint-index.ts'
 
 type Endpoints = EndpointIndex['configuration']['endpoints']
@@ -11,8 +12,15 @@ export function comparableCells({ configuration: { endpoints }, table: { health 
   return health.cells.subarray(0, countConfigured(endpoints))
 }
 
-/** The bits of a cell for verdict, drained, forced and lapsed. */
-export const ANSWER_BITS = 0b101111
+/**
+ * What servers compare of a cell: its verdict, drained, forced, and one bit that qualifies the verdict. For a flapping endpoint that
+ * bit means "not up now". Neighbouring releases compare these numbers, so they must not change.
+ */
+export function comparedBits(cell: number): number {
+  const verdict = cellVerdict(cell)
+  const qualifier = verdict !== Verdict.flapping ? cell & DISPUTED : cellResult(cell) === Verdict.up ? 0 : DISPUTED
+  return verdict | (cell & (DRAINED | FORCED)) | qualifier
+}
 
 /** The endpoints of the configuration come first, and there may be a hundred thousand. */
 function countConfigured(endpoints: Endpoints): number {

@@ -23,8 +23,6 @@ interface TableUpdate {
   readonly changes: readonly VerdictChange[]
   /** Whether verdicts or drains have changed: not even a crash may lose that. */
   readonly mustSave: boolean
-  /** Whether services may have other problems than before. */
-  readonly hasChanged: boolean
 }
 
 /** Writes everything that answers depend on into the health table: verdicts, overrides and shares, then new epochs. */
@@ -33,7 +31,7 @@ export class TableUpdater {
   readonly #failback: ManualFailback
   /** Services whose answers may have changed, but whose epochs were not moved yet. */
   readonly #moved = new Set<number>()
-  /** The overrides in force at the last update with a change. */
+  /** The overrides in force at the last update with a change. Undefined if the next one must check all pools. */
   #knownOverrides: readonly Override[] | undefined
 
   constructor(sources: Sources) {
@@ -50,7 +48,7 @@ export class TableUpdater {
   reset(endpointIndex: EndpointIndex, before: EndpointIndex): void {
     this.#sources.verdicts.reset(endpointIndex, before)
     this.#failback.reset()
-    this.expectChange()
+    this.#knownOverrides = undefined
   }
 
   /** Fills the `changed` rows, which now have other endpoints. */
@@ -58,13 +56,6 @@ export class TableUpdater {
     this.#sources.verdicts.follow(endpointIndex, before, changed, this.#moved)
     this.#moveEpochs(endpointIndex)
     // A pool that shrinks changes no verdict.
-    const { services, endpoints } = before.configuration
-    const touched = new Set(changed.flatMap((row) => services[endpoints[row]?.service ?? -1] ?? []))
-    if ([...touched].some(({ pools }) => pools.some(({ minHealthy }) => minHealthy !== undefined))) this.expectChange()
-  }
-
-  /** Makes the next update check all services, even if nothing has changed. */
-  expectChange(): void {
     this.#knownOverrides = undefined
   }
 
@@ -82,7 +73,7 @@ export class TableUpdater {
       )
 
     const changes = writeVerdicts()
-    const hasChanged = changes.length > 0 || verdicts.changesWithTime || overrides.inForce !== this.#knownOverrides
+    const hasChanged = this.#moved.size > 0 || overrides.inForce !== this.#knownOverrides
     // A pool with manual failback is drained in the same update in which it fails.
     const votingMs = (key: string): number => voteCounter.votingMs(key, now)
     const { vantage } = self
@@ -96,7 +87,10 @@ export class TableUpdater {
     // A hundred endpoints may join in a second. After a crash they are probed at once, so their first verdicts can wait.
     const isFirst = ({ endpoint, from }: VerdictChange): boolean =>
       from === Verdict.unknown && endpointIndex.configuration.endpoints[endpoint.index]!.endpoint.source !== undefined
-    return { changes, mustSave: !changes.every(isFirst) || drainsChanged, hasChanged: hasChanged || drainsChanged }
+    return {
+      changes: changes.filter(({ from, to }) => from !== to),
+      mustSave: !changes.every(isFirst) || drainsChanged,
+    }
   }
 
   /**

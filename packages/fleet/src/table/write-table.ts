@@ -1,5 +1,6 @@
 import {
   type Check,
+  type DetailLookup,
   type EndpointMemory,
   isStale,
   isUnready,
@@ -14,6 +15,7 @@ import { minOf } from '@windrose/system'
 import { endpointCell } from '../verdicts/endpoint-cell.ts'
 import { type EndpointIndex, type IndexedEndpoint, stateOn } from '../verdicts/endpoint-index.ts'
 import type { FirstFailures } from '../verdicts/first-failures.ts'
+import type { PoolHistory } from '../verdicts/pool-history.ts'
 
 /** The data that the table is computed from. */
 export interface Situation {
@@ -23,6 +25,8 @@ export interface Situation {
   readonly seenUp: Uint8Array
   /** Whether this server's latest probe of a target has failed, although it has no vote on it yet. */
   readonly hasFailed: (position: number) => boolean
+  /** Why a target fails, from the first process that votes it down. Without a vote, from one whose latest probe has failed. */
+  readonly failureOf: DetailLookup
   readonly overrides: readonly Override[]
   /** Overrides that begin later. When they change, `overrides` is a new list, too. */
   readonly planned: readonly Override[]
@@ -50,15 +54,19 @@ export interface EndpointFacts {
   readonly failures: FirstFailures
   /** A source has added it, and clients are to wait for it. */
   readonly isNewcomer: boolean
+  readonly isAbsent: boolean
+  readonly pools: PoolHistory
 }
 
 /** Writes all views of an endpoint. */
 export function writeEndpoint(
-  { table: { health }, configuration, targets }: EndpointIndex,
+  endpointIndex: EndpointIndex,
   endpoint: IndexedEndpoint,
   { states, seenUp, hasFailed, isCut, now, timeMs }: Situation,
-  { memories, override, planned, failures, isNewcomer }: EndpointFacts,
+  { memories, override, planned, failures, isNewcomer, isAbsent, pools }: EndpointFacts,
 ): { readonly isNew: boolean; readonly changesWithTime: boolean } {
+  const { configuration, targets } = endpointIndex
+  const { health } = endpointIndex.table
   const { counting } = endpoint
   const isKept = counting.every((i) => states[0]![i] !== TargetState.none || targets[i]!.check.withoutData === 'keep')
   // Passing checks dispute the report of a source, which may be gone. So the endpoint is still preferred to a dead one.
@@ -86,6 +94,8 @@ export function writeEndpoint(
       isUnready: isUnready(endpoint.rule),
       isSeenUp,
       isUnconfirmed,
+      isAbsent,
+      poolSettlesAt: () => pools.settlesAt(endpointIndex, endpoint.index, view),
       stability,
       override,
       rampMs,

@@ -7,7 +7,7 @@ import {
   type TargetIds,
   TargetState,
 } from '@windrose/health'
-import { type Endpoint, type Service, WHOLE } from '@windrose/steering'
+import { cellVerdict, type Endpoint, type Service, WHOLE } from '@windrose/steering'
 import { type Clock, realClock } from '@windrose/system'
 import { MemoryStore, type SharedMemory } from '../../../store/src/testing/memory-store.ts'
 import type { CountedAnswers } from '../capacity/counted-answers.ts'
@@ -156,6 +156,8 @@ export class TestServer {
   skewMs = 0
   /** The load that sites report. */
   loads: Readonly<Record<string, number>> = {}
+  /** Why the probes of sites fail, if not by a refused connection. */
+  failures: Readonly<Record<string, string>> = {}
   /** Notifies the fleet that a result of its own checks has changed. */
   onStateChange: () => void = () => undefined
   /** Check results by address; an address that is missing here was never probed. */
@@ -261,7 +263,7 @@ export class TestServer {
     const { cells, endpoints } = this.fleet.endpointIndex.table.health
     return Array.from({ length: endpoints }, (_, i) => {
       const cell = cells[view * endpoints + i]!
-      return `${['unknown', 'up', 'down', 'flapping'][cell & 3]}${cell & 4 ? '/drained' : ''}`
+      return `${['unknown', 'up', 'down', 'flapping'][cellVerdict(cell)]}${cell & 4 ? '/drained' : ''}`
     }).join(' ')
   }
 
@@ -284,7 +286,7 @@ export class TestServer {
       const load = figure === undefined ? { problem: 'no header X-Load' } : { figure }
       return {
         isUp: state === TargetState.up,
-        reason: state === TargetState.up ? 'connected' : 'connection refused',
+        reason: state === TargetState.up ? 'connected' : (this.failures[site.name] ?? 'connection refused'),
         ...(state === TargetState.none ? { hasFailed: true } : {}),
         latencyMs: 5,
         ...(site.capacity?.reported === undefined ? {} : { load }),

@@ -1,23 +1,26 @@
 import {
   changesWithTime,
   type EndpointMemory,
+  isDrainAfterFall,
   isFlapping,
-  isLapsed,
   isUpState,
   type Override,
   returnedAt,
   TargetState,
 } from '@windrose/health'
 import {
+  ABSENT,
   DISPUTED,
   DRAINED,
+  FLAPPING,
   FORCED,
   FULL_RAMP,
+  HELD,
   healthCell,
-  LAPSED,
   partlyDrained,
   RAMP_SHIFT,
   type RampStep,
+  REJOINED,
   STABILITY_MAX,
   STALE,
   Verdict,
@@ -30,12 +33,16 @@ export interface CellSource {
   readonly memory: EndpointMemory
   /** This server's own checks are cut off: the present result counts alone, and nothing is flapping. */
   readonly isCut: boolean
-  /** Its source reports that it cannot serve. That is certain, so it does not rank with flapping endpoints. */
+  /** Its source reports that it cannot serve. That is certain, so it is not shown as flapping. */
   readonly isUnready: boolean
   /** Some place sees the endpoint up. */
   readonly isSeenUp: boolean
   /** Nobody has confirmed the remembered verdict lately, so an "up" ranks as unknown. */
   readonly isUnconfirmed: boolean
+  /** No machine seems to be at its address. */
+  readonly isAbsent: boolean
+  /** When its pool is over its last failure, in milliseconds of LivedClock. */
+  readonly poolSettlesAt: () => number
   /** Seconds before checks can change the result. */
   readonly stability: number
   readonly override: Override | undefined
@@ -59,20 +66,25 @@ export function endpointCell(source: CellSource): EndpointCell {
   const { state, memory, isCut, isSeenUp, isUnconfirmed, stability, override, rampMs, isNewcomer, now } = source
   const flaps = !isCut && !source.isUnready && isFlapping(memory, now)
   const known = verdictOfState(isCut && state !== TargetState.none ? state : memory.verdict)
-  const isStale = !flaps && known === Verdict.up && isUnconfirmed
-  const verdict = flaps ? Verdict.flapping : isStale ? Verdict.unknown : known
+  const isStale = known === Verdict.up && isUnconfirmed
+  const result = isStale ? Verdict.unknown : known
+  const isUp = result === Verdict.up
   const isFirstUp = isNewcomer && memory.verdict === TargetState.up && !Number.isFinite(returnedAt(memory))
-  const ramp =
-    verdict === Verdict.up ? rampAt(now - (isFirstUp ? memory.turnedAt : returnedAt(memory)), rampMs) : NO_RAMP
+  const ramp = isUp && !flaps ? rampAt(now - (isFirstUp ? memory.turnedAt : returnedAt(memory)), rampMs) : NO_RAMP
+  const isAvoided = isUp && (flaps || (ramp !== NO_RAMP && !isFirstUp))
+  const rejoinsInMs = isAvoided ? source.poolSettlesAt() - now : Number.POSITIVE_INFINITY
   const flags =
-    (flaps && isLapsed(memory, now) ? LAPSED : 0) |
+    (flaps ? FLAPPING : 0) |
+    (rejoinsInMs <= 0 ? REJOINED : 0) |
     (isStale ? STALE : 0) |
-    (verdict === Verdict.down && isSeenUp ? DISPUTED : 0) |
+    (result === Verdict.down && isSeenUp ? DISPUTED : 0) |
+    (!isUp && source.isAbsent ? ABSENT : 0) |
     (isFirstUp && ramp !== NO_RAMP ? WARMING : 0) |
     (ramp.step << RAMP_SHIFT)
+  const endsInMs = flaps ? memory.flapsUntil - now : ramp.endsInMs
   return {
-    cell: underOverride(healthCell(verdict, flags, stability), override),
-    changesInMs: flaps ? memory.flapsUntil - now : ramp.endsInMs,
+    cell: underOverride(healthCell(result, flags, stability), override),
+    changesInMs: rejoinsInMs > 0 ? Math.min(endsInMs, rejoinsInMs) : endsInMs,
     changesWithTime: changesWithTime(memory, now) || ramp !== NO_RAMP,
   }
 }
@@ -85,16 +97,21 @@ export function verdictOfState(state: TargetState): Verdict {
 /** Applies an override to a cell. */
 export function underOverride(cell: number, override: Override | undefined): number {
   if (override === undefined) return cell
-  if (override.action === 'drain')
-    return override.percent === undefined ? (cell | DRAINED) >>> 0 : partlyDrained(cell, override.percent)
+  if (override.action === 'drain' && override.percent !== undefined) return partlyDrained(cell, override.percent)
+  if (override.action === 'drain') return (cell | (isDrainAfterFall(override) ? HELD : DRAINED)) >>> 0
   return healthCell(override.action === 'up' ? Verdict.up : Verdict.down, FORCED, STABILITY_MAX)
 }
 
 /** The share of its clients that a new or recovered endpoint gets, in four steps of equal length. */
 function rampAt(wellForMs: number, rampMs: number): { readonly step: RampStep; readonly endsInMs: number } {
-  if (rampMs === 0 || wellForMs >= (rampMs * 3) / 4) return NO_RAMP
+  if (rampMs === 0 || wellForMs >= rampLengthMs(rampMs)) return NO_RAMP
   const quarter = Math.max(0, Math.floor((wellForMs * 4) / rampMs))
   return { step: (quarter + 1) as RampStep, endsInMs: ((quarter + 1) * rampMs) / 4 - wellForMs }
+}
+
+/** The last step of a ramp has all clients. */
+export function rampLengthMs(rampMs: number): number {
+  return (rampMs * 3) / 4
 }
 
 const NO_RAMP = { step: FULL_RAMP, endsInMs: Number.POSITIVE_INFINITY } as const

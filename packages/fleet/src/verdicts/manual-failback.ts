@@ -1,5 +1,5 @@
 import { BEAT_MS, drainAfterFall, type Override, printOverrideTarget, SILENCE_MS } from '@windrose/health'
-import { DISPUTED, DRAINED, failedPools, mostlyDownPools, VERDICT_MASK, Verdict } from '@windrose/steering'
+import { cellResult, DISPUTED, failedPools, Verdict } from '@windrose/steering'
 import type { Log } from '@windrose/system'
 import type { FleetSet } from '../instructions/fleet-set.ts'
 import { EQUAL_MS } from '../instructions/peer-uptimes.ts'
@@ -162,25 +162,23 @@ function hearsMost({ vantage, peers }: FailbackSituation): boolean {
 }
 
 /**
- * Finds the pools with `failback: manual` that have failed, by `service/site`. Drains are ignored: a pool that is still down when
- * its drain is cleared has not failed again.
+ * Finds the pools with `failback: manual` that have failed, by `service/site`. A drain of a whole pool is ignored: a pool that
+ * is still down when its drain is cleared has not failed again.
  */
 function findFailedPools({ configuration, table }: EndpointIndex): ReadonlyMap<string, FailedPool> {
   // A service may have lost all its endpoints.
   const rules = configuration.joinRules ?? configuration.endpoints
   const services = new Set(rules.filter((one) => one.manualFailback).map(({ service }) => service))
-  if (services.size === 0) return new Map()
-  const health = { ...table.health, cells: table.health.cells.map((cell) => cell & ~DRAINED) }
+  const { health } = table
   return new Map(
     [...services].flatMap((index) => {
       const service = configuration.services[index]!
-      const down = mostlyDownPools(service, health)
-      return [...failedPools(service, health)].map((position): [string, FailedPool] => {
+      return [...failedPools(service, health)].map(([position, failure]): [string, FailedPool] => {
         const { siteName: site, endpoints } = service.pools[position]!
         const isDisputed = endpoints.some(
-          ({ index }) => (health.cells[index]! & (VERDICT_MASK | DISPUTED)) === (Verdict.down | DISPUTED),
+          ({ index }) => cellResult(health.cells[index]!) === Verdict.down && (health.cells[index]! & DISPUTED) !== 0,
         )
-        return [`${service.name}/${site}`, { service: service.name, site, isDisputed, isDown: down.has(position) }]
+        return [`${service.name}/${site}`, { service: service.name, site, isDisputed, isDown: failure === 'down' }]
       })
     }),
   )

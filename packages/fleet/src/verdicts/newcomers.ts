@@ -1,5 +1,6 @@
 import { type EndpointMemory, returnedAt, TargetState } from '@windrose/health'
 import type { Endpoint } from '@windrose/steering'
+import { rampLengthMs } from './endpoint-cell.ts'
 import type { EndpointIndex } from './endpoint-index.ts'
 
 /** By endpoint id: the number of warm endpoints that its pool had when it came; 0 if no client waits for it. */
@@ -30,7 +31,7 @@ export class Newcomers {
   forgetWarm(rampMs: number, memoryOf: (id: string) => EndpointMemory, now: number): void {
     for (const id of this.#warmBefore.keys()) {
       const memory = memoryOf(id)
-      const isOver = memory.verdict === TargetState.up && now - memory.turnedAt >= (rampMs * 3) / 4
+      const isOver = memory.verdict === TargetState.up && now - memory.turnedAt >= rampLengthMs(rampMs)
       if (isOver || rampMs === 0 || Number.isFinite(returnedAt(memory))) this.#warmBefore.delete(id)
     }
   }

@@ -1,32 +1,32 @@
 import {
   changedPositions,
-  detectionMs,
   type EndpointMemory,
-  isStale,
   isUnready,
   isUpState,
   loadMemory,
   matchOverrides,
   NO_MEMORY,
+  type Override,
   rankOverrides,
   remember,
   type SavedMemory,
-  SILENCE_MS,
   saveMemory,
   type TargetIds,
   TargetState,
   withoutDoubts,
 } from '@windrose/health'
-import type { HealthTable, Verdict } from '@windrose/steering'
-import { maxOf, minOf } from '@windrose/system'
-import { type Situation, watchPlannedChanges, writeEndpoint } from '../table/write-table.ts'
+import { cellResult, cellVerdict, type HealthTable, type Verdict } from '@windrose/steering'
+import { type EndpointFacts, type Situation, watchPlannedChanges, writeEndpoint } from '../table/write-table.ts'
+import { AbsentEndpoints } from './absent-endpoints.ts'
 import { type EndpointIndex, type IndexedEndpoint, stateOn } from './endpoint-index.ts'
 import { FirstFailures } from './first-failures.ts'
 import { findFormerIds } from './former-ids.ts'
 import { HeldVerdicts } from './held-verdicts.ts'
 import { Newcomers, type SavedNewcomers } from './newcomers.ts'
+import { PoolHistory, poolsOfVerdicts, type SavedPools } from './pool-history.ts'
+import { UnvotedEndpoints } from './unvoted-endpoints.ts'
 
-/** A change of an endpoint's global verdict. */
+/** A change of an endpoint's global verdict. Both are `flapping` if only its present result has turned. */
 export interface VerdictChange {
   readonly endpoint: IndexedEndpoint
   readonly from: Verdict
@@ -36,6 +36,12 @@ export interface VerdictChange {
 /** What is remembered, by view (the name of the global one is empty) and endpoint id. */
 export type SavedVerdicts = Readonly<Record<string, Readonly<Record<string, SavedMemory>>>>
 
+interface SavedBeside {
+  readonly newcomers?: SavedNewcomers | undefined
+  readonly pools?: SavedPools | undefined
+  readonly absent?: readonly string[] | undefined
+}
+
 /**
  * Turns check results into verdicts and writes them into the table. The memory of an endpoint is kept by its id, so it survives
  * changes of checks, reloads and restarts.
@@ -43,20 +49,19 @@ export type SavedVerdicts = Readonly<Record<string, Readonly<Record<string, Save
 export class Verdicts {
   readonly failures: FirstFailures = new FirstFailures()
   readonly newcomers: Newcomers
+  readonly pools: PoolHistory
+  readonly absent: AbsentEndpoints
   readonly #memories = new Map<string, Map<string, EndpointMemory>>()
   readonly #held = new HeldVerdicts()
   #before: Situation | undefined
   /** Endpoints whose verdict can change with time alone. */
   #timed: ReadonlySet<IndexedEndpoint> = new Set()
-  /** The ids of endpoints on which nobody has voted for too long, by index. */
-  readonly #stale = new Map<number, string>()
-  /** By id: since when nobody votes on an endpoint that has a verdict. Unlike `#stale`, this also counts while cut off. */
-  readonly #noDataSince = new Map<string, number>()
-  /** When the endpoints that have lost their votes lately become stale. */
-  #nextStaleAt = Number.NEGATIVE_INFINITY
+  readonly #unvoted = new UnvotedEndpoints()
 
-  constructor(saved: SavedVerdicts, now: number, newcomers: SavedNewcomers = {}) {
+  constructor(saved: SavedVerdicts, now: number, { newcomers = {}, pools, absent = [] }: SavedBeside = {}) {
     this.newcomers = new Newcomers(newcomers)
+    this.pools = new PoolHistory(pools ?? poolsOfVerdicts(saved[GLOBAL] ?? {}), now)
+    this.absent = new AbsentEndpoints(absent)
     for (const [view, endpoints] of Object.entries(saved)) {
       const memories = Object.entries(endpoints).map(([id, one]) => [id, loadMemory(one, now)] as const)
       this.#memories.set(view, new Map(memories))
@@ -76,23 +81,30 @@ export class Verdicts {
     const overrideOf = rankOverrides(situation.overrides, situation.timeMs)
     const plannedOf = matchOverrides(situation.planned)
     const memoryOf = (id: string): EndpointMemory => this.memoryOf(id)
-    for (const endpoint of this.#due(endpointIndex, situation)) {
-      const from = (cells[endpoint.index]! & VERDICT_BITS) as Verdict
+    const write = (endpoint: IndexedEndpoint): void => {
+      const { id, index } = endpoint
+      const [was, configured] = [cells[index]!, endpointIndex.configuration.endpoints[index]!]
       const held = this.#held.find(endpoint, memoryOf)
-      const memories = held ? this.#recall(endpoint.id, endpointIndex) : this.#learn(endpoint, endpointIndex, situation)
-      const overrides = { override: overrideOf(endpoint.id), planned: plannedOf(endpoint.id) }
-      const written = writeEndpoint(endpointIndex, held ?? endpoint, situation, {
-        memories,
-        failures: this.failures,
-        isNewcomer: this.newcomers.isRamping(endpoint.id),
-        ...overrides,
-      })
-      this.#noteVotes(held ?? endpoint, memories[0]!, situation)
-      if (written.isNew)
-        for (const service of endpointIndex.configuration.endpoints[endpoint.index]!.servedBy) moved.add(service)
+      const memories = held ? this.#recall(id, endpointIndex) : this.#learn(endpoint, endpointIndex, situation)
+      this.absent.note(endpoint, memories[0]!.verdict, situation.now)
+      const facts = this.#factsOf(id, memories, overrideOf(id), plannedOf(id))
+      const written = writeEndpoint(endpointIndex, held ?? endpoint, situation, facts)
+      this.#unvoted.note(held ?? endpoint, memories[0]!, situation)
       if (written.changesWithTime) timed.add(endpoint)
-      const to = (cells[endpoint.index]! & VERDICT_BITS) as Verdict
-      if (from !== to) changes.push({ endpoint, from, to })
+      if (!written.isNew) return
+      for (const service of configured.servedBy) moved.add(service)
+      this.pools.touch(
+        configured,
+        memories.some(({ verdict }) => verdict === TargetState.down),
+      )
+      const [from, to] = [cellVerdict(was), cellVerdict(cells[index]!)]
+      if (from !== to || cellResult(was) !== cellResult(cells[index]!)) changes.push({ endpoint, from, to })
+    }
+    for (const endpoint of this.#due(endpointIndex, situation)) write(endpoint)
+    // These two depend on the new results of other endpoints. What a server sees while it is cut off is not remembered.
+    for (const endpoint of this.absent.look(endpointIndex, situation)) write(endpoint)
+    for (const { index } of situation.isCut ? [] : this.pools.step(endpointIndex, situation.now)) {
+      if (timed.has(endpointIndex.endpoints[index]!)) write(endpointIndex.endpoints[index]!)
     }
     watchPlannedChanges(endpointIndex, situation.timeMs, moved)
     this.#before = situation
@@ -100,18 +112,27 @@ export class Verdicts {
     return isFirst ? [] : changes
   }
 
-  #noteVotes(endpoint: IndexedEndpoint, memory: EndpointMemory, { states, now }: Situation): void {
-    const { index, id } = endpoint
-    const hasVote = stateOn(endpoint, states[0]!) !== TargetState.none
-    if (!hasVote && isStale(memory, now)) this.#stale.set(index, id)
-    else this.#stale.delete(index)
-    if (hasVote || memory.verdict === TargetState.none) this.#noDataSince.delete(id)
-    else if (!this.#noDataSince.has(id)) this.#noDataSince.set(id, now)
+  #factsOf(
+    id: string,
+    memories: readonly EndpointMemory[],
+    override: Override | undefined,
+    planned: readonly Override[],
+  ): EndpointFacts {
+    const { failures, pools, newcomers, absent } = this
+    return {
+      memories,
+      override,
+      planned,
+      failures,
+      pools,
+      isNewcomer: newcomers.isRamping(id),
+      isAbsent: absent.has(id),
+    }
   }
 
   /** Since when nobody votes on an endpoint, in milliseconds of LivedClock; undefined while somebody does. */
   noDataSince(id: string): number | undefined {
-    return this.#noDataSince.get(id)
+    return this.#unvoted.since.get(id)
   }
 
   /**
@@ -124,7 +145,7 @@ export class Verdicts {
     this.#forgetWarm(before)
     this.newcomers.forgetGone(endpointIndex)
     this.#before = undefined
-    this.#stale.clear()
+    this.#unvoted.stale.clear()
     this.#followRenamed(endpointIndex, before.endpoints)
     this.#forgetGone(endpoints)
     this.#forgetUnlisted(endpointIndex, before, [...before.endpoints.keys()], [...endpoints.keys()])
@@ -144,7 +165,8 @@ export class Verdicts {
     for (const [these, others] of [[were, are] as const, [are, were] as const]) {
       for (const [id, source] of these) {
         if (source === undefined || others.has(id)) continue
-        for (const memories of [...this.#memories.values(), this.#noDataSince]) memories.delete(id)
+        for (const memories of [...this.#memories.values(), this.#unvoted.since]) memories.delete(id)
+        this.absent.forget(id)
       }
     }
   }
@@ -155,7 +177,7 @@ export class Verdicts {
   }
 
   #forgetGone(endpoints: readonly IndexedEndpoint[]): void {
-    for (const memories of [...this.#memories.values(), this.#noDataSince]) {
+    for (const memories of [...this.#memories.values(), this.#unvoted.since]) {
       if (memories.size <= 2 * endpoints.length + GONE_MAX) continue
       const ids = new Set(endpoints.map(({ id }) => id))
       for (const id of memories.keys()) if (!ids.has(id)) memories.delete(id)
@@ -167,6 +189,7 @@ export class Verdicts {
       endpointIndex.endpoints.map(({ id }) => id),
       before.map(({ id }) => id),
     )
+    this.pools.reset(endpointIndex, former)
     this.#held.compare(endpointIndex, before, former, (id) => this.memoryOf(id))
     for (const memories of this.#memories.values()) {
       for (const [id, formerId] of former) {
@@ -193,7 +216,8 @@ export class Verdicts {
     this.#timed = new Set([...timed, ...changed])
     const states = this.#before.states.map((row) => placeStates(row, before.list, endpointIndex.list))
     const seenUp = placeStates(this.#before.seenUp, before.list, endpointIndex.list)
-    this.#before = { ...this.#before, states, seenUp, hasFailed: () => false }
+    this.#before = { ...this.#before, states, seenUp, hasFailed: () => false, failureOf: () => undefined }
+    for (const gone of rows.flatMap((row) => before.configuration.endpoints[row] ?? [])) this.pools.touch(gone, false)
     this.step(endpointIndex, this.#before, moved)
     // A rule changes with the addresses of an alias, and with readiness. The next step reports the change of verdict, if any.
     const ruled = rows.flatMap((row) =>
@@ -210,12 +234,13 @@ export class Verdicts {
     const plannedOf = matchOverrides(this.#before.planned)
     for (const index of indexes) {
       const endpoint = endpointIndex.endpoints[index]!
-      const facts = { memories: this.#recall(endpoint.id, endpointIndex), failures: this.failures, override: undefined }
-      writeEndpoint(other, endpoint, this.#before, {
-        ...facts,
-        planned: plannedOf(endpoint.id),
-        isNewcomer: this.newcomers.isRamping(endpoint.id),
-      })
+      const { id } = endpoint
+      writeEndpoint(
+        other,
+        endpoint,
+        this.#before,
+        this.#factsOf(id, this.#recall(id, endpointIndex), undefined, plannedOf(id)),
+      )
     }
   }
 
@@ -229,14 +254,9 @@ export class Verdicts {
     if (held.length > 0) this.#timed = new Set([...this.#timed, ...held])
   }
 
-  /** Whether the table can change with time alone. */
-  get changesWithTime(): boolean {
-    return this.#timed.size > 0
-  }
-
   /** The endpoints on which nobody has voted for too long. */
   stale({ endpoints }: EndpointIndex): readonly IndexedEndpoint[] {
-    return [...this.#stale].flatMap(([index, id]) => (endpoints[index]?.id === id ? [endpoints[index]] : []))
+    return [...this.#unvoted.stale].flatMap(([index, id]) => (endpoints[index]?.id === id ? [endpoints[index]] : []))
   }
 
   /** The memory of the global verdict. */
@@ -299,7 +319,7 @@ export class Verdicts {
         memory.verdict !== TargetState.none &&
         isUpState(state) !== isUpState(memory.verdict)
       if (isStarting && isChange && isUpState(stateOn(endpoint, seenUp))) return memory
-      return remember(memory, state, now, () => this.#staleAt(endpoint, endpointIndex, now))
+      return remember(memory, state, now, () => this.#unvoted.staleAt(endpoint, endpointIndex, this.#before, now))
     }
     return this.#recall(endpoint.id, endpointIndex).map((memory, view) => {
       const learnt = learn(memory, view)
@@ -309,28 +329,6 @@ export class Verdicts {
       this.#memories.set(name, known.set(endpoint.id, learnt))
       return learnt
     })
-  }
-
-  /**
-   * When the verdict of an endpoint without a vote becomes stale. After a start, a reload or a cut, a vote takes a whole check. A
-   * vote that has just ended took long to do so: a peer must be silent, or fail to run the check `fall` times.
-   */
-  #staleAt(endpoint: IndexedEndpoint, { targets }: EndpointIndex, now: number): number {
-    const checks = endpoint.counting.map((i) => targets[i]!.check).filter(({ type }) => type !== 'push')
-    // A push that does not come takes its endpoint down.
-    if (checks.length === 0) return Number.POSITIVE_INFINITY
-    const before = this.#before
-    if (
-      before === undefined ||
-      (before.isCut && before.isBlind) ||
-      stateOn(endpoint, before.states[0]!) === TargetState.none
-    ) {
-      return now + SILENCE_MS + maxOf(checks.map((check) => (check.initialDelayMs ?? 0) + detectionMs(check)))
-    }
-    const at = now + minOf(checks.map((check) => Math.min(detectionMs(check), check.timeoutMs + SILENCE_MS)))
-    // One cause ends the votes on many endpoints one after the other. They become stale together, or the last would get all clients.
-    if (this.#nextStaleAt <= now || at < this.#nextStaleAt) this.#nextStaleAt = at
-    return this.#nextStaleAt
   }
 }
 
@@ -358,4 +356,3 @@ const GLOBAL = ''
 const STEP_ENDPOINTS = 1000
 /** The number of removed endpoints that are still remembered. */
 const GONE_MAX = 1000
-const VERDICT_BITS = 0b11

@@ -66,15 +66,14 @@ export class VoteCounter {
     pushes: Pushes,
     verdicts: Verdicts,
     now: number,
-  ): Pick<Situation, 'states' | 'seenUp' | 'hasFailed' | 'isBlind' | 'isStarting'> {
+  ): Pick<Situation, 'states' | 'seenUp' | 'hasFailed' | 'failureOf' | 'isBlind' | 'isStarting'> {
     const { list, table } = endpointIndex
     this.#peers = this.#reader.all(now)
     this.#returning.see(this.#peers, endpointIndex, now)
-    const votes = countVotes(
-      this.#returning.withhold(this.voters(endpointIndex), endpointIndex),
-      this.#prober.states(list),
-    )
+    const voters = this.voters(endpointIndex)
+    const votes = countVotes(this.#returning.withhold(voters, endpointIndex), this.#prober.states(list))
     this.#votes = votes
+    pushes.hear(endpointIndex, this.#peers, now)
     const global = pushes.overlay(endpointIndex, votes.global, now, verdicts)
     const detailOf = (position: number) => this.#prober.detail(list.ids[position]!)
     if (!this.#hasSeenHealth) {
@@ -85,8 +84,23 @@ export class VoteCounter {
       states: [global, ...table.health.vantages.map((vantage) => vantageView(votes, vantage, global))],
       seenUp: seenUpAnywhere([global, ...votes.vantages.values()], global.length),
       hasFailed: (position) => detailOf(position)?.hasFailed === true,
+      failureOf: this.#findFailures(voters, global, detailOf),
       isBlind: votes.basis === 'nobody',
       isStarting: now < SILENCE_MS && (!this.#replicator.hasReadStores || this.#peers.some(({ isAlive }) => !isAlive)),
+    }
+  }
+
+  #findFailures(voters: readonly Voter[], global: Uint8Array, own: DetailLookup): DetailLookup {
+    const details: DetailLookup[] = []
+    return (position) => {
+      const state = global[position]
+      for (const [i, { key, states }] of voters.entries()) {
+        if (states[position] !== state) continue
+        details[i] ??= key === undefined ? own : this.#reader.details(key)
+        const detail = details[i](position)
+        if (state === TargetState.none ? detail?.hasFailed : detail?.isUp === false) return detail
+      }
+      return undefined
     }
   }
 

@@ -1,4 +1,4 @@
-import { cellAt, cellVerdict, DRAINED, decide, FORCED, healthCell, partlyDrained, Verdict } from '@windrose/steering'
+import { cellAt, cellResult, DRAINED, decide, FORCED, healthCell, partlyDrained, Verdict } from '@windrose/steering'
 import { anyComposition } from '@windrose/steering/testing/compositions'
 import { anyClient } from '@windrose/steering/testing/fixtures'
 import fc from 'fast-check'
@@ -71,7 +71,7 @@ function isUnserved({ service, health, loss }, { families, sameSite }, client) {
   const table = after(health, lost, loss.how)
   const isWell = (row) => {
     const cell = cellAt(table, client.view, row)
-    return !lost.has(row) && cellVerdict(cell) === Verdict.up && !(cell & DRAINED)
+    return !lost.has(row) && cellResult(cell) === Verdict.up && !(cell & DRAINED)
   }
   return FAMILIES.some((family) => {
     const rows = answered(service, family, client, table)

@@ -1,10 +1,10 @@
 import type { HealthTable } from '@windrose/steering'
 import type { Dependants } from './dependants.ts'
 import type { DependencyIndex } from './dependency-index.ts'
-import { isHealthy, isTaken, type Loss } from './loss.ts'
+import { isHealthy, isTaken, type Loss, takesLoad } from './loss.ts'
 import type { PoolLoad } from './measured-load.ts'
 
-/** The sites at which some clients have healthy endpoints: those in service, those on standby, and those of the last resort. */
+/** The sites at which some clients have healthy endpoints: in service, on standby, in a pool that flaps, and of the last resort. */
 export type Choices = readonly (readonly number[])[]
 
 /** Measured load, and where it can go. */
@@ -59,14 +59,14 @@ export function listFlows(index: DependencyIndex, loads: readonly PoolLoad[], he
 }
 
 export function choicesOf({ pools, families }: Dependants, { cells }: HealthTable, loss: Loss): Choices {
-  const tiers: number[][] = [[], [], []]
+  const tiers: number[][] = [[], [], [], []]
   for (const reached of pools) {
     const { site } = reached.pool
     for (const { index, standby } of reached[families[0]!]) {
       if (!isHealthy(cells[index]!) || isTaken(loss, site, index)) continue
-      const tier = tiers[reached.isLastResort ? 2 : standby ? 1 : 0]!
+      const tier = tiers[reached.isLastResort ? 3 : !takesLoad(cells[index]!) ? 2 : standby ? 1 : 0]!
       if (!tier.includes(site)) tier.push(site)
-      if (!standby) break
+      if (tier === tiers[0]) break
     }
   }
   return tiers

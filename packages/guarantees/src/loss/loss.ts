@@ -1,5 +1,5 @@
 import { type CheckRule, evaluateRule, TargetState } from '@windrose/health'
-import { cellVerdict, DRAINED, FORCED, healthCell, STABILITY_MAX, Verdict } from '@windrose/steering'
+import { cellResult, DRAINED, FLAPPING, FORCED, healthCell, REJOINED, STABILITY_MAX, Verdict } from '@windrose/steering'
 
 /** Endpoints that go out of service together. */
 export interface Loss {
@@ -26,9 +26,14 @@ export function cellAfter({ how }: Pick<Loss, 'how'>, cell: number): number {
   return (cell & FORCED) === 0 ? healthCell(Verdict.down, cell & DRAINED, STABILITY_MAX) : cell
 }
 
-/** Up, and not drained. */
+/** Up by the present votes, even if it is flapping, and not drained. */
 export function isHealthy(cell: number): boolean {
-  return cellVerdict(cell) === Verdict.up && (cell & DRAINED) === 0
+  return cellResult(cell) === Verdict.up && (cell & DRAINED) === 0
+}
+
+/** Healthy, and not in a pool that clients avoid because it keeps failing. */
+export function takesLoad(cell: number): boolean {
+  return isHealthy(cell) && (cell & (FLAPPING | REJOINED)) !== FLAPPING
 }
 
 /** Whether an endpoint with this rule is down when all its probes fail. */

@@ -33,23 +33,17 @@ export const MODEL: readonly Row[] = [
       [ENDPOINT]: 'address weight standby service endpoints all_while_any_up',
       'zones.*': 'steer steer_file',
     },
-    state: { snapshot: 'services health', health: 'cells endpoints', cell: 'VERDICT_MASK' },
+    state: { snapshot: 'services health', health: 'cells endpoints', cell: 'RESULT_MASK' },
     assumes: ({ guarantee: { lost, claim }, restsOnOrder, tree }) => [
       claim.kind === 'survives' && tree.some(hasRefusedArea) && 'clients in an area with "nodata" need no address',
       lost !== undefined && (restsOnOrder || claim.kind === 'survives') && 'a site is either down as a whole or up',
     ],
   },
   {
-    // An endpoint that is up beats one that flaps, is unknown or is disputed. A last resort does not.
+    // An endpoint that is up beats every one that is not, whatever their past.
     treatment: 'modelled',
     keys: { 'services.*': 'on_all_down' },
-    state: { cell: 'DISPUTED LAPSED STALE' },
-    assumes: ({ guarantee: { claim, lost }, tree }) => [
-      claim.kind === 'survives' &&
-        lost !== 0 &&
-        tree.some(({ pools }) => pools.some(({ isLastResort }) => isLastResort)) &&
-        'no lost endpoint is flapping, since on_all_down answers only when all are down',
-    ],
+    state: { cell: 'DISPUTED STALE ABSENT FLAPPING REJOINED' },
   },
   {
     // A server proves again with the overrides in force, and counts each in full.
@@ -57,7 +51,7 @@ export const MODEL: readonly Row[] = [
     state: {
       override: 'target action percent startsAt expiresAt',
       health: 'drainedFrom',
-      cell: 'DRAINED FORCED PARTIAL_SHIFT',
+      cell: 'DRAINED FORCED HELD PARTIAL_SHIFT',
     },
   },
   {
@@ -206,7 +200,7 @@ export const MODEL: readonly Row[] = [
     state: {
       snapshot: 'revision bodies epochs challenges updated awaited expired unheard signing',
       health: 'changesAt seenAt',
-      cell: 'STABILITY_MAX DEGRADED',
+      cell: 'STABILITY_MAX',
     },
   },
   {

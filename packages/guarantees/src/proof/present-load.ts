@@ -1,5 +1,5 @@
 import type { Configuration, Site } from '@windrose/config'
-import { cellVerdict, FORCED, Verdict } from '@windrose/steering'
+import { cellResult, FORCED, Verdict } from '@windrose/steering'
 import type { Dependants } from '../loss/dependants.ts'
 import type { PredictedConfiguration } from '../loss/dependency-index.ts'
 import { findOverloads, findPossibleOverload, limitsOf, type Overload } from '../loss/find-overloads.ts'
@@ -152,7 +152,7 @@ function findDownSites({ endpoints, sites }: PredictedConfiguration, { health }:
     if (endpoint.weight === 0) continue
     const cell = health.cells[endpoint.index]!
     all.add(site)
-    if (cellVerdict(cell) !== Verdict.down || (cell & FORCED) !== 0) alive.add(site)
+    if (cellResult(cell) !== Verdict.down || (cell & FORCED) !== 0) alive.add(site)
   }
   return [...all].flatMap((site) => (alive.has(site) ? [] : sites[site]!.name))
 }

@@ -49,7 +49,9 @@ export function defaultTimeoutMs(intervalMs: number): number {
 }
 
 /** The longest time from the death of a target until a reporter reports it. */
-export function detectionMs({ intervalMs, fall, timeoutMs, downAfterMs = 0 }: Check): number {
+export function detectionMs(check: Check): number {
+  if (check.type === 'push') return check.ttlMs
+  const { intervalMs, fall, timeoutMs, downAfterMs = 0 } = check
   return intervalMs * Math.max(fall, probesToCover(downAfterMs, intervalMs)) + timeoutMs
 }
 

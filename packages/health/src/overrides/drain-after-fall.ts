@@ -18,5 +18,11 @@ export function drainAfterFall(
   const id = idOf(count)
   if (made.has(id)) return undefined
   const reason = `the pool went down and has "failback: manual"; to use it again: windrose failback ${service}/${site}`
-  return { id, target: { kind: 'pool', service, site }, action: 'drain', reason, author: 'windrose', createdAt: timeMs }
+  return { id, target: { kind: 'pool', service, site }, action: 'drain', reason, author: AUTHOR, createdAt: timeMs }
 }
+
+export function isDrainAfterFall({ action, author, target }: Override): boolean {
+  return action === 'drain' && author === AUTHOR && target.kind === 'pool'
+}
+
+const AUTHOR = 'windrose'

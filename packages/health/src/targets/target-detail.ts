@@ -7,7 +7,7 @@ export interface TargetDetail {
   readonly isUp: boolean
   /** The reason of the latest result that agrees with the state: `status 200`. */
   readonly reason: string
-  /** The state is unknown, and the latest probe failed; it was not just inconclusive. This is not sent to other processes. */
+  /** The state is unknown, and the latest probe failed; it was not just inconclusive. */
   readonly hasFailed?: true
   /** The state is unknown, because the check cannot run. This is not sent to other processes. */
   readonly isBlind?: true
@@ -17,6 +17,11 @@ export interface TargetDetail {
   readonly latencyMs?: number
   /** The target's load, if the check reads it. */
   readonly load?: LoadFigure
+}
+
+/** Whether a failed probe got no packet from its target. It goes by the reason, which the probers of all releases send. */
+export function isUnreachable({ reason }: Pick<TargetDetail, 'reason'>): boolean {
+  return /^(no connection within|no echo reply|connection timed out|(host|network) unreachable)/.test(reason)
 }
 
 /**
@@ -31,16 +36,16 @@ export interface PackedDetails {
   readonly loads: readonly (readonly [position: number, load: LoadFigure])[]
 }
 
-/** 0: not up, 1: up, 2: degraded. */
-type UpState = 0 | 1 | 2
+/** 0: not up, 1: up, 2: degraded, 3: `hasFailed`, which version 0.3.0 reads as 0. */
+type UpState = 0 | 1 | 2 | 3
 
 export function packDetails(details: readonly (TargetDetail | undefined)[]): PackedDetails {
   const reasons = new Map<string, [string, UpState, number[]]>()
   const loads: [number, LoadFigure][] = []
   const latency = details.map((detail, position) => {
     if (detail === undefined) return 0
-    const { isUp, reason, degraded = false, latencyMs = 0, load } = detail
-    const state = isUp ? (degraded ? 2 : 1) : 0
+    const { isUp, reason, hasFailed, degraded = false, latencyMs = 0, load } = detail
+    const state = isUp ? (degraded ? 2 : 1) : hasFailed ? 3 : 0
     const key = `${state} ${reason}`
     const known = reasons.get(key)
     if (known === undefined) reasons.set(key, [reason, state, [position]])
@@ -57,12 +62,13 @@ export function packDetails(details: readonly (TargetDetail | undefined)[]): Pac
  */
 export function readDetails(packed: unknown, count: number): DetailLookup {
   const { reasons, latency, loads } = (packed ?? {}) as Readonly<Record<string, unknown>>
-  const published: Pick<TargetDetail, 'isUp' | 'reason' | 'degraded'>[] = []
+  const published: Pick<TargetDetail, 'isUp' | 'reason' | 'degraded' | 'hasFailed'>[] = []
   const reasonOf = new Uint32Array(count)
   for (const [reason, state, positions] of listOf(reasons).map(listOf)) {
     if (typeof reason !== 'string') continue
     const isUp = state === 1 || state === 2
-    published.push({ isUp, reason: printableText(reason, REASON_MAX), ...(state === 2 ? { degraded: true } : {}) })
+    const flags = state === 2 ? { degraded: true } : state === 3 ? ({ hasFailed: true } as const) : {}
+    published.push({ isUp, reason: printableText(reason, REASON_MAX), ...flags })
     for (const position of listOf(positions)) if (typeof position === 'number') reasonOf[position] = published.length
   }
   const latencies = listOf(latency)

@@ -87,4 +87,4 @@ function drawCourse({ chance, network, member }: SimulatedProcess, target: Probe
 const NEVER = Number.POSITIVE_INFINITY
 const PASSED = { outcome: 'success', reason: 'connected' } as const
 const NO_ANSWER = { outcome: 'failure', reason: 'no answer' } as const
-const NO_CONNECTION = { outcome: 'failure', reason: 'timeout' } as const
+const NO_CONNECTION = { outcome: 'failure', reason: 'connection timed out' } as const

@@ -53,9 +53,9 @@ export const FAULTS = {
 
 export type FaultKind = keyof typeof FAULTS
 
-/** The kinds that any history may have. Days pass only where a subject says so. */
+/** The kinds that any history may have. Days pass and disks hang only where a subject says so. */
 export const COMMON_FAULTS: readonly FaultKind[] = (Object.keys(FAULTS) as FaultKind[]).filter(
-  (kind) => kind !== 'days',
+  (kind) => kind !== 'days' && kind !== 'hung',
 )
 
 export function printFault({ kind, at, to, skewMs }: Fault): string {

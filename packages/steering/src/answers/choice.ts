@@ -1,6 +1,7 @@
 import type { Basis } from '../decision.ts'
 import type { Tier } from '../policies/tier.ts'
-import { allOf, type NestedDecision, type PoolState } from '../pools/pool-state.ts'
+import type { NestedDecision, PoolState } from '../pools/pool-state.ts'
+import type { ByHealth } from '../pools/sort-by-health.ts'
 import type { Endpoint } from '../service.ts'
 
 /** The endpoints that serve, the tier they come from, and why. */
@@ -22,24 +23,27 @@ export interface Members {
 /**
  * Chooses what serves: tries the bases from best to worst, each over all tiers before the next basis.
  *
- *   up         the first tier with a pool that has enough up: the up endpoints of such pools
- *   panic      the first tier with anything up: its up endpoints
- *   standby    the first tier with an endpoint on standby that is up
- *   flapping   the first tier with an endpoint that flaps; then those on standby
- *   unknown    the first tier with an endpoint that has no verdict; then those on standby
- *   drained    the first tier with a drained endpoint that is not down: up before flapping before unknown
- *   lapsed     the first tier with a flapping endpoint that was recently down for long
- *   disputed   the first tier with an endpoint that is down by the votes, although some place sees it up; drained ones last
- *   all-down   the first tier with a dead endpoint: all of them; those on standby and drained ones only if there are no
- *              others at all
- *   none       every candidate is forced down, or there is none
+ *   up            the first tier with a pool that has enough up: the up endpoints of such pools
+ *   panic         the first tier with anything up: its up endpoints
+ *   standby       the first tier with an endpoint on standby that is up
+ *   flapping      the first tier with an endpoint that flaps, and is up now; then those on standby
+ *   unknown       the first tier with an endpoint that is not probed yet, or stale; then those on standby
+ *   drained       the first tier with a drained endpoint that is not down: up before flapping before unknown
+ *   disputed      the first tier with an endpoint that is down by the votes, although some place sees it up
+ *   all-down      the first tier with an endpoint that is down
+ *   unreachable   the same for those that gave no sign of life before the outage
+ *   never-up      the same for those that have failed every probe. From `disputed` on, standby and drained ones come last
+ *   none          every candidate is forced down, or there is none
  *
  * A better basis in a later tier beats a worse one in an earlier tier: a far site that works is better than a near one that does
  * not. A nested service serves on the basis of its own decision.
+ *
+ * Pools that manual failback holds come after other drained ones, and the last tier first. If the pool that took over fails for a
+ * moment, it is held too, and its clients must not fall back to the first.
  */
 export function chooseEndpoints(tiers: readonly Tier[]): Choice {
   for (const [number, level] of LEVELS.entries()) {
-    for (const [index, tier] of tiers.entries()) {
+    for (const [index, tier] of level.isHeld ? [...tiers.entries()].reverse() : tiers.entries()) {
       const serving = serveLevel(level, tier)
       if (serving !== undefined) return { basis: level.basis, tier: index, level: number, ...serving }
     }
@@ -61,6 +65,8 @@ export function serveUp(tier: Tier): Members | undefined {
 /** What a pool serves on one basis; nothing if the basis does not apply to the pool. */
 interface Level {
   readonly basis: Basis
+  /** It has the pools that manual failback holds. */
+  readonly isHeld?: true
   readonly serve: (state: PoolState) => readonly Endpoint[]
 }
 
@@ -95,14 +101,36 @@ const LEVELS: readonly Level[] = [
   { basis: 'flapping', serve: ({ standby }) => standby.flapping },
   { basis: 'unknown', serve: ({ inService }) => inService.unknown },
   { basis: 'unknown', serve: ({ standby }) => standby.unknown },
-  { basis: 'drained', serve: ({ drained }) => drained.up },
-  { basis: 'drained', serve: ({ drained }) => drained.flapping },
-  { basis: 'drained', serve: ({ drained }) => drained.unknown },
-  { basis: 'lapsed', serve: ({ inService, standby }) => [...inService.lapsed, ...standby.lapsed] },
-  { basis: 'disputed', serve: ({ inService }) => inService.disputed },
-  { basis: 'disputed', serve: ({ standby }) => standby.disputed },
-  { basis: 'disputed', serve: ({ drained }) => drained.disputed },
-  { basis: 'all-down', serve: ({ considered }) => considered },
-  { basis: 'all-down', serve: ({ standby }) => allOf(standby) },
-  { basis: 'all-down', serve: ({ drained }) => allOf(drained) },
+  { basis: 'drained', serve: ({ drained, isHeld }) => (isHeld ? [] : drained.up) },
+  { basis: 'drained', serve: ({ drained, isHeld }) => (isHeld ? [] : drained.flapping) },
+  {
+    basis: 'drained',
+    isHeld: true,
+    serve: ({ drained, isHeld }) => (isHeld ? [...drained.up, ...drained.flapping] : []),
+  },
+  ...drainedLevels('drained', 'unknown'),
+  ...failedLevels('disputed', 'disputed'),
+  ...failedLevels('all-down', 'down'),
+  ...failedLevels('unreachable', 'unreachable'),
+  ...failedLevels('never-up', 'neverUp'),
 ]
+
+function failedLevels(basis: Basis, rank: keyof ByHealth): readonly Level[] {
+  return [
+    { basis, serve: ({ inService }) => inService[rank] },
+    { basis, serve: ({ standby }) => standby[rank] },
+    ...drainedLevels(basis, rank),
+  ]
+}
+
+function drainedLevels(basis: Basis, rank: keyof ByHealth): readonly Level[] {
+  return [
+    { basis, serve: ({ drained, isHeld }) => (isHeld ? [] : drained[rank]) },
+    { basis, isHeld: true, serve: ({ drained, isHeld }) => (isHeld ? drained[rank] : []) },
+  ]
+}
+
+/** Whether a choice was made among the pools that manual failback holds. */
+export function isAmongHeld({ level }: Choice): boolean {
+  return LEVELS[level]?.isHeld === true
+}

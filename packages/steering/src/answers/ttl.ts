@@ -1,6 +1,7 @@
 import { cellAt, cellStability, type HealthTable } from '../health-table.ts'
 import type { Tier } from '../policies/tier.ts'
-import { allOf, type PoolState } from '../pools/pool-state.ts'
+import type { PoolState } from '../pools/pool-state.ts'
+import { allOf } from '../pools/sort-by-health.ts'
 import type { Endpoint, Service } from '../service.ts'
 import type { Choice } from './choice.ts'
 

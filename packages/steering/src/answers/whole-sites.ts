@@ -49,8 +49,9 @@ function levelsOf(tiers: readonly Tier[], ipv6: readonly PoolState[]): ReadonlyM
   )
 }
 
-/** Addresses that are new or on standby do not count: their site is as good as without them. */
+/** Addresses that are new, have never been up or are on standby do not count: their site is as good as without them. */
 export function isAbsent({ candidates, inService, nested }: PoolState): boolean {
-  if (nested !== undefined) return nested.decision.basis === 'unknown' || nested.decision.basis === 'standby'
-  return inService.unknown.length === candidates.length || candidates.every(({ standby }) => standby === true)
+  if (nested !== undefined) return ['unknown', 'never-up', 'standby'].includes(nested.decision.basis)
+  const unseen = inService.unknown.length + inService.neverUp.length
+  return unseen === candidates.length || candidates.every(({ standby }) => standby === true)
 }

@@ -2,15 +2,17 @@ import type { Decision, TraceLine } from '../decision.ts'
 import {
   cellAt,
   cellDrainedPercent,
+  cellResult,
   cellVerdict,
-  DEGRADED,
+  DISPUTED,
   DRAINED,
   FORCED,
   type HealthTable,
-  LAPSED,
+  isAbsentCell,
   Verdict,
 } from '../health-table.ts'
-import { allOf, isTooFew, type PoolState, servesFamily, sumWeights } from '../pools/pool-state.ts'
+import { isTooFew, type PoolState, servesFamily, sumWeights } from '../pools/pool-state.ts'
+import { allOf } from '../pools/sort-by-health.ts'
 import type { Endpoint, Family, Pool, Service } from '../service.ts'
 import { listLabels, listTexts } from './trace-text.ts'
 
@@ -76,7 +78,8 @@ export function traceEligible(pools: readonly PoolState[], view: number, health:
     for (const endpoint of state.candidates) {
       const cell = cellAt(health, view, endpoint.index)
       const isKept = cellVerdict(cell) !== Verdict.up && up.has(endpoint)
-      const remark = isKept ? `kept while another is up: ${describeCell(cell)}` : remarkOn(cell)
+      const why = cellResult(cell) === Verdict.up ? 'because its pool needs it' : 'while another is up'
+      const remark = isKept ? `kept ${why}: ${describeCell(cell)}` : remarkOn(cell)
       if (remark === '') continue
       if (!groups.has(remark)) groups.set(remark, [])
       groups.get(remark)!.push(endpoint)
@@ -107,12 +110,12 @@ function remarkOn(cell: number): string {
   return state === 'up' ? '' : `kept: ${state}`
 }
 
-/** The verdict of a cell with its flags: `down`, `forced up`, `drained, up (degraded)`. */
+/** The verdict of a cell with its flags: `down`, `forced up`, `drained, flapping (down now)`. */
 export function describeCell(cell: number): string {
   const verdict = cellVerdict(cell)
   const isForced = (cell & FORCED) !== 0
   const word = `${isForced ? 'forced ' : ''}${WORDS[verdict]}`
-  const flags = [(cell & LAPSED) !== 0 ? QUALIFIERS[verdict] : '', (cell & DEGRADED) !== 0 ? 'degraded' : '']
+  const flags = [verdict === Verdict.flapping ? `${WORDS[cellResult(cell)]} now` : '', qualify(cell)]
   const shown = flags.filter((flag) => flag !== '')
   const state = shown.length > 0 ? `${word} (${shown.join(', ')})` : word
   const isDrained = (cell & DRAINED) !== 0 && !(isForced && verdict === Verdict.down)
@@ -123,11 +126,12 @@ export function describeCell(cell: number): string {
     : `${state}, drained for another ${percent} % of the clients`
 }
 
-const QUALIFIERS: Readonly<Record<Verdict, string>> = {
-  [Verdict.unknown]: 'stale: was up, no recent data',
-  [Verdict.up]: '',
-  [Verdict.down]: 'up from some vantage',
-  [Verdict.flapping]: 'after a long outage',
+function qualify(cell: number): string {
+  if (cellResult(cell) === Verdict.up) return ''
+  const isDown = cellResult(cell) === Verdict.down
+  if ((cell & DISPUTED) !== 0) return isDown ? 'up from some vantage' : 'stale: was up, no recent data'
+  if (!isAbsentCell(cell)) return ''
+  return isDown ? 'unreachable' : 'has failed every probe'
 }
 
 const WORDS: Readonly<Record<Verdict, string>> = {
@@ -158,7 +162,7 @@ export function nameThreshold({ pool, healthy, nested }: PoolState): string {
 
 function explainCondition({ pool, healthy, condition, inService, nested }: PoolState, panic: number): string {
   const { up } = inService
-  const known = allOf({ ...inService, unknown: [] })
+  const known = allOf({ ...inService, unknown: [], neverUp: [] })
   switch (condition) {
     case 'ok':
       return 'has enough endpoints up'

@@ -45,8 +45,8 @@ describe('the trace shows', () => {
     ['~U', 'dropped: drained, up'],
     ['~D', 'dropped: drained, down'],
     ['?', 'dropped: unknown'],
-    ['F', 'dropped: flapping'],
-    ['L', 'dropped: flapping (after a long outage)'],
+    ['F', 'dropped: flapping (up now)'],
+    ['L', 'dropped: flapping (down now)'],
     ['U w0', 'dropped: weight 0'],
   ])('the trace of the endpoint %s says: %s', (text, remark) => {
     expect(linesOf(fixture({ fra: [text, 'U'] }), 'eligible')).toContain(`fra: fra1 ${remark}`)
@@ -73,12 +73,12 @@ describe('the trace shows', () => {
     ],
     ['unknown', ['?'], 'tier 1 (fra) serves: nothing is up; it is the first with endpoints in an unknown state'],
     ['drained', ['~U'], 'tier 1 (fra) serves: nothing else is healthy; it is the first with healthy drained endpoints'],
-    ['flapping', ['F'], 'tier 1 (fra) serves: nothing is up; it is the first with flapping endpoints'],
     [
-      'lapsed',
-      ['L'],
-      'tier 1 (fra) serves: nothing is healthy; it is the first with endpoints that flap after a long outage',
+      'flapping',
+      ['F'],
+      'tier 1 (fra) serves: nothing is steadily up; it is the first with flapping endpoints that are up now',
     ],
+    ['never-up', ['N'], 'tier 1 (fra) serves: no endpoint has ever been up; failing open to the first tier'],
     ['all-down', ['D'], 'tier 1 (fra) serves: everything is down; failing open to the first tier'],
     ['none', ['!D'], 'no tier may serve: every candidate is forced down'],
   ])('the trace shows why a tier serves on the basis %s', (_, fra, text) => {

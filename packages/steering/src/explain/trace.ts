@@ -1,11 +1,11 @@
 import { printMore, printNumber, printPrecisePercent } from '@windrose/text'
-import type { Choice } from '../answers/choice.ts'
+import { type Choice, isAmongHeld } from '../answers/choice.ts'
 import { answerLength } from '../answers/circle.ts'
 import { BUCKETS } from '../answers/client-bucket.ts'
 import type { Filled } from '../answers/fill-up.ts'
 import type { Lifetime } from '../answers/ttl.ts'
 import type { ClientClass } from '../client-map.ts'
-import { ANSWERS_MAX, type Decision, type TraceLine, type Variant } from '../decision.ts'
+import { ANSWERS_MAX, type Decision, isAllDown, type TraceLine, type Variant } from '../decision.ts'
 import type { HealthTable } from '../health-table.ts'
 import { getsNothing } from '../policies/geo.ts'
 import { orderByTieBreak } from '../policies/tie-break.ts'
@@ -133,8 +133,10 @@ function traceTiers(service: Service, findings: Findings): TraceLine[] {
   else {
     const passed = choice.basis === 'up' ? tiers.slice(0, choice.tier) : []
     lines.push(...passed.map((tier, i) => `tier ${i + 1} is skipped: ${listConditions(tier)}`))
-    lines.push(`tier ${choice.tier + 1} (${listSites(serving)}) serves: ${BASES[choice.basis]}`)
-    if (choice.basis === 'all-down' && service.onAllDown !== 'serve_all') {
+    lines.push(
+      `tier ${choice.tier + 1} (${listSites(serving)}) serves: ${isAmongHeld(choice) ? HELD : BASES[choice.basis]}`,
+    )
+    if (isAllDown(choice.basis) && service.onAllDown !== 'serve_all') {
       lines.push(`on_all_down is ${service.onAllDown}: nothing is answered`)
     }
     if (lead !== undefined) lines.push(explainFollowing(lead, findings))
@@ -150,16 +152,19 @@ function explainFollowing({ plan, choice }: Findings, { pools }: Findings): stri
   return `IPv6 follows IPv4 to the same site (missing_family: same_site)${has}`
 }
 
+const HELD = 'nothing else is healthy; of the best pools that wait for a manual failback, it is the last'
+
 const BASES: Readonly<Record<Choice['basis'], string>> = {
   up: 'it is the first with enough endpoints up',
   panic: 'all tiers are below the panic threshold; it is the first with an endpoint up',
   standby: 'nothing else is up; it is the first with healthy standby endpoints',
-  flapping: 'nothing is up; it is the first with flapping endpoints',
+  flapping: 'nothing is steadily up; it is the first with flapping endpoints that are up now',
   unknown: 'nothing is up; it is the first with endpoints in an unknown state',
   drained: 'nothing else is healthy; it is the first with healthy drained endpoints',
-  lapsed: 'nothing is healthy; it is the first with endpoints that flap after a long outage',
   disputed: 'everything is down; it is the first with endpoints that are up from some vantage',
   'all-down': 'everything is down; failing open to the first tier',
+  unreachable: 'everything is unreachable; failing open to the first tier',
+  'never-up': 'no endpoint has ever been up; failing open to the first tier',
   'forced-down': 'nothing may be served',
   none: 'nothing may be served',
 }

@@ -1,25 +1,8 @@
 import type { ClientClass } from '../client-map.ts'
 import type { HealthTable } from '../health-table.ts'
 import { emptyState } from '../pools/pool-state.ts'
-import { allSteps, type Pool, type Service } from '../service.ts'
-import { getsNothing } from './geo.ts'
+import type { Service } from '../service.ts'
 import { splitTiers } from './tiers.ts'
-
-/** The areas whose clients never get other pools than these. Areas that get nothing are left out. */
-export function listFences({ steps, pools }: Pick<Service, 'steps' | 'pools'>): readonly Fence[] {
-  return allSteps(steps).flatMap((step) =>
-    step.kind === 'geo'
-      ? step.areas
-          .filter((area) => area.fence && !getsNothing(area))
-          .map(({ label, tiers }) => ({ label, pools: tiers.flat().map((position) => pools[position]!) }))
-      : [],
-  )
-}
-
-export interface Fence {
-  readonly label: string
-  readonly pools: readonly Pool[]
-}
 
 export interface Reach {
   readonly positions: readonly number[]

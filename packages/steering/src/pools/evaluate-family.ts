@@ -5,7 +5,7 @@ import { mixByClient, mixByDraw } from '../answers/mix.ts'
 import { isMoved, type SpreadRule, spreadMembers } from '../answers/spread-members.ts'
 import { limitLifetime, listWithIpv6 } from '../answers/ttl.ts'
 import { chooseSites } from '../answers/whole-sites.ts'
-import type { Decision } from '../decision.ts'
+import { type Decision, isAllDown } from '../decision.ts'
 import type { BareDecision, Findings, SteeringQuestion } from '../explain/trace.ts'
 import type { HealthTable } from '../health-table.ts'
 import type { Tier } from '../policies/tier.ts'
@@ -40,7 +40,7 @@ export function evaluateFamily(
     ipv6.length === 0
       ? { tiers: plan.tiers, choice: chooseEndpoints(plan.tiers), failing: NONE_FAILING }
       : chooseSites(plan.tiers, ipv6)
-  const isRefused = choice.basis === 'all-down' && service.onAllDown !== 'serve_all'
+  const isRefused = isAllDown(choice.basis) && service.onAllDown !== 'serve_all'
   const byClient = plan.draw === 'consistent' || choice.nested.some(({ decision }) => decision.buckets !== undefined)
   const rule: SpreadRule = { service, draw: plan.draw, byClient }
   const standIn = findStandIn(service, plan, choice)
@@ -62,7 +62,7 @@ export function evaluateFamily(
     empty: last?.empty ?? (isRefused && service.onAllDown === 'servfail' ? 'servfail' : 'nodata'),
     pick: last?.pick ?? (byClient ? 'client' : 'random'),
     buckets: filled.spread.buckets,
-    basis: last !== undefined ? 'all-down' : isForcedDown(plan, choice) ? 'forced-down' : choice.basis,
+    basis: isRefused || last !== undefined ? 'all-down' : isForcedDown(plan, choice) ? 'forced-down' : choice.basis,
     ttl: client.endsSoon
       ? Math.min(lifetime.ttl, service.ttl.min)
       : Math.min(lifetime.ttl, Math.max(service.ttl.min, last?.ttl ?? lifetime.ttl)),
@@ -77,7 +77,7 @@ export function evaluateFamily(
  * family do not.
  */
 function findStandIn({ pools }: Service, plan: Tiers, choice: Choice): Service | undefined {
-  const isDown = choice.basis === 'all-down' || isForcedDown(plan, choice)
+  const isDown = isAllDown(choice.basis) || isForcedDown(plan, choice)
   if (!isDown || plan.areas.some(({ fence }) => fence)) return undefined
   return pools.find(({ isLastResort }) => isLastResort)?.nested?.service
 }

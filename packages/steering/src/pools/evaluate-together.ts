@@ -5,6 +5,7 @@ import { NO_ADDRESS } from '../answers/mix.ts'
 import { type SpreadRule, spreadMembers } from '../answers/spread-members.ts'
 import { shorterLifetime } from '../answers/ttl.ts'
 import { isAbsent } from '../answers/whole-sites.ts'
+import { isAllDown } from '../decision.ts'
 import type { Findings, SteeringQuestion } from '../explain/trace.ts'
 import type { Tier } from '../policies/tier.ts'
 import { splitTiers, type Tiers } from '../policies/tiers.ts'
@@ -105,7 +106,7 @@ function follow(question: SteeringQuestion, { lead, sites, ipv6, witnesses }: Le
   const present = serving.filter((state) => levelOf(state) === best)
   if (serving.some((state) => levelOf(state) > best && !isAbsent(state))) return undefined
   const basis = present.length === 0 ? lead.choice : chooseLevel(lead.choice, best)
-  if (basis.basis === 'all-down' && service.onAllDown !== 'serve_all') return undefined
+  if (isAllDown(basis.basis) && service.onAllDown !== 'serve_all') return undefined
   const members = serveAlike(basis, present)
   const byClient =
     lead.outcome.pick === 'client' || members.nested.some(({ decision }) => decision.buckets !== undefined)

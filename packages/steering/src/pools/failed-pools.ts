@@ -2,27 +2,37 @@ import { UNPLACED } from '../client-map.ts'
 import { decide } from '../decide.ts'
 import type { HealthTable } from '../health-table.ts'
 import type { Family, Service } from '../service.ts'
-import { isTooFew, type PoolState, readPools } from './pool-state.ts'
+import { isTooFew, type PoolQuestion, type PoolState, poolCondition, readPools, readPresent } from './pool-state.ts'
+import { allOf } from './sort-by-health.ts'
+
+/** `down`: too little of its weight is up. `small`: it is only below its `minHealthy`. */
+export type PoolFailure = 'down' | 'small'
 
 /**
- * Positions of the pools that have failed in the global view, for at least one family: too little of their weight is up, or they
- * have fallen below `minHealthy`. Endpoints that have no verdict, or that an operator has forced down, have not failed.
+ * Whether a pool has failed by the present results. Undefined if that is open: endpoints that have no verdict, or that an operator
+ * keeps out, have not failed.
  */
-export function failedPools(service: Service, health: HealthTable): ReadonlySet<number> {
-  const failed = mostlyDownPools(service, health)
-  if (!hasMinimum(service)) return failed
-  const small = findPools(service, health, ({ pool, healthy, inService, forcedDown }) =>
-    isTooFew(pool, healthy + inService.unknown.length + forcedDown.length),
-  )
-  return new Set([...failed, ...small, ...emptyPools(service).map(({ position }) => position)])
+export function presentState(question: Omit<PoolQuestion, 'ramped'>, position: number): PoolFailure | 'ok' | undefined {
+  const state = readPresent(question, position)
+  if (state === undefined || state.condition === 'ok') return state && 'ok'
+  const { pool, healthy, inService, drained, forcedDown } = state
+  const byShare = poolCondition(inService, question.service.panic)
+  if (byShare === 'down' || byShare === 'panic') return 'down'
+  // An endpoint that has never been up may still be starting, but it does not make up for one that is down.
+  const hasDead = inService.disputed.length + inService.down.length + inService.unreachable.length > 0
+  const open = inService.unknown.length + (hasDead ? 0 : inService.neverUp.length)
+  return isTooFew(pool, healthy + open + allOf(drained).length + forcedDown.length) ? 'small' : undefined
 }
 
-/** The failed pools that have too little of their weight up, whatever their `minHealthy`. */
-export function mostlyDownPools(service: Service, health: HealthTable): ReadonlySet<number> {
-  const byShare = hasMinimum(service)
-    ? { ...service, pools: service.pools.map(({ minHealthy: _, ...pool }) => pool) }
-    : service
-  return findPools(byShare, health, ({ condition }) => condition === 'down' || condition === 'panic')
+/** The pools that have failed in the global view for at least one family, by position. Other services are left out. */
+export function failedPools(service: Service, health: HealthTable): ReadonlyMap<number, PoolFailure> {
+  const failed = new Map<number, PoolFailure>(emptyPools(service).map(({ position }) => [position, 'small']))
+  for (const position of service.pools.keys()) {
+    const states = FAMILIES.map((family) => presentState({ service, family, view: 0, health }, position))
+    if (states.includes('down') || states.includes('small'))
+      failed.set(position, states.includes('down') ? 'down' : 'small')
+  }
+  return failed
 }
 
 function hasMinimum({ pools }: Service): boolean {
@@ -74,7 +84,7 @@ export function avoidedPools(service: Service, health: HealthTable): ReadonlySet
 
 function isTroubled({ condition, inService, nested }: PoolState): boolean {
   if (nested !== undefined) return false
-  const flaps = inService.flapping.length + inService.lapsed.length > 0
+  const flaps = inService.flapping.length > 0
   return condition === 'down' || condition === 'panic' || (condition === 'unsure' && flaps)
 }
 

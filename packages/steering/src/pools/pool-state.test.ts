@@ -2,7 +2,8 @@ import fc from 'fast-check'
 import type { HealthTable } from '../health-table.ts'
 import type { Family, Service } from '../service.ts'
 import { anyFixture, fixture } from '../testing/fixtures.ts'
-import { allOf, readPools } from './pool-state.ts'
+import { readPools } from './pool-state.ts'
+import { allOf } from './sort-by-health.ts'
 
 describe('enough of a pool is up', () => {
   // The required number of n equal endpoints is panic * n, rounded up.
@@ -63,7 +64,9 @@ describe('readPools', () => {
     ['U F L', 'panic'],
     ['D ?', 'unsure'],
     ['D F', 'unsure'],
-    ['D L', 'unsure'],
+    ['D L', 'down'],
+    ['D N', 'down'],
+    ['N N', 'unsure'],
     ['D D', 'down'],
     ['D ~U', 'down'],
     ['~U !D', 'aside'],

@@ -1,61 +1,20 @@
 import type { Decision } from '../decision.ts'
-import {
-  cellAt,
-  cellRamp,
-  cellVerdict,
-  DISPUTED,
-  DRAINED,
-  FORCED,
-  type HealthTable,
-  LAPSED,
-  Verdict,
-  WARMING,
-} from '../health-table.ts'
+import { cellAt, DRAINED, FLAPPING, type HealthTable } from '../health-table.ts'
 import type { Endpoint, Family, Pool, Service } from '../service.ts'
-import { FULL_RAMP, rampPercent } from './ramp.ts'
+import { type ByHealth, NOBODY, NOTHING, type Reading, rankOf, type Sorted, sortByHealth } from './sort-by-health.ts'
 
-/**
- * The state of one pool for one question: which of its endpoints may be served, and how good the pool is as a whole.
- *
- * Every candidate is in exactly one list:
- *
- *   forced down ....... forcedDown   never served: an operator said so
- *   drained ........... drained      served only when nothing else is up, flapping or unknown
- *   on standby ........ standby      served only when no other is up
- *   any other ......... inService    by its health; only these make the pool ok or failed
- */
-export interface PoolState {
+/** The state of one pool for one question: which of its endpoints may be served, and how good the pool is as a whole. */
+export interface PoolState extends Sorted {
   readonly pool: Pool
   /** Index into the service's pools. */
   readonly position: number
   /** Endpoints of the family with a weight above 0, in the order of the file. */
   readonly candidates: readonly Endpoint[]
-  /** All that are in service. */
-  readonly considered: readonly Endpoint[]
-  readonly inService: ByHealth
-  readonly standby: ByHealth
-  readonly drained: ByHealth
-  readonly forcedDown: readonly Endpoint[]
   /** How many of `considered` are up by their own verdicts. */
   readonly healthy: number
   readonly condition: Condition
   /** The decision of the nested service that the pool stands for, for the same client. */
   readonly nested: NestedDecision | undefined
-}
-
-export interface ByHealth {
-  readonly up: readonly Endpoint[]
-  readonly flapping: readonly Endpoint[]
-  readonly unknown: readonly Endpoint[]
-  /** Flapping, and recently down for long. */
-  readonly lapsed: readonly Endpoint[]
-  /** Down by the votes, although some place sees it up. */
-  readonly disputed: readonly Endpoint[]
-  readonly down: readonly Endpoint[]
-}
-
-export function allOf({ up, flapping, unknown, lapsed, disputed, down }: ByHealth): readonly Endpoint[] {
-  return [...up, ...flapping, ...unknown, ...lapsed, ...disputed, ...down]
 }
 
 export interface NestedDecision {
@@ -69,7 +28,7 @@ export interface NestedDecision {
  * - `panic`: something is up, but too little of its weight, or fewer than `minHealthy`: the policy moves on to the next pool that
  *   has enough. If there is none, what is up serves.
  * - `unsure`: nothing is up, and not all of it is down.
- * - `down`: all of it is down.
+ * - `down`: all of it is down, but for endpoints that have never been up.
  * - `aside`: it has candidates, but all are drained, forced down or on standby.
  */
 export type Condition = 'ok' | 'panic' | 'unsure' | 'down' | 'aside'
@@ -109,20 +68,45 @@ export function readPools(question: PoolQuestion, decideNested: NestedDecider): 
       states.push(whole)
       return
     }
-    const state = readPool(whole, question, question.ramped)
+    const state = readWithReserve(whole, question, question.ramped)
     // Clients wait for a new endpoint only within its pool: growth must not send them to another site.
-    states.push(state.condition === 'ok' || question.ramped === 0 ? state : readPool(whole, question, 0))
+    states.push(state.condition === 'ok' || question.ramped === 0 ? state : readWithReserve(whole, question, 0))
   })
   return states
 }
 
-/** `warmed` takes the place of `ramped` for new endpoints. */
-function readPool(whole: PoolState, question: PoolQuestion, warmed: number): PoolState {
+/**
+ * Endpoints that have restarted one by one are left out only while the others can do without them. So a rolling deploy neither
+ * fails the pool over, nor sends all its clients to the last machine that has not restarted yet.
+ */
+function readWithReserve(whole: PoolState, { service, view, health, ramped }: PoolQuestion, warmed: number): PoolState {
+  const reading: Reading = { view, health, ramped, warmed, usesReserve: false, ignored: 0 }
+  const state = readPool(whole, service, reading)
+  const isEnough = state.reserve === 0 || (state.condition === 'ok' && sumWeights(state.inService.up) >= state.reserve)
+  return isEnough ? state : readPool(whole, service, { ...reading, usesReserve: true })
+}
+
+/**
+ * A pool by the present results alone, without flapping and ramps. If it is drained as a whole, it is read without the drain.
+ * Undefined if it has no candidate.
+ */
+export function readPresent(
+  { service, family, view, health }: Omit<PoolQuestion, 'ramped'>,
+  position: number,
+): PoolState | undefined {
+  const whole = wellPools(service)[family][position]
+  if (whole === undefined) return undefined
+  const reading: Reading = { view, health, ramped: 0, warmed: 0, usesReserve: false, ignored: FLAPPING }
+  const state = readPool(whole, service, reading)
+  return state.considered.length > 0 ? state : readPool(whole, service, { ...reading, ignored: FLAPPING | DRAINED })
+}
+
+function readPool(whole: PoolState, { panic }: Service, reading: Reading): PoolState {
   const { pool, candidates } = whole
-  const sorted = sortByHealth(candidates, question, warmed)
+  const sorted = sortByHealth(candidates, reading)
   const healthy = sorted.inService.up.length
   const inService = pool.allWhileAnyUp ? allOrNone(sorted) : sorted.inService
-  const condition = healthy > 0 && isTooFew(pool, healthy) ? 'panic' : poolCondition(inService, question.service.panic)
+  const condition = healthy > 0 && isTooFew(pool, healthy) ? 'panic' : poolCondition(inService, panic)
   return { ...whole, ...sorted, inService, healthy, condition }
 }
 
@@ -150,7 +134,14 @@ function wellPool(service: string, pool: Pool, position: number): WellPool {
   const of = (family: Family): PoolState | undefined => {
     const candidates = pool.endpoints.filter((endpoint) => isCandidate(endpoint, family))
     if (candidates.length === 0) return undefined
-    const rest = { standby: NOTHING, drained: NOTHING, forcedDown: NOBODY, nested: undefined }
+    const rest = {
+      standby: NOTHING,
+      drained: NOTHING,
+      forcedDown: NOBODY,
+      reserve: 0,
+      isHeld: false,
+      nested: undefined,
+    }
     const inService = { ...NOTHING, up: candidates }
     const healthy = candidates.length
     const condition = isTooFew(pool, healthy) ? 'panic' : 'ok'
@@ -174,7 +165,7 @@ const remembered = new WeakMap<Service, WellPools>()
 function isWell(candidates: readonly Endpoint[], { view, health, ramped }: PoolQuestion): boolean {
   for (const { index, standby } of candidates) {
     const cell = cellAt(health, view, index)
-    if ((cell & DRAINED) !== 0 || standby === true || healthOf(cell, ramped) !== 'up') return false
+    if ((cell & DRAINED) !== 0 || standby === true || rankOf(cell, ramped) !== 'up') return false
   }
   return true
 }
@@ -190,20 +181,12 @@ export function emptyState(pool: Pool, position: number, nested?: NestedDecision
     standby: NOTHING,
     drained: NOTHING,
     forcedDown: [],
+    reserve: 0,
+    isHeld: false,
     healthy: 0,
     condition: CONDITIONS[nested?.decision.basis ?? 'none'],
     nested,
   }
-}
-
-const NOBODY: readonly Endpoint[] = []
-const NOTHING: ByHealth = {
-  up: NOBODY,
-  flapping: NOBODY,
-  unknown: NOBODY,
-  lapsed: NOBODY,
-  disputed: NOBODY,
-  down: NOBODY,
 }
 
 const CONDITIONS: Readonly<Record<Decision['basis'], Condition>> = {
@@ -213,9 +196,10 @@ const CONDITIONS: Readonly<Record<Decision['basis'], Condition>> = {
   flapping: 'unsure',
   unknown: 'unsure',
   drained: 'aside',
-  lapsed: 'unsure',
   disputed: 'down',
   'all-down': 'down',
+  unreachable: 'down',
+  'never-up': 'unsure',
   'forced-down': 'aside',
   none: 'aside',
 }
@@ -236,63 +220,27 @@ export function sumWeights(endpoints: readonly Endpoint[]): number {
   return endpoints.reduce((sum, endpoint) => sum + endpoint.weight, 0)
 }
 
-type Sorted = Pick<PoolState, 'considered' | 'inService' | 'standby' | 'drained' | 'forcedDown'>
-
-function sortByHealth(candidates: readonly Endpoint[], { view, health, ramped }: PoolQuestion, warmed: number): Sorted {
-  const considered: Endpoint[] = []
-  const sorted = { inService: NOTHING, standby: NOTHING, drained: NOTHING }
-  const forcedDown: Endpoint[] = []
-  for (const endpoint of candidates) {
-    const cell = cellAt(health, view, endpoint.index)
-    const state = healthOf(cell, (cell & WARMING) === 0 ? ramped : warmed)
-    const isStandby = endpoint.standby === true
-    const place = (cell & DRAINED) !== 0 ? 'drained' : isStandby ? 'standby' : 'inService'
-    if ((cell & FORCED) !== 0 && (state === 'down' || state === 'disputed')) forcedDown.push(endpoint)
-    else {
-      if (place === 'inService') considered.push(endpoint)
-      sorted[place] = withEndpoint(sorted[place], state, endpoint)
-    }
-  }
-  return { considered, ...sorted, forcedDown }
-}
-
 function allOrNone({ inService, considered }: Sorted): ByHealth {
   return inService.up.length === 0 ? inService : { ...NOTHING, up: considered }
 }
 
-/** This runs on an answering thread for every class of clients: empty lists are shared, the others grow in place. */
-function withEndpoint(sorted: ByHealth, state: keyof ByHealth, endpoint: Endpoint): ByHealth {
-  const own = sorted === NOTHING ? { ...NOTHING } : sorted
-  if (own[state] === NOBODY) (own as Record<keyof ByHealth, readonly Endpoint[]>)[state] = [endpoint]
-  else (own[state] as Endpoint[]).push(endpoint)
-  return own
-}
-
-function healthOf(cell: number, ramped: number): keyof ByHealth {
-  switch (cellVerdict(cell)) {
-    case Verdict.up:
-      if (cellRamp(cell) === FULL_RAMP || rampPercent(cellRamp(cell)) > ramped) return 'up'
-      return (cell & WARMING) === 0 ? 'down' : 'unknown'
-    case Verdict.flapping:
-      return (cell & LAPSED) === 0 ? 'flapping' : 'lapsed'
-    case Verdict.down:
-      return (cell & DISPUTED) === 0 ? 'down' : 'disputed'
-    default:
-      return 'unknown'
-  }
-}
-
 /**
- * Unknown endpoints prove nothing, so they do not count. A share that is just enough is enough: two of four equal endpoints, two
- * of three. The tolerance is there because 0.55 * 100 is 55.00000000000001 in floating point, and 55 of 100 must satisfy 0.55.
+ * Endpoints that are unknown or have never been up do not count, or growing a pool would fail it over. A share that is just enough
+ * is enough: two of four equal endpoints, two of three. The tolerance is there because 0.55 * 100 is 55.00000000000001 in floating
+ * point, and 55 of 100 must satisfy 0.55.
  */
-function poolCondition({ up, flapping, unknown, lapsed, disputed, down }: ByHealth, panic: number): Condition {
+export function poolCondition(
+  { up, flapping, unknown, disputed, down, unreachable, neverUp }: ByHealth,
+  panic: number,
+): Condition {
+  const dead = disputed.length + down.length + unreachable.length
   if (up.length > 0) {
-    if (flapping.length + lapsed.length + disputed.length + down.length === 0) return 'ok'
+    if (flapping.length + dead === 0) return 'ok'
     const upWeight = sumWeights(up)
-    const whole = upWeight + sumWeights(flapping) + sumWeights(lapsed) + sumWeights(disputed) + sumWeights(down)
+    const whole = upWeight + sumWeights(flapping) + sumWeights(disputed) + sumWeights(down) + sumWeights(unreachable)
     return upWeight < panic * whole * (1 - 1e-12) ? 'panic' : 'ok'
   }
-  if (flapping.length + unknown.length + lapsed.length > 0) return 'unsure'
-  return disputed.length + down.length > 0 ? 'down' : 'aside'
+  if (flapping.length + unknown.length > 0) return 'unsure'
+  if (dead > 0) return 'down'
+  return neverUp.length > 0 ? 'unsure' : 'aside'
 }

@@ -3,13 +3,16 @@ import { wholeAnswer } from '../answers/circle.ts'
 import type { ClientClass } from '../client-map.ts'
 import type { Decision } from '../decision.ts'
 import {
-  DEGRADED,
+  ABSENT,
+  DISPUTED,
   DRAINED,
+  FLAPPING,
   FORCED,
+  HELD,
   type HealthTable,
   healthCell,
-  LAPSED,
   RAMP_SHIFT,
+  REJOINED,
   STABILITY_MAX,
   Verdict,
   WARMING,
@@ -24,15 +27,16 @@ export interface Fixture {
 }
 
 /**
- * A fixture from a short text: sites with their endpoints, each written as `[!][~][+]VERDICT[/STABILITY] [KIND] [wWEIGHT] [gGROUP]
+ * A fixture from a short text: sites with their endpoints, each written as `[!][~][=][+]VERDICT[/STABILITY] [KIND] [wWEIGHT] [gGROUP]
  * [rSTEP]`.
  *
  *   U       up for ever            D/40  down, up in 40 s at the soonest      ?     unknown
  *   !D      forced down            ~U    drained, up                          U v6  an IPv6 address
  *   U cname  a name                U w3  weight 3 (1 if not written)          +U    on standby, up
- *   F       flapping               U g2  of group 2
- *   L       flapping after long    U r1  came back, first step of its ramp
- *   U n1    new, first step
+ *   F       flapping, up now       U g2  of group 2
+ *   L       flapping, down now     U r1  came back, first step of its ramp
+ *   U n1    new, first step        F j   rejoined: its pool has not failed    =U    held by manual failback
+ *   N       never up               X     down and unreachable
  *
  * The endpoints of site `p` are called p1, p2, ... Site indexes are positions.
  */
@@ -117,14 +121,19 @@ export function makeEndpoint({ siteName, ...words }: EndpointWords): Endpoint {
 }
 
 function readEndpoint(text: string): { cell: number } & Pick<Endpoint, 'kind' | 'weight' | 'standby' | 'group'> {
-  const [, marks, letter, seconds, rest] = /^([!~+]*)([UDFL?])(?:\/(\d+))?(.*)$/.exec(text) ?? []
+  const [, marks, letter, seconds, rest] = /^([!~=+]*)([UDFLNX?])(?:\/(\d+))?(.*)$/.exec(text) ?? []
   if (marks === undefined || letter === undefined) throw new Error(`no endpoint: ${text}`)
   const group = / g(\d+)/.exec(rest!)?.[1]
   const { up, down, flapping, unknown } = Verdict
-  const verdict = { U: up, D: down, F: flapping, L: flapping, '?': unknown }[letter]!
+  const verdict = { U: up, D: down, F: flapping, L: down, N: unknown, X: down, '?': unknown }[letter]!
   const ramp = (Number(/ [rn](\d)/.exec(rest!)?.[1] ?? 0) << RAMP_SHIFT) | (/ n\d/.test(rest!) ? WARMING : 0)
   const flags =
-    (marks.includes('!') ? FORCED : 0) | (marks.includes('~') ? DRAINED : 0) | (letter === 'L' ? LAPSED : 0) | ramp
+    (marks.includes('!') ? FORCED : 0) |
+    (marks.includes('~') ? DRAINED : 0) |
+    (marks.includes('=') ? HELD : 0) |
+    (/ j\b/.test(rest!) ? REJOINED : 0) |
+    ({ L: FLAPPING, N: ABSENT, X: ABSENT }[letter] ?? 0) |
+    ramp
   return {
     cell: healthCell(verdict, flags, seconds === undefined ? STABILITY_MAX : Number(seconds)),
     kind: / v6\b/.test(rest!) ? 'ipv6' : / cname\b/.test(rest!) ? 'name' : 'ipv4',
@@ -163,11 +172,15 @@ const anyCell: fc.Arbitrary<number> = fc
       Verdict.unknown,
       ...[Verdict.flapping, Verdict.flapping],
     ),
-    flags: fc.constantFrom(0, 0, 0, 0, DRAINED, FORCED, DRAINED | FORCED, LAPSED, LAPSED, DEGRADED),
+    flags: fc.constantFrom(0, 0, 0, 0, DRAINED, FORCED, DRAINED | FORCED, DISPUTED, DISPUTED, FLAPPING, HELD),
+    isRejoined: fc.constantFrom(false, false, true),
+    // Of an endpoint that is not up, an odd ramp is ABSENT.
     ramp: fc.constantFrom(0, 0, 0, 0, 0, 1, 2, 3),
     stability: fc.oneof(fc.nat(400), fc.constant(STABILITY_MAX)),
   })
-  .map(({ verdict, flags, ramp, stability }) => healthCell(verdict, flags | (ramp << RAMP_SHIFT), stability))
+  .map(({ verdict, flags, isRejoined, ramp, stability }) =>
+    healthCell(verdict, flags | (isRejoined && verdict & Verdict.up ? REJOINED : 0) | (ramp << RAMP_SHIFT), stability),
+  )
 
 const anyWeight: fc.Arbitrary<number> = fc.oneof(
   { weight: 5, arbitrary: fc.constant(1) },

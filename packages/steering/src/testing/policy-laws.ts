@@ -5,7 +5,18 @@ import type { ClientClass } from '../client-map.ts'
 import { decide } from '../decide.ts'
 import type { Decision, Stage } from '../decision.ts'
 import { FEW } from '../decision.ts'
-import { DISPUTED, DRAINED, FORCED, LAPSED, RAMP_SHIFT, STABILITY_MAX, VERDICT_MASK, Verdict } from '../health-table.ts'
+import {
+  ABSENT,
+  DISPUTED,
+  DRAINED,
+  FLAPPING,
+  FORCED,
+  RAMP_SHIFT,
+  REJOINED,
+  RESULT_MASK,
+  STABILITY_MAX,
+  Verdict,
+} from '../health-table.ts'
 import { splitTiers } from '../policies/tiers.ts'
 import type { SiteShares } from '../pools/site-shares.ts'
 import { allSteps, type Endpoint, type Family, type Pool, type Step } from '../service.ts'
@@ -62,7 +73,7 @@ export function obeysPolicyLaws(name: string, kinds: fc.Arbitrary<readonly Step[
     })
 
     holds(
-      'serves the best there is: up, standby, flapping, unknown, drained, lapsed, disputed, down',
+      'serves the best there is: up, standby, flapping, unknown, drained, disputed, down, unreachable, never up',
       ({ decision, rows }) => {
         const best = Math.min(...rows.filter((row) => !row.isForcedDown).map(({ rank }) => rank))
         expect(servedRows(decision, rows).filter(({ rank }) => rank !== best)).toEqual([])
@@ -100,7 +111,7 @@ export function obeysPolicyLaws(name: string, kinds: fc.Arbitrary<readonly Step[
         } else {
           expect(decision.basis).toBe('all-down')
           expect(service.onAllDown).toBe(decision.empty)
-          expect(servable.every((row) => row.rank === RANKS[Verdict.down])).toBe(true)
+          expect(servable.every((row) => row.rank >= RANKS.down)).toBe(true)
         }
       },
     )
@@ -186,8 +197,9 @@ export function obeysPolicyLaws(name: string, kinds: fc.Arbitrary<readonly Step[
       const unbounded = { ...service, ttl: { min: 0, max: 1e6 } }
       const before = decide(unbounded, family, client, health, shares)
       const cells = health.cells.map((cell) => {
-        const couldChange = cell >>> 8 !== STABILITY_MAX && cell >>> 8 < before.ttl && (cell & FORCED) === 0
-        return couldChange ? (cell & ~VERDICT_MASK) | verdicts.next().value! : cell
+        const stability = (cell >>> 8) & STABILITY_MAX
+        const couldChange = stability !== STABILITY_MAX && stability < before.ttl && (cell & FORCED) === 0
+        return couldChange ? (cell & ~RESULT_MASK) | verdicts.next().value! : cell
       })
       if (cells.join() === health.cells.join()) return
       const after = decide(unbounded, family, client, { ...health, cells }, shares)
@@ -250,6 +262,7 @@ interface Facts extends Omit<Question, 'fixture'>, Fixture {
 interface Row {
   readonly endpoint: Endpoint
   readonly pool: number
+  /** `flapping` only if it is up now, and counts against its pool. */
   readonly verdict: number
   readonly isDrained: boolean
   readonly isForcedDown: boolean
@@ -277,7 +290,7 @@ function readFacts({ fixture, ...question }: Question): Facts {
       return weight > 0 && (kind === one || kind === 'name') && isKnown(endpoint)
     })
   const isInService = ({ index, standby }: Endpoint) =>
-    standby !== true && (health.cells[view * health.endpoints + index]! & VERDICT_MASK) !== Verdict.unknown
+    standby !== true && (health.cells[view * health.endpoints + index]! & RESULT_MASK) !== Verdict.unknown
   const lacksFamily =
     service.missingFamily === 'same_site' &&
     family === 'ipv6' &&
@@ -287,16 +300,17 @@ function readFacts({ fixture, ...question }: Question): Facts {
       .filter((endpoint) => endpoint.weight > 0 && (endpoint.kind === family || endpoint.kind === 'name'))
       .map((endpoint): Row => {
         const cell = health.cells[view * health.endpoints + endpoint.index]!
-        const verdict = cell & VERDICT_MASK
-        const isForcedDown = (cell & FORCED) !== 0 && verdict === Verdict.down
+        const result = (cell & Verdict.up) === 0 ? cell & RESULT_MASK : Verdict.up
+        const isForcedDown = (cell & FORCED) !== 0 && result === Verdict.down
         const isDrained = (cell & DRAINED) !== 0
         const isAside = isDrained || isForcedDown
         const isStandby = endpoint.standby === true && !isAside
         const isEligible = !isStandby && !isAside
-        const isLapsed = verdict === Verdict.flapping && (cell & LAPSED) !== 0
-        const isDisputed = verdict === Verdict.down && (cell & DISPUTED) !== 0
-        const order = isLapsed ? LAST.lapsed : isDisputed ? LAST.disputed : RANKS[verdict]!
-        const rank = isDrained && order < LAST.drained ? LAST.drained : isStandby && verdict === Verdict.up ? 1 : order
+        const flaps = result === Verdict.up && (cell & FLAPPING) !== 0 && !(isEligible && (cell & REJOINED) !== 0)
+        const verdict = flaps ? Verdict.flapping : result
+        const order = rankOf(verdict, cell)
+        const rank =
+          isDrained && order < RANKS.drained ? RANKS.drained : isStandby && verdict === Verdict.up ? 1 : order
         const facts = { isDrained, isForcedDown, isStandby, isEligible }
         return { endpoint, pool: position, verdict, rank, ...facts }
       }),
@@ -305,16 +319,21 @@ function readFacts({ fixture, ...question }: Question): Facts {
   const isRamping = inside.some(({ endpoints }) =>
     endpoints.some(({ index }) => {
       const cell = health.cells[view * health.endpoints + index]!
-      return (cell & VERDICT_MASK) === Verdict.up && ((cell >>> RAMP_SHIFT) & 0b11) !== 0
+      return (cell & Verdict.up) !== 0 && ((cell >>> RAMP_SHIFT) & 0b11) !== 0
     }),
   )
   const decision = decide(service, family, client, health, shares)
   return { ...question, service, health, rows, lacksFamily, isRamping, decision }
 }
 
-/** By verdict: unknown, up, down, flapping. */
-const RANKS: readonly number[] = [3, 0, 7, 2]
-const LAST = { drained: 4, lapsed: 5, disputed: 6 }
+const RANKS = { up: 0, flapping: 2, unknown: 3, drained: 4, disputed: 5, down: 6, unreachable: 7, neverUp: 8 }
+
+function rankOf(verdict: number, cell: number): number {
+  const isAbsent = (cell & ABSENT) !== 0
+  if (verdict === Verdict.unknown) return isAbsent ? RANKS.neverUp : RANKS.unknown
+  if (verdict !== Verdict.down) return verdict === Verdict.up ? RANKS.up : RANKS.flapping
+  return (cell & DISPUTED) !== 0 ? RANKS.disputed : isAbsent ? RANKS.unreachable : RANKS.down
+}
 
 function servedRows(decision: Decision, rows: readonly Row[]): readonly Row[] {
   const labels = new Set(served(decision))

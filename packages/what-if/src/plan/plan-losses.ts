@@ -1,6 +1,6 @@
 import type { PlannedLossBody } from '@windrose/api'
 import { type Loss, type LossPredictor, type MeasuredLoads, NO_LOSS, type UnservedClients } from '@windrose/guarantees'
-import { cellVerdict, isCandidate, type Service, VERDICT_MASK, Verdict } from '@windrose/steering'
+import { ABSENT, cellVerdict, FLAPPING, isCandidate, RESULT_MASK, type Service, Verdict } from '@windrose/steering'
 import { predictorOf, type Side } from '../side.ts'
 import type { SteeredPair } from './plan-names.ts'
 
@@ -98,7 +98,7 @@ function newlyUnserved(were: readonly UnservedClients[] = [], are: readonly Unse
 function withoutDoubts(side: Side): Side {
   const { health } = side.snapshot
   const cells = health.cells.map((cell) =>
-    cellVerdict(cell) === Verdict.down ? cell : (cell & ~VERDICT_MASK) | Verdict.up,
+    cellVerdict(cell) === Verdict.down ? cell : (cell & ~(RESULT_MASK | FLAPPING | ABSENT)) | Verdict.up,
   )
   return { ...side, snapshot: { ...side.snapshot, health: { ...health, cells } } }
 }

@@ -1,7 +1,7 @@
 import type { PlannedCheckBody } from '@windrose/api'
 import type { Configuration } from '@windrose/config'
 import { evaluateRule, type ProbeResult, type ProbeTarget, TargetState } from '@windrose/health'
-import { cellVerdict, Verdict } from '@windrose/steering'
+import { cellResult, Verdict } from '@windrose/steering'
 import { printableText } from '@windrose/text'
 import { type CheckedEndpoints, withVerdicts } from '../verdict-tables.ts'
 
@@ -49,7 +49,7 @@ export async function tryChecks(
     if (JSON.stringify(rules.get(endpoint.id)) === JSON.stringify(rule)) continue
     const state = evaluateRule(rule, stateOf)
     if (state !== TargetState.none) verdicts.set(endpoint.id, state === TargetState.down ? Verdict.down : Verdict.up)
-    const isDownNow = cellVerdict(carried.health.cells[endpoint.index]!) === Verdict.down
+    const isDownNow = cellResult(carried.health.cells[endpoint.index]!) === Verdict.down
     for (const id of targets)
       if (users.get(id)?.isDownNow !== false) users.set(id, { endpoint: endpoint.id, isDownNow })
   }

@@ -1,5 +1,5 @@
 import type { EndpointIndex } from '@windrose/fleet'
-import { cellVerdict, DRAINED, FORCED, VERDICT_MASK, Verdict } from '@windrose/steering'
+import { cellVerdict, DRAINED, FLAPPING, FORCED, RESULT_MASK, Verdict } from '@windrose/steering'
 import type { Server } from '../server.ts'
 import { VERDICT_WORDS } from '../transition-log.ts'
 import type { Metric } from './metric.ts'
@@ -12,7 +12,7 @@ import { printLabels } from './print-metrics.ts'
 export const ENDPOINT_METRICS: readonly Metric<Server>[] = [
   perEndpoint(
     'windrose_endpoint_up',
-    '1 while steering treats an endpoint as up, overrides included; 0 while it is flapping or down.',
+    '1 while the verdict of an endpoint is up, overrides included; 0 while it is flapping or down.',
     (labels, cell) =>
       cellVerdict(cell) === Verdict.unknown
         ? ''
@@ -61,7 +61,7 @@ interface Block {
 
 const BLOCK = 512
 
-const SHOWN = VERDICT_MASK | DRAINED | FORCED
+const SHOWN = RESULT_MASK | FLAPPING | DRAINED | FORCED
 
 function printsSame(before: Uint32Array, present: Uint32Array): boolean {
   for (let i = 0; i < before.length; i++) if (((before[i]! ^ present[i]!) & SHOWN) !== 0) return false

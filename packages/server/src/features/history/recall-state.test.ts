@@ -130,3 +130,10 @@ test('an explanation of the past names what is unknown', async () => {
     detail: expect.stringContaining('a code from the whoami record'),
   })
 })
+
+test('an explanation of the past says that it does not know the result of a flapping endpoint', async () => {
+  for (const verdict of [Verdict.up, Verdict.down, Verdict.up, Verdict.down]) await server.report('192.0.2.1', verdict)
+  const at = new Date(clock.wallMs() + 1000).toISOString()
+  skip(10_000)
+  expect((await answeredAt(`at=${at}`)).past!.notes).toEqual([expect.stringContaining('192.0.2.1 was flapping')])
+})

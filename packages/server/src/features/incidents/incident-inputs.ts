@@ -1,16 +1,17 @@
 import { hasSameSettings } from '@windrose/config'
 import type { Fleet, IndexedEndpoint } from '@windrose/fleet'
 import { createReporter } from '@windrose/fleet'
+import { isHealthy } from '@windrose/guarantees'
 import { isUpState } from '@windrose/health'
 import {
   avoidedPools,
+  cellResult,
   cellVerdict,
   DRAINED,
   type Endpoint,
   FORCED,
   type Service,
   troubledPools,
-  VERDICT_MASK,
   Verdict,
 } from '@windrose/steering'
 import { minOf } from '@windrose/system'
@@ -86,7 +87,7 @@ function stateOfEndpoints(
   endpoints: readonly Endpoint[],
 ): 'up' | 'unknown' | 'forced' {
   const { cells } = endpointIndex.table.health
-  const up = endpoints.filter(({ index }) => cellVerdict(cells[index]!) === Verdict.up)
+  const up = endpoints.filter(({ index }) => cellResult(cells[index]!) === Verdict.up)
   if (up.length === 0) return 'unknown'
   const isSeen = ({ index, id }: Endpoint): boolean =>
     (cells[index]! & FORCED) === 0 || isUpState(verdicts.memoryOf(id).verdict)
@@ -118,8 +119,7 @@ function findAvoided(fleet: Fleet, at: number): readonly AvoidedPool[] {
     const troubled = troubledPools(service, health)
     // If an operator keeps only some endpoints of a pool out, the others still serve its clients.
     const isServing = (position: number): boolean =>
-      !troubled.has(position) &&
-      service.pools[position]!.endpoints.some(({ index }) => isInService(health.cells[index]!))
+      !troubled.has(position) && service.pools[position]!.endpoints.some(({ index }) => isHealthy(health.cells[index]!))
     // A pool that is merely too small has no failure to report: it is the problem `pool_too_small`.
     const hasFailure = (position: number): boolean =>
       service.pools[position]!.endpoints.some(({ index }) => isIll(health.cells[index]!))
@@ -154,10 +154,6 @@ function findAvoided(fleet: Fleet, at: number): readonly AvoidedPool[] {
 
 function isIll(cell: number): boolean {
   return cellVerdict(cell) === Verdict.down || cellVerdict(cell) === Verdict.flapping
-}
-
-function isInService(cell: number): boolean {
-  return (cell & (VERDICT_MASK | DRAINED)) === Verdict.up
 }
 
 const TOGETHER_MS = 300_000

@@ -29,7 +29,7 @@ export function findCauses({ problems, incidents, sites, servers, agents }: Fact
     const isUnseen = problems.some(({ kind, subject }) => kind === 'endpoints_unconfirmed' && subject === site)
     if (silences.length === 0 || (incident === undefined && !isUnseen)) return []
     const lostAt = maxOf(silences.map(({ since }) => Date.parse(since)))
-    const follows = ({ kind, subject, since, notVoting = [] }: Problem): boolean => {
+    const follows = ({ kind, subject, service = subject, since, notVoting = [] }: Problem): boolean => {
       const laterMs = Date.parse(since) - lostAt
       switch (kind) {
         case 'witness_lost':
@@ -43,7 +43,7 @@ export function findCauses({ problems, incidents, sites, servers, agents }: Fact
           return laterMs > -TOGETHER_MS && (subject === site || names.some((name) => notVoting.includes(name)))
         case 'service_unhealthy':
         case 'service_drained':
-          return incident?.services.some(({ service }) => service === subject) === true
+          return incident?.services.some((one) => one.service === service) === true
         case 'site_full':
           return laterMs > -TOGETHER_MS
         default:

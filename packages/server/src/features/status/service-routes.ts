@@ -2,7 +2,7 @@ import type { FoundBody, ServiceBody, ServicesBody } from '@windrose/api'
 import { createReporter, type EndpointIndex } from '@windrose/fleet'
 import { isHealthy } from '@windrose/guarantees'
 import { namesByService, steeredNames } from '@windrose/snapshot'
-import { cellVerdict, Verdict } from '@windrose/steering'
+import { cellResult, cellVerdict, Verdict } from '@windrose/steering'
 import { TimeSlice } from '@windrose/system'
 import { ApiError } from '../../core/api-error.ts'
 import { countedLoad } from '../../core/query-rates.ts'
@@ -76,7 +76,7 @@ function sitesByService({ served, fleet }: Server): readonly ServicesBody['servi
     pools[service]!.set(site, pool)
     pool.endpoints++
     if (isHealthy(cell)) pool.up++
-    if (cellVerdict(cell) === Verdict.down) pool.down++
+    if (cellResult(cell) === Verdict.down) pool.down++
   }
   return pools.map((pool) => [...pool.values()])
 }

@@ -1,0 +1,84 @@
+import { healthCell, UNPLACED, Verdict } from '@windrose/steering'
+import { fixture, table } from '@windrose/steering/testing/fixtures'
+import { ServiceProblems } from './service-problems.ts'
+
+const areas = [
+  { label: 'default', fence: false, tiers: [] },
+  { label: 'country:DE', fence: true, tiers: [[0]] },
+]
+const FENCED = { steps: [{ kind: 'geo', table: 0, areas }, { kind: 'nearest' }] }
+const GERMANY = { ...UNPLACED, areas: [1] }
+
+function indexOf({ service, health }, classes = [UNPLACED, GERMANY]) {
+  return { configuration: { services: [service] }, table: { health, epochs: new Int32Array(1) }, maps: [{ classes }] }
+}
+
+function messagesOf(endpointIndex, isCut = false) {
+  const problems = new ServiceProblems()
+  problems.update(endpointIndex, isCut)
+  return [...problems.all.values()].flat().map(({ level, message }) => `${level}: ${message}`)
+}
+
+const FENCE = 'error: service web in country:DE has no healthy endpoints: its fence allows only fra'
+
+test.each([
+  ['an endpoint that flaps and is up', ['F'], ['U'], []],
+  ['an endpoint that is not probed yet', ['?'], ['U'], []],
+  ['a fence without IPv6', ['U'], ['U', 'U v6'], []],
+  ['a dead fence', ['L'], ['U'], [FENCE]],
+  ['an empty fence', [], ['U'], [FENCE]],
+  ['a fence with only a spare address', ['N'], ['U'], [FENCE]],
+  ['a fence that is forced down', ['!D'], ['U'], [FENCE]],
+  ['a fence without IPv4', ['U v6'], ['U'], [FENCE.replace('web', 'web over IPv4')]],
+  ['a drained fence', ['~U'], ['U'], [FENCE.replace('error', 'warn').replace('no healthy', 'only drained')]],
+  ['a dead service', ['D', 'D v6'], ['D'], ['error: service web has no healthy endpoints, answering fra anyway']],
+  [
+    'a dead family',
+    ['U', 'D v6'],
+    ['U'],
+    ['error: service web over IPv6 has no healthy endpoints, answering fra anyway'],
+  ],
+])('the problems of %s name exactly the clients without a healthy address', (_, fra, iad, messages) => {
+  expect(messagesOf(indexOf(fixture({ fra, iad }, FENCED)))).toEqual(messages)
+})
+
+function nested(pools, more) {
+  const { service, health } = fixture(pools, FENCED)
+  const [fra, iad] = service.pools
+  const inner = { ...service, name: 'inner', steps: [], pools: [fra] }
+  const pool = { ...fra, endpoints: [], nested: { service: inner, weight: more ? 0 : 1 }, ...more }
+  return indexOf({ service: { ...service, pools: [pool, iad] }, health })
+}
+
+test('a fence is dead if the service in its pool is', () => {
+  expect(messagesOf(nested({ fra: ['D'], iad: ['U'] }))).toEqual([FENCE])
+})
+
+test('a service is unhealthy while on_all_down answers for it', () => {
+  expect(messagesOf(nested({ fra: ['U'], iad: ['D'] }, { isLastResort: true }))).toEqual([
+    'error: service web has no healthy endpoints, answering fra anyway',
+  ])
+})
+
+test('clients are named by their vantage if only its view has no healthy endpoint', () => {
+  const { service } = fixture({ fra: ['U'] })
+  const health = table([healthCell(Verdict.up, 0, 0), healthCell(Verdict.down, 0, 0)], 1)
+  expect(messagesOf(indexOf({ service, health }, [UNPLACED, { ...UNPLACED, view: 1 }]))).toEqual([
+    'error: service web as seen from vantage-1 has no healthy endpoints, answering fra anyway',
+  ])
+})
+
+test('a server that is cut off does not report a service that it has never reached', () => {
+  const endpointIndex = indexOf(fixture({ fra: ['N'] }))
+  expect([messagesOf(endpointIndex).length, messagesOf(endpointIndex, true).length]).toEqual([1, 0])
+})
+
+test('a service is read again only when its epoch has moved', () => {
+  const [problems, endpointIndex] = [new ServiceProblems(), indexOf(fixture({ fra: ['U'] }))]
+  problems.update(endpointIndex, false)
+  endpointIndex.table.health.cells[0] = healthCell(Verdict.down, 0, 0)
+  expect(problems.update(endpointIndex, false)).toBe(false)
+  endpointIndex.table.epochs[0]++
+  expect(problems.update(endpointIndex, false)).toBe(true)
+  expect(problems.all.get('service_unhealthy')).toMatchObject([{ subject: 'web', afterMs: 0 }])
+})

@@ -1,0 +1,152 @@
+import type { ProblemKind } from '@windrose/api'
+import { type Dependants, leafPools, listUnserved, type UnservedGroup } from '@windrose/guarantees'
+import {
+  cellResult,
+  DRAINED,
+  decide,
+  type Family,
+  type HealthTable,
+  healthCell,
+  isAbsentCell,
+  isCandidate,
+  type Service,
+  smallPools,
+  Verdict,
+} from '@windrose/steering'
+import { printFirst, printPlainCount } from '@windrose/text'
+import type { EndpointIndex } from '../verdicts/endpoint-index.ts'
+import type { FoundProblem } from './problems.ts'
+
+const KINDS = ['service_unhealthy', 'service_drained', 'pool_too_small'] as const
+type Found = Readonly<Record<(typeof KINDS)[number], readonly FoundProblem[]>>
+
+/** Finds the clients without a healthy address, and pools that are too small. It reads only the services that have changed. */
+export class ServiceProblems {
+  #before: { readonly endpointIndex: EndpointIndex; readonly epochs: Int32Array; readonly isCut: boolean } | undefined
+  /** By the index of a service that has any. */
+  readonly #found = new Map<number, Found>()
+
+  /** Call it after the epochs have moved. Returns whether `all` may have changed. */
+  update(endpointIndex: EndpointIndex, isCut: boolean): boolean {
+    const { configuration, table, maps } = endpointIndex
+    const known = this.#before
+    const isSame =
+      known?.isCut === isCut && known.endpointIndex.table.epochs === table.epochs && known.endpointIndex.maps === maps
+    const were = isSame ? known.endpointIndex.configuration.services : []
+    const changed = configuration.services.filter((one, i) => were[i] !== one || known!.epochs[i] !== table.epochs[i])
+    if (isSame && changed.length === 0) return false
+    this.#before = { endpointIndex, epochs: table.epochs.slice(), isCut }
+    if (!isSame) this.#found.clear()
+    // A template is meant to be empty.
+    const templates = new Set(configuration.templates?.map(({ service }) => service))
+    for (const service of changed.filter(({ index }) => !templates.has(index))) {
+      const found = findProblems(service, endpointIndex, isCut)
+      if (KINDS.some((kind) => found[kind].length > 0)) this.#found.set(service.index, found)
+      else this.#found.delete(service.index)
+    }
+    return true
+  }
+
+  get all(): ReadonlyMap<ProblemKind, readonly FoundProblem[]> {
+    return new Map(KINDS.map((kind) => [kind, [...this.#found.values()].flatMap((found) => found[kind])]))
+  }
+}
+
+/**
+ * An endpoint without a vote is not reported here: it is new, or `endpoints_unconfirmed` names it. Nor is one that has only failed
+ * while this server is cut off. The service of `on_all_down` is no help, since it answers only during an outage.
+ */
+function findProblems(service: Service, { table: { health }, maps }: EndpointIndex, isCut: boolean): Found {
+  const isUnvoted = (cell: number): boolean => cellResult(cell) === Verdict.unknown && (isCut || !isAbsentCell(cell))
+  const listWith = (drains: number): readonly UnservedGroup[] =>
+    listUnserved(service, {
+      health,
+      maps,
+      familiesOf: neededBy,
+      assume: (cell, _, { isLastResort }) => {
+        const isUp = !isLastResort && (cellResult(cell) === Verdict.up || isUnvoted(cell))
+        return healthCell(isUp ? Verdict.up : Verdict.down, cell & drains, 0)
+      },
+    })
+  const unserved = listWith(DRAINED)
+  const dead = unserved.length === 0 ? [] : listWith(0)
+  const drained = unserved.filter(
+    (one) => !dead.some(({ dependants, family }) => one.dependants === dependants && one.family === family),
+  )
+  return {
+    service_unhealthy: describe(dead, health, 'error', 'no healthy endpoints'),
+    service_drained: describe(drained, health, 'warn', 'only drained endpoints'),
+    pool_too_small: findSmallPools(service, health),
+  }
+}
+
+/** Clients without IPv6 have no alternative, so a fence must keep IPv4 if the service has it anywhere. */
+function neededBy({ service, families, area }: Dependants): readonly Family[] {
+  if (area === undefined || families.includes('ipv4')) return families
+  const hasIpv4 = leafPools(service).some(({ endpoints }) => endpoints.some((one) => isCandidate(one, 'ipv4')))
+  return hasIpv4 ? ['ipv4', ...families] : families
+}
+
+/** One problem for each set of clients: `web`, `web in country:DE`, `web over IPv6`. */
+function describe(
+  groups: readonly UnservedGroup[],
+  health: HealthTable,
+  level: FoundProblem['level'],
+  has: string,
+): readonly FoundProblem[] {
+  const everybody = { ipv4: findEverybody(groups, 'ipv4'), ipv6: findEverybody(groups, 'ipv6') }
+  const problems = new Map<string, FoundProblem>()
+  for (const group of groups.filter((one) => (everybody[one.family] ?? one) === one)) {
+    const { dependants, family } = group
+    const { service, pools } = dependants
+    const area = everybody[family] === undefined ? dependants.area : undefined
+    const own = groups.filter((other) => other.dependants === dependants)
+    const over = own.length < neededBy(dependants).length ? ` over ${family === 'ipv4' ? 'IPv4' : 'IPv6'}` : ''
+    const subject = `${service.name}${over}${area === undefined ? '' : ` in ${area}`}${printViews(group, health)}`
+    const sites = [...new Set(pools.map(({ pool }) => pool.siteName))].join(', ')
+    const effect = area === undefined ? `, ${printAnswered(own, health)}` : `: its fence allows only ${sites}`
+    const results = pools.flatMap((pool) => pool[family].map(({ index }) => cellResult(health.cells[index]!)))
+    const isNew = level === 'error' && results.length > 0 && results.every((result) => result === Verdict.unknown)
+    const message = `service ${subject} has ${has}${effect}`
+    const part = subject === service.name ? {} : { service: service.name }
+    problems.set(subject, { level, subject, ...part, message, afterMs: isNew ? FIRST_VERDICTS_MS : 0 })
+  }
+  return [...problems.values()]
+}
+
+/** If no client at all has an address of a family, one group speaks for the service. Clients without a fence come first. */
+function findEverybody(groups: readonly UnservedGroup[], family: Family): UnservedGroup | undefined {
+  const whole = groups.filter((one) => one.family === family && one.clients.length === one.dependants.clients.length)
+  const [first] = whole
+  if (first?.dependants.area === undefined) return first
+  const dead = new Set(whole.flatMap(({ dependants }) => dependants.pools.map(({ pool }) => pool)))
+  return leafPools(first.dependants.service).every((pool) => dead.has(pool)) ? first : undefined
+}
+
+/** Empty unless the clients of other views have an address. */
+function printViews({ dependants, clients }: UnservedGroup, { vantages }: HealthTable): string {
+  if (clients.length === dependants.clients.length) return ''
+  const views = [...new Set(clients.map(({ view }) => vantages[view - 1] ?? 'most places'))]
+  return ` as seen from ${printFirst(views.sort(), 5)}`
+}
+
+function printAnswered(groups: readonly UnservedGroup[], health: HealthTable): string {
+  const answers = groups.flatMap(
+    ({ dependants, family, clients }) => decide(dependants.service, family, clients[0]!, health).variants,
+  )
+  const sites = new Set(answers.flatMap(({ endpoints }) => endpoints.map(({ id }) => id.split('/')[1]!)))
+  return sites.size === 0 ? 'returning no addresses' : `answering ${[...sites].join(', ')} anyway`
+}
+
+function findSmallPools(service: Service, health: HealthTable): readonly FoundProblem[] {
+  return smallPools(service, health).map(({ position, healthy, family }): FoundProblem => {
+    const { siteName, minHealthy } = service.pools[position]!
+    const subject = `${service.name}/${siteName}`
+    const has = printPlainCount(healthy, family === 'ipv6' ? 'healthy IPv6 endpoint' : 'healthy endpoint')
+    const message = `pool ${subject} has ${has} and needs ${minHealthy} (min_healthy): it is skipped while another pool has enough`
+    return { level: 'warn', subject, service: service.name, message, afterMs: FIRST_VERDICTS_MS }
+  })
+}
+
+/** Endpoints that start together get their first verdicts one after the other, and may fail their first probe. */
+const FIRST_VERDICTS_MS = 5000

@@ -1,0 +1,130 @@
+import {
+  cellAt,
+  cellRamp,
+  cellResult,
+  DISPUTED,
+  DRAINED,
+  FLAPPING,
+  FORCED,
+  type HealthTable,
+  isAbsentCell,
+  isHeldCell,
+  REJOINED,
+  Verdict,
+  WARMING,
+} from '../health-table.ts'
+import type { Endpoint } from '../service.ts'
+import { FULL_RAMP, rampPercent } from './ramp.ts'
+
+/** Endpoints by rank, the best first. The present result decides; the past only orders endpoints with the same result. */
+export interface ByHealth {
+  readonly up: readonly Endpoint[]
+  /** Up now, but it has fallen repeatedly. */
+  readonly flapping: readonly Endpoint[]
+  /** Not probed yet, or stale. */
+  readonly unknown: readonly Endpoint[]
+  /** Down by the votes, although some place sees it up. */
+  readonly disputed: readonly Endpoint[]
+  readonly down: readonly Endpoint[]
+  /** Down, and it gave no sign of life while other endpoints were still up. */
+  readonly unreachable: readonly Endpoint[]
+  /** It has failed every probe. */
+  readonly neverUp: readonly Endpoint[]
+}
+
+export const NOBODY: readonly Endpoint[] = []
+export const NOTHING: ByHealth = {
+  up: NOBODY,
+  flapping: NOBODY,
+  unknown: NOBODY,
+  disputed: NOBODY,
+  down: NOBODY,
+  unreachable: NOBODY,
+  neverUp: NOBODY,
+}
+
+export function allOf({ up, flapping, unknown, disputed, down, unreachable, neverUp }: ByHealth): readonly Endpoint[] {
+  return [...up, ...flapping, ...unknown, ...disputed, ...down, ...unreachable, ...neverUp]
+}
+
+/**
+ * The candidates of a pool. Each is in exactly one of these places:
+ *
+ *   forced down ....... forcedDown   never served: an operator said so
+ *   drained ........... drained      served only when nothing else is up, flapping or unknown
+ *   on standby ........ standby      served only when no other is up
+ *   any other ......... inService    by its health; only these make the pool ok or failed
+ */
+export interface Sorted {
+  /** All that are in service. */
+  readonly considered: readonly Endpoint[]
+  readonly inService: ByHealth
+  readonly standby: ByHealth
+  readonly drained: ByHealth
+  readonly forcedDown: readonly Endpoint[]
+  /** The weight of the rejoined endpoints in service that do not count as up, because they flap or have a ramp. */
+  readonly reserve: number
+  /** Manual failback has drained the pool. */
+  readonly isHeld: boolean
+}
+
+/** How to read the cells of a pool. */
+export interface Reading {
+  readonly view: number
+  readonly health: HealthTable
+  /** Recovered endpoints whose ramp is at most this percentage still count as down. */
+  readonly ramped: number
+  /** The same for new endpoints, which count as unknown. */
+  readonly warmed: number
+  /** Whether the endpoints of `Sorted.reserve` count as up. */
+  readonly usesReserve: boolean
+  /** The flags that do not count. */
+  readonly ignored: number
+}
+
+export function sortByHealth(candidates: readonly Endpoint[], reading: Reading): Sorted {
+  const { view, health, ramped, warmed, usesReserve, ignored } = reading
+  const considered: Endpoint[] = []
+  const sorted = { inService: NOTHING, standby: NOTHING, drained: NOTHING }
+  const forcedDown: Endpoint[] = []
+  let reserve = 0
+  let isHeld = false
+  for (const endpoint of candidates) {
+    const cell = cellAt(health, view, endpoint.index) & ~ignored
+    if ((cell & FORCED) !== 0 && cellResult(cell) === Verdict.down) {
+      forcedDown.push(endpoint)
+      continue
+    }
+    const place = (cell & DRAINED) !== 0 ? 'drained' : endpoint.standby === true ? 'standby' : 'inService'
+    const rank = rankOf(cell, (cell & WARMING) === 0 ? ramped : warmed)
+    const isReserve =
+      place === 'inService' && rank !== 'up' && cellResult(cell) === Verdict.up && (cell & REJOINED) !== 0
+    if (isReserve && !usesReserve) reserve += endpoint.weight
+    if (place === 'inService') considered.push(endpoint)
+    isHeld ||= isHeldCell(cell)
+    sorted[place] = withEndpoint(sorted[place], isReserve && usesReserve ? 'up' : rank, endpoint)
+  }
+  return { considered, ...sorted, forcedDown, reserve, isHeld }
+}
+
+/** This runs on an answering thread for every class of clients: empty lists are shared, the others grow in place. */
+function withEndpoint(sorted: ByHealth, rank: keyof ByHealth, endpoint: Endpoint): ByHealth {
+  const own = sorted === NOTHING ? { ...NOTHING } : sorted
+  if (own[rank] === NOBODY) (own as Record<keyof ByHealth, readonly Endpoint[]>)[rank] = [endpoint]
+  else (own[rank] as Endpoint[]).push(endpoint)
+  return own
+}
+
+export function rankOf(cell: number, ramped: number): keyof ByHealth {
+  switch (cellResult(cell)) {
+    case Verdict.up:
+      if ((cell & FLAPPING) !== 0) return 'flapping'
+      if (cellRamp(cell) === FULL_RAMP || rampPercent(cellRamp(cell)) > ramped) return 'up'
+      return (cell & WARMING) === 0 ? 'down' : 'unknown'
+    case Verdict.down:
+      if ((cell & DISPUTED) !== 0) return 'disputed'
+      return isAbsentCell(cell) ? 'unreachable' : 'down'
+    default:
+      return isAbsentCell(cell) ? 'neverUp' : 'unknown'
+  }
+}
