@@ -55,20 +55,23 @@ export const ALIASES: Subject = {
         network.faultsWithin(CALM_MS).length === 0 &&
         !network.faultsWithin(RETRY_MS).some(({ kind }) => kind === 'misled' || kind === 'unresolved')
       const isHealthy = network.episodes.every(({ fault }) => HARMLESS.includes(fault.kind))
-      for (const server of isHealthy ? world.servers : []) {
+      for (const server of world.servers) {
         const answer = ask(world, server, 'cdn')
         if (answer === undefined) continue
         const said = `${server.name} answers ${printAnswer(answer)} for cdn`
-        if (isCalm && answer.addresses.some((address) => !sites.map(addressOf).includes(address)))
+        if (
+          world.demands('S3 alias', !(isHealthy && isCalm) && 'ES7') &&
+          answer.addresses.some((address) => !sites.map(addressOf).includes(address))
+        )
           world.breach('S3', `${said}, whose aliases have ${sites.map(addressOf).join(' ')}`)
-        if (!answer.addresses.some((address) => network.isUp(address)) && !hasStartedMisled(world, server))
+        const exception = isHealthy ? hasStartedMisled(world, server) && 'ES8' : 'ES7'
+        if (world.demands('S2 alias', exception) && !answer.addresses.some((address) => network.isUp(address)))
           world.breach('S2', `${said}, whose addresses pass their checks`)
       }
     })
   },
 }
 
-/** "A server that starts meanwhile has only what its resolver says." */
 function hasStartedMisled({ network }: World, { name, process }: ServerMachine): boolean {
   return network.episodes.some(
     ({ fault, from }) => fault.at === name && fault.kind === 'misled' && from < process!.startedAt + WARM_MS,

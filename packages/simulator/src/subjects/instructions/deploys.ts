@@ -21,7 +21,8 @@ export function addDeploy(history: History, { make, end }: Instruction, count: n
   history.judges.push((world) => {
     const { network, timeline } = world
     if (before === undefined || timeline.now < history.endMs) return
-    if (network.skippedMs < AUDIT_MS || network.faultsWithin(CALM_MS).length > 0) return
+    if (!world.demands('S9', network.skippedMs < AUDIT_MS ? 'ES6' : network.faultsWithin(CALM_MS).length > 0 && 'ES1'))
+      return
     for (const [place, octets] of sizesOf(world)) {
       const grown = octets - before.get(place)!
       if (grown > count * OCTETS * (place.startsWith('store') ? world.servers.length : 1))

@@ -1,3 +1,4 @@
+import type { Exception } from '../../coverage.ts'
 import { printTime, type Step } from '../../history.ts'
 import type { ServerMachine } from '../../host/server-machine.ts'
 import type { Fault, FaultKind } from '../../world/faults.ts'
@@ -12,7 +13,14 @@ interface Write {
   doneAt?: number
 }
 
-/** Sends one instruction and its end, and holds all servers to them: S4, S5, and promises 6 to 8 of health. */
+/** What all servers must show, and because of which event. */
+interface Expected {
+  readonly isInForce: boolean
+  readonly why: 'made' | 'cleared' | 'over'
+  readonly since: number
+}
+
+/** Sends one instruction and its end, and holds all servers to them: S4, S5, and H6 to H8. */
 export class InstructionJudge {
   readonly #instruction: Instruction
   #made: Write | undefined
@@ -33,7 +41,7 @@ export class InstructionJudge {
       const isFirstProcess = (world.server(server).process?.startedAt ?? 0) < this.#made.sentAt
       const isMissing = isFirstProcess && (await isInForce(world, world.server(server))) === false
       const hasStepped = world.network.faultsWithin(world.timeline.now - this.#made.sentAt).some(isClock)
-      if (status >= 300 || (isMissing && !hasStepped))
+      if ((world.demands('H6', hasStepped && 'ES4') && isMissing) || status >= 300)
         world.breach('H6', `${server} responds with ${status} to ${text}, which is not in force there`)
     }
     return { atMs, text: `${server} gets ${text}`, run }
@@ -52,43 +60,47 @@ export class InstructionJudge {
     const { now } = world.timeline
     const { text, isInForce } = this.#instruction
     const expected = this.#expect(world)
-    const recent = world.network.faultsWithin(SETTLE_MS)
-    const isConnected = recent.every(isClock)
-    if (expected === undefined || (!isConnected && this.#goneAt === undefined)) return
+    if (expected === undefined) return
+    if (typeof expected === 'string') {
+      for (const _ of world.servers) world.excuse('S4', expected)
+      return
+    }
+    const hasWrongClock = expected.why !== 'cleared' && world.network.episodes.some(({ fault }) => isClock(fault))
+    const promise = this.#goneAt !== undefined ? 'H7' : hasWrongClock ? 'S5' : 'S4'
     let followers = 0
     for (const server of world.servers) {
-      // "A wrong clock acts on its own server while it is wrong."
-      if (expected.why !== 'cleared' && recent.some(({ at }) => at === server.name)) continue
-      // "A server that starts goes by the saved times until it hears the others."
-      const isStarting = now - (server.process?.startedAt ?? 0) < SETTLE_MS / 2
-      if (expected.why !== 'cleared' && isStarting && world.network.episodes.some(({ fault }) => isClock(fault)))
-        continue
-      if (!isConnected && hasOldDisk(world, server)) continue
+      if (!world.demands(promise, this.#excuse(world, server, hasWrongClock))) continue
       const found = await isInForce(world, server)
       if (found === expected.isInForce) followers++
       if (found !== !expected.isInForce) continue
-      const hasWrongClock = expected.why !== 'cleared' && world.network.episodes.some(({ fault }) => isClock(fault))
-      const promise = this.#goneAt !== undefined ? 'H7' : hasWrongClock ? 'S5' : 'S4'
       const since = `${expected.why} at ${printTime(expected.since)}`
       world.breach(promise, `${text} is ${found ? '' : 'not '}in force at ${server.name}: it was ${since}`)
     }
     if (expected.why === 'cleared' && followers === world.servers.length) this.#goneAt ??= now
   }
 
-  #expect(world: World): { isInForce: boolean; why: 'made' | 'cleared' | 'over'; since: number } | undefined {
+  #excuse(world: World, server: ServerMachine, hasWrongClock: boolean): Exception | false {
+    const recent = world.network.faultsWithin(SETTLE_MS)
+    if (!recent.every(isClock)) return this.#goneAt === undefined ? 'ES1' : hasOldDisk(world, server) && 'ES2'
+    const isStarting = world.timeline.now - (server.process?.startedAt ?? 0) < SETTLE_MS / 2
+    return hasWrongClock && (isStarting || recent.some(({ at }) => at === server.name)) && 'ES4'
+  }
+
+  /** Undefined unless a server has acknowledged the latest request. */
+  #expect(world: World): Expected | Exception | undefined {
     const [{ now }, made, ended] = [world.timeline, this.#made, this.#ended]
     const { forMs = Number.POSITIVE_INFINITY, isDrill } = this.#instruction
     if (made?.doneAt === undefined) return undefined
     if (ended?.doneAt !== undefined && ended.sentAt > made.doneAt && isKept(world, ended)) {
-      return now > ended.doneAt + SPREAD_MS ? { isInForce: false, why: 'cleared', since: ended.doneAt } : undefined
+      return now > ended.doneAt + SPREAD_MS ? { isInForce: false, why: 'cleared', since: ended.doneAt } : 'ES1'
     }
-    if (forMs < Number.POSITIVE_INFINITY && mayKeepWrongTimes(world, made)) return undefined
+    if (forMs < Number.POSITIVE_INFINITY && mayKeepWrongTimes(world, made)) return 'ES4'
     if (now > made.doneAt + forMs + SLACK_MS) return { isInForce: false, why: 'over', since: made.doneAt + forMs }
-    // "A drill ends when another site is in trouble."
-    if (ended !== undefined || (isDrill && !world.network.episodes.every(({ fault }) => isClock(fault))))
-      return undefined
-    const isDue = now > made.doneAt + SPREAD_MS && now < made.sentAt + forMs - SLACK_MS
-    return isDue && isKept(world, made) ? { isInForce: true, why: 'made', since: made.doneAt } : undefined
+    if (ended !== undefined) return ended.doneAt === undefined || isKept(world, ended) ? undefined : 'ES3'
+    if (isDrill && !world.network.episodes.every(({ fault }) => isClock(fault))) return 'ES5'
+    if (now <= made.doneAt + SPREAD_MS) return 'ES1'
+    if (now >= made.sentAt + forMs - SLACK_MS) return 'ES4'
+    return isKept(world, made) ? { isInForce: true, why: 'made', since: made.doneAt } : 'ES3'
   }
 }
 
@@ -102,7 +114,7 @@ async function send(world: World, write: Write, request: Request, isAlwaysDone =
   return status
 }
 
-/** A write is lost with the disk of its server, unless the others had heard it before. "The disk is full" is such a loss. */
+/** Whether some disk surely has the write. */
 function isKept({ network, servers }: World, { server, sentAt, doneAt }: Write): boolean {
   const hasLost = (name: string): boolean =>
     network.episodes.some(({ fault, to }) => fault.at === name && to > sentAt && LOSE_DISK.includes(fault.kind))
@@ -112,7 +124,6 @@ function isKept({ network, servers }: World, { server, sentAt, doneAt }: Write):
   return !hasLost(server) || (hasSpread && !servers.every(({ name }) => hasLost(name)))
 }
 
-/** "If all servers that know how long it has left restart before the clocks agree, the times of the wrong clock count." */
 function mayKeepWrongTimes({ network, servers }: World, { server, sentAt, doneAt }: Write): boolean {
   const during = network.episodes.filter(({ from, to }) => from <= doneAt! + SETTLE_MS && to >= sentAt - SETTLE_MS)
   const hasRestarted = ({ process }: ServerMachine): boolean => !process?.isAlive || process.startedAt > sentAt
@@ -121,7 +132,6 @@ function mayKeepWrongTimes({ network, servers }: World, { server, sentAt, doneAt
   return hasWrongTimes && servers[isAlone ? 'some' : 'every'](hasRestarted)
 }
 
-/** "With saved state and no store, a server serves that state, however old." */
 function hasOldDisk({ network }: World, { name }: ServerMachine): boolean {
   return network.episodes.some(({ fault }) => fault.at === name && LOSE_DISK.includes(fault.kind))
 }
@@ -134,5 +144,5 @@ const LOSE_DISK: readonly FaultKind[] = ['wiped', 'restored', 'full']
 /** Servers hear each other again after this time. */
 const SETTLE_MS = 25_000
 const SPREAD_MS = 5000
-/** "Clocks that differ by less than ten seconds count as equal." */
+/** Clocks within this time count as equal (ES4). */
 const SLACK_MS = 10_000

@@ -21,17 +21,53 @@ const CHANGES: Record<Change, (settings: Settings, number: number, layout: Layou
   'a service without endpoints for fed': (settings, _, layout) => steerFedTo(settings, layout, []),
   'dead addresses for fed': (settings, _, layout) =>
     steerFedTo(settings, layout, [addressAt(layout, OUTSIDE.site, SUBNET, 1)]),
+  'an empty pool behind the fence': (settings, _, layout) => fillFence(settings, layout, []),
+  'a dead IPv6 address behind the fence': (settings, _, layout) =>
+    fillFence(settings, layout, [fencedAddresses(layout, 0)[0], `2001:db8:99::${SUBNET}`]),
+  'a more patient check for busy': ({ checks }) => {
+    checks['busy'] = { ...checks['busy'], fall: 30, down_after: '30s' }
+  },
 }
 
-export const GOOD = ['only records', 'another check that passes'] as const
+export const ROUTINE = ['only records', 'another check that passes'] as const
+/** It needs `addBusy`. */
+export const PATIENT = 'a more patient check for busy'
+export const GOOD: readonly Change[] = [...ROUTINE, PATIENT]
 export const WRONG_CHECKS = ['a check that fails', 'a check that passes only from the first site'] as const
 export const EMPTYING = ['a service without endpoints for fed', 'dead addresses for fed'] as const
+/** They need `addFenced`. */
+export const EMPTYING_FENCE = ['an empty pool behind the fence', 'a dead IPv6 address behind the fence'] as const
 
-export type Change = (typeof GOOD | typeof WRONG_CHECKS | typeof EMPTYING)[number]
+export type Change =
+  | typeof PATIENT
+  | (typeof ROUTINE | typeof WRONG_CHECKS | typeof EMPTYING | typeof EMPTYING_FENCE)[number]
 
 /** The own files are good. */
 export function isAmong(changes: readonly Change[], edition: Edition | undefined): boolean {
   return changes.includes(edition?.change ?? 'only records')
+}
+
+/** The promise that says whether an edition is applied. */
+export function promiseOf(edition: Edition | undefined): string {
+  if (isAmong(GOOD, edition)) return edition?.change === PATIENT ? 'C7' : 'R2'
+  return isAmong(WRONG_CHECKS, edition) ? 'R4' : isAmong(EMPTYING, edition) ? 'R5' : 'C5'
+}
+
+/** A bad edition does harm if one of these addresses is healthy. */
+export function victimsOf(layout: Layout, edition: Edition): readonly string[] {
+  if (isAmong(WRONG_CHECKS, edition)) return shopAddresses(layout)
+  return [isAmong(EMPTYING, edition) ? fedAddress(layout, 0) : fencedAddresses(layout, 0)[1]]
+}
+
+/** The addresses whose check changes from one edition to another, unless it only becomes more patient. */
+export function retriedAddresses(
+  { layout }: History,
+  from: Edition | undefined,
+  to: Edition | undefined,
+): readonly string[] {
+  const changesShop = [from, to].some((one) => isAmong(['another check that passes', ...WRONG_CHECKS], one))
+  const changesBusy = from?.change === PATIENT && to?.change !== PATIENT
+  return [...(changesShop ? shopAddresses(layout) : []), ...(changesBusy ? busyAddresses(layout) : [])]
 }
 
 const SUBNET = 70
@@ -59,6 +95,40 @@ export function addFirstEdition({ layout, settings, addresses }: History, hasBro
   settings.records.push('edition TXT 0')
   if (hasBrokenGuarantee) settings.more['guarantees'] = [{ service: 'shop', served_by: [layout.sites[0]] }]
   for (const address of [...shopAddresses(layout), fedAddress(layout, 0)]) addresses.push(address)
+}
+
+/** Adds `fenced`, which has both families at two sites. The clients at the first may use only their own. */
+export function addFenced({ layout, settings }: History): void {
+  fillFence(settings, layout, fencedAddresses(layout, 0))
+  settings.zone.steer['fenced'] = 'fenced'
+}
+
+function fencedAddresses(layout: Layout, site: number): readonly [string, string] {
+  return [addressAt(layout, layout.sites[site]!, SUBNET, 200), `2001:db8:${site + 1}::${SUBNET}`]
+}
+
+function fillFence({ services }: Settings, layout: Layout, addresses: readonly string[]): void {
+  const [inside, outside] = layout.sites as [string, string]
+  const areas = { [`${addressAt(layout, inside, 255, 0)}/24`]: { sites: [inside], fence: 'on' }, default: [] }
+  const pools = { [inside]: addresses, [outside]: fencedAddresses(layout, 1) }
+  services['fenced'] = { policy: [{ geo: { areas } }, 'all'], checks: ['tcp'], pools }
+}
+
+/** Adds `busy`, and returns the addresses for a brown-out. One more stays well, so that the pool never fails. */
+export function addBusy({ layout, settings }: History): readonly string[] {
+  settings.checks['busy'] = settings.checks['shop']!
+  settings.services['busy'] = {
+    policy: 'all',
+    checks: ['busy'],
+    panic: 0,
+    pools: { [layout.sites[0]!]: busyAddresses(layout) },
+  }
+  settings.zone.steer['busy'] = 'busy'
+  return busyAddresses(layout).slice(1)
+}
+
+function busyAddresses(layout: Layout): readonly string[] {
+  return Array.from({ length: 6 }, (_, i) => addressAt(layout, layout.sites[0]!, SUBNET, 210 + i))
 }
 
 export function settingsOf({ layout, settings: first }: History, { number, change }: Edition): Settings {

@@ -1,32 +1,32 @@
 import type { RolloutBody } from '@windrose/api'
-import type { History, Step } from '../../history.ts'
+import type { History } from '../../history.ts'
 import type { ServerMachine } from '../../host/server-machine.ts'
 import type { FaultKind } from '../../world/faults.ts'
 import { ask, printAnswer, read } from '../../world/user.ts'
 import type { World } from '../../world/world.ts'
 import { Checks } from '../sources/checks.ts'
 import { type Hearing, hasHad, hearingOf, REJOIN_MS } from '../sources/hearing.ts'
-import { BOOT_MS, EMPTYING, fedAddress, GOOD, isAmong, shopAddresses, WRONG_CHECKS } from './editions.ts'
+import { Circumstances } from './circumstances.ts'
+import { isAmong, shopAddresses, WRONG_CHECKS } from './editions.ts'
+import { OutcomeJudge, ROLLOUT_MS } from './judge-outcome.ts'
 import { Ledger, type Shown } from './ledger.ts'
 import { type Attempt, isRunning, type Operators } from './operators.ts'
 
-/** R1 to R5, and S6 for revisions. A comment that begins with "Rule:" quotes docs/what-happens-when.md. */
+/** R1 to R5, and S6 for revisions. */
 export class RolloutJudge {
   readonly #operators: Operators
   readonly #ledger: Ledger
   readonly #hearing: Hearing
   readonly #shop: Checks
-  readonly #steps: readonly Step[]
+  readonly #outcomes: OutcomeJudge
   readonly #judged = new Set<Attempt>()
   /** The rollouts that all servers have had in force, with the time. */
   readonly #spreadAt = new Map<string, number>()
-  /** Since when all servers answer `fed` with its first machine. */
-  #fedSince = Number.POSITIVE_INFINITY
 
   constructor(history: History, operators: Operators) {
     this.#operators = operators
-    this.#steps = history.steps
     this.#ledger = new Ledger(operators)
+    this.#outcomes = new OutcomeJudge(history, operators.attempts, this.#ledger)
     this.#hearing = hearingOf(history)
     this.#shop = new Checks({ isChecked: true, living: shopAddresses(history.layout), dead: [], fixed: undefined })
   }
@@ -35,10 +35,8 @@ export class RolloutJudge {
     const { now } = world.timeline
     const [ledger, { attempts, edits }] = [this.#ledger, this.#operators]
     this.#shop.observe({ world, hearing: this.#hearing, now })
-    const isFed = (server: ServerMachine) => ask(world, server, 'fed')?.addresses.includes(fedAddress(world.layout, 0))
-    if (this.#fedSince > now && world.servers.every(isFed)) this.#fedSince = now
-    if (attempts.length + edits.length === 0) return
     await ledger.observe(world)
+    if (attempts.length + edits.length === 0) return
     const { head } = ledger.shown[0]?.fleet ?? {}
     const isSpread = ledger.shown.filter(({ fleet }) => fleet.head === head).length === world.servers.length
     if (head && isSpread && !this.#spreadAt.has(head)) this.#spreadAt.set(head, now)
@@ -54,7 +52,9 @@ export class RolloutJudge {
   /** R1: a server that calls the fleet settled answers with its head. */
   #judgeServed(world: World, shown: Shown): void {
     const { server, edition, fleet } = shown
-    if (!fleet.settled || this.#ledger.serves(shown, fleet.head)) return
+    if (!fleet.settled) return
+    world.judged('R1')
+    if (this.#ledger.serves(shown, fleet.head)) return
     const wanted = this.#ledger.editionOf(fleet.head)?.number ?? 'its own of before'
     world.breach('R1', `${server.name} is settled, and answers with edition ${edition} instead of ${wanted}`)
   }
@@ -67,12 +67,11 @@ export class RolloutJudge {
       (one) => isAmong(WRONG_CHECKS, one) && this.#ledger.mayOwn(one.number),
     )
     outside.isMisconfigured ||= isOwnWrong || [...this.#ledger.doneAt.keys()].some(isWrong)
-    if (outside.isMisconfigured || hasHad(world, 'starved', server.name, REJOIN_MS)) return
+    const sure = shopAddresses(layout).filter((address) => this.#shop.upSince(address) === 0)
+    const isDoubted = sure.length === 0 || hasHad(world, 'starved', server.name, REJOIN_MS)
+    if (!world.demands('R4', outside.isMisconfigured ? 'ER5' : isDoubted && 'ER7')) return
     const answer = ask(world, server, 'shop')!
-    // Rule: while servers have different checks, each has fewer votes. So only what every place has always seen up counts.
-    const missing = shopAddresses(layout).find(
-      (address) => this.#shop.upSince(address) === 0 && !answer.addresses.includes(address),
-    )
+    const missing = sure.find((address) => !answer.addresses.includes(address))
     if (missing === undefined) return
     world.breach(
       'R4',
@@ -94,7 +93,8 @@ export class RolloutJudge {
     const isOnlyAway = episodes.every((one) => one.to < attempts[0]!.sentAt - REJOIN_MS || isOwnRestart(one))
     if (isOnlyAway && attempts.every((one) => one.server !== server || one.end !== undefined))
       world.breach('S6', `${server.name} has started with its stores, and answers with the earlier edition ${edition}`)
-    if (this.#ledger.editionOf(id) === undefined || !hasLostIt(world, server, this.#spreadAt.get(id))) return
+    if (this.#ledger.editionOf(id) === undefined) return
+    if (!world.demands('S6', !hasLostIt(world, server, this.#spreadAt.get(id)) && 'ES2')) return
     const { rcode } = ask(world, server, 'applied')!
     if (rcode === 'NXDOMAIN') world.breach('S6', `${server.name} has an empty disk, and denies a name that was applied`)
   }
@@ -105,54 +105,7 @@ export class RolloutJudge {
     this.#judged.add(attempt)
     const what = edition === undefined ? `the rollback at ${server.name}` : `edition ${edition.number}`
     if (end !== undefined) this.#judgeEnd(world, attempt, end.rollout, what)
-    const flaw = isUndisturbed(world, sentAt) ? this.#findFlaw(attempt) : undefined
-    if (flaw !== undefined) world.breach(flaw[0], `without any fault, ${what} ${flaw[1]}`)
-  }
-
-  /** R2, R4 and R5: the promise that the outcome of an undisturbed attempt breaks, and how. */
-  #findFlaw(attempt: Attempt): readonly [string, string] | undefined {
-    const { edition, sentAt, before, response, end } = attempt
-    const isAlone = this.#operators.attempts.every((one) => one === attempt || one.sentAt < sentAt - RACE_MS)
-    const running = before.rollouts.find(isRunning)
-    if (response === undefined || response.status >= 300) {
-      const isUseless =
-        running === undefined ? edition === undefined && this.#isSameAsBefore(attempt) : edition !== undefined
-      // The head may have changed while the request was on its way.
-      const isLate =
-        this.#ledger.doneAt.has(running?.id ?? '') && this.#ledger.doneAt.get(running!.id)! < sentAt + RACE_MS
-      const hasRival = running === undefined && !isAlone
-      return isUseless || isLate || hasRival ? undefined : ['R2', `is refused: ${JSON.stringify(response?.body)}`]
-    }
-    if (end === undefined) return ['R2', `has not ended after ${ROLLOUT_MS / 1000}s`]
-    const { id, phase, aborted } = end.rollout
-    if (edition === undefined && running?.kind === 'apply')
-      return id === running.id && phase === 'aborted' ? undefined : ['R2', 'has not ended the running rollout']
-    if (isAmong(GOOD, this.#ledger.editionOf(id)))
-      return phase === 'done' || !isAlone || this.#isEmptiedMeanwhile(attempt)
-        ? undefined
-        : ['R2', `is ${phase}: ${aborted?.why}`]
-    if (phase !== 'done' || edition === undefined || !this.#wasAllWell(attempt)) return undefined
-    return [isAmong(EMPTYING, edition) ? 'R5' : 'R4', `is applied, with ${edition.change}`]
-  }
-
-  /** Rule: "a source that empties a name just while the revision is compiled aborts the rollout too". */
-  #isEmptiedMeanwhile({ sentAt, end }: Attempt): boolean {
-    const label = /([^ .]+)\S* has no healthy endpoint left/.exec(end?.rollout.aborted?.why ?? '')?.[1]
-    const isMeanwhile = ({ atMs }: Step): boolean => atMs > sentAt - RACE_MS && atMs < end!.at
-    return label !== undefined && this.#steps.some((step) => isMeanwhile(step) && step.text.includes(` ${label} `))
-  }
-
-  #isSameAsBefore({ before: { head, rollouts } }: Attempt): boolean {
-    const parent = rollouts.find(({ id }) => id === head)?.parent ?? null
-    return this.#ledger.editionOf(head) === this.#ledger.editionOf(parent)
-  }
-
-  #wasAllWell({ sentAt, before }: Attempt): boolean {
-    return (
-      isAmong(GOOD, this.#ledger.editionOf(before.head)) &&
-      this.#fedSince + BOOT_MS + SPREAD_MS < sentAt &&
-      !this.#ledger.mayOwnAnother()
-    )
+    this.#outcomes.judge(world, attempt, what)
   }
 
   /** R1: all servers that have heard the operator's server throughout answer as the operator was told. */
@@ -160,9 +113,9 @@ export class RolloutJudge {
     const wanted = phase === 'done' ? id : parent
     const known = new Set([id, ...attempt.before.rollouts.flatMap((one) => (isRunning(one) ? [] : one.id))])
     const isAlone = this.#ledger.shown.every(({ fleet }) => fleet.rollouts.every((one) => known.has(one.id)))
-    if (phase === 'lost' || !isAlone || this.#hearing.wholeSince > attempt.sentAt - REJOIN_MS) return
-    // Rule: a rollback ends a rollout even if other servers finish it at that moment.
-    if (phase === 'done' && this.#wasCancelled(id)) return
+    const hasRival = phase === 'lost' || !isAlone || (phase === 'done' && this.#wasCancelled(id))
+    const wasApart = this.#hearing.wholeSince > attempt.sentAt - REJOIN_MS
+    if (!world.demands('R1 end', hasRival ? 'ER2' : wasApart && 'ER6')) return
     const other = this.#ledger.shown.find((shown) => !this.#ledger.serves(shown, wanted))
     if (other !== undefined)
       world.breach('R1', `${what} is ${phase}, and ${other.server.name} answers with edition ${other.edition}`)
@@ -173,11 +126,18 @@ export class RolloutJudge {
     const [ledger, { attempts }] = [this.#ledger, this.#operators]
     const { shown } = ledger
     const calmSince = Math.max(this.#hearing.wholeSince, ...attempts.map(({ sentAt }) => sentAt))
-    if (world.timeline.now < calmSince + ROLLOUT_MS || shown.length < world.servers.length) return
+    if (
+      !world.demands(
+        'R3',
+        (world.timeline.now < calmSince + ROLLOUT_MS || shown.length < world.servers.length) && 'ER6',
+      )
+    )
+      return
     const [{ server, fleet }] = shown as [Shown]
     const running = fleet.rollouts.find(isRunning)
     if (running !== undefined) {
-      if (isUndisturbed(world, world.timeline.now - SPREAD_MS)) world.breach('R2', `${running.reason} is still running`)
+      const { mayDelay } = new Circumstances(world, this.#hearing, { server, sentAt: world.timeline.now - ROLLOUT_MS })
+      if (world.demands('R2', mayDelay && 'ER4')) world.breach('R2', `${running.reason} is still running`)
       return
     }
     const other = shown.find((one) => !ledger.serves(one, fleet.head))
@@ -187,18 +147,18 @@ export class RolloutJudge {
         `all hear each other, and ${other.server.name} has edition ${other.edition}, unlike the head of ${server.name}`,
       )
     const line = ledger.lineOf(fleet.head)
-    // Rule: it is a problem until somebody who can see it applies or rolls back.
     const seen = [...ledger.doneAt.keys()].flatMap((id) =>
       ledger.attemptOf(id).before.rollouts.flatMap((one) => (isRunning(one) ? [] : one.id)),
     )
     for (const { end, reason } of attempts) {
       const { id, phase, servers } = end?.rollout ?? {}
-      if (phase !== 'done' || line.includes(id!) || seen.includes(id!) || this.#wasCancelled(id!)) continue
+      if (phase !== 'done' || line.includes(id!)) continue
       const listed = fleet.rollouts.find((one) => one.id === id)
       const agreed = servers!.flatMap((one) => (one.state === 'agrees' ? one.server.split('/')[1]! : []))
-      // Rule: what has reached no other server is lost with the disk of its server.
-      if (agreed.every((name) => LOSE_DISK.some((kind) => hasHad(world, kind, name, Number.POSITIVE_INFINITY))))
-        continue
+      const isGone = agreed.every((name) =>
+        LOSE_DISK.some((kind) => hasHad(world, kind, name, Number.POSITIVE_INFINITY)),
+      )
+      if (!world.demands('R3', this.#wasCancelled(id!) ? 'ER2' : (isGone || seen.includes(id!)) && 'ER8')) continue
       const problems = (await read(world, server, 'GET /api/v1/status'))!.body.problems
       if (listed === undefined || listed.phase === 'done' || !problems.some(({ message }) => message.includes(id!)))
         return world.breach(
@@ -221,30 +181,12 @@ export class RolloutJudge {
   }
 }
 
-/** Without faults a rollout has ended by then. */
-const ROLLOUT_MS = 35_000
 const CALM_EVERY_MS = 4000
 const SPREAD_MS = 4000
-/** Two attempts may meet. */
-const RACE_MS = 3000
 const RESTARTS: readonly FaultKind[] = ['wiped', 'restored', 'stopped', 'killed']
 const LOSE_DISK: readonly FaultKind[] = ['wiped', 'restored', 'full']
 
-/** No fault has lasted and no process has started since shortly before a time. */
-function isUndisturbed({ network, machines, timeline }: World, since: number): boolean {
-  const from = since - RECOVERY_MS
-  return (
-    network.faultsWithin(timeline.now - from).length === 0 &&
-    machines.every(({ process }) => process!.startedAt < Math.max(from, 1))
-  )
-}
-
-const RECOVERY_MS = 25_000
-
-/**
- * Whether a server has got an empty disk after all had a rollout, and some store still has the fleet. Rule: a new server that finds
- * no other in any of its stores takes itself for the first.
- */
+/** Whether a server has got an empty disk after all had a rollout, and some store still has the fleet. */
 function hasLostIt(
   { network, layout, servers }: World,
   { name }: ServerMachine,

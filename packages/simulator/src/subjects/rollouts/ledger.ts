@@ -1,9 +1,9 @@
 import type { RolloutBody, RolloutsBody } from '@windrose/api'
 import type { ServerMachine } from '../../host/server-machine.ts'
-import { read } from '../../world/user.ts'
+import { ask, read } from '../../world/user.ts'
 import type { World } from '../../world/world.ts'
-import { type Edition, editionAt } from './editions.ts'
-import type { Attempt, Operators } from './operators.ts'
+import { BOOT_MS, type Edition, editionAt, fedAddress } from './editions.ts'
+import { type Attempt, isRunning, type Operators } from './operators.ts'
 
 /** What one server shows at one moment. */
 export interface Shown {
@@ -24,6 +24,8 @@ export class Ledger {
   readonly #own = new Map<ServerMachine, Set<number>>()
   /** `SERVER EDITION`: it has answered with this edition as a revision. */
   readonly #tried = new Set<string>()
+  /** When each process first answered `fed` with its first machine. */
+  readonly #fedAt = new Map<ServerMachine['process'], number>()
   /** Of the servers that answer now. */
   shown: readonly Shown[] = []
 
@@ -32,6 +34,11 @@ export class Ledger {
   }
 
   async observe(world: World): Promise<void> {
+    for (const server of world.servers.filter(({ process }) => !this.#fedAt.has(process))) {
+      if (ask(world, server, 'fed')?.addresses.includes(fedAddress(world.layout, 0)))
+        this.#fedAt.set(server.process, world.timeline.now)
+    }
+    if (this.#operators.attempts.length + this.#operators.edits.length === 0) return
     const shown: Shown[] = []
     for (const server of world.servers) {
       const edition = editionAt(server)
@@ -40,13 +47,24 @@ export class Ledger {
       if (fleet === undefined || editionAt(server) !== edition) continue
       shown.push({ server, edition: edition!, fleet })
       for (const rollout of fleet.rollouts) {
-        this.#rollouts.set(rollout.id, rollout)
+        // A server that is behind does not take an end back.
+        if (!isRunning(rollout) || !this.#rollouts.has(rollout.id)) this.#rollouts.set(rollout.id, rollout)
         if (rollout.phase !== 'done' || this.doneAt.has(rollout.id)) continue
         this.doneAt.set(rollout.id, world.timeline.now)
         this.hearers.set(rollout.id, rollout.servers.filter(({ state }) => state !== 'lost').length)
       }
     }
     this.shown = shown
+  }
+
+  /** Whether the first machine of `fed` had reached a server, and had been probed there, by a time. */
+  wasFed({ process }: ServerMachine, at: number): boolean {
+    return (this.#fedAt.get(process) ?? at) + BOOT_MS + PROBED_MS < at
+  }
+
+  /** The rollout that an attempt has begun, also if its operator got no response. */
+  rolloutOf({ reason }: Attempt): RolloutBody | undefined {
+    return [...this.#rollouts.values()].find((one) => one.reason === reason)
   }
 
   attemptOf(id: string): Attempt {
@@ -80,7 +98,7 @@ export class Ledger {
     return id === null ? [] : [id, ...this.lineOf(this.attemptOf(id).before.head)]
   }
 
-  /** Rule: without a revision in force, a server reads an edited file at a reload, and at a start unless that edit was rolled back. */
+  /** Notes the edits that a server may have read from its own file (ER9). */
   #noteOwn({ network }: World, server: ServerMachine, edition: number | undefined): void {
     const own = this.#own.get(server) ?? new Set([0])
     this.#own.set(server, own)
@@ -109,6 +127,7 @@ export async function listAtOnce(world: World, server: ServerMachine): Promise<R
   return body
 }
 
+const PROBED_MS = 4000
 const TURNS = 10
 /** A process has read its files by then. */
 const STARTING_MS = 15_000

@@ -81,6 +81,7 @@ async function judgePlan(history: History, world: World, server: ServerMachine, 
   const [edition, referrers] = await look()
   if (reply?.status !== 200 || edition === undefined || referrers === undefined) return
   if (String(before) !== String([edition, referrers])) return
+  world.judged('R6')
   const wanted = lacksLegacy(edition) ? [] : referrers.filter((kind) => kind !== 'token' || token === 'operator')
   const named = (reply.body.orphans ?? []).flatMap(({ kind, message }) => (message.includes('legacy') ? kind : []))
   if (String(named) !== String(wanted))
@@ -94,12 +95,13 @@ interface Seen {
   readonly problems: readonly Kind[]
 }
 
-/** Rule: an orphan is a problem within seconds after the rollout, until it is removed or the name returns. */
+/** An orphan is a problem within seconds after the rollout, until it is removed or the name returns. */
 async function judgeStatus(world: World, server: ServerMachine, seen: Map<ServerMachine, Seen>): Promise<void> {
   const { now } = world.timeline
   const [edition, last] = [editionAt(server), seen.get(server)]
   seen.delete(server)
-  if (edition === undefined || hasHad(world, 'starved', server.name, LATEST_MS)) return
+  if (edition === undefined) return
+  if (hasHad(world, 'starved', server.name, LATEST_MS)) return world.excuse('R6', 'ER10')
   const orphans = lacksLegacy(edition) ? await referrersAt(world, server) : []
   const rollouts = lacksLegacy(edition) ? (await listAtOnce(world, server))?.rollouts : []
   if (orphans === undefined || rollouts === undefined) return
@@ -113,8 +115,7 @@ async function judgeStatus(world: World, server: ServerMachine, seen: Map<Server
   if (messages === undefined) return
   const problems = KINDS.filter((kind) => messages.some((text) => text.includes('"legacy"') && WORDS[kind].test(text)))
   seen.set(server, { state, since, problems })
-  if (since === now) return
-  // Rule: a revision on trial makes no new problem.
+  if (!world.demands('R6', since === now && 'ER10')) return
   const allowed = running === undefined ? orphans : last!.problems
   const isLacking = running === undefined && now - since >= LATEST_MS && problems.length < orphans.length
   if (isLacking || problems.some((kind) => !allowed.includes(kind)))

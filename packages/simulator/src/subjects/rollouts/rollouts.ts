@@ -2,13 +2,25 @@ import type { Draw } from '../../draw.ts'
 import { faultStep, type History, type Subject, WARM_MS } from '../../history.ts'
 import { call } from '../../world/user.ts'
 import type { World } from '../../world/world.ts'
-import { addFirstEdition, BOOT_MS, type Change, EMPTYING, fedAddress, GOOD, WRONG_CHECKS } from './editions.ts'
+import {
+  addBusy,
+  addFenced,
+  addFirstEdition,
+  BOOT_MS,
+  type Change,
+  EMPTYING,
+  EMPTYING_FENCE,
+  fedAddress,
+  PATIENT,
+  ROUTINE,
+  WRONG_CHECKS,
+} from './editions.ts'
 import { RolloutJudge } from './judge.ts'
 import { Operators } from './operators.ts'
 import { addOrphans } from './orphans.ts'
 import { addLastTrial, addSecondary } from './secondary.ts'
 
-/** Applies and rollbacks, good and bad, through any server: R1 to R8, and S6. It uses subnets 70 and 71 of each site. */
+/** Applies and rollbacks, good and bad, through any server: R1 to R8, C5, C7 and S6. It uses subnets 70 and 71 of each site. */
 export const ROLLOUTS: Subject = {
   name: 'rollouts',
   share: 0.35,
@@ -58,6 +70,15 @@ export function addChurn({ steps }: History, at: string): void {
   steps.push({ atMs: WARM_MS, text: `machines keep registering at fed, at ${at}`, run: (world) => join(world, 1) })
 }
 
+/** A third of the probes of `busy` time out. */
+export function addBrownOut(history: History, atMs: number, forMs: number): void {
+  const addresses = addBusy(history)
+  const run = ({ network }: World): void => {
+    for (const address of addresses) network.origins.set(address, 'patchy', forMs)
+  }
+  history.steps.push({ atMs, text: `busy has a brown-out for ${forMs / 1000}s`, run })
+}
+
 function register(world: World, at: string, host: number): Promise<unknown> {
   const path = `services/fed/pools/${world.layout.sites[0]}/endpoints/${fedAddress(world.layout, host)}`
   return call(world, world.server(at), { method: 'PUT', path, body: {} })
@@ -69,14 +90,21 @@ type Scene = (history: History, operators: Operators, draw: Draw, atMs: number) 
 const anyServer = ({ layout }: History, draw: Draw): string => draw.pick(layout.servers).name
 
 const apply: Scene = (history, operators, draw, atMs) => {
-  const change = draw.pick(draw.pick<readonly Change[]>([GOOD, GOOD, WRONG_CHECKS, EMPTYING]))
+  const change = draw.pick(draw.pick<readonly Change[]>([ROUTINE, ROUTINE, WRONG_CHECKS, EMPTYING, EMPTYING_FENCE]))
+  if (EMPTYING_FENCE.some((one) => one === change)) addFenced(history)
   operators.apply(atMs, anyServer(history, draw), change, draw.chance(0.3))
   return 8000
 }
 
+const patience: Scene = (history, operators, draw, atMs) => {
+  addBrownOut(history, atMs, 12_000)
+  operators.apply(atMs + draw.between(1000, 4000), anyServer(history, draw), PATIENT)
+  return 12_000
+}
+
 const regret: Scene = (history, operators, draw, atMs) => {
   const afterMs = draw.pick([1200, 2000, 3000, 10_000, 10_000])
-  operators.apply(atMs, anyServer(history, draw), draw.pick(GOOD), draw.chance(0.4))
+  operators.apply(atMs, anyServer(history, draw), draw.pick(ROUTINE), draw.chance(0.4))
   operators.rollBack(atMs + afterMs, anyServer(history, draw))
   return afterMs + 6000
 }
@@ -92,7 +120,7 @@ const race: Scene = ({ layout, steps }, operators, draw, atMs) => {
   const isSplit = draw.chance(0.7)
   if (isSplit) steps.push(faultStep({ kind: 'isolated', at: draw.pick(servers).site }, atMs, 22_000))
   for (const { name } of servers)
-    operators.apply(atMs + (isSplit ? draw.between(0, 12_000) : draw.between(0, 300)), name, draw.pick(GOOD))
+    operators.apply(atMs + (isSplit ? draw.between(0, 12_000) : draw.between(0, 300)), name, draw.pick(ROUTINE))
   return isSplit ? 30_000 : 8000
 }
 
@@ -106,4 +134,4 @@ const absence: Scene = (history, operators, draw, atMs) => {
   return 32_000
 }
 
-const SCENES: readonly Scene[] = [apply, apply, regret, regret, reload, race, absence, absence]
+const SCENES: readonly Scene[] = [apply, apply, apply, patience, regret, regret, reload, race, absence, absence]

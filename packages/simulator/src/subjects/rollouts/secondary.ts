@@ -1,11 +1,10 @@
 import type { Draw } from '../../draw.ts'
 import { faultStep, type History, WARM_MS } from '../../history.ts'
 import type { ServerMachine } from '../../host/server-machine.ts'
-import type { FaultKind } from '../../world/faults.ts'
 import { OUTSIDE } from '../../world/layout.ts'
 import { SECONDARIES, transferWithSerial } from '../../world/resolver.ts'
 import type { World } from '../../world/world.ts'
-import { type Hearing, hearingOf, REJOIN_MS } from '../sources/hearing.ts'
+import { BAD_STORE, type Hearing, hearingOf, REJOIN_MS } from '../sources/hearing.ts'
 import type { Operators } from './operators.ts'
 
 /** Gives the zone a secondary that has all servers as primaries, and judges R7. */
@@ -33,7 +32,6 @@ interface Given {
   isKnown: boolean
 }
 
-/** A comment that begins with "Rule:" quotes docs/what-happens-when.md. */
 class SecondaryJudge {
   readonly #hearing: Hearing
   readonly #given = new Map<number, Given[]>()
@@ -74,10 +72,10 @@ class SecondaryJudge {
     if (known !== undefined) return known
     const given = { ...copy, content, server, at: world.timeline.now, isKnown: false }
     this.#given.set(copy.serial, [...rivals, given])
-    if (hasHadWrongClock(world)) return given
+    if (!world.demands('R7 serial', hasHadWrongClock(world) && 'ER12')) return given
     if (copy.serial > secondsAt(world, given.at) + LEAD_SECONDS)
       world.breach('R7', `${server.name} has the serial ${copy.serial}, far ahead of the clock`)
-    // Rule: two servers may give one serial to two contents if they number them in the same second.
+    // ER11 allows the other rivals.
     const rival = rivals.find((one) => one.server === server || !isOfItsTime(world, one) || !isOfItsTime(world, given))
     if (rival !== undefined)
       world.breach(
@@ -94,7 +92,6 @@ class SecondaryJudge {
     const heardSince = Math.max(
       ...running.flatMap((one) => running.map((other) => this.#hearing.sureSince(one, other))),
     )
-    // Rule: this needs a store.
     const hasStore = ({ member }: ServerMachine) => layout.stores.some((store) => network.reachesStore(member, store))
     const isStoreBad = !running.every(hasStore) || network.faultsWithin(0).some(({ kind }) => BAD_STORE.includes(kind))
     const names = running.map(({ name }) => name).join()
@@ -109,11 +106,10 @@ class SecondaryJudge {
       copy.content === first.content && timeline.now > Math.max(calmSince, since) + SETTLING_MS
     const isAllAtRest = served.every(isAtRest)
     if (!isAllAtRest || served.every(({ copy }) => copy === first)) this.#agreedAt = timeline.now
-    if (!isAllAtRest) return
-    // Rule: a serial from a clock that is 30 days wrong, or one that is ahead and that no server knows of, needs a new transfer.
-    if (hasHadWrongClock(world, MONTH_MS) || (hasHadWrongClock(world) && !held.isKnown)) return
-    // Rule: what a lost server gave out unheard is replaced when it returns, or after a day.
-    if (!held.isKnown && running.length < world.servers.length) return
+    if (!isAllAtRest) return void world.excuse('R7', 'ER11')
+    const isAhead = hasHadWrongClock(world, MONTH_MS) || (hasHadWrongClock(world) && !held.isKnown)
+    const isUnheard = !held.isKnown && running.length < world.servers.length
+    if (!world.demands('R7', isAhead ? 'ER12' : isUnheard && 'ER13')) return
     const isReached = running.some(({ member }) => network.reaches(OUTSIDE, member))
     if (isReached && held.content !== first.content)
       world.breach(
@@ -147,7 +143,6 @@ function printOwn({ records }: Given, other: Given): string {
   return `[${records.filter((record) => !other.records.includes(record)).join(', ')}]`
 }
 
-const BAD_STORE: readonly FaultKind[] = ['slow', 'frozen', 'emptied']
 /** A new serial is published at once. */
 const HINT_MS = 500
 const SPREAD_MS = 4000

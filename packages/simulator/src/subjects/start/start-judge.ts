@@ -1,4 +1,5 @@
 import { Rtype } from '@windrose/dns'
+import type { Exception } from '../../coverage.ts'
 import type { ServerMachine } from '../../host/server-machine.ts'
 import type { FaultKind } from '../../world/faults.ts'
 import { resolve, transfer } from '../../world/resolver.ts'
@@ -43,12 +44,14 @@ export class StartJudge {
       for (const fact of this.#facts) {
         if (!isNew && !isCalm && fact.spreadAt !== undefined) continue
         const answer = resolve(server, fact.label, fact.qtype)
-        if (answer === undefined || mayBeLost(world, fact)) continue
+        if (answer === undefined) continue
+        const loss = excuseLoss(world, fact)
         const record = `${fact.label} ${fact.value}`
         const hasIt = answer.records.includes(record)
-        if (hasIt) have.set(fact, have.get(fact)! + 1)
+        if (hasIt && !loss) have.set(fact, have.get(fact)! + 1)
         const mustHave = (isCalm && fact.spreadAt !== undefined) || couldCatchUp(world, server, fact)
-        if (!mustHave && !hasLostIt(world, server, fact)) continue
+        const mayLack = !mustHave && !hasLostIt(world, server, fact)
+        if (!world.demands('S6', loss || (mayLack && (fact.spreadAt === undefined ? 'ES1' : 'ES2')))) continue
         if (copy?.includes(record) === false) world.breach('S6', `${server.name} sends a copy without ${record}`)
         if (hasIt) continue
         const said = `${server.name} answers ${answer.rcode.replace('NOERROR', 'NODATA')} for ${fact.label}`
@@ -68,10 +71,7 @@ function couldCatchUp({ network }: World, { name, process }: ServerMachine, { at
   )
 }
 
-/**
- * The fleet had the record when the server got an empty disk. "With saved state and no store it serves that state" excuses a
- * backup, and "a new server that finds only stores without its fleet takes itself for the first" excuses such stores.
- */
+/** The fleet had the record when the server got an empty disk, and the stores still have it. */
 function hasLostIt({ network, layout }: World, { name }: ServerMachine, { spreadAt }: Acknowledged): boolean {
   const { episodes } = network
   const last = episodes.findLast(({ fault: { kind, at } }) => at === name && (kind === 'wiped' || kind === 'restored'))
@@ -87,12 +87,11 @@ function hasLostIt({ network, layout }: World, { name }: ServerMachine, { spread
 }
 
 /** A challenge has an end: see the subject `instructions`. And what no disk has any more may be gone. */
-function mayBeLost({ network, servers }: World, { qtype }: Fact): boolean {
+function excuseLoss({ network, servers }: World, { qtype }: Fact): Exception | false {
   const has = (kinds: readonly FaultKind[], name?: string): boolean =>
     network.episodes.some(({ fault }) => kinds.includes(fault.kind) && fault.at === (name ?? fault.at))
-  return (
-    (qtype === Rtype.TXT && has(['clock'])) || servers.every(({ name }) => has(['wiped', 'restored', 'full'], name))
-  )
+  if (qtype === Rtype.TXT && has(['clock'])) return 'ES4'
+  return servers.every(({ name }) => has(['wiped', 'restored', 'full'], name)) && 'ES3'
 }
 
 async function saysWhy(world: World, server: ServerMachine): Promise<boolean> {

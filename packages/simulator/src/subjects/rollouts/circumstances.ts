@@ -1,0 +1,101 @@
+import type { ServerMachine } from '../../host/server-machine.ts'
+import { type Member, OUTSIDE } from '../../world/layout.ts'
+import type { Network } from '../../world/network.ts'
+import type { World } from '../../world/world.ts'
+import { BAD_STORE, type Hearing, REJOIN_MS } from '../sources/hearing.ts'
+import type { Attempt } from './operators.ts'
+
+/** What the world has done to a rollout, from shortly before its request until now. */
+export class Circumstances {
+  readonly #world: World
+  readonly #hearing: Hearing
+  readonly #first: ServerMachine
+  readonly #sentAt: number
+
+  constructor(world: World, hearing: Hearing, { server, sentAt }: Pick<Attempt, 'server' | 'sentAt'>) {
+    this.#world = world
+    this.#hearing = hearing
+    this.#first = server
+    this.#sentAt = sentAt
+  }
+
+  /** Whether the first server has run throughout, and has lost no store to a fault since the request. */
+  get isFirstSteady(): boolean {
+    const first = this.#first
+    const states = this.#statesWithin(0)
+    const hasLost = (store: Member): boolean =>
+      turnsFalse(states.map((state) => state.reachesStore(first.member, store)))
+    const { stores } = this.#world.layout
+    const keepsStore = stores.some((store) => states.every((state) => state.reachesStore(first.member, store)))
+    return this.#hearing.sureSince(first, first) < this.#sentAt - STARTING_MS && (keepsStore || !stores.some(hasLost))
+  }
+
+  /** Whether a server that may be waited for has paused or been unable to probe, or has had only stores that delay entries. */
+  get mayDelay(): boolean {
+    const { servers, layout } = this.#world
+    const heard = servers.filter((one) => this.#hearing.possibleAt(this.#first, one) >= this.#sentAt)
+    return this.#statesWithin(STARTING_MS).some((state) =>
+      heard.some(({ name, member }) => {
+        const stores = layout.stores.filter((store) => state.reachesStore(member, store))
+        const isLate =
+          stores.length > 0 && stores.every((store) => BAD_STORE.some((kind) => state.has(kind, store.name)))
+        return (
+          isLate || state.has('starved', name) || (!state.has('burn', member.site) && !state.reaches(member, OUTSIDE))
+        )
+      }),
+    )
+  }
+
+  /** The servers without whose agreement the rollout cannot have ended. */
+  get awaited(): readonly ServerMachine[] {
+    const { servers } = this.#world
+    const heard = servers.filter((one) => this.#hearing.possibleAt(this.#first, one) >= this.#sentAt)
+    const isHeardByAll = (one: ServerMachine): boolean =>
+      heard.every((other) => this.#hearing.sureSince(one, other) < this.#sentAt - REJOIN_MS)
+    return servers.filter((one) => one === this.#first || (heard.includes(one) && isHeardByAll(one)))
+  }
+
+  /** Whether some server may take an address for healthy at the start of its trial, and then for failing. */
+  readonly mayBeginToFail = (address: string): boolean => {
+    const { network, machines } = this.#world
+    const states = this.#statesWithin(FALL_MS)
+    return (
+      network.origins.mayHaveFailed(address, this.#sentAt) ||
+      machines.some(({ member, process }) => {
+        const passes = states.map((state) => state.probe(member, address) === 'success')
+        // A process that has just started has no result of its own, and goes by the others.
+        return turnsFalse([process!.startedAt > this.#sentAt - STARTING_MS, ...passes])
+      })
+    )
+  }
+
+  /** Whether a server has seen an address up for long, and no process that it can hear has failed it or passes everything. */
+  isHealthyAt({ member, process }: ServerMachine, address: string): boolean {
+    const { network, machines, layout } = this.#world
+    if (network.origins.mayHaveFailed(address, this.#sentAt - RISE_MS)) return false
+    const states = this.#statesWithin(RISE_MS)
+    const isHeard = (other: Member, state: Network): boolean =>
+      other === member ||
+      layout.stores.some((store) => state.reachesStore(member, store) && state.reachesStore(other, store))
+    const agrees = (other: Member, state: Network): boolean =>
+      !state.has('flatterer', other.name) && (!isHeard(other, state) || state.probe(other, address) === 'success')
+    return (
+      process!.startedAt < this.#sentAt - STARTING_MS &&
+      states.every((state) => state.reaches(member, OUTSIDE) && machines.every((one) => agrees(one.member, state)))
+    )
+  }
+
+  #statesWithin(msBefore: number): readonly Network[] {
+    return this.#world.network.statesSince(this.#sentAt - msBefore)
+  }
+}
+
+function turnsFalse(values: readonly boolean[]): boolean {
+  return values.some((value, i) => !value && values[i - 1] === true)
+}
+
+/** A process has read its stores and has its first results by then. */
+const STARTING_MS = 5000
+/** The checks of the editions have followed a failure, or a repair, by then. */
+const FALL_MS = 10_000
+const RISE_MS = 15_000

@@ -1,0 +1,147 @@
+import type { RolloutBody } from '@windrose/api'
+import type { Exception } from '../../coverage.ts'
+import type { History } from '../../history.ts'
+import type { World } from '../../world/world.ts'
+import { type Hearing, hearingOf } from '../sources/hearing.ts'
+import { Circumstances } from './circumstances.ts'
+import { type Edition, GOOD, isAmong, promiseOf, retriedAddresses, victimsOf } from './editions.ts'
+import type { Ledger } from './ledger.ts'
+import { type Attempt, isRunning } from './operators.ts'
+
+/** Each attempt counts once on this line of the search's table. */
+export const OUTCOME = 'R2 outcome'
+
+/** A rollout has ended by then, unless ER4 applies. */
+export const ROLLOUT_MS = 35_000
+
+/** R2, R4, R5, C5 and C7: a good edition is applied, and a bad one is not. A fault excuses only by what it does to this rollout. */
+export class OutcomeJudge {
+  readonly #history: History
+  readonly #attempts: readonly Attempt[]
+  readonly #ledger: Ledger
+  readonly #hearing: Hearing
+
+  constructor(history: History, attempts: readonly Attempt[], ledger: Ledger) {
+    this.#history = history
+    this.#attempts = attempts
+    this.#ledger = ledger
+    this.#hearing = hearingOf(history)
+  }
+
+  /** Call it once for an attempt: at its end, or after ROLLOUT_MS. */
+  judge(world: World, attempt: Attempt, what: string): void {
+    const around = new Circumstances(world, this.#hearing, attempt)
+    const { promise = 'R2', exception, flaw } = this.#assess(attempt, around)
+    if (world.demands(OUTCOME, exception) && flaw) world.breach(promise, `${what} ${flaw}`)
+  }
+
+  #assess(attempt: Attempt, around: Circumstances): Assessment {
+    const { edition, before, response, end } = attempt
+    const rollout = end?.rollout ?? this.#ledger.rolloutOf(attempt)
+    if (rollout === undefined)
+      return response !== undefined && response.status >= 300
+        ? this.#assessRefusal(attempt, around)
+        : { exception: 'ER1' }
+    const running = before.rollouts.find(isRunning)
+    if (edition === undefined && running?.kind === 'apply') {
+      const hasEnded = rollout.id === running.id && rollout.phase !== 'done' && !isRunning(rollout)
+      return { flaw: !hasEnded && 'has not ended the running rollout' }
+    }
+    const [from, to] = [this.#ledger.editionOf(before.head), this.#ledger.editionOf(rollout.id)]
+    if (isAmong(GOOD, to)) {
+      const { phase, aborted } = rollout
+      const flaw = isRunning(rollout) ? `has not ended after ${ROLLOUT_MS / 1000}s` : `is ${phase}: ${aborted?.why}`
+      const exception = this.#excuseGood(attempt, around, rollout, retriedAddresses(this.#history, from, to))
+      return { promise: promiseOf(to), exception, flaw: phase !== 'done' && flaw }
+    }
+    const isProtected = edition !== undefined && isAmong(GOOD, from) && !this.#ledger.mayOwnAnother()
+    return {
+      promise: promiseOf(to),
+      exception: !(isProtected && this.#hasWitness(attempt, around, edition)) && 'ER5',
+      flaw:
+        rollout.phase === 'done'
+          ? `is applied, with ${to!.change}`
+          : isRunning(rollout) && around.isFirstSteady && !around.mayDelay && 'has not ended',
+    }
+  }
+
+  #assessRefusal(attempt: Attempt, around: Circumstances): Assessment {
+    const { edition, before, response } = attempt
+    const isRight = before.rollouts.some(isRunning)
+      ? edition !== undefined
+      : edition === undefined && this.#isSameAsBefore(attempt)
+    if (isRight) return {}
+    const exception = around.isFirstSteady ? this.#hasRival(attempt) && 'ER2' : 'ER1'
+    return { exception, flaw: `is refused: ${JSON.stringify(response!.body)}` }
+  }
+
+  #excuseGood(
+    attempt: Attempt,
+    around: Circumstances,
+    rollout: RolloutBody,
+    retried: readonly string[],
+  ): Exception | false {
+    if (!around.isFirstSteady) return 'ER1'
+    if (this.#hasRival(attempt)) return 'ER2'
+    // A server that has read an edit of its own file may come from any check.
+    const tried = this.#ledger.mayOwnAnother() ? this.#history.addresses : []
+    if ([...retried, ...tried].some(around.mayBeginToFail) || this.#isEmptiedMeanwhile(attempt, rollout)) return 'ER3'
+    return around.mayDelay && 'ER4'
+  }
+
+  /** Whether somebody has ended its rollout, or its server has learnt meanwhile of a rollout that began before its end. */
+  #hasRival(attempt: Attempt): boolean {
+    const { server, sentAt, before } = attempt
+    const id = this.#ledger.rolloutOf(attempt)?.id
+    const known = new Set(before.rollouts.flatMap((one) => (isRunning(one) ? [] : one.reason)))
+    return this.#attempts.some((one) => {
+      if (one === attempt || known.has(one.reason) || (one.response?.status ?? 0) >= 300) return false
+      if (this.#ledger.rolloutOf(one) === undefined) return one.sentAt > sentAt - RACE_MS
+      const mayHear = (other: Attempt['server']): boolean =>
+        other !== server && this.#hearing.possibleAt(server, other) >= sentAt
+      const isListed = this.#ledger.shown.some(
+        (shown) =>
+          (shown.server === server || mayHear(shown.server)) &&
+          shown.fleet.rollouts.some(({ reason }) => reason === one.reason),
+      )
+      return one.before.head !== id && (isListed || mayHear(one.server))
+    })
+  }
+
+  /** Whether a server that must agree has seen an endpoint healthy that the edition takes away. */
+  #hasWitness({ server, sentAt }: Attempt, around: Circumstances, edition: Edition): boolean {
+    const { layout } = this.#history
+    if (promiseOf(edition) === 'R5' && !this.#ledger.wasFed(server, sentAt)) return false
+    const witnesses =
+      edition.change === 'a check that passes only from the first site'
+        ? around.awaited.filter(({ member }) => member.site !== layout.sites[0])
+        : [server]
+    return witnesses.some((one) => victimsOf(layout, edition).some((address) => around.isHealthyAt(one, address)))
+  }
+
+  #isEmptiedMeanwhile({ sentAt, end }: Attempt, { aborted }: RolloutBody): boolean {
+    const label = /([^ .]+)\S* has no healthy endpoint left/.exec(aborted?.why ?? '')?.[1]
+    return (
+      label !== undefined &&
+      this.#history.steps.some(
+        ({ atMs, text }) =>
+          atMs > sentAt - RACE_MS && atMs < (end?.at ?? sentAt + ROLLOUT_MS) && text.includes(` ${label} `),
+      )
+    )
+  }
+
+  #isSameAsBefore({ before: { head, rollouts } }: Attempt): boolean {
+    const parent = rollouts.find(({ id }) => id === head)?.parent ?? null
+    return this.#ledger.editionOf(head) === this.#ledger.editionOf(parent)
+  }
+}
+
+/** The flaw breaks the promise, by default R2, unless there is an exception. */
+interface Assessment {
+  readonly promise?: string
+  readonly exception?: Exception | false
+  readonly flaw?: string | false
+}
+
+/** Two attempts may meet. */
+const RACE_MS = 3000
