@@ -8,7 +8,9 @@ import { ApiError } from '../../core/api-error.ts'
 import type { Host } from '../../core/host.ts'
 import type { Metric } from '../../core/metrics/metric.ts'
 import type { Server } from '../../core/server.ts'
-import { doneRollouts, headOf, lostRollouts, type Rollout, type RolloutLedger, runningOf } from './ledger.ts'
+import { headOf, runningOf } from './ledger.ts'
+import { planRollback, type WayBack } from './plan-rollback.ts'
+import { refuseBeside, refuseIfChanged } from './refusals.ts'
 import { compressRevision, PACKED_OCTETS_MAX, type PackedRevision } from './revision-cache.ts'
 import { RolloutDriver } from './rollout-driver.ts'
 
@@ -52,43 +54,23 @@ export function startRollouts(server: Server): RolloutDriver {
     },
   )
 
-  routes.add('POST /api/v1/rollbacks', async ({ to, reason, author, ...seen }, { caller, signal, reply }) => {
-    const { ledger } = rollouts
-    const [running, head] = [runningOf(ledger), headOf(ledger)]
-    const { parent = head?.id ?? null, running: meant = running?.id ?? null } = seen
-    refuseIfChanged(rollouts, parent)
-    if (running?.kind === 'apply' && running.id !== meant) refuseUnlessFree(rollouts, parent)
-    // The rollout that the caller means may have ended by itself. Then the head must stay.
-    const ending = running ?? ledger.find(({ id }) => id === meant)
-    if (meant !== null && ending === undefined) throw new ApiError(404, `no rollout ${JSON.stringify(meant)} is known`)
+  routes.add('POST /api/v1/rollbacks', async ({ reason, author, ...request }, { caller, signal, reply }) => {
+    refuseUnlessReady(rollouts)
+    const plan = planRollback(rollouts.ledger, request)
+    if (plan.action === 'refuse') throw new ApiError(plan.status, plan.message)
     const about = { author: authorOf(caller, author), reason }
-    const earlier = to === undefined && ending !== undefined ? head : findEarlier(ledger, to)
-    const content = earlier?.content ?? null
-    const what = content === null ? "each server's own files" : `the revision of rollout ${earlier!.id}`
-    const isInForce = content === (head?.content ?? null)
-    if (ending !== undefined && isInForce) {
-      // Two people who roll back at once want the same.
-      if (ending === running && (ending.kind === 'apply' || to !== undefined)) await rollouts.abort(ending, about)
-      return bodyOf(rollouts, ending.id)
-    }
-    if (isInForce && lostRollouts(ledger).length === 0) {
-      const remedy = content === null ? '; "windrose reload" reads them again' : ''
-      throw new ApiError(409, `nothing to roll back: the fleet is at ${what}${remedy}`)
-    }
-    const packed = content === null ? undefined : await rollouts.obtain(content)
-    if (content !== null && packed === undefined) {
-      const others = `ask another that has served it, such as ${earlier!.agreed.slice(0, 3).join(' or ')}`
-      throw new ApiError(404, `this server does not have ${what}: ${others}, or apply its files again`)
-    }
-    const rereads = to === 'files' && !isInForce
+    if (plan.action === 'abort') await rollouts.abort(plan.rollout, about)
+    if (plan.action !== 'begin') return bodyOf(rollouts, plan.rollout.id)
+    const { aborts, parent, earlier, what, rereads } = plan
+    const packed = await obtainEarlier(rollouts, plan)
     const revision = packed?.revision ?? (rereads ? undefined : rollouts.ownSettings)
     orRefuse(await reloader.tryRevision(revision, { isWayBack: true, signal }))
     signal.throwIfAborted()
-    if (running !== undefined) await rollouts.abort(running, about)
+    if (aborts !== undefined) await rollouts.abort(aborts, about)
     const asked = {
       ...about,
       kind: 'rollback',
-      content,
+      content: earlier?.content ?? null,
       plan: `Back to ${what}.`,
       ...(rereads && { rereads }),
     } as const
@@ -130,31 +112,24 @@ function bodyOf(rollouts: RolloutDriver, id: string): RolloutBody {
 }
 
 function refuseUnlessFree(rollouts: RolloutDriver, parent: string | null): void {
+  refuseUnlessReady(rollouts)
   const running = runningOf(rollouts.ledger)
-  if (running !== undefined && rollouts.isInformed) {
-    const remedy = 'wait for its end or roll it back, and plan again'
-    throw new ApiError(409, `rollout ${running.id} of ${running.author} is running: ${remedy}`)
-  }
-  refuseIfChanged(rollouts, parent)
+  const refusal = running === undefined ? refuseIfChanged(rollouts.ledger, parent) : refuseBeside(running)
+  if (refusal !== undefined) throw new ApiError(refusal.status, refusal.message)
 }
 
-function refuseIfChanged({ unavailable, isInformed, ledger }: RolloutDriver, parent: string | null): void {
+function refuseUnlessReady({ unavailable, isInformed }: RolloutDriver): void {
   if (unavailable !== undefined) throw new ApiError(409, unavailable)
   if (!isInformed) throw new ApiError(503, 'this server is starting or stopping: try again in a moment')
-  const head = headOf(ledger)
-  if (parent === (head?.id ?? null)) return
-  const now = head === undefined ? 'no rollout' : `rollout ${head.id} of ${head.author}`
-  throw new ApiError(409, `the fleet has changed since the plan was made, ${now} is in force: plan again`)
 }
 
-/** The rollout to go back to; undefined for the own files. */
-function findEarlier(ledger: RolloutLedger, to: string | undefined): Rollout | undefined {
-  const done = doneRollouts(ledger)
-  const id = to ?? done[0]?.parent ?? 'files'
-  if (id === 'files') return undefined
-  const earlier = done.find((one) => one.id === id)
-  if (earlier !== undefined) return earlier
-  throw new ApiError(404, `no rollout ${JSON.stringify(id)} is known to be done: "windrose history" lists them`)
+/** Undefined for the own files. Throws an ApiError if no server offers the revision. */
+async function obtainEarlier(rollouts: RolloutDriver, { earlier, what }: WayBack): Promise<PackedRevision | undefined> {
+  if (earlier === undefined || earlier.content === null) return undefined
+  const packed = await rollouts.obtain(earlier.content)
+  if (packed !== undefined) return packed
+  const others = `ask another that has served it, such as ${earlier.agreed.slice(0, 3).join(' or ')}`
+  throw new ApiError(404, `this server does not have ${what}: ${others}, or apply its files again`)
 }
 
 /** Keeps lines and their indentation, but nothing that a terminal would obey. */

@@ -1,0 +1,34 @@
+import { mergeLedgers } from './ledger.ts'
+import { planRollback } from './plan-rollback.ts'
+import { nextRollout } from './step-rollouts.ts'
+
+function add(ledger, id, facts) {
+  const asked = { id, kind: 'apply', content: id, author: 'ann', first: 'ns1', at: 1 }
+  return mergeLedgers(ledger, [{ ...nextRollout(ledger, asked), ...facts }])
+}
+
+const ONE = add([], 'a', { doneAt: 1 })
+const TWO = add(ONE, 'b', { doneAt: 2 })
+const APPLYING = add(TWO, 'c')
+const ROLLING_BACK = add(TWO, 'c', { kind: 'rollback', content: 'a' })
+const ABORTED = add(TWO, 'c', { aborted: { by: 'ns1', why: '', at: 3 } })
+const SPLIT = mergeLedgers(TWO, add(ONE, 'x', { doneAt: 2 }))
+
+test.each([
+  ['returns to the parent of the head', TWO, {}, { action: 'begin', parent: 'b', earlier: { id: 'a' } }],
+  ['of the first apply does not read the files again', ONE, {}, { earlier: undefined, rereads: false }],
+  ['to the files reads them again', TWO, { to: 'files' }, { earlier: undefined, rereads: true }],
+  ['ends a running apply', APPLYING, {}, { action: 'abort', rollout: { id: 'c' } }],
+  ['to an earlier revision ends a running apply first', APPLYING, { to: 'a' }, { aborts: { id: 'c' } }],
+  ['joins a running rollback', ROLLING_BACK, {}, { action: 'report' }],
+  ['to the head ends a running rollback', ROLLING_BACK, { to: 'b' }, { action: 'abort' }],
+  ['of an apply that has ended by itself keeps the head', ABORTED, { running: 'c' }, { action: 'report' }],
+  ['to the head settles a split', SPLIT, { to: 'b' }, { action: 'begin' }],
+  ['to the head is refused without a split', TWO, { to: 'b' }, { status: 409 }],
+  ['is refused if the head has changed', TWO, { parent: 'a' }, { status: 409 }],
+  ['does not end an apply that its caller has not seen', APPLYING, { running: null }, { status: 409 }],
+  ['of an unknown rollout is refused', TWO, { running: 'z' }, { status: 404 }],
+  ['to an aborted rollout is refused', ABORTED, { to: 'c' }, { status: 404 }],
+])('a rollback %s', (_, ledger, request, plan) => {
+  expect(planRollback(ledger, request)).toMatchObject(plan)
+})
