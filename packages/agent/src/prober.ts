@@ -1,5 +1,6 @@
 import {
   type Check,
+  findPredecessors,
   fromPublishedTarget,
   type ProbeResult,
   type ProbeTarget,
@@ -26,7 +27,8 @@ import type { Turn } from './schedule/turns.ts'
 export interface Prober {
   /**
    * Sets the targets to probe. Push checks are ignored, because their targets report by themselves. Targets with a known id keep
-   * their state and schedule. `control` are the `ADDRESS:PORT` of DNS servers outside that should always answer; if empty, the
+   * their state and schedule, and those whose check has only become more patient keep their state.
+   * `control` are the `ADDRESS:PORT` of DNS servers outside that should always answer; if empty, the
    * network is assumed to work.
    */
   setTargets(targets: readonly ProbeTarget[], control: readonly string[]): void
@@ -193,6 +195,10 @@ export function startProber(options: ProberOptions, host: ProberHost = { ...this
   return {
     setTargets: (all, control) => {
       const probed = all.filter(({ check }) => check.type !== 'push').map(fromPublishedTarget)
+      for (const [id, earlier] of findPredecessors([...targets.values()], probed)) {
+        reporter.inherit(id, earlier)
+        if (details.has(earlier)) details.set(id, details.get(earlier)!)
+      }
       targets = new Map(probed.map((target) => [target.id, target]))
       for (const id of details.keys()) if (!targets.has(id)) details.delete(id)
       reporter.setTargets(probed, control, clock.monotonicMs())

@@ -88,6 +88,12 @@ export class Reporter {
     if (this.#seenUp.size > SEEN_UP_MAX) this.#forgetUnwatched()
   }
 
+  /** Adds a target that goes on from the results of a known one. */
+  inherit(id: string, earlier: string): void {
+    if (this.#undecided.has(earlier)) this.#undecided.add(id)
+    this.#review(id, { ...this.#tracked.get(earlier)! })
+  }
+
   /** Removes some targets, and adds others. */
   changeTargets(added: readonly ProbeTarget[], gone: readonly string[], now: number): void {
     const wasWaiting = this.#undecided.size > 0

@@ -96,6 +96,7 @@ export { type OverridableNames, readOverrideTarget } from './overrides/target.ts
 export { explainPush, PUSH_STATUSES, type Push, type PushStatus, stateOfPush } from './push.ts'
 export { applyResult, isInTransition, type RiseFall, UNSEEN } from './rise-fall.ts'
 export { isUpState, packStates, TargetState, unpackStates } from './target-state.ts'
+export { findPredecessors } from './targets/patience.ts'
 export type { ProbeResult } from './targets/probe-result.ts'
 export { makeProbeTarget, type ProbeTarget } from './targets/probe-target.ts'
 export { fromPublishedTarget, toPublishedTarget } from './targets/published-check.ts'

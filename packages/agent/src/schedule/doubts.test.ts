@@ -254,6 +254,19 @@ describe('a check with down_after', () => {
   })
 })
 
+test('a check that becomes more patient keeps its results, and goes on by its new timing', async () => {
+  const world = await watch(2)
+  await world.change((address) => (address === '10.0.0.0' ? WELL : REFUSED))
+  await pass(10_000)
+  for (const [i, { address, check }] of world.targets.entries())
+    world.targets[i] = makeProbeTarget(address, 'ipv4', { ...check, downAfterMs: 30_000 })
+  world.prober.setTargets(world.targets.map(toPublishedTarget), [])
+  expect(world.states()).toEqual([TargetState.up, TargetState.down])
+  expect(world.prober.detail(world.targets[1].id)).toMatchObject({ reason: 'failure' })
+  await world.change(() => REFUSED)
+  expect(await world.msUntil(TargetState.down)).toBeGreaterThanOrEqual(30_000)
+})
+
 test('a check without down_after follows up nothing, and ignores the doubts of others', async () => {
   const world = await watch(1, { downAfterMs: undefined })
   await world.change(() => SILENT)

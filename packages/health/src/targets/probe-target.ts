@@ -43,7 +43,8 @@ export function makeProbeTarget(
 /** Thousands of endpoints share a check. */
 const TEXTS = new WeakMap<Check, string>()
 
-function definitionText(check: Check, via: Pick<ProbeTarget, 'connectTo'>): string {
+/** What the id of a target covers of its check. */
+export function definitionText(check: Check, via: Pick<ProbeTarget, 'connectTo'>): string {
   const { name, maxConcurrent: _concurrent, maxRate: _rate, withoutData: _rank, ...definition } = check
   return canonicalText(check.type === 'push' ? { type: check.type, name } : { ...definition, ...via })
 }

@@ -273,6 +273,11 @@ test('an endpoint that fails a changed check counts as down, and its clients mov
   expect((await planOf(TYPO, {}, () => 'failure')).names).toMatchObject([{ change: 'unserved', clients: [] }])
 })
 
+test('a check that only becomes more patient is not probed, and moves nobody', async () => {
+  const plan = await planOf(BASE.replace('path: /healthz', 'path: /healthz, fall: 9'), {}, () => 'failure')
+  expect(plan).toMatchObject({ changed: true, failingChecks: 0, checks: [], moves: [] })
+})
+
 test('a failing check does not take an endpoint down if another one is enough', async () => {
   const plan = await planOf(BASE.replace('[health]', '{ any: [health, port] }'), {}, () => 'failure')
   expect(plan).toMatchObject({ failingChecks: 3, names: [], moves: [] })

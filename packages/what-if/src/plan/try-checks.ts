@@ -1,6 +1,6 @@
 import type { PlannedCheckBody } from '@windrose/api'
 import type { Configuration } from '@windrose/config'
-import { evaluateRule, type ProbeResult, type ProbeTarget, TargetState } from '@windrose/health'
+import { evaluateRule, findPredecessors, type ProbeResult, type ProbeTarget, TargetState } from '@windrose/health'
 import { cellResult, Verdict } from '@windrose/steering'
 import { printableText } from '@windrose/text'
 import { type CheckedEndpoints, withVerdicts } from '../verdict-tables.ts'
@@ -36,11 +36,16 @@ export async function tryChecks(
   { states, whyNotRun }: CheckTrial,
   probeTargets: ProbeTargets,
 ): Promise<TriedChecks> {
+  // A running server keeps the results of a check that only becomes more patient, so one more probe would predict nothing.
+  const earlier = findPredecessors(states === undefined ? [] : targetsOf(before), targetsOf(after))
   const groups = newTargets(before, after)
+    .map((targets) => targets.filter(({ id }) => !earlier.has(id)))
+    .filter(({ length }) => length > 0)
   const chosen = whyNotRun === undefined ? takeInTurns(groups) : new Set<ProbeTarget>()
   const results = chosen.size === 0 ? new Map<string, ProbeResult>() : await probeTargets([...chosen])
   const stateOf = ({ target }: { readonly target: string }): TargetState =>
-    STATES[results.get(target)?.outcome ?? 'inconclusive'] ?? ((states?.get(target) ?? TargetState.none) as TargetState)
+    STATES[results.get(target)?.outcome ?? 'inconclusive'] ??
+    ((states?.get(earlier.get(target) ?? target) ?? TargetState.none) as TargetState)
 
   const rules = new Map(before.endpoints.map(({ endpoint, rule }) => [endpoint.id, rule]))
   const verdicts = new Map<string, Verdict>()
