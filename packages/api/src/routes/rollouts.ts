@@ -80,6 +80,7 @@ export const ROLLOUT_ROUTES = {
       parent: parent.describe(PARENT),
       plan: z.string().max(4000).default('').describe('a summary of the plan, of at most 4000 characters'),
       origin: line.optional().describe(ORIGIN),
+      allowUnserved: z.boolean().optional().describe('do not abort if clients lose their last healthy address'),
       reason,
       author,
     }),

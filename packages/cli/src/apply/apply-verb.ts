@@ -61,7 +61,15 @@ export async function apply(input: InputOf<typeof APPLY>): Promise<ExitCode> {
   }
   await confirm('Apply this to all servers?', input)
   const origin = compared && originOf(fleetFile)
-  const request = { ...revision, parent: head, plan: planSummary(plan).join('\n').slice(0, PLAN_MAX), origin }
+  // A server of an earlier release refuses a field that it does not know.
+  const allowed = input.allowUnserved && { allowUnserved: true }
+  const request = {
+    ...revision,
+    ...allowed,
+    parent: head,
+    plan: planSummary(plan).join('\n').slice(0, PLAN_MAX),
+    origin,
+  }
   return runRollout(client, 'POST /api/v1/rollouts', request, input, { plan, notApplied })
 }
 

@@ -68,6 +68,12 @@ test.each([
   expect(output).toContain(text)
 })
 
+test.each([true, false])('apply sends allowUnserved only if the option is given (%s)', async (allowUnserved) => {
+  const client = useServer()
+  await apply({ file, yes: true, allowUnserved })
+  expect('allowUnserved' in client.send.mock.calls[0][1]).toBe(allowUnserved)
+})
+
 test.each([
   ['add --yes', {}, () => PLAN, {}],
   ['--allow-failing-checks', {}, () => ({ ...PLAN, failingChecks: 1 }), { yes: true }],

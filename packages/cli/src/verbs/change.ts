@@ -177,6 +177,7 @@ export const APPLY = defineVerb({
   options: {
     ...ROLLOUT_OPTIONS,
     '--allow-failing-checks': 'go on even if a new or changed check fails in the plan',
+    '--allow-unserved': 'go on even if clients lose their last healthy address',
     '--force': "apply a server's own file even if that undoes revisions from elsewhere",
     ...JSON_AND_API,
   },

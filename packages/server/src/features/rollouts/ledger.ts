@@ -17,6 +17,8 @@ export interface Rollout extends RolloutFacts {
   readonly content: string | null
   /** Without a content: servers read their own files again, instead of serving them as they last did. */
   readonly rereads?: boolean | undefined
+  /** Its author accepts that clients lose their last healthy address. Earlier releases pass this on, and ignore it. */
+  readonly allowUnserved?: boolean | undefined
   readonly author: string
   readonly reason: string
   readonly plan: string
@@ -191,6 +193,7 @@ const isRollout = guardOf<Rollout>(
       .optional(),
     forgot: z.int().min(0).optional(),
     rereads: z.boolean().optional(),
+    allowUnserved: z.boolean().optional(),
     generation: z.int().min(1),
     kind: z.enum(['apply', 'rollback']),
     // It becomes the name of a file.

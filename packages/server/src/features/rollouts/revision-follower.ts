@@ -94,7 +94,7 @@ export class RevisionFollower {
     const isRollback = running.kind === 'rollback'
     if (this.#trial === undefined) {
       const names = (): ReturnType<typeof steeredNames> => steeredNames(served.current.compiled.zones)
-      this.#trial = { id: running.id, trial: new RevisionTrial(fleet, names, isRollback) }
+      this.#trial = { id: running.id, trial: new RevisionTrial(fleet, names, running) }
       fleet.verdicts.holdChanged()
     }
     // No failure of an endpoint aborts a rollback, so its checks must count while it waits for other servers.

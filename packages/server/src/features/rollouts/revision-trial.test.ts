@@ -1,8 +1,16 @@
 import { markUnready, TargetState } from '@windrose/health'
 import { indexEndpoints } from '../../../../fleet/src/verdicts/endpoint-index.ts'
+import { fixture } from '../../../../steering/src/testing/fixtures.ts'
 import { RevisionTrial } from './revision-trial.ts'
 
-const CHECK = { type: 'http', intervalMs: 5000, timeoutMs: 1000 }
+const CHECK = { type: 'http', intervalMs: 5000, timeoutMs: 1000, fall: 3 }
+/** By target. All others differ in their path. */
+const CHANGES = {
+  fast: { fastIntervalMs: 1000, timeoutMs: 2500 },
+  forgiving: { downAfterMs: 90_000 },
+  patient: { path: 'a1', downAfterMs: 30_000 },
+  hasty: { path: 'a1', timeoutMs: 1 },
+}
 
 /** A fleet with one service, whose endpoints are given as `{ id: target }`, and results that the test sets. */
 function openWorld(endpoints, results, isRollback = false) {
@@ -24,7 +32,9 @@ function openWorld(endpoints, results, isRollback = false) {
     },
     details: () => resultAt,
   }
-  const trial = new RevisionTrial(fleet, () => [{ name: 'www.example.', service: 0 }], isRollback)
+  const trial = new RevisionTrial(fleet, () => [{ name: 'www.example.', service: 0 }], {
+    kind: isRollback ? 'rollback' : 'apply',
+  })
   const pollAt = (now) => {
     world.now = now
     return trial.poll()
@@ -40,9 +50,10 @@ function indexOf(targets, sites = []) {
   }))
   const probeTargets = Object.values(targets).map((id) => ({
     id,
-    check: id === 'fast' ? { ...CHECK, fastIntervalMs: 1000 } : CHECK,
+    check: { ...CHECK, path: id, ...CHANGES[id] },
   }))
-  return indexEndpoints({ endpoints, probeTargets, sites, services: [{ index: 0, name: 'web' }] }, undefined)
+  const { service, health } = fixture({ a: endpoints.map(() => 'U') })
+  return indexEndpoints({ endpoints, probeTargets, sites, services: [service] }, { health })
 }
 
 const UP = { state: TargetState.up, isUp: true }
@@ -71,10 +82,20 @@ test('a changed check must pass here too, whatever the first server sees', () =>
   expect(world.pollAt(7000)).toEqual({ fault: 'a was healthy, and fails its changed check: status 404' })
 })
 
-test('a check with a fast interval is evaluated before its third probe', () => {
-  const world = openWorld({ a: 'a1' }, { a1: UP, fast: NEVER_UP })
-  world.serve({ a: 'fast' })
-  expect([world.pollAt(0), world.pollAt(1499), world.pollAt(1500)]).toEqual([
+test('a check that only becomes more patient is not on trial', () => {
+  const world = openWorld({ a: 'a1' }, { a1: UP, patient: DOWN })
+  world.serve({ a: 'patient' })
+  expect(world.pollAt(0)).toBe('agrees')
+})
+
+test.each([
+  ['a fast interval and a long timeout', 3500, 'fast'],
+  ['down_after', 91_000, 'forgiving'],
+  ['only a shorter timeout', 5001, 'hasty'],
+])('the failure of a changed check with %s counts after %i ms', (_, ms, target) => {
+  const world = openWorld({ a: 'a1' }, { a1: UP, [target]: NEVER_UP })
+  world.serve({ a: target })
+  expect([world.pollAt(0), world.pollAt(ms - 1), world.pollAt(ms)]).toEqual([
     'pending',
     'pending',
     { fault: expect.any(String) },
@@ -97,6 +118,13 @@ test.each([
   world[change]({})
   world.pollAt(1000)
   expect(world.pollAt(4000)).toEqual(finding)
+})
+
+test('the revision is not at fault if a source removes the last healthy endpoint beside one that was dead before', () => {
+  const world = openWorld({ a: 'a1', b: 'b1' }, { a1: UP, b1: NEVER_UP })
+  world.pollAt(0)
+  world.list({ b: 'b1' })
+  expect(world.pollAt(1000)).toBe('agrees')
 })
 
 test('a rollback goes on although an endpoint fails the earlier check', () => {

@@ -1,7 +1,17 @@
 import type { Fleet } from '@windrose/fleet'
 import { type IndexedEndpoint, stateOn } from '@windrose/fleet'
-import { type DetailLookup, isUnready, isUpState, TargetState } from '@windrose/health'
+import {
+  type DetailLookup,
+  findPredecessors,
+  isUnready,
+  isUpState,
+  type ProbeTarget,
+  TargetState,
+} from '@windrose/health'
+import { cellVerdict, FORCED, Verdict } from '@windrose/steering'
 import { maxOf } from '@windrose/system'
+import { ClientTrial, type SteeredNames, type TrialResult } from './client-trial.ts'
+import type { Rollout } from './ledger.ts'
 import type { RevisionFinding } from './step-rollouts.ts'
 
 /**
@@ -11,15 +21,13 @@ import type { RevisionFinding } from './step-rollouts.ts'
  */
 export class RevisionTrial {
   readonly #fleet: Fleet
-  /** The rules of the endpoints that were healthy, by id. */
-  readonly #healthy = new Map<string, string>()
-  /** Those of them that this server had seen up itself. */
-  readonly #seenHere = new Set<string>()
-  /** The steered names that had a healthy endpoint. */
-  readonly #served = new Set<string>()
-  readonly #names: SteeredNames
+  /** By the id of the endpoint. */
+  readonly #before = new Map<string, EndpointBefore>()
+  readonly #targetsBefore: readonly ProbeTarget[]
+  #predecessors: { readonly of: unknown; readonly ids: ReadonlyMap<string, string> } | undefined
+  /** Undefined if the rollout accepts that clients lose their addresses. */
+  readonly #clients: ClientTrial | undefined
   readonly #isRollback: boolean
-  #needed: Needed | undefined
   /** Since when each present fault has been seen, in milliseconds of LivedClock. */
   #faultsSince: ReadonlyMap<string, number> = new Map()
 
@@ -29,22 +37,22 @@ export class RevisionTrial {
   }
 
   /** A rollback may undo a check that is too lenient, so only a name without any healthy endpoint aborts it. */
-  constructor(fleet: Fleet, names: SteeredNames, isRollback = false) {
+  constructor(fleet: Fleet, names: SteeredNames, { kind, allowUnserved }: Pick<Rollout, 'kind' | 'allowUnserved'>) {
     this.#fleet = fleet
-    this.#names = names
-    this.#isRollback = isRollback
-    const { endpoints } = fleet.endpointIndex
-    const services = new Set<number>()
+    this.#isRollback = kind === 'rollback'
+    const { endpoints, targets } = fleet.endpointIndex
+    this.#targetsBefore = targets
     const [states, details] = [statesOf(fleet), ownDetails(fleet)]
     for (const endpoint of endpoints) {
       // What this server cannot reach would fail here with any check. Other servers test it.
       const own = endpoint.counting.map((position) => details(position)?.isUp)
-      if (!isUpState(stateOn(endpoint, states)) || (own.includes(false) && !own.includes(true))) continue
-      this.#healthy.set(endpoint.id, JSON.stringify(endpoint.rule))
-      if (own.includes(true)) this.#seenHere.add(endpoint.id)
-      for (const service of servicesOf(fleet, endpoint)) services.add(service)
+      const wasSeenHere = own.includes(true)
+      const wasHealthy = isUpState(stateOn(endpoint, states)) && (wasSeenHere || !own.includes(false))
+      const wasUsable = wasHealthy && !this.#isForcedDown(endpoint)
+      this.#before.set(endpoint.id, { rule: JSON.stringify(endpoint.rule), wasHealthy, wasSeenHere, wasUsable })
     }
-    for (const { name, service } of names()) if (services.has(service)) this.#served.add(name)
+    const wasUsable = (row: number): boolean => this.#before.get(endpoints[row]!.id)!.wasUsable
+    this.#clients = allowUnserved ? undefined : new ClientTrial(fleet.endpointIndex, names, wasUsable, this.#isRollback)
   }
 
   /** Call it from time to time while the revision is served. */
@@ -58,10 +66,10 @@ export class RevisionTrial {
     const now = fleet.clock.now()
     const since = new Map(faults.map(({ text }) => [text, this.#faultsSince.get(text) ?? now]))
     this.#faultsSince = since
-    const sure = faults.find(({ text, endpoint }) => now - since.get(text)! >= confirmMs(fleet, endpoint))
+    const sure = faults.find(({ text, endpoints }) => now - since.get(text)! >= confirmMs(fleet, endpoints))
     if (sure === undefined) return isWaiting || faults.length > 0 || awaitsProbes(fleet) ? 'pending' : 'agrees'
     const details = fleet.details()
-    const reason = sure.endpoint?.counting
+    const reason = sure.endpoints[0]?.counting
       .map((position) => details(position))
       .find((one) => one?.isUp === false)?.reason
     const more = faults.length > 1 ? ` (and ${faults.length - 1} more)` : ''
@@ -73,60 +81,61 @@ export class RevisionTrial {
     const states = statesOf(fleet)
     const ownStates = withOwnResults(fleet, states)
     const faults: Fault[] = []
-    const [sound, undecided] = [new Set<number>(), new Set<number>()]
-    const failing = new Map<number, IndexedEndpoint>()
+    const results: TrialResult[] = []
+    const { endpoints } = fleet.endpointIndex
     let isWaiting = false
-    for (const endpoint of fleet.endpointIndex.endpoints) {
-      const state = stateOn(endpoint, states)
-      const ruleBefore = this.#healthy.get(endpoint.id)
-      // With the same checks, or by the report of its source, it fails under the revision before, too.
-      const isReported = ruleBefore !== undefined && isUnready(endpoint.rule)
-      const isSame = isReported || ruleBefore === JSON.stringify(endpoint.rule)
-      for (const service of servicesOf(fleet, endpoint)) {
-        if (isSame || isUpState(state)) sound.add(service)
-        else if (state === TargetState.none) undecided.add(service)
-        else failing.set(service, endpoint)
-      }
-      if (isSame || ruleBefore === undefined || this.#isRollback) continue
-      const found = this.#seenHere.has(endpoint.id) ? stateOn(endpoint, ownStates) : state
+    for (const endpoint of endpoints) {
+      const [state, before] = [stateOn(endpoint, states), this.#before.get(endpoint.id)]
+      const isSame = before !== undefined && this.#failsOnlyAsBefore(endpoint, before)
+      results.push(this.#resultOf(endpoint, state, isSame))
+      if (isSame || !before?.wasHealthy || this.#isRollback) continue
+      const found = before.wasSeenHere ? stateOn(endpoint, ownStates) : state
       if (found === TargetState.none) isWaiting = true
       else if (!isUpState(found))
-        faults.push({ text: `${endpoint.id} was healthy, and fails its changed check`, endpoint })
+        faults.push({ text: `${endpoint.id} was healthy, and fails its changed check`, endpoints: [endpoint] })
     }
-    const { names, filled } = this.#findNeeded()
-    for (const [index, name] of names) {
-      if (sound.has(index)) filled.add(index)
-      else if (undecided.has(index)) isWaiting = true
-      // If its endpoints were there under the revision, their source has taken them away.
-      else if (failing.has(index) || !filled.has(index))
-        faults.push({ text: `${name} has no healthy endpoint left`, endpoint: failing.get(index) })
-    }
-    return { faults, isWaiting }
+    const clients = this.#clients?.poll(fleet.endpointIndex, results)
+    for (const { text, rows } of clients?.losses ?? [])
+      faults.push({ text, endpoints: rows.map((row) => endpoints[row]!) })
+    return { faults, isWaiting: isWaiting || clients?.isWaiting === true }
   }
 
-  /** There may be a hundred thousand names, so they are read once for each configuration. */
-  #findNeeded(): Needed {
-    const { sites, services } = this.#fleet.endpointIndex.configuration
-    if (this.#needed?.of === sites) return this.#needed
-    const names = new Map<number, string>()
-    for (const { name, service } of this.#names())
-      if (service < services.length && !names.has(service) && this.#served.has(name)) names.set(service, name)
-    this.#needed = { of: sites, names, filled: new Set() }
-    return this.#needed
+  /** Whether it would fail under the revision before, too: its source reports that, or its checks are the same or more patient. */
+  #failsOnlyAsBefore({ rule }: IndexedEndpoint, before: EndpointBefore): boolean {
+    if (isUnready(rule) || JSON.stringify(rule) === before.rule) return true
+    const { targets } = this.#fleet.endpointIndex
+    if (this.#predecessors?.of !== targets)
+      this.#predecessors = { of: targets, ids: findPredecessors(this.#targetsBefore, targets) }
+    const { ids } = this.#predecessors
+    return JSON.stringify(rule, (key, value) => (key === 'target' && ids.get(value)) || value) === before.rule
+  }
+
+  /** An endpoint stays healthy for the trial if something else than the revision takes it away meanwhile. */
+  #resultOf(endpoint: IndexedEndpoint, state: TargetState, isSame: boolean): TrialResult {
+    const wasUsable = this.#before.get(endpoint.id)?.wasUsable
+    if (!wasUsable && this.#isForcedDown(endpoint)) return 'unusable'
+    if (isUpState(state) || (wasUsable && isSame)) return 'healthy'
+    if (state === TargetState.none) return 'unprobed'
+    return isSame ? 'unusable' : 'failing'
+  }
+
+  /** No override stands in the way of a rollback. A drain never counts, because a drained endpoint is still a last resort. */
+  #isForcedDown({ index }: IndexedEndpoint): boolean {
+    const cell = this.#fleet.endpointIndex.table.health.cells[index]!
+    return !this.#isRollback && (cell & FORCED) !== 0 && cellVerdict(cell) === Verdict.down
   }
 }
 
-/** The services of one configuration that must keep a healthy endpoint. */
-interface Needed {
-  readonly of: unknown
-  /** One steered name of each. */
-  readonly names: ReadonlyMap<number, string>
-  /** Those that have had one in this configuration. */
-  readonly filled: Set<number>
+/** An endpoint just before the revision was served. */
+interface EndpointBefore {
+  /** As JSON. */
+  readonly rule: string
+  readonly wasHealthy: boolean
+  /** This server had seen it up itself. */
+  readonly wasSeenHere: boolean
+  /** It was healthy, and not forced down. */
+  readonly wasUsable: boolean
 }
-
-/** The names that are steered now. `service` is an index. */
-type SteeredNames = () => Iterable<{ readonly name: string; readonly service: number }>
 
 /** Whether a target of the configuration has no result yet. Endpoints of sources do not count: new ones may keep coming. */
 function awaitsProbes(fleet: Fleet): boolean {
@@ -140,7 +149,8 @@ function awaitsProbes(fleet: Fleet): boolean {
 
 interface Fault {
   readonly text: string
-  readonly endpoint: IndexedEndpoint | undefined
+  /** The failing endpoints whose success would end the fault. */
+  readonly endpoints: readonly IndexedEndpoint[]
 }
 
 function isBlind({ prober, votes }: Fleet): boolean {
@@ -171,21 +181,16 @@ function withOwnResults(fleet: Fleet, states: Uint8Array): Uint8Array {
   })
 }
 
-function servicesOf({ endpointIndex }: Fleet, { index }: IndexedEndpoint): readonly number[] {
-  const { endpoint, servedBy } = endpointIndex.configuration.endpoints[index]!
-  return endpoint.weight === 0 ? [] : servedBy
-}
-
-/** Time for a second probe, because one lost packet must not abort a rollout; but not for a third, which takes the endpoint down. */
-function confirmMs({ endpointIndex: { targets } }: Fleet, endpoint: IndexedEndpoint | undefined): number {
-  const checks = endpoint?.counting.map((position) => targets[position]!.check) ?? []
-  const probeMs = checks.map(({ type, intervalMs, fastIntervalMs = intervalMs, timeoutMs }) =>
-    type === 'push' ? SETTLE_MS : fastIntervalMs + Math.min(timeoutMs, fastIntervalMs / 2),
+/** One lost packet must not abort a rollout, nor a failure that `down_after` forgives. The last probe gets its whole timeout. */
+function confirmMs({ endpointIndex: { targets } }: Fleet, endpoints: readonly IndexedEndpoint[]): number {
+  const checks = endpoints.flatMap(({ counting }) => counting.map((position) => targets[position]!.check))
+  const probeMs = checks.map(({ type, intervalMs, fastIntervalMs = intervalMs, timeoutMs, downAfterMs = 0 }) =>
+    type === 'push' ? SETTLE_MS : Math.max(Math.min(fastIntervalMs, INTERVAL_MAX_MS), downAfterMs) + timeoutMs,
   )
-  return probeMs.length === 0 ? SETTLE_MS : Math.min(maxOf([CONFIRM_MIN_MS, ...probeMs]), CONFIRM_MAX_MS)
+  return probeMs.length === 0 ? SETTLE_MS : maxOf([CONFIRM_MIN_MS, ...probeMs])
 }
 
 /** Aliases and sources of a new revision take a moment to bring their addresses. */
 const SETTLE_MS = 3000
 const CONFIRM_MIN_MS = 1500
-const CONFIRM_MAX_MS = 60_000
+const INTERVAL_MAX_MS = 60_000

@@ -144,7 +144,7 @@ export class RolloutDriver {
 
   /** Begins a rollout that follows the head, with this server as the first. Resolves with its id when it is on the disk. */
   async begin(
-    asked: Pick<Rollout, 'kind' | 'content' | 'author' | 'reason' | 'plan' | 'origin' | 'rereads'>,
+    asked: Pick<Rollout, 'kind' | 'content' | 'author' | 'reason' | 'plan' | 'origin' | 'rereads' | 'allowUnserved'>,
     packed: PackedRevision | undefined,
   ): Promise<string> {
     const { host, id: first } = this.#server

@@ -38,7 +38,7 @@ export function startRollouts(server: Server): RolloutDriver {
 
   routes.add(
     'POST /api/v1/rollouts',
-    async ({ files, parent, plan, origin, reason, author }, { caller, signal, reply }) => {
+    async ({ files, parent, plan, origin, allowUnserved, reason, author }, { caller, signal, reply }) => {
       refuseUnlessFree(rollouts, parent)
       const sent = readRevisionFiles({ files })
       if ('problem' in sent) throw new ApiError(400, sent.problem)
@@ -47,7 +47,7 @@ export function startRollouts(server: Server): RolloutDriver {
       // The contents have the revision without comments and unused files.
       const { contents, configuration, warnings } = orRefuse(await reloader.tryRevision(sent, { isSent: true, signal }))
       const packed = await compress(host, revisionIn(contents, configuration.file)!)
-      const about = { author: authorOf(caller, author), reason, plan: printablePlan(plan), origin }
+      const about = { author: authorOf(caller, author), reason, plan: printablePlan(plan), origin, allowUnserved }
       const begun = await begin(rollouts, { ...about, kind: 'apply', content: packed.hash }, parent, packed, signal)
       reply.code(201)
       return { ...begun, warnings: warnings.map(flattenProblem) }

@@ -5,8 +5,8 @@ import { FLEET } from '../../world/faults.ts'
 import { layoutOf } from '../../world/layout.ts'
 import { resolve } from '../../world/resolver.ts'
 import { read } from '../../world/user.ts'
-import { editionAt } from './editions.ts'
-import { addChurn, addRollouts } from './rollouts.ts'
+import { addFenced, editionAt, PATIENT } from './editions.ts'
+import { addBrownOut, addChurn, addRollouts } from './rollouts.ts'
 
 /** Plays a history under the judges. Returns the outcome of each attempt, and the editions that each server has answered with. */
 async function outcomeOf(endMs, write, hasBrokenGuarantee = false) {
@@ -39,6 +39,17 @@ test('machines that keep registering hold no rollout up, and no guarantee refuse
     operators.rollBack(30_000, 'ns3')
   }
   expect(await outcomeOf(40_000, write, true)).toEqual({ phases: ['done', 'done'], editions: ['010', '010', '010'] })
+})
+
+test('a check becomes more patient during a brown-out, and no edition takes the last address behind a fence', async () => {
+  const { phases } = await outcomeOf(46_000, (operators, history) => {
+    addFenced(history)
+    operators.apply(15_000, 'ns1', 'an empty pool behind the fence')
+    operators.apply(24_000, 'ns2', 'a dead IPv6 address behind the fence')
+    addBrownOut(history, 33_000, 12_000)
+    operators.apply(34_000, 'ns3', PATIENT)
+  })
+  expect(phases).toEqual(['aborted', 'aborted', 'done'])
 })
 
 test('after a split all serve the side of more servers, and the status names the other', async () => {
