@@ -153,6 +153,20 @@ describe('the host', () => {
     expect(hosted.filter(({ text }) => forbidden.test(text)).map(({ path }) => path)).toEqual([])
   })
 
+  test('files are read synchronously only at the start, or in a thread that compiles', () => {
+    const blocking = /\b(statSync|readSync|pollSync|readRegularFile|readText|readSecret)\(/
+    const names = hosted.filter(({ text }) => blocking.test(text)).map(({ path }) => path.split('/').at(-1))
+    expect(names.sort()).toEqual([
+      'compile-geography.ts',
+      // The exception: see docs/decisions/a-hanging-disk-fails.md.
+      'countries.ts',
+      'read-once.ts',
+      'source-journal.ts',
+      'token-file.ts',
+      'zone-serials.ts',
+    ])
+  })
+
   test('only the index of the server imports the real host', () => {
     const importers = hosted.filter(({ imports }) => imports.some((target) => target.startsWith(REAL_HOST)))
     expect(importers.map(({ path }) => path)).toEqual(['packages/server/src/index.ts'])

@@ -1,7 +1,8 @@
 import { setTimeout as sleep } from 'node:timers/promises'
 import type { Check, ProbeResult, ProbeTarget } from '@windrose/health'
-import { openLocalFiles, realClock } from '@windrose/system'
+import { realClock } from '@windrose/system'
 import type { ProberOptions } from './prober.ts'
+import { openCheckFiles } from './probes/check-files.ts'
 import { probe } from './probes/probe.ts'
 import type { ProbeSurroundings } from './probes/probing.ts'
 import { createNameResolver } from './probes/resolve-name.ts'
@@ -18,7 +19,7 @@ export async function probeOnce(
   signal: AbortSignal,
 ): Promise<ReadonlyMap<string, ProbeResult>> {
   const lost = new LostTime(realClock)
-  const localFiles = openLocalFiles(localDir)
+  const localFiles = openCheckFiles(localDir)
   const surroundings: ProbeSurroundings = {
     resolveName: createNameResolver(resolvers),
     now,

@@ -7,10 +7,10 @@ import {
   type TargetDetail,
   type TargetIds,
 } from '@windrose/health'
-import { openLocalFiles } from '@windrose/system'
 import { askControl } from './control-rounds.ts'
 import { CounterRates } from './load/read-load-figure.ts'
 import { type Observation, Observations } from './observations.ts'
+import { openCheckFiles } from './probes/check-files.ts'
 import { probe } from './probes/probe.ts'
 import type { ProbeSurroundings } from './probes/probing.ts'
 import { createNameResolver } from './probes/resolve-name.ts'
@@ -106,7 +106,7 @@ export function startProber(options: ProberOptions, host: ProberHost = { ...this
   const limit = new RunningLimit(host, maxRunning, () => scheduler.admit())
   const details = new Map<string, DetailState>()
   const durations = new Map<Check['type'], DurationHistogram>()
-  const localFiles = openLocalFiles(localDir)
+  const localFiles = openCheckFiles(localDir)
   const surroundings: ProbeSurroundings = {
     resolveName: createNameResolver(options.resolvers),
     now,

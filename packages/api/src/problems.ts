@@ -25,10 +25,10 @@ export const PROBLEMS = {
   orphaned: 'Bring the name back, or set this again for the new name and remove the old override, list or token.',
   revision_lost:
     'Merge its change and apply, or return to it: windrose rollback --to ID. To do without it, apply what is in force again.',
-  revision_not_saved: 'Free disk space in the state directory.',
+  revision_not_saved: 'Free disk space in the state directory, or repair its disk.',
   site_full: 'Add capacity, or drain less important services.',
-  state_not_saved: 'Free disk space, or fix the permissions of the state directory.',
-  sources_not_saved: 'Free disk space in the state directory.',
+  state_not_saved: 'Free disk space, or fix the permissions or the disk of the state directory.',
+  sources_not_saved: 'Free disk space in the state directory, or repair its disk.',
   tokens_unusable: 'Fix the token file. The token in the state directory still works.',
   migration_failed: 'Recreate the missing overrides, then restart this server.',
   key_ends: 'Create the next key: windrose keys dnssec rollover',

@@ -1,9 +1,9 @@
 import { execFileSync } from 'node:child_process'
-import { mkdtempSync, renameSync, rmSync, statSync, writeFileSync } from 'node:fs'
+import { mkdtempSync, renameSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { FileWatcher, followFile, watchFiles } from './file-watcher.ts'
-import { realDisk } from './host/disk.ts'
+import { instantDisk } from './testing/instant-disk.ts'
 import { TestClock } from './testing/test-clock.ts'
 
 /** A machine with one file, which was written a minute ago. */
@@ -73,7 +73,7 @@ describe('files on the disk', () => {
   let clock: TestClock
   const file = (name: string): string => join(folder, name)
   // Each poll has ended before the clock goes on.
-  const machine = () => ({ clock, disk: { ...realDisk, stat: async (path) => statSync(path) } })
+  const machine = () => ({ clock, disk: instantDisk })
   beforeEach(() => {
     folder = mkdtempSync(join(tmpdir(), 'windrose-watch-'))
     clock = new TestClock()
@@ -131,6 +131,7 @@ describe('files on the disk', () => {
     isReadable = false
     for (; clock.monotonicMs() < 5000; await clock.advance(1000)) expect(current()).toEqual({ text: 'old' })
     isReadable = true
+    await clock.advance(1000)
     expect(current()).toEqual({ text: 'new key' })
     expect(problems).toEqual([`${file('a')}: permission denied`])
   })

@@ -1,6 +1,8 @@
 import type { Cancel } from './host/clock.ts'
 import type { FileInfo } from './host/disk.ts'
+import { isDiskHang } from './host/guard-disk.ts'
 import type { Machine } from './host/machine.ts'
+import { loadText } from './load-file.ts'
 
 type Watching = Pick<Machine, 'clock' | 'disk'>
 
@@ -41,7 +43,7 @@ export class FileWatcher {
     return this.#see(await this.#machine.disk.stat(this.path).catch((error) => this.#miss(error)))
   }
 
-  /** Like `poll`, for callers that cannot wait. */
+  /** Like `poll`, for the start of a process. */
   pollSync(): FileVersion | undefined {
     try {
       return this.#see(this.#machine.disk.statSync(this.path))
@@ -80,7 +82,7 @@ export class FileWatcher {
   }
 
   #miss(error: unknown): never {
-    this.#seen = { stamp: 'missing', since: 0, dueAt: 0 }
+    if (!isDiskHang(error)) this.#seen = { stamp: 'missing', since: 0, dueAt: 0 }
     throw error
   }
 
@@ -127,8 +129,8 @@ export function watchFiles(
 }
 
 /**
- * Returns a function that gives the current content of a file, so that keys can change without a restart. It checks the file at
- * most once a second. If the file becomes unusable, `onProblem` is called and the last good content stays in use. Throws if the
+ * Returns a function that gives the current content of a file, so that keys can change without a restart. It checks the file
+ * twice a second. If the file becomes unusable, `onProblem` is called and the last good content stays in use. Throws if the
  * file is unusable at the start.
  */
 export function followFile<T extends object>(
@@ -138,37 +140,37 @@ export function followFile<T extends object>(
   onProblem: (problem: string) => void,
 ): () => T {
   const watcher = new FileWatcher(machine, file)
-  let known: T | undefined
-  let polledAt = Number.NEGATIVE_INFINITY
-  let reported = ''
-  const poll = (): void => {
-    const version = watcher.pollSync()
-    if (version === undefined) return
-    // Reading a pipe would block the process for ever.
-    if (!version.info.isFile()) throw new Error('not a regular file')
-    const content = read(machine.disk.readText(file))
+  const parse = (text: string): T => {
+    const content = read(text)
     if ('problem' in content) throw new Error(content.problem)
-    known = content
+    return content
   }
-  const current = (): T => {
-    const now = machine.clock.monotonicMs()
-    if (now - polledAt < FOLLOW_MS) return known!
-    polledAt = now
+  let known: T
+  try {
+    // Reading a pipe would block the process for ever.
+    if (!watcher.pollSync()!.info.isFile()) throw new Error('not a regular file')
+    known = parse(machine.disk.readText(file))
+  } catch (error) {
+    throw new Error(`${file}: ${(error as Error).message}`)
+  }
+  let reported = ''
+  let isPolling = false
+  machine.clock.every(FOLLOW_MS, async () => {
+    if (isPolling) return
+    isPolling = true
     try {
-      poll()
+      if ((await watcher.poll()) !== undefined) known = parse(await loadText(machine.disk, file))
       reported = ''
     } catch (error) {
       // A file may become readable without a new write.
       watcher.reportAgain()
       const problem = `${file}: ${(error as Error).message}`
-      if (known === undefined) throw new Error(problem)
       if (problem !== reported) onProblem(problem)
       reported = problem
     }
-    return known!
-  }
-  current()
-  return current
+    isPolling = false
+  })
+  return () => known
 }
 
-const FOLLOW_MS = 1000
+const FOLLOW_MS = 500

@@ -1,4 +1,4 @@
-import { closeSync, constants, fstatSync, openSync, readSync, statSync } from 'node:fs'
+import { closeSync, constants, fstatSync, openSync, readSync, type Stats, statSync } from 'node:fs'
 
 /** Why a file cannot be read. */
 export interface ReadProblem {
@@ -14,11 +14,11 @@ export interface ReadProblem {
  */
 export function readRegularFile(path: string, octetsMax: number): Uint8Array | ReadProblem {
   try {
-    if (!statSync(path).isFile()) return { problem: kindOf(path) }
+    if (!statSync(path).isFile()) return { problem: kindOf(statSync(path)) }
     // The file may have been replaced since the check: open it without blocking, and check again.
     const descriptor = openSync(path, constants.O_RDONLY | (constants.O_NONBLOCK ?? 0))
     try {
-      return fstatSync(descriptor).isFile() ? readOpenFile(descriptor, octetsMax) : { problem: kindOf(path) }
+      return fstatSync(descriptor).isFile() ? readOpenFile(descriptor, octetsMax) : { problem: kindOf(statSync(path)) }
     } finally {
       closeSync(descriptor)
     }
@@ -55,14 +55,15 @@ export function shared(octets: Uint8Array): Uint8Array {
 
 const SHARED_OCTETS_MIN = 256 << 10
 
-function kindOf(path: string): string {
-  const found = statSync(path)
-  if (found.isDirectory()) return 'it is a folder'
-  const kind = found.isFIFO() ? 'a pipe' : found.isSocket() ? 'a socket' : 'a device'
+/** Why something that is not a regular file cannot be read. */
+export function kindOf(found: Partial<Stats>): string {
+  if (found.isDirectory?.()) return 'it is a folder'
+  const kind = found.isFIFO?.() ? 'a pipe' : found.isSocket?.() ? 'a socket' : 'a device'
   return `it is ${kind}, expected a regular file`
 }
 
-function tooLarge(octetsMax: number): ReadProblem {
+/** The problem of a file with more than `octetsMax`. */
+export function tooLarge(octetsMax: number): ReadProblem {
   const size = octetsMax >= 1 << 20 ? `${Math.floor(octetsMax / (1 << 20))} MiB` : `${octetsMax} octets`
   return { problem: `it has more than the ${size} that are left for it`, code: 'EFBIG' }
 }

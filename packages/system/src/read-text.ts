@@ -4,10 +4,10 @@ import { pipeline, type Readable } from 'node:stream'
 import { TextDecoder } from 'node:util'
 import { createGunzip } from 'node:zlib'
 import { binaryProblem, decodeText, encodingOf, plainSpaces } from './decode-text.ts'
-import { readOpenFile } from './read-regular-file.ts'
+import { type ReadProblem, readOpenFile } from './read-regular-file.ts'
 
 /** Keys, tokens and certificates are far smaller. */
-const TEXT_OCTETS_MAX = 16 << 20
+export const TEXT_OCTETS_MAX: number = 16 << 20
 
 /** Reads a text file that a user wrote, however it was saved. It may be a pipe. Throws as `readFileSync` does. */
 export function readText(path: string, octetsMax: number = TEXT_OCTETS_MAX): string {
@@ -16,19 +16,28 @@ export function readText(path: string, octetsMax: number = TEXT_OCTETS_MAX): str
 
 /** Reads a password or token: all its characters count, but not the line break that editors add. */
 export function readSecret(path: string): string {
-  return readDecoded(path, TEXT_OCTETS_MAX).replace(/\n+$/, '')
+  return secretOf(readDecoded(path, TEXT_OCTETS_MAX))
+}
+
+/** The secret in the text of its file. */
+export function secretOf(text: string): string {
+  return text.replace(/\n+$/, '')
 }
 
 function readDecoded(path: string, octetsMax: number): string {
   const descriptor = openSync(path, 'r')
   try {
-    const octets = readOpenFile(descriptor, octetsMax)
-    const problem = 'problem' in octets ? octets.problem : binaryProblem(octets)
-    if (problem !== undefined) throw Object.assign(new Error(problem), { path })
-    return decodeText(octets as Uint8Array)
+    return decodeFile(path, readOpenFile(descriptor, octetsMax))
   } finally {
     closeSync(descriptor)
   }
+}
+
+/** The text of what was read from `path`. Throws if the read has failed, or the file is binary. */
+export function decodeFile(path: string, octets: Uint8Array | ReadProblem): string {
+  const problem = 'problem' in octets ? octets.problem : binaryProblem(octets)
+  if (problem !== undefined) throw Object.assign(new Error(problem), { path })
+  return decodeText(octets as Uint8Array)
 }
 
 /** The text of a file of any size, in pieces, as `readText` would give it. `-` is standard input, and `.gz` is unpacked. */

@@ -26,7 +26,7 @@ export interface Draft {
  * crash, find either the old content or the new one. The umask limits `mode`.
  *
  * Resolves when the data is on the disk, which may take long, and rejects with an error of node:fs. Call it for one write at a
- * time per file. Once `signal` is aborted, the file stays as it is.
+ * time per file. If `signal` is aborted before the draft is flushed, the file stays as it is.
  */
 export async function replaceFile(
   file: string,
@@ -41,9 +41,7 @@ export async function replaceFile(
     await write(handle)
     await handle.sync()
     signal?.throwIfAborted()
-    // In the thread pool it could happen after the abort.
-    if (signal === undefined) await rename(draft, file)
-    else renameSync(draft, file)
+    await rename(draft, file)
   } catch (error) {
     // On a full disk, half a file would take the last free space.
     await rm(draft, { force: true })

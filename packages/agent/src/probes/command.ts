@@ -9,17 +9,22 @@ import { type EndedProgram, runProgram } from './run-program.ts'
 export function probeCommand({ attempt, address, name, surroundings }: Probing, check: CommandCheck): void {
   const [program, ...args] = check.argv
   attempt.waitingFor = 'the command did not exit'
-  runProgram(attempt, [surroundings.localFiles(program), ...args], environmentOf(check, address, name), (end) => {
-    if ('problem' in end) {
-      attempt.giveUp(end.problem)
-      return
-    }
-    const reason = reasonOf(end)
-    if (end.code === 0) attempt.succeed(reason)
-    else if (end.code === 1) attempt.succeed(reason, true)
-    else if (end.code === 2) attempt.fail(reason)
-    else attempt.giveUp(reason)
-  })
+  runProgram(
+    attempt,
+    [surroundings.localFiles.pathOf(program), ...args],
+    environmentOf(check, address, name),
+    (end) => {
+      if ('problem' in end) {
+        attempt.giveUp(end.problem)
+        return
+      }
+      const reason = reasonOf(end)
+      if (end.code === 0) attempt.succeed(reason)
+      else if (end.code === 1) attempt.succeed(reason, true)
+      else if (end.code === 2) attempt.fail(reason)
+      else attempt.giveUp(reason)
+    },
+  )
 }
 
 /** Passes only the environment variables that the check names, because others may hold secrets. */

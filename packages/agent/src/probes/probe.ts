@@ -15,7 +15,7 @@ import { tlsRequestOf } from './tls/connection.ts'
 
 /**
  * Probes a target once, on a new connection to exactly its address. Never rejects, and takes no longer than the check's timeout,
- * not counting pauses of the process. If `signal` aborts, the result is inconclusive.
+ * not counting pauses of the process and the reading of its files. If `signal` aborts, the result is inconclusive.
  */
 export async function probe(
   target: ProbeTarget,
@@ -24,6 +24,9 @@ export async function probe(
 ): Promise<ProbeResult> {
   const { check } = target
   if (check.type === 'push') return NOT_PROBED
+  // The time that the disk takes must not count against the target.
+  const loading = surroundings.localFiles.load(check)
+  if (loading !== undefined) await loading
   const attempt = new Attempt(check.timeoutMs, signal, surroundings.lostMs)
   begin(attempt, target, check, surroundings).catch((error: Error) =>
     attempt.giveUp(`cannot run the probe: ${error.message}`),

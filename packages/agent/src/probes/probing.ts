@@ -1,5 +1,5 @@
-import type { LocalFiles } from '@windrose/system'
 import type { Attempt } from './attempt.ts'
+import type { CheckFiles } from './check-files.ts'
 import type { ResolveName } from './resolve-name.ts'
 import type { TrustStore } from './tls/trust-store.ts'
 
@@ -17,7 +17,7 @@ export interface Probing {
 export interface ProbeSurroundings {
   readonly resolveName: ResolveName
   readonly trust: TrustStore
-  readonly localFiles: LocalFiles
+  readonly localFiles: CheckFiles
   /** Epoch milliseconds, to check the dates of certificates. */
   readonly now: () => number
   /** Whether the clocks of other processes contradict `now`. */

@@ -1,5 +1,4 @@
 import type { RedisCheck } from '@windrose/health'
-import { readLocalSecret } from '@windrose/system'
 import { printableText } from '@windrose/text'
 import type { Attempt } from './attempt.ts'
 import { openConnection, succeedWith } from './connection.ts'
@@ -42,7 +41,7 @@ function questionsOf({ surroundings }: Probing, check: RedisCheck): readonly Que
     })
   }
   if (passwordFile === undefined) return questions
-  const password = readLocalSecret(surroundings.localFiles, passwordFile)
+  const password = surroundings.localFiles.secretOf(passwordFile)
   const login = user === undefined ? composeCommand('AUTH', password) : composeCommand('AUTH', user, password)
   return [{ command: login, objection: wantStatus('OK') }, ...questions]
 }

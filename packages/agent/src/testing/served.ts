@@ -7,7 +7,7 @@ import {
   type ProbedCheck,
   type ProbeResult,
 } from '@windrose/health'
-import type { LocalFiles } from '@windrose/system'
+import { CheckFiles } from '../probes/check-files.ts'
 import { probe } from '../probes/probe.ts'
 import type { ProbeSurroundings } from '../probes/probing.ts'
 import { createTrustStore } from '../probes/tls/trust-store.ts'
@@ -68,7 +68,7 @@ export interface Servers {
 }
 
 /** Accepts any file by its full path. */
-const localFiles: LocalFiles = (path) => path
+const localFiles = new CheckFiles(async (path) => path)
 
 const SURROUNDINGS: ProbeSurroundings = {
   now: Date.now,

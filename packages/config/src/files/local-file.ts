@@ -1,5 +1,5 @@
 import { resolve } from 'node:path'
-import { openLocalFiles } from '@windrose/system'
+import { findLocalFileSync } from '@windrose/system'
 import { type Compilation, report, reportUnchecked } from '../compilation.ts'
 import type { DocumentPath } from '../yaml/document-path.ts'
 import { relativeFile } from './relative-file.ts'
@@ -19,7 +19,7 @@ export function localFile(compilation: Compilation, path: DocumentPath, name: st
 export function localFile(compilation: Compilation, path: DocumentPath, name: string | undefined): string | undefined {
   if (name === undefined || name === '') return name
   try {
-    openLocalFiles(localDirOf(compilation))(name)
+    findLocalFileSync(localDirOf(compilation), name)
   } catch (error) {
     const hint = 'this server cannot run the check'
     if (compilation.isOffServer) reportUnchecked(compilation, path, `${name} is in health.local_dir of each server`)

@@ -21,6 +21,7 @@ export class Lifecycle {
   readonly #single: ReturnType<typeof stoppable>
   readonly #beforeFirstAnswer: (() => Promise<unknown>)[] = []
   readonly #onRunning: (() => void)[] = []
+  readonly #onLeave: (() => Promise<unknown>)[] = []
   readonly #onStop: (() => unknown)[] = []
 
   constructor(clock: Clock, ownsState: boolean) {
@@ -41,6 +42,11 @@ export class Lifecycle {
     this.#onRunning.push(begin)
   }
 
+  /** Called when another process takes over. That process waits for the result before it reads the state directory again. */
+  onLeave(finish: () => Promise<unknown>): void {
+    this.#onLeave.push(finish)
+  }
+
   /** Called when the server stops, also after a failed start. The stop waits for its result. */
   onStop(close: () => unknown): void {
     this.#onStop.push(close)
@@ -55,10 +61,11 @@ export class Lifecycle {
   }
 
   /** Another process takes over: periodic work ends at once, and so does all that needs `ownsState`. `stop` follows. */
-  leave(): void {
+  async leave(): Promise<void> {
     this.#stopping.abort()
     this.#periodic.stop()
     this.ownsState.set(false)
+    await Promise.allSettled(this.#onLeave.map((finish) => finish()))
   }
 
   /** Closes everything, even if some of it fails to close. Single timers end last, because a feature may wait for one. */

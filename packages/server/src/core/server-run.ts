@@ -56,10 +56,10 @@ export class ServerRun {
     await fleet.save()
   }
 
-  /** Returns the last state for the process that takes over. `stop` follows. */
-  leave(): SavedFleet {
+  /** Resolves to the last state when the process that takes over can read the state directory. `stop` follows. */
+  async leave(): Promise<SavedFleet> {
     const last = this.server.fleet.state
-    this.server.lifecycle.leave()
+    await this.server.lifecycle.leave()
     return last
   }
 

@@ -3,26 +3,26 @@ import { gunzip, gzip } from 'node:zlib'
 import { receiveZone, sendNotify } from '@windrose/answering'
 import { realDnsClient } from '@windrose/dns-client'
 import { openRedis, visitRedis } from '@windrose/store'
-import { realMachine } from '@windrose/system'
+import type { Machine } from '@windrose/system'
 import type { Compression, Host } from '../core/host.ts'
 import { startProberThread } from './prober/prober-thread.ts'
 import { THIS_PROCESS } from './process/process-identity.ts'
 import { sendNotice } from './send-notice.ts'
 
 /** The machine that this process runs on. The threads that compile and answer depend on how the process was started. */
-export function realHost(threads: Pick<Host, 'compiler' | 'whatIf' | 'startAnswering'>): Host {
+export function realHost(machine: Machine, threads: Pick<Host, 'compiler' | 'whatIf' | 'startAnswering'>): Host {
   return {
-    ...realMachine,
+    ...machine,
     process: THIS_PROCESS,
     openStores: ({ stores, namespace }, name) =>
-      stores.map((access) => openRedis(realMachine, access, { namespace, name })),
-    visitStore: (access, visitor) => visitRedis(realMachine, access, visitor),
+      stores.map((access) => openRedis(machine, access, { namespace, name })),
+    visitStore: (access, visitor) => visitRedis(machine, access, visitor),
     dns: realDnsClient,
     receiveZone,
     sendNotify,
     startProber: startProberThread,
     compression: realCompression,
-    sendNotice,
+    sendNotice: (target, notice) => sendNotice(target, notice, machine.disk),
     ...threads,
   }
 }

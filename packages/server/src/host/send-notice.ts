@@ -1,15 +1,19 @@
 import { spawn } from 'node:child_process'
 import { fetchByProxy, type NotifyTarget, proxiesOf, splitLogin } from '@windrose/config'
-import { readText } from '@windrose/system'
+import { type Disk, loadText, realDisk } from '@windrose/system'
 
 /**
  * Sends the body of a notice as JSON. Resolves to the receiver's time in epoch milliseconds, if its reply has one. Rejects with the
  * reason if the notice is not accepted within ten seconds.
  */
-export async function sendNotice(target: NotifyTarget, notice: object): Promise<number | undefined> {
+export async function sendNotice(
+  target: NotifyTarget,
+  notice: object,
+  disk: Disk = realDisk,
+): Promise<number | undefined> {
   const body = JSON.stringify(notice)
   if (target.kind === 'command') return runCommand(target.command, body).then(() => undefined)
-  const { url, headers: login } = splitLogin(new URL(target.url ?? readText(target.urlFile!).trim()))
+  const { url, headers: login } = splitLogin(new URL(target.url ?? (await loadText(disk, target.urlFile!)).trim()))
   const headers = { ...login, 'content-type': 'application/json' }
   const signal = AbortSignal.timeout(TIMEOUT_MS)
   const { except, ...named } = proxiesOf()

@@ -1,6 +1,6 @@
 import { join } from 'node:path'
 import { followKeys, type SavedAgent, startAgent } from '@windrose/server'
-import { StateFile } from '@windrose/system'
+import { guardDisk, StateFile } from '@windrose/system'
 import { CONTROL_SERVER } from '../world/configuration.ts'
 import { openDisk } from './disk.ts'
 import { Machine, STATE_DIR } from './machine.ts'
@@ -12,7 +12,7 @@ export class AgentMachine extends Machine {
   protected boot(process: SimulatedProcess): void {
     const { name, site: vantage } = this.member
     const { clock, chance } = process
-    const disk = openDisk(this.files, process)
+    const disk = guardDisk(openDisk(this.files, process), process.clock)
     const log = this.world.logOf(process)
     const state = new StateFile(disk, join(STATE_DIR, 'agent.json'), 1)
     const folder = this.world.folderOf(this.member)

@@ -119,7 +119,7 @@ export function openDisk(files: Files, process: SimulatedProcess): Disk {
   return {
     stat: async (path) => stat(path),
     statSync: stat,
-    realPath: (path) => path,
+    realPath: async (path) => path,
     list: async (folder) =>
       [...files.copy(folder).keys()].flatMap((path) => (dirname(path) === folder ? basename(path) : [])),
     read: async (path) => read(path),
@@ -133,7 +133,7 @@ export function openDisk(files: Files, process: SimulatedProcess): Disk {
     },
     readText: (path) => read(path).toString(),
     readSecret: (path) => read(path).toString().trimEnd(),
-    makeFolder: () => undefined,
+    makeFolder: async () => undefined,
     makePrivateFolder: async () => undefined,
     replace: async (path, content, _mode, signal) => {
       const octets = typeof content === 'function' ? await collect(content) : content
@@ -142,9 +142,7 @@ export function openDisk(files: Files, process: SimulatedProcess): Disk {
         grow(path, () => files.write(path, octets))
       })
     },
-    replaceSync: (path, content) => grow(path, () => files.write(path, content)),
     append: (path, text) => later(() => grow(path, () => files.append(path, text))),
-    appendSync: (path, text) => grow(path, () => files.append(path, text)),
     flush: (path) => later(() => change(() => files.change(path, { flushed: files.get(path).content.length }))),
     touch: (path, changedAt) => later(() => change(() => files.change(path, { changedAt }))),
     remove: (path) => later(() => change(() => files.remove(path))),

@@ -10,13 +10,13 @@ import {
   withSavedState,
 } from '@windrose/server'
 import { type Compiler, compileRequest } from '@windrose/snapshot'
-import type { Machine as Hardware } from '@windrose/system'
+import { guardDisk, type Machine as Hardware } from '@windrose/system'
 import type { WhatIfResult, WhatIfTask } from '@windrose/what-if'
 import { runWhatIf } from '@windrose/what-if'
 import type { FastifyInstance } from 'fastify'
 import { SimulatedAnswering } from './answering.ts'
 import { openDisk } from './disk.ts'
-import { Machine } from './machine.ts'
+import { Machine, STATE_DIR } from './machine.ts'
 import { startSimulatedProber } from './prober.ts'
 import type { SimulatedProcess } from './process.ts'
 
@@ -61,7 +61,7 @@ export class ServerMachine extends Machine {
 
   #hostOf(process: SimulatedProcess, startAnswering: Host['startAnswering']): Host {
     const { clock, chance } = process
-    const hardware: Hardware = { clock, chance, disk: openDisk(this.files, process) }
+    const hardware: Hardware = { clock, chance, disk: guardDisk(openDisk(this.files, process), clock, STATE_DIR) }
     const { outside, timeline } = this.world
     const inThread = async <T>(work: () => Promise<T>): Promise<T> => {
       const result = await timeline.hold(work())

@@ -66,8 +66,7 @@ export class PendingZones {
   async #save(texts: FileContents): Promise<void> {
     for (const [file, text] of texts) {
       try {
-        // Creating a folder holds up the thread, so first wait for the disk to answer.
-        await this.#disk.stat(dirname(file)).catch(() => this.#disk.makeFolder(dirname(file)))
+        await this.#disk.makeFolder(dirname(file))
         await this.#disk.replace(file, text)
         // There may be a newer one already.
         if (this.#unsaved.get(file) === text) this.#unsaved.delete(file)

@@ -1,9 +1,9 @@
 import type { Socket } from 'node:net'
-import type { Cancel, Chance, Machine, StoreAccess } from '@windrose/system'
+import { type Cancel, type Chance, freshOrLast, type Machine, type StoreAccess } from '@windrose/system'
 import type { Redis } from 'ioredis'
 import type { RedisClient } from './create-client.ts'
 import { explainError, isConsequence } from './explain-error.ts'
-import { readLogin } from './redis-login.ts'
+import { type RedisLogin, readLogin } from './redis-login.ts'
 import { ReplyGuard } from './reply-guard.ts'
 
 export interface RedisEvents {
@@ -18,7 +18,8 @@ export interface RedisEvents {
  */
 export class RedisConnection {
   readonly #machine: Machine
-  readonly #access: StoreAccess
+  /** The files are read for each connection, so that new passwords and certificates need no restart. */
+  readonly #readLogin: () => Promise<RedisLogin>
   readonly #name: string
   readonly #events: RedisEvents
   readonly #sockets = new Set<Socket>()
@@ -33,7 +34,7 @@ export class RedisConnection {
 
   constructor(machine: Machine, access: StoreAccess, name: string, events: RedisEvents) {
     this.#machine = machine
-    this.#access = access
+    this.#readLogin = freshOrLast(machine.clock, () => readLogin(machine.disk, access))
     this.#name = name
     this.#events = events
     void this.#open()
@@ -67,11 +68,12 @@ export class RedisConnection {
   async #open(): Promise<void> {
     // A server without stores never loads ioredis.
     const { createClient } = await import('./create-client.ts')
+    const login = await this.#readLogin().catch((error: Error) => error)
     this.#cancelRetry = undefined
     if (this.#isClosed) return
     let isTls = false
     try {
-      const login = readLogin(this.#machine.disk, this.#access)
+      if ('message' in login) throw login
       isTls = login.tls !== undefined
       this.#client = createClient(login, this.#name)
     } catch (error) {

@@ -6,13 +6,13 @@ test.each([
   [{ url: 'rediss://redis.example.com', serverName: 'other' }, { servername: 'other' }],
   [{ url: 'rediss://192.0.2.1' }, {}],
   [{ url: 'redis://redis.example.com' }, undefined],
-])('TLS for %j names the host, unless that is an address', (access, tls) => {
-  expect(readLogin(realDisk, access).tls).toEqual(tls)
+])('TLS for %j names the host, unless that is an address', async (access, tls) => {
+  expect((await readLogin(realDisk, access)).tls).toEqual(tls)
 })
 
-test('Sentinels have the port 26379 by default, and stores 6379', () => {
+test('Sentinels have the port 26379 by default, and stores 6379', async () => {
   const ports = ['redis+sentinel://a/main', 'redis://a', 'redis+cluster://a'].map(
-    (url) => readLogin(realDisk, { url }).hosts[0].port,
+    async (url) => (await readLogin(realDisk, { url })).hosts[0].port,
   )
-  expect(ports).toEqual([26_379, 6379, 6379])
+  expect(await Promise.all(ports)).toEqual([26_379, 6379, 6379])
 })

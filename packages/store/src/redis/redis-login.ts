@@ -1,5 +1,5 @@
 import { isIP } from 'node:net'
-import { type Disk, type RedisUrl, readRedisUrl, type StoreAccess } from '@windrose/system'
+import { type Disk, loadSecret, type RedisUrl, readRedisUrl, type StoreAccess } from '@windrose/system'
 
 /** A `StoreAccess` with the contents of its files. */
 export interface RedisLogin extends RedisUrl {
@@ -11,22 +11,21 @@ export interface RedisLogin extends RedisUrl {
     | undefined
 }
 
-/** Throws if the URL is invalid or a file cannot be read. */
-export function readLogin(disk: Disk, access: StoreAccess): RedisLogin {
+/** Rejects if the URL is invalid or a file cannot be read. */
+export async function readLogin(disk: Disk, access: StoreAccess): Promise<RedisLogin> {
   const at = readRedisUrl(access.url)
   if ('problem' in at) throw new Error(at.problem)
-  const read = (file: string | undefined) => {
+  const read = async (file: string | undefined) => {
     if (file === undefined) return undefined
-    // Reading a pipe would block the process for ever.
-    if (!disk.statSync(file).isFile()) throw new Error(`${file} is not a regular file`)
-    return disk.readSecret(file)
+    if (!(await disk.stat(file)).isFile()) throw new Error(`${file} is not a regular file`)
+    return loadSecret(disk, file)
   }
   const isTls = at.isTls || [access.caFile, access.certFile, access.keyFile, access.serverName].some(Boolean)
   const { host } = at.hosts[0]!
   const tls = {
-    ca: read(access.caFile),
-    cert: read(access.certFile),
-    key: read(access.keyFile),
+    ca: await read(access.caFile),
+    cert: await read(access.certFile),
+    key: await read(access.keyFile),
     // Node sends no name by itself, and a front that routes by name drops such clients (RFC 6066 section 3).
     servername: access.serverName ?? (isTls && at.kind === 'single' && isIP(host) === 0 ? host : undefined),
   }
@@ -34,9 +33,9 @@ export function readLogin(disk: Disk, access: StoreAccess): RedisLogin {
   return {
     ...at,
     username: access.username ?? at.username,
-    password: read(access.passwordFile) ?? at.password,
+    password: (await read(access.passwordFile)) ?? at.password,
     sentinelUsername: access.sentinelUsername,
-    sentinelPassword: read(access.sentinelPasswordFile),
+    sentinelPassword: await read(access.sentinelPasswordFile),
     tls: isTls ? given : undefined,
   }
 }
@@ -48,9 +47,9 @@ export function userOf({ url, username }: StoreAccess): string {
 }
 
 /** What is wrong with the access, as far as it can be checked without a connection. */
-export function storeAccessProblem(disk: Disk, access: StoreAccess): string | undefined {
+export async function storeAccessProblem(disk: Disk, access: StoreAccess): Promise<string | undefined> {
   try {
-    readLogin(disk, access)
+    await readLogin(disk, access)
     return undefined
   } catch (error) {
     return (error as Error).message

@@ -3,7 +3,7 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { followFile } from '../file-watcher.ts'
-import { realDisk } from '../host/disk.ts'
+import { instantDisk } from '../testing/instant-disk.ts'
 import { TestClock } from '../testing/test-clock.ts'
 import { printFleetKeys, readFleetKeys } from './fleet-keys.ts'
 import { printPublicKey, readPrivateKey } from './signing-key.ts'
@@ -44,7 +44,8 @@ test('a changed file is read again; if it is invalid, the last good content stay
   const file = join(folder, 'key.pem')
   const problems: string[] = []
   const clock = new TestClock()
-  const start = () => followFile({ clock, disk: realDisk }, file, readPrivateKey, (problem) => problems.push(problem))
+  const start = () =>
+    followFile({ clock, disk: instantDisk }, file, readPrivateKey, (problem) => problems.push(problem))
   expect(start).toThrow(/key\.pem: ENOENT/)
   const [a, b] = [1, 2].map(() => generateKeyPairSync('ed25519').privateKey)
   writeFileSync(file, a!.export({ format: 'pem', type: 'pkcs8' }))

@@ -1,49 +1,49 @@
 import { realpathSync, statSync } from 'node:fs'
 import { join, sep } from 'node:path'
-import { readSecret } from '../read-text.ts'
+import type { Disk, FileInfo } from '../host/disk.ts'
+import { isDiskHang } from '../host/guard-disk.ts'
 
 /**
- * Returns the path of a file that a check names: a secret, a certificate or a command on this machine. Throws an error with a
- * readable message if there is none.
- */
-export type LocalFiles = (name: string) => string
-
-/**
+ * The path of a file that a check names: a secret, a certificate or a command on this machine. Rejects with a readable message if
+ * there is none.
+ *
  * Allows only files in one directory. Checks come from servers: if they could contain paths, anyone who can write to a store
  * could make the agent read any file and send it to any address.
  */
-export function openLocalFiles(directory: string | undefined): LocalFiles {
-  return (name) => {
-    if (directory === undefined)
-      throw new Error(`the check needs the file ${name}, but no local directory is configured (local_dir, --local-dir)`)
-    if (!/^[^/\0]+$/.test(name) || name === '.' || name === '..')
-      throw new Error(`invalid file name "${name}": expected the name of a file in the local directory`)
-    const path = orExplain(name, () => realpathSync(join(directory, name)))
-    if (!path.startsWith(`${realpathSync(directory)}${sep}`))
-      throw new Error(`the file ${name} is a link that leads out of the local directory`)
-    // Reading a pipe would block all checks.
-    if (!statSync(path).isFile()) throw new Error(`${name} is not a regular file`)
-    return path
-  }
+export async function findLocalFile(disk: Disk, directory: string | undefined, name: string): Promise<string> {
+  const named = pathIn(directory, name)
+  const path = await disk.realPath(named).catch((error) => explain(name, error))
+  return admit(name, path, await disk.realPath(directory!), await disk.stat(named))
 }
 
-/**
- * Reads the secret in a file, without the newline that editors add at the end. It is read for every probe, because secrets may be
- * replaced at any time. Throws an error with a readable message if it is not usable.
- */
-export function readLocalSecret(localFiles: LocalFiles, name: string): string {
-  const path = localFiles(name)
-  const secret = orExplain(name, () => readSecret(path))
-  if (secret !== '' && secret.length <= SECRET_LIMIT) return secret
-  throw new Error(`the secret in ${name} is ${secret === '' ? 'empty' : 'too long'}`)
-}
-
-const SECRET_LIMIT = 4096
-
-function orExplain<T>(name: string, read: () => T): T {
+/** `findLocalFile` for the compilation of a configuration. */
+export function findLocalFileSync(directory: string | undefined, name: string): string {
+  let path = pathIn(directory, name)
   try {
-    return read()
+    path = realpathSync(path)
   } catch (error) {
-    throw new Error(`cannot read ${name}: ${(error as NodeJS.ErrnoException).code ?? (error as Error).message}`)
+    explain(name, error)
   }
+  return admit(name, path, realpathSync(directory!), statSync(path))
+}
+
+function pathIn(directory: string | undefined, name: string): string {
+  if (directory === undefined)
+    throw new Error(`the check needs the file ${name}, but no local directory is configured (local_dir, --local-dir)`)
+  if (!/^[^/\0]+$/.test(name) || name === '.' || name === '..')
+    throw new Error(`invalid file name "${name}": expected the name of a file in the local directory`)
+  return join(directory, name)
+}
+
+/** Both paths are without links. */
+function admit(name: string, path: string, directory: string, info: FileInfo): string {
+  if (!path.startsWith(`${directory}${sep}`))
+    throw new Error(`the file ${name} is a link that leads out of the local directory`)
+  if (!info.isFile()) throw new Error(`${name} is not a regular file`)
+  return path
+}
+
+function explain(name: string, error: unknown): never {
+  const { code, message } = error as NodeJS.ErrnoException
+  throw isDiskHang(error) ? error : new Error(`cannot read ${name}: ${code ?? message}`)
 }

@@ -1,21 +1,21 @@
-import { appendFileSync, mkdirSync, readFileSync, realpathSync, type Stats, statSync } from 'node:fs'
-import { appendFile, mkdir, open, readdir, readFile, rm, stat, utimes } from 'node:fs/promises'
+import { constants, readFileSync, type Stats, statSync } from 'node:fs'
+import { appendFile, mkdir, open, readdir, readFile, realpath, rm, stat, utimes } from 'node:fs/promises'
 import { readRegularFile } from '../read-regular-file.ts'
 import { readSecret, readText } from '../read-text.ts'
-import { type Draft, replaceFile, replaceFileSync } from '../replace-file.ts'
+import { type Draft, replaceFile } from '../replace-file.ts'
 
 /** What `stat` knows of a file. */
 export type FileInfo = Pick<Stats, 'dev' | 'ino' | 'size' | 'mtimeMs' | 'ctimeMs' | 'isFile'>
 
 /**
  * The files of a host. Failures are errors of node:fs, with a `code` such as ENOENT or ENOSPC. The synchronous functions hold up
- * the control API and the verdicts: they are for the start, and for small files.
+ * the control API and the verdicts: they are only for the start, and for threads that compile. `load-file.ts` has their counterparts.
  */
 export interface Disk {
   stat(path: string): Promise<FileInfo>
   statSync(path: string): FileInfo
   /** The path without symbolic links. */
-  realPath(path: string): string
+  realPath(path: string): Promise<string>
   /** The names in a folder. */
   list(folder: string): Promise<string[]>
 
@@ -28,8 +28,8 @@ export interface Disk {
   readonly readSecret: typeof readSecret
 
   /** Creates a folder with its parents, if it is missing. */
-  makeFolder(path: string, mode?: number): void
-  /** The same for a running server, which must not wait for the disk. Only the owner can enter the folder. */
+  makeFolder(path: string): Promise<void>
+  /** The same, but only the owner can enter the folder. */
   makePrivateFolder(path: string): Promise<void>
   /** Replaces a file in one step that outlasts a loss of power: see `replaceFile`. */
   replace(
@@ -38,10 +38,8 @@ export interface Disk {
     mode?: number,
     signal?: AbortSignal,
   ): Promise<void>
-  replaceSync(path: string, content: string | Uint8Array, mode?: number): void
   /** The text outlasts the process, and after `flush` a loss of power. A new file is private to its owner. */
   append(path: string, text: string): Promise<void>
-  appendSync(path: string, text: string): void
   flush(path: string): Promise<void>
   /** Sets the time of the last change, in epoch milliseconds. */
   touch(path: string, timeMs: number): Promise<void>
@@ -52,20 +50,19 @@ export interface Disk {
 export const realDisk: Disk = {
   stat: (path) => stat(path),
   statSync: (path) => statSync(path),
-  realPath: (path) => realpathSync(path),
+  realPath: (path) => realpath(path),
   list: (folder) => readdir(folder),
-  read: (path) => readFile(path),
+  // Opening a pipe would otherwise wait for its writer.
+  read: (path) => readFile(path, { flag: constants.O_RDONLY | constants.O_NONBLOCK }),
   readSync: (path) => readFileSync(path),
   readRegularFile,
   readText,
   readSecret,
-  makeFolder: (path, mode) => void mkdirSync(path, { recursive: true, mode }),
+  makeFolder: async (path) => void (await mkdir(path, { recursive: true })),
   makePrivateFolder: async (path) => void (await mkdir(path, { recursive: true, mode: 0o700 })),
   replace: (path, content, mode, signal) =>
     replaceFile(path, typeof content === 'function' ? content : (draft) => draft.writeFile(content), mode, signal),
-  replaceSync: (path, content, mode) => replaceFileSync(path, content, mode === undefined ? undefined : { mode }),
   append: (path, text) => appendFile(path, text, { mode: 0o600 }),
-  appendSync: (path, text) => appendFileSync(path, text, { mode: 0o600 }),
   flush: async (path) => {
     const file = await open(path, 'r+')
     await file.sync().finally(() => file.close())

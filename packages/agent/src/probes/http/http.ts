@@ -5,7 +5,6 @@ import {
   type HttpsCheck,
   type StatusRange,
 } from '@windrose/health'
-import { readLocalSecret } from '@windrose/system'
 import { printableText } from '@windrose/text'
 import { readLoadFigure } from '../../load/read-load-figure.ts'
 import type { Attempt } from '../attempt.ts'
@@ -122,7 +121,7 @@ function firstRequest(probing: Probing, check: HttpCheck | HttpsCheck): HttpRequ
 /** RFC 7617 and RFC 6750. */
 function authorizationOf({ surroundings }: Probing, { auth }: HttpCheck | HttpsCheck): { authorization?: string } {
   if (auth === undefined) return {}
-  const secret = readLocalSecret(surroundings.localFiles, auth.scheme === 'bearer' ? auth.tokenFile : auth.passwordFile)
+  const secret = surroundings.localFiles.secretOf(auth.scheme === 'bearer' ? auth.tokenFile : auth.passwordFile)
   if (auth.scheme === 'bearer') return { authorization: `Bearer ${secret}` }
   return { authorization: `Basic ${Buffer.from(`${auth.user}:${secret}`).toString('base64')}` }
 }

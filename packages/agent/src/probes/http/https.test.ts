@@ -12,6 +12,7 @@ import {
 } from '@windrose/health'
 import { type Authority, createAuthority } from '../../testing/certificates.ts'
 import { expectFailure } from '../../testing/served.ts'
+import { CheckFiles } from '../check-files.ts'
 import { probe } from '../probe.ts'
 import { createTrustStore } from '../tls/trust-store.ts'
 
@@ -19,7 +20,7 @@ const DAY_MS = 24 * 3600 * 1000
 let authority: Authority
 let caFile: string
 const servers = new Set<Server>()
-const localFiles = (path: string) => path
+const localFiles = new CheckFiles(async (path) => path)
 
 beforeAll(() => {
   authority = createAuthority()
@@ -155,7 +156,7 @@ describe('an https check', () => {
     const host = 'www.example.org'
     expect(await run(port, { host, caFile: '/nowhere/ca.pem' })).toMatchObject({
       outcome: 'inconclusive',
-      reason: expect.stringMatching(/\/nowhere\/ca\.pem for TLS: ENOENT/),
+      reason: expect.stringMatching(/\/nowhere\/ca\.pem for TLS: .*ENOENT/),
     })
     const empty = join(authority.directory, 'empty.pem')
     writeFileSync(empty, 'nothing')

@@ -1,9 +1,8 @@
 import type { X509Certificate } from 'node:crypto'
-import { statSync } from 'node:fs'
 import { createSecureContext, rootCertificates, type SecureContext, type SecureContextOptions } from 'node:tls'
 import type { TlsOptions } from '@windrose/health'
-import type { LocalFiles } from '@windrose/system'
-import { readText } from '@windrose/system'
+import { plainSpaces } from '@windrose/system'
+import type { CheckFiles } from '../check-files.ts'
 import { parseCertificates } from './certificate-chain.ts'
 
 /**
@@ -21,8 +20,8 @@ interface Trust {
 
 type TrustOptions = Pick<TlsOptions, 'caFile' | 'certFile' | 'keyFile' | 'minVersion' | 'maxVersion'>
 
-export function createTrustStore(localFiles: LocalFiles): TrustStore {
-  const contexts = new Map<string, { readonly stamp: string; readonly made: Trust }>()
+export function createTrustStore(localFiles: CheckFiles): TrustStore {
+  const contexts = new Map<string, { readonly texts: readonly string[]; readonly made: Trust }>()
   return ({ caFile, certFile, keyFile, minVersion, maxVersion }) => {
     const files = Object.entries({ ca: caFile, cert: certFile, key: keyFile }).flatMap(([part, name]) =>
       name === undefined ? [] : [{ part, name }],
@@ -35,16 +34,16 @@ export function createTrustStore(localFiles: LocalFiles): TrustStore {
     const known = contexts.get(key)
     let reading = ''
     try {
-      const stamp = files.map(({ name }) => {
+      const texts = files.map(({ name }) => {
         reading = name
-        return statSync(localFiles(name)).mtimeMs
+        return localFiles.textOf(name)
       })
-      if (known?.stamp === `${stamp}`) return known.made
+      if (known?.texts.every((text, i) => text === texts[i])) return known.made
       let context = createSecureContext(options)
       // Use one file at a time, so that the error names the right one.
       for (const { part, name } of files) {
         reading = name
-        const text = readText(localFiles(name))
+        const text = plainSpaces(localFiles.textOf(name))
         // A file without a certificate would give a context that trusts nobody, and every target would be down.
         if (part !== 'key' && !text.includes('-----BEGIN CERTIFICATE-----'))
           throw new Error('it has no PEM certificate')
@@ -56,7 +55,7 @@ export function createTrustStore(localFiles: LocalFiles): TrustStore {
         return parsed
       }
       const made = { context, authorities }
-      contexts.set(key, { stamp: `${stamp}`, made })
+      contexts.set(key, { texts, made })
       return made
     } catch (error) {
       return { problem: `cannot use ${reading} for TLS: ${(error as Error).message}` }

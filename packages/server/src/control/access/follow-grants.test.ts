@@ -45,7 +45,7 @@ async function open(options = {}) {
     write(text?: string) {
       if (text === undefined) rmSync(file)
       else writeFileSync(file, text)
-      poll()
+      return poll()
     },
     async restart(text?: string) {
       await lifecycle.stop()
@@ -72,14 +72,14 @@ async function openTwo() {
 test('a token that leaves the file of one server ends on both, with its sessions, until it returns to that file', async () => {
   const { a, b, exchange } = await openTwo()
   const session = b.grants.openSession(b.grants.ofToken('bob', 0)!, b.server.host.clock.wallMs())
-  a.write(textOf('alice'))
+  await a.write(textOf('alice'))
   await exchange()
   expect([a.working(), b.working()]).toEqual([['alice'], ['alice']])
   expect(b.grants.ofSession(session, b.server.host.clock.wallMs())).toBeUndefined()
-  b.write(`${textOf('alice', 'bob')}# copied again`)
+  await b.write(`${textOf('alice', 'bob')}# copied again`)
   await exchange()
   expect(b.working()).toEqual(['alice'])
-  a.write(textOf('alice', 'bob'))
+  await a.write(textOf('alice', 'bob'))
   await exchange()
   expect([a.working().length, b.working().length]).toEqual([2, 2])
 })
@@ -98,11 +98,11 @@ test.each([
   'a token that is %s ends although the file has a mistake; the others work, and the status says so',
   async (_, text) => {
     const { a, b, exchange } = await openTwo()
-    a.write(text.replace('operate', 'Operate'))
+    await a.write(text.replace('operate', 'Operate'))
     await exchange()
     expect([a.working(), b.working()]).toEqual([['alice'], ['alice']])
     expect(a.problems()).toMatchObject([{ message: expect.stringContaining('invalid token "alice"') }])
-    a.write(textOf('alice'))
+    await a.write(textOf('alice'))
     expect(a.problems()).toEqual([])
   },
 )
@@ -113,11 +113,11 @@ test.each([
   ['too large', ' '.repeat(4 * 1024 * 1024 + 1)],
 ])('a token file that is %s ends its tokens on this server only', async (_, text) => {
   const { a, b, exchange } = await openTwo()
-  a.write(text)
+  await a.write(text)
   await exchange()
   expect([a.working(), b.working(), a.problems().length]).toEqual([[], ['alice', 'bob'], 1])
   expect(a.grants.ofToken(OWN, 0)?.role).toBe('administer')
-  a.write(textOf('alice', 'bob'))
+  await a.write(textOf('alice', 'bob'))
   expect(a.working()).toEqual(['alice', 'bob'])
 })
 
@@ -125,18 +125,18 @@ test('tokens end with the reload that removes control.tokens, and are not revoke
   const a = await open()
   a.server.writeConfig(CONFIG)
   await a.server.reloader.reload('api')
-  a.poll()
+  await a.poll()
   expect([a.working(), a.server.fleet.revoked.inForce, a.server.loadStatus.restartNeeded]).toEqual([[], [], []])
 })
 
 test('a token and its sessions end when it expires', async () => {
   const a = await open()
   const end = Date.parse('2031-03-01T12:00:00+01:00')
-  a.write(`${textOf('bob')}  expires: 2031-03-01T12:00:00+01:00\n`)
+  await a.write(`${textOf('bob')}  expires: 2031-03-01T12:00:00+01:00\n`)
   const session = a.grants.openSession(a.grants.ofToken('bob', end - 1)!, end - 1)
   expect(a.grants.ofSession(session, end - 1)?.name).toBe('bob')
   expect([a.grants.ofToken('bob', end), a.grants.ofSession(session, end)]).toEqual([undefined, undefined])
-  a.write(`${textOf('bob')}  expires: soon\n`)
+  await a.write(`${textOf('bob')}  expires: soon\n`)
   expect(a.problems()[0]!.message).toContain('invalid "expires" of token "bob"')
 })
 
@@ -158,6 +158,6 @@ test('no session comes back after more sign-outs than are remembered', async () 
 
 test('a token without a name cannot name another author', async () => {
   const a = await open()
-  a.write(printTokens([{ name: '', role: 'operate', sha256: hashToken('bob') }]))
+  await a.write(printTokens([{ name: '', role: 'operate', sha256: hashToken('bob') }]))
   expect(a.grants.ofToken('bob', 0)?.name).toBe('unnamed token')
 })

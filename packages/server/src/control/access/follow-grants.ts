@@ -3,7 +3,7 @@ import type { Server } from '../../core/server.ts'
 import { createGrants, type Grants } from './grants.ts'
 import { revokeRemoved, type TokenMemory } from './revocations.ts'
 import { type SavedSignOuts, SignOuts } from './sign-outs.ts'
-import { hashesIn, NO_TOKENS, watchTokenFile } from './token-file.ts'
+import { hashesIn, NO_TOKENS, readTokenFile, type TokenFile, watchTokenFile } from './token-file.ts'
 
 /** The content of `access.json` in the state directory. */
 interface SavedAccess {
@@ -20,11 +20,13 @@ export function followGrants(own: () => string, server: Server): Grants {
   const stateFile = server.stateFile('access.json', FORMAT)
   const saved: SavedAccess = stateFile.load(log) ?? {}
   const signOuts = new SignOuts(saved.signOuts, save)
-  const readTokenFile = watchTokenFile(host)
+  const readAgain = watchTokenFile(host)
   let memory = saved.tokens
   let current = NO_TOKENS
   let saving = Promise.resolve()
   let isSaveDue = false
+  let isPolling = false
+  const configuredFile = (): string | undefined => served.current.compiled.configuration.control.tokensFile
 
   function save(): void {
     if (isSaveDue) return
@@ -44,10 +46,20 @@ export function followGrants(own: () => string, server: Server): Grants {
     })
   }
 
-  function poll(): void {
-    const { tokensFile: file } = served.current.compiled.configuration.control
+  async function poll(): Promise<void> {
+    const file = configuredFile()
+    if (file === undefined) return adopt(file, NO_TOKENS)
+    if (isPolling) return
+    isPolling = true
+    const read = await readAgain(file, current).finally(() => {
+      isPolling = false
+    })
+    if (file === configuredFile()) adopt(file, read)
+  }
+
+  function adopt(file: string | undefined, read: TokenFile): void {
     const before = current
-    current = file === undefined ? NO_TOKENS : readTokenFile(file, before)
+    current = read
     const { problem: message, text, tokens } = current
     fleet.problems.set('tokens_unusable', message === undefined ? [] : [{ level: 'warn', subject: '', message }])
     if (current === before) return
@@ -69,7 +81,8 @@ export function followGrants(own: () => string, server: Server): Grants {
 
   fleet.revoked.follow(leaveOutRevoked)
   served.followFiles(poll)
-  poll()
+  const first = configuredFile()
+  if (first !== undefined) adopt(first, readTokenFile(host.disk, first))
   host.clock.every(POLL_MS, poll)
   lifecycle.onStop(() => saving)
   return createGrants(own, () => server.tokens.current, signOuts)

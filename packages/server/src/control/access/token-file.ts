@@ -1,5 +1,14 @@
 import { type KeptToken, readTokens } from '@windrose/config'
-import { type Disk, decodeText, FileWatcher, type Machine, plainSpaces } from '@windrose/system'
+import {
+  type Disk,
+  decodeText,
+  FileWatcher,
+  isDiskHang,
+  loadRegularFile,
+  type Machine,
+  plainSpaces,
+  type ReadProblem,
+} from '@windrose/system'
 
 /** What the file of `control.tokens` allows now. */
 export interface TokenFile {
@@ -12,21 +21,33 @@ export interface TokenFile {
 
 export const NO_TOKENS: TokenFile = { tokens: [], text: undefined }
 
-/** Returns a function that gives what a file allows now. It reads the file only if that may have changed. */
-export function watchTokenFile(machine: Machine): (file: string, last: TokenFile) => TokenFile {
+/** What a file allows at the start of a server. */
+export function readTokenFile(disk: Disk, file: string): TokenFile {
+  return parseTokenFile(disk.readRegularFile(file, FILE_OCTETS_MAX), file, NO_TOKENS)
+}
+
+/**
+ * Returns a function that gives what a file allows now. It reads the file only if that may have changed. While the disk hangs, the
+ * last tokens stay: operators need them to drain.
+ */
+export function watchTokenFile(machine: Machine): (file: string, last: TokenFile) => Promise<TokenFile> {
   let watcher: FileWatcher | undefined
-  return (file, last) => {
+  return async (file, last) => {
     if (watcher?.path !== file) watcher = new FileWatcher(machine, file, { seesAttributes: true })
     let stillMs = 0
     try {
-      const version = watcher.pollSync()
+      const version = await watcher.poll()
       if (version === undefined && last.text !== undefined) return last
       stillMs = version?.stillMs ?? 0
     } catch {
       // Reading the file gives the reason.
     }
     if (stillMs < FILE_TIME_STEP_MS) watcher.reportAgain()
-    return readTokenFile(machine.disk, file, last)
+    const octets = await loadRegularFile(machine.disk, file, FILE_OCTETS_MAX)
+    if (!isDiskHang(octets)) return parseTokenFile(octets, file, last)
+    watcher.reportAgain()
+    const problem = `cannot read the tokens in ${file}: ${(octets as ReadProblem).problem}; the last ones still work`
+    return { tokens: last.tokens, text: undefined, problem }
   }
 }
 
@@ -34,11 +55,10 @@ export function watchTokenFile(machine: Machine): (file: string, last: TokenFile
 const FILE_TIME_STEP_MS = 2000
 
 /**
- * Reads the file again. A mistake in it must neither lock everybody out nor keep a removed token alive: of the `last` tokens,
+ * A mistake in the file must neither lock everybody out nor keep a removed token alive: of the `last` tokens,
  * those stay whose hash is still in the text.
  */
-function readTokenFile(disk: Disk, file: string, last: TokenFile): TokenFile {
-  const octets = disk.readRegularFile(file, FILE_OCTETS_MAX)
+function parseTokenFile(octets: Uint8Array | ReadProblem, file: string, last: TokenFile): TokenFile {
   // An editor that writes in place, or a full disk, leaves an empty file.
   if ('problem' in octets || octets.length === 0) {
     const why = 'problem' in octets ? octets.problem : 'it is empty'

@@ -86,7 +86,7 @@ export class SourceWriter {
     this.#journal = journal
   }
 
-  /** Replaces lists of a source. Resolves when this server answers with them and has them on disk. */
+  /** Replaces lists of a source. Resolves when this server answers with them and has them on disk, or cannot write them. */
   async replace(given: Listing): Promise<ListingEffect | ListingRefusal> {
     const listing = { ...given, author: given.author.slice(0, 200) }
     const { served, host } = this.#server
@@ -110,7 +110,9 @@ export class SourceWriter {
         until: until + this.registry.clock.offsetMs,
       })),
     )
-    await Promise.all([served.joined(), this.#journal.flush()])
+    const saved = this.#journal.flush()
+    // Nobody acknowledges a declared source, and its next reading must not wait for the disk.
+    await Promise.all([served.joined(), listing.isDeclared ? undefined : saved])
     return {
       added: changes.flatMap(({ list, added }) => added.map((address) => `${list.service}/${site}/${address}`)),
       removed: changes.flatMap(({ list, removed }) => removed.map((address) => `${list.service}/${site}/${address}`)),

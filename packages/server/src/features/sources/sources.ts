@@ -43,12 +43,12 @@ export function startSources(server: Server, { registry, journal }: RestoredSour
     // After a loss of power, a server that reaches no store would answer what it had seen removed.
     if (changes.some(({ before, after }) => before !== after)) void journal.flush()
   })
-  host.clock.every(POLL_MS, async () => {
+  journal.failure.follow(() => fleet.problems.set('sources_not_saved', findJournalProblems(journal.failure.current)))
+  host.clock.every(POLL_MS, () => {
     fleet.problems.setAll(findSourceProblems(withSources))
     fleet.problems.set('host_left_out', findHostProblems(served, loader.templateCompiler))
     journal.keepTime()
-    await journal.repair(server.lifecycle.stopping)
-    fleet.problems.set('sources_not_saved', findJournalProblems(journal))
+    void journal.repair()
   })
   return sources
 }
@@ -99,12 +99,13 @@ export function restoreSources(server: ServerBase): RestoredSources {
   const registry = new SourceRegistry(new SteadyClock(server.host.clock))
   const journal = new SourceJournal(server, registry)
   if (ownsState.current) journal.own()
-  ownsState.follow(() => (ownsState.current ? journal.own() : journal.leave()))
+  ownsState.follow(() => ownsState.current && journal.own())
+  lifecycle.onLeave(() => journal.leave())
   lifecycle.onStop(() => journal.leave())
   return { registry, journal }
 }
 
-function findJournalProblems({ failure }: SourceJournal): readonly FoundProblem[] {
+function findJournalProblems(failure: string | undefined): readonly FoundProblem[] {
   if (failure === undefined) return []
   const message = `${failure}; endpoints of sources would survive a restart only in the stores`
   return [{ level: 'error', subject: '', message }]

@@ -1,7 +1,7 @@
 import { X509Certificate } from 'node:crypto'
 import type { SetupBody } from '@windrose/api'
 import { leavesOf } from '@windrose/health'
-import { type Disk, maxOf, minOf } from '@windrose/system'
+import { type Disk, loadText, maxOf, minOf } from '@windrose/system'
 import { printTime } from '../../control/print-values.ts'
 import type { Server } from '../../core/server.ts'
 
@@ -17,7 +17,7 @@ export function addSetupRoute(server: Server): void {
   })
 }
 
-function setupBody({ served, tokens, host }: Server, isOwnFileValid: boolean): SetupBody {
+async function setupBody({ served, tokens, host }: Server, isOwnFileValid: boolean): Promise<SetupBody> {
   const { configuration, warnings } = served.current.compiled
   const { notify, health, control, endpoints, services } = configuration
   // A name may lead to a service that has checks. The predicted losses say if it does not.
@@ -34,7 +34,7 @@ function setupBody({ served, tokens, host }: Server, isOwnFileValid: boolean): S
     requiresSignatures: health.keysFile !== undefined,
     unchecked: [...new Set(unchecked.map(({ service }) => services[service]!.name))],
     // A chain needs all its certificates. A file of authorities may keep an old one beside its successor.
-    certificates: [...readEnds(host.disk, chains, minOf), ...readEnds(host.disk, authorities, maxOf)],
+    certificates: [...(await readEnds(host.disk, chains, minOf)), ...(await readEnds(host.disk, authorities, maxOf))],
     tokens: tokens.current.flatMap(({ name, expires }) =>
       expires === undefined ? [] : { name, expires: printTime(Date.parse(expires)) },
     ),
@@ -45,18 +45,16 @@ function readEnds(
   disk: Disk,
   files: readonly (string | undefined)[],
   choose: (ends: number[]) => number,
-): SetupBody['certificates'] {
-  return [...new Set(files.flatMap((file) => file ?? []))].map((file) => {
+): Promise<SetupBody['certificates']> {
+  const reads = [...new Set(files.flatMap((file) => file ?? []))].map(async (file) => {
     try {
-      const ends = disk
-        .readText(file)
-        .match(PEM)
-        ?.map((pem) => Date.parse(new X509Certificate(pem).validTo))
+      const ends = (await loadText(disk, file)).match(PEM)?.map((pem) => Date.parse(new X509Certificate(pem).validTo))
       return { file, expires: ends === undefined ? null : printTime(choose(ends)) }
     } catch {
       return { file, expires: null }
     }
   })
+  return Promise.all(reads)
 }
 
 const PEM = /-----BEGIN CERTIFICATE-----[^-]+-----END CERTIFICATE-----/g

@@ -2,7 +2,9 @@ import { basename, dirname, isAbsolute, resolve, sep } from 'node:path'
 import { readRevisionFiles, withRevisionUnpacked } from '@windrose/config'
 import type { Problem } from '@windrose/dns'
 import type { Compiled, ConfigurationFiles } from '@windrose/snapshot'
-import { type Disk, decodeText } from '@windrose/system'
+import { type Disk, decodeText, isDiskHang } from '@windrose/system'
+import type { WhatIfRefusal } from '@windrose/what-if'
+import { orThrow } from '../../control/or-throw.ts'
 import { ApiError } from '../../core/api-error.ts'
 import type { Caller } from '../../core/routes.ts'
 
@@ -10,7 +12,16 @@ import type { Caller } from '../../core/routes.ts'
 export interface Candidate {
   readonly files: ConfigurationFiles
   /** Removes from a problem the text that this caller may not see. Its position stays. */
-  readonly conceal: (problem: Problem) => Problem
+  readonly conceal: (problem: Problem) => Promise<Problem>
+}
+
+/** `orThrow` for a task with a candidate, whose problems may quote files. */
+export async function orThrowConcealed<Body extends object>(
+  result: Body | WhatIfRefusal | { readonly unavailable: string },
+  candidate: Candidate | undefined,
+): Promise<Body> {
+  if (candidate === undefined || !('refusal' in result)) return orThrow<Body>(result)
+  return orThrow<Body>({ ...result, problems: await Promise.all(result.problems.map(candidate.conceal)) })
 }
 
 /**
@@ -20,13 +31,13 @@ export interface Candidate {
  *   a path       administer    anywhere; errors quote it if it is named like YAML, but never the state directory
  *                other roles   in the folder of the configuration; errors quote nothing
  */
-export function admitCandidate(
+export async function admitCandidate(
   disk: Disk,
   config: string,
   sent: Readonly<Record<string, string>> | undefined,
   caller: Caller | undefined,
   { configuration, contents }: Pick<Compiled, 'configuration' | 'contents'>,
-): Candidate {
+): Promise<Candidate> {
   const folder = dirname(resolve(configuration.file))
   if (sent !== undefined) {
     const own = new Map(Object.entries(sent).map(([path, text]) => [resolve(folder, path), ENCODER.encode(text)]))
@@ -39,9 +50,9 @@ export function admitCandidate(
   const files = { file: config }
   if (caller?.role === 'administer') {
     const isYaml = /\.ya?ml\b/i.test(basename(config))
-    return { files, conceal: quoting((file) => isYaml && !isWithin(disk, file, configuration.stateDir)) }
+    return { files, conceal: quoting(async (file) => isYaml && !(await isWithin(disk, file, configuration.stateDir))) }
   }
-  if (isWithin(disk, config, folder) && !isWithin(disk, config, configuration.stateDir))
+  if ((await isWithin(disk, config, folder)) && !(await isWithin(disk, config, configuration.stateDir)))
     return { files, conceal: quoting(() => false) }
   throw new ApiError(403, `this path needs the role administer: name a file in ${folder}, or send its text in "files"`)
 }
@@ -85,10 +96,12 @@ export async function isOnDisk(disk: Disk, sent: Readonly<Record<string, string>
 
 const ENCODER = new TextEncoder()
 
-function quoting(mayQuote: (file: string) => boolean): Candidate['conceal'] {
-  return (problem) => {
+function quoting(mayQuote: (file: string) => boolean | Promise<boolean>): Candidate['conceal'] {
+  const answers = new Map<string, ReturnType<typeof mayQuote>>()
+  return async (problem) => {
     const { severity, position } = problem
-    if (mayQuote(position.file)) return problem
+    if (!answers.has(position.file)) answers.set(position.file, mayQuote(position.file))
+    if (await answers.get(position.file)) return problem
     return {
       severity,
       position,
@@ -99,11 +112,13 @@ function quoting(mayQuote: (file: string) => boolean): Candidate['conceal'] {
 }
 
 /** With links followed. False if the file does not exist. */
-function isWithin(disk: Disk, file: string, folder: string): boolean {
+async function isWithin(disk: Disk, file: string, folder: string): Promise<boolean> {
   try {
-    const real = disk.realPath(folder)
-    return disk.realPath(file).startsWith(real.endsWith(sep) ? real : real + sep)
-  } catch {
+    const real = await disk.realPath(folder)
+    return (await disk.realPath(file)).startsWith(real.endsWith(sep) ? real : real + sep)
+  } catch (error) {
+    // A file of the state directory must not pass as one outside it.
+    if (isDiskHang(error)) throw new ApiError(503, (error as Error).message)
     return false
   }
 }

@@ -4,12 +4,11 @@ import type { AddedEndpoint } from '@windrose/snapshot'
 import type { Source } from '@windrose/system'
 import { presentState, type Referrers } from '@windrose/what-if'
 import { whoAsks } from '../../control/access/limit-callers.ts'
-import { orThrow } from '../../control/or-throw.ts'
 import { flattenProblem } from '../../control/print-values.ts'
 import type { Server } from '../../core/server.ts'
 import { recentQueries } from '../traffic/client-shares.ts'
 import type { Traffic } from '../traffic/traffic-meter.ts'
-import { admitCandidate, admitRevision, isOnDisk } from './candidate.ts'
+import { admitCandidate, admitRevision, isOnDisk, orThrowConcealed } from './candidate.ts'
 
 /** The route that shows what a candidate would change. Only an administrator's request runs the candidate's checks, reads its sources and sees tokens. */
 export function addPlanRoute(
@@ -27,7 +26,7 @@ export function addPlanRoute(
     const candidate =
       config === undefined
         ? admitRevision(revision, caller, compiled)
-        : admitCandidate(disk, config, sent, caller, compiled)
+        : await admitCandidate(disk, config, sent, caller, compiled)
     const present = {
       ...presentState(served.current, fleet, clock.wallMs()),
       added: added.current,
@@ -37,9 +36,10 @@ export function addPlanRoute(
     // A check can send the secrets of this machine to any address, and start its programs. A source can name any file.
     const trial = { states: targetStates(fleet), ...(isAdministrator ? {} : { whyNotRun: NEEDS_ROLE }) }
     const task = { kind: 'plan', present, candidate: candidate.files, trial } as const
-    const plan = orThrow(await whatIf.run(task, whoAsks(request), signal), candidate.conceal)
+    const plan = await orThrowConcealed(await whatIf.run(task, whoAsks(request), signal), candidate)
+    const concealed = await Promise.all(plan.warnings.map(candidate.conceal))
     // A warning without its text would only alarm.
-    const warnings = plan.warnings.filter((warning) => candidate.conceal(warning) === warning).map(flattenProblem)
+    const warnings = plan.warnings.filter((warning, i) => concealed[i] === warning).map(flattenProblem)
     return { ...plan, warnings }
   })
 }

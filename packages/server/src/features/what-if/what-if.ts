@@ -19,7 +19,7 @@ import { recallState } from '../history/recall-state.ts'
 import type { History } from '../history/recorder.ts'
 import { recentQueries, servicesBySize } from '../traffic/client-shares.ts'
 import type { Traffic } from '../traffic/traffic-meter.ts'
-import { admitCandidate } from './candidate.ts'
+import { admitCandidate, orThrowConcealed } from './candidate.ts'
 import { addPlanRoute } from './plan-route.ts'
 
 interface Needs {
@@ -60,19 +60,21 @@ export function startWhatIf(server: Server, { history, traffic, added, referrers
   routes.add('POST /api/v1/simulate', async ({ files, ...whatIf }, call) => {
     const { compiled } = served.current
     const other =
-      whatIf.config === undefined ? undefined : admitCandidate(host.disk, whatIf.config, files, call.caller, compiled)
+      whatIf.config === undefined
+        ? undefined
+        : await admitCandidate(host.disk, whatIf.config, files, call.caller, compiled)
     const weighed = {
       ...(other === undefined ? present() : withAdded()),
       recent: recentQueries(traffic, compiled.configuration.services),
     }
     const result = await run({ kind: 'simulate', present: weighed, whatIf, candidate: other?.files }, call)
-    return orThrow(result, other?.conceal)
+    return orThrowConcealed(result, other)
   })
 
   routes.add('POST /api/v1/replay', async ({ files, ...request }, call) => {
-    const other = admitCandidate(host.disk, request.config, files, call.caller, served.current.compiled)
+    const other = await admitCandidate(host.disk, request.config, files, call.caller, served.current.compiled)
     const result = await run({ kind: 'replay', present: withAdded(), request, candidate: other.files }, call)
-    return orThrow(result, other.conceal)
+    return orThrowConcealed(result, other)
   })
 
   addPlanRoute(server, traffic, added, referrers)

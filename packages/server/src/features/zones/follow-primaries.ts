@@ -3,7 +3,7 @@ import { nameKey, printName, readSoaTimes, type SoaTimes } from '@windrose/dns'
 import type { FoundProblem } from '@windrose/fleet'
 import type { TsigKey } from '@windrose/nameserver'
 import type { Compiled } from '@windrose/snapshot'
-import type { Disk, Machine } from '@windrose/system'
+import { type Disk, loadText, type Machine } from '@windrose/system'
 import type { Server } from '../../core/server.ts'
 import { SecondaryZone, type ZoneUpdate } from './secondary-zone.ts'
 import { sourceAddress } from './source-address.ts'
@@ -73,7 +73,7 @@ export class FollowedZones {
         apex,
         primaries,
         sourceFor: (primary) => sourceAddress(configuration.listen, primary),
-        readKey: () => (keyFile === undefined ? undefined : readKey(host.disk, keyFile)),
+        readKey: async () => (keyFile === undefined ? undefined : readKey(host.disk, keyFile)),
         served: () => this.#served.get(file),
         isRefused: () => {
           const text = loader.pendingZones.current.get(file)
@@ -138,16 +138,16 @@ function startOf(text: Uint8Array = new Uint8Array()): string {
 }
 
 /** The file's time is when a primary last confirmed it, so a zone also expires across restarts. */
-function readConfirmedAt({ disk, clock }: Machine, file: string): number {
+async function readConfirmedAt({ disk, clock }: Machine, file: string): Promise<number> {
   try {
-    return disk.statSync(file).mtimeMs
+    return (await disk.stat(file)).mtimeMs
   } catch {
     return clock.wallMs()
   }
 }
 
-function readKey(disk: Disk, file: string): TsigKey {
-  const key = readTsigKey(disk.readText(file))
+async function readKey(disk: Disk, file: string): Promise<TsigKey> {
+  const key = readTsigKey(await loadText(disk, file))
   if ('problem' in key) throw new Error(`${file} ${key.problem}`)
   return key
 }

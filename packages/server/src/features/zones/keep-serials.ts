@@ -17,7 +17,8 @@ export function keepSerials(server: Server): void {
   const zones = new Map(Object.entries(saved).map(([apex, known]) => [apex, new SerialMemory(known)]))
   const hasGivenUp = watchLosses()
   let published: object = {}
-  let isSaved = true
+  const file = new SerialsFile(server)
+  lifecycle.onStop(() => file.settled)
 
   function step(): void {
     const { copies } = served.current.compiled
@@ -44,7 +45,7 @@ export function keepSerials(server: Server): void {
 
     const next = Object.fromEntries([...zones].flatMap(([apex, zone]) => zone.known(now).map((one) => [apex, one])))
     const hasChanged = !isDeepStrictEqual(next, loader.serials.current)
-    if (hasChanged || !isSaved) isSaved = save(server, next, isSaved)
+    if (hasChanged || file.isFailing) file.save(next)
     if (!hasChanged) return
     loader.serials.set(next)
     const isBehind = copies.some(
@@ -63,17 +64,35 @@ export function keepSerials(server: Server): void {
 
 const POLL_MS = 500
 
-/** Returns whether it has succeeded. Of several failures in a row only the first is logged. */
-function save({ host: { disk }, stateDir, log }: Server, serials: ZoneSerials, wasSaved: boolean): boolean {
-  const file = serialsFile(stateDir)
-  try {
-    disk.makeFolder(dirname(file))
-    // Not a StateFile, which writes in the background: after a crash, the serial must not be given to other content.
-    disk.replaceSync(file, JSON.stringify(serials))
-    return true
-  } catch (err) {
-    if (wasSaved)
-      log.error({ event: 'serials_not_saved', err }, `${file} not saved: secondaries may transfer zones again`)
-    return false
+/** Writes the latest serials in the background. A crash may lose them, which is why the next process doubts the file. */
+class SerialsFile {
+  readonly #server: Server
+  #waiting: ZoneSerials | undefined
+  /** Resolves when all writes until now have ended. */
+  settled: Promise<void> = Promise.resolve()
+  isFailing = false
+
+  constructor(server: Server) {
+    this.#server = server
+  }
+
+  save(serials: ZoneSerials): void {
+    if (this.#waiting === undefined) this.settled = this.settled.then(() => this.#write())
+    this.#waiting = serials
+  }
+
+  async #write(): Promise<void> {
+    const { host, stateDir, log } = this.#server
+    const [file, text] = [serialsFile(stateDir), JSON.stringify(this.#waiting)]
+    this.#waiting = undefined
+    try {
+      await host.disk.makeFolder(dirname(file))
+      await host.disk.replace(file, text, 0o644)
+      this.isFailing = false
+    } catch (err) {
+      if (!this.isFailing)
+        log.error({ event: 'serials_not_saved', err }, `${file} not saved: secondaries may transfer zones again`)
+      this.isFailing = true
+    }
   }
 }

@@ -26,7 +26,7 @@ function follow(serials: (number | undefined)[], options = {}) {
       readKey: () => undefined,
       served: () => ({ serial: 1, ...TIMES }),
       isRefused: () => false,
-      confirmedAt: clock.wallMs(),
+      confirmedAt: Promise.resolve(clock.wallMs()),
       onZone: ({ serial }) => transferred.push(serial),
       onConfirmed: () => undefined,
       ...options,
@@ -40,9 +40,10 @@ test.each([
   [7201, true],
 ])(
   'a copy that was confirmed %d s ago, before a restart, with an expire of two hours: expired is %s',
-  (age, isExpired) => {
-    const { clock, zone } = follow([], { confirmedAt: 1_800_000_000_000 })
+  async (age, isExpired) => {
+    const { clock, zone } = follow([], { confirmedAt: Promise.resolve(1_800_000_000_000) })
     clock.setWall(1_800_000_000_000 + age * 1000)
+    await clock.advance(0)
     expect(zone.isExpired).toBe(isExpired)
   },
 )

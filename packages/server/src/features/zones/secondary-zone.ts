@@ -11,14 +11,14 @@ interface SecondaryOptions {
   readonly primaries: readonly Primary[]
   /** The listen address from which a primary can be reached, if there is one. */
   readonly sourceFor?: (primary: Primary) => string | undefined
-  /** Called for each request, so that a new key needs no restart. May throw. */
-  readonly readKey: () => TsigKey | undefined
+  /** Called for each request, so that a new key needs no restart. May reject. */
+  readonly readKey: () => Promise<TsigKey | undefined>
   /** The SOA numbers of the served copy; undefined if there is none. */
   readonly served: () => SoaTimes | undefined
   /** Whether the newest transferred copy was refused. */
   readonly isRefused: () => boolean
   /** When a primary last confirmed that copy, in milliseconds since 1970. */
-  readonly confirmedAt: number
+  readonly confirmedAt: Promise<number>
   readonly onZone: (zone: ZoneUpdate) => void
   /** A primary has confirmed the present copy. */
   readonly onConfirmed: () => void
@@ -41,7 +41,7 @@ export class SecondaryZone {
   readonly #options: SecondaryOptions
   /** The serial of the newest transferred copy, which may not be served yet. */
   #received: number | undefined
-  #answeredAt: number
+  #answeredAt: number | undefined
   /** Why primaries were not usable when they were last asked. */
   readonly #failures = new Map<Primary, string>()
   /** Failing primaries that are being asked in the background. */
@@ -56,7 +56,9 @@ export class SecondaryZone {
   constructor(host: Host, options: SecondaryOptions) {
     this.#host = host
     this.#options = options
-    this.#answeredAt = options.confirmedAt
+    void options.confirmedAt.then((time) => {
+      this.#answeredAt ??= time
+    })
     this.refresh()
   }
 
@@ -86,7 +88,8 @@ export class SecondaryZone {
   /** Whether no primary has answered for longer than the SOA's expire time (RFC 1035 3.3.13). */
   get isExpired(): boolean {
     const served = this.#options.served()
-    return served !== undefined && this.#host.clock.wallMs() - this.#answeredAt > served.expire * 1000
+    if (served === undefined || this.#answeredAt === undefined) return false
+    return this.#host.clock.wallMs() - this.#answeredAt > served.expire * 1000
   }
 
   /** Asks now. If a request is already running, asks again after it, because the zone may have changed since. */
@@ -184,7 +187,7 @@ export class SecondaryZone {
     try {
       const request = {
         apex,
-        key: readKey(),
+        key: await readKey(),
         now: clock.wallMs,
         ...(forced ? { ...forced, serial: undefined } : serials),
       }

@@ -24,8 +24,8 @@ interface Offer {
   readonly sockets: () => readonly number[]
   readonly xdp?: readonly XdpAttachment[]
   readonly state: () => SavedFleet
-  /** Called when the process `pid` answers queries. Returns the last state; then this process stops by itself. */
-  readonly leaveTo: (pid: number) => SavedFleet
+  /** Called when the process `pid` answers queries. Resolves to the last state; then this process stops by itself. */
+  readonly leaveTo: (pid: number) => Promise<SavedFleet>
   /** The arguments of this process, for a program that replaces it; undefined if it cannot be replaced. */
   readonly args: readonly string[] | undefined
   /** How long an upgrade may take until the new process answers. */
@@ -40,9 +40,9 @@ export async function offerHandOver(offer: Offer): Promise<() => void> {
   let upgrade: { readonly reply: (outcome: UpgradeOutcome) => void; readonly fail: (why: string) => void } | undefined
   let isReplaced = false
 
-  const answer = (socket: Socket, request: HandOverRequest): void => {
+  const answer = async (socket: Socket, request: HandOverRequest): Promise<void> => {
     if (request.ask === 'upgrade') startUpgrade(socket, request.command, request.of)
-    else if (request.ask === 'end') end(socket)
+    else if (request.ask === 'end') await end(socket)
     else if (request.ask === 'refuse') upgrade?.fail(request.problem)
     else if (next !== undefined) refuse(socket, `process ${next.pid} is already taking over`)
     else {
@@ -56,11 +56,11 @@ export async function offerHandOver(offer: Offer): Promise<() => void> {
     }
   }
 
-  function end(socket: Socket): void {
+  async function end(socket: Socket): Promise<void> {
     if (next?.socket !== socket) return
     const { pid, version, commit } = next
     isReplaced = true
-    send(socket, offer.leaveTo(pid))
+    send(socket, await offer.leaveTo(pid))
     upgrade?.reply({ pid, before: VERSION, commitBefore: COMMIT, version, commit })
     log.info(
       { event: 'taken_over', pid, version, commit },
@@ -118,9 +118,9 @@ export async function offerHandOver(offer: Offer): Promise<() => void> {
         `process ${pid} exited before it answered; this process keeps running`,
       )
     })
-    readLines(socket, (line) => {
+    readLines(socket, async (line) => {
       try {
-        answer(socket, JSON.parse(line))
+        await answer(socket, JSON.parse(line))
       } catch (error) {
         log.error({ event: 'takeover_failed', err: error }, 'takeover failed; this process keeps running')
         socket.destroy()

@@ -4,7 +4,7 @@ import { join, resolve } from 'node:path'
 import { connectionShares, descriptorLimit, descriptorOf, type HeldSockets } from '@windrose/answering'
 import type { Configuration } from '@windrose/config'
 import { StartRefused } from '@windrose/snapshot'
-import { type Cancel, type Disk, watchFiles } from '@windrose/system'
+import { type Cancel, type Disk, loadText, watchFiles } from '@windrose/system'
 import type { FastifyInstance } from 'fastify'
 import { type GuardRules, isLoopback } from '../../control/access/guard.ts'
 import { createControlServer } from '../../control/control-server.ts'
@@ -129,9 +129,9 @@ function followPair({ host, log }: Server, tls: Files, servers: readonly Fastify
   return watchFiles(host, {
     files: () => [certFile, tls.keyFile],
     intervalMs: POLL_MS,
-    onChange: () => {
+    onChange: async () => {
       try {
-        const pair = readPair(host.disk, tls)
+        const pair = { cert: await loadText(host.disk, certFile), key: await loadText(host.disk, tls.keyFile) }
         for (const { server } of servers) (server as unknown as HttpsServer).setSecureContext(pair)
         log.info({ event: 'certificate_renewed', file: certFile }, `using the renewed certificate ${certFile}`)
       } catch (error) {

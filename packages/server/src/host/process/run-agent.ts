@@ -9,7 +9,7 @@ import {
 } from '@windrose/config'
 import { StartRefused } from '@windrose/snapshot'
 import { openRedis, storeAccessProblem } from '@windrose/store'
-import { isName, nameProblem, readRedisUrl, realMachine, type StoreAccess } from '@windrose/system'
+import { guardDisk, isName, nameProblem, readRedisUrl, realMachine, type StoreAccess } from '@windrose/system'
 import type { Logger } from 'pino'
 import { startAgent } from '../../agent/start-agent.ts'
 import { followKeys } from '../../core/follow-keys.ts'
@@ -53,19 +53,20 @@ export async function runAgent(options: AgentOptions): Promise<RunningAgent> {
   for (const word of [vantage, namespace, ...(options.name === undefined ? [] : [options.name])])
     if (!isName(word)) throw new StartRefused(nameProblem(word))
   for (const access of options.stores) {
-    const problem = storeAccessProblem(realMachine.disk, access)
+    const problem = await storeAccessProblem(realMachine.disk, access)
     if (problem !== undefined) throw new StartRefused(`--store: ${problem}`)
   }
   const control = options.control ?? (options.stores.every(isOnLoopback) ? [] : ROOT_SERVERS)
   const listen = options.metrics === undefined ? undefined : readAddress('--metrics', options.metrics)
   for (const address of control) readAddress('--control', address)
   const resolvers = options.resolvers?.map(checkResolver)
-  const keys = followKeys(realMachine, options, options.log)
-  const state = openAgentState(options.stateDir, options.name, options.log)
+  const machine = { ...realMachine, disk: guardDisk(realMachine.disk, realMachine.clock) }
+  const keys = followKeys(machine, options, options.log)
+  const state = openAgentState(machine.disk, options.stateDir, options.name, options.log)
   const name = options.name ?? obtainServerName(state.directory)
   const log = options.log.child({ component: 'agent', agent: name, vantage })
 
-  const stores = options.stores.map((access) => openRedis(realMachine, access, { namespace, name: `agent ${name}` }))
+  const stores = options.stores.map((access) => openRedis(machine, access, { namespace, name: `agent ${name}` }))
   const { clock, chance } = realMachine
   const agent = startAgent({
     host: { clock, process: THIS_PROCESS },

@@ -116,13 +116,13 @@ export function runProcess(run: ServerRun, options: StartOptions, claimed: Claim
     const libc = await loadLibc()
     if ('problem' in libc) return
     const { replacedBy } = await supervisor
-    const leaveTo = (pid: number): SavedFleet => {
+    const leaveTo = (pid: number): Promise<SavedFleet> => {
       replacedBy(pid)
       passLock(stateDir, pid)
       // What comes from now on is for the next process, which has the same sockets: a drain that came here would be lost.
       void control.close()
       const last = run.leave()
-      stopped ??= run.stop(0, ready)
+      stopped ??= last.then(() => run.stop(0, ready))
       void stopped.then(resolveReplaced)
       return last
     }

@@ -3,7 +3,7 @@ import { attachmentsOf, checkListen, chooseTransport, printListenAddress, xdpTra
 import { printBuild } from '@windrose/api'
 import type { Problems } from '@windrose/fleet'
 import type { Compiler } from '@windrose/snapshot'
-import { realClock, realMachine } from '@windrose/system'
+import { guardDisk, realClock, realMachine } from '@windrose/system'
 import { followGrants } from '../../control/access/follow-grants.ts'
 import { Lifecycle } from '../../core/lifecycle.ts'
 import type { Server } from '../../core/server.ts'
@@ -56,12 +56,14 @@ export async function startProcess(options: ProcessOptions): Promise<RunningServ
       await refuseSecond(stateDir)
       lifecycle.onStop(lockStateDir(stateDir))
     }
-    const ownToken = followToken(stateDir, log, lifecycle.clock)
+    const disk = guardDisk(realMachine.disk, realClock, stateDir)
+    const ownToken = followToken(stateDir, log, { clock: lifecycle.clock, disk })
     await checkListen(compiled.configuration.listen, held, patienceMs)
 
     const whatIf = new WhatIfThread()
     lifecycle.onStop(() => whatIf.stop())
-    const host = realHost({
+    const machine = { ...realMachine, disk }
+    const host = realHost(machine, {
       compiler,
       whatIf,
       startAnswering: (answering) => {

@@ -1,6 +1,6 @@
 import { join } from 'node:path'
 import { defaultStateDir } from '@windrose/config'
-import { realDisk, StateFile } from '@windrose/system'
+import { type Disk, StateFile } from '@windrose/system'
 import type { Logger } from 'pino'
 import type { SavedAgent } from '../../agent/start-agent.ts'
 import { makeStateDir } from './state-dir.ts'
@@ -20,7 +20,12 @@ interface AgentState {
  * Opens and locks the state directory. If that is not possible, logs a warning: the agent works, but after a restart it must see
  * an endpoint up before it can report it down. Throws a StartRefused if another process uses the directory.
  */
-export function openAgentState(wanted: string | undefined, name: string | undefined, log: Logger): AgentState {
+export function openAgentState(
+  disk: Disk,
+  wanted: string | undefined,
+  name: string | undefined,
+  log: Logger,
+): AgentState {
   let directory: string
   try {
     directory = wanted ?? join(defaultStateDir(), 'agents', name ?? 'default')
@@ -30,7 +35,7 @@ export function openAgentState(wanted: string | undefined, name: string | undefi
     return { directory: undefined, saved: {}, save: async () => undefined, release: () => undefined }
   }
   const release = lockStateDir(directory)
-  const file = new StateFile(realDisk, join(directory, 'agent.json'), FORMAT)
+  const file = new StateFile(disk, join(directory, 'agent.json'), FORMAT)
   const read = file.read()
   if (read !== undefined && 'problem' in read) warn(log, `${file.path}: ${read.problem}`)
   let isFailing = false

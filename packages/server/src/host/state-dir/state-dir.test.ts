@@ -188,9 +188,9 @@ describe('on a full disk', () => {
     })
     await expect(new StateFile(realDisk, join(dir, 'state.json'), 1).save(() => ({}))).rejects.toThrow('ENOSPC')
     expect(readdirSync(dir)).toEqual(['server-id'])
-    expect(keepToken(dir, token)).toBe(false)
+    expect(await keepToken(realDisk, dir, token)).toBe(false)
     jest.restoreAllMocks()
-    expect(keepToken(dir, token)).toBe(true)
+    expect(await keepToken(realDisk, dir, token)).toBe(true)
     expect(obtainToken(dir)).toEqual({ token, isKept: true })
   })
 

@@ -1,11 +1,10 @@
 import { randomBytes } from 'node:crypto'
 import { StartRefused } from '@windrose/snapshot'
-import { type Clock, followFile, realDisk } from '@windrose/system'
+import { type Disk, followFile, type Machine } from '@windrose/system'
 import type { Logger } from 'pino'
 import { tokenFile } from '../../control/access/grants.ts'
 import { isNotKept } from './no-room.ts'
 import { obtainPrivateFile, type PrivateFile } from './private-file.ts'
-import { makeStateDir } from './state-dir.ts'
 
 interface ObtainedToken {
   readonly token: string
@@ -52,10 +51,13 @@ export function readToken(text: string): { readonly token: string } | { readonly
 }
 
 /** Writes a token that could not be saved before. Returns whether it is in its file now. */
-export function keepToken(stateDir: string, token: string): boolean {
+export async function keepToken(disk: Disk, stateDir: string, token: string): Promise<boolean> {
+  const file = tokenFile(stateDir)
   try {
-    makeStateDir(stateDir)
-    return obtainPrivateFile(tokenFile(stateDir), () => `${token}\n`).content.trim() === token
+    await disk.makePrivateFolder(stateDir)
+    const found = await disk.read(file).then(String, () => '')
+    if (found === '') await disk.replace(file, `${token}\n`, 0o600)
+    return found === '' || found.trim() === token
   } catch {
     return false
   }
@@ -65,18 +67,22 @@ export function keepToken(stateDir: string, token: string): boolean {
  * Returns a function that gives the present token in the state directory. Creates the token if there is none. Throws a
  * StartRefused.
  */
-export function followToken(stateDir: string, log: Logger, clock: Clock): () => string {
+export function followToken(
+  stateDir: string,
+  log: Logger,
+  { clock, disk }: Pick<Machine, 'clock' | 'disk'>,
+): () => string {
   const { token, warning, isKept } = obtainToken(stateDir)
   const event = isKept ? 'token_exposed' : 'token_not_saved'
   if (warning !== undefined) log.warn({ component: 'server', event }, warning)
   if (isKept) {
     const warn = (problem: string): void =>
       log.warn({ event: 'token_unusable' }, `token file not usable, using the last token: ${problem}`)
-    const current = followFile({ clock, disk: realDisk }, tokenFile(stateDir), readToken, warn)
+    const current = followFile({ clock, disk }, tokenFile(stateDir), readToken, warn)
     return () => current().token
   }
-  const cancel = clock.every(TOKEN_RETRY_MS, () => {
-    if (!keepToken(stateDir, token)) return
+  const cancel = clock.every(TOKEN_RETRY_MS, async () => {
+    if (!(await keepToken(disk, stateDir, token))) return
     cancel()
     log.info({ component: 'server', event: 'token_saved' }, `token file ${tokenFile(stateDir)} written`)
   })

@@ -1,4 +1,12 @@
-import { binaryProblem, decodeText, FileWatcher, type Machine, plainSpaces, reasonOf } from '@windrose/system'
+import {
+  binaryProblem,
+  decodeText,
+  FileWatcher,
+  loadRegularFile,
+  type Machine,
+  plainSpaces,
+  reasonOf,
+} from '@windrose/system'
 import { parseEndpointFile } from './parse-endpoint-file.ts'
 import type { SourceReading } from './publisher.ts'
 
@@ -20,7 +28,7 @@ export function fileReader(
     if (version === undefined) return undefined
     const { info, stillMs } = version
     if (info.size > FILE_OCTETS_MAX) return unreadable(`it has more than the ${FILE_OCTETS_MAX >> 20} MiB allowed`)
-    const octets = host.disk.readRegularFile(file, FILE_OCTETS_MAX)
+    const octets = await loadRegularFile(host.disk, file, FILE_OCTETS_MAX)
     if (await watcher.hasChanged()) return undefined
     if ('problem' in octets) throw new Error(octets.problem)
     const problem = binaryProblem(octets)

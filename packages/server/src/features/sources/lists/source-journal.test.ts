@@ -1,6 +1,6 @@
 import { appendFileSync, mkdirSync, rmSync, statSync } from 'node:fs'
 import { join } from 'node:path'
-import { realMachine } from '@windrose/system'
+import { realMachine, replaceFileSync } from '@windrose/system'
 import { until } from '../../../../../store/src/testing/until.ts'
 import { TestClock } from '../../../../../system/src/testing/test-clock.ts'
 import { CONFIG, openFixture, type ServerFixture } from '../../../testing/server.ts'
@@ -27,14 +27,13 @@ beforeEach(async () => {
   const real = realMachine.disk
   const disk = {
     ...real,
-    appendSync: (path, text) => offer(path, text) ?? real.appendSync(path, text),
-    replaceSync: (path, text, mode) => offer(path, text) ?? real.replaceSync(path, text, mode),
+    append: async (path, text) => offer(path, text) ?? appendFileSync(path, text),
     replace: async (path, write, mode, signal) => {
       if (path !== file()) return real.replace(path, write, mode)
       const pieces = []
       await write({ writeFile: async (piece) => onPiece() ?? offer(path, piece) ?? pieces.push(piece) })
       signal.throwIfAborted()
-      real.replaceSync(path, pieces.join(''), mode)
+      replaceFileSync(path, pieces.join(''), { mode })
     },
   }
   server = await openFixture(CONFIG, { clock, host: { disk } })
@@ -69,6 +68,7 @@ test('a process that takes over finds what the old one took meanwhile', async ()
   await list(['192.0.2.11'])
   journal.own()
   expect(registry.endpointCount).toBe(1)
+  await journal.leave()
 })
 
 test('the file does not grow without end', async () => {
@@ -82,16 +82,18 @@ test('a file that cannot be written is a failure until it is repaired', async ()
   journal.own()
   mkdirSync(file())
   registry.merge([listOf('c')], 'taken')
-  expect(journal.failure).toContain('not written')
+  await journal.flush()
+  expect(journal.failure.current).toContain('not written')
   rmSync(file(), { recursive: true })
-  await journal.repair(new AbortController().signal)
-  expect([journal.failure, reopen().registry.lists]).toEqual([undefined, [listOf('c')]])
+  await journal.repair()
+  expect([journal.failure.current, reopen().registry.lists]).toEqual([undefined, [listOf('c')]])
 })
 
 test('while the disk is full, each attempt prints only one piece of the lists, and a repair misses no change', async () => {
   full = { octets: 0 }
   receive(Array.from({ length: 5000 }, (_, i) => listOf(`s${i}`)))
-  const whole = full.octets
+  const whole = JSON.stringify(server.sources.registry.lists).length
+  await clock.advance(0)
   full.octets = 0
   await clock.advance(3000)
   expect(isReported()).toBe(true)
@@ -104,13 +106,13 @@ test('while the disk is full, each attempt prints only one piece of the lists, a
   expect(saved()).toHaveLength(5001)
 })
 
-test('a repair is given up when another process takes the state directory', async () => {
-  full = { octets: 0 }
-  receive([listOf('c')])
-  full = undefined
-  onPiece = () => server.lifecycle.leave()
+test('a process that leaves writes what it has taken until then, and nothing later', async () => {
+  receive([listOf('before')])
+  await server.lifecycle.leave()
+  expect(saved()).toMatchObject([{ source: 'before' }])
+  receive([listOf('after')])
   await clock.advance(1000)
-  expect([server.lifecycle.ownsState.current, saved()]).toEqual([false, []])
+  expect(saved()).toHaveLength(1)
 })
 
 test('the next process finds the time that a lease has gained while a server was not heard', async () => {
@@ -118,7 +120,7 @@ test('the next process finds the time that a lease has gained while a server was
   receive([{ ...listOf('leased'), writtenAt: 1, expiresAt: 20_001 }])
   await clock.advance(15_000)
   registry.extendLeases(15_000)
+  await server.lifecycle.leave()
   const next = reopen()
-  next.journal.own()
   expect(next.registry.inForce[0].lease.endsAt - next.registry.clock.now()).toBeGreaterThanOrEqual(15_000)
 })

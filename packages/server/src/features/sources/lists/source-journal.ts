@@ -1,7 +1,8 @@
 import { join } from 'node:path'
 import type { AddedEndpoint } from '@windrose/snapshot'
-import type { Draft, Log, Machine } from '@windrose/system'
+import { type Draft, type Log, type Machine, Value } from '@windrose/system'
 import { printSavedAt, printState, readJournal } from './journal-lines.ts'
+import type { ListState } from './list-state.ts'
 import { listKey } from './source-list.ts'
 import { SourceRegistry } from './source-registry.ts'
 import { SteadyClock } from './steady-clock.ts'
@@ -10,31 +11,35 @@ import type { Marks } from './tombstone-watermarks.ts'
 /** The endpoints of sources that a server has left in its state directory, or has there now. Writes nothing. */
 export function readSavedEndpoints(host: Machine, stateDir: string, log: Log): readonly AddedEndpoint[] {
   const registry = new SourceRegistry(new SteadyClock(host.clock))
-  new SourceJournal({ host, stateDir, log }, registry).leave()
+  void new SourceJournal({ host, stateDir, log }, registry).leave()
   return registry.current
 }
 
 /**
  * Keeps the lists of sources in the state directory, one JSON line for each change: writing all of them at each change would
  * cost too much. Of the lines of one list the latest version counts, and a line that a crash has cut short is skipped.
+ *
+ * It writes in the background, one write at a time. Only the keys of changed lists wait, so a slow disk costs no further memory.
  */
 export class SourceJournal {
   readonly #host: Machine
   readonly #log: Log
   readonly #file: string
   readonly #registry: SourceRegistry
+  /** Stops a write that hangs from replacing the file of the next process. */
+  readonly #left = new AbortController()
   #isOwn = false
   /** The file is rewritten when this many more octets have been appended. Undefined until this process has written it. */
   #room: number | undefined
-  /** Only while a repair is running: the keys of the lists that have changed since it began. */
-  #missed: string[] | undefined
   /** What the file was written with. */
   #written: { readonly marks: Marks; readonly offsetMs: number } | undefined
   #savedAt = Number.NEGATIVE_INFINITY
-  #flushed: Promise<void> = Promise.resolve()
-  #nextFlush: Promise<void> | undefined
+  /** The write that has not begun yet. */
+  #next: Write | undefined
+  /** Resolves when all writes, including that one, have ended. */
+  #ended: Promise<void> = Promise.resolve()
   /** Why the file lacks lists; undefined if it has all. */
-  failure: string | undefined
+  readonly failure: Value<string | undefined> = new Value<string | undefined>(undefined)
 
   /** Reads the file into the registry. */
   constructor({ host, stateDir, log }: { host: Machine; stateDir: string; log: Log }, registry: SourceRegistry) {
@@ -44,8 +49,11 @@ export class SourceJournal {
     this.#registry = registry
     this.#read()
     registry.followLists((changes, forgotten) => {
-      if (forgotten.length > 0 && this.#isWritable) this.#rewrite()
-      else this.#append(changes.map(({ list }) => listKey(list)))
+      if (!this.#isOwn) return
+      const next = this.#nextWrite()
+      for (const { list } of changes) next.keys.add(listKey(list))
+      for (const key of forgotten) next.keys.delete(key)
+      next.isRewrite ||= forgotten.length > 0
     })
   }
 
@@ -53,46 +61,35 @@ export class SourceJournal {
   own(): void {
     this.#read()
     this.#isOwn = true
-    if (this.#registry.lists.length > 0) this.#rewrite()
+    if (this.#registry.lists.length > 0) this.#nextWrite().isRewrite = true
   }
 
   /** Call it every moment. The next process must know how long none ran, and the times in the file must follow a step of the clock. */
   keepTime(): void {
     const { clock, watermarks } = this.#registry
-    if (!this.#isWritable || this.#written === undefined) return
+    if (!this.#isOwn || this.#written === undefined) return
     if (Math.abs(clock.offsetMs - this.#written.offsetMs) > STEP_MS || watermarks.marks !== this.#written.marks)
-      this.#rewrite()
-    else if (clock.now() - this.#savedAt >= SAVED_AT_MS && this.#registry.hasTimes) this.#write('')
+      this.#nextWrite().isRewrite = true
+    else if (clock.now() - this.#savedAt >= SAVED_AT_MS && this.#registry.hasTimes) this.#nextWrite().savesTime = true
   }
 
-  /** Ends all writing. */
-  leave(): void {
+  /** Takes no more changes. Resolves when those until now are written, or cannot be. */
+  async leave(): Promise<void> {
     this.#isOwn = false
-    this.#room = undefined
+    await this.#ended
+    this.#left.abort()
   }
 
-  /**
-   * Tries again after a failure. A disk may be full for hours, so the lists are printed piece by piece: the attempt ends with the
-   * first piece that does not fit, and other work runs in between. After `leaving`, the file belongs to the next process.
-   */
-  async repair(leaving: AbortSignal): Promise<void> {
-    if (!this.#isOwn || this.failure === undefined || this.#missed !== undefined) return
-    const missed: string[] = []
-    this.#missed = missed
-    await this.#rewriteInPieces(leaving)
-    this.#missed = undefined
-    this.#append(missed)
-    await this.flush()
+  /** Tries again after a failure. */
+  repair(): Promise<void> {
+    if (this.#isOwn && this.failure.current !== undefined) this.#nextWrite().isRepair = true
+    return this.#ended
   }
 
-  /** Resolves when all changes until now would survive a loss of power. Calls during one flush share the next. */
+  /** Resolves when all changes until now would survive a loss of power, or `failure` says why not. */
   flush(): Promise<void> {
-    this.#nextFlush ??= this.#flushed.then(async () => {
-      this.#nextFlush = undefined
-      if (this.#room !== undefined) await this.#host.disk.flush(this.#file).catch((error) => this.#fail(error))
-    })
-    this.#flushed = this.#nextFlush
-    return this.#nextFlush
+    if (this.#isOwn) this.#nextWrite().isFlushed = true
+    return this.#ended
   }
 
   #read(): void {
@@ -109,87 +106,83 @@ export class SourceJournal {
     readJournal(text, this.#registry)
   }
 
-  get #isWritable(): boolean {
-    return this.#isOwn && this.failure === undefined
+  #nextWrite(): Write {
+    if (this.#next !== undefined) return this.#next
+    const write: Write = { keys: new Set() }
+    this.#next = write
+    this.#ended = this.#ended.then(() => {
+      this.#next = undefined
+      return this.#write(write).catch((error) => this.failure.set(`${this.#file} not written: ${error.message}`))
+    })
+    return write
   }
 
-  /** Writes at once, so that neither kill -9 nor the next process can miss a change. */
-  #append(keys: readonly string[]): void {
-    for (const key of keys) this.#missed?.push(key)
-    if (this.#isWritable && keys.length > 0) this.#write([...this.#printPieces(keys)].join(''))
-  }
-
-  #write(lines: string): void {
-    const now = this.#registry.clock.now()
-    const isDue = now - this.#savedAt >= SAVED_AT_MS
-    const text = isDue ? lines + printSavedAt(this.#registry, false) : lines
-    if (isDue) this.#savedAt = now
-    if (this.#room === undefined || this.#room < text.length) {
-      this.#rewrite()
-      return
+  async #write({ keys, isRewrite, isRepair, isFlushed, savesTime }: Write): Promise<void> {
+    const { disk } = this.#host
+    if (this.failure.current !== undefined) return isRepair ? this.#rewrite() : undefined
+    if (isRewrite) return this.#rewrite()
+    if (keys.size > 0 || savesTime) {
+      if (this.#room === undefined) return this.#rewrite()
+      const text = this.#printChanges(keys)
+      if (this.#room < text.length) return this.#rewrite()
+      this.#room -= text.length
+      await disk.append(this.#file, text)
     }
-    this.#room -= text.length
-    try {
-      this.#host.disk.appendSync(this.#file, text)
-    } catch (error) {
-      this.#fail(error)
-    }
+    if (isFlushed && this.#room !== undefined) await disk.flush(this.#file)
   }
 
-  #rewrite(): void {
-    try {
-      const text = [...this.#printAll()].join('')
-      this.#host.disk.replaceSync(this.#file, text, MODE)
-      this.#noteRewritten(text.length)
-    } catch (error) {
-      this.#fail(error)
-    }
+  #printChanges(keys: Iterable<string>): string {
+    const { clock } = this.#registry
+    const lines = [...printPieces(this.#statesOf(keys), clock.offsetMs)].join('')
+    if (clock.now() - this.#savedAt < SAVED_AT_MS) return lines
+    this.#savedAt = clock.now()
+    return lines + printSavedAt(this.#registry, false)
   }
 
-  async #rewriteInPieces(leaving: AbortSignal): Promise<void> {
+  /** Prints the lists piece by piece: other work runs in between, and on a full disk the attempt ends with the first piece. */
+  async #rewrite(): Promise<void> {
+    const registry = this.#registry
     let octets = 0
     const write = async (draft: Draft): Promise<void> => {
-      for (const piece of this.#printAll()) {
+      const { offsetMs } = registry.clock
+      this.#written = { marks: registry.watermarks.marks, offsetMs }
+      this.#savedAt = registry.clock.now()
+      const states = this.#statesOf(registry.lists.map(listKey))
+      for (const piece of printPieces(states, offsetMs, printSavedAt(registry, true))) {
         await draft.writeFile(piece)
         octets += piece.length
       }
     }
-    await this.#host.disk.replace(this.#file, write, MODE, leaving).then(
-      () => this.#noteRewritten(octets),
-      (error) => this.#fail(error),
-    )
-  }
-
-  *#printAll(): Generator<string> {
-    const registry = this.#registry
-    this.#written = { marks: registry.watermarks.marks, offsetMs: registry.clock.offsetMs }
-    this.#savedAt = registry.clock.now()
-    const head = printSavedAt(registry, true)
-    yield* this.#printPieces(registry.lists.map(listKey), head)
-  }
-
-  *#printPieces(keys: readonly string[], head = ''): Generator<string> {
-    const { offsetMs } = this.#registry.clock
-    let piece = head
-    for (const key of keys) {
-      const state = this.#registry.stateOf(key)
-      if (state !== undefined) piece += printState(state, offsetMs)
-      if (piece.length < PIECE_OCTETS) continue
-      yield piece
-      piece = ''
-    }
-    yield piece
-  }
-
-  #noteRewritten(octets: number): void {
+    await this.#host.disk.replace(this.#file, write, MODE, this.#left.signal)
     this.#room = octets + ROOM_OCTETS
-    this.failure = undefined
+    this.failure.set(undefined)
   }
 
-  #fail(error: unknown): void {
-    this.#room = undefined
-    this.failure = `${this.#file} not written: ${(error as Error).message}`
+  #statesOf(keys: Iterable<string>): readonly ListState[] {
+    return [...keys].flatMap((key) => this.#registry.stateOf(key) ?? [])
   }
+}
+
+/** What one write has to do. All requests that come while another write runs share it. */
+interface Write {
+  /** The lists that have changed. */
+  readonly keys: Set<string>
+  savesTime?: boolean
+  isRewrite?: boolean
+  /** After a failure, only such a write is tried. */
+  isRepair?: boolean
+  isFlushed?: boolean
+}
+
+function* printPieces(states: readonly ListState[], offsetMs: number, head = ''): Generator<string> {
+  let piece = head
+  for (const state of states) {
+    piece += printState(state, offsetMs)
+    if (piece.length < PIECE_OCTETS) continue
+    yield piece
+    piece = ''
+  }
+  yield piece
 }
 
 const SOURCES_FILE = 'sources.jsonl'
