@@ -37,6 +37,7 @@ export {
 export { findOpenPool, indexServices } from './open-pool.ts'
 export type { OpenedSources } from './open-served.ts'
 export { openServed } from './open-served.ts'
+export { FAILING_MS, PoolNeeds } from './pool-needs.ts'
 export type { LoadStatus } from './reload/load-status.ts'
 export { logProblems, type ReloadFailure, type ReloadOutcome, type ReloadTrigger } from './reload/reload-outcome.ts'
 export type { FinishedReload } from './reload/reloader.ts'

@@ -3,15 +3,13 @@ import { nameKey, readName } from '@windrose/dns'
 import { createTable, type Fleet, indexEndpoints, reindexChanged, type Table } from '@windrose/fleet'
 import type { Challenge } from '@windrose/health'
 import { type Snapshot, textRdata } from '@windrose/nameserver'
-import { cellVerdict, type Endpoint, Verdict } from '@windrose/steering'
 import { type Cancel, type Clock, type Log, type Source, TimeShare, Value } from '@windrose/system'
 import { type AddedEndpoint, updatedRrsets } from './added-endpoint.ts'
-import { AliasEndpoints, type AliasHealth } from './alias/alias-endpoints.ts'
+import { AliasEndpoints } from './alias/alias-endpoints.ts'
 import { buildSnapshot, continueSigning } from './build-snapshot.ts'
 import type { Compiled } from './compile/compiled.ts'
-import { type RunTimeRecords, runTimeRecordsOf, usualEndpoints } from './copy/run-time-records.ts'
+import { type RunTimeRecords, runTimeRecordsOf } from './copy/run-time-records.ts'
 import { type MergedEndpoints, mergeEndpoints } from './merge-endpoints.ts'
-import { indexServices } from './open-pool.ts'
 import { type FleetHearing, withoutFleet } from './unheard.ts'
 
 /** The served state, until a source changes. */
@@ -117,7 +115,7 @@ export class Served extends Value<Generation> {
     return this.#sources.files.current
   }
 
-  /** The ids of the aliases whose old addresses are all that their service has. */
+  /** The ids of the aliases whose old addresses are all that some clients have. */
   get lastResortAliases(): readonly string[] {
     return this.#aliasEndpoints.lastResorts
   }
@@ -149,7 +147,11 @@ export class Served extends Value<Generation> {
     const { configuration: next, zones } = files.current
     const isSame = next.endpoints === this.#aliasEndpoints.configuration.endpoints
     if (!isSame) this.#aliasEndpoints = new AliasEndpoints(next, this.#aliasEndpoints)
-    const expanded = this.#aliasEndpoints.expand(zones, aliases.current, this.#aliasHealth())
+    const expanded = this.#aliasEndpoints.expand(zones, aliases.current, {
+      index: this.#fleet.endpointIndex,
+      rows: this.#merged.placement.rows,
+      now: this.#clock.monotonicMs(),
+    })
     this.#cancelWaiting?.()
     if (this.#aliasEndpoints.isWaiting) this.#cancelWaiting = this.#clock.after(WAITING_POLL_MS, () => this.#makeNext())
     const before = this.#merged
@@ -178,22 +180,6 @@ export class Served extends Value<Generation> {
   #updatedRrsets(): NonNullable<Snapshot['updated']> {
     const [known, next] = [this.current.snapshot.updated, updatedRrsets(this.#sources.endpoints.current)]
     return known !== undefined && isDeepStrictEqual(known, next) ? known : next
-  }
-
-  #aliasHealth(): AliasHealth {
-    const { table } = this.#fleet.endpointIndex
-    const { rows } = this.#merged.placement
-    const verdictAt = (row: number): Verdict => cellVerdict(table.health.cells[row]!)
-    const isOtherUp = ({ isAlias, addressOf, index }: Endpoint): boolean =>
-      isAlias !== true && addressOf === undefined && verdictAt(index) === Verdict.up
-    return {
-      verdictOf: (id) => (rows.has(id) ? verdictAt(rows.get(id)!) : Verdict.unknown),
-      hasOthersUp: (name) => {
-        const service = indexServices(this.#merged.configuration.services).get(name)
-        return service !== undefined && usualEndpoints(service).some(isOtherUp)
-      },
-      now: this.#clock.monotonicMs(),
-    }
   }
 
   /** Updates only challenges, expired zones and what is withheld, and keeps everything that is expensive to make. */

@@ -18,9 +18,9 @@ import { renewRows, type Table } from '../table/table.ts'
 
 export type IndexedConfiguration = Pick<
   Configuration,
-  'endpoints' | 'services' | 'sites' | 'probeTargets' | 'health' | 'revision' | 'bareRevision'
+  'endpoints' | 'services' | 'sites' | 'probeTargets' | 'joinRules' | 'health' | 'revision' | 'bareRevision'
 > &
-  Partial<Pick<Configuration, 'templates' | 'joinRules'>>
+  Partial<Pick<Configuration, 'templates'>>
 
 /** The endpoints of one configuration, with the table that holds their verdicts. */
 export interface EndpointIndex {

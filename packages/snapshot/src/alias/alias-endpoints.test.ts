@@ -1,7 +1,7 @@
 import { nameKey, printName, readName } from '@windrose/dns'
 import { evaluateRule, matchesOverride, TargetState } from '@windrose/health'
 import { printAddress, readAddress } from '@windrose/ip'
-import { decide, healthCell, STABILITY_MAX, UNPLACED, Verdict } from '@windrose/steering'
+import { DRAINED, decide, healthCell, STABILITY_MAX, UNPLACED, Verdict } from '@windrose/steering'
 import { linkZones } from '@windrose/zone'
 import { readWritten } from '../../../config/src/testing/written-configuration.ts'
 import { comparableCells } from '../../../fleet/src/table/comparable-cells.ts'
@@ -12,17 +12,28 @@ import { AliasEndpoints } from './alias-endpoints.ts'
 const ALIAS = 'web/ams/group.example.'
 
 /** Returns a function that gives the alias new addresses. */
-async function open({ policy = 'failover', checks = '[h]', alias = '' } = {}) {
+async function open({ policy = 'failover', checks = '[h]', alias = '', more = '' } = {}) {
   const { configuration, problems } = await readWritten(`sites: { ams: { country: NL }, ord: { country: US } }
 checks: { h: { type: http }, t: { type: tcp, port: 22 } }
 services:
   web: { policy: ${policy}, checks: ${checks}, pools: { ams: [{ alias: group.example${alias} }], ord: [198.51.100.1, "2001:db8::9"] } }
-`)
+${more}`)
   expect(problems.filter(({ severity }) => severity === 'error')).toEqual([])
   const aliases = new AliasEndpoints(configuration)
   let merged: ReturnType<typeof mergeEndpoints> | undefined
-  return (addresses, verdictOf, { hasOthersUp = true, now = 0 } = {}) => {
-    const health = verdictOf && { verdictOf, hasOthersUp: () => hasOthersUp, now }
+  return (addresses, verdictOf, { hasOthersUp = true, now = 0, flags = 0 } = {}) => {
+    const table = verdictOf && createTable(merged.configuration)
+    for (const { endpoint } of table ? merged.configuration.endpoints : []) {
+      const isUp = hasOthersUp || endpoint.kind !== 'ipv4'
+      table.health.cells[endpoint.index] = endpoint.addressOf
+        ? verdictOf(endpoint.id)
+        : (isUp ? Verdict.up : Verdict.down) | flags
+    }
+    const health = table && {
+      index: { configuration: merged.configuration, table, maps: [] },
+      rows: merged.placement.rows,
+      now,
+    }
     const known = { ipv4: addresses.map((text) => readAddress(text)), ipv6: [], ttl: 7 }
     const resolved = new Map([[nameKey(readName('group.example.')), known]])
     merged = mergeEndpoints(configuration, [], aliases.expand(linkZones([]), resolved, health), merged)
@@ -129,14 +140,37 @@ describe.each([
 
   test('an old address that is up is the last resort of its service, for a day', async () => {
     const resolve = await open()
-    resolve(['192.0.2.1'])
+    resolve(['192.0.2.1', ...present])
     const kept = [5, DAY, DAY + 5].map((now) => hasOld(resolve(present, isOldUp, { hasOthersUp: false, now })))
     expect(kept).toEqual([true, true, false])
   })
 
+  test.each([
+    ['the other endpoints are drained', '', DRAINED],
+    [
+      'the clients of another service can use only its pool',
+      '  outer: { policy: failover, pools: { ams: { service: web/ams } } }',
+      0,
+    ],
+  ])('an old address stays if %s', async (_, more, flags) => {
+    const resolve = await open({ more })
+    resolve(['192.0.2.1', ...present])
+    expect(hasOld(resolve(present, isOldUp, { flags }))).toBe(true)
+  })
+
+  test('a last resort outlasts each failure of less than five minutes', async () => {
+    const resolve = await open()
+    resolve(['192.0.2.1', ...present])
+    const kept = [0, 1, 300, 301, 302, 601, 602].map((seconds) => {
+      const verdictOf = [0, 301].includes(seconds) ? isOldUp : () => Verdict.down
+      return hasOld(resolve(present, verdictOf, { hasOthersUp: false, now: 1000 * seconds }))
+    })
+    expect(kept).toEqual([true, true, true, true, true, true, false])
+  })
+
   test('other addresses that come and fail do not make that day longer', async () => {
     const resolve = await open()
-    resolve(['192.0.2.1'])
+    resolve(['192.0.2.1', ...present])
     resolve(present, isOldUp, { hasOthersUp: false, now: 0 })
     resolve(['192.0.2.3'], (id) => (id.endsWith('.1') ? Verdict.up : Verdict.unknown), { hasOthersUp: false, now: 5 })
     expect(hasOld(resolve(['192.0.2.3'], isOldUp, { hasOthersUp: false, now: DAY }))).toBe(false)
@@ -147,7 +181,7 @@ describe.each([
     ['another endpoint is up', isOldUp, true],
   ])('an old address leaves if %s', async (_, verdictOf, hasOthersUp) => {
     const resolve = await open()
-    resolve(['192.0.2.1'])
+    resolve(['192.0.2.1', ...present])
     expect(hasOld(resolve(present, verdictOf, { hasOthersUp }))).toBe(false)
   })
 })

@@ -26,7 +26,7 @@ function findAliasProblems(aliases: AliasResolver, served: Served): ReadonlyMap<
   const unresolved: FoundProblem[] = []
   const lastResorts = new Set(served.lastResortAliases)
   const failing = [...lastResorts].map((subject): FoundProblem => {
-    const message = `alias ${subject} has no healthy address: its former ones pass their checks, and are used for a day at most`
+    const message = `alias ${subject} has no healthy address: its former ones are used for a day at most`
     return { level: 'error', subject, message }
   })
   const states = aliases.states.filter(({ failure }) => failure !== '')

@@ -67,9 +67,10 @@ function describeKept(state: ListState, now: number): { text: string; afterMs?: 
       text: `has not renewed its lease; keeping ${printPlainCount(listed.length, 'endpoint')} for a day at most, because not all servers were heard`,
     }
   }
-  const [first] = held
+  const healthy = held.filter(({ failedAt }) => failedAt === undefined)
+  const [first] = healthy
   if (first === undefined) return undefined
-  const keeping = `keeping ${printPlainCount(held.length, 'healthy endpoint')} for ${printSpan(first.until - now)}`
+  const keeping = `keeping ${printPlainCount(healthy.length, 'healthy endpoint')} for ${printSpan(first.until - now)}`
   if (first.hold === 'sudden') return { text: `suddenly lists less than half as many endpoints; ${keeping}` }
   // New endpoints need a moment for their first check.
   return { text: `has dropped its endpoints, and none in their place is up; ${keeping}`, afterMs: 5000 }
@@ -78,7 +79,7 @@ function describeKept(state: ListState, now: number): { text: string; afterMs?: 
 function describeLastResort(service: string, states: readonly ListState[]): FoundProblem {
   const count = states.reduce((sum, state) => sum + answeredOf(state).length, 0)
   const sources = printFirst([...new Set(states.map(({ list }) => list.source))], 3)
-  const message = `service ${service} has no listed endpoint that is up; answering ${printPlainCount(count, 'endpoint')} whose lease has ended, for a day at most (${sources})`
+  const message = `service ${service} has clients without a healthy listed endpoint; answering ${printPlainCount(count, 'endpoint')} whose lease has ended, for a day at most (${sources})`
   return { level: 'error', subject: service, message }
 }
 

@@ -233,7 +233,7 @@ describe('a source that replaces its healthy endpoints', () => {
       expect.stringContaining('none in their place is up; keeping 2 healthy endpoints for 5 min'),
     ])
     await report([1], Verdict.down)
-    expect(served()).toEqual(['web 2', 'web 3', 'web 4'])
+    expect(served()).toEqual(['web 1', 'web 2', 'web 3', 'web 4'])
     await report([4], Verdict.up)
     expect([served(), problems()]).toEqual([['web 3', 'web 4'], []])
   })

@@ -66,6 +66,7 @@ function passTime({ host, fleet, served, transitions, sources }: WithSources): v
   const afterChange = new TimeShare(host.clock, REVIEW_SHARE, () => review(true))
   transitions.follow(() => afterChange.ask())
   served.follow(() => afterChange.ask())
+  fleet.overrides.follow(() => afterChange.ask())
   let lastWallMs = Number.NEGATIVE_INFINITY
   host.clock.every(FORGET_MS, () => {
     // A clock that jumps ahead would expire tombstones early. It is reported before the next call, so the earlier time is used.
@@ -75,8 +76,13 @@ function passTime({ host, fleet, served, transitions, sources }: WithSources): v
     if (isSure && fleet.hasCaughtUp) registry.forgetOld(Math.min(lastWallMs, host.clock.wallMs()))
     lastWallMs = host.clock.wallMs()
   })
+  let lastEpochs = 0
   host.clock.every(POLL_MS, async () => {
     review(false)
+    // A change in one view, or of an endpoint that is flapping, is not a transition.
+    const epochs = fleet.endpointIndex.table.epochs.reduce((sum, epoch) => sum + epoch, 0)
+    if (epochs !== lastEpochs) afterChange.ask()
+    lastEpochs = epochs
     for (const listing of sources.recent.takeOvertaken(peerSync.heardAt))
       if (listing.isAllowed?.() !== false) await sources.replace(listing)
   })

@@ -41,6 +41,7 @@ const RECOVERY_MS = 4000
 const FIRST_CHECK_MS = 6000
 /** Timers of a server are not exact. */
 const SLACK_MS = 2000
+const FAILING_MS = 300_000
 const STATUS_MS = 10_000
 
 /** Holds the answers of one process for one pool against the claims of its owner. */
@@ -52,6 +53,8 @@ class Watch {
   readonly #claims = new Map<string, { readonly claim: Claim | undefined; readonly since: number }>()
   /** When each address was last listed and up. */
   readonly #servedAt = new Map<string, number>()
+  /** When each address was last up, and answered as a last resort. */
+  readonly #heldAt = new Map<string, number>()
   readonly #askedAt = new Map<string, number>()
   #lastResortSince = Number.POSITIVE_INFINITY
 
@@ -74,6 +77,11 @@ class Watch {
       this.#claims.set(pool.fixed, { claim: 'listed', since: now })
     const serving = [...this.#claims.keys()].filter((address) => this.#mustServe(address, now))
     for (const address of serving) this.#servedAt.set(address, now)
+    for (const [address, { claim }] of this.#claims) {
+      if (claim !== 'lapsed') this.#heldAt.delete(address)
+      else if (answer.addresses.includes(address) && this.#checks.upSince(address) <= now)
+        this.#heldAt.set(address, now)
+    }
     const breach = (promise: string, why: string): void =>
       world.breach(promise, `${this.#server.name} answers ${printAnswer(answer)} for ${pool.name}, although ${why}`)
 
@@ -105,7 +113,7 @@ class Watch {
     if (address === this.#owner.pool.standby) return serving.length > 0 ? 'is of a later priority' : undefined
     const { claim, since } = this.#claims.get(address) ?? { claim: 'removed', since: 0 }
     if (claim === 'removed') return 'is not wanted by its owner'
-    // Rule: lapsed endpoints with checks are answered while their service has no listed endpoint that is up.
+    // Rule: lapsed endpoints with checks are answered while a client that may use them has no healthy listed endpoint.
     if (claim === 'lapsed' && (!this.#owner.pool.isChecked || serving.length > 0)) return 'has no lease any more'
     if (claim !== 'dropped') return undefined
     // Rule: what a list drops stays for the grace period at most, if it was more than half, or no other endpoint is up.
@@ -117,7 +125,7 @@ class Watch {
     return isCalm && now - since > SLACK_MS ? 'was dropped from a list whose other endpoints are up' : undefined
   }
 
-  /** An address that would give the service a healthy endpoint, if the answer has none. */
+  /** An address that would give the client a healthy endpoint, if the answer has none. */
   #findSaviour({ world, now }: Moment, { addresses }: Answer): string | undefined {
     const { pool } = this.#owner
     if (addresses.some((address) => !pool.isChecked || !pool.dead.includes(address))) return undefined
@@ -125,7 +133,11 @@ class Watch {
     if (world.network.episodes.some(({ fault }) => fault.kind === 'flatterer')) return undefined
     for (const [address, at] of this.#servedAt) {
       if (address === pool.fixed) continue
-      if (this.#checks.upSince(address) <= at && now < this.#owner.savesUntil(address, at) - SLACK_MS) return address
+      const upSince = this.#checks.upSince(address)
+      // C5: a last resort outlasts a failure of less than five minutes.
+      const hasOutlasted =
+        upSince <= now && upSince - (this.#heldAt.get(address) ?? Number.NEGATIVE_INFINITY) < FAILING_MS
+      if ((upSince <= at || hasOutlasted) && now < this.#owner.savesUntil(address, at) - SLACK_MS) return address
     }
     return undefined
   }

@@ -13,13 +13,15 @@ export interface PoolOptions {
   readonly isNested?: boolean
   /** The configuration gives it an endpoint too. */
   readonly hasFixed?: boolean
-  /** Its service has no other pool, so no answer may depend on it. */
+  /** Its service has a healthy pool at another site, which the clients of its name may not use. Not with `isNested`. */
+  readonly hasOtherSite?: boolean
+  /** Its clients can use no other pool, so no answer may depend on it. */
   readonly minHealthy?: number
   /** Its SRV name has a target of a later priority. */
   readonly hasStandby?: boolean
 }
 
-/** A service with one pool and one owner. Its name is also that of its DNS name, its source, its token and its key. */
+/** The pool of one owner, in a service of its own. Its name is also that of its DNS name, its source, its token and its key. */
 export interface Pool extends PoolOptions {
   readonly name: string
   /** Addresses that work, unless a fault says otherwise. */
@@ -70,7 +72,11 @@ export function addPool(
   const fixed = hasFixed ? at(site, 9) : undefined
   const endpoints = fixed === undefined ? [] : [fixed]
   const standby = hasStandby ? at(site, 8) : undefined
-  const pools = { [site]: { endpoints, min_healthy: minHealthy, sources: declare && { [name]: declare(name) } } }
+  const otherSite = options.hasOtherSite ? layout.sites.find((one) => one !== site) : undefined
+  const pools = {
+    ...(otherSite !== undefined && { [otherSite]: [at(otherSite, 9)] }),
+    [site]: { endpoints, min_healthy: minHealthy, sources: declare && { [name]: declare(name) } },
+  }
   settings.services[name] = { policy: 'all', panic: 0, pools, ...(isChecked && { checks: ['tcp'] }) }
   if (isNested) settings.services[`outer-${name}`] = { policy: 'failover', pools: { [site]: { service: name } } }
   settings.zone.steer[name] = isNested ? `outer-${name}` : `${name}/${site}`
@@ -85,7 +91,14 @@ const FIRST_SUBNET = 100
 export function drawPoolOptions({ layout }: History, draw: Draw): PoolOptions {
   const [isChecked, isNested, hasFixed] = [draw.chance(0.7), draw.chance(0.2), draw.chance(0.2)]
   const site = draw.pick(layout.sites)
-  return { site, isChecked, isNested, hasFixed, ...(draw.chance(0.3) && { minHealthy: 3 }) }
+  return {
+    site,
+    isChecked,
+    isNested,
+    hasFixed,
+    hasOtherSite: isChecked && !isNested,
+    ...(draw.chance(0.3) && { minHealthy: 3 }),
+  }
 }
 
 /** The next list of an owner: it grows, shrinks, is suddenly empty, or is replaced by other or by dead addresses. */

@@ -30,6 +30,16 @@ describe('leases', () => {
     expect(breach).toBeUndefined()
   })
 
+  test('the last machine of a pool stays for clients that may use no other site, also after a short failure', async () => {
+    const breach = await breachOf(100, (history, fail) => {
+      const machines = new Machines(history, { site: 'ams', isChecked: true, hasOtherSite: true }, 12_000)
+      machines.register(5000, 0, 'ns1')
+      machines.fallSilent(25_000, 0)
+      fail({ kind: 'sick', at: machines.pool.living[0] }, 60_000, 12_000)
+    })
+    expect(breach).toBeUndefined()
+  })
+
   test('a site whose dead machine removes itself at once is still paged', async () => {
     const texts = []
     await breachOf(45, (history, fail) => {

@@ -28,7 +28,8 @@ export class Updates {
   readonly #ledgers: ReadonlyMap<string, Ledger>
 
   constructor(history: History, options: PoolOptions) {
-    const pool = addPool(history, 'update', options)
+    // The name of an UPDATE leads to the whole service.
+    const pool = addPool(history, 'update', { ...options, hasOtherSite: false })
     const { name, site, networks } = pool
     const ledgers = new Map(pool.living.map((address) => [address, new Ledger()]))
     this.pool = pool

@@ -1,5 +1,5 @@
 import type { HealthView } from './health-view.ts'
-import { answeredOf, type Grace, type HeldEndpoint, type ListState } from './list-state.ts'
+import { answeredOf, type Grace, type HeldEndpoint, type ListState, timeFailure } from './list-state.ts'
 import type { ListTerms } from './list-terms.ts'
 import { hasMissed, type ListedEndpoint, SOURCE_LIMITS, withoutStandby } from './source-list.ts'
 
@@ -60,7 +60,8 @@ export function markHeld(
     const wanted = new Set(endpoints.map(({ address }) => address))
     const held = present[i]!.flatMap((one): ListedEndpoint[] => {
       const { address, weight } = one
-      if (wanted.has(address) || graceOf(one, health.isUp(before!.list, address), shrinkage) !== 'sudden') return []
+      if (wanted.has(address) || graceOf(one, health.isHealthy(before!.list, address), shrinkage) !== 'sudden')
+        return []
       if ('hold' in one) return [{ address, ...(weight !== undefined && { weight }), heldUntil: one.until + offsetMs }]
       return graceMs > 0 ? [{ ...one, heldUntil: wallMs + graceMs }] : []
     })
@@ -81,10 +82,11 @@ export function holdDropped(
   const held = new Map<string, HeldEndpoint>()
   const keep = ({ address, weight, standby }: ListedEndpoint, hold: Grace, forMs: number): void => {
     const known = present.get(address)
+    const earlier = known && 'hold' in known ? known : undefined
     // A broken source repeats itself, which must not extend the grace period.
-    const until = Math.min(health.now + forMs, known && 'hold' in known ? known.until : Number.POSITIVE_INFINITY)
-    if (until > health.now)
-      held.set(address, { address, ...(weight !== undefined && { weight }), ...(standby && { standby }), hold, until })
+    const until = Math.min(health.now + forMs, earlier?.until ?? Number.POSITIVE_INFINITY)
+    const endpoint = { address, ...(weight !== undefined && { weight }), ...(standby && { standby }) }
+    if (until > health.now) held.set(address, { ...endpoint, hold, until, failedAt: earlier?.failedAt })
   }
   for (const one of list.endpoints) {
     const known = present.get(one.address)
@@ -110,16 +112,16 @@ export function holdDropped(
   return [...held.values()].slice(0, SOURCE_LIMITS.endpoints)
 }
 
-/** An endpoint in its grace period, or undefined if it is down or no longer needed. */
-export function stepGrace(
-  one: HeldEndpoint,
-  { list, listed }: ListState,
-  health: HealthView,
-): HeldEndpoint | undefined {
-  const { address, hold } = one
-  if (health.isDown(list, address)) return undefined
-  if (hold === 'sudden' || !health.hasVerdicts) return one
-  // A list that has become empty awaits no new endpoint, so its clients go to other pools if there are any.
-  const isReplaced = listed.length > 0 ? health.isReplaced(list, one) : health.hasListedUp(list, address)
-  return isReplaced || !health.hasChecks(list, address) ? undefined : one
+/** The next state of an endpoint in its grace period: the same object if nothing changes, and undefined if it goes. */
+export function stepGrace(one: HeldEndpoint, state: ListState, health: HealthView): HeldEndpoint | undefined {
+  if (!health.hasVerdicts) return one
+  if (one.hold === 'replaced' && !lacksReplacement(one, state, health)) return undefined
+  return timeFailure(one, health.isDown(state.list, one.address), health.now)
+}
+
+function lacksReplacement(one: HeldEndpoint, { list, listed }: ListState, health: HealthView): boolean {
+  if (!health.hasChecks(list, one.address)) return false
+  // A list that has become empty awaits no new endpoint, so its clients go to other pools if they can.
+  const isAwaited = listed.length > 0 && !health.isReplaced(list, one)
+  return isAwaited || health.isNeeded(list, one.address)
 }

@@ -1,6 +1,7 @@
 import type { Fleet } from '@windrose/fleet'
-import { indexServices } from '@windrose/snapshot'
-import { cellVerdict, type Endpoint, Verdict } from '@windrose/steering'
+import { rankOverrides } from '@windrose/health'
+import { indexServices, PoolNeeds } from '@windrose/snapshot'
+import { cellResult, cellVerdict, DRAINED, type Endpoint, isCandidate, Verdict } from '@windrose/steering'
 import { familyOf, type ListedEndpoint, listedIn, listKey, type SourceList } from './source-list.ts'
 
 /** The time and the verdicts of this server, as the rules for leases and grace periods need them. */
@@ -9,102 +10,113 @@ export interface HealthView {
   readonly now: number
   /** False while a server reads its journal. Only time ends anything then. */
   readonly hasVerdicts: boolean
-  readonly isUp: (list: SourceList, address: string) => boolean
   /** Up or flapping. An isolated server cannot trust its probes, so it takes every endpoint for healthy and none for down. */
   readonly isHealthy: (list: SourceList, address: string) => boolean
   readonly isDown: (list: SourceList, address: string) => boolean
   readonly hasChecks: (list: SourceList, address: string) => boolean
-  /** Whether the service of the list has an endpoint of the same family up that is not merely held. */
-  readonly hasListedUp: (list: SourceList, address: string) => boolean
+  /** Whether some client that may use the address has no healthy one of that family, apart from held ones. */
+  readonly isNeeded: (list: SourceList, address: string) => boolean
   /**
    * Whether listed endpoints of the same pool and family can take the place of `one`. One of them must be up, or `min_healthy`
-   * while others await their first verdict. A standby endpoint replaces only another standby endpoint.
+   * while others await their first verdict. One that is on standby, or drained, replaces only an endpoint that is so too.
    */
   readonly isReplaced: (list: SourceList, one: ListedEndpoint) => boolean
 }
 
 /** The verdicts of a server. A registry has none before the server has started. */
-export type Verdicts = Pick<Fleet, 'endpointIndex' | 'prober'>
+export type Verdicts = Pick<Fleet, 'endpointIndex' | 'prober' | 'overrides' | 'clock'>
 
-/**
- * What a server sees at this moment. `isListed` tells whether a list still wants an address: the health table follows the lists a
- * moment later. It remembers its results, so make a new one after each change of what is listed.
- */
+/** Whether the list with this key still wants an address. The health table follows the lists only a moment later. */
+type IsListed = (key: string, address: string) => boolean
+
+/** The view of a server that has no verdicts yet. */
+export function blindView(now: number): HealthView {
+  const no = (): boolean => false
+  return { now, hasVerdicts: false, isHealthy: no, isDown: no, hasChecks: no, isNeeded: no, isReplaced: no }
+}
+
+/** What a server sees at this moment. It remembers its results, so make a new one after each change of what is listed. */
 export function viewHealth(
-  verdicts: Verdicts | undefined,
-  isListed: (key: string, address: string) => boolean,
+  { endpointIndex, prober, overrides, clock }: Verdicts,
+  isListed: IsListed,
   now: number,
 ): HealthView {
-  const services = new Map<string, ServiceHealth>()
-  const serviceOf = ({ service }: SourceList): ServiceHealth => {
-    if (!services.has(service)) services.set(service, lookAt(service))
-    return services.get(service)!
+  const { configuration, table } = endpointIndex
+  const poolsOf = (service: string) => indexServices(configuration.services).get(service)?.pools ?? []
+  const byAddress = remember(
+    (service: string) => new Map(poolsOf(service).flatMap(({ endpoints }) => endpoints.map((one) => [one.label, one]))),
+  )
+  const find = (list: SourceList, address: string): Endpoint | undefined => byAddress(list.service).get(address)
+  const cellOf = (endpoint: Endpoint | undefined): number =>
+    endpoint ? table.health.cells[endpoint.index]! : Verdict.unknown
+  const isHeld = ({ id, source, label }: Endpoint): boolean => {
+    if (source === undefined) return false
+    const [service, site] = id.split('/') as [string, string]
+    return !isListed(listKey({ service, site, source }), label)
   }
-  const verdictOf = (endpoint: Endpoint | undefined): Verdict =>
-    endpoint === undefined ? Verdict.unknown : cellVerdict(verdicts!.endpointIndex.table.health.cells[endpoint.index]!)
+  const needs = new PoolNeeds(endpointIndex, ({ endpoint }) => isHeld(endpoint))
+  const isInTable = remember((list: SourceList) => listedIn(list).every(({ address }) => find(list, address)))
 
-  function lookAt(service: string): ServiceHealth {
-    const health: ServiceHealth = { endpoints: new Map(), up: new Set(), pools: new Map() }
-    const pools = verdicts && indexServices(verdicts.endpointIndex.configuration.services).get(service)?.pools
-    for (const { siteName: site, endpoints, minHealthy = 1 } of pools ?? []) {
-      for (const endpoint of endpoints) {
-        const { source, label, kind, weight, standby } = endpoint
-        health.endpoints.set(label, endpoint)
-        const verdict = verdictOf(endpoint)
-        if (weight === 0 || (verdict !== Verdict.up && verdict !== Verdict.unknown)) continue
-        if (source !== undefined && !isListed(listKey({ service, site, source }), label)) continue
-        for (const family of kind === 'ipv4' ? [0] : kind === 'ipv6' ? [1] : [0, 1]) {
-          const pool = health.pools.get(`${family} ${site}`) ?? { up: 0, standby: 0, unknown: 0, minHealthy }
-          health.pools.set(`${family} ${site}`, pool)
-          if (verdict === Verdict.up) {
-            health.up.add(family)
-            pool[standby ? 'standby' : 'up']++
-          } else if (!standby) pool.unknown++
-        }
-      }
-    }
-    return health
+  // An endpoint in reserve has no cell that could show its drain.
+  let overrideOf: ReturnType<typeof rankOverrides> | undefined
+  const isDrained = ({ service, site }: SourceList, address: string): boolean => {
+    overrideOf ??= rankOverrides(overrides.inForce, clock.timeMs())
+    const override = overrideOf(`${service}/${site}/${address}`)
+    return override?.action === 'drain' && override.percent === undefined
   }
 
-  const find = (list: SourceList, address: string): Endpoint | undefined => serviceOf(list).endpoints.get(address)
-  const inTable = new Map<SourceList, boolean>()
-  const isInTable = (list: SourceList): boolean => {
-    if (!inTable.has(list))
-      inTable.set(
-        list,
-        listedIn(list).every(({ address }) => find(list, address) !== undefined),
+  const counted = new Map<string, Successors>()
+  const successorsOf = (list: SourceList, address: string): Successors => {
+    const [family, mayBeDrained] = [FAMILIES[familyOf(address)], isDrained(list, address)]
+    const key = `${list.service}/${list.site} ${family} ${mayBeDrained}`
+    if (!counted.has(key)) {
+      const { endpoints = [], minHealthy = 1 } = poolsOf(list.service).find((one) => one.siteName === list.site) ?? {}
+      const usable = endpoints.filter(
+        (one) => isCandidate(one, family) && !isHeld(one) && (mayBeDrained || (cellOf(one) & DRAINED) === 0),
       )
-    return inTable.get(list)!
+      const count = (verdict: Verdict, isStandby: boolean): number =>
+        usable.filter((one) => cellVerdict(cellOf(one)) === verdict && (one.standby === true) === isStandby).length
+      counted.set(key, {
+        up: count(Verdict.up, false),
+        standbyUp: count(Verdict.up, true),
+        unknown: count(Verdict.unknown, false),
+        minHealthy,
+      })
+    }
+    return counted.get(key)!
   }
+
   return {
     now,
-    hasVerdicts: verdicts !== undefined,
-    isUp: (list, address) => verdictOf(find(list, address)) === Verdict.up,
-    isHealthy: (list, address) => verdicts?.prober.isCut || HEALTHY.includes(verdictOf(find(list, address))),
-    isDown: (list, address) => !verdicts?.prober.isCut && verdictOf(find(list, address)) === Verdict.down,
+    hasVerdicts: true,
+    isHealthy: (list, address) => prober.isCut || HEALTHY.includes(cellVerdict(cellOf(find(list, address)))),
+    isDown: (list, address) => !prober.isCut && cellResult(cellOf(find(list, address))) === Verdict.down,
     hasChecks: (list, address) => {
       const endpoint = find(list, address)
-      return (
-        endpoint !== undefined && verdicts!.endpointIndex.configuration.endpoints[endpoint.index]!.targets.length > 0
-      )
+      return endpoint !== undefined && configuration.endpoints[endpoint.index]!.targets.length > 0
     },
-    hasListedUp: (list, address) => serviceOf(list).up.has(familyOf(address)),
+    isNeeded: (list, address) => {
+      const { service, site } = list
+      return needs.needs({ service, site, family: FAMILIES[familyOf(address)], isDrained: isDrained(list, address) })
+    },
     isReplaced: (list, { address, standby }) => {
-      const pool = serviceOf(list).pools.get(`${familyOf(address)} ${list.site}`)
-      if (pool === undefined) return false
-      if (standby || pool.up === 0) return standby === true && pool.up + pool.standby > 0
-      return pool.up >= pool.minHealthy || (pool.unknown === 0 && isInTable(list))
+      const { up, standbyUp, unknown, minHealthy } = successorsOf(list, address)
+      if (standby) return up + standbyUp > 0
+      return up > 0 && (up >= minHealthy || (unknown === 0 && isInTable(list)))
     },
   }
 }
 
-interface ServiceHealth {
-  /** By address. */
-  readonly endpoints: Map<string, Endpoint>
-  /** The families that have a listed endpoint up. */
-  readonly up: Set<number>
-  /** By `FAMILY SITE`: the numbers of listed endpoints. `standby` counts those that are up. */
-  readonly pools: Map<string, Record<'up' | 'standby' | 'unknown' | 'minHealthy', number>>
+/** The numbers of listed endpoints that could replace one of their pool. */
+type Successors = Readonly<Record<'up' | 'standbyUp' | 'unknown' | 'minHealthy', number>>
+
+function remember<Key, Result>(compute: (key: Key) => Result): (key: Key) => Result {
+  const results = new Map<Key, Result>()
+  return (key) => {
+    if (!results.has(key)) results.set(key, compute(key))
+    return results.get(key)!
+  }
 }
 
+const FAMILIES = ['ipv4', 'ipv6'] as const
 const HEALTHY: readonly Verdict[] = [Verdict.up, Verdict.flapping]

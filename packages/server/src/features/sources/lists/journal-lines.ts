@@ -1,6 +1,6 @@
 import { fieldsOf, guardOf, TIME, type TypeGuard } from '@windrose/fleet'
 import * as z from 'zod'
-import { type HealthView, viewHealth } from './health-view.ts'
+import { blindView, type HealthView } from './health-view.ts'
 import { OVERDUE_MS, overdueAt, stepLease } from './leases.ts'
 import { type Grace, type HeldEndpoint, initialState, isGrace, type ListState } from './list-state.ts'
 import { readSavedTermsOfRelease020 } from './list-terms.ts'
@@ -75,7 +75,7 @@ export function readJournal(text: string, registry: SourceRegistry): void {
     (lines.findLast((line) => 'savedAt' in line && isSavedAt(line)) as SavedAt | undefined) ?? {}
   const downMs = wallMs - (savedAt ?? wallMs)
   registry.heardAt = now - Math.abs(downMs) - silentMs
-  const health = viewHealth(undefined, () => false, now)
+  const health = blindView(now)
   const states = lines.flatMap(({ own, ...list }): ListState[] => {
     if (!isSourceList(list)) return []
     if (savedAt === undefined || !isSavedState(own)) return [readStateOfRelease020(list, wallMs, health)]

@@ -1,15 +1,15 @@
 import { findOverflow } from '@windrose/system'
 import type { HealthView } from './health-view.ts'
-import { FAILING_MS, type HeldEndpoint, type ListState } from './list-state.ts'
+import { type HeldEndpoint, type ListState, timeFailure } from './list-state.ts'
 import { DAY_MS, SOURCE_LIMITS, type SourceList } from './source-list.ts'
 
 /*
  * The healthy endpoints of a lapsed list are remembered for a day, in case only the renewals have failed.
  *
- *            no listed endpoint is up                   not healthy for five minutes
+ *            some client needs it                       not healthy for five minutes
  *   reserve --------------------------> lastResort ------------------------------------> gone
  *           <--------------------------
- *             a listed endpoint is up
+ *             no client needs it
  */
 
 /** How long after the end of its lease an endpoint can be a last resort. */
@@ -39,11 +39,9 @@ export function inheritReserve(
 /** The next state of an endpoint of a lapsed list: the same object if nothing changes, and undefined if it goes. */
 export function stepLastResort(one: HeldEndpoint, { list }: ListState, health: HealthView): HeldEndpoint | undefined {
   if (!health.hasVerdicts) return one
-  const hold = health.hasListedUp(list, one.address) ? 'reserve' : 'lastResort'
+  const hold = health.isNeeded(list, one.address) ? 'lastResort' : 'reserve'
   const isFailing = hold === 'lastResort' && !health.isHealthy(list, one.address)
-  const failedAt = isFailing ? (one.failedAt ?? health.now) : undefined
-  if (failedAt !== undefined && health.now - failedAt >= FAILING_MS) return undefined
-  return hold === one.hold && failedAt === one.failedAt ? one : { ...one, hold, failedAt }
+  return timeFailure(hold === one.hold ? one : { ...one, hold }, isFailing, health.now)
 }
 
 /**

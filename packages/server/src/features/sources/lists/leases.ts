@@ -1,6 +1,7 @@
+import { FAILING_MS } from '@windrose/snapshot'
 import type { HealthView } from './health-view.ts'
 import { LAST_RESORT_MS, reserveHealthy } from './last-resort.ts'
-import { answeredOf, FAILING_MS, type ListState } from './list-state.ts'
+import { answeredOf, type ListState } from './list-state.ts'
 import { type SourceList, timeAfter } from './source-list.ts'
 
 /*

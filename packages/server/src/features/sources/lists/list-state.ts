@@ -1,4 +1,4 @@
-import type { AddedEndpoint } from '@windrose/snapshot'
+import { type AddedEndpoint, FAILING_MS } from '@windrose/snapshot'
 import { type ListedEndpoint, listedIn, type SourceList, timeAfter } from './source-list.ts'
 
 /** A version of a list, and when this server first saw it. All times in this file are those of the SteadyClock. */
@@ -28,7 +28,7 @@ export interface HeldEndpoint extends Pick<ListedEndpoint, 'address' | 'weight' 
   readonly hold: Grace | Lapsed
   /** It goes at this time at the latest. */
   readonly until: number
-  /** Since when it has been answered without being healthy. */
+  /** Since when it has been failing. */
   readonly failedAt?: number | undefined
 }
 
@@ -48,6 +48,13 @@ type Lapsed =
 
 export function isGrace(hold: HeldEndpoint['hold']): hold is Grace {
   return hold === 'sudden' || hold === 'replaced'
+}
+
+/** Starts or stops the timer of a held endpoint's failure. Returns the same object if nothing changes, and undefined if it goes. */
+export function timeFailure(one: HeldEndpoint, isFailing: boolean, now: number): HeldEndpoint | undefined {
+  const failedAt = isFailing ? (one.failedAt ?? now) : undefined
+  if (failedAt !== undefined && now - failedAt >= FAILING_MS) return undefined
+  return failedAt === one.failedAt ? one : { ...one, failedAt }
 }
 
 /** The held endpoints that are answered. */
@@ -89,7 +96,9 @@ export function endpointsOf(
   const before = new Map(known.map((one) => [one.address, one]))
   const times = new Map(list.endpoints.map(({ address }, i) => [address, list.since?.[i] ?? 0]))
   const endpoints = [...listed, ...answeredOf(state)].map((one): AddedEndpoint => {
-    const { address, weight = 1, standby, ready } = one
+    const { address, weight = 1, ready } = one
+    // A dropped machine that is down was probably shut down on purpose. On standby it does not count against `panic`.
+    const standby = ('hold' in one && isGrace(one.hold) && one.failedAt !== undefined) || one.standby
     const same = before.get(address)
     const since =
       standby || ('hold' in one && one.hold !== 'sudden') ? NO_SENIORITY : (times.get(address) ?? same?.since ?? 0)
@@ -117,6 +126,3 @@ export function endpointsOf(
 
 /** Release 0.2.0 kept no TTL of an UPDATE. This is the default of Terraform and Ansible. */
 const UNKNOWN_TTL = 3600
-
-/** An endpoint that nobody renews goes when it has failed for so long. It outlasts a short failure, because nothing would bring it back. */
-export const FAILING_MS = 300_000

@@ -1,5 +1,6 @@
+import { FAILING_MS } from '@windrose/snapshot'
 import { OVERDUE_MS, overdueAt } from './leases.ts'
-import { FAILING_MS, type ListState } from './list-state.ts'
+import type { ListState } from './list-state.ts'
 
 /** When the states must next be reviewed. A review reads all lists, and a lease may stay overdue for a day. */
 export class ReviewPlan {

@@ -1,7 +1,7 @@
 import { fieldsOf } from '@windrose/fleet'
 import type { AddedEndpoint } from '@windrose/snapshot'
 import type { Source } from '@windrose/system'
-import { type HealthView, type Verdicts, viewHealth } from './health-view.ts'
+import { blindView, type HealthView, type Verdicts, viewHealth } from './health-view.ts'
 import { findExcessLapsed } from './last-resort.ts'
 import { stepLease } from './leases.ts'
 import { endpointsOf, hasEndpoints, type ListState, NO_SENIORITY, type SeenList, tombstoneState } from './list-state.ts'
@@ -261,6 +261,7 @@ export class SourceRegistry implements Source<readonly AddedEndpoint[]> {
 
   /** What this server sees, with the states of `batch` in place of the present ones. */
   viewHealth(batch: ReadonlyMap<string, ListState> = new Map()): HealthView {
+    if (this.server === undefined) return blindView(this.clock.now())
     const listed = new Map<string, ReadonlySet<string>>()
     const isListed = (key: string, address: string): boolean => {
       const state = batch.get(key) ?? this.#entries.get(key)?.state
@@ -268,7 +269,7 @@ export class SourceRegistry implements Source<readonly AddedEndpoint[]> {
       if (!listed.has(key)) listed.set(key, new Set(state.listed.map((one) => one.address)))
       return listed.get(key)!.has(address)
     }
-    return viewHealth(this.server?.verdicts, isListed, this.clock.now())
+    return viewHealth(this.server.verdicts, isListed, this.clock.now())
   }
 
   /** Whether a held endpoint is needed depends on all other lists, so that is decided when all are known. */
