@@ -58,6 +58,9 @@ export const COMMON_FAULTS: readonly FaultKind[] = (Object.keys(FAULTS) as Fault
   (kind) => kind !== 'days' && kind !== 'hung',
 )
 
+/** The faults after which a server may lack what it has written. */
+export const LOSE_DISK: readonly FaultKind[] = ['wiped', 'restored', 'full', 'hung']
+
 export function printFault({ kind, at, to, skewMs }: Fault): string {
   const skew = skewMs === undefined ? '' : ` ${printSpan(Math.abs(skewMs))} ${skewMs > 0 ? 'ahead' : 'behind'}`
   return `${at} ${FAULTS[kind][1]}${to === undefined ? '' : ` ${to}`}${skew}`

@@ -1,7 +1,7 @@
 import type { Exception } from '../../coverage.ts'
 import { printTime, type Step } from '../../history.ts'
 import type { ServerMachine } from '../../host/server-machine.ts'
-import type { Fault, FaultKind } from '../../world/faults.ts'
+import { type Fault, LOSE_DISK } from '../../world/faults.ts'
 import { call, type Request } from '../../world/user.ts'
 import type { World } from '../../world/world.ts'
 import type { Instruction } from './callers.ts'
@@ -140,7 +140,6 @@ function isClock({ kind }: Fault): boolean {
   return kind === 'clock'
 }
 
-const LOSE_DISK: readonly FaultKind[] = ['wiped', 'restored', 'full']
 /** Servers hear each other again after this time. */
 const SETTLE_MS = 25_000
 const SPREAD_MS = 5000

@@ -30,7 +30,7 @@ export class Circumstances {
     return this.#hearing.sureSince(first, first) < this.#sentAt - STARTING_MS && (keepsStore || !stores.some(hasLost))
   }
 
-  /** Whether a server that may be waited for has paused or been unable to probe, or has had only stores that delay entries. */
+  /** Whether a server that may be waited for has been held up in one of the ways of ER4. */
   get mayDelay(): boolean {
     const { servers, layout } = this.#world
     const heard = servers.filter((one) => this.#hearing.possibleAt(this.#first, one) >= this.#sentAt)
@@ -40,7 +40,10 @@ export class Circumstances {
         const isLate =
           stores.length > 0 && stores.every((store) => BAD_STORE.some((kind) => state.has(kind, store.name)))
         return (
-          isLate || state.has('starved', name) || (!state.has('burn', member.site) && !state.reaches(member, OUTSIDE))
+          isLate ||
+          state.has('starved', name) ||
+          state.has('hung', name) ||
+          (!state.has('burn', member.site) && !state.reaches(member, OUTSIDE))
         )
       }),
     )
@@ -97,5 +100,5 @@ function turnsFalse(values: readonly boolean[]): boolean {
 /** A process has read its stores and has its first results by then. */
 const STARTING_MS = 5000
 /** The checks of the editions have followed a failure, or a repair, by then. */
-const FALL_MS = 10_000
+const FALL_MS = 7000
 const RISE_MS = 15_000

@@ -5,6 +5,7 @@ import type { Settings } from '../../world/configuration.ts'
 import { addressAt, type Layout, OUTSIDE } from '../../world/layout.ts'
 import { CLOSED_PORT, FIRST_SITE_PORT } from '../../world/network.ts'
 import { resolve } from '../../world/resolver.ts'
+import { INIT_CHECK } from '../health/services.ts'
 
 /** A configuration that somebody writes. Its TXT record `edition` shows which one a server answers with; the own files have 0. */
 export interface Edition {
@@ -116,7 +117,7 @@ function fillFence({ services }: Settings, layout: Layout, addresses: readonly s
 
 /** Adds `busy`, and returns the addresses for a brown-out. One more stays well, so that the pool never fails. */
 export function addBusy({ layout, settings }: History): readonly string[] {
-  settings.checks['busy'] = settings.checks['shop']!
+  settings.checks['busy'] = INIT_CHECK
   settings.services['busy'] = {
     policy: 'all',
     checks: ['busy'],

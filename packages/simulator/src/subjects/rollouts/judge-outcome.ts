@@ -4,12 +4,12 @@ import type { History } from '../../history.ts'
 import type { World } from '../../world/world.ts'
 import { type Hearing, hearingOf } from '../sources/hearing.ts'
 import { Circumstances } from './circumstances.ts'
-import { type Edition, GOOD, isAmong, promiseOf, retriedAddresses, victimsOf } from './editions.ts'
+import { type Edition, GOOD, isAmong, promiseOf, retriedAddresses, shopAddresses, victimsOf } from './editions.ts'
 import type { Ledger } from './ledger.ts'
 import { type Attempt, isRunning } from './operators.ts'
 
 /** Each attempt counts once on this line of the search's table. */
-export const OUTCOME = 'R2 outcome'
+const OUTCOME = 'R2 outcome'
 
 /** A rollout has ended by then, unless ER4 applies. */
 export const ROLLOUT_MS = 35_000
@@ -52,7 +52,11 @@ export class OutcomeJudge {
       const { phase, aborted } = rollout
       const flaw = isRunning(rollout) ? `has not ended after ${ROLLOUT_MS / 1000}s` : `is ${phase}: ${aborted?.why}`
       const exception = this.#excuseGood(attempt, around, rollout, retriedAddresses(this.#history, from, to))
-      return { promise: promiseOf(to), exception, flaw: phase !== 'done' && flaw }
+      return {
+        promise: promiseOf(to),
+        exception,
+        flaw: phase !== 'done' && !this.#hasYielded(attempt, rollout) && flaw,
+      }
     }
     const isProtected = edition !== undefined && isAmong(GOOD, from) && !this.#ledger.mayOwnAnother()
     return {
@@ -70,9 +74,8 @@ export class OutcomeJudge {
     const isRight = before.rollouts.some(isRunning)
       ? edition !== undefined
       : edition === undefined && this.#isSameAsBefore(attempt)
-    if (isRight) return {}
-    const exception = around.isFirstSteady ? this.#hasRival(attempt) && 'ER2' : 'ER1'
-    return { exception, flaw: `is refused: ${JSON.stringify(response!.body)}` }
+    if (response!.status === 409 && (isRight || this.#hasRival(attempt))) return {}
+    return { exception: !around.isFirstSteady && 'ER1', flaw: `is refused: ${JSON.stringify(response!.body)}` }
   }
 
   #excuseGood(
@@ -82,30 +85,27 @@ export class OutcomeJudge {
     retried: readonly string[],
   ): Exception | false {
     if (!around.isFirstSteady) return 'ER1'
-    if (this.#hasRival(attempt)) return 'ER2'
     // A server that has read an edit of its own file may come from any check.
-    const tried = this.#ledger.mayOwnAnother() ? this.#history.addresses : []
+    const tried = this.#ledger.mayOwnAnother() ? shopAddresses(this.#history.layout) : []
     if ([...retried, ...tried].some(around.mayBeginToFail) || this.#isEmptiedMeanwhile(attempt, rollout)) return 'ER3'
     return around.mayDelay && 'ER4'
   }
 
-  /** Whether somebody has ended its rollout, or its server has learnt meanwhile of a rollout that began before its end. */
+  /** Whether a rollout has lost to another that its operator could not see, or a rollback that has seen it has ended it. */
+  #hasYielded(attempt: Attempt, { id, phase, aborted }: RolloutBody): boolean {
+    if (phase === 'lost') return this.#hasRival(attempt)
+    return this.#attempts.some(
+      ({ edition, before, reason }) =>
+        edition === undefined && before.rollouts.find(isRunning)?.id === id && aborted?.why.endsWith(reason),
+    )
+  }
+
+  /** Whether another attempt may have begun a rollout whose end this operator has not seen. */
   #hasRival(attempt: Attempt): boolean {
-    const { server, sentAt, before } = attempt
-    const id = this.#ledger.rolloutOf(attempt)?.id
-    const known = new Set(before.rollouts.flatMap((one) => (isRunning(one) ? [] : one.reason)))
-    return this.#attempts.some((one) => {
-      if (one === attempt || known.has(one.reason) || (one.response?.status ?? 0) >= 300) return false
-      if (this.#ledger.rolloutOf(one) === undefined) return one.sentAt > sentAt - RACE_MS
-      const mayHear = (other: Attempt['server']): boolean =>
-        other !== server && this.#hearing.possibleAt(server, other) >= sentAt
-      const isListed = this.#ledger.shown.some(
-        (shown) =>
-          (shown.server === server || mayHear(shown.server)) &&
-          shown.fleet.rollouts.some(({ reason }) => reason === one.reason),
-      )
-      return one.before.head !== id && (isListed || mayHear(one.server))
-    })
+    const ended = attempt.before.rollouts.flatMap((one) => (isRunning(one) ? [] : one.reason))
+    return this.#attempts.some(
+      (one) => one !== attempt && !ended.includes(one.reason) && (one.response?.status ?? 0) < 300,
+    )
   }
 
   /** Whether a server that must agree has seen an endpoint healthy that the edition takes away. */
@@ -143,5 +143,5 @@ interface Assessment {
   readonly flaw?: string | false
 }
 
-/** Two attempts may meet. */
+/** A step may take so long to reach a server. */
 const RACE_MS = 3000

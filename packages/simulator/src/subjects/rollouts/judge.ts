@@ -1,7 +1,7 @@
 import type { RolloutBody } from '@windrose/api'
 import type { History } from '../../history.ts'
 import type { ServerMachine } from '../../host/server-machine.ts'
-import type { FaultKind } from '../../world/faults.ts'
+import { type FaultKind, LOSE_DISK } from '../../world/faults.ts'
 import { ask, printAnswer, read } from '../../world/user.ts'
 import type { World } from '../../world/world.ts'
 import { Checks } from '../sources/checks.ts'
@@ -184,7 +184,6 @@ export class RolloutJudge {
 const CALM_EVERY_MS = 4000
 const SPREAD_MS = 4000
 const RESTARTS: readonly FaultKind[] = ['wiped', 'restored', 'stopped', 'killed']
-const LOSE_DISK: readonly FaultKind[] = ['wiped', 'restored', 'full']
 
 /** Whether a server has got an empty disk after all had a rollout, and some store still has the fleet. */
 function hasLostIt(

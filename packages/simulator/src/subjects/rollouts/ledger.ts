@@ -1,5 +1,6 @@
 import type { RolloutBody, RolloutsBody } from '@windrose/api'
 import type { ServerMachine } from '../../host/server-machine.ts'
+import { LOSE_DISK } from '../../world/faults.ts'
 import { ask, read } from '../../world/user.ts'
 import type { World } from '../../world/world.ts'
 import { BOOT_MS, type Edition, editionAt, fedAddress } from './editions.ts'
@@ -89,8 +90,9 @@ export class Ledger {
     return [...this.#own.values()].some((own) => own.has(edition))
   }
 
+  /** Whether some server may have read other checks or pools from its own file. */
   mayOwnAnother(): boolean {
-    return [...this.#own.values()].some(({ size }) => size > 1)
+    return this.#operators.edits.some(({ number, change }) => change !== 'only records' && this.mayOwn(number))
   }
 
   /** A rollout and those that it builds on. */
@@ -103,7 +105,7 @@ export class Ledger {
     const own = this.#own.get(server) ?? new Set([0])
     this.#own.set(server, own)
     const hasLostDisk = network.episodes.some(
-      ({ fault: { kind, at } }) => at === server.name && ['wiped', 'restored', 'full'].includes(kind),
+      ({ fault: { kind, at } }) => at === server.name && LOSE_DISK.includes(kind),
     )
     const { startedAt = 0 } = server.process ?? {}
     for (const { number, from, to, ...edit } of this.#operators.edits) {

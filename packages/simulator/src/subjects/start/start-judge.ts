@@ -1,7 +1,7 @@
 import { Rtype } from '@windrose/dns'
 import type { Exception } from '../../coverage.ts'
 import type { ServerMachine } from '../../host/server-machine.ts'
-import type { FaultKind } from '../../world/faults.ts'
+import { type FaultKind, LOSE_DISK } from '../../world/faults.ts'
 import { resolve, transfer } from '../../world/resolver.ts'
 import { read } from '../../world/user.ts'
 import type { World } from '../../world/world.ts'
@@ -91,7 +91,7 @@ function excuseLoss({ network, servers }: World, { qtype }: Fact): Exception | f
   const has = (kinds: readonly FaultKind[], name?: string): boolean =>
     network.episodes.some(({ fault }) => kinds.includes(fault.kind) && fault.at === (name ?? fault.at))
   if (qtype === Rtype.TXT && has(['clock'])) return 'ES4'
-  return servers.every(({ name }) => has(['wiped', 'restored', 'full'], name)) && 'ES3'
+  return servers.every(({ name }) => has(LOSE_DISK, name)) && 'ES3'
 }
 
 async function saysWhy(world: World, server: ServerMachine): Promise<boolean> {
