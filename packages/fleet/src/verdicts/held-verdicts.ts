@@ -38,6 +38,11 @@ export class HeldVerdicts {
     return verdict === TargetState.none ? undefined : { ...endpoint, rule: verdict === TargetState.up ? UP : DOWN }
   }
 
+  /** Returns whether the endpoint was held. */
+  endOne({ id }: IndexedEndpoint): boolean {
+    return this.#ids?.delete(id) === true
+  }
+
   /** Returns the endpoints that were held. */
   end(endpoints: readonly IndexedEndpoint[]): readonly IndexedEndpoint[] {
     const ids = this.#ids

@@ -249,8 +249,9 @@ export class Verdicts {
     this.#held.begin()
   }
 
-  release({ endpoints }: EndpointIndex): void {
-    const held = this.#held.end(endpoints)
+  /** Lets the checks of all held endpoints count again, or `only` those of some. */
+  release({ endpoints }: EndpointIndex, only?: readonly IndexedEndpoint[]): void {
+    const held = only?.filter((one) => this.#held.endOne(one)) ?? this.#held.end(endpoints)
     if (held.length > 0) this.#timed = new Set([...this.#timed, ...held])
   }
 

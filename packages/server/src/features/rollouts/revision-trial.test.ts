@@ -25,6 +25,7 @@ function openWorld(endpoints, results, isRollback = false) {
   const fleet = {
     endpointIndex: indexOf(endpoints),
     prober: world,
+    verdicts: { release: () => undefined },
     clock: { now: () => world.now },
     pushes: { overlay: (_index, states) => states },
     get votes() {

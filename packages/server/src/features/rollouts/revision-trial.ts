@@ -62,7 +62,9 @@ export class RevisionTrial {
       this.#faultsSince = new Map()
       return 'pending'
     }
-    const { faults, isWaiting } = this.#findFaults()
+    const { faults, fallen, isWaiting } = this.#findFaults()
+    // No abort would end the hold on an endpoint that dies under a more patient check.
+    fleet.verdicts.release(fleet.endpointIndex, fallen)
     const now = fleet.clock.now()
     const since = new Map(faults.map(({ text }) => [text, this.#faultsSince.get(text) ?? now]))
     this.#faultsSince = since
@@ -76,11 +78,17 @@ export class RevisionTrial {
     return { fault: `${sure.text}${reason === undefined ? '' : `: ${reason}`}${more}` }
   }
 
-  #findFaults(): { readonly faults: readonly Fault[]; readonly isWaiting: boolean } {
+  /** `fallen` are the endpoints that have gone down for another reason than the revision. */
+  #findFaults(): {
+    readonly faults: readonly Fault[]
+    readonly fallen: readonly IndexedEndpoint[]
+    readonly isWaiting: boolean
+  } {
     const fleet = this.#fleet
     const states = statesOf(fleet)
     const ownStates = withOwnResults(fleet, states)
     const faults: Fault[] = []
+    const fallen: IndexedEndpoint[] = []
     const results: TrialResult[] = []
     const { endpoints } = fleet.endpointIndex
     let isWaiting = false
@@ -88,6 +96,8 @@ export class RevisionTrial {
       const [state, before] = [stateOn(endpoint, states), this.#before.get(endpoint.id)]
       const isSame = before !== undefined && this.#failsOnlyAsBefore(endpoint, before)
       results.push(this.#resultOf(endpoint, state, isSame))
+      if (isSame && before.wasHealthy && stateOn(endpoint, fleet.votes.global) === TargetState.down)
+        fallen.push(endpoint)
       if (isSame || !before?.wasHealthy || this.#isRollback) continue
       const found = before.wasSeenHere ? stateOn(endpoint, ownStates) : state
       if (found === TargetState.none) isWaiting = true
@@ -97,7 +107,7 @@ export class RevisionTrial {
     const clients = this.#clients?.poll(fleet.endpointIndex, results)
     for (const { text, rows } of clients?.losses ?? [])
       faults.push({ text, endpoints: rows.map((row) => endpoints[row]!) })
-    return { faults, isWaiting: isWaiting || clients?.isWaiting === true }
+    return { faults, fallen, isWaiting: isWaiting || clients?.isWaiting === true }
   }
 
   /** Whether it would fail under the revision before, too: its source reports that, or its checks are the same or more patient. */

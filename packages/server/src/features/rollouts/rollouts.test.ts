@@ -67,14 +67,20 @@ test('a server without stores applies, saves and rolls back, also to its own fil
   expect(server.lines.filter(({ event }) => event === 'rollout_done')).toHaveLength(4)
 })
 
-test('the checks of a rollback take endpoints down while it waits for another server', async () => {
+const withCheck = (keys) => ({ ...filesOf(60), 'windrose.yaml': FLEET.replace('port: 80', keys) })
+
+test.each([
+  ['a rollback', () => rollBack()],
+  ['a rollout of more patience', (head) => apply(withCheck('port: 81, fall: 9'), head)],
+])('the checks of %s take endpoints down while it waits for another server', async (_, begin) => {
   await open()
-  await ended(await apply({ ...filesOf(60), 'windrose.yaml': FLEET.replace('port: 80', 'port: 81') }))
+  const { id } = await ended(await apply(withCheck('port: 81')))
   jest.spyOn(RolloutPeers.prototype, 'all', 'get').mockReturnValue([{ server: 'b/b', takesPart: true, isLost: false }])
-  await rollBack()
+  await begin(id)
   await until(() => server.rollouts.list().rollouts[0].phase === 'rest')
   await clock.advance(500)
   await server.report('192.0.2.2', Verdict.down)
+  await clock.advance(3000)
   const { endpoints } = (await api.get('/api/v1/status')).json()
   expect(endpoints.find(({ target }) => target === '192.0.2.2').verdict).toBe('down')
   expect(server.rollouts.list().rollouts[0].phase).toBe('rest')
