@@ -111,7 +111,7 @@ function sharedKeysOf(layout: Layout, { sites, checks, services, zone, more }: S
     checks: Object.fromEntries(
       Object.entries(checks).map(([name, check]) => [
         name,
-        layout.hasDownAfter && 'interval' in check ? { ...check, down_after: '2s' } : check,
+        layout.hasDownAfter && 'interval' in check ? { down_after: '2s', ...check } : check,
       ]),
     ),
     // The capacity of a site would move the clients of all subjects.

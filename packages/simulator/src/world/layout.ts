@@ -18,7 +18,7 @@ export interface Layout {
   readonly stores: readonly Member[]
   /** Whether entries are signed, as in the fleets of `init`. */
   readonly isSigned: boolean
-  /** Whether all probed checks have `down_after: 2s`. */
+  /** Whether probed checks have `down_after: 2s` by default. */
   readonly hasDownAfter?: boolean
 }
 

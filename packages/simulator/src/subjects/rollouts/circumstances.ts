@@ -3,6 +3,7 @@ import { type Member, OUTSIDE } from '../../world/layout.ts'
 import type { Network } from '../../world/network.ts'
 import type { World } from '../../world/world.ts'
 import { BAD_STORE, type Hearing, REJOIN_MS } from '../sources/hearing.ts'
+import { fallMs } from './editions.ts'
 import type { Attempt } from './operators.ts'
 
 /** What the world has done to a rollout, from shortly before its request until now. */
@@ -60,8 +61,8 @@ export class Circumstances {
 
   /** Whether some server may take an address for healthy at the start of its trial, and then for failing. */
   readonly mayBeginToFail = (address: string): boolean => {
-    const { network, machines } = this.#world
-    const states = this.#statesWithin(FALL_MS)
+    const { network, machines, layout } = this.#world
+    const states = this.#statesWithin(fallMs(layout, address))
     return (
       network.origins.mayHaveFailed(address, this.#sentAt) ||
       machines.some(({ member, process }) => {
@@ -99,6 +100,5 @@ function turnsFalse(values: readonly boolean[]): boolean {
 
 /** A process has read its stores and has its first results by then. */
 const STARTING_MS = 5000
-/** The checks of the editions have followed a failure, or a repair, by then. */
-const FALL_MS = 7000
+/** The checks of the editions have followed a repair by then. */
 const RISE_MS = 15_000

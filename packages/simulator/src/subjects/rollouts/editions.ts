@@ -26,7 +26,7 @@ const CHANGES: Record<Change, (settings: Settings, number: number, layout: Layou
   'a dead IPv6 address behind the fence': (settings, _, layout) =>
     fillFence(settings, layout, [fencedAddresses(layout, 0)[0], `2001:db8:99::${SUBNET}`]),
   'a more patient check for busy': ({ checks }) => {
-    checks['busy'] = { ...checks['busy'], fall: 30, down_after: '30s' }
+    checks['busy'] = { ...checks['busy'], down_after: '30s' }
   },
 }
 
@@ -126,6 +126,11 @@ export function addBusy({ layout, settings }: History): readonly string[] {
   }
   settings.zone.steer['busy'] = 'busy'
   return busyAddresses(layout).slice(1)
+}
+
+/** The check of an address has followed a failure by then, in any edition. */
+export function fallMs(layout: Layout, address: string): number {
+  return busyAddresses(layout).includes(address) ? 45_000 : 7000
 }
 
 function busyAddresses(layout: Layout): readonly string[] {
