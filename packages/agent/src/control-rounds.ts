@@ -2,7 +2,7 @@ import { randomInt } from 'node:crypto'
 import { composeMessage, HEADER_OCTETS, queryMessage, ROOT, Rtype } from '@windrose/dns'
 import { exchangeUdp, splitServerAddress } from '@windrose/dns-client'
 /**
- * Why the control servers are queried: a target has just started to fail (change), targets are still down (trouble), or this agent
+ * Why the control servers are queried: a target has just failed or recovered (change), targets are still down (trouble), or this agent
  * is cut off (cut).
  */
 export type Need = 'change' | 'trouble' | 'cut'

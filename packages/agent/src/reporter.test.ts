@@ -301,3 +301,15 @@ test('a target that was up before a restart and fails after it is probed at the 
   for (const one of [a, b]) reporter.take(one, { outcome: 'failure', durationMs: 1 }, 1)
   expect([a, b].map(({ id }) => reporter.isInTransition(id))).toEqual([true, false])
 })
+
+test('an endpoint that restarts beside a reporter that is cut off does not end the cut, but makes it ask at once', () => {
+  const place = new Place()
+  const { reporter } = place
+  place.review()
+  place.isOnline = false
+  place.review(3)
+  reporter.take(a, { outcome: 'failure', reason: 'connection refused', durationMs: 1 }, place.now + 100)
+  expect(reporter.beginRound(place.now + 100)).toEqual([])
+  reporter.take(a, { outcome: 'success', durationMs: 1 }, place.now + 200)
+  expect([reporter.isCut, reporter.beginRound(place.now + 200)]).toEqual([true, expect.arrayContaining([CONTROL[0]])])
+})

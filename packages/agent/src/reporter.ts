@@ -2,6 +2,7 @@ import {
   applyResult,
   detectionMs,
   isInTransition,
+  isUnreachable,
   isUpState,
   listTargets,
   type ProbeResult,
@@ -36,6 +37,8 @@ export class Reporter {
   #clearedAt = Number.NEGATIVE_INFINITY
   #healedAt = Number.NEGATIVE_INFINITY
   #isCut = false
+  /** While cut off: a target has recovered since the last round. */
+  #hasRecovery = false
   #cutAt = Number.NEGATIVE_INFINITY
   /** While cut off: targets that were up, and have neither answered since nor gone down. */
   readonly #undecided = new Set<string>()
@@ -123,7 +126,7 @@ export class Reporter {
   }
 
   /** Adds the result of a probe that has just ended. */
-  take({ id, check }: ProbeTarget, { outcome, durationMs }: TakenResult, now: number): void {
+  take({ id, check }: ProbeTarget, { outcome, durationMs, reason }: TakenResult, now: number): void {
     const tracked = this.#tracked.get(id)
     if (tracked === undefined) return
     const { address } = tracked
@@ -135,11 +138,12 @@ export class Reporter {
     if (outcome === 'success') {
       tracked.succeededAt = now
       this.#seenUp.add(address)
-      // A target answers again, so the network works. No need to wait for the next query to a control server.
-      if (this.#isCut && this.#troubled.has(id)) this.#clear(now)
+      if (this.#isCut && this.#troubled.has(id)) this.#noteRecovery(tracked, now)
       // "Down" was never reported, so one success is enough.
       if (this.#isDoubted(tracked)) tracked.riseFall = UNSEEN
     }
+    if (outcome === 'success' || (outcome === 'failure' && reason !== undefined && !isUnreachable({ reason })))
+      tracked.reachedAt = startedAt
     if (outcome === 'failure') {
       // The probe started while the network was down, so its failure proves nothing.
       if (startedAt < this.#healedAt) return
@@ -162,13 +166,22 @@ export class Reporter {
     if (wasWaiting && this.#undecided.size === 0) this.#reviewAll()
   }
 
+  /**
+   * A target answers again while this side is cut off. If it was unreachable, the network works again. One that was reached during
+   * the cut may only have restarted beside this agent, so the control servers are asked at once.
+   */
+  #noteRecovery({ reachedAt = Number.NEGATIVE_INFINITY }: Tracked, now: number): void {
+    if (reachedAt < this.#cutAt) this.#clear(now)
+    else this.#hasRecovery = true
+  }
+
   /** Starts a round if one is due. Returns the control servers to query, one after another until one answers. */
   beginRound(now: number): readonly string[] {
-    const hasChanged = this.#changedAt > this.#clearedAt
-    const need: Need | undefined = this.#isCut
-      ? 'cut'
-      : hasChanged
-        ? 'change'
+    const hasChanged = this.#isCut ? this.#hasRecovery : this.#changedAt > this.#clearedAt
+    const need: Need | undefined = hasChanged
+      ? 'change'
+      : this.#isCut
+        ? 'cut'
         : this.#troubled.size > 0
           ? 'trouble'
           : undefined
@@ -177,6 +190,7 @@ export class Reporter {
 
   /** `answered` is the control server that answered; undefined if none did. */
   endRound(answered: string | undefined, now: number): void {
+    this.#hasRecovery = false
     if (this.#controls.end(answered)) {
       this.#clear(now)
       return
@@ -283,13 +297,15 @@ export interface ReporterMemory {
   readonly down?: readonly string[] | undefined
 }
 
-export type TakenResult = Pick<ProbeResult, 'outcome' | 'durationMs'>
+export type TakenResult = Pick<ProbeResult, 'outcome' | 'durationMs'> & Partial<Pick<ProbeResult, 'reason'>>
 
 interface Tracked {
   readonly address: string
   riseFall: RiseFall
   /** When the last successful probe ended. */
   succeededAt: number
+  /** When the last probe began that got any packet back. */
+  reachedAt?: number
   /** When the first probe of the present run of failures began. */
   failingSince: number
   /** Time of the first failure in the present run. */
