@@ -21,8 +21,8 @@ export function drainAfterFall(
   return { id, target: { kind: 'pool', service, site }, action: 'drain', reason, author: AUTHOR, createdAt: timeMs }
 }
 
-export function isDrainAfterFall({ action, author, target }: Override): boolean {
-  return action === 'drain' && author === AUTHOR && target.kind === 'pool'
+export function isDrainAfterFall({ action, author, target, percent }: Override): boolean {
+  return action === 'drain' && author === AUTHOR && target.kind === 'pool' && percent === undefined
 }
 
 const AUTHOR = 'windrose'

@@ -219,3 +219,12 @@ test('looking up the overrides of an endpoint finds the same ones as trying each
     { numRuns: 400 },
   )
 })
+
+test.each(['web/fra', 'web/fra/192.0.2.10'])(
+  'a drain of %s does not hide that manual failback holds the pool',
+  (text) => {
+    const drain = override(text, { action: 'drain', id: 'a' })
+    const hold = override('web/fra', { action: 'drain', author: 'windrose' })
+    expect(rankOverrides([drain, hold], 0)('web/fra/192.0.2.10')).toBe(hold)
+  },
+)

@@ -1,11 +1,12 @@
 import { isExpired } from '../growing-set.ts'
+import { isDrainAfterFall } from './drain-after-fall.ts'
 import { compileGlob, isGlob } from './glob.ts'
 import type { Override, OverrideTarget } from './override.ts'
 
 /**
  * Finds the override that applies to an endpoint (`service/site/target`) at this time. The narrowest one wins: endpoint before
  * pool, service and site. Among equally narrow ones the strongest wins: down before drain before up. A drain does not hide a
- * wider down, nor a partial drain a larger one. Creation times do not matter.
+ * wider down or the hold of manual failback, nor a partial drain a larger one. Creation times do not matter.
  */
 export function rankOverrides(
   overrides: readonly Override[],
@@ -21,7 +22,7 @@ export function rankOverrides(
     let largest = narrowest
     for (const override of ranked) {
       if (override === forced) break
-      if (percentOf(override) > percentOf(largest)) largest = override
+      if (percentOf(override) > percentOf(largest) || isDrainAfterFall(override)) largest = override
     }
     return largest
   }
