@@ -9,6 +9,7 @@ import { SETS } from './sets.ts'
 import { printFailure, shrink, withSteps } from './shrink.ts'
 import { LARGE_FLEET, measureTraffic, printTraffic } from './store-traffic.ts'
 import { SUBJECTS } from './subjects/subjects.ts'
+import { printLayout } from './world/layout.ts'
 
 const USAGE = `usage: npm run simulate:fleet -- [--seed NUMBER] [--minutes NUMBER | --count NUMBER] [options]
 
@@ -116,6 +117,7 @@ async function search({
   for (; seed < first + count && performance.now() < endsAt && (broken === 0 || keepsGoing); seed++) {
     const draw = (): History => (set === undefined ? drawHistory(seed, subjects) : SETS[set]!(seed))
     const history = steps === undefined ? draw() : withSteps(draw(), steps)
+    trace?.(0, `FLEET ${printLayout(history.layout)}`)
     const startedAt = performance.now()
     const { breach, playedMs } = await play(history, trace, coverage)
     const speed = speeds.get(history.layout.servers.length) ?? { playedMs: 0, realMs: 0 }

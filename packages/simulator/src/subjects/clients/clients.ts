@@ -46,6 +46,7 @@ export function addService(history: History, service: Service, server: string): 
     pushers: new Map(pushing.map((address) => [address, new Pusher(history, address, server)])),
   }
   configure(history, service)
+  history.preparations.push(({ trace }) => trace?.(`SERVICE ${JSON.stringify(service)}`))
   for (const { owner, feed } of service.pools) {
     if (feed !== 'file' || pushing.length > 0) history.preparations.push(({ outside }) => outside.reporting.add(owner))
   }

@@ -11,7 +11,8 @@ export interface Contact {
   readonly sureMs: number
   /** How old its latest entry may be; 0 while the contact is sure. */
   readonly unsureMs: number
-  /** It has surely heard nothing for a whole silence. */
+  /** For how long it has surely heard nothing, and whether that has taken the other's vote away. */
+  readonly lostMs: number
   readonly isLost: boolean
 }
 
@@ -69,11 +70,13 @@ export class Contacts {
   }
 
   between(server: Machine, other: Machine): Contact {
-    if (server === other) return { sureMs: this.#now - server.process!.startedAt, unsureMs: 0, isLost: false }
+    if (server === other)
+      return { sureMs: this.#now - server.process!.startedAt, unsureMs: 0, lostMs: 0, isLost: false }
     const { brokenAt, sureAt, possibleAt } = this.#linkOf(server, other)
     return {
       sureMs: Math.max(0, this.#now - brokenAt - REJOIN_MS),
       unsureMs: this.#now - sureAt,
+      lostMs: this.#now - possibleAt,
       isLost: this.#now - possibleAt > SILENCE_MS + 4 * BEAT_MS,
     }
   }

@@ -1,16 +1,20 @@
 import { OUTSIDE } from '../../world/layout.ts'
-import type { Sample, SampleJudge } from './sample.ts'
+import { findHealthy, type Sample, type SampleJudge } from './sample.ts'
 import { addressesOf, CHECKS, type Pool, preferenceOf } from './services.ts'
-import { hasEnough, isDead, isHealthy, isOut } from './truth.ts'
+import { hasEnough, isDead, isHealthy, isOut, isUnconfirmed } from './truth.ts'
 import type { Votes } from './votes.ts'
 
 /** C1, and C6 for a disk that hangs. */
-export function judgeLiving({ world, server, client, answer, facts, breaks }: Sample): void {
-  if (client.addresses.map(facts).every(isOut)) return
-  const healthy = client.addresses.find((address) => isHealthy(facts(address)))
+export function judgeLiving(sample: Sample): void {
+  const { world, server, client, answer, facts, breaks } = sample
+  const healthy = findHealthy(sample)
+  // An endpoint whose lease has ended is a matter for C5.
+  const lives = (one: string): boolean =>
+    world.network.isUp(one) && !isOut(facts(one)) && !isUnconfirmed(facts(one)) && facts(one).listing !== 'lapsed'
+  if (healthy === undefined && !client.addresses.some(lives)) return
   const dead = answer.find((address) => isDead(facts(address)))
   // An endpoint in doubt is waited for, but the others of the answer are judged meanwhile.
-  const isOpen = healthy === undefined || (dead === undefined && answer.some((one) => facts(one).result !== 'up'))
+  const isOpen = healthy === undefined || (answer.length > 0 && answer.every((one) => facts(one).result === undefined))
   const promise = world.network.has('hung', server.name) ? 'C6 disk' : 'C1'
   if (!world.demands(promise, isOpen && 'EC1')) return
   const followsIpv4 = client.family === 'ipv6' && client.service.missingFamily === 'same_site'

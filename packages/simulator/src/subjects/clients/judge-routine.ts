@@ -4,7 +4,7 @@ import type { ServerMachine } from '../../host/server-machine.ts'
 import type { World } from '../../world/world.ts'
 import type { Sample } from './sample.ts'
 import { addressesOf, familyOf, type Pool, preferenceOf, type Service } from './services.ts'
-import { type Facts, hasEnough } from './truth.ts'
+import { type Fact, type Facts, hasEnough, isHealthy } from './truth.ts'
 
 /** C3: a pool that has always had enough endpoints up keeps its clients, and is in no notice. */
 export class RoutineJudge {
@@ -20,19 +20,12 @@ export class RoutineJudge {
 
   /** Call it twice a second. Manual failback makes the belief of one server matter to all. */
   observe(world: World, factsAt: (server: ServerMachine) => Facts): void {
-    const { network, servers, outside } = world
+    const { timeline, servers, outside } = world
     const views = servers.filter(({ process }) => process?.isAlive).map(factsAt)
     for (const pool of this.#service.pools.filter((one) => !this.#doubted.has(one))) {
-      const families = [...new Set(pool.addresses.map(familyOf))]
-      const isWell = (facts: Facts): boolean =>
-        facts(pool.addresses[0]!).isDrained === false &&
-        families.every((one) => hasEnough(this.#service, pool, one, facts))
-      const isUntouched = (): boolean =>
-        pool.feed === 'file' &&
-        network.episodes.length === 0 &&
-        pool.addresses.every((one) => !network.origins.mayHaveFailed(one, 0))
-      if (views.every(isWell)) this.#ready.add(pool)
-      else if (this.#ready.has(pool) || (world.timeline.now > WARM_MS && !isUntouched())) this.#doubted.add(pool)
+      if (views.every((facts) => this.#hasEnough(pool, facts, isHealthy))) this.#ready.add(pool)
+      else if (timeline.now >= WARM_MS && !views.every((facts) => this.#hasEnough(pool, facts, isSound)))
+        this.#doubted.add(pool)
     }
     for (const { from, body } of outside.notices.slice(this.#notices)) {
       const { text, subject, incident } = body as { text: string; subject: string; incident?: IncidentBody }
@@ -47,14 +40,26 @@ export class RoutineJudge {
     this.#notices = outside.notices.length
   }
 
-  readonly judge = ({ world, client, answer, breaks }: Sample): void => {
+  readonly judge = ({ world, client, answer, facts, breaks }: Sample): void => {
     const [usual] = preferenceOf(client)
     const own = usual === undefined ? [] : addressesOf(usual, client.family)
-    if (own.length === 0 || !world.demands('C3', !this.#isSteady(usual!) && 'EC3')) return
+    if (own.length === 0 || !this.#hasEnough(usual!, facts, isHealthy)) return
+    if (!world.demands('C3', !this.#isSteady(usual!) && 'EC3')) return
     if (!own.some((address) => answer.includes(address))) breaks('C3', `${usual!.site} has always had enough up`)
+  }
+
+  #hasEnough(pool: Pool, facts: Facts, isUp: (fact: Fact) => boolean): boolean {
+    if (facts(pool.addresses[0]!).isDrained !== false) return false
+    return [...new Set(pool.addresses.map(familyOf))].every((family) =>
+      hasEnough(this.#service, pool, family, facts, isUp),
+    )
   }
 
   #isSteady(pool: Pool): boolean {
     return this.#ready.has(pool) && !this.#doubted.has(pool)
   }
+}
+
+function isSound({ listing, result }: Fact): boolean {
+  return listing === 'listed' && (result === 'up' || result === 'sound')
 }

@@ -85,7 +85,7 @@ export class Owner {
       const latest = this.#lists.writes.findLast(({ knownAt }) => knownAt.has(server))
       if (latest === undefined || hasHad(world, 'clock', server.name, LEASE_MS)) return undefined
       if (world.timeline.now < latest.sentAt + LEASE_MS - BEAT_MS) return 'listed'
-      return this.#isRenewing || latest !== this.#lists.writes.at(-1) ? undefined : 'lapsed'
+      return latest === this.#lists.writes.at(-1) ? 'lapsed' : undefined
     }
     const listings = this.#lists.candidates(server).map(({ addresses }): Listing => {
       if (addresses.includes(address)) return 'listed'

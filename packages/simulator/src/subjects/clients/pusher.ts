@@ -8,6 +8,12 @@ import type { Contacts } from './contacts.ts'
 import { CHECKS, PUSH_TTL_MS } from './services.ts'
 import { HEARD_MS, type Result } from './votes.ts'
 
+/**
+ *   expired    its last push has ended, so it is down or unconfirmed
+ *   stranded   it pushed "ok" until the site of its server burnt, and stands elsewhere
+ */
+export type PushResult = Result | 'expired' | 'stranded'
+
 /** An endpoint that pushes its state, always to the same server. */
 export class Pusher {
   readonly #address: string
@@ -24,27 +30,27 @@ export class Pusher {
     preparations.push((world) => void this.#keepPushing(world))
   }
 
-  /**
-   * Undefined if the pushes may say one thing or another. `stranded`: it pushed "ok" until the site of its server burnt, and stands
-   * elsewhere. `listedMs` is the time for which the server has surely had the endpoint.
-   */
-  resultAt(world: World, server: ServerMachine, contacts: Contacts, listedMs: number): Result | 'stranded' | undefined {
+  /** Undefined if the pushes may say one thing or another. `listedMs`: for how long the server has surely had the endpoint. */
+  resultAt(world: World, server: ServerMachine, contacts: Contacts, listedMs: number): PushResult | undefined {
     const { network, timeline, layout } = world
     const [{ now }, receiver, run] = [timeline, world.server(this.#receiver), this.#run]
-    const { sureMs, unsureMs, isLost } = contacts.between(server, receiver)
+    const { sureMs, unsureMs, lostMs, isLost } = contacts.between(server, receiver)
     const overMs = PUSH_TTL_MS + 3 * BEAT_MS
     if (!Number.isFinite(this.#offeredAt) && listedMs > overMs && network.origins.conditionOf(this.#address) === 'off')
       return Number.isFinite(this.#acknowledgedAt) ? undefined : 'never'
-    if (run !== undefined && Math.min(now - run.from, sureMs) > HEARD_MS && now - run.to < PUSH_TTL_MS / 2) return 'up'
-    if (now - this.#offeredAt < overMs) return undefined
+    if (run !== undefined && Math.min(now - run.from, sureMs) > HEARD_MS && now - run.to < PUSH_TTL_MS - BEAT_MS)
+      return 'up'
+    const silentMs = Math.max(now - this.#offeredAt, lostMs)
+    const otherwise = Math.min(silentMs, listedMs) > overMs ? 'expired' : undefined
+    if (now - this.#offeredAt < overMs) return otherwise
     // The server has surely got the last push.
     const sinceMs = now - this.#acknowledgedAt
-    if (listedMs < sinceMs + CALL_MS) return undefined
+    if (listedMs < sinceMs + CALL_MS) return otherwise
     if (sureMs > Math.max(overMs, sinceMs)) return 'down'
     const { site } = receiver.member
     const isBurnt = isLost && network.has('burn', site) && Math.abs(sinceMs - unsureMs) < CALL_MS
     if (!isBurnt || run === undefined || run.to - run.from < PUSH_TTL_MS || network.episodes.length > 1)
-      return undefined
+      return otherwise
     return siteOf(layout, this.#address) === site ? 'down' : 'stranded'
   }
 

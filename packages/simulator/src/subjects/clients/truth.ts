@@ -6,14 +6,14 @@ import type { World } from '../../world/world.ts'
 import type { Moment } from '../sources/hearing.ts'
 import { Contacts } from './contacts.ts'
 import type { Listing, Owner } from './owner.ts'
-import type { Pusher } from './pusher.ts'
+import type { Pusher, PushResult } from './pusher.ts'
 import { addressesOf, CHECKS, type Pool, type Service } from './services.ts'
-import { HEARD_MS, type Result, Votes } from './votes.ts'
+import { HEARD_MS, Votes } from './votes.ts'
 
 /** What a server must know of an endpoint by now. A field is undefined if the server may believe one thing or another. */
 export interface Fact {
   readonly listing: Listing | undefined
-  readonly result: Result | 'stranded' | undefined
+  readonly result: PushResult | undefined
   readonly isDrained: boolean | undefined
 }
 
@@ -28,16 +28,27 @@ export function isDead({ result }: Fact): boolean {
   return result === 'disputed' || result === 'down' || result === 'never'
 }
 
+/** Nobody says that it is up, but it need not be down. */
+export function isUnconfirmed({ result }: Fact): boolean {
+  return result === 'expired' || result === 'stranded'
+}
+
 /** It cannot be a client's healthy address. */
 export function isOut(fact: Fact): boolean {
   return fact.listing === 'removed' || isDead(fact)
 }
 
 /** Whether a pool surely has enough endpoints of a family up for `panic` and `min_healthy`. */
-export function hasEnough({ panic }: Service, pool: Pool, family: Family, facts: Facts): boolean {
+export function hasEnough(
+  { panic }: Service,
+  pool: Pool,
+  family: Family,
+  facts: Facts,
+  isUp: (fact: Fact) => boolean = isHealthy,
+): boolean {
   const all = addressesOf(pool, family).map(facts)
   const counting = all.filter(({ listing, result }) => listing !== 'removed' && result !== 'never')
-  return all.filter(isHealthy).length >= Math.max(pool.minHealthy ?? 1, panic * counting.length)
+  return all.filter(isUp).length >= Math.max(pool.minHealthy ?? 1, panic * counting.length)
 }
 
 /** The callers of one service. */
@@ -108,8 +119,11 @@ export class Truth {
   }
 
   #resultAt(world: World, server: ServerMachine, address: string, listedMs: number): Fact['result'] {
-    if (listedMs < CHECKS[this.#service.check].intervalMs + HEARD_MS) return undefined
     const pusher = this.#callers.pushers.get(address)
-    return pusher ? pusher.resultAt(world, server, this.#contacts, listedMs) : this.votes.resultAt(server, address)
+    const result = pusher
+      ? pusher.resultAt(world, server, this.#contacts, listedMs)
+      : this.votes.resultAt(server, address)
+    if (listedMs >= CHECKS[this.#service.check].intervalMs + HEARD_MS) return result
+    return result === 'up' || result === 'sound' ? 'sound' : undefined
   }
 }

@@ -9,10 +9,11 @@ import type { Timing } from './services.ts'
 /**
  * What the present votes on an endpoint must say at a server.
  *
+ *   sound      up, unless the votes are missing
  *   disputed   down, but some place may see it up
  *   never      it has failed every probe of every place
  */
-export type Result = 'up' | 'disputed' | 'down' | 'never'
+export type Result = 'up' | 'sound' | 'disputed' | 'down' | 'never'
 
 /** A changed vote has reached the servers that hear its writer. */
 export const HEARD_MS: number = BEAT_MS + 500
@@ -86,7 +87,7 @@ export class Votes {
   resultAt(server: Machine, address: string): Result | undefined {
     const { fallMs, riseMs } = this.#timings.get(address)!
     const places = new Map<string, [worst: Vote, best: Vote]>()
-    let [mayBeSeenUp, hasFailed] = [false, false]
+    let [mayBeSeenUp, mayBeSeenDown, hasFailed] = [false, false, false]
     for (const [machine, { livedMs, outcomes }] of this.#probers) {
       const contact = this.#contacts.between(server, machine)
       if (contact.isLost) continue
@@ -102,12 +103,14 @@ export class Votes {
       const [worstSum, bestSum] = places.get(machine.member.site) ?? [0, 0]
       places.set(machine.member.site, [worstSum + weigh(worst), bestSum + weigh(best)])
       mayBeSeenUp ||= mayBeUp
+      mayBeSeenDown ||= mayBeDown
       hasFailed ||= isVoting && (machine === server || sentAt - blindAt >= DETAILS_MS)
     }
     const count = (side: 0 | 1): Vote => [...places.values()].reduce((sum, one) => sum + weigh(one[side]), 0)
     if (count(0) > 0) return 'up'
     if (count(1) < 0) return mayBeSeenUp ? 'disputed' : 'down'
-    return hasFailed && !this.#everPassed.has(address) ? 'never' : undefined
+    if (!this.#everPassed.has(address)) return hasFailed ? 'never' : undefined
+    return mayBeSeenDown ? undefined : 'sound'
   }
 
   /** Whether a server votes an address down itself, if it fails. */

@@ -1,0 +1,91 @@
+import { Coverage } from '../../coverage.ts'
+import { countMoves } from '../../flapping-moves.ts'
+import { beginHistory, faultStep, WARM_MS } from '../../history.ts'
+import { play } from '../../play.ts'
+import { layoutOf } from '../../world/layout.ts'
+import { addService } from './clients.ts'
+import { rollingDeploys, spellStep } from './routine.ts'
+
+const [AMS, ORD] = ['10.1.1.1', '10.2.1.1']
+const FENCE = { clients: 'ams', sites: ['ams'] }
+
+/** Plays a service with a pool at each of two sites. The promise must hold, and must really have been judged. */
+async function expectKept(promise, { ams, ord, ...keys }, busyMs, addSteps) {
+  const history = beginHistory(1, { ...layoutOf(['ams', 'ord'], { isSigned: false }), hasDownAfter: true }, busyMs)
+  const pools = [
+    { owner: 'shop', site: 'ams', addresses: [AMS], feed: 'file', ...ams },
+    { owner: 'shop', site: 'ord', addresses: [ORD], feed: 'file', ...ord },
+  ]
+  const service = {
+    name: 'shop',
+    pools,
+    policy: 'failover',
+    check: 'quick',
+    panic: 0.5,
+    missingFamily: 'same_site',
+    ...keys,
+  }
+  const owners = [...addService(history, service, 'ns1').owners.values()]
+  history.steps.push(...(addSteps({ service, owners, history }) ?? []))
+  const coverage = new Coverage()
+  expect((await play({ ...history, endMs: WARM_MS + busyMs }, undefined, coverage)).breach).toBeUndefined()
+  expect(coverage.judged(promise)).toBeGreaterThan(10)
+  return coverage
+}
+
+const spell = (addresses, condition, afterS, forS = 1000) =>
+  spellStep({ addresses, condition, atMs: WARM_MS + afterS * 1000, forMs: forS * 1000 })
+
+test('after both sites have flapped, clients get the one that is up', () =>
+  expectKept('C1', {}, 60_000, () => [
+    ...[1, 10, 20, 30].map((afterS) => spell([AMS, ORD], 'erring', afterS, 6)),
+    spell([AMS], 'erring', 35),
+  ]))
+
+test.each(['quick', 'pushed'])('a spare address with the check "%s" gets nobody when all checks fail', (check) =>
+  expectKept('C2', { check, ord: { addresses: [ORD, '10.2.1.99'], spare: '10.2.1.99' } }, 40_000, () => [
+    spell([AMS, ORD], 'erring', 1),
+  ]),
+)
+
+test('an overloaded site keeps the clients of one that is switched off', () =>
+  expectKept('C2', {}, 50_000, () => [spell([AMS], 'off', 1), spell([ORD], 'overloaded', 25)]))
+
+test.each([
+  ['manual failback', 'manual', undefined],
+  ['a ramp', 'failover', 120_000],
+])('three rolling deploys with %s move nobody and page nobody', async (_, policy, rampMs) => {
+  const ams = { addresses: [AMS, '10.1.1.2', '10.1.1.3'], minHealthy: 2 }
+  const coverage = await expectKept('C3', { policy, ams }, 90_000, ({ service, history }) => {
+    history.settings.rampMs = rampMs
+    return rollingDeploys(service, service.pools[0], WARM_MS + 1000, 3).map(spellStep)
+  })
+  expect(coverage.print()).not.toContain('EC3')
+})
+
+test('a pool that fails in every minute stops moving its clients after five failures', async () => {
+  expect([...(await countMoves(1, 8)).values()].filter((moves) => moves === 0 || moves > 9)).toEqual([])
+})
+
+test('with manual failback, clients stay at the second site after it has stumbled', () =>
+  expectKept('C4', { policy: 'manual' }, 50_000, () => [
+    spell([AMS], 'erring', 1, 35),
+    spell([ORD], 'overloaded', 20, 6),
+  ]))
+
+test('clients behind a fence keep their only address when its lease ends', () =>
+  expectKept('C5', { fence: FENCE, ams: { feed: 'lease' } }, 50_000, ({ owners }) => owners[0].stopRenewing(WARM_MS)))
+
+test('a server whose disk hangs leaves a dead site', () =>
+  expectKept('C6 disk', { ams: { feed: 'lease' } }, 40_000, () => [
+    faultStep({ kind: 'hung', at: 'ns2' }, WARM_MS),
+    spell([AMS], 'erring', 15),
+  ]))
+
+test('clients are not sent to the burnt site whose server got all pushes', () =>
+  expectKept('C6 pushes', { check: 'pushed' }, 50_000, () => [faultStep({ kind: 'burn', at: 'ams' }, WARM_MS + 5000)]))
+
+test('status names the clients behind a fence whose nested service is empty', () =>
+  expectKept('A1', { fence: FENCE, ams: { owner: 'inner', feed: 'site' } }, 30_000, ({ owners }) =>
+    owners[0].list(WARM_MS, []),
+  ))
