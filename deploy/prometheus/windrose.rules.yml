@@ -36,7 +36,7 @@ groups:
           unless on (instance, site) windrose_site_endpoints{verdict="up"} > 0
         for: 1m
         labels: { severity: ticket }
-        annotations: { summary: "All endpoints at {{ $labels.site }} are down; its clients go to other sites" }
+        annotations: { summary: "All endpoints at {{ $labels.site }} are down or flapping: see windrose status" }
       - alert: WindroseEndpointDown
         expr: windrose_service_endpoints{verdict="down"} > 0
         for: 5m

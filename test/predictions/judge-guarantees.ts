@@ -146,7 +146,6 @@ async function judgeMoment(fleet, proofs, past) {
     if (most !== undefined && isPartial) continue
     // An endpoint that has returned and flaps is not seen up yet, so others are preferred.
     if (guarantee.lost !== undefined && flapping.some(({ checks }) => checks === 'up')) continue
-    if (flapping.length > 0 && isAssumed(proof, /flap/)) continue
     // Rule: drained sites are lost in addition. If that breaks a guarantee, `status` says so.
     const lost = doubt === undefined ? dead : [...new Set([...dead, ...past.drained])]
     if (lost.length > most) continue

@@ -39,6 +39,12 @@ const FAULTS: Readonly<Record<string, readonly [alert: string, metrics: Series]>
     { [`windrose_service_endpoints{${WEB},verdict="down"}`]: ALWAYS(5000) },
   ],
   'all endpoints of a service': ['WindroseUsersAffected', problem('service_unhealthy')],
+  'all endpoints inside a fence, or of one address family': ['WindroseUsersAffected', problem('service_unhealthy')],
+  'the server that endpoints push to': ['WindroseCannotCheck', problem('endpoints_unconfirmed')],
+  'a pool, repeatedly': [
+    'WindroseEndpointFlapping',
+    { [`windrose_service_endpoints{${WEB},verdict="flapping"}`]: ALWAYS(3) },
+  ],
   'an endpoint, repeatedly': [
     'WindroseEndpointFlapping',
     { [`windrose_service_endpoints{${WEB},verdict="flapping"}`]: ALWAYS(1) },
