@@ -1,6 +1,6 @@
 import { basename, dirname } from 'node:path'
 import { type Disk, type Draft, type FileInfo, reasonOf } from '@windrose/system'
-import { HUNG_POLL_MS, type SimulatedProcess } from './process.ts'
+import type { SimulatedProcess } from './process.ts'
 
 /** The octets of a file. Adding to them copies nothing, and leaves them as they are for a backup. */
 class Content {
@@ -104,7 +104,6 @@ export function openDisk(files: Files, process: SimulatedProcess): Disk {
     return { dev: 1, ino, size: content.length, mtimeMs: changedAt, ctimeMs: changedAt, isFile: () => true }
   }
   const change = (run: () => void): void => {
-    process.waitForDisk()
     if (process.step()) run()
   }
   const grow = (path: string, run: () => void): void => {
@@ -150,6 +149,8 @@ export function openDisk(files: Files, process: SimulatedProcess): Disk {
 }
 
 const WRITE_MS = 20
+/** A write that hangs ends at most so long after the fault. */
+const HUNG_POLL_MS = 250
 
 async function collect(write: (draft: Draft) => Promise<void>): Promise<Buffer> {
   let pieces: Buffer[] = []

@@ -14,7 +14,6 @@ export class SimulatedProcess {
   readonly startedAt: number
   readonly #timeline: Timeline
   #isAlive = true
-  #isBlocked = false
   #stepsLeft = Number.POSITIVE_INFINITY
 
   constructor(member: Member, timeline: Timeline, network: Network, chance: Draw) {
@@ -53,16 +52,10 @@ export class SimulatedProcess {
     return this.#isAlive
   }
 
-  /** Call it for each synchronous write. If the disk hangs, so does the main thread, while the answering threads go on. */
-  waitForDisk(): void {
-    this.#isBlocked = this.network.has('hung', this.member.name)
-  }
-
   #after(ms: number, run: () => unknown): Cancel {
     const attempt = (): void => {
       if (!this.#isAlive) return
-      if (this.#isBlocked) this.waitForDisk()
-      const pauseMs = this.#isBlocked ? HUNG_POLL_MS : this.network.pauseMs(this.member)
+      const pauseMs = this.network.pauseMs(this.member)
       if (pauseMs > 0) cancel = this.#timeline.after(pauseMs, attempt)
       else run()
     }
@@ -79,6 +72,3 @@ export class SimulatedProcess {
     return () => cancel()
   }
 }
-
-/** A write that hangs ends at most so long after the fault. */
-export const HUNG_POLL_MS = 250

@@ -99,6 +99,7 @@ const HARMLESS: readonly FaultKind[] = [
   'emptied',
   'storeless',
   'full',
+  'hung',
 ]
 const NOWHERE = '10.99.80.1'
 const SUBNET = 80

@@ -62,7 +62,7 @@ export function allDownJudge(votes: Votes, wasSilent: (address: string) => boole
     const usual = preferenceOf(client)[0]?.addresses.filter((address) => reachable.includes(address)) ?? []
     const isPlain = addresses.map(facts).every(({ result, isDrained }) => result !== 'disputed' && isDrained === false)
     if (isPlain && service.policy !== 'manual' && usual.length > 0 && !usual.some((one) => answer.includes(one)))
-      breaks('C2', `its usual site has ${usual[0]}, which is no worse`)
+      breaks('C2', `its usual site has ${usual[0]}, which only fails its check`)
   }
 }
 

@@ -34,13 +34,13 @@ export class Checks {
         const isRepeated = last !== undefined && (last.isRepeated || now - last.at > 1000)
         this.#doubts.set(address, { at: now, isRepeated, mayFlap: false })
       } else if (isApart && last !== undefined && now < last.at + RISE_MS) {
-        // Rule: an endpoint that recovers while votes are missing may flap when they return.
+        // EH5: an endpoint that recovers while votes are missing may flap when they return.
         this.#doubts.set(address, { ...last, mayFlap: true })
       }
     }
   }
 
-  /** Since when it has surely been up; that may lie ahead. Rule: others are preferred to an endpoint that fails repeatedly. */
+  /** Since when it has surely been up; that may lie ahead. EH5: others are preferred to an endpoint that fails repeatedly. */
   upSince(address: string): number {
     if (!this.#pool.isChecked) return 0
     const doubt = this.#doubts.get(address)

@@ -54,8 +54,9 @@ export function addChurn(history: History, atMs: number, isLeased: boolean): voi
   judges.push((world) => {
     const { network, timeline } = world
     if (before === undefined || timeline.now < history.endMs) return
-    // Rule: a removal is remembered for 30 days, or for 2 days beyond the lease. Daily work may add a day.
-    if (network.skippedMs < (isLeased ? 4 : 32) * DAY_MS || network.faultsWithin(CALM_MS).length > 0) return
+    // Daily work may add a day.
+    const isRemembered = network.skippedMs < (isLeased ? 4 : 32) * DAY_MS
+    if (!world.demands('S9', isRemembered ? 'ES15' : network.faultsWithin(CALM_MS).length > 0 && 'ES1')) return
     for (const [place, octets] of sizesOf(world)) {
       const grown = octets - (before.get(place) ?? 0)
       if (grown > GROWTH_OCTETS)

@@ -95,7 +95,7 @@ export class EndpointFile {
   }
 
   /**
-   * Rule: the last change that a running server saw counts, and the first reading of a new server does not replace what another living
+   * ES13: the last change that a running server saw counts, and the first reading of a new server does not replace what another living
    * server still reads. A file that cannot be read keeps its last list.
    */
   #claim(moment: Moment, server: ServerMachine, address: string): Claim | undefined {

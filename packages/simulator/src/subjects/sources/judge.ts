@@ -22,14 +22,18 @@ export function addJudge(history: History, pool: Pool, ownerOf: (checks: Checks)
       // S5 lets a wrong clock act on its own server while it is wrong. A starved server does everything late.
       if (hasHad(world, 'clock', name, RECOVERY_MS) || hasHad(world, 'starved', name, RECOVERY_MS)) {
         watches.delete(process)
+        world.excuse('S1', hasHad(world, 'clock', name, RECOVERY_MS) ? 'ES4' : 'EH2')
         // Owners remember what a server has had to list.
         for (const address of [...pool.living, ...pool.dead]) owner.claim(moment, server, address)
         continue
       }
       const answer = ask(world, server, pool.name)
       if (answer === undefined) continue
-      // Rule: a server with an empty disk that has not heard its fleet knows nothing. S6 has a judge of its own.
-      if (answer.rcode === 'SERVFAIL' && Number.isFinite(hearing.forgotAt)) continue
+      // ES2: a server with an empty disk that has not heard its fleet knows nothing. S6 has a judge of its own.
+      if (answer.rcode === 'SERVFAIL' && Number.isFinite(hearing.forgotAt)) {
+        world.excuse('S1', 'ES2')
+        continue
+      }
       if (!watches.has(process)) watches.set(process, new Watch(owner, checks, server, history.settings.rampMs ?? 0))
       await watches.get(process)!.judge(moment, answer)
     }
@@ -85,6 +89,7 @@ class Watch {
     const breach = (promise: string, why: string): void =>
       world.breach(promise, `${this.#server.name} answers ${printAnswer(answer)} for ${pool.name}, although ${why}`)
 
+    this.#count(moment, serving)
     const missing = serving.find((address) => !answer.addresses.includes(address))
     if (missing !== undefined && missing !== pool.fixed) return breach('S1', `${missing} is up, and its owner wants it`)
     for (const address of answer.addresses) {
@@ -102,6 +107,15 @@ class Watch {
     if (failure !== undefined) await this.#demand(moment, 'source_failing', failure)
   }
 
+  /** Each address is a sample: of S1 if its owner wants it, and of S3 if not. */
+  #count({ world }: Moment, serving: readonly string[]): void {
+    for (const [address, { claim }] of this.#claims) {
+      if (claim === undefined) world.excuse('S1', 'ES1')
+      else if (claim !== 'listed') world.judged('S3')
+      else if (world.network.isUp(address)) world.demands('S1', !serving.includes(address) && 'ES16')
+    }
+  }
+
   #mustServe(address: string, now: number): boolean {
     const { claim, since } = this.#claims.get(address)!
     if (claim !== 'listed' || this.#checks.upSince(address) > now) return false
@@ -113,10 +127,10 @@ class Watch {
     if (address === this.#owner.pool.standby) return serving.length > 0 ? 'is of a later priority' : undefined
     const { claim, since } = this.#claims.get(address) ?? { claim: 'removed', since: 0 }
     if (claim === 'removed') return 'is not wanted by its owner'
-    // Rule: lapsed endpoints with checks are answered while a client that may use them has no healthy listed endpoint.
+    // ES10: lapsed endpoints with checks are answered while a client that may use them has no healthy listed endpoint.
     if (claim === 'lapsed' && (!this.#owner.pool.isChecked || serving.length > 0)) return 'has no lease any more'
     if (claim !== 'dropped') return undefined
-    // Rule: what a list drops stays for the grace period at most, if it was more than half, or no other endpoint is up.
+    // ES11: what a list drops stays for the grace period at most, if it was more than half, or no other endpoint is up.
     if (now - since > GRACE_MS + SLACK_MS) return `was dropped before ${printTime(since)}, and its grace period is over`
     const isAllUp = [...this.#claims].every(
       ([other, { claim }]) => claim === 'dropped' || claim === 'removed' || serving.includes(other),
@@ -128,16 +142,17 @@ class Watch {
   /** An address that would give the client a healthy endpoint, if the answer has none. */
   #findSaviour({ world, now }: Moment, { addresses }: Answer): string | undefined {
     const { pool } = this.#owner
-    if (addresses.some((address) => !pool.isChecked || !pool.dead.includes(address))) return undefined
     // To such a machine the dead addresses are up.
-    if (world.network.episodes.some(({ fault }) => fault.kind === 'flatterer')) return undefined
+    const isMisled = world.network.episodes.some(({ fault }) => fault.kind === 'flatterer')
     for (const [address, at] of this.#servedAt) {
       if (address === pool.fixed) continue
       const upSince = this.#checks.upSince(address)
       // C5: a last resort outlasts a failure of less than five minutes.
       const hasOutlasted =
         upSince <= now && upSince - (this.#heldAt.get(address) ?? Number.NEGATIVE_INFINITY) < FAILING_MS
-      if ((upSince <= at || hasOutlasted) && now < this.#owner.savesUntil(address, at) - SLACK_MS) return address
+      if (!(upSince <= at || hasOutlasted) || now >= this.#owner.savesUntil(address, at) - SLACK_MS) continue
+      const isServed = addresses.some((one) => !pool.isChecked || !pool.dead.includes(one))
+      return world.demands('S2', isMisled && 'EH4') && !isServed ? address : undefined
     }
     return undefined
   }
@@ -146,9 +161,10 @@ class Watch {
   async #demand({ world, now }: Moment, kind: string, why: string): Promise<void> {
     if (now - (this.#askedAt.get(kind) ?? -STATUS_MS) < STATUS_MS) return
     this.#askedAt.set(kind, now)
+    world.judged('S10')
     const { name } = this.#owner.pool
     const problems = (await read(world, this.#server, 'GET /api/v1/status'))?.body.problems
     if (problems?.some((one) => one.kind === kind && `${one.subject} ${one.message}`.includes(name)) !== false) return
-    world.breach('sources in status', `${this.#server.name} has no problem ${kind} that names ${name}, although ${why}`)
+    world.breach('S10', `${this.#server.name} has no problem ${kind} that names ${name}, although ${why}`)
   }
 }

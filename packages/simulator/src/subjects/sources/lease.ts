@@ -58,17 +58,17 @@ export class Lease {
     for (const write of this.#ledger.writes) {
       if (!write.isAcknowledged || write.addresses.length === 0 || this.#counted.has(write)) continue
       this.#counted.add(write)
-      // Rule: a renewal in the last 2 s of a lease may reach the other servers too late.
+      // ES9: a renewal in the last 2 s of a lease may reach the other servers too late.
       if (this.#safeUntil < write.doneAt + BEAT_MS) this.#unbroken = []
       this.#unbroken.push(write)
       this.#paidUntil = write.sentAt + this.#lengthMs
     }
-    // Rule: a renewal is lost with the disk of its server.
+    // ES3: a renewal is lost with the disk of its server.
     if (hearing.forgetful.length > 0) {
       this.#unbroken = this.#unbroken.filter(({ knownAt }) => knownAt.size > 0)
       this.#paidUntil = (this.#unbroken.at(-1)?.sentAt ?? Number.NEGATIVE_INFINITY) + this.#lengthMs
     }
-    // Rule: while a server that the others know is not heard, an overdue endpoint stays unless it is down for five minutes.
+    // ES9: while a server that the others know is not heard, an overdue endpoint stays unless it is down for five minutes.
     const { silentSince, forgotAt, isAcquainted } = hearing
     const isSpared =
       isAcquainted &&
@@ -76,14 +76,14 @@ export class Lease {
       forgotAt < this.#paidUntil - this.#lengthMs - REJOIN_MS
     this.#safeUntil = isSpared ? Math.max(this.#safeUntil, this.#paidUntil) : this.#paidUntil
     if (isSpared && this.#safeUntil > silentSince + 2 * BEAT_MS && this.#unbroken.length > 0) {
-      // Rule: after such a time a lease has as much left as that time took, up to its length.
+      // ES9: after such a time a lease has as much left as that time took, up to its length.
       const leftMs = Math.min(this.#lengthMs, now - silentSince - SILENCE_MS) - BEAT_MS
       this.#safeUntil = Math.max(this.#safeUntil, now + Math.max(leftMs, MARGIN_MS))
     }
     if (this.#safeUntil < now + MARGIN_MS || world.network.has('days', FLEET)) this.#unbroken = []
   }
 
-  /** Rule: a lease ends up to three beats late, and a server counts its whole length from when it first sees it. */
+  /** ES9: a lease ends up to three beats late, and a server counts its whole length from when it first sees it. */
   #observeEnd({ world, hearing, now }: Moment): void {
     const renewedAt = Math.max(0, ...this.#ledger.writes.map(({ doneAt }) => doneAt))
     const dueAt = (since: number): number => since + this.#lengthMs + LATE_MS
@@ -94,7 +94,7 @@ export class Lease {
       for (const { process } of world.servers) this.#ended.add(process)
       this.#endedAfterMs = Math.min(this.#endedAfterMs, world.network.skippedMs)
     }
-    // Rule: it is a last resort for a day at most. A server that has lost its disk may have seen it end only now.
+    // ES10: it is a last resort for a day at most. A server that has lost its disk may have seen it end only now.
     this.#isLastResort = world.network.skippedMs <= this.#endedAfterMs || Number.isFinite(hearing.forgotAt)
   }
 }

@@ -58,7 +58,7 @@ export class Ledger {
     if (outcome === 'refused') this.writes = this.writes.filter((one) => one !== write)
   }
 
-  /** Rule: a write that reached no other server before its server lost its disk is lost. */
+  /** ES3: a write that reached no other server before its server lost its disk is lost. */
   spread({ world: { servers }, hearing, now }: Moment): void {
     for (const { knownAt } of this.writes) {
       for (const server of hearing.forgetful) knownAt.delete(server)
@@ -98,7 +98,7 @@ const LATEST = 3
 /** A starved server may take a request after its caller has given up. */
 const STARVED_MS = 10_000
 
-/** Rule: of two writes that did not know of each other, the later one by the clocks counts. */
+/** ES12: of two writes that did not know of each other, the later one by the clocks counts. */
 function replaces(later: Write, write: Write): boolean {
   return later.knew.has(write) || (later.sentAt > write.doneAt && !later.isSkewed && !later.isRelative)
 }

@@ -76,7 +76,7 @@ export class Lists {
     })
   }
 
-  /** Rule: what a list of a whole site repeats unchanged counts only when its server has heard all others again. */
+  /** ES12: what a list of a whole site repeats unchanged counts only when its server has heard all others again. */
   #isContested({ hearing, now }: Moment, address: string): boolean {
     if (now >= hearing.wholeSince + REJOIN_MS) return false
     const { writes } = this.#ledger

@@ -7,7 +7,7 @@ export type Reading = readonly string[] | undefined
 
 /** Every server has read a change, and has heard what the others read, or that they are gone. */
 export const SETTLE_MS = 15_000
-/** Rule: servers that disagree for more than 30 s beyond the TTL are a problem. */
+/** ES14: servers that disagree for more than 30 s beyond the TTL are a problem. */
 const DISAGREEMENT_MS: number = 30_000 + SETTLE_MS
 
 /** What each server may have read lately. */
@@ -58,7 +58,7 @@ export class Readings {
   }
 }
 
-/** Rule: a server that reaches a store again may find an old list there, and keeps it until it knows who else is alive. */
+/** ES14: a server that reaches a store again may find an old list there, and keeps it until it knows who else is alive. */
 export function hasJustFoundStore({ world: { network, layout }, now }: Moment, { member }: ServerMachine): boolean {
   const reaches = (state: Network): boolean => layout.stores.some((store) => state.reachesStore(member, store))
   return reaches(network) && !network.statesSince(now - SETTLE_MS).every(reaches)

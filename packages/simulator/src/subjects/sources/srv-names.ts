@@ -132,7 +132,7 @@ export class SrvName {
   }
 
   /**
-   * Rule: an address is listed if at least half of the living servers that get a non-empty answer have it, and an empty answer counts
+   * ES13: an address is listed if at least half of the living servers that get a non-empty answer have it, and an empty answer counts
    * only if none gets another. A source that cannot be read keeps its last list.
    */
   #claim(moment: Moment, server: ServerMachine, address: string): Claim | undefined {
@@ -153,7 +153,7 @@ export class SrvName {
     listed.delete(address)
     // A server that was just heard still counts with the last reading that has arrived.
     if (possible.some((one) => !sure.includes(one))) return undefined
-    // Rule: a server that has found nothing since its start keeps the list until it hears the server that wrote it.
+    // ES13: a server that has found nothing since its start keeps the list until it hears the server that wrote it.
     const { reading, from } = this.#readings.last(server)
     const isNew = reading?.length === 0 && from < server.process!.startedAt + SETTLE_MS
     if (isNew && sure.length < moment.world.servers.length) return undefined

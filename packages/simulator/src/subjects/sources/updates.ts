@@ -21,7 +21,7 @@ import { addJudge } from './judge.ts'
 import { Ledger, type Outcome, type Wish } from './ledger.ts'
 import { addPool, drawPoolOptions, drawTimes, FIRST_MS, GRACE_MS, type Pool, type PoolOptions } from './pool.ts'
 
-/** Machines that share a key for DNS UPDATE. Rule: an UPDATE counts for each address alone. */
+/** Machines that share a key for DNS UPDATE. ES12: an UPDATE counts for each address alone. */
 export class Updates {
   readonly pool: Pool
   readonly #history: History
