@@ -157,7 +157,8 @@ export class World {
         err?: { code?: string; stack: string }
       }
       this.trace?.(`${name} logs ${event}: ${msg}`)
-      if (err !== undefined && err.code !== 'ENOSPC') this.breach('no bug', `${name} logs ${msg}: ${err.stack}`)
+      if (err !== undefined && !DISK_ERRORS.includes(err.code))
+        this.breach('no bug', `${name} logs ${msg}: ${err.stack}`)
     }
     return pino({ base: null, timestamp: false }, { write })
   }
@@ -187,6 +188,8 @@ export class World {
   }
 }
 
+/** The disk is full, or hangs. */
+const DISK_ERRORS: readonly unknown[] = ['ENOSPC', 'ETIMEDOUT']
 const SWITCH_OFF: readonly FaultKind[] = ['burn', 'killed', 'stopped', 'wiped', 'restored']
 /** A process dies after at most so many writes, or after this time. */
 const KILL_STEPS = 8
