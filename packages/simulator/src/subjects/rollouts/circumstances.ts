@@ -28,7 +28,13 @@ export class Circumstances {
       turnsFalse(states.map((state) => state.reachesStore(first.member, store)))
     const { stores } = this.#world.layout
     const keepsStore = stores.some((store) => states.every((state) => state.reachesStore(first.member, store)))
-    return this.#hearing.sureSince(first, first) < this.#sentAt - STARTING_MS && (keepsStore || !stores.some(hasLost))
+    const runsSince = this.#hearing.sureSince(first, first)
+    // A start lasts until the server has read all its stores.
+    const isStillReading = this.#world.network.episodes.some(
+      ({ fault, from, to }) =>
+        fault.kind === 'slow' && from < runsSince + STARTING_MS && to > this.#sentAt - STARTING_MS,
+    )
+    return runsSince < this.#sentAt - STARTING_MS && !isStillReading && (keepsStore || !stores.some(hasLost))
   }
 
   /** Whether a server that may be waited for has been held up in one of the ways of ER4. */

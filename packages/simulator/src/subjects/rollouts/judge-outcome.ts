@@ -28,7 +28,7 @@ export class OutcomeJudge {
     this.#hearing = hearingOf(history)
   }
 
-  /** Call it once for an attempt: at its end, or after ROLLOUT_MS. */
+  /** Call it once for an attempt: at its refusal or end, or after ROLLOUT_MS. */
   judge(world: World, attempt: Attempt, what: string): void {
     const around = new Circumstances(world, this.#hearing, attempt)
     const { promise = 'R2', exception, flaw } = this.#assess(attempt, around)

@@ -100,8 +100,9 @@ export class RolloutJudge {
   }
 
   #judgeAttempt(world: World, attempt: Attempt): void {
-    const { edition, server, sentAt, end } = attempt
-    if (end === undefined && world.timeline.now < sentAt + ROLLOUT_MS) return
+    const { edition, server, sentAt, response, end } = attempt
+    const isRefused = response !== undefined && response.status >= 300
+    if (end === undefined && !isRefused && world.timeline.now < sentAt + ROLLOUT_MS) return
     this.#judged.add(attempt)
     const what = edition === undefined ? `the rollback at ${server.name}` : `edition ${edition.number}`
     if (end !== undefined) this.#judgeEnd(world, attempt, end.rollout, what)
