@@ -63,7 +63,7 @@ export const CONDA_PEERS = {
 }
 
 /** The commits that slow tests pass to `buildRelease`. They are built before the tests start. */
-export const EARLIER_RELEASES = ['b7b9a8c8', '3ca5e60c']
+export const EARLIER_RELEASES = ['b7b9a8c8', '3ca5e60c', 'bcc11872']
 
 /** Makes sure that these peers are there. Without root, or off Debian, says what is missing and ends with 1. */
 export function installPeers(peers) {

@@ -24,7 +24,7 @@ let server: TestServer
 
 // The first run installs and builds the releases.
 beforeAll(() => {
-  for (const release of ['b7b9a8c8', '3ca5e60c']) programs[release] = programIn(buildRelease(release))
+  for (const release of ['b7b9a8c8', '3ca5e60c', 'bcc11872']) programs[release] = programIn(buildRelease(release))
 }, 1_800_000)
 
 // The server has no store, so that only its state directory remembers. It drains parts of two sites and revokes two tokens.
@@ -84,14 +84,17 @@ test.each([
   await eventually(countRevoked, (count) => count === 2)
 })
 
-test('3ca5e60c keeps partial drains and revocations in force, and what it clears stays cleared', async () => {
-  await restartAs('3ca5e60c')
-  expect(await drains()).toEqual(['site:ams 0.25', 'site:ord 0.25'])
-  expect((await server.verb('undrain', 'ams')).code).toBe(0)
-  expect(countRevoked()).toBe(2)
-  await putTokens('returns', 1)
-  await restartAs('today')
-  expect(await drains()).toEqual(['site:ord 0.25'])
-  await server.verb('undrain', 'ord')
-  expect(countRevoked()).toBe(1)
-})
+test.each(['3ca5e60c', 'bcc11872'])(
+  '%s keeps partial drains and revocations in force, and what it clears stays cleared',
+  async (release) => {
+    await restartAs(release)
+    expect(await drains()).toEqual(['site:ams 0.25', 'site:ord 0.25'])
+    expect((await server.verb('undrain', 'ams')).code).toBe(0)
+    expect(countRevoked()).toBe(2)
+    await putTokens('returns', 1)
+    await restartAs('today')
+    expect(await drains()).toEqual(['site:ord 0.25'])
+    await server.verb('undrain', 'ord')
+    expect(countRevoked()).toBe(1)
+  },
+)

@@ -11,13 +11,6 @@ import { buildRelease, programIn } from '../support/release-build.ts'
 import { startServer, type TestServer } from '../support/server.ts'
 import { metric, statusOf } from '../support/status.ts'
 
-let earlier: string
-
-// The first run installs and builds the release.
-beforeAll(() => {
-  earlier = programIn(buildRelease('b7b9a8c8'))
-}, 1_800_000)
-
 /** Runs a command of one release against a server. Returns its output. */
 async function verb(program: string, { api }: TestServer, ...args: string[]): Promise<string> {
   const running = new Running(process.execPath, [program, ...args, '--api', api])
@@ -26,12 +19,15 @@ async function verb(program: string, { api }: TestServer, ...args: string[]): Pr
 }
 
 describe.each([
-  ['without keys', false],
-  ['with keys', true],
-])('a fleet of b7b9a8c8 and this release, %s', (_, isSigned) => {
+  ['b7b9a8c8', 'without keys', false],
+  ['b7b9a8c8', 'with keys', true],
+  ['bcc11872', 'with keys', true],
+])('a fleet of %s and this release, %s', (release, _, isSigned) => {
+  const knowsSharesAndSources = release !== 'b7b9a8c8'
   const folder = mkdtempSync(join(tmpdir(), 'windrose-two-releases-'))
   const tokens = join(folder, 'tokens.yaml')
   const servers: TestServer[] = []
+  let earlier: string
   let redis: RedisServer
   let receiver: Origin
   let ams: TestServer
@@ -67,6 +63,8 @@ health:
   const answerOf = async ({ port }: TestServer): Promise<string> =>
     addresses(await dig('127.0.0.1', port, 'www.gslb.example')).join()
 
+  const batchOf = async ({ port }: TestServer) => addresses(await dig('127.0.0.1', port, 'batch.gslb.example'))
+
   const untilBothAnswer = async (address: string): Promise<void> => {
     await eventually(
       () => Promise.all(servers.map(answerOf)),
@@ -85,7 +83,9 @@ health:
     }
   }
 
+  // The first run installs and builds the release.
   beforeAll(async () => {
+    earlier = programIn(buildRelease(release))
     redis = await RedisServer.start()
     receiver = Origin.http('127.0.0.1', await freePort())
     await receiver.open()
@@ -97,7 +97,7 @@ health:
     ord = await startServer(filesOf('ord'), { control, early: true, program: earlier })
     servers.push(ord)
     for (const address of ['192.0.2.11', '192.0.2.12']) await push(address, 'ok')
-  })
+  }, 1_800_000)
 
   afterAll(async () => {
     for (const server of servers) {
@@ -111,21 +111,30 @@ health:
 
   test('both releases hear each other', untilBothHear)
 
-  test('b7b9a8c8 ignores a drain with a share, and the command says so', async () => {
-    const output = await verb(WINDROSE, ams, 'drain', 'ams', '--share', '99%', '--reason', 'a share')
-    expect(output).toMatch(/server ord\/ns1 runs .* ignores a drain with a share/)
-    expect(await answerOf(ord)).toBe('192.0.2.1')
-    await verb(WINDROSE, ams, 'undrain', 'ams')
-  })
+  if (knowsSharesAndSources) {
+    test('a drain with a share holds on both releases', async () => {
+      await verb(WINDROSE, ams, 'drain', 'ams', '--share', '99%', '--reason', 'a share')
+      await untilBothAnswer('192.0.2.2')
+      await verb(earlier, ord, 'undrain', 'ams')
+      await untilBothAnswer('192.0.2.1')
+    })
+  } else {
+    test('b7b9a8c8 ignores a drain with a share, and the command says so', async () => {
+      const output = await verb(WINDROSE, ams, 'drain', 'ams', '--share', '99%', '--reason', 'a share')
+      expect(output).toMatch(/server ord\/ns1 runs .* ignores a drain with a share/)
+      expect(await answerOf(ord)).toBe('192.0.2.1')
+      await verb(WINDROSE, ams, 'undrain', 'ams')
+    })
+  }
 
   test('a drain made on either release holds on both', async () => {
     await verb(WINDROSE, ams, 'drain', 'ams', '--reason', 'made on this release')
     await untilBothAnswer('192.0.2.2')
-    await verb(earlier, ord, 'drain', 'ord', '--reason', 'made on b7b9a8c8')
+    await verb(earlier, ord, 'drain', 'ord', '--reason', `made on ${release}`)
     await untilBothAnswer('192.0.2.3')
   })
 
-  test('b7b9a8c8 still hears a server that publishes more than eight parts', async () => {
+  test('the earlier release still hears a server that publishes more than eight parts', async () => {
     // An incident adds the part "told", and a revocation the part "revoked".
     await push('192.0.2.11', 'critical')
     expect((await windrose('keys', 'revoke', 'leaves', '--file', tokens)).code).toBe(0)
@@ -142,24 +151,47 @@ health:
     await untilBothHear()
   })
 
-  test('b7b9a8c8 goes on without the endpoints of a source, and the status says so', async () => {
-    await verb(WINDROSE, ams, 'endpoint', 'add', 'batch/sin/192.0.2.13')
-    await push('192.0.2.13', 'ok')
-    const batchOf = async ({ port }: TestServer) => addresses(await dig('127.0.0.1', port, 'batch.gslb.example'))
-    await eventually(
-      () => batchOf(ams),
-      (answer) => answer.includes('192.0.2.13'),
-    )
-    await eventually(
-      () => batchOf(ord),
-      (answer) => answer.join() === '192.0.2.12',
-    )
-    await eventually(
-      () => verb(WINDROSE, ams, 'status'),
-      (text) => text.includes('server ord/ns1 lacks 1 endpoint from sources'),
-    )
-    await untilBothHear()
-  })
+  if (knowsSharesAndSources) {
+    test('each release answers with a lease that the other took, and can remove it', async () => {
+      const untilBatchIs = async (...wanted: string[]): Promise<void> => {
+        for (const server of servers)
+          await eventually(
+            () => batchOf(server),
+            (answer) => answer.toSorted().join() === wanted.join(),
+          )
+      }
+      await verb(WINDROSE, ams, 'endpoint', 'add', 'batch/sin/192.0.2.13', '--for', '1h')
+      await verb(earlier, ord, 'endpoint', 'add', 'batch/sin/192.0.2.14', '--for', '1h')
+      await eventually(
+        () => statusOf(ams),
+        ({ endpoints }) => endpoints.filter(({ source }) => source !== undefined).length === 2,
+      )
+      for (const address of ['192.0.2.13', '192.0.2.14']) await push(address, 'ok')
+      await untilBatchIs('192.0.2.12', '192.0.2.13', '192.0.2.14')
+      await verb(earlier, ord, 'endpoint', 'remove', 'batch/sin/192.0.2.13')
+      await verb(WINDROSE, ams, 'endpoint', 'remove', 'batch/sin/192.0.2.14')
+      await untilBatchIs('192.0.2.12')
+      await untilBothHear()
+    })
+  } else {
+    test('b7b9a8c8 goes on without the endpoints of a source, and the status says so', async () => {
+      await verb(WINDROSE, ams, 'endpoint', 'add', 'batch/sin/192.0.2.13')
+      await push('192.0.2.13', 'ok')
+      await eventually(
+        () => batchOf(ams),
+        (answer) => answer.includes('192.0.2.13'),
+      )
+      await eventually(
+        () => batchOf(ord),
+        (answer) => answer.join() === '192.0.2.12',
+      )
+      await eventually(
+        () => verb(WINDROSE, ams, 'status'),
+        (text) => text.includes('server ord/ns1 lacks 1 endpoint from sources'),
+      )
+      await untilBothHear()
+    })
+  }
 
   test('windrose upgrade goes forward and back, and loses neither a drain nor a query', async () => {
     const { overrides, version: earlierVersion } = await statusOf(ord)
