@@ -2,7 +2,7 @@ const { readFileSync, statSync } = require('node:fs')
 const { relative } = require('node:path')
 
 /** Files that take a minute or more, and then the other whole servers, as most of their time is spent waiting. */
-const FIRST = [/^test\/chaos\//, /^test\/(fuzz|releases|xdp)\//, /^test\//]
+const FIRST = [/^test\/chaos\//, /^(packages\/simulator|test\/(fuzz|predictions|releases|xdp))\//, /^test\//]
 
 /** The order of test files: `FIRST`, then those with random cases, then the largest. What would run alone at the end is short. */
 module.exports = class {

@@ -16,10 +16,11 @@ import { JEST, ROOT } from './run.mjs'
 
 /** @type {readonly Group[]} */
 export const GROUPS = [
-  { command: 'npm test', files: 'packages/|bench/|test/(predictions|scenarios)/|test/[^/]+$' },
+  { command: 'npm test', files: 'packages/(?!simulator/)|bench/|test/scenarios/|test/[^/]+$' },
   {
     command: 'npm run test:peers',
-    files: 'test/(browser|chaos|deploy|differential|fuzz|interop|process|releases|resources|xdp)/',
+    files:
+      'packages/simulator/|test/(browser|chaos|deploy|differential|fuzz|interop|predictions|process|releases|resources|xdp)/',
   },
   { command: 'npm run test:peers', files: 'test/manual/', needsCache: true },
   // It tests that npm installs windrose. It runs what it has installed in a network of its own.
