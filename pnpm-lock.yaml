@@ -38,6 +38,9 @@ importers:
       jest:
         specifier: 30.5.2
         version: 30.5.2(@types/node@20.19.25)
+      koffi:
+        specifier: 3.3.4
+        version: 3.3.4
       playwright-core:
         specifier: 1.66.0
         version: 1.66.0

@@ -1,5 +1,5 @@
 // @ts-check
-/** Starts the machines of the manual in namespaces, to try commands by hand. Needs root. */
+/** Starts the machines of the manual, or of examples/company, in namespaces, to try commands by hand. Needs root. */
 import './setup.mjs'
 import { HEAVY_PEERS, installPeers, PEERS } from './peers.mjs'
 

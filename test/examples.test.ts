@@ -13,6 +13,7 @@ import { join } from 'node:path'
 import { printProblems, readConfiguration } from '@windrose/config'
 import { printRr, readMasterFile, readName } from '@windrose/dns'
 import { explainFromFile, planFromFile, simulateFromFile } from '@windrose/what-if'
+import { readInventory } from './company/inventory.ts'
 import { ROOT } from './source-files.ts'
 import { windrose } from './support/processes.ts'
 
@@ -101,6 +102,15 @@ test('hidden-primary steers www, and signs the records of the primary', async ()
   const zone = await run('zone', 'export', 'example.com', '-c', fileOf('hidden-primary'))
   expect(zone).toMatch(/\sMX\s+10 mail\.example\.com\./)
   expect(zone).toMatch(/\sRRSIG\s+MX 13 /)
+})
+
+test('company steers 40 services with pools of 1 to 12, and each address belongs to one endpoint', () => {
+  const { labels, endpoints } = readInventory()
+  expect(labels.size).toBe(40)
+  expect(new Set(endpoints.map(({ service }) => service))).toEqual(new Set(labels.keys()))
+  expect(new Set(endpoints.map(({ address }) => address)).size).toBe(endpoints.length)
+  const sizes = endpoints.map(({ pool }) => endpoints.filter((one) => one.pool === pool).length)
+  expect([Math.min(...sizes), Math.max(...sizes)]).toEqual([1, 12])
 })
 
 async function run(...args) {

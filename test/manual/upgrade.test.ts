@@ -3,20 +3,16 @@ import { type Lab, SERVERS } from './lab/lab.ts'
 import { testHowTo } from './lab/page.ts'
 
 const LONDON = 'www.gslb.example.com +subnet=81.2.69.0/24'
-const EARLIER = '/run/lab/earlier'
 
 /** Does what a package manager would. */
-const install = (lab: Lab, name: string, tree = '/run/lab/checkout') =>
-  lab.on(name).run(`ln -sf ${programIn(tree)} /run/lab/bin/windrose`)
+const install = (lab: Lab, name: string) =>
+  lab.on(name).run(`ln -sf ${programIn('/run/lab/checkout')} /run/lab/bin/windrose`)
 
 /** The fleet that `init` of 0.2.0 makes, with a revision and a drain in force. */
 async function startEarlierFleet(lab: Lab): Promise<void> {
   const tree = buildRelease('3ca5e60c')
   const operator = lab.on('operator')
-  for (const name of ['operator', ...SERVERS, 'agent-sin']) {
-    await lab.on(name).run(`mkdir ${EARLIER} && mount --bind -o ro '${tree}' ${EARLIER}`)
-    await install(lab, name, EARLIER)
-  }
+  for (const name of ['operator', ...SERVERS, 'agent-sin']) await lab.installRelease(name, tree)
   await operator.run(`windrose init --zone gslb.example.com --site fra=192.0.2.10 --site iad=198.51.100.10 \
     --check https://www.example.com/healthz --servers fra=192.0.2.53,iad=198.51.100.53 --agent sin`)
   lab.nameControlServer('.')

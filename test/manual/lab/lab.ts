@@ -2,6 +2,7 @@ import { chmodSync, mkdirSync, mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { eventually } from '../../support/processes.ts'
+import { programIn } from '../../support/release-build.ts'
 import { bootInternet, connect, PARENT, PARENT_ZONE, restartParent } from './internet.ts'
 import { bootMachine, type Machine } from './machine.ts'
 
@@ -13,12 +14,13 @@ export class Lab {
   readonly folder: string = mkdtempSync(join(tmpdir(), 'windrose-lab-'))
   readonly machines = new Map<string, Machine>()
 
-  /** Starts the internet, the operator's computer, and three machines on which nothing runs yet. */
-  async boot(): Promise<void> {
+  /** Starts the internet, the operator's computer, and machines on which nothing runs yet: by default those of the manual. */
+  async boot(addresses: Readonly<Record<string, string>> = ADDRESSES): Promise<void> {
     chmodSync(this.folder, 0o755)
     mkdirSync(join(this.folder, 'disk'))
     this.machines.set('internet', await bootInternet(this.folder))
-    for (const name of Object.keys(ADDRESSES)) await this.add(name)
+    for (const [name, address] of Object.entries({ operator: ADDRESSES.operator, ...addresses }))
+      await this.add(name, address)
   }
 
   on(name: string): Machine {
@@ -41,20 +43,32 @@ export class Lab {
     await operator.run(`windrose init --zone gslb.example.com --site fra=192.0.2.10 --site iad=198.51.100.10 \
       --check https://www.example.com/healthz --servers fra=192.0.2.53,iad=198.51.100.53 --agent sin`)
     this.nameControlServer('.')
+    await this.followNextSteps([...SERVERS, 'agent-sin'])
+    await this.untilShown('operator', 'windrose status --all', /^(?=.*iad\/ns2)(?=.*sin\/agent)(?=.*all healthy)/s)
+    await operator.run(`echo 'applied IN TXT "once"' >> gslb/gslb.example.com.zone`)
+    await operator.run('windrose apply gslb/gslb.yaml --yes --reason "first change"')
+  }
+
+  /** Does what `init --servers` has printed in the operator's home: starts these machines, and delegates the zone. */
+  async followNextSteps(names: readonly string[]): Promise<void> {
+    const operator = this.on('operator')
     const steps = operator.read('NEXT-STEPS.txt').split('\n\n')
     const linesOf = (title: RegExp): string[] =>
       steps.filter((step) => title.test(step)).flatMap((step) => step.match(/(?<=^ {5})(?!apt ).*/gm) ?? [])
     await Promise.all(
-      [...SERVERS, 'agent-sin'].map(async (name) => {
+      names.map(async (name) => {
         await operator.run(`scp -r ${name}/* ${name}:`)
         for (const line of linesOf(new RegExp(`On each .*\\b${name}\\b`))) await this.on(name).run(line)
       }),
     )
     await this.addToParent(linesOf(/Add these records/).join('\n'))
     for (const line of linesOf(/On your own computer/)) await operator.run(line)
-    await this.untilShown('operator', 'windrose status --all', /^(?=.*iad\/ns2)(?=.*sin\/agent)(?=.*all healthy)/s)
-    await operator.run(`echo 'applied IN TXT "once"' >> gslb/gslb.example.com.zone`)
-    await operator.run('windrose apply gslb/gslb.yaml --yes --reason "first change"')
+  }
+
+  /** Makes a built source tree of another release the `windrose` of a machine. */
+  async installRelease(name: string, tree: string): Promise<void> {
+    await this.on(name).run(`mkdir /run/lab/earlier && mount --bind -o ro '${tree}' /run/lab/earlier &&
+      ln -sf ${programIn('/run/lab/earlier')} /run/lab/bin/windrose`)
   }
 
   /** By default, servers and agents would ask the root name servers. `folder` has the files of `init`. */
@@ -80,8 +94,9 @@ export class Lab {
 
   /** Drops all packets from and to a network. Resolves with a function that ends this. */
   async cutOff(network: string): Promise<() => Promise<unknown>> {
-    const table = `table ip cut${network.replace(/\W/g, '_')}`
-    const rules = `type filter hook prerouting priority 0; ip daddr ${network} drop; ip saddr ${network} drop;`
+    const ip = network.includes(':') ? 'ip6' : 'ip'
+    const table = `table ${ip} cut${network.replace(/\W/g, '_')}`
+    const rules = `type filter hook prerouting priority 0; ${ip} daddr ${network} drop; ${ip} saddr ${network} drop;`
     await this.on('internet').run(`nft '${table} { chain packets { ${rules} }; }'`)
     return () => this.on('internet').run(`nft delete ${table}`)
   }

@@ -1,22 +1,75 @@
-/** Keeps a lab open for an hour, or until a signal, to try commands by hand. With `--empty` it starts no fleet. */
+/** Keeps a lab open for an hour, or until a signal, to try commands by hand or from a script. */
+import { spawn } from 'node:child_process'
 import { once } from 'node:events'
 import { writeFileSync } from 'node:fs'
-import { join } from 'node:path'
+import { delimiter, join } from 'node:path'
 import { setTimeout as pause } from 'node:timers/promises'
+import { parseArgs } from 'node:util'
+import { offerCommand } from '../../company/command.ts'
+import { Company } from '../../company/company.ts'
+import { buildRelease } from '../../support/release-build.ts'
 import { Lab } from './lab.ts'
 
-const lab = new Lab()
-try {
-  await lab.boot()
-  if (!process.argv.includes('--empty')) await lab.startFleet()
-  for (const [name, machine] of lab.machines) {
+const USAGE = `usage: npm run lab -- [--empty | --company [--ns3 COMMIT]] [--run SCRIPT]
+  --empty       start no fleet
+  --company     start examples/company in place of the fleet of the manual
+  --ns3 COMMIT  let its third server run that release
+  --run SCRIPT  run this shell text with the lab's commands on its PATH, and end with its exit code`
+
+function readOptions(): { empty?: boolean; company?: boolean; ns3?: string; run?: string } {
+  const [flag, text] = [{ type: 'boolean' }, { type: 'string' }] as const
+  try {
+    const { values } = parseArgs({ options: { empty: flag, company: flag, ns3: text, run: text, help: flag } })
+    if (values.company && values.empty) throw new Error('--empty cannot be used with --company')
+    if (!values.company && values.ns3 !== undefined) throw new Error('--ns3 needs --company')
+    if (!values.help) return values
+    console.log(USAGE)
+    process.exit(0)
+  } catch (error) {
+    console.error(`${(error as Error).message}\n${USAGE}`)
+    process.exit(2)
+  }
+}
+
+/** Writes a command for each machine, which runs its arguments there. */
+async function offerMachines({ machines, folder }: Lab): Promise<void> {
+  for (const [name, machine] of machines) {
     await machine.run('export -p > /run/lab/variables')
     const enter = `exec env -i nsenter --target=${machine.pid} -n -m -u -p bash -c '. /run/lab/variables; cd; eval "\${1:-bash}"' - "$*"`
-    writeFileSync(join(lab.folder, name), `#!/bin/sh\n${enter}\n`, { mode: 0o755 })
-    console.log(`${join(lab.folder, name)} [COMMAND]`)
+    writeFileSync(join(folder, name), `#!/bin/sh\n${enter}\n`, { mode: 0o755 })
+    console.log(`${join(folder, name)} [COMMAND]`)
   }
+}
+
+async function runScript(script: string, { folder }: Lab, interrupted: Promise<unknown>): Promise<number> {
+  const env = { ...process.env, PATH: `${folder}${delimiter}${process.env['PATH']}` }
+  const shell = spawn('bash', ['-ec', script], { env, stdio: 'inherit' })
+  void interrupted.then(() => shell.kill())
+  const [code] = await once(shell, 'exit')
+  return code ?? 1
+}
+
+const options = readOptions()
+const releases = options.ns3 === undefined ? {} : { ns3: buildRelease(options.ns3) }
+const lab = new Lab()
+const company = options.company ? new Company(lab) : undefined
+let endCommand: (() => void) | undefined
+try {
+  if (company === undefined) {
+    await lab.boot()
+    if (!options.empty) await lab.startFleet()
+  } else {
+    await company.start(releases)
+    endCommand = await offerCommand(company, join(lab.folder, 'company'))
+    console.log(`${join(lab.folder, 'company')} --help`)
+  }
+  await offerMachines(lab)
+  const interrupted = Promise.race([once(process, 'SIGINT'), once(process, 'SIGTERM')])
   console.log(`to end it: kill ${process.pid}`)
-  await Promise.race([once(process, 'SIGINT'), once(process, 'SIGTERM'), pause(3_600_000, 0, { ref: false })])
+  if (options.run === undefined) await Promise.race([interrupted, pause(3_600_000, 0, { ref: false })])
+  else process.exitCode = await runScript(options.run, lab, interrupted)
 } finally {
+  endCommand?.()
+  await company?.close()
   await lab.close()
 }

@@ -1,0 +1,2 @@
+# The machine settings of one server, to try the company without a fleet. "windrose init --servers" writes those of a fleet.
+include: gslb.yaml

@@ -1,0 +1,66 @@
+/** Sets up the machines of the company in a lab. */
+import { cpSync } from 'node:fs'
+import { join } from 'node:path'
+import { PARENT, RESOLVER } from '../manual/lab/internet.ts'
+import type { Lab } from '../manual/lab/lab.ts'
+import { EXAMPLE, SITES, ZONE } from './inventory.ts'
+
+/** The resolver of the clients. Unlike the lab's BIND, it passes on their subnets. */
+export const UNBOUND = '203.0.113.3'
+/** Each server posts its notifications to a path with its name at this host. */
+export const PAGER = 'pager.example.com'
+
+/** Starts the machines, with IPv6 between the name servers and the router, which has the addresses of all endpoints. */
+export async function bootMachines(lab: Lab): Promise<void> {
+  await lab.boot({ resolver: UNBOUND, ...Object.fromEntries(SITES.map(({ server, ipv4 }) => [server, ipv4])) })
+  const internet = lab.on('internet')
+  await internet.run(
+    `echo 1 | tee /proc/sys/net/ipv{4,6}/ip_nonlocal_bind && ip route add local 2001:db8::/32 dev lo table main`,
+  )
+  for (const { server, ipv6 } of SITES) {
+    await internet.run(`ip address add fe80::1/64 dev ${server} nodad && ip route add ${ipv6} dev ${server}`)
+    await lab.on(server).run(`ip address add ${ipv6} dev eth0 nodad && ip -6 route add default via fe80::1 dev eth0 &&
+      echo 0 65535 > /proc/sys/net/ipv4/ping_group_range`)
+  }
+}
+
+/** Lets `init` make keys, stores and machine settings, and puts the example in place of its fleet settings. */
+export async function writeFleetFiles(lab: Lab): Promise<void> {
+  const operator = lab.on('operator')
+  const places = SITES.map(({ name, ipv4 }) => `${name}=${ipv4}`)
+  await operator.run(`windrose init --zone ${ZONE} --site ${places.join(' --site ')} --servers ${places.join()} &&
+    rm {gslb,ns?/windrose}/{gslb.yaml,${ZONE}.zone}`)
+  const folders = [operator.pathOf('gslb'), ...SITES.map(({ server }) => lab.on(server).pathOf('/etc/windrose'))]
+  for (const folder of folders) {
+    for (const part of ['gslb.yaml', 'teams', 'zones'])
+      cpSync(join(EXAMPLE, part), join(folder, part), { recursive: true })
+  }
+  for (const { server } of SITES) {
+    operator.merge(`${server}/windrose/windrose.yaml`, {
+      health: { control: [`${PARENT}:53`] },
+      server: { udp_threads: 1, resolvers: [RESOLVER] },
+      notify: [{ url: `http://${PAGER}/${server}` }],
+    })
+  }
+}
+
+/** Starts Unbound, which follows the delegation from the lab's root. It never asks the servers at the addresses `avoided`. */
+export async function startUnbound(lab: Lab, avoided: readonly string[]): Promise<void> {
+  const resolver = lab.on('resolver')
+  resolver.write('/etc/unbound/hints', lab.on('internet').read('/etc/bind/hints'))
+  resolver.write(
+    '/etc/unbound/unbound.conf',
+    `server:
+  interface: ${UNBOUND}
+  access-control: 0.0.0.0/0 allow
+  do-ip6: no
+  use-syslog: no
+  root-hints: /etc/unbound/hints
+  module-config: "subnetcache iterator"
+  client-subnet-zone: ${ZONE}
+${avoided.map((address) => `  do-not-query-address: ${address}\n`).join('')}`,
+  )
+  resolver.write('/etc/systemd/system/unbound.service', 'ExecStart=unbound -d -p\n')
+  await resolver.run('systemctl start unbound')
+  await lab.untilShown('operator', `dig @${UNBOUND} +short ${ZONE} SOA`, /hostmaster/)
+}
