@@ -1,0 +1,161 @@
+/** A day at examples/company, as its clients see it through Unbound. The tests are its phases, and run in order. */
+import { setTimeout as pause } from 'node:timers/promises'
+import { type Answer, askAs, type Client, listClients } from '../company/clients.ts'
+import { Company } from '../company/company.ts'
+import { readInventory, SITES } from '../company/inventory.ts'
+import { Lab } from '../manual/lab/lab.ts'
+import { eventually } from '../support/processes.ts'
+import { buildRelease } from '../support/release-build.ts'
+import { describeAsRoot } from '../support/veth.ts'
+
+const inventory = readInventory()
+const clients = listClients(inventory)
+/** Its server runs bcc11872. That one votes, has a store and takes leases, but its answers and pages have the faults of its release. */
+const EARLIER = SITES[2]!
+/** These services answer with all sites, so their clients have no site to keep. */
+const SPREAD = ['fonts', 'mail']
+const LONG_MS = 900_000
+
+const nameOf = ({ service, country, type }: Client): string => `${service} ${country} ${type}`
+const poolsOf = ({ endpoints, result }: Answer): string =>
+  [...new Set(endpoints.map(({ pool }) => pool))].join() || result
+
+/** In this company, every pool with two machines or more has enough endpoints up while one restarts. */
+function keepsEnough(pool: string): boolean {
+  return inventory.endpoints.filter((one) => one.pool === pool && one.type === 'A').length >= 2
+}
+
+/** The wiki runs only there, and a fence keeps the European clients of payments there. */
+function needsFrankfurt({ service, country }: Client): boolean {
+  return service === 'wiki' || (service === 'payments' && ['DE', 'GB'].includes(country))
+}
+
+describeAsRoot('the company, with one server of bcc11872', () => {
+  let lab: Lab
+  let company: Company
+  let usual: Answer[]
+
+  const isLiving = ({ addresses }: Answer): boolean =>
+    addresses.length > 0 && addresses.every((address) => company.conditionAt(address) === 'healthy')
+
+  const findUnserved = async (some: readonly Client[], at?: string): Promise<string[]> =>
+    (await askAs(inventory, some, at)).filter((one) => !isLiving(one)).map((one) => `${nameOf(one)}: ${poolsOf(one)}`)
+
+  const untilServed = (some: readonly Client[], at?: string) =>
+    eventually(
+      () => findUnserved(some, at),
+      (unserved) => unserved.length === 0,
+    )
+
+  /** The pools that a server has drained by its own decision, to wait for a manual failback. */
+  const heldBy = (server: string): string[] =>
+    lab
+      .on(server)
+      .read('/run/lab/windrose.log')
+      .split('\n')
+      .filter((line) => line.includes('"failback_waits"'))
+      .map((line) => JSON.parse(line).pool)
+
+  /** Such a drain holds on all servers, as that of an operator does. */
+  const mustStay = (pool: string): boolean => keepsEnough(pool) && !heldBy(EARLIER.server).includes(pool)
+
+  beforeAll(async () => {
+    lab = new Lab()
+    company = new Company(lab)
+    await company.start({ [EARLIER.server]: buildRelease('bcc11872') })
+    usual = await askAs(inventory, clients)
+  }, LONG_MS)
+
+  afterAll(async () => {
+    await company.close()
+    await lab.close()
+  })
+
+  test('every client begins with living addresses, and both releases choose the same sites', async () => {
+    expect(usual.filter((one) => !isLiving(one)).map(nameOf)).toEqual([])
+    const print = (answers: Answer[]): string[] =>
+      answers.filter(({ service }) => !SPREAD.includes(service)).map((one) => `${nameOf(one)}: ${poolsOf(one)}`)
+    expect(print(usual)).toEqual(
+      expect.arrayContaining(['web DE A: web/fra', 'web US AAAA: web/iad', 'web JP A: web/sin']),
+    )
+    expect(print(await askAs(inventory, clients, EARLIER.ipv4))).toEqual(print(usual))
+  })
+
+  test(
+    'three deploys of every service move no client whose pool keeps enough endpoints up',
+    async () => {
+      const watched = usual.filter((one) => !SPREAD.includes(one.service) && keepsEnough(poolsOf(one)))
+      expect(watched.length).toBeGreaterThan(clients.length / 2)
+      const pools = new Set(company.select('all').map(({ endpoint }) => endpoint.pool))
+      const deployed = Promise.all(
+        [...pools].map(async (pool) => {
+          for (let round = 0; round < 3; round++) await company.deploy(pool)
+        }),
+      )
+      const moves = new Map<string, string>()
+      while ((await Promise.race([deployed, pause(2000, 'running')])) === 'running') {
+        for (const [i, answer] of (await askAs(inventory, watched)).entries()) {
+          const from = poolsOf(watched[i]!)
+          if (poolsOf(answer) !== from) moves.set(`${from} to ${poolsOf(answer)}`, from)
+        }
+      }
+      expect([...moves].flatMap(([move, from]) => (mustStay(from) ? move : [])).sort()).toEqual([])
+    },
+    LONG_MS,
+  )
+
+  test('the deploys page nobody for those pools, and leave none waiting for a manual failback', () => {
+    const paged = company
+      .pages()
+      .filter(({ server, kind }) => server !== EARLIER.server && kind === 'site_down')
+      .flatMap(({ incident }) => incident.services.map(({ service }) => `${service}/${incident.site}`))
+    const held = ['ns1', 'ns2'].flatMap(heldBy)
+    expect({ paged: [...new Set(paged)].filter(mustStay).sort(), held }).toEqual({ paged: [], held: [] })
+  })
+
+  test(
+    'after Frankfurt has burnt, every client who can have a living address has one',
+    async () => {
+      await company.burn('fra')
+      const lucky = clients.filter((one) => !needsFrankfurt(one))
+      // Pushes that cannot arrive are not votes, so only the probed endpoints are sure to go down.
+      const probed = company
+        .select('fra')
+        .filter(({ endpoint }) => endpoint.checks.every(({ type }) => type !== 'push'))
+      const ids = new Set(probed.map(({ endpoint }) => endpoint.id))
+      const findLiving = async (): Promise<string[]> =>
+        (await company.fleet.statuses()).flatMap(({ endpoints }) =>
+          endpoints.flatMap(({ id, checks }) => (ids.has(id) && checks !== 'down' ? id : [])),
+        )
+      await eventually(findLiving, (living) => living.length === 0)
+      // Once the server knows, only caches may delay a client. The flapping of the deploys must not.
+      expect(
+        await findUnserved(
+          lucky.filter(({ service }) => service !== 'invoices'),
+          SITES[1]!.ipv4,
+        ),
+      ).toEqual([])
+      await untilServed(lucky)
+      const stranded = await askAs(inventory, clients.filter(needsFrankfurt))
+      expect(new Set(stranded.map(poolsOf))).toEqual(new Set(['wiki/fra', 'payments/fra']))
+    },
+    LONG_MS,
+  )
+
+  test('the server of bcc11872 still votes, has left Frankfurt too, and follows a drain', async () => {
+    const web = clients.filter(({ service }) => service === 'web')
+    await untilServed(web, EARLIER.ipv4)
+    await eventually(
+      async () =>
+        (await company.fleet.statuses()).flatMap(({ servers }) =>
+          servers.flatMap(({ name, state }) => (state === 'voting' ? name : [])),
+        ),
+      (voting) => voting.sort().join() === 'ns2,ns2,ns3,ns3',
+    )
+    await lab.on('ns2').run('windrose drain web/sin --reason maintenance')
+    await eventually(
+      async () => (await askAs(inventory, web, EARLIER.ipv4)).map(poolsOf),
+      (pools) => pools.every((pool) => pool === 'web/iad'),
+    )
+  })
+})
