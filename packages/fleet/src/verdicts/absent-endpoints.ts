@@ -86,7 +86,8 @@ export class AbsentEndpoints {
     const { seenUp, failureOf, isCut, now } = look.situation
     const wasAbsent = this.has(endpoint.id)
     if (watched.verdict === TargetState.none) return wasAbsent || failsUnvoted(endpoint, watched, look)
-    if (isUnready(endpoint.rule) && failsUnvoted(endpoint, watched, look)) return true
+    // The report of a source makes an endpoint down that has never been up, and without votes it stays so.
+    if ((wasAbsent || isUnready(endpoint.rule)) && failsUnvoted(endpoint, watched, look)) return true
     const failures = endpoint.counting.flatMap((position) => failureOf(position) ?? [])
     const isAlive = endpoint.counting.some((position) => isUpState(seenUp[position]!)) || !failures.every(isUnreachable)
     if (isAlive || isCut) watched.unreachableSince = undefined

@@ -23,6 +23,8 @@ export class Outside {
   isReceiverLocal = false
   /** A wrong check is in force, so notices no longer follow from the faults. */
   isMisconfigured = false
+  /** Teams restart and drain their pools beside the faults. */
+  hasRoutine = false
   /** The services that also fail by what callers report, or by their silence: pushes, readiness and leases. */
   readonly reporting: Set<string> = new Set()
   readonly #timeline: Timeline

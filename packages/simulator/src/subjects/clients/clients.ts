@@ -1,5 +1,5 @@
 import type { StatusBody } from '@windrose/api'
-import { BEAT_MS, SILENCE_MS } from '@windrose/health'
+import { SILENCE_MS } from '@windrose/health'
 import { faultStep, type History, type Subject, WARM_MS } from '../../history.ts'
 import type { SimulatedProcess } from '../../host/process.ts'
 import type { ServerMachine } from '../../host/server-machine.ts'
@@ -31,6 +31,7 @@ export const CLIENTS: Subject = {
       for (const owner of addService(history, service, server()).owners.values()) owner.drawSteps(own)
       addRoutine(history, service, own)
     }
+    history.preparations.push(({ outside }) => Object.assign(outside, { hasRoutine: true }))
     if (draw.chance(0.25))
       steps.push(faultStep({ kind: 'hung', at: server() }, WARM_MS + draw.between(0, busyMs - HUNG_MS), HUNG_MS))
   },
@@ -94,12 +95,10 @@ function addJudges(history: History, service: Service, truth: Truth): void {
   })
 }
 
-/** Counts the sample as excused if its server has just started, or lacks processor time. */
-function isExcused(world: World, { name, process }: ServerMachine): boolean {
-  const isStarting = world.timeline.now - process!.startedAt < SILENCE_MS + 2 * BEAT_MS
-  const exception = hasHad(world, 'starved', name, SILENCE_MS) ? 'EH2' : isStarting ? 'EH3' : undefined
-  if (exception === undefined) return false
-  for (const promise of world.timeline.now % STATUS_MS === 0 ? ['C1', 'A1'] : ['C1']) world.excuse(promise, exception)
+/** Counts the sample as excused if its server lacks processor time. */
+function isExcused(world: World, { name }: ServerMachine): boolean {
+  if (!hasHad(world, 'starved', name, SILENCE_MS)) return false
+  for (const promise of world.timeline.now % STATUS_MS === 0 ? ['C1', 'A1'] : ['C1']) world.excuse(promise, 'EH2')
   return true
 }
 

@@ -4,7 +4,7 @@ import type { ServerMachine } from '../../host/server-machine.ts'
 import type { World } from '../../world/world.ts'
 import type { Sample } from './sample.ts'
 import { addressesOf, familyOf, type Pool, preferenceOf, type Service } from './services.ts'
-import { type Fact, type Facts, hasEnough, isHealthy } from './truth.ts'
+import { type Fact, type Facts, hasEnough, isHealthy, isWell } from './truth.ts'
 
 /** C3: a pool that has always had enough endpoints up keeps its clients, and is in no notice. */
 export class RoutineJudge {
@@ -61,5 +61,5 @@ export class RoutineJudge {
 }
 
 function isSound({ listing, result }: Fact): boolean {
-  return listing === 'listed' && (result === 'up' || result === 'sound')
+  return listing === 'listed' && isWell(result)
 }

@@ -94,6 +94,10 @@ export class Owner {
     return new Set(listings).size === 1 ? listings[0] : undefined
   }
 
+  wasUnready(address: string): boolean {
+    return this.#lists.writes.some(({ addresses }) => addresses.includes(unreadyMark(address)))
+  }
+
   /** Undefined if the server may or may not have the drain. */
   isDrainedAt(server: ServerMachine): boolean | undefined {
     return this.#drains.writes.length > 0 && (this.#drains.candidates(server).length > 0 || undefined)

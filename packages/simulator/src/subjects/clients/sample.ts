@@ -1,7 +1,7 @@
 import type { ServerMachine } from '../../host/server-machine.ts'
 import type { World } from '../../world/world.ts'
 import type { Client } from './services.ts'
-import { type Facts, isHealthy } from './truth.ts'
+import { type Facts, isWell } from './truth.ts'
 
 /** What one client gets from one server at one moment, and what that server must know by then. */
 export interface Sample {
@@ -16,7 +16,7 @@ export interface Sample {
 /** Gets the samples of one client and one process, without a gap. After a gap a new judge is made. */
 export type SampleJudge = (sample: Sample) => void | Promise<void>
 
-/** An address that the client may use, and that is surely healthy. One that is in the answer is listed, whatever its lease. */
+/** An address that the client may use, and that is surely well. One that is in the answer is listed, whatever its lease. */
 export function findHealthy({ client, answer, facts }: Sample): string | undefined {
-  return client.addresses.find((one) => isHealthy(facts(one)) || (facts(one).result === 'up' && answer.includes(one)))
+  return client.addresses.find((one) => isWell(facts(one).result) && (facts(one).listing === 'listed' || answer.includes(one)))
 }

@@ -1,4 +1,6 @@
+import { BEAT_MS, SILENCE_MS } from '@windrose/health'
 import type { Machine } from '../../host/machine.ts'
+import { WARM_MS } from '../../history.ts'
 import type { SimulatedProcess } from '../../host/process.ts'
 import type { ServerMachine } from '../../host/server-machine.ts'
 import type { Family } from '../../world/user.ts'
@@ -22,6 +24,11 @@ export type Facts = (address: string) => Fact
 
 export function isHealthy({ listing, result }: Fact): boolean {
   return listing === 'listed' && result === 'up'
+}
+
+/** Up or unconfirmed. Either ranks above every dead endpoint. */
+export function isWell(result: Fact['result']): boolean {
+  return result === 'up' || result === 'sound'
 }
 
 export function isDead({ result }: Fact): boolean {
@@ -110,8 +117,10 @@ export class Truth {
           listedSince.delete(address)
         else if (!listedSince.has(address)) listedSince.set(address, now)
         const listedMs = now - (listedSince.get(address) ?? now)
-        const result =
-          listing === 'unready' && listedMs > 0 ? 'disputed' : this.#resultAt(world, server, address, listedMs)
+        const probed = this.#resultAt(world, server, address, listedMs)
+        // EC2: the report of a source makes a spare address down, as if it had been up before.
+        const isReported = (listing === 'unready' && listedMs > 0) || (probed === 'never' && owner.wasUnready(address))
+        const result = isReported ? 'disputed' : probed
         facts.set(address, { listing, result, isDrained: owner.isDrainedAt(server) })
       }
     }
@@ -123,7 +132,12 @@ export class Truth {
     const result = pusher
       ? pusher.resultAt(world, server, this.#contacts, listedMs)
       : this.votes.resultAt(server, address)
-    if (listedMs >= CHECKS[this.#service.check].intervalMs + HEARD_MS) return result
-    return result === 'up' || result === 'sound' ? 'sound' : undefined
+    // EH3: a server that starts keeps the verdicts of its disk.
+    const isStarting = world.timeline.now - server.process!.startedAt < SILENCE_MS + 2 * BEAT_MS
+    const isNew = isStarting || listedMs < CHECKS[this.#service.check].intervalMs + HEARD_MS
+    if (!isNew && result !== 'sound') return result
+    // Without votes the last verdict stands, and at worst becomes stale.
+    const before = world.timeline.now < WARM_MS ? 'up' : this.#facts.get(server)!.get(address)!.result
+    return isWell(before) && isWell(result) ? 'sound' : undefined
   }
 }

@@ -16,7 +16,7 @@ import type { Timing } from './services.ts'
 export type Result = 'up' | 'sound' | 'disputed' | 'down' | 'never'
 
 /** A changed vote has reached the servers that hear its writer. */
-export const HEARD_MS: number = BEAT_MS + 500
+export const HEARD_MS: number = BEAT_MS
 
 /** When a prober could last have had each outcome for one address, on a clock that stands while the prober does. */
 class Outcomes {

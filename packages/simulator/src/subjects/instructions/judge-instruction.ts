@@ -97,7 +97,8 @@ export class InstructionJudge {
     if (forMs < Number.POSITIVE_INFINITY && mayKeepWrongTimes(world, made)) return 'ES4'
     if (now > made.doneAt + forMs + SLACK_MS) return { isInForce: false, why: 'over', since: made.doneAt + forMs }
     if (ended !== undefined) return ended.doneAt === undefined || isKept(world, ended) ? undefined : 'ES3'
-    if (isDrill && !world.network.episodes.every(({ fault }) => isClock(fault))) return 'ES5'
+    const isTroubled = world.outside.hasRoutine || !world.network.episodes.every(({ fault }) => isClock(fault))
+    if (isDrill && isTroubled) return 'ES5'
     if (now <= made.doneAt + SPREAD_MS) return 'ES1'
     if (now >= made.sentAt + forMs - SLACK_MS) return 'ES4'
     return isKept(world, made) ? { isInForce: true, why: 'made', since: made.doneAt } : 'ES3'
