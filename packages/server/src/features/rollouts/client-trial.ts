@@ -1,4 +1,5 @@
 import type { EndpointIndex } from '@windrose/fleet'
+import type { Service } from '@windrose/steering'
 import { type ClientGroup, findLosers, findTotalLoss, keyOf, listClients, printClients } from './served-clients.ts'
 
 /** The names that are steered now. `service` is an index. */
@@ -20,6 +21,7 @@ export class ClientTrial {
   /** By name. The names of a service share one list. */
   readonly #before = new Map<string, readonly ClientGroup[]>()
   #pairs: { readonly of: unknown; readonly all: readonly ServicePair[] } | undefined
+  #results: readonly TrialResult[] = []
 
   /** With `isByName`, only a name without any healthy address counts. */
   constructor(index: EndpointIndex, names: SteeredNames, isHealthy: (row: number) => boolean, isByName: boolean) {
@@ -36,11 +38,16 @@ export class ClientTrial {
   ): { readonly losses: readonly ClientLoss[]; readonly isWaiting: boolean } {
     const losses = new Map<string, ClientLoss>()
     let isWaiting = false
+    const changed = index.configuration.endpoints.filter((_, row) => results[row] !== this.#results[row])
+    const touched = new Set(changed.flatMap(({ servedBy }) => servedBy))
+    this.#results = results
     for (const pair of this.#pairServices(index)) {
       const service = index.configuration.services[pair.service]!
+      if (pair.sound === service && !touched.has(pair.service)) continue
       const clients = listClients(service, index, (row) => results[row] === 'healthy')
       const losers = this.#findLosers(pair.before, clients)
       pair.neverServed = losers.map(keyOf).filter((key) => pair.neverServed?.includes(key) !== false)
+      pair.sound = losers.length === 0 ? service : undefined
       if (losers.length === 0) continue
       const atBest = listClients(service, index, (row) => results[row] === 'healthy' || results[row] === 'unprobed')
       const hopeless = this.#findLosers(pair.before, atBest).map(keyOf)
@@ -81,6 +88,8 @@ interface ServicePair {
   readonly before: readonly ClientGroup[]
   /** The keys of the groups that have had no healthy address at any poll; undefined before the first. */
   neverServed?: readonly string[]
+  /** The service as it was at the last poll, if no client had lost anything. It is read again only after a change. */
+  sound?: Service | undefined
 }
 
 function rowsOf({ dependants, family }: ClientGroup): readonly number[] {

@@ -151,3 +151,9 @@ test('an endpoint that its source reports as not ready during a rollout does not
   world.list({ a: 'unready' })
   expect([world.pollAt(0), world.pollAt(600_000)]).toEqual(['agrees', 'agrees'])
 })
+
+test('a mistyped address aborts a rollout without waiting for down_after', () => {
+  const world = openWorld({ a: 'a1' }, { a1: UP, forgiving: NEVER_UP })
+  world.serve({ typo: 'forgiving' })
+  expect([world.pollAt(0), world.pollAt(6000)]).toEqual(['pending', { fault: expect.stringContaining('no healthy') }])
+})

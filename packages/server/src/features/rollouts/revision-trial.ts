@@ -68,7 +68,10 @@ export class RevisionTrial {
     const now = fleet.clock.now()
     const since = new Map(faults.map(({ text }) => [text, this.#faultsSince.get(text) ?? now]))
     this.#faultsSince = since
-    const sure = faults.find(({ text, endpoints }) => now - since.get(text)! >= confirmMs(fleet, endpoints))
+    const isHeld = ({ id }: IndexedEndpoint): boolean => this.#before.get(id)?.wasHealthy === true
+    const sure = faults.find(
+      ({ text, endpoints }) => now - since.get(text)! >= confirmMs(fleet, endpoints, endpoints.some(isHeld)),
+    )
     if (sure === undefined) return isWaiting || faults.length > 0 || awaitsProbes(fleet) ? 'pending' : 'agrees'
     const details = fleet.details()
     const reason = sure.endpoints[0]?.counting
@@ -191,11 +194,20 @@ function withOwnResults(fleet: Fleet, states: Uint8Array): Uint8Array {
   })
 }
 
-/** One lost packet must not abort a rollout, nor a failure that `down_after` forgives. The last probe gets its whole timeout. */
-function confirmMs({ endpointIndex: { targets } }: Fleet, endpoints: readonly IndexedEndpoint[]): number {
+/**
+ * One lost packet must not abort a rollout, and the last probe gets its whole timeout. If the endpoints were healthy, they keep their
+ * verdicts, so `down_after` can run too. New ones get no such patience, because clients are already sent to them.
+ */
+function confirmMs(
+  { endpointIndex: { targets } }: Fleet,
+  endpoints: readonly IndexedEndpoint[],
+  wereHealthy: boolean,
+): number {
   const checks = endpoints.flatMap(({ counting }) => counting.map((position) => targets[position]!.check))
   const probeMs = checks.map(({ type, intervalMs, fastIntervalMs = intervalMs, timeoutMs, downAfterMs = 0 }) =>
-    type === 'push' ? SETTLE_MS : Math.max(Math.min(fastIntervalMs, INTERVAL_MAX_MS), downAfterMs) + timeoutMs,
+    type === 'push'
+      ? SETTLE_MS
+      : Math.max(Math.min(fastIntervalMs, INTERVAL_MAX_MS), wereHealthy ? downAfterMs : 0) + timeoutMs,
   )
   return probeMs.length === 0 ? SETTLE_MS : maxOf([CONFIRM_MIN_MS, ...probeMs])
 }
