@@ -189,6 +189,8 @@ export type NotifyTarget =
       /** Left out if the file `urlFile` (absolute path) has the URL. */
       readonly url?: string
       readonly urlFile?: string
+      /** What that file had when the configuration was read. A notice must get out even if the disk hangs. */
+      readonly loadedUrl?: string | undefined
       readonly format: 'json' | 'slack' | 'alertmanager'
       /** Added to every alert of the format `alertmanager`. */
       readonly labels?: Readonly<Record<string, string>>

@@ -26,7 +26,8 @@ export function compileNotify(compilation: Compilation): readonly NotifyTarget[]
     }
     const shared = { kind: 'url', format: format ?? 'json', ...(labels === undefined ? {} : { labels }) } as const
     if (urlFile !== undefined) {
-      return [{ ...shared, urlFile: readSecretFile(compilation, [...path, 'url_file'], urlFile).file }]
+      const { file, text } = readSecretFile(compilation, [...path, 'url_file'], urlFile)
+      return [{ ...shared, urlFile: file, loadedUrl: text }]
     }
     if (/^https?:$/.test(URL.parse(url!)?.protocol ?? '')) return [{ ...shared, url: url! }]
     reportError(

@@ -42,6 +42,17 @@ test('a notice goes to the URL in a file', async () => {
   expect(received).toEqual([{ path: '/services/T0', body: DOWN }])
 })
 
+test('a notice goes to the URL that its file had, while the disk of that file hangs', async () => {
+  const disk = new Proxy(
+    {},
+    { get: () => () => Promise.reject(Object.assign(new Error('hangs'), { code: 'ETIMEDOUT' })) },
+  )
+  const target = { kind: 'url', urlFile: '/nowhere', loadedUrl: `${url()}/known\n`, format: 'slack' }
+  await sendNotice(target, DOWN, disk)
+  await expect(sendNotice(target, DOWN)).rejects.toThrow()
+  expect(received).toEqual([{ path: '/known', body: DOWN }])
+})
+
 test.each([
   ['', ['/api/v2/alerts']],
   ['/prefix', ['/prefix', '/prefix/api/v2/alerts']],

@@ -1,6 +1,6 @@
 import { spawn } from 'node:child_process'
 import { fetchByProxy, type NotifyTarget, proxiesOf, splitLogin } from '@windrose/config'
-import { type Disk, loadText, realDisk } from '@windrose/system'
+import { type Disk, isDiskHang, loadText, realDisk } from '@windrose/system'
 
 /**
  * Sends the body of a notice as JSON. Resolves to the receiver's time in epoch milliseconds, if its reply has one. Rejects with the
@@ -13,7 +13,7 @@ export async function sendNotice(
 ): Promise<number | undefined> {
   const body = JSON.stringify(notice)
   if (target.kind === 'command') return runCommand(target.command, body).then(() => undefined)
-  const { url, headers: login } = splitLogin(new URL(target.url ?? (await loadText(disk, target.urlFile!)).trim()))
+  const { url, headers: login } = splitLogin(new URL((await readUrl(target, disk)).trim()))
   const headers = { ...login, 'content-type': 'application/json' }
   const signal = AbortSignal.timeout(TIMEOUT_MS)
   const { except, ...named } = proxiesOf()
@@ -43,6 +43,18 @@ export async function sendNotice(
   }
   if (!response.ok) throw new Error(`status ${response.status}: ${text.slice(0, 200)}`)
   return Date.parse(response.headers.get('date') ?? '') || undefined
+}
+
+async function readUrl(
+  { url, urlFile, loadedUrl }: Extract<NotifyTarget, { kind: 'url' }>,
+  disk: Disk,
+): Promise<string> {
+  try {
+    return url ?? (await loadText(disk, urlFile!))
+  } catch (error) {
+    if (loadedUrl === undefined || !isDiskHang(error)) throw error
+    return loadedUrl
+  }
 }
 
 function runCommand(command: string, input: string): Promise<void> {
