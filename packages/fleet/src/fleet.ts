@@ -342,7 +342,7 @@ export class Fleet {
     return {
       verdicts,
       newcomers: this.verdicts.newcomers.saved,
-      pools: this.verdicts.pools.save(now),
+      pools: this.verdicts.pools.save(now, this.#endpointIndex.configuration.health.rampMs),
       absent: this.verdicts.absent.saved,
       ...this.#instructions.saved,
       pushes: this.pushes.save(this.#endpointIndex, now),

@@ -39,7 +39,9 @@ export function ServiceView({ status, asked }: ServiceViewProps): JSX.Element {
   return (
     <>
       <Answer
-        isHurt={status.problems.some(({ kind, subject }) => kind === 'service_unhealthy' && subject === name)}
+        isHurt={status.problems.some(
+          ({ kind, subject, service = subject }) => kind === 'service_unhealthy' && service === name,
+        )}
         isOld={isOld}
         {...headline}
       >

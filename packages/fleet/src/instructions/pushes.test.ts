@@ -169,3 +169,10 @@ test('a push that has ended while its server was heard stays over when that serv
   expect(iad.verdicts()).toBe('down down')
   expect(iad.fleet.problems.all.map(({ kind }) => kind)).not.toContain('endpoints_unconfirmed')
 })
+
+test('a short loss of its server does not extend a push', async () => {
+  const { fra, iad } = await pushedToFra()
+  await iad.pass(10)
+  await passTogether(20, fra, iad)
+  expect(iad.verdicts()).toBe('down down')
+})

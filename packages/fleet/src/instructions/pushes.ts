@@ -32,8 +32,8 @@ interface CountedPush extends Push {
   readonly server: string | undefined
   /** Since its end, that server has been heard, or the target is down anyway. */
   isOver?: boolean
-  /** When that server was last lost, in milliseconds of LivedClock. */
-  lostAt?: number
+  /** The next push may be late until then, because that server was lost. In milliseconds of LivedClock. */
+  excusedUntil?: number
 }
 
 /**
@@ -109,11 +109,11 @@ export class Pushes {
       const push = this.#last.get(id)
       const server = servers.get(push?.server ?? '')
       if (push === undefined || server === undefined || push.isOver || push.status === 'critical') continue
-      // A server that returns gives its targets a whole ttl to find it again.
-      if (!isVoting(server)) push.lostAt = now
+      // A server that returns gives its targets as long to find it again as it was away, up to a ttl.
+      if (!server.isAlive) push.excusedUntil = now + Math.min(ttlMs, server.ageMs, server.knownMs)
       if (now - push.takenAt < ttlMs) continue
       const siteOf = ({ index }: IndexedEndpoint) => configuration.sites[configuration.endpoints[index]!.site]?.name
-      const isHeard = now - server.ageMs >= (push.lostAt ?? push.takenAt) + ttlMs
+      const isHeard = isVoting(server) && now - server.ageMs >= Math.max(push.takenAt + ttlMs, push.excusedUntil ?? 0)
       // An endpoint at the site of a lost server is most likely lost with it.
       push.isOver = isHeard || usersOf[position]!.some((endpoint) => siteOf(endpoint) === server.vantage)
       if (!push.isOver) this.#stranded.set(id, push.server!)

@@ -35,7 +35,7 @@ export function findProblems(
   const unconfirmed = findUnconfirmed(endpointIndex, {
     stale: verdicts.stale(endpointIndex),
     states: votes.global,
-    hasVerdict: (id) => verdicts.memoryOf(id).verdict !== TargetState.none,
+    hasVerdict: (id) => verdicts.memoryOf(id).verdict !== TargetState.none && !verdicts.absent.has(id),
     detailOf: fleet.details(),
     peers,
     strandedAt: (target) => fleet.pushes.strandedAt(target),

@@ -82,3 +82,8 @@ test('a service is read again only when its epoch has moved', () => {
   expect(problems.update(endpointIndex, false)).toBe(true)
   expect(problems.all.get('service_unhealthy')).toMatchObject([{ subject: 'web', afterMs: 0 }])
 })
+
+test('clients that follow IPv4 to a site without IPv6 are served, unlike those that get a dead IPv6 address', () => {
+  const count = (fra) => messagesOf(indexOf(fixture({ fra, iad: ['U'] }, { missingFamily: 'same_site' }))).length
+  expect([count(['D', 'D v6']), count(['U', 'D v6'])]).toEqual([0, 1])
+})

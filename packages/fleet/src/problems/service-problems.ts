@@ -67,7 +67,7 @@ function findProblems(service: Service, { table: { health }, maps }: EndpointInd
         const isUp = !isLastResort && (cellResult(cell) === Verdict.up || isUnvoted(cell))
         return healthCell(isUp ? Verdict.up : Verdict.down, cell & drains, 0)
       },
-    })
+    }).filter((group, _, all) => !usesIpv4(group, all, health))
   const unserved = listWith(DRAINED)
   const dead = unserved.length === 0 ? [] : listWith(0)
   const drained = unserved.filter(
@@ -78,6 +78,18 @@ function findProblems(service: Service, { table: { health }, maps }: EndpointInd
     service_drained: describe(drained, health, 'warn', 'only drained endpoints'),
     pool_too_small: findSmallPools(service, health),
   }
+}
+
+/** With `missing_family: same_site`, clients at a site without IPv6 use its IPv4. Predictions call them served, too. */
+function usesIpv4(
+  { dependants, family, clients }: UnservedGroup,
+  all: readonly UnservedGroup[],
+  health: HealthTable,
+): boolean {
+  const { service, families } = dependants
+  if (family !== families[1] || service.missingFamily !== 'same_site') return false
+  if (all.some((other) => other.dependants === dependants && other.family !== family)) return false
+  return clients.every((client) => decide(service, family, client, health).variants.length === 0)
 }
 
 /** Clients without IPv6 have no alternative, so a fence must keep IPv4 if the service has it anywhere. */

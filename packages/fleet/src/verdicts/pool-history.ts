@@ -83,13 +83,13 @@ export class PoolHistory {
     for (const pool of this.#pools.keys()) if (!present.has(pool)) this.#pools.delete(pool)
   }
 
-  /** Leaves out the failures that no longer make a difference. */
-  save(now: number): SavedPools {
-    const saved = [...this.#pools].flatMap(([pool, memories]) => {
-      const recent = [...memories].filter(([, memory]) => !isForgotten(memory, now))
-      const entries = recent.map(([key, memory]) => [key, saveMemory(memory, now)])
-      return entries.length === 0 ? [] : [[pool, Object.fromEntries(entries)]]
-    })
+  /** Also forgets the pools whose failures no longer make a difference. `rampMs` is `health.ramp`. */
+  save(now: number, rampMs: number): SavedPools {
+    const saved: [string, SavedPools[string]][] = []
+    for (const [pool, memories] of this.#pools) {
+      if ([...memories.values()].every((memory) => isForgotten(memory, now - rampMs))) this.#pools.delete(pool)
+      else saved.push([pool, Object.fromEntries([...memories].map(([key, one]) => [key, saveMemory(one, now)]))])
+    }
     return Object.fromEntries(saved)
   }
 }

@@ -148,7 +148,7 @@ const NO_FAULT = ['a machine stops renewing its lease', 'a server or agent has n
 /** The fleet ends on a good revision by itself, and the person who applies is told. Nobody else has to get up. */
 const ENDED_BY_ROLLOUT = [
   'a changed check fails on healthy endpoints',
-  'a steered name loses its last healthy address',
+  'some clients lose their last healthy address',
   'a check changes while the places disagree about an endpoint',
   'a first rollout is aborted or rolled back',
   'a server refuses the revision',

@@ -138,9 +138,7 @@ function findAvoided(fleet: Fleet, at: number): readonly AvoidedPool[] {
         service: service.name,
         site: pool.siteName,
         isKeptOut: !avoided.has(position),
-        isPartial: pool.endpoints.some(
-          ({ index, weight }) => weight > 0 && cellVerdict(health.cells[index]!) === Verdict.up,
-        ),
+        isPartial: isPartial(pool.endpoints.flatMap(({ index, weight }) => (weight > 0 ? health.cells[index]! : []))),
         firstFailureAt: first.at,
         // Computed only when needed, once at the start of an incident.
         get reason() {
@@ -150,6 +148,12 @@ function findAvoided(fleet: Fleet, at: number): readonly AvoidedPool[] {
       }
     })
   })
+}
+
+/** Whether some of a pool's endpoints are left. A pool that flaps as a whole has not failed in part, also while it is up. */
+function isPartial(cells: readonly number[]): boolean {
+  const read = cells.some((cell) => cellResult(cell) === Verdict.down) ? cellResult : cellVerdict
+  return cells.some((cell) => read(cell) === Verdict.up)
 }
 
 function isIll(cell: number): boolean {

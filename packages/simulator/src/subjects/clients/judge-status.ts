@@ -37,10 +37,10 @@ function stateOf(sample: Sample): State {
   const { answer, facts } = sample
   const { service, pools, addresses, family } = sample.client
   if (findHealthy(sample) !== undefined) return 'served'
-  // An empty answer for IPv6 may follow the site of IPv4.
-  const getsNone = answer.length === 0 ? family === 'ipv4' : answer.map(facts).every(isDead)
+  // EC6: an empty answer for IPv6 may follow the site of IPv4.
+  if (answer.length === 0 && family === 'ipv6' && service.missingFamily === 'same_site') return 'lacking'
+  const getsNone = answer.map(facts).every(isDead)
   if (!getsNone && !addresses.map(facts).every(isOut)) {
-    if (answer.length === 0) return 'lacking'
     return addresses.map(facts).every((fact) => isOut(fact) || isUnconfirmed(fact)) ? 'unconfirmed' : 'open'
   }
   // Every client needs IPv4 if the service has it anywhere.

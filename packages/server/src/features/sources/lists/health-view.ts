@@ -75,7 +75,7 @@ export function viewHealth(
         (one) => isCandidate(one, family) && !isHeld(one) && (mayBeDrained || (cellOf(one) & DRAINED) === 0),
       )
       const count = (verdict: Verdict, isStandby: boolean): number =>
-        usable.filter((one) => cellVerdict(cellOf(one)) === verdict && (one.standby === true) === isStandby).length
+        usable.filter((one) => cellResult(cellOf(one)) === verdict && (one.standby === true) === isStandby).length
       counted.set(key, {
         up: count(Verdict.up, false),
         standbyUp: count(Verdict.up, true),

@@ -115,3 +115,10 @@ test('dropped machines that are shut down in their grace period do not fail thei
   await report(dropped, Verdict.down)
   expect([served().length, answered()]).toEqual([4, [OLD]])
 })
+
+test('a dropped endpoint leaves at once if the one that stays is flapping, but up', async () => {
+  await start(EMPTY_FRA, [OLD, NEW])
+  for (const verdict of [Verdict.down, Verdict.up, Verdict.down, Verdict.up]) await report([NEW], verdict)
+  await list([NEW])
+  expect(served()).toEqual([NEW])
+})
