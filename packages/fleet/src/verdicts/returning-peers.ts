@@ -1,4 +1,4 @@
-import { type Check, isUpState, SILENCE_MS, TargetState, type Vote } from '@windrose/health'
+import { BEAT_MS, type Check, isUpState, TargetState, type Vote } from '@windrose/health'
 import type { EndpointIndex } from './endpoint-index.ts'
 import { isVoting, type Peer } from './peers.ts'
 
@@ -41,9 +41,9 @@ export class ReturningPeers {
       const reported = new Set(
         known?.last?.targets.flatMap(({ id }, i) => (known.last!.states[i] === TargetState.down ? id : [])),
       )
-      // Those that are heard at the start were never away.
+      // A peer that was never away is heard within two beats of the start.
       const failed =
-        now < SILENCE_MS ? [] : targets.filter(({ id }, i) => peer.states[i]! & TargetState.down && !reported.has(id))
+        now <= 2 * BEAT_MS ? [] : targets.filter(({ id }, i) => peer.states[i]! & TargetState.down && !reported.has(id))
       const rises = failed.map(({ id, check }) => [id, now + riseMs(check)] as const)
       return { since: known?.since ?? now, start: peer.start, outdated: new Map(rises), awaited, last }
     }

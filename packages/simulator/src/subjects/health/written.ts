@@ -33,6 +33,11 @@ export const WRITTEN: Readonly<Record<string, () => History>> = {
     faultStep({ kind: 'isolated', at: 'ams' }, WARM_MS, 20_000),
     faultStep({ kind: 'uplink', at: 'ns2' }, WARM_MS + 1400, 60_000),
   ),
+  'an isolated server restarts just before the repair': written(
+    THREE,
+    lasting({ kind: 'isolated', at: 'ord' }, 36_000),
+    crashStep('ns2', WARM_MS + 30_000),
+  ),
   'a minority holds pools': written(THREE, lasting({ kind: 'isolated', at: 'sin' })),
   'one of two sites burns and is held': written(TWO, BURN),
   'a server is killed just after a verdict': written(TWO, BURN, crashStep('ns2', WARM_MS + 10_000)),
