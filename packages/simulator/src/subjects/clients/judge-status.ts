@@ -6,14 +6,18 @@ import { isDead, isOut, isUnconfirmed } from './truth.ts'
 /** A1, and its converse: no error names a client that has a healthy address. */
 export function statusJudge(readProblems: (sample: Sample) => Promise<StatusBody['problems']>): SampleJudge {
   let known: { readonly state: State; readonly since: number } | undefined
+  let servedAt = Number.NEGATIVE_INFINITY
   return async (sample) => {
     const { world, client, breaks } = sample
     const { now } = world.timeline
     const state = stateOf(sample)
     if (known?.state !== state) known = { state, since: now }
+    if (state === 'served') servedAt = now
     if (now % STATUS_MS !== 0 || state === 'lacking') return
-    const isEarly = (state === 'unserved' || state === 'unconfirmed') && now - known.since < UNSERVED_MS
-    if (isEarly || !world.demands('A1', state === 'open' && 'EC1')) return
+    // A client that had an address within the last 10 s is not promised anything yet.
+    if (state !== 'served' && now - servedAt < UNSERVED_MS) return
+    const isOpen = state === 'open' || (state !== 'served' && now - known.since < waitMs(sample, state))
+    if (!world.demands('A1', isOpen && 'EC1')) return
     const { service, family, area } = client
     const subjects = ['', family === 'ipv4' ? ' over IPv4' : ' over IPv6'].flatMap((over) =>
       ['', ` in ${area}`].map((where) => `${service.name}${over}${where}`),
@@ -50,6 +54,13 @@ function stateOf(sample: Sample): State {
   return isWanted || isOnlyFamily || pools.every((pool) => pool.addresses.map(facts).every(isOut))
     ? 'unserved'
     : 'lacking'
+}
+
+/** An outage of endpoints that were up is reported at once. Other clients may wait for a first verdict, or for a stale one. */
+function waitMs({ client, facts }: Sample, state: State): number {
+  const all = client.addresses.map(facts)
+  const hasFallen = all.every(isOut) && all.some(({ listing, result }) => listing === 'listed' && result === 'down')
+  return state === 'unserved' && hasFallen ? 0 : UNSERVED_MS
 }
 
 const UNSERVED_MS = 10_000
