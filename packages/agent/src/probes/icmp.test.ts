@@ -25,10 +25,11 @@ beforeAll(() => {
         import { makeProbeTarget } from '@windrose/health'
         import { probe } from './probe.ts'
         const [check, abortAfterMs, ...addresses] = JSON.parse(process.argv[2])
+        const localFiles = { load: () => undefined }
         const ask = (address) => {
           const abort = new AbortController()
           if (abortAfterMs !== null) setTimeout(() => abort.abort(), abortAfterMs)
-          return probe(makeProbeTarget(address, address.includes(':') ? 'ipv6' : 'ipv4', check), {}, abort.signal)
+          return probe(makeProbeTarget(address, address.includes(':') ? 'ipv6' : 'ipv4', check), { localFiles }, abort.signal)
         }
         Promise.all(addresses.map(ask)).then((results) => console.log(JSON.stringify(results)))
       `,
