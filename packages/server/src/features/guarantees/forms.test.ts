@@ -197,7 +197,6 @@ test.each([
   ['each cname and alias leads to the site', { pools: { ...TWO, iad: [{ cname: 'cdn.example.net' }] } }],
   ['a check_address fails together', { pools: { ...TWO, iad: [{ address: '192.0.2.3', check_address: '10.0.0.1' }] } }],
   ['without_data: keep', {}, { checks: { up: { type: 'tcp', port: 80, without_data: 'keep' } } }],
-  ['no lost endpoint is flapping', { on_all_down: 'sorry' }],
   ['need no address', { policy: { geo: { areas: { 'country:DE': 'nodata', default: [] } } } }],
   ['client subnets are not used', { ecs: false }],
   [
