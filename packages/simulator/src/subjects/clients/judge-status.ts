@@ -1,4 +1,5 @@
 import type { StatusBody } from '@windrose/api'
+import { OUTSIDE } from '../../world/layout.ts'
 import { findHealthy, type Sample, type SampleJudge } from './sample.ts'
 import { addressesOf } from './services.ts'
 import { isDead, isOut, isUnconfirmed } from './truth.ts'
@@ -17,7 +18,8 @@ export function statusJudge(readProblems: (sample: Sample) => Promise<StatusBody
     // A client that had an address within the last 10 s is not promised anything yet.
     if (state !== 'served' && now - servedAt < UNSERVED_MS) return
     const isOpen = state === 'open' || (state !== 'served' && now - known.since < waitMs(sample, state))
-    if (!world.demands('A1', isOpen && 'EC1')) return
+    const isCutOff = state === 'unconfirmed' && !world.network.reaches(sample.server.member, OUTSIDE)
+    if (!world.demands('A1', isOpen ? 'EC1' : isCutOff && 'EC7')) return
     const { service, family, area } = client
     const subjects = ['', family === 'ipv4' ? ' over IPv4' : ' over IPv6'].flatMap((over) =>
       ['', ` in ${area}`].map((where) => `${service.name}${over}${where}`),

@@ -18,5 +18,9 @@ export type SampleJudge = (sample: Sample) => void | Promise<void>
 
 /** An address that the client may use, and that is surely well. One that is in the answer is listed, whatever its lease. */
 export function findHealthy({ client, answer, facts }: Sample): string | undefined {
-  return client.addresses.find((one) => isWell(facts(one).result) && (facts(one).listing === 'listed' || answer.includes(one)))
+  return client.addresses.find(
+    (one) =>
+      isWell(facts(one).result) &&
+      (facts(one).listing === 'listed' || (facts(one).listing === 'lapsed' && answer.includes(one))),
+  )
 }
