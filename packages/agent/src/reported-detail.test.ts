@@ -85,3 +85,9 @@ test('a load is valid for three intervals without a new one; then the reason why
   expect(reported[31]!.load).toEqual(silent.load)
   expect(reported[37]!.load).toEqual({ problem: 'connection refused' })
 })
+
+test('an inconclusive first probe is not the reason why a target is down since before the start', () => {
+  const paused = { outcome: 'inconclusive', reason: 'the prober was paused', degraded: false, durationMs: 3000 }
+  const reasonIn = (state) => reportDetail(addResult(undefined, paused, 0), state, {}, 0).reported?.reason
+  expect([reasonIn(TargetState.down), reasonIn(TargetState.none)]).toEqual([undefined, paused.reason])
+})

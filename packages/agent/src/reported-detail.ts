@@ -40,6 +40,8 @@ export function addResult(before: DetailState | undefined, latest: ProbeResult, 
  */
 export function reportDetail(known: DetailState, state: TargetState, check: Check, now: number): DetailState {
   const { results, latest, latencyMs, reported, reportedAt } = known
+  // A "down" from before a start has no reason yet. Servers would take that of an inconclusive probe for a sign of life.
+  if (state === TargetState.down && results.failure === undefined && latest.outcome === 'inconclusive') return known
   const isUp = isUpState(state)
   // The latest result that agrees with the state.
   const { reason, degraded } =
