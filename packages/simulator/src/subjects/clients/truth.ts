@@ -1,6 +1,6 @@
 import { BEAT_MS, SILENCE_MS } from '@windrose/health'
-import type { Machine } from '../../host/machine.ts'
 import { WARM_MS } from '../../history.ts'
+import type { Machine } from '../../host/machine.ts'
 import type { SimulatedProcess } from '../../host/process.ts'
 import type { ServerMachine } from '../../host/server-machine.ts'
 import type { Family } from '../../world/user.ts'
