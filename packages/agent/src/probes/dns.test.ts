@@ -168,11 +168,11 @@ describe('a dns check', () => {
   test.each<[string, (query: Buffer) => Buffer[], string]>([
     ['garbage', () => [Buffer.from('garbage')], 'not a DNS response'],
     ['the query itself', (query) => [query], 'not a DNS response'],
-    ['nothing', () => [], 'no answer in time'],
+    ['nothing', () => [], 'no answer over UDP in time'],
     [
       'a response with another id',
       (query) => [answer(query, { id: Packet.parse(query).header.id ^ 1 })],
-      'no answer in time',
+      'no answer over UDP in time',
     ],
   ])('answered with %s fails', async (_, respond, reason) => {
     const port = await serveUdp(respond)

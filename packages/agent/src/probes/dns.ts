@@ -28,7 +28,7 @@ export function probeDns(probing: Probing, check: DnsCheck): void {
 function askOverUdp(probing: Probing, check: DnsCheck, question: Buffer, id: number): void {
   const { attempt, address } = probing
   if (!hasUsableSource(probing, check)) return
-  attempt.waitingFor = 'no answer'
+  attempt.waitingFor = 'no answer over UDP'
   const ended = new AbortController()
   attempt.onEnd(() => ended.abort())
   exchangeUdp(

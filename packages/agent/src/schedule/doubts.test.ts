@@ -254,7 +254,7 @@ describe('a check with down_after', () => {
   })
 })
 
-test('a check that becomes more patient keeps its results, and goes on by its new timing', async () => {
+test('a check that becomes more patient keeps its results, and uses its new timing', async () => {
   const world = await watch(2)
   await world.change((address) => (address === '10.0.0.0' ? WELL : REFUSED))
   await pass(10_000)

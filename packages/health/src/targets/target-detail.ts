@@ -21,7 +21,9 @@ export interface TargetDetail {
 
 /** Whether a failed probe got no packet from its target. It goes by the reason, which the probers of all releases send. */
 export function isUnreachable({ reason }: Pick<TargetDetail, 'reason'>): boolean {
-  return /^(no connection within|no echo reply|connection timed out|(host|network) unreachable)/.test(reason)
+  return /^(no connection within|no echo reply|no answer over UDP|connection timed out|(host|network) unreachable)/.test(
+    reason,
+  )
 }
 
 /**
