@@ -69,3 +69,20 @@ export function faultStep(fault: Fault, atMs: number, forMs?: number): Step {
 export function printTime(ms: number): string {
   return `${(ms / 1000).toFixed(1)}s`
 }
+
+interface Observer {
+  observe(world: World): void
+}
+
+/** The one observer of a class that all judges of a history share. It observes before the judges that are added later. */
+export function observerOf<Own extends Observer>({ judges }: History, Kind: new () => Own): Own {
+  const known = OBSERVERS.get(judges) ?? []
+  const found = known.find((one): one is Own => one instanceof Kind)
+  if (found !== undefined) return found
+  const observer = new Kind()
+  OBSERVERS.set(judges, [...known, observer])
+  judges.push((world) => observer.observe(world))
+  return observer
+}
+
+const OBSERVERS = new WeakMap<History['judges'], readonly Observer[]>()

@@ -1,12 +1,13 @@
 import type { StatusBody } from '@windrose/api'
 import { SILENCE_MS } from '@windrose/health'
-import { faultStep, type History, type Subject, WARM_MS } from '../../history.ts'
+import { faultStep, type History, observerOf, type Subject, WARM_MS } from '../../history.ts'
 import type { SimulatedProcess } from '../../host/process.ts'
 import type { ServerMachine } from '../../host/server-machine.ts'
 import { ask } from '../../world/user.ts'
 import type { World } from '../../world/world.ts'
 import { isAsked, statusOf } from '../health/truth.ts'
 import { hasHad, hearingOf } from '../sources/hearing.ts'
+import { Contacts } from './contacts.ts'
 import { allDownJudge, failbackJudge, judgeLiving, judgeStranded, lastResortJudge } from './judge-answers.ts'
 import { RoutineJudge } from './judge-routine.ts'
 import { STATUS_MS, statusJudge } from './judge-status.ts'
@@ -51,7 +52,7 @@ export function addService(history: History, service: Service, server: string): 
   for (const { owner, feed } of service.pools) {
     if (feed !== 'file' || pushing.length > 0) history.preparations.push(({ outside }) => outside.reporting.add(owner))
   }
-  addJudges(history, service, new Truth(service, callers))
+  addJudges(history, service, new Truth(service, callers, observerOf(history, Contacts)))
   return callers
 }
 

@@ -6,7 +6,7 @@ import type { ServerMachine } from '../../host/server-machine.ts'
 import type { Family } from '../../world/user.ts'
 import type { World } from '../../world/world.ts'
 import type { Moment } from '../sources/hearing.ts'
-import { Contacts } from './contacts.ts'
+import type { Contacts } from './contacts.ts'
 import type { Listing, Owner } from './owner.ts'
 import type { Pusher, PushResult } from './pusher.ts'
 import { addressesOf, CHECKS, type Pool, type Service } from './services.ts'
@@ -68,14 +68,15 @@ export interface Callers {
 /** Joins what the world and the callers know about the endpoints of one service. It never asks a server. */
 export class Truth {
   readonly votes: Votes
-  readonly #contacts = new Contacts()
+  readonly #contacts: Contacts
   readonly #service: Service
   readonly #callers: Callers
   /** By process and address: since when the process has surely had the endpoint. */
   readonly #listedSince = new Map<SimulatedProcess | undefined, Map<string, number>>()
   readonly #facts = new Map<ServerMachine, ReadonlyMap<string, Fact>>()
 
-  constructor(service: Service, callers: Callers) {
+  constructor(service: Service, callers: Callers, contacts: Contacts) {
+    this.#contacts = contacts
     const timings = service.pools.flatMap((pool) => pool.addresses.map((one) => [one, CHECKS[service.check]] as const))
     this.votes = new Votes(new Map(timings), this.#contacts)
     this.#service = service
@@ -85,7 +86,6 @@ export class Truth {
   /** Call it twice a second. */
   observe(moment: Moment): void {
     const { world } = moment
-    this.#contacts.observe(world)
     for (const owner of this.#callers.owners.values()) owner.observe(moment)
     this.votes.observe(world, (machine, address) => this.#isProbed(world, machine, address))
     for (const server of world.servers) this.#facts.set(server, this.#findFacts(world, server))

@@ -13,7 +13,7 @@ interface Write {
   doneAt?: number
 }
 
-/** What all servers must show, and because of which event. */
+/** What all servers must show, and the event that demands it. */
 interface Expected {
   readonly isInForce: boolean
   readonly why: 'made' | 'cleared' | 'over'

@@ -1,4 +1,4 @@
-import type { History } from '../../history.ts'
+import { type History, observerOf } from '../../history.ts'
 import type { ServerMachine } from '../../host/server-machine.ts'
 import type { FaultKind } from '../../world/faults.ts'
 import { OUTSIDE } from '../../world/layout.ts'
@@ -70,15 +70,9 @@ export class Hearing {
   }
 }
 
-/** The one that all judges of a history share. It observes before those that are added later. */
-export function hearingOf({ judges }: History): Hearing {
-  const hearing = HEARINGS.get(judges) ?? new Hearing()
-  if (!HEARINGS.has(judges)) judges.push((world) => hearing.observe(world))
-  HEARINGS.set(judges, hearing)
-  return hearing
+export function hearingOf(history: History): Hearing {
+  return observerOf(history, Hearing)
 }
-
-const HEARINGS = new WeakMap<History['judges'], Hearing>()
 
 export const BAD_STORE: readonly FaultKind[] = ['slow', 'frozen', 'emptied']
 
