@@ -116,6 +116,6 @@ test('the explanation of a service contains the explanations of its nested servi
   const { trace } = family('DDUUU')
   const lines = trace.map(({ text }) => text)
   expect(lines).toContain('eu: the service eu')
-  expect(lines).toContain('eu tier: tier 1 (eu) serves: everything is down; failing open to the first tier')
+  expect(lines).toContain('eu tier: tier 1 (eu) serves: everything is down; failing open')
   expect(lines).toContain('us: us answers from endpoints in the state "up"')
 })

@@ -159,7 +159,17 @@ const load = () =>
 
 const endpointCounts = () =>
   z
-    .object({ total: count, up: count, flapping: count, unknown: count, down: count, drained: count })
+    .object({
+      total: count,
+      up: count,
+      flapping: count,
+      unknown: count,
+      down: count,
+      drained: count,
+      failing: count
+        .optional()
+        .describe('those that are down, that flap and are down now, or that have failed every probe'),
+    })
     .describe('endpoints by health; a drained endpoint also counts under its health')
 
 export type SiteBody = BodyOf<typeof SiteBody>

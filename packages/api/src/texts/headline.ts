@@ -112,7 +112,7 @@ function calmHeadline({ sites, problems, overrides, config, now }: Summary): Hea
   const others = [
     ['down', total.down],
     ['flapping', total.flapping],
-    ['not checked yet', total.unknown],
+    ['unknown', total.unknown],
   ] as const
   const state =
     total.up === total.total
@@ -243,9 +243,10 @@ function capitalize(text: string): string {
   return `${text[0]!.toUpperCase()}${text.slice(1)}`
 }
 
-function sumEndpoints(sites: readonly SiteBody[]): Omit<SiteBody['endpoints'], 'drained'> {
-  const sum = (key: keyof SiteBody['endpoints']): number =>
-    sites.reduce((all, { endpoints }) => all + endpoints[key], 0)
+type Counted = 'total' | 'up' | 'down' | 'flapping' | 'unknown'
+
+function sumEndpoints(sites: readonly SiteBody[]): Record<Counted, number> {
+  const sum = (key: Counted): number => sites.reduce((all, { endpoints }) => all + endpoints[key], 0)
   return { total: sum('total'), up: sum('up'), down: sum('down'), flapping: sum('flapping'), unknown: sum('unknown') }
 }
 

@@ -66,9 +66,9 @@ export function stageWords(stage: Stage, incident: IncidentBody, status: SiteFac
 
 export type SiteFacts = Pick<StatusBody, 'sites' | 'causes'>
 
-/** Whether a site has endpoints, and all are down. */
+/** Whether a site has endpoints, and all fail now. Servers of 0.3.0 do not count `failing`. */
 export function isDown({ endpoints }: Pick<SiteBody, 'endpoints'>): boolean {
-  return endpoints.total > 0 && endpoints.down === endpoints.total
+  return endpoints.unknown !== endpoints.total && (endpoints.failing ?? endpoints.down) === endpoints.total
 }
 
 /** Whether the incident is ongoing, and its site is down for all services. */

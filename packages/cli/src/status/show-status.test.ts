@@ -147,7 +147,7 @@ test('status begins with problems and their duration, and what one more failure 
         name: 'web',
         ttl: { max: 30, min: 15 },
         policy: ['nearest'],
-        endpoints: { total: 2, up: 1, flapping: 0, unknown: 0, down: 1, drained: 0 },
+        endpoints: { total: 2, up: 1, flapping: 0, unknown: 0, down: 1, drained: 0, failing: 1 },
       },
     ],
     config: {

@@ -1,5 +1,5 @@
 import type { OverridesBody, SiteBody, StatusBody } from '@windrose/api'
-import { actionWords, printBuild } from '@windrose/api'
+import { actionWords, isDown, printBuild } from '@windrose/api'
 import { printWholePercent } from '@windrose/text'
 import { age, paint, table } from '../output.ts'
 import { printTime } from '../times.ts'
@@ -69,10 +69,11 @@ export function siteTable(sites: readonly SiteBody[]): readonly string[] {
   return rows.length === 0 ? [] : [table(['SITE', 'STATUS', 'ENDPOINTS UP'], rows)]
 }
 
-function siteState({ total, up, down, unknown, drained }: SiteBody['endpoints']): string {
+function siteState(endpoints: SiteBody['endpoints']): string {
+  const { total, up, unknown, drained } = endpoints
   const drain = drained === 0 ? '' : paint('yellow', drained === total ? ', drained' : ', partly drained')
   if (up === total) return paint('green', 'up') + drain
-  if (down === total) return paint('red', 'down') + drain
+  if (isDown({ endpoints })) return paint('red', 'down') + drain
   return paint('yellow', unknown === total ? 'unknown' : 'degraded') + drain
 }
 

@@ -56,7 +56,7 @@ test('a fence is dead if the service in its pool is', () => {
 
 test('a service is unhealthy while on_all_down answers for it', () => {
   expect(messagesOf(nested({ fra: ['U'], iad: ['D'] }, { isLastResort: true }))).toEqual([
-    'error: service web has no healthy endpoints, answering fra anyway',
+    'error: service web has no healthy endpoints, answering with the service of on_all_down',
   ])
 })
 
@@ -86,4 +86,10 @@ test('a service is read again only when its epoch has moved', () => {
 test('clients that follow IPv4 to a site without IPv6 are served, unlike those that get a dead IPv6 address', () => {
   const count = (fra) => messagesOf(indexOf(fixture({ fra, iad: ['U'] }, { missingFamily: 'same_site' }))).length
   expect([count(['D', 'D v6']), count(['U', 'D v6'])]).toEqual([0, 1])
+})
+
+test('a dead service names no site if its clients get different ones', () => {
+  const classes = [0, 1].map((site) => ({ ...UNPLACED, sites: [site] }))
+  const dead = fixture({ fra: ['D'], iad: ['D'] }, { steps: [{ kind: 'nearest' }] })
+  expect(messagesOf(indexOf(dead, classes))).toEqual(['error: service web has no healthy endpoints, answering anyway'])
 })

@@ -142,12 +142,16 @@ function printViews({ dependants, clients }: UnservedGroup, { vantages }: Health
   return ` as seen from ${printFirst(views.sort(), 5)}`
 }
 
+/** A decision for each class of clients would take too long, so only a service that tells no clients apart names its sites. */
 function printAnswered(groups: readonly UnservedGroup[], health: HealthTable): string {
-  const answers = groups.flatMap(
-    ({ dependants, family, clients }) => decide(dependants.service, family, clients[0]!, health).variants,
-  )
-  const sites = new Set(answers.flatMap(({ endpoints }) => endpoints.map(({ id }) => id.split('/')[1]!)))
-  return sites.size === 0 ? 'returning no addresses' : `answering ${[...sites].join(', ')} anyway`
+  const { service, pools, clients: all } = groups[0]!.dependants
+  const answers = groups.flatMap(({ family, clients }) => decide(service, family, clients[0]!, health).variants)
+  const answered = answers.flatMap(({ endpoints }) => endpoints)
+  if (answered.length === 0) return 'returning no addresses'
+  const spare = new Set(pools.flatMap(({ isLastResort, pool }) => (isLastResort ? pool.endpoints : [])))
+  if (answered.every((endpoint) => spare.has(endpoint))) return 'answering with the service of on_all_down'
+  if (pools.length > 1 && all.some(({ sites, areas }) => sites.length + areas.length > 0)) return 'answering anyway'
+  return `answering ${[...new Set(answered.map(({ id }) => id.split('/')[1]))].join(', ')} anyway`
 }
 
 function findSmallPools(service: Service, health: HealthTable): readonly FoundProblem[] {

@@ -1,3 +1,4 @@
+import { FAMILIES } from '@windrose/guarantees'
 import {
   type EndpointMemory,
   isForgotten,
@@ -109,7 +110,6 @@ export function poolsOfVerdicts(verdicts: Readonly<Record<string, SavedMemory>>)
   return Object.fromEntries(flapping.map(([pool, memory]) => [pool, { ipv4: memory, ipv6: memory }]))
 }
 
-const FAMILIES: readonly Family[] = ['ipv4', 'ipv6']
 const STEADY: EndpointMemory = { ...NO_MEMORY, verdict: TargetState.up }
 
 function poolOf(id: string): string {

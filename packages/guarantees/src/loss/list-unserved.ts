@@ -18,7 +18,7 @@ export interface UnservedQuestion {
   readonly maps: readonly ClientMap[]
   /** Replaces cells, to ask "who has no address without these endpoints?" or "with these results?". */
   readonly assume?: CellChange
-  /** The families that clients need. Default: those of which their pools have an endpoint, or else IPv4. */
+  /** The families that clients need. Default: the families of their pools' endpoints, or else IPv4. */
   readonly familiesOf?: (dependants: Dependants) => readonly Family[]
 }
 

@@ -138,7 +138,7 @@ describe('the status', () => {
     expect(status.services[0]).toMatchObject({
       name: 'web',
       policy: ['failover'],
-      endpoints: { total: 3, up: 1, flapping: 0, down: 0, unknown: 2, drained: 0 },
+      endpoints: { total: 3, up: 1, flapping: 0, down: 0, unknown: 2, drained: 0, failing: expect.any(Number) },
     })
     expect(status.zones).toEqual([{ apex: 'gslb.example.com.', records: 4, steered: 3 }])
     expect(status).toMatchObject({ tokenFile: `${server.stateDir}/token`, transport: { name: 'none' }, agents: [] })

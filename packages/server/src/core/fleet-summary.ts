@@ -1,7 +1,7 @@
 import type { KnownAgentBody, SiteBody } from '@windrose/api'
 import { type Configuration, hasSameSettings } from '@windrose/config'
 import { type Fleet, type Peer, sourcesDiffer } from '@windrose/fleet'
-import { cellVerdict, DRAINED } from '@windrose/steering'
+import { cellResult, cellVerdict, DRAINED, isAbsentCell, Verdict } from '@windrose/steering'
 import { VERDICT_WORDS } from './transition-log.ts'
 
 // What both the status and the metrics report.
@@ -31,7 +31,8 @@ export function countEndpoints(
   cells: Uint32Array,
   by: 'service' | 'site',
 ): readonly EndpointCounts[] {
-  const counts = configuration[`${by}s`].map(() => ({ total: 0, up: 0, flapping: 0, unknown: 0, down: 0, drained: 0 }))
+  const none = { total: 0, up: 0, flapping: 0, unknown: 0, down: 0, drained: 0, failing: 0 }
+  const counts = configuration[`${by}s`].map(() => ({ ...none }))
   const groups = groupsOf(endpoints, by)
   for (let row = 0; row < groups.length; row++) {
     const cell = cells[row]!
@@ -39,6 +40,7 @@ export function countEndpoints(
     count.total++
     count[VERDICT_WORDS[cellVerdict(cell)]!]++
     if ((cell & DRAINED) !== 0) count.drained++
+    if (cellResult(cell) === Verdict.down || isAbsentCell(cell)) count.failing++
   }
   return counts
 }

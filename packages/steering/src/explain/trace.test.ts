@@ -60,6 +60,7 @@ describe('the trace shows', () => {
       { fra: ['?'] },
       'fra has no endpoint up, but not all are down: it ranks below every pool with an endpoint up',
     ],
+    ['nothing has ever passed', { fra: ['N'] }, 'fra has only endpoints that have failed every probe: it ranks last'],
     ['all is drained', { fra: ['~U'] }, 'fra has no endpoint in service: all are drained, forced down or on standby'],
   ] as [string, Record<string, string[]>, string][])('the trace shows that %s', (_, pools, text) => {
     expect(linesOf(fixture(pools), 'panic')).toEqual([text])
@@ -78,8 +79,8 @@ describe('the trace shows', () => {
       ['F'],
       'tier 1 (fra) serves: nothing is steadily up; it is the first with flapping endpoints that are up now',
     ],
-    ['never-up', ['N'], 'tier 1 (fra) serves: no endpoint has ever been up; failing open to the first tier'],
-    ['all-down', ['D'], 'tier 1 (fra) serves: everything is down; failing open to the first tier'],
+    ['never-up', ['N'], 'tier 1 (fra) serves: no endpoint has ever been up; failing open'],
+    ['all-down', ['D'], 'tier 1 (fra) serves: everything is down; failing open'],
     ['none', ['!D'], 'no tier may serve: every candidate is forced down'],
   ])('the trace shows why a tier serves on the basis %s', (_, fra, text) => {
     expect(linesOf(fixture({ fra }), 'tier')[1]).toBe(text)

@@ -162,9 +162,9 @@ const BASES: Readonly<Record<Choice['basis'], string>> = {
   unknown: 'nothing is up; it is the first with endpoints in an unknown state',
   drained: 'nothing else is healthy; it is the first with healthy drained endpoints',
   disputed: 'everything is down; it is the first with endpoints that are up from some vantage',
-  'all-down': 'everything is down; failing open to the first tier',
-  unreachable: 'everything is unreachable; failing open to the first tier',
-  'never-up': 'no endpoint has ever been up; failing open to the first tier',
+  'all-down': 'everything is down; failing open',
+  unreachable: 'everything is unreachable; failing open',
+  'never-up': 'no endpoint has ever been up; failing open',
   'forced-down': 'nothing may be served',
   none: 'nothing may be served',
 }

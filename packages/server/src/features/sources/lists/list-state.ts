@@ -72,7 +72,7 @@ export function initialState(list: SourceList, seenAt: number): ListState {
   return { ...tombstoneState({ list, seenAt }), listed: list.hasLapsed ? [] : listedIn(list) }
 }
 
-/** The state of a list of which only the version counts. */
+/** A state that only records the version of a list. */
 export function tombstoneState({ list, seenAt }: SeenList): ListState {
   return { list, seenAt, lease: { phase: list.hasLapsed ? 'lapsed' : 'none' }, listed: [], held: [] }
 }

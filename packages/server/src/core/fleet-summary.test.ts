@@ -1,0 +1,15 @@
+import { isDown } from '@windrose/api'
+import { fixture } from '@windrose/steering/testing/fixtures'
+import { countEndpoints } from './fleet-summary.ts'
+
+test.each([
+  ['one that flaps and is down now', ['D', 'L'], true],
+  ['a spare address', ['D', 'N'], true],
+  ['one that flaps and is up now', ['D', 'F'], false],
+  ['one that is not probed yet', ['D', '?'], false],
+  ['nothing that was ever up', ['N', 'N'], false],
+])('whether a site with %s is down goes by the present results', (_, fra, expected) => {
+  const configuration = { sites: [{}], endpoints: fra.map(() => ({ site: 0 })) }
+  const [endpoints] = countEndpoints(configuration, fixture({ fra }).health.cells, 'site')
+  expect(isDown({ endpoints })).toBe(expected)
+})
