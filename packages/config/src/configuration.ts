@@ -183,7 +183,12 @@ export interface ControlConfiguration {
 }
 
 /** Where messages about incidents are sent. */
-export type NotifyTarget =
+export type NotifyTarget = NotifyAddress & {
+  /** Patterns with `*`. The receiver then gets only the incidents of these services. */
+  readonly services?: readonly string[]
+}
+
+type NotifyAddress =
   | {
       readonly kind: 'url'
       /** Left out if the file `urlFile` (absolute path) has the URL. */

@@ -1,5 +1,6 @@
 import type { Incident } from '../incidents/incident.ts'
-import { composeNotice, printForSlack } from './compose-notice.ts'
+import { composeNotice } from './compose-notice.ts'
+import { printForSlack } from './receivers/formats.ts'
 
 const DOWN_AT = Date.parse('2026-03-01T10:00:00Z')
 const INCIDENT: Incident = {

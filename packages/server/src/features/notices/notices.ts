@@ -7,6 +7,7 @@ import type { IncidentTracker } from '../incidents/incidents.ts'
 import type { Status } from '../status/status.ts'
 import { AlertWatch } from './alert-watch.ts'
 import { Notifier } from './notifier.ts'
+import { Receivers } from './receivers/receivers.ts'
 import { readSentNotices } from './sent-notices.ts'
 
 /**
@@ -21,8 +22,10 @@ export function startNotices(
     status,
   }: { readonly incidents: IncidentTracker; readonly history: History; readonly status: Status },
 ): Notifier {
+  const receivers = new Receivers(server)
+
   const heading = (): string => statusHeadline(status.summary('')).heading
-  const notifier = new Notifier(server, new AlertWatch(server.fleet, server.id), heading)
+  const notifier = new Notifier(server, new AlertWatch(server.fleet, server.id), heading, receivers)
   keepSentNotices(server, history, notifier)
   incidents.follow((all) => notifier.poll(all))
   server.metrics.add(NOTICE_METRICS, notifier)

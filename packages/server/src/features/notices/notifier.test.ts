@@ -2,6 +2,7 @@ import type { NotifyTarget } from '@windrose/config'
 import type { Incident } from '../incidents/incident.ts'
 import type { Notice } from './compose-notice.ts'
 import { Notifier } from './notifier.ts'
+import { Receivers } from './receivers/receivers.ts'
 import type { SentNotices } from './sent-notices.ts'
 
 const HOOK: NotifyTarget = { kind: 'url', url: 'https://hooks.example.com/secret', format: 'json' }
@@ -66,7 +67,8 @@ class World {
     }
     const log = { info: line, warn: line, error: line }
     const fleet = { clock, parts: { share: () => part } }
-    return new Notifier({ host: { sendNotice }, served, fleet, log }, { poll }, () => '')
+    const server = { host: { sendNotice }, served, fleet, log }
+    return new Notifier(server, { poll }, () => '', new Receivers(server))
   }
 
   down(site = 'fra'): void {

@@ -1,4 +1,3 @@
-import { createHash } from 'node:crypto'
 import type { NotifyTarget } from '@windrose/config'
 import type { Fleet, SharedPart } from '@windrose/fleet'
 import { Value } from '@windrose/system'
@@ -6,7 +5,8 @@ import type { Server } from '../../core/server.ts'
 import type { Incident } from '../incidents/incident.ts'
 import { dashboardUrl } from '../status/dashboard-url.ts'
 import { type Alert, type AlertWatch, topicOf } from './alert-watch.ts'
-import { composeNotice, type Notice, printForAlertmanager, printForSlack } from './compose-notice.ts'
+import { composeNotice } from './compose-notice.ts'
+import { isAlertmanager, NAME_LENGTH, nameOf, printTarget, type Receivers } from './receivers/receivers.ts'
 import { readSentNotices, type SentNotices } from './sent-notices.ts'
 import { statusOf, Topic } from './topic.ts'
 
@@ -38,8 +38,7 @@ export class Notifier {
   readonly #clock: Fleet['clock']
   /** By the keys of `sent`. */
   readonly #topics = new Map<string, Topic>()
-  /** By receiver: its time minus that of the monotonic clock. */
-  readonly #offsets = new Map<string, number>()
+  readonly #receivers: Pick<Receivers, 'send'>
   #isRecalling = false
 
   /** `heading` is the present answer of the dashboard to whether users are hurt. */
@@ -47,7 +46,9 @@ export class Notifier {
     server: Pick<Server, 'host' | 'served' | 'fleet' | 'log'>,
     alerts: Pick<AlertWatch, 'poll'>,
     heading: () => string,
+    receivers: Pick<Receivers, 'send'>,
   ) {
+    this.#receivers = receivers
     this.#server = server
     this.#alerts = alerts
     this.#heading = heading
@@ -109,7 +110,7 @@ export class Notifier {
 
   async #deliver(delivery: Delivery): Promise<void> {
     const { target, key, topic, alert, seenFrom, hasOldServer } = delivery
-    const { host, served, log } = this.#server
+    const { served, log } = this.#server
     const clock = this.#clock
     const { isPending } = topic
     const sent = this.sent.current[key]
@@ -134,8 +135,7 @@ export class Notifier {
     const fields = { target: printTarget(target), incident: incident.id, status }
     topic.isSending = true
     try {
-      const theirTime = await host.sendNotice(target, this.#print(target, notice, hasOldLabels))
-      if (theirTime !== undefined) this.#offsets.set(nameOf(target), theirTime - clock.now())
+      await this.#receivers.send(target, notice, hasOldLabels)
       topic.nextAt = clock.now() + REPEAT_MS
       if (!isPending) return
       topic.settle()
@@ -159,19 +159,6 @@ export class Notifier {
       topic.isSending = false
     }
   }
-
-  #print(target: NotifyTarget, notice: Notice, hasOldLabels: boolean): object {
-    if (target.kind === 'command' || target.format === 'json') return notice
-    if (target.format === 'slack') return printForSlack(notice)
-    const clock = this.#clock
-    const { namespace } = this.#server.served.current.compiled.configuration.health
-    const offset = this.#offsets.get(nameOf(target))
-    return printForAlertmanager(notice, {
-      labels: hasOldLabels ? undefined : { namespace, ...target.labels },
-      ourTime: clock.timeMs(),
-      theirTime: offset === undefined ? undefined : clock.now() + offset,
-    })
-  }
 }
 
 /** Each server waits for those that rank before it. */
@@ -191,26 +178,6 @@ function retryDelay({ target, topic, alert }: Delivery, isPending: boolean): num
   return topic.failures + 1 < FAILURES_MAX ? delayMs : Number.POSITIVE_INFINITY
 }
 
-function isAlertmanager(target: NotifyTarget): boolean {
-  return target.kind === 'url' && target.format === 'alertmanager'
-}
-
-/**
- * A name that is equal on all servers with the same target, also on those of release b7b9a8c8, which has no labels. Saved notices
- * have this name, so it stays without labels.
- */
-function nameOf(target: NotifyTarget): string {
-  const text = JSON.stringify({ ...target, labels: undefined })
-  return createHash('sha256').update(text).digest('hex').slice(0, NAME_LENGTH)
-}
-
-/** A URL may contain a secret, so print only its host. */
-function printTarget(target: NotifyTarget): string {
-  if (target.kind === 'command') return target.command
-  return target.urlFile ?? URL.parse(target.url!)?.host ?? ''
-}
-
-const NAME_LENGTH = 8
 /** A server that was away reports an end that is older only if it has reported the start. */
 const RECENT_MS = 600_000
 const RANK_MS = 30_000
