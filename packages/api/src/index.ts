@@ -39,6 +39,7 @@ export type {
 export { ExplainRequest } from './routes/explanation.ts'
 export type { Weight } from './routes/fields.ts'
 export type { ActionBody, AuditBody, LoadHistoryBody, SourceChangeBody, TransitionBody } from './routes/history.ts'
+export type { BoundsBody, IncidentReportBody } from './routes/incident-report.ts'
 export type { IncidentBody } from './routes/incidents.ts'
 export type {
   EffectBody,

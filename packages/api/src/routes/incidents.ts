@@ -1,9 +1,7 @@
 import * as z from 'zod'
 import { type BodyOf, named, type Routes } from '../route.ts'
-import { limit, share, time, Weight } from './fields.ts'
-
-const moved = () =>
-  z.array(z.object({ to: z.string().nullable().describe('null for clients that get no address'), share }))
+import { limit, moment, time } from './fields.ts'
+import { endedAs, IncidentReportBody, moved, weighted } from './incident-report.ts'
 
 export type IncidentBody = BodyOf<typeof IncidentBody>
 export const IncidentBody = named('IncidentBody', () =>
@@ -11,20 +9,14 @@ export const IncidentBody = named('IncidentBody', () =>
     .object({
       id: z.string(),
       site: z.string(),
+      recordedBy: z.string().exactOptional().describe('present if this server has the incident from another one'),
       services: z.array(
         z.object({
           service: z.string(),
           moved: moved()
             .nullable()
             .describe("rerouted clients, as shares of the service's IPv4 networks; null until computed"),
-          weighted: z
-            .object({
-              by: Weight,
-              units: z.number().describe('queries, people or networks of the service'),
-              moved: moved(),
-            })
-            .optional()
-            .describe('rerouted clients, as weighted shares; absent until computed'),
+          weighted: weighted().optional().describe('rerouted clients, as weighted shares; absent until computed'),
           joinedAt: time.exactOptional().describe('present if the service failed over a minute after the first'),
           partialUntil: time
             .nullable()
@@ -38,8 +30,15 @@ export const IncidentBody = named('IncidentBody', () =>
             .describe(
               'present while the incident is ongoing, if the service is better: its pool has some endpoints up again, or has recovered or is gone',
             ),
-          endedAs: z
-            .enum(['removed', 'emptied', 'forced'])
+          leftAt: time
+            .nullable()
+            .exactOptional()
+            .describe('when the site first left the answers of this service; null if no client had a better one'),
+          unserved: z
+            .array(z.string())
+            .exactOptional()
+            .describe('present if some of its clients had no healthy address at some time: who they were'),
+          endedAs: endedAs()
             .exactOptional()
             .describe(
               'present if the incident ended although the service was not seen up: its pool was removed, had no endpoints for an hour, or was forced up',
@@ -48,7 +47,7 @@ export const IncidentBody = named('IncidentBody', () =>
       ),
       reason: z.string().describe('the error of the endpoint that failed first'),
       firstFailureAt: time,
-      downAt: time.describe('when this server stopped answering with the site'),
+      downAt: time.describe('when this server stopped answering with the site for the first service'),
       servers: z.array(
         z.object({
           server: z.string(),
@@ -68,15 +67,30 @@ export const IncidentBody = named('IncidentBody', () =>
 )
 
 export const IncidentsBody = named('IncidentsBody', () =>
-  z.object({ incidents: z.array(IncidentBody()).describe('newest first') }),
+  z.object({
+    incidents: z.array(IncidentBody()).describe('newest first'),
+    notes: z.array(z.string()).optional().describe('sentences on why incidents may be missing'),
+  }),
 )
 
-/** The route for site outages. */
+/** The routes for site outages. */
 export const INCIDENT_ROUTES = {
   'GET /api/v1/incidents': {
     summary: 'List site outages and where their clients were rerouted',
     role: 'read',
-    input: z.strictObject({ limit }),
+    input: z.strictObject({
+      limit,
+      from: moment,
+      service: z.string().max(255).optional().describe('the name of a service; * stands for any characters'),
+    }),
     output: IncidentsBody,
+  },
+  'GET /api/v1/incidents/{id}': {
+    summary: 'Report what an incident did to each service',
+    role: 'read',
+    input: z.strictObject({ id: z.string().max(512).describe('the id that any server has given the incident') }),
+    output: IncidentReportBody,
+    errors: [404],
+    quota: 'listings',
   },
 } as const satisfies Routes
