@@ -11,4 +11,5 @@ testHowTo('a-data-centre-is-gone', async (lab, page) => {
   await lab.untilAnswered(LONDON, '198.51.100.10')
   await page.through('undrain')
   await lab.untilAnswered(LONDON, '192.0.2.10')
+  await page.through('post-mortem.md')
 })

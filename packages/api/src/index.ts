@@ -102,6 +102,7 @@ export type { TrafficBody } from './routes/traffic.ts'
 export type { ZoneBody, ZonesBody } from './routes/zones.ts'
 export { type Input, type Output, type ParsedInput, ROUTES, type RouteKey } from './routes.ts'
 export { clock, hourMinute } from './texts/clock.ts'
+export { departuresOf } from './texts/departures.ts'
 export { type Headline, statusHeadline, strandedBy } from './texts/headline.ts'
 export {
   extentWords,
@@ -115,6 +116,8 @@ export {
 } from './texts/incident-extent.ts'
 export { incidentEnd, incidentText, largestMove, ongoingServices } from './texts/incident-text.ts'
 export { learntText, routeText, splitLinks } from './texts/map-words.ts'
+export { reportSummary } from './texts/report-summary.ts'
+export { type ReportTable, reportTables } from './texts/report-tables.ts'
 export { actionWords, drainedWords, listLosses, rolloutOutcome, targetName, titlesOf } from './texts/status-words.ts'
 export {
   queryRate,

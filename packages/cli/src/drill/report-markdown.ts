@@ -1,5 +1,6 @@
 import { WEIGHT_WORDS } from '@windrose/api'
 import { printPercent } from '@windrose/text'
+import { grid, list, plain } from '../markdown.ts'
 import { printTime } from '../times.ts'
 import type { DrillReport } from './drill-report.ts'
 
@@ -73,20 +74,6 @@ Servers measure and exchange their rates every 2 s, so the end of the answers sh
 The expiry of cached answers is computed: the end of the answers plus the longest TTL. Only a reported load shows clients
 that ignore the TTL or keep connections open.`
 
-function list(items: readonly string[]): string {
-  return items.map((item) => `* ${plain(item)}`).join('\n')
-}
-
-function grid(headings: readonly string[], rows: readonly (readonly string[])[]): string {
-  if (rows.length === 0) return ''
-  return [headings, headings.map(() => '---'), ...rows].map((row) => `| ${row.map(plain).join(' | ')} |`).join('\n')
-}
-
 function figure(value: number | null): string {
   return value === null ? 'unknown' : String(Number(value.toFixed(2)))
-}
-
-/** Names and reasons are the text of users: they must not become markup. */
-function plain(text: string): string {
-  return text.replace(/[\\`*_[\]<>|&~]/g, '\\$&')
 }

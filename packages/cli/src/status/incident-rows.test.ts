@@ -10,9 +10,13 @@ test('an incident has a row for each server that changed its answers, for the ca
   const full = [20, 30].map((at) => ({ site: 'iad', since: second(at), until: second(at + 5) }))
   const lasting = incidentAt('fra', { servers, full })
   expect(incidentRows(lasting)).toEqual([
-    [second(14), expect.stringMatching(/^site fra is down for web: no answer in 2 s; /)],
-    [second(14), 'server fra/ns1 stopped answering with site fra'],
-    [second(15), 'server iad/ns1 stopped answering with site fra'],
+    [
+      second(14),
+      expect.stringMatching(/^site fra is down for web: no answer in 2 s; /),
+      'report: windrose incident show fra-1',
+    ],
+    [second(14), 'server fra/ns1 marked the first service down at site fra'],
+    [second(15), 'server iad/ns1 marked the first service down at site fra'],
     [second(14), 'server sin/ns1 has not changed its answers yet'],
     [second(44), 'last cached answers with site fra expire'],
     [second(20), 'site iad is over capacity'],
@@ -23,4 +27,18 @@ test('an incident has a row for each server that changed its answers, for the ca
     second(14),
     second(40),
   ])
+})
+
+test('a site leaves the answers of each service at its own time, and never those of a service without another site', () => {
+  const left = Object.entries({ billing: 40, web: 14, api: 16 }).map(([service, at]) => {
+    return { service, moved: null, leftAt: second(at) }
+  })
+  const tax = { service: 'tax', moved: null, leftAt: null, unserved: ['tax'] }
+  const rowsOf = (services) => incidentRows(incidentAt('fra', { services, servers: [] })).slice(1)
+  expect(rowsOf([...left, tax])).toEqual([
+    [second(16), 'site fra left the answers of web, api'],
+    [second(40), 'site fra left the answers of billing'],
+    [second(44), 'last cached answers with site fra expire; clients of tax had no healthy address'],
+  ])
+  expect(rowsOf([tax])).toEqual([])
 })

@@ -1,5 +1,6 @@
 import type { IncidentBody } from '@windrose/api'
-import { extentWords, incidentText, largestMove, stagesOf, WEIGHT_WORDS } from '@windrose/api'
+import { departuresOf, extentWords, incidentText, largestMove, stagesOf, WEIGHT_WORDS } from '@windrose/api'
+import { printFirst } from '@windrose/text'
 import { paint } from '../output.ts'
 
 /** `site fra is down for web, api: timeout; up to 25 % of a service's recent queries go to iad, sin`: one move for all services. */
@@ -19,8 +20,15 @@ export function incidentLine(incident: IncidentBody): string {
   return `${incidentText({ ...incident, services })}; ${share} of a service's ${WEIGHT_WORDS[by]} ${go}`
 }
 
+/** The command that prints the report of an incident. */
+export function reportHint({ id }: IncidentBody): string {
+  return `report: windrose incident show ${id}`
+}
+
 /** The events of an incident, each with its time. The last cached answers may expire in the future. */
-export function incidentRows(incident: IncidentBody): readonly (readonly [at: string, text: string])[] {
+export function incidentRows(
+  incident: IncidentBody,
+): readonly (readonly [at: string, text: string, ...below: string[]])[] {
   const { site, servers, downAt, cachesExpireAt, full, upAt } = incident
   const isOver = upAt !== null
   const [first, ...later] = stagesOf(incident)
@@ -28,16 +36,24 @@ export function incidentRows(incident: IncidentBody): readonly (readonly [at: st
     joinedAt === undefined ? { ...service, ...(partialUntil !== undefined && { partialUntil: null }) } : [],
   )
   const failed = `${first.down.length === 0 ? 'the failed endpoints of ' : ''}site ${site}`
+  const unserved = incident.services.flatMap((service) => service.unserved ?? [])
+  const but = unserved.length === 0 ? '' : `; clients of ${printFirst(unserved, 5)} had no healthy address`
+  const hasStayed = incident.services.every(({ leftAt }) => leftAt === null)
   return [
-    [downAt, paint('red', incidentLine({ ...incident, services, upAt: null }))],
+    [downAt, paint('red', incidentLine({ ...incident, services, upAt: null })), reportHint(incident)],
     ...later.map((stage) => [stage.at, paint('red', `site ${site} ${extentWords(stage)}`)] as const),
+    // The time of a server is that of its first service. The others follow as their checks fail.
     ...servers.flatMap(({ server, answersChangedAt }): [string, string][] => {
-      if (answersChangedAt !== null) return [[answersChangedAt, `server ${server} stopped answering with ${failed}`]]
+      if (answersChangedAt !== null)
+        return [[answersChangedAt, `server ${server} marked the first service down at site ${site}`]]
       return isOver ? [] : [[downAt, paint('yellow', `server ${server} has not changed its answers yet`)]]
     }),
-    ...(isOver && upAt < cachesExpireAt
+    ...departuresOf(incident).map(
+      ({ at, services: left }) => [at, `${failed} left the answers of ${printFirst(left, 5)}`] as const,
+    ),
+    ...(hasStayed || (isOver && upAt < cachesExpireAt)
       ? []
-      : [[cachesExpireAt, `last cached answers with ${failed} expire`] as const]),
+      : [[cachesExpireAt, `last cached answers with ${failed} expire${but}`] as const]),
     ...periods(full).flatMap(({ site: name, since, until }): [string, string][] => [
       [since, paint('yellow', `site ${name} is over capacity`)],
       ...(until === null ? [] : [[until, `site ${name} is within capacity again`] as [string, string]]),

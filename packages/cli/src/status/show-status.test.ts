@@ -85,7 +85,7 @@ test('status begins with a lost site, and lists its consequences under it', () =
     problems: [problem('the clock is wrong'), problem('server ams/ns1 lost')],
     incidents: [incident as never],
   })
-  expect(lines.slice(0, -1).map((line) => line.replace(/warn for .*?: /, ''))).toEqual([
+  expect(lines.slice(0, -2).map((line) => line.replace(/warn for .*?: /, ''))).toEqual([
     'site ams is lost',
     '  server ams/ns1 lost',
     '  site ams is down for web: timeout',
@@ -164,6 +164,7 @@ test('status begins with problems and their duration, and what one more failure 
     'restart needed to apply listen, health.stores',
     '1 of 2 endpoints are not up',
     'would not survive the loss of fra: no other site has a name server',
+    'report: windrose incident show fra-1',
   ])
 })
 

@@ -10,7 +10,7 @@ import { printTime } from '../times.ts'
 import type { InputOf } from '../verbs/define-verb.ts'
 import type { STATUS } from '../verbs/inspect.ts'
 import { beatTable, endpointTable, rateTable } from './endpoint-tables.ts'
-import { incidentLine } from './incident-rows.ts'
+import { incidentLine, reportHint } from './incident-rows.ts'
 import { lossLines, wrongLines } from './status-summary.ts'
 import { loadTable, overrideTable, siteTable } from './status-tables.ts'
 import { shortStatusText, statusText } from './status-text.ts'
@@ -71,7 +71,9 @@ const NAMES_SHOWN = 10
 
 function siteTexts(status: StatusBody, site: string): readonly string[] {
   const sites = status.sites.filter(({ name }) => name === site)
-  const incidents = status.incidents.filter((one) => one.site === site).map(incidentLine)
+  const incidents = status.incidents
+    .filter((one) => one.site === site)
+    .flatMap((one) => [incidentLine(one), reportHint(one)])
   const losses = lossLines({ ...status, losses: status.losses.filter(({ of }) => of === site) })
   const overrides = [...status.overrides, ...status.planned].filter(
     ({ id, target }) =>

@@ -4,6 +4,7 @@ import { printPlainCount } from '@windrose/text'
 import { age, paint } from '../output.ts'
 import { printTime } from '../times.ts'
 import { endpointTable } from './endpoint-tables.ts'
+import { reportHint } from './incident-rows.ts'
 import { lossLines, wrongLines } from './status-summary.ts'
 import { fleetTables, loadTable, overrideTable, siteTable } from './status-tables.ts'
 
@@ -50,7 +51,11 @@ function urgencyOf({ verdict }: EndpointBody): number {
 
 function summaryText(status: StatusBody): string {
   const wrong = wrongLines(status)
-  return [...(wrong.length > 0 ? wrong : [paint('green', 'all healthy')]), ...lossLines(status)].join('\n')
+  return [
+    ...(wrong.length > 0 ? wrong : [paint('green', 'all healthy')]),
+    ...lossLines(status),
+    ...status.incidents.map(reportHint),
+  ].join('\n')
 }
 
 function overrideTables({ overrides, planned }: StatusBody): readonly string[] {

@@ -1,5 +1,5 @@
 import { InvalidArgumentError } from 'commander'
-import { defineVerb, type VerbGroup } from './define-verb.ts'
+import { defineVerb, type Verb, type VerbGroup } from './define-verb.ts'
 import { addValue, JSON_AND_API, JSON_OPTION, wholeNumber } from './parameters.ts'
 
 /* The verbs that change nothing: they show the present state, or the effect of a change in advance. */
@@ -94,7 +94,32 @@ export const HISTORY = defineVerb({
   examples: ['--since 2h'],
 }).runs(async () => (await import('../status/show-history.ts')).showHistory)
 
-export const INSPECT: VerbGroup = { heading: 'Inspect:', verbs: [STATUS, EXPLAIN, QUERY, TOP, HISTORY] }
+export const INCIDENT_LIST = defineVerb({
+  name: 'list',
+  description: 'list the outages of sites, newest first',
+  options: {
+    '--service <name>': 'only incidents of this service; * stands for any characters',
+    '--since <duration>': { help: 'how far to look back', default: '365d' },
+    ...JSON_AND_API,
+  },
+  examples: ['--service shop', '--since 30d'],
+}).runs(async () => (await import('../incident/incident-verbs.ts')).listIncidents)
+
+export const INCIDENT_SHOW = defineVerb({
+  name: 'show',
+  description: 'show what an incident did to each service, who acted, and who was paged',
+  arguments: { '<id>': 'id from "windrose incident list"' },
+  options: { '--markdown': { help: 'print Markdown, for a post-mortem', conflicts: ['json'] }, ...JSON_AND_API },
+  examples: ['ID', 'ID --markdown > post-mortem.md'],
+}).runs(async () => (await import('../incident/incident-verbs.ts')).showIncident)
+
+const INCIDENT: Verb = {
+  name: 'incident',
+  description: 'show who was affected by an outage, and for how long',
+  verbs: [INCIDENT_LIST, INCIDENT_SHOW],
+}
+
+export const INSPECT: VerbGroup = { heading: 'Inspect:', verbs: [STATUS, EXPLAIN, QUERY, TOP, HISTORY, INCIDENT] }
 
 export const PLAN = defineVerb({
   name: 'plan',

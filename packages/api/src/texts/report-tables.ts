@@ -1,0 +1,101 @@
+import { printCount, printFirst, printPercent } from '@windrose/text'
+import type { IncidentReportBody } from '../routes/incident-report.ts'
+import { boundsWords, lastedWords, timeBetween } from './bounds.ts'
+import { clock } from './clock.ts'
+import { roughCount } from './report-summary.ts'
+
+/** A part of the report of an incident. All its texts are plain, and may come from users. */
+export interface ReportTable {
+  readonly title: string
+  readonly headings: readonly string[]
+  readonly rows: readonly (readonly string[])[]
+  /** Sentences on how to read the rows, or that there are none. */
+  readonly notes: readonly string[]
+}
+
+/** The details of an incident, for the terminal, Markdown and the dashboard. Times have a date unless it is that of the start. */
+export function reportTables(report: IncidentReportBody): readonly ReportTable[] {
+  const { services, actions, pages, now } = report
+  const day = Date.parse(report.downAt)
+  const unserved = services
+    .flatMap((service) => service.unserved)
+    .map(({ clients, began, ended }) => [
+      clients,
+      lastedWords(timeBetween(began, ended ?? now)),
+      boundsWords(began, day),
+      ended === null ? 'not yet' : boundsWords(ended, day),
+    ])
+  const shortened = services.flatMap(({ service, periodsLeftOut }) =>
+    periodsLeftOut === 0 ? [] : `${printCount(periodsLeftOut, 'short period')} of ${service}`,
+  )
+  return [
+    ...(unserved.length === 0
+      ? []
+      : [
+          { title: 'No healthy address', headings: ['Clients of', 'For', 'Began', 'Ended'], rows: unserved, notes: [] },
+        ]),
+    {
+      title: 'Services',
+      headings: SERVICE_HEADINGS,
+      rows: services.flatMap((service) => serviceRows(service, day, now)),
+      notes: [
+        'Left answers: on the first and the last server. Failover: from the failure until caches had expired.',
+        'Estimates (~): the answers that named the failed site, and the shares of the service that moved.',
+        ...(shortened.length === 0 ? [] : [`Not listed: ${printFirst(shortened, 5)}.`]),
+      ],
+    },
+    {
+      title: 'Actions',
+      headings: ['Time', 'By', 'Action'],
+      rows: actions.map(({ at, by, text }) => [clock(at, day), by, text]),
+      notes: actions.length === 0 ? ['No action is recorded.'] : [],
+    },
+    {
+      title: 'Pages',
+      headings: ['Time', 'Server', 'Receiver', 'Result', 'Message'],
+      rows: pages.map(({ at, server, receiver, error, text }) => {
+        return [clock(at, day), server, receiver, error === null ? 'delivered' : `failed: ${error}`, text]
+      }),
+      notes: pages.some(({ error }) => error === null) ? [] : ['No server has recorded a delivered page.'],
+    },
+  ]
+}
+
+const SERVICE_HEADINGS = [
+  'Service',
+  'Last seen up',
+  'Left answers',
+  'Caches expired',
+  'Failover',
+  'Up again',
+  'Answers',
+  'Clients went to',
+]
+
+const ENDS = { removed: 'removed', emptied: 'no endpoints', forced: 'forced up' } as const
+
+type Service = IncidentReportBody['services'][number]
+
+/** A row for each outage. The estimates cover all of them, so only the first row has them. */
+function serviceRows({ service, outages, answers, moved, endedAs }: Service, day: number, now: string): string[][] {
+  const estimates = [answers === null ? 'unknown' : `~${roughCount(answers)}`, movedWords(moved)]
+  if (outages.length === 0) return [[service, ...Array<string>(5).fill('unknown'), ...estimates]]
+  return outages.map(({ began, ended, isPartial, left, cachesExpireAt: expiry }, i) => {
+    const how = endedAs !== undefined && i === outages.length - 1 ? `no: ${ENDS[endedAs]} ` : ''
+    return [
+      isPartial ? `${service} (partly up)` : service,
+      began.earliest === null ? 'unknown' : clock(began.earliest, day),
+      left === null ? 'no better site' : boundsWords(left, day),
+      expiry === null ? '-' : `${expiry > now ? 'due ' : ''}${clock(expiry, day)}`,
+      expiry === null ? '-' : lastedWords(timeBetween(began, expiry)),
+      ended === null ? 'not yet' : `${how}${boundsWords(ended, day)}`,
+      ...(i === 0 ? estimates : ['', '']),
+    ]
+  })
+}
+
+function movedWords(move: Service['moved']): string {
+  if (move === null) return 'unknown'
+  const shares = move.moved.map(({ to, share }) => `${to ?? 'no address'} ~${printPercent(share)}`)
+  return shares.length === 0 ? 'none moved' : `${shares.join(', ')} of ${move.by}`
+}

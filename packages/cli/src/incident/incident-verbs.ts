@@ -1,0 +1,59 @@
+import type { IncidentBody } from '@windrose/api'
+import { printFirst, printNumber, printSpan } from '@windrose/text'
+import { clientOf } from '../client/api-options.ts'
+import { CommandFailure } from '../exit-code.ts'
+import { print, printJson, printNote, table } from '../output.ts'
+import { printTime, readDurationOption } from '../times.ts'
+import type { InputOf } from '../verbs/define-verb.ts'
+import type { INCIDENT_LIST, INCIDENT_SHOW } from '../verbs/inspect.ts'
+import { reportMarkdown, reportText } from './print-report.ts'
+
+/** The most that the API lists at once. */
+const LISTED_MAX = 1000
+
+/** `windrose incident list`. */
+export async function listIncidents(input: InputOf<typeof INCIDENT_LIST>): Promise<void> {
+  const { service, since } = input
+  const from = new Date(Math.max(0, Date.now() - readDurationOption('--since', since))).toISOString()
+  const body = await clientOf(input)
+    .call('GET /api/v1/incidents', { limit: LISTED_MAX, from, service })
+    .catch(explainOldServer)
+  const { incidents, notes = [] } = body
+  if (input.json) printJson(body)
+  else if (incidents.length === 0)
+    print(`no incident${service ? ` of ${service}` : ''} is recorded in the last ${since}`)
+  else print(`${table(HEADINGS, incidents.map(incidentRow))}\n\nmore: windrose incident show ${incidents[0]!.id}`)
+  for (const note of notes) printNote(`note: ${note}`)
+  if (incidents.length === LISTED_MAX) {
+    printNote(`note: these are only the newest ${printNumber(LISTED_MAX)}; narrow the list with --service`)
+  }
+}
+
+const HEADINGS = ['ID', 'SITE', 'FIRST FAILED CHECK', 'LASTED', 'SERVICES', 'NO HEALTHY ADDRESS']
+
+function incidentRow({ id, site, firstFailureAt, upAt, services }: IncidentBody): readonly string[] {
+  const lasted = upAt === null ? 'ongoing' : `~${printSpan(Date.parse(upAt) - Date.parse(firstFailureAt))}`
+  const names = services.map(({ service }) => service)
+  const unserved = services.flatMap((one) => one.unserved ?? [])
+  // Records of version 0.3.0 have neither `leftAt` nor `unserved`.
+  const nobody = services.every(({ leftAt }) => leftAt === undefined) ? 'unknown' : '-'
+  return [id, site, printTime(firstFailureAt), lasted, printFirst(names, 3), printFirst(unserved, 3) || nobody]
+}
+
+/** `windrose incident show`. */
+export async function showIncident(input: InputOf<typeof INCIDENT_SHOW>): Promise<void> {
+  const { id } = input
+  // In a URL, these would lead to another path.
+  if (/^\.{0,2}$/.test(id)) throw new CommandFailure(`invalid id "${id}": take one from "windrose incident list"`)
+  const report = await clientOf(input).call('GET /api/v1/incidents/{id}', { id }).catch(explainOldServer)
+  if (input.json) printJson(report)
+  else print(input.markdown ? reportMarkdown(report) : reportText(report))
+}
+
+/** Version 0.3.0 has neither the route of the report nor the filters of the list. */
+function explainOldServer(error: Error): never {
+  if (!/^(?:no such path|unknown parameter)/.test(error.message)) throw error
+  throw new CommandFailure(
+    'this server runs a release without incident reports: upgrade it, name another with --api, or run "windrose history"',
+  )
+}

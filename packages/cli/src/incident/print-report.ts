@@ -1,0 +1,37 @@
+import { type IncidentReportBody, reportSummary, reportTables } from '@windrose/api'
+import { printCount } from '@windrose/text'
+import { grid, list, plain } from '../markdown.ts'
+import { paint, table } from '../output.ts'
+
+/** More rows of one table would push the summary out of a terminal's sight. */
+const ROWS_SHOWN = 60
+
+/** The report of an incident for a terminal. */
+export function reportText(report: IncidentReportBody): string {
+  const { heading, effects, gaps } = reportSummary(report)
+  const summary = [paint('bold', heading), ...effects, ...gaps.map((gap) => paint('yellow', gap))]
+  const parts = reportTables(report).map(({ title, headings, rows, notes }) => {
+    const more = rows.length - ROWS_SHOWN
+    const capitals = headings.map((text) => text.toUpperCase())
+    return [
+      paint('bold', `${title}:`),
+      ...(rows.length === 0 ? [] : [table(capitals, rows.slice(0, ROWS_SHOWN))]),
+      ...(more > 0 ? [`and ${printCount(more, 'more row')}: --markdown and --json list all`] : []),
+      ...notes,
+    ]
+  })
+  return [summary, ...parts].map((lines) => lines.join('\n')).join('\n\n')
+}
+
+/** The whole report of an incident, for a post-mortem. */
+export function reportMarkdown(report: IncidentReportBody): string {
+  const { heading, effects, gaps } = reportSummary(report)
+  const parts = reportTables(report).flatMap(({ title, headings, rows, notes }) => [
+    `## ${title}`,
+    grid(headings, rows),
+    notes.map(plain).join('\n'),
+  ])
+  return [`# Incident ${plain(report.id)}`, plain(heading), list([...effects, ...gaps]), ...parts]
+    .filter((text) => text !== '')
+    .join('\n\n')
+}
