@@ -1,6 +1,6 @@
+import { groupBy } from '@windrose/system'
 import { printDuration } from '@windrose/text'
 import { type Draft, Noted, type Origin, type Section, section, valueKey, type YamlValue } from './draft.ts'
-import { groupBy } from './group-by.ts'
 import { entryName } from './names.ts'
 import type { Areas, Draw, Plan, PlannedEndpoint, SiteSelection } from './plan.ts'
 import { familyOf, isSingle, rivalKey, simplifyPlan, styleKey } from './simplify-plan.ts'

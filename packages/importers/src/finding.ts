@@ -1,5 +1,5 @@
 import type { Position } from '@windrose/dns'
-import { groupBy } from './group-by.ts'
+import { groupBy } from '@windrose/system'
 
 /**
  * A part of the source that the result does not contain, or not exactly:

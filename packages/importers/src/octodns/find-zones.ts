@@ -1,6 +1,6 @@
 import { basename, dirname, join, resolve } from 'node:path'
+import { groupBy } from '@windrose/system'
 import { Draft } from '../draft.ts'
-import { groupBy } from '../group-by.ts'
 import { listFolder, readInput } from '../input-files.ts'
 import { startOf } from '../source-value.ts'
 import { configuredZones, hasType, isConfiguration, type OctodnsZone, yamlFilesIn, zoneName } from './providers.ts'

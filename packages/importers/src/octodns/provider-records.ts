@@ -1,7 +1,7 @@
 import { asciiName } from '@windrose/config'
 import { type Name, nameKey, printName, readName } from '@windrose/dns'
+import { groupBy } from '@windrose/system'
 import type { Draft } from '../draft.ts'
-import { groupBy } from '../group-by.ts'
 import { joinFamilies } from '../join-families.ts'
 import type { Plan } from '../plan.ts'
 import { joinRecords } from '../powerdns/join-records.ts'

@@ -1,7 +1,7 @@
 import { equalNames, type Name, nameKey, printName, readName } from '@windrose/dns'
+import { groupBy } from '@windrose/system'
 import { answerWith, type SteeredZone } from '../answer-with.ts'
 import type { Draft } from '../draft.ts'
-import { groupBy } from '../group-by.ts'
 import type { ImportOptions } from '../import-options.ts'
 import { steeredName } from '../names.ts'
 import { createSiteOf, type SiteOf } from '../powerdns/locate-sites.ts'

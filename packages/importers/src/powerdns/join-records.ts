@@ -1,4 +1,4 @@
-import { groupBy } from '../group-by.ts'
+import { groupBy } from '@windrose/system'
 import { joinFamilies } from '../join-families.ts'
 import type { Plan } from '../plan.ts'
 import type { FindingSubject } from '../plan-by-area.ts'

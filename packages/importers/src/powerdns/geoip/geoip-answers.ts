@@ -1,5 +1,5 @@
 import { EntryReader, equalNames, isWithin, nameKey, printName, readName, type Word } from '@windrose/dns'
-import { groupBy } from '../../group-by.ts'
+import { groupBy } from '@windrose/system'
 import { readTarget } from '../../names.ts'
 import type { Plan, PlannedEndpoint } from '../../plan.ts'
 import type { FindingSubject } from '../../plan-by-area.ts'
