@@ -183,7 +183,7 @@ export function startProber(options: ProberOptions, host: ProberHost = { ...this
       if (result.outcome !== 'inconclusive') observe(durations, target.check.type, result.durationMs)
       const { sweeps } = reporter
       reporter.take(target, result, clock.monotonicMs())
-      details.set(target.id, addResult(details.get(target.id), result, clock.monotonicMs()))
+      details.set(target.id, addResult(details.get(target.id), result, clock.monotonicMs(), now()))
       if (reporter.sweeps === sweeps) show(target)
       else showAll()
       void askControls()

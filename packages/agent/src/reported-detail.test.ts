@@ -18,7 +18,7 @@ function reportAll(...results: readonly (Partial<ProbeResult> & { readonly state
   let known: DetailState | undefined
   return results.map(({ state = TargetState.up, ...result }, i) => {
     const complete = { outcome: 'success', reason: 'status 200', degraded: false, durationMs: 10, ...result } as const
-    known = reportDetail(addResult(known, complete, i * 1000), state, CHECK, i * 1000)
+    known = reportDetail(addResult(known, complete, i * 1000, i * 1000 + 10), state, CHECK, i * 1000)
     return known.reported!
   })
 }
@@ -90,4 +90,15 @@ test('an inconclusive first probe is not the reason why a target is down since b
   const paused = { outcome: 'inconclusive', reason: 'the prober was paused', degraded: false, durationMs: 3000 }
   const reasonIn = (state) => reportDetail(addResult(undefined, paused, 0), state, {}, 0).reported?.reason
   expect([reasonIn(TargetState.down), reasonIn(TargetState.none)]).toEqual([undefined, paused.reason])
+})
+
+test('a target that turns reports when its last probe of the other outcome began', () => {
+  const failure = { outcome: 'failure', state: TargetState.failing }
+  const times = reportAll({}, {}, failure, failure, {}).map(({ passedAt, failedAt }) => [passedAt, failedAt])
+  expect(times.slice(1)).toEqual([
+    [undefined, undefined],
+    [1000, 2000],
+    [1000, 2000],
+    [4000, 3000],
+  ])
 })

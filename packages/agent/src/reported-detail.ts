@@ -9,6 +9,8 @@ import {
 
 /** The details of a target from its results, and the version that was last reported. Times are on the monotonic clock. */
 export interface DetailState {
+  /** In epoch milliseconds. */
+  readonly times: Pick<TargetDetail, 'passedAt' | 'failedAt'>
   /** The latest result of each outcome. */
   readonly results: Partial<Readonly<Record<ProbeResult['outcome'], ProbeResult>>>
   readonly latest: ProbeResult
@@ -20,10 +22,19 @@ export interface DetailState {
   readonly reportedAt: number
 }
 
-export function addResult(before: DetailState | undefined, latest: ProbeResult, now: number): DetailState {
+export function addResult(
+  before: DetailState | undefined,
+  latest: ProbeResult,
+  now: number,
+  timeMs: number,
+): DetailState {
   const { outcome, durationMs, load } = latest
   const known = before?.latencyMs ?? durationMs
   return {
+    times: {
+      ...before?.times,
+      ...(outcome !== 'inconclusive' && { [outcome === 'success' ? 'passedAt' : 'failedAt']: timeMs - durationMs }),
+    },
     results: { ...before?.results, [outcome]: latest },
     latest,
     // Each success moves the average by a quarter of the difference.
@@ -52,6 +63,7 @@ export function reportDetail(known: DetailState, state: TargetState, check: Chec
     reason,
     ...(state === TargetState.none && latest.outcome === 'failure' ? { hasFailed: true } : {}),
     ...(state === TargetState.none && latest.outcome === 'inconclusive' ? { isBlind: true } : {}),
+    ...(known.times.failedAt === undefined ? {} : known.times),
     ...(isUp && degraded ? { degraded } : {}),
     ...(latencyMs === undefined ? {} : { latencyMs }),
     ...(load === undefined ? {} : { load }),
@@ -72,9 +84,14 @@ function isWorthReporting(reported: TargetDetail, detail: TargetDetail, agoMs: n
   if (reported.isUp !== detail.isUp || reported.reason !== detail.reason || reported.degraded !== detail.degraded)
     return true
   if (reported.hasFailed !== detail.hasFailed || reported.isBlind !== detail.isBlind) return true
+  if (isPassing(reported) !== isPassing(detail)) return true
   if (agoMs >= LOAD_MS && isOtherLoad(reported.load, detail.load)) return true
   const { latencyMs: before = 0 } = reported
   return agoMs >= LATENCY_MS && Math.abs((detail.latencyMs ?? 0) - before) > Math.max(before / 4, 1)
+}
+
+function isPassing({ passedAt = 0, failedAt = 0 }: TargetDetail): boolean {
+  return passedAt >= failedAt
 }
 
 function isOtherLoad(before: LoadFigure | undefined, after: LoadFigure | undefined): boolean {

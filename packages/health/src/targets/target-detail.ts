@@ -11,6 +11,12 @@ export interface TargetDetail {
   readonly hasFailed?: true
   /** The state is unknown, because the check cannot run. This is not sent to other processes. */
   readonly isBlind?: true
+  /**
+   * Once a probe has failed: when the last probe of each outcome began, in epoch milliseconds. The later one is not kept up to date.
+   * These are not sent to other processes.
+   */
+  readonly passedAt?: number
+  readonly failedAt?: number
   /** The target is up but needs attention, for example because its certificate expires soon. */
   readonly degraded?: boolean
   /** Smoothed duration of successful probes. */
