@@ -107,7 +107,8 @@ test('a server that was not reloaded for weeks knows its configuration at every 
     await clock.advance(10_000)
   }
   const earlier = new Date(clock.wallMs() - 6 * 86_400_000).toISOString()
-  expect((await answeredAt(`at=${earlier}`)).past!.notes).toEqual([])
+  // Its clock has jumped over that time, as that of a suspended machine does.
+  expect((await answeredAt(`at=${earlier}`)).past!.notes).toEqual([expect.stringContaining('was not running')])
 })
 
 test('an explanation of the past names what is unknown', async () => {

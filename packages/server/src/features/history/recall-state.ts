@@ -1,8 +1,10 @@
 import { listInForce } from '@windrose/health'
 import type { Verdict } from '@windrose/steering'
 import { type PastState, presentState } from '@windrose/what-if'
+import { printTime } from '../../control/print-values.ts'
 import type { Server } from '../../core/server.ts'
 import { VERDICT_WORDS } from '../../core/transition-log.ts'
+import type { TimeRange } from './history-files.ts'
 import type { History } from './recorder.ts'
 
 /** Finds what is known of an earlier time of the last week: the configuration, endpoints, verdicts, overrides, and shares of sites. */
@@ -18,6 +20,7 @@ export async function recallState(
   const madeThen = new Map([...made].filter(([, override]) => override.createdAt <= at))
   const { added, isPresent, isComplete } = await history.lists.endpointsAt(at)
   const { files, notes } = await recallFiles(present.compiled.configuration.revision, history, at)
+  const gap = (await history.running.gaps({ ...history.week, signal })).find(({ from, to }) => from < at && at < to)
   return {
     present: { ...present, added, overrides: listInForce({ made: madeThen, cleared: clearedThen }, at) },
     verdicts: await recallVerdicts(present.compiled.configuration.endpoints, history, at, signal),
@@ -25,6 +28,7 @@ export async function recallState(
     // Other endpoints need a configuration without the present ones.
     files: files ?? (isPresent ? undefined : served.current.compiled.contents),
     notes: [
+      ...(gap === undefined ? [] : [describeGap(gap)]),
       ...notes,
       ...(isComplete ? [] : ['sources changed too often for the history: some endpoints may differ']),
       ...((await history.lacksOverridesAt(at))
@@ -32,6 +36,10 @@ export async function recallState(
         : []),
     ],
   }
+}
+
+function describeGap({ from, to }: TimeRange): string {
+  return `this server was not running from about ${printTime(from)} to ${printTime(to)}: this shows its last state before, not what the fleet answered; ask another server`
 }
 
 /** The verdicts that differ from the present ones, and those of endpoints that have left the configuration. */

@@ -12,6 +12,7 @@ import { dayOf, HistoryFiles, type HistoryLine, KEPT_MS, type TimeRange } from '
 import { KeptConfigurations } from './kept-configurations.ts'
 import { LoadGatherer } from './load-history.ts'
 import { OverrideHistory } from './override-history.ts'
+import { RunningTimes } from './running-times.ts'
 import { SOURCE_DAY_OCTETS, SourceHistory } from './source-history.ts'
 
 /** A configuration that was loaded or refused. */
@@ -47,6 +48,7 @@ export type SitesShares = readonly (readonly [site: string, keeps: number, takes
 export class History {
   readonly files: HistoryFiles
   readonly lists: SourceHistory
+  readonly running: RunningTimes
   readonly #server: Server
   readonly #now: () => number
   readonly #loads = new LoadGatherer()
@@ -68,6 +70,7 @@ export class History {
     this.#server = server
     this.#now = host.clock.wallMs
     this.files = new HistoryFiles(server, folder)
+    this.running = new RunningTimes(this.files, this.#now())
     const listFiles = new HistoryFiles(server, join(folder, 'sources'), SOURCE_DAY_OCTETS)
     this.lists = new SourceHistory(listFiles, registry, this.#now)
     this.#joinings = new HistoryFiles(server, join(folder, 'first-verdicts'))
@@ -84,6 +87,7 @@ export class History {
   poll(): void {
     const { fleet, answering } = this.#server
     this.#overrides.poll(this.week)
+    this.running.poll(this.#now())
     this.#pollShares()
     this.#pollProblems()
     if (this.#served !== undefined && dayOf(this.#now()) !== dayOf(this.#served.at)) {
@@ -168,6 +172,7 @@ export class History {
   /** Records the last overrides, and waits for the disk. */
   async close(): Promise<void> {
     this.#overrides.poll(this.week)
+    this.running.write(this.#now())
     await this.flush()
   }
 
