@@ -29,7 +29,7 @@ import { Pushes, PushSharing } from './instructions/pushes.ts'
 import { TargetPublisher } from './keyed/wanted-targets.ts'
 import { findProblems } from './problems/find-problems.ts'
 import { type ProblemClock, Problems } from './problems/problems.ts'
-import { ServiceProblems } from './problems/service-problems.ts'
+import { ServiceProblems, type UnservedSubject } from './problems/service-problems.ts'
 import { StateSaver } from './state/state-saver.ts'
 import { TableUpdater } from './table/table-updater.ts'
 import { type EndpointIndex, targetsBetween, targetsToProbe } from './verdicts/endpoint-index.ts'
@@ -149,6 +149,7 @@ export class Fleet {
       const hasTurned = (row: number): boolean =>
         isUnready(endpointIndex.endpoints[row]?.rule) !== isUnready(before.endpoints[row]?.rule)
       if (changed.some(hasTurned)) this.step()
+      else this.#findServiceProblems()
       return
     }
     this.pushes.forgetGone(before, endpointIndex)
@@ -222,7 +223,7 @@ export class Fleet {
     if (mustSave) this.#saver.noteVerdictChange()
     else if (changes.length > 0) this.#saver.noteMinorChange()
     if (changes.length > 0) this.#options.onVerdictChanges?.(changes)
-    if (this.#serviceProblems.update(endpointIndex, isCut)) this.problems.setAll(this.#serviceProblems.all)
+    this.#findServiceProblems()
     const body = this.#announcer.publish(
       endpointIndex,
       [...this.votes.vantages.keys()],
@@ -236,6 +237,11 @@ export class Fleet {
     const found = findProblems(this, this.#options, body)
     this.problems.setAll(found)
     this.#prober.doubtClock?.(found.get('clock_wrong')!.some(({ subject }) => subject === ''))
+  }
+
+  #findServiceProblems(): void {
+    const found = this.#serviceProblems
+    if (found.update(this.#endpointIndex, this.#prober.isCut)) this.problems.setAll(found.all)
   }
 
   override(made: Override): Promise<void> {
@@ -294,6 +300,10 @@ export class Fleet {
     if (key !== undefined) return this.#peers.details(key)
     const { ids } = this.#endpointIndex.list
     return (position) => this.#prober.detail(ids[position]!)
+  }
+  /** The clients of a service that have no healthy address. */
+  unservedOf({ index }: { readonly index: number }): readonly UnservedSubject[] {
+    return this.#serviceProblems.unservedOf(index)
   }
   /** The prober of this server. */
   get prober(): Pick<Prober, 'isCut' | 'states' | 'stats'> {

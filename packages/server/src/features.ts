@@ -56,9 +56,9 @@ export function startFeatures(options: ServerOptions): { readonly run: ServerRun
   startGuarantees(server) // proves the guarantees again after each change
   const { traffic, clientShares } = startTraffic(server) // query statistics, and where clients go
   const history = startHistory(server, sources.registry) // a week of verdicts, changes and loads
-  const incidents = startIncidents(server, { history, clientShares }) // outages of sites
+  const { incidents, recorder } = startIncidents(server, { history, clientShares }) // outages of sites, and their reports
   const status = startStatus(server, incidents) // the status, and the views of the dashboard
-  const notifier = startNotices(server, { incidents, history, status }) // pages and webhooks
+  const notifier = startNotices(server, { incidents, recorder, history, status }) // pages and webhooks
 
   // What operators try and change.
   startWhatIf(server, { history, traffic, added: sources.registry, referrers }) // explain, simulate, replay and plan

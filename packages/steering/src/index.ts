@@ -37,6 +37,7 @@ export {
   type HealthTable,
   healthCell,
   isAbsentCell,
+  isHeldCell,
   partlyDrained,
   RAMP_SHIFT,
   REJOINED,
@@ -47,7 +48,7 @@ export {
   WARMING,
 } from './health-table.ts'
 export { reachPools } from './policies/fences.ts'
-export { avoidedPools, failedPools, presentState, smallPools, troubledPools } from './pools/failed-pools.ts'
+export { failedPools, presentState, smallPools, troubledPools } from './pools/failed-pools.ts'
 export { COHORT_SEED } from './pools/partial-drain.ts'
 export { isCandidate } from './pools/pool-state.ts'
 export { FULL_RAMP, type RampStep } from './pools/ramp.ts'

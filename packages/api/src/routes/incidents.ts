@@ -61,6 +61,10 @@ export const IncidentBody = named('IncidentBody', () =>
       upAt: time
         .nullable()
         .describe('when the site recovered, or the incident ended otherwise; null while the incident is ongoing'),
+      isEndUnknown: z
+        .literal(true)
+        .exactOptional()
+        .describe('present if the record breaks off; `upAt` is then its last time'),
       isRemoved: z.boolean().describe('true if the incident ended because the site was removed from its services'),
     })
     .describe('A site outage: clients were rerouted because too few endpoints were up.'),

@@ -27,7 +27,7 @@ export function incidentText(incident: IncidentBody, titleOf: (site: string) => 
       ...(refused.length === 0 ? [] : [`${part(refused)} get no answer`]),
     ]
   })
-  return `site ${site} ${extentWords(presentExtent(incident), 'is', listNames)}: ${[reason, ...moves].join('; ')}`
+  return `site ${site} ${extentWords(presentExtent(incident), 'is', listNames)}: ${[reason, ...moves.slice(0, MOVES)].join('; ')}`
 }
 
 /** The services of an incident, without those that have recovered before the others. */
@@ -36,7 +36,8 @@ export function ongoingServices({ services }: Pick<IncidentBody, 'services'>): I
 }
 
 /** How an incident ended for each service: `is up again for web, and has no endpoints left for api`. */
-export function incidentEnd({ services, isRemoved }: IncidentBody): string {
+export function incidentEnd({ services, isRemoved, isEndUnknown }: IncidentBody): string {
+  if (isEndUnknown) return 'was still down at the end of the record'
   const parts = Object.entries(ENDS).flatMap(([end, words]) => {
     // Earlier releases record only `isRemoved`.
     const some = services.filter(({ endedAs = isRemoved ? 'removed' : 'up' }) => endedAs === end)
@@ -57,6 +58,7 @@ function listNames(services: readonly string[]): string {
 }
 
 const NAMED = 5
+const MOVES = 3
 
 /** The clients that one service of an incident sends elsewhere. */
 interface IncidentMove extends NonNullable<IncidentBody['services'][number]['weighted']> {

@@ -10,6 +10,7 @@ export type PartName =
   | 'challenges'
   | 'pushes'
   | 'told'
+  | 'incidents'
   | 'page'
   | 'serials'
   | 'traffic'
@@ -46,6 +47,8 @@ export const PARTS: Readonly<Record<PartName, PartKind>> = {
   pushes: { writers: 'servers', maxOctets: 4 * MIB },
   // The notices that were sent.
   told: { writers: 'servers', maxOctets: 4 * MIB },
+  // Which records of incidents the server has, and some that another one lacks.
+  incidents: { writers: 'servers', maxOctets: 12 * MIB },
   // Where people open the dashboard of the server.
   page: { writers: 'servers', maxOctets: 4096 },
   // The serials of zones that have secondaries.

@@ -18,7 +18,17 @@ import type { EndpointIndex } from '../verdicts/endpoint-index.ts'
 import type { FoundProblem } from './problems.ts'
 
 const KINDS = ['service_unhealthy', 'service_drained', 'pool_too_small'] as const
-type Found = Readonly<Record<(typeof KINDS)[number], readonly FoundProblem[]>>
+type Found = Readonly<Record<(typeof KINDS)[number], readonly FoundProblem[]>> & {
+  readonly unserved: readonly UnservedSubject[]
+}
+
+/** The clients of one problem `service_unhealthy`, unless they are only those of some views. */
+export interface UnservedSubject {
+  readonly subject: string
+  readonly groups: readonly UnservedGroup[]
+}
+
+const NOBODY: readonly UnservedSubject[] = []
 
 /** Finds the clients without a healthy address, and pools that are too small. It reads only the services that have changed. */
 export class ServiceProblems {
@@ -47,6 +57,11 @@ export class ServiceProblems {
     return true
   }
 
+  /** The same list until the service changes. */
+  unservedOf(index: number): readonly UnservedSubject[] {
+    return this.#found.get(index)?.unserved ?? NOBODY
+  }
+
   get all(): ReadonlyMap<ProblemKind, readonly FoundProblem[]> {
     return new Map(KINDS.map((kind) => [kind, [...this.#found.values()].flatMap((found) => found[kind])]))
   }
@@ -73,9 +88,11 @@ function findProblems(service: Service, { table: { health }, maps }: EndpointInd
   const drained = unserved.filter(
     (one) => !dead.some(({ dependants, family }) => one.dependants === dependants && one.family === family),
   )
+  const unhealthy = describe(dead, health, 'error', 'no healthy endpoints')
   return {
-    service_unhealthy: describe(dead, health, 'error', 'no healthy endpoints'),
-    service_drained: describe(drained, health, 'warn', 'only drained endpoints'),
+    unserved: unhealthy.subjects,
+    service_unhealthy: unhealthy.problems,
+    service_drained: describe(drained, health, 'warn', 'only drained endpoints').problems,
     pool_too_small: findSmallPools(service, health),
   }
 }
@@ -105,9 +122,10 @@ function describe(
   health: HealthTable,
   level: FoundProblem['level'],
   has: string,
-): readonly FoundProblem[] {
+): { readonly problems: readonly FoundProblem[]; readonly subjects: readonly UnservedSubject[] } {
   const everybody = { ipv4: findEverybody(groups, 'ipv4'), ipv6: findEverybody(groups, 'ipv6') }
   const problems = new Map<string, FoundProblem>()
+  const subjects = new Map<string, UnservedSubject>()
   for (const group of groups.filter((one) => (everybody[one.family] ?? one) === one)) {
     const { dependants, family } = group
     const { service, pools } = dependants
@@ -122,8 +140,11 @@ function describe(
     const message = `service ${subject} has ${has}${effect}`
     const part = subject === service.name ? {} : { service: service.name }
     problems.set(subject, { level, subject, ...part, message, afterMs: isNew ? FIRST_VERDICTS_MS : 0 })
+    if (group.clients.length < dependants.clients.length) continue
+    const covered = everybody[family] === undefined ? [group] : groups.filter((other) => other.family === family)
+    subjects.set(subject, { subject, groups: [...(subjects.get(subject)?.groups ?? []), ...covered] })
   }
-  return [...problems.values()]
+  return { problems: [...problems.values()], subjects: [...subjects.values()] }
 }
 
 /** If no client at all has an address of a family, one group speaks for the service. Clients without a fence come first. */

@@ -72,33 +72,14 @@ function emptyPools({ pools }: Service): readonly SmallPool[] {
  * have flapping endpoints and none up. Pools that stand for another service are left out.
  */
 export function troubledPools(service: Service, health: HealthTable): ReadonlySet<number> {
-  return findPools(service, health, isTroubled)
-}
-
-/** The same without pools that have something up and still serve it, because no other pool has enough up. */
-export function avoidedPools(service: Service, health: HealthTable): ReadonlySet<number> {
-  return findPools(service, health, (state, pools) => {
-    return isTroubled(state) && (state.condition !== 'panic' || pools.some(({ condition }) => condition === 'ok'))
-  })
+  const pools = FAMILIES.flatMap((family) => readGlobal(service, family, health))
+  return new Set(pools.filter(isTroubled).map(({ position }) => position))
 }
 
 function isTroubled({ condition, inService, nested }: PoolState): boolean {
   if (nested !== undefined) return false
   const flaps = inService.flapping.length > 0
   return condition === 'down' || condition === 'panic' || (condition === 'unsure' && flaps)
-}
-
-function findPools(
-  service: Service,
-  health: HealthTable,
-  isOne: (state: PoolState, all: readonly PoolState[]) => boolean,
-): ReadonlySet<number> {
-  const found = new Set<number>()
-  for (const family of FAMILIES) {
-    const pools = readGlobal(service, family, health)
-    for (const state of pools) if (isOne(state, pools)) found.add(state.position)
-  }
-  return found
 }
 
 function readGlobal(service: Service, family: Family, health: HealthTable): readonly PoolState[] {

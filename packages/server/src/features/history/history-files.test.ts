@@ -110,7 +110,7 @@ test('a long read ends when its caller has left', async () => {
   await expect(read(files, { ...ALWAYS, signal: AbortSignal.abort(new Error('gone')) })).rejects.toThrow('gone')
 })
 
-test('incidents and sent notices are flushed to the disk, and other events are not', async () => {
+test('sent notices are flushed to the disk, and other events are not', async () => {
   const flush = jest.fn(async () => undefined)
   const files = new HistoryFiles({ ...server, host: { ...realMachine, disk: { ...realMachine.disk, flush } } }, folder)
   const counts = []
@@ -119,5 +119,5 @@ test('incidents and sent notices are flushed to the disk, and other events are n
     await files.flush()
     counts.push(flush.mock.calls.length)
   }
-  expect(counts).toEqual([0, 1, 2])
+  expect(counts).toEqual([0, 0, 1])
 })

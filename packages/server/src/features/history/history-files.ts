@@ -32,6 +32,7 @@ export class HistoryFiles {
   /** Sizes in octets of the files that this process has appended to. */
   readonly #sizes = new Map<string, number>()
   #isFailing = false
+  readonly #followers: ((line: HistoryLine) => unknown)[] = []
   readonly #warnings = new Set<string>()
 
   /** `dayOctets` is the largest size of a file. */
@@ -41,7 +42,13 @@ export class HistoryFiles {
     this.#folder = folder
   }
 
+  /** Calls `onAdded` with each new line of a kind. */
+  follow<Line extends HistoryLine>(kind: Line['kind'], onAdded: (line: Line) => void): void {
+    this.#followers.push((line) => line.kind === kind && onAdded(line as Line))
+  }
+
   add<Line extends HistoryLine>(line: Line): void {
+    for (const onAdded of this.#followers) onAdded(line)
     const day = dayOf(line.at)
     const lines = this.#waiting.get(day) ?? []
     const text = JSON.stringify(line)
@@ -167,7 +174,7 @@ const WAITING_MAX = 30_000
 const TRANSITION = '{"kind":"transition",'
 
 /** A server that has lost these lines with its power would never send the end of a page. */
-const DURABLE = /^\{"kind":"(incident|told)",/
+const DURABLE = /^\{"kind":"told",/
 
 /** The date of a time in UTC, which names the file of that day. */
 export function dayOf(timeMs: number): string {
@@ -175,7 +182,7 @@ export function dayOf(timeMs: number): string {
 }
 
 /**
- * The share of a day's room that lines of this kind may fill. An outage of thousands of endpoints must leave room for incidents,
+ * The share of a day's room that lines of this kind may fill. An outage of thousands of endpoints must leave room for problems,
  * overrides and reloads: about 20,000 changes of verdicts fit.
  */
 function shareOf(line: string): number {

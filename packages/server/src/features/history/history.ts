@@ -55,7 +55,7 @@ export function startHistory(server: Server, registry: SourceRegistry): History 
 
 const POLL_MS = 10_000
 
-function printSourceChange({ isLast, ...line }: SourceLine): SourceChangeBody {
+export function printSourceChange({ isLast, ...line }: SourceLine): SourceChangeBody {
   const { at, service, site, source, by, added } = line
   const [removed, reweighted] = [line.removed.map(([address]) => address), line.reweighted.map(([address]) => address)]
   const list = { service, site, source, at, author: by, server: '', endpoints: [] }
@@ -75,7 +75,7 @@ interface AskedRange {
 type OverrideAction = Omit<ActionBody & { readonly kind: 'override' }, 'at'> & { readonly at: number }
 
 /** All actions on overrides, unsorted. */
-function listActions({ made, cleared }: GrowingSet<Override>, timeMs: number): readonly OverrideAction[] {
+export function listActions({ made, cleared }: GrowingSet<Override>, timeMs: number): readonly OverrideAction[] {
   return [...made.values()].flatMap((one): OverrideAction[] => {
     const action = { kind: 'override', override: printOverride(one) } as const
     const clearing = cleared.get(one.id)

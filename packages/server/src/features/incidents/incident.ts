@@ -1,5 +1,6 @@
 import type { IncidentBody } from '@windrose/api'
 import { printTime, printTimeOrNull } from '../../control/print-values.ts'
+import type { Periods } from './periods.ts'
 
 /**
  * An outage of a site: because of checks its clients got other sites, from the first failure until its return. Times are in epoch
@@ -12,7 +13,7 @@ export interface Incident {
   /** The reason of the endpoint that failed first. */
   readonly reason: string
   readonly firstFailureAt: number
-  /** When this server stopped answering with the site. */
+  /** When this server stopped answering with the site for the first service. */
   readonly downAt: number
   /** When more services failed or lost their last endpoint, over a minute after the others. `downAt` at first. */
   readonly worseAt: number
@@ -25,9 +26,11 @@ export interface Incident {
   readonly upAt: number | undefined
   /** It ended because its services no longer have the site in the configuration. */
   readonly isRemoved: boolean
+  /** This server was stopped, paused or cut off for a part of it. */
+  readonly isInterrupted?: true
 }
 
-export interface HurtService {
+export interface HurtService extends Periods {
   readonly service: string
   /** When it failed, if that was after the start of the incident: the `worseAt` of that time. */
   readonly joinedAt?: number
@@ -37,6 +40,8 @@ export interface HurtService {
   readonly now?: 'partial' | 'over'
   /** Why the incident is over for this service, although nobody has seen it up at the site. Absent if somebody has. */
   readonly endedAs?: EndWithoutRecovery
+  /** The same while the incident lasts for other services. */
+  readonly overAs?: EndWithoutRecovery
   /** The sites that the clients of this site get instead; undefined until they are computed. */
   readonly moved: readonly MovedClients[] | undefined
   /** The same, weighted by use; `moved` counts networks. Absent until it is computed. */
@@ -69,15 +74,10 @@ export interface FullSite {
 }
 
 /** An incident as the control API and notices show it. */
-export function printIncident({ worseAt: _, ...incident }: Incident): IncidentBody {
+export function printIncident({ worseAt: _, isInterrupted: __, ...incident }: Incident): IncidentBody {
   return {
     ...incident,
-    services: incident.services.map(({ moved = null, joinedAt, partialUntil, ...service }) => ({
-      ...service,
-      moved,
-      ...(joinedAt !== undefined && { joinedAt: printTime(joinedAt) }),
-      ...(partialUntil !== undefined && { partialUntil: printTimeOrNull(partialUntil ?? undefined) }),
-    })),
+    services: incident.services.map(printService),
     firstFailureAt: printTime(incident.firstFailureAt),
     downAt: printTime(incident.downAt),
     cachesExpireAt: printTime(incident.cachesExpireAt),
@@ -88,6 +88,27 @@ export function printIncident({ worseAt: _, ...incident }: Incident): IncidentBo
       return { site, since: printTime(since), until: printTimeOrNull(until) }
     }),
     upAt: printTimeOrNull(incident.upAt),
+  }
+}
+
+function printService(hurt: HurtService): IncidentBody['services'][number] {
+  const {
+    moved = null,
+    joinedAt,
+    partialUntil,
+    outages: [first] = [],
+    unserved = [],
+    periodsLeftOut: _,
+    overAs: __,
+    ...service
+  } = hurt
+  return {
+    ...service,
+    moved,
+    ...(joinedAt !== undefined && { joinedAt: printTime(joinedAt) }),
+    ...(partialUntil !== undefined && { partialUntil: printTimeOrNull(partialUntil ?? undefined) }),
+    ...(first !== undefined && { leftAt: printTimeOrNull(first.leftAt) }),
+    ...(unserved.length > 0 && { unserved: [...new Set(unserved.map(({ clients }) => clients))] }),
   }
 }
 

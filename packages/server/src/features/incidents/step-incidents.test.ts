@@ -71,7 +71,7 @@ test('a site that goes down and comes back is one incident, from its first failu
     id: 'fra-20261217T111214Z',
     site: 'fra',
     reason: 'timeout',
-    services: [{ service: 'web', moved: undefined }],
+    services: [expect.objectContaining({ service: 'web', moved: undefined })],
     firstFailureAt: after(-10),
     downAt: T,
     worseAt: T,

@@ -1,4 +1,5 @@
-import { maxOf } from '@windrose/system'
+import { isDeepStrictEqual } from 'node:util'
+import { groupBy, maxOf } from '@windrose/system'
 import type {
   ChangedServer,
   ClientWeight,
@@ -9,11 +10,12 @@ import type {
   MovedClients,
 } from './incident.ts'
 import { incidentId } from './incident.ts'
+import { type Bounds, followPeriods, isVague, type PoolHarm } from './periods.ts'
 
 /** What a server knows at one moment. Times are epoch milliseconds. */
 export interface IncidentInputs {
   readonly at: number
-  /** Pools whose clients are sent elsewhere because of checks. */
+  /** Pools that have failed or flap, and those of clients without a healthy address. */
   readonly avoided: readonly AvoidedPool[]
   /** All servers that answer, and when their verdicts last changed; undefined if they differ from those of this server. */
   readonly servers: readonly ChangedServer[]
@@ -21,6 +23,10 @@ export interface IncidentInputs {
   readonly stateOf: (service: string, site: string) => 'up' | 'unknown' | EndWithoutRecovery
   /** This server is cut off and has no other votes: its verdicts are no evidence about the sites. */
   readonly isBlind: boolean
+  /** It was blind or paused since the last step. */
+  readonly hasMissed: boolean
+  /** When a pool has recovered; without a site, any pool of the service. */
+  readonly recoveryOf: (service: string, site: string | undefined) => Bounds
   /** Sites that are too full, and since when: that is reported only some time later. */
   readonly full: readonly Pick<FullSite, 'site' | 'since'>[]
   /** The clients that get another site than they would if everything were up, by service, as far as they are computed. */
@@ -29,44 +35,32 @@ export interface IncidentInputs {
 
 type Moves = readonly ({ readonly from: string | null } & MovedClients)[]
 
-interface ServiceMoves {
+export interface ServiceMoves {
   /** As shares of networks. */
   readonly moves: Moves
   readonly weighted: { readonly by: ClientWeight; readonly units: number; readonly moves: Moves }
 }
 
-export interface AvoidedPool {
+export interface AvoidedPool extends PoolHarm {
   readonly service: string
   readonly site: string
-  /**
-   * An operator drained the pool or forced it down, or what is up of it still serves because no other pool is better: that starts
-   * no incident, and ends none.
-   */
-  readonly isKeptOut: boolean
   /** Some of its endpoints are up, but too few for `panic` or `min_healthy`, or none of one family. */
   readonly isPartial: boolean
   readonly firstFailureAt: number
-  readonly reason: string
-  /** The longest TTL of its service, in milliseconds. */
-  readonly ttlMs: number
 }
 
 /**
  * Updates the list of incidents, newest first; returns the same list if nothing has changed. An incident begins when the first
  * pool of a site is avoided, and ends when each is seen up again, or gone for good.
  */
-export function stepIncidents(known: readonly Incident[], inputs: IncidentInputs): readonly Incident[] {
+export function stepIncidents(before: readonly Incident[], inputs: IncidentInputs): readonly Incident[] {
+  const known = inputs.hasMissed ? markInterrupted(before) : before
   if (inputs.isBlind) return known
-  const bySite = new Map<string, AvoidedPool[]>()
-  for (const pool of inputs.avoided) {
-    const pools = bySite.get(pool.site)
-    if (pools === undefined) bySite.set(pool.site, [pool])
-    else pools.push(pool)
-  }
+  const bySite = groupBy(inputs.avoided, ({ site }) => site)
   const open = new Set(known.flatMap(({ site, upAt }) => (upAt === undefined ? [site] : [])))
   const begun = [...bySite].flatMap(([site, pools]) => {
     const first = pools.filter(({ isKeptOut }) => !isKeptOut)
-    return open.has(site) || first.length === 0 ? [] : [goOn(begin(site, first, inputs.at), first, inputs)]
+    return open.has(site) || first.length === 0 ? [] : [goOn(begin(site, first, inputs.at, known), first, inputs)]
   })
   const next = known.map((incident) => {
     if (incident.upAt !== undefined) return incident
@@ -78,24 +72,28 @@ export function stepIncidents(known: readonly Incident[], inputs: IncidentInputs
   return begun.length === 0 && next.every((incident, i) => incident === known[i]) ? known : [...begun, ...next]
 }
 
-function begin(site: string, pools: readonly AvoidedPool[], at: number): Incident {
+function begin(site: string, pools: readonly AvoidedPool[], at: number, known: readonly Incident[]): Incident {
   const [first] = [...pools].sort((a, b) => a.firstFailureAt - b.firstFailureAt)
   const { firstFailureAt, reason } = first!
   const nothing = { services: [], servers: [], full: [], upAt: undefined, isRemoved: false }
   const times = { firstFailureAt, downAt: at, worseAt: at, cachesExpireAt: at }
-  return { id: incidentId(site, at), site, reason, ...times, ...nothing }
+  // Records are kept by their id, and a site can fail twice in one second.
+  let idAt = at
+  while (known.some(({ id }) => id === incidentId(site, idAt))) idAt += 1000
+  return { id: incidentId(site, idAt), site, reason, ...times, ...nothing }
 }
 
-function endIfOver(incident: Incident, { at, stateOf }: IncidentInputs): Incident {
-  const states = incident.services.map(({ service }) => stateOf(service, incident.site))
-  const services = incident.services.map((hurt, i): HurtService => {
-    const [state, { now: _, ...ended }] = [states[i]!, hurt]
+function endIfOver(incident: Incident, inputs: IncidentInputs): Incident {
+  const { at, stateOf } = inputs
+  const followed = incident.services.map((hurt) => followService(hurt, incident.site, undefined, inputs))
+  const states = followed.map(({ service, overAs }) =>
+    overAs === 'emptied' ? overAs : stateOf(service, incident.site),
+  )
+  if (states.includes('unknown')) return changed(incident, { ...incident, services: followed })
+  const services = followed.map(({ now: _, ...ended }, i): HurtService => {
+    const state = states[i]!
     return state === 'up' || state === 'unknown' ? ended : { ...ended, endedAs: state }
   })
-  if (states.includes('unknown')) {
-    const marked = incident.services.map((hurt, i) => (states[i] === 'unknown' ? hurt : markOver(hurt)))
-    return marked.every((hurt, i) => hurt === incident.services[i]) ? incident : { ...incident, services: marked }
-  }
   const isRemoved = services.every(({ endedAs }) => endedAs === 'removed')
   return {
     ...incident,
@@ -125,30 +123,59 @@ function goOn(incident: Incident, pools: readonly AvoidedPool[], inputs: Inciden
   })
   const follow = (hurt: HurtService): HurtService => {
     const pool = poolOf.get(hurt.service)
-    if (pool !== undefined) return followPool(hurt, pool, incident.downAt, worseAt)
-    return inputs.stateOf(hurt.service, incident.site) === 'unknown' ? hurt : markOver(hurt)
+    const next = followService(hurt, incident.site, pool, inputs)
+    return pool === undefined
+      ? next
+      : followMoves(followPool(next, pool, incident.downAt, worseAt), incident.site, inputs.moves)
   }
+  const services = [...incident.services, ...joined].map(follow)
+  const outages = services.flatMap((hurt) => hurt.outages ?? [])
   const next: Incident = {
     ...incident,
+    reason: isVague(incident.reason) ? (outages[0]?.reason ?? incident.reason) : incident.reason,
     worseAt,
-    services: [...incident.services, ...joined].map((hurt) => followMoves(follow(hurt), incident.site, inputs.moves)),
+    services,
     servers,
     cachesExpireAt: Math.max(
       incident.cachesExpireAt,
       maxOf(added.map((pool) => at + pool.ttlMs)),
+      maxOf(outages.map((one) => (one.leftAt ?? one.seenAt) + one.ttlMs)),
       maxOf(servers === incident.servers ? [] : changes.map((changedAt) => changedAt + ttlMs)),
     ),
     full: followFull(incident.full, inputs.full, at),
   }
-  return JSON.stringify(next) === JSON.stringify(incident) ? incident : next
+  return changed(incident, next)
 }
 
-function markOver(hurt: HurtService): HurtService {
-  return hurt.now === 'over' ? hurt : { ...hurt, now: 'over' }
+function changed(before: Incident, after: Incident): Incident {
+  return isDeepStrictEqual(before, after) ? before : after
+}
+
+function markInterrupted(known: readonly Incident[]): readonly Incident[] {
+  const isDue = ({ upAt, isInterrupted }: Incident): boolean => upAt === undefined && isInterrupted !== true
+  return known.some(isDue) ? known.map((one) => (isDue(one) ? { ...one, isInterrupted: true } : one)) : known
+}
+
+/** Without a `pool`, the service is not avoided at the site. */
+function followService(
+  hurt: HurtService,
+  site: string,
+  pool: AvoidedPool | undefined,
+  inputs: IncidentInputs,
+): HurtService {
+  if (pool === undefined && hurt.now === 'over') return hurt
+  const { service } = hurt
+  const state = pool?.failure === undefined ? inputs.stateOf(service, site) : undefined
+  const isUnknown = state === 'unknown'
+  const recoveryOf = (part: 'pool' | 'service'): Bounds =>
+    inputs.recoveryOf(service, part === 'pool' ? site : undefined)
+  const periods = followPeriods(hurt, { at: inputs.at, pool, isUnknown, recoveryOf })
+  if (pool !== undefined || isUnknown) return { ...hurt, ...periods }
+  return { ...hurt, ...periods, now: 'over', ...(state !== 'up' && { overAs: state! }) }
 }
 
 function followPool(known: HurtService, { isPartial }: AvoidedPool, downAt: number, worseAt: number): HurtService {
-  const { now: _, ...hurt } = known
+  const { now: _, overAs: _overAs, ...hurt } = known
   if (hurt.partialUntil !== null) return isPartial ? { ...hurt, now: 'partial' } : hurt
   if (isPartial) return hurt
   // The endpoints of a site that dies fail one after the other: that is one event.

@@ -1,7 +1,9 @@
 import type { Fleet, FleetProblem } from '@windrose/fleet'
-import { SILENCE_MS } from '@windrose/health'
+import { SILENCE_MS, TargetState } from '@windrose/health'
+import { type Evidence, endpointsOf, findEvidence, findIsolatedPlaces } from '../incidents/evidence.ts'
 import { type Incident, incidentId } from '../incidents/incident.ts'
-import { type Evidence, endpointsOf, findEvidence, findIsolatedPlaces, RepairWatch } from './evidence.ts'
+import type { Harm } from './harms.ts'
+import { RepairWatch } from './repair-watch.ts'
 
 const NOTIFIED = ['endpoints_unconfirmed', 'cut_off'] as const
 export type AlertKind = 'site_down' | (typeof NOTIFIED)[number]
@@ -17,9 +19,9 @@ export interface Alert {
   readonly incident: Incident
   /**
    * Returns the places that the notice speaks for, none if it speaks for the fleet; undefined while this server cannot confirm
-   * the notice. An alert that already fires needs less evidence: without repetition, Alertmanager would call it resolved.
+   * the `news`. A repetition has none, and needs less evidence: without it, Alertmanager would call the alert resolved.
    */
-  readonly canConfirm: (isRepetition: boolean) => readonly string[] | undefined
+  readonly canConfirm: (news: readonly Harm[] | undefined) => readonly string[] | undefined
 }
 
 /** What a server knows at one moment. */
@@ -28,6 +30,8 @@ export interface ServerKnowledge {
   readonly alerts: readonly Alert[]
   /** Number of servers that try to send before this one. */
   readonly rank: number
+  /** Its checks have caught up with its start, and with the end of a cut. */
+  readonly isSettled: boolean
   /** Whether a server of release b7b9a8c8 is known, whose alerts have fewer labels. It goes with the support of that release. */
   readonly hasOldServer: boolean
 }
@@ -50,7 +54,7 @@ export class AlertWatch {
   #openSince: ReadonlyMap<string, number> = new Map()
   /** Ids of the incidents that the previous process left open. */
   #recalled: ReadonlySet<string> | undefined
-  /** By the id of the latest incident of each site. */
+  /** The first evidence of each open incident, by its id. */
   #evidence: ReadonlyMap<string, Evidence | undefined> = new Map()
   readonly #startedAt: number
 
@@ -75,13 +79,17 @@ export class AlertWatch {
     // Until the beats of the others arrive, this server knows neither its rank nor what they have sent.
     const awaitsPeers =
       clock.now() < SILENCE_MS && (!replicator.hasReadStores || others.some(({ isAlive }) => !isAlive))
-    const canConfirm = ({ kind, incident }: Followed, isRepetition: boolean): readonly string[] | undefined => {
+    const canConfirm = (
+      { kind, incident }: Followed,
+      news: readonly Harm[] | undefined,
+    ): readonly string[] | undefined => {
+      const isRepetition = news === undefined
       if (kind === 'cut_off') return []
       if (awaitsPeers || (prober.isCut && !(isRepetition && others.length === 0))) return undefined
       if (incident.upAt !== undefined) return findIsolatedPlaces(fleet)
       if (kind !== 'site_down') return wasCut && !isRepetition ? undefined : findIsolatedPlaces(fleet)
-      const evidence = this.#evidence.get(incident.id)
-      if (isRepetition) return evidence?.seenFrom ?? findIsolatedPlaces(fleet)
+      if (isRepetition) return findEvidence(fleet, incident)?.seenFrom ?? findIsolatedPlaces(fleet)
+      const evidence = this.#findEvidence(incident, news)
       if (evidence === undefined || (hasStarted && this.#recalled!.has(incident.id))) return undefined
       return evidence.isDisputed && (hasJoined || wasCut) ? undefined : evidence.seenFrom
     }
@@ -89,23 +97,30 @@ export class AlertWatch {
     for (const incident of incidents) {
       if (!latest.has(incident.site)) latest.set(incident.site, { kind: 'site_down', subject: incident.site, incident })
     }
-    this.#evidence = new Map([...latest.values()].map(({ incident }) => [incident.id, this.#findEvidence(incident)]))
+    const open = incidents.filter(({ upAt }) => upAt === undefined)
+    this.#evidence = new Map(open.map((one) => [one.id, this.#evidence.get(one.id) ?? findEvidence(fleet, one)]))
     return {
       alerts: [...latest.values(), ...this.#problems.values()].map((one) => ({
         ...one,
-        canConfirm: (again) => canConfirm(one, again),
+        canConfirm: (news) => canConfirm(one, news),
       })),
       rank: others.filter((one) => one.isAlive && !one.body.cut && `${one.vantage}/${one.name}` < this.#server).length,
+      isSettled: !hasStarted && !wasCut,
       hasOldServer: others.some(({ body }) => body.time === undefined),
     }
   }
 
-  /** Dead endpoints may leave their source before the notice is due. Then what was last seen of them counts. */
-  #findEvidence(incident: Incident): Evidence | undefined {
+  /** Older harm is no evidence for the news. */
+  #findEvidence(incident: Incident, news: readonly Harm[]): Evidence | undefined {
     const fleet = this.#fleet
-    if (incident.upAt !== undefined) return undefined
-    if (endpointsOf(fleet, incident).length > 0) return findEvidence(fleet, incident)
-    return this.#evidence.get(incident.id) ?? { seenFrom: findIsolatedPlaces(fleet), isDisputed: false }
+    const names = new Set(news.map(({ service }) => service))
+    const part = { ...incident, services: incident.services.filter(({ service }) => names.has(service)) }
+    const endpoints = endpointsOf(fleet, part)
+    if (endpoints.some(({ id }) => fleet.verdicts.memoryOf(id).verdict === TargetState.down))
+      return findEvidence(fleet, part)
+    if (endpoints.length > 0 && news.every(({ kind }) => kind !== 'no_address')) return undefined
+    // Dead endpoints may leave their source before the notice is due. If healthy ones have left, another server may have a newer list.
+    return this.#evidence.get(incident.id) ?? { seenFrom: findIsolatedPlaces(fleet), isDisputed: true }
   }
 
   #followProblems(): void {

@@ -19,37 +19,52 @@ const INCIDENT: Incident = {
 }
 const ENDED = { ...INCIDENT, upAt: DOWN_AT + 420_000 }
 const WELL = 'All users reach a healthy site.'
+const HARMS = [{ kind: 'down', service: 'web', clients: 'web', isNew: true }]
 const compose = (incident: Incident, heading: string, seenFrom: string[] = []) =>
   composeNotice(
     { kind: 'site_down', subject: 'fra', incident },
-    { seenFrom, link: 'https://ns1.example.com:8053/#now', heading: () => heading, titleOf: String },
+    {
+      seenFrom,
+      link: 'https://ns1.example.com:8053/#now',
+      harms: HARMS,
+      headline: () => ({ heading, isHurt: heading !== WELL }),
+      titleOf: String,
+    },
   )
 const DOWN = compose(INCIDENT, 'Users of api may get errors.')
 const UP = compose(ENDED, WELL)
 
 test('a notice names the site that is down or up again, whatever the heading of the dashboard is', () => {
   expect(DOWN.text).toBe(
-    'site fra is down for web: status 500 <b>; 25 % of the client networks of web go to iad. Users of api may get errors.',
+    'Users of api may get errors. New: site fra is down for web: status 500 <b>; 25 % of the client networks of web go to iad.',
   )
-  expect(UP.text).toBe('site fra is up again for web, after 7 min. All users reach a healthy site.')
+  expect(UP.text).toBe('All users reach a healthy site. Resolved: site fra is up again for web, after 7 min.')
 })
 
 test('a notice of missing health data calls the site by its title, and has its name as the subject', () => {
-  const context = { seenFrom: [], link: '', heading: undefined, titleOf: () => 'Frankfurt' }
+  const context = {
+    seenFrom: [],
+    link: '',
+    harms: HARMS,
+    headline: () => ({ heading: WELL }),
+    titleOf: () => 'Frankfurt',
+  }
   const [began, ended] = [INCIDENT, ENDED].map((incident) =>
     composeNotice({ kind: 'endpoints_unconfirmed', subject: 'fra', incident }, context),
   )
-  expect(began).toMatchObject({ subject: 'fra', text: 'site Frankfurt lacks health data: status 500 <b>.' })
-  expect(ended).toMatchObject({ subject: 'fra', text: 'site Frankfurt has health data again.' })
+  expect(began).toMatchObject({ subject: 'fra', text: 'New: site Frankfurt lacks health data: status 500 <b>.' })
+  expect(ended).toMatchObject({ subject: 'fra', text: `${WELL} Resolved: site Frankfurt has health data again.` })
 })
 
 test('a notice of a dead site that was removed from the configuration does not claim that it is up again', () => {
   const { text } = compose({ ...ENDED, isRemoved: true }, WELL)
-  expect(text).toMatch(/^site fra was removed from the configuration of web, after 7 min\. /)
+  expect(text).toMatch(/: site fra was removed from the configuration of web, after 7 min\.$/)
 })
 
 test('a notice of a minority of the places names them, and claims nothing about all users', () => {
-  expect(compose(ENDED, WELL, ['iad']).text).toBe('seen from iad only: site fra is up again for web, after 7 min.')
+  expect(compose(ENDED, WELL, ['iad']).text).toBe(
+    'Resolved, seen from iad only: site fra is up again for web, after 7 min.',
+  )
 })
 
 test('Slack gets an escaped text with a link', () => {

@@ -1,9 +1,12 @@
-import type { IncidentBody } from '@windrose/api'
+import type { Headline, IncidentBody } from '@windrose/api'
 import { incidentText } from '@windrose/api'
+import { groupBy } from '@windrose/system'
+import { printFirst } from '@windrose/text'
 import { printIncident } from '../incidents/incident.ts'
 import type { Alert, AlertKind } from './alert-watch.ts'
+import { HARM_KINDS, type Harm } from './harms.ts'
 
-/** A message to people: an incident or a problem has begun, or it is over. Commands and URLs get it as JSON. */
+/** A message to people: an incident or a problem has begun, has got worse, or is over. Commands and URLs get it as JSON. */
 export interface Notice {
   readonly status: 'down' | 'up'
   readonly kind: AlertKind
@@ -17,35 +20,83 @@ export interface Notice {
   readonly text: string
   /** The link to the dashboard. */
   readonly link: string
+  /** What lasts of a `site_down`, the worst first. */
+  readonly harms: readonly NoticedHarm[]
   readonly incident: IncidentBody
 }
 
-export interface NoticeContext extends Pick<Notice, 'seenFrom' | 'link'> {
-  /** The present answer of the dashboard to whether users are hurt. */
-  readonly heading: (() => string) | undefined
+export interface NoticedHarm extends Pick<Harm, 'kind' | 'service' | 'clients'> {
+  /** It is a reason for this message. */
+  readonly isNew: boolean
+  readonly isFlapping: boolean
+}
+
+export interface NoticeContext extends Pick<Notice, 'seenFrom' | 'link' | 'update' | 'harms'> {
+  /** The present answer of the dashboard to whether users are affected. */
+  readonly headline: () => Headline
   readonly titleOf: (site: string) => string
 }
 
-/** The heading ends the notice of an incident. It speaks of all users, so a minority of the places leaves it out. */
+/** The headline says how things stand, and the rest what has changed since the last message. */
 export function composeNotice(alert: Omit<Alert, 'canConfirm'>, context: NoticeContext): Notice {
-  const { seenFrom, link, heading, titleOf } = context
+  const { seenFrom, link, update, titleOf } = context
   const { kind, subject } = alert
   const incident = printIncident(alert.incident)
   const status = incident.upAt === null ? 'down' : 'up'
-  const what = TEXTS[kind][status]({ incident, subject, titleOf })
-  const text =
-    seenFrom.length > 0
-      ? `seen from ${seenFrom.join(', ')} only: ${what}.`
-      : `${what}.${kind === 'site_down' && heading !== undefined ? ` ${heading()}` : ''}`
-  return { status, kind, subject, seenFrom, update: 0, text, link, incident }
+  const harms = worstFirst(context.harms)
+  const news = harms.filter(({ isNew }) => isNew)
+  const told = news.length > 0 ? news : harms
+  const what = TEXTS[kind][status]({ incident: alert.incident, subject, titleOf, harms: told })
+  const label = status === 'up' ? 'Resolved' : news.length > 0 ? 'New' : 'Ongoing'
+  const doubt = seenFrom.length > 0 ? `, seen from ${seenFrom.join(', ')} only` : ''
+  const text = [...headingOf(kind, status, context), `${label}${doubt}: ${what}.`, ...describeFlapping(told)].join(' ')
+  return { status, kind, subject, seenFrom, update, text, link, harms: kind === 'site_down' ? harms : [], incident }
 }
 
-type Text = (about: Pick<Notice, 'incident' | 'subject'> & Pick<NoticeContext, 'titleOf'>) => string
+/** Good news must not begin a page, and a minority of the places cannot give it for all users. */
+function headingOf(
+  kind: AlertKind,
+  status: Notice['status'],
+  { headline, seenFrom }: NoticeContext,
+): readonly string[] {
+  if (kind === 'cut_off') return []
+  const { isHurt, heading } = headline()
+  return isHurt || (status === 'up' && seenFrom.length === 0) ? [heading] : []
+}
 
-const siteText: Text = ({ incident, titleOf }) => incidentText(incident, titleOf)
+/** Lists each pool and each set of clients once. */
+function worstFirst(harms: readonly NoticedHarm[]): readonly NoticedHarm[] {
+  const sorted = HARM_KINDS.flatMap((kind) => harms.filter((one) => one.kind === kind))
+  return [...groupBy(sorted, ({ kind, clients }) => `${kind === 'no_address'} ${clients}`).values()].map((same) => ({
+    ...same[0]!,
+    isNew: same.some(({ isNew }) => isNew),
+    isFlapping: same.some(({ isFlapping }) => isFlapping),
+  }))
+}
+
+function describeFlapping(harms: readonly NoticedHarm[]): readonly string[] {
+  const names = [...new Set(harms.flatMap(({ service, isFlapping }) => (isFlapping ? service : [])))]
+  if (names.length === 0) return []
+  const which = names[0] === '' ? '' : ` for ${printFirst(names, NAMED)}`
+  return [`It is flapping${which}, so this stays open until 15 minutes after the last failure.`]
+}
+
+type Text = (about: Pick<Alert, 'incident' | 'subject'> & Pick<NoticeContext, 'titleOf' | 'harms'>) => string
+
+const describeHarms: Text = ({ incident, subject, titleOf, harms }) => {
+  if (harms.length === 0) return `site ${titleOf(subject)} is flapping, and is up at the moment`
+  const byName = new Map(incident.services.map((one) => [one.service, one]))
+  const services = [...new Set(harms.map(({ service }) => byName.get(service)!))]
+  const reason = services[0]!.outages?.at(-1)?.reason ?? incident.reason
+  const pools = incidentText(printIncident({ ...incident, services, reason }), titleOf)
+  const unserved = harms.flatMap(({ kind, clients }) => (kind === 'no_address' ? clients : []))
+  return unserved.length === 0 ? pools : `no healthy address for ${printFirst(unserved, NAMED)}; ${pools}`
+}
+
+const NAMED = 10
 
 const TEXTS: Readonly<Record<AlertKind, Readonly<Record<Notice['status'], Text>>>> = {
-  site_down: { down: siteText, up: siteText },
+  site_down: { down: describeHarms, up: ({ incident, titleOf }) => incidentText(printIncident(incident), titleOf) },
   endpoints_unconfirmed: {
     down: ({ incident, subject, titleOf }) => `site ${titleOf(subject)} lacks health data: ${incident.reason}`,
     up: ({ subject, titleOf }) => `site ${titleOf(subject)} has health data again`,

@@ -43,10 +43,12 @@ test('a message calls the site that is down by its title with the reason, the he
   const { text, link } = await down
   const { heading } = statusHeadline(server.status.summary(''))
   expect(heading).toContain('Frankfurt')
-  expect(text).toMatch(/^site Frankfurt is down for web: as told/)
-  expect(text.endsWith(`. ${heading}`)).toBe(true)
+  expect(text).toMatch(`${heading} New: site Frankfurt is down for web: as told`)
+  expect(text.startsWith(heading)).toBe(true)
   expect(link).toBe('https://ns1.example.com/#now')
   const up = nextNotice()
   await server.report('192.0.2.1', Verdict.up)
-  expect((await up).text).toMatch(/^site Frankfurt is up again for web, after .+\. All users reach a healthy site\.$/)
+  expect((await up).text).toMatch(
+    /^All users reach a healthy site\. Resolved: site Frankfurt is up again for web, after/,
+  )
 })

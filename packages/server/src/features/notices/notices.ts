@@ -3,10 +3,11 @@ import type { Metric } from '../../core/metrics/metric.ts'
 import type { Server } from '../../core/server.ts'
 import type { HistoryLine } from '../history/history-files.ts'
 import type { History } from '../history/recorder.ts'
-import type { IncidentTracker } from '../incidents/incidents.ts'
+import type { IncidentTracker } from '../incidents/incident-tracker.ts'
+import type { IncidentRecorder } from '../incidents/records/incident-recorder.ts'
 import type { Status } from '../status/status.ts'
 import { AlertWatch } from './alert-watch.ts'
-import { Notifier } from './notifier.ts'
+import { Notifier, type Reporting } from './notifier.ts'
 import { Receivers } from './receivers/receivers.ts'
 import { readSentNotices } from './sent-notices.ts'
 
@@ -18,14 +19,23 @@ export function startNotices(
   server: Server,
   {
     incidents,
+    recorder,
     history,
     status,
-  }: { readonly incidents: IncidentTracker; readonly history: History; readonly status: Status },
+  }: {
+    readonly incidents: IncidentTracker
+    readonly recorder: IncidentRecorder
+    readonly history: History
+    readonly status: Status
+  },
 ): Notifier {
   const receivers = new Receivers(server)
 
-  const heading = (): string => statusHeadline(status.summary('')).heading
-  const notifier = new Notifier(server, new AlertWatch(server.fleet, server.id), heading, receivers)
+  const reporting: Reporting = {
+    headline: () => statusHeadline(status.summary('')),
+    onPage: (id, page) => recorder.addPage(id, page),
+  }
+  const notifier = new Notifier(server, new AlertWatch(server.fleet, server.id), reporting, receivers)
   keepSentNotices(server, history, notifier)
   incidents.follow((all) => notifier.poll(all))
   server.metrics.add(NOTICE_METRICS, notifier)

@@ -1,108 +1,4 @@
-import type { NotifyTarget } from '@windrose/config'
-import type { Incident } from '../incidents/incident.ts'
-import type { Notice } from './compose-notice.ts'
-import { Notifier } from './notifier.ts'
-import { Receivers } from './receivers/receivers.ts'
-import type { SentNotices } from './sent-notices.ts'
-
-const HOOK: NotifyTarget = { kind: 'url', url: 'https://hooks.example.com/secret', format: 'json' }
-const ALERTMANAGER: NotifyTarget = { ...HOOK, format: 'alertmanager', labels: { team: 'dns' } }
-const SECOND = 1000
-const HOUR = 3_600_000
-
-/** Servers that share what they have sent, and a receiver that may be unreachable. */
-class World {
-  /** The monotonic clock, and the time of the receiver. */
-  time = 1_000_000_000
-  /** How far the clocks of the servers are ahead. */
-  aheadMs = 0
-  target = HOOK
-  hasOldServer = false
-  incidents: readonly Incident[] = []
-  /** The incidents of servers that see something else. */
-  readonly own = new Map<string, readonly Incident[]>()
-  readonly received: string[] = []
-  readonly notices: Notice[] = []
-  readonly posted: { labels: object; startsAt?: string; endsAt?: string; from: string; at: number }[] = []
-  readonly lines: string[] = []
-  /** Names of the servers that can reach the receiver. */
-  readonly online = new Set(['ns1', 'ns2', 'ns3'])
-  readonly alive = ['ns1', 'ns2', 'ns3']
-  readonly sent = new Map<string, SentNotices>()
-  readonly notifiers = new Map(this.alive.map((name) => [name, this.start(name)]))
-
-  start(name: string): Notifier {
-    const line = (_: object, message: string) => void this.lines.push(message)
-    const control = { url: '', listen: [{ address: '127.0.0.1', family: 4, port: 8053 }] }
-    const configuration = () => ({ notify: [this.target], health: { namespace: 'prod' }, control, sites: [] })
-    const served = {
-      get current() {
-        return { compiled: { configuration: configuration() } }
-      },
-    }
-    const part = {
-      publish: (sent) => void this.sent.set(name, sent),
-      all: () => [...this.sent].flatMap(([other, body]) => (other === name ? [] : [{ body }])),
-    }
-    const clock = { now: () => this.time, timeMs: () => this.time + this.aheadMs }
-    const poll = (incidents) => ({
-      alerts: incidents.map((incident) => ({
-        kind: 'site_down',
-        subject: incident.site,
-        incident,
-        canConfirm: () => [],
-      })),
-      rank: this.alive.indexOf(name),
-      hasOldServer: this.hasOldServer,
-    })
-    const sendNotice = async (_, body) => {
-      if (!this.online.has(name)) throw new Error('no route')
-      if (Array.isArray(body)) this.posted.push({ ...body[0], from: name, at: this.time })
-      else {
-        const notice = body as Notice
-        this.notices.push(notice)
-        this.received.push(`${name}: ${notice.incident.site} ${notice.status}`)
-      }
-      return this.time
-    }
-    const log = { info: line, warn: line, error: line }
-    const fleet = { clock, parts: { share: () => part } }
-    const server = { host: { sendNotice }, served, fleet, log }
-    return new Notifier(server, { poll }, () => '', new Receivers(server))
-  }
-
-  down(site = 'fra'): void {
-    const at = this.time + this.aheadMs
-    const times = { firstFailureAt: at, downAt: at, worseAt: at, cachesExpireAt: at, upAt: undefined }
-    const rest = {
-      services: [{ service: 'web', moved: [] }],
-      reason: 'timeout',
-      servers: [],
-      full: [],
-      isRemoved: false,
-    }
-    this.incidents = [{ id: `${site}-${at}`, site, ...rest, ...times }]
-  }
-
-  worsen(): void {
-    this.incidents = this.incidents.map((incident) => {
-      return { ...incident, services: [...incident.services, { service: 'api', moved: [] }], worseAt: this.time }
-    })
-  }
-
-  up(): void {
-    this.incidents = this.incidents.map((incident) => ({ ...incident, upAt: this.time + this.aheadMs }))
-  }
-
-  async pass(seconds: number): Promise<void> {
-    for (const end = this.time + seconds * SECOND; this.time < end; this.time += 2 * SECOND) {
-      for (const name of this.alive) {
-        this.notifiers.get(name)!.poll(this.own.get(name) ?? this.incidents)
-        await new Promise(setImmediate)
-      }
-    }
-  }
-}
+import { ALERTMANAGER, failed, HOUR, SECOND, World } from '../../testing/paging-world.ts'
 
 test('the first server sends one message when an incident begins and one when it is over', async () => {
   const world = new World()
@@ -135,7 +31,7 @@ test('one more message is sent when more services of a site fail later, even if 
 test('one more message is sent when a pool that had too few endpoints up loses the last one', async () => {
   const world = new World()
   const fall = (partialUntil) => {
-    const services = [{ service: 'web', moved: [], partialUntil }]
+    const services = [{ ...failed('web', world.time, partialUntil !== null), partialUntil }]
     world.incidents = world.incidents.map((incident) => ({ ...incident, services, worseAt: world.time }))
   }
   world.down()
@@ -143,7 +39,7 @@ test('one more message is sent when a pool that had too few endpoints up loses t
   await world.pass(900)
   fall(world.time)
   await world.pass(300)
-  expect(world.notices.map(({ text }) => text.split(':')[0])).toEqual([
+  expect(world.notices.map(({ text }) => text.split(': ')[1])).toEqual([
     'site fra has too few healthy endpoints for web',
     'site fra is down for web',
   ])

@@ -3,9 +3,11 @@ import type { Fleet, SharedPart } from '@windrose/fleet'
 import { Value } from '@windrose/system'
 import type { Server } from '../../core/server.ts'
 import type { Incident } from '../incidents/incident.ts'
+import type { Page } from '../incidents/records/record.ts'
 import { dashboardUrl } from '../status/dashboard-url.ts'
 import { type Alert, type AlertWatch, topicOf } from './alert-watch.ts'
-import { composeNotice } from './compose-notice.ts'
+import { composeNotice, type NoticeContext } from './compose-notice.ts'
+import { harmsOf, limitTo } from './harms.ts'
 import { isAlertmanager, NAME_LENGTH, nameOf, printTarget, type Receivers } from './receivers/receivers.ts'
 import { readSentNotices, type SentNotices } from './sent-notices.ts'
 import { statusOf, Topic } from './topic.ts'
@@ -18,6 +20,15 @@ interface Delivery {
   readonly alert: Alert
   readonly seenFrom: readonly string[]
   readonly hasOldServer: boolean
+  /** False for a repetition. */
+  readonly isPending: boolean
+}
+
+/** What a notifier takes from other features, and gives to them. */
+export interface Reporting {
+  readonly headline: NoticeContext['headline']
+  /** Gets each attempt to deliver news, with this server's id of the incident. */
+  readonly onPage: (id: string, page: Page) => void
 }
 
 /**
@@ -32,7 +43,7 @@ export class Notifier {
   readonly counts: { sent: number; failed: number } = { sent: 0, failed: 0 }
   readonly #server: Pick<Server, 'host' | 'served' | 'fleet' | 'log'>
   readonly #alerts: Pick<AlertWatch, 'poll'>
-  readonly #heading: () => string
+  readonly #reporting: Reporting
   readonly #part: SharedPart<SentNotices>
   /** All waiting uses its `now`, which is monotonic. */
   readonly #clock: Fleet['clock']
@@ -41,17 +52,16 @@ export class Notifier {
   readonly #receivers: Pick<Receivers, 'send'>
   #isRecalling = false
 
-  /** `heading` is the present answer of the dashboard to whether users are hurt. */
   constructor(
     server: Pick<Server, 'host' | 'served' | 'fleet' | 'log'>,
     alerts: Pick<AlertWatch, 'poll'>,
-    heading: () => string,
+    reporting: Reporting,
     receivers: Pick<Receivers, 'send'>,
   ) {
     this.#receivers = receivers
     this.#server = server
     this.#alerts = alerts
-    this.#heading = heading
+    this.#reporting = reporting
     this.#part = server.fleet.parts.share('told', { read: readSentNotices })
     this.#clock = server.fleet.clock
   }
@@ -79,7 +89,7 @@ export class Notifier {
     if (targets.length === 0 || this.#isRecalling) return
     const open = Object.entries(this.sent.current).filter(([, { status }]) => status === 'down')
     const openTopics = [...new Set(open.map(([key]) => key.slice(NAME_LENGTH + 1)))]
-    const { alerts, rank, hasOldServer } = this.#alerts.poll(incidents, openTopics)
+    const { alerts, rank, isSettled, hasOldServer } = this.#alerts.poll(incidents, openTopics)
     for (const { body } of this.#part.all()) this.learn(body)
     const byTopic = new Map(alerts.map((alert) => [topicOf(alert), alert]))
     const now = clock.now()
@@ -89,15 +99,19 @@ export class Notifier {
         const topic = this.#topics.get(key) ?? new Topic()
         this.#topics.set(key, topic)
         if (topic.isSending) continue
-        const alert = byTopic.get(name)
-        const upAt = alert?.incident.upAt
-        topic.see(alert?.incident, this.sent.current[key], now, upAt !== undefined && clock.timeMs() - upAt > RECENT_MS)
-        if (alert === undefined || now < topic.nextAt) continue
-        const isDue = topic.isPending
-          ? hasWaitedEnough(target, alert, now - topic.changedAt, rank)
-          : this.#repeats(target, key, alert)
-        const seenFrom = isDue ? alert.canConfirm(!topic.isPending) : undefined
-        if (seenFrom !== undefined) void this.#deliver({ target, key, topic, alert, seenFrom, hasOldServer })
+        const seen = viewOf(target, byTopic.get(name))
+        const upAt = seen?.incident.upAt
+        const sent = this.sent.current[key]
+        topic.see(seen, sent, { now, isSettled, isOld: upAt !== undefined && clock.timeMs() - upAt > RECENT_MS })
+        if (topic.alert === undefined || now < topic.nextAt) continue
+        const alert = topic.isHeldOpen
+          ? { ...topic.alert, incident: { ...topic.alert.incident, upAt: undefined } }
+          : topic.alert
+        const isNews = topic.isPending && hasWaitedEnough(target, topic, topic.isOpen(sent), now, rank)
+        const confirmed = isNews ? alert.canConfirm(topic.harms.news) : undefined
+        const seenFrom = confirmed ?? (this.#repeats(target, key, alert) ? alert.canConfirm(undefined) : undefined)
+        if (seenFrom !== undefined)
+          void this.#deliver({ target, key, topic, alert, seenFrom, hasOldServer, isPending: confirmed !== undefined })
       }
     }
   }
@@ -105,14 +119,14 @@ export class Notifier {
   /** A server repeats only what it agrees with: otherwise one would fire the alert that another has just ended. */
   #repeats(target: NotifyTarget, key: string, { incident }: Alert): boolean {
     if (!isAlertmanager(target) || this.sent.current[key]?.status !== statusOf(incident)) return false
-    return incident.upAt === undefined || this.#clock.now() - this.#topics.get(key)!.changedAt < REPEAT_END_MS
+    const [{ repeatsAt, endedAt }, now] = [this.#topics.get(key)!, this.#clock.now()]
+    return now >= repeatsAt && (incident.upAt === undefined || now - endedAt < REPEAT_END_MS)
   }
 
   async #deliver(delivery: Delivery): Promise<void> {
-    const { target, key, topic, alert, seenFrom, hasOldServer } = delivery
+    const { target, key, topic, alert, seenFrom, hasOldServer, isPending } = delivery
     const { served, log } = this.#server
     const clock = this.#clock
-    const { isPending } = topic
     const sent = this.sent.current[key]
     // An incident keeps the id of its first notice, whichever server sends the next.
     const first =
@@ -124,30 +138,49 @@ export class Notifier {
       alert.kind === 'site_down' &&
       (first === undefined ? hasOldServer : first.id === undefined)
     const { control, sites } = served.current.compiled.configuration
+    const present = harmsOf(alert.incident).filter(({ isOver }) => !isOver)
+    const news = new Set(isPending ? topic.harms.news.map((harm) => harm.key) : [])
     const context = {
+      update: first === undefined ? 0 : (first.update ?? 0) + Number(news.size > 0),
+      harms: present.map((harm) => {
+        const { kind, service, clients } = harm
+        return { kind, service, clients, isNew: news.has(harm.key), isFlapping: topic.harms.isFlapping(harm) }
+      }),
       seenFrom,
       link: `${dashboardUrl(control)}/#now`,
       titleOf: (site: string) => sites.find(({ name }) => name === site)?.title ?? site,
-      heading: isAlertmanager(target) ? undefined : this.#heading,
+      headline: this.#reporting.headline,
     }
     const notice = composeNotice({ ...alert, incident }, context)
-    const { status, text } = notice
+    const { status, text, update } = notice
     const fields = { target: printTarget(target), incident: incident.id, status }
+    const record = (error: string | null): void =>
+      this.#reporting.onPage(alert.incident.id, { at: clock.timeMs(), receiver: fields.target, status, text, error })
     topic.isSending = true
     try {
       await this.#receivers.send(target, notice, hasOldLabels)
-      topic.nextAt = clock.now() + REPEAT_MS
+      topic.repeatsAt = clock.now() + REPEAT_MS
+      topic.failures = 0
       if (!isPending) return
-      topic.settle()
+      record(null)
       // `at` is also the version of the entry: it must grow even if the clock of another server is ahead.
       const at = Math.max(clock.timeMs(), (this.sent.current[key]?.at ?? 0) + 1)
+      const harms = present.map((harm) => harm.key).join(' ')
       this.learn({
-        [key]: { status, at, services: incident.services.length, ...(hasOldLabels ? {} : { id: incident.id }) },
+        [key]: {
+          status,
+          at,
+          harms,
+          update,
+          services: incident.services.length,
+          ...(hasOldLabels ? {} : { id: incident.id }),
+        },
       })
       this.counts.sent++
       log.info({ event: 'notification_sent', ...fields }, `notification sent to ${fields.target}: ${text}`)
     } catch (error) {
-      const delayMs = retryDelay(delivery, isPending)
+      const delayMs = retryDelay(delivery)
+      if (isPending) record((error as Error).message)
       topic.failures++
       topic.nextAt = clock.now() + delayMs
       this.counts.failed++
@@ -161,16 +194,32 @@ export class Notifier {
   }
 }
 
+function viewOf({ services }: NotifyTarget, alert: Alert | undefined): Alert | undefined {
+  if (alert === undefined || services === undefined) return alert
+  const incident = limitTo(services, alert.incident)
+  // Its end needs no evidence, although the incident of the site goes on.
+  return (
+    incident && {
+      ...alert,
+      incident,
+      canConfirm: (news) => alert.canConfirm(incident.upAt === undefined ? news : undefined),
+    }
+  )
+}
+
 /** Each server waits for those that rank before it. */
-function hasWaitedEnough(target: NotifyTarget, { kind, incident }: Alert, waitedMs: number, rank: number): boolean {
+function hasWaitedEnough(target: NotifyTarget, topic: Topic, isUpdate: boolean, now: number, rank: number): boolean {
+  const { kind, incident } = topic.alert!
+  const aheadMs = isAlertmanager(target) || kind === 'cut_off' ? 0 : rank * RANK_MS
+  if (incident.upAt !== undefined) return now - topic.endedAt >= aheadMs
+  if (isUpdate && now - topic.toldAt < UPDATE_MS) return false
   // Where the clients went is known a moment after a site goes down.
-  const isComputed = incident.upAt !== undefined || incident.services.every(({ moved }) => moved !== undefined)
-  const ahead = isAlertmanager(target) || kind === 'cut_off' ? 0 : rank
-  return waitedMs >= ahead * RANK_MS + (isComputed ? 0 : COMPUTING_MS)
+  const isComputed = incident.services.every(({ moved, now: state }) => moved !== undefined || state === 'over')
+  return topic.harms.waitedMs >= aheadMs + (isComputed ? 0 : COMPUTING_MS)
 }
 
 /** Milliseconds until the next attempt; Infinity to give up. */
-function retryDelay({ target, topic, alert }: Delivery, isPending: boolean): number {
+function retryDelay({ target, topic, alert, isPending }: Delivery): number {
   // A later attempt would get through just when the network is repaired.
   if (isPending && alert.kind === 'cut_off' && alert.incident.upAt === undefined) return Number.POSITIVE_INFINITY
   const delayMs = FIRST_DELAY_MS * 2 ** topic.failures
@@ -181,6 +230,8 @@ function retryDelay({ target, topic, alert }: Delivery, isPending: boolean): num
 /** A server that was away reports an end that is older only if it has reported the start. */
 const RECENT_MS = 600_000
 const RANK_MS = 30_000
+/** The services of a site that dies fail one after the other. This much time lies between the messages about them. */
+const UPDATE_MS = 20_000
 const COMPUTING_MS = 5000
 const FIRST_DELAY_MS = 5000
 const FAILURES_MAX = 7

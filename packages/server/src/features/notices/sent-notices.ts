@@ -15,6 +15,9 @@ export interface SentNotice {
   readonly id?: string
   /** How many services had failed. */
   readonly services?: number
+  /** The keys of all harm that it told, with spaces between them, and its `update`. Version 0.3.0 writes neither. */
+  readonly harms?: string
+  readonly update?: number
 }
 
 const ID_LENGTH_MAX = 512
@@ -28,6 +31,8 @@ const isSentNotice = guardOf<SentNotice>(
       .refine((id) => id.length <= ID_LENGTH_MAX)
       .optional(),
     services: z.number().optional(),
+    harms: z.string().optional(),
+    update: z.int().min(0).optional(),
   }),
 )
 

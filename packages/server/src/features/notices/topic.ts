@@ -1,57 +1,74 @@
 import type { Incident } from '../incidents/incident.ts'
+import type { Alert } from './alert-watch.ts'
 import type { Notice } from './compose-notice.ts'
+import { harmsOf } from './harms.ts'
 import type { SentNotice } from './sent-notices.ts'
+import { ToldHarms } from './told-harms.ts'
 
 export function statusOf({ upAt }: Incident): Notice['status'] {
   return upAt === undefined ? 'down' : 'up'
 }
 
+export interface TopicMoment {
+  /** Milliseconds of LivedClock, as all times of a topic. */
+  readonly now: number
+  /** The incident ended long before this process saw it. Then its end is sent only if the receiver was told of this very one. */
+  readonly isOld: boolean
+  readonly isSettled: boolean
+}
+
 /**
  * Compares what this server knows about one topic with what was sent to one receiver. Every change that the server sees is
  * pending until the receiver has got it, from any server. So servers that disagree do not contradict each other again and again.
- *
- * `now` is always in milliseconds of LivedClock.
  */
 export class Topic {
-  /** When this server saw the last change. */
-  changedAt = 0
-  /** Failed attempts since then. */
+  readonly harms: ToldHarms = new ToldHarms()
+  /** The latest that this server has seen. */
+  alert: Alert | undefined
+  /** When this server learnt of the last notice. */
+  toldAt: number = Number.NEGATIVE_INFINITY
+  /** Since when the end may be sent. */
+  endedAt = 0
+  /** Failed attempts since the last change. */
   failures = 0
   nextAt = 0
+  /** When Alertmanager gets the last notice again. */
+  repeatsAt = 0
   isSending = false
-  #incident: Incident | undefined
-  #isPending = false
-  /** If the change is that the incident got worse: how many services had failed before. */
-  #grewFrom: number | undefined
+  #isEnding = false
+  /** The entry whose harms were last read. */
+  #version: number | undefined
   /** Since when this server sees nothing wrong, although the entry of this version is a "down". */
   #unended: { readonly version: number; readonly since: number } | undefined
   /** The version of a "down" whose end was never delivered. It does not stand for the next incident. */
   #outdated: number | undefined
 
   get isPending(): boolean {
-    return this.#isPending
+    return this.harms.news.length > 0 || (this.#isEnding && !this.isHeldOpen)
   }
 
-  /** `isOld`: the incident ended long before this process saw it. Then it is pending only if the receiver was told of this very one. */
-  see(incident: Incident | undefined, sent: SentNotice | undefined, now: number, isOld: boolean): void {
+  /** The incident is over, but something has flapped, and is likely to fail again. */
+  get isHeldOpen(): boolean {
+    return this.#isEnding && this.harms.hasFlapping
+  }
+
+  see(alert: Alert | undefined, sent: SentNotice | undefined, { now, isOld, isSettled }: TopicMoment): void {
+    const [before, wasHeldOpen] = [this.alert?.incident, this.isHeldOpen]
+    const wereNews = new Set(this.harms.news.map(({ key }) => key))
+    this.alert = alert ?? this.alert
+    const incident = this.alert?.incident
     this.#followUnended(incident, sent, now)
-    if (incident === undefined) return
-    const before = this.#incident
-    this.#incident = incident
-    const isSame = before?.id === incident.id && statusOf(before) === statusOf(incident)
-    if (!isSame || before.worseAt !== incident.worseAt) {
-      this.#grewFrom = isSame ? before.services.length : undefined
-      this.#isPending = before !== undefined || !isOld || sent?.id === incident.id
-      this.changedAt = now
+    this.#readSent(incident, sent, now)
+    this.harms.see(incident === undefined ? [] : harmsOf(incident), now, { isOpen: this.isOpen(sent), isSettled })
+    const hasEnded = incident?.upAt !== undefined && (before?.id !== incident.id || before.upAt === undefined)
+    if (hasEnded) this.#isEnding = before !== undefined || !isOld || sent?.id === incident.id
+    if (incident?.upAt === undefined || sent?.status !== 'down') this.#isEnding = false
+    if (hasEnded || wasHeldOpen) this.endedAt = now
+    if (hasEnded || this.harms.news.some(({ key }) => !wereNews.has(key))) {
       this.failures = 0
       this.nextAt = 0
     }
-    if (this.#isPending && this.#covers(sent, incident)) this.#isPending = false
-  }
-
-  /** The receiver has accepted the notice of the last change. */
-  settle(): void {
-    this.#isPending = false
+    if (hasEnded) this.repeatsAt = 0
   }
 
   /** Whether the entry is about the incident that this server follows. */
@@ -59,26 +76,29 @@ export class Topic {
     return sent?.status === 'down' && sent.at !== this.#outdated
   }
 
-  #covers(sent: SentNotice | undefined, { upAt, worseAt, services }: Incident): boolean {
-    if (upAt !== undefined) return sent?.status !== 'down'
-    if (!this.isOpen(sent)) return false
-    if (this.#grewFrom === undefined) return true
-    // A pool that loses its last endpoint adds no service, so only the time shows whether the notice has that.
-    if (sent.services === undefined || services.length === this.#grewFrom) return sent.at >= worseAt - CLOCKS_MS
-    return sent.services > this.#grewFrom
+  #readSent(incident: Incident | undefined, sent: SentNotice | undefined, now: number): void {
+    if (!this.isOpen(sent) || sent.at === this.#version) return
+    const keys = sent.harms?.split(' ') ?? guessHarms(incident, sent)
+    if (keys.length === 0) return
+    this.harms.tell(keys, now)
+    this.#version = sent.at
+    this.toldAt = now
   }
 
   #followUnended(incident: Incident | undefined, sent: SentNotice | undefined, now: number): void {
-    if (sent?.status !== 'down' || (incident !== undefined && incident.upAt === undefined)) this.#unended = undefined
+    const isLasting = this.isHeldOpen || (incident !== undefined && incident.upAt === undefined)
+    if (sent?.status !== 'down' || isLasting) this.#unended = undefined
     else if (this.#unended?.version !== sent.at) this.#unended = { version: sent.at, since: now }
     else if (now - this.#unended.since >= UNENDED_MS) this.#outdated = sent.at
   }
 }
 
-/**
- * Release b7b9a8c8 records only when it sent a notice. It may have seen the failure earlier, and clocks differ a little. This can go
- * with the support of that release.
- */
-const CLOCKS_MS = 10_000
+/** Version 0.3.0 records only how many services had failed, and earlier ones not even that. This can go with their support. */
+function guessHarms(incident: Incident | undefined, { services }: SentNotice): readonly string[] {
+  if (incident === undefined) return []
+  const harms = harmsOf({ ...incident, services: incident.services.slice(0, services) })
+  return harms.flatMap(({ key, isOver }) => (isOver ? [] : key))
+}
+
 /** All servers have given up sending the end by then. */
 const UNENDED_MS = 600_000

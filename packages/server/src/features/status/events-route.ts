@@ -2,7 +2,7 @@ import { Readable } from 'node:stream'
 import type { FastifyRequest } from 'fastify'
 import type { Call } from '../../core/routes.ts'
 import type { Server } from '../../core/server.ts'
-import type { IncidentTracker } from '../incidents/incidents.ts'
+import type { IncidentTracker } from '../incidents/incident-tracker.ts'
 import { printControl, type Summary } from './summary.ts'
 
 /**

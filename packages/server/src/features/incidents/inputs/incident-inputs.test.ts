@@ -1,10 +1,10 @@
 import { incidentText } from '@windrose/api'
 import { createTable, indexEndpoints } from '@windrose/fleet'
 import type { Override } from '@windrose/health'
-import { configurationFor, EPOCH, TestServer } from '../../../../fleet/src/testing/fleet.ts'
-import { type Incident, printIncident } from './incident.ts'
+import { configurationFor, EPOCH, TestServer } from '../../../../../fleet/src/testing/fleet.ts'
+import { type Incident, printIncident } from '../incident.ts'
+import { stepIncidents } from '../step-incidents.ts'
 import { IncidentInputsReader } from './incident-inputs.ts'
-import { stepIncidents } from './step-incidents.ts'
 
 /** fra is down; the function returns the incidents at the moment. */
 async function loseFra(): Promise<{ readonly server: TestServer; readonly poll: () => readonly Incident[] }> {

@@ -1,8 +1,8 @@
 import type { Fleet } from '@windrose/fleet'
-import { isVoting } from '@windrose/fleet'
-import { BEAT_MS, detectionMs, isUpState, SILENCE_MS, TargetState } from '@windrose/health'
+import { isUpState, TargetState } from '@windrose/health'
 import type { Endpoint } from '@windrose/steering'
-import type { Incident } from '../incidents/incident.ts'
+import type { Incident } from './incident.ts'
+import { endpointsAt } from './inputs/avoided-pools.ts'
 
 /** The present evidence for an open incident. */
 export interface Evidence {
@@ -40,9 +40,9 @@ export function findEvidence(fleet: Fleet, incident: Incident): Evidence | undef
 /** The endpoints of the pools that an incident is about. */
 export function endpointsOf({ endpointIndex }: Fleet, { site, services }: Incident): readonly Endpoint[] {
   const hurt = new Set(services.map(({ service }) => service))
-  return endpointIndex.configuration.services
-    .flatMap(({ name, pools }) => (hurt.has(name) ? pools.filter(({ siteName }) => siteName === site) : []))
-    .flatMap(({ endpoints }) => endpoints)
+  return endpointIndex.configuration.services.flatMap(
+    (service) => (hurt.has(service.name) && endpointsAt(service, site)) || [],
+  )
 }
 
 /** The places that vote, if they are half of the known places or fewer; otherwise empty. */
@@ -54,48 +54,3 @@ export function findIsolatedPlaces(fleet: Fleet): readonly string[] {
 function countKnownPlaces({ votes, peers }: Fleet): number {
   return new Set([...votes.vantages.keys(), ...peers.map(({ vantage }) => vantage)]).size
 }
-
-/** Notices repairs. For a while after one, verdicts still describe the fault: endpoints have to rise first. */
-export class RepairWatch {
-  readonly #fleet: Fleet
-  #voting: ReadonlySet<string> = new Set()
-  /** Milliseconds of LivedClock. */
-  readonly #startedAt: number
-  #joinedAt: number
-  #cutAt = Number.NEGATIVE_INFINITY
-  #recovery: { readonly of: unknown; readonly ms: number } | undefined
-
-  constructor(fleet: Fleet) {
-    this.#fleet = fleet
-    this.#startedAt = fleet.clock.now()
-    this.#joinedAt = this.#startedAt
-  }
-
-  /** Call it at every beat. Returns what has happened so recently that checks may not have followed. */
-  poll(): { readonly hasStarted: boolean; readonly wasCut: boolean; readonly hasJoined: boolean } {
-    const { peers, prober, clock } = this.#fleet
-    const now = clock.now()
-    const voting = peers.filter(isVoting).map(({ key }) => key)
-    if (voting.some((key) => !this.#voting.has(key))) this.#joinedAt = now
-    this.#voting = new Set(voting)
-    if (prober.isCut) this.#cutAt = now
-    const since = now - this.#recoveryMs()
-    return { hasStarted: this.#startedAt > since, wasCut: this.#cutAt > since, hasJoined: this.#joinedAt > since }
-  }
-
-  /** How long the slowest check takes to change its result either way, and others to receive that. */
-  #recoveryMs(): number {
-    const { targets } = this.#fleet.endpointIndex
-    if (this.#recovery?.of !== targets) {
-      const slowest = targets.reduce((most, { check }) => {
-        const changeMs = (Math.max(check.rise, check.fall) + 1) * check.intervalMs + check.timeoutMs
-        return check.type === 'push' ? most : Math.max(most, changeMs, detectionMs(check))
-      }, 0)
-      this.#recovery = { of: targets, ms: Math.min(slowest, LONGEST_MS) + SILENCE_MS + BEAT_MS }
-    }
-    return this.#recovery.ms
-  }
-}
-
-/** One check that runs hourly must not hold back the notices of all others. */
-const LONGEST_MS = 120_000

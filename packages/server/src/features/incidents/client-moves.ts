@@ -1,0 +1,70 @@
+import type { Server } from '../../core/server.ts'
+import { type ClientShares, isComputed } from '../traffic/client-shares.ts'
+import type { Incident } from './incident.ts'
+import type { ServiceMoves } from './step-incidents.ts'
+
+/** Computes where the clients of failed services go, one service after the other. That takes another thread up to half a second. */
+export class ClientMoves {
+  /** By service. */
+  readonly known: Map<string, ServiceMoves> = new Map()
+  readonly #server: Pick<Server, 'fleet' | 'host' | 'lifecycle'>
+  readonly #shares: Pick<ClientShares, 'of'>
+  readonly #onComputed: () => void
+  /** By service: a mark of its present answers, and of those that were last computed. */
+  #wanted: ReadonlyMap<string, string> = new Map()
+  readonly #computed = new Map<string, string>()
+  #isComputing = false
+
+  constructor(
+    server: Pick<Server, 'fleet' | 'host' | 'lifecycle'>,
+    shares: Pick<ClientShares, 'of'>,
+    onComputed: () => void,
+  ) {
+    this.#server = server
+    this.#shares = shares
+    this.#onComputed = onComputed
+  }
+
+  /** Call it when the incidents have taken what is `known`. Older moves would lack the clients of a new incident. */
+  follow(open: readonly Incident[]): void {
+    const { configuration, table } = this.#server.fleet.endpointIndex
+    const names = new Set(
+      open.flatMap(({ services }) => services.flatMap(({ service, now }) => (now === 'over' ? [] : service))),
+    )
+    const services = names.size === 0 ? [] : configuration.services.filter(({ name }) => names.has(name))
+    this.#wanted = new Map(
+      services.map(({ name, index }) => [name, `${configuration.revision} ${table.epochs[index]}`]),
+    )
+    this.known.clear()
+    for (const name of this.#computed.keys()) if (!names.has(name)) this.#computed.delete(name)
+    if (!this.#isComputing) void this.#compute()
+  }
+
+  async #compute(): Promise<void> {
+    const {
+      host: { clock },
+      lifecycle,
+    } = this.#server
+    const due = [...this.#wanted].filter(([name, mark]) => this.#computed.get(name) !== mark).map(([name]) => name)
+    if (due.length === 0) return
+    this.#isComputing = true
+    // Services that keep changing must not keep the others waiting.
+    due.sort((a, b) => Number(this.#computed.has(a)) - Number(this.#computed.has(b)))
+    const startedAt = clock.monotonicMs()
+    for (const service of due.slice(0, BATCH)) {
+      const mark = this.#wanted.get(service)
+      if (mark === undefined || lifecycle.stopping.aborted) continue
+      this.#computed.set(service, mark)
+      const shares = await this.#shares.of({ service, type: 'A' }).catch(() => undefined)
+      if (shares !== undefined && isComputed(shares) && this.#computed.has(service)) this.known.set(service, shares)
+    }
+    this.#onComputed()
+    // During an outage the probes need the processor more.
+    if (due.length > BATCH) await clock.sleep(Math.min(REST_MAX_MS, REST * (clock.monotonicMs() - startedAt)))
+    this.#isComputing = false
+  }
+}
+
+const BATCH = 10
+const REST = 3
+const REST_MAX_MS = 10_000

@@ -1,0 +1,155 @@
+import type { Fleet, UnservedSubject } from '@windrose/fleet'
+import { isHealthy, leafPools } from '@windrose/guarantees'
+import {
+  cellResult,
+  cellVerdict,
+  type Endpoint,
+  failedPools,
+  type HealthTable,
+  type Service,
+  troubledPools,
+  Verdict,
+} from '@windrose/steering'
+import type { AvoidedPool } from '../step-incidents.ts'
+import type { LastAddresses } from './last-addresses.ts'
+import { reachOf } from './reach.ts'
+import type { TurnTimes } from './turn-times.ts'
+
+/** What the services share when they are read. */
+export interface Reading {
+  readonly fleet: Fleet
+  readonly at: number
+  readonly turns: TurnTimes
+  /** The health table without the holds of manual failback, and without any drain. Each is made when it is first needed. */
+  readonly unheld: () => HealthTable
+  readonly unforced: () => HealthTable
+  readonly reasonOf: (endpoint: Endpoint) => string
+}
+
+/** The sites at which a service has a pool in trouble, or on which its clients without a healthy address depend. */
+export function findAvoided(service: Service, addresses: LastAddresses, reading: Reading): readonly AvoidedPool[] {
+  const troubles = findTroubles(service, reading)
+  const unserved = reading.fleet.unservedOf(service).map((one) => ({ ...one, ...findSites(one, addresses, troubles) }))
+  const sites = new Set([...troubles.keys(), ...unserved.flatMap((one) => one.sites)])
+  return [...sites].map((site) => {
+    const clients = unserved
+      .filter((one) => one.sites.includes(site))
+      .map(({ subject, groups, cause }) => ({
+        clients: subject,
+        groups: groups.map(({ dependants, family }) => `${family} ${dependants.area ?? ''}`),
+        isCause: cause === site,
+        began: reading.turns.failureOf(
+          groups.flatMap(({ dependants, family }) => dependants.pools.flatMap((pool) => pool[family])),
+        ),
+      }))
+    const { hasFailed, isKeptOut } = troubles.get(site) ?? { hasFailed: true, isKeptOut: true }
+    const trouble = { hasFailed, isKeptOut: isKeptOut && !clients.some(({ isCause }) => isCause) }
+    return describePool(service, site, trouble, clients, reading)
+  })
+}
+
+interface Trouble {
+  /** False if the pool only flaps. */
+  readonly hasFailed: boolean
+  readonly isKeptOut: boolean
+}
+
+/** By site. A pool that is merely too small has no failure to report: it is the problem `pool_too_small`. */
+function findTroubles(service: Service, { fleet, unheld, unforced }: Reading): ReadonlyMap<string, Trouble> {
+  const { cells } = fleet.endpointIndex.table.health
+  const troubles = new Map<string, Trouble>()
+  const ill = [...service.pools.entries()].filter(([, pool]) =>
+    pool.endpoints.some(({ index }) => isIll(cells[index]!)),
+  )
+  if (ill.length === 0) return troubles
+  const byChecks = troubledPools(service, unforced())
+  if (byChecks.size === 0) return troubles
+  const [inService, failed] = [troubledPools(service, unheld()), failedPools(service, unforced())]
+  for (const [position, { siteName, endpoints }] of ill) {
+    const isKeptOut = !inService.has(position)
+    // If an operator keeps only some endpoints of a pool out, the others still serve its clients.
+    const isServing = isKeptOut && endpoints.some(({ index }) => isHealthy(unheld().cells[index]!))
+    if (byChecks.has(position) && !isServing) troubles.set(siteName, { hasFailed: failed.has(position), isKeptOut })
+  }
+  return troubles
+}
+
+/** The `cause` is the site that served these clients last. There is none if an operator has done it, or nothing has ever served. */
+function findSites(
+  { groups }: UnservedSubject,
+  addresses: LastAddresses,
+  troubles: ReadonlyMap<string, Trouble>,
+): { readonly sites: readonly string[]; readonly cause: string | undefined } {
+  const pools = groups.flatMap(({ dependants, family }) =>
+    dependants.pools.flatMap(({ pool, isLastResort, [family]: candidates }) => {
+      const lost = addresses.lostAt(pool.siteName, family)
+      const matters = lost !== undefined || candidates.length > 0 || pool.endpoints.length === 0
+      return matters && !isLastResort ? { site: pool.siteName, lost } : []
+    }),
+  )
+  const sites = pools.map(({ site }) => site)
+  // Sites that fail together do so in another order on each server, and all servers must name the same one.
+  const losses = pools.flatMap(({ lost }) => lost ?? []).sort((a, b) => b.at - a.at)
+  const [last] = losses
+  if (last === undefined) return { sites, cause: sites.find((site) => troubles.get(site)?.isKeptOut === false) }
+  const together = pools.find(({ lost }) => lost?.isByOperator === false && last.at - lost.at < AT_ONCE_MS)
+  return { sites, cause: last.isByOperator ? undefined : together?.site }
+}
+
+function describePool(
+  service: Service,
+  site: string,
+  { hasFailed, isKeptOut }: Trouble,
+  unserved: AvoidedPool['unserved'],
+  { fleet: { endpointIndex }, at, turns, reasonOf }: Reading,
+): AvoidedPool {
+  const endpoints = endpointsAt(service, site) ?? []
+  const cellOf = ({ index }: Endpoint): number => endpointIndex.table.health.cells[index]!
+  const cells = endpoints.filter(({ weight }) => weight > 0).map(cellOf)
+  const failures = endpoints
+    .filter((one) => cellResult(cellOf(one)) === Verdict.down)
+    .map((endpoint) => ({ endpoint, at: turns.firstFailureOf(endpoint) }))
+    .sort((a, b) => a.at - b.at)
+  // An endpoint that was down for days is not the start of this incident.
+  const first = failures.find((one) => at - one.at < TOGETHER_MS)
+  const failure = cells.some((cell) => cellResult(cell) === Verdict.up) ? 'partial' : 'down'
+  const siteIndex = endpointIndex.configuration.sites.findIndex(({ name }) => name === site)
+  return {
+    service: service.name,
+    site,
+    isKeptOut,
+    isPartial: isPartial(cells),
+    failure: hasFailed ? failure : undefined,
+    firstFailureAt: first?.at ?? at,
+    began: turns.failureOf(endpoints),
+    // Computed only when needed, at the start of an outage.
+    get reason() {
+      const failed = first ?? failures.at(-1)
+      if (failed !== undefined) return reasonOf(failed.endpoint)
+      return hasFailed ? 'its healthy endpoints were removed' : 'its endpoints are flapping'
+    },
+    reach: reachOf(service, siteIndex, endpointIndex),
+    unserved,
+    ttlMs: service.ttl.max * 1000,
+  }
+}
+
+/** The endpoints of a service's own pool at a site, or else those of its nested services. Undefined if there is no such pool. */
+export function endpointsAt(service: Service, site: string): readonly Endpoint[] | undefined {
+  const own = service.pools.find(({ siteName, nested }) => siteName === site && nested === undefined)
+  const pools = own === undefined ? leafPools(service).filter(({ siteName }) => siteName === site) : [own]
+  return pools.length === 0 ? undefined : pools.flatMap(({ endpoints }) => endpoints)
+}
+
+/** Whether some of a pool's endpoints are left. A pool that flaps as a whole has not failed in part, also while it is up. */
+function isPartial(cells: readonly number[]): boolean {
+  const read = cells.some((cell) => cellResult(cell) === Verdict.down) ? cellResult : cellVerdict
+  return cells.some((cell) => read(cell) === Verdict.up)
+}
+
+function isIll(cell: number): boolean {
+  return cellVerdict(cell) === Verdict.down || cellVerdict(cell) === Verdict.flapping
+}
+
+const TOGETHER_MS = 300_000
+const AT_ONCE_MS = 3000

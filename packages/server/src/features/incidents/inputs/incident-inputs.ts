@@ -1,0 +1,177 @@
+import { hasSameSettings } from '@windrose/config'
+import { createReporter, type Fleet } from '@windrose/fleet'
+import { leafPools } from '@windrose/guarantees'
+import { isDrainAfterFall, isUpState, rankOverrides } from '@windrose/health'
+import {
+  cellResult,
+  DRAINED,
+  type Endpoint,
+  FORCED,
+  HELD,
+  type HealthTable,
+  isHeldCell,
+  type Service,
+  Verdict,
+} from '@windrose/steering'
+import type { ChangedServer } from '../incident.ts'
+import type { AvoidedPool, IncidentInputs } from '../step-incidents.ts'
+import { endpointsAt, findAvoided, type Reading } from './avoided-pools.ts'
+import { LastAddresses } from './last-addresses.ts'
+import { TurnTimes } from './turn-times.ts'
+
+interface ReadService {
+  readonly service: Service
+  /** What `avoided` was derived from. */
+  readonly epoch: number
+  readonly unserved: unknown
+  readonly overrides: unknown
+  readonly addresses: LastAddresses
+  readonly avoided: readonly AvoidedPool[]
+}
+
+/** Collects the data that incidents are derived from. There may be thousands of services, so it reads only those that have changed. */
+export class IncidentInputsReader {
+  readonly #fleet: Fleet
+  readonly #server: string
+  readonly #turns: TurnTimes
+  /** By name. */
+  #read: ReadonlyMap<string, ReadService> = new Map()
+  #report: ReturnType<typeof createReporter> | undefined
+  /** Since when the pools of open incidents have no endpoints, in milliseconds of LivedClock. */
+  #emptySince = new Map<string, number>()
+
+  /** `server` is the name of this one: `vantage/name`. */
+  constructor(fleet: Fleet, server: string) {
+    this.#fleet = fleet
+    this.#server = server
+    this.#turns = new TurnTimes(fleet)
+  }
+
+  /** Whether the answers of some service may have changed since the last `poll`. */
+  get hasNews(): boolean {
+    return [...this.#read.values()].some((known) => !this.#isCurrent(known))
+  }
+
+  poll(): Omit<IncidentInputs, 'moves'> {
+    const fleet = this.#fleet
+    const at = fleet.clock.timeMs()
+    const isBlind = fleet.prober.isCut && fleet.votes.basis !== 'witnesses'
+    const hasMissed = this.#turns.watch(at, isBlind)
+    this.#report = undefined
+    this.#readServices(at)
+    const wereEmpty = this.#emptySince
+    this.#emptySince = new Map()
+    const stateOf: IncidentInputs['stateOf'] = (service, site) => {
+      const endpoints = this.#endpointsOf(service, site)
+      if (endpoints === undefined) return 'removed'
+      if (endpoints.length > 0) return stateOfEndpoints(fleet, endpoints)
+      const [pool, now] = [`${service}/${site}`, fleet.clock.now()]
+      const since = wereEmpty.get(pool) ?? now
+      this.#emptySince.set(pool, since)
+      return now - since < EMPTY_MS ? 'unknown' : 'emptied'
+    }
+    return {
+      at,
+      avoided: [...this.#read.values()]
+        .flatMap(({ avoided }) => avoided)
+        .filter(
+          ({ service, site, reach, unserved }) =>
+            reach > 0 || unserved.length === 0 || stateOf(service, site) !== 'emptied',
+        ),
+      servers: [{ server: this.#server, answersChangedAt: at }, ...otherServers(fleet, fleet.digest, at)],
+      stateOf,
+      recoveryOf: (service, site) => this.#turns.recoveryOf(this.#endpointsOf(service, site) ?? []),
+      isBlind,
+      hasMissed,
+      full: fleet.problems.all.flatMap(({ kind, subject, since }) =>
+        kind === 'site_full' ? { site: subject, since } : [],
+      ),
+    }
+  }
+
+  #readServices(at: number): void {
+    const fleet = this.#fleet
+    const { configuration, table } = fleet.endpointIndex
+    const reading: Reading = { fleet, at, turns: this.#turns, ...tablesOf(fleet, at), reasonOf: this.#reasonOf }
+    const read = (service: Service): ReadService => {
+      const known = this.#read.get(service.name)
+      if (known !== undefined && this.#isCurrent(known)) return known
+      const addresses = known?.addresses ?? new LastAddresses()
+      addresses.see(service, fleet)
+      const [epoch, unserved, overrides] = [
+        table.epochs[service.index]!,
+        fleet.unservedOf(service),
+        fleet.overrides.inForce,
+      ]
+      return { service, epoch, unserved, overrides, addresses, avoided: findAvoided(service, addresses, reading) }
+    }
+    // `web/fra` is a pool of `web` that another service uses.
+    const services = configuration.services.filter(({ name }) => !name.includes('/'))
+    this.#read = new Map(services.map((service) => [service.name, read(service)]))
+  }
+
+  /** A hold of manual failback hides other drains, so these can change without an epoch. */
+  #isCurrent({ service, epoch, unserved, overrides, avoided }: ReadService): boolean {
+    const fleet = this.#fleet
+    const { configuration, table } = fleet.endpointIndex
+    if (configuration.services[service.index] !== service || table.epochs[service.index] !== epoch) return false
+    return unserved === fleet.unservedOf(service) && (avoided.length === 0 || overrides === fleet.overrides.inForce)
+  }
+
+  readonly #reasonOf = ({ index }: Endpoint): string => {
+    this.#report ??= createReporter(this.#fleet)
+    return this.#report(this.#fleet.endpointIndex.endpoints[index]!).reason
+  }
+
+  #endpointsOf(name: string, site: string | undefined): readonly Endpoint[] | undefined {
+    const service = this.#read.get(name)?.service
+    if (service === undefined) return undefined
+    return site === undefined ? leafPools(service).flatMap(({ endpoints }) => endpoints) : endpointsAt(service, site)
+  }
+}
+
+function tablesOf(
+  { endpointIndex: { table, endpoints }, overrides }: Fleet,
+  at: number,
+): Pick<Reading, 'unheld' | 'unforced'> {
+  const { health } = table
+  const changed = (change: (cell: number, row: number) => number): (() => HealthTable) => {
+    let made = overrides.inForce.length === 0 ? health : undefined
+    return () => (made ??= { ...health, cells: health.cells.subarray(0, health.endpoints).map(change) })
+  }
+  let overrideOf: ReturnType<typeof rankOverrides> | undefined
+  const isDrainedToo = (row: number): boolean => {
+    overrideOf ??= rankOverrides(
+      overrides.inForce.filter((one) => !isDrainAfterFall(one) && one.percent === undefined),
+      at,
+    )
+    return overrideOf(endpoints[row]!.id)?.action === 'drain'
+  }
+  return {
+    unheld: changed((cell, row) => (isHeldCell(cell) && !isDrainedToo(row) ? cell & ~HELD : cell)),
+    unforced: changed((cell) => cell & ~(DRAINED | FORCED)),
+  }
+}
+
+/** Dead machines leave their source, so an empty pool is no sign of recovery. But it may also be empty on purpose. */
+const EMPTY_MS = 3_600_000
+
+function stateOfEndpoints(
+  { endpointIndex, verdicts }: Fleet,
+  endpoints: readonly Endpoint[],
+): 'up' | 'unknown' | 'forced' {
+  const { cells } = endpointIndex.table.health
+  const up = endpoints.filter(({ index }) => cellResult(cells[index]!) === Verdict.up)
+  if (up.length === 0) return 'unknown'
+  const isSeen = ({ index, id }: Endpoint): boolean =>
+    (cells[index]! & FORCED) === 0 || isUpState(verdicts.memoryOf(id).verdict)
+  return up.some(isSeen) ? 'up' : 'forced'
+}
+
+function otherServers({ endpointIndex, peers }: Fleet, digest: string, at: number): readonly ChangedServer[] {
+  return peers.flatMap(({ kind, vantage, name, isAlive, body }): ChangedServer[] => {
+    if (kind !== 'server' || !isAlive) return []
+    const isAlike = hasSameSettings(body, endpointIndex.configuration) && body.digest === digest
+    return [{ server: `${vantage}/${name}`, answersChangedAt: isAlike ? (body.digestAt ?? at) : undefined }]
+  })
+}

@@ -1,0 +1,134 @@
+/*
+ * The times of one service in an incident, by the present results of its checks. All are in epoch milliseconds.
+ */
+
+/** A time that is known within bounds. A bound is null if this server was not watching. */
+export interface Bounds {
+  readonly earliest: number | null
+  readonly latest: number | null
+}
+
+export interface Period {
+  /** The time of the verdict. */
+  readonly seenAt: number
+  readonly began: Bounds
+  /** Absent while it lasts. */
+  readonly ended?: Bounds
+}
+
+/** One failure of a pool. */
+export interface Outage extends Period {
+  readonly reason: string
+  /** The pool has always had endpoints up, but too few. */
+  readonly isPartial: boolean
+  /** It has no endpoint up now. */
+  readonly isDown: boolean
+  /** The lowest `reach` of the pool so far, and when it fell to that. `leftAt` is absent while all clients get the site. */
+  readonly reach: number
+  readonly leftAt?: number
+  readonly ttlMs: number
+}
+
+/** Some clients have no healthy address at any site. */
+export interface UnservedClients {
+  /** As in the problem: `web over IPv6 in country:DE`. */
+  readonly clients: string
+  /** One key for each fence and family. They stay the same when `clients` grows or shrinks. */
+  readonly groups: readonly string[]
+  /** They lost their last address at this site, and not by an override. Only then does this incident page for them. */
+  readonly isCause: boolean
+}
+
+export interface Periods {
+  /** Oldest first. Records of version 0.3.0 have neither list. */
+  readonly outages?: readonly Outage[]
+  readonly unserved?: readonly (Period & UnservedClients)[]
+  readonly periodsLeftOut?: number
+}
+
+/** What a pool suffers at one moment. */
+export interface PoolHarm {
+  /** By the present results. Undefined if the pool works, and is avoided only because it flaps. */
+  readonly failure: 'partial' | 'down' | undefined
+  readonly began: Bounds
+  readonly reason: string
+  /** The share of the kinds of client that can still get the site. */
+  readonly reach: number
+  readonly unserved: readonly (UnservedClients & { readonly began: Bounds })[]
+  /** An operator has drained the pool or forced it down: that starts no incident or outage, and ends none. */
+  readonly isKeptOut: boolean
+  /** The longest TTL of its service, in milliseconds. */
+  readonly ttlMs: number
+}
+
+export interface PeriodInputs {
+  readonly at: number
+  /** Undefined if the pool is not avoided. */
+  readonly pool: PoolHarm | undefined
+  /** No endpoint of the pool is seen up, or down. */
+  readonly isUnknown: boolean
+  readonly recoveryOf: (part: 'pool' | 'service') => Bounds
+}
+
+/** Begins and ends the periods of one service. */
+export function followPeriods(known: Periods, inputs: PeriodInputs): Required<Periods> {
+  const [outages, unserved] = [followOutages(known.outages ?? [], inputs), followUnserved(known.unserved ?? [], inputs)]
+  const kept = { outages: dropShortest(outages), unserved: dropShortest(unserved) }
+  const dropped = outages.length - kept.outages.length + unserved.length - kept.unserved.length
+  return { ...kept, periodsLeftOut: (known.periodsLeftOut ?? 0) + dropped }
+}
+
+export function isOngoing({ ended }: Period): boolean {
+  return ended === undefined
+}
+
+function followOutages(known: readonly Outage[], { at, pool, isUnknown, recoveryOf }: PeriodInputs): readonly Outage[] {
+  const open = known.find(isOngoing)
+  const earlier = known.filter((one) => one !== open)
+  if (pool?.failure === undefined) return open && !isUnknown ? [...earlier, end(open, recoveryOf('pool'))] : known
+  if (open === undefined && pool.isKeptOut) return known
+  const { began, ttlMs, reach } = pool
+  const outage = open ?? { seenAt: at, began, reason: '', isPartial: true, isDown: false, reach: 1, ttlMs }
+  const isDown = pool.isKeptOut ? outage.isDown : pool.failure === 'down'
+  const reason = isVague(outage.reason) ? pool.reason : outage.reason
+  const left = reach < outage.reach && { reach, leftAt: at }
+  return [...earlier, { ...outage, reason, isDown, isPartial: outage.isPartial && !isDown, ...left }]
+}
+
+/** The reason of another place arrives later than its vote. */
+export function isVague(reason: string): boolean {
+  return /^$|(^|: )seen by \S+$/.test(reason)
+}
+
+type Unserved = NonNullable<Periods['unserved']>
+
+function followUnserved(known: Unserved, { at, pool, recoveryOf }: PeriodInputs): Unserved {
+  const present = pool?.unserved ?? []
+  const fresh = present.filter(({ clients }) => !known.some((one) => isOngoing(one) && one.clients === clients))
+  const kept = known.flatMap((one) => {
+    if (!isOngoing(one) || present.some(({ clients }) => clients === one.clients)) return one
+    // The families and fences of a site that dies get their verdicts one after the other: that is one event.
+    const isPart = fresh.some(
+      ({ groups, began }) =>
+        one.groups.every((key) => groups.includes(key)) && (began.earliest ?? at) <= one.began.latest!,
+    )
+    return isPart ? [] : end(one, recoveryOf('service'))
+  })
+  return [...kept, ...fresh.map((one) => ({ ...one, seenAt: at }))]
+}
+
+function end<One extends Period>(period: One, { earliest, latest }: Bounds): One {
+  const from = period.began.latest!
+  return { ...period, ended: { earliest: Math.max(from, earliest ?? from), latest: Math.max(from, latest!) } }
+}
+
+/** A pool may flap for weeks in one incident. */
+function dropShortest<One extends Period>(periods: readonly One[]): readonly One[] {
+  if (periods.length <= PERIODS_MAX) return periods
+  const lengthOf = ({ seenAt, ended }: Period): number => ended!.latest! - seenAt
+  const over = periods.filter((one) => !isOngoing(one)).sort((a, b) => lengthOf(b) - lengthOf(a))
+  const dropped = new Set(over.slice(PERIODS_MAX))
+  return periods.filter((one) => !dropped.has(one))
+}
+
+const PERIODS_MAX = 20

@@ -1,0 +1,41 @@
+import type { HurtService, Incident } from '../incident.ts'
+import type { PoolAnswers } from './pool-answers.ts'
+import type { ServiceTraffic } from './record.ts'
+
+/**
+ * Adds the answers that have named the failed pools of an incident until `at`, and keeps the largest move of each service.
+ * `countedTo` has, by service, the time up to which that is done.
+ */
+export function countTraffic(
+  known: readonly ServiceTraffic[],
+  { site, services }: Incident,
+  {
+    pools,
+    countedTo,
+    at,
+  }: { readonly pools: PoolAnswers; readonly countedTo: Map<string, number>; readonly at: number },
+): readonly ServiceTraffic[] {
+  const byService = new Map(known.map((one) => [one.service, one]))
+  return services.map(({ service, outages = [], weighted }) => {
+    const before = byService.get(service)
+    let [answers, counted] = [before?.answers ?? 0, countedTo.get(service) ?? 0]
+    for (const { began, seenAt, leftAt = seenAt, ended, isDown } of outages) {
+      const from = Math.max(counted, ((began.earliest ?? began.latest!) + began.latest!) / 2)
+      // After its verdict, a pool with endpoints up is answered only with these.
+      const to = Math.min(at, isDown ? (ended?.earliest ?? at) : leftAt)
+      if (to > from) answers += pools.between(`${service}/${site}`, from, to)
+      counted = Math.max(counted, to)
+    }
+    countedTo.set(service, Math.max(counted, at - LATE_MS))
+    const moved = shareOf(weighted) >= shareOf(before?.moved) ? weighted : before?.moved
+    return { service, answers, ...(moved && { moved }) }
+  })
+}
+
+/** A pool that loses its last endpoint within this time was dead already. */
+const LATE_MS = 60_000
+
+/** The share of the clients that have moved; -1 if it is not computed. */
+export function shareOf(weighted: HurtService['weighted']): number {
+  return weighted?.moved.reduce((sum, { share }) => sum + share, 0) ?? -1
+}

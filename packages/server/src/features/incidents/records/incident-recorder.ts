@@ -1,0 +1,171 @@
+import { isDeepStrictEqual } from 'node:util'
+import { printableText } from '@windrose/text'
+import { countedLoad } from '../../../core/query-rates.ts'
+import type { Server } from '../../../core/server.ts'
+import type { HistoryLine } from '../../history/history-files.ts'
+import type { History } from '../../history/recorder.ts'
+import { findEvidence } from '../evidence.ts'
+import type { Incident } from '../incident.ts'
+import { TRACKED } from '../incident-tracker.ts'
+import { type Archive, type KeptRecord, keep, recordOf } from './archive.ts'
+import { countTraffic } from './count-traffic.ts'
+import { PoolAnswers } from './pool-answers.ts'
+import { RecentActions } from './recent-actions.ts'
+import { EVENTS_MAX, type IncidentRecord, newRecord, type Page } from './record.ts'
+
+/** The record of an incident that this server tracks. */
+interface Draft {
+  record: IncidentRecord
+  /** What the archive has, and when it was last compared, in milliseconds of LivedClock. */
+  saved: IncidentRecord | undefined
+  comparedAt: number
+  readonly countedTo: Map<string, number>
+}
+
+/** Version 0.3.0 kept incidents in the history. The last line of each counts. */
+type IncidentLine = HistoryLine & { readonly kind: 'incident'; readonly incident: Incident }
+
+/** Writes this server's record of each incident: at its beginning and its end, and a while after other changes. */
+export class IncidentRecorder {
+  readonly #server: Server
+  readonly #archive: Archive
+  readonly #history: History
+  readonly #actions: RecentActions
+  readonly #pools = new PoolAnswers()
+  /** By id. */
+  #drafts = new Map<string, Draft>()
+  #beats = 0
+
+  constructor(server: Server, archive: Archive, history: History) {
+    this.#server = server
+    this.#archive = archive
+    this.#history = history
+    this.#actions = new RecentActions(server.fleet, history)
+  }
+
+  /** Reads the disk. Returns the open and the latest incidents of the previous process, newest first. */
+  async recall(): Promise<readonly Incident[]> {
+    const { id: self, fleet } = this.#server
+    await this.#archive.load()
+    for await (const { at, incident } of this.#history.files.read<IncidentLine>('incident', this.#history.week))
+      this.#archive.put(newRecord(self, incident, at))
+    const own = this.#archive.all.filter(({ server }) => server === self).sort((a, b) => b.downAt - a.downAt)
+    // After the loss of a disk, the others return records that were open then. A later one has taken their place.
+    const isTracked = (one: KeptRecord, i: number): boolean =>
+      one.upAt === undefined ? one === own.find(({ site }) => site === one.site) : i < TRACKED
+    return own
+      .filter(isTracked)
+      .map(recordOf)
+      .map((record) => {
+        const { incident, savedAt } = record
+        this.#drafts.set(incident.id, { record, saved: record, comparedAt: 0, countedTo: new Map() })
+        const wasAway = incident.upAt === undefined && fleet.clock.timeMs() - savedAt > RESTART_MS
+        return wasAway ? { ...incident, isInterrupted: true } : incident
+      })
+  }
+
+  /** The records of the open incidents as they are now. Those in the archive may be a minute old. */
+  get open(): readonly KeptRecord[] {
+    return this.#open.map((draft) => keep(this.#complete(draft)))
+  }
+
+  /** Call it whenever the incidents may have changed. */
+  follow(all: readonly Incident[]): void {
+    const { id: self, fleet } = this.#server
+    const before = this.#drafts
+    this.#drafts = new Map()
+    for (const incident of all) {
+      const draft = before.get(incident.id) ?? {
+        record: { ...newRecord(self, incident, 0), seenFrom: findEvidence(fleet, incident)?.seenFrom ?? [] },
+        saved: undefined,
+        comparedAt: 0,
+        countedTo: new Map(),
+      }
+      this.#drafts.set(incident.id, draft)
+      if (draft.record.incident !== incident) draft.record = { ...draft.record, incident }
+      if (draft.saved !== undefined && draft.saved.incident.upAt === incident.upAt) continue
+      if (incident.upAt !== undefined) this.#countTraffic([draft])
+      this.#save(draft, this.#complete(draft))
+    }
+  }
+
+  /** Records an attempt to deliver a page. */
+  addPage(id: string, page: Page): void {
+    const draft = this.#drafts.get(id)
+    if (draft === undefined) return
+    const { pages } = draft.record
+    const last = pages.findLast(({ receiver }) => receiver === page.receiver)
+    if (page.error !== null && last?.error != null && last.status === page.status) return
+    const short = { ...page, text: printableText(page.text, 500), error: page.error && printableText(page.error, 200) }
+    this.#save(draft, { ...draft.record, pages: [...pages.slice(0, EVENTS_MAX - 1), short] })
+  }
+
+  beat(): void {
+    const { clock } = this.#server.fleet
+    const open = this.#open
+    this.#countTraffic(open)
+    for (const draft of open) {
+      const { record, saved, comparedAt } = draft
+      if (clock.now() - comparedAt < (record.incident === saved?.incident ? COUNTS_MS : CHANGES_MS)) continue
+      draft.comparedAt = clock.now()
+      const complete = this.#complete(draft)
+      const isOld = clock.timeMs() - record.savedAt > REFRESH_MS
+      if (isOld || !isDeepStrictEqual(complete, saved)) this.#save(draft, complete)
+    }
+    // By then a server knows whether its clock agrees with the others.
+    if (++this.#beats % PRUNE_BEATS === 0) this.#archive.prune(this.#isClockWrong ? undefined : clock.timeMs())
+  }
+
+  /** Saves the open incidents, and waits for the disk. */
+  close(): Promise<void> {
+    for (const draft of this.#open) this.#save(draft, this.#complete(draft))
+    return this.#archive.flush()
+  }
+
+  get #open(): readonly Draft[] {
+    return [...this.#drafts.values()].filter(({ record }) => record.incident.upAt === undefined)
+  }
+
+  get #isClockWrong(): boolean {
+    return this.#server.fleet.problems.all.some(({ kind, subject }) => kind === 'clock_wrong' && subject === '')
+  }
+
+  #countTraffic(drafts: readonly Draft[]): void {
+    const { answering, fleet } = this.#server
+    const [pools, at] = [this.#pools, fleet.clock.timeMs()]
+    pools.take(countedLoad(answering), at)
+    for (const draft of drafts) {
+      const { record, countedTo } = draft
+      draft.record = { ...record, traffic: countTraffic(record.traffic, record.incident, { pools, countedTo, at }) }
+    }
+  }
+
+  #complete({ record }: Draft): IncidentRecord {
+    const servers = this.#server.fleet.peers.flatMap(({ kind, vantage, name }) =>
+      kind === 'server' ? `${vantage}/${name}` : [],
+    )
+    return {
+      ...record,
+      fleet: [...new Set([...record.fleet, ...servers])],
+      isClockWrong: record.isClockWrong || this.#isClockWrong,
+      actions: this.#actions.addTo(record.actions, record.incident),
+    }
+  }
+
+  #save(draft: Draft, record: IncidentRecord): void {
+    const { clock } = this.#server.fleet
+    draft.record = { ...record, savedAt: Math.max(clock.timeMs(), record.savedAt + 1) }
+    draft.saved = draft.record
+    draft.comparedAt = clock.now()
+    this.#archive.put(draft.record)
+  }
+}
+
+/** With thousands of services a record is long, and each copy goes to all servers. */
+const CHANGES_MS = 10_000
+const COUNTS_MS = 60_000
+/** The archive forgets the records first that were saved longest ago. */
+const REFRESH_MS = 3_600_000
+/** A restart that takes less leaves no gap worth mentioning. */
+const RESTART_MS = 15_000
+const PRUNE_BEATS = 30

@@ -1,0 +1,124 @@
+import { guardOf, TIME, type TypeGuard } from '@windrose/fleet'
+import * as z from 'zod'
+import type { HurtService, Incident } from '../incident.ts'
+
+/** All that one server knows of one incident, as it is saved and shared. Times are in epoch milliseconds. */
+export interface IncidentRecord {
+  readonly format: 1
+  /** `vantage/name` */
+  readonly server: string
+  /** Of two copies, the later one counts. */
+  readonly savedAt: number
+  readonly incident: Incident
+  /** All servers that it knew of, also lost ones. */
+  readonly fleet: readonly string[]
+  /** The places that saw the failure, if they were half of all places or fewer. */
+  readonly seenFrom: readonly string[]
+  readonly isClockWrong: boolean
+  readonly traffic: readonly ServiceTraffic[]
+  readonly actions: readonly Action[]
+  readonly pages: readonly Page[]
+}
+
+export interface ServiceTraffic {
+  readonly service: string
+  /** How many answers of this server named the failed site. */
+  readonly answers: number
+  /** The largest move of its clients. The incident has the latest, which shrinks as the site recovers. */
+  readonly moved?: HurtService['weighted']
+}
+
+export interface Action {
+  readonly at: number
+  readonly by: string
+  readonly text: string
+}
+
+export interface Page {
+  readonly at: number
+  readonly receiver: string
+  readonly status: 'down' | 'up'
+  readonly text: string
+  readonly error: string | null
+}
+
+/** The record of an incident without anything around it. */
+export function newRecord(server: string, incident: Incident, savedAt: number): IncidentRecord {
+  const nothing = { fleet: [], seenFrom: [], isClockWrong: false, traffic: [], actions: [], pages: [] }
+  return { format: 1, server, savedAt, incident, ...nothing }
+}
+
+/** A record has at most so many actions, and so many pages. */
+export const EVENTS_MAX = 200
+
+const text = z.string()
+const texts = z.array(text)
+/** A TTL can be added to these. */
+const time = TIME.min(0).max(8e15)
+const bounds = z.object({ earliest: time.nullable(), latest: time })
+const period = z.object({ seenAt: time, began: bounds, ended: bounds.optional() })
+const moved = z.array(z.object({ to: text.nullable(), share: z.number() }))
+const weighted = z.object({ by: z.enum(['queries', 'population', 'networks']), units: z.number(), moved }).optional()
+const outage = period.extend({
+  reason: text,
+  isPartial: z.boolean(),
+  isDown: z.boolean(),
+  reach: z.number(),
+  leftAt: time.optional(),
+  ttlMs: z.number().min(0).max(1e13),
+})
+
+const service = z.object({
+  service: text,
+  joinedAt: time.optional(),
+  partialUntil: time.nullish(),
+  now: z.enum(['partial', 'over']).optional(),
+  endedAs: z.enum(['removed', 'emptied', 'forced']).optional(),
+  moved: moved.optional(),
+  weighted,
+  outages: z.array(outage).optional(),
+  unserved: z.array(period.extend({ clients: text, groups: texts, isCause: z.boolean() })).optional(),
+  periodsLeftOut: z.number().optional(),
+})
+
+const incident = z.object({
+  id: text.max(512),
+  site: text,
+  services: z.array(service),
+  reason: text,
+  firstFailureAt: time,
+  downAt: time,
+  worseAt: time,
+  cachesExpireAt: time,
+  servers: z.array(z.object({ server: text, answersChangedAt: time.optional() })),
+  full: z.array(z.object({ site: text, since: time, until: time.optional() })),
+  upAt: time.optional(),
+  isRemoved: z.boolean(),
+})
+
+const isRecord: TypeGuard<IncidentRecord> = guardOf(
+  z.object({
+    format: z.literal(1),
+    server: text,
+    savedAt: time,
+    incident,
+    fleet: texts,
+    seenFrom: texts,
+    isClockWrong: z.boolean(),
+    traffic: z.array(z.object({ service: text, answers: z.number(), moved: weighted })),
+    actions: z.array(z.object({ at: time, by: text, text })),
+    pages: z.array(
+      z.object({ at: time, receiver: text, status: z.enum(['down', 'up']), text, error: text.nullable() }),
+    ),
+  }),
+)
+
+/** Reads what a disk or another server has. Undefined if it is malformed. */
+export function readRecord(json: string): IncidentRecord | undefined {
+  try {
+    const value: unknown = JSON.parse(json)
+    return isRecord(value) ? value : undefined
+  } catch {
+    return undefined
+  }
+}

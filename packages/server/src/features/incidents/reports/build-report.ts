@@ -1,0 +1,140 @@
+import type { BoundsBody, IncidentReportBody } from '@windrose/api'
+import { groupBy, maxOf, minOf } from '@windrose/system'
+import { printList } from '@windrose/text'
+import { printTime, printTimeOrNull } from '../../../control/print-values.ts'
+import type { HurtService } from '../incident.ts'
+import type { Bounds, Period } from '../periods.ts'
+import { type KeptRecord, recordOf } from '../records/archive.ts'
+import { shareOf } from '../records/count-traffic.ts'
+import { joinActions } from '../records/recent-actions.ts'
+import { EVENTS_MAX, type IncidentRecord, type ServiceTraffic } from '../records/record.ts'
+import { type JoinedPeriod, joinPeriods, leftOf } from './join-periods.ts'
+
+/** A record, and whether its server still writes it. An open one of a lost server says nothing about the time since. */
+export type Testimony = KeptRecord & { readonly isLive: boolean }
+
+/** Joins the records of one incident, which come oldest first. All servers that have the same records make the same report. */
+export function buildReport(group: readonly Testimony[], title: string, now: number): IncidentReportBody {
+  const records = group.map(recordOf)
+  const { id, site, reason, downAt } = records[0]!.incident
+  const accounts = records.flatMap(({ server, savedAt, incident, traffic }, i): Account[] => {
+    const recordedUntil = group[i]!.isLive ? Number.POSITIVE_INFINITY : savedAt
+    const counted = new Map(traffic.map((one) => [one.service, one]))
+    return incident.services.map((hurt) => ({
+      hurt,
+      traffic: counted.get(hurt.service),
+      witness: { server, recordedUntil },
+    }))
+  })
+  const services = [...groupBy(accounts, ({ hurt }) => hurt.service).values()].map((own) => joinService(own, reason))
+  const pages = records.flatMap(({ server, pages: own }) => own.map((page) => ({ ...page, server })))
+  const upAt = endOf(group)
+  return {
+    id,
+    site,
+    title,
+    reason,
+    downAt: printTime(downAt),
+    upAt: printTimeOrNull(upAt),
+    now: printTime(now),
+    services: worstFirst(services, now),
+    servers: [...new Set(records.flatMap(({ server, fleet }) => [server, ...fleet]))].sort().map((server) => {
+      const own = group.filter((one) => one.server === server)
+      const isWhole = own.every((one) => one.isWhole && (one.isLive || one.upAt !== undefined))
+      return { server, record: own.length === 0 ? 'none' : isWhole ? 'whole' : 'partial' }
+    }),
+    actions: joinActions(
+      records.map(({ actions }) => actions),
+      2 * EVENTS_MAX,
+    ).map(withPrintedTime),
+    pages: pages.sort((a, b) => a.at - b.at).map(withPrintedTime),
+    notes: listNotes(records, upAt === undefined && !group.some(({ isLive }) => isLive)),
+  }
+}
+
+/** A server that was away sees the end too late. */
+function endOf(group: readonly Testimony[]): number | undefined {
+  const sureUntil = maxOf(group.map((one) => one.sureUntil))
+  const ends = group.flatMap(({ upAt }) => (upAt !== undefined && upAt >= sureUntil ? upAt : []))
+  return ends.length === 0 || group.some(({ isLive }) => isLive) ? undefined : minOf(ends)
+}
+
+/** What one record says of one service. */
+interface Account {
+  readonly hurt: HurtService
+  readonly traffic: ServiceTraffic | undefined
+  readonly witness: { readonly server: string; readonly recordedUntil: number }
+}
+
+type ServiceReport = IncidentReportBody['services'][number]
+
+function joinService(accounts: readonly Account[], firstReason: string): ServiceReport {
+  const outages = accounts.flatMap(({ hurt, witness }) => hurt.outages?.map((one) => ({ ...one, ...witness })) ?? [])
+  const unserved = accounts.flatMap(({ hurt, witness }) => hurt.unserved?.map((one) => ({ ...one, ...witness })) ?? [])
+  const counts = accounts.flatMap(({ traffic }) => traffic?.answers ?? [])
+  const [moved] = accounts
+    .flatMap(({ hurt, traffic }) => traffic?.moved ?? hurt.weighted ?? [])
+    .sort((a, b) => shareOf(b) - shareOf(a))
+  const { service, endedAs } = accounts[0]!.hurt
+  const reasons = new Set(accounts[0]!.hurt.outages?.map(({ reason }) => reason))
+  return {
+    service,
+    reason: [...reasons].slice(-REASONS_MAX).join('; ') || firstReason,
+    outages: joinPeriods(outages).map((period) => {
+      const { seen } = period
+      const left = leftOf(seen)
+      return {
+        ...printPeriod(period),
+        isPartial: seen.every(({ isPartial }) => isPartial),
+        left: left && printBounds(left),
+        cachesExpireAt: left && printTime(left.latest! + maxOf(seen.map(({ ttlMs }) => ttlMs))),
+      }
+    }),
+    unserved: [...groupBy(unserved, ({ clients }) => clients).values()]
+      .flatMap(joinPeriods)
+      .sort((a, b) => a.began.latest! - b.began.latest!)
+      .map((period) => ({ clients: period.seen[0]!.clients, ...printPeriod(period) })),
+    periodsLeftOut: maxOf(accounts.map(({ hurt }) => hurt.periodsLeftOut ?? 0)),
+    moved: moved ?? null,
+    answers: counts.length === 0 ? null : Math.round(counts.reduce((sum, count) => sum + count, 0)),
+    ...(endedAs && { endedAs }),
+  }
+}
+
+const REASONS_MAX = 3
+
+/** By the time without a healthy address, then by the answers with the failed site. */
+function worstFirst(services: readonly ServiceReport[], now: number): readonly ServiceReport[] {
+  const unservedMs = ({ unserved }: ServiceReport): number =>
+    unserved.reduce(
+      (sum, { began, ended }) => sum + 1 + (ended?.latest ? Date.parse(ended.latest) : now) - Date.parse(began.latest!),
+      0,
+    )
+  return [...services].sort(
+    (a, b) => unservedMs(b) - unservedMs(a) || (b.answers ?? 0) - (a.answers ?? 0) || (a.service < b.service ? -1 : 1),
+  )
+}
+
+function listNotes(records: readonly IncidentRecord[], isEndUnknown: boolean): readonly string[] {
+  const places = [...new Set(records.flatMap(({ seenFrom }) => seenFrom))].sort()
+  return [
+    records.every(({ seenFrom }) => seenFrom.length > 0) &&
+      `The failure was first seen from ${printList(places)} only, so it may have been a broken link.`,
+    isEndUnknown && 'No server has a record of the end.',
+    records.some(({ isClockWrong }) => isClockWrong) && 'The clock of this server was wrong, and so are these times.',
+    records.some(({ actions, pages }) => Math.max(2 * actions.length, pages.length) >= EVENTS_MAX) &&
+      'There were too many actions or pages to list all.',
+  ].filter((note) => note !== false)
+}
+
+function printPeriod({ began, ended }: JoinedPeriod<Period>): { began: BoundsBody; ended: BoundsBody | null } {
+  return { began: printBounds(began), ended: ended && printBounds(ended) }
+}
+
+function printBounds({ earliest, latest }: Bounds): BoundsBody {
+  return { earliest: printTimeOrNull(earliest ?? undefined), latest: printTimeOrNull(latest ?? undefined) }
+}
+
+function withPrintedTime<Event extends { readonly at: number }>(event: Event): Omit<Event, 'at'> & { at: string } {
+  return { ...event, at: printTime(event.at) }
+}

@@ -1,0 +1,58 @@
+import { groupBy, maxOf, minOf } from '@windrose/system'
+import type { Bounds, Outage, Period } from '../periods.ts'
+import { groupOverlapping } from './overlapping.ts'
+
+/** A period in the record of one server. */
+export type Witnessed<One extends Period> = One & {
+  readonly server: string
+  /** The record reaches until this time; Infinity while its server still writes it. */
+  readonly recordedUntil: number
+}
+
+/** One period as all servers have seen it. */
+export interface JoinedPeriod<One extends Period> {
+  readonly seen: readonly Witnessed<One>[]
+  readonly began: Bounds
+  /** Null while it lasts. */
+  readonly ended: Bounds | null
+}
+
+/** Joins the periods of several servers that are the same event. A server that has missed a part of it has wide bounds there. */
+export function joinPeriods<One extends Period>(periods: readonly Witnessed<One>[]): readonly JoinedPeriod<One>[] {
+  const spanOf = ({ began, seenAt, ended, recordedUntil }: Witnessed<One>): [number, number] => {
+    if (ended === undefined) return [began.latest!, recordedUntil]
+    // A server that returns after hours knows only that the end was some time before.
+    return [began.latest!, Math.max(seenAt, ended.earliest === began.latest ? seenAt : ended.latest!)]
+  }
+  return groupOverlapping(periods, spanOf).map((seen) => {
+    const byServer = [...groupBy(seen, ({ server }) => server).values()]
+    return {
+      seen,
+      began: narrow(byServer.map(([first]) => first!.began)),
+      ended: endOf(byServer.map((own) => own.at(-1)!)),
+    }
+  })
+}
+
+function endOf(periods: readonly Witnessed<Period>[]): Bounds | null {
+  const ends = periods.flatMap(({ ended }) => ended ?? [])
+  const openUntil = maxOf(periods.flatMap(({ ended, recordedUntil }) => (ended === undefined ? recordedUntil : [])))
+  if (openUntil === Number.POSITIVE_INFINITY) return null
+  return ends.some(({ latest }) => latest! >= openUntil) ? narrow(ends) : { earliest: openUntil, latest: null }
+}
+
+/** What all bounds have in common. If they have nothing, the servers disagree, and the result covers the sure part of each. */
+function narrow(all: readonly Bounds[]): Bounds {
+  const [lower, upper] = [all.flatMap(({ earliest }) => earliest ?? []), all.map(({ latest }) => latest!)]
+  const [earliest, latest] = [maxOf(lower), minOf(upper)]
+  if (earliest <= latest) return { earliest: lower.length === 0 ? null : earliest, latest }
+  return { earliest: minOf(lower) <= latest ? minOf(lower) : null, latest: maxOf(upper) }
+}
+
+/** When the servers took a site out of the answers. One that has come late has never answered with it, unless it is alone. */
+export function leftOf(seen: readonly Witnessed<Outage>[]): Bounds | null {
+  const firsts = [...groupBy(seen, ({ server }) => server).values()].map(([first]) => first!)
+  const watching = firsts.filter(({ began }) => began.earliest !== null)
+  const times = (watching.length > 0 ? watching : firsts).flatMap(({ leftAt }) => leftAt ?? [])
+  return times.length === 0 ? null : { earliest: watching.length > 0 ? minOf(times) : null, latest: maxOf(times) }
+}

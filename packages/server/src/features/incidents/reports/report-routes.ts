@@ -1,0 +1,116 @@
+import type { IncidentBody } from '@windrose/api'
+import { matchGlob } from '@windrose/health'
+import { groupBy, TimeSlice } from '@windrose/system'
+import { printList } from '@windrose/text'
+import { printTime } from '../../../control/print-values.ts'
+import { ApiError } from '../../../core/api-error.ts'
+import type { Server } from '../../../core/server.ts'
+import type { History } from '../../history/recorder.ts'
+import { printIncident } from '../incident.ts'
+import { type Archive, recordOf } from '../records/archive.ts'
+import type { IncidentRecorder } from '../records/incident-recorder.ts'
+import type { RecordExchange } from '../records/record-exchange.ts'
+import { buildReport, type Testimony } from './build-report.ts'
+import { groupOverlapping } from './overlapping.ts'
+
+interface Records {
+  readonly archive: Archive
+  readonly exchange: RecordExchange
+  readonly recorder: IncidentRecorder
+  readonly history: History
+  /** Resolves when the disk is read. */
+  readonly started: Promise<void>
+}
+
+/** Lists the incidents of the fleet, and reports on each. */
+export function addReportRoutes(server: Server, records: Records): void {
+  const { routes, served, host } = server
+  routes.add('GET /api/v1/incidents', async ({ limit, from = 0, service }, { signal }) => {
+    const isWanted = ({ isLive, sureUntil, services }: Testimony): boolean =>
+      (isLive || sureUntil >= from) && (service === undefined || services.some((name) => matchGlob(service, name)))
+    const chosen = (await groupRecords(server, records))
+      .flatMap((group) => chooseRecords(group.filter(isWanted), server.id))
+      .sort((a, b) => b.downAt - a.downAt)
+    const [incidents, slice] = [[] as IncidentBody[], new TimeSlice(host.clock, signal)]
+    for (const one of chosen.slice(0, limit)) {
+      if (slice.isOver) await slice.next()
+      incidents.push(printListed(one, server.id))
+    }
+    return { incidents, notes: await listNotes(server, records, from) }
+  })
+  routes.add('GET /api/v1/incidents/{id}', async ({ id }) => {
+    const group = (await groupRecords(server, records)).find((all) => all.some((one) => one.id === id))
+    if (group === undefined)
+      throw new ApiError(
+        404,
+        `this server has no record of the incident "${id.slice(0, 100)}": see windrose incident list`,
+      )
+    const { site } = group[0]!
+    const title = served.current.compiled.configuration.sites.find(({ name }) => name === site)?.title
+    return buildReport(group, title ?? site, host.clock.wallMs())
+  })
+}
+
+/** Records are of the same incident if they have the same site, and their times overlap. */
+async function groupRecords(
+  { fleet }: Server,
+  { archive, recorder, started }: Records,
+): Promise<readonly (readonly Testimony[])[]> {
+  await started
+  const { open } = recorder
+  const all = [...new Map([...archive.all, ...open].map((one) => [one.key, one])).values()].sort(
+    (a, b) => a.downAt - b.downAt || (a.key < b.key ? -1 : 1),
+  )
+  const heard = new Set(fleet.peers.flatMap(({ isAlive, vantage, name }) => (isAlive ? `${vantage}/${name}` : [])))
+  return [...groupBy(all, ({ site, isClockWrong }) => `${site} ${isClockWrong}`).values()].flatMap((ofSite) => {
+    const latest = new Map(ofSite.map((one) => [one.server, one]))
+    // A server that has lost its disk never ends its record. So the incident of another is open only while this one has it too.
+    const own = ofSite.find((one) => open.includes(one))
+    const testimonies = ofSite.map((one): Testimony => {
+      const isWritten = one.upAt === undefined && heard.has(one.server) && latest.get(one.server) === one
+      return { ...one, isLive: one === own || (isWritten && one.savedAt > (own?.downAt ?? NEVER) - STALE_MS) }
+    })
+    return groupOverlapping(testimonies, ({ downAt, isLive, sureUntil }) => [downAt, isLive ? NEVER : sureUntil])
+  })
+}
+
+const NEVER = Number.POSITIVE_INFINITY
+/** An open record is saved again every hour. */
+const STALE_MS = 3_700_000
+
+/** The records of one server stand for an incident in the list: those of this one, unless another has seen more of it. */
+function chooseRecords(group: readonly Testimony[], self: string): readonly Testimony[] {
+  const rank = ({ server, isWhole, isLive, upAt }: Testimony): number =>
+    (upAt !== undefined || isLive ? 4 : 0) + (isWhole ? 2 : 0) + (server === self ? (isLive ? 8 : 1) : 0)
+  const [best] = [...group].sort((a, b) => rank(b) - rank(a))
+  return group.filter(({ server }) => server === best!.server)
+}
+
+function printListed(kept: Testimony, self: string): IncidentBody {
+  const { server, incident, seenFrom, savedAt } = recordOf(kept)
+  const doubt = server !== self && seenFrom.length > 0 ? ` (seen from ${seenFrom.join(', ')} only)` : ''
+  const isEndUnknown = !kept.isLive && incident.upAt === undefined
+  return {
+    ...printIncident({ ...incident, reason: `${incident.reason}${doubt}` }),
+    ...(server !== self && { recordedBy: server }),
+    ...(isEndUnknown && { isEndUnknown, upAt: printTime(savedAt) }),
+  }
+}
+
+/** Other servers fill the gaps of this one, so those matter only while it cannot ask them. */
+async function listNotes(
+  { fleet }: Server,
+  { archive, exchange, history }: Records,
+  from: number,
+): Promise<readonly string[]> {
+  const { unheard } = exchange
+  const hasHelp = fleet.peers.filter(({ kind }) => kind === 'server').length > unheard.length
+  const gap = hasHelp ? undefined : (await history.running.gaps(history.week)).findLast(({ to }) => to >= from)
+  return [
+    unheard.length > 0 && `This server gets no records from ${printList(unheard)} at the moment.`,
+    gap !== undefined && `This server has no record of its own from ${printTime(gap.from)} to ${printTime(gap.to)}.`,
+    archive.isFull &&
+      archive.horizon >= from &&
+      `Incidents before ${printTime(archive.horizon)} were deleted for lack of room.`,
+  ].filter((note) => note !== false)
+}

@@ -1,0 +1,47 @@
+import { type Fleet, isVoting } from '@windrose/fleet'
+import { BEAT_MS, detectionMs, SILENCE_MS } from '@windrose/health'
+
+/** Notices repairs. For a while after one, verdicts still describe the fault: endpoints have to rise first. */
+export class RepairWatch {
+  readonly #fleet: Fleet
+  #voting: ReadonlySet<string> = new Set()
+  /** Milliseconds of LivedClock. */
+  readonly #startedAt: number
+  #joinedAt: number
+  #cutAt = Number.NEGATIVE_INFINITY
+  #recovery: { readonly of: unknown; readonly ms: number } | undefined
+
+  constructor(fleet: Fleet) {
+    this.#fleet = fleet
+    this.#startedAt = fleet.clock.now()
+    this.#joinedAt = this.#startedAt
+  }
+
+  /** Call it at every beat. Returns what has happened so recently that checks may not have followed. */
+  poll(): { readonly hasStarted: boolean; readonly wasCut: boolean; readonly hasJoined: boolean } {
+    const { peers, prober, clock } = this.#fleet
+    const now = clock.now()
+    const voting = peers.filter(isVoting).map(({ key }) => key)
+    if (voting.some((key) => !this.#voting.has(key))) this.#joinedAt = now
+    this.#voting = new Set(voting)
+    if (prober.isCut) this.#cutAt = now
+    const since = now - this.#recoveryMs()
+    return { hasStarted: this.#startedAt > since, wasCut: this.#cutAt > since, hasJoined: this.#joinedAt > since }
+  }
+
+  /** How long the slowest check takes to change its result either way, and others to receive that. */
+  #recoveryMs(): number {
+    const { targets } = this.#fleet.endpointIndex
+    if (this.#recovery?.of !== targets) {
+      const slowest = targets.reduce((most, { check }) => {
+        const changeMs = (Math.max(check.rise, check.fall) + 1) * check.intervalMs + check.timeoutMs
+        return check.type === 'push' ? most : Math.max(most, changeMs, detectionMs(check))
+      }, 0)
+      this.#recovery = { of: targets, ms: Math.min(slowest, LONGEST_MS) + SILENCE_MS + BEAT_MS }
+    }
+    return this.#recovery.ms
+  }
+}
+
+/** One check that runs hourly must not hold back the notices of all others. */
+const LONGEST_MS = 120_000

@@ -1,0 +1,90 @@
+import type { Harm } from './harms.ts'
+
+interface Told {
+  /** A notice has named it, and it has not been over since. */
+  isKnown: boolean
+  /** How often a notice has had it as news, and when last. */
+  times: number
+  toldAt: number
+  isPresent: boolean
+  presentAt: number
+  /** For how long it has been news. Short spells add up, so that the next server gets its turn for these too. */
+  waitedMs: number
+}
+
+/**
+ * The difference between the harm that this server sees, and what one receiver was told by any server. Harm that returns is news
+ * again. From its third time on it flaps, and is news once in FLAPPING_MS.
+ *
+ * Times are in milliseconds of LivedClock.
+ */
+export class ToldHarms {
+  news: readonly Harm[] = []
+  readonly #byKey = new Map<string, Told>()
+  #seenAt: number | undefined
+
+  /** For how long the oldest news has waited. */
+  get waitedMs(): number {
+    return this.news.reduce((most, { key }) => Math.max(most, this.#byKey.get(key)!.waitedMs), 0)
+  }
+
+  /** Whether the receiver was told that something flaps, and that has not calmed down yet. */
+  get hasFlapping(): boolean {
+    return [...this.#byKey.values()].some(({ times }) => times >= FLAPPING_TIMES)
+  }
+
+  /** Whether the next notice calls a harm flapping. */
+  isFlapping({ key }: Harm): boolean {
+    const told = this.#byKey.get(key)
+    return told !== undefined && told.times + Number(!told.isKnown) >= FLAPPING_TIMES
+  }
+
+  /** Some server has sent a notice with these harms. */
+  tell(keys: readonly string[], now: number): void {
+    for (const told of keys.map((key) => this.#of(key, now)))
+      if (!told.isKnown)
+        Object.assign(told, { isKnown: true, times: told.times + 1, toldAt: now, presentAt: now, waitedMs: 0 })
+  }
+
+  /**
+   * `isOpen`: the last notice was no end. `isSettled`: this server has not just started or been cut off, so it would see what
+   * another one has told.
+   */
+  see(
+    harms: readonly Harm[],
+    now: number,
+    { isOpen, isSettled }: { readonly isOpen: boolean; readonly isSettled: boolean },
+  ): void {
+    const present = harms.filter(({ isOver }) => !isOver)
+    const keys = new Set(present.map(({ key }) => key))
+    // The previous process may have seen the end of what it had told.
+    for (const { key } of this.#seenAt === undefined && keys.size > 0 ? harms : present)
+      this.#of(key, now).isPresent = true
+    for (const { key } of this.news) this.#of(key, now).waitedMs += this.#of(key, now).isKnown ? 0 : now - this.#seenAt!
+    for (const [key, told] of this.#byKey) {
+      if (keys.has(key)) {
+        told.presentAt = now
+        continue
+      }
+      if (told.isPresent || !isOpen || (isSettled && now - told.presentAt > AGREE_MS)) told.isKnown = false
+      told.isPresent = false
+      if (!told.isKnown && now - told.presentAt >= FLAPPING_MS) this.#byKey.delete(key)
+    }
+    this.news = present.filter(({ key }) => {
+      const { isKnown, times, toldAt } = this.#of(key, now)
+      return !isKnown && !(isOpen && times >= FLAPPING_TIMES && now - toldAt < FLAPPING_MS)
+    })
+    this.#seenAt = now
+  }
+
+  #of(key: string, now: number): Told {
+    if (!this.#byKey.has(key))
+      this.#byKey.set(key, { isKnown: false, times: 0, toldAt: now, isPresent: false, presentAt: now, waitedMs: 0 })
+    return this.#byKey.get(key)!
+  }
+}
+
+const FLAPPING_TIMES = 3
+const FLAPPING_MS = 900_000
+/** Another server may see harm this much earlier. */
+const AGREE_MS = 30_000

@@ -1,0 +1,130 @@
+import type { NotifyTarget } from '@windrose/config'
+import type { Incident } from '../features/incidents/incident.ts'
+import type { Notice } from '../features/notices/compose-notice.ts'
+import { Notifier } from '../features/notices/notifier.ts'
+import { Receivers } from '../features/notices/receivers/receivers.ts'
+import type { SentNotices } from '../features/notices/sent-notices.ts'
+
+export const HOOK: NotifyTarget = { kind: 'url', url: 'https://hooks.example.com/secret', format: 'json' }
+export const ALERTMANAGER: NotifyTarget = { ...HOOK, format: 'alertmanager', labels: { team: 'dns' } }
+export const SECOND = 1000
+export const HOUR = 3_600_000
+
+export function failed(service, at, isDown = true) {
+  return { service, moved: [], outages: [{ seenAt: at, began: { latest: at }, reason: 'timeout', isDown }] }
+}
+
+/** Servers that share what they have sent, and a receiver that may be unreachable. */
+export class World {
+  /** The monotonic clock, and the time of the receiver. */
+  time = 1_000_000_000
+  /** How far the clocks of the servers are ahead. */
+  aheadMs = 0
+  target = HOOK
+  hasOldServer = false
+  incidents: readonly Incident[] = []
+  /** The incidents of servers that see something else. */
+  readonly own = new Map<string, readonly Incident[]>()
+  readonly received: string[] = []
+  readonly notices: Notice[] = []
+  readonly posted: { labels: object; startsAt?: string; endsAt?: string; from: string; at: number }[] = []
+  readonly pages = []
+  readonly lines: string[] = []
+  /** Names of the servers that can reach the receiver. */
+  readonly online = new Set(['ns1', 'ns2', 'ns3'])
+  readonly alive = ['ns1', 'ns2', 'ns3']
+  readonly sent = new Map<string, SentNotices>()
+  readonly notifiers = new Map(this.alive.map((name) => [name, this.start(name)]))
+
+  start(name: string): Notifier {
+    const line = (_: object, message: string) => void this.lines.push(message)
+    const control = { url: '', listen: [{ address: '127.0.0.1', family: 4, port: 8053 }] }
+    const configuration = () => ({ notify: [this.target], health: { namespace: 'prod' }, control, sites: [] })
+    const served = {
+      get current() {
+        return { compiled: { configuration: configuration() } }
+      },
+    }
+    const part = {
+      publish: (sent) => void this.sent.set(name, sent),
+      all: () => [...this.sent].flatMap(([other, body]) => (other === name ? [] : [{ body }])),
+    }
+    const clock = { now: () => this.time, timeMs: () => this.time + this.aheadMs }
+    const poll = (incidents) => ({
+      alerts: incidents.map((incident) => ({
+        kind: 'site_down',
+        subject: incident.site,
+        incident,
+        canConfirm: () => [],
+      })),
+      rank: this.alive.indexOf(name),
+      isSettled: true,
+      hasOldServer: this.hasOldServer,
+    })
+    const sendNotice = async (_, body) => {
+      if (!this.online.has(name)) throw new Error('no route')
+      if (Array.isArray(body)) this.posted.push({ ...body[0], from: name, at: this.time })
+      else {
+        const notice = body as Notice
+        this.notices.push(notice)
+        this.received.push(`${name}: ${notice.incident.site} ${notice.status}`)
+      }
+      return this.time
+    }
+    const log = { info: line, warn: line, error: line }
+    const fleet = { clock, parts: { share: () => part } }
+    const server = { host: { sendNotice }, served, fleet, log }
+    return new Notifier(
+      server,
+      { poll },
+      { headline: () => ({}), onPage: (_, page) => this.pages.push(page) },
+      new Receivers(server),
+    )
+  }
+
+  down(site = 'fra'): void {
+    const at = this.time + this.aheadMs
+    const times = { firstFailureAt: at, downAt: at, worseAt: at, cachesExpireAt: at, upAt: undefined }
+    const rest = {
+      services: [failed('web', at)],
+      reason: 'timeout',
+      servers: [],
+      full: [],
+      isRemoved: false,
+    }
+    this.incidents = [{ id: `${site}-${at}`, site, ...rest, ...times }]
+  }
+
+  /** Adds a service to the open incident, or lets it fail again. */
+  worsen(service = 'api', more = {}): void {
+    this.incidents = this.incidents.map((incident) => {
+      const others = incident.services.filter((one) => one.service !== service)
+      return { ...incident, services: [...others, { ...failed(service, this.time), ...more }] }
+    })
+  }
+
+  /** Without a service, the incident ends. */
+  up(service?: string): void {
+    const at = this.time + this.aheadMs
+    const end = (one) => ({
+      ...one,
+      now: 'over',
+      unserved: [],
+      outages: [{ ...one.outages[0], ended: { latest: at } }],
+    })
+    this.incidents = this.incidents.map((incident) => ({
+      ...incident,
+      services: incident.services.map((one) => (one.service === (service ?? one.service) ? end(one) : one)),
+      upAt: service === undefined ? at : undefined,
+    }))
+  }
+
+  async pass(seconds: number): Promise<void> {
+    for (const end = this.time + seconds * SECOND; this.time < end; this.time += 2 * SECOND) {
+      for (const name of this.alive) {
+        this.notifiers.get(name)!.poll(this.own.get(name) ?? this.incidents)
+        await new Promise(setImmediate)
+      }
+    }
+  }
+}
