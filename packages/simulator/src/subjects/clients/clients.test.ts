@@ -10,7 +10,7 @@ const [AMS, ORD] = ['10.1.1.1', '10.2.1.1']
 const FENCE = { clients: 'ams', sites: ['ams'] }
 
 /** Plays a service with a pool at each of two sites. The promise must hold, and must really have been judged. */
-async function expectKept(promise, { ams, ord, ...keys }, busyMs, addSteps) {
+async function expectKept(promise, { ams, ord, ...keys }, busyMs, addSteps, samples = 11) {
   const history = beginHistory(1, { ...layoutOf(['ams', 'ord'], { isSigned: false }), hasDownAfter: true }, busyMs)
   const pools = [
     { owner: 'shop', site: 'ams', addresses: [AMS], feed: 'file', ...ams },
@@ -27,9 +27,10 @@ async function expectKept(promise, { ams, ord, ...keys }, busyMs, addSteps) {
   }
   const owners = [...addService(history, service, 'ns1').owners.values()]
   history.steps.push(...(addSteps({ service, owners, history }) ?? []))
+  history.endMs = WARM_MS + busyMs
   const coverage = new Coverage()
-  expect((await play({ ...history, endMs: WARM_MS + busyMs }, undefined, coverage)).breach).toBeUndefined()
-  expect(coverage.judged(promise)).toBeGreaterThan(10)
+  expect((await play(history, undefined, coverage)).breach).toBeUndefined()
+  expect(coverage.judged(promise)).toBeGreaterThanOrEqual(samples)
   return coverage
 }
 
@@ -88,4 +89,50 @@ test('clients are not sent to the burnt site whose server got all pushes', () =>
 test('status names the clients behind a fence whose nested service is empty', () =>
   expectKept('A1', { fence: FENCE, ams: { owner: 'inner', feed: 'site' } }, 30_000, ({ owners }) =>
     owners[0].list(WARM_MS, []),
+  ))
+
+test.each([
+  ['with manual failback', { policy: 'manual' }],
+  ['with a spare address', { ams: { addresses: [AMS, '10.1.1.99'], spare: '10.1.1.99' } }],
+  ['in a nested service behind a fence', { fence: FENCE, ams: { owner: 'inner' } }],
+])('a pool %s is paged when it fails', (_, keys) => expectKept('A2', keys, 50_000, () => [spell([AMS], 'off', 1)], 1))
+
+test('clients whose last pool is emptied are paged', () =>
+  expectKept(
+    'A2',
+    { fence: FENCE, ams: { feed: 'site' } },
+    50_000,
+    ({ owners }) => owners[0].list(WARM_MS + 2000, []),
+    1,
+  ))
+
+/** Another service, which runs only at ams, and has a slow check. */
+function addTax({ history, service }) {
+  const pools = [{ owner: 'tax', site: 'ams', addresses: ['10.1.2.1'], feed: 'file' }]
+  addService(history, { ...service, name: 'tax', pools, check: 'patient' }, 'ns1')
+  return pools[0].addresses
+}
+
+test('a service that fails soon after the first page of its site is paged too', () =>
+  expectKept('A2', {}, 70_000, (world) => [spell([AMS], 'off', 1), spell(addTax(world), 'off', 12)], 3))
+
+test('a service that fails again while the incident of its site is open is paged again', () =>
+  expectKept(
+    'A2',
+    {},
+    130_000,
+    (world) => [spell(addTax(world), 'off', 10), spell([AMS], 'off', 10, 40), spell([AMS], 'off', 80)],
+    4,
+  ))
+
+test('a server that has burnt reports the fire as the survivor does', () =>
+  expectKept(
+    'A4',
+    {},
+    100_000,
+    (world) => {
+      addTax(world)
+      return [faultStep({ kind: 'burn', at: 'ams' }, WARM_MS + 10_000, 45_000)]
+    },
+    6,
   ))

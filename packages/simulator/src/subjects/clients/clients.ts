@@ -8,7 +8,10 @@ import type { World } from '../../world/world.ts'
 import { isAsked, statusOf } from '../health/truth.ts'
 import { hasHad, hearingOf } from '../sources/hearing.ts'
 import { Contacts } from './contacts.ts'
+import { Harms } from './harms.ts'
 import { allDownJudge, failbackJudge, judgeLiving, judgeStranded, lastResortJudge } from './judge-answers.ts'
+import { pageJudge } from './judge-pages.ts'
+import { ReportJudge } from './judge-reports.ts'
 import { RoutineJudge } from './judge-routine.ts'
 import { STATUS_MS, statusJudge } from './judge-status.ts'
 import { Owner } from './owner.ts'
@@ -18,7 +21,7 @@ import type { Sample, SampleJudge } from './sample.ts'
 import { clientsOf, configure, drawService, type Service } from './services.ts'
 import { type Callers, Truth } from './truth.ts'
 
-/** C1 to C6 and A1: what each client gets of services with many features, on a day with deploys and small failures. */
+/** C1 to C6, A1, A2 and A4: what each client gets of services with many features, on a day with deploys and small failures. */
 export const CLIENTS: Subject = {
   name: 'clients',
   share: 0.6,
@@ -58,6 +61,8 @@ export function addService(history: History, service: Service, server: string): 
 
 function addJudges(history: History, service: Service, truth: Truth): void {
   const [hearing, clients, routine] = [hearingOf(history), clientsOf(history, service), new RoutineJudge(service)]
+  const harms = new Harms(service, clients)
+  const [judgePages, reports] = [pageJudge(harms.all), new ReportJudge(harms)]
   const silent = new Set<string>()
   const newJudges = (): readonly SampleJudge[] => [
     judgeLiving,
@@ -67,13 +72,20 @@ function addJudges(history: History, service: Service, truth: Truth): void {
     failbackJudge(),
     lastResortJudge(),
     statusJudge(readProblems),
+    reports.record,
   ]
+  // The judges of several services take turns, since a caller may read only a few reports at once.
+  const readsAheadMs = 1000 * history.judges.length
   /** By process, then by client. */
   const judges = new Map<SimulatedProcess | undefined, readonly (readonly SampleJudge[])[]>()
   history.judges.push(async (world) => {
     const { network, timeline, machines, servers } = world
     truth.observe({ world, hearing, now: timeline.now })
     routine.observe(world, (server) => truth.factsAt(server))
+    harms.observe(world, (server) => truth.factsAt(server))
+    judgePages(world)
+    if (timeline.now === history.endMs - readsAheadMs)
+      for (const one of servers) void reports.judge(world, hearing, one)
     for (const address of service.pools.flatMap(({ addresses }) => addresses))
       if (machines.some(({ member }) => !network.isHeard(member, address))) silent.add(address)
     for (const server of timeline.now < WARM_MS ? [] : servers) {

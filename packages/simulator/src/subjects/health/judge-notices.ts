@@ -11,12 +11,13 @@ import type { World } from '../../world/world.ts'
 import { membersOf, onlyEpisode, placesOf, quietMs, SETTLE_ALL_MS, SETTLE_MS, statusOf } from './truth.ts'
 
 /** As docs/how-to/get-notified.md describes it, with its arrival. */
-interface Notice extends Omit<ReceivedNotice, 'body'> {
+export interface Notice extends Omit<ReceivedNotice, 'body'> {
   readonly status: 'down' | 'up'
   readonly kind: 'site_down' | 'endpoints_unconfirmed' | 'cut_off'
   readonly subject: string
   readonly seenFrom: readonly string[]
   readonly text: string
+  readonly harms: readonly { readonly service: string; readonly kind: string; readonly clients: string }[]
   readonly incident: IncidentBody
 }
 
@@ -120,12 +121,16 @@ export class NoticeJudge {
     )
       world.breach('S8', `nobody has sent a notice of ${wanted} for ${only.fault.at}`)
     if (network.faults.length > 0 || quietMs(world) < endedMs(layout)) return
+    const flapping = new Set(
+      [...this.#topics.values()].flat().flatMap(({ text, subject }) => (text.includes('flapping') ? subject : [])),
+    )
     for (const last of [...this.#topics.values()].map((notices) => notices.at(-1)!)) {
       // EH10: a server that loses its disk forgets what it alone has reported.
       const isForgotten = network.episodes.some(
         ({ fault: { kind, at }, to }) =>
           (kind === 'wiped' || kind === 'restored') && at === last.from.name && to > last.at,
       )
+      if (flapping.has(last.subject) && !world.demands('S8 end', 'EA3')) continue
       if (
         last.status === 'down' &&
         !isForgotten &&
@@ -139,7 +144,7 @@ export class NoticeJudge {
 
 const EVERY_MS = 2000
 /** Each server waits so long for the one before it. */
-const RANK_MS = 30_000
+export const RANK_MS = 30_000
 /** The way to the receiver and back, and a write to the disk. */
 const RESPONSE_MS = 500
 const PAGED_MS = 42_000
@@ -177,7 +182,7 @@ function findNeedless(
   status: StatusBody | undefined,
   isTroubled: boolean,
 ): string | undefined {
-  const { kind, at, from, incident } = notice
+  const { kind, at, from } = notice
   const cut = status?.problems.find((one) => one.kind === 'cut_off')
   if (
     kind !== 'cut_off' &&
@@ -191,9 +196,9 @@ function findNeedless(
   if (notice.status === 'down' && only.to - only.from >= PAGED_MS && at > only.to + EVERY_MS)
     return 'the fault is repaired'
   const last = before.at(-1)
-  if (last?.status !== notice.status || last.incident.services.length < incident.services.length) return undefined
-  if (last.incident.services.some((one, i) => one.partialUntil === null && incident.services[i]?.partialUntil))
-    return undefined
+  const isTold = ({ kind, clients }: Notice['harms'][number]): boolean =>
+    last!.harms.some((one) => one.clients === clients && (one.kind === kind || kind === 'partial'))
+  if (last?.status !== notice.status || !notice.harms.every(isTold)) return undefined
   // EH10: a server that dies before it has the receiver's response sends the notice again.
   const { startedAt } = world.server(last.from.name).process!
   if (startedAt >= last.at && startedAt < last.at + RESPONSE_MS) return undefined

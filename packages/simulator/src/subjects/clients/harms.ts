@@ -1,0 +1,109 @@
+import { WARM_MS } from '../../history.ts'
+import type { ServerMachine } from '../../host/server-machine.ts'
+import { OUTSIDE } from '../../world/layout.ts'
+import type { World } from '../../world/world.ts'
+import { addressesOf, type Client, familyOf, type Pool, type Service } from './services.ts'
+import { type Facts, hasEnough, isHealthy } from './truth.ts'
+
+/** One time that a pool has failed, or that a client has lost its last healthy address. Times are on the timeline. */
+export interface Harm {
+  /** For people: `shop/ams`. */
+  readonly name: string
+  readonly service: string
+  /** Undefined for a client. */
+  readonly pool: Pool | undefined
+  /** The last time at which all servers surely saw it well. */
+  readonly wellAt: number
+  /** From `seenAt` until `lastSeenAt`, all servers surely saw the harm. */
+  readonly seenAt: number
+  lastSeenAt: number
+  /** From `deadAt` until `lastDeadAt`, no probe could pass. Undefined if callers have caused the harm. */
+  readonly deadAt: number | undefined
+  lastDeadAt: number
+}
+
+interface Watched extends Pick<Harm, 'name' | 'service' | 'pool'> {
+  readonly addresses: readonly string[]
+  readonly isWell: (facts: Facts) => boolean
+  readonly isHarmed: (facts: Facts) => boolean
+  wellAt?: number | undefined
+  deadAt?: number | undefined
+  last?: Harm
+}
+
+/** Finds the harm to one service that people must be told of, from the world alone. */
+export class Harms {
+  readonly all: Harm[] = []
+  /** By pool: the times at which all its machines worked, and all servers saw that. */
+  readonly wellTimes: Map<Pool, number[]>
+  readonly #watched: readonly Watched[]
+  #observedAt = 0
+
+  constructor(service: Service, clients: readonly Client[]) {
+    this.#watched = [...service.pools.map((pool) => watchPool(service, pool)), ...clients.map(watchClient)]
+    this.wellTimes = new Map(service.pools.map((pool) => [pool, []]))
+  }
+
+  /** Call it twice a second. */
+  observe({ servers, machines, network, timeline: { now } }: World, factsAt: (server: ServerMachine) => Facts): void {
+    const living = servers.filter(({ process }) => process?.isAlive)
+    const views = living.filter(({ member }) => network.reaches(member, OUTSIDE)).map(factsAt)
+    const mayGive = (outcome: string, addresses: readonly string[]): boolean =>
+      addresses.some((one) => machines.some(({ member }) => network.probe(member, one) === outcome))
+    for (const watched of now < WARM_MS || views.length === 0 ? [] : this.#watched) {
+      const { name, service, pool, addresses, wellAt, last } = watched
+      watched.deadAt = mayGive('success', addresses) ? undefined : (watched.deadAt ?? now)
+      const { deadAt } = watched
+      if (last !== undefined && deadAt === last.deadAt) last.lastDeadAt = now
+      if (views.every(watched.isWell)) {
+        watched.wellAt = now
+        const working = addresses.filter((one) => one !== pool?.spare)
+        if (pool && views.length === living.length && !mayGive('failure', working)) this.wellTimes.get(pool)!.push(now)
+      } else if (views.every(watched.isHarmed)) {
+        if (last?.lastSeenAt === this.#observedAt) last.lastSeenAt = now
+        if (wellAt === undefined) continue
+        watched.last = { name, service, pool, wellAt, seenAt: now, lastSeenAt: now, deadAt, lastDeadAt: now }
+        watched.wellAt = undefined
+        this.all.push(watched.last)
+      }
+    }
+    this.#observedAt = now
+  }
+}
+
+function watchPool(service: Service, pool: Pool): Watched {
+  const { owner, site, addresses } = pool
+  const families = [...new Set(addresses.filter((one) => one !== pool.spare).map(familyOf))]
+  return {
+    name: `${owner}/${site}`,
+    service: owner,
+    pool,
+    addresses,
+    isWell: (facts) => families.every((family) => hasEnough(service, pool, family, facts)),
+    isHarmed: (facts) => addresses.every((one) => facts(one).listing === 'listed' && isLost(facts, one)),
+  }
+}
+
+function watchClient({ service, family, site, pools, addresses }: Client): Watched {
+  // EC6: a client needs no address of a family that its pools lack, or that it does not get for the sake of the other.
+  const isOnlyFamily = service.pools.every((pool) => addressesOf(pool, family).length === pool.addresses.length)
+  const mayLack = family === 'ipv6' && service.missingFamily === 'same_site'
+  const needed = mayLack ? pools.flatMap((pool) => pool.addresses) : addresses
+  return {
+    name: `${service.name} for clients at ${site} over ${family}`,
+    service: service.name,
+    pool: undefined,
+    addresses: needed,
+    isWell: (facts) => addresses.map(facts).some(isHealthy),
+    isHarmed: (facts) =>
+      needed.every((one) => isLost(facts, one)) &&
+      (isOnlyFamily || addresses.some((one) => facts(one).listing === 'listed')),
+  }
+}
+
+/** An operator's drain excuses a page. */
+function isLost(facts: Facts, address: string): boolean {
+  const { listing, result, isDrained } = facts(address)
+  const isOut = listing === 'removed' || (listing === 'unready' && result === 'disputed')
+  return isDrained === false && (isOut || result === 'down' || result === 'never')
+}

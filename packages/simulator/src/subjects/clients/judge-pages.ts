@@ -1,0 +1,47 @@
+import { printTime } from '../../history.ts'
+import type { World } from '../../world/world.ts'
+import { type Notice, RANK_MS } from '../health/judge-notices.ts'
+import type { Harm } from './harms.ts'
+
+/** A2: each harm is paged in time, whatever else is open. */
+export function pageJudge(harms: readonly Harm[]): (world: World) => void {
+  const done = new Set<Harm>()
+  return (world) => {
+    for (const harm of harms) if (!done.has(harm) && judgeHarm(world, harm)) done.add(harm)
+  }
+}
+
+const PAGE_MS = 30_000
+/** With the slowest check of the simulator, a server waits so long after a start or a repair. */
+const REPAIR_MS = 45_000
+
+/** Returns false while the page may still come. */
+function judgeHarm(world: World, harm: Harm): boolean {
+  const { now } = world.timeline
+  const notices = world.outside.notices.map(({ body, ...arrival }) => ({ ...body, ...arrival }) as Notice)
+  const pages = notices.filter((notice) => names(notice, harm))
+  const isOpen = ({ subject, at }: Notice): boolean =>
+    !notices.some((end) => end.kind === 'site_down' && end.status === 'up' && end.subject === subject && end.at > at)
+  if (pages.some(({ at }) => at >= harm.wellAt)) world.judged('A2')
+  else if (pages.some((page) => isOpen(page) && page.text.includes('flapping'))) world.excuse('A2', 'EA3')
+  else if (harm.lastSeenAt < now) world.excuse('A2', now - harm.seenAt > PAGE_MS ? 'EA1' : 'EA2')
+  else if (now < deadlineOf(world, harm)) return false
+  else world.breach('A2', `${harm.name} has been down since ${printTime(harm.seenAt)}, and no page says so`)
+  return true
+}
+
+function names({ kind, status, subject, incident, harms }: Notice, { service, pool }: Harm): boolean {
+  if (kind !== 'site_down' || status !== 'down') return false
+  if (pool === undefined) return harms.some((one) => one.service === service && one.kind === 'no_address')
+  return subject === pool.site && incident.services.some((one) => one.service === service && one.now === undefined)
+}
+
+/** EA1: a fault may keep the first senders from sending, and a start or a repair makes all wait. */
+function deadlineOf({ network, servers, timeline }: World, { seenAt }: Harm): number {
+  const faults = network.episodes.filter(
+    ({ fault: { kind }, to }) => kind !== 'dead' && kind !== 'sick' && to > seenAt - REPAIR_MS,
+  )
+  const waitsUntil = faults.reduce((last, { to }) => (to > timeline.now ? last : Math.max(last, to + REPAIR_MS)), 0)
+  const ahead = faults.length === 0 ? 0 : servers.length - 1
+  return Math.max(seenAt, waitsUntil) + PAGE_MS + ahead * RANK_MS
+}

@@ -1,0 +1,111 @@
+import type { IncidentReportBody, Output } from '@windrose/api'
+import { printTime } from '../../history.ts'
+import type { ServerMachine } from '../../host/server-machine.ts'
+import { JUDGE_MS } from '../../play.ts'
+import type { FaultKind } from '../../world/faults.ts'
+import { OUTSIDE } from '../../world/layout.ts'
+import { call } from '../../world/user.ts'
+import type { World } from '../../world/world.ts'
+import type { Hearing } from '../sources/hearing.ts'
+import type { Harm, Harms } from './harms.ts'
+import type { Sample } from './sample.ts'
+import type { Pool } from './services.ts'
+
+type Period = Pick<IncidentReportBody['services'][number]['outages'][number], 'began' | 'ended'> &
+  Partial<Pick<IncidentReportBody['services'][number]['outages'][number], 'left'>>
+
+/** A4: at the end of a history, each server has each harm in a report, with true times. */
+export class ReportJudge {
+  readonly #harms: Harms
+  /** By server and client: the pools of its last answer. */
+  readonly #answered = new Map<string, readonly Pool[]>()
+  /** When a client got other pools than this one. */
+  readonly #departures: { readonly pool: Pool; readonly key: string; readonly at: number }[] = []
+
+  constructor(harms: Harms) {
+    this.#harms = harms
+  }
+
+  readonly record = ({ world, server, client, answer }: Sample): void => {
+    const key = `${server.name} ${client.site} ${client.family}`
+    const pools = client.pools.filter(({ addresses }) => addresses.some((one) => answer.includes(one)))
+    for (const pool of this.#answered.get(key) ?? [])
+      if (!pools.includes(pool) && answer.every((one) => world.network.isUp(one)) && answer.length > 0)
+        this.#departures.push({ pool, key, at: world.timeline.now })
+    this.#answered.set(key, pools)
+  }
+
+  async judge(world: World, hearing: Hearing, server: ServerMachine): Promise<void> {
+    const { network, timeline } = world
+    const hasHad = (...kinds: FaultKind[]): boolean => network.episodes.some(({ fault }) => kinds.includes(fault.kind))
+    const harms = this.#harms.all.filter(({ seenAt }) => seenAt < timeline.now - SHARED_MS)
+    const isApart = timeline.now - hearing.wholeSince < SHARED_MS
+    const past = harms.length === 0 ? undefined : await readPast(world, server)
+    for (const harm of past === undefined ? [] : harms) {
+      const periods = periodsOf(past!.reports, harm)
+      const flaw = this.#findFlaw(world, harm, periods)
+      const isWitness = server.process!.startedAt < harm.wellAt && hearing.cutAt < harm.wellAt
+      const mayLack = !isWitness && (Number.isFinite(hearing.forgotAt) || (isApart && past!.hasNotes))
+      if (!world.demands('A4', hasHad('clock', 'days') ? 'EA5' : hasHad('starved') ? 'EH2' : mayLack && 'EA4')) continue
+      if (flaw !== undefined)
+        world.breach('A4', `${server.name} reports ${JSON.stringify(periods)} of ${harm.name}, but ${flaw}`)
+    }
+  }
+
+  #findFlaw({ network, timeline }: World, harm: Harm, periods: readonly Period[]): string | undefined {
+    const { pool, seenAt, deadAt, lastDeadAt } = harm
+    const read = (time: string | null | undefined, unknown: number): number =>
+      time == null ? unknown : Date.parse(time) - network.wallMs(OUTSIDE) + timeline.now
+    const covering = (from: number, to: number): readonly Period[] =>
+      periods.filter(({ began, ended }) => {
+        return read(began.earliest, -NEVER) <= from + EXACT_MS && read(ended?.latest, NEVER) >= to - EXACT_MS
+      })
+    const [period] = covering(seenAt, seenAt)
+    if (period === undefined) return `it was down at ${printTime(seenAt)}`
+    // EH4: under several faults, servers may disagree about when one outage ends and the next begins.
+    if (deadAt === undefined || network.episodes.length > 1) return undefined
+    if (covering(deadAt, deadAt).length === 0) return `it has been dead since ${printTime(deadAt)}`
+    if (pool === undefined) return undefined
+    if (covering(lastDeadAt, lastDeadAt).length === 0) return `it was dead until ${printTime(lastDeadAt)}`
+    const [from, to] = [read(period.began.latest, NEVER), read(period.ended?.earliest, -NEVER)]
+    const wellAt = this.#harms.wellTimes.get(pool)!.find((at) => at > from + EXACT_MS && at < to - EXACT_MS)
+    if (wellAt !== undefined) return `it was well at ${printTime(wellAt)}`
+    const own = this.#departures.filter((one) => one.pool === pool && one.at > harm.wellAt && one.at <= seenAt)
+    const last = own.findLast((one) => one === own.find(({ key }) => key === one.key))
+    if (last !== undefined && last.at > read(period.left?.latest, -NEVER) + EXACT_MS + JUDGE_MS)
+      return `${last.key} got it until ${printTime(last.at)}`
+    return undefined
+  }
+}
+
+const NEVER = Number.POSITIVE_INFINITY
+const EXACT_MS = 2000
+/** A record is saved, servers find each other, and one asks and gets it. */
+const SHARED_MS = 25_000
+
+interface Past {
+  readonly reports: readonly IncidentReportBody[]
+  /** The server says that it may lack records. */
+  readonly hasNotes: boolean
+}
+
+async function readPast(world: World, server: ServerMachine): Promise<Past | undefined> {
+  const get = async <Body>(path: string): Promise<Body | undefined> => {
+    const response = await call<Body>(world, server, { method: 'GET', path }, server.member)
+    return response?.status === 200 ? response.body : undefined
+  }
+  const list = await get<Output<'GET /api/v1/incidents'>>('incidents')
+  if (list === undefined) return undefined
+  const reports: IncidentReportBody[] = []
+  for (const { id } of list.incidents) {
+    const report = await get<IncidentReportBody>(`incidents/${id}`)
+    if (report !== undefined) reports.push(report)
+  }
+  return { reports, hasNotes: (list.notes ?? []).length > 0 }
+}
+
+function periodsOf(reports: readonly IncidentReportBody[], { service, pool }: Harm): readonly Period[] {
+  return reports
+    .flatMap(({ site, services }) => (pool === undefined || site === pool.site ? services : []))
+    .flatMap((one): readonly Period[] => (one.service !== service ? [] : pool ? one.outages : one.unserved))
+}
