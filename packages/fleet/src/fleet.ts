@@ -107,6 +107,7 @@ export class Fleet {
       clock: timing,
       startedAt: options.startedAt,
       remembered: saved?.exchange,
+      isTakingOver: options.isTakingOver,
       onReceived: stepSoon,
       onOwnPart: (part, body) => this.#parts.recall(part, body),
       onProblem: (problem) => {

@@ -6,9 +6,9 @@ beforeEach(() => {
 })
 
 /** Starts a process at a given time; its entry says which process it is. */
-function start(who: string): Process {
+function start(who: string, options = {}): Process {
   world.now += 1
-  const process = world.start(AMS)
+  const process = world.start(AMS, options)
   process.replicator.publish({ who })
   return process
 }
@@ -112,4 +112,63 @@ describe('a process that finds an entry under its name that it did not write', (
       expect(b.entryOf(AMS)?.body).toEqual({ who: 'a' })
     }
   })
+})
+
+describe('a process that starts with the saved state of another', () => {
+  let first: Process
+  let other: Process
+  beforeEach(async () => {
+    first = start('first')
+    other = world.start(ORD)
+    await world.beats(2, first, other)
+  })
+  const startCopy = (more = {}) => start('copy', { remembered: first.replicator.memory(), ...more })
+
+  test('a clone leaves the name to its running original, reports that, and takes the name when the original ends', async () => {
+    const clone = startCopy()
+    await world.beats(4, clone, first, other)
+    for (let beat = 0; beat < 20; beat++) {
+      await world.beats(1, first, clone, other)
+      expect(other.entryOf(AMS)?.body).toEqual({ who: 'first' })
+    }
+    expect([first.problems, clone.problems]).toMatchObject([[], [{ event: 'name_in_use' }]])
+    await world.beats(6, clone, other)
+    expect([other.entryOf(AMS)?.body, clone.replicator.isDisplaced]).toEqual([{ who: 'copy' }, false])
+  })
+
+  test('a clone whose clock is behind and its original agree on one owner of the name', async () => {
+    const clone = startCopy({ startedAt: 5 })
+    await world.beats(10, clone, first, other)
+    expect([first, clone].filter(({ replicator }) => replicator.isDisplaced)).toHaveLength(1)
+  })
+
+  test('a slow upgrade is no conflict, even if the old process writes once more after it', async () => {
+    let isTakingOver = true
+    const next = startCopy({ isTakingOver: () => isTakingOver })
+    await world.beats(30, next, first, other)
+    isTakingOver = false
+    await world.beats(1, next, first, other)
+    await world.beats(1, next, other)
+    expect(other.entryOf(AMS)?.body).toEqual({ who: 'copy' })
+    expect([first.problems, next.problems]).toEqual([[], []])
+  })
+
+  test.each([5, 2_000_000])(
+    'a restart at time %i is no conflict, although a store shows ever later entries from before',
+    async (startedAt) => {
+      const { values } = world.memories[0]!
+      const late: Uint8Array[] = []
+      for (let beat = 0; beat < 8; beat++) {
+        await world.beats(1, first, other)
+        late.push(values.get(AMS)!)
+      }
+      const next = startCopy({ startedAt })
+      for (const entry of late) {
+        values.set(AMS, entry)
+        await world.beats(1, next, other)
+        expect(other.entryOf(AMS)?.body).toEqual({ who: 'copy' })
+      }
+      expect(next.problems).toEqual([])
+    },
+  )
 })

@@ -2,6 +2,7 @@ import type { KeyObject } from 'node:crypto'
 import { BEAT_MS, SILENCE_MS } from '@windrose/health'
 import { type EntryPart, isNewer, printVersions, readBeat, readPart, type Version } from './entry.ts'
 import type { EntrySigner } from './entry-signer.ts'
+import type { Predecessor } from './predecessor.ts'
 import type { ReadValue, StoreEntry } from './store.ts'
 
 /** The state of this process's entry in one store. */
@@ -25,8 +26,7 @@ export function newOwnPlace(): OwnPlace {
 export class OwnEntry {
   readonly #key: string
   readonly #start: number
-  /** Start time of this process before its restart: an entry with it is no conflict. */
-  readonly #startBefore: number | undefined
+  readonly #predecessor: Predecessor
   readonly #signer: EntrySigner
   readonly #parts = new Map<string, { readonly part: number; readonly body: string; octets?: Uint8Array }>()
   #partsSignedAt = Number.NEGATIVE_INFINITY
@@ -39,10 +39,10 @@ export class OwnEntry {
   /** Another process that wrote under this name, and when it was seen. `writes`: how often its entry has grown. */
   #other: (Version & { readonly at: number; readonly writes: number }) | undefined
 
-  constructor(key: string, start: number, startBefore: number | undefined, signer: EntrySigner) {
+  constructor(key: string, start: number, predecessor: Predecessor, signer: EntrySigner) {
     this.#key = key
     this.#start = start
-    this.#startBefore = startBefore
+    this.#predecessor = predecessor
     this.#signer = signer
     // Use the start time, not the last version in the store plus one: after the loss of the store and the state file that would
     // be too low.
@@ -109,7 +109,10 @@ export class OwnEntry {
     if (found === undefined || isOwn) return
     const isAbove = isNewer(found, { incarnation: this.#incarnation, beat: this.#beat })
     if (isAbove) this.#riseAbove(found.incarnation)
-    if (found.start === this.#startBefore) return
+    if (found.start === this.#predecessor.start) {
+      if (isAbove && this.#hasName) this.#predecessor.noteRise(now)
+      if (!this.#predecessor.isRival) return
+    }
     const grows = place.other !== undefined && isNewer(found, place.other)
     place.other = found
     if (this.#hasName) {

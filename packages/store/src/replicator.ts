@@ -13,6 +13,7 @@ import {
 import { EntrySigner } from './entry-signer.ts'
 import { OwnEntry } from './own-entry.ts'
 import { PeerEntries, type PeerEntry } from './peer-entries.ts'
+import { Predecessor } from './predecessor.ts'
 import type { Store } from './store.ts'
 import { type SessionContext, StoreSession } from './store-session.ts'
 
@@ -30,6 +31,8 @@ export interface ReplicatorOptions {
   readonly trust?: (() => FleetKeys | undefined) | undefined
   /** What `memory` returned before the restart. */
   readonly remembered?: ReplicatorMemory | undefined
+  /** Whether the process before this one still runs on purpose, during an upgrade. */
+  readonly isTakingOver?: (() => boolean) | undefined
   /** Called with the writers that have a new entry. */
   readonly onReceived: (writers: readonly PeerEntry[]) => void
   /** Called at the start with the parts that an earlier process of this name has left in a store. */
@@ -80,7 +83,7 @@ export class Replicator {
     this.#key = writerKey(self)
     const isAgent = self.kind === 'agent'
     const signer = new EntrySigner(options)
-    this.#own = new OwnEntry(this.#key, startedAt, remembered?.start, signer)
+    this.#own = new OwnEntry(this.#key, startedAt, new Predecessor(remembered?.start, options.isTakingOver), signer)
     this.#entries = new PeerEntries({
       signer,
       recentMs: isAgent ? AGENT_RECENT_MS : SILENCE_MS,

@@ -1,0 +1,33 @@
+import { BEAT_MS } from '@windrose/health'
+
+/**
+ * The process whose saved state this one started with. Usually it has ended, and its entries are no conflict, however late a store
+ * shows them. But the original of a cloned machine still runs, and raises its version above the clone's at every beat.
+ */
+export class Predecessor {
+  /** Epoch milliseconds at which it started; undefined without saved state. */
+  readonly start: number | undefined
+  readonly #isHandingOver: () => boolean
+  #rises = 0
+  #roseAt = Number.NEGATIVE_INFINITY
+
+  constructor(start: number | undefined, isHandingOver: () => boolean = () => false) {
+    this.start = start
+    this.#isHandingOver = isHandingOver
+  }
+
+  /** Whether it was seen to run on beside this process. */
+  get isRival(): boolean {
+    return this.#rises >= RIVAL_RISES
+  }
+
+  /** Call it when its entry has a higher version than that of this process. What several stores show at one beat counts once. */
+  noteRise(now: number): void {
+    if (this.#isHandingOver() || now - this.#roseAt < BEAT_MS / 2) return
+    this.#rises++
+    this.#roseAt = now
+  }
+}
+
+/** One rise may be an old entry from a clock that was ahead, and one the last write of a hand-over. */
+const RIVAL_RISES = 3
