@@ -79,6 +79,7 @@ test('each machine gets a valid folder, and no secret is in two of them', async 
     const secret = readFileSync(file, 'utf8').trim()
     expect(files.filter((other) => readFileSync(other, 'utf8').includes(secret))).toEqual([file])
   }
+  expect(read('NEXT-STEPS.txt')).toContain('export WINDROSE_API_FALLBACKS="https://[2001:db8::53]:8053"')
   const authority = new X509Certificate(read('operator/ca.crt'))
   for (const [name, own, other] of [
     ['ns1', '192.0.2.53', '2001:db8::53'],

@@ -2,17 +2,20 @@ import { readFileSync } from 'node:fs'
 import { userInfo } from 'node:os'
 import { join } from 'node:path'
 import { defaultStateDir } from '@windrose/config'
+import { readFallbacks } from './api-addresses.ts'
 import { ControlClient } from './control-client.ts'
 
 /** Options of the commands that talk to a running server. */
 export interface ApiOptions {
   readonly api?: string
+  /** The text of WINDROSE_API_FALLBACKS, if the verb may use another server. */
+  readonly fallbacks?: string | undefined
   readonly tokenFile?: string
   readonly caFile?: string
 }
 
-export function clientOf({ api = localApi(), tokenFile, caFile }: ApiOptions): ControlClient {
-  return new ControlClient({ api, tokenFile, caFile })
+export function clientOf({ api = localApi(), fallbacks = '', tokenFile, caFile }: ApiOptions): ControlClient {
+  return new ControlClient({ api, fallbacks: readFallbacks(fallbacks), tokenFile, caFile })
 }
 
 /** The address that a running server has written into its state directory. Other users than its own and root get the default. */

@@ -16,12 +16,16 @@ import { readText } from '@windrose/system'
 import { CommandFailure, ExitCode } from '../exit-code.ts'
 import { printNote, withForeignTexts } from '../output.ts'
 import { surroundings } from '../surroundings.ts'
+import { readApiAddress } from './api-addresses.ts'
+import { chooseServer } from './choose-server.ts'
 import { readServerToken } from './read-server-token.ts'
 
 /** How a command reaches the control API of a running server. */
 interface ControlOptions {
   /** `http://127.0.0.1:8053` by default. */
   readonly api: string
+  /** Origins of other servers of the fleet, in case `api` does not answer. */
+  readonly fallbacks?: readonly string[]
   /** The token file. Default: the path that the server reports. */
   readonly tokenFile?: string | undefined
   /** PEM: authorities to trust instead of the system's. */
@@ -54,28 +58,55 @@ interface RequestOptions extends CallOptions {
   readonly nameFile?: (file: string) => string
 }
 
-/** A client for the control API of a running server. */
+/**
+ * A client for the control API of a running server. With fallbacks it first asks which server is alive, and then sends all requests
+ * to that one. No request is sent twice, so no change is made twice.
+ */
 export class ControlClient {
   /** Throws a CommandFailure, or the reason of the signal that has cancelled the request. */
   readonly call: ApiClient<RequestOptions>['call'] = createClient<RequestOptions>((request, options) =>
     this.send(request, options),
   ).call
   readonly #options: ControlOptions
+  readonly #apis: readonly string[]
+  #api: string
+  #choice: Promise<void> | undefined
 
   constructor(options: ControlOptions) {
-    const { api } = options
-    if (!/^https?:$/.test(URL.parse(api)?.protocol ?? '')) {
-      const message = `invalid API address "${api.replace(/[^/]*@/, '***@')}": expected a URL, such as https://ns1.example.com:8053`
-      throw new CommandFailure(message, ExitCode.usage)
-    }
+    const { api, fallbacks = [] } = options
+    const origin = readApiAddress(api)
+    this.#apis = [api, ...new Set(fallbacks.filter((other) => other !== origin))]
+    this.#api = api
     this.#options = options
     const exposure = options.tokenFile === undefined ? undefined : findExposure(options.tokenFile)
     if (exposure !== undefined) printNote(`warning: ${exposure.problem}; ${exposure.hint}`)
   }
 
+  /** The URL of the server that gets the requests. Throws like `call`, if there are fallbacks and no server answers. */
+  async server({ signal }: CallOptions = surroundings()): Promise<string> {
+    if (this.#apis.length > 1) this.#choice ??= this.#choose(signal)
+    await this.#choice
+    return this.#api
+  }
+
+  /** Lets the next request go to another server. Only for a verb whose requests do not depend on each other. */
+  forgetServer(): void {
+    this.#choice = undefined
+  }
+
+  async #choose(signal: AbortSignal | undefined): Promise<void> {
+    const probe = (api: string, done: AbortSignal): Promise<unknown> =>
+      this.#request(api, { method: 'GET', path: '/livez' }, undefined, {
+        signal: AbortSignal.any(signal ? [signal, done] : [done]),
+      })
+    const { api, skipped } = await chooseServer(this.#apis, probe).finally(() => signal?.throwIfAborted())
+    if (api !== this.#api) printNote([...skipped, `using the server at ${new URL(api).host}`].join('; '))
+    this.#api = api
+  }
+
   /** Whether the server may be on another machine, with other files. */
   async isRemote(): Promise<boolean> {
-    const host = new URL(this.#options.api).hostname.replace(/^\[|\]$/g, '')
+    const host = new URL(await this.server()).hostname.replace(/^\[|\]$/g, '')
     const found = await lookup(host, { all: true }).catch(() => [])
     const own = Object.values(networkInterfaces()).flatMap((all = []) => all.map(({ address }) => address))
     return !found.some((one) => isLoopback(one) || own.includes(one.address))
@@ -87,9 +118,10 @@ export class ControlClient {
    */
   async send(request: ApiRequest, options: RequestOptions): Promise<unknown> {
     const signal = options.ignoresCtrlC ? undefined : (options.signal ?? surroundings().signal)
+    const api = await this.server({ signal })
     const needsToken = request.method !== 'GET' || options.needsToken === true || this.#options.tokenFile !== undefined
     const token = needsToken ? await this.#token({ signal, ignoresCtrlC: signal === undefined }) : undefined
-    return this.#request(request, token, { ...options, signal })
+    return this.#request(api, request, token, { ...options, signal })
   }
 
   async #token(options: RequestOptions): Promise<string> {
@@ -108,13 +140,14 @@ export class ControlClient {
     }
     if (token !== undefined) return token.trim()
     throw new CommandFailure(
-      `the program at ${new URL(this.#options.api).origin} names the token ${file}, but no running server has locked that directory. ` +
+      `the program at ${new URL(this.#api).origin} names the token ${file}, but no running server has locked that directory. ` +
         'If it is your server, started in a container, add --token-file with the path of its token',
       ExitCode.unreachable,
     )
   }
 
   async #request(
+    api: string,
     { method, path, body }: ApiRequest,
     token: string | undefined,
     { signal, timeoutMs = TIMEOUT_MS, nameFile = (file) => file }: RequestOptions,
@@ -122,7 +155,7 @@ export class ControlClient {
     const headers: Record<string, string> = { accept: 'application/json' }
     if (body !== undefined) headers['content-type'] = 'application/json'
     if (token !== undefined) headers['authorization'] = `Bearer ${token}`
-    const url = new URL(path, this.#options.api)
+    const url = new URL(path, api)
     const timeout = AbortSignal.timeout(timeoutMs)
     let response: IncomingMessage
     let text: string

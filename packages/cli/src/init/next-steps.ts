@@ -1,3 +1,4 @@
+import { FALLBACKS_MAX } from '../client/api-addresses.ts'
 import { FLEET_FILE } from '../config/pulled-header.ts'
 import type { Design } from './design.ts'
 import { agentFolder, agentOptions } from './machine-files.ts'
@@ -64,6 +65,7 @@ function production(design: Design): Step[] {
   const names = (some: Design['servers']): string => some.map(({ name }) => name).join(', ')
   const ports = [...new Set(servers.flatMap(({ addresses }) => addresses.map(({ port }) => port)))].join(', ')
   const install = 'install -o windrose -g windrose -m 600 windrose/* /etc/windrose/'
+  const fallbacks = servers.slice(1, 1 + FALLBACKS_MAX).map((server) => `https://${apiOf(server)}`)
   const onAgents: Step = [
     `On each agent (${agents.map(agentFolder).join(', ')}):`,
     install,
@@ -89,8 +91,9 @@ function production(design: Design): Step[] {
     [`On each name server (${names(servers)}):`, install, 'systemctl restart windrose'],
     ...(agents.length > 0 ? [onAgents] : []),
     [
-      'On your own computer, in this folder, name a server for all commands. See that every server and store is listed:',
+      'On your own computer, in this folder, name the servers for all commands. See that every server and store is listed:',
       `export WINDROSE_API=https://${apiOf(servers[0]!)}`,
+      `export WINDROSE_API_FALLBACKS="${fallbacks.join(',')}"`,
       'export WINDROSE_CA_FILE="$PWD/operator/ca.crt"',
       `export WINDROSE_TOKEN_FILE="$PWD/${TOKEN_FILE}"`,
       'windrose status --all',

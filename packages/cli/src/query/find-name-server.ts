@@ -1,7 +1,7 @@
 import { lookup } from 'node:dns/promises'
 import { readServerAddress } from '@windrose/config'
 import type { ServerAddress } from '@windrose/dns-client'
-import { type ApiOptions, clientOf, localApi } from '../client/api-options.ts'
+import { type ApiOptions, clientOf } from '../client/api-options.ts'
 import { CommandFailure, ExitCode } from '../exit-code.ts'
 
 /** Where to send a query. */
@@ -12,21 +12,22 @@ export interface FoundNameServer extends ServerAddress {
 
 /** Asks the control API where its server listens. Without an answer it is the port of the demo. */
 export async function findNameServer(options: ApiOptions): Promise<FoundNameServer> {
-  const api = options.api ?? localApi()
+  const client = clientOf(options)
+  let api: URL
   try {
-    const { listen } = await clientOf({ ...options, api }).call('GET /api/v1/status', { endpoints: 'off' })
-    const { address } = await lookup(new URL(api).hostname.replace(/^\[|\]$/g, ''))
+    api = new URL(await client.server())
+    const { listen } = await client.call('GET /api/v1/status', { endpoints: 'off' })
+    const { address } = await lookup(api.hostname.replace(/^\[|\]$/g, ''))
     const server = chooseListener(listen.map(readServer), address)
     if (server !== undefined) return server
   } catch (error) {
-    if (error instanceof CommandFailure && error.code === ExitCode.usage) throw error
     return {
       ...DEMO,
       doubt: `name a server with --server ADDRESS:PORT\nthat port is the demo's, tried because the control API failed: ${(error as Error).message}`,
     }
   }
   throw new CommandFailure(
-    `the server at ${new URL(api).host} listens on no address that this machine can reach: name one with --server ADDRESS:PORT`,
+    `the server at ${api.host} listens on no address that this machine can reach: name one with --server ADDRESS:PORT`,
     ExitCode.unreachable,
   )
 }

@@ -1,6 +1,6 @@
 import { OVERRIDE_HISTORY as OVERRIDE_HISTORY_NOTICE } from '@windrose/compat'
 import { defineVerb, type Verb, type VerbGroup } from './define-verb.ts'
-import { API_OPTIONS, JSON_AND_API } from './parameters.ts'
+import { FLEET_OPTIONS, JSON_AND_FLEET } from './parameters.ts'
 
 /* The verbs that change what running servers answer. */
 
@@ -27,7 +27,7 @@ export const DRAIN = defineVerb({
     ...OVERRIDE_OPTIONS,
     '--share <percent>': 'move only this share of the clients, such as 25%; always the same ones',
     '--wait': 'wait until cached answers have expired',
-    ...JSON_AND_API,
+    ...JSON_AND_FLEET,
   },
   examples: [
     'fra --dry-run',
@@ -42,7 +42,7 @@ export const UNDRAIN = defineVerb({
   summary: 'end a drain',
   description: 'end the drains of a site, service, pool or endpoint; other overrides and planned drains stay',
   arguments: { '<target>': 'the target that was drained, such as fra or web/fra' },
-  options: JSON_AND_API,
+  options: JSON_AND_FLEET,
   examples: ['fra', 'web/fra'],
 }).runs(async () => (await import('../overrides/override-verbs.ts')).undrain)
 
@@ -57,7 +57,7 @@ export const DRILL = defineVerb({
     ...AUTHOR_OPTION,
     '--report <file>': 'also write the report to this file, as Markdown',
     '--dry-run': 'check and predict without changing anything',
-    ...JSON_AND_API,
+    ...JSON_AND_FLEET,
   },
   examples: ['fra --for 30m --dry-run', 'fra --for 30m --report drill.md'],
 }).runs(async () => (await import('../drill/drill-verb.ts')).drill)
@@ -66,7 +66,7 @@ export const FAILBACK = defineVerb({
   name: 'failback',
   description: 'return traffic to a pool with manual failback',
   arguments: { '<service/site>': { help: 'pool that waits for its failback', as: 'pool' } },
-  options: JSON_AND_API,
+  options: JSON_AND_FLEET,
   examples: ['web/fra'],
 }).runs(async () => (await import('../overrides/override-verbs.ts')).failback)
 
@@ -74,14 +74,14 @@ export const OVERRIDE_SET = defineVerb({
   name: 'set',
   description: 'force a target up or down, or drain it',
   arguments: { ...TARGET_ARGUMENT, '<action>': { help: 'state to force', choices: ['up', 'down', 'drain'] } },
-  options: { ...OVERRIDE_OPTIONS, ...JSON_AND_API },
+  options: { ...OVERRIDE_OPTIONS, ...JSON_AND_FLEET },
   examples: ['web/fra/192.0.2.10 down --reason "serves stale data" --for 1h'],
 }).runs(async () => (await import('../overrides/override-verbs.ts')).setOverride)
 
 export const OVERRIDE_LIST = defineVerb({
   name: 'list',
   description: 'list active and planned overrides',
-  options: JSON_AND_API,
+  options: JSON_AND_FLEET,
   examples: [''],
 }).runs(async () => (await import('../overrides/override-verbs.ts')).listOverrides)
 
@@ -89,7 +89,7 @@ export const OVERRIDE_CLEAR = defineVerb({
   name: 'clear',
   description: 'end an override by its id, or all overrides of a target',
   arguments: { '<id|target>': { help: 'as shown by "windrose override list"', as: 'which' } },
-  options: JSON_AND_API,
+  options: JSON_AND_FLEET,
   examples: ['9f3c01d2ab', 'web/fra/192.0.2.10'],
 }).runs(async () => (await import('../overrides/override-verbs.ts')).clearOverrides)
 
@@ -97,7 +97,7 @@ export const OVERRIDE_CLEAR = defineVerb({
 export const OVERRIDE_HISTORY = defineVerb({
   name: 'history',
   description: OVERRIDE_HISTORY_NOTICE,
-  options: { ...API_OPTIONS, '--json': { help: 'as JSON', progress: false } },
+  options: { ...FLEET_OPTIONS, '--json': { help: 'as JSON', progress: false } },
 }).runs(async () => (await import('../status/show-history.ts')).showOverrideHistory)
 
 const OVERRIDE: Verb = {
@@ -117,7 +117,7 @@ export const ENDPOINT_ADD = defineVerb({
   options: {
     '--weight <number>': 'weight in its pool, 0 to 65535 (default: 1)',
     '--for <duration>': 'remove it after this time unless it is added again, such as 10m (default: never)',
-    ...JSON_AND_API,
+    ...JSON_AND_FLEET,
   },
   examples: ['web/fra/192.0.2.12 --weight 2 --for 10m'],
 }).runs(async () => (await import('../sources/source-verbs.ts')).addEndpoint)
@@ -126,7 +126,7 @@ export const ENDPOINT_REMOVE = defineVerb({
   name: 'remove',
   description: 'remove an endpoint that "endpoint add" has added',
   arguments: ENDPOINT_ARGUMENT,
-  options: JSON_AND_API,
+  options: JSON_AND_FLEET,
   examples: ['web/fra/192.0.2.12'],
 }).runs(async () => (await import('../sources/source-verbs.ts')).removeEndpoint)
 
@@ -134,7 +134,7 @@ export const ENDPOINT_LIST = defineVerb({
   name: 'list',
   description: 'list endpoints with their sources',
   arguments: { '[service[/site]]': { help: 'only this service or pool', as: 'pool' } },
-  options: JSON_AND_API,
+  options: JSON_AND_FLEET,
   examples: ['', 'web/fra'],
 }).runs(async () => (await import('../sources/source-verbs.ts')).listEndpoints)
 
@@ -147,7 +147,7 @@ const ENDPOINT: Verb = {
 export const SOURCE_LIST = defineVerb({
   name: 'list',
   description: 'list the sources of each pool, with the age of their lists',
-  options: JSON_AND_API,
+  options: JSON_AND_FLEET,
   examples: [''],
 }).runs(async () => (await import('../sources/source-verbs.ts')).listSources)
 
@@ -155,7 +155,7 @@ export const SOURCE_RETIRE = defineVerb({
   name: 'retire',
   description: 'remove all endpoints of a source at a site, without a grace period',
   arguments: { '<site>': 'site of the source', '<source>': 'as shown by "windrose source list"' },
-  options: JSON_AND_API,
+  options: JSON_AND_FLEET,
   examples: ['fra asg'],
 }).runs(async () => (await import('../sources/source-verbs.ts')).retireSource)
 
@@ -179,7 +179,7 @@ export const APPLY = defineVerb({
     '--allow-failing-checks': 'go on even if a new or changed check fails in the plan',
     '--allow-unserved': 'go on even if clients lose their last healthy address',
     '--force': "apply a server's own file even if that undoes revisions from elsewhere",
-    ...JSON_AND_API,
+    ...JSON_AND_FLEET,
   },
   examples: ['gslb.yaml --reason "add sin"', 'gslb.yaml --yes --json'],
 }).runs(async () => (await import('../apply/apply-verb.ts')).apply)
@@ -191,7 +191,7 @@ export const ROLLBACK = defineVerb({
   options: {
     '--to <id>': 'a rollout in "windrose history", or "files" for the own files (default: the one before)',
     ...ROLLOUT_OPTIONS,
-    ...JSON_AND_API,
+    ...JSON_AND_FLEET,
   },
   examples: ['--reason "sin is too slow"', '--to files'],
 }).runs(async () => (await import('../apply/rollback-verb.ts')).rollback)
@@ -199,7 +199,7 @@ export const ROLLBACK = defineVerb({
 export const CONFIG_SHOW = defineVerb({
   name: 'show',
   description: 'print the fleet settings in force, and where they came from',
-  options: JSON_AND_API,
+  options: JSON_AND_FLEET,
   examples: [''],
 }).runs(async () => (await import('../config/config-verbs.ts')).showConfig)
 
@@ -207,7 +207,7 @@ export const CONFIG_PULL = defineVerb({
   name: 'pull',
   description: 'write the fleet settings in force into a folder, with their zone files',
   arguments: { '<dir>': "where to write; in a server's own folder, this brings its copy up to date" },
-  options: JSON_AND_API,
+  options: JSON_AND_FLEET,
   examples: ['gslb/', '/etc/windrose'],
 }).runs(async () => (await import('../config/config-verbs.ts')).pullConfig)
 

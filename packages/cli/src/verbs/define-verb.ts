@@ -14,6 +14,8 @@ export interface Parameter {
   readonly required?: true
   /** The environment variable that has the value if the option is not given. */
   readonly env?: string
+  /** A variable with alternatives to the value of `env`. Only if that value is used, the input has its text as `fallbacks`. */
+  readonly fallbackEnv?: string
   /** The options that must not be given with this one, by their names in the input. */
   readonly conflicts?: readonly string[]
   /** With this option the verb shows no line of progress. */
@@ -131,7 +133,7 @@ export function addVerb(parent: Command, verb: Verb, exit: (code: ExitCode) => v
   return command.action(async () => {
     const options = command.opts()
     const operands = Object.fromEntries(argumentNames.map((name, i) => [name, command.processedArgs[i]]))
-    const input = { ...options, ...operands } as never
+    const input = { ...options, ...operands, ...fallbacksOf(verb, command) } as never
     if (verb.progress !== false && !withoutProgress.some((name) => options[name])) {
       allowProgress()
       progress(`running ${pathOf(command).join(' ')}`)
@@ -140,6 +142,15 @@ export function addVerb(parent: Command, verb: Verb, exit: (code: ExitCode) => v
     exit((await action(input)) ?? ExitCode.done)
     endProgress()
   })
+}
+
+function fallbacksOf(verb: Verb, command: Command): { readonly fallbacks?: string | undefined } {
+  for (const [form, { fallbackEnv }] of entriesOf(verb.options)) {
+    if (fallbackEnv !== undefined && command.getOptionValueSource(new Option(form).attributeName()) === 'env') {
+      return { fallbacks: process.env[fallbackEnv] }
+    }
+  }
+  return {}
 }
 
 function entriesOf(parameters: Parameters = {}): readonly (readonly [string, Parameter])[] {

@@ -1,6 +1,6 @@
 import { InvalidArgumentError } from 'commander'
 import { defineVerb, type Verb, type VerbGroup } from './define-verb.ts'
-import { addValue, JSON_AND_API, JSON_OPTION, wholeNumber } from './parameters.ts'
+import { addValue, JSON_AND_FLEET, JSON_OPTION, wholeNumber } from './parameters.ts'
 
 /* The verbs that change nothing: they show the present state, or the effect of a change in advance. */
 
@@ -22,7 +22,7 @@ export const STATUS = defineVerb({
     '--down': 'show only endpoints that are down',
     '--check': 'exit with 1 if there is a problem; with a name or --down, if a listed endpoint is not up',
     '--follow': { help: 'print a line when user impact begins or ends', conflicts: ['all', 'check'], progress: false },
-    ...JSON_AND_API,
+    ...JSON_AND_FLEET,
   },
   examples: ['', 'fra', 'web --down', '--check'],
 }).runs(async () => (await import('../status/show-status.ts')).showStatus)
@@ -39,7 +39,7 @@ export const EXPLAIN = defineVerb({
     '--at <time>': 'explain a past answer: 03:12 or 2026-03-01T03:12 in local time, 03:12Z in UTC',
     '--code <code>': 'explain the answer that a user got, by the code from their whoami TXT query',
     ...CURRENT_OPTION,
-    ...JSON_AND_API,
+    ...JSON_AND_FLEET,
   },
   examples: [
     'www.gslb.example.com --client 198.51.100.0/24',
@@ -56,7 +56,7 @@ export const QUERY = defineVerb({
     '--server <address:port>': 'name server to ask (default: the server on this machine, or that of --api)',
     '--client <address|prefix>': 'send this client subnet (ECS)',
     '--tcp': 'use TCP',
-    ...JSON_AND_API,
+    ...JSON_AND_FLEET,
   },
   examples: ['www.gslb.example.com --client 198.51.100.0/24', 'gslb.example.com SOA --server 192.0.2.53:53'],
 }).runs(async () => (await import('../query/query-verb.ts')).query)
@@ -70,7 +70,7 @@ export const TOP = defineVerb({
   options: {
     '--span <span>': { help: 'how far to look back', choices: ['hour', 'day', 'week'], default: 'hour' },
     '--limit <count>': { help: `rows per list, at most ${LIMIT_MAX}`, parse: readLimit, default: 10 },
-    ...JSON_AND_API,
+    ...JSON_AND_FLEET,
   },
   examples: ['--span day --limit 20'],
 }).runs(async () => (await import('../status/show-top.ts')).showTop)
@@ -89,7 +89,7 @@ export const HISTORY = defineVerb({
     '--since <duration>': { help: 'how far to look back, at most 7d', default: '1d' },
     '--verdicts': 'also show health changes of single endpoints',
     '--loads': 'show the load of each site instead, by hour',
-    ...JSON_AND_API,
+    ...JSON_AND_FLEET,
   },
   examples: ['--since 2h'],
 }).runs(async () => (await import('../status/show-history.ts')).showHistory)
@@ -100,7 +100,7 @@ export const INCIDENT_LIST = defineVerb({
   options: {
     '--service <name>': 'only incidents of this service; * stands for any characters',
     '--since <duration>': { help: 'how far to look back', default: '365d' },
-    ...JSON_AND_API,
+    ...JSON_AND_FLEET,
   },
   examples: ['--service shop', '--since 30d'],
 }).runs(async () => (await import('../incident/incident-verbs.ts')).listIncidents)
@@ -109,7 +109,7 @@ export const INCIDENT_SHOW = defineVerb({
   name: 'show',
   description: 'show what an incident did to each service, who acted, and who was paged',
   arguments: { '<id>': 'id from "windrose incident list"' },
-  options: { '--markdown': { help: 'print Markdown, for a post-mortem', conflicts: ['json'] }, ...JSON_AND_API },
+  options: { '--markdown': { help: 'print Markdown, for a post-mortem', conflicts: ['json'] }, ...JSON_AND_FLEET },
   examples: ['ID', 'ID --markdown > post-mortem.md'],
 }).runs(async () => (await import('../incident/incident-verbs.ts')).showIncident)
 
@@ -135,7 +135,7 @@ export const PLAN = defineVerb({
       parse: readShare,
     },
     '--fail-if-changed': 'exit with 1 if anything differs',
-    ...JSON_AND_API,
+    ...JSON_AND_FLEET,
   },
   examples: ['new.yaml', 'new.yaml --against windrose.yaml', 'new.yaml --markdown --fail-if-moved 5%'],
 }).runs(async () => (await import('../plan/plan-verb.ts')).plan)
@@ -165,7 +165,7 @@ export const SIMULATE = defineVerb({
     '--queries <file>': 'query log, to also count the affected queries',
     '--html <file>': 'write an HTML page with world maps and tables',
     '--svg <file>': 'write the world maps as an SVG file',
-    ...JSON_AND_API,
+    ...JSON_AND_FLEET,
   },
   examples: ['--kill fra', '--candidate new.yaml --service web', '--current windrose.yaml --drain fra --html map.html'],
 }).runs(async () => (await import('../what-if/simulate-verb.ts')).simulate)
@@ -178,7 +178,7 @@ export const REPLAY = defineVerb({
   options: {
     ...CURRENT_OPTION,
     '--candidate <file>': { help: CANDIDATE_HELP, default: 'windrose.yaml' },
-    ...JSON_AND_API,
+    ...JSON_AND_FLEET,
   },
   examples: ['queries.log --candidate new.yaml', 'queries.log --current old.yaml --candidate new.yaml'],
 }).runs(async () => (await import('../what-if/replay-verb.ts')).replay)

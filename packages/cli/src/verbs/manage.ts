@@ -5,7 +5,9 @@ import {
   addValue,
   addWords,
   CONFIG_OPTION,
+  FLEET_OPTIONS,
   JSON_AND_API,
+  JSON_AND_FLEET,
   JSON_OPTION,
   NAMESPACE_OPTION,
 } from './parameters.ts'
@@ -47,7 +49,7 @@ export const ACME_PRESENT = defineVerb({
     '<name>': 'name that gets the certificate, listed in "acme" of its zone',
     '<value>': 'value of the TXT record, from the ACME client',
   },
-  options: { '--for <duration>': { help: 'remove it after this time, at most 7d', default: '1h' }, ...API_OPTIONS },
+  options: { '--for <duration>': { help: 'remove it after this time, at most 7d', default: '1h' }, ...FLEET_OPTIONS },
   examples: ['www.gslb.example.com "$CERTBOT_VALIDATION"'],
 }).runs(async () => (await import('../zone/acme-verbs.ts')).presentChallenge)
 
@@ -55,14 +57,14 @@ export const ACME_CLEANUP = defineVerb({
   name: 'cleanup',
   description: 'remove the _acme-challenge records of a name',
   arguments: { '<name>': 'name that gets the certificate', '[value]': 'only the record with this value' },
-  options: API_OPTIONS,
+  options: FLEET_OPTIONS,
   examples: ['www.gslb.example.com'],
 }).runs(async () => (await import('../zone/acme-verbs.ts')).cleanUpChallenge)
 
 export const ACME_LIST = defineVerb({
   name: 'list',
   description: 'list the _acme-challenge records that are set',
-  options: JSON_AND_API,
+  options: JSON_AND_FLEET,
   examples: [''],
 }).runs(async () => (await import('../zone/acme-verbs.ts')).listChallenges)
 

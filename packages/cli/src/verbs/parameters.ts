@@ -4,7 +4,7 @@ import { InvalidArgumentError } from 'commander'
 
 export const JSON_OPTION = { '--json': { help: 'print JSON', progress: false } } as const
 
-/** For `clientOf`. They come last in a verb's options, after `--json`. */
+/** For `clientOf`, in a verb about one machine. They come last in a verb's options, after `--json`. */
 export const API_OPTIONS = {
   '--api <url>': { help: 'control API of the server (default: the server on this machine)', env: 'WINDROSE_API' },
   '--token-file <file>': {
@@ -15,6 +15,14 @@ export const API_OPTIONS = {
 } as const
 
 export const JSON_AND_API = { ...JSON_OPTION, ...API_OPTIONS }
+
+/** The same for a verb that any server of the fleet can serve. */
+export const FLEET_OPTIONS = {
+  ...API_OPTIONS,
+  '--api <url>': { ...API_OPTIONS['--api <url>'], fallbackEnv: 'WINDROSE_API_FALLBACKS' },
+} as const
+
+export const JSON_AND_FLEET = { ...JSON_OPTION, ...FLEET_OPTIONS }
 
 export const CONFIG_OPTION = { '-c, --config <file>': { help: 'configuration file', default: 'windrose.yaml' } }
 
