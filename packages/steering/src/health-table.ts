@@ -125,3 +125,8 @@ export function cellStability(cell: number): number {
   const seconds = (cell >>> 8) & STABILITY_MAX
   return seconds === STABILITY_MAX ? Number.POSITIVE_INFINITY : seconds
 }
+
+/** Whether two cells differ at most in their stability, which changes only the TTL. */
+export function isSameState(a: number, b: number): boolean {
+  return ((a ^ b) & ~(STABILITY_MAX << 8)) === 0
+}

@@ -38,6 +38,7 @@ export {
   healthCell,
   isAbsentCell,
   isHeldCell,
+  isSameState,
   partlyDrained,
   RAMP_SHIFT,
   REJOINED,

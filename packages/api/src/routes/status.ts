@@ -46,6 +46,21 @@ const loss = () =>
     unknown: z.string().optional().describe('why the impact is unknown, and what to configure'),
   })
 
+const views = () =>
+  z.object({
+    moved: z
+      .array(
+        z.object({
+          service: z.string(),
+          vantage: z.string(),
+          from: z.array(z.string()).describe('the sites that these clients have left, although others see them up'),
+          to: z.array(z.string()).describe('the sites that they get instead'),
+        }),
+      )
+      .describe('the clients that the verdicts of their own vantage send to other sites'),
+    servicesLeftOut: count.describe('services that were not compared within a second; the next request continues'),
+  })
+
 /** A server or agent that takes part in health checks. */
 const witness = () =>
   z.object({
@@ -243,6 +258,7 @@ export const StatusBody = named('StatusBody', () =>
     problems: z.array(problem()).describe('the worst first'),
     incidents: z.array(IncidentBody()).describe('ongoing incidents, newest first'),
     losses: z.array(loss()).describe('the impact of losing each site, and of losing all stores'),
+    views: views().optional().describe('absent without health.views, in events, and up to version 0.3.0'),
     servers: z.array(KnownServerBody()).describe('all known servers, this one first'),
     agents: z.array(KnownAgentBody()),
     stores: z.array(store()),

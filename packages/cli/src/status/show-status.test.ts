@@ -1,5 +1,7 @@
 import type { EndpointBody, StatusBody } from '@windrose/api'
 import { ControlClient } from '../client/control-client.ts'
+import { withSurroundings } from '../surroundings.ts'
+import { capture } from '../testing/capture.ts'
 import { showStatus } from './show-status.ts'
 import { shortStatusText, statusText } from './status-text.ts'
 
@@ -67,6 +69,35 @@ const firstLines = (status: StatusBody): readonly string[] => statusText(status)
 
 test('status begins with "all healthy" where nothing is wrong, and with the losses that would be survived', () => {
   expect(firstLines(HEALTHY)).toEqual(['all healthy', 'survives the loss of fra or all stores'])
+})
+
+test.each([
+  [undefined, 'web, shop'],
+  ['shop', 'shop'],
+  ['mail', undefined],
+])('status --check for service %s names the clients that a view has moved, and succeeds', async (name, named) => {
+  const moved = ['web', 'shop'].map((service) => ({ service, vantage: 'eu', from: ['fra'], to: ['iad'] }))
+  const services = [{ name, endpoints: { total: 1, up: 1 } }]
+  const body = { ...HEALTHY, services, views: { moved, servicesLeftOut: 0 } }
+  const send = jest
+    .spyOn(ControlClient.prototype, 'send')
+    .mockImplementation(async ({ path }) => (path.includes('/services/') ? { endpoints: [], sites: [] } : body))
+  const [given, captured] = capture()
+  const code = await withSurroundings(given, () => showStatus({ api: API, check: true, name })).finally(() =>
+    send.mockRestore(),
+  )
+  expect([code, /^the view of eu has moved clients from fra to iad: (.*)/m.exec(captured.stdout)?.[1]]).toEqual([
+    0,
+    named,
+  ])
+})
+
+test('status says how many moves and services it leaves out', () => {
+  const moved = [...'abcdefg'].map((vantage) => ({ service: 'web', vantage, from: ['fra'], to: ['iad'] }))
+  expect(firstLines({ ...HEALTHY, views: { moved, servicesLeftOut: 3 } }).slice(6, 8)).toEqual([
+    'and 2 more moves: --json lists all',
+    'views were not compared yet for 3 services: run this again',
+  ])
 })
 
 test('status begins with a lost site, and lists its consequences under it', () => {

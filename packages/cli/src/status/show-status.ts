@@ -11,6 +11,7 @@ import type { InputOf } from '../verbs/define-verb.ts'
 import type { STATUS } from '../verbs/inspect.ts'
 import { beatTable, endpointTable, rateTable } from './endpoint-tables.ts'
 import { incidentLine, reportHint } from './incident-rows.ts'
+import { movedLines } from './moved-lines.ts'
 import { lossLines, wrongLines } from './status-summary.ts'
 import { loadTable, overrideTable, siteTable } from './status-tables.ts'
 import { shortStatusText, statusText } from './status-text.ts'
@@ -35,7 +36,8 @@ export async function showStatus(input: InputOf<typeof STATUS>): Promise<ExitCod
     const endpoints = status.endpoints.length > 0 ? endpointTable(status) : `no endpoints${down ? ' down' : ''}`
     const before = site === undefined || down ? [] : siteTexts(status, site)
     const after = service === undefined ? [] : await serviceTexts(client, service, down)
-    print([...before, endpoints, ...after].filter((text) => text !== '').join('\n\n'))
+    const moved = down ? '' : movedLines(status, service, site).join('\n')
+    print([moved, ...before, endpoints, ...after].filter((text) => text !== '').join('\n\n'))
   }
   const isHealthy = isFiltered
     ? status.endpoints.every(({ verdict }) => verdict === 'up')
@@ -94,13 +96,16 @@ async function serviceTexts(client: ControlClient, service: string, down: boolea
 
 /**
  * `windrose status --follow`: prints a line when the heading of the dashboard changes, until it is stopped. If the server does not
- * answer, the line reports that.
+ * answer, the line reports that, and the next request may go to a fallback.
  */
 async function followStatus(client: ControlClient): Promise<never> {
   for (let last = ''; ; await pause(POLL_MS)) {
     const { isHurt, heading, lead } = await client
       .call('GET /api/v1/status', { endpoints: 'off' })
-      .then(statusHeadline, unknown)
+      .then(statusHeadline, (error: Error) => {
+        client.forgetServer()
+        return unknown(error)
+      })
     if (heading !== last)
       print(`${printTime(new Date().toISOString())}  ${paint(isHurt ? 'red' : 'green', heading)} ${lead}`)
     last = heading

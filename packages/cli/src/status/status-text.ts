@@ -5,6 +5,7 @@ import { age, paint } from '../output.ts'
 import { printTime } from '../times.ts'
 import { endpointTable } from './endpoint-tables.ts'
 import { reportHint } from './incident-rows.ts'
+import { movedLines } from './moved-lines.ts'
 import { lossLines, wrongLines } from './status-summary.ts'
 import { fleetTables, loadTable, overrideTable, siteTable } from './status-tables.ts'
 
@@ -53,6 +54,7 @@ function summaryText(status: StatusBody): string {
   const wrong = wrongLines(status)
   return [
     ...(wrong.length > 0 ? wrong : [paint('green', 'all healthy')]),
+    ...movedLines(status),
     ...lossLines(status),
     ...status.incidents.map(reportHint),
   ].join('\n')

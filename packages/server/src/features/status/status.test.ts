@@ -1,5 +1,6 @@
 import type { StatusBody } from '@windrose/api'
 import { Verdict } from '@windrose/steering'
+import { SharedMemory } from '../../../../store/src/testing/memory-store.ts'
 import { openApi, type TestApi } from '../../testing/control-api.ts'
 import { CONFIG, openFixture, type ServerFixture } from '../../testing/server.ts'
 import { listEndpoints } from './endpoints.ts'
@@ -87,4 +88,21 @@ test('the setup shows an error in the own file that no reload has seen, until it
   expect((await api.get('/api/v1/setup')).json().isOwnFileValid).toBe(false)
   server.writeConfig(CONFIG)
   expect((await api.get('/api/v1/setup')).json().isOwnFileValid).toBe(true)
+})
+
+test('the status names the clients of a vantage that alone cannot reach their site', async () => {
+  const config = `${CONFIG}health: { vantages: { fra: { areas: [europe] }, iad: { areas: [north-america] } } }`
+  const memory = new SharedMemory()
+  const both = [await openFixture(config, { memory }), await openFixture(config, { memory, name: 'ns2' })]
+  const asked = await openApi(both[0])
+  const moved = async () => {
+    for (let beat = 0; beat < 5; beat++) for (const { fleet } of both) await fleet.beat()
+    return (await asked.get('/api/v1/status')).json().views.moved
+  }
+  for (const one of both) for (const address of ['192.0.2.1', '192.0.2.2']) await one.report(address, Verdict.up)
+  const before = await moved()
+  await both[1].report('192.0.2.1', Verdict.down)
+  const after = await moved()
+  for (const one of [asked, ...both]) await one.close()
+  expect([before, after]).toEqual([[], [{ service: 'web', vantage: 'iad', from: ['fra'], to: ['iad'] }]])
 })

@@ -7,6 +7,7 @@ import type { IncidentTracker } from '../incidents/incident-tracker.ts'
 import { shareDashboardUrl } from './dashboard-url.ts'
 import { type EndpointChoice, listEndpoints } from './endpoints.ts'
 import { addEventsRoute } from './events-route.ts'
+import { MovedClients } from './moved-clients.ts'
 import { addServiceRoutes } from './service-routes.ts'
 import { addSetupRoute } from './setup.ts'
 import { buildSummary, printControl, type Summary } from './summary.ts'
@@ -24,18 +25,21 @@ export function startStatus(server: Server, incidents: IncidentTracker): Status 
   const { routes, served } = server
   const dashboards = shareDashboardUrl(server)
   const summary = (control: string): Summary => buildSummary(server, incidents.open, dashboards, control)
+  const movedClients = new MovedClients(server.host.clock)
   addServiceRoutes(server)
   addSetupRoute(server)
   addEventsRoute(server, incidents, summary)
 
   routes.add('GET /api/v1/status', async ({ endpoints, service, verdict }, { request, reply }) => {
+    const views = await movedClients.list(server.fleet.endpointIndex)
     const { services } = served.current.compiled.configuration
     if (service !== undefined && !services.some(({ name }) => name === service)) {
       throw new ApiError(404, `no service "${service.slice(0, 100)}"`)
     }
     reply.type('application/json; charset=utf-8')
     const control = printControl(request.socket)
-    return Readable.from(streamStatus(server, () => summary(control), { service, verdict, limit: LIMITS[endpoints] }))
+    const head = (): Summary => ({ ...summary(control), views })
+    return Readable.from(streamStatus(server, head, { service, verdict, limit: LIMITS[endpoints] }))
   })
   return { summary }
 }
