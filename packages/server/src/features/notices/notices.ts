@@ -1,4 +1,5 @@
 import { statusHeadline } from '@windrose/api'
+import { within } from '@windrose/system'
 import type { Metric } from '../../core/metrics/metric.ts'
 import type { Server } from '../../core/server.ts'
 import type { HistoryLine } from '../history/history-files.ts'
@@ -38,9 +39,13 @@ export function startNotices(
   const notifier = new Notifier(server, new AlertWatch(server.fleet, server.id), reporting, receivers)
   keepSentNotices(server, history, notifier)
   incidents.follow((all) => notifier.poll(all))
+  // The next process would send a notice again whose response this one has not seen.
+  server.lifecycle.onStop(() => within(server.host.clock, RESPONSE_MS, notifier.settled()))
   server.metrics.add(NOTICE_METRICS, notifier)
   return notifier
 }
+
+const RESPONSE_MS = 1000
 
 type SentLine = HistoryLine & { readonly kind: 'told'; readonly told: unknown }
 

@@ -50,6 +50,7 @@ export class Notifier {
   /** By the keys of `sent`. */
   readonly #topics = new Map<string, Topic>()
   readonly #receivers: Pick<Receivers, 'send'>
+  readonly #sending = new Set<Promise<void>>()
   #isRecalling = false
 
   constructor(
@@ -111,9 +112,21 @@ export class Notifier {
         const confirmed = isNews ? alert.canConfirm(topic.harms.news) : undefined
         const seenFrom = confirmed ?? (this.#repeats(target, key, alert) ? alert.canConfirm(undefined) : undefined)
         if (seenFrom !== undefined)
-          void this.#deliver({ target, key, topic, alert, seenFrom, hasOldServer, isPending: confirmed !== undefined })
+          this.#track(
+            this.#deliver({ target, key, topic, alert, seenFrom, hasOldServer, isPending: confirmed !== undefined }),
+          )
       }
     }
+  }
+
+  /** Resolves when the notices that are on their way have been accepted or refused. */
+  async settled(): Promise<void> {
+    await Promise.all(this.#sending)
+  }
+
+  #track(sending: Promise<void>): void {
+    this.#sending.add(sending)
+    void sending.finally(() => this.#sending.delete(sending))
   }
 
   /** A server repeats only what it agrees with: otherwise one would fire the alert that another has just ended. */
