@@ -67,7 +67,7 @@ export const SECONDARIES: object = { allow: [`${printAddress(SECONDARY)}/32`] }
 
 function printRecord({ owner, rtype, rdata }: Rr): readonly string[] {
   const label = printName(owner).slice(0, -ZONE.length - 2)
-  if (rtype === Rtype.A) return [`${label} ${printAddress(rdata)}`]
+  if (rtype === Rtype.A || rtype === Rtype.AAAA) return [`${label} ${printAddress(rdata)}`]
   return rtype === Rtype.TXT ? [`${label} ${Buffer.from(rdata.subarray(1))}`] : []
 }
 

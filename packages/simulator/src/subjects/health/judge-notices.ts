@@ -99,11 +99,13 @@ export class NoticeJudge {
     }
     const claimed = /is up again for (.*?), (after|and) /.exec(text)?.[1]?.split(', ') ?? []
     const unseen = incident.services.find(({ service }) => {
-      const listed = status?.endpoints.filter((one) => one.service === service && one.site === subject)
+      const { pools } = (this.#services[service] ?? {}) as { pools?: Record<string, { service?: string }> }
+      const owner = pools?.[subject]?.service ?? service
+      const listed = status?.endpoints.filter((one) => one.service === owner && one.site === subject)
       const addresses = listed?.map(({ target }) => target)
       // The addresses of an alias are not listed.
       if (addresses === undefined || addresses.some((address) => !this.#addresses.includes(address))) return false
-      return claimed.includes(service) && !world.outside.reporting.has(service) && !sees(members, addresses, 'success')
+      return claimed.includes(service) && !world.outside.reporting.has(owner) && !sees(members, addresses, 'success')
     })
     return unseen && `nobody has seen an endpoint of ${unseen.service} up there`
   }

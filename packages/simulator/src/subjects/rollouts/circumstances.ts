@@ -30,10 +30,16 @@ export class Circumstances {
     const keepsStore = stores.some((store) => states.every((state) => state.reachesStore(first.member, store)))
     const runsSince = this.#hearing.sureSince(first, first)
     // A start lasts until the server has read all its stores.
-    const isStillReading = this.#world.network.episodes.some(
-      ({ fault, from, to }) =>
-        fault.kind === 'slow' && from < runsSince + STARTING_MS && to > this.#sentAt - STARTING_MS,
-    )
+    const earlier = this.#world.network.statesSince(runsSince, this.#sentAt - REJOIN_MS)
+    const isUnread = (store: Member): boolean =>
+      states.some((state) => state.reachesStore(first.member, store)) &&
+      !earlier.some((state) => state.reachesStore(first.member, store) && !state.has('frozen', store.name))
+    const isStillReading =
+      stores.some(isUnread) ||
+      this.#world.network.episodes.some(
+        ({ fault, from, to }) =>
+          fault.kind === 'slow' && from < runsSince + STARTING_MS && to > this.#sentAt - STARTING_MS,
+      )
     return runsSince < this.#sentAt - STARTING_MS && !isStillReading && (keepsStore || !stores.some(hasLost))
   }
 

@@ -125,7 +125,7 @@ export class OutcomeJudge {
       label !== undefined &&
       this.#history.steps.some(
         ({ atMs, text }) =>
-          atMs > sentAt - RACE_MS && atMs < (end?.at ?? sentAt + ROLLOUT_MS) && text.includes(` ${label} `),
+          atMs > sentAt - RACE_MS && atMs < (end?.at ?? sentAt + ROLLOUT_MS) && ` ${text}`.includes(` ${label} `),
       )
     )
   }

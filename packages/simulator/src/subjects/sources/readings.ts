@@ -1,5 +1,4 @@
 import type { ServerMachine } from '../../host/server-machine.ts'
-import type { Network } from '../../world/network.ts'
 import { hasHad, type Moment } from './hearing.ts'
 
 /** The addresses that a server would read in a file or at an SRV name; undefined if it cannot read them. */
@@ -60,8 +59,10 @@ export class Readings {
 
 /** ES14: a server that reaches a store again may find an old list there, and keeps it until it knows who else is alive. */
 export function hasJustFoundStore({ world: { network, layout }, now }: Moment, { member }: ServerMachine): boolean {
-  const reaches = (state: Network): boolean => layout.stores.some((store) => state.reachesStore(member, store))
-  return reaches(network) && !network.statesSince(now - SETTLE_MS).every(reaches)
+  const states = network.statesSince(now - SETTLE_MS)
+  return layout.stores.some(
+    (store) => network.reachesStore(member, store) && !states.every((state) => state.reachesStore(member, store)),
+  )
 }
 
 /** The servers whose readings a server surely has, and those whose readings it may have. It is among them itself. */

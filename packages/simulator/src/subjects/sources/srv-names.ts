@@ -19,7 +19,7 @@ import {
   type PoolOptions,
   printList,
 } from './pool.ts'
-import { type Reading, Readings, SETTLE_MS, votersOf } from './readings.ts'
+import { hasJustFoundStore, type Reading, Readings, SETTLE_MS, votersOf } from './readings.ts'
 
 const MANNERS = [
   'says NXDOMAIN',
@@ -146,6 +146,7 @@ export class SrvName {
     const wins = (wanted: string): boolean => always(has(wanted)) >= Math.max(1, ever(lacks(wanted)))
     const listed = this.#listed.get(server.process) ?? new Set()
     this.#listed.set(server.process, listed)
+    if (ever(lacks(address)) > 0 && hasJustFoundStore(moment, server)) return void listed.delete(address)
     if (wins(address) || (listed.has(address) && ever((reading) => reading?.includes(address) === false) === 0)) {
       listed.add(address)
       return 'listed'
