@@ -1,3 +1,4 @@
+import { setTimeout as pause } from 'node:timers/promises'
 import { Rcode } from '@windrose/dns'
 import { UdpClient } from '../support/udp-client.ts'
 import { type Endpoint, type Inventory, type RecordType, ZONE } from './inventory.ts'
@@ -60,4 +61,32 @@ export async function askAs(
       endpoints: endpoints.filter(({ address }) => addresses.includes(address)),
     }
   })
+}
+
+/** When a service was last answered with a site: between `from` and `to`, in epoch milliseconds. */
+export type Departures = Map<string, { from: number; to?: number }>
+
+/** Asks a name server again and again. The returned function ends that. */
+export function watchDepartures(
+  inventory: Inventory,
+  clients: readonly Client[],
+  site: string,
+  at: string,
+): () => Promise<Departures> {
+  const departures: Departures = new Map()
+  let isWatching = true
+  const watching = (async () => {
+    for (; isWatching; await pause(500)) {
+      const from = Date.now()
+      const answers = await askAs(inventory, clients, at)
+      for (const known of departures.values()) known.to ??= Date.now()
+      for (const { service, endpoints } of answers)
+        if (endpoints.some((one) => one.pool === `${service}/${site}`)) departures.set(service, { from })
+    }
+    return departures
+  })()
+  return () => {
+    isWatching = false
+    return watching
+  }
 }

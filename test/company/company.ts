@@ -17,6 +17,8 @@ export interface Page {
   readonly kind: string
   readonly subject: string
   readonly text: string
+  /** Release bcc11872 sends none. */
+  readonly harms?: readonly { readonly kind: string; readonly service: string; readonly isNew: boolean }[]
   readonly incident: IncidentBody
 }
 

@@ -1,5 +1,5 @@
 import { setTimeout as pause } from 'node:timers/promises'
-import type { StatusBody } from '@windrose/api'
+import type { IncidentReportBody, StatusBody } from '@windrose/api'
 import { ControlClient } from '../../packages/cli/src/client/control-client.ts'
 import type { Machine } from '../manual/lab/machine.ts'
 import { eventually } from '../support/processes.ts'
@@ -28,6 +28,13 @@ export class FleetApi {
       const [{ status }] = await Promise.allSettled([send(this.#clients.get(name)!)])
       if (status === 'fulfilled') return
     }
+  }
+
+  /** The report of the first incident of a service at a site, as the server at the site `from` has it. */
+  async report(from: string, service: string, site: string): Promise<IncidentReportBody | undefined> {
+    const { call } = this.#clients.get(from)!
+    const id = (await call('GET /api/v1/incidents', { service })).incidents.findLast((one) => one.site === site)?.id
+    return id === undefined ? undefined : call('GET /api/v1/incidents/{id}', { id })
   }
 
   /** The status of each server that answers. All callers share one request, since a hundred pools may be deployed at once. */

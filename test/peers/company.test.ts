@@ -1,6 +1,6 @@
 /** A day at examples/company, as its clients see it through Unbound. The tests are its phases, and run in order. */
 import { setTimeout as pause } from 'node:timers/promises'
-import { type Answer, askAs, type Client, listClients } from '../company/clients.ts'
+import { type Answer, askAs, type Client, type Departures, listClients, watchDepartures } from '../company/clients.ts'
 import { Company } from '../company/company.ts'
 import { readInventory, SITES } from '../company/inventory.ts'
 import { Lab } from '../manual/lab/lab.ts'
@@ -34,6 +34,8 @@ describeAsRoot('the company, with one server of bcc11872', () => {
   let lab: Lab
   let company: Company
   let usual: Answer[]
+  let fire: { from: number; to: number; pagesBefore: number }
+  let stopWatching: (() => Promise<Departures>) | undefined
 
   const isLiving = ({ addresses }: Answer): boolean =>
     addresses.length > 0 && addresses.every((address) => company.conditionAt(address) === 'healthy')
@@ -67,6 +69,7 @@ describeAsRoot('the company, with one server of bcc11872', () => {
   }, LONG_MS)
 
   afterAll(async () => {
+    await stopWatching?.()
     await company.close()
     await lab.close()
   })
@@ -116,8 +119,12 @@ describeAsRoot('the company, with one server of bcc11872', () => {
   test(
     'after Frankfurt has burnt, every client who can have a living address has one',
     async () => {
-      await company.burn('fra')
       const lucky = clients.filter((one) => !needsFrankfurt(one))
+      const watched = lucky.filter(({ service }) => !SPREAD.includes(service) && mustStay(`${service}/fra`))
+      stopWatching = watchDepartures(inventory, watched, 'fra', SITES[1]!.ipv4)
+      const [from, pagesBefore] = [Date.now(), company.pages().length]
+      await company.burn('fra')
+      fire = { from, to: Date.now(), pagesBefore }
       // Pushes that cannot arrive are not votes, so only the probed endpoints are sure to go down.
       const probed = company
         .select('fra')
@@ -158,4 +165,55 @@ describeAsRoot('the company, with one server of bcc11872', () => {
       (pools) => pools.every((pool) => pool === 'web/iad'),
     )
   })
+
+  test('the pages of the fire name every service, and the clients without an address', async () => {
+    const services = new Set(company.select('fra').map(({ endpoint }) => endpoint.service))
+    const wanted = [...services].flatMap((service) => (mustStay(`${service}/fra`) ? `down ${service}` : []))
+    const findUntold = (): string[] => {
+      const pages = company
+        .pages()
+        .slice(fire.pagesBefore)
+        .filter(({ subject }) => subject === 'fra')
+      const told = pages.flatMap(({ harms = [] }) =>
+        harms.flatMap(({ kind, service, isNew }) => (isNew ? `${kind} ${service}` : [])),
+      )
+      return [...wanted, 'no_address wiki', 'no_address payments'].filter((harm) => !told.includes(harm))
+    }
+    await eventually(
+      async () => findUntold(),
+      (untold) => untold.length === 0,
+    )
+  })
+
+  test(
+    'the report has the times that the clients saw, also on the server that burnt',
+    async () => {
+      const departures = [...(await stopWatching!())]
+      expect(departures.length).toBeGreaterThan(15)
+      await company.rebuild('fra')
+      const findWrong = async (server: string): Promise<string[]> => {
+        const report = await company.fleet.report(server, 'web', 'fra').catch(() => undefined)
+        return departures.flatMap(([service, seen]) => {
+          const outages = report?.services.find((one) => one.service === service)?.outages ?? []
+          const isRight = outages.some(
+            ({ began, left, ended }) => ended && left && meets(began, fire) && meets(left, seen),
+          )
+          return isRight
+            ? []
+            : `${service}: ${JSON.stringify({ outages, seen: new Date(seen.from), fire: new Date(fire.from) })}`
+        })
+      }
+      for (const server of ['iad', 'fra'])
+        await eventually(
+          () => findWrong(server),
+          (wrong) => wrong.length === 0,
+        )
+    },
+    LONG_MS,
+  )
 })
+
+/** Whether the bounds in a report come within 2 s of a time that was seen. */
+function meets({ earliest, latest }, { from, to = Number.POSITIVE_INFINITY }): boolean {
+  return Date.parse(earliest) <= to + 2000 && Date.parse(latest) >= from - 2000
+}

@@ -200,3 +200,51 @@ test('a server that is stopping begins no incident', async () => {
   await clock.advance(2000)
   expect(server.incidents.all.map(({ site }) => site)).toEqual(['fra'])
 })
+
+test('a report has who lost their last address and who did what, and the list finds it by service and time', async () => {
+  const server = await loseTwoServices(0)
+  const api = await openApi(server)
+  closing.push(() => api.close())
+  await clock.advance(10_000)
+  await server.report('192.0.2.6', Verdict.down)
+  const target = { kind: 'site', site: 'fra' }
+  await server.fleet.override({
+    id: 'o1',
+    target,
+    action: 'drain',
+    reason: 'fire',
+    author: 'alice',
+    createdAt: clock.wallMs(),
+  })
+  await clock.advance(2000)
+  await server.report('192.0.2.6', Verdict.up)
+  await clock.advance(2000)
+  const list = async (query) => (await api.get(`/api/v1/incidents?${query}`)).json().incidents
+  const sitesOf = async (query) => (await list(query)).map(({ site }) => site)
+  expect([
+    await sitesOf('service=a*'),
+    await sitesOf('service=web'),
+    await sitesOf('from=2099-01-01T00:00:00Z'),
+  ]).toEqual([['iad', 'fra'], ['fra'], ['fra']])
+  const [{ id }] = await list('service=web')
+  expect((await api.get(`/api/v1/incidents/${id}`)).json()).toMatchObject({
+    upAt: null,
+    services: [
+      {
+        service: 'api',
+        unserved: [{ clients: 'api', ended: { latest: expect.any(String) } }],
+        outages: [{ ended: null }],
+      },
+      { service: 'web', unserved: [], outages: [{ isPartial: true }] },
+    ],
+    actions: [{ by: 'alice', text: 'drain of site:fra made: fire' }],
+  })
+  expect((await api.get('/api/v1/incidents/fra-1')).json()).toMatchObject({ status: 404 })
+})
+
+test('a server knows when it was not running', async () => {
+  const server = await open('ns1', new SharedMemory())
+  const from = clock.wallMs()
+  const { history } = await restart(server, 3_600_000)
+  expect(await history.running.gaps(history.week)).toEqual([{ from, to: from + 3_600_000 }])
+})

@@ -113,3 +113,17 @@ test('a site that is down and is forced up was forced, and is not up again', asy
   await server.fleet.override({ ...FORCED, action: 'up' })
   expect(incidentText(printIncident(poll()[0]))).toMatch(/^site fra was forced up for web, after/)
 })
+
+test.each([
+  ['fails', (server) => server.see('down', 'down'), ['iad true', 'fra false']],
+  [
+    'is forced down',
+    ({ fleet }) => fleet.override({ ...FORCED, target: { kind: 'site', site: 'iad' } }),
+    ['fra false'],
+  ],
+])('when the last healthy site %s, only a failure pages for the clients, and only once', async (_, lose, causes) => {
+  const { server, poll } = await loseFra()
+  await server.pass(10)
+  await lose(server)
+  expect(poll().map(({ site, services: [{ unserved }] }) => `${site} ${unserved[0].isCause}`)).toEqual(causes)
+})

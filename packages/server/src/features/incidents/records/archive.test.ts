@@ -1,0 +1,112 @@
+import { basename } from 'node:path'
+import { at, recordAt } from '../../../testing/incident-records.ts'
+import { Archive, RECORDS_MAX } from './archive.ts'
+import { RecordExchange } from './record-exchange.ts'
+
+async function open(files = new Map()) {
+  const warnings = []
+  const disk = {
+    list: async () => [...files.keys()],
+    read: async (path) => files.get(basename(path)),
+    makePrivateFolder: async () => undefined,
+    replace: async (path, text) => files.set(basename(path), text),
+    remove: async (path) => files.delete(basename(path)),
+  }
+  const archive = new Archive({
+    host: { disk },
+    stateDir: '/state',
+    log: { warn: ({ event }) => warnings.push(event) },
+  })
+  await archive.load()
+  return { archive, files, disk, warnings }
+}
+
+const idsOf = ({ all }) => all.map(({ id }) => id).sort()
+const large = (left, length) => recordAt('ns1', { left, reason: 'x'.repeat(length) })
+
+test('the latest copy of each record outlasts a restart, also beside a damaged file', async () => {
+  const { archive, files } = await open()
+  for (const saved of [10, 30, 20]) archive.put(recordAt('ns1', { saved }))
+  await archive.flush()
+  const next = await open(files.set('damaged.json', '{"format":1'))
+  expect([next.archive.all.map(({ savedAt }) => savedAt), next.warnings]).toEqual([[at(30)], ['state_unreadable']])
+})
+
+test('a record is written when a full disk has room again', async () => {
+  const { archive, files, disk, warnings } = await open()
+  jest.spyOn(disk, 'replace').mockRejectedValueOnce(new Error('no space'))
+  archive.put(recordAt('ns1'))
+  await archive.flush()
+  expect([files.size, warnings]).toEqual([0, ['history_not_written']])
+  await archive.flush()
+  expect(files.size).toBe(1)
+})
+
+test('records are kept for a year, and for longer while the clock is in doubt', async () => {
+  const { archive, files } = await open()
+  archive.put(recordAt('ns1'))
+  const sizes = []
+  for (const time of [at(365 * 86_400), undefined, at(367 * 86_400)]) {
+    archive.prune(time)
+    await archive.flush()
+    sizes.push(files.size)
+  }
+  expect([sizes, archive.isFull]).toEqual([[1, 1, 0], false])
+})
+
+test.each([
+  ['size', 33, 1_040_000],
+  ['number', RECORDS_MAX + 1, 1],
+])('the oldest record goes when the archive passes its %s', async (_, count, length) => {
+  const { archive } = await open()
+  for (let left = count; left > 0; left--) archive.put(large(left, length))
+  archive.prune(at(count))
+  expect([archive.all.length, archive.horizon, archive.isFull]).toEqual([count - 1, at(1), true])
+})
+
+/** Lets archives exchange records for 20 beats. Returns the bodies that each has published. */
+function exchange(...archives) {
+  const published = archives.map(() => [])
+  const [readers, shelves] = [[], []]
+  const fleets = archives.map((_, own) => {
+    const publish = (body) => {
+      published[own].push(body)
+      shelves[own] = readers[own].read(JSON.parse(JSON.stringify(body)))
+      for (const [other, { onReceived }] of readers.entries()) if (other !== own) onReceived(shelves[own])
+    }
+    const share = (_name, options) => readers.push(options) && { publish, of: (key) => shelves[key] }
+    return {
+      beats: 0,
+      parts: { share },
+      peers: [...archives.keys()].flatMap((key) => (key === own ? [] : { key, isAlive: true })),
+    }
+  })
+  const exchanges = archives.map((archive, i) => new RecordExchange(fleets[i], archive))
+  for (let beat = 0; beat < 20; beat++) {
+    for (const fleet of fleets) fleet.beats = beat
+    for (const one of exchanges) one.beat()
+  }
+  return published
+}
+
+test('a new server gets all records in pieces, and then the stores hold none', async () => {
+  const [{ archive: old }, { archive: fresh }] = [await open(), await open()]
+  for (let left = 1; left <= 10; left++) old.put(large(left, 300_000))
+  const [bodies] = exchange(old, fresh)
+  expect(idsOf(fresh)).toEqual(idsOf(old))
+  expect(bodies.map(({ offered }) => offered.length)).toEqual([0, 2, 2, 2, 2, 2, 0])
+})
+
+test('a server gets no record that is too old for it, too large, malformed or of a wrong clock, but all others', async () => {
+  const [{ archive: old }, { archive: other }] = [await open(), await open()]
+  other.horizon = at(1)
+  const refused = [
+    large(1, 1),
+    large(3, 9_000_000),
+    { ...large(4, 600_000), format: 2 },
+    { ...large(5, 1), isClockWrong: true },
+  ]
+  for (const record of [...refused, large(2, 1)]) old.put(record)
+  exchange(old, other)
+  expect(idsOf(other)).toEqual(['fra-2'])
+})
