@@ -30,6 +30,7 @@ export const PROBLEMS = {
   state_not_saved: 'Free disk space, or fix the permissions or the disk of the state directory.',
   sources_not_saved: 'Free disk space in the state directory, or repair its disk.',
   tokens_unusable: 'Fix the token file. The token in the state directory still works.',
+  receiver_unusable: 'Repair the receiver or its files, then test it on that server: windrose notify test',
   migration_failed: 'Recreate the missing overrides, then restart this server.',
   key_ends: 'Create the next key: windrose keys dnssec rollover',
   zone_not_refreshed: 'Check the primary and the network to it. The last copy is still served.',

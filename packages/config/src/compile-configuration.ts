@@ -112,7 +112,7 @@ export function compileConfiguration(
       isAlongCables: settings.geo.distance !== 'great_circle',
     },
     control,
-    notify: compileNotify(compilation),
+    notify: compileNotify(compilation, { services, templates }),
     server: compileServer(
       compilation,
       transfers,

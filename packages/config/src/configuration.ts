@@ -188,6 +188,12 @@ export type NotifyTarget = NotifyAddress & {
   readonly services?: readonly string[]
 }
 
+/** A file that is read for each notice: its absolute path, and its text when the configuration was read. */
+export interface ReceiverFile {
+  readonly file: string
+  readonly text: string | undefined
+}
+
 type NotifyAddress =
   | {
       readonly kind: 'url'
@@ -196,7 +202,11 @@ type NotifyAddress =
       readonly urlFile?: string
       /** What that file had when the configuration was read. A notice must get out even if the disk hangs. */
       readonly loadedUrl?: string | undefined
-      readonly format: 'json' | 'slack' | 'alertmanager'
+      readonly format: 'json' | 'slack' | 'alertmanager' | 'pagerduty' | 'teams'
+      /** The routing key of PagerDuty. */
+      readonly routingKey?: ReceiverFile
+      /** The only authorities that may have signed the receiver's certificate. */
+      readonly ca?: ReceiverFile
       /** Added to every alert of the format `alertmanager`. */
       readonly labels?: Readonly<Record<string, string>>
     }

@@ -11,6 +11,7 @@ export type {
   ControlConfiguration,
   GeoConfiguration,
   NotifyTarget,
+  ReceiverFile,
   Site,
   ZoneSummary,
 } from './configuration.ts'
@@ -82,3 +83,4 @@ export type { Secondaries } from './zones/compile-secondaries.ts'
 export type { Primary } from './zones/compile-transfer.ts'
 export type { UpdateRule } from './zones/compile-updates.ts'
 export { readTsigKey } from './zones/tsig-key.ts'
+export { type ReceiverValue, readAuthorities, readReceiverUrl, readRoutingKey } from './process/receiver-values.ts'

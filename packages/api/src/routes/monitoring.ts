@@ -2,7 +2,7 @@ import * as z from 'zod'
 import type { Routes } from '../route.ts'
 import { ReadyBody } from './status.ts'
 
-/** Routes for supervisors, Prometheus and generators of clients. */
+/** Routes for supervisors, Prometheus, pagers and generators of clients. */
 export const MONITORING_ROUTES = {
   'GET /livez': {
     summary: 'Liveness probe',
@@ -33,5 +33,28 @@ export const MONITORING_ROUTES = {
     summary: 'Get this OpenAPI document',
     role: 'read',
     output: () => z.record(z.string(), z.unknown()),
+  },
+  'POST /api/v1/notify/test': {
+    summary: 'Send a test message and its end to the receivers of this server',
+    role: 'administer',
+    input: z.strictObject({
+      commands: z.boolean().default(false).describe('true or false: whether to run the receivers that are commands'),
+      holdSeconds: z.int().min(0).max(300).default(0).describe('seconds between the message and its end, from 0 to 300'),
+    }),
+    output: () =>
+      z.object({
+        server: z.string().describe('the server that sent the messages, as vantage/name'),
+        receivers: z
+          .array(
+            z.object({
+              receiver: z.string().describe('its command, the file of its secret, or the host of its URL'),
+              format: z.string().describe('its format, or "command"'),
+              result: z.enum(['accepted', 'failed', 'skipped']).describe('skipped: a command that was not run'),
+              reason: z.string().nullable().describe('why it failed'),
+            }),
+          )
+          .describe('in the order of "notify"'),
+      }),
+    errors: [409],
   },
 } as const satisfies Routes

@@ -1,7 +1,7 @@
 import { SHELL_SCRIPTS } from '../completion/shell-scripts.ts'
 import { print } from '../output.ts'
-import { defineVerb, type VerbGroup } from './define-verb.ts'
-import {
+import {type Verb, defineVerb, type VerbGroup } from './define-verb.ts'
+import {wholeNumber,
   API_OPTIONS,
   addValue,
   addWords,
@@ -211,4 +211,18 @@ export const UPGRADE = defineVerb({
   examples: [''],
 }).runs(async () => (await import('../serve/upgrade-verb.ts')).upgrade)
 
-export const RUN_SERVER: VerbGroup = { heading: 'Run a server:', verbs: [SERVE, AGENT, KUBERNETES, RELOAD, UPGRADE] }
+export const NOTIFY_TEST = defineVerb({
+  name: 'test',
+  summary: 'send a test message to the receivers',
+  description: 'make one server send a marked message and its end to each receiver, and show the results',
+  options: {
+    '--commands': 'also run the receivers that are commands',
+    '--hold <seconds>': { help: 'keep the test alert open this long, at most 300', parse: wholeNumber, default: 0 },
+    ...JSON_AND_API,
+  },
+  examples: ['', '--commands --hold 60'],
+}).runs(async () => (await import('../serve/notify-verb.ts')).testReceivers)
+
+const NOTIFY: Verb = { name: 'notify', description: 'test the receivers of notifications', verbs: [NOTIFY_TEST] }
+
+export const RUN_SERVER: VerbGroup = { heading: 'Run a server:', verbs: [SERVE, AGENT, KUBERNETES, RELOAD, UPGRADE, NOTIFY] }

@@ -2,42 +2,89 @@ import { accessSync, constants } from 'node:fs'
 import { resolve } from 'node:path'
 import { reasonOf } from '@windrose/system'
 import { type Compilation, report, reportAtKey, reportError } from '../compilation.ts'
-import type { NotifyTarget } from '../configuration.ts'
-import { readSecretFile } from '../files/own-file.ts'
+import type { Configuration, NotifyTarget, ReceiverFile } from '../configuration.ts'
+import { readOwnFile, readSecretFile } from '../files/own-file.ts'
 import { relativeFile } from '../files/relative-file.ts'
 import type { DocumentPath } from '../yaml/document-path.ts'
 import { sourceOf } from '../yaml/source-document.ts'
+import { matchGlob } from '@windrose/health'
+import { type ReceiverValue, readAuthorities, readReceiverUrl, readRoutingKey } from './receiver-values.ts'
+
+type Entry = Compilation['settings']['notify'][number]
+type Known = Pick<Configuration, 'services' | 'templates'>
 
 /** Where messages about incidents are sent. */
-export function compileNotify(compilation: Compilation): readonly NotifyTarget[] {
+export function compileNotify(compilation: Compilation, known: Known): readonly NotifyTarget[] {
   return compilation.settings.notify.flatMap((entry, i): NotifyTarget[] => {
     const path = ['notify', i]
-    const { url, url_file: urlFile, command, format, labels } = entry
-    if ([url, urlFile, command].filter((one) => one !== undefined).length !== 1) {
+    const { url, url_file: urlFile, command, format, labels, services } = entry
+    const addresses = [url, urlFile, command].filter((one) => one !== undefined).length
+    if (addresses > 1 || (addresses === 0 && format !== 'pagerduty')) {
       reportError(compilation, path, 'expected either "url", "url_file" or "command"')
       return []
     }
     if (labels !== undefined) checkLabels(compilation, [...path, 'labels'], labels, format)
-    if (command !== undefined) {
-      if (format === undefined) return [{ kind: 'command', command: findCommand(compilation, path, command) }]
-      const message = '"format" is for URLs: a command gets JSON'
-      reportAtKey(compilation, { severity: 'error', path: [...path, 'format'], message })
-      return []
-    }
-    const shared = { kind: 'url', format: format ?? 'json', ...(labels === undefined ? {} : { labels }) } as const
-    if (urlFile !== undefined) {
-      const { file, text } = readSecretFile(compilation, [...path, 'url_file'], urlFile)
-      return [{ ...shared, urlFile: file, loadedUrl: text }]
-    }
-    if (/^https?:$/.test(URL.parse(url!)?.protocol ?? '')) return [{ ...shared, url: url! }]
-    reportError(
-      compilation,
-      [...path, 'url'],
-      'invalid URL: expected http:// or https://',
-      'for example https://hooks.example.com/oncall',
-    )
-    return []
+    checkKeys(compilation, path, entry)
+    warnOfUnmatched(compilation, [...path, 'services'], services ?? [], known)
+    const target: NotifyTarget =
+      command === undefined
+        ? compileUrl(compilation, path, entry)
+        : { kind: 'command', command: findCommand(compilation, path, command) }
+    return [{ ...target, ...(services && { services }) }]
   })
+}
+
+function compileUrl(compilation: Compilation, path: DocumentPath, entry: Entry): NotifyTarget {
+  const load = (key: keyof Entry & `${string}_file`, read: (text: string) => ReceiverValue): ReceiverFile | undefined => {
+    const name = entry[key]
+    if (name === undefined) return undefined
+    const loaded = (key === 'ca_file' ? readOwnFile : readSecretFile)(compilation, [...path, key], name)
+    const found = loaded.text === undefined ? undefined : read(loaded.text)
+    // A broken pager must not keep a name server from starting.
+    if (found !== undefined && 'problem' in found)
+      report(compilation, { severity: 'warning', path: [...path, key], message: `${loaded.file}: ${found.problem}` })
+    return loaded
+  }
+  const { url = PAGERDUTY_URL, format = 'json', labels } = entry
+  const read = readReceiverUrl(url)
+  if ('problem' in read) reportError(compilation, [...path, 'url'], read.problem, 'for example https://hooks.example.com/oncall')
+  const inFile = load('url_file', readReceiverUrl)
+  const routingKey = load('routing_key_file', readRoutingKey)
+  const ca = load('ca_file', readAuthorities)
+  return {
+    kind: 'url',
+    format,
+    ...(inFile === undefined ? { url } : { urlFile: inFile.file, loadedUrl: inFile.text }),
+    ...(labels && { labels }),
+    ...(routingKey && { routingKey }),
+    ...(ca && { ca }),
+  }
+}
+
+const PAGERDUTY_URL = 'https://events.pagerduty.com/v2/enqueue'
+
+/** Refuses keys that do not go together. */
+function checkKeys(compilation: Compilation, path: DocumentPath, entry: Entry): void {
+  const refuse = (key: keyof Entry, message: string): void => {
+    if (entry[key] !== undefined) reportAtKey(compilation, { severity: 'error', path: [...path, key], message })
+  }
+  const isCommand = entry.command !== undefined
+  if (isCommand) refuse('format', '"format" is for URLs: a command gets JSON')
+  if (isCommand || /^http:/i.test(entry.url ?? '')) refuse('ca_file', '"ca_file" is for https:// URLs: use one, or remove it')
+  if (entry.format !== 'pagerduty') refuse('routing_key_file', '"routing_key_file" is for PagerDuty: add "format: pagerduty", or remove it')
+  else if (entry.routing_key_file === undefined) refuse('format', 'PagerDuty needs an integration key: add "routing_key_file"')
+}
+
+/** It is only a warning, because a revision may remove a service without knowing the receivers of each machine. */
+function warnOfUnmatched(compilation: Compilation, path: DocumentPath, patterns: readonly string[], { services, templates }: Known): void {
+  for (const [i, pattern] of patterns.entries()) {
+    // The hosts of a template become services later.
+    const end = pattern.split('*').at(-1)!
+    const mayBeHost = templates.some(({ suffix }) => end.endsWith(suffix) || (end !== pattern && suffix.endsWith(end)))
+    if (mayBeHost || services.some(({ name }) => matchGlob(pattern, name))) continue
+    const hint = 'name a service of "services"; "*" stands for any characters'
+    report(compilation, { severity: 'warning', path: [...path, i], message: `"${pattern}" matches no service`, hint })
+  }
 }
 
 function checkLabels(

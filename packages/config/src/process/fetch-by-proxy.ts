@@ -1,5 +1,5 @@
 import { BlockList, isIP } from 'node:net'
-import type { ProxyAgent } from 'undici'
+import type { Dispatcher } from 'undici'
 import { splitLogin } from '../values/url-login.ts'
 
 /** The proxies for http and https URLs, and the hosts that are reached without one. */
@@ -16,26 +16,36 @@ export function proxiesOf(env: NodeJS.ProcessEnv = process.env): Proxies {
   return { http: read('http_proxy'), https: read('https_proxy'), except: read('no_proxy') ?? '' }
 }
 
-/** Like `fetch`, which ignores proxies. The first URL decides on the proxy for its redirections too. */
-export async function fetchByProxy(url: URL, init: RequestInit, proxies: Proxies): Promise<Response> {
+/**
+ * Like `fetch`, which ignores proxies. The first URL decides on the proxy for its redirections too. `ca` has the authorities to
+ * trust instead of the usual ones, in PEM.
+ */
+export async function fetchByProxy(url: URL, init: RequestInit, proxies: Proxies, ca?: string): Promise<Response> {
   const proxy = proxyFor(url, proxies)
-  if (proxy === undefined) return fetch(url, init)
+  if (proxy === undefined && ca === undefined) return fetch(url, init)
+  // Most machines have no proxy, and the library is large. It is CommonJS, so a bundle has only its default export.
+  const { default: undici } = await import('undici')
+  const key = JSON.stringify([proxy, ca])
+  const tls = ca === undefined ? {} : { ca }
+  // Many proxies allow tunnels only to port 443.
+  const dispatcher =
+    agents.get(key) ??
+    (proxy === undefined ? new undici.Agent({ connect: tls }) : new undici.ProxyAgent({ ...readProxy(proxy), proxyTunnel: false, requestTls: tls }))
+  agents.set(key, dispatcher)
+  return undici.fetch(url, { ...(init as object), dispatcher }) as Promise<unknown> as Promise<Response>
+}
+
+const agents = new Map<string, Dispatcher>()
+
+function readProxy(proxy: string): { readonly uri: string; readonly headers: Record<string, string> } {
   const text = proxy.includes('://') ? proxy : `http://${proxy}`
   // The text may contain a password.
   if (!/^https?:/i.test(text) || !URL.canParse(text)) {
     throw new Error('invalid proxy: expected a URL such as http://proxy.example.com:3128')
   }
-  // Most machines have no proxy, and the library is large. It is CommonJS, so a bundle has only its default export.
-  const { default: undici } = await import('undici')
-  const { url: uri, headers } = splitLogin(new URL(text))
-  // Many proxies allow tunnels only to port 443.
-  const dispatcher =
-    agents.get(text) ?? new undici.ProxyAgent({ uri: uri.href, proxyTunnel: false, headers: proxyLogin(headers) })
-  agents.set(text, dispatcher)
-  return undici.fetch(url, { ...(init as object), dispatcher }) as Promise<unknown> as Promise<Response>
+  const { url, headers } = splitLogin(new URL(text))
+  return { uri: url.href, headers: proxyLogin(headers) }
 }
-
-const agents = new Map<string, ProxyAgent>()
 
 function proxyLogin({ authorization }: Readonly<Record<string, string>>): Record<string, string> {
   return authorization === undefined ? {} : { 'proxy-authorization': authorization }

@@ -13,6 +13,7 @@ export type PartName =
   | 'incidents'
   | 'page'
   | 'serials'
+  | 'receivers'
   | 'traffic'
   | 'revoked'
   | 'resolved'
@@ -49,10 +50,12 @@ export const PARTS: Readonly<Record<PartName, PartKind>> = {
   told: { writers: 'servers', maxOctets: 4 * MIB },
   // Which records of incidents the server has, and some that another one lacks.
   incidents: { writers: 'servers', maxOctets: 12 * MIB },
-  // Where people open the dashboard of the server.
+  // Where people open the dashboard of the server, and where it answers queries.
   page: { writers: 'servers', maxOctets: 4096 },
   // The serials of zones that have secondaries.
   serials: { writers: 'servers', maxOctets: 4 * MIB },
+  // Why the server cannot notify some of its receivers.
+  receivers: { writers: 'servers', maxOctets: MIB },
   // The statistics of the server's queries.
   traffic: { writers: 'servers', maxOctets: 8 * MIB },
   // Revoked tokens of the control API.

@@ -39,8 +39,20 @@ export interface Host extends Machine {
   readonly compression: Compression
   /** Resolves to the receiver's time in epoch milliseconds, if its reply has one. Rejects with the reason of a failure. */
   readonly sendNotice: (target: NotifyTarget, body: object) => Promise<number | undefined>
+  /** Why the files or the program of a receiver cannot be used, if so. It sends nothing, and never rejects. */
+  readonly checkReceiver: (target: NotifyTarget) => Promise<string | undefined>
   /** Opens the sockets, and answers queries from the snapshot. */
   readonly startAnswering: (options: Omit<AnsweringOptions, 'transport' | 'held' | 'isSuccessor'>) => Promise<Answering>
+}
+
+/** A receiver has replied with a failure. Its own words are only in the message, so that every reader may see `summary`. */
+export class NoticeRefused extends Error {
+  readonly summary: string
+
+  constructor(summary: string, reply: string) {
+    super(reply === '' ? summary : `${summary}: ${reply}`)
+    this.summary = summary
+  }
 }
 
 export interface ProberOptions {

@@ -7,6 +7,7 @@ import type { Machine } from '@windrose/system'
 import type { Compression, Host } from '../core/host.ts'
 import { startProberThread } from './prober/prober-thread.ts'
 import { THIS_PROCESS } from './process/process-identity.ts'
+import { checkReceiver } from './receiver-files.ts'
 import { sendNotice } from './send-notice.ts'
 
 /** The machine that this process runs on. The threads that compile and answer depend on how the process was started. */
@@ -23,6 +24,7 @@ export function realHost(machine: Machine, threads: Pick<Host, 'compiler' | 'wha
     startProber: startProberThread,
     compression: realCompression,
     sendNotice: (target, notice) => sendNotice(target, notice, machine.disk),
+    checkReceiver: (target) => checkReceiver(target, machine.disk),
     ...threads,
   }
 }

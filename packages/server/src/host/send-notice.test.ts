@@ -135,6 +135,6 @@ test('a refused notice is an error with the reason', async () => {
   const command = join(folder, 'fails')
   writeFileSync(command, '#!/bin/sh\necho no modem >&2; exit 3\n')
   chmodSync(command, 0o755)
-  await expect(sendNotice({ kind: 'command', command }, DOWN)).rejects.toThrow('exit code 3 no modem')
+  await expect(sendNotice({ kind: 'command', command }, DOWN)).rejects.toThrow('exit code 3: no modem')
   await expect(sendNotice({ kind: 'command', command: '/nowhere' }, DOWN)).rejects.toThrow('ENOENT')
 })

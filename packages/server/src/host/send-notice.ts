@@ -1,6 +1,10 @@
 import { spawn } from 'node:child_process'
 import { fetchByProxy, type NotifyTarget, proxiesOf, splitLogin } from '@windrose/config'
-import { type Disk, isDiskHang, loadText, realDisk } from '@windrose/system'
+import querystring from 'node:querystring'
+import { type Disk, realDisk } from '@windrose/system'
+import { printableText } from '@windrose/text'
+import { NoticeRefused } from '../core/host.ts'
+import { loadAccess, loadMachineAuthorities, type ReceiverAccess } from './receiver-files.ts'
 
 /**
  * Sends the body of a notice as JSON. Resolves to the receiver's time in epoch milliseconds, if its reply has one. Rejects with the
@@ -11,18 +15,13 @@ export async function sendNotice(
   notice: object,
   disk: Disk = realDisk,
 ): Promise<number | undefined> {
-  const body = JSON.stringify(notice)
-  if (target.kind === 'command') return runCommand(target.command, body).then(() => undefined)
-  const { url, headers: login } = splitLogin(new URL((await readUrl(target, disk)).trim()))
+  if (target.kind === 'command') return runCommand(target.command, JSON.stringify(notice)).then(() => undefined)
+  const access = await loadAccess(target, disk)
+  const body = JSON.stringify(access.routingKey === undefined ? notice : { routing_key: access.routingKey, ...notice })
+  const { url, headers: login } = splitLogin(new URL(access.url))
   const headers = { ...login, 'content-type': 'application/json' }
   const signal = AbortSignal.timeout(TIMEOUT_MS)
-  const { except, ...named } = proxiesOf()
-  // A proxy cannot reach a receiver on this machine.
-  const proxies = { ...named, except: `${except},localhost,127.0.0.1,::1` }
-  const post = (to: URL): Promise<Response> =>
-    fetchByProxy(to, { method: 'POST', headers, body, signal, redirect: 'manual' }, proxies).catch((error: Error) => {
-      throw new Error((error.cause as Error | undefined)?.message ?? error.message)
-    })
+  const post = (to: URL): Promise<Response> => request(to, { method: 'POST', headers, body, signal, redirect: 'manual' }, access.ca, disk)
   const mayBeBase = target.format === 'alertmanager' && !url.pathname.endsWith(ALERTS_PATH)
   let response = mayBeBase && url.pathname === '/' ? undefined : await post(url)
   // A path is either that of a proxy which takes alerts, or the prefix of an Alertmanager, which takes none there.
@@ -36,25 +35,51 @@ export async function sendNotice(
   const isSafe = next?.origin === url.origin || (next?.hostname === url.hostname && next.protocol === 'https:')
   // As from http to https. Other redirections ask for a GET, which would lose the notice (RFC 9110 15.4).
   if (next !== undefined && isSafe && [307, 308].includes(response.status)) response = await post(next)
-  const text = await response.text().catch(() => '')
+  const text = await readStart(response).catch(() => '')
   if (response.status >= 300 && response.status < 400 && next !== undefined) {
     // The path may be a secret.
     throw new Error(`status ${response.status}, redirected to ${next.origin}: configure the new URL`)
   }
-  if (!response.ok) throw new Error(`status ${response.status}: ${text.slice(0, 200)}`)
+  if (!response.ok) throw new NoticeRefused(`status ${response.status}`, printableText(withoutSecrets(text, access), 200))
   return Date.parse(response.headers.get('date') ?? '') || undefined
 }
 
-async function readUrl(
-  { url, urlFile, loadedUrl }: Extract<NotifyTarget, { kind: 'url' }>,
-  disk: Disk,
-): Promise<string> {
+/** Without `ca`, a certificate that Node.js does not trust gets a second try with the authorities of the machine. */
+async function request(url: URL, init: RequestInit, ca: string | undefined, disk: Disk): Promise<Response> {
+  const { except, ...named } = proxiesOf()
+  // A proxy cannot reach a receiver on this machine.
+  const proxies = { ...named, except: `${except},localhost,127.0.0.1,::1` }
   try {
-    return url ?? (await loadText(disk, urlFile!))
+    return await fetchByProxy(url, init, proxies, ca)
   } catch (error) {
-    if (loadedUrl === undefined || !isDiskHang(error)) throw error
-    return loadedUrl
+    if (init.signal?.aborted) throw new Error(`no response within ${TIMEOUT_MS / 1000} s`)
+    const { code = '', message } = ((error as Error).cause ?? error) as NodeJS.ErrnoException
+    // If all addresses of a name refuse the connection, the error has only a code.
+    if (!UNTRUSTED.test(code)) throw new Error(message || code)
+    const ofMachine = ca === undefined ? await loadMachineAuthorities(disk) : undefined
+    if (ofMachine === undefined) throw new Error(`${message}: put the receiver's authority into "ca_file"`)
+    return request(url, init, ofMachine, disk)
   }
+}
+
+/** A reply may be endless, and only its start is shown. */
+async function readStart({ body }: Response): Promise<string> {
+  let start = Buffer.alloc(0)
+  for await (const chunk of body ?? []) {
+    start = Buffer.concat([start, chunk])
+    if (start.length >= REPLY_OCTETS) break
+  }
+  return start.toString()
+}
+
+/** Error pages often quote the request. */
+function withoutSecrets(reply: string, { url, routingKey = '' }: ReceiverAccess): string {
+  const { pathname, search, username, password } = new URL(url)
+  const parts = `${pathname}${search}`.split(/[/?&=]/).filter(({ length }) => length >= SECRET_LENGTH_MIN)
+  return [pathname, search, username, password, routingKey, ...parts]
+    .flatMap((secret) => (secret.length > 1 ? [secret, querystring.unescape(secret)] : []))
+    .sort((a, b) => b.length - a.length)
+    .reduce((text, secret) => text.replaceAll(secret, '***'), reply)
 }
 
 function runCommand(command: string, input: string): Promise<void> {
@@ -72,10 +97,7 @@ function runCommand(command: string, input: string): Promise<void> {
     child.once('close', (code, signal) => {
       clearTimeout(late)
       if (code === 0) resolve()
-      else
-        reject(
-          new Error(`${signal === null ? `exit code ${code}` : `ended after ${TIMEOUT_MS / 1000} s`} ${output}`.trim()),
-        )
+      else reject(new NoticeRefused(signal === null ? `exit code ${code}` : `ended after ${TIMEOUT_MS / 1000} s`, printableText(output, 200)))
     })
     // A command that does not read its input may have ended.
     child.stdin.on('error', () => undefined)
@@ -87,3 +109,7 @@ const ALERTS_PATH = '/api/v2/alerts'
 const NOT_HERE = [301, 302, 404, 405]
 const TIMEOUT_MS = 10_000
 const LAST_OUTPUT_MS = 100
+const REPLY_OCTETS = 16_384
+const SECRET_LENGTH_MIN = 6
+/** The codes of OpenSSL for a chain that ends at no trusted authority. */
+const UNTRUSTED = /SELF_SIGNED_CERT|UNABLE_TO_GET_ISSUER_CERT|UNABLE_TO_VERIFY_LEAF_SIGNATURE/

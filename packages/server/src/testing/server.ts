@@ -20,6 +20,7 @@ import { startFeatures } from '../features.ts'
 import { KERNEL_METRICS } from '../host/metrics/kernel-metrics.ts'
 import { PROCESS_METRICS } from '../host/metrics/process-metrics.ts'
 import { realCompression } from '../host/real-host.ts'
+import { checkReceiver } from '../host/receiver-files.ts'
 import { sendNotice } from '../host/send-notice.ts'
 
 /**
@@ -167,6 +168,7 @@ export async function openFixture(config: string = CONFIG, options: FixtureOptio
     startAnswering: () => Promise.reject(new Error('this server has no sockets')),
     compression: realCompression,
     sendNotice,
+    checkReceiver: (target) => checkReceiver(target, realMachine.disk),
     ...options.host,
   }
   const lifecycle = new Lifecycle(host.clock, true)

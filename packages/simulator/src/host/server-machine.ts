@@ -80,6 +80,7 @@ export class ServerMachine extends Machine {
       visitStore: () => () => undefined,
       dns: outside.dnsClientOf(process),
       receiveZone: async () => ({ kind: 'failed', reason: 'this world has no primaries' }),
+      checkReceiver: async () => undefined,
       sendNotify: async () => undefined,
       startProber: (options) => startSimulatedProber(process, options),
       compiler,

@@ -9,7 +9,7 @@ import type { IncidentRecorder } from '../incidents/records/incident-recorder.ts
 import type { Status } from '../status/status.ts'
 import { AlertWatch } from './alert-watch.ts'
 import { Notifier, type Reporting } from './notifier.ts'
-import { Receivers } from './receivers/receivers.ts'
+import { startReceivers } from './receivers/start-receivers.ts'
 import { readSentNotices } from './sent-notices.ts'
 
 /**
@@ -30,7 +30,7 @@ export function startNotices(
     readonly status: Status
   },
 ): Notifier {
-  const receivers = new Receivers(server)
+  const receivers = startReceivers(server)
 
   const reporting: Reporting = {
     headline: () => statusHeadline(status.summary('')),

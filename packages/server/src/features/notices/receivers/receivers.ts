@@ -1,37 +1,56 @@
 import { createHash } from 'node:crypto'
 import type { NotifyTarget } from '@windrose/config'
 import type { Server } from '../../../core/server.ts'
-import type { Notice } from '../compose-notice.ts'
-import { printForAlertmanager, printForSlack } from './formats.ts'
+import { type Message, printForAlertmanager, printForPagerDuty, printForSlack, printForTeams } from './formats.ts'
+
+/** Learns whether a receiver has accepted a notice. */
+export type OnResult = (target: NotifyTarget, failure: Error | undefined) => void
 
 /** Gets a notice to one receiver, in its format. */
 export class Receivers {
   readonly #server: Pick<Server, 'host' | 'served' | 'fleet'>
   /** By receiver: its time minus that of the monotonic clock. */
   readonly #offsets = new Map<string, number>()
+  readonly #onResult: OnResult | undefined
 
-  constructor(server: Pick<Server, 'host' | 'served' | 'fleet'>) {
+  constructor(server: Pick<Server, 'host' | 'served' | 'fleet'>, onResult?: OnResult) {
     this.#server = server
+    this.#onResult = onResult
   }
 
   /** Rejects with the reason if the receiver does not accept the notice. */
-  async send(target: NotifyTarget, notice: Notice, hasOldLabels: boolean): Promise<void> {
+  async send(target: NotifyTarget, notice: Message, hasOldLabels: boolean): Promise<void> {
     const { host, fleet } = this.#server
-    const theirTime = await host.sendNotice(target, this.#print(target, notice, hasOldLabels))
-    if (theirTime !== undefined) this.#offsets.set(nameOf(target), theirTime - fleet.clock.now())
+    try {
+      for (const body of this.#print(target, notice, hasOldLabels)) {
+        const theirTime = await host.sendNotice(target, body)
+        if (theirTime !== undefined) this.#offsets.set(nameOf(target), theirTime - fleet.clock.now())
+      }
+    } catch (error) {
+      this.#onResult?.(target, error as Error)
+      throw error
+    }
+    this.#onResult?.(target, undefined)
   }
 
-  #print(target: NotifyTarget, notice: Notice, hasOldLabels: boolean): object {
-    if (target.kind === 'command' || target.format === 'json') return notice
-    if (target.format === 'slack') return printForSlack(notice)
+  /** One body for each request. */
+  #print(target: NotifyTarget, notice: Message, hasOldLabels: boolean): readonly object[] {
+    if (target.kind === 'command' || target.format === 'json') return [notice]
+    if (target.format === 'slack') return [printForSlack(notice)]
+    if (target.format === 'teams') return [printForTeams(notice)]
     const { clock } = this.#server.fleet
     const { namespace } = this.#server.served.current.compiled.configuration.health
+    // Receivers of different services may share an address, and the end of one alert must not end the other's.
+    const { services } = target
+    if (target.format === 'pagerduty') return printForPagerDuty(notice, [namespace, ...(services ?? [])])
+    const labels = { namespace, ...(services && { services: services.join(',') }), ...target.labels }
     const offset = this.#offsets.get(nameOf(target))
-    return printForAlertmanager(notice, {
-      labels: hasOldLabels ? undefined : { namespace, ...target.labels },
+    const alerts = printForAlertmanager(notice, {
+      labels: hasOldLabels && services === undefined ? undefined : labels,
       ourTime: clock.timeMs(),
       theirTime: offset === undefined ? undefined : clock.now() + offset,
     })
+    return [alerts]
   }
 }
 
@@ -43,12 +62,16 @@ export const NAME_LENGTH = 8
 
 /** A name that is equal on all servers with the same target, whatever their release. Saved notices have it, so it must not change. */
 export function nameOf(target: NotifyTarget): string {
-  const text = JSON.stringify({ ...target, labels: undefined, loadedUrl: undefined })
+  const address =
+    target.kind === 'command'
+      ? { command: target.command }
+      : { format: target.format, url: target.url, urlFile: target.urlFile, routingKey: target.routingKey?.file }
+  const text = JSON.stringify({ kind: target.kind, ...address, services: target.services })
   return createHash('sha256').update(text).digest('hex').slice(0, NAME_LENGTH)
 }
 
 /** A URL may contain a secret, so print only its host. */
 export function printTarget(target: NotifyTarget): string {
   if (target.kind === 'command') return target.command
-  return target.urlFile ?? URL.parse(target.url!)?.host ?? ''
+  return target.routingKey?.file ?? target.urlFile ?? URL.parse(target.url!)?.host ?? ''
 }

@@ -1,0 +1,37 @@
+import { clientOf } from '../client/api-options.ts'
+import { NotFound } from '../client/control-client.ts'
+import { CommandFailure, ExitCode } from '../exit-code.ts'
+import { print, printJson, printNote, table } from '../output.ts'
+import type { InputOf } from '../verbs/define-verb.ts'
+import type { NOTIFY_TEST } from '../verbs/start.ts'
+
+/** `windrose notify test`: succeeds if a receiver has accepted the test, and none has failed. */
+export async function testReceivers(input: InputOf<typeof NOTIFY_TEST>): Promise<ExitCode> {
+  const { commands, hold, json } = input
+  if (hold > HOLD_SECONDS_MAX) throw new CommandFailure(`--hold ${hold}: expected at most ${HOLD_SECONDS_MAX} seconds`, ExitCode.usage)
+  const { server, receivers } = await clientOf(input)
+    .call('POST /api/v1/notify/test', { commands, holdSeconds: hold }, { timeoutMs: hold * 1000 + SENDING_MS })
+    .catch((error: Error) => {
+      throw error instanceof NotFound ? new CommandFailure('this server cannot test its receivers: upgrade it first') : error
+    })
+  const accepted = receivers.filter(({ result }) => result === 'accepted')
+  const ok = accepted.length > 0 && receivers.every(({ result }) => result !== 'failed')
+  if (json) printJson({ ok, server, receivers })
+  else if (receivers.length === 0) print(`${server} has no receivers: add "notify" to its windrose.yaml, and reload`)
+  else {
+    const rows = receivers.map(({ receiver, format, result, reason }) => [
+      receiver,
+      format,
+      { accepted: 'accepted', failed: `failed: ${reason}`, skipped: 'skipped: run it with --commands' }[result],
+    ])
+    print(table(['RECEIVER', 'FORMAT', 'RESULT'], rows))
+    print(`${server}: ${accepted.length} of ${receivers.length} accepted the test`)
+    if (hold === 0 && accepted.some(({ format }) => format === 'alertmanager' || format === 'pagerduty'))
+      printNote('note: the alert was resolved at once; to let it reach a phone, add --hold 60')
+  }
+  return ok ? ExitCode.done : ExitCode.refused
+}
+
+const HOLD_SECONDS_MAX = 300
+/** The message and its end may each wait for a disk, and then ten seconds for the receiver. */
+const SENDING_MS = 45_000

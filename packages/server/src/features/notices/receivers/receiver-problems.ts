@@ -1,0 +1,95 @@
+import type { NotifyTarget } from '@windrose/config'
+import { fieldsOf } from '@windrose/fleet'
+import { printableText } from '@windrose/text'
+import { NoticeRefused } from '../../../core/host.ts'
+import type { Server } from '../../../core/server.ts'
+import { NAME_LENGTH, nameOf, type OnResult, printTarget } from './receivers.ts'
+
+/** What is wrong, by the name of the receiver. */
+type Faults = Map<string, string>
+
+/**
+ * Reports `receiver_unusable`: while a file or the program of a receiver cannot be used, and from a failed notice until this server
+ * gets one through. Mostly one server sends all notices, so each also reports what the others have found.
+ */
+export function watchReceivers(server: Server): OnResult {
+  const { host, served, fleet, lifecycle, log } = server
+  const file = server.stateFile('receivers.json', 1)
+  const part = fleet.parts.share('receivers', { read: readFaults })
+  const refusals = readFaults(file.load(log)?.['refusals'])
+  const unusable: Faults = new Map()
+  let own: Faults = new Map()
+  let published: string | undefined
+  const targets = (): readonly NotifyTarget[] => served.current.compiled.configuration.notify
+
+  function report(): void {
+    const others = fleet.peers.filter(({ kind, isAlive }) => kind === 'server' && isAlive)
+    const all = [{ id: server.id, faults: own }, ...others.map(({ vantage, name, key }) => ({ id: `${vantage}/${name}`, faults: part.of(key) ?? [] }))]
+    fleet.problems.set(
+      'receiver_unusable',
+      all.flatMap(({ id, faults }) =>
+        [...faults].map(([name, fault]) => ({ level: 'warn', subject: `${id}/${name}`, message: `${id} cannot notify ${fault}` })),
+      ),
+    )
+  }
+
+  function update(): void {
+    const faults = targets().flatMap((target) => {
+      const name = nameOf(target)
+      const reason = unusable.get(name) ?? refusals.get(name)
+      return reason === undefined ? [] : [[name, `${printTarget(target)}: ${reason}`] as const]
+    })
+    own = readFaults(Object.fromEntries(faults))
+    const text = JSON.stringify([...own])
+    if (text !== published) part.publish(Object.fromEntries(own))
+    published = text
+    report()
+  }
+
+  function setRefusal(name: string, reason: string | undefined): void {
+    if (refusals.get(name) === reason) return
+    setFault(refusals, name, reason)
+    // A state directory that cannot be written is a problem of its own.
+    if (lifecycle.ownsState.current) file.save(() => ({ refusals: Object.fromEntries(refusals) })).catch(() => undefined)
+  }
+
+  async function checkFiles(): Promise<void> {
+    for (const target of targets()) setFault(unusable, nameOf(target), await host.checkReceiver(target))
+    if (lifecycle.stopping.aborted) return
+    const names = targets().map(nameOf)
+    for (const name of refusals.keys()) if (!names.includes(name)) setRefusal(name, undefined)
+    update()
+  }
+
+  fleet.parts.beforeBeat(report)
+  served.followFiles(() => void checkFiles())
+  host.clock.every(CHECK_MS, () => void checkFiles())
+  update()
+  void checkFiles()
+  return (target, failure) => {
+    // A server that is cut off learns nothing about its receivers.
+    if (lifecycle.stopping.aborted || (failure !== undefined && fleet.prober.isCut)) return
+    const reason = failure instanceof NoticeRefused ? failure.summary : failure?.message
+    if (reason === undefined) unusable.delete(nameOf(target))
+    setRefusal(nameOf(target), reason === undefined ? undefined : `the last notification failed: ${reason}`)
+    update()
+  }
+}
+
+function setFault(faults: Faults, name: string, fault: string | undefined): void {
+  if (fault === undefined) faults.delete(name)
+  else faults.set(name, fault)
+}
+
+/** Reads what another process has published or saved, and drops what is malformed or too much. */
+export function readFaults(body: unknown): Faults {
+  const faults = Object.entries(fieldsOf(body)).flatMap(([name, fault]) =>
+    NAME.test(name) && typeof fault === 'string' ? [[name, printableText(fault, LENGTH_MAX)] as const] : [],
+  )
+  return new Map(faults.slice(0, FAULTS_MAX))
+}
+
+const NAME = new RegExp(`^[0-9a-f]{${NAME_LENGTH}}$`)
+const CHECK_MS = 10_000
+const FAULTS_MAX = 100
+const LENGTH_MAX = 1000

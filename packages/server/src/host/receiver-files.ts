@@ -1,0 +1,81 @@
+import { access, constants } from 'node:fs/promises'
+import { delimiter, resolve } from 'node:path'
+import { type NotifyTarget, type ReceiverFile, type ReceiverValue, readAuthorities, readReceiverUrl, readRoutingKey } from '@windrose/config'
+import { type Disk, isDiskHang, loadText, reasonOf } from '@windrose/system'
+
+/** What it takes to post to a receiver. */
+export interface ReceiverAccess {
+  readonly url: string
+  readonly routingKey: string | undefined
+  readonly ca: string | undefined
+}
+
+/** Reads the files of a receiver. Rejects with a reason that names the file, but nothing in it. */
+export async function loadAccess(
+  { url, urlFile, loadedUrl, routingKey, ca }: Extract<NotifyTarget, { kind: 'url' }>,
+  disk: Disk,
+): Promise<ReceiverAccess> {
+  return {
+    url: url?.trim() ?? (await loadValue(disk, { file: urlFile!, text: loadedUrl }, readReceiverUrl)),
+    routingKey: routingKey && (await loadValue(disk, routingKey, readRoutingKey)),
+    ca: ca && (await loadValue(disk, ca, readChangedAuthorities)),
+  }
+}
+
+async function loadValue(disk: Disk, { file, text }: ReceiverFile, read: (text: string) => ReceiverValue): Promise<string> {
+  const present = await loadText(disk, file).catch((error: unknown) => {
+    // A notice must get out even if the disk hangs.
+    if (text !== undefined && isDiskHang(error)) return text
+    throw new Error(`cannot read ${file}: ${reasonOf(error)}`)
+  })
+  const found = present.trim() === '' ? { problem: 'the file is empty' } : read(present)
+  if ('problem' in found) throw new Error(`${file}: ${found.problem}`)
+  return found.value
+}
+
+/** A bundle has over a hundred certificates, too many to parse at every check. */
+function readChangedAuthorities(text: string): ReceiverValue {
+  if (!authorities.has(text)) authorities.set(text, readAuthorities(text))
+  return authorities.get(text)!
+}
+
+const authorities = new Map<string, ReceiverValue>()
+
+/** The authorities that this machine trusts, in PEM. Node.js knows only its own list. */
+export async function loadMachineAuthorities(disk: Disk): Promise<string | undefined> {
+  const named = process.env['SSL_CERT_FILE']
+  for (const file of named ? [named] : BUNDLES) {
+    const text = await loadText(disk, file).catch(() => undefined)
+    if (text !== undefined) return text
+  }
+  return undefined
+}
+
+/** Debian and Alpine have the first, Red Hat the second, and SUSE the third. */
+const BUNDLES = ['/etc/ssl/certs/ca-certificates.crt', '/etc/pki/tls/certs/ca-bundle.crt', '/etc/ssl/ca-bundle.pem']
+
+/** Why the files or the program of a receiver cannot be used, if so. Never rejects. */
+export async function checkReceiver(target: NotifyTarget, disk: Disk): Promise<string | undefined> {
+  if (target.kind === 'url') return loadAccess(target, disk).then(() => undefined, ({ message }: Error) => message)
+  const { command } = target
+  const reason = await (command.includes('/') ? checkProgram : checkInPath)(command, disk)
+  return reason && `cannot run ${command}: ${reason}`
+}
+
+async function checkInPath(name: string, disk: Disk): Promise<string | undefined> {
+  for (const folder of (process.env['PATH'] ?? '/usr/bin:/bin').split(delimiter)) {
+    if ((await checkProgram(resolve(folder, name), disk)) === undefined) return undefined
+  }
+  return "no such program in the server's PATH"
+}
+
+async function checkProgram(file: string, disk: Disk): Promise<string | undefined> {
+  try {
+    // The disk is asked first, because it fails where `access` would hang.
+    if (!(await disk.stat(file)).isFile()) return 'it is not a file'
+    await access(file, constants.X_OK)
+    return undefined
+  } catch (error) {
+    return reasonOf(error)
+  }
+}
