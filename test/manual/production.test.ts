@@ -2,6 +2,10 @@ import { testHowTo } from './lab/page.ts'
 
 testHowTo('production', async (lab, page) => {
   const operator = lab.on('operator')
+  await page.upTo('windrose check --production')
+  expect(await operator.run("windrose check --production --accept 'no_receiver=only a trial'")).toMatch(
+    /because: only a trial.*: ready for production, 1 accepted finding/s,
+  )
   await page.upTo('scp -p operator/')
   expect(await operator.run('curl -fs http://192.0.2.53:9153/metrics')).toContain('windrose_problems')
   expect(await operator.run('stat -c %a operator/ns1.tar.gz')).toBe('600')

@@ -42,6 +42,7 @@ export {
   type TokenLimits,
 } from './process/control-tokens.ts'
 export { fetchByProxy, type Proxies, proxiesOf } from './process/fetch-by-proxy.ts'
+export { type ReceiverValue, readAuthorities, readReceiverUrl, readRoutingKey } from './process/receiver-values.ts'
 export { ROOT_SERVERS } from './process/root-servers.ts'
 export { defaultStateDir } from './process/state-dir.ts'
 export { readConfiguration } from './read-configuration.ts'
@@ -83,4 +84,3 @@ export type { Secondaries } from './zones/compile-secondaries.ts'
 export type { Primary } from './zones/compile-transfer.ts'
 export type { UpdateRule } from './zones/compile-updates.ts'
 export { readTsigKey } from './zones/tsig-key.ts'
-export { type ReceiverValue, readAuthorities, readReceiverUrl, readRoutingKey } from './process/receiver-values.ts'

@@ -39,7 +39,12 @@ export const MONITORING_ROUTES = {
     role: 'administer',
     input: z.strictObject({
       commands: z.boolean().default(false).describe('true or false: whether to run the receivers that are commands'),
-      holdSeconds: z.int().min(0).max(300).default(0).describe('seconds between the message and its end, from 0 to 300'),
+      holdSeconds: z
+        .int()
+        .min(0)
+        .max(300)
+        .default(0)
+        .describe('seconds between the message and its end, from 0 to 300'),
     }),
     output: () =>
       z.object({

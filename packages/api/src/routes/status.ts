@@ -301,7 +301,23 @@ export type SetupBody = BodyOf<typeof SetupBody>
 export const SetupBody = named('SetupBody', () =>
   z.object({
     receivers: count.describe('number of entries in "notify"'),
-    receiverProblems: z.array(z.string()).describe('commands in "notify" that could not be run at the last load'),
+    receiverProblems: z.array(z.string()).describe('why commands or files in "notify" cannot be used'),
+    unnotified: z.array(z.string()).optional().describe('services whose outages go to no receiver'),
+    siteLosses: z
+      .array(
+        z.object({
+          of: z.string().describe('a site'),
+          cause: z.string().describe('a stable key, such as unserved:web'),
+          text: z.string(),
+          isCertain: z.boolean(),
+        }),
+      )
+      .optional()
+      .describe('the impact of losing each site, with an entry for each service'),
+    nameServers: z
+      .array(z.object({ vantage: z.string(), name: z.string(), addresses: z.array(z.string()) }))
+      .optional()
+      .describe('the running servers, with up to 64 addresses that they listen on; none if unknown'),
     isOwnFileValid: z.boolean().describe('whether the configuration on the disk, which a restart needs, has no errors'),
     requiresSignatures: z.boolean().describe('whether only signed entries of the stores count'),
     unchecked: z
@@ -309,7 +325,7 @@ export const SetupBody = named('SetupBody', () =>
       .describe('services that have an address without a check that counts, other than a last resort'),
     certificates: z
       .array(z.object({ file: z.string(), expires: time.nullable().describe('null if the file cannot be read') }))
-      .describe('the certificate files for the control API and for connections to stores'),
+      .describe('the certificate files for the control API, stores and receivers'),
     tokens: z.array(z.object({ name: z.string(), expires: time })).describe('the tokens that have an end'),
   }),
 )

@@ -1,8 +1,18 @@
+import fc from 'fast-check'
 import { ControlClient, NotFound } from '../client/control-client.ts'
+import { CHECK } from '../verbs/start.ts'
 import { checkProduction } from './check-production.ts'
-import { judgeDelegation, judgeRedundancy, judgeSetup, judgeState } from './production-findings.ts'
+import { applyAcceptances, error, readAcceptances } from './finding.ts'
+import { judgeDelegation, nameServersOf } from './judge-delegation.ts'
+import { judgeRedundancy, judgeSetup, judgeState } from './production-findings.ts'
 
 const voter = (vantage: string, state = 'voting') => ({ vantage, state })
+const listening = (...all: string[][]) => all.map((addresses, i) => ({ vantage: ['fra', 'iad', 'fra'][i], addresses }))
+const delegatedTo = (...all: string[]) => ({
+  findings: [],
+  delegated: all.map((address, i) => ({ host: `ns${i + 1}.example.`, address })),
+})
+const [FRA, IAD, OTHER] = ['2001:db8::53', '198.51.100.53', '203.0.113.53']
 const IN_30_DAYS = '2026-03-31T00:00:00Z'
 /** The status, the setup and the delegation of a fleet that passes. */
 const READY = {
@@ -23,16 +33,18 @@ const READY = {
   unchecked: [],
   certificates: [{ file: 'ns1.crt', expires: IN_30_DAYS }],
   tokens: [{ name: 'ci', expires: IN_30_DAYS }],
-  delegation: { servers: ['ns1.example. 2001:db8::53'], findings: [] },
+  sites: [{ name: 'fra' }],
+  nameServers: listening(['2001:DB8:0::53'], [IAD]),
+  delegation: delegatedTo(FRA, IAD),
 }
 
 function judge(changes: object) {
   const facts = { ...READY, ...changes }
   return [
     ...judgeState(facts),
-    ...judgeRedundancy(facts),
+    ...judgeRedundancy(facts, facts),
     ...judgeSetup(facts, facts),
-    ...judgeDelegation('example.', facts.delegation, facts),
+    ...judgeDelegation('example.', facts.delegation, nameServersOf(facts, facts)),
   ]
 }
 
@@ -60,6 +72,27 @@ test.each([
   ['restart_needed', 'health.keys', { config: { restartNeeded: ['health.keys'] } }],
   ['no_receiver', 'pages nobody', { receivers: 0 }],
   ['receiver_unusable', 'cannot run', { receiverProblems: ['cannot run /bin/page'] }],
+  [
+    'receiver_unusable',
+    'ns1: gone',
+    { receiverProblems: ['gone'], problems: [{ kind: 'receiver_unusable', message: 'ns1: gone' }] },
+  ],
+  ['no_receiver', 'when shop fails', { unnotified: ['shop'] }],
+  ['no_receiver', 'when a site fails', { receivers: 0, unnotified: ['shop'] }],
+  ['loss_not_survived', 'loss of fra: the parent', { delegation: delegatedTo(FRA) }],
+  ['loss_not_survived', 'loss of iad: the parent', { delegation: delegatedTo(IAD, OTHER) }],
+  [
+    'loss_not_survived',
+    'loss of fra',
+    { delegation: delegatedTo(FRA, OTHER), nameServers: listening([FRA], [IAD], [OTHER]) },
+  ],
+  [
+    'loss_not_survived',
+    'loss of ns1.example.',
+    { delegation: delegatedTo(IAD), nameServers: listening(['0.0.0.0'], ['10.0.0.1']) },
+  ],
+  ['loss_not_survived', 'of fra: the parent', { delegation: delegatedTo(FRA), nameServers: undefined }],
+  ['not_delegated', 'no server of this fleet', { delegation: delegatedTo(OTHER) }],
   ['own_file_invalid', 'cannot start again', { isOwnFileValid: false }],
   ['no_check', 'endpoints of web', { unchecked: ['web'] }],
   ['unsigned_entries', 'unsigned', { requiresSignatures: false }],
@@ -69,12 +102,70 @@ test.each([
   ['delegation', 'glue', { delegation: { servers: [], findings: [{ level: 'error', message: 'glue', hint: 'add' }] } }],
 ])('a fleet is refused with a remedy for %s: %s', (kind, text, changes) => {
   expect(judge(changes)).toEqual([
-    { level: 'error', kind, message: expect.stringContaining(text), hint: expect.any(String) },
+    {
+      level: 'error',
+      kind,
+      id: expect.stringContaining(kind),
+      message: expect.stringContaining(text),
+      hint: expect.any(String),
+    },
   ])
 })
 
 test('a delegation to other addresses is only a warning, because they may lead here through NAT', () => {
-  expect(judge({ listen: ['10.0.0.53:53'] })).toMatchObject([{ level: 'warn', kind: 'delegation' }])
+  for (const hidden of [['10.0.0.53'], ['0.0.0.0'], []])
+    expect(judge({ nameServers: listening([FRA], hidden) })).toMatchObject([{ level: 'warn', kind: 'delegation' }])
+})
+
+test('one anycast address that servers at two sites listen on survives the loss of either', () => {
+  expect(judge({ delegation: delegatedTo(OTHER), nameServers: listening([OTHER], [OTHER]) })).toEqual([])
+})
+
+describe('accepted findings', () => {
+  const atFra = (...services: string[]) => ({
+    losses: [{ of: 'fra', missing: services }],
+    siteLosses: services.map((text) => ({ of: 'fra', cause: `unserved:${text}`, text, isCertain: true })),
+  })
+  const accept = (changes: object) =>
+    applyAcceptances(judge(changes), readAcceptances(['loss_not_survived:fra:unserved:wiki=cost=high']))
+
+  test('accepting one service at a single site does not accept a second one', () => {
+    expect(accept(atFra('wiki'))).toMatchObject({ findings: [], accepted: [{ reason: 'cost=high' }] })
+    expect(accept(atFra('shop', 'wiki')).findings).toMatchObject([{ id: 'loss_not_survived:fra:unserved:shop' }])
+  })
+
+  test('an acceptance that matches no finding is a warning', () => {
+    expect(accept({}).findings).toMatchObject([{ level: 'warn', kind: 'acceptance_unused' }])
+  })
+
+  test.each([
+    ['expected ID=REASON', ['no_receiver']],
+    ['expected ID=REASON', ['no_receiver= ']],
+    ['expected ID=REASON', ['=why']],
+    ['1001 characters', [`a=${'b'.repeat(999)}`]],
+    ['1001 times', Array(1001).fill('a=b')],
+  ])('an invalid acceptance is refused: %s', (message, texts) => {
+    expect(() => readAcceptances(texts)).toThrow(message)
+  })
+
+  test('--accept without --production is a usage error', async () => {
+    await expect(CHECK.load({ accept: ['a=b'] })).rejects.toThrow('--accept needs --production')
+  })
+
+  test('every finding can be accepted by its id, which is safe to paste into a shell', () => {
+    const text = fc.oneof(fc.string(), fc.string({ unit: 'binary' }))
+    fc.assert(
+      fc.property(text, text, (subject, middle) => {
+        const finding = error('kind', 'message', 'hint', subject)
+        const reason = `a${middle}z`
+        expect(finding.id).not.toMatch(/['\s]/)
+        expect(applyAcceptances([finding], readAcceptances([`${finding.id}=${reason}`]))).toEqual({
+          findings: [],
+          accepted: [{ ...finding, reason }],
+        })
+      }),
+    )
+  })
 })
 
 test('check --production refuses a file, and a server that cannot show its settings', async () => {

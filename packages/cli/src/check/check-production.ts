@@ -1,6 +1,6 @@
 import type { StatusBody } from '@windrose/api'
 import { readName } from '@windrose/dns'
-import { printPlainCount } from '@windrose/text'
+import { printableText, printPlainCount } from '@windrose/text'
 import { clientOf } from '../client/api-options.ts'
 import { NotFound } from '../client/control-client.ts'
 import { CommandFailure, ExitCode } from '../exit-code.ts'
@@ -9,12 +9,15 @@ import { progress } from '../progress/progress.ts'
 import type { InputOf } from '../verbs/define-verb.ts'
 import type { CHECK } from '../verbs/start.ts'
 import { checkServed, type Report, surroundingsOf } from './check-live.ts'
-import { judgeDelegation, judgeRedundancy, judgeSetup, judgeState } from './production-findings.ts'
+import { applyAcceptances, readAcceptances } from './finding.ts'
+import { judgeDelegation, nameServersOf } from './judge-delegation.ts'
+import { judgeRedundancy, judgeSetup, judgeState } from './production-findings.ts'
 
 /** `windrose check --production`: lists what stands between a running fleet and real traffic. Returns the exit code. */
 export async function checkProduction(input: InputOf<typeof CHECK>): Promise<ExitCode> {
   if (input.file !== undefined)
     throw new CommandFailure('--production asks a running server: leave out the file', ExitCode.usage)
+  const reasons = readAcceptances(input.accept ?? [])
   const surroundings = surroundingsOf(input)
   const client = clientOf(input)
   const status = await client.call('GET /api/v1/status', { endpoints: 'off' })
@@ -23,21 +26,28 @@ export async function checkProduction(input: InputOf<typeof CHECK>): Promise<Exi
       ? new CommandFailure(`version ${status.version} of the server cannot be checked: upgrade it first`)
       : error
   })
-  const findings = [...judgeState(status), ...judgeRedundancy(status), ...judgeSetup(setup, status)]
+  const all = [...judgeState(status), ...judgeRedundancy(status, setup), ...judgeSetup(setup, status)]
   for (const { apex } of status.zones) {
     progress(`checking the delegation of ${apex}`)
-    findings.push(...judgeDelegation(apex, await askDelegation(apex, surroundings), status))
+    all.push(...judgeDelegation(apex, await askDelegation(apex, surroundings), nameServersOf(setup, status)))
   }
+  const { findings, accepted } = applyAcceptances(all, reasons)
   const errors = findings.filter(({ level }) => level === 'error').length
   const server = nameOf(status.servers[0]!)
   const notChecked = listNotChecked(status)
-  if (input.json) printJson({ ok: errors === 0, server, findings, notChecked })
+  if (input.json) printJson({ ok: errors === 0, server, findings, accepted, notChecked })
   else {
-    for (const { level, message, hint } of findings)
+    for (const { level, id, message, hint } of findings) {
       print(`${level === 'warn' ? 'warning' : level}: ${message}\n    ${hint}`)
+      if (level === 'error') print(`    or --accept '${id}=REASON'`)
+    }
+    for (const { message, reason } of accepted)
+      print(`accepted: ${message}\n    because: ${printableText(reason, reason.length)}`)
     for (const text of notChecked) print(`not checked: ${text}`)
+    const verdict =
+      errors === 0 ? 'ready for production' : `not ready for production, ${printPlainCount(errors, 'error')}`
     print(
-      `${server}: ${errors === 0 ? 'ready for production' : `not ready for production, ${printPlainCount(errors, 'error')}`}`,
+      `${server}: ${verdict}${accepted.length === 0 ? '' : `, ${printPlainCount(accepted.length, 'accepted finding')}`}`,
     )
   }
   return errors === 0 ? ExitCode.done : ExitCode.refused

@@ -1,56 +1,59 @@
 import { PROBLEMS, type ProblemKind, type SetupBody, type StatusBody } from '@windrose/api'
-import { printFirst, printPlainCount } from '@windrose/text'
+import { printPlainCount } from '@windrose/text'
 import { incidentLine } from '../status/incident-rows.ts'
-import type { Report } from './check-live.ts'
-
-/** Something between a fleet and real traffic. `hint` is its remedy. */
-export interface Finding {
-  readonly level: 'error' | 'warn'
-  readonly kind: string
-  readonly message: string
-  readonly hint: string
-}
+import { error, type Finding } from './finding.ts'
 
 /** With fewer, no majority can tell a dead site from a broken link. */
 const PLACES_MIN = 3
 const SOON_MS = 30 * 86_400_000
-const NAMED = 10
-
-function error(kind: string, message: string, hint: string): Finding {
-  return { level: 'error', kind, message, hint }
-}
 
 /** Whether the fleet can lose any one part. */
-export function* judgeRedundancy({ servers, agents, stores, losses }: StatusBody): Generator<Finding> {
+export function* judgeRedundancy(
+  { servers, agents, stores, losses, sites }: StatusBody,
+  { siteLosses }: SetupBody,
+): Generator<Finding> {
   const places = new Set([...servers, ...agents].flatMap(({ state, vantage }) => (state === 'voting' ? vantage : [])))
   if (places.size < PLACES_MIN) {
     const message = `checks run from ${printPlainCount(places.size, 'place')}: it takes ${PLACES_MIN} to tell a dead site from a broken link`
-    yield error('few_places', message, 'run "windrose agent" at another place')
+    yield error('few_places', message, 'run "windrose agent" at another place', `${places.size}`)
   }
   if (stores.length < 2) {
     const message = `this server has ${stores.length === 0 ? 'no' : 'only one'} store to share health and drains`
-    yield error('few_stores', message, 'run Redis at two sites, and list both in health.stores of each server')
+    yield error(
+      'few_stores',
+      message,
+      'run Redis at two sites, and list both in health.stores of each server',
+      `${stores.length}`,
+    )
   }
+  for (const { of, cause, text, isCertain } of siteLosses ?? []) yield lossError(of, text, isCertain, `${of}:${cause}`)
   for (const { of, missing, unknown } of losses) {
-    if (missing.length === 0 && unknown === undefined) continue
-    const message =
-      missing.length > 0
-        ? `would not survive the loss of ${of}: ${missing.join('; ')}`
-        : `may not survive the loss of ${of}: ${unknown}`
-    const hint =
-      of === 'all stores'
-        ? 'let each server reach the endpoints and their sources by itself'
-        : 'keep a name server, and checked endpoints with enough capacity, in service at another site'
-    yield error('loss_not_survived', message, hint)
+    // Release bcc11872 has the losses of sites only in its status.
+    if (siteLosses !== undefined && sites.some(({ name }) => name === of)) continue
+    for (const text of missing) yield lossError(of, text, true)
+    if (unknown !== undefined) yield lossError(of, unknown, false)
   }
+}
+
+function lossError(of: string, text: string, isCertain: boolean, subject?: string): Finding {
+  const hint =
+    of === 'all stores'
+      ? 'let each server reach the endpoints and their sources by itself'
+      : 'keep a name server, and checked endpoints with enough capacity, in service at another site'
+  return error(
+    'loss_not_survived',
+    `${isCertain ? 'would' : 'may'} not survive the loss of ${of}: ${text}`,
+    hint,
+    subject,
+  )
 }
 
 /** What is wrong at present. */
 export function* judgeState({ ready, waitingFor, problems, incidents, config }: StatusBody): Generator<Finding> {
   if (!ready) yield error('not_ready', `this server is not ready: ${waitingFor.join('; ')}`, 'wait, or read its log')
   // A newer server may know more kinds.
-  for (const { kind, message } of problems)
-    yield error(kind, message, PROBLEMS[kind as ProblemKind] ?? 'see "windrose status"')
+  for (const { kind, message, subject } of problems)
+    yield error(kind, message, PROBLEMS[kind as ProblemKind] ?? 'see "windrose status"', subject)
   for (const incident of incidents)
     yield error(
       'site_down',
@@ -68,22 +71,30 @@ export function* judgeState({ ready, waitingFor, problems, incidents, config }: 
 }
 
 /** The settings of the server that was asked. */
-export function* judgeSetup(setup: SetupBody, { now, stores }: StatusBody): Generator<Finding> {
+export function* judgeSetup(setup: SetupBody, { now, stores, problems }: StatusBody): Generator<Finding> {
   if (setup.receivers === 0)
     yield error(
       'no_receiver',
       'this server pages nobody when a site fails',
       'add "notify" to windrose.yaml of each server, and reload',
+      '',
     )
-  for (const message of setup.receiverProblems)
-    yield error('receiver_unusable', message, 'install the program, let the server run it, and reload')
+  for (const service of setup.receivers === 0 ? [] : (setup.unnotified ?? [])) {
+    const hint = 'add it to "services" of a receiver, or add a receiver without "services"'
+    yield error('no_receiver', `this server pages nobody when ${service} fails`, hint, service)
+  }
+  // The status has these too, but some seconds later.
+  for (const reason of setup.receiverProblems) {
+    if (!problems.some(({ message }) => message.endsWith(reason)))
+      yield error('receiver_unusable', reason, PROBLEMS.receiver_unusable)
+  }
   if (!setup.isOwnFileValid) {
     const message = 'this server cannot start again: the configuration on its disk has errors'
     yield error('own_file_invalid', message, 'run "windrose reload" to see them')
   }
-  if (setup.unchecked.length > 0) {
-    const message = `endpoints of ${printFirst(setup.unchecked, NAMED)} have no check that counts, so they stay in the answers when they fail`
-    yield error('no_check', message, 'add "checks" without "observe" to each of these services')
+  for (const service of setup.unchecked) {
+    const message = `endpoints of ${service} have no check that counts, so they stay in the answers when they fail`
+    yield error('no_check', message, 'add "checks" without "observe" to this service', service)
   }
   if (stores.length > 0 && !setup.requiresSignatures) {
     const message = 'this server accepts unsigned entries: anyone who can write to a store can steer its answers'
@@ -112,23 +123,5 @@ export function* judgeSetup(setup: SetupBody, { now, stores }: StatusBody): Gene
         `token ${name} ${ends(expires)}`,
         'give its user a new one from "windrose keys token", and revoke this one',
       )
-  }
-}
-
-/** The findings of `check --live`. They would also pass a zone that is still delegated to other name servers. */
-export function* judgeDelegation(
-  zone: string,
-  { findings, servers }: Report,
-  { listen }: StatusBody,
-): Generator<Finding> {
-  for (const { level, message, hint } of findings) yield { level, kind: 'delegation', message, hint }
-  const own = listen.map((address) => address.replace(/^\[|\]?:\d+$/g, ''))
-  if (servers.length === 0 || servers.some((server) => own.includes(server.split(' ').at(-1)!))) return
-  const message = `${zone} is delegated to ${printFirst(servers, NAMED)}, and this server listens on ${listen.join(', ')}`
-  yield {
-    level: 'warn',
-    kind: 'delegation',
-    message,
-    hint: 'if none of these addresses leads to this server, add it to the parent zone',
   }
 }

@@ -8,11 +8,14 @@ import type { NOTIFY_TEST } from '../verbs/start.ts'
 /** `windrose notify test`: succeeds if a receiver has accepted the test, and none has failed. */
 export async function testReceivers(input: InputOf<typeof NOTIFY_TEST>): Promise<ExitCode> {
   const { commands, hold, json } = input
-  if (hold > HOLD_SECONDS_MAX) throw new CommandFailure(`--hold ${hold}: expected at most ${HOLD_SECONDS_MAX} seconds`, ExitCode.usage)
+  if (hold > HOLD_SECONDS_MAX)
+    throw new CommandFailure(`--hold ${hold}: expected at most ${HOLD_SECONDS_MAX} seconds`, ExitCode.usage)
   const { server, receivers } = await clientOf(input)
     .call('POST /api/v1/notify/test', { commands, holdSeconds: hold }, { timeoutMs: hold * 1000 + SENDING_MS })
     .catch((error: Error) => {
-      throw error instanceof NotFound ? new CommandFailure('this server cannot test its receivers: upgrade it first') : error
+      throw error instanceof NotFound
+        ? new CommandFailure('this server cannot test its receivers: upgrade it first')
+        : error
     })
   const accepted = receivers.filter(({ result }) => result === 'accepted')
   const ok = accepted.length > 0 && receivers.every(({ result }) => result !== 'failed')

@@ -1,7 +1,8 @@
 import { SHELL_SCRIPTS } from '../completion/shell-scripts.ts'
+import { CommandFailure, ExitCode } from '../exit-code.ts'
 import { print } from '../output.ts'
-import {type Verb, defineVerb, type VerbGroup } from './define-verb.ts'
-import {wholeNumber,
+import { defineVerb, type Verb, type VerbGroup } from './define-verb.ts'
+import {
   API_OPTIONS,
   addValue,
   addWords,
@@ -10,6 +11,7 @@ import {wholeNumber,
   JSON_OPTION,
   NAMESPACE_OPTION,
   numberAboveZero,
+  wholeNumber,
 } from './parameters.ts'
 
 /* The verbs for the first steps, and those that run a server. */
@@ -76,14 +78,19 @@ export const CHECK = defineVerb({
       help: 'ask the running fleet what it still needs before it gets real traffic',
       conflicts: ['live'],
     },
+    '--accept <id=reason>': {
+      help: 'with --production: let this finding pass, and print the reason; may be repeated',
+      parse: addValue,
+    },
     '--resolver <address:port>': 'with --live or --production: resolver to use (default: the system resolver)',
     '--parent <address:port>':
       'with --live or --production: name server of the parent zone (default: found by the resolver)',
     ...JSON_AND_API,
   },
   examples: ['/etc/windrose/windrose.yaml', '--live gslb.example.com', '--production'],
-}).runs(async ({ live, production }) => {
+}).runs(async ({ live, production, accept }) => {
   if (production) return (await import('../check/check-production.ts')).checkProduction
+  if (accept !== undefined) throw new CommandFailure('--accept needs --production', ExitCode.usage)
   if (live !== undefined) return (await import('../check/check-live.ts')).checkLive
   return (await import('../check/check-verb.ts')).check
 })
@@ -225,4 +232,7 @@ export const NOTIFY_TEST = defineVerb({
 
 const NOTIFY: Verb = { name: 'notify', description: 'test the receivers of notifications', verbs: [NOTIFY_TEST] }
 
-export const RUN_SERVER: VerbGroup = { heading: 'Run a server:', verbs: [SERVE, AGENT, KUBERNETES, RELOAD, UPGRADE, NOTIFY] }
+export const RUN_SERVER: VerbGroup = {
+  heading: 'Run a server:',
+  verbs: [SERVE, AGENT, KUBERNETES, RELOAD, UPGRADE, NOTIFY],
+}

@@ -1,5 +1,8 @@
 import { dirname, join } from 'node:path'
+import { rootCertificates } from 'node:tls'
+import fc from 'fast-check'
 import { readWritten } from '../testing/written-configuration.ts'
+import { readAuthorities, readReceiverUrl, readRoutingKey } from './receiver-values.ts'
 
 test('messages go to a URL, to the URL in a file, or to a command', async () => {
   const { configuration, problems } = await readWritten(`notify:
@@ -43,9 +46,45 @@ test.each([
   [withLabels('on-call: dns'), 'invalid label name'],
   [withLabels(Array.from({ length: 33 }, (_, i) => `l${i}: x`).join(', ')), '33 labels: expected at most 32'],
   ['{ url: alertmanager.example.com }', 'invalid URL: expected http'],
+  ['{ format: pagerduty }', 'add "routing_key_file"'],
+  ['{ url: "http://a.example", routing_key_file: key }', 'is for PagerDuty'],
+  ['{ url: "http://a.example", ca_file: ca }', 'is for https://'],
+  ['{ command: page, ca_file: ca }', 'is for https://'],
+  ['{ command: page, services: [] }', 'at least one service'],
+  [`{ command: page, services: [${'a,'.repeat(101)}] }`, 'at most 100'],
+  [`{ command: page, services: [${'a'.repeat(256)}] }`, 'at most 255'],
 ])('%s is refused', async (entry, message) => {
   const { problems } = await readWritten(`notify: [${entry}]`)
   expect(problems.filter(({ severity }) => severity === 'error')).toMatchObject([
     { message: expect.stringContaining(message) },
   ])
+})
+
+test('PagerDuty needs no URL, and an invalid key or a pattern that matches no service is a warning', async () => {
+  const { configuration, problems } = await readWritten(
+    'notify: [{ format: pagerduty, routing_key_file: windrose.yaml, services: ["shop-*"] }]',
+  )
+  expect(configuration?.notify).toMatchObject([
+    { url: 'https://events.pagerduty.com/v2/enqueue', services: ['shop-*'] },
+  ])
+  for (const text of ['invalid routing key', '"shop-*" matches no service'])
+    expect(problems).toContainEqual(
+      expect.objectContaining({ severity: 'warning', message: expect.stringContaining(text) }),
+    )
+})
+
+test.each([
+  ['URL', readReceiverUrl, 'https://hooks.example.com/secret?sig=a%2Fb'],
+  ['routing key', readRoutingKey, '0123456789abcdef'.repeat(2)],
+  ['certificate', readAuthorities, rootCertificates[0]],
+])('a %s is read despite white space, and a damaged one is never quoted', (_, read, valid) => {
+  const space = fc.string({ unit: fc.constantFrom(' ', '\t', '\r\n', '\n') })
+  expect(read(valid)).toHaveProperty('value')
+  fc.assert(
+    fc.property(space, fc.nat(valid.length), fc.string({ unit: 'binary' }), (around, at, noise) => {
+      expect(read(`${around}${valid.replaceAll('\n', `\n${around}`)}${around}`)).toEqual(read(valid))
+      const damaged = read(valid.slice(0, at) + noise + valid.slice(at + 1))
+      expect(damaged).toEqual(read(damaged.value ?? ''))
+    }),
+  )
 })

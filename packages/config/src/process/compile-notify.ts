@@ -1,5 +1,6 @@
 import { accessSync, constants } from 'node:fs'
 import { resolve } from 'node:path'
+import { matchGlob } from '@windrose/health'
 import { reasonOf } from '@windrose/system'
 import { type Compilation, report, reportAtKey, reportError } from '../compilation.ts'
 import type { Configuration, NotifyTarget, ReceiverFile } from '../configuration.ts'
@@ -7,7 +8,6 @@ import { readOwnFile, readSecretFile } from '../files/own-file.ts'
 import { relativeFile } from '../files/relative-file.ts'
 import type { DocumentPath } from '../yaml/document-path.ts'
 import { sourceOf } from '../yaml/source-document.ts'
-import { matchGlob } from '@windrose/health'
 import { type ReceiverValue, readAuthorities, readReceiverUrl, readRoutingKey } from './receiver-values.ts'
 
 type Entry = Compilation['settings']['notify'][number]
@@ -35,7 +35,10 @@ export function compileNotify(compilation: Compilation, known: Known): readonly 
 }
 
 function compileUrl(compilation: Compilation, path: DocumentPath, entry: Entry): NotifyTarget {
-  const load = (key: keyof Entry & `${string}_file`, read: (text: string) => ReceiverValue): ReceiverFile | undefined => {
+  const load = (
+    key: keyof Entry & `${string}_file`,
+    read: (text: string) => ReceiverValue,
+  ): ReceiverFile | undefined => {
     const name = entry[key]
     if (name === undefined) return undefined
     const loaded = (key === 'ca_file' ? readOwnFile : readSecretFile)(compilation, [...path, key], name)
@@ -47,7 +50,8 @@ function compileUrl(compilation: Compilation, path: DocumentPath, entry: Entry):
   }
   const { url = PAGERDUTY_URL, format = 'json', labels } = entry
   const read = readReceiverUrl(url)
-  if ('problem' in read) reportError(compilation, [...path, 'url'], read.problem, 'for example https://hooks.example.com/oncall')
+  if ('problem' in read)
+    reportError(compilation, [...path, 'url'], read.problem, 'for example https://hooks.example.com/oncall')
   const inFile = load('url_file', readReceiverUrl)
   const routingKey = load('routing_key_file', readRoutingKey)
   const ca = load('ca_file', readAuthorities)
@@ -70,13 +74,21 @@ function checkKeys(compilation: Compilation, path: DocumentPath, entry: Entry): 
   }
   const isCommand = entry.command !== undefined
   if (isCommand) refuse('format', '"format" is for URLs: a command gets JSON')
-  if (isCommand || /^http:/i.test(entry.url ?? '')) refuse('ca_file', '"ca_file" is for https:// URLs: use one, or remove it')
-  if (entry.format !== 'pagerduty') refuse('routing_key_file', '"routing_key_file" is for PagerDuty: add "format: pagerduty", or remove it')
-  else if (entry.routing_key_file === undefined) refuse('format', 'PagerDuty needs an integration key: add "routing_key_file"')
+  if (isCommand || /^http:/i.test(entry.url ?? ''))
+    refuse('ca_file', '"ca_file" is for https:// URLs: use one, or remove it')
+  if (entry.format !== 'pagerduty')
+    refuse('routing_key_file', '"routing_key_file" is for PagerDuty: add "format: pagerduty", or remove it')
+  else if (entry.routing_key_file === undefined)
+    refuse('format', 'PagerDuty needs an integration key: add "routing_key_file"')
 }
 
 /** It is only a warning, because a revision may remove a service without knowing the receivers of each machine. */
-function warnOfUnmatched(compilation: Compilation, path: DocumentPath, patterns: readonly string[], { services, templates }: Known): void {
+function warnOfUnmatched(
+  compilation: Compilation,
+  path: DocumentPath,
+  patterns: readonly string[],
+  { services, templates }: Known,
+): void {
   for (const [i, pattern] of patterns.entries()) {
     // The hosts of a template become services later.
     const end = pattern.split('*').at(-1)!

@@ -30,7 +30,9 @@ export async function fetchByProxy(url: URL, init: RequestInit, proxies: Proxies
   // Many proxies allow tunnels only to port 443.
   const dispatcher =
     agents.get(key) ??
-    (proxy === undefined ? new undici.Agent({ connect: tls }) : new undici.ProxyAgent({ ...readProxy(proxy), proxyTunnel: false, requestTls: tls }))
+    (proxy === undefined
+      ? new undici.Agent({ connect: tls })
+      : new undici.ProxyAgent({ ...readProxy(proxy), proxyTunnel: false, requestTls: tls }))
   agents.set(key, dispatcher)
   return undici.fetch(url, { ...(init as object), dispatcher }) as Promise<unknown> as Promise<Response>
 }

@@ -23,7 +23,9 @@ export function readRoutingKey(text: string): ReceiverValue {
 export function readAuthorities(text: string): ReceiverValue {
   const blocks = [...text.matchAll(/-----BEGIN CERTIFICATE-----([^-]+)-----END CERTIFICATE-----/g)]
   const value = blocks.map(([, base64]) => printCertificate(base64!)).join('')
-  return value === '' ? { problem: 'no valid certificate: expected PEM, with "-----BEGIN CERTIFICATE-----"' } : { value }
+  return value === ''
+    ? { problem: 'no valid certificate: expected PEM, with "-----BEGIN CERTIFICATE-----"' }
+    : { value }
 }
 
 function printCertificate(base64: string): string {

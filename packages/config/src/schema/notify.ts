@@ -16,9 +16,17 @@ export const notifySchema = z
       format: z
         .enum(['json', 'slack', 'alertmanager', 'pagerduty', 'teams'])
         .optional()
-        .describe('The payload format: `json` (default), `slack` (also Mattermost), `alertmanager`, `pagerduty` or `teams`.'),
-      routing_key_file: textSchema.optional().describe('A file with the integration key of PagerDuty. It is read for each notification.'),
-      ca_file: textSchema.optional().describe('A PEM file with the authorities to trust for this receiver. Default: the public ones, and those of the machine.'),
+        .describe(
+          'The payload format: `json` (default), `slack` (also Mattermost), `alertmanager`, `pagerduty` or `teams`.',
+        ),
+      routing_key_file: textSchema
+        .optional()
+        .describe('A file with the integration key of PagerDuty. It is read for each notification.'),
+      ca_file: textSchema
+        .optional()
+        .describe(
+          'A PEM file with the authorities to trust for this receiver. Default: the public ones, and those of the machine.',
+        ),
       services: z
         .array(textSchema.max(255, { error: 'a pattern has at most 255 characters' }))
         .min(1, { error: 'expected at least one service\nleave "services" out to get all notifications' })

@@ -23,8 +23,33 @@ export interface SiteLoss {
 
 type Standing = Pick<Peer, 'vantage' | 'name'>
 
-/** Finds what the present fleet can lose. A server stands at the site that has the name of its vantage, else outside all sites. */
+/** One reason why users would, or might, notice the loss of a site. */
+interface Gap {
+  /** With a name, it identifies the gap over time, while the numbers in a text change. */
+  readonly cause: string
+  readonly text: string
+  /** The services or endpoints that end the sentence, if it lists any. */
+  readonly names?: readonly string[]
+}
+
+interface SiteGaps {
+  readonly site: string
+  readonly missing: readonly Gap[]
+  /** The most important first. */
+  readonly doubts: readonly Gap[]
+}
+
+/** Finds what the present fleet can lose, in a few sentences for each site. */
 export function predictLosses(fleet: Fleet, predictor: LossPredictor, self: Standing): readonly SiteLoss[] {
+  return findGaps(fleet, predictor, self).map(({ site, missing, doubts }) => {
+    if (missing.length === 0) return { site, missing: [], ...(doubts[0] && { unknown: printGap(doubts[0]) }) }
+    const ofEndpoints = doubts.filter(({ cause }) => cause !== 'cut_off' && cause !== 'unplaced_server')
+    return { site, missing: [...missing, ...ofEndpoints.slice(0, 1)].map(printGap) }
+  })
+}
+
+/** The same in full. A server stands at the site that has the name of its vantage, else outside all sites. */
+export function findGaps(fleet: Fleet, predictor: LossPredictor, self: Standing): readonly SiteGaps[] {
   const { peers } = fleet
   const { configuration } = fleet.endpointIndex
   const servers: readonly Standing[] = [self, ...peers.filter(({ kind, isAlive }) => kind === 'server' && isAlive)]
@@ -34,16 +59,18 @@ export function predictLosses(fleet: Fleet, predictor: LossPredictor, self: Stan
   const placed = servers.filter((server) => !unplaced.includes(server))
   return configuration.sites.map(({ name }, site) => {
     const isServed = placed.some(({ vantage }) => vantage !== name)
-    const { sentences, doubt } = findMissing(fleet, predictor, site)
-    const missing = [...sentences, ...(isServed || unplaced.length > 0 ? [] : ['no other site has a name server'])]
-    if (missing.length > 0) return { site: name, missing: doubt === undefined ? missing : [...missing, doubt] }
-    if (fleet.prober.isCut) return { site: name, missing, unknown: 'this server is cut off: ask another one' }
-    if (isServed) return { site: name, missing, ...(doubt !== undefined && { unknown: doubt }) }
-    const unknown =
-      servers.length === 1
-        ? 'there is no other name server'
-        : `set health.vantage to the site of each name server; it is missing on ${printNames(unplaced)}`
-    return { site: name, missing, unknown }
+    const { missing, doubts } = findMissing(fleet, predictor, site)
+    if (!isServed && unplaced.length === 0)
+      missing.push({ cause: 'name_server', text: 'no other site has a name server' })
+    else if (!isServed) {
+      const text =
+        servers.length === 1
+          ? 'there is no other name server'
+          : `set health.vantage to the site of each name server; it is missing on ${printNames(unplaced)}`
+      doubts.unshift({ cause: 'unplaced_server', text })
+    }
+    if (fleet.prober.isCut) doubts.unshift({ cause: 'cut_off', text: 'this server is cut off: ask another one' })
+    return { site: name, missing, doubts }
   })
 }
 
@@ -63,11 +90,7 @@ function isDisputed(fleet: Fleet, index: number): boolean {
 }
 
 /** Says which clients would get no healthy endpoint without a site, and without its votes. */
-function findMissing(
-  fleet: Fleet,
-  predictor: LossPredictor,
-  site: number,
-): { readonly sentences: readonly string[]; readonly doubt: string | undefined } {
+function findMissing(fleet: Fleet, predictor: LossPredictor, site: number): Record<'missing' | 'doubts', Gap[]> {
   const { configuration, endpoints } = fleet.endpointIndex
   const siteOf = (index: number): number => configuration.endpoints[index]!.site
   const left = fleet.voters().filter(({ vantage }) => vantage !== configuration.sites[site]!.name)
@@ -78,22 +101,34 @@ function findMissing(
   const unconfirmed = rows.size === 0 ? [] : predictor.predict({ ...loss, rows }).unserved
   const named = new Set(unserved.map(({ name }) => name))
   const stuck = [...kept].filter((one) => siteOf(one) === site && isInService(fleet, one))
-  const sentences = [
-    ...describe('no other site has healthy endpoints for', unserved),
-    ...describe('a cname or alias leads there, so the result is unknown for', following),
-    ...describe(
+  const missing = [
+    ...gapOf('unserved', 'no other site has healthy endpoints for', unserved),
+    ...gapOf('alias', 'a cname or alias leads there, so the result is unknown for', following),
+    ...gapOf(
+      'unconfirmed',
       'no other vantage confirms the remaining endpoints of',
       unconfirmed.filter(({ name }) => !named.has(name)),
     ),
-    ...describe(
+    ...gapOf(
+      'unnoticed',
       'no other vantage would notice the loss of',
       stuck.map((one) => ({ name: endpoints[one]!.id })),
     ),
-    ...overloads.map(printOverload),
+    ...overloads.map((one) => ({ cause: `full:${one.sites}`, text: printOverload(one) })),
   ]
-  const unchecked = [...new Set(unnoticed.map(({ endpoint }) => endpoint.id))]
-  if (unchecked.length === 0) return { sentences, doubt: possibleOverload && printPossibleOverload(possibleOverload) }
-  return { sentences, doubt: `endpoints without a check would stay in the answers: ${printFirst(unchecked, NAMED)}` }
+  const unchecked = [...new Set(unnoticed.map(({ endpoint }) => endpoint.id))].map((name) => ({ name }))
+  const doubts = gapOf('unchecked', 'endpoints without a check would stay in the answers:', unchecked)
+  if (possibleOverload)
+    doubts.push({ cause: `maybe_full:${possibleOverload.sites}`, text: printPossibleOverload(possibleOverload) })
+  return { missing, doubts }
+}
+
+function gapOf(cause: string, text: string, some: readonly { readonly name: string }[]): Gap[] {
+  return some.length === 0 ? [] : [{ cause, text, names: some.map(({ name }) => name) }]
+}
+
+function printGap({ text, names }: Gap): string {
+  return names === undefined ? text : `${text} ${printFirst(names, NAMED)}`
 }
 
 /** What users would miss without any store. Each server then has only its own checks, and its own readings of sources. */

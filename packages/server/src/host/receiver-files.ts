@@ -1,6 +1,13 @@
 import { access, constants } from 'node:fs/promises'
 import { delimiter, resolve } from 'node:path'
-import { type NotifyTarget, type ReceiverFile, type ReceiverValue, readAuthorities, readReceiverUrl, readRoutingKey } from '@windrose/config'
+import {
+  type NotifyTarget,
+  type ReceiverFile,
+  type ReceiverValue,
+  readAuthorities,
+  readReceiverUrl,
+  readRoutingKey,
+} from '@windrose/config'
 import { type Disk, isDiskHang, loadText, reasonOf } from '@windrose/system'
 
 /** What it takes to post to a receiver. */
@@ -22,7 +29,11 @@ export async function loadAccess(
   }
 }
 
-async function loadValue(disk: Disk, { file, text }: ReceiverFile, read: (text: string) => ReceiverValue): Promise<string> {
+async function loadValue(
+  disk: Disk,
+  { file, text }: ReceiverFile,
+  read: (text: string) => ReceiverValue,
+): Promise<string> {
   const present = await loadText(disk, file).catch((error: unknown) => {
     // A notice must get out even if the disk hangs.
     if (text !== undefined && isDiskHang(error)) return text
@@ -56,7 +67,11 @@ const BUNDLES = ['/etc/ssl/certs/ca-certificates.crt', '/etc/pki/tls/certs/ca-bu
 
 /** Why the files or the program of a receiver cannot be used, if so. Never rejects. */
 export async function checkReceiver(target: NotifyTarget, disk: Disk): Promise<string | undefined> {
-  if (target.kind === 'url') return loadAccess(target, disk).then(() => undefined, ({ message }: Error) => message)
+  if (target.kind === 'url')
+    return loadAccess(target, disk).then(
+      () => undefined,
+      ({ message }: Error) => message,
+    )
   const { command } = target
   const reason = await (command.includes('/') ? checkProgram : checkInPath)(command, disk)
   return reason && `cannot run ${command}: ${reason}`

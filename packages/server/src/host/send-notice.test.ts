@@ -1,9 +1,18 @@
+import { once } from 'node:events'
 import { chmodSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { createServer, type Server } from 'node:http'
+import { createServer as createTlsServer } from 'node:https'
 import type { AddressInfo } from 'node:net'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
+import { createAuthority } from '../../../agent/src/testing/certificates.ts'
 import { sendNotice } from './send-notice.ts'
+
+// Node must load this library itself: it declares a global that the sandbox of the tests has too.
+jest.mock('../../../config/node_modules/undici', () => {
+  const { createRequire } = require('node:vm').runInThisContext('process').getBuiltinModule('node:module')
+  return createRequire(__filename)('../../../config/node_modules/undici')
+})
 
 const DOWN = { status: 'down', text: 'site fra is down for web' }
 
@@ -137,4 +146,26 @@ test('a refused notice is an error with the reason', async () => {
   chmodSync(command, 0o755)
   await expect(sendNotice({ kind: 'command', command }, DOWN)).rejects.toThrow('exit code 3: no modem')
   await expect(sendNotice({ kind: 'command', command: '/nowhere' }, DOWN)).rejects.toThrow('ENOENT')
+})
+
+test("a company's certificate is trusted by ca_file, or else by the authorities of the machine", async () => {
+  const [own, other] = [createAuthority(), createAuthority()]
+  const secure = createTlsServer(own.issue('IP:127.0.0.1'), (_, response) => response.end())
+  await once(secure.listen(0, '127.0.0.1'), 'listening')
+  const target = { kind: 'url', url: `https://127.0.0.1:${secure.address().port}`, format: 'json' }
+  const sendWith = (machine: string, file?: string) => {
+    jest.replaceProperty(process, 'env', { SSL_CERT_FILE: machine })
+    return sendNotice({ ...target, ca: file && { file } }, DOWN)
+  }
+  try {
+    await sendWith(other.caFile, own.caFile)
+    await sendWith(own.caFile)
+    await expect(sendWith(other.caFile)).rejects.toThrow('into "ca_file"')
+    await expect(sendWith(own.caFile, other.caFile)).rejects.toThrow('into "ca_file"')
+  } finally {
+    jest.restoreAllMocks()
+    own.remove()
+    other.remove()
+    secure.close().closeAllConnections()
+  }
 })

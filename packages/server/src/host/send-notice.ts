@@ -1,6 +1,6 @@
 import { spawn } from 'node:child_process'
-import { fetchByProxy, type NotifyTarget, proxiesOf, splitLogin } from '@windrose/config'
 import querystring from 'node:querystring'
+import { fetchByProxy, type NotifyTarget, proxiesOf, splitLogin } from '@windrose/config'
 import { type Disk, realDisk } from '@windrose/system'
 import { printableText } from '@windrose/text'
 import { NoticeRefused } from '../core/host.ts'
@@ -21,7 +21,8 @@ export async function sendNotice(
   const { url, headers: login } = splitLogin(new URL(access.url))
   const headers = { ...login, 'content-type': 'application/json' }
   const signal = AbortSignal.timeout(TIMEOUT_MS)
-  const post = (to: URL): Promise<Response> => request(to, { method: 'POST', headers, body, signal, redirect: 'manual' }, access.ca, disk)
+  const post = (to: URL): Promise<Response> =>
+    request(to, { method: 'POST', headers, body, signal, redirect: 'manual' }, access.ca, disk)
   const mayBeBase = target.format === 'alertmanager' && !url.pathname.endsWith(ALERTS_PATH)
   let response = mayBeBase && url.pathname === '/' ? undefined : await post(url)
   // A path is either that of a proxy which takes alerts, or the prefix of an Alertmanager, which takes none there.
@@ -40,7 +41,8 @@ export async function sendNotice(
     // The path may be a secret.
     throw new Error(`status ${response.status}, redirected to ${next.origin}: configure the new URL`)
   }
-  if (!response.ok) throw new NoticeRefused(`status ${response.status}`, printableText(withoutSecrets(text, access), 200))
+  if (!response.ok)
+    throw new NoticeRefused(`status ${response.status}`, printableText(withoutSecrets(text, access), 200))
   return Date.parse(response.headers.get('date') ?? '') || undefined
 }
 
@@ -97,7 +99,13 @@ function runCommand(command: string, input: string): Promise<void> {
     child.once('close', (code, signal) => {
       clearTimeout(late)
       if (code === 0) resolve()
-      else reject(new NoticeRefused(signal === null ? `exit code ${code}` : `ended after ${TIMEOUT_MS / 1000} s`, printableText(output, 200)))
+      else
+        reject(
+          new NoticeRefused(
+            signal === null ? `exit code ${code}` : `ended after ${TIMEOUT_MS / 1000} s`,
+            printableText(output, 200),
+          ),
+        )
     })
     // A command that does not read its input may have ended.
     child.stdin.on('error', () => undefined)

@@ -19,6 +19,14 @@ export interface DelegationOptions {
   readonly port?: number
 }
 
+export interface DelegationReport {
+  readonly findings: readonly DelegationFinding[]
+  /** All that were asked, as `HOST ADDRESS`. */
+  readonly servers: readonly string[]
+  /** Where the parent sends resolvers. Absent if the zone is not delegated. */
+  readonly delegated?: readonly { readonly host: string; readonly address: string }[]
+}
+
 /**
  * Compares the delegation of a zone with the configuration: asks the parent, and every name server that it names, for NS, glue
  * and DS records, and checks their answers over UDP and TCP. Returns the servers that were asked. Rejects if no name server of
@@ -27,7 +35,7 @@ export interface DelegationOptions {
 export async function checkDelegation(
   zone: DelegatedZone,
   { host: { dns, clock }, resolvers: servers, parent, port = 53 }: DelegationOptions,
-): Promise<{ readonly findings: readonly DelegationFinding[]; readonly servers: readonly string[] }> {
+): Promise<DelegationReport> {
   const { apex, zones, sample } = zone
   const resolvers = new Resolvers(dns, servers, { timeoutMs: RESOLVER_MS })
   const parents = parent ? [parent] : (await findParent(apex, resolvers)).map((address) => ({ address, port }))
@@ -53,6 +61,9 @@ export async function checkDelegation(
   )
   return {
     servers: states.map(({ host, address }) => `${printName(host)} ${address}`),
+    delegated: states
+      .filter((state) => isDelegated(delegation, apex, state))
+      .map(({ host, address }) => ({ host: printName(host), address })),
     findings: [
       ...compareNames(delegation, own, apex),
       ...found.flatMap(({ host, addresses }) => checkAddresses(zone, delegation, host, addresses)),
@@ -60,6 +71,12 @@ export async function checkDelegation(
       ...compareServers(zone, states),
     ],
   }
+}
+
+/** A name or an address that only the zone has cannot be learnt while the other servers are down. */
+function isDelegated({ hosts, glueOf }: Delegation, apex: Name, { host, address }: NameServerState): boolean {
+  if (!hosts.some((one) => equalNames(one, host))) return false
+  return glueOf === undefined || !isWithin(host, apex) || glueOf(host).includes(address)
 }
 
 /** Compares the NS records of the parent with those of the zone. */

@@ -20,18 +20,32 @@ export function openDashboardUrl(control: Control): string | null {
   return control.url === undefined && (isLoopback(address) || isUnspecified) ? null : dashboardUrl(control)
 }
 
-/** Where people open the dashboard of each other server. */
-export type Dashboards = SharedPart<{ readonly url: string | null }>
+/** Where people open the dashboard of each other server, and the addresses on which it answers queries. */
+export type Dashboards = SharedPart<{ readonly url: string | null; readonly addresses: readonly string[] }>
 
 /** Publishes where the dashboard of this server is, so that those of the others can link to it. */
-export function shareDashboardUrl({ served, fleet }: Server): Dashboards {
+export function shareDashboardUrl(server: Server): Dashboards {
+  const { served, fleet } = server
   const part = fleet.parts.share('page', { read: (body) => PAGE.parse(fieldsOf(body)) })
   const publish = (): void =>
-    part.publish({ url: openDashboardUrl(served.current.compiled.configuration.control) }, true)
+    part.publish(
+      { url: openDashboardUrl(served.current.compiled.configuration.control), addresses: dnsAddresses(server) },
+      true,
+    )
   served.followFiles(publish)
   publish()
   return part
 }
+
+/** The addresses on which this server answers queries, without their ports. */
+export function dnsAddresses({ answering, served }: Server): readonly string[] {
+  return (answering.current?.addresses ?? served.current.compiled.configuration.listen)
+    .map(({ address }) => address)
+    .slice(0, ADDRESSES_MAX)
+}
+
+/** So many fit into the part. */
+const ADDRESSES_MAX = 64
 
 /** Only links that a browser opens as a page. */
 const PAGE = z.object({
@@ -40,4 +54,6 @@ const PAGE = z.object({
     .refine((url) => /^https?:\/\//.test(url) && URL.canParse(url))
     .nullable()
     .catch(null),
+  // Release bcc11872 does not publish them.
+  addresses: z.array(z.string()).catch([]),
 })

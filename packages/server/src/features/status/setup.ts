@@ -1,24 +1,29 @@
 import { X509Certificate } from 'node:crypto'
 import type { SetupBody } from '@windrose/api'
-import { leavesOf } from '@windrose/health'
+import type { Configuration } from '@windrose/config'
+import { findGaps, stateBeforeLoss } from '@windrose/fleet'
+import { LossPredictor } from '@windrose/guarantees'
+import { leavesOf, matchGlob } from '@windrose/health'
 import { type Disk, loadText, maxOf, minOf } from '@windrose/system'
 import { printTime } from '../../control/print-values.ts'
 import type { Server } from '../../core/server.ts'
+import { type Dashboards, dnsAddresses } from './dashboard-url.ts'
 
 /** What `windrose check --production` needs beyond the status. It reads files, which the status is asked too often for. */
-export function addSetupRoute(server: Server): void {
+export function addSetupRoute(server: Server, dashboards: Dashboards): void {
   // Requests share a compilation, so that readers cannot fill the queue in which rollouts wait.
   let hashing: Promise<string | undefined> | undefined
   server.routes.add('GET /api/v1/setup', async () => {
     hashing ??= server.loader.reloader.hashOwnFile().finally(() => {
       hashing = undefined
     })
-    return setupBody(server, (await hashing) !== undefined)
+    const body = await setupBody(server, (await hashing) !== undefined)
+    return { ...body, siteLosses: listSiteLosses(server), nameServers: listNameServers(server, dashboards) }
   })
 }
 
 async function setupBody({ served, tokens, host }: Server, isOwnFileValid: boolean): Promise<SetupBody> {
-  const { configuration, warnings } = served.current.compiled
+  const { configuration } = served.current.compiled
   const { notify, health, control, endpoints, services } = configuration
   // A name may lead to a service that has checks. The predicted losses say if it does not.
   const unchecked = endpoints.filter(
@@ -26,10 +31,13 @@ async function setupBody({ served, tokens, host }: Server, isOwnFileValid: boole
       leavesOf(rule).every(({ observe }) => observe) && endpoint.kind !== 'name' && !lastResortOf?.includes(service),
   )
   const chains = [control.tls?.certFile, ...health.stores.map(({ certFile }) => certFile)]
-  const authorities = health.stores.map(({ caFile }) => caFile)
+  const authorities = health.stores
+    .map(({ caFile }) => caFile)
+    .concat(notify.map((one) => (one.kind === 'url' ? one.ca?.file : undefined)))
   return {
     receivers: notify.length,
-    receiverProblems: warnings.map(({ message }) => message).filter((text) => /^notify\S*\.command:/.test(text)),
+    receiverProblems: (await Promise.all(notify.map(host.checkReceiver))).flatMap((reason) => reason ?? []),
+    unnotified: listUnnotified(configuration),
     isOwnFileValid,
     requiresSignatures: health.keysFile !== undefined,
     unchecked: [...new Set(unchecked.map(({ service }) => services[service]!.name))],
@@ -39,6 +47,35 @@ async function setupBody({ served, tokens, host }: Server, isOwnFileValid: boole
       expires === undefined ? [] : { name, expires: printTime(Date.parse(expires)) },
     ),
   }
+}
+
+function listUnnotified({ notify, services, templates }: Configuration): readonly string[] {
+  const patterns = notify.flatMap((target) => target.services ?? '*')
+  const isCovered = (name: string): boolean => patterns.some((pattern) => matchGlob(pattern, name))
+  // The service of a template fails under the names of its hosts.
+  const copied = templates.filter(({ suffix }) => isCovered(`*${suffix}`)).map(({ service }) => service)
+  return services.filter(({ name, index }) => !isCovered(name) && !copied.includes(index)).map(({ name }) => name)
+}
+
+/** Unlike the status, it has an entry for each service, so that accepting one hides no other. */
+function listSiteLosses({ fleet, served, self }: Server): NonNullable<SetupBody['siteLosses']> {
+  const { configuration, geography } = served.current.compiled
+  const predictor = new LossPredictor(configuration, stateBeforeLoss(fleet, geography.maps))
+  return findGaps(fleet, predictor, self).flatMap(({ site, missing, doubts }) =>
+    [...missing, ...doubts].flatMap((gap) => {
+      const { cause, text, names } = gap
+      const parts = names?.map((name) => ({ cause: `${cause}:${name}`, text: `${text} ${name}` })) ?? [{ cause, text }]
+      return parts.map((part) => ({ of: site, ...part, isCertain: missing.includes(gap) }))
+    }),
+  )
+}
+
+function listNameServers(server: Server, dashboards: Dashboards): NonNullable<SetupBody['nameServers']> {
+  const others = server.fleet.peers.filter(({ kind, isAlive }) => kind === 'server' && isAlive)
+  return [
+    { ...server.self, addresses: dnsAddresses(server) },
+    ...others.map(({ vantage, name, key }) => ({ vantage, name, addresses: dashboards.of(key)?.addresses ?? [] })),
+  ]
 }
 
 function readEnds(

@@ -63,6 +63,11 @@ test('the setup shows what a server without receivers and keys lacks, and the se
   expect((await api.get('/api/v1/setup')).json()).toEqual({
     receivers: 0,
     receiverProblems: [],
+    unnotified: ['web', 'plain'],
+    nameServers: [{ vantage: 'fra', name: 'ns1', addresses: ['127.0.0.1'] }],
+    siteLosses: expect.arrayContaining([
+      { of: 'fra', cause: 'name_server', text: 'no other site has a name server', isCertain: true },
+    ]),
     isOwnFileValid: true,
     requiresSignatures: false,
     unchecked: ['plain'],
@@ -81,6 +86,23 @@ test('the setup shows a pager command that is missing', async () => {
   server.writeConfig(`${CONFIG}notify: [{ command: ./missing }]`)
   await server.reloader.reload('api')
   expect((await api.get('/api/v1/setup')).json().receiverProblems).toEqual([expect.stringContaining('cannot run')])
+})
+
+test('the setup names each service at a single site, and each that no receiver covers', async () => {
+  const names = [...'abcdefg'].map((letter) => `only-${letter}`)
+  const services = names.map((name) => `  ${name}: { policy: failover, checks: [tcp], pools: { iad: [192.0.2.2] } }\n`)
+  const config = CONFIG.replace('services:\n', `$&${services.join('')}`).replace(
+    'steer: {',
+    `$& ${names.map((name) => `${name}: ${name}`).join(', ')},`,
+  )
+  server.writeConfig(`${config}notify: [{ command: /bin/true, services: ["only-*", web] }]`)
+  await server.reloader.reload('api')
+  await server.report('192.0.2.2', Verdict.up)
+  const { siteLosses, unnotified } = (await api.get('/api/v1/setup')).json()
+  expect(siteLosses.map(({ of, cause }) => `${of}:${cause}`)).toEqual(
+    expect.arrayContaining(names.map((name) => `iad:unserved:${name}`)),
+  )
+  expect(unnotified).toEqual(['plain'])
 })
 
 test('the setup shows an error in the own file that no reload has seen, until it is corrected', async () => {

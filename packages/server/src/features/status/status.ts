@@ -27,7 +27,7 @@ export function startStatus(server: Server, incidents: IncidentTracker): Status 
   const summary = (control: string): Summary => buildSummary(server, incidents.open, dashboards, control)
   const movedClients = new MovedClients(server.host.clock)
   addServiceRoutes(server)
-  addSetupRoute(server)
+  addSetupRoute(server, dashboards)
   addEventsRoute(server, incidents, summary)
 
   routes.add('GET /api/v1/status', async ({ endpoints, service, verdict }, { request, reply }) => {

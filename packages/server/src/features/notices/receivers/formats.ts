@@ -22,10 +22,13 @@ export function printForTeams({ status, text, link }: Message): object {
     $schema: 'http://adaptivecards.io/schemas/adaptive-card.json',
     type: 'AdaptiveCard',
     version: '1.2',
-    body: [{ type: 'RichTextBlock', inmarked: [{ type: 'TextRun', text: marked }] }],
+    body: [{ type: 'RichTextBlock', inlines: [{ type: 'TextRun', text: marked }] }],
     actions: [{ type: 'Action.OpenUrl', title: 'Open windrose', url: link }],
   }
-  return { type: 'message', attachments: [{ contentType: 'application/vnd.microsoft.card.adaptive', contentUrl: null, content }] }
+  return {
+    type: 'message',
+    attachments: [{ contentType: 'application/vnd.microsoft.card.adaptive', contentUrl: null, content }],
+  }
 }
 
 /**
@@ -35,7 +38,9 @@ export function printForTeams({ status, text, link }: Message): object {
 export function printForPagerDuty(notice: Message, scope: readonly string[]): readonly object[] {
   const { status, kind, subject, update, text, link, incident } = notice
   // A key has at most 255 characters.
-  const hash = createHash('sha256').update(JSON.stringify([scope, kind, subject, incident.id])).digest('hex')
+  const hash = createHash('sha256')
+    .update(JSON.stringify([scope, kind, subject, incident.id]))
+    .digest('hex')
   const keyOf = (number: number): string => `windrose-${hash.slice(0, 32)}-${number}`
   const resolve = (number: number): object => ({ event_action: 'resolve', dedup_key: keyOf(number) })
   const { open, displaced } = alertsAfter(update)
@@ -48,7 +53,10 @@ export function printForPagerDuty(notice: Message, scope: readonly string[]): re
     class: kind,
     custom_details: { text: shorten(text, TEXT_OCTETS_MAX), incident: incident.id, update },
   }
-  return [{ event_action: 'trigger', dedup_key: keyOf(update), payload, client: 'windrose', client_url: link }, ...displaced.map(resolve)]
+  return [
+    { event_action: 'trigger', dedup_key: keyOf(update), payload, client: 'windrose', client_url: link },
+    ...displaced.map(resolve),
+  ]
 }
 
 const SUMMARY_OCTETS_MAX = 1024
@@ -67,7 +75,10 @@ function shorten(text: string, octetsMax: number): string {
  */
 function alertsAfter(update: number): Readonly<Record<'open' | 'displaced', readonly number[]>> {
   const ended = Math.max(0, update - OPEN_UPDATES_MAX)
-  return { open: [0, ...Array.from({ length: update - ended }, (_, i) => ended + 1 + i)], displaced: ended > 0 ? [ended] : [] }
+  return {
+    open: [0, ...Array.from({ length: update - ended }, (_, i) => ended + 1 + i)],
+    displaced: ended > 0 ? [ended] : [],
+  }
 }
 
 const OPEN_UPDATES_MAX = 9
@@ -92,7 +103,12 @@ export function printForAlertmanager(notice: Message, { labels, ourTime, theirTi
   const convert = (time: string): string =>
     new Date((theirTime ?? ourTime) - Math.max(0, ourTime - Date.parse(time))).toISOString()
   const print = (update: number, endsAt: string | null): object => ({
-    labels: { ...(labels === undefined ? {} : { severity, ...labels }), alertname, [about]: subject, ...(update > 0 && { update: `${update}` }) },
+    labels: {
+      ...(labels === undefined ? {} : { severity, ...labels }),
+      alertname,
+      [about]: subject,
+      ...(update > 0 && { update: `${update}` }),
+    },
     annotations: { summary: text },
     ...(theirTime === undefined ? {} : { startsAt: convert(incident.downAt) }),
     ...(endsAt === null ? {} : { endsAt: convert(endsAt) }),

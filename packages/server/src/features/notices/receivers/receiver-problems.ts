@@ -19,16 +19,22 @@ export function watchReceivers(server: Server): OnResult {
   const refusals = readFaults(file.load(log)?.['refusals'])
   const unusable: Faults = new Map()
   let own: Faults = new Map()
-  let published: string | undefined
   const targets = (): readonly NotifyTarget[] => served.current.compiled.configuration.notify
 
   function report(): void {
     const others = fleet.peers.filter(({ kind, isAlive }) => kind === 'server' && isAlive)
-    const all = [{ id: server.id, faults: own }, ...others.map(({ vantage, name, key }) => ({ id: `${vantage}/${name}`, faults: part.of(key) ?? [] }))]
+    const all = [
+      { id: server.id, faults: own },
+      ...others.map(({ vantage, name, key }) => ({ id: `${vantage}/${name}`, faults: part.of(key) ?? [] })),
+    ]
     fleet.problems.set(
       'receiver_unusable',
       all.flatMap(({ id, faults }) =>
-        [...faults].map(([name, fault]) => ({ level: 'warn', subject: `${id}/${name}`, message: `${id} cannot notify ${fault}` })),
+        [...faults].map(([name, fault]) => ({
+          level: 'warn',
+          subject: `${id}/${name}`,
+          message: `${id} cannot notify ${fault}`,
+        })),
       ),
     )
   }
@@ -40,9 +46,7 @@ export function watchReceivers(server: Server): OnResult {
       return reason === undefined ? [] : [[name, `${printTarget(target)}: ${reason}`] as const]
     })
     own = readFaults(Object.fromEntries(faults))
-    const text = JSON.stringify([...own])
-    if (text !== published) part.publish(Object.fromEntries(own))
-    published = text
+    part.publish(Object.fromEntries(own))
     report()
   }
 
@@ -50,7 +54,8 @@ export function watchReceivers(server: Server): OnResult {
     if (refusals.get(name) === reason) return
     setFault(refusals, name, reason)
     // A state directory that cannot be written is a problem of its own.
-    if (lifecycle.ownsState.current) file.save(() => ({ refusals: Object.fromEntries(refusals) })).catch(() => undefined)
+    if (lifecycle.ownsState.current)
+      file.save(() => ({ refusals: Object.fromEntries(refusals) })).catch(() => undefined)
   }
 
   async function checkFiles(): Promise<void> {

@@ -1,8 +1,8 @@
-import { authorOf } from '../../../control/access/caller.ts'
 import { once } from 'node:events'
 import type { Output } from '@windrose/api'
 import type { NotifyTarget } from '@windrose/config'
 import { within } from '@windrose/system'
+import { authorOf } from '../../../control/access/caller.ts'
 import { printTime } from '../../../control/print-values.ts'
 import { ApiError } from '../../../core/api-error.ts'
 import type { Server } from '../../../core/server.ts'
@@ -19,14 +19,20 @@ export function addTestRoute(server: Server, onResult: OnResult): void {
   let running: Promise<readonly Tested[]> | undefined
 
   async function test(target: NotifyTarget, start: Message, hold: () => Promise<unknown>): Promise<Tested> {
-    const send = (message: Message): Promise<Error | undefined> => receivers.send(target, message, false).then(() => undefined, (error: Error) => error)
+    const send = (message: Message): Promise<Error | undefined> =>
+      receivers.send(target, message, false).then(
+        () => undefined,
+        (error: Error) => error,
+      )
     const refusal = await send(start)
     if (refusal === undefined) await hold()
     // An alert of PagerDuty never ends by itself, and may be open although the response was lost.
     const needsEnd = refusal === undefined || formatOf(target) === 'pagerduty'
     const endRefusal = needsEnd ? await send(endOf(start, host.clock.wallMs())) : undefined
     onResult(target, refusal ?? endRefusal)
-    const reason = refusal?.message ?? (endRefusal && `the test arrived, but its end did not, so resolve it by hand: ${endRefusal.message}`)
+    const reason =
+      refusal?.message ??
+      (endRefusal && `the test arrived, but its end did not, so resolve it by hand: ${endRefusal.message}`)
     return printResult(target, reason === undefined ? 'accepted' : 'failed', reason)
   }
 
@@ -44,9 +50,12 @@ export function addTestRoute(server: Server, onResult: OnResult): void {
     // The end is sent early if the caller leaves or the server stops.
     const early = AbortSignal.any([signal, lifecycle.stopping])
     const aborted = once(early, 'abort')
-    const hold = async (): Promise<unknown> => holdSeconds > 0 && !early.aborted && within(host.clock, holdSeconds * 1000, aborted)
+    const hold = async (): Promise<unknown> =>
+      holdSeconds > 0 && !early.aborted && within(host.clock, holdSeconds * 1000, aborted)
     const { notify } = served.current.compiled.configuration
-    running = Promise.all(notify.map((target) => (target.kind === 'command' && !commands ? skip(target) : test(target, start, hold))))
+    running = Promise.all(
+      notify.map((target) => (target.kind === 'command' && !commands ? skip(target) : test(target, start, hold))),
+    )
     try {
       return { server: server.id, receivers: await running }
     } finally {
@@ -76,7 +85,16 @@ function composeTest({ id, host, served }: Server, by: string): Message {
     update: 0,
     text: `TEST: ${by} is testing the notifications of windrose server ${id}. This is not an outage.`,
     link: `${dashboardUrl(served.current.compiled.configuration.control)}/#now`,
-    incident: { id: `test-${now}`, site: '', services: [], reason: 'test', servers: [], full: [], isRemoved: false, ...times },
+    incident: {
+      id: `test-${now}`,
+      site: '',
+      services: [],
+      reason: 'test',
+      servers: [],
+      full: [],
+      isRemoved: false,
+      ...times,
+    },
   }
 }
 

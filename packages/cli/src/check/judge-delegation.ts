@@ -1,0 +1,87 @@
+import type { SetupBody, StatusBody } from '@windrose/api'
+import { containsAddress, isWildcard, printAddress, readAddress, readPrefix } from '@windrose/ip'
+import { printFirst } from '@windrose/text'
+import type { Report } from './check-live.ts'
+import { error, type Finding } from './finding.ts'
+
+type NameServer = NonNullable<SetupBody['nameServers']>[number]
+
+/**
+ * The findings of `check --live`, and whether the zone survives the loss of any one place. The status judges that by the servers
+ * that run, but resolvers find only those that the parent names.
+ */
+export function* judgeDelegation(
+  zone: string,
+  { findings, delegated = [] }: Report,
+  running: readonly NameServer[],
+): Generator<Finding> {
+  for (const { level, message, hint } of findings) yield { ...error('delegation', message, hint), level }
+  if (delegated.length === 0) return
+  const named = running.filter((server) => delegated.some(({ address }) => listensOn(server, address)))
+  const places = new Set(named.map(({ vantage }) => vantage))
+  if (places.size > 1) return
+  const list = printFirst(
+    delegated.map(({ host, address }) => `${host} ${address}`),
+    NAMED,
+  )
+  const strangers = delegated.filter(({ address }) => !named.some((server) => listensOn(server, address)))
+  const candidates = strangers.length === 0 ? [] : running.filter(mayHaveOtherAddress)
+  const possible = new Set([...places, ...candidates.map(({ vantage }) => vantage)])
+  const hint = 'add NS and glue records for servers at two sites to the parent zone'
+  if (possible.size === 0) {
+    yield error(
+      'not_delegated',
+      `${zone} is delegated to ${list}, and no server of this fleet listens there`,
+      hint,
+      zone,
+    )
+  } else if (possible.size === 1 || isOneMachine(delegated)) {
+    const [place = delegated[0]!.host] = possible.size === 1 ? possible : places
+    const message = `would not survive the loss of ${place}: the parent of ${zone} names no server of this fleet at another site, only ${list}`
+    yield error('loss_not_survived', message, hint, `${place}:delegation:${zone}`)
+  } else {
+    const message = `${zone} is delegated to ${list}, and it is unknown which servers of this fleet are behind these addresses`
+    yield { ...error('delegation', message, 'make sure that they lead to servers at two sites'), level: 'warn' }
+  }
+}
+
+/** The running servers. Release bcc11872 knows only the addresses of the one that was asked. */
+export function nameServersOf({ nameServers }: SetupBody, { servers, listen }: StatusBody): readonly NameServer[] {
+  const own = listen.map((address) => address.replace(/^\[|\]?:\d+$/g, ''))
+  return (
+    nameServers ??
+    servers.filter(({ state }) => state !== 'silent').map((one, i) => ({ ...one, addresses: i === 0 ? own : [] }))
+  )
+}
+
+function listensOn({ addresses }: NameServer, address: string): boolean {
+  return addresses.some((text) => {
+    const own = readAddress(text)
+    return own !== undefined && printAddress(own) === address
+  })
+}
+
+/** NAT or a proxy may lead to a server that names no public address of a family. */
+function mayHaveOtherAddress({ addresses }: NameServer): boolean {
+  const isPrivate = (text: string): boolean => {
+    const address = readAddress(text)
+    return address === undefined || PRIVATE.some((prefix) => containsAddress(prefix, address))
+  }
+  const ipv4 = addresses.filter((text) => !text.includes(':'))
+  return addresses.some(isWildcard) || (ipv4.length > 0 ? ipv4 : addresses).every(isPrivate)
+}
+
+/** One address, or one host with an address of each family. */
+function isOneMachine(delegated: NonNullable<Report['delegated']>): boolean {
+  const count = (keyOf: (one: (typeof delegated)[number]) => unknown): number => new Set(delegated.map(keyOf)).size
+  const addresses = count(({ address }) => address)
+  return (
+    addresses === 1 || (count(({ host }) => host) === 1 && addresses === count(({ address }) => address.includes(':')))
+  )
+}
+
+const NAMED = 10
+/** Loopback, and the networks of RFC 1918, RFC 6598 and RFC 4193. */
+const PRIVATE = '127.0.0.0/8 ::1/128 10.0.0.0/8 172.16.0.0/12 192.168.0.0/16 100.64.0.0/10 fc00::/7'
+  .split(' ')
+  .map((text) => readPrefix(text)!.prefix)

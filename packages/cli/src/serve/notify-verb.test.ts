@@ -1,0 +1,27 @@
+import { ControlClient, NotFound } from '../client/control-client.ts'
+import { testReceivers } from './notify-verb.ts'
+
+const INPUT = { api: 'http://127.0.0.1:1', hold: 0 }
+
+afterEach(() => jest.restoreAllMocks())
+
+test.each([
+  [['accepted', 'skipped'], 0, '1 of 2 accepted'],
+  [['accepted', 'failed'], 1, 'failed: status 404'],
+  [['skipped'], 1, '--commands'],
+  [[], 1, 'has no receivers'],
+])('notify test with the results %j ends with %d', async (results, code, text) => {
+  const receivers = results.map((result) => ({ receiver: 'chat', format: 'slack', result, reason: 'status 404' }))
+  jest.spyOn(ControlClient.prototype, 'send').mockResolvedValue({ server: 'fra/ns1', receivers })
+  const write = jest.spyOn(process.stdout, 'write').mockReturnValue(true)
+  expect(await testReceivers(INPUT)).toBe(code)
+  expect(write.mock.calls.join()).toContain(text)
+  await testReceivers({ ...INPUT, json: true })
+  expect(JSON.parse(write.mock.lastCall[0])).toEqual({ ok: code === 0, server: 'fra/ns1', receivers })
+})
+
+test('notify test refuses a long hold, and a server that lacks the route', async () => {
+  jest.spyOn(ControlClient.prototype, 'send').mockRejectedValue(new NotFound('no route'))
+  await expect(testReceivers({ ...INPUT, hold: 301 })).rejects.toThrow('at most 300')
+  await expect(testReceivers(INPUT)).rejects.toThrow('upgrade it first')
+})
