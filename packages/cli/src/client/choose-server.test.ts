@@ -104,14 +104,18 @@ test.each([
   expect(stderr).toMatch(new RegExp(`no server answered:\n  ${all[0].host} closed.*\n  at ${all[1].host}, .*502`))
 })
 
-test.each(['reload', 'upgrade', 'zone retransfer example.com', 'check --production', 'status --api URL'])(
-  '"%s" is about one machine, and asks no other',
-  async (line) => {
-    const [broken, living] = await Promise.all([drop, answer].map(listen))
-    expect(await windrose(line.replace('URL', broken.url), [broken, living])).toMatchObject({ code: 3 })
-    expect(living.seen).toEqual([])
-  },
-)
+test.each([
+  'reload',
+  'upgrade',
+  'notify test',
+  'zone retransfer example.com',
+  'check --production',
+  'status --api URL',
+])('"%s" is about one machine, and asks no other', async (line) => {
+  const [broken, living] = await Promise.all([drop, answer].map(listen))
+  expect(await windrose(line.replace('URL', broken.url), [broken, living])).toMatchObject({ code: 3 })
+  expect(living.seen).toEqual([])
+})
 
 test('Ctrl-C ends the search for a server', async () => {
   const stop = new AbortController()
