@@ -53,7 +53,8 @@ export function addService(history: History, service: Service, server: string): 
   configure(history, service)
   history.preparations.push(({ trace }) => trace?.(`SERVICE ${JSON.stringify(service)}`))
   for (const { owner, feed } of service.pools) {
-    if (feed !== 'file' || pushing.length > 0) history.preparations.push(({ outside }) => outside.reporting.add(owner))
+    if (feed !== 'file' || pushing.length > 0)
+      history.preparations.push(({ outside }) => outside.reporting.add(owner).add(service.name))
   }
   addJudges(history, service, new Truth(service, callers, observerOf(history, Contacts)))
   return callers

@@ -72,11 +72,11 @@ export class Harms {
 }
 
 function watchPool(service: Service, pool: Pool): Watched {
-  const { owner, site, addresses } = pool
+  const { site, addresses } = pool
   const families = [...new Set(addresses.filter((one) => one !== pool.spare).map(familyOf))]
   return {
-    name: `${owner}/${site}`,
-    service: owner,
+    name: `${service.name}/${site}`,
+    service: service.name,
     pool,
     addresses,
     isWell: (facts) => families.every((family) => hasEnough(service, pool, family, facts)),

@@ -27,6 +27,8 @@ export class NoticeJudge {
   readonly #services: History['settings']['services']
   /** By kind and subject, the oldest first. */
   readonly #topics = new Map<string, readonly Notice[]>()
+  /** The topics with harm that a source has caused, and no fault. */
+  readonly #emptied = new Set<string>()
   #judged = 0
 
   constructor({ addresses, settings }: History) {
@@ -41,10 +43,11 @@ export class NoticeJudge {
       const topic = `${notice.kind} ${notice.subject}`
       const before = this.#topics.get(topic) ?? []
       this.#topics.set(topic, [...before, notice])
+      if (notice.text.includes('endpoints were removed')) this.#emptied.add(topic)
       if (!world.demands('S8', world.outside.isMisconfigured && 'EH9')) continue
       const status = await statusOf(world, world.server(notice.from.name))
       const flaw =
-        findNeedless(world, notice, before, status, this.#isTroubled(world, notice)) ??
+        findNeedless(world, notice, before, status, this.#isTroubled(world, notice) || this.#emptied.has(topic)) ??
         this.#findUntrue(world, notice, status)
       if (flaw !== undefined) world.breach('S8', `${notice.from.name} sends "${notice.text}", but ${flaw}`)
     }
@@ -77,6 +80,7 @@ export class NoticeJudge {
     if (notice.status === 'down') {
       // C3 judges notices about the routine of origins.
       if (this.#isTroubled(world, notice, at - SETTLE_ALL_MS)) return undefined
+      if (text.includes('endpoints were removed')) return findKept(notice, status)
       const sick = world.network.episodes.flatMap(({ fault }) => (fault.kind === 'sick' ? fault.at : []))
       // A source may list an address that stands elsewhere.
       const listed = status?.endpoints.flatMap(({ site, target }) => (site === subject ? target : [])) ?? []
@@ -136,7 +140,7 @@ export class NoticeJudge {
       if (
         last.status === 'down' &&
         !isForgotten &&
-        ((only !== undefined && !this.#isTroubled(world, last)) ||
+        ((only !== undefined && !this.#isTroubled(world, last) && !this.#emptied.has(`${last.kind} ${last.subject}`)) ||
           !(await isRecent(world, last.subject, endedMs(layout))))
       )
         world.breach('S8', `all is repaired, but nobody has ended "${last.text}"`)
@@ -174,6 +178,19 @@ async function isRecent(world: World, site: string, ms: number): Promise<boolean
     if (incidents.some((one) => one.site === site && (one.upAt === null || Date.parse(one.upAt) > since))) return true
   }
   return false
+}
+
+/** S1 and S2 judge whether the sender was right to remove endpoints. One may have joined since the notice. */
+function findKept({ harms, subject }: Notice, status: StatusBody | undefined): string | undefined {
+  const isKept = ({ service }: Notice['harms'][number]): boolean =>
+    status?.endpoints.some(
+      (one) =>
+        one.service === service &&
+        one.site === subject &&
+        one.verdict === 'up' &&
+        Date.parse(status.now) - Date.parse(one.since ?? '') > EVERY_MS,
+    ) === true
+  return harms.every(isKept) ? 'each of these services has an endpoint up there' : undefined
 }
 
 /** Why a notice should not have been sent, true or not. `before` are the earlier ones of its topic. */

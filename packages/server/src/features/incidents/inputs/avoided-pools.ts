@@ -54,8 +54,23 @@ interface Trouble {
   readonly isKeptOut: boolean
 }
 
-/** By site. A pool that is merely too small has no failure to report: it is the problem `pool_too_small`. */
-function findTroubles(service: Service, { fleet, unheld, unforced }: Reading): ReadonlyMap<string, Trouble> {
+/** By site. The clients of a service also move when a pool of a nested service fails. */
+function findTroubles(service: Service, reading: Reading): ReadonlyMap<string, Trouble> {
+  const inner = service.pools.flatMap(({ nested, isLastResort }) =>
+    nested === undefined || isLastResort || nested.weight === 0 ? [] : [...findTroubles(nested.service, reading)],
+  )
+  return new Map([
+    ...inner.filter(([site]) => ownPoolAt(service, site) === undefined),
+    ...findOwnTroubles(service, reading),
+  ])
+}
+
+function ownPoolAt({ pools }: Service, site: string): Service['pools'][number] | undefined {
+  return pools.find(({ siteName, nested }) => siteName === site && nested === undefined)
+}
+
+/** A pool that is merely too small has no failure to report: it is the problem `pool_too_small`. */
+function findOwnTroubles(service: Service, { fleet, unheld, unforced }: Reading): ReadonlyMap<string, Trouble> {
   const { cells } = fleet.endpointIndex.table.health
   const troubles = new Map<string, Trouble>()
   const ill = [...service.pools.entries()].filter(([, pool]) =>
@@ -136,7 +151,7 @@ function describePool(
 
 /** The endpoints of a service's own pool at a site, or else those of its nested services. Undefined if there is no such pool. */
 export function endpointsAt(service: Service, site: string): readonly Endpoint[] | undefined {
-  const own = service.pools.find(({ siteName, nested }) => siteName === site && nested === undefined)
+  const own = ownPoolAt(service, site)
   const pools = own === undefined ? leafPools(service).filter(({ siteName }) => siteName === site) : [own]
   return pools.length === 0 ? undefined : pools.flatMap(({ endpoints }) => endpoints)
 }

@@ -10,7 +10,7 @@ export function groupOverlapping<Item>(
     .sort((a, b) => a.span[0] - b.span[0])) {
     if (span[0] > until) groups.push([])
     groups.at(-1)!.push(item)
-    until = Math.max(until, ...span)
+    until = Math.max(until, span[0], span[1])
   }
   return groups
 }
