@@ -34,7 +34,12 @@ export function readChanges(
   const requests: readonly Change[] = [
     ...kill.map((site) => ({ target: `site:${site}`, state: 'down' as const, change: `kill ${site}` })),
     ...drain.map(readDrain),
-    ...set.map(({ target, state }) => ({ target, state, change: `set ${target}=${state}` })),
+    ...set.map(({ target, state, share }: Omit<Change, 'change'>) => ({
+      target,
+      state,
+      share,
+      change: `set ${target}=${state}`,
+    })),
   ]
   for (const { target: text, state, change, share = '100%' } of requests) {
     const percent = readPercent(share)

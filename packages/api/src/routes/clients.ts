@@ -16,6 +16,10 @@ export const ClientsBody = named('ClientsBody', () =>
     moved: share,
     moves: z.array(MoveBody()).describe('largest first'),
     weighted: WeightedBody(),
+    services: z
+      .array(z.object({ service: z.string(), weighted: WeightedBody() }))
+      .exactOptional()
+      .describe('in a drain preview with services=all, the IPv4 clients of every service'),
     loads: SimulationBody().shape.loads.describe(
       'in a drain preview, the load of each site with a capacity, before and during the drain; otherwise empty',
     ),
@@ -42,6 +46,7 @@ const ClientsRequest = z.strictObject({
     .string()
     .exactOptional()
     .describe('the name of a site, to preview a drain of it; fra=25% for a share of its clients'),
+  services: z.enum(['all']).exactOptional().describe('all, to add the moves of every service to a drain preview'),
   only: z.enum(['service']).exactOptional().describe('service, to preview draining only this service at the site'),
 })
 

@@ -28,12 +28,15 @@ export interface CountedClients {
  */
 export async function runClients(
   present: PresentState,
-  { service: name, type, drain, only }: ClientsRequest,
+  { service: name, type, drain, only, services }: ClientsRequest,
   known?: CountedFamilies,
 ): Promise<CountedClients | WhatIfRefusal> {
   const geographies = new Geographies(realMachine)
   const sites = drain === undefined ? [] : [drain]
-  const pools = sites.map((site) => ({ target: `${name}/${site}`, state: 'drained' as const }))
+  const pools = sites.map((text) => {
+    const [site, share] = text.split('=')
+    return { target: `${name}/${site}`, state: 'drained' as const, share }
+  })
   const requested = only === undefined ? { kill: [], drain: sites, set: [] } : { kill: [], drain: [], set: pools }
   const now = await compareStates(present, undefined, requested, geographies)
   if (!('before' in now)) return now
@@ -67,35 +70,42 @@ export async function runClients(
     })
     const all = moves.sum(counted.flatMap(({ classes }) => classes)).print(nameOf)
     const weighted = { by, ...sums.print(nameOf) }
+    const listsAll = drain !== undefined && services === 'all'
+    // Only sites with a capacity have a load to move.
+    const movesLoad = drain !== undefined && Boolean(present.measured?.sites.length)
+    const moved = listsAll || movesLoad ? moveAll(census, present, sides, numbers) : []
     return {
-      body: { service: name, type, ...all, weighted, countries: Object.fromEntries(countries) },
+      body: {
+        service: name,
+        type,
+        ...all,
+        weighted,
+        countries: Object.fromEntries(countries),
+        ...(listsAll && { services: moved }),
+      },
       counted: clients.counted,
-      moved: drain === undefined ? [] : moveAll(census, present, sides, numbers),
+      moved,
     }
   })
 }
 
-/** The moves of the clients of every service, as a simulation has them. Only sites with a capacity have a load to move. */
+/** The moves of the clients of every service, as a simulation has them. */
 function moveAll(
   census: Census,
-  { measured, recent }: PresentState,
+  { recent }: PresentState,
   sides: ComparedSides,
   numbers: SiteNumbers,
-): readonly MovedService[] {
-  if (!measured?.sites.length) return []
+): NonNullable<ClientsBody['services']> {
   const compared = compareServices({ service: undefined, name: undefined, type: 'A' }, sides)
   if ('problem' in compared) return []
   const kinds = new ServiceKinds(sides.before.side, sides.after.side, recent)
-  const byKind = new Map<string, MovedService['weighted']>()
+  const byKind = new Map<string, ClientsBody['weighted']>()
   return compared.map(({ before, after }) => {
     const { name } = after.service!
     const kind = kinds.of(before.service, after.service)
     if (!byKind.has(kind)) {
-      const { sums } = census.of(before, after).weigh(new ServiceMoves(before, after, 'ipv4'), recent?.get(name))
-      byKind.set(
-        kind,
-        sums.print((site) => numbers.name(site)),
-      )
+      const { by, sums } = census.of(before, after).weigh(new ServiceMoves(before, after, 'ipv4'), recent?.get(name))
+      byKind.set(kind, { by, ...sums.print((site) => numbers.name(site)) })
     }
     return { service: name, weighted: byKind.get(kind)! }
   })

@@ -77,6 +77,14 @@ test('a partly drained site still counts as the one that survives the loss of an
   expect(await lossOfSin()).toContain('plain')
 })
 
+test('a preview moves the share of one pool, or lists every service as its own preview would', async () => {
+  const ask = async (more: string) => (await api.get(`/api/v1/clients?drain=fra%3D25%25&${more}`)).json()
+  const { weighted, moved } = await ask('service=plain&only=service')
+  expect(moved).toBeCloseTo(0.25)
+  expect((await ask('service=web&services=all')).services).toContainEqual({ service: 'plain', weighted })
+  expect(await ask('service=web')).not.toHaveProperty('services')
+})
+
 test('a preview moves the share, and replaces the present one', async () => {
   const moved = async (text: string) =>
     (await api.get(`/api/v1/clients?service=plain&drain=${encodeURIComponent(text)}`)).json()
