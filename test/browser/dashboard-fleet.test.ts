@@ -83,7 +83,7 @@ ${fleet.health(vantage)}
     await heading('Do not shut Amsterdam down: admin has no other healthy site.')
     expect((await listRows(page, '12 affected services'))[0]).toBe('admin')
     await keepPicture(page, 'night-preview')
-    await button('Drain all 12 services at Amsterdam …').click()
+    await button('Drain all 12 services at Amsterdam anyway …').click()
     await page.locator('dialog', { hasText: 'Warning: admin: nothing else is up' }).waitFor()
     expect(await page.getByLabel('Token').count()).toBe(0)
     await keepPicture(page, 'night-dialog')

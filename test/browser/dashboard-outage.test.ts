@@ -1,6 +1,7 @@
 import { join } from 'node:path'
 import type { Browser, Page } from 'playwright-core'
 import { openBrowser } from '../../bench/src/measure/open-browser.ts'
+import { reportWith } from '../../packages/api/src/testing/incident-report.ts'
 import { freePort } from '../../packages/store/src/testing/free-port.ts'
 import { findBarriers, keepPicture, openView, textOf, untilHeading } from '../support/browser.ts'
 import { TestFleet } from '../support/fleet.ts'
@@ -133,16 +134,57 @@ describe('the dashboard of twelve services at six sites, when Frankfurt is lost 
   test('says on the first screen of a phone what is wrong and what to do', async () => {
     await page.setViewportSize(PHONE)
     await open('now')
-    for (const text of [
-      HEADING,
-      'Repair an endpoint of billing',
-      'Drain all services at Frankfurt',
-      'Drain billing at Amsterdam',
-    ]) {
+    for (const text of [HEADING, 'Repair an endpoint of billing', 'Report for Frankfurt']) {
       const { y, height } = (await page.getByText(text).boundingBox())!
       expect(y + height).toBeLessThan(PHONE.height)
     }
     expect(await findBarriers(page)).toEqual([])
+  })
+
+  test('offers no drain below the advice that it does not help, and does not ask what if Frankfurt is lost', async () => {
+    await open('now')
+    expect(await page.locator('.remedies button').count()).toBe(0)
+    expect(await textOf(section('Redundancy'))).not.toMatch(/If you lose.*fra/)
+  })
+
+  test('shows all twelve services in two groups', async () => {
+    await open('now')
+    expect(await page.locator('.services a').count()).toBe(12)
+    expect(await page.locator('.group').allInnerTexts()).toEqual([
+      expect.stringContaining('errors: 1 service'),
+      expect.stringContaining('out of service: 11 services'),
+    ])
+  })
+
+  test('filters the timeline by a service, and leads to a report that fits on a phone', async () => {
+    await page.setViewportSize(PHONE)
+    await open('timeline')
+    await page.getByLabel('Filter').fill('VPN')
+    await page.locator('.events', { hasText: 'fra is down', hasNotText: 'ams is down' }).waitFor()
+    await page.getByRole('link', { name: /^fra, from/ }).click()
+    await untilHeading(page, 'Site Frankfurt am Main failed for 12 services')
+    await page.getByText(/^Clients of billing had no healthy address for/).waitFor()
+    expect(await page.evaluate('document.documentElement.scrollWidth')).toBe(PHONE.width)
+    expect(await findBarriers(page)).toEqual([])
+    await keepPicture(page, 'outage-report')
+  })
+
+  test('shows the text of users in a report as text', async () => {
+    await page.route('**/incidents/made-up', (route) => route.fulfill({ json: reportWith({ title: '<i>fra</i>' }) }))
+    await page.goto(`${iad.api}/#incident?id=made-up`)
+    await untilHeading(page, 'Site <i>fra</i> failed')
+    expect(await page.locator('main i').count()).toBe(0)
+  })
+
+  test('previews a share of a drain for all services, and refuses an invalid share', async () => {
+    await page.goto(`${iad.api}/#drain?site=sin&share=0`)
+    await untilHeading(page, 'Cannot preview this share.')
+    await open('drain?site=sin&share=50')
+    await untilHeading(page, 'Draining 50 % of Singapore')
+    expect(await page.locator('.affected td', { hasText: '% to ' }).count()).toBeGreaterThan(8)
+    await page.getByRole('button', { name: /^Drain / }).click()
+    expect(await page.getByLabel('Share').inputValue()).toBe('50')
+    await button('Cancel').click()
   })
 
   test('draws both incidents on one time scale', async () => {
@@ -201,12 +243,12 @@ describe('the dashboard of twelve services at six sites, when Frankfurt is lost 
 
   test('drains a share of a failed site and then all of it, both without an end', async () => {
     const drain = async (percent?: string): Promise<void> => {
-      await button('Drain all services at Frankfurt am Main …').click()
+      await page.getByRole('button', { name: /^Drain all 12 services at Frankfurt.* …/ }).click()
       await page.getByLabel('Reason').fill('fire')
       if (percent !== undefined) await page.getByLabel('Share').fill(percent)
       await page.getByText('Affects 12 endpoints').waitFor()
       await keepPicture(page, 'outage-dialog')
-      await button('Drain all services at Frankfurt am Main').click()
+      await button('Drain all 12 services at Frankfurt am Main').click()
     }
     const untilShare = (share?: number) =>
       eventually(
@@ -214,6 +256,7 @@ describe('the dashboard of twelve services at six sites, when Frankfurt is lost 
         (overrides) => overrides.length === 1 && overrides[0].share === share,
       )
     await open('now')
+    await page.getByRole('link', { name: 'drained', exact: true }).click()
     await drain('29')
     await page.getByLabel('Token').fill(iad.read('state/token').trim())
     await page.getByLabel('Token').press('Enter')

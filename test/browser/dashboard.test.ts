@@ -283,7 +283,7 @@ zones:
     await row('fra', 'down for')
     expect(await page.title()).toMatch(/^✕ fra is down/)
     await page.locator('.lead', { hasText: 'DNS now sends its web traffic to iad' }).waitFor()
-    await page.locator('.felt li', { hasText: 'DNS' }).filter({ hasText: 'Detected in' }).waitFor()
+    await page.locator('.felt li', { hasText: 'DNS' }).filter({ hasText: 'failover at' }).waitFor()
     expect(await findBarriers(page)).toEqual([])
     await keepPicture(page, 'down')
   })

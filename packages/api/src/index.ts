@@ -118,7 +118,15 @@ export { incidentEnd, incidentText, largestMove, ongoingServices } from './texts
 export { learntText, routeText, splitLinks } from './texts/map-words.ts'
 export { reportSummary } from './texts/report-summary.ts'
 export { type ReportTable, reportTables } from './texts/report-tables.ts'
-export { actionWords, drainedWords, listLosses, rolloutOutcome, targetName, titlesOf } from './texts/status-words.ts'
+export {
+  actionWords,
+  drainedWords,
+  listLosses,
+  nextLosses,
+  rolloutOutcome,
+  targetName,
+  titlesOf,
+} from './texts/status-words.ts'
 export {
   queryRate,
   trafficWords,

@@ -9,6 +9,7 @@ import { Answer } from './common/answer.tsx'
 import { DrainView } from './drain/drain-view.tsx'
 import { ExplainView } from './explain/explain-view.tsx'
 import { FleetView } from './fleet/fleet-view.tsx'
+import { IncidentView } from './incident/incident-view.tsx'
 import { NowView } from './now/now-view.tsx'
 import { linkTo, useRoute } from './route.ts'
 import { Search } from './search.tsx'
@@ -34,6 +35,7 @@ const VIEWS: Readonly<Record<string, View>> = {
   zones: { title: 'Zones', View: ZonesView },
   fleet: { title: 'Fleet', View: FleetView },
   timeline: { title: 'Timeline', View: TimelineView },
+  incident: { title: '', View: IncidentView },
   service: { title: '', View: ServiceView },
 }
 

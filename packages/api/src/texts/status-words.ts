@@ -1,7 +1,8 @@
 import { printList, printWholePercent } from '@windrose/text'
 import type { OverrideBody } from '../routes/overrides.ts'
 import type { RolloutBody } from '../routes/rollouts.ts'
-import type { SiteBody } from '../routes/status.ts'
+import type { SiteBody, StatusBody } from '../routes/status.ts'
+import { isDown } from './incident-extent.ts'
 
 /** The action of an override with its share: `down`, `drain`, `25 % drain`, `drill`. */
 export function actionWords({ action, share, drill }: Pick<OverrideBody, 'action' | 'share' | 'drill'>): string {
@@ -38,4 +39,10 @@ export function rolloutOutcome({ kind, phase, aborted, first }: RolloutBody): st
 /** `a`, `a or b`, `a, b or c`: things that may be lost. With more than eight, the rest are counted. */
 export function listLosses(lost: readonly string[]): string {
   return printList(lost, 8, 'or')
+}
+
+/** The losses that can still happen: a site that is lost cannot be lost again. Servers of release b7b9a8c8 send no causes. */
+export function nextLosses({ losses, sites, causes = [] }: StatusBody): StatusBody['losses'] {
+  const lost = new Set([...causes.map(({ subject }) => subject), ...sites.filter(isDown).map(({ name }) => name)])
+  return losses.filter(({ of }) => !lost.has(of))
 }

@@ -45,7 +45,7 @@ export function incidentRows(
     // The time of a server is that of its first service. The others follow as their checks fail.
     ...servers.flatMap(({ server, answersChangedAt }): [string, string][] => {
       if (answersChangedAt !== null)
-        return [[answersChangedAt, `server ${server} marked the first service down at site ${site}`]]
+        return [[answersChangedAt, `server ${server} reacted to the first failed service at site ${site}`]]
       return isOver ? [] : [[downAt, paint('yellow', `server ${server} has not changed its answers yet`)]]
     }),
     ...departuresOf(incident).map(

@@ -1,5 +1,5 @@
 import type { CauseBody, StatusBody } from '@windrose/api'
-import { isDown, listLosses, worstIncidentsFirst } from '@windrose/api'
+import { listLosses, nextLosses, worstIncidentsFirst } from '@windrose/api'
 import { age, paint } from '../output.ts'
 import { incidentLine } from './incident-rows.ts'
 
@@ -43,13 +43,10 @@ function problemLines({ causes = [], problems, incidents, sites, now }: StatusBo
   ]
 }
 
-/** Which single failures users would notice. A site that is already lost is not said to be survived. */
-export function lossLines({ losses, sites, causes = [] }: StatusBody): readonly string[] {
-  const down = sites.filter(isDown)
-  const lost = new Set([...causes.map(({ subject }) => subject), ...down.map(({ name }) => name)])
-  const survived = losses
-    .filter(({ of, missing, unknown }) => missing.length === 0 && !unknown && !lost.has(of))
-    .map(({ of }) => of)
+/** Which single failures users would notice. */
+export function lossLines(status: StatusBody): readonly string[] {
+  const losses = nextLosses(status)
+  const survived = losses.filter(({ missing, unknown }) => missing.length === 0 && !unknown).map(({ of }) => of)
   const [doubt] = losses.flatMap(({ unknown }) => unknown ?? [])
   const inDoubt = losses.filter(({ unknown }) => unknown).map(({ of }) => of)
   return [

@@ -1,6 +1,6 @@
-import type { PreviewBody } from '@windrose/api'
+import type { ClientsBody, PreviewBody } from '@windrose/api'
 import { clock, extentWords, stagesOf } from '@windrose/api'
-import { printCount, printList, printRoughDuration } from '@windrose/text'
+import { printCount, printList, printPercent, printRoughDuration } from '@windrose/text'
 import type { JSX } from 'preact'
 import { useResponse } from '../client/use-response.ts'
 import { useFirstRows, worstFirst } from '../common/first-rows.tsx'
@@ -13,47 +13,65 @@ interface AffectedServicesProps {
   /** The services that have no other healthy site. */
   readonly stranded: readonly string[]
   readonly isDrained: boolean
+  /** Undefined until they are computed. */
+  readonly moves: ClientsBody['services'] | undefined
   /** Changes when endpoints change. */
   readonly mark: string
 }
 
-/** Every service that a drain covers, with the sites that it has left, and when the site was last down. */
-export function AffectedServices({ site, affected, stranded, isDrained, mark }: AffectedServicesProps): JSX.Element {
+/** Every service that a drain covers, with the share that moves and the sites that it has left, and when the site was last down. */
+export function AffectedServices({
+  site,
+  affected,
+  stranded,
+  isDrained,
+  moves,
+  mark,
+}: AffectedServicesProps): JSX.Element {
   const { body: all, isOld } = useResponse('GET /api/v1/services', {}, mark)
   const { body: past } = useResponse('GET /api/v1/incidents', { limit: 100 }, mark)
   const last = past?.incidents.find((incident) => incident.site === site)
+  const moveOf = new Map(moves?.map(({ service, weighted }) => [service, weighted]))
   const rows = affected.map((service) => {
     const pools = all?.services.find((one) => one.service === service)?.sites
     const others = pools?.flatMap((pool) => (pool.site !== site && pool.up > 0 ? pool.site : []))
-    return { service, own: pools?.find((pool) => pool.site === site), others, isStranded: stranded.includes(service) }
+    return {
+      service,
+      move: moveOf.get(service),
+      own: pools?.find((pool) => pool.site === site),
+      others,
+      isStranded: stranded.includes(service),
+    }
   })
-  const sorted = worstFirst(rows, ({ isStranded, others, own }) =>
-    isStranded || others?.length === 0 ? 2 : Number(!!own?.down),
+  const sorted = worstFirst(rows, ({ isStranded, others, own, move }) =>
+    isStranded || others?.length === 0 ? 3 : own?.down ? 2 : (move?.moved ?? 0),
   )
-  const [shown, more] = useFirstRows(sorted, Math.max(6, stranded.length), 'services')
+  const [shown, more] = useFirstRows(sorted, Math.max(15, stranded.length), 'services')
   return (
     <section class="first" aria-busy={isOld}>
       <h2>{printCount(affected.length, 'affected service')}</h2>
-      <table class="dense">
+      <table class="dense cards affected">
         <thead>
           <tr>
             <th>Service</th>
             <th>At {site}</th>
+            {moves && <th>Clients that move</th>}
             <th>Other healthy sites</th>
           </tr>
         </thead>
         <tbody>
-          {shown.map(({ service, own, others, isStranded }) => (
+          {shown.map(({ service, move, own, others, isStranded }) => (
             <tr key={service}>
               <td>
                 <a class="row" href={linkTo('service', { name: service })}>
                   {service}
                 </a>
               </td>
-              <td class={own?.down ? 'harm' : ''}>
+              <td data-label={`At ${site}`} class={own?.down ? 'harm' : ''}>
                 {own && (isDrained && own.down < own.endpoints ? 'drained' : `${own.up} of ${own.endpoints} up`)}
               </td>
-              <td class={isStranded || others?.length === 0 ? 'harm' : ''}>
+              {moves && <td data-label="Clients that move">{move && describeMove(move)}</td>}
+              <td data-label="Other healthy sites" class={isStranded || others?.length === 0 ? 'harm' : ''}>
                 {others?.length === 0 ? 'none' : isStranded ? 'none for some clients' : printList(others ?? [], 3)}
               </td>
             </tr>
@@ -61,6 +79,9 @@ export function AffectedServices({ site, affected, stranded, isDrained, mark }: 
         </tbody>
       </table>
       {more}
+      {moves?.some(({ weighted }) => weighted.by !== 'queries') && (
+        <p class="note">Shares of recent queries, or estimates (~) for a service with too few.</p>
+      )}
       {last && (
         <p class="note">
           Last incident: {site} {extentWords(stagesOf(last)[0], 'went')} at {clock(last.downAt)}
@@ -69,4 +90,9 @@ export function AffectedServices({ site, affected, stranded, isDrained, mark }: 
       )}
     </section>
   )
+}
+
+function describeMove({ by, moved, moves }: ClientsBody['weighted']): string {
+  const targets = printList([...new Set(moves.map(({ to }) => to ?? 'nowhere'))], 3)
+  return moved === 0 ? 'none' : `${by === 'queries' ? '' : '~'}${printPercent(moved)} to ${targets}`
 }

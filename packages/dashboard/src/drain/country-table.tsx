@@ -22,7 +22,7 @@ export function CountryTable({ clients, colours, isOld }: CountryTableProps): JS
   return (
     <section class="later" aria-busy={isOld}>
       <div class="head">
-        <h2>Rerouted countries</h2>
+        <h2>Rerouted countries of {clients.service}</h2>
         {movers.length > SHOWN && (
           <button type="button" class="link" onClick={() => open(!isOpen)}>
             {isOpen ? 'Show fewer' : `Show all ${movers.length} countries`}

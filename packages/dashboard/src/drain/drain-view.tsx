@@ -1,6 +1,6 @@
 import type { StatusBody } from '@windrose/api'
 import { hourMinute, ongoingServices, titlesOf } from '@windrose/api'
-import { printPercent } from '@windrose/text'
+import { printPercent, readPercent } from '@windrose/text'
 import type { JSX } from 'preact'
 import { useState } from 'preact/hooks'
 import { markOf, useResponse } from '../client/use-response.ts'
@@ -9,6 +9,7 @@ import { FAMILIES, type ShownFamily, Switch } from '../common/switch.tsx'
 import { MapNote, MapTitle } from '../map/map-captions.tsx'
 import { colourSites } from '../map/site-colours.ts'
 import { WorldMap } from '../map/world-map.tsx'
+import { siteShares } from '../now/site-shares.ts'
 import { linkTo } from '../route.ts'
 import { AffectedServices } from './affected-services.tsx'
 import { CountryTable } from './country-table.tsx'
@@ -29,8 +30,10 @@ export function DrainView({ status, asked }: DrainViewProps): JSX.Element {
   const site = asked.get('site') ?? sites[0]?.name ?? ''
   /** Empty for all services. */
   const service = asked.get('service') ?? ''
+  const share = asked.get('share') ?? ''
+  const percent = readPercent(`${share || 100}%`)
   const go = (change: Readonly<Record<string, string>>): void => {
-    location.hash = linkTo('drain', { site, service, ...change })
+    location.hash = linkTo('drain', { site, service, share, ...change })
   }
   if (sites.length === 0) return <Answer isHurt={false} heading="There are no sites to drain." lead="" />
   return (
@@ -43,8 +46,22 @@ export function DrainView({ status, asked }: DrainViewProps): JSX.Element {
           among={[{ name: '', title: 'All services' }, ...services]}
           onChoice={(name) => go({ service: name })}
         />
+        <label>
+          Clients to move, in %
+          <input
+            type="number"
+            min={1}
+            max={100}
+            defaultValue={share || '100'}
+            onChange={(event) => go({ share: event.currentTarget.value })}
+          />
+        </label>
       </div>
-      <DrainPreview key={`${site} ${service}`} status={status} site={site} service={service} />
+      {percent === undefined ? (
+        <Answer isHurt={false} heading="Cannot preview this share." lead="Enter a whole number from 1 to 100." />
+      ) : (
+        <DrainPreview key={`${site} ${service}`} {...{ status, site, service, percent }} />
+      )}
     </>
   )
 }
@@ -53,9 +70,11 @@ interface DrainPreviewProps {
   readonly status: StatusBody
   readonly site: string
   readonly service: string
+  /** The share of the site's clients to move, 1 to 100. */
+  readonly percent: number
 }
 
-function DrainPreview({ status, site, service }: DrainPreviewProps): JSX.Element {
+function DrainPreview({ status, site, service, percent }: DrainPreviewProps): JSX.Element {
   const { sites, services, overrides, planned, problems } = status
   const isOneService = service !== ''
   const target = isOneService ? `${service}/${site}` : `site:${site}`
@@ -77,7 +96,10 @@ function DrainPreview({ status, site, service }: DrainPreviewProps): JSX.Element
   const shown = chosen ?? [...mapped].sort((a, b) => b.endpoints.total - a.endpoints.total)[0]?.name
   const [type, setType] = useState<ShownFamily>('A')
   // If the drain is in force, the map shows its effect.
-  const drain = isDrained ? {} : { drain: site, ...(isOneService && { only: 'service' as const }) }
+  const scope = isOneService ? ({ only: 'service' } as const) : ({ services: 'all' } as const)
+  const drain = isDrained ? {} : { drain: percent < 100 ? `${site}=${percent}%` : site, ...scope }
+  const { body: traffic } = useResponse('GET /api/v1/traffic', { limit: 1 }, status.now.slice(0, 18))
+  const siteShare = traffic && siteShares(traffic.series).get(site)
   // The load changes all the time: it is asked for every minute, and when it becomes known after a start.
   const known = sites.filter(({ load }) => typeof load?.value === 'number').length
   const {
@@ -108,11 +130,12 @@ function DrainPreview({ status, site, service }: DrainPreviewProps): JSX.Element
     ? { heading: `${what} is drained.`, lead: 'New traffic goes to other sites.' }
     : clients === undefined
       ? { heading: `Preview: drain ${what}.`, lead: error ?? 'Calculating which clients move …' }
-      : drainHeadline({ site, sites, clients, isOneService, preview })
+      : drainHeadline({ site, sites, clients, isOneService, percent })
   const warning = stranded.length === 0 ? undefined : strandedHeadline(title, stranded)
   const failed = status.incidents.filter((one) => one.site === site).flatMap(ongoingServices)
   const all = affected.length === 2 ? 'both' : `all ${affected.length}`
-  const also = isDrained || (clients && !keepsAllClients(site, clients)) ? ` ${effect.heading}` : ''
+  const also =
+    isDrained || (clients && (affected.length > 1 || !keepsAllClients(site, clients))) ? ` ${effect.heading}` : ''
   return (
     <>
       <Answer
@@ -120,6 +143,11 @@ function DrainPreview({ status, site, service }: DrainPreviewProps): JSX.Element
         isOld={isPreviewOld || (isOld && !isDrained)}
         {...(warning ? { heading: warning.heading, lead: `${warning.lead}${also}` } : effect)}
       >
+        {!isOneService && siteShare !== undefined && (
+          <p class="lead">
+            {title} has {printPercent(siteShare)} of the traffic of all services now.
+          </p>
+        )}
         {!isDrained &&
           preview.warnings.slice(0, 5).map((text) => (
             <p key={text} class="lead harm">
@@ -132,12 +160,19 @@ function DrainPreview({ status, site, service }: DrainPreviewProps): JSX.Element
             target={target}
             title={`Drain ${affected.length > 1 && !isOneService ? `${all} services at ` : ''}${what}`}
             isLasting={affected.every((name) => failed.some((one) => one.service === name))}
+            percent={percent}
+            isRisky={warning !== undefined || overfilled(loads) !== undefined}
             fitsAt={overfilled(loads) ? nextFit(hours, now) : undefined}
           />
         )}
       </Answer>
       <div class="wide cols">
         <div class="stack">
+          <AffectedServices
+            {...{ site, affected, stranded, isDrained }}
+            moves={clients && (clients.services ?? (isOneService ? [clients] : undefined))}
+            mark={markOf(status)}
+          />
           <section class="later" aria-busy={isOld}>
             <div class="head">
               <MapTitle services={mapped} value={shown} onChoice={choose}>
@@ -152,7 +187,6 @@ function DrainPreview({ status, site, service }: DrainPreviewProps): JSX.Element
                 : (error ?? 'Loading the map …')}
             </MapNote>
           </section>
-          <CountryTable clients={clients} colours={colours} isOld={isOld} />
           {hours.some((full) => full !== undefined) && (
             <section class="last">
               <div class="head">
@@ -166,11 +200,11 @@ function DrainPreview({ status, site, service }: DrainPreviewProps): JSX.Element
           )}
         </div>
         <div class="stack">
-          <AffectedServices {...{ site, affected, stranded, isDrained }} mark={markOf(status)} />
           <section aria-busy={isOld}>
             <h2>Sites after the drain</h2>
             <RoomTable sites={sites} colours={colours} clients={clients} service={shown} isDrained={isDrained} />
           </section>
+          <CountryTable clients={clients} colours={colours} isOld={isOld} />
         </div>
       </div>
     </>
@@ -199,18 +233,20 @@ function Choice({ label, value, among, onChoice }: ChoiceProps): JSX.Element {
   )
 }
 
-interface DrainActionsProps extends Pick<OverrideOptions, 'target' | 'title' | 'isLasting'> {
+interface DrainActionsProps extends Pick<OverrideOptions, 'target' | 'title' | 'isLasting' | 'percent'> {
+  /** The heading warns of this drain, so no main button offers it. */
+  readonly isRisky: boolean
   /** When the other sites will have room, in epoch milliseconds; undefined if they have room now, or if it is unknown. */
   readonly fitsAt: number | undefined
 }
 
 /** Buttons to drain now, or at a time when the other sites have room. */
-function DrainActions({ fitsAt, ...options }: DrainActionsProps): JSX.Element {
+function DrainActions({ fitsAt, isRisky, ...options }: DrainActionsProps): JSX.Element {
   const request = { ...options, action: 'drain' } as const
   return (
     <div class="actions">
       {fitsAt === undefined ? (
-        <OverrideButton {...request} />
+        <OverrideButton {...request} isLink={isRisky} label={`${options.title}${isRisky ? ' anyway' : ''}`} />
       ) : (
         <>
           <OverrideButton {...request} from={fitsAt} label={`${options.title} at ${hourMinute(fitsAt, 60_000)} UTC`} />

@@ -28,7 +28,6 @@ function judged(loads: ClientsBody['loads'], some: Partial<ClientsBody>, more = 
     site: 'fra',
     sites: [],
     clients: { weighted: { ...clients, by: 'queries' }, ...clients },
-    preview: { affected: { services: ['web'] } },
     ...more,
   })
 }
@@ -92,14 +91,19 @@ test('the preview of a drain warns of clients that stay at the site', () => {
 })
 
 test('the preview names the service that is drained, and does not let one service speak for a whole site', () => {
-  const preview = { affected: { services: ['web', 'api'] } }
-  expect(
-    [judged([], moved, { isOneService: true }), judged([], moved, { preview }), judged([], {}, { preview })].map(
-      ({ heading }) => heading,
-    ),
-  ).toEqual([
-    'Draining web at fra sends 40 % of recent queries to iad and sin.',
-    'Draining fra sends 40 % of recent queries of web to iad and sin.',
-    'Draining fra moves no web traffic.',
-  ])
+  const services = ['api', 'shop'].map((service) => ({ service, weighted: { ...moved, after: [] } }))
+  const there = [{ site: 'fra', share: 1 }]
+  const tax = { service: 'tax', weighted: { before: there, after: there, moved: 0, moves: [] } }
+  expect(judged([], moved, { isOneService: true }).heading).toMatch(/^Draining web at fra sends 40 %/)
+  expect(judged([], { services: [...services, tax] })).toEqual({
+    heading: 'Draining fra sends clients of 2 services to iad and sin.',
+    lead: 'Do not shut fra down: clients of tax have no other healthy site and stay there.',
+  })
+})
+
+test('the preview of a partial drain does not take the clients that it leaves for stranded', () => {
+  expect(judged([], { ...moved, after: [{ site: 'fra', share: 0.4 }] }, { percent: 50 })).toEqual({
+    heading: 'Draining 50 % of fra sends 40 % of recent queries to iad and sin.',
+    lead: 'Do not shut fra down: it keeps its other clients.',
+  })
 })

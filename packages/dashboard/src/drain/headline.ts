@@ -1,6 +1,6 @@
-import type { ClientsBody, PreviewBody, SiteBody } from '@windrose/api'
+import type { ClientsBody, SiteBody } from '@windrose/api'
 import { titlesOf, WEIGHT_WORDS } from '@windrose/api'
-import { printFraction, printList, printWholePercent } from '@windrose/text'
+import { printCount, printFraction, printList, printWholePercent } from '@windrose/text'
 
 interface Predicted {
   readonly site: string
@@ -8,8 +8,8 @@ interface Predicted {
   readonly clients: ClientsBody
   /** Whether only the service of `clients` is drained at the site. */
   readonly isOneService?: boolean
-  /** What the drain affects, in all services. */
-  readonly preview: Pick<PreviewBody, 'affected'>
+  /** The share of the site's clients that the drain moves; default: 100. */
+  readonly percent?: number
 }
 
 /** The site that a drain would fill above its limit, and by what part of it; undefined if all others have room. */
@@ -22,7 +22,7 @@ export function overfilled(loads: ClientsBody['loads']): { readonly site: string
 }
 
 /** Describes the effect of a drain on users, the worst first. */
-export function drainHeadline({ site, sites, clients, isOneService, preview }: Predicted): {
+export function drainHeadline({ site, sites, clients, isOneService, percent = 100 }: Predicted): {
   heading: string
   lead: string
 } {
@@ -35,31 +35,38 @@ export function drainHeadline({ site, sites, clients, isOneService, preview }: P
       : `${printFraction(ofNetworks)} ${WEIGHT_WORDS.networks}`
   const titleOf = titlesOf(sites)
   const title = titleOf(site)
-  const drained = isOneService ? `${service} at ${title}` : title
-  // The numbers are those of one service, but a drain of the site affects all.
-  const isOneOfMany = preview.affected.services.length > 1
-  if (keepsAllClients(site, clients)) return strandedHeadline(title, [service])
-  const isStaying = hasClientsAfter(site, clients)
-  const shown = weighted.moved > 0 ? weighted.moves : moves
-  const targets = printList([...new Set(shown.map(({ to }) => (to === null ? 'nowhere' : titleOf(to))))])
-  const what = `${part(weighted.moved, moved)}${isOneOfMany ? ` of ${service}` : ''} to ${targets}`
-  const stay = `Do not shut ${title} down: ${part(shareOf(site, weighted.after), shareOf(site, after))} have no other healthy site and stay there.`
+  const drained = `${percent < 100 ? `${percent} % of ` : ''}${isOneService ? `${service} at ` : ''}${title}`
+  const nameTargets = (all: ClientsBody['moves']): string =>
+    printList([...new Set(all.map(({ to }) => (to === null ? 'nowhere' : titleOf(to))))])
+  // The service on the map must not speak for the others at the site.
+  const present = (clients.services ?? []).filter(
+    (one) => shareOf(site, one.weighted.before) > 0 || one.weighted.moved > 0,
+  )
+  const isOneOfMany = present.some((one) => one.service !== service)
+  if (!isOneOfMany && percent === 100 && keepsAllClients(site, clients)) return strandedHeadline(title, [service])
+  const moving = present.filter((one) => one.weighted.moved > 0)
+  const what = isOneOfMany
+    ? `clients of ${printCount(moving.length, 'service')} to ${nameTargets(moving.flatMap((one) => one.weighted.moves))}`
+    : `${part(weighted.moved, moved)} to ${nameTargets(weighted.moved > 0 ? weighted.moves : moves)}`
+  const staying = present.flatMap((one) => (shareOf(site, one.weighted.after) > 0 ? one.service : []))
+  const who = isOneOfMany
+    ? `clients of ${printList(staying.length > 0 ? staying : [service])}`
+    : part(shareOf(site, weighted.after), shareOf(site, after))
+  const why = percent < 100 ? 'it keeps its other clients' : `${who} have no other healthy site and stay there`
+  const stay = staying.length > 0 || hasClientsAfter(site, clients) ? `Do not shut ${title} down: ${why}.` : ''
   const full = overfilled(clients.loads)
   if (full !== undefined) {
     return {
       heading: `Draining ${drained} would put ${titleOf(full.site)} ${printWholePercent(full.over)} over its limit.`,
-      lead: shown.some(({ to }) => to === full.site)
-        ? `A drain would send ${what}.${isStaying ? ` ${stay}` : ''}`
-        : `The extra load comes from services other than ${service}.`,
+      lead: `A drain would send ${what}. ${stay}`.trim(),
     }
   }
-  if (isStill(clients)) {
-    const lead = `No clients of ${service} go there now.${isOneOfMany ? ' Other services may still move.' : ''}`
-    return { heading: `Draining ${drained} moves no ${isOneOfMany ? `${service} ` : ''}traffic.`, lead }
+  if (isOneOfMany ? moving.length === 0 : isStill(clients)) {
+    return { heading: `Draining ${drained} moves no traffic.`, lead: stay || 'No clients go there now.' }
   }
   return {
     heading: `Draining ${drained} sends ${what}.`,
-    lead: isStaying ? stay : 'Users get no errors if the site keeps running until cached answers expire.',
+    lead: stay || 'Users get no errors if the site keeps running until cached answers expire.',
   }
 }
 

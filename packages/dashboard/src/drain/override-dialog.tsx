@@ -19,6 +19,8 @@ export interface OverrideOptions {
   readonly from?: number | undefined
   /** Suggests no end: a failed site must not return while nobody watches. */
   readonly isLasting?: boolean
+  /** The suggested share of a drain, 1 to 100; default: all clients. */
+  readonly percent?: number
 }
 
 /** What an override would affect. It is requested again when `mark` changes. */
@@ -48,6 +50,7 @@ function OverrideDialog({
   title,
   from,
   isLasting,
+  percent: suggested = 100,
   onClose,
 }: OverrideOptions & { readonly onClose: () => void }): JSX.Element {
   const { operate } = useSession()
@@ -90,7 +93,7 @@ function OverrideDialog({
         {action === 'drain' && (
           <label>
             Share of the clients to move, in %
-            <input name="percent" type="number" required min={1} max={100} defaultValue="100" />
+            <input name="percent" type="number" required min={1} max={100} defaultValue={String(suggested)} />
           </label>
         )}
         <label>

@@ -1,21 +1,43 @@
 import { clock } from '@windrose/api'
+import { printCount } from '@windrose/text'
 import type { JSX } from 'preact'
+import { useFirstRows } from '../common/first-rows.tsx'
 import type { Change } from './changes.ts'
+import type { FoldedChange } from './fold-changes.ts'
+
+const SHOWN = 20
 
 /** What happened, newest first. */
-export function ChangeList({ changes }: { readonly changes: readonly Change[] }): JSX.Element {
+export function ChangeList({ changes }: { readonly changes: readonly FoldedChange[] }): JSX.Element {
+  const [shown, more] = useFirstRows(changes, SHOWN, 'lines')
   if (changes.length === 0) return <p class="faint">No events.</p>
   return (
-    <ol class="events">
-      {changes.map(({ at, isHarm, subject, text, detail }) => (
-        <li key={`${at} ${subject} ${text}`}>
-          <time dateTime={new Date(at).toISOString()}>{clock(at)}</time>
-          <span class={isHarm ? 'bad' : ''}>
-            <b>{subject}</b> {text}
-            {detail !== undefined && <small>{detail}</small>}
-          </span>
-        </li>
-      ))}
-    </ol>
+    <>
+      <ol class="events">{shown.map((change) => item(change, change.similar))}</ol>
+      {more}
+    </>
+  )
+}
+
+function item(change: Change, similar: readonly Change[] = []): JSX.Element {
+  const { at, isHarm, subject, text, detail } = change
+  // The oldest event is the key, so that a run stays open while it grows.
+  const oldest = similar.at(-1) ?? change
+  return (
+    <li key={`${oldest.at} ${oldest.subject} ${oldest.text}`}>
+      <time dateTime={new Date(at).toISOString()}>{clock(at)}</time>
+      <div class={isHarm ? 'bad' : ''}>
+        <b>{subject}</b> {text}
+        {detail !== undefined && <small>{detail}</small>}
+        {similar.length > 0 && (
+          <details>
+            <summary>
+              {printCount(similar.length, 'similar event')} since {clock(oldest.at)}
+            </summary>
+            <ol>{similar.map((one) => item(one))}</ol>
+          </details>
+        )}
+      </div>
+    </li>
   )
 }

@@ -1,6 +1,7 @@
 import type { TransitionBody } from '@windrose/api'
 import { incidentAt, second } from '../../../api/src/testing/incident.ts'
 import { listChanges } from './changes.ts'
+import { foldChanges } from './fold-changes.ts'
 
 function transition(sequence: number, endpoint: string, to: 'up' | 'down', at: number): TransitionBody {
   return { sequence, endpoint, from: to === 'up' ? 'down' : 'up', to, at: second(at), reason: 'refused' }
@@ -70,4 +71,17 @@ test('a second outage of a site does not list its endpoints again', () => {
 test('the share of rerouted clients names the service that it is true of', () => {
   const details = listChanges({ transitions: [], actions: [], incidents: [incidentAt()] }).map(({ detail }) => detail)
   expect(details).toContain('25.3 % of client networks of web rerouted, mostly to iad')
+})
+
+test('a run of similar events is one line, which a pause ends, and which hides no drain of a site', () => {
+  const times = [...Array.from({ length: 40 }, (_, i) => 20 + 30 * i), 2000]
+  const transitions = times.map((at, i) => transition(i, `s${i}/fra/1`, 'down', at))
+  const actions = ['a/fra', 'b/fra', 'site:iad'].map((target) => made(target, 'bob'))
+  const lines = foldChanges(listChanges({ transitions, actions, incidents: [] }))
+  expect(lines.map(({ subject, similar }) => `${subject} +${similar.length}`)).toEqual([
+    's40/fra/1 +0',
+    's39/fra/1 +39',
+    'a/fra +1',
+    'iad +0',
+  ])
 })

@@ -1,6 +1,7 @@
 import type { AuditBody, IncidentBody, TransitionBody } from '@windrose/api'
 import {
   clock,
+  departuresOf,
   drainedWords,
   extentWords,
   incidentEnd,
@@ -9,7 +10,7 @@ import {
   targetName,
   WEIGHT_WORDS,
 } from '@windrose/api'
-import { printCount, printPercent } from '@windrose/text'
+import { printCount, printList, printPercent } from '@windrose/text'
 import { mergeLoads } from '../timeline/merge-loads.ts'
 
 /** One line in the list of events. */
@@ -23,6 +24,10 @@ export interface Change {
   readonly text: string
   /** The effect of the event. */
   readonly detail?: string
+  /** The services or endpoints, for the filter: the text may only count them. */
+  readonly names?: readonly string[]
+  /** Equal for events that are alike. An event without it always has its own line. */
+  readonly series?: string
 }
 
 export interface Happened {
@@ -80,14 +85,15 @@ function describeGroup({ site, to, at, endpoints, reason }: Group): Change {
   const [first = ''] = endpoints
   const subject = endpoints.size === 1 ? first : `${printCount(endpoints.size, 'endpoint')} at ${site}`
   const text = `${endpoints.size === 1 ? 'is' : 'are'} ${to}${reason === '' ? '' : `: ${reason}`}`
-  return { at, kind: 'health', isHarm: to === 'down', subject, text }
+  return { at, kind: 'health', isHarm: to === 'down', subject, text, names: [...endpoints], series: `${site} ${to}` }
 }
 
 /** The events of one outage: its start, its effects and its end. */
 function describeIncident(incident: IncidentBody, actions: Happened['actions']): readonly Change[] {
   const { site, reason, firstFailureAt, downAt, cachesExpireAt, full, upAt, isRemoved } = incident
+  const names = incident.services.map(({ service }) => service)
   const change = (at: string, subject: string, text: string, isHarm = false, detail?: string): Change => ({
-    ...{ at: Date.parse(at), kind: 'health', isHarm, subject, text },
+    ...{ at: Date.parse(at), kind: 'health', isHarm, subject, text, names },
     ...(detail === undefined ? {} : { detail }),
   })
   // A pool with manual failback may be drained before the incident sees it, but it went down with the others.
@@ -108,7 +114,12 @@ function describeIncident(incident: IncidentBody, actions: Happened['actions']):
     change(firstFailureAt, site, 'first failed a check'),
     change(downAt, site, `${extentWords({ ...first, down })}: ${reason}`, true, detail),
     ...later.map((stage) => change(stage.at, site, extentWords(stage), true)),
-    ...(Date.parse(cachesExpireAt) < Date.now()
+    ...departuresOf(incident).map(({ at, services }) => ({
+      ...change(at, site, `left the answers of ${printList(services)}`),
+      names: services,
+      series: incident.id,
+    })),
+    ...(Date.parse(cachesExpireAt) < Date.now() && incident.services.some(({ leftAt }) => leftAt !== null)
       ? [change(cachesExpireAt, 'Cached answers', `for ${site} have expired`)]
       : []),
     // A site at its limit may be full many times in a minute.
@@ -128,7 +139,7 @@ export function recovery(incident: IncidentBody): string {
 
 function describeSourceChange({ at, service, site, source, message }: AuditBody['sources'][number]): Change {
   const text = message.replace(`source ${source} of ${service}/${site} `, `source ${source} `)
-  return { at: Date.parse(at), kind: 'source', isHarm: false, subject: `${service}/${site}:`, text }
+  return { at: Date.parse(at), kind: 'source', isHarm: false, subject: `${service}/${site}:`, text, series: 'source' }
 }
 
 function describeAction(action: AuditBody['actions'][number]): Change {
@@ -152,7 +163,8 @@ function describeAction(action: AuditBody['actions'][number]): Change {
   if (action.kind === 'problem') {
     const isOver = action.action === 'ended'
     const subject = isOver ? 'Resolved:' : action.level === 'error' ? 'Critical:' : 'Warning:'
-    return { at, kind: 'problem', isHarm: !isOver && action.level === 'error', subject, text: action.message }
+    const series = `${subject} ${action.problem ?? action.message}`
+    return { at, series, kind: 'problem', isHarm: !isOver && action.level === 'error', subject, text: action.message }
   }
   const { action: kind, reason, target, startsAt } = action.override
   const what = kind === 'drain' ? 'drain' : `override "${kind}"`
@@ -165,7 +177,9 @@ function describeAction(action: AuditBody['actions'][number]): Change {
     action.action === 'made'
       ? `${made} by ${action.by}: ${reason}`
       : `${what} ${action.action}${action.by === '' ? '' : ` by ${action.by}`}`
-  return { at, kind: 'override', isHarm: false, subject: targetName(target), text }
+  // An override of a whole site must not hide among those of pools.
+  const series = [action.action, kind, action.by, target.includes('/') ? 'part' : target].join()
+  return { at, kind: 'override', isHarm: false, subject: targetName(target), text, series }
 }
 
 /** Whether the action made an override that begins later. */

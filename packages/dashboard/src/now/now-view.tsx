@@ -14,6 +14,7 @@ import { WorldMap } from '../map/world-map.tsx'
 import { linkTo } from '../route.ts'
 import { ChangeList } from './change-list.tsx'
 import { listChanges } from './changes.ts'
+import { foldChanges } from './fold-changes.ts'
 import { Outage } from './outage.tsx'
 import { NextLoss, ProblemList } from './problem-list.tsx'
 import { ServiceTable } from './service-table.tsx'
@@ -101,7 +102,7 @@ function Sites({ status }: { readonly status: StatusBody }): JSX.Element {
           )}
           <section class="last">
             <h2>Redundancy</h2>
-            <NextLoss losses={status.losses} />
+            <NextLoss status={status} />
           </section>
         </div>
       </div>
@@ -135,7 +136,7 @@ function RecentEvents({ incidents, mark }: Pick<StatusBody, 'incidents'> & { rea
         <h2>Recent events</h2>
         <a href={linkTo('timeline')}>Timeline</a>
       </div>
-      {missing ?? <ChangeList changes={changes.slice(0, 5)} />}
+      {missing ?? <ChangeList changes={foldChanges(changes).slice(0, 5)} />}
     </section>
   )
 }

@@ -9,10 +9,13 @@ interface DrainOffer {
   readonly service: string | undefined
 }
 
-/** Offers to drain a whole site only if it is down for all services; otherwise the pools that have failed, the worst first. */
+/**
+ * Offers to drain a whole site only if it is down for all services; otherwise the pools that have failed, the worst first. No offer
+ * covers a service with clients that have no healthy address, because a drain does not help them.
+ */
 export function offerDrains(
   incident: IncidentBody,
-  status: Pick<StatusBody, 'sites' | 'causes' | 'problems' | 'overrides'>,
+  status: Pick<StatusBody, 'sites' | 'causes' | 'problems' | 'overrides' | 'incidents'>,
 ): readonly DrainOffer[] {
   const { site } = incident
   // After a partial drain, the rest can still be drained.
@@ -20,8 +23,11 @@ export function offerDrains(
   if (overridden.has(`site:${site}`)) return []
   const title = titlesOf(status.sites)(site)
   const { down, partial } = presentExtent(incident)
-  const services = [...new Set([...strandedBy(incident, status).map(({ service }) => service), ...down, ...partial])]
+  const stranded = new Set(status.incidents.flatMap((one) => strandedBy(one, status)).map(({ service }) => service))
+  const failed = [...down, ...partial]
+  const services = failed.filter((service) => !stranded.has(service))
   if (isLost(incident, status)) {
+    if (services.length < failed.length) return []
     return [{ target: `site:${site}`, title: `Drain all services at ${title}`, service: services[0] }]
   }
   return services

@@ -1,5 +1,5 @@
 import type { IncidentBody, StatusBody } from '@windrose/api'
-import { hourMinute, strandedBy, titlesOf, worstIncidentsFirst } from '@windrose/api'
+import { hourMinute, isLost, strandedBy, titlesOf, worstIncidentsFirst } from '@windrose/api'
 import type { JSX } from 'preact'
 import { scaleTime } from '../common/time-scale.ts'
 import { OverrideButton } from '../drain/override-dialog.tsx'
@@ -30,6 +30,12 @@ interface IncidentsProps {
 function Remedies({ incidents, status }: IncidentsProps): JSX.Element {
   const [stranded] = incidents.flatMap((incident) => strandedBy(incident, status))
   const offers = incidents.flatMap((incident) => offerDrains(incident, status))
+  const titleOf = titlesOf(status.sites)
+  // A lost site without a button can still be drained for the sake of its other services, after a look at the preview.
+  const undrained = incidents.filter(
+    (one) =>
+      isLost(one, status) && ![...offers, ...status.overrides].some(({ target }) => target === `site:${one.site}`),
+  )
   const service = (stranded ?? offers[0])?.service
   return (
     <div class="actions remedies">
@@ -43,6 +49,19 @@ function Remedies({ incidents, status }: IncidentsProps): JSX.Element {
         <OverrideButton key={target} target={target} action="drain" title={title} isLasting />
       ))}
       {offers.length > 0 && <small>Without a drain, traffic returns when the checks pass.</small>}
+      <p>
+        {incidents.map((incident) => (
+          <small key={incident.id}>
+            <a href={linkTo('incident', { id: incident.id })}>Report for {titleOf(incident.site)}</a>
+            {undrained.includes(incident) && (
+              <>
+                . Traffic returns when its checks pass, unless it is{' '}
+                <a href={linkTo('drain', { site: incident.site })}>drained</a>.
+              </>
+            )}
+          </small>
+        ))}
+      </p>
     </div>
   )
 }

@@ -1,5 +1,5 @@
 import type { StatusBody } from '@windrose/api'
-import { clock, listLosses, PROBLEMS } from '@windrose/api'
+import { clock, listLosses, nextLosses, PROBLEMS } from '@windrose/api'
 import { printCount } from '@windrose/text'
 import type { JSX } from 'preact'
 
@@ -50,12 +50,15 @@ export function ProblemList({ status }: { readonly status: StatusBody }): JSX.El
 }
 
 /** What users would miss if one more thing failed. */
-export function NextLoss({ losses }: Pick<StatusBody, 'losses'>): JSX.Element {
+export function NextLoss({ status }: { readonly status: StatusBody }): JSX.Element {
+  const losses = nextLosses(status)
   const impact = new Map<string, string[]>()
   for (const { of, missing, unknown } of losses) {
     const why = unknown ? `unknown: ${unknown}` : missing.join('; ')
     if (why !== '') impact.set(why, [...(impact.get(why) ?? []), of])
   }
+  if (impact.size === 0 && losses.length < status.losses.length)
+    return <p>The loss of one more site would stop no further service.</p>
   if (impact.size === 0) return <p>All services survive the loss of any one site.</p>
   return (
     <ul class="problems">

@@ -1,4 +1,4 @@
-import type { ServicesBody, StatusBody } from '@windrose/api'
+import type { StatusBody } from '@windrose/api'
 import { printCount, printList, printNumber } from '@windrose/text'
 import type { JSX } from 'preact'
 import { useResponse } from '../client/use-response.ts'
@@ -6,6 +6,7 @@ import { useFirstRows } from '../common/first-rows.tsx'
 import { linkTo } from '../route.ts'
 import { describeRate } from '../service/answers-chart.tsx'
 import { describeRest } from '../service/headline.ts'
+import { FEW_SERVICES, groupServices, type ServiceGroup, type Situation, STATES } from './group-services.ts'
 import { Chip } from './site-table.tsx'
 
 interface ServiceTableProps {
@@ -15,17 +16,16 @@ interface ServiceTableProps {
   readonly colours: ReadonlyMap<string, string>
 }
 
-const SHOWN = 5
+const SHOWN = 15
 
 /** Services without a healthy endpoint come first and are never hidden; then come those with something down. */
 export function ServiceTable({ status, mark, colours }: ServiceTableProps): JSX.Element {
   const { body, error, isOld } = useResponse('GET /api/v1/services', {}, `${mark} ${status.now.slice(0, 16)}`)
-  const services = new Map(status.services.map((service) => [service.name, service]))
   const listed = new Set(body?.services.map(({ service }) => service))
   const ill = status.services.filter(({ name, endpoints }) => endpoints.up < endpoints.total && !listed.has(name))
-  const rows = body?.services ?? []
-  const broken = rows.filter(({ sites }) => sites.length > 0 && sites.every(({ up }) => up === 0)).length
-  const [shown, more] = useFirstRows(rows, Math.max(SHOWN, broken), 'services')
+  const groups = groupServices(body?.services ?? [], status)
+  const [shown, more] = useFirstRows(groups, Math.max(SHOWN, groups.filter(({ harm }) => harm !== '').length), 'rows')
+  const countIn = (state: number): number => groups.flatMap((one) => (one.state === state ? one.members : [])).length
   return (
     <section aria-busy={isOld}>
       <h2>Services</h2>
@@ -44,37 +44,16 @@ export function ServiceTable({ status, mark, colours }: ServiceTableProps): JSX.
               <td colSpan={4}>{error ?? 'Loading …'}</td>
             </tr>
           )}
-          {shown.map(({ service, names, namesLeftOut, sites, answersPerSecond }) => {
-            const { endpoints, policy = [] } = services.get(service) ?? {}
-            return (
-              <tr key={service}>
-                <td>
-                  <a class="row" href={linkTo('service', { name: service })}>
-                    {service}
-                  </a>
-                  <small>{describeNames(names, namesLeftOut)}</small>
-                </td>
-                <td data-label="Served from">
-                  {endpoints?.up === 0 && endpoints.unknown > 0 ? (
-                    <span class="harm">health unknown</span>
-                  ) : (
-                    <Serving
-                      sites={sites}
-                      colours={colours}
-                      isInOrder={policy.includes('failover')}
-                      isDrained={(endpoints?.up ?? 0) > 0}
-                    />
-                  )}
-                </td>
-                <td class="n" data-label="QPS here">
-                  {answersPerSecond === null ? '…' : describeRate(answersPerSecond)}
-                </td>
-                <td class={endpoints !== undefined && endpoints.down > 0 ? 'n harm' : 'n'} data-label="Endpoints up">
-                  {endpoints && printNumber(endpoints.up)} of {endpoints && printNumber(endpoints.total)}
-                </td>
+          {shown.map((group, i) => [
+            listed.size > FEW_SERVICES && group.state !== shown[i - 1]?.state && (
+              <tr key={group.state} class="group">
+                <th colSpan={4}>
+                  {STATES[group.state]}: {printCount(countIn(group.state), 'service')}
+                </th>
               </tr>
-            )
-          })}
+            ),
+            <GroupRow key={group.members[0]!.service} {...group} colours={colours} />,
+          ])}
         </tbody>
       </table>
       {more}
@@ -88,35 +67,53 @@ export function ServiceTable({ status, mark, colours }: ServiceTableProps): JSX.
   )
 }
 
-interface ServingProps {
-  readonly sites: ServicesBody['services'][number]['sites']
-  readonly colours: ReadonlyMap<string, string>
-  /** Whether the first site gets all clients, and the next one only if the first fails. */
-  readonly isInOrder: boolean
-  /** Whether endpoints pass their checks: if none of them serves, they are drained. */
-  readonly isDrained: boolean
+type Coloured = Pick<ServiceTableProps, 'colours'>
+
+function GroupRow({ members, endpoints, ...situation }: ServiceGroup & Coloured): JSX.Element {
+  const { names, namesLeftOut } = members[0]!
+  const rates = members.flatMap(({ answersPerSecond }) => answersPerSecond ?? [])
+  return (
+    <tr>
+      <td>
+        {members.map(({ service }) => [
+          <a key={service} class="row" href={linkTo('service', { name: service })}>
+            {service}
+          </a>,
+          ' ',
+        ])}
+        {members.length === 1 && <small>{describeNames(names, namesLeftOut)}</small>}
+      </td>
+      <td data-label="Served from">
+        <Serving {...situation} />
+      </td>
+      <td class="n" data-label="QPS here">
+        {rates.length === 0 ? '…' : describeRate(rates.reduce((sum, rate) => sum + rate))}
+      </td>
+      <td class={endpoints.down > 0 ? 'n harm' : 'n'} data-label="Endpoints up">
+        {printNumber(endpoints.up)} of {printNumber(endpoints.total)}
+      </td>
+    </tr>
+  )
 }
 
 /** With more sites than this, their number is shown instead of their names. */
 const MAX = 6
 
-function Serving({ sites, colours, isInOrder, isDrained }: ServingProps): JSX.Element {
-  const serving = sites.filter(({ up }) => up > 0)
-  const missing = sites.filter(({ up }) => up === 0).map(({ site }) => site)
+function Serving({ serving, missing, isInOrder, harm, colours }: Situation & Coloured): JSX.Element {
   const [first, ...later] = isInOrder ? serving : []
   const shown = first === undefined ? serving : [first]
   return (
     <>
       {shown.length > MAX
         ? printCount(shown.length, 'site')
-        : shown.map(({ site }) => (
+        : shown.map((site) => (
             <span key={site} class="goes">
               <Chip colour={colours.get(site)} />
               {site}
             </span>
           ))}
-      {serving.length === 0 && <span class="harm">{isDrained ? 'only drained endpoints' : 'no healthy endpoint'}</span>}
-      {later.length > 0 && <small>fallback: {printList(later.map(({ site }) => site))}</small>}
+      {harm !== '' && <div class="harm">{harm}</div>}
+      {later.length > 0 && <small>fallback: {printList(later)}</small>}
       {missing.length > 0 && <small>out of service: {printList(missing)}</small>}
       {first !== undefined && later.length === 0 && <small class="harm">no fallback</small>}
     </>

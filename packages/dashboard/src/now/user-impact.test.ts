@@ -10,13 +10,13 @@ test('an incident is described by its effect on users, then by the reaction of D
   expect(rows(30)).toEqual([
     'Errors: Ongoing for 26 s. Up to 25.3 % of client networks of web',
     'Rerouted: Ongoing for 16 s. 25.3 % of client networks of web',
-    'DNS: Detected in 10 s, caches expire in 14 s',
+    'DNS: First failover at 11:12:14, caches expire in 14 s',
   ])
   expect(rows(434, { full: [{ site: 'iad', since: second(50), until: null }] })).toEqual([
-    'Errors: Lasted 40 s. Up to 25.3 % of client networks of web',
+    'Errors: Ended by 11:12:44. Up to 25.3 % of client networks of web',
     'Rerouted: Ongoing for 7 min. 25.3 % of client networks of web',
     'iad over capacity: Ongoing for 6 min.',
-    'DNS: Detected in 10 s, caches expired after 40 s',
+    'DNS: First failover at 11:12:14, caches expired',
   ])
 })
 
@@ -29,7 +29,7 @@ test('errors go on while a server still answers with the site, unless that serve
   const incident = { servers: [{ server: 'fra/ns1', answersChangedAt: null }] }
   const errors = (state) => rows(64, incident, { servers: [{ vantage: 'fra', name: 'ns1', state }] })[0]
   expect(errors('voting')).toMatch(/^Errors: Ongoing/)
-  expect(errors('silent')).toMatch(/^Errors: Lasted/)
+  expect(errors('silent')).toMatch(/^Errors: Ended/)
 })
 
 test('a site that was over capacity several times has one row with a bar for each time', () => {
@@ -37,4 +37,16 @@ test('a site that was over capacity several times has one row with a bar for eac
   const status = { sites: [], problems: [], servers: [], now: second(90) }
   const row = userImpact(incidentAt('fra', { full }), status).find(({ name }) => name === 'iad over capacity')
   expect([row?.bars.length, row?.verdict]).toEqual([3, 'Lasted 6 s.'])
+})
+
+test('the reaction of DNS has the time of the slowest service, and none if no client had a better site', () => {
+  const dns = (...times) =>
+    rows(50, { services: times.map((leftAt) => ({ service: 'web', moved: null, leftAt })) }).at(-1)
+  expect(dns(second(34), second(14), null)).toMatch(/^DNS: Last failover at 11:12:34/)
+  expect(dns(null)).toBe('DNS: Not rerouted: no client has a better site')
+})
+
+test('the expiry of caches is not given as the end of errors for clients that had no healthy site', () => {
+  const services = [{ service: 'tax', moved: null, unserved: ['tax'] }]
+  expect(rows(400, { services })[0]).toBe('Errors: Ended. Users of tax had no healthy site')
 })

@@ -1,5 +1,5 @@
 import type { IncidentBody, StatusBody } from '@windrose/api'
-import { largestMove, strandedBy, titlesOf, WEIGHT_WORDS } from '@windrose/api'
+import { clock, departuresOf, largestMove, strandedBy, titlesOf, WEIGHT_WORDS } from '@windrose/api'
 import { printList, printNumber, printPercent, printRoughDuration } from '@windrose/text'
 
 /** A period of an incident, in epoch milliseconds. */
@@ -19,9 +19,9 @@ export interface UserImpact {
 }
 
 /**
- * Lists the effects of an incident on users, worst first, and then the reaction of DNS. Errors may last from the first failed
- * check until the last cached answer has expired. That is an upper limit, so the text says "up to". They go on while a service has no
- * other healthy site.
+ * Lists the effects of an incident on users, worst first, and then the reaction of DNS. Errors may last until the last cached
+ * answer has expired, and go on while a service has no other healthy site. They began some time before the first failed check, so
+ * their duration is left to the report, which has its bounds.
  */
 export function userImpact(
   incident: IncidentBody,
@@ -61,6 +61,12 @@ export function userImpact(
   const waiting = alive.filter(({ answersChangedAt }) => answersChangedAt === null).length
   const stranded = strandedBy(incident, status).map(({ subject }) => subject)
   const haveEnded = isOver && waiting === 0 && stranded.length === 0
+  const last = departuresOf(incident).at(-1)
+  const left = last === undefined ? down : Date.parse(last.at)
+  const hasStayed = incident.services.every(({ leftAt }) => leftAt === null)
+  const unserved = incident.services.flatMap((service) => service.unserved ?? [])
+  const ended = unserved.length === 0 ? `Ended by ${clock(expire, now)}.` : 'Ended.'
+  const earlier = unserved.length === 0 ? extent : `Users of ${printList(unserved, 3)} had no healthy site`
   const rerouted: UserImpact = {
     name: 'Rerouted',
     bars: [{ from: down, to: now, kind: 'mild' }],
@@ -71,24 +77,26 @@ export function userImpact(
     {
       name: 'Errors',
       bars: [{ from: failed, to: haveEnded ? expire : now, kind: 'bad' }],
-      verdict: haveEnded ? `Lasted ${printRoughDuration(expire - failed)}.` : ongoing(failed),
-      detail: stranded.length > 0 ? `Users of ${printList(stranded, 3)}` : extent,
+      verdict: haveEnded ? ended : ongoing(failed),
+      detail: stranded.length > 0 ? `Users of ${printList(stranded, 3)}` : earlier,
     },
-    ...(move?.share === 0 ? [] : [rerouted]),
+    ...(move?.share === 0 || hasStayed ? [] : [rerouted]),
     ...full,
-    {
-      name: 'DNS',
-      bars: [
-        { from: failed, to: down, kind: 'waits' },
-        { from: down, to: Math.min(expire, now), kind: 'cached' },
-      ],
-      verdict: `Detected in ${printRoughDuration(down - failed)},`,
-      detail:
-        waiting > 0
-          ? `${waiting} of ${alive.length} servers pending`
-          : isOver
-            ? `caches expired after ${printRoughDuration(expire - failed)}`
-            : `caches expire in ${printRoughDuration(expire - now)}`,
-    },
+    hasStayed
+      ? { name: 'DNS', bars: [], verdict: 'Not rerouted:', detail: 'no client has a better site' }
+      : {
+          name: 'DNS',
+          bars: [
+            { from: failed, to: left, kind: 'waits' },
+            { from: left, to: Math.min(expire, now), kind: 'cached' },
+          ],
+          verdict: `${last === undefined ? 'First' : 'Last'} failover at ${clock(left, now)},`,
+          detail:
+            waiting > 0
+              ? `${waiting} of ${alive.length} servers pending`
+              : isOver
+                ? 'caches expired'
+                : `caches expire in ${printRoughDuration(expire - now)}`,
+        },
   ]
 }

@@ -22,11 +22,13 @@ interface Happened {
   readonly actions: AuditBody['actions']
   /** Those that last. */
   readonly problems: StatusBody['problems']
+  /** Whether an endpoint is down now. The history may lack its recovery, such as after a new check or its removal. */
+  readonly isDown: (endpoint: string) => boolean
 }
 
 /** The marks in a time range: a lane for each site, one for overrides and one for configurations. */
 export function layLanes(
-  { incidents, transitions, actions, problems }: Happened,
+  { incidents, transitions, actions, problems, isDown }: Happened,
   start: number,
   end: number,
 ): {
@@ -43,8 +45,8 @@ export function layLanes(
     const isKnown = sites.get(site)?.some((one) => one.kind === 'full' && one.from <= to && one.to >= from)
     if (!isKnown) add(site, { from, to, kind: 'full', text: 'over capacity' })
   }
-  for (const { endpoint, from, to } of downtimes(transitions, start, end)) {
-    add(endpoint.split('/')[1] ?? '', { from, to, kind: 'part' })
+  for (const { endpoint, from, to } of downtimes(transitions, start)) {
+    add(endpoint.split('/')[1] ?? '', { from, to: to ?? (isDown(endpoint) ? end : from), kind: 'part' })
   }
   for (const incident of incidents) {
     const { site, upAt, full } = incident
@@ -95,14 +97,15 @@ export function layLabels(marks: readonly Mark[], start: number, end: number): r
 interface Downtime {
   readonly endpoint: string
   readonly from: number
-  readonly to: number
+  /** Absent if no end is recorded. */
+  readonly to?: number
 }
 
 /**
  * The periods in which endpoints were down. If the first known transition of an endpoint is its recovery, it was down from the
  * start.
  */
-function downtimes(transitions: readonly TransitionBody[], start: number, end: number): readonly Downtime[] {
+function downtimes(transitions: readonly TransitionBody[], start: number): readonly Downtime[] {
   const fellAt = new Map<string, number>()
   const times: Downtime[] = []
   for (const { endpoint, from, to, at } of [...transitions].sort((a, b) => a.sequence - b.sequence)) {
@@ -110,7 +113,7 @@ function downtimes(transitions: readonly TransitionBody[], start: number, end: n
     if (to === 'down') fellAt.set(endpoint, Date.parse(at))
     else fellAt.delete(endpoint)
   }
-  return [...times, ...[...fellAt].map(([endpoint, from]) => ({ endpoint, from, to: end }))]
+  return [...times, ...[...fellAt].map(([endpoint, from]) => ({ endpoint, from }))]
 }
 
 function layOverrides(actions: AuditBody['actions'], now: number): readonly Mark[] {

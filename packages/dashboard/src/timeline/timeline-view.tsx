@@ -4,12 +4,15 @@ import type { JSX } from 'preact'
 import { useMemo, useState } from 'preact/hooks'
 import { markOf, progressOf, useResponse } from '../client/use-response.ts'
 import { Answer } from '../common/answer.tsx'
+import { Filter, matches } from '../common/filter.tsx'
 import { worstFirst } from '../common/first-rows.tsx'
 import { Switch } from '../common/switch.tsx'
 import { scaleTime, type TimeScale } from '../common/time-scale.ts'
+import { IncidentList } from '../incident/incident-list.tsx'
 import { colourSites } from '../map/site-colours.ts'
 import { ChangeList } from '../now/change-list.tsx'
 import { type Change, listChanges } from '../now/changes.ts'
+import { foldChanges } from '../now/fold-changes.ts'
 import { Chip } from '../now/site-table.tsx'
 import { linkTo } from '../route.ts'
 import { beforeOutages, timelineHeadline } from './headline.ts'
@@ -35,6 +38,7 @@ const KINDS = {
 export function TimelineView({ status, asked }: TimelineViewProps): JSX.Element {
   const span = (['day', 'week'] as const).find((one) => one === asked.get('span')) ?? 'hour'
   const [off, setOff] = useState<readonly Change['kind'][]>([])
+  const [filter, setFilter] = useState('')
   const now = Date.parse(status.now)
   const from = new Date(Math.floor(now / 60_000) * 60_000 - SPANS[span]).toISOString()
   // A new request would empty the page, so its start stays while the span does.
@@ -45,7 +49,8 @@ export function TimelineView({ status, asked }: TimelineViewProps): JSX.Element 
   const incidents = (past.body?.incidents ?? []).filter(({ upAt }) => upAt === null || upAt > from)
   const auditFrom = beforeOutages(incidents, askedFrom, SPANS[span])
   const audit = useResponse('GET /api/v1/audit', { limit: 1000, from: auditFrom }, mark)
-  const { missing, isOld } = progressOf(health, past, audit)
+  const failing = useResponse('GET /api/v1/status', { verdict: 'down' }, mark)
+  const { missing, isOld } = progressOf(health, past, audit, failing)
   // Empty lanes would say that nothing has happened.
   if (missing !== undefined) return <Answer isHurt={false} heading="Timeline" lead={missing} />
   const happened = {
@@ -54,8 +59,12 @@ export function TimelineView({ status, asked }: TimelineViewProps): JSX.Element 
     sources: (audit.body!.sources ?? []).filter(({ at }) => at >= from),
     incidents,
     problems: status.problems,
+    isDown: downIn(failing.body!),
   }
-  const changes = listChanges(happened).filter(({ kind }) => !off.includes(kind))
+  const changes = listChanges(happened).filter(
+    ({ kind, subject, text, detail, names = [] }) =>
+      !off.includes(kind) && matches([subject, text, detail, ...names], filter),
+  )
   const scale = scaleTime(Date.parse(from), now)
   const isYoung = status.startedAt > from
   const heading = timelineHeadline(
@@ -95,9 +104,11 @@ export function TimelineView({ status, asked }: TimelineViewProps): JSX.Element 
             </p>
           )}
         </section>
+        {past.body!.incidents.length > 0 && <IncidentList incidents={past.body!.incidents} />}
         <section>
           <div class="head">
             <h2>Events</h2>
+            <Filter value={filter} onInput={setFilter} />
             <fieldset class="kinds">
               <legend class="hidden">Show</legend>
               {Object.entries(KINDS).map(([kind, words]) => (
@@ -114,11 +125,20 @@ export function TimelineView({ status, asked }: TimelineViewProps): JSX.Element 
               ))}
             </fieldset>
           </div>
-          <ChangeList changes={changes} />
+          <ChangeList changes={foldChanges(changes)} />
         </section>
       </div>
     </>
   )
+}
+
+/** Whether an endpoint is among those of a status that are down. If that list is cut off, the count of its site decides. */
+function downIn({ endpoints, endpointsLeftOut, sites }: StatusBody): (endpoint: string) => boolean {
+  const listed = new Set(endpoints.map(({ id }) => id))
+  return (id) =>
+    endpointsLeftOut === 0
+      ? listed.has(id)
+      : sites.some((site) => site.name === id.split('/')[1] && site.endpoints.down > 0)
 }
 
 interface LanesProps {

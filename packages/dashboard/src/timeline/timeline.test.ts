@@ -37,7 +37,7 @@ test('what lasted is a bar in the lane of its site, of overrides or of configura
     { sequence: 1, endpoint: 'web/sin/1', from: 'down', to: 'up', at: second(30), reason: '' },
   ] as const
   const { sites, overrides, loads } = layLanes(
-    { incidents: [incidentAt()], transitions, actions, problems: [] },
+    { incidents: [incidentAt()], transitions, actions, problems: [], isDown: () => true },
     start,
     end,
   )
@@ -142,4 +142,10 @@ test('labels of a lane never cover each other, and the latest of a crowd is show
     'at 60: 30-60',
     'at 5: 5-30',
   ])
+})
+
+test('an endpoint that is no longer down has no bar up to now, although the history lacks its recovery', () => {
+  const transitions = [{ sequence: 1, endpoint: 'web/iad/1', from: 'up', to: 'down', at: second(0), reason: '' }]
+  const { sites } = layLanes({ incidents: [], transitions, actions: [], problems: [], isDown: () => false }, start, end)
+  expect(sites.get('iad')).toEqual([{ kind: 'part', from: start, to: start }])
 })

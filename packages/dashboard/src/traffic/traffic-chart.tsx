@@ -122,7 +122,11 @@ export function trafficMarks(
   end: number,
 ): readonly TrafficMark[] {
   const drains = actions.filter((action) => action.kind === 'override' && action.override.action === 'drain')
-  const { sites, overrides } = layLanes({ incidents, actions: drains, transitions: [], problems: [] }, start, end)
+  const { sites, overrides } = layLanes(
+    { incidents, actions: drains, transitions: [], problems: [], isDown: () => false },
+    start,
+    end,
+  )
   const down = [...sites].flatMap(([site, marks]) =>
     marks
       .filter(({ kind }) => kind === 'down')

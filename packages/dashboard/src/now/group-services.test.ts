@@ -1,0 +1,30 @@
+import { groupServices, STATES } from './group-services.ts'
+
+/** Each service has two endpoints at fra, of which so many are up, and a healthy one at iad. */
+function rowsOf(upAtFra: readonly number[], problems = []): readonly string[] {
+  const listed = upAtFra.map((up, i) => ({
+    service: `s${i}`,
+    sites: [
+      { site: 'fra', up },
+      { site: 'iad', up: 1 },
+    ],
+  }))
+  const services = upAtFra.map((up, i) => ({ name: `s${i}`, policy: [], endpoints: { up: up + 1, total: 3 } }))
+  return groupServices(listed, { services, problems }).map(({ state, members, endpoints, harm }) =>
+    `${STATES[state]}: ${members.map(({ service }) => service)} ${endpoints.up}/${endpoints.total} ${harm}`.trim(),
+  )
+}
+
+test('services in the same situation share a row, and one with a dead fence comes first', () => {
+  const fence = { kind: 'service_unhealthy', subject: 's8 in continent:EU', service: 's8' }
+  expect(rowsOf([2, 2, 2, 2, 1, 0, 0, 0, 0], [fence])).toEqual([
+    'Users may get errors: s8 1/3 no healthy address for s8 in continent:EU',
+    'A site is out of service: s5,s6,s7 3/9',
+    'Some endpoints are not up: s4 2/3',
+    'Healthy: s0,s1,s2,s3 12/12',
+  ])
+})
+
+test('a few services have a row each', () => {
+  expect(rowsOf([2, 2])).toEqual(['Healthy: s0 3/3', 'Healthy: s1 3/3'])
+})

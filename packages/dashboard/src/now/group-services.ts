@@ -1,0 +1,73 @@
+import type { ServicesBody, StatusBody } from '@windrose/api'
+import { serviceOfSubject } from '@windrose/compat'
+
+type Listed = ServicesBody['services'][number]
+
+/** How a service is served now. */
+export interface Situation {
+  /** An index into `STATES`. */
+  readonly state: number
+  /** The sites with an endpoint in service, and the others. */
+  readonly serving: readonly string[]
+  readonly missing: readonly string[]
+  /** Whether the first site gets all clients, and the next one only if the first fails. */
+  readonly isInOrder: boolean
+  /** What users lack; empty if all have a healthy address. */
+  readonly harm: string
+}
+
+/** Services in the same situation, with the sums of their endpoints. */
+export interface ServiceGroup extends Situation {
+  readonly members: Listed[]
+  readonly endpoints: Record<'up' | 'down' | 'total', number>
+}
+
+/** The worst first. */
+export const STATES = [
+  'Users may get errors',
+  'A site is out of service',
+  'Some endpoints are not up',
+  'Healthy',
+] as const
+
+/** Up to this many services have a row each. */
+export const FEW_SERVICES = 8
+
+/** The rows of the table of services, the worst first. */
+export function groupServices(
+  listed: readonly Listed[],
+  { services, problems }: Pick<StatusBody, 'services' | 'problems'>,
+): readonly ServiceGroup[] {
+  const known = new Map(services.map((service) => [service.name, service]))
+  const groups = new Map<string, ServiceGroup>()
+  for (const one of listed) {
+    // After a reload, the list may be older than the status.
+    const service = known.get(one.service)
+    if (service === undefined) continue
+    const situation = situationOf(one, service, problems)
+    const key = listed.length <= FEW_SERVICES ? one.service : JSON.stringify(situation)
+    const group = groups.get(key) ?? { ...situation, members: [], endpoints: { up: 0, down: 0, total: 0 } }
+    groups.set(key, group)
+    group.members.push(one)
+    for (const count of ['up', 'down', 'total'] as const) group.endpoints[count] += service.endpoints[count]
+  }
+  return [...groups.values()].sort((a, b) => a.state - b.state)
+}
+
+function situationOf(
+  { sites }: Listed,
+  { name, policy, endpoints }: StatusBody['services'][number],
+  problems: StatusBody['problems'],
+): Situation {
+  const serving = sites.flatMap(({ site, up }) => (up > 0 ? site : []))
+  const missing = sites.flatMap(({ site, up }) => (up > 0 ? [] : site))
+  const unserved = problems.flatMap(({ kind, subject, service = serviceOfSubject(subject) }) =>
+    kind === 'service_unhealthy' && service === name ? subject : [],
+  )
+  let harm = ''
+  if (endpoints.up === 0 && endpoints.unknown > 0) harm = 'health unknown'
+  else if (serving.length === 0) harm = endpoints.up > 0 ? 'only drained endpoints' : 'no healthy endpoint'
+  else if (unserved.length > 0) harm = `no healthy address for ${unserved.join(', ')}`
+  const state = [harm !== '', missing.length > 0, endpoints.up < endpoints.total, true].indexOf(true)
+  return { state, serving, missing, isInOrder: policy.includes('failover'), harm }
+}
