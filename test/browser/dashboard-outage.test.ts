@@ -257,6 +257,7 @@ describe('the dashboard of twelve services at six sites, when Frankfurt is lost 
       )
     await open('now')
     await page.getByRole('link', { name: 'drained', exact: true }).click()
+    await untilHeading(page, 'a drain keeps clients away when it returns.')
     await drain('29')
     await page.getByLabel('Token').fill(iad.read('state/token').trim())
     await page.getByLabel('Token').press('Enter')

@@ -19,7 +19,7 @@ export function reportSummary(report: IncidentReportBody): ReportSummary {
   const open = isOngoing ? 'The incident is ongoing.' : 'No server has recorded an end.'
   const end = upAt === null ? open : `The incident ended at ${clock(upAt, Date.parse(downAt))}.`
   return {
-    heading: `Site ${title} failed for ${nameServices(services)} on ${downAt.slice(0, 10)} at ${downAt.slice(11, 19)} UTC.`,
+    heading: `Site ${title} failed for ${nameServices(services)}, detected on ${downAt.slice(0, 10)} at ${downAt.slice(11, 19)} UTC.`,
     effects: [...unserved(report), ...rerouted(report), ...answered(report), `First error: ${reason}. ${end}`],
     gaps: [...missingRecords(report), ...report.notes],
   }
@@ -69,7 +69,9 @@ function unserved({ services, now }: IncidentReportBody): readonly string[] {
 }
 
 function rerouted({ services }: IncidentReportBody): readonly string[] {
-  const moved = services.filter(({ outages }) => outages.some(({ left }) => left !== null))
+  // Where the site was only a standby, no answer named it and no client moved.
+  const used = services.filter((one) => one.answers !== 0 || one.moved?.moved.length !== 0)
+  const moved = used.filter(({ outages }) => outages.some(({ left }) => left !== null))
   const failovers = moved
     .flatMap(({ service, outages }) =>
       outages.flatMap(({ began, cachesExpireAt }) =>
@@ -85,7 +87,7 @@ function rerouted({ services }: IncidentReportBody): readonly string[] {
       : `${lastedWords(slowest)} at worst (${slowest.service}), and ${lastedWords(quickest)} at best (${quickest.service})`
   const again = services.filter(({ outages }) => outages.length > 1)
   return [
-    `DNS failed over for ${nameServices(moved)}. Errors could last ${took}.`,
+    `DNS failed over for ${nameServices(moved)}. Rerouted clients could get errors for ${took}.`,
     ...(again.length === 0 ? [] : [`The site failed more than once for ${nameServices(again)}.`]),
   ]
 }

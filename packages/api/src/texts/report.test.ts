@@ -12,10 +12,10 @@ const linesOf = (title, more = {}) => {
 
 test('a report begins with who was affected and for how long, and names the servers whose counts are missing', () => {
   expect(reportSummary(reportWith())).toEqual({
-    heading: 'Site Frankfurt failed for tax, billing and web on 2026-12-17 at 11:12:13 UTC.',
+    heading: 'Site Frankfurt failed for tax, billing and web, detected on 2026-12-17 at 11:12:13 UTC.',
     effects: [
       'Clients of tax had no healthy address for 2 min 56 s to 3 min 7 s.',
-      'DNS failed over for billing and web. Errors could last 66 s to 70 s at worst (billing), and 40 s to 44 s at best (web).',
+      'DNS failed over for billing and web. Rerouted clients could get errors for 66 s to 70 s at worst (billing), and 40 s to 44 s at best (web).',
       'Answers that named the failed site: about 3,700, but some counts are missing.',
       'First error: timeout. The incident ended at 11:15:07.',
     ],
@@ -74,4 +74,11 @@ test('a report says if no page was delivered', () => {
     '11:12:15 | iad/ns2 | pager | failed: status 500 | fra is down',
     'No server has recorded a delivered page.',
   ])
+})
+
+test('a service that had the site only as a standby does not count as failed over', () => {
+  const standby = reroutedAt('ledger', 90, { answers: 0, moved: { by: 'queries', units: 9, moved: [] } })
+  expect(effectsOf({ services: [standby, reroutedAt('web')] })).toContain(
+    'DNS failed over for web. Rerouted clients could get errors for 40 s to 44 s.',
+  )
 })

@@ -75,3 +75,8 @@ test.each([
 ])('"incident %s" is refused without a request', async (line, code, message) => {
   expect(await incident(line)).toMatchObject({ code, asked: undefined, stderr: expect.stringContaining(message) })
 })
+
+test('the list gives only a lower bound for an incident whose record breaks off', async () => {
+  const incidents = [incidentAt('fra', { upAt: second(64), isEndUnknown: true })]
+  expect((await incident('list', { incidents })).stdout).toContain('at least 60 s')
+})

@@ -31,8 +31,11 @@ export async function listIncidents(input: InputOf<typeof INCIDENT_LIST>): Promi
 
 const HEADINGS = ['ID', 'SITE', 'FIRST FAILED CHECK', 'LASTED', 'SERVICES', 'NO HEALTHY ADDRESS']
 
-function incidentRow({ id, site, firstFailureAt, upAt, services }: IncidentBody): readonly string[] {
-  const lasted = upAt === null ? 'ongoing' : `~${printSpan(Date.parse(upAt) - Date.parse(firstFailureAt))}`
+function incidentRow({ id, site, firstFailureAt, upAt, isEndUnknown, services }: IncidentBody): readonly string[] {
+  const lasted =
+    upAt === null
+      ? 'ongoing'
+      : `${isEndUnknown ? 'at least ' : '~'}${printSpan(Date.parse(upAt) - Date.parse(firstFailureAt))}`
   const names = services.map(({ service }) => service)
   const unserved = services.flatMap((one) => one.unserved ?? [])
   // Records of version 0.3.0 have neither `leftAt` nor `unserved`.

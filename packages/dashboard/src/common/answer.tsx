@@ -28,9 +28,9 @@ export function Answer({ isHurt, isHealthy, heading, lead, isOld = false, childr
   )
 }
 
-/** A line must not break between a number and its unit. */
+/** A line must not break between a number and its unit, or within a date. */
 function keepUnits(text: string): ComponentChildren {
-  return text.split(/(\d+ (?:%|s\b|min\b))/).map((part, i) =>
+  return text.split(/(\d+ (?:%|s\b|min\b)|\d{4}-\d\d-\d\d)/).map((part, i) =>
     i % 2 === 0 ? (
       part
     ) : (

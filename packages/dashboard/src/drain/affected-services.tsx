@@ -50,7 +50,7 @@ export function AffectedServices({
   return (
     <section class="first" aria-busy={isOld}>
       <h2>{printCount(affected.length, 'affected service')}</h2>
-      <table class="dense cards affected">
+      <table class="dense affected">
         <thead>
           <tr>
             <th>Service</th>
@@ -67,11 +67,11 @@ export function AffectedServices({
                   {service}
                 </a>
               </td>
-              <td data-label={`At ${site}`} class={own?.down ? 'harm' : ''}>
+              <td class={own?.down ? 'harm' : ''}>
                 {own && (isDrained && own.down < own.endpoints ? 'drained' : `${own.up} of ${own.endpoints} up`)}
               </td>
-              {moves && <td data-label="Clients that move">{move && describeMove(move)}</td>}
-              <td data-label="Other healthy sites" class={isStranded || others?.length === 0 ? 'harm' : ''}>
+              {moves && <td>{move && describeMove(move)}</td>}
+              <td class={isStranded || others?.length === 0 ? 'harm' : ''}>
                 {others?.length === 0 ? 'none' : isStranded ? 'none for some clients' : printList(others ?? [], 3)}
               </td>
             </tr>

@@ -1,5 +1,5 @@
 import type { StatusBody } from '@windrose/api'
-import { hourMinute, ongoingServices, titlesOf } from '@windrose/api'
+import { hourMinute, isLost, ongoingServices, titlesOf } from '@windrose/api'
 import { printPercent, readPercent } from '@windrose/text'
 import type { JSX } from 'preact'
 import { useState } from 'preact/hooks'
@@ -126,12 +126,18 @@ function DrainPreview({ status, site, service, percent }: DrainPreviewProps): JS
       />
     )
   }
+  const isSiteLost = status.incidents.some((one) => one.site === site && isLost(one, status))
   const effect = isDrained
     ? { heading: `${what} is drained.`, lead: 'New traffic goes to other sites.' }
-    : clients === undefined
-      ? { heading: `Preview: drain ${what}.`, lead: error ?? 'Calculating which clients move …' }
-      : drainHeadline({ site, sites, clients, isOneService, percent })
-  const warning = stranded.length === 0 ? undefined : strandedHeadline(title, stranded)
+    : isSiteLost
+      ? {
+          heading: `${title} is down: a drain keeps clients away when it returns.`,
+          lead: 'Clients without another healthy site return to it anyway.',
+        }
+      : clients === undefined
+        ? { heading: `Preview: drain ${what}.`, lead: error ?? 'Calculating which clients move …' }
+        : drainHeadline({ site, sites, clients, isOneService, percent })
+  const warning = stranded.length === 0 || isSiteLost ? undefined : strandedHeadline(title, stranded)
   const failed = status.incidents.filter((one) => one.site === site).flatMap(ongoingServices)
   const all = affected.length === 2 ? 'both' : `all ${affected.length}`
   const also =
@@ -159,7 +165,7 @@ function DrainPreview({ status, site, service, percent }: DrainPreviewProps): JS
           <DrainActions
             target={target}
             title={`Drain ${affected.length > 1 && !isOneService ? `${all} services at ` : ''}${what}`}
-            isLasting={affected.every((name) => failed.some((one) => one.service === name))}
+            isLasting={isSiteLost || affected.every((name) => failed.some((one) => one.service === name))}
             percent={percent}
             isRisky={warning !== undefined || overfilled(loads) !== undefined}
             fitsAt={overfilled(loads) ? nextFit(hours, now) : undefined}

@@ -12,13 +12,14 @@ export function IncidentList({ incidents }: { readonly incidents: readonly Incid
     <section>
       <h2>Incident reports</h2>
       <ul class="problems">
-        {shown.map(({ id, site, downAt, upAt, services }) => {
+        {shown.map(({ id, site, downAt, upAt, isEndUnknown, services }) => {
           const unserved = services.flatMap((service) => service.unserved ?? [])
           return (
             <li key={id}>
               <a href={linkTo('incident', { id })}>
                 {site}, from {clock(downAt)}
-                {upAt !== null && ` to ${clock(upAt)}`}: {printList(services.map(({ service }) => service))}
+                {upAt !== null && !isEndUnknown && ` to ${clock(upAt)}`}:{' '}
+                {printList(services.map(({ service }) => service))}
               </a>
               {unserved.length > 0 && <small>Clients of {printList(unserved)} had no healthy address.</small>}
             </li>

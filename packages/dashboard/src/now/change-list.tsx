@@ -1,5 +1,5 @@
 import { clock } from '@windrose/api'
-import { printCount } from '@windrose/text'
+import { printCount, printList } from '@windrose/text'
 import type { JSX } from 'preact'
 import { useFirstRows } from '../common/first-rows.tsx'
 import type { Change } from './changes.ts'
@@ -23,6 +23,7 @@ function item(change: Change, similar: readonly Change[] = []): JSX.Element {
   const { at, isHarm, subject, text, detail } = change
   // The oldest event is the key, so that a run stays open while it grows.
   const oldest = similar.at(-1) ?? change
+  const names = printList([...new Set(similar.flatMap((one) => one.names ?? []))])
   return (
     <li key={`${oldest.at} ${oldest.subject} ${oldest.text}`}>
       <time dateTime={new Date(at).toISOString()}>{clock(at)}</time>
@@ -33,6 +34,7 @@ function item(change: Change, similar: readonly Change[] = []): JSX.Element {
           <details>
             <summary>
               {printCount(similar.length, 'similar event')} since {clock(oldest.at)}
+              {names && `: ${names}`}
             </summary>
             <ol>{similar.map((one) => item(one))}</ol>
           </details>

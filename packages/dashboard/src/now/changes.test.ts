@@ -85,3 +85,8 @@ test('a run of similar events is one line, which a pause ends, and which hides n
     'iad +0',
   ])
 })
+
+test('an incident whose record breaks off is not said to have recovered', () => {
+  const incidents = [incidentAt('fra', { upAt: second(90), isEndUnknown: true })]
+  expect(linesOf({ transitions: [], actions: [], incidents })[0]).toBe('fra was still down at the end of the record')
+})

@@ -134,6 +134,7 @@ function describeIncident(incident: IncidentBody, actions: Happened['actions']):
 
 /** `recovered`, or what has happened instead. */
 export function recovery(incident: IncidentBody): string {
+  if (incident.isEndUnknown) return incidentEnd(incident)
   return incident.services.some(({ endedAs }) => endedAs !== undefined) ? incidentEnd(incident) : 'recovered'
 }
 
@@ -164,7 +165,15 @@ function describeAction(action: AuditBody['actions'][number]): Change {
     const isOver = action.action === 'ended'
     const subject = isOver ? 'Resolved:' : action.level === 'error' ? 'Critical:' : 'Warning:'
     const series = `${subject} ${action.problem ?? action.message}`
-    return { at, series, kind: 'problem', isHarm: !isOver && action.level === 'error', subject, text: action.message }
+    return {
+      at,
+      series,
+      names: [action.subject],
+      kind: 'problem',
+      isHarm: !isOver && action.level === 'error',
+      subject,
+      text: action.message,
+    }
   }
   const { action: kind, reason, target, startsAt } = action.override
   const what = kind === 'drain' ? 'drain' : `override "${kind}"`
@@ -179,7 +188,7 @@ function describeAction(action: AuditBody['actions'][number]): Change {
       : `${what} ${action.action}${action.by === '' ? '' : ` by ${action.by}`}`
   // An override of a whole site must not hide among those of pools.
   const series = [action.action, kind, action.by, target.includes('/') ? 'part' : target].join()
-  return { at, kind: 'override', isHarm: false, subject: targetName(target), text, series }
+  return { at, kind: 'override', isHarm: false, subject: targetName(target), text, series, names: [targetName(target)] }
 }
 
 /** Whether the action made an override that begins later. */

@@ -51,6 +51,7 @@ export function groupServices(
     group.members.push(one)
     for (const count of ['up', 'down', 'total'] as const) group.endpoints[count] += service.endpoints[count]
   }
+  for (const { members } of groups.values()) members.sort((a, b) => a.service.localeCompare(b.service))
   return [...groups.values()].sort((a, b) => a.state - b.state)
 }
 
@@ -66,7 +67,8 @@ function situationOf(
   )
   let harm = ''
   if (endpoints.up === 0 && endpoints.unknown > 0) harm = 'health unknown'
-  else if (serving.length === 0) harm = endpoints.up > 0 ? 'only drained endpoints' : 'no healthy endpoint'
+  else if (serving.length === 0 && missing.length > 0)
+    harm = endpoints.up > 0 ? 'only drained endpoints' : 'no healthy endpoint'
   else if (unserved.length > 0) harm = `no healthy address for ${unserved.join(', ')}`
   const state = [harm !== '', missing.length > 0, endpoints.up < endpoints.total, true].indexOf(true)
   return { state, serving, missing, isInOrder: policy.includes('failover'), harm }
