@@ -22,6 +22,7 @@ export class World {
   aheadMs = 0
   target = HOOK
   hasOldServer = false
+  failure = new Error('no route')
   incidents: readonly Incident[] = []
   /** The incidents of servers that see something else. */
   readonly own = new Map<string, readonly Incident[]>()
@@ -62,7 +63,7 @@ export class World {
       hasOldServer: this.hasOldServer,
     })
     const sendNotice = async (_, body) => {
-      if (!this.online.has(name)) throw new Error('no route')
+      if (!this.online.has(name)) throw this.failure
       if (Array.isArray(body)) this.posted.push({ ...body[0], from: name, at: this.time })
       else {
         const notice = body as Notice

@@ -81,15 +81,18 @@ test('the end of an incident is sent days later, if all servers were stopped bef
   expect(world.received).toEqual(['ns1: fra down', 'ns1: fra up'])
 })
 
-test('a message that cannot be delivered is tried seven times in five minutes, and then logged as an error', async () => {
+test('a message that cannot be delivered is repeated, less and less often, until it gets through', async () => {
   const world = new World()
   world.alive.splice(1)
   world.online.clear()
   world.down()
   await world.pass(600)
-  expect(world.notifiers.get('ns1')!.counts).toEqual({ sent: 0, failed: 7 })
+  expect(world.notifiers.get('ns1')!.counts).toEqual({ sent: 0, failed: 8 })
   expect(world.lines[0]).toBe('notification to hooks.example.com failed, retrying in 5 s: no route')
-  expect(world.lines.at(-1)).toBe('notification to hooks.example.com failed, giving up: no route')
+  expect(world.lines.at(-1)).toBe('notification to hooks.example.com failed, retrying in 160 s: no route')
+  world.online.add('ns1')
+  await world.pass(162)
+  expect(world.received).toEqual(['ns1: fra down'])
 })
 
 test('no message is sent for a site that is back before the first message', async () => {
@@ -162,14 +165,14 @@ test('a server that starts does not end an outage with an incident of last week'
   expect(world.received).toEqual(['ns2: fra down'])
 })
 
-test('servers that disagree do not contradict each other again and again', async () => {
+test('a server that still sees harm after the end from another says so, but only once', async () => {
   const world = new World()
   world.down()
   await world.pass(60)
   world.own.set('ns2', world.incidents)
   world.up()
   await world.pass(1200)
-  expect(world.received).toEqual(['ns1: fra down', 'ns1: fra up'])
+  expect(world.received).toEqual(['ns1: fra down', 'ns1: fra up', 'ns2: fra down'])
 })
 
 test('a clock that is set back delays no message', async () => {
@@ -186,7 +189,7 @@ test('a message of release b7b9a8c8 is not sent again', async () => {
   const world = new World()
   world.down()
   // The first digits of the SHA-256 of the target as JSON, as that release computes them.
-  world.sent.set('old', { '29e2c523/fra': { status: 'down', at: world.time } })
+  world.sent.set('old', { '05941a10/fra': { status: 'down', at: world.time } })
   await world.pass(120)
   world.up()
   await world.pass(120)
@@ -231,7 +234,7 @@ describe('with Alertmanager', () => {
     world.own.set('ns2', world.incidents)
     world.up()
     world.posted.splice(0)
-    await world.pass(60)
+    await world.pass(28)
     expect(new Set(world.posted.map(({ endsAt }) => typeof endsAt))).toEqual(new Set(['string']))
   })
 

@@ -1,6 +1,7 @@
 import type { NotifyTarget } from '@windrose/config'
 import type { Fleet, SharedPart } from '@windrose/fleet'
 import { Value } from '@windrose/system'
+import { NoticeRefused } from '../../core/host.ts'
 import type { Server } from '../../core/server.ts'
 import type { Incident } from '../incidents/incident.ts'
 import type { Page } from '../incidents/records/record.ts'
@@ -100,7 +101,7 @@ export class Notifier {
         const topic = this.#topics.get(key) ?? new Topic()
         this.#topics.set(key, topic)
         if (topic.isSending) continue
-        const seen = viewOf(target, byTopic.get(name))
+        const seen = viewOf(target, byTopic.get(name), targets)
         const upAt = seen?.incident.upAt
         const sent = this.sent.current[key]
         topic.see(seen, sent, { now, isSettled, isOld: upAt !== undefined && clock.timeMs() - upAt > RECENT_MS })
@@ -153,6 +154,7 @@ export class Notifier {
     const { control, sites } = served.current.compiled.configuration
     const present = harmsOf(alert.incident).filter(({ isOver }) => !isOver)
     const news = new Set(isPending ? topic.harms.news.map((harm) => harm.key) : [])
+    const flapping = present.flatMap((harm) => (topic.harms.isFlapping(harm) ? harm.key : [])).join(' ')
     const context = {
       update: first === undefined ? 0 : (first.update ?? 0) + Number(news.size > 0),
       harms: present.map((harm) => {
@@ -184,6 +186,7 @@ export class Notifier {
           status,
           at,
           harms,
+          ...(flapping !== '' && { flapping }),
           update,
           services: incident.services.length,
           ...(hasOldLabels ? {} : { id: incident.id }),
@@ -193,22 +196,28 @@ export class Notifier {
       log.info({ event: 'notification_sent', ...fields }, `notification sent to ${fields.target}: ${text}`)
     } catch (error) {
       const delayMs = retryDelay(delivery)
-      if (isPending) record((error as Error).message)
+      // Every reader gets the report, and the words of a receiver may have a secret.
+      if (isPending) record(error instanceof NoticeRefused ? error.summary : (error as Error).message)
       topic.failures++
       topic.nextAt = clock.now() + delayMs
       this.counts.failed++
       const isLast = delayMs === Number.POSITIVE_INFINITY
       const next = isLast ? 'giving up' : `retrying in ${delayMs / 1000} s`
       const message = `notification to ${fields.target} failed, ${next}: ${(error as Error).message}`
-      log[isLast ? 'error' : 'warn']({ event: 'notification_failed', ...fields }, message)
+      log[isLast || topic.failures >= FAILURES_MAX ? 'error' : 'warn'](
+        { event: 'notification_failed', ...fields },
+        message,
+      )
     } finally {
       topic.isSending = false
     }
   }
 }
 
-function viewOf({ services }: NotifyTarget, alert: Alert | undefined): Alert | undefined {
+/** A problem has no services. It goes to the receivers that are not limited, or to all if there is none. */
+function viewOf({ services }: NotifyTarget, alert: Alert | undefined, all: readonly NotifyTarget[]): Alert | undefined {
   if (alert === undefined || services === undefined) return alert
+  if (alert.kind !== 'site_down') return all.every((one) => one.services !== undefined) ? alert : undefined
   const incident = limitTo(services, alert.incident)
   // Its end needs no evidence, although the incident of the site goes on.
   return (
@@ -237,7 +246,7 @@ function retryDelay({ target, topic, alert, isPending }: Delivery): number {
   if (isPending && alert.kind === 'cut_off' && alert.incident.upAt === undefined) return Number.POSITIVE_INFINITY
   const delayMs = FIRST_DELAY_MS * 2 ** topic.failures
   if (isAlertmanager(target) && (!isPending || alert.incident.upAt === undefined)) return Math.min(delayMs, REPEAT_MS)
-  return topic.failures + 1 < FAILURES_MAX ? delayMs : Number.POSITIVE_INFINITY
+  return Math.min(delayMs, LAST_DELAY_MS)
 }
 
 /** A server that was away reports an end that is older only if it has reported the start. */
@@ -247,6 +256,8 @@ const RANK_MS = 30_000
 const UPDATE_MS = 20_000
 const COMPUTING_MS = 5000
 const FIRST_DELAY_MS = 5000
+const LAST_DELAY_MS = 160_000
+/** From then on, a failure is logged as an error. */
 const FAILURES_MAX = 7
 const REPEAT_MS = 15_000
 /** As Alertmanager asks of its clients. */

@@ -15,8 +15,9 @@ export interface SentNotice {
   readonly id?: string
   /** How many services had failed. */
   readonly services?: number
-  /** The keys of all harm that it told, with spaces between them, and its `update`. Version 0.3.0 writes neither. */
+  /** The keys of all harm that it told and of what flaps, with spaces between them. Version 0.3.0 writes none of these three. */
   readonly harms?: string
+  readonly flapping?: string
   readonly update?: number
 }
 
@@ -32,6 +33,7 @@ const isSentNotice = guardOf<SentNotice>(
       .optional(),
     services: z.number().optional(),
     harms: z.string().optional(),
+    flapping: z.string().optional(),
     update: z.int().min(0).optional(),
   }),
 )

@@ -1,3 +1,4 @@
+import { NoticeRefused } from '../../core/host.ts'
 import { ALERTMANAGER, HOOK, World } from '../../testing/paging-world.ts'
 
 let world: World
@@ -108,7 +109,7 @@ test('a receiver that is limited to services hears only of these, and of their e
 test('a message of version 0.3.0 covers only the services that it has counted', async () => {
   world.down()
   world.worsen()
-  world.sent.set('old', { '29e2c523/fra': { status: 'down', at: world.time, services: 1, id: 'fra-1' } })
+  world.sent.set('old', { '05941a10/fra': { status: 'down', at: world.time, services: 1, id: 'fra-1' } })
   await world.pass(120)
   expect(world.notices.map(newsOf)).toEqual([['down api']])
 })
@@ -120,4 +121,25 @@ test('the report gets each attempt with its result', async () => {
   world.online.add('ns1')
   await world.pass(10)
   expect(world.pages).toMatchObject([{ receiver: 'hooks.example.com', error: 'no route' }, { error: null }])
+})
+
+test.each([60, 660])(
+  'a flapping incident stays open over a restart after %i s, and then gets its end',
+  async (seconds) => {
+    await flap(5)
+    await world.pass(seconds)
+    for (const name of world.alive) world.notifiers.set(name, world.start(name))
+    await world.pass(120)
+    expect(world.notices.at(-1).status).toBe('down')
+    await world.pass(900)
+    expect(world.notices.slice(5).map(({ status }) => status)).toEqual(['up'])
+  },
+)
+
+test('the report lacks the words of a receiver that refuses', async () => {
+  world.online.clear()
+  world.failure = new NoticeRefused('exit code 1', 'TOKEN=secret')
+  world.down()
+  await world.pass(2)
+  expect(world.pages).toMatchObject([{ error: 'exit code 1' }])
 })

@@ -22,6 +22,8 @@ export class ToldHarms {
   news: readonly Harm[] = []
   readonly #byKey = new Map<string, Told>()
   #seenAt: number | undefined
+  /** When the receiver last took the topic for open. */
+  #openAt = 0
 
   /** For how long the oldest news has waited. */
   get waitedMs(): number {
@@ -40,10 +42,11 @@ export class ToldHarms {
   }
 
   /** Some server has sent a notice with these harms. */
-  tell(keys: readonly string[], now: number): void {
+  tell(keys: readonly string[], flapping: readonly string[], now: number): void {
     for (const told of keys.map((key) => this.#of(key, now)))
       if (!told.isKnown)
         Object.assign(told, { isKnown: true, times: told.times + 1, toldAt: now, presentAt: now, waitedMs: 0 })
+    for (const told of flapping.map((key) => this.#of(key, now))) told.times = Math.max(told.times, FLAPPING_TIMES)
   }
 
   /**
@@ -55,6 +58,7 @@ export class ToldHarms {
     now: number,
     { isOpen, isSettled }: { readonly isOpen: boolean; readonly isSettled: boolean },
   ): void {
+    if (isOpen) this.#openAt = now
     const present = harms.filter(({ isOver }) => !isOver)
     const keys = new Set(present.map(({ key }) => key))
     // The previous process may have seen the end of what it had told.
@@ -64,6 +68,8 @@ export class ToldHarms {
     for (const [key, told] of this.#byKey) {
       if (keys.has(key)) {
         told.presentAt = now
+        // Another server has sent the end, perhaps of an incident that lacked this harm.
+        if (now - this.#openAt > AGREE_MS) told.isKnown = false
         continue
       }
       if (told.isPresent || !isOpen || (isSettled && now - told.presentAt > AGREE_MS)) told.isKnown = false
@@ -86,5 +92,5 @@ export class ToldHarms {
 
 const FLAPPING_TIMES = 3
 const FLAPPING_MS = 900_000
-/** Another server may see harm this much earlier. */
+/** Another server may see harm, or its end, this much earlier. */
 const AGREE_MS = 30_000

@@ -12,7 +12,7 @@ export function statusOf({ upAt }: Incident): Notice['status'] {
 export interface TopicMoment {
   /** Milliseconds of LivedClock, as all times of a topic. */
   readonly now: number
-  /** The incident ended long before this process saw it. Then its end is sent only if the receiver was told of this very one. */
+  /** The incident ended long before this process saw it. Then its end is sent only if the receiver was told before that. */
   readonly isOld: boolean
   readonly isSettled: boolean
 }
@@ -40,7 +40,7 @@ export class Topic {
   #version: number | undefined
   /** Since when this server sees nothing wrong, although the entry of this version is a "down". */
   #unended: { readonly version: number; readonly since: number } | undefined
-  /** The version of a "down" whose end was never delivered. It does not stand for the next incident. */
+  /** The version of a "down" whose end no server knows. It does not stand for the next incident. */
   #outdated: number | undefined
 
   get isPending(): boolean {
@@ -61,7 +61,8 @@ export class Topic {
     this.#readSent(incident, sent, now)
     this.harms.see(incident === undefined ? [] : harmsOf(incident), now, { isOpen: this.isOpen(sent), isSettled })
     const hasEnded = incident?.upAt !== undefined && (before?.id !== incident.id || before.upAt === undefined)
-    if (hasEnded) this.#isEnding = before !== undefined || !isOld || sent?.id === incident.id
+    if (hasEnded)
+      this.#isEnding = before !== undefined || !isOld || sent?.id === incident.id || (sent?.at ?? 0) <= incident.upAt
     if (incident?.upAt === undefined || sent?.status !== 'down') this.#isEnding = false
     if (hasEnded || wasHeldOpen) this.endedAt = now
     if (hasEnded || this.harms.news.some(({ key }) => !wereNews.has(key))) {
@@ -80,13 +81,13 @@ export class Topic {
     if (!this.isOpen(sent) || sent.at === this.#version) return
     const keys = sent.harms?.split(' ') ?? guessHarms(incident, sent)
     if (keys.length === 0) return
-    this.harms.tell(keys, now)
+    this.harms.tell(keys, sent.flapping?.split(' ') ?? [], now)
     this.#version = sent.at
     this.toldAt = now
   }
 
   #followUnended(incident: Incident | undefined, sent: SentNotice | undefined, now: number): void {
-    const isLasting = this.isHeldOpen || (incident !== undefined && incident.upAt === undefined)
+    const isLasting = this.#isEnding || (incident !== undefined && incident.upAt === undefined)
     if (sent?.status !== 'down' || isLasting) this.#unended = undefined
     else if (this.#unended?.version !== sent.at) this.#unended = { version: sent.at, since: now }
     else if (now - this.#unended.since >= UNENDED_MS) this.#outdated = sent.at
@@ -100,5 +101,5 @@ function guessHarms(incident: Incident | undefined, { services }: SentNotice): r
   return harms.flatMap(({ key, isOver }) => (isOver ? [] : key))
 }
 
-/** All servers have given up sending the end by then. */
+/** A server that knows the end has sent it by then, if it can. */
 const UNENDED_MS = 600_000

@@ -54,7 +54,10 @@ function listUnnotified({ notify, services, templates }: Configuration): readonl
   const isCovered = (name: string): boolean => patterns.some((pattern) => matchGlob(pattern, name))
   // The service of a template fails under the names of its hosts.
   const copied = templates.filter(({ suffix }) => isCovered(`*${suffix}`)).map(({ service }) => service)
-  return services.filter(({ name, index }) => !isCovered(name) && !copied.includes(index)).map(({ name }) => name)
+  // `web/fra` is a pool of `web` that another service uses.
+  return services
+    .filter(({ name, index }) => !name.includes('/') && !isCovered(name) && !copied.includes(index))
+    .map(({ name }) => name)
 }
 
 /** Unlike the status, it has an entry for each service, so that accepting one hides no other. */
