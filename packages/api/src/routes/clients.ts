@@ -17,9 +17,15 @@ export const ClientsBody = named('ClientsBody', () =>
     moves: z.array(MoveBody()).describe('largest first'),
     weighted: WeightedBody(),
     services: z
-      .array(z.object({ service: z.string(), weighted: WeightedBody() }))
+      .array(
+        z.object({
+          service: z.string(),
+          moves: WeightedBody().shape.moves.describe('as shares of networks'),
+          weighted: WeightedBody(),
+        }),
+      )
       .exactOptional()
-      .describe('in a drain preview with services=all, the IPv4 clients of every service'),
+      .describe('with services=all, the IPv4 clients of every service'),
     loads: SimulationBody().shape.loads.describe(
       'in a drain preview, the load of each site with a capacity, before and during the drain; otherwise empty',
     ),
@@ -46,7 +52,7 @@ const ClientsRequest = z.strictObject({
     .string()
     .exactOptional()
     .describe('the name of a site, to preview a drain of it; fra=25% for a share of its clients'),
-  services: z.enum(['all']).exactOptional().describe('all, to add the moves of every service to a drain preview'),
+  services: z.enum(['all']).exactOptional().describe('all, to add the moves of every service'),
   only: z.enum(['service']).exactOptional().describe('service, to preview draining only this service at the site'),
 })
 

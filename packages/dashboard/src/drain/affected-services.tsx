@@ -85,7 +85,10 @@ export function AffectedServices({
       {last && (
         <p class="note">
           Last incident: {site} {extentWords(stagesOf(last)[0], 'went')} at {clock(last.downAt)}
-          {last.upAt !== null && `, for ${printRoughDuration(Date.parse(last.upAt) - Date.parse(last.downAt))}`}.
+          {last.upAt !== null &&
+            !last.isEndUnknown &&
+            `, for ${printRoughDuration(Date.parse(last.upAt) - Date.parse(last.downAt))}`}
+          .
         </p>
       )}
     </section>

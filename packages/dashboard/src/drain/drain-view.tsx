@@ -168,7 +168,7 @@ function DrainPreview({ status, site, service, percent }: DrainPreviewProps): JS
             isLasting={isSiteLost || affected.every((name) => failed.some((one) => one.service === name))}
             percent={percent}
             isRisky={warning !== undefined || overfilled(loads) !== undefined}
-            fitsAt={overfilled(loads) ? nextFit(hours, now) : undefined}
+            fitsAt={warning === undefined && overfilled(loads) ? nextFit(hours, now) : undefined}
           />
         )}
       </Answer>

@@ -70,7 +70,7 @@ export async function runClients(
     })
     const all = moves.sum(counted.flatMap(({ classes }) => classes)).print(nameOf)
     const weighted = { by, ...sums.print(nameOf) }
-    const listsAll = drain !== undefined && services === 'all'
+    const listsAll = services === 'all'
     // Only sites with a capacity have a load to move.
     const movesLoad = drain !== undefined && Boolean(present.measured?.sites.length)
     const moved = listsAll || movesLoad ? moveAll(census, present, sides, numbers) : []
@@ -99,14 +99,17 @@ function moveAll(
   const compared = compareServices({ service: undefined, name: undefined, type: 'A' }, sides)
   if ('problem' in compared) return []
   const kinds = new ServiceKinds(sides.before.side, sides.after.side, recent)
-  const byKind = new Map<string, ClientsBody['weighted']>()
+  const byKind = new Map<string, Pick<ClientsBody, 'moves' | 'weighted'>>()
+  const nameOf = (site: number): string | null => numbers.name(site)
   return compared.map(({ before, after }) => {
     const { name } = after.service!
     const kind = kinds.of(before.service, after.service)
     if (!byKind.has(kind)) {
-      const { by, sums } = census.of(before, after).weigh(new ServiceMoves(before, after, 'ipv4'), recent?.get(name))
-      byKind.set(kind, { by, ...sums.print((site) => numbers.name(site)) })
+      const [clients, moves] = [census.of(before, after), new ServiceMoves(before, after, 'ipv4')]
+      const { by, sums } = clients.weigh(moves, recent?.get(name))
+      const networks = moves.sum(clients.count(4).byCountry.flatMap(({ classes }) => classes)).print(nameOf)
+      byKind.set(kind, { moves: networks.moves, weighted: { by, ...sums.print(nameOf) } })
     }
-    return { service: name, weighted: byKind.get(kind)! }
+    return { service: name, ...byKind.get(kind)! }
   })
 }

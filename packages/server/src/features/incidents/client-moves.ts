@@ -3,7 +3,7 @@ import { type ClientShares, isComputed } from '../traffic/client-shares.ts'
 import type { Incident } from './incident.ts'
 import type { ServiceMoves } from './step-incidents.ts'
 
-/** Computes where the clients of failed services go, one service after the other. That takes another thread up to half a second. */
+/** Computes where the clients of failed services go. That takes another thread up to half a second for each kind of service. */
 export class ClientMoves {
   /** By service. */
   readonly known: Map<string, ServiceMoves> = new Map()
@@ -48,23 +48,28 @@ export class ClientMoves {
     const due = [...this.#wanted].filter(([name, mark]) => this.#computed.get(name) !== mark).map(([name]) => name)
     if (due.length === 0) return
     this.#isComputing = true
-    // Services that keep changing must not keep the others waiting.
-    due.sort((a, b) => Number(this.#computed.has(a)) - Number(this.#computed.has(b)))
     const startedAt = clock.monotonicMs()
-    for (const service of due.slice(0, BATCH)) {
-      const mark = this.#wanted.get(service)
-      if (mark === undefined || lifecycle.stopping.aborted) continue
-      this.#computed.set(service, mark)
-      const shares = await this.#shares.of({ service, type: 'A' }).catch(() => undefined)
-      if (shares !== undefined && isComputed(shares) && this.#computed.has(service)) this.known.set(service, shares)
-    }
+    // Services that keep changing must not keep the others waiting.
+    const fresh = due.filter((name) => !this.#computed.has(name))
+    const batches = fresh.length > FEW ? [due] : [...new Set([...fresh, ...due])].slice(0, FEW).map((name) => [name])
+    for (const names of batches) if (!lifecycle.stopping.aborted) await this.#computeTogether(names)
     this.#onComputed()
     // During an outage the probes need the processor more.
-    if (due.length > BATCH) await clock.sleep(Math.min(REST_MAX_MS, REST * (clock.monotonicMs() - startedAt)))
+    if (due.length > FEW) await clock.sleep(Math.min(REST_MAX_MS, REST * (clock.monotonicMs() - startedAt)))
     this.#isComputing = false
+  }
+
+  /** One task for all services is quicker than many, but takes the whole state. */
+  async #computeTogether(names: readonly string[]): Promise<void> {
+    for (const name of names) this.#computed.set(name, this.#wanted.get(name) ?? '')
+    const asked = { service: names[0]!, type: 'A', ...(names.length > 1 && { services: 'all' as const }) } as const
+    const shares = await this.#shares.of(asked).catch(() => undefined)
+    if (shares === undefined || !isComputed(shares)) return
+    const wanted = new Set(names.filter((name) => this.#computed.has(name)))
+    for (const one of shares.services ?? [shares]) if (wanted.has(one.service)) this.known.set(one.service, one)
   }
 }
 
-const BATCH = 10
-const REST = 3
+const FEW = 5
+const REST = 2
 const REST_MAX_MS = 10_000

@@ -12,6 +12,7 @@ import { stepIncidents } from './step-incidents.ts'
 export class IncidentTracker {
   readonly #server: Server
   readonly #inputs: IncidentInputsReader
+  readonly #findMissedEnd: (incident: Incident) => number | undefined
   readonly #moves: ClientMoves
   readonly #followers: ((all: readonly Incident[]) => void)[] = []
   #all: readonly Incident[] = []
@@ -19,7 +20,8 @@ export class IncidentTracker {
   readonly #soon: TimeShare
   #isStarting = true
 
-  constructor(server: Server, clientShares: ClientShares) {
+  constructor(server: Server, clientShares: ClientShares, findMissedEnd: (incident: Incident) => number | undefined) {
+    this.#findMissedEnd = findMissedEnd
     this.#server = server
     this.#inputs = new IncidentInputsReader(server.fleet, server.id)
     this.#soon = new TimeShare(server.host.clock, THREAD_SHARE, () => this.#inputs.hasNews && this.poll())
@@ -28,6 +30,10 @@ export class IncidentTracker {
 
   get all(): readonly Incident[] {
     return this.#all
+  }
+
+  get hasStarted(): boolean {
+    return !this.#isStarting
   }
 
   /** A number that changes with every change of an incident. */
@@ -61,7 +67,7 @@ export class IncidentTracker {
     const { lifecycle, log } = this.#server
     if (this.#isStarting || lifecycle.stopping.aborted) return
     const before = this.#all
-    const inputs = { ...this.#inputs.poll(), moves: this.#moves.known }
+    const inputs = { ...this.#inputs.poll(), moves: this.#moves.known, findMissedEnd: this.#findMissedEnd }
     const next = stepIncidents(before, inputs)
     if (next !== before) {
       this.#all = next.filter(({ upAt = inputs.at }, i) => i < TRACKED || inputs.at - upAt < ENDED_MS)

@@ -26,8 +26,8 @@ export interface Incident {
   readonly upAt: number | undefined
   /** It ended because its services no longer have the site in the configuration. */
   readonly isRemoved: boolean
-  /** This server was stopped, paused or cut off for a part of it. */
-  readonly isInterrupted?: true
+  /** This server was stopped, paused or cut off for a part of it, until this time. */
+  readonly resumedAt?: number
 }
 
 export interface HurtService extends Periods {
@@ -74,7 +74,7 @@ export interface FullSite {
 }
 
 /** An incident as the control API and notices show it. */
-export function printIncident({ worseAt: _, isInterrupted: __, ...incident }: Incident): IncidentBody {
+export function printIncident({ worseAt: _, resumedAt: __, ...incident }: Incident): IncidentBody {
   return {
     ...incident,
     services: incident.services.map(printService),

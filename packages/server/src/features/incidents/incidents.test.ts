@@ -248,3 +248,18 @@ test('a server knows when it was not running', async () => {
   const { history } = await restart(server, 3_600_000)
   expect(await history.running.gaps(history.week)).toEqual([{ from, to: from + 3_600_000 }])
 })
+
+test('where the clients of many services go is computed in one task', async () => {
+  const more = Array.from(
+    { length: 8 },
+    (_, n) => `  s${n}: { policy: failover, checks: [tcp], pools: { fra: [192.0.2.5], iad: [192.0.2.6] } }\n`,
+  )
+  const server = await openFixture(CONFIG.replace('  plain:\n', `${more.join('')}  plain:\n`), { clock })
+  closing.push(() => server.close())
+  const tasks = jest.spyOn(server.clientShares, 'of')
+  for (const address of ['192.0.2.5', '192.0.2.6']) await server.report(address, Verdict.up)
+  await server.report('192.0.2.5', Verdict.down)
+  while (server.incidents.open[0]?.services[0]?.moved === undefined) await setImmediate()
+  expect(server.incidents.open[0].services.map(({ moved }) => moved)).toEqual(Array(8).fill([{ to: 'iad', share: 1 }]))
+  expect(tasks).toHaveBeenCalledTimes(1)
+})

@@ -78,6 +78,15 @@ export function followPeriods(known: Periods, inputs: PeriodInputs): Required<Pe
   return { ...kept, periodsLeftOut: (known.periodsLeftOut ?? 0) + dropped }
 }
 
+/** Cuts the periods at a time by which all had ended, although this server has not seen that. */
+export function endUnseen({ outages = [], unserved = [] }: Periods, latest: number): Periods {
+  const cut = <One extends Period>(periods: readonly One[]): readonly One[] =>
+    periods
+      .filter(({ seenAt }) => seenAt < latest)
+      .map((one) => ((one.ended?.latest ?? latest) < latest ? one : end(one, { earliest: null, latest })))
+  return { outages: cut(outages), unserved: cut(unserved) }
+}
+
 export function isOngoing({ ended }: Period): boolean {
   return ended === undefined
 }

@@ -193,3 +193,19 @@ test('a step without a change returns the same list', () => {
   const inputs = { at: after(2), servers, full: [], moves: new Map(), stateOf: () => 'up' }
   expect(stepIncidents(known, { ...inputs, ...FRA })).toBe(known)
 })
+
+test('a server that returns during a later outage ends the first when another server saw its end', () => {
+  const failed = (seconds) => ({
+    avoided: [pool('fra', 'web', { failure: 'down', began: { latest: after(seconds) } })],
+  })
+  const findMissedEnd = ({ resumedAt }) => resumedAt && after(300)
+  const incidents = play([
+    [0, failed(0)],
+    [9000, { ...failed(9000), hasMissed: true }],
+    [9002, { ...failed(9000), findMissedEnd }],
+  ])
+  expect(incidents.map(({ upAt, services: [{ outages }] }) => [upAt, outages[0].ended])).toEqual([
+    [undefined, undefined],
+    [after(300), { earliest: T, latest: after(300) }],
+  ])
+})

@@ -10,7 +10,7 @@ import type {
   MovedClients,
 } from './incident.ts'
 import { incidentId } from './incident.ts'
-import { type Bounds, followPeriods, isVague, type PoolHarm } from './periods.ts'
+import { type Bounds, endUnseen, followPeriods, isVague, type PoolHarm } from './periods.ts'
 
 /** What a server knows at one moment. Times are epoch milliseconds. */
 export interface IncidentInputs {
@@ -25,6 +25,8 @@ export interface IncidentInputs {
   readonly isBlind: boolean
   /** It was blind or paused since the last step. */
   readonly hasMissed: boolean
+  /** When another server saw the end of an incident, if this one was away then. */
+  readonly findMissedEnd?: (incident: Incident) => number | undefined
   /** When a pool has recovered; without a site, any pool of the service. */
   readonly recoveryOf: (service: string, site: string | undefined) => Bounds
   /** Sites that are too full, and since when: that is reported only some time later. */
@@ -54,7 +56,7 @@ export interface AvoidedPool extends PoolHarm {
  * pool of a site is avoided, and ends when each is seen up again, or gone for good.
  */
 export function stepIncidents(before: readonly Incident[], inputs: IncidentInputs): readonly Incident[] {
-  const known = inputs.hasMissed ? markInterrupted(before) : before
+  const known = followGaps(before, inputs)
   if (inputs.isBlind) return known
   const bySite = groupBy(inputs.avoided, ({ site }) => site)
   const open = new Set(known.flatMap(({ site, upAt }) => (upAt === undefined ? [site] : [])))
@@ -151,9 +153,18 @@ function changed(before: Incident, after: Incident): Incident {
   return isDeepStrictEqual(before, after) ? before : after
 }
 
-function markInterrupted(known: readonly Incident[]): readonly Incident[] {
-  const isDue = ({ upAt, isInterrupted }: Incident): boolean => upAt === undefined && isInterrupted !== true
-  return known.some(isDue) ? known.map((one) => (isDue(one) ? { ...one, isInterrupted: true } : one)) : known
+/** A server that returns during a later outage of the same site must not take the two for one. */
+function followGaps(known: readonly Incident[], { at, hasMissed, findMissedEnd }: IncidentInputs): readonly Incident[] {
+  const next = known.map((incident): Incident => {
+    if (incident.upAt !== undefined) return incident
+    const upAt = findMissedEnd?.(incident)
+    if (upAt === undefined) return hasMissed ? { ...incident, resumedAt: at } : incident
+    const services = incident.services
+      .filter(({ joinedAt = 0 }) => joinedAt < upAt)
+      .map(({ now: _, ...hurt }) => ({ ...hurt, ...endUnseen(hurt, upAt) }))
+    return { ...incident, services, upAt, full: followFull(incident.full, [], upAt) }
+  })
+  return next.every((incident, i) => incident === known[i]) ? known : next
 }
 
 /** Without a `pool`, the service is not avoided at the site. */

@@ -113,7 +113,7 @@ export class ClientShares {
     const service = configuration.services.find(({ name }) => name === asked.service)
     const key = `${service?.clientMap} ${asked.type}`
     // A drain moves the load of all services, if it is measured.
-    const isWhole = withLoads && (asked.services === 'all' || fleet.capacity.sites(fleet.endpointIndex).length > 0)
+    const isWhole = asked.services === 'all' || (withLoads && fleet.capacity.sites(fleet.endpointIndex).length > 0)
     const recent = recentQueries(this.#traffic, isWhole ? configuration.services : [{ name: asked.service }])
     const { measured, ...state } = presentState(
       served.current,

@@ -72,12 +72,7 @@ export class IncidentInputsReader {
     }
     return {
       at,
-      avoided: [...this.#read.values()]
-        .flatMap(({ avoided }) => avoided)
-        .filter(
-          ({ service, site, reach, unserved }) =>
-            reach > 0 || unserved.length === 0 || stateOf(service, site) !== 'emptied',
-        ),
+      avoided: [...this.#read.values()].flatMap(({ avoided }) => avoided),
       servers: [{ server: this.#server, answersChangedAt: at }, ...otherServers(fleet, fleet.digest, at)],
       stateOf,
       recoveryOf: (service, site) => this.#turns.recoveryOf(this.#endpointsOf(service, site) ?? []),

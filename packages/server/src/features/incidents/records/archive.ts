@@ -1,5 +1,6 @@
 import { createHash } from 'node:crypto'
 import { join } from 'node:path'
+import { minOf } from '@windrose/system'
 import type { Server } from '../../../core/server.ts'
 import { type IncidentRecord, readRecord } from './record.ts'
 
@@ -24,6 +25,8 @@ export interface KeptRecord extends Pick<IncidentRecord, 'server' | 'savedAt' | 
 export const VERSION_LENGTH = 8
 export const RECORDS_MAX = 20_000
 const OCTETS_MAX = 32 * 1024 * 1024
+/** An archive that is so full at the start may have had to make room before. */
+const NEARLY = 0.9
 const KEPT_MS = 366 * 86_400_000
 
 /** The records of all servers for a year, in memory and in a file for each. A disk that fails loses none while the process runs. */
@@ -33,7 +36,7 @@ export class Archive {
   isLoaded = false
   /** Records that were saved until this time have had to make room, or are too old. */
   horizon = 0
-  /** Whether some of the last year had to go. */
+  /** Whether some of the last year may have had to go. */
   isFull = false
   readonly #server: Pick<Server, 'host' | 'log' | 'stateDir'>
   readonly #folder: string
@@ -68,6 +71,8 @@ export class Archive {
           `state file ${file} ignored: it is not a valid record of an incident`,
         )
     }
+    this.isFull = this.#kept.size > NEARLY * RECORDS_MAX || this.#octets > NEARLY * OCTETS_MAX
+    if (this.isFull) this.horizon = minOf(this.all.map(({ savedAt }) => savedAt)) - 1
     this.isLoaded = true
   }
 
@@ -138,7 +143,8 @@ export class Archive {
 
 export function keep(record: IncidentRecord): KeptRecord {
   const { server, savedAt, isClockWrong, incident } = record
-  const { id, site, downAt, upAt, isInterrupted } = incident
+  const { id, site, downAt, upAt } = incident
+  const isInterrupted = incident.resumedAt !== undefined
   const json = JSON.stringify(record)
   const outages = incident.services.flatMap((one) => one.outages ?? [])
   const lastSeenAt = outages.reduce((last, { seenAt, ended }) => Math.max(last, seenAt, ended?.earliest ?? 0), downAt)
@@ -154,8 +160,7 @@ export function keep(record: IncidentRecord): KeptRecord {
     downAt,
     upAt,
     sureUntil: upAt !== undefined && isInterrupted ? lastSeenAt : (upAt ?? savedAt),
-    isWhole:
-      isInterrupted !== true && outages.some(({ seenAt, began }) => seenAt === downAt && began.earliest !== null),
+    isWhole: !isInterrupted && outages.some(({ seenAt, began }) => seenAt === downAt && began.earliest !== null),
     json,
   }
 }

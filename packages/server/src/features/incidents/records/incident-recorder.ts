@@ -1,4 +1,5 @@
 import { isDeepStrictEqual } from 'node:util'
+import { minOf } from '@windrose/system'
 import { printableText } from '@windrose/text'
 import { countedLoad } from '../../../core/query-rates.ts'
 import type { Server } from '../../../core/server.ts'
@@ -60,8 +61,16 @@ export class IncidentRecorder {
         const { incident, savedAt } = record
         this.#drafts.set(incident.id, { record, saved: record, comparedAt: 0, countedTo: new Map() })
         const wasAway = incident.upAt === undefined && fleet.clock.timeMs() - savedAt > RESTART_MS
-        return wasAway ? { ...incident, isInterrupted: true } : incident
+        return wasAway ? { ...incident, resumedAt: fleet.clock.timeMs() } : incident
       })
+  }
+
+  /** When another server saw the end of an incident that this one has missed. */
+  readonly findMissedEnd = ({ site, downAt, resumedAt }: Incident): number | undefined => {
+    if (resumedAt === undefined) return undefined
+    const others = this.#archive.all.filter((one) => one.site === site && one.server !== this.#server.id && one.isWhole)
+    const ends = others.flatMap(({ upAt }) => (upAt !== undefined && upAt > downAt && upAt < resumedAt ? upAt : []))
+    return ends.length === 0 ? undefined : minOf(ends)
   }
 
   /** The records of the open incidents as they are now. Those in the archive may be a minute old. */

@@ -6,6 +6,8 @@ import { readRecord } from './record.ts'
 interface Shelf {
   /** The versions of its records. */
   readonly has: ReadonlySet<string>
+  /** The ids of its open incidents. After the loss of its disk, it never ends the records of earlier ones. */
+  readonly open: readonly unknown[]
   /** It wants no record that was saved until then. */
   readonly horizon: number
   /** Records that another server lacks, as JSON. */
@@ -46,7 +48,16 @@ export class RecordExchange {
       .map(({ vantage, name }) => `${vantage}/${name}`)
   }
 
-  beat(): void {
+  /** Whether another server is heard, and still writes a record. */
+  isWritten({ server, id }: KeptRecord): boolean {
+    return this.#fleet.peers.some(
+      ({ isAlive, vantage, name, key }) =>
+        isAlive && `${vantage}/${name}` === server && this.#part.of(key)?.open.includes(id),
+    )
+  }
+
+  /** `open` are the ids of this server's open incidents. */
+  beat(open: readonly string[]): void {
     const { peers, beats } = this.#fleet
     const { isLoaded, changes, horizon } = this.#archive
     const before = this.#published
@@ -76,6 +87,7 @@ export class RecordExchange {
     this.#part.publish({
       has: all.map(({ version }) => version).join(''),
       horizon,
+      open,
       offered: offered.map(({ json }) => json),
     })
   }
@@ -87,10 +99,11 @@ const RECORD_LENGTH_MAX = 8 * 1024 * 1024
 const RETRY_BEATS = 15
 
 function readShelf(body: unknown): Shelf {
-  const { has, horizon, offered } = fieldsOf(body)
+  const { has, horizon, open, offered } = fieldsOf(body)
   const versions = typeof has === 'string' ? has.slice(0, 2 * RECORDS_MAX * VERSION_LENGTH) : ''
   return {
     has: new Set(versions.match(new RegExp(`.{${VERSION_LENGTH}}`, 'g'))),
+    open: Array.isArray(open) ? open : [],
     horizon: typeof horizon === 'number' ? horizon : 0,
     offered: Array.isArray(offered) ? offered.slice(0, RECORDS_MAX).filter((one) => typeof one === 'string') : [],
   }

@@ -93,6 +93,7 @@ const incident = z.object({
   servers: z.array(z.object({ server: text, answersChangedAt: time.optional() })),
   full: z.array(z.object({ site: text, since: time, until: time.optional() })),
   upAt: time.optional(),
+  resumedAt: time.optional(),
   isRemoved: z.boolean(),
 })
 

@@ -32,7 +32,7 @@ test('a report narrows the bounds of the probes, spans the times of the servers,
 
 test.each([
   ['comes late', { began: [null, 90], left: 90, ended: [90, 104] }],
-  ['returns long after the end', { began: [0, 3], left: 5, ended: [3, 5000], isInterrupted: true }],
+  ['returns long after the end', { began: [0, 3], left: 5, ended: [3, 5000], resumedAt: at(5000) }],
   ['is lost for good', { began: [0, 3], left: 5, saved: 50 }],
 ])('a server that %s changes no time of the report, and is marked', (_, times) => {
   const report = reportOf(WITNESS, recordAt('ns1', times))

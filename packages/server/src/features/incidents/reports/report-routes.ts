@@ -28,7 +28,7 @@ export function addReportRoutes(server: Server, records: Records): void {
   routes.add('GET /api/v1/incidents', async ({ limit, from = 0, service }, { signal }) => {
     const isWanted = ({ isLive, sureUntil, services }: Testimony): boolean =>
       (isLive || sureUntil >= from) && (service === undefined || services.some((name) => matchGlob(service, name)))
-    const chosen = (await groupRecords(server, records))
+    const chosen = (await groupRecords(records))
       .flatMap((group) => chooseRecords(group.filter(isWanted), server.id))
       .sort((a, b) => b.downAt - a.downAt)
     const [incidents, slice] = [[] as IncidentBody[], new TimeSlice(host.clock, signal)]
@@ -36,10 +36,14 @@ export function addReportRoutes(server: Server, records: Records): void {
       if (slice.isOver) await slice.next()
       incidents.push(printListed(one, server.id))
     }
-    return { incidents, notes: await listNotes(server, records, from) }
+    const { services } = served.current.compiled.configuration
+    const isTypo =
+      service !== undefined && chosen.length === 0 && !services.some(({ name }) => matchGlob(service, name))
+    const notes = await listNotes(server, records, from)
+    return { incidents, notes: isTypo ? [`The configuration has no service "${service}".`, ...notes] : notes }
   })
   routes.add('GET /api/v1/incidents/{id}', async ({ id }) => {
-    const group = (await groupRecords(server, records)).find((all) => all.some((one) => one.id === id))
+    const group = (await groupRecords(records)).find((all) => all.some((one) => one.id === id))
     if (group === undefined)
       throw new ApiError(
         404,
@@ -52,31 +56,27 @@ export function addReportRoutes(server: Server, records: Records): void {
 }
 
 /** Records are of the same incident if they have the same site, and their times overlap. */
-async function groupRecords(
-  { fleet }: Server,
-  { archive, recorder, started }: Records,
-): Promise<readonly (readonly Testimony[])[]> {
+async function groupRecords({
+  archive,
+  recorder,
+  exchange,
+  started,
+}: Records): Promise<readonly (readonly Testimony[])[]> {
   await started
   const { open } = recorder
   const all = [...new Map([...archive.all, ...open].map((one) => [one.key, one])).values()].sort(
     (a, b) => a.downAt - b.downAt || (a.key < b.key ? -1 : 1),
   )
-  const heard = new Set(fleet.peers.flatMap(({ isAlive, vantage, name }) => (isAlive ? `${vantage}/${name}` : [])))
   return [...groupBy(all, ({ site, isClockWrong }) => `${site} ${isClockWrong}`).values()].flatMap((ofSite) => {
-    const latest = new Map(ofSite.map((one) => [one.server, one]))
-    // A server that has lost its disk never ends its record. So the incident of another is open only while this one has it too.
-    const own = ofSite.find((one) => open.includes(one))
-    const testimonies = ofSite.map((one): Testimony => {
-      const isWritten = one.upAt === undefined && heard.has(one.server) && latest.get(one.server) === one
-      return { ...one, isLive: one === own || (isWritten && one.savedAt > (own?.downAt ?? NEVER) - STALE_MS) }
-    })
+    const testimonies = ofSite.map((one) => ({
+      ...one,
+      isLive: one.upAt === undefined && (open.includes(one) || exchange.isWritten(one)),
+    }))
     return groupOverlapping(testimonies, ({ downAt, isLive, sureUntil }) => [downAt, isLive ? NEVER : sureUntil])
   })
 }
 
 const NEVER = Number.POSITIVE_INFINITY
-/** An open record is saved again every hour. */
-const STALE_MS = 3_700_000
 
 /** The records of one server stand for an incident in the list: those of this one, unless another has seen more of it. */
 function chooseRecords(group: readonly Testimony[], self: string): readonly Testimony[] {
@@ -111,6 +111,6 @@ async function listNotes(
     gap !== undefined && `This server has no record of its own from ${printTime(gap.from)} to ${printTime(gap.to)}.`,
     archive.isFull &&
       archive.horizon >= from &&
-      `Incidents before ${printTime(archive.horizon)} were deleted for lack of room.`,
+      `Incidents before ${printTime(archive.horizon)} may have been deleted for lack of room.`,
   ].filter((note) => note !== false)
 }
