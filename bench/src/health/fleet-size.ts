@@ -10,10 +10,11 @@ import { openRedis, Replicator } from '@windrose/store'
 import { type EntryWriter, realMachine, writerKey } from '@windrose/system'
 import { median } from '../measure/statistics.ts'
 import { threadTimes } from '../measure/threads.ts'
+import { COMMAND, commandIn } from '../peers/windrose.ts'
 import type { Section } from '../report/section.ts'
+import type { Bench } from '../suites/bench.ts'
 import { freePort, RedisProcess } from './redis-process.ts'
 
-const COMMAND = fileURLToPath(new URL('../../../packages/cli/bin/windrose.js', import.meta.url))
 const NAMESPACE = 'bench'
 const TARGETS = 10_000
 const POOL = 10
@@ -25,18 +26,79 @@ const SETTLE_S = 30
 const MEASURE_S = 30
 
 /** Measures the memory that a large fleet needs in its stores, and the work of an idle server and agent. */
-export async function fleetSize(say: (line: string) => void): Promise<Section> {
+export async function fleetSize({ say, against }: Bench): Promise<Section> {
+  say(`a server with ${TARGETS.toLocaleString('en')} endpoints, ${AGENTS} agents, ${STORES} stores`)
+  const own = await withFleet(COMMAND, async (running) => {
+    const server = await measureServer(running)
+    say(`${MEASURE_S} quiet seconds of an agent`)
+    return { megabytes: running.megabytes, ...server, commands: await measureQuietAgent(running) }
+  })
+  const goals = [
+    { what: 'memory of one store', value: own.megabytes, max: 20, unit: ' MB' },
+    { what: 'first full reading of three stores', value: median(own.readings), max: 0.4, unit: ' s' },
+    { what: 'commands of a quiet agent at each store, a second', value: own.commands, max: 2, unit: '' },
+    { what: "CPU of a quiet server's main thread", value: own.cpu, max: 3, unit: ' %' },
+  ]
+  if (against !== undefined) {
+    say('a quiet server of the other version')
+    const value = own.cpu / (await withFleet(commandIn(against), measureServer)).cpu
+    goals.push({ what: "a quiet server's main thread, against the other version", value, max: 0.3, unit: ' times' })
+  }
+  return {
+    title: 'A large fleet',
+    text: `${TARGETS.toLocaleString('en')} endpoints with a check each, ${AGENTS} agents at ${VANTAGES} vantages, ${STORES} stores. The first reading lasts from a new
+connection to each store until all entries have been read, with all reasons and latencies.`,
+    columns: ['figure', 'value'],
+    rows: goals.map(({ what, value, unit }) => [what, `${value.toFixed(2)}${unit}`]),
+    goals,
+  }
+}
+
+interface RunningFleet {
+  /** The id of the server's process. */
+  readonly server: number
+  readonly fleet: BenchFleet
+  readonly stores: readonly RedisProcess[]
+  /** The memory that the fleet takes in one store. */
+  readonly megabytes: number
+  readonly startAgent: () => void
+}
+
+/** The seconds of some first readings, and then the percent of a core that the quiet main thread uses. */
+async function measureServer({ server, fleet }: RunningFleet): Promise<{ readings: number[]; cpu: number }> {
+  const readings: number[] = []
+  for (let i = 0; i < READINGS; i++) readings.push(await fleet.readAll(`reader-${i}`))
+  const busyMs = (): number => threadTimes(server).get(server)!.ns / 1e6
+  const before = busyMs()
+  await pause(MEASURE_S * 1000)
+  return { readings, cpu: (busyMs() - before) / MEASURE_S / 10 }
+}
+
+/** Commands a second at the busiest store. It ends the server and all other agents. */
+async function measureQuietAgent({ server, fleet, stores, startAgent }: RunningFleet): Promise<number> {
+  await fleet.stop()
+  startAgent()
+  await pause(SETTLE_S * 1000)
+  process.kill(server, 'SIGKILL')
+  const counts = (): Promise<number[]> => Promise.all(stores.map((one) => one.info('total_commands_processed')))
+  const counted = await counts()
+  await pause(MEASURE_S * 1000)
+  // Do not count the INFO command itself.
+  return Math.max(...(await counts()).map((count, i) => (count - counted[i]! - 1) / MEASURE_S))
+}
+
+/** Starts stores, a server and agents, runs `use` when they have settled, and always stops them. */
+async function withFleet<T>(command: string, use: (running: RunningFleet) => Promise<T>): Promise<T> {
   const folder = mkdtempSync(join(tmpdir(), 'windrose-bench-fleet-'))
   const stores = await Promise.all(Array.from({ length: STORES }, () => RedisProcess.start()))
   const children: ChildProcess[] = []
   const run = (...args: string[]): number => {
-    const child = spawn(process.execPath, [COMMAND, ...args], { stdio: 'ignore' })
+    const child = spawn(process.execPath, [command, ...args], { stdio: 'ignore' })
     children.push(child)
     return child.pid!
   }
   const fleet = new BenchFleet(stores.map(({ url }) => url))
   try {
-    say(`a server with ${TARGETS.toLocaleString('en')} endpoints, ${AGENTS} agents, ${STORES} stores`)
     const empty = await stores[0]!.info('used_memory')
     const [dns, control, origin] = [await freePort(), await freePort(), await freePort()]
     children.push(fork(fileURLToPath(new URL('./origin-process.js', import.meta.url)), ['tcp', `${origin}`]))
@@ -45,42 +107,12 @@ export async function fleetSize(say: (line: string) => void): Promise<Section> {
     await fleet.speak(await fleet.checkList())
     await pause(SETTLE_S * 1000)
     const megabytes = ((await stores[0]!.info('used_memory')) - empty) / 2 ** 20
-
-    say('first readings')
-    const readings: number[] = []
-    for (let i = 0; i < READINGS; i++) readings.push(await fleet.readAll(`reader-${i}`))
-
-    say(`${MEASURE_S} quiet seconds of the server`)
-    const busyMs = (): number => threadTimes(server).get(server)!.ns / 1e6
-    const before = busyMs()
-    await pause(MEASURE_S * 1000)
-    const cpu = (busyMs() - before) / MEASURE_S / 10
-
-    say(`${MEASURE_S} quiet seconds of an agent`)
-    await fleet.stop()
-    const urls = stores.flatMap(({ url }) => ['--store', url])
-    run('agent', '--vantage', 'quiet', '--name', 'quiet', '--namespace', NAMESPACE, '--state-dir', folder, ...urls)
-    await pause(SETTLE_S * 1000)
-    process.kill(server, 'SIGKILL')
-    const counts = (): Promise<number[]> => Promise.all(stores.map((one) => one.info('total_commands_processed')))
-    const counted = await counts()
-    await pause(MEASURE_S * 1000)
-    // Do not count the INFO command itself.
-    const commands = Math.max(...(await counts()).map((count, i) => (count - counted[i]! - 1) / MEASURE_S))
-    const goals = [
-      { what: 'memory of one store', value: megabytes, max: 20, unit: ' MB' },
-      { what: 'first full reading of three stores', value: median(readings), max: 0.4, unit: ' s' },
-      { what: 'commands of a quiet agent at each store, a second', value: commands, max: 2, unit: '' },
-      { what: "CPU of a quiet server's main thread", value: cpu, max: 3, unit: ' %' },
-    ]
-    return {
-      title: 'A large fleet',
-      text: `${TARGETS.toLocaleString('en')} endpoints with a check each, ${AGENTS} agents at ${VANTAGES} vantages, ${STORES} stores. The first reading lasts from a new
-connection to each store until all entries have been read, with all reasons and latencies.`,
-      columns: ['figure', 'value'],
-      rows: goals.map(({ what, value, unit }) => [what, `${value.toFixed(2)}${unit}`]),
-      goals,
+    const startAgent = (): void => {
+      const names = ['--vantage', 'quiet', '--name', 'quiet', '--namespace', NAMESPACE]
+      const local = ['--no-control', '--resolver', `127.0.0.1:${dns}`]
+      run('agent', ...names, ...local, '--state-dir', folder, ...stores.flatMap(({ url }) => ['--store', url]))
     }
+    return await use({ server, fleet, stores, megabytes, startAgent })
   } finally {
     await fleet.stop()
     for (const child of children) child.kill('SIGKILL')
@@ -197,7 +229,8 @@ state_dir: state
 sites: { here: { country: DE } }
 checks:
   tcp: { type: tcp, port: ${port.origin}, interval: 10s }
-health: { stores: [${stores.map(({ url }) => url)}], namespace: ${NAMESPACE}, vantage: server, name: server }
+server: { resolvers: ["127.0.0.1:${port.dns}"] }
+health: { control: [], stores: [${stores.map(({ url }) => url)}], namespace: ${NAMESPACE}, vantage: server, name: server }
 services:
 ${services.join('\n')}
 zones:

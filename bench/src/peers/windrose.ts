@@ -8,6 +8,11 @@ import type { Command, Peer, PeerPlace } from './peer.ts'
 
 export const COMMAND: string = fileURLToPath(new URL('../../../packages/cli/bin/windrose.js', import.meta.url))
 
+/** The command of another built checkout. */
+export function commandIn(checkout: string): string {
+  return join(checkout, 'packages/cli/bin/windrose.js')
+}
+
 export const windrose: Peer = {
   name: 'windrose',
   answers: (thread) => thread.startsWith('udp-'),
