@@ -81,12 +81,6 @@ export function returnedAt({ turnedAt, fellAt, flapsUntil }: EndpointMemory): nu
   return fellAt === Number.NEGATIVE_INFINITY ? fellAt : Math.max(turnedAt, flapsUntil)
 }
 
-/** Whether the state of the endpoint may change although no check result does. */
-export function changesWithTime(memory: EndpointMemory, now: number): boolean {
-  const getsStale = Number.isFinite(memory.staleAt) && now < memory.staleAt
-  return getsStale || isFlapping(memory, now)
-}
-
 /** The format on disk. Times are ages, because the LivedClock starts at 0 in each process. */
 export type SavedMemory = readonly [
   TargetState,

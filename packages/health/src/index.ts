@@ -52,7 +52,6 @@ export {
   unmarked,
 } from './checks/check-rule.ts'
 export {
-  changesWithTime,
   type EndpointMemory,
   isFlapping,
   isForgotten,

@@ -58,13 +58,13 @@ export interface EndpointFacts {
   readonly pools: PoolHistory
 }
 
-/** Writes all views of an endpoint. */
+/** Writes all views of an endpoint. From `dueAt` on, in milliseconds of LivedClock, time alone may have changed them. */
 export function writeEndpoint(
   endpointIndex: EndpointIndex,
   endpoint: IndexedEndpoint,
   { states, seenUp, hasFailed, isCut, now, timeMs }: Situation,
   { memories, override, planned, failures, isNewcomer, isAbsent, pools }: EndpointFacts,
-): { readonly isNew: boolean; readonly changesWithTime: boolean } {
+): { readonly isNew: boolean; readonly dueAt: number } {
   const { configuration, targets } = endpointIndex
   const { health } = endpointIndex.table
   const { counting } = endpoint
@@ -73,14 +73,17 @@ export function writeEndpoint(
   const probed =
     isUnready(endpoint.rule) && counting.length > 0 ? { ...endpoint, rule: unmarked(endpoint.rule) } : endpoint
   let isNew = false
-  let changesWithTime = false
+  let dueAt = Number.POSITIVE_INFINITY
   let changesInMs = Number.POSITIVE_INFINITY
   for (const [view, memory] of memories.entries()) {
     const row = states[view]!
-    const stability = Math.min(
-      STABILITY_MAX,
-      minOf(counting.map((i) => steadySeconds(targets[i]!.check, row[i]!, failures.lastedMs(targets[i]!.id, now)))),
-    )
+    let stability = STABILITY_MAX
+    for (const i of counting) {
+      const { id, check } = targets[i]!
+      const failingMs = row[i] === TargetState.failing ? failures.lastedMs(id, now) : Number.POSITIVE_INFINITY
+      stability = Math.min(stability, steadySeconds(check, row[i]!, failingMs))
+      dueAt = Math.min(dueAt, now + shrinksInMs(check, failingMs))
+    }
     const state = stateOn(endpoint, row)
     const { rampMs } = configuration.health
     // The disk may be old: one failed probe outweighs it.
@@ -105,8 +108,7 @@ export function writeEndpoint(
     const place = view * health.endpoints + endpoint.index
     isNew ||= health.cells[place] !== written.cell
     health.cells[place] = written.cell
-    // The TTL of a failing endpoint shrinks with time.
-    changesWithTime ||= written.changesWithTime || counting.some((i) => row[i] === TargetState.failing)
+    dueAt = Math.min(dueAt, written.dueAt)
     changesInMs = Math.min(changesInMs, written.changesInMs)
   }
   const starts = planned.flatMap(({ startsAt }) => startsAt ?? [])
@@ -117,7 +119,7 @@ export function writeEndpoint(
     isNew = true
     health.changesAt[endpoint.index] = Math.ceil(at / 1000) * 1000
   }
-  return { isNew, changesWithTime }
+  return { isNew, dueAt }
 }
 
 /** Seconds before probes can change a result; 0 if there is none. `failingMs` is the time since the first failure. */
@@ -129,6 +131,15 @@ function steadySeconds(check: Check, state: number, failingMs: number): number {
   if (downAfterMs !== undefined) return Math.max(0, downAfterMs - check.timeoutMs - failingMs) / 1000
   const probesLeft = fall - 1 - Math.floor(failingMs / fastIntervalMs)
   return (Math.max(1, probesLeft) * fastIntervalMs) / 1000
+}
+
+/** The TTL of a failing endpoint shrinks with time. Returns the milliseconds until `steadySeconds` may lose a whole second. */
+function shrinksInMs(check: Check, failingMs: number): number {
+  const { intervalMs, fastIntervalMs = intervalMs, downAfterMs, timeoutMs } = check
+  if (!Number.isFinite(failingMs)) return Number.POSITIVE_INFINITY
+  if (downAfterMs === undefined) return fastIntervalMs - (failingMs % fastIntervalMs)
+  const leftMs = downAfterMs - timeoutMs - failingMs
+  return leftMs > 0 ? leftMs % 1000 : Number.POSITIVE_INFINITY
 }
 
 /** Runs at most twice a second. Services with a planned change get new answers, whose TTL ends before the change. */

@@ -250,6 +250,12 @@ export class TestServer {
     this.fleet.adopt(indexEndpoints(this.#configuration, createTable(this.#configuration)))
   }
 
+  /** Advances the time by less than a beat, and makes a step. */
+  stepAfter(ms: number): void {
+    this.#time += ms
+    this.fleet.step()
+  }
+
   /** Advances the time beat by beat. */
   async pass(seconds: number): Promise<void> {
     for (let i = 0; i < seconds; i += 2) {

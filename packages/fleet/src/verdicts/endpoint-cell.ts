@@ -1,5 +1,4 @@
 import {
-  changesWithTime,
   type EndpointMemory,
   isDrainAfterFall,
   isFlapping,
@@ -57,8 +56,8 @@ export interface EndpointCell {
   readonly cell: number
   /** Milliseconds until it changes without a new check result; Infinity if it does not. */
   readonly changesInMs: number
-  /** Whether to compute it again even if no check result changes. */
-  readonly changesWithTime: boolean
+  /** When to compute it again even if no check result changes, in milliseconds of LivedClock; Infinity if never. */
+  readonly dueAt: number
 }
 
 /** Computes the verdict that steering uses, with its flags. */
@@ -82,11 +81,23 @@ export function endpointCell(source: CellSource): EndpointCell {
     (isFirstUp && ramp !== NO_RAMP ? WARMING : 0) |
     (ramp.step << RAMP_SHIFT)
   const endsInMs = flaps ? memory.flapsUntil - now : ramp.endsInMs
+  const changesInMs = rejoinsInMs > 0 ? Math.min(endsInMs, rejoinsInMs) : endsInMs
+  const plannedAt = now + (Number.isFinite(changesInMs) ? Math.min(changesInMs, PLANNED_MS) : changesInMs)
   return {
     cell: underOverride(healthCell(result, flags, stability), override),
-    changesInMs: rejoinsInMs > 0 ? Math.min(endsInMs, rejoinsInMs) : endsInMs,
-    changesWithTime: changesWithTime(memory, now) || ramp !== NO_RAMP,
+    changesInMs,
+    dueAt: Math.min(plannedAt, unconfirmedAt(memory, now)),
   }
+}
+
+/** The table has the time of day of a planned change, and somebody may set that clock. So it is renewed this often. */
+const PLANNED_MS = 1000
+
+/** The earliest time at which a verdict without a vote can become unconfirmed. */
+function unconfirmedAt({ staleAt, isRecalled, verdict }: EndpointMemory, now: number): number {
+  if (!Number.isFinite(staleAt) || now >= staleAt) return Number.POSITIVE_INFINITY
+  // One failed probe contradicts an "up" from the disk, and changes no vote.
+  return isRecalled && verdict === TargetState.up ? now : staleAt
 }
 
 export function verdictOfState(state: TargetState): Verdict {

@@ -43,9 +43,9 @@ export class Newcomers {
     for (const id of this.#warmBefore.keys()) if (!ids.has(id)) this.#warmBefore.delete(id)
   }
 
-  /** Follows a change of the endpoints in `rows`. */
-  follow({ configuration }: EndpointIndex, before: EndpointIndex, rows: readonly number[]): void {
-    if (configuration.health.rampMs === 0) return
+  /** Follows a change of the endpoints in `rows`. Returns the rows whose ramp has ended by it. */
+  follow({ configuration }: EndpointIndex, before: EndpointIndex, rows: readonly number[]): readonly number[] {
+    if (configuration.health.rampMs === 0) return []
     const were = rows.flatMap((row) => before.configuration.endpoints[row] ?? [])
     const are = rows.flatMap((row) => configuration.endpoints[row] ?? [])
     const gone = new Set(were.map(({ endpoint }) => endpoint.id))
@@ -57,16 +57,20 @@ export class Newcomers {
       warmGone.set(`${service} ${site}`, (warmGone.get(`${service} ${site}`) ?? 0) + 1)
     }
     for (const id of came) this.#warmBefore.set(id, 0)
+    const ended: number[] = []
     for (const service of new Set([...were, ...are].map((one) => one.service))) {
       for (const pool of configuration.services[service]!.pools) {
         const serving = pool.endpoints.filter(isServing)
         const warm = serving.filter(({ id }) => !this.#warmBefore.has(id)).length
-        for (const { id } of serving) {
+        for (const { id, index } of serving) {
           if (came.has(id)) this.#warmBefore.set(id, warm + (warmGone.get(`${service} ${pool.site}`) ?? 0))
-          if (2 * warm < (this.#warmBefore.get(id) ?? 0)) this.#warmBefore.set(id, 0)
+          if (2 * warm >= (this.#warmBefore.get(id) ?? 0)) continue
+          this.#warmBefore.set(id, 0)
+          ended.push(index)
         }
       }
     }
+    return ended
   }
 }
 

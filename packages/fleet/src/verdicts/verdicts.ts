@@ -54,8 +54,8 @@ export class Verdicts {
   readonly #memories = new Map<string, Map<string, EndpointMemory>>()
   readonly #held = new HeldVerdicts()
   #before: Situation | undefined
-  /** Endpoints whose verdict can change with time alone. */
-  #timed: ReadonlySet<IndexedEndpoint> = new Set()
+  /** By row: when to write an endpoint again although its results are the same, in milliseconds of LivedClock. */
+  readonly #dueAt: number[] = []
   readonly #unvoted = new UnvotedEndpoints()
 
   constructor(saved: SavedVerdicts, now: number, { newcomers = {}, pools, absent = [] }: SavedBeside = {}) {
@@ -77,7 +77,6 @@ export class Verdicts {
     const { cells } = endpointIndex.table.health
     const isFirst = this.#before === undefined
     const changes: VerdictChange[] = []
-    const timed = new Set<IndexedEndpoint>()
     const overrideOf = rankOverrides(situation.overrides, situation.timeMs)
     const plannedOf = matchOverrides(situation.planned)
     const memoryOf = (id: string): EndpointMemory => this.memoryOf(id)
@@ -90,7 +89,7 @@ export class Verdicts {
       const facts = this.#factsOf(id, memories, overrideOf(id), plannedOf(id))
       const written = writeEndpoint(endpointIndex, held ?? endpoint, situation, facts)
       this.#unvoted.note(held ?? endpoint, memories[0]!, situation)
-      if (written.changesWithTime) timed.add(endpoint)
+      this.#dueAt[index] = written.dueAt
       if (!written.isNew) return
       for (const service of configured.servedBy) moved.add(service)
       this.pools.touch(
@@ -104,11 +103,10 @@ export class Verdicts {
     // These two depend on the new results of other endpoints. What a server sees while it is cut off is not remembered.
     for (const endpoint of this.absent.look(endpointIndex, situation)) write(endpoint)
     for (const { index } of situation.isCut ? [] : this.pools.step(endpointIndex, situation.now)) {
-      if (timed.has(endpointIndex.endpoints[index]!)) write(endpointIndex.endpoints[index]!)
+      if (this.#dueAt[index] !== NEVER) write(endpointIndex.endpoints[index]!)
     }
     watchPlannedChanges(endpointIndex, situation.timeMs, moved)
     this.#before = situation
-    this.#timed = timed
     return isFirst ? [] : changes
   }
 
@@ -202,28 +200,22 @@ export class Verdicts {
   /** Switches to other endpoints of the same configuration in the `rows`. When this returns, new rows are filled. */
   follow(endpointIndex: EndpointIndex, before: EndpointIndex, rows: readonly number[], moved: Set<number>): void {
     this.#forgetWarm(before)
-    this.newcomers.follow(endpointIndex, before, rows)
+    const warmed = this.newcomers.follow(endpointIndex, before, rows)
     this.#forgetUnlisted(endpointIndex, before, rows, rows)
     if (this.#before === undefined) return
-    const changed = rows.flatMap((row) => {
-      const endpoint = endpointIndex.endpoints[row]
-      return endpoint === undefined || endpoint.id === before.endpoints[row]?.id ? [] : [endpoint]
-    })
-    const timed = [...this.#timed].flatMap(({ index, id, rule }) => {
-      const endpoint = endpointIndex.endpoints[index]
-      return endpoint?.id === id && isUnready(endpoint.rule) === isUnready(rule) ? [endpoint] : []
-    })
-    this.#timed = new Set([...timed, ...changed])
+    for (const row of [...rows, ...warmed]) {
+      const [was, is] = [before.endpoints[row], endpointIndex.endpoints[row]]
+      const isTimed = this.#dueAt[row] !== NEVER && isUnready(is?.rule) === isUnready(was?.rule)
+      this.#dueAt[row] = is?.id !== was?.id || isTimed ? AT_ONCE : NEVER
+    }
     const states = this.#before.states.map((row) => placeStates(row, before.list, endpointIndex.list))
     const seenUp = placeStates(this.#before.seenUp, before.list, endpointIndex.list)
     this.#before = { ...this.#before, states, seenUp, hasFailed: () => false, failureOf: () => undefined }
     for (const gone of rows.flatMap((row) => before.configuration.endpoints[row] ?? [])) this.pools.touch(gone, false)
     this.step(endpointIndex, this.#before, moved)
     // A rule changes with the addresses of an alias, and with readiness. The next step reports the change of verdict, if any.
-    const ruled = rows.flatMap((row) =>
-      endpointIndex.endpoints[row]?.rule === before.endpoints[row]?.rule ? [] : (endpointIndex.endpoints[row] ?? []),
-    )
-    this.#timed = new Set([...this.#timed, ...ruled])
+    for (const row of rows)
+      if (endpointIndex.endpoints[row]?.rule !== before.endpoints[row]?.rule) this.#dueAt[row] = AT_ONCE
     this.#forgetGone(endpointIndex.endpoints)
   }
 
@@ -252,7 +244,7 @@ export class Verdicts {
   /** Lets the checks of all held endpoints count again, or `only` those of some. */
   release({ endpoints }: EndpointIndex, only?: readonly IndexedEndpoint[]): void {
     const held = only?.filter((one) => this.#held.endOne(one)) ?? this.#held.end(endpoints)
-    if (held.length > 0) this.#timed = new Set([...this.#timed, ...held])
+    for (const { index } of held) this.#dueAt[index] = AT_ONCE
   }
 
   /** The endpoints on which nobody has voted for too long. */
@@ -289,7 +281,8 @@ export class Verdicts {
       before.overrides !== situation.overrides ||
       before.isStarting !== situation.isStarting
     if (isOther) return endpoints
-    const due = new Set(this.#timed)
+    const due = new Set<IndexedEndpoint>()
+    for (let row = 0; row < endpoints.length; row++) if (this.#dueAt[row]! <= situation.now) due.add(endpoints[row]!)
     const rows = [...before.states, before.seenUp]
     for (const [row, states] of [...situation.states, situation.seenUp].entries()) {
       const known = rows[row]!
@@ -354,6 +347,8 @@ function endpointsAt(
 }
 
 const GLOBAL = ''
+const AT_ONCE = Number.NEGATIVE_INFINITY
+const NEVER = Number.POSITIVE_INFINITY
 const STEP_ENDPOINTS = 1000
 /** The number of removed endpoints that are still remembered. */
 const GONE_MAX = 1000
