@@ -1,7 +1,8 @@
 import { createHash } from 'node:crypto'
 import type { Prober } from '@windrose/agent'
-import { packDetails } from '@windrose/health'
+import { type ProbeTarget, packDetails, TargetState } from '@windrose/health'
 import type { Replicator } from '@windrose/store'
+import { LastResult } from '@windrose/system'
 import type { FleetOptions } from '../fleet-options.ts'
 import { VotesWriter } from '../keyed/keyed-votes.ts'
 import { SourceDigest } from '../keyed/source-digest.ts'
@@ -48,7 +49,8 @@ export class Announcer {
     const { list, common, targets, configuration } = endpointIndex
     const { isCut } = this.#prober
     this.#votes.publish(list, common.ids.length)
-    const states = isCut ? {} : packedStates(common, this.#prober.states(list).subarray(0, common.ids.length))
+    const own = this.#prober.states(list)
+    const states = isCut ? {} : packedStates(common, own.subarray(0, common.ids.length))
     const text = `${isCut} ${Object.values(states)}`
     const { version, commit, queryRates } = this.#about
     const queries = queryRates === undefined ? {} : { queries: queryRates() }
@@ -56,7 +58,7 @@ export class Announcer {
     const digest = digestOf(endpointIndex)
     if (digest !== this.#digest.text) this.#digest = { text: digest, at: timeMs }
     const lived = Math.round(now)
-    const report = this.#report.make(targets, now, timeMs)
+    const report = this.#report.make(withoutState(targets, own), now, timeMs)
     this.#doubts.hear(this.#replicator.received.values())
     const doubts = this.#doubts.tell(now)
     const places = this.#doubts.takeTurn(vantages)
@@ -93,8 +95,18 @@ export class Announcer {
 
 /** A digest of all verdicts that a server steers by. Servers with the same revision and digest give the same answers. */
 export function digestOf(endpointIndex: EndpointIndex): string {
-  const verdicts = new Uint8Array(comparableCells(endpointIndex)).map(comparedBits)
-  return createHash('sha1').update(verdicts).digest('hex').slice(0, 12)
+  const cells = comparableCells(endpointIndex)
+  return DIGESTS.of(endpointIndex.table, [cells], () => {
+    const verdicts = new Uint8Array(cells).map(comparedBits)
+    return createHash('sha1').update(verdicts).digest('hex').slice(0, 12)
+  })
+}
+
+const DIGESTS = new LastResult<string>()
+
+/** A check that cannot run leaves its target without a state, so the details of all others need not be read. */
+function* withoutState(targets: readonly ProbeTarget[], states: Uint8Array): Generator<ProbeTarget> {
+  for (let i = states.indexOf(TargetState.none); i >= 0; i = states.indexOf(TargetState.none, i + 1)) yield targets[i]!
 }
 
 const DETAIL_MS = 10_000

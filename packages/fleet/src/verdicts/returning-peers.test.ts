@@ -32,3 +32,12 @@ test('an old failure of a returning peer is withheld although its first beat was
   counts(60_000, 60_000, packedStates(listTargets(['a', 'b']), Uint8Array.of(TargetState.down, TargetState.up)))
   expect([counts(60_200, 60_200), counts(71_000, 71_000)]).toEqual([false, true])
 })
+
+test('the votes of a returning peer stay the same row until a vote changes, so that they are not counted again', () => {
+  const returning = new ReturningPeers()
+  const peer = { key: 'agent:ams/a', isAlive: true, body: {}, states: Uint8Array.of(TargetState.down) }
+  returning.see([peer], INDEX, 60_000)
+  const rowBeside = (own) => returning.withhold([peer, { states: Uint8Array.of(own) }], INDEX)[0].states
+  expect(rowBeside(TargetState.up)).toBe(rowBeside(TargetState.up))
+  expect([...rowBeside(TargetState.up), ...rowBeside(TargetState.down)]).toEqual([TargetState.none, TargetState.down])
+})

@@ -1,4 +1,5 @@
-import { BEAT_MS, type Check, isUpState, TargetState, type Vote } from '@windrose/health'
+import { BEAT_MS, type Check, isUpState, positionsIn, type TargetIds, TargetState, type Vote } from '@windrose/health'
+import { LastResult } from '@windrose/system'
 import type { EndpointIndex } from './endpoint-index.ts'
 import { isVoting, type Peer } from './peers.ts'
 
@@ -60,19 +61,36 @@ export class ReturningPeers {
     voters: readonly T[],
     { list }: EndpointIndex,
   ): readonly T[] {
-    return voters.map((voter) => {
-      const outdated = this.#presences.get(voter.key ?? '')?.outdated
-      if (outdated === undefined || outdated.size === 0) return voter
-      const states = voter.states.slice()
-      for (const [i, id] of list.ids.entries()) {
-        if (states[i] === TargetState.up) outdated.delete(id)
-        else if (outdated.has(id) && voters.some((other) => other !== voter && isUpState(other.states[i]!))) {
-          states[i] = TargetState.none
-        }
-      }
-      return { ...voter, states }
-    })
+    const outdated = voters.map(({ key }) => this.#presences.get(key ?? '')?.outdated)
+    if (!outdated.some((failures) => failures?.size)) return voters
+    const rows = voters.map(({ states }) => states)
+    // Rows that stay the same objects are not counted again. Outdated failures are only ever removed, so their number shows a change.
+    const inputs = [list, ...rows, ...outdated, ...outdated.map((failures) => failures?.size)]
+    const counting = COUNTING.of(this, inputs, () =>
+      outdated.map((failures, i) => withoutOutdated(rows, i, failures, list)),
+    )
+    return voters.map((voter, i) => ({ ...voter, states: counting[i]! }))
   }
+}
+
+const COUNTING = new LastResult<readonly Uint8Array[]>()
+
+/** The votes of one voter that count. It also removes the targets that have risen from `outdated`. */
+function withoutOutdated(
+  rows: readonly Uint8Array[],
+  voter: number,
+  outdated: Presence['outdated'] | undefined,
+  list: TargetIds,
+): Uint8Array {
+  if (!outdated?.size) return rows[voter]!
+  const [states, positions] = [rows[voter]!.slice(), positionsIn(list)]
+  for (const id of outdated.keys()) {
+    const i = positions.get(id)
+    if (i === undefined) continue
+    if (states[i] === TargetState.up) outdated.delete(id)
+    else if (rows.some((row, other) => other !== voter && isUpState(row[i]!))) states[i] = TargetState.none
+  }
+  return states
 }
 
 /** The first success may take two intervals, because the probe that was under way at the repair may still fail. */
