@@ -24,14 +24,19 @@ export interface FoundProblem extends Omit<FleetProblem, 'kind'> {
   readonly cause?: string
 }
 
-interface Known {
-  readonly problem: FleetProblem
+interface ListedProblem extends FleetProblem {
   /** Epoch milliseconds. */
   readonly since: number
+}
+
+interface Known {
+  readonly found: FoundProblem
+  readonly problem: ListedProblem
   /** Milliseconds of LivedClock, so that a change of the machine's time does not make a problem look old. */
   readonly foundAt: number
   readonly isReported: boolean
-  readonly cause: string | undefined
+  /** Problems of the same millisecond are listed in the order in which they were found. */
+  readonly order: number
 }
 
 export interface ProblemClock {
@@ -45,7 +50,10 @@ export interface ProblemClock {
 export class Problems {
   readonly #log: Log
   readonly #clock: ProblemClock
-  readonly #known = new Map<string, Known>()
+  /** By kind and subject. Most kinds are set at every step, while thousands of services may have a problem of another. */
+  readonly #known = new Map<ProblemKind, Map<string, Known>>()
+  #listed: readonly ListedProblem[] | undefined
+  #count = 0
 
   constructor(log: Log, clock: ProblemClock) {
     this.#log = log
@@ -56,23 +64,29 @@ export class Problems {
   set(kind: ProblemKind, found: readonly FoundProblem[]): void {
     const now = this.#clock.now()
     const subjects = new Set(found.map(({ subject }) => subject))
-    for (const [key, { problem, foundAt, isReported }] of this.#known) {
-      if (problem.kind !== kind || subjects.has(problem.subject)) continue
-      this.#known.delete(key)
+    const ofKind = this.#known.get(kind) ?? new Map<string, Known>()
+    this.#known.set(kind, ofKind)
+    for (const [subject, { problem, foundAt, isReported }] of ofKind) {
+      if (subjects.has(subject)) continue
+      ofKind.delete(subject)
       if (!isReported) continue
+      this.#listed = undefined
       const seconds = Math.round((now - foundAt) / 1000)
       this.#log.info(
         { event: `${kind}_resolved`, subject: problem.subject, seconds },
         `resolved after ${seconds} s: ${problem.message}`,
       )
     }
-    for (const { afterMs = 0, cause, ...one } of found) {
-      const key = `${kind} ${one.subject}`
-      const before = this.#known.get(key)
-      const known = before?.isReported === true || before?.cause === cause ? before : undefined
-      const { since, foundAt } = known ?? { since: this.#clock.timeMs(), foundAt: now }
+    for (const one of found) {
+      const before = ofKind.get(one.subject)
+      if (before?.found === one && before.isReported) continue
+      const { afterMs = 0, cause, ...shown } = one
+      const known = before?.isReported === true || before?.found.cause === cause ? before : undefined
+      const problem = { ...shown, kind, since: known?.problem.since ?? this.#clock.timeMs() }
+      const foundAt = known?.foundAt ?? now
       const isReported = now - foundAt >= afterMs
-      this.#known.set(key, { problem: { ...one, kind }, since, foundAt, isReported, cause })
+      ofKind.set(one.subject, { found: one, problem, foundAt, isReported, order: before?.order ?? this.#count++ })
+      if (isReported || before?.isReported) this.#listed = undefined
       if (isReported && known?.isReported !== true)
         this.#log[one.level]({ event: kind, subject: one.subject }, one.message)
     }
@@ -82,11 +96,17 @@ export class Problems {
     for (const [kind, problems] of found) this.set(kind, problems)
   }
 
-  /** The worst problems first; `since` is in epoch milliseconds. */
-  get all(): readonly (FleetProblem & { readonly since: number })[] {
-    const listed = [...this.#known.values()].flatMap(({ problem, since, isReported }) =>
-      isReported ? [{ ...problem, since }] : [],
-    )
-    return listed.sort((a, b) => (a.level === b.level ? a.since - b.since : a.level === 'error' ? -1 : 1))
+  /** The worst problems first. All readers share the list until a problem changes. */
+  get all(): readonly ListedProblem[] {
+    this.#listed ??= [...this.#known.values()]
+      .flatMap((ofKind) => [...ofKind.values()].filter(({ isReported }) => isReported))
+      .sort(worstFirst)
+      .map(({ problem }) => problem)
+    return this.#listed
   }
+}
+
+function worstFirst(a: Known, b: Known): number {
+  if (a.problem.level !== b.problem.level) return a.problem.level === 'error' ? -1 : 1
+  return a.problem.since - b.problem.since || a.order - b.order
 }
