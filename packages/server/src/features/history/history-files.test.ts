@@ -121,3 +121,12 @@ test('sent notices are flushed to the disk, and other events are not', async () 
   }
   expect(counts).toEqual([0, 0, 1])
 })
+
+test('an object inside an event is not read as an event of its own, even if a crash has cut off the end of the line', async () => {
+  const files = new HistoryFiles(server, folder)
+  files.add(line(1))
+  await files.flush()
+  const cut = JSON.stringify({ ...line(2, NOON, 'y'), inner: line(3) }).slice(0, -1)
+  appendFileSync(join(folder, '2026-03-09.jsonl'), `${cut}\n${JSON.stringify(line(4))}`)
+  expect(await read(files)).toEqual([4, 1])
+})

@@ -69,11 +69,10 @@ export class HistoryFiles {
     const start = `{"kind":${JSON.stringify(kind)},`
     for (const day of (await this.#days()).reverse()) {
       if (day < dayOf(from) || day > dayOf(to)) continue
-      const text = await disk.read(this.#fileOf(day)).then(String, () => '')
-      const lines = text.split('\n')
-      for (let i = lines.length - 1; i >= 0; i--) {
+      const file = await disk.read(this.#fileOf(day)).catch(() => Buffer.alloc(0))
+      for (const text of linesBackwards(file, start)) {
         if (slice.isOver) await slice.next()
-        const line = lines[i]!.startsWith(start) ? readLine<Line>(lines[i]!) : undefined
+        const line = readLine<Line>(text)
         if (line !== undefined && line.at >= from && line.at <= to) yield line
       }
     }
@@ -188,6 +187,17 @@ export function dayOf(timeMs: number): string {
 function shareOf(line: string): number {
   return line.startsWith(TRANSITION) ? 0.75 : 1
 }
+
+/** The lines with this start, last first. Others are not decoded: after an outage, nearly all lines are changes of verdicts. */
+function* linesBackwards(file: Buffer, start: string): Generator<string> {
+  for (let at = file.lastIndexOf(start); at >= 0; at = at === 0 ? -1 : file.lastIndexOf(start, at - 1)) {
+    if (at > 0 && file[at - 1] !== NEWLINE) continue
+    const end = file.indexOf(NEWLINE, at)
+    yield file.toString('utf8', at, end < 0 ? file.length : end)
+  }
+}
+
+const NEWLINE = 0x0a
 
 function readLine<Line extends HistoryLine>(text: string): Line | undefined {
   try {
