@@ -357,7 +357,7 @@ export const STATUS_ROUTES = {
     output: SetupBody,
   },
   'GET /api/v1/events': {
-    summary: 'Stream the status, without endpoints, as server-sent events: on every change, and every 2 s',
+    summary: 'Stream the status, without endpoints, as server-sent events: after changes, and at least every 2 s',
     role: 'read',
     output: () => z.string(),
     type: 'text/event-stream',

@@ -43,9 +43,10 @@ export function statusHeadline(status: Summary): Headline {
   }
   /** Perhaps only the checks are wrong, or the network of this server. */
   const neverUp = status.services.filter(({ endpoints: { unknown, total } }) => total > 0 && unknown === total)
+  const neverUpNames = new Set(neverUp.map(({ name }) => name))
   const unhealthy = problems.filter(
     ({ kind, subject }) =>
-      kind === 'service_unresolved' || (kind === 'service_unhealthy' && !neverUp.some(({ name }) => name === subject)),
+      kind === 'service_unresolved' || (kind === 'service_unhealthy' && !neverUpNames.has(subject)),
   )
   if (unhealthy.length > 0) {
     const subjects = new Set(unhealthy.map(({ subject }) => subject))

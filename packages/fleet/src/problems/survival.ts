@@ -79,14 +79,13 @@ function isInService({ endpointIndex }: Fleet, index: number): boolean {
 }
 
 /** By its checks alone. */
-function isDown({ endpointIndex }: Fleet, index: number): boolean {
-  const cell = endpointIndex.table.health.cells[index]!
+function isDown(cell: number): boolean {
   return cellResult(cell) === Verdict.down && (cell & (DRAINED | FORCED)) === 0
 }
 
-/** Down by the votes, but some place sees it up. It is answered if its service has nothing better. */
-function isDisputed(fleet: Fleet, index: number): boolean {
-  return isDown(fleet, index) && (fleet.endpointIndex.table.health.cells[index]! & DISPUTED) !== 0
+/** Whether votes keep an endpoint in the answers. One that is down but disputed is answered if its service has nothing better. */
+function needsVotes(cell: number): boolean {
+  return isHealthy(cell) ? (cell & FORCED) === 0 : isDown(cell) && (cell & DISPUTED) !== 0
 }
 
 /** Says which clients would get no healthy endpoint without a site, and without its votes. */
@@ -133,16 +132,17 @@ function printGap({ text, names }: Gap): string {
 
 /** What users would miss without any store. Each server then has only its own checks, and its own readings of sources. */
 export function predictLossOfStores(fleet: Fleet, predictor: LossPredictor): Omit<SiteLoss, 'site'> {
-  const { targets, list, endpoints } = fleet.endpointIndex
+  const { targets, list, endpoints, table } = fleet.endpointIndex
   if (targets.length > 0 && !fleet.prober.states(list).some(isUpState))
     return { missing: ['this server sees no endpoint up with its own checks'] }
   const agents = new Set<string | undefined>(fleet.peers.flatMap(({ kind, key }) => (kind === 'agent' ? key : [])))
   const servers = fleet.voters().filter(({ key }) => !agents.has(key))
   const missing = servers.flatMap((voter) => {
-    const { lost } = withVotesOf(fleet, [voter])
-    const rows = new Set([...lost].filter((one) => isInService(fleet, one) || isDisputed(fleet, one)))
+    const rows = withVotesOf(fleet, [voter]).lost
     // Such as one that only its own site reaches.
-    const revived = endpoints.filter((one) => isDown(fleet, one.index) && isUpState(stateOn(one, voter.states)))
+    const revived = endpoints.filter(
+      (one, row) => isDown(table.health.cells[row]!) && isUpState(stateOn(one, voter.states)),
+    )
     const who = voter.key === undefined ? 'this server' : `${voter.vantage}/${voter.name}`
     return [
       ...describe(
@@ -156,8 +156,23 @@ export function predictLossOfStores(fleet: Fleet, predictor: LossPredictor): Omi
     ]
   })
   const hasOthers = fleet.peers.some(({ kind, isAlive }) => kind === 'server' && isAlive)
-  const isUnsure = hasOthers && missing.length === 0 && fleet.problems.all.some(({ kind }) => kind === 'source_failing')
+  const isUnsure = hasOthers && missing.length === 0 && hasFailingSource(fleet)
   return { missing, ...(isUnsure && { unknown: SOURCE_FAILS }) }
+}
+
+function hasFailingSource({ problems }: Fleet): boolean {
+  return problems.all.some(({ kind }) => kind === 'source_failing')
+}
+
+/** All that the predictions of this file read besides the endpoint index, for a `LastResult`. */
+export function inputsOfLosses(fleet: Fleet, { health, maps, measured }: PredictedState): readonly unknown[] {
+  const { prober, peers, endpointIndex } = fleet
+  const inputs: unknown[] = [health.cells, health.roundTrips, maps, hasFailingSource(fleet)]
+  inputs.push(prober.isCut, prober.states(endpointIndex.list))
+  for (const { key, isAlive, body, states } of peers) inputs.push(key, isAlive, body.cut, states)
+  for (const { load } of measured?.sites ?? []) inputs.push(load)
+  for (const { service, site, answers } of measured?.answers ?? []) inputs.push(service, site, answers)
+  return inputs
 }
 
 const SOURCE_FAILS = 'a source is failing, and without stores each server would follow its own reading: repair it first'
@@ -174,21 +189,24 @@ function describe(text: string, some: readonly { readonly name: string }[]): rea
   return some.length === 0 ? [] : [`${text} ${printNames(some)}`]
 }
 
-/** Counts the votes that would be `left`. `lost` endpoints would no longer be confirmed; `kept` ones would keep their last verdict. */
+/**
+ * Counts the votes that would be `left`. Of the endpoints that are in service or disputed, `lost` ones would no longer be confirmed,
+ * and `kept` ones would keep their last verdict.
+ */
 function withVotesOf(fleet: Fleet, left: readonly Vote[]): Readonly<Record<'lost' | 'kept', ReadonlySet<number>>> {
-  const { endpointsOf, targets, table } = fleet.endpointIndex
+  const { endpointsOf, targets, pushing, table } = fleet.endpointIndex
+  const { cells } = table.health
   const [lost, kept] = [new Set<number>(), new Set<number>()]
   // Without any voter there is no name server either.
-  if (left.length === 0) return { lost, kept }
-  const { global } = countVotes(left, new Uint8Array(targets.length))
-  const states = global.map((state, i) => (targets[i]!.check.type === 'push' ? TargetState.up : state))
-  for (const [i, state] of states.entries()) {
-    if (isUpState(state)) continue
-    const isKept = state === TargetState.none && targets[i]!.check.withoutData === 'keep'
+  if (left.length === 0 || !cells.some(needsVotes)) return { lost, kept }
+  const states = countVotes(left, new Uint8Array(targets.length)).global.slice()
+  for (const { position } of pushing) states[position] = TargetState.up
+  for (let i = 0; i < states.length; i++) {
+    if (isUpState(states[i]!)) continue
     for (const endpoint of endpointsOf[i]!) {
       const { index } = endpoint
-      if (isUpState(stateOn(endpoint, states)) || (table.health.cells[index]! & FORCED) !== 0) continue
-      if (isKept) kept.add(index)
+      if (!needsVotes(cells[index]!) || isUpState(stateOn(endpoint, states))) continue
+      if (states[i] === TargetState.none && targets[i]!.check.withoutData === 'keep') kept.add(index)
       else lost.add(index)
     }
   }

@@ -2,19 +2,17 @@ import type { KnownAgentBody, SiteBody } from '@windrose/api'
 import { type Configuration, hasSameSettings } from '@windrose/config'
 import { type Fleet, type Peer, sourcesDiffer } from '@windrose/fleet'
 import { cellResult, cellVerdict, DRAINED, isAbsentCell, Verdict } from '@windrose/steering'
+import { LastResult } from '@windrose/system'
 import { VERDICT_WORDS } from './transition-log.ts'
 
 // What both the status and the metrics report.
 
 /** The living servers whose settings, verdicts or sources differ from those of this server. */
 export function findDiffering(fleet: Fleet): readonly Peer[] {
-  // Hashing all verdicts takes time: do it only if there is another server.
-  let digest: string | undefined
   return fleet.peers.filter(({ kind, isAlive, body }) => {
     if (kind !== 'server' || !isAlive) return false
     if (!hasSameSettings(body, fleet.endpointIndex.configuration)) return true
-    digest ??= fleet.digest
-    return body.digest !== digest || sourcesDiffer(fleet.sourceDigest, body.sources)
+    return body.digest !== fleet.digest || sourcesDiffer(fleet.sourceDigest, body.sources)
   })
 }
 
@@ -27,6 +25,19 @@ type EndpointCounts = SiteBody['endpoints']
 
 /** Counts the endpoints of each service or site. `cells` are those of the health table. */
 export function countEndpoints(
+  configuration: Configuration,
+  cells: Uint32Array,
+  by: 'service' | 'site',
+): readonly EndpointCounts[] {
+  return COUNTS[by].of(configuration, [cells], () => countCells(configuration, cells, by))
+}
+
+const COUNTS = {
+  service: new LastResult<readonly EndpointCounts[]>(),
+  site: new LastResult<readonly EndpointCounts[]>(),
+}
+
+function countCells(
   { endpoints, ...configuration }: Configuration,
   cells: Uint32Array,
   by: 'service' | 'site',

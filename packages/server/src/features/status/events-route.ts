@@ -16,7 +16,8 @@ export function addEventsRoute(
 ): void {
   const { clock } = server.host
   // All clients get the same text.
-  let last = { mark: '', at: Number.NEGATIVE_INFINITY, text: '' }
+  let last = { mark: '', at: Number.NEGATIVE_INFINITY, transitions: 0, text: Buffer.alloc(0) }
+  let restsUntil = Number.NEGATIVE_INFINITY
 
   server.routes.add('GET /api/v1/events', async (_, call) => {
     // Without this header, nginx would buffer several kilobytes of events.
@@ -24,16 +25,23 @@ export function addEventsRoute(
     return Readable.from(follow(call))
   })
 
-  async function* follow({ request, signal }: Call): AsyncGenerator<string> {
+  function renew(control: string): void {
+    const [mark, at] = [markOf(server, incidents), clock.monotonicMs()]
+    restsUntil = Math.max(restsUntil, at + REST_MS)
+    if (mark === last.mark && at - last.at < BEAT_MS) return
+    const transitions = server.transitions.count
+    restsUntil = at + Math.min(BEAT_MS, REST_MS + (transitions - last.transitions) * REST_PER_TRANSITION_MS)
+    const data = JSON.stringify({ ...summary(control), endpoints: [] })
+    last = { mark, at, transitions, text: Buffer.from(`event: status\ndata: ${data}\n\n`) }
+  }
+
+  async function* follow({ request, signal }: Call): AsyncGenerator<Buffer> {
     const control = printControl(request.socket)
     let sent: typeof last | undefined
     const end = clock.monotonicMs() + STREAM_MS
     while (clock.monotonicMs() < end && !signal.aborted && isAllowed(request)) {
-      const mark = markOf(server, incidents)
-      if (mark !== last.mark || clock.monotonicMs() - last.at >= BEAT_MS) {
-        const data = JSON.stringify({ ...summary(control), endpoints: [] })
-        last = { mark, at: clock.monotonicMs(), text: `event: status\ndata: ${data}\n\n` }
-      }
+      // A new client begins with the present state, even during a rest.
+      if (sent === undefined || clock.monotonicMs() >= restsUntil) renew(control)
       if (last !== sent) yield last.text
       sent = last
       await clock.sleep(POLL_MS)
@@ -60,5 +68,9 @@ function markOf({ served, fleet, transitions, readiness }: Server, incidents: In
 
 const BEAT_MS = 2000
 const POLL_MS = 200
+/** Each stream polls at its own times. When one has looked for changes, the others take its result for this long. */
+const REST_MS = 150
+/** Every page answers an event with several requests. While a large site fails, the probes need that processor time. */
+const REST_PER_TRANSITION_MS = 20
 /** After that the page must connect again. So a proxy in front of the server checks its user again. */
 const STREAM_MS = 600_000

@@ -1,16 +1,25 @@
 import type { KnownAgentBody, KnownServerBody, StatusBody } from '@windrose/api'
-import { type Peer, predictLosses, predictLossOfStores, stateBeforeLoss } from '@windrose/fleet'
+import { inputsOfLosses, type Peer, predictLosses, predictLossOfStores, stateBeforeLoss } from '@windrose/fleet'
 import { LossPredictor } from '@windrose/guarantees'
 import { isUpState, TargetState } from '@windrose/health'
+import { LastResult } from '@windrose/system'
 import { printTime } from '../../control/print-values.ts'
 import { findDiffering, peerState } from '../../core/fleet-summary.ts'
 import type { Server } from '../../core/server.ts'
 import { type Dashboards, openDashboardUrl } from './dashboard-url.ts'
 
 /** What users would miss without each site, and without all stores, when servers use only their own checks. */
-export function lossBodies({ fleet, served, self, stores }: Server): StatusBody['losses'] {
+export function lossBodies(server: Server): StatusBody['losses'] {
+  const { fleet, served } = server
   const { configuration, geography } = served.current.compiled
-  const predictor = new LossPredictor(configuration, stateBeforeLoss(fleet, geography.maps))
+  const state = stateBeforeLoss(fleet, geography.maps)
+  const inputs = [configuration, ...inputsOfLosses(fleet, state)]
+  return LOSSES.of(fleet.endpointIndex, inputs, () => listLosses(server, new LossPredictor(configuration, state)))
+}
+
+const LOSSES = new LastResult<StatusBody['losses']>()
+
+function listLosses({ fleet, self, stores }: Server, predictor: LossPredictor): StatusBody['losses'] {
   const sites = predictLosses(fleet, predictor, self).map(({ site, ...loss }) => ({ of: site, ...loss }))
   if (stores.length === 0) return sites
   const hasOthers = fleet.peers.some(({ kind, isAlive }) => kind === 'server' && isAlive)
@@ -63,10 +72,17 @@ export function serverBodies(
 export function agentBodies({ fleet }: Pick<Server, 'fleet'>): readonly KnownAgentBody[] {
   return byName(fleet.peers, 'agent').map((peer) => ({
     ...peerBody(fleet, peer),
-    targets: peer.states.reduce((sum, state) => sum + (state === TargetState.none ? 0 : 1), 0),
+    targets: countKnown(peer.states),
     skipped: peer.body.skipped ?? null,
   }))
 }
+
+/** A row of states is replaced, never changed. */
+function countKnown(states: Uint8Array): number {
+  return KNOWN.of(states, [], () => states.reduce((sum, state) => sum + (state === TargetState.none ? 0 : 1), 0))
+}
+
+const KNOWN = new LastResult<number>()
 
 function byName(peers: readonly Peer[], kind: Peer['kind']): readonly Peer[] {
   return peers.filter((peer) => peer.kind === kind).sort((a, b) => (a.key < b.key ? -1 : 1))
@@ -84,16 +100,17 @@ const NO_STATES = new Uint8Array()
 
 /** The endpoints with a check whose result differs from the common one. */
 function findDissent(
-  { endpointIndex: { endpointsOf }, votes }: Server['fleet'],
+  { endpointIndex: { endpoints, endpointsOf }, votes }: Server['fleet'],
   states: Uint8Array,
 ): Pick<KnownAgentBody, 'disagreesOn' | 'disagreesOnMore'> {
-  const endpoints = new Set<string>()
-  for (const [i, state] of states.entries()) {
-    if (state === TargetState.none || isUpState(state) === isUpState(votes.global[i]!)) continue
-    for (const { id } of endpointsOf[i]!) endpoints.add(id)
+  const { global } = votes
+  const rows = new Set<number>()
+  for (let i = 0; i < states.length; i++) {
+    if (states[i] === TargetState.none || isUpState(states[i]!) === isUpState(global[i]!)) continue
+    for (const { index } of endpointsOf[i]!) rows.add(index)
   }
-  const disagreesOn = [...endpoints].slice(0, DISSENT_SHOWN)
-  return { disagreesOn, disagreesOnMore: endpoints.size - disagreesOn.length }
+  const disagreesOn = [...rows].slice(0, DISSENT_SHOWN).map((row) => endpoints[row]!.id)
+  return { disagreesOn, disagreesOnMore: rows.size - disagreesOn.length }
 }
 
 const DISSENT_SHOWN = 5

@@ -1,9 +1,10 @@
 import type { FoundBody, ServiceBody, ServicesBody } from '@windrose/api'
+import type { Configuration } from '@windrose/config'
 import { createReporter, type EndpointIndex } from '@windrose/fleet'
 import { isHealthy } from '@windrose/guarantees'
 import { namesByService, steeredNames } from '@windrose/snapshot'
 import { cellResult, cellVerdict, Verdict } from '@windrose/steering'
-import { TimeSlice } from '@windrose/system'
+import { LastResult, TimeSlice } from '@windrose/system'
 import { ApiError } from '../../core/api-error.ts'
 import { countedLoad } from '../../core/query-rates.ts'
 import type { Server } from '../../core/server.ts'
@@ -32,8 +33,8 @@ const ENDPOINTS_SHOWN = 100
 
 /** Lists all services in a single pass over names and endpoints, because there may be many. */
 function listServices(server: Server, answerRates: AnswerRates): ServicesBody {
-  const { configuration, zones } = server.served.current.compiled
-  const names = namesByService(zones, configuration.services.length, NAMES_SHOWN)
+  const { configuration } = server.served.current.compiled
+  const names = namesOf(server)
   const sites = sitesByService(server)
   const lost = sites.map(severity)
   const order = configuration.services.map(({ index }) => index).sort((a, b) => lost[b]! - lost[a]! || a - b)
@@ -51,7 +52,7 @@ function listServices(server: Server, answerRates: AnswerRates): ServicesBody {
 }
 
 /** The share of a service's endpoints that are not up; 2 if none is up and some are down. */
-function severity(pools: ServicesBody['services'][number]['sites']): number {
+function severity(pools: ServiceSites): number {
   const sum = (key: 'endpoints' | 'up' | 'down'): number => pools.reduce((all, pool) => all + pool[key], 0)
   if (sum('up') === 0 && sum('down') > 0) return 2
   return (sum('endpoints') - sum('up')) / Math.max(1, sum('endpoints'))
@@ -65,10 +66,27 @@ function sumLast(rates: readonly (readonly number[])[]): number | null {
   )
 }
 
-/** The sites of each service, with the number of their endpoints. */
-function sitesByService({ served, fleet }: Server): readonly ServicesBody['services'][number]['sites'][] {
-  const { services, sites, endpoints } = served.current.compiled.configuration
+/** The first names of each service. Finding them reads all zones. */
+function namesOf({ served }: Server): ReturnType<typeof namesByService> {
+  const { compiled } = served.current
+  return NAMES.of(compiled, [], () =>
+    namesByService(compiled.zones, compiled.configuration.services.length, NAMES_SHOWN),
+  )
+}
+
+type ServiceSites = ServicesBody['services'][number]['sites']
+
+const NAMES = new LastResult<ReturnType<typeof namesByService>>()
+const SITES = new LastResult<readonly ServiceSites[]>()
+
+/** The sites of each service, with the number of their endpoints. All open dashboards ask for them after the same change. */
+function sitesByService({ served, fleet }: Server): readonly ServiceSites[] {
+  const { configuration } = served.current.compiled
   const { cells } = fleet.endpointIndex.table.health
+  return SITES.of(configuration, [cells], () => countPools(configuration, cells))
+}
+
+function countPools({ services, sites, endpoints }: Configuration, cells: Uint32Array): readonly ServiceSites[] {
   const pools = services.map(() => new Map<number, { site: string; endpoints: number; up: number; down: number }>())
   for (const { endpoint, service, site } of endpoints) {
     const cell = cells[endpoint.index]!
@@ -88,7 +106,7 @@ function describeService(
   { service: name, endpoint: wanted }: { readonly service: string; readonly endpoint?: string | undefined },
 ): ServiceBody {
   const { served, fleet } = server
-  const { configuration, zones } = served.current.compiled
+  const { configuration } = served.current.compiled
   const index = configuration.services.findIndex((service) => service.name === name)
   const service = configuration.services[index]
   if (service === undefined) throw new ApiError(404, `no service "${name.slice(0, 100)}"`)
@@ -110,7 +128,7 @@ function describeService(
   })
   return {
     service: name,
-    ...namesByService(zones, configuration.services.length, NAMES_SHOWN)[index]!,
+    ...namesOf(server)[index]!,
     sites: sitesByService(server)[index]!.map((one) => ({ ...one, answersPerSecond: answerRates.of(name, one.site) })),
     answers: Number.isFinite(service.answers) ? service.answers : null,
     checks: checksOf(fleet.endpointIndex, byId.values()),

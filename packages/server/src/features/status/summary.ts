@@ -49,7 +49,10 @@ export function buildSummary(
     causes: findCauses({ ...facts, problems }),
     problems: problems.map(({ notVoting: _, ...problem }) => problem),
     ...facts,
-    losses: lossBodies(server),
+    // This is the most expensive part, and the headline of a notification does not read it.
+    get losses() {
+      return lossBodies(server)
+    },
     stores: storeBodies(server),
     basis: fleet.votes.basis,
     overrides: fleet.overrides.inForce.map(printOverride),
