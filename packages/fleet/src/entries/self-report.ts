@@ -4,18 +4,20 @@ import type { ServerBody } from './server-body.ts'
 /** What servers and agents report about themselves in each beat, so that others notice a wrong clock and checks that cannot run. */
 export class SelfReport {
   readonly #prober: Pick<Prober, 'detail' | 'revision'>
-  #counted: { readonly revision: number; readonly at: number; readonly blind: ServerBody['blind'] } | undefined
+  #counted: { readonly revision: number; readonly nextAt: number; readonly blind: ServerBody['blind'] } | undefined
 
   constructor(prober: Pick<Prober, 'detail' | 'revision'>) {
     this.#prober = prober
   }
 
-  /** `targets` are those of the prober. `now` is in milliseconds of LivedClock, `timeMs` in epoch milliseconds. */
+  /** `targets` are those of the prober that may lack a state. `now` is in milliseconds of LivedClock, `timeMs` in epoch milliseconds. */
   make(targets: Iterable<{ readonly id: string }>, now: number, timeMs: number): Pick<ServerBody, 'time' | 'blind'> {
     const { revision } = this.#prober
-    if (this.#counted === undefined || (this.#counted.revision !== revision && now - this.#counted.at >= COUNT_MS)) {
-      const blind = [...targets].map(({ id }) => this.#prober.detail(id)).filter((detail) => detail?.isBlind)
-      this.#counted = { revision, at: now, blind: blind[0] && { count: blind.length, reason: blind[0].reason } }
+    if (this.#counted === undefined || (this.#counted.revision !== revision && now >= this.#counted.nextAt)) {
+      const details = Array.from(targets, ({ id }) => this.#prober.detail(id))
+      const blind = details.filter((detail) => detail?.isBlind)
+      const nextAt = now + Math.max(COUNT_MS, details.length * REST_MS)
+      this.#counted = { revision, nextAt, blind: blind[0] && { count: blind.length, reason: blind[0].reason } }
     }
     const { blind } = this.#counted
     return { time: Math.round(timeMs / CLOCK_STEP_MS) * CLOCK_STEP_MS, ...(blind && { blind }) }
@@ -25,3 +27,5 @@ export class SelfReport {
 /** Readers parse a body only if it has changed, so the time must not change with every beat. */
 const CLOCK_STEP_MS = 10_000
 const COUNT_MS = 1000
+/** Each target that was read delays the next count by this long, which keeps the thread free when there are very many. */
+const REST_MS = 0.1
