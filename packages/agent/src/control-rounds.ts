@@ -2,10 +2,11 @@ import { randomInt } from 'node:crypto'
 import { composeMessage, HEADER_OCTETS, queryMessage, ROOT, Rtype } from '@windrose/dns'
 import { exchangeUdp, splitServerAddress } from '@windrose/dns-client'
 /**
- * Why the control servers are queried: a target has just failed or recovered (change), targets are still down (trouble), or this agent
+ * Why the control servers are queried: a target would be down but for their answer (verdict), one has just
+ * failed or recovered (change), targets are still down (trouble), or this agent
  * is cut off (cut).
  */
-export type Need = 'change' | 'trouble' | 'cut'
+export type Need = 'verdict' | 'change' | 'trouble' | 'cut'
 
 /**
  * Decides which control servers (DNS servers outside) are queried, and when, to find out whether the network works. Times are
@@ -40,8 +41,8 @@ export class ControlRounds {
     const everyMs = need === undefined ? (isLearning ? LEARN_MS : Number.POSITIVE_INFINITY) : EVERY_MS[need]
     const waitedMs = now - this.#askedAt
     const budget = Math.min(BUDGET, this.#budget + waitedMs / EARN_MS)
-    if (this.isEmpty || waitedMs < everyMs || budget < 1) return []
-    this.#budget = budget - 1
+    if (this.isEmpty || waitedMs < everyMs || (budget < 1 && need !== 'verdict')) return []
+    this.#budget = Math.max(0, budget - 1)
     this.#askedAt = now
     this.#asked = this.#control.slice(0, ASKED_MAX)
     return this.#asked
@@ -64,10 +65,10 @@ export class ControlRounds {
 }
 
 const ASKED_MAX = 3
-/** Limits the average to one round in 10 s. Unused rounds are saved, so that a new failure need not wait. */
+/** Limits the average to one round in 10 s. Unused rounds are saved. Errors that take nothing down can use them up, so a verdict needs none. */
 const EARN_MS = 10_000
 const BUDGET = 100
-const EVERY_MS: Readonly<Record<Need, number>> = { change: 1000, trouble: 20_000, cut: 10_000 }
+const EVERY_MS: Readonly<Record<Need, number>> = { verdict: 1000, change: 1000, trouble: 20_000, cut: 10_000 }
 /** Interval while there are no failures and no control server has ever answered. */
 const LEARN_MS = 600_000
 

@@ -7,5 +7,7 @@
 export { type Observation, Observations } from './observations.ts'
 export { probeOnce } from './probe-once.ts'
 export { type Prober, type ProberHost, type ProberMemory, type ProberStats, startProber } from './prober.ts'
+export type { ProbeHooks } from './probes/probing.ts'
 export { DURATION_BOUNDS_MS, type DurationCounts } from './schedule/duration-histogram.ts'
+export type { Behind } from './schedule/real-intervals.ts'
 export { ALONE, type Turn } from './schedule/turns.ts'

@@ -7,6 +7,7 @@ import {
   type TargetDetail,
   type TargetIds,
 } from '@windrose/health'
+import { type Clock, realClock } from '@windrose/system'
 import { askControl } from './control-rounds.ts'
 import { CounterRates } from './load/read-load-figure.ts'
 import { type Observation, Observations } from './observations.ts'
@@ -14,12 +15,12 @@ import { openCheckFiles } from './probes/check-files.ts'
 import { probe } from './probes/probe.ts'
 import type { ProbeSurroundings } from './probes/probing.ts'
 import { createNameResolver } from './probes/resolve-name.ts'
+import { HandshakeGate } from './probes/tls/handshake-gate.ts'
 import { createTrustStore } from './probes/tls/trust-store.ts'
 import { addResult, type DetailState, reportDetail } from './reported-detail.ts'
 import { Reporter, type ReporterMemory } from './reporter.ts'
 import { type DurationCounts, DurationHistogram } from './schedule/duration-histogram.ts'
 import { discountPause, LostTime } from './schedule/lost-time.ts'
-import { type ProbingThread, RunningLimit, thisThread } from './schedule/running-limit.ts'
 import { Scheduler, type SchedulerStats } from './schedule/scheduler.ts'
 import type { Turn } from './schedule/turns.ts'
 
@@ -67,7 +68,9 @@ export interface ProberOptions {
   readonly name: string
   /** The directory with the secrets, certificates and commands that checks name. Without it, such checks are inconclusive. */
   readonly localDir?: string | undefined
-  /** Maximum number of probes at the same time, default 1,000. Each uses a file descriptor. */
+  /** The file descriptors that probes and kept connections may take. */
+  readonly descriptors?: number | undefined
+  /** Maximum number of probes at the same time. By default as many as there are descriptors for, and at least 1,000. */
   readonly maxRunning?: number | undefined
   /** The resolvers for host names, `ADDRESS:PORT`. Default: those of the machine. */
   readonly resolvers?: readonly string[] | undefined
@@ -91,19 +94,25 @@ export interface ProberStats extends SchedulerStats {
 }
 
 /** What a prober takes from the world. A simulation has its own. */
-export interface ProberHost extends ProbingThread {
+export interface ProberHost {
+  readonly clock: Clock
+  /** A simulation lowers it, so that its few targets keep their connections as thousands do. */
+  readonly renewalsPerSecond?: number
   readonly probe: typeof probe
   readonly askControl: typeof askControl
 }
 
-export function startProber(options: ProberOptions, host: ProberHost = { ...thisThread(), probe, askControl }): Prober {
+export function startProber(
+  options: ProberOptions,
+  host: ProberHost = { clock: realClock, probe, askControl },
+): Prober {
   const { clock } = host
-  const { name, localDir, maxRunning = MAX_RUNNING, random, now, onStateChange, onObservation, onResult } = options
+  const { name, localDir, descriptors, maxRunning, random, now, onStateChange, onObservation, onResult } = options
   const reporter = new Reporter(options.memory)
   const observations = new Observations()
   const lost = new LostTime(clock)
   const counters = new CounterRates()
-  const limit = new RunningLimit(host, maxRunning, () => scheduler.admit())
+  const handshakes = new HandshakeGate()
   const details = new Map<string, DetailState>()
   const durations = new Map<Check['type'], DurationHistogram>()
   const localFiles = openCheckFiles(localDir)
@@ -114,6 +123,7 @@ export function startProber(options: ProberOptions, host: ProberHost = { ...this
     lostMs: () => lost.ms,
     trust: createTrustStore(localFiles),
     localFiles,
+    handshakes,
   }
   let targets = new Map<string, ProbeTarget>()
   const doubts: string[] = []
@@ -165,16 +175,18 @@ export function startProber(options: ProberOptions, host: ProberHost = { ...this
     clock,
     random,
     maxRunning,
-    mayRun: () => limit.value,
+    descriptors,
+    renewalsPerSecond: host.renewalsPerSecond,
+    isCongested: () => handshakes.isCongested,
     isInTransition: ({ id }) => reporter.isInTransition(id),
     mayFall: (id) => reporter.mayFall(id),
     onDoubt: (id) => {
       doubts.push(id)
       onStateChange()
     },
-    probe: async (target, signal, onConnect) => {
+    probe: async (target, signal, hooks) => {
       const [lostBefore, previous] = [lost.ms, details.get(target.id)?.latest]
-      const result = await host.probe(target, onConnect ? { ...surroundings, onConnect } : surroundings, signal)
+      const result = await host.probe(target, surroundings, signal, hooks)
       const counted = discountPause(result, lost.ms - lostBefore, target.check, previous)
       const { downAfterMs, intervalMs } = target.check
       return counters.convert(target.id, counted, clock.monotonicMs(), downAfterMs === undefined ? 0 : intervalMs / 2)
@@ -186,7 +198,7 @@ export function startProber(options: ProberOptions, host: ProberHost = { ...this
       details.set(target.id, addResult(details.get(target.id), result, clock.monotonicMs(), now()))
       if (reporter.sweeps === sweeps) show(target)
       else showAll()
-      void askControls()
+      if (result.outcome !== 'success' || reporter.isCut) void askControls()
       onResult?.(target, result)
     },
   })
@@ -247,12 +259,10 @@ export function startProber(options: ProberOptions, host: ProberHost = { ...this
       stopRounds()
       scheduler.stop()
       lost.stop()
-      limit.stop()
     },
   }
 }
 
-const MAX_RUNNING = 1000
 const CONTROL_TRIES = 3
 const CONTROL_MS = 1000
 const POLL_MS = 1000

@@ -28,8 +28,8 @@ export function addResult(
   now: number,
   timeMs: number,
 ): DetailState {
-  const { outcome, durationMs, load } = latest
-  const known = before?.latencyMs ?? durationMs
+  const { outcome, durationMs, exchangeMs = durationMs, load } = latest
+  const known = before?.latencyMs ?? exchangeMs
   return {
     times: {
       ...before?.times,
@@ -38,7 +38,7 @@ export function addResult(
     results: { ...before?.results, [outcome]: latest },
     latest,
     // Each success moves the average by a quarter of the difference.
-    latencyMs: outcome === 'success' ? known + (durationMs - known) / 4 : before?.latencyMs,
+    latencyMs: outcome === 'success' ? known + (exchangeMs - known) / 4 : before?.latencyMs,
     figure: load !== undefined && 'figure' in load ? { load, at: now } : before?.figure,
     reported: before?.reported,
     reportedAt: before?.reportedAt ?? 0,

@@ -35,6 +35,8 @@ export class Reporter {
   /** When the last run of failures started, and when the network was last known to work. */
   #changedAt = Number.NEGATIVE_INFINITY
   #clearedAt = Number.NEGATIVE_INFINITY
+  /** When the last run of failures started that lacks only the answer of a control server. */
+  #doubtedAt = Number.NEGATIVE_INFINITY
   #healedAt = Number.NEGATIVE_INFINITY
   #isCut = false
   /** While cut off: a target has recovered since the last round. */
@@ -160,6 +162,7 @@ export class Reporter {
     const wasWaiting = this.#undecided.size > 0
     if (outcome === 'success' || !isUpState(tracked.riseFall.state)) this.#undecided.delete(id)
     this.#review(id, tracked)
+    if (this.#isDoubted(tracked)) this.#doubtedAt = Math.max(this.#doubtedAt, tracked.failedAt)
     // A much slower check must not hold back the others.
     const isLate = tracked.riseFall.state === TargetState.down && now - this.#cutAt >= detectionMs(check)
     if (isLate) tracked.shown = this.#isCut ? TargetState.down : tracked.shown
@@ -177,6 +180,7 @@ export class Reporter {
 
   /** Starts a round if one is due. Returns the control servers to query, one after another until one answers. */
   beginRound(now: number): readonly string[] {
+    if (!this.#isCut && this.#doubtedAt > this.#clearedAt) return this.#controls.begin('verdict', now)
     const hasChanged = this.#isCut ? this.#hasRecovery : this.#changedAt > this.#clearedAt
     const need: Need | undefined = hasChanged
       ? 'change'

@@ -33,3 +33,12 @@ const MIN = 8
 
 /** Enough for everyone who watches one server. */
 const CONTROL_MAX = 256
+
+/** The descriptors that probes may take when `tcpConnections` are open for DNS, and all listeners of the control API are full. */
+export function descriptorsForProbes(limit: number, tcpConnections: number, listeners: number): number {
+  const { tcp, control } = connectionShares(limit)
+  return Math.max(0, Math.min(PROBES_MAX, limit - 2 * RELOAD - Math.min(tcp, tcpConnections) - listeners * control))
+}
+
+/** A kept TLS connection takes about 50 kB. */
+const PROBES_MAX = 40_000

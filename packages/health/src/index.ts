@@ -35,11 +35,13 @@ export {
   type PostgresCheck,
   type ProbedCheck,
   PUSH_TIMING,
+  RENEWALS_PER_SECOND,
   type RedisCheck,
   type StatusRange,
   type TcpCheck,
   type TlsOptions,
   upForMs,
+  usesTls,
 } from './checks/check.ts'
 export {
   allOf,

@@ -19,6 +19,7 @@ export function drawHistory(seed: number, only?: readonly string[]): History {
   const layout = {
     ...drawnLayout,
     hasDownAfter: draw.fork('down_after').chance(0.5),
+    keepsConnections: draw.fork('keep_connection').chance(0.5),
     agents: drawnLayout.agents.map((agent) => ({ ...agent, isOld: draw.fork(`old ${agent.name}`).chance(0.4) })),
     ...(subjects.some(({ isSigned }) => isSigned) && { isSigned: true }),
   }

@@ -20,6 +20,11 @@ export class Attempt {
   readonly #lostMs: () => number
   readonly #lostBefore: number
   #deadline: NodeJS.Timeout
+  /** The time of pauses that have ended, and the start of one that has not. */
+  #pausedMs = 0
+  #pausedAt: number | undefined
+  #exchangeFrom: number | undefined
+  #sparesSockets = false
   readonly #onEnd: (() => void)[] = []
 
   /** `lostMs` returns the time in which the process did not run. It counts neither for the timeout nor for the duration. */
@@ -46,7 +51,10 @@ export class Attempt {
   }
 
   fail(reason: string): void {
-    this.#end('failure', reason, false)
+    // A server may hang up on a client that stalls.
+    if (this.#livedMs - this.#ranMs > this.timeoutMs / 4 && reason.startsWith('connection '))
+      this.giveUp('the prober was too busy')
+    else this.#end('failure', reason, false)
   }
 
   /** Ends the probe as inconclusive: a problem of the agent itself reveals nothing about the target. */
@@ -56,8 +64,28 @@ export class Attempt {
 
   /** Destroys the socket when the probe ends, and ignores its later errors, which would otherwise end the process. */
   hold(socket: Socket): void {
-    socket.on('error', () => undefined)
-    this.onEnd(() => socket.destroy())
+    socket.on('error', ignore)
+    this.onEnd(() => this.#sparesSockets || socket.destroy())
+  }
+
+  /** Leaves the sockets open when the probe ends. */
+  spareSockets(): void {
+    this.#sparesSockets = true
+  }
+
+  /** The connection is open, and the request goes out now. */
+  beginExchange(): void {
+    this.#exchangeFrom = this.#ranMs
+  }
+
+  /** Stops the clock while the probe waits for this process. Returns the function that starts it again. */
+  pause(): () => void {
+    const pausedAt = this.#livedMs
+    this.#pausedAt = pausedAt
+    return () => {
+      this.#pausedMs += this.#livedMs - pausedAt
+      this.#pausedAt = undefined
+    }
   }
 
   /** Calls `release` when the probe ends, or at once if it has ended. */
@@ -67,7 +95,11 @@ export class Attempt {
   }
 
   get #ranMs(): number {
-    return Math.max(0, performance.now() - this.#startedAt - (this.#lostMs() - this.#lostBefore))
+    return Math.max(0, (this.#pausedAt ?? this.#livedMs) - this.#pausedMs)
+  }
+
+  get #livedMs(): number {
+    return performance.now() - this.#startedAt - (this.#lostMs() - this.#lostBefore)
   }
 
   #expireIn(waitMs: number): NodeJS.Timeout {
@@ -88,7 +120,10 @@ export class Attempt {
     this.#over = true
     clearTimeout(this.#deadline)
     const durationMs = this.#ranMs
-    for (const release of this.#onEnd) release()
-    this.#settle({ outcome, reason, degraded, durationMs, ...(load === undefined ? {} : { load }) })
+    for (const release of this.#onEnd.splice(0)) release()
+    const exchange = this.#exchangeFrom !== undefined && { exchangeMs: durationMs - this.#exchangeFrom }
+    this.#settle({ outcome, reason, degraded, durationMs, ...exchange, ...(load === undefined ? {} : { load }) })
   }
 }
+
+function ignore(): void {}

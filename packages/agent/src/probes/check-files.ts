@@ -8,6 +8,7 @@ import {
   type Machine,
   realMachine,
 } from '@windrose/system'
+import { Allowance } from '../schedule/allowance.ts'
 
 type Reading = Pick<Machine, 'clock' | 'disk'>
 
@@ -19,7 +20,7 @@ export function openCheckFiles(directory: string | undefined, { clock, disk }: R
 
 /**
  * The secrets, certificates and programs that checks name. They may be replaced at any time, so they are looked at before each
- * probe. While the disk hangs, probes go on with what was last read.
+ * probe, but at most a few times a second. While the disk hangs, probes go on with what was last read.
  */
 export class CheckFiles {
   readonly #texts: LoadedFiles
@@ -42,11 +43,12 @@ export class CheckFiles {
     })
   }
 
-  /** Reads the files of a check for the other methods, which throw if one is unusable. Undefined if it has none. Never rejects. */
+  /** Reads the files of a check for the other methods, which throw if one is unusable. Undefined if none is due. Never rejects. */
   load(check: ProbedCheck): Promise<unknown> | undefined {
     if (check.type === 'command') return this.#programs.load(check.argv[0])
-    const names = textFilesOf(check as FileSettings)
-    return names.length === 0 ? undefined : Promise.all(names.map((name) => this.#texts.load(name)))
+    if (!FILES.has(check)) FILES.set(check, textFilesOf(check as FileSettings))
+    const loads = FILES.get(check)!.flatMap((name) => this.#texts.load(name) ?? [])
+    return loads.length === 0 ? undefined : Promise.all(loads)
   }
 
   pathOf(program: string): string {
@@ -66,6 +68,9 @@ export class CheckFiles {
 }
 
 const SECRET_LIMIT = 4096
+const READS_BURST = 20
+const READ_MS = 500
+const FILES = new WeakMap<ProbedCheck, readonly string[]>()
 
 /** The settings with which any type of check names a file. */
 interface FileSettings extends Pick<TlsOptions, 'caFile' | 'certFile' | 'keyFile'> {
@@ -91,17 +96,30 @@ type Read = (name: string, last: Loaded | undefined) => Promise<Loaded>
 class LoadedFiles {
   readonly #clock: Reading['clock']
   readonly #read: Read
-  readonly #files = new Map<string, { readonly read: () => Promise<Loaded>; result?: Loaded | Error }>()
+  readonly #files = new Map<
+    string,
+    { readonly reads: Allowance; readonly read: () => Promise<Loaded>; result?: Loaded | Error }
+  >()
 
   constructor(clock: Reading['clock'], read: Read) {
     this.#clock = clock
     this.#read = read
   }
 
-  async load(name: string): Promise<void> {
-    const file = this.#files.get(name) ?? { read: freshOrLast<Loaded>(this.#clock, (last) => this.#read(name, last)) }
+  load(name: string): Promise<unknown> | undefined {
+    const file = this.#files.get(name) ?? {
+      reads: new Allowance(READS_BURST, READ_MS),
+      read: freshOrLast<Loaded>(this.#clock, (last) => this.#read(name, last)),
+    }
+    const now = this.#clock.monotonicMs()
     this.#files.set(name, file)
-    file.result = await file.read().catch((error: Error) => error)
+    if (!file.reads.tryTake(now) && file.result !== undefined) return undefined
+    const take = (result: Loaded | Error): void => {
+      file.result = result
+    }
+    const reading = file.read().then(take, take)
+    // A file that many probes use was read a moment ago, and none of them waits for the disk.
+    return file.result === undefined || file.reads.has(now, 1 / 4) ? reading : undefined
   }
 
   get(name: string): string {

@@ -28,7 +28,7 @@ export function openConnection(
   attempt.hold(socket)
   socket.on('error', (error) => endWithError(attempt, error))
   socket.once('connect', () => {
-    probing.surroundings.onConnect?.()
+    probing.onConnect?.()
     if (check.proxyProtocol !== undefined) socket.write(PROXY_PREFACES[check.proxyProtocol])
     if (tls === undefined) onOpen({ socket, concern: undefined })
     else startTls(probing, socket, tls, onOpen)

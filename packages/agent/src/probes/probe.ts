@@ -8,19 +8,20 @@ import { probeHttp } from './http/http.ts'
 import { probeIcmp } from './icmp.ts'
 import { probeMysql } from './mysql.ts'
 import { probePostgres } from './postgres.ts'
-import type { ProbeSurroundings, Probing } from './probing.ts'
+import type { ProbeHooks, ProbeSurroundings, Probing } from './probing.ts'
 import { probeRedis } from './redis.ts'
 import { probeTcp } from './tcp.ts'
 import { tlsRequestOf } from './tls/connection.ts'
 
 /**
- * Probes a target once, on a new connection to exactly its address. Never rejects, and takes no longer than the check's timeout,
+ * Probes a target once, at exactly its address. Never rejects, and takes no longer than the check's timeout,
  * not counting pauses of the process and the reading of its files. If `signal` aborts, the result is inconclusive.
  */
 export async function probe(
   target: ProbeTarget,
   surroundings: ProbeSurroundings,
   signal: AbortSignal,
+  hooks: ProbeHooks = {},
 ): Promise<ProbeResult> {
   const { check } = target
   if (check.type === 'push') return NOT_PROBED
@@ -28,7 +29,7 @@ export async function probe(
   const loading = surroundings.localFiles.load(check)
   if (loading !== undefined) await loading
   const attempt = new Attempt(check.timeoutMs, signal, surroundings.lostMs)
-  begin(attempt, target, check, surroundings).catch((error: Error) =>
+  begin(attempt, target, check, surroundings, hooks).catch((error: Error) =>
     attempt.giveUp(`cannot run the probe: ${error.message}`),
   )
   return checkDuration(await attempt.result, check)
@@ -39,6 +40,7 @@ async function begin(
   { address: name, family, connectTo }: ProbeTarget,
   check: ProbedCheck,
   surroundings: ProbeSurroundings,
+  { onConnect, reuse }: ProbeHooks,
 ): Promise<void> {
   const before = attempt.waitingFor
   attempt.waitingFor = `no address for ${name}`
@@ -51,7 +53,8 @@ async function begin(
   attempt.isResolving = false
   if ('failure' in resolved) attempt.fail(resolved.failure)
   else if ('ownTrouble' in resolved) attempt.giveUp(resolved.ownTrouble)
-  else if (!attempt.isOver) await ask({ attempt, address: resolved.address, name, surroundings }, check)
+  else if (!attempt.isOver)
+    await ask({ attempt, address: resolved.address, name, surroundings, onConnect, reuse }, check)
 }
 
 const NOT_PROBED: ProbeResult = {
@@ -103,6 +106,11 @@ async function ask(probing: Probing, check: ProbedCheck): Promise<void> {
 }
 
 function checkDuration(result: ProbeResult, { slowerThanMs }: ProbedCheck): ProbeResult {
-  if (result.outcome !== 'success' || slowerThanMs === undefined || result.durationMs <= slowerThanMs) return result
+  if (
+    result.outcome !== 'success' ||
+    slowerThanMs === undefined ||
+    (result.exchangeMs ?? result.durationMs) <= slowerThanMs
+  )
+    return result
   return { ...result, degraded: true, reason: `${result.reason}; slower than ${slowerThanMs} ms` }
 }

@@ -1,10 +1,11 @@
 import type { Attempt } from './attempt.ts'
 import type { CheckFiles } from './check-files.ts'
 import type { ResolveName } from './resolve-name.ts'
+import type { HandshakeGate } from './tls/handshake-gate.ts'
 import type { TrustStore } from './tls/trust-store.ts'
 
 /** A running probe, as passed to the code for each type of check. */
-export interface Probing {
+export interface Probing extends ProbeHooks {
   readonly attempt: Attempt
   /** The IP address that this probe connects to. */
   readonly address: string
@@ -13,7 +14,7 @@ export interface Probing {
   readonly surroundings: ProbeSurroundings
 }
 
-/** Shared by all probes of a process, but for `onConnect`. */
+/** Shared by all probes of a process. */
 export interface ProbeSurroundings {
   readonly resolveName: ResolveName
   readonly trust: TrustStore
@@ -24,6 +25,25 @@ export interface ProbeSurroundings {
   readonly isClockDoubted?: () => boolean
   /** Milliseconds in which the process did not run, since any fixed time. */
   readonly lostMs?: () => number
+  readonly handshakes?: HandshakeGate
+}
+
+/** What the prober adds to one probe. */
+export interface ProbeHooks {
   /** Called when the target has accepted a TCP connection. */
-  readonly onConnect?: () => void
+  readonly onConnect?: (() => void) | undefined
+  /** For checks with `keep_connection`. */
+  readonly reuse?: Reuse | undefined
+}
+
+export interface Reuse {
+  /** The connection to use in place of a new one. */
+  readonly idle: IdleConnection | undefined
+  /** The probe sets this if its connection can take another request. */
+  left: IdleConnection | undefined
+}
+
+export interface IdleConnection {
+  readonly isOpen: boolean
+  close(): void
 }

@@ -16,7 +16,14 @@ export class Allowance {
     return Math.max(0, this.#fullAt - now) / this.#earnMs + 1 <= this.#burst * (1 - reserve)
   }
 
-  take(now: number): void {
-    this.#fullAt = Math.max(this.#fullAt, now) + this.#earnMs
+  /** Takes a token if there is one. */
+  tryTake(now: number): boolean {
+    const has = this.has(now)
+    if (has) this.take(now)
+    return has
+  }
+
+  take(now: number, tokens = 1): void {
+    this.#fullAt = Math.max(this.#fullAt, now) + tokens * this.#earnMs
   }
 }

@@ -24,7 +24,7 @@ async function watch(count = 1, timing = {}, turn = { index: 0, of: 1 }) {
     site: 'fra',
   }))
   const world = { targets, starts: [], origin: (_address) => WELL }
-  const probe = async ({ address }, { onConnect }) => {
+  const probe = async ({ address }, _surroundings, _signal, { onConnect }) => {
     const { outcome, afterMs, connects } = world.origin(address)
     if (connects) onConnect?.()
     world.starts.push({ address, at: Date.now() })
@@ -34,7 +34,7 @@ async function watch(count = 1, timing = {}, turn = { index: 0, of: 1 }) {
   const clock = { ...realClock, wallMs: () => Date.now() }
   const prober = startProber(
     { name: `place${turn.index}`, random: () => 0.5, now: Date.now, onStateChange: () => undefined },
-    { clock, utilization: () => 0, probe, askControl: async () => true },
+    { clock, probe, askControl: async () => true },
   )
   started.push(prober)
   prober.takeTurn(turn)
@@ -70,7 +70,7 @@ describe('a check with down_after', () => {
   test('finds silence in little more than one timeout, and tells the other places once', async () => {
     const world = await watch()
     await world.change(() => SILENT)
-    expect(await world.msUntil(TargetState.down)).toBe(2710)
+    expect(await world.msUntil(TargetState.down)).toBe(2720)
     expect(world.prober.takeDoubts()).toEqual([world.targets[0].id])
     expect(world.starts.length).toBeLessThanOrEqual(8)
     expect(Object.values(world.prober.stats().skipped)).toEqual([0, 0, 0, 0])
@@ -111,7 +111,7 @@ describe('a check with down_after', () => {
     world.origin = () => WELL
     await pass(2000)
     await world.change(() => SILENT)
-    expect(await world.msUntil(TargetState.down)).toBe(2710)
+    expect(await world.msUntil(TargetState.down)).toBe(2720)
   })
 
   test('takes a slow answer as a success, and soon stops following it up', async () => {
@@ -144,7 +144,7 @@ describe('a check with down_after', () => {
     await world.change(() => ({ ...SILENT, connects: true }))
     await pass(2400)
     expect(world.starts).toHaveLength(3)
-    expect(2400 + (await world.msUntil(TargetState.down))).toBe(3850)
+    expect(2400 + (await world.msUntil(TargetState.down))).toBe(3860)
   })
 
   test('finds silence as quickly after many probes that have connected and ended', async () => {
@@ -152,7 +152,7 @@ describe('a check with down_after', () => {
     await world.change(() => ({ ...WELL, connects: true }))
     await pass(31_000)
     await world.change(() => SILENT)
-    expect(await world.msUntil(TargetState.down)).toBe(2710)
+    expect(await world.msUntil(TargetState.down)).toBe(2720)
   })
 
   test('probes an endpoint that is down at its interval, and needs separate successes for a rise', async () => {
@@ -193,14 +193,12 @@ describe('a check with down_after', () => {
     expect(probed()).toBe(9)
   })
 
-  test('starts at most 500 extra probes, and 100 a second, when a large site dies', async () => {
+  test('starts about four probes for each endpoint, and tells the others of few, when a large site dies', async () => {
     const world = await watch(1000, { intervalMs: 20_000, fastIntervalMs: undefined })
     await world.change(() => REFUSED)
-    await pass(10_000)
-    expect(world.starts.length).toBeGreaterThan(1500)
-    expect(world.starts.length).toBeLessThanOrEqual(550 + 500 + 1000)
-    expect(world.prober.takeDoubts().length).toBeLessThanOrEqual(16 + 40)
-    expect(await world.msUntil(TargetState.down)).toBeLessThan(55_000)
+    expect(await world.msUntil(TargetState.down)).toBeLessThan(3500)
+    expect(world.starts.length).toBeLessThanOrEqual(4500)
+    expect(world.prober.takeDoubts().length).toBeLessThanOrEqual(16 + 14)
   }, 60_000)
 
   test('obeys max_rate with its extra probes', async () => {
@@ -221,7 +219,7 @@ describe('a check with down_after', () => {
     expect(world.starts.length).toBeLessThanOrEqual(8)
     expect(world.states()).toEqual([TargetState.up])
     await world.change(() => SILENT)
-    expect(await world.msUntil(TargetState.down)).toBe(2710)
+    expect(await world.msUntil(TargetState.down)).toBe(2720)
   })
 
   test('takes turns with the other places and the other endpoints of its site', async () => {

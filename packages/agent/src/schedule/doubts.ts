@@ -1,4 +1,4 @@
-import { FOLLOW_UP_MS, OVERDUE_MIN_MS, type ProbeResult, type ProbeTarget } from '@windrose/health'
+import { FOLLOW_UP_MS, OVERDUE_MIN_MS, type ProbeResult, type ProbeTarget, RENEWALS_PER_SECOND } from '@windrose/health'
 import type { Cancel, Timing } from '@windrose/system'
 import { Allowance } from './allowance.ts'
 import type { Turns } from './turns.ts'
@@ -6,10 +6,12 @@ import type { Turns } from './turns.ts'
 export interface DoubtsOptions {
   readonly clock: Timing
   readonly turns: Turns
+  /** Whether handshakes wait for this thread. */
+  readonly isCongested: () => boolean
   /** Whether more failures could take the target down. */
   readonly mayFall: (id: string) => boolean
-  /** Starts a probe outside the schedule. False if there is no room for it. */
-  readonly probeNow: (id: string) => boolean
+  /** Starts a probe outside the schedule, now or soon. False if there is no room for it. */
+  readonly probeNow: (id: string, mustConnect: boolean) => boolean
   /** Called with a target that the other places should look at. */
   readonly onDoubt: (id: string) => void
 }
@@ -17,8 +19,8 @@ export interface DoubtsOptions {
 /** What `Doubts` needs to know of one probe. */
 export interface ProbeWatch {
   readonly onConnect: () => void
-  /** Call it when the result has been counted. */
-  readonly onEnd: (result: ProbeResult) => void
+  /** Call it when the result has been counted, or has been dropped. */
+  readonly onEnd: (result: ProbeResult | undefined) => void
 }
 
 /**
@@ -27,19 +29,24 @@ export interface ProbeWatch {
  *   miss      a probe that fails, or takes much longer than usual
  *   one       further probes follow, without waiting for the timeout: quickly until `fall` have begun, then four in `down_after`.
  *             They end with the first success, or with the verdict
- *   two       the doubt spreads, to the other places and to some endpoints of the same site. These spread it further only if
- *             they miss twice themselves, so one lost packet or one dead endpoint costs little, however large the site is
+ *   two       the doubt spreads, to the other places and to a sample of the same site. If half of a sample miss twice, the next
+ *             one is eight times as large. So a dead site is covered in a few steps, and one dead endpoint costs little
  *
  * An origin that accepts connections may only be busy, and more requests would queue there until they time out. So a probe with a
  * connection is not late before half of its timeout, and only `fall` of these wait at a time.
  *
- * Extra probes are limited for each target and for the whole prober. Beyond the limits the schedule alone finds the verdict. Doubts
- * about another target or from another place get only half of each limit, so they cannot use up what a failure here needs.
+ * Extra probes are limited for each target, and first samples for each site. Beyond the limits the schedule alone finds the verdict.
+ * A first sample gets only half of a target's limit, so the errors of others cannot use up what its own failure needs.
  */
 export class Doubts {
   readonly #options: DoubtsOptions
   readonly #watched = new Map<string, Watched>()
-  readonly #probes = new Allowance(PROBER_BURST, 1000 / PROBER_PER_SECOND)
+  /** By site. */
+  readonly #samples = new Map<string, Allowance>()
+  /** Each follow-up of a kept connection that is late costs a handshake, and its site may only be slow. */
+  readonly #lateOnKept = new Allowance(RENEWALS_PER_SECOND, 1000 / RENEWALS_PER_SECOND)
+  /** The number of targets with follow-ups. */
+  #doubted = 0
   readonly #reports = new Allowance(REPORTS_BURST, 1000 / REPORTS_PER_SECOND)
 
   constructor(options: DoubtsOptions) {
@@ -60,6 +67,7 @@ export class Doubts {
         target,
         probes,
         durationsMs: [],
+        lateMs: undefined,
         running: 0,
         connected: 0,
         startedAt: 0,
@@ -73,66 +81,103 @@ export class Doubts {
     if (watched === undefined) return
     this.#watched.delete(id)
     this.#options.turns.remove(watched.target)
-    endRun(watched)
+    this.#endRun(watched)
   }
 
-  /** Call it when any probe begins. */
-  watch(id: string): ProbeWatch | undefined {
+  /** Call it when any probe begins. `isOnKept`: it uses the connection of an earlier one, whose silence proves nothing. */
+  watch(id: string, isOnKept: boolean): ProbeWatch | undefined {
     const watched = this.#watched.get(id)
     if (watched === undefined) return undefined
-    const { clock } = this.#options
-    const { run, target } = watched
-    const lateMs = overdueMs(watched.durationsMs)
+    const { clock, isCongested } = this.#options
+    const { run, lateMs } = watched
+    const patienceMs = Math.ceil(Math.max(lateMs ?? 0, watched.target.check.timeoutMs / 2))
     const startedAt = clock.monotonicMs()
     watched.running++
     watched.startedAt = startedAt
-    run.begun++
+    run.isQueued = false
+    if (!isOnKept) run.begun++
     let [isMissed, isConnected] = [false, false]
     const miss = (): void => {
-      if (!isMissed && watched.run === run) this.#miss(watched)
+      if (!isMissed && watched.run === run) this.#miss(watched, startedAt)
       isMissed = true
     }
-    let cancel = lateMs === undefined ? undefined : clock.after(lateMs, miss)
+    const missIfLate = (): void => {
+      const now = clock.monotonicMs()
+      if (isConnected && now < startedAt + patienceMs - 1) lookAfter(startedAt + patienceMs - now)
+      else if (!isConnected && !isOnKept) miss()
+      // While handshakes wait for this thread, further ones would only make all later.
+      else if (!isCongested() && (isConnected || this.#lateOnKept.tryTake(now))) miss()
+    }
+    let cancel: Cancel | undefined
+    // After a busy turn of the event loop, timers run before the responses are read that have arrived meanwhile.
+    const lookAfter = (ms: number): void => {
+      cancel = clock.after(ms, () => {
+        cancel = clock.after(0, missIfLate)
+      })
+    }
+    if (lateMs !== undefined) lookAfter(isOnKept ? patienceMs : lateMs)
     return {
       onConnect: () => {
-        if (isConnected) return
+        if (!isConnected) watched.connected++
         isConnected = true
-        watched.connected++
-        if (lateMs === undefined || lateMs >= target.check.timeoutMs / 2) return
-        cancel?.()
-        cancel = clock.after(Math.max(1, startedAt + target.check.timeoutMs / 2 - clock.monotonicMs()), miss)
       },
-      onEnd: ({ outcome, durationMs }) => {
+      onEnd: (result) => {
         cancel?.()
         watched.running--
         if (isConnected) watched.connected--
-        if (outcome === 'failure') miss()
-        if (outcome !== 'success') return
-        // Follow-ups that were delayed together count once.
-        if (watched.run === run) watched.durationsMs = [durationMs, ...watched.durationsMs.slice(0, DURATIONS - 1)]
-        endRun(watched)
+        if (result?.outcome === 'success') this.#succeed(watched, watched.run === run ? result.durationMs : undefined)
+        if (result?.outcome !== 'failure') return
+        if (isOnKept) run.begun++
+        run.isAnswered = result.isAnswered === true
+        miss()
       },
     }
+  }
+
+  /** An extra probe has found no room when its turn came. */
+  noteRefusal(id: string): void {
+    this.#watched.get(id)!.run.isQueued = false
   }
 
   /** Looks at a target that another place doubts, and at its site. */
   hear(id: string): void {
     const watched = this.#watched.get(id)
     if (watched === undefined) return
-    this.#lookAt(id)
-    this.#lookAround(watched)
+    if (this.#isUndoubted(id)) this.#probe(watched, 1 / 2, true)
+    this.#takeFirstSample(watched)
   }
 
-  #miss(watched: Watched): void {
+  /** Follow-ups that were delayed together count once, so only the first has a `durationMs`. */
+  #succeed(watched: Watched, durationMs: number | undefined): void {
+    if (durationMs !== undefined) {
+      watched.durationsMs = [durationMs, ...watched.durationsMs.slice(0, DURATIONS - 1)]
+      watched.lateMs = overdueMs(watched.durationsMs)
+    }
+    this.#endRun(watched)
+  }
+
+  #endRun(watched: Watched): void {
+    if (watched.run.cancel !== undefined) this.#doubted--
+    watched.run.cancel?.()
+    watched.run = newRun()
+  }
+
+  #miss(watched: Watched, startedAt: number): void {
     const { clock, mayFall, onDoubt } = this.#options
     const { run, target } = watched
     if (!mayFall(target.id)) return
-    if (run.cancel === undefined) this.#followUp(watched)
-    if (++run.misses !== 2) return
-    this.#lookAround(watched)
-    if (!this.#reports.has(clock.monotonicMs())) return
-    this.#reports.take(clock.monotonicMs())
-    onDoubt(target.id)
+    run.since ??= startedAt
+    if (run.cancel === undefined) {
+      this.#doubted++
+      this.#followUp(watched)
+    }
+    if (++run.misses < 2) return
+    run.hasSpread ||= this.#takeFirstSample(watched)
+    if (run.misses > 2) return
+    const { sample } = run
+    if (sample !== undefined && ++sample.missed === Math.ceil(sample.size / 2))
+      this.#takeSample(watched, SAMPLE * sample.size, 0)
+    if (this.#reports.tryTake(clock.monotonicMs())) onDoubt(target.id)
   }
 
   #followUp(watched: Watched): void {
@@ -140,31 +185,57 @@ export class Doubts {
     const { run, target } = watched
     const { fall, downAfterMs = 0 } = target.check
     run.cancel = undefined
-    if (!mayFall(target.id)) return
+    if (!mayFall(target.id)) return void this.#doubted--
     const spacedMs = Math.max(FOLLOW_UP_MS, downAfterMs / SPACED_PROBES)
-    const waitMs = (): number => watched.startedAt + (run.begun < fall ? FOLLOW_UP_MS : spacedMs) - clock.monotonicMs()
-    const isFull = watched.running >= fall + SPACED_PROBES || watched.connected >= fall
-    const isRefused = waitMs() <= 0 && (isFull || !this.#probe(watched, 0))
-    run.cancel = clock.after(isRefused ? spacedMs : Math.max(1, waitMs()), () => this.#followUp(watched))
+    const waitMs = (): number => (run.isQueued ? FOLLOW_UP_MS : this.#nextAt(watched, spacedMs) - clock.monotonicMs())
+    const isFull = watched.running >= (run.isAnswered ? 1 : fall + SPACED_PROBES) || watched.connected >= fall
+    const isRefused = waitMs() <= 0 && (isFull || !this.#probe(watched, 0, false))
+    run.cancel = clock.after(isRefused ? spacedMs : Math.max(1, Math.ceil(waitMs())), () => this.#followUp(watched))
   }
 
-  #lookAround({ target }: Watched): void {
-    for (const id of this.#options.turns.neighbours(target, NEIGHBOURS)) this.#lookAt(id)
+  /** In a crowd only the last of the spaced probes is made. That one shows whether the failure has lasted. */
+  #nextAt({ run, startedAt, target }: Watched, spacedMs: number): number {
+    const { fall, downAfterMs = 0 } = target.check
+    if (run.begun < fall) return startedAt + FOLLOW_UP_MS
+    if (this.#doubted <= CROWD) return startedAt + spacedMs
+    const lastAt = run.since! + downAfterMs
+    return startedAt < lastAt ? lastAt : startedAt + downAfterMs
   }
 
-  #lookAt(id: string): void {
-    const watched = this.#watched.get(id)!
-    // A target that has not answered its latest probe is looked after already.
-    if (watched.run.begun === 0 && watched.durationsMs.length > 0 && this.#options.mayFall(id))
-      this.#probe(watched, 1 / 2)
+  /** Returns false if the site has had enough of these for the moment. */
+  #takeFirstSample(watched: Watched): boolean {
+    const { site } = watched.target
+    if (site === undefined) return true
+    if (!this.#samples.has(site)) this.#samples.set(site, new Allowance(SAMPLES_BURST, SAMPLE_MS))
+    const isAllowed = this.#samples.get(site)!.tryTake(this.#options.clock.monotonicMs())
+    if (isAllowed) this.#takeSample(watched, SAMPLE, 1 / 2)
+    return isAllowed
   }
 
-  #probe({ target, probes }: Watched, reserve: number): boolean {
+  /** Kept connections can show a failing response. Any other failure may be one of new connections only. */
+  #takeSample({ target, run }: Watched, size: number, reserve: number): void {
+    const sample = { size: 0, missed: 0 }
+    for (const id of this.#options.turns.neighbours(target, size, this.#isUndoubted)) {
+      const other = this.#watched.get(id)!
+      if (!this.#probe(other, reserve, !run.isAnswered)) continue
+      other.run.sample = sample
+      sample.size++
+    }
+  }
+
+  /** A target that has not answered its latest probe is looked after already. */
+  readonly #isUndoubted = (id: string): boolean => {
+    const { run, lateMs } = this.#watched.get(id)!
+    return run.begun === 0 && !run.isQueued && lateMs !== undefined && this.#options.mayFall(id)
+  }
+
+  #probe({ target, probes, run }: Watched, reserve: number, mustConnect: boolean): boolean {
     const now = this.#options.clock.monotonicMs()
-    if (!probes.has(now, reserve) || !this.#probes.has(now, reserve) || !this.#options.probeNow(target.id)) return false
-    probes.take(now)
-    this.#probes.take(now)
-    return true
+    run.isQueued = true
+    const hasRoom = probes.has(now, reserve) && this.#options.probeNow(target.id, mustConnect)
+    if (hasRoom) probes.take(now)
+    else run.isQueued = false
+    return hasRoom
   }
 }
 
@@ -174,6 +245,8 @@ interface Watched {
   readonly probes: Allowance
   /** Of its latest successful probes. */
   durationsMs: readonly number[]
+  /** When a probe without a connection is late. Undefined before the first success. */
+  lateMs: number | undefined
   running: number
   /** The running probes that have a connection. */
   connected: number
@@ -186,34 +259,39 @@ interface Watched {
 interface Run {
   begun: number
   misses: number
+  /** When the first missed probe began. */
+  since?: number
+  /** An extra probe waits for its start. */
+  isQueued: boolean
+  /** Its last failure was a complete response on a connection that stays open. */
+  isAnswered: boolean
+  /** The sample that it is part of, and whether it has caused one. */
+  sample?: { readonly size: number; missed: number }
+  hasSpread: boolean
   /** Ends the timer of the next follow-up. */
   cancel: Cancel | undefined
 }
 
 function newRun(): Run {
-  return { begun: 0, misses: 0, cancel: undefined }
-}
-
-function endRun(watched: Watched): void {
-  watched.run.cancel?.()
-  watched.run = newRun()
+  return { begun: 0, misses: 0, isQueued: false, isAnswered: false, hasSpread: false, cancel: undefined }
 }
 
 /**
- * Twice the usual duration; undefined before the first success. The two slowest probes are left out: with a mean, one
+ * Twice the usual duration. The two slowest probes are left out: with a mean, one
  * retransmission would delay every doubt for the next minute.
  */
-function overdueMs(durationsMs: readonly number[]): number | undefined {
-  const usualMs = durationsMs.toSorted((a, b) => b - a)[Math.min(2, durationsMs.length >> 1)]
-  return usualMs === undefined ? undefined : usualMs + Math.max(OVERDUE_MIN_MS, usualMs)
+function overdueMs(durationsMs: readonly number[]): number {
+  const usualMs = durationsMs.toSorted((a, b) => b - a)[Math.min(2, durationsMs.length >> 1)]!
+  return Math.round(usualMs + Math.max(OVERDUE_MIN_MS, usualMs))
 }
 
 const DURATIONS = 8
 /** The follow-ups that are spread over `down_after`, so that an endpoint that recovers in that time is seen. */
 const SPACED_PROBES = 4
-const NEIGHBOURS = 8
-const PROBER_BURST = 500
-const PROBER_PER_SECOND = 100
+const CROWD = 200
+const SAMPLE = 8
+const SAMPLES_BURST = 4
+const SAMPLE_MS = 500
 /** Each report makes every other process read a store. */
 const REPORTS_BURST = 16
 const REPORTS_PER_SECOND = 4

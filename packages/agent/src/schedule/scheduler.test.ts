@@ -30,7 +30,7 @@ function start(durationMs: number, change: Partial<SchedulerOptions> = {}) {
     agent: 'eu-1',
     random: () => 0.5,
     maxRunning: 1000,
-    mayRun: () => change.maxRunning ?? 1000,
+    isCongested: () => false,
     onResult: (target) => results.push(target.id),
     isInTransition: () => false,
     probe: (target, signal) =>
@@ -166,37 +166,6 @@ describe('the scheduler', () => {
     expect(max).toBe(2)
     expect(starts.size).toBe(20)
     expect(scheduler.stats.skipped.too_many_running).toBeGreaterThan(0)
-  })
-
-  test('while the thread is busy, targets wait for their turn, the first one first', async () => {
-    let room = 1000
-    const order: string[] = []
-    const { scheduler, starts } = start(1, { mayRun: () => room, onResult: ({ id }) => order.push(id) })
-    scheduler.setTargets(targetsOf(40))
-    await jest.advanceTimersByTimeAsync(4 * INTERVAL_MS)
-    const usual = order.splice(0).slice(-40)
-    room = 0
-    await jest.advanceTimersByTimeAsync(INTERVAL_MS / 2)
-    expect(order).toEqual([])
-    expect(scheduler.stats.skipped.too_many_running).toBe(0)
-    room = 1
-    scheduler.admit()
-    await jest.advanceTimersByTimeAsync(100)
-    expect(order.length).toBeGreaterThan(10)
-    expect(order).toEqual(usual.slice(0, order.length))
-    for (const id of order) expect(gapsOf(starts.get(id)!).at(-1)).toBeGreaterThan(INTERVAL_MS)
-  })
-
-  test('a target that waited for whole intervals has skipped as many probes', async () => {
-    let room = 1000
-    const { scheduler } = start(1, { mayRun: () => room })
-    scheduler.setTargets(targetsOf(1))
-    await jest.advanceTimersByTimeAsync(3.5 * INTERVAL_MS)
-    room = 0
-    await jest.advanceTimersByTimeAsync(4 * INTERVAL_MS)
-    room = 1000
-    scheduler.admit()
-    expect(scheduler.stats).toMatchObject({ running: 1, skipped: { too_many_running: 3 } })
   })
 
   test('the scheduler does not repeat probes that it missed while the process was paused', async () => {

@@ -1,7 +1,12 @@
-import type { Check, ProbeResult, ProbeTarget } from '@windrose/health'
-import type { Cancel, Clock, Timing } from '@windrose/system'
+import { type Check, type ProbeResult, type ProbeTarget, usesTls } from '@windrose/health'
+import type { Clock, Timing } from '@windrose/system'
+import type { ProbeHooks, Reuse } from '../probes/probing.ts'
 import { CheckLoad, type CheckStats, type ProbeCounts, type SkipReason, sumCounts } from './check-load.ts'
 import { Doubts, type DoubtsOptions } from './doubts.ts'
+import { type Entry, signalOf, slotFrom } from './entry.ts'
+import { KeptConnections } from './kept-connections.ts'
+import { type Behind, RealIntervals } from './real-intervals.ts'
+import { StartQueue } from './start-queue.ts'
 import { fractionOf, type Turn, Turns } from './turns.ts'
 
 /**
@@ -14,13 +19,13 @@ import { fractionOf, type Turn, Turns } from './turns.ts'
  *             random part of the jitter. With `down_after`, `Turns` sets the offset, and `Doubts` adds probes
  *   faster    at the check's fast interval, if it has one, while the latest results contradict the target's verdict
  *   skipped   if the target's last probe is still running, too many probes are running, or the check has reached its limit.
- *             There is no queue: it would delay all probes, and the next probe gives the same information
+ *             The next probe gives the same information
  *
  * If there is room for only some probes, all targets have the same chance: a skipped target is probed at a random time in its
  * next interval, because otherwise those with the same offset would always lose. A target without a verdict, or whose latest
  * results contradict it, is retried sooner.
  *
- * While this thread is busy, targets wait for their turn instead, because that ends soon, or there are too many for it anyway.
+ * While this thread is busy, targets wait in the `StartQueue` instead, because that ends soon, or there are too many for it anyway.
  *
  * Waits on the monotonic clock, so setting the system's clock at most moves a turn.
  */
@@ -29,16 +34,29 @@ export class Scheduler {
   readonly #entries = new Map<string, Entry>()
   readonly #origin: number
   readonly #loads = new Map<string, CheckLoad>()
-  /** Targets that wait because this thread is busy, the longest waiting first. */
-  readonly #waiting = new Set<Entry>()
+  readonly #queue: StartQueue
+  readonly #connections: KeptConnections
+  readonly #intervals: RealIntervals
   readonly #turns = new Turns()
   readonly #doubts: Doubts
   #running = 0
 
   constructor(options: SchedulerOptions) {
     this.#options = options
-    this.#doubts = new Doubts({ ...options, turns: this.#turns, probeNow: (id) => this.#probeNow(id) })
+    this.#doubts = new Doubts({
+      ...options,
+      turns: this.#turns,
+      probeNow: (id, mustConnect) => this.#probeNow(id, mustConnect),
+    })
     this.#origin = this.#now()
+    const { clock, isCongested, descriptors = 0 } = options
+    this.#queue = new StartQueue(clock, isCongested)
+    this.#connections = new KeptConnections(
+      clock,
+      descriptors - Math.max(RUNNING_MIN, descriptors / 4),
+      options.renewalsPerSecond,
+    )
+    this.#intervals = new RealIntervals(this.#origin)
   }
 
   /** Sets the targets to probe. Known targets keep their schedule. Running probes of removed targets are aborted. */
@@ -88,7 +106,7 @@ export class Scheduler {
 
   get stats(): SchedulerStats {
     const checks = [...this.#loads.values()].map(({ stats }) => stats)
-    return { targets: this.#entries.size, ...sumCounts(checks), checks }
+    return { targets: this.#entries.size, ...sumCounts(checks), checks, behind: this.#intervals.behindAt(this.#now()) }
   }
 
   /** `rivals` is the number of targets that share the rate of the check for their first probes. */
@@ -105,7 +123,12 @@ export class Scheduler {
       cancel: undefined,
       isRunning: false,
       startedAt: startAt,
-      aborts: new Set(),
+      routineAt: undefined,
+      running: 0,
+      abort: undefined,
+      start: () => this.#fire(entry),
+      startExtra: undefined,
+      queuedAt: undefined,
       firstSlotAt: this.#origin + place * intervalMs,
       slot: 0,
     }
@@ -115,69 +138,91 @@ export class Scheduler {
     this.#fireAt(entry, startAt)
   }
 
-  /** Starts waiting probes, as many as may run now. Called when a probe has ended, and has to be called when more may run. */
-  admit(): void {
-    for (const entry of this.#waiting) {
-      if (this.#running >= this.#options.mayRun()) return
-      this.#waiting.delete(entry)
-      const now = this.#now()
-      for (let slot = entry.slot + 1; slot < slotFrom(entry, now); slot++) {
-        this.#loadOf(entry.target.check).skip('too_many_running')
-      }
-      this.#fire(entry)
-    }
-  }
-
   #remove(entry: Entry): void {
     this.#entries.delete(entry.target.id)
-    this.#waiting.delete(entry)
+    this.#queue.delete(entry.start)
     entry.cancel?.()
-    for (const abort of entry.aborts) abort.abort()
+    this.#abort(entry)
     this.#doubts.remove(entry.target.id)
+    this.#connections.close(entry.target.id)
   }
 
+  /** Ends the running probes of a target, and an extra one that waits. */
+  #abort(entry: Entry): void {
+    if (entry.startExtra !== undefined) this.#queue.delete(entry.startExtra)
+    entry.startExtra = undefined
+    if (entry.running === 0) return
+    entry.abort?.abort()
+    entry.abort = undefined
+  }
+
+  /** With many targets, the probes of a moment start together: waking up costs as much as a probe. */
   #fireAt(entry: Entry, time: number): void {
-    entry.cancel = this.#options.clock.after(Math.max(1, time - this.#now()), () => this.#fire(entry))
+    const tickMs = Math.min(TICK_MAX_MS, entry.target.check.intervalMs / TICKS)
+    const at = entry.started && this.#entries.size > MANY_TARGETS ? Math.ceil(time / tickMs) * tickMs : time
+    entry.cancel = this.#options.clock.after(Math.max(1, at - this.#now()), () => this.#enqueue(entry))
   }
 
   #now(): number {
     return this.#options.clock.monotonicMs()
   }
 
+  #enqueue(entry: Entry): void {
+    const { target, hurried } = entry
+    const isCostly = usesTls(target.check) && !this.#connections.hasIdle(target)
+    entry.queuedAt = this.#now()
+    this.#queue.add(entry.start, hurried ? 'urgent' : isCostly ? 'costly' : 'cheap')
+  }
+
   #fire(entry: Entry): void {
     const now = this.#now()
-    const reason = this.#refuse(entry, now)
+    const { check } = entry.target
+    const reason = entry.isRunning ? 'still_running' : this.#refuse(check, 1)
+    const missed = Math.floor((now - entry.queuedAt!) / check.intervalMs)
+    for (let i = 0; i < missed; i++) this.#loadOf(check).skip('too_many_running')
+    entry.queuedAt = undefined
+    this.#measure(entry, reason, now)
     if (reason === undefined) {
-      const nextSlot = entry.refusals === 0 ? entry.slot + 1 : slotFrom(entry, now + entry.target.check.intervalMs)
+      const nextSlot = entry.refusals === 0 ? entry.slot + 1 : slotFrom(entry, now + check.intervalMs)
       this.#start(entry, false)
       // At the fast interval, the result sets the time of the next probe.
       if (!entry.hurried) this.#fireInSlot(entry, nextSlot)
       return
     }
     if (reason !== 'still_running') entry.refusals++
-    if (reason === 'too_many_running' && this.#running < this.#options.maxRunning) {
-      this.#waiting.add(entry)
-      return
-    }
     const asksAgain = reason !== 'still_running' && (!entry.started || entry.hurried)
-    if (!asksAgain || entry.refusals === 1) this.#loadOf(entry.target.check).skip(reason)
+    if (!asksAgain || entry.refusals === 1) this.#loadOf(check).skip(reason)
     if (asksAgain) this.#fireAt(entry, now + Math.min(RETRY_MS * entry.refusals, RETRY_MAX_MS))
     else this.#fireInSlot(entry, entry.slot + 1)
   }
 
-  /** Extra probes leave half of the room to those of the schedule. */
-  #probeNow(id: string): boolean {
+  /** A probe that is late by a configured limit, or by its own last one, is no sign that the prober falls behind. */
+  #measure(entry: Entry, reason: SkipReason | undefined, now: number): void {
+    if (reason === 'too_many_running' && this.#options.maxRunning === undefined)
+      return void this.#intervals.noteNoDescriptor()
+    const isRoutine = reason === undefined && entry.started && !entry.hurried
+    if (isRoutine && entry.routineAt !== undefined) this.#intervals.add(entry.target.check, now - entry.routineAt)
+    entry.routineAt = isRoutine ? now : undefined
+  }
+
+  #probeNow(id: string, mustConnect: boolean): boolean {
     const entry = this.#entries.get(id)!
-    const { check } = entry.target
-    if (2 * this.#running >= this.#options.mayRun() || this.#loadOf(check).refuse(check, this.#now())) return false
-    this.#start(entry, true)
+    const hasRoom = (): boolean => this.#refuse(entry.target.check, EXTRA_SHARE) === undefined
+    if (!hasRoom()) return false
+    entry.startExtra ??= () => {
+      entry.startExtra = undefined
+      if (mustConnect) this.#connections.close(id)
+      if (hasRoom()) this.#start(entry, true)
+      else this.#doubts.noteRefusal(id)
+    }
+    this.#queue.add(entry.startExtra, 'urgent')
     return true
   }
 
-  #refuse({ target, isRunning }: Entry, now: number): SkipReason | undefined {
-    if (isRunning) return 'still_running'
-    if (this.#running >= this.#options.mayRun()) return 'too_many_running'
-    return this.#loadOf(target.check).refuse(target.check, now)
+  /** `share` is the part of the room that this kind of probe may fill. */
+  #refuse(check: Check, share: number): SkipReason | undefined {
+    const { descriptors = 0, maxRunning = Math.max(RUNNING_MIN, descriptors - this.#connections.size) } = this.#options
+    return this.#running >= share * maxRunning ? 'too_many_running' : this.#loadOf(check).refuse(check, this.#now())
   }
 
   /**
@@ -201,31 +246,42 @@ export class Scheduler {
   }
 
   async #start(entry: Entry, isExtra: boolean): Promise<void> {
-    const abort = new AbortController()
-    const load = this.#loadOf(entry.target.check)
-    const watch = this.#doubts.watch(entry.target.id)
-    entry.aborts.add(abort)
+    const { target } = entry
+    const signal = signalOf(entry)
+    const load = this.#loadOf(target.check)
+    const watch = this.#doubts.watch(target.id, this.#connections.hasIdle(target))
+    const run = (reuse?: Reuse): Promise<ProbeResult> =>
+      this.#options.probe(target, signal, { onConnect: watch?.onConnect, reuse })
     entry.startedAt = this.#now()
     if (!isExtra) {
       entry.isRunning = true
       entry.started = true
       entry.refusals = 0
     }
+    entry.running++
     this.#running++
-    load.begin(entry.target.check)
-    const result = await this.#options.probe(entry.target, abort.signal, watch?.onConnect)
+    load.begin(target.check)
+    const ended = await (target.check.keepConnectionMs === undefined
+      ? run()
+      : this.#connections.probe(target, signal, run))
+    const result = signal.aborted ? undefined : ended
+    entry.running--
     this.#running--
-    load.end(abort.signal.aborted ? undefined : result)
-    entry.aborts.delete(abort)
+    load.end(result)
+    if (!this.#queue.isBehind) this.#connections.closeInTurn()
     if (!isExtra) entry.isRunning = false
-    this.admit()
     // One pause of this process spoils all probes that overlap, and must count as one inconclusive result.
-    const counts = !abort.signal.aborted && !(isExtra && result.outcome === 'inconclusive')
-    if (counts) this.#options.onResult(entry.target, result)
+    if (result !== undefined && !(isExtra && result.outcome === 'inconclusive'))
+      this.#options.onResult(entry.target, result)
     watch?.onEnd(result)
+    // The others could only repeat this result, each with a handshake.
+    if (result?.outcome === 'success') this.#abort(entry)
     // `onResult` may have removed the target.
-    if (this.#entries.get(entry.target.id) !== entry) return
-    if (!entry.isRunning && !this.#waiting.has(entry)) this.#pace(entry)
+    if (this.#entries.get(target.id) === entry) {
+      if (ended === undefined && !signal.aborted) this.#start(entry, isExtra)
+      else if (!entry.isRunning && entry.queuedAt === undefined) this.#pace(entry)
+    }
+    this.#queue.admit()
   }
 
   /**
@@ -253,51 +309,29 @@ export class Scheduler {
   }
 }
 
-export interface SchedulerOptions extends Pick<DoubtsOptions, 'mayFall' | 'onDoubt'> {
+export interface SchedulerOptions extends Pick<DoubtsOptions, 'mayFall' | 'onDoubt' | 'isCongested'> {
   /** The agent's name. */
   readonly agent: string
   readonly clock: Timing & Pick<Clock, 'wallMs'>
   /** Never rejects, and ends soon after the signal aborts. */
-  readonly probe: (target: ProbeTarget, signal: AbortSignal, onConnect?: () => void) => Promise<ProbeResult>
+  readonly probe: (target: ProbeTarget, signal: AbortSignal, hooks: ProbeHooks) => Promise<ProbeResult>
   readonly onResult: (target: ProbeTarget, result: ProbeResult) => void
   /** Whether the latest results contradict the target's verdict. Called after `onResult`. */
   readonly isInTransition: (target: ProbeTarget) => boolean
   /** Returns a number from 0 to below 1. */
   readonly random: () => number
-  /** Maximum number of probes at the same time. */
-  readonly maxRunning: number
-  /** How many of them may run now: fewer while the thread is busy. */
-  readonly mayRun: () => number
+  /** The file descriptors that probes and kept connections may take. */
+  readonly descriptors?: number | undefined
+  /** Maximum number of probes at the same time. By default, as many as there are descriptors for. */
+  readonly maxRunning?: number | undefined
+  readonly renewalsPerSecond?: number | undefined
 }
 
 export interface SchedulerStats extends ProbeCounts {
   readonly targets: number
   /** By name of the check. Removed checks are kept, so that counters never decrease. */
   readonly checks: readonly CheckStats[]
-}
-
-interface Entry {
-  target: ProbeTarget
-  started: boolean
-  /** Whether the target is probed at its fast interval: each result sets the timer for the next probe. */
-  hurried: boolean
-  /** Number of times in a row that its probe was skipped for lack of room. */
-  refusals: number
-  /** Ends the timer of its next probe. */
-  cancel: Cancel | undefined
-  /** Whether a probe of the schedule is running. */
-  isRunning: boolean
-  /** When its latest probe began, extra ones included. */
-  startedAt: number
-  /** One for each running probe. */
-  readonly aborts: Set<AbortController>
-  /**
-   * The monotonic time of slot 0. There is one slot per interval. Slots are counted instead of adding up times, which would cause
-   * rounding errors.
-   */
-  firstSlotAt: number
-  /** The slot that the timer is set for. Before the first probe, the slot before that of the second. */
-  slot: number
+  readonly behind?: Behind | undefined
 }
 
 /** On average one first probe starts per millisecond, within these limits. */
@@ -311,7 +345,12 @@ const RETRY_MAX_MS = 1000
 /** As a share of the interval. */
 const DRIFT = 0.05
 
-/** The first slot that starts at or after `time`. */
-function slotFrom({ firstSlotAt, target }: Entry, time: number): number {
-  return Math.ceil((time - firstSlotAt) / target.check.intervalMs)
-}
+const MANY_TARGETS = 200
+/** A probe is delayed by at most one of so many ticks in its interval. */
+const TICKS = 50
+const TICK_MAX_MS = 100
+
+/** Kept connections leave a quarter of the descriptors to running probes, and at least so many. */
+const RUNNING_MIN = 1000
+/** Extra probes leave the rest of the room to those of the schedule. */
+const EXTRA_SHARE = 3 / 4

@@ -36,18 +36,18 @@ export class Turns {
   phaseOf(target: ProbeTarget): number {
     const { index, of } = this.turn
     const ids = this.#sites.get(siteOf(target))
-    if (ids === undefined || ids.size > RANKED_MAX) return fractionOf(target.id) + index / of
+    if (ids === undefined || ids.size > RANKED_MAX) return ownPhaseOf(target) + index / of
     const rank = [...ids].filter((id) => id < target.id).length
     return fractionOf(siteOf(target)) + (index + rank / ids.size) / of
   }
 
   /** The ids of some other targets of the same site; the next call returns the next ones. */
-  neighbours(target: ProbeTarget, count: number): readonly string[] {
+  neighbours(target: ProbeTarget, count: number, isWanted: (id: string) => boolean): readonly string[] {
     const ids = this.#sites.get(siteOf(target)) ?? new Set<string>()
     const found: string[] = []
     for (const id of ids) {
       if (found.length === count) break
-      if (id !== target.id) found.push(id)
+      if (id !== target.id && isWanted(id)) found.push(id)
     }
     for (const id of found) {
       ids.delete(id)
@@ -56,6 +56,13 @@ export class Turns {
     return found
   }
 }
+
+function ownPhaseOf(target: ProbeTarget): number {
+  if (!PHASES.has(target)) PHASES.set(target, fractionOf(target.id))
+  return PHASES.get(target)!
+}
+
+const PHASES = new WeakMap<ProbeTarget, number>()
 
 /** More targets are spaced evenly enough by chance. */
 const RANKED_MAX = 16

@@ -9,7 +9,7 @@ import {
 } from '@windrose/health'
 import { CheckFiles } from '../probes/check-files.ts'
 import { probe } from '../probes/probe.ts'
-import type { ProbeSurroundings } from '../probes/probing.ts'
+import type { ProbeHooks, ProbeSurroundings } from '../probes/probing.ts'
 import { createTrustStore } from '../probes/tls/trust-store.ts'
 
 /** Longer than any probe takes that gets an answer, on any machine. */
@@ -91,11 +91,12 @@ export function runProbe<Type extends ProbedCheck['type']>(
   address = '127.0.0.1',
   signal: AbortSignal = new AbortController().signal,
   surroundings: Partial<ProbeSurroundings> = {},
+  hooks: ProbeHooks = {},
 ): Promise<ProbeResult> {
   const family = address.endsWith('.test') ? 'name' : address.includes(':') ? 'ipv6' : 'ipv4'
   const http = check.type === 'http' || check.type === 'https' ? { ...HTTP_DEFAULTS, headers: {} } : {}
   const complete = { ...CHECK_DEFAULTS, ...http, name: 'c', timeoutMs: TIMEOUT_MS, ...check } as unknown as Check
-  return probe(makeProbeTarget(address, family, complete), { ...SURROUNDINGS, ...surroundings }, signal)
+  return probe(makeProbeTarget(address, family, complete), { ...SURROUNDINGS, ...surroundings }, signal, hooks)
 }
 
 /**

@@ -52,6 +52,14 @@ function compileCommon(compilation: Compilation, name: string, check: CheckSetti
     const message = '"tolerant" counts failures across successes, but with "down_after" one success ends a failure'
     reportError(compilation, [...path, 'tolerant'], message, 'remove one of the two')
   }
+  if (check.keep_connection !== undefined && check.keep_connection <= interval) {
+    const message = `${printDuration(check.keep_connection)} is not above the interval of ${printDuration(interval)}`
+    reportError(compilation, [...path, 'keep_connection'], message, 'no second probe could use the connection')
+  }
+  if (check.keep_connection !== undefined && (check.redirects ?? 0) > 0) {
+    const message = 'a check that follows redirects cannot keep its connection'
+    reportError(compilation, [...path, 'keep_connection'], message, 'check the final path, or remove "keep_connection"')
+  }
   if (source_address !== undefined && readAddress(source_address) === undefined)
     reportError(compilation, [...path, 'source_address'], 'not an IPv4 or IPv6 address')
   return withoutUndefined({
@@ -62,6 +70,7 @@ function compileCommon(compilation: Compilation, name: string, check: CheckSetti
     fall: check.fall ?? CHECK_DEFAULTS.fall,
     jitter: check.jitter ?? CHECK_DEFAULTS.jitter,
     downAfterMs: check.down_after,
+    keepConnectionMs: check.keep_connection,
     tolerant: check.tolerant,
     initialDelayMs: check.initial_delay,
     withoutData: check.without_data === 'keep' ? check.without_data : undefined,

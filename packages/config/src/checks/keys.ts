@@ -76,6 +76,7 @@ const KEY_TYPES: Readonly<Record<string, readonly CheckType[]>> = {
   rise: PROBED,
   fall: PROBED,
   down_after: PROBED,
+  keep_connection: [...HTTP, 'grpc'],
   tolerant: PROBED,
   initial_delay: PROBED,
   without_data: PROBED,

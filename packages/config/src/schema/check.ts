@@ -161,6 +161,11 @@ const checkSchema = z.strictObject({
     .describe(
       'How long a failure must last: an endpoint is down when `fall` probes in a row have failed and none has succeeded for this long. A failed or slow probe then starts further ones at once.',
     ),
+  keep_connection: durationBetween(1000, 3_600_000)
+    .optional()
+    .describe(
+      'http, https, grpc: for how long further probes may use a connection. Some connections are still replaced every second. By default each probe connects.',
+    ),
   tolerant: integerBetween(1, 100)
     .optional()
     .describe('Consecutive successful probes that reset the count of failures. By default one.'),

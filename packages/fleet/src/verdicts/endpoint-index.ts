@@ -130,7 +130,7 @@ export function targetsToProbe(endpointIndex: EndpointIndex): readonly ProbeTarg
 
 function withSite({ targets, usersOf, configuration }: EndpointIndex, position: number): ProbeTarget {
   const [target, user] = [targets[position]!, usersOf[position]![0]]
-  if (target.check.downAfterMs === undefined || user === undefined) return target
+  if ((target.check.downAfterMs ?? target.check.keepConnectionMs) === undefined || user === undefined) return target
   const site = configuration.sites[configuration.endpoints[user.index]!.site]?.name
   return site === undefined ? target : { ...target, site }
 }

@@ -52,8 +52,18 @@ export function defaultTimeoutMs(intervalMs: number): number {
 export function detectionMs(check: Check): number {
   if (check.type === 'push') return check.ttlMs
   const { intervalMs, fall, timeoutMs, downAfterMs = 0 } = check
-  return intervalMs * Math.max(fall, probesToCover(downAfterMs, intervalMs)) + timeoutMs
+  // The silence of a kept connection is no failure.
+  const onKept = check.keepConnectionMs === undefined ? 0 : 1
+  return intervalMs * (onKept + Math.max(fall, probesToCover(downAfterMs, intervalMs))) + timeoutMs
 }
+
+/** Whether a new connection of a check takes a TLS handshake. */
+export function usesTls(check: Check): boolean {
+  return check.type === 'https' || check.type === 'tls' || ('tls' in check && check.tls !== undefined)
+}
+
+/** With `keep_connection`: a prober replaces so many connections a second, or one for each site if that is more. */
+export const RENEWALS_PER_SECOND = 20
 
 /** The time for which a target that is up stays so, whatever happens to it. It limits the TTL. */
 export function upForMs({ intervalMs, fall, downAfterMs }: Check): number {
@@ -84,6 +94,8 @@ export interface CheckCommon {
   readonly fall: number
   /** If set, a target is down only when no probe has succeeded for this long, and doubts start extra probes. */
   readonly downAfterMs?: number
+  /** For how long further probes may use a connection. Default: each probe connects. */
+  readonly keepConnectionMs?: number
   /** Maximum random delay of a start, as a share of the interval (0 to 1). */
   readonly jitter: number
   /**

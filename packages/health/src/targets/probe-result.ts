@@ -13,6 +13,10 @@ export interface ProbeResult {
   readonly degraded: boolean
   /** From the start of the probe to its end. */
   readonly durationMs: number
+  /** With `keep_connection`: the part of that time after the connection was open. It compares between old and new ones. */
+  readonly exchangeMs?: number
+  /** With `keep_connection`: the failure is a complete response, and its connection stays open. */
+  readonly isAnswered?: boolean
   /** The target's load, if the check reads it and the probe succeeded. */
   readonly load?: LoadFigure
 }

@@ -15,14 +15,14 @@ export interface ProbeTarget {
    * `address`.
    */
   readonly connectTo?: string
-  /** The site of an endpoint that uses it, if the check has `down_after`. The id does not cover it. */
+  /** The site of an endpoint that uses it, if the check has `down_after` or `keep_connection`. The id does not cover it. */
   readonly site?: string
 }
 
 /**
  * Makes a target and its id: the first 16 octets of the SHA-256 of address and check. The id does not cover the check's name, its
- * `withoutData` or its limits on the agent's resources, so that a check keeps its verdicts when these change. A push check is known by its name
- * alone: endpoints push to that name, whatever its `ttl`.
+ * `withoutData`, `keepConnectionMs` or its limits on the agent's resources, so that a check keeps its verdicts when these change. A
+ * push check is known by its name alone: endpoints push to that name, whatever its `ttl`.
  */
 export function makeProbeTarget(
   address: string,
@@ -45,7 +45,14 @@ const TEXTS = new WeakMap<Check, string>()
 
 /** What the id of a target covers of its check. */
 export function definitionText(check: Check, via: Pick<ProbeTarget, 'connectTo'>): string {
-  const { name, maxConcurrent: _concurrent, maxRate: _rate, withoutData: _rank, ...definition } = check
+  const {
+    name,
+    maxConcurrent: _concurrent,
+    maxRate: _rate,
+    withoutData: _rank,
+    keepConnectionMs: _kept,
+    ...definition
+  } = check
   return canonicalText(check.type === 'push' ? { type: check.type, name } : { ...definition, ...via })
 }
 

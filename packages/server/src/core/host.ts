@@ -61,6 +61,8 @@ export interface ProberOptions {
   readonly resolvers?: readonly string[] | undefined
   /** Directory with the secrets, certificates and commands that checks use. */
   readonly localDir?: string | undefined
+  /** What else needs file descriptors: connections for DNS, and HTTP listeners. */
+  readonly beside?: { readonly tcpConnections: number; readonly listeners: number }
   readonly maxRunning?: number | undefined
   readonly memory?: ProberMemory | undefined
   /** Called when a result or `isCut` has changed. */

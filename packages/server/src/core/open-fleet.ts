@@ -28,13 +28,15 @@ export function openFleet(
   const { host, lifecycle, log } = base
   const {
     health,
-    server: { resolvers },
+    control,
+    server: { resolvers, tcp },
   } = compiled.configuration
   const { version, commit, startedAt } = host.process
   const { name } = self
   const { ownsState } = lifecycle
   const stores = host.openStores(health, `server ${name}`)
   const file = base.stateFile(STATE_FILE, STATE_FORMAT)
+  const beside = { tcpConnections: tcp.maxConnections, listeners: control.listen.length + 1 }
   const spare = new SpareInstructions(base)
   const fleet: Fleet = new Fleet(
     {
@@ -46,7 +48,7 @@ export function openFleet(
       stores,
       ...followKeys(host, health, log),
       startProber: (memory, onStateChange) =>
-        host.startProber({ name, resolvers, localDir: health.localDir, memory, onStateChange, log }),
+        host.startProber({ name, resolvers, localDir: health.localDir, beside, memory, onStateChange, log }),
       clock: host.clock,
       notBefore: NOT_BEFORE_MS,
       saved: inherited ?? loadState(file, log) ?? earlierState(base, endpointIndex),

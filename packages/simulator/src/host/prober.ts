@@ -1,4 +1,4 @@
-import { type Prober, type ProberHost, startProber } from '@windrose/agent'
+import { type ProbeHooks, type Prober, type ProberHost, startProber } from '@windrose/agent'
 import type { Check, ProbeResult, ProbeTarget } from '@windrose/health'
 import type { ProberOptions } from '@windrose/server'
 import { OUTSIDE } from '../world/layout.ts'
@@ -13,8 +13,8 @@ export function startSimulatedProber(
   const { clock, chance, network, member } = process
   const host: ProberHost = {
     clock,
-    utilization: () => 0,
-    probe: (target, { onConnect }) => probe(process, target, onConnect),
+    renewalsPerSecond: 1,
+    probe: (target, _surroundings, _signal, hooks = {}) => probe(process, target, hooks),
     askControl: async (_, timeoutMs) => {
       const isAnswered = network.reaches(member, OUTSIDE)
       await clock.sleep(isAnswered ? 2 * network.delayMs(member, OUTSIDE, chance) : timeoutMs)
@@ -23,7 +23,10 @@ export function startSimulatedProber(
   }
   // A server's prober runs in a thread, so it never calls back during a call.
   const notify = (): void => void clock.after(0, onStateChange)
-  const prober = startProber({ name, memory, random: chance.fraction, now: clock.wallMs, onStateChange: notify }, host)
+  const prober = startProber(
+    { name, memory, descriptors: 10_000, random: chance.fraction, now: clock.wallMs, onStateChange: notify },
+    host,
+  )
   if (!member.isOld) return prober
   const { setTargets, changeTargets } = prober
   prober.setTargets = (targets, control) => setTargets(targets.map(withoutDownAfter), control)
@@ -32,18 +35,30 @@ export function startSimulatedProber(
 }
 
 function withoutDownAfter(target: ProbeTarget): ProbeTarget {
-  const { downAfterMs: _ms, ownTiming: _timing, ...check } = target.check as Check & { readonly ownTiming?: object }
+  const {
+    downAfterMs: _ms,
+    keepConnectionMs: _kept,
+    ownTiming: _timing,
+    ...check
+  } = target.check as Check & { readonly ownTiming?: object }
   return { ...target, check }
 }
 
-async function probe(process: SimulatedProcess, target: ProbeTarget, onConnect?: () => void): Promise<ProbeResult> {
+async function probe(
+  process: SimulatedProcess,
+  target: ProbeTarget,
+  { onConnect, reuse }: ProbeHooks,
+): Promise<ProbeResult> {
   const { clock, network } = process
   const { timeoutMs } = target.check
   const startedAt = clock.monotonicMs()
   network.probes++
+  if (reuse?.idle !== undefined && process.chance.chance(RESET_SHARE)) return RESET
   const { outcome, reason, connectMs = NEVER, endMs } = drawCourse(process, target)
-  if (onConnect !== undefined && connectMs < timeoutMs) clock.after(connectMs, onConnect)
+  if (reuse?.idle === undefined && onConnect !== undefined && connectMs < timeoutMs) clock.after(connectMs, onConnect)
   await clock.sleep(Math.min(endMs, timeoutMs))
+  if (reuse !== undefined && Math.max(connectMs, endMs) < timeoutMs)
+    reuse.left = { isOpen: true, close: () => undefined }
   const result = endMs < timeoutMs ? { outcome, reason } : connectMs < timeoutMs ? NO_ANSWER : NO_CONNECTION
   return { ...result, degraded: false, durationMs: clock.monotonicMs() - startedAt }
 }
@@ -85,6 +100,9 @@ function drawCourse({ chance, network, member }: SimulatedProcess, target: Probe
 }
 
 const NEVER = Number.POSITIVE_INFINITY
+/** The origin closes an idle connection just as the probe uses it. */
+const RESET: ProbeResult = { outcome: 'failure', reason: 'connection reset', degraded: false, durationMs: 0 }
+const RESET_SHARE = 0.1
 const PASSED = { outcome: 'success', reason: 'connected' } as const
 const NO_ANSWER = { outcome: 'failure', reason: 'no answer' } as const
 const NO_CONNECTION = { outcome: 'failure', reason: 'connection timed out' } as const

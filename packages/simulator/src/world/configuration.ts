@@ -111,7 +111,11 @@ function sharedKeysOf(layout: Layout, { sites, checks, services, zone, more }: S
     checks: Object.fromEntries(
       Object.entries(checks).map(([name, check]) => [
         name,
-        layout.hasDownAfter && 'interval' in check ? { down_after: '2s', ...check } : check,
+        {
+          ...(layout.hasDownAfter && 'interval' in check && { down_after: '2s' }),
+          ...(layout.keepsConnections && 'type' in check && check.type === 'http' && { keep_connection: '1m' }),
+          ...check,
+        },
       ]),
     ),
     // The capacity of a site would move the clients of all subjects.

@@ -18,6 +18,8 @@ export interface Layout {
   readonly stores: readonly Member[]
   /** Whether entries are signed, as in the fleets of `init`. */
   readonly isSigned: boolean
+  /** Whether checks of the type http have `keep_connection`. */
+  readonly keepsConnections?: boolean
   /** Whether probed checks have `down_after: 2s` by default. */
   readonly hasDownAfter?: boolean
 }

@@ -1,6 +1,7 @@
 import type { Socket } from 'node:net'
 import type { Readable } from 'node:stream'
 import type { Attempt } from '../attempt.ts'
+import type { Keep } from '../reusable-connection.ts'
 
 export interface HttpRequest {
   readonly method: string
@@ -20,11 +21,13 @@ export interface HttpHead {
 }
 
 interface HttpListener {
-  /** Returns whether to read the body. After `false` no more events follow, and the connection is closed. */
+  /** Returns whether to read the body. After `false` no more events follow. */
   readonly onHead: (head: HttpHead) => boolean
   /** The start of the body, at most `bodyLimit` octets. */
   readonly onBody: (body: Buffer) => void
   readonly bodyLimit: number
+  /** Present if the connection should stay open. */
+  readonly keep?: Keep | undefined
 }
 
 /** Sends one request on an open connection and reads the response. Errors end the attempt. */

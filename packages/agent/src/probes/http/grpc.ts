@@ -1,8 +1,9 @@
 import type { IncomingHttpHeaders } from 'node:http2'
 import type { GrpcCheck } from '@windrose/health'
 import { printableText } from '@windrose/text'
-import { openConnection, succeedWith } from '../connection.ts'
+import { succeedWith } from '../connection.ts'
 import type { Probing } from '../probing.ts'
+import { reuseConnection } from '../reusable-connection.ts'
 import { tlsRequestOf } from '../tls/connection.ts'
 import { hostOf } from './exchange.ts'
 import { openHttp2Stream } from './http2.ts'
@@ -11,7 +12,7 @@ import { openHttp2Stream } from './http2.ts'
 export function probeGrpc(probing: Probing, check: GrpcCheck): void {
   const { attempt } = probing
   const tls = check.tls === undefined ? undefined : tlsRequestOf(check.tls, check.host, probing, 'h2')
-  openConnection(probing, check, { tls }, (connection) => {
+  reuseConnection(probing, check, tls, (connection, keep) => {
     const opened = openHttp2Stream(attempt, connection.socket, {
       method: 'POST',
       scheme: tls === undefined ? 'http' : 'https',
@@ -26,7 +27,7 @@ export function probeGrpc(probing: Probing, check: GrpcCheck): void {
       body: composeHealthRequest(check.service),
     })
     if (opened === undefined) return
-    const { stream, isCutOff } = opened
+    const { stream, isCutOff, hangUp } = opened
     let head: IncomingHttpHeaders = {}
     let trailers: IncomingHttpHeaders = {}
     let body = Buffer.alloc(0)
@@ -44,6 +45,7 @@ export function probeGrpc(probing: Probing, check: GrpcCheck): void {
     // Wait for `close`, because trailers may arrive after `end`.
     stream.on('close', () => {
       if (isCutOff()) return
+      hangUp(keep)
       const problem = objectTo(head, { ...head, ...trailers }, body)
       if (problem === undefined) succeedWith(attempt, 'SERVING', connection)
       else attempt.fail(problem)

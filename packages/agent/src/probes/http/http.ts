@@ -8,9 +8,9 @@ import {
 import { printableText } from '@windrose/text'
 import { readLoadFigure } from '../../load/read-load-figure.ts'
 import type { Attempt } from '../attempt.ts'
-import { openConnection } from '../connection.ts'
 import { matchPattern } from '../match-pattern.ts'
 import type { Probing } from '../probing.ts'
+import { reuseConnection } from '../reusable-connection.ts'
 import { acceptDates, tlsRequestOf } from '../tls/connection.ts'
 import { type HttpHead, type HttpRequest, hostOf } from './exchange.ts'
 import { exchangeHttp1 } from './http1-exchange.ts'
@@ -21,19 +21,20 @@ export function probeHttp(probing: Probing, check: HttpCheck | HttpsCheck): void
   ask(probing, check, firstRequest(probing, check), check.redirects ?? 0)
 }
 
-/** Each request uses a new connection to the same address. */
+/** Each redirect uses a new connection to the same address. */
 function ask(probing: Probing, check: HttpCheck | HttpsCheck, request: HttpRequest, redirectsLeft: number): void {
   const { attempt } = probing
   const alpn = check.version === '2' ? 'h2' : undefined
   const tls =
     check.type === 'https' ? { ...tlsRequestOf(check, request.host, probing, alpn), readsDate: true } : undefined
-  openConnection(probing, check, { tls }, (connection) => {
+  reuseConnection(probing, check, tls, (connection, keep) => {
     const { socket, dates } = connection
     let { concern } = connection
     let head: HttpHead
     const exchange = check.version === '2' ? exchangeHttp2 : exchangeHttp1
     exchange(attempt, socket, request, {
       bodyLimit: check.bodyLimit,
+      keep,
       onHead: (received) => {
         head = received
         if (dates !== undefined) {

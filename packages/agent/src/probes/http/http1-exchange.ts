@@ -1,9 +1,10 @@
+import type { Socket } from 'node:net'
 import type { HttpExchange, HttpRequest } from './exchange.ts'
 import { Http1Response } from './http1-response.ts'
 
 /** HTTP/1.1 (RFC 9112). */
 export const exchangeHttp1: HttpExchange = (attempt, socket, request, listener) => {
-  const octets = printRequest(request)
+  const octets = printRequest(request, listener.keep === undefined ? 'close' : 'keep-alive')
   if ('problem' in octets) {
     attempt.giveUp(`cannot send the request: ${octets.problem}`)
     return
@@ -11,45 +12,48 @@ export const exchangeHttp1: HttpExchange = (attempt, socket, request, listener) 
   attempt.waitingFor = 'no answer'
   const response = new Http1Response(request.method)
   let isHeadReported = false
-  let over = false
+  let isKept = false
   const hangUp = () => {
-    over = true
-    socket.destroy()
+    socket.off('data', onData).off('end', onEnd).off('close', onClose)
+    if (isKept) socket.on('data', closeAtOnce)
+    else socket.destroy()
   }
   const finish = () => {
     hangUp()
     listener.onBody(response.body.subarray(0, listener.bodyLimit))
   }
-  socket.on('data', (received: Buffer) => {
-    if (over || attempt.isOver) return
+  const onData = (received: Buffer) => {
+    if (attempt.isOver) return
     const taken = response.take(received)
-    if (typeof taken === 'object') {
-      attempt.fail(taken.problem)
-      return
-    }
+    if (typeof taken === 'object') return attempt.fail(taken.problem)
     if (response.head === undefined) return
+    isKept = taken && listener.keep !== undefined && response.leavesOpen
+    if (isKept) listener.keep!()
     if (!isHeadReported) {
       isHeadReported = true
       attempt.waitingFor = 'response not complete'
-      if (!listener.onHead(response.head)) {
-        hangUp()
-        return
-      }
+      if (!listener.onHead(response.head)) return hangUp()
     }
     if (taken || response.bodyLength >= listener.bodyLimit) finish()
-  })
-  socket.on('end', () => {
-    if (!over && response.endsWithConnection) finish()
-  })
-  socket.on('close', () => {
-    if (!over) attempt.fail(`connection closed before ${isHeadReported ? 'the response was complete' : 'a response'}`)
-  })
+  }
+  const onEnd = () => response.endsWithConnection && finish()
+  const onClose = () =>
+    attempt.fail(`connection closed before ${isHeadReported ? 'the response was complete' : 'a response'}`)
+  socket.on('data', onData).off('data', closeAtOnce).on('end', onEnd).on('close', onClose)
   socket.write(octets)
 }
 
-function printRequest({ method, path, host, headers, body }: HttpRequest): Buffer | { readonly problem: string } {
+/** What a server sends to an idle connection, such as a 408, must not be taken for the next response. */
+function closeAtOnce(this: Socket): void {
+  this.destroy()
+}
+
+function printRequest(
+  { method, path, host, headers, body }: HttpRequest,
+  connection: string,
+): Buffer | { readonly problem: string } {
   const length = body === undefined && /^(GET|HEAD|OPTIONS)$/.test(method) ? {} : { 'content-length': lengthOf(body) }
-  const lines = Object.entries({ host, ...length, ...headers, connection: 'close' })
+  const lines = Object.entries({ host, ...length, ...headers, connection })
   if (/[^\x21-\xff]/.test(path)) return { problem: 'the path has characters that must be escaped, such as %20' }
   const wrong = lines.find(([name, value]) => /[^\w!#$%&'*+.^`|~-]/.test(name) || /[^\t\x20-\x7e\x80-\xff]/.test(value))
   if (wrong !== undefined) return { problem: `the header ${wrong[0]} has characters that HTTP does not allow` }

@@ -13,6 +13,7 @@ export class Http1Response {
   #framing: Framing = { kind: 'close' }
   readonly #body: Buffer[] = []
   #bodyLength = 0
+  #isHttp10 = false
 
   constructor(method: string) {
     this.#method = method
@@ -37,6 +38,14 @@ export class Http1Response {
     return this.#head !== undefined && this.#framing.kind === 'close'
   }
 
+  /** Of a complete response: whether the connection can take another request (RFC 9112 section 9.3). */
+  get leavesOpen(): boolean {
+    const { status, headers } = this.#head!
+    const options = String(headers['connection'] ?? '')
+    const persists = !/\bclose\b/i.test(options) && (!this.#isHttp10 || /\bkeep-alive\b/i.test(options))
+    return persists && status !== 101 && this.#octets.length === (this.#framing.kind === 'chunked' ? 2 : 0)
+  }
+
   /** Adds received octets. Returns whether the response is complete, or a problem. */
   take(octets: Buffer): boolean | { readonly problem: string } {
     this.#octets = this.#octets.length === 0 ? octets : Buffer.concat([this.#octets, octets])
@@ -47,7 +56,8 @@ export class Http1Response {
       if (head === undefined) return { problem: 'not an HTTP response' }
       // Skip interim responses such as early hints. 101 (switching protocols) is final.
       if (head.status < 200 && head.status !== 101) continue
-      const framing = framingOf(this.#method, head, /^HTTP\/1\.0/i.test(text))
+      this.#isHttp10 = /^HTTP\/1\.0/i.test(text)
+      const framing = framingOf(this.#method, head, this.#isHttp10)
       if ('problem' in framing) return framing
       this.#framing = framing
       this.#head = head

@@ -1,7 +1,8 @@
-import { type ClientHttp2Stream, connect, constants } from 'node:http2'
+import { type ClientHttp2Session, type ClientHttp2Stream, connect, constants } from 'node:http2'
 import type { Socket } from 'node:net'
 import type { Attempt } from '../attempt.ts'
 import { endWithError, isHangUp } from '../error-reason.ts'
+import type { Keep } from '../reusable-connection.ts'
 import { type HttpExchange, type HttpRequest, readBody } from './exchange.ts'
 
 /** HTTP/2 (RFC 9113). */
@@ -16,7 +17,7 @@ export const exchangeHttp2: HttpExchange = (attempt, socket, request, listener) 
     }
     readBody(attempt, stream, listener.bodyLimit, (body) => {
       if (isCutOff()) return
-      hangUp()
+      hangUp(stream.readableEnded ? listener.keep : undefined)
       listener.onBody(body)
     })
   })
@@ -29,8 +30,8 @@ interface OpenedHttp2Stream {
    * attempt and returns true.
    */
   readonly isCutOff: () => boolean
-  /** Closes the stream and the connection. No events follow. */
-  readonly hangUp: () => void
+  /** Closes the stream and the connection, unless `keep` leaves that open after a complete response. No events follow. */
+  readonly hangUp: (keep?: Keep) => void
 }
 
 /**
@@ -43,14 +44,14 @@ export function openHttp2Stream(attempt: Attempt, socket: Socket, request: HttpR
   const fail = (error: Error) => {
     if (!over) endWithHttp2Error(attempt, error)
   }
-  // This name is not used: the request has its own :authority.
-  const session = connect('http://target.invalid', { createConnection: () => socket, settings: { enablePush: false } })
-  session.on('error', fail)
-  session.on('close', () => {
-    if (!over) attempt.fail(CUT_OFF)
-  })
-  const hangUp = () => {
+  const session = SESSIONS.get(socket) ?? startSession(socket)
+  const onClose = () => attempt.fail(CUT_OFF)
+  session.on('error', fail).on('close', onClose)
+  const hangUp = (keep?: Keep) => {
+    if (over) return
     over = true
+    session.off('error', fail).off('close', onClose)
+    if (keep !== undefined && !session.closed) return keep()
     session.destroy()
     socket.destroy()
   }
@@ -78,6 +79,15 @@ export function openHttp2Stream(attempt: Attempt, socket: Socket, request: HttpR
     attempt.giveUp(`cannot send the request: ${(error as Error).message}`)
     return undefined
   }
+}
+
+const SESSIONS = new WeakMap<Socket, ClientHttp2Session>()
+
+function startSession(socket: Socket): ClientHttp2Session {
+  // This name is not used: the request has its own :authority.
+  const session = connect('http://target.invalid', { createConnection: () => socket, settings: { enablePush: false } })
+  SESSIONS.set(socket, session)
+  return session.on('error', () => socket.destroy())
 }
 
 function endWithHttp2Error(attempt: Attempt, error: Error): void {

@@ -53,6 +53,26 @@ export function startTls(
   onOpen: (connection: Connection) => void,
 ): void {
   const { attempt, surroundings } = probing
+  const begin = (onDone?: () => void): void => {
+    if (!lower.writable) return void attempt.fail(HUNG_UP)
+    shakeHands(probing, lower, request, (connection) => {
+      onDone?.()
+      onOpen(connection)
+    })
+  }
+  if (surroundings.handshakes === undefined) begin()
+  else surroundings.handshakes.enter(attempt, begin)
+}
+
+const HUNG_UP = 'connection closed during the TLS handshake'
+
+function shakeHands(
+  probing: Probing,
+  lower: Socket,
+  request: TlsRequest,
+  onOpen: (connection: Connection) => void,
+): void {
+  const { attempt, surroundings } = probing
   const { name, alpn } = request
   const trusted = surroundings.trust(request.options)
   if ('problem' in trusted) {
@@ -73,7 +93,7 @@ export function startTls(
   attempt.hold(socket)
   let handshaken = false
   socket.on('error', (error) => {
-    if (!handshaken && isHangUp(error)) attempt.fail('connection closed during the TLS handshake')
+    if (!handshaken && isHangUp(error)) attempt.fail(HUNG_UP)
     else endWithError(attempt, error)
   })
   const open = (findings: Omit<Connection, 'socket'>) => {

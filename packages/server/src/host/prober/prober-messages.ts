@@ -7,6 +7,7 @@ export interface ProberThreadData {
   /** `ADDRESS:PORT` of the resolvers for host names; if empty, those of the machine. */
   readonly resolvers?: readonly string[] | undefined
   readonly localDir: string | undefined
+  readonly descriptors: number
   readonly maxRunning: number | undefined
   readonly memory: ProberMemory | undefined
 }

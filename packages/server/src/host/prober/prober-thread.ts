@@ -1,5 +1,6 @@
 import { Worker } from 'node:worker_threads'
 import { ALONE, Observations, type Prober, type ProberMemory, type ProberStats, type Turn } from '@windrose/agent'
+import { descriptorLimit, descriptorsForProbes } from '@windrose/answering'
 import type { ProbeTarget, TargetDetail, TargetIds } from '@windrose/health'
 import { keptFile } from '@windrose/system'
 import type { ProberOptions } from '../../core/host.ts'
@@ -157,11 +158,13 @@ class ProberThread implements Prober {
       resolvers,
       localDir,
       maxRunning,
+      beside = { tcpConnections: 0, listeners: 1 },
       entry = new URL('./prober-worker.js', import.meta.url),
     } = this.#options
+    const descriptors = descriptorsForProbes(descriptorLimit(), beside.tcpConnections, beside.listeners)
     const memory = this.memory()
     const worker = new Worker(keptFile(entry), {
-      workerData: { name, resolvers, localDir, maxRunning, memory } satisfies ProberThreadData,
+      workerData: { name, resolvers, localDir, descriptors, maxRunning, memory } satisfies ProberThreadData,
       name: 'prober',
     })
     let reason = 'it exited or hung without an error'

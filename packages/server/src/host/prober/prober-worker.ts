@@ -1,7 +1,10 @@
 import { parentPort, workerData } from 'node:worker_threads'
 import { type Observation, startProber } from '@windrose/agent'
-import { shrinkHeapSoon } from '@windrose/system'
+import { realClock, shrinkHeapSoon, Throttle } from '@windrose/system'
 import { type ProberMessage, type ProberOrder, type ProberThreadData, STATE_MS } from './prober-messages.ts'
+
+const MANY_TARGETS = 500
+const POST_MS = 250
 
 /** The entry point of the thread that probes for a server. */
 const port = parentPort!
@@ -9,6 +12,7 @@ const post = (report: ProberMessage) => port.postMessage(report)
 let updates = new Map<string, Observation>()
 let isPostDue = false
 let postedRevision = -1
+let isLarge = false
 
 const postObservations = () => {
   isPostDue = false
@@ -16,13 +20,16 @@ const postObservations = () => {
   updates = new Map()
 }
 
+/** Each message costs the main thread a look at all targets, and on one core the probes need that time. */
+const throttle = new Throttle(realClock, POST_MS, postObservations)
+
 const prober = startProber({
   ...(workerData as ProberThreadData),
   random: Math.random,
   now: Date.now,
   // Sends all changes of one turn of the event loop in one message.
   onStateChange: () => {
-    if (!isPostDue) setImmediate(postObservations)
+    if (!isPostDue) setImmediate(() => (isLarge ? throttle.ask() : postObservations()))
     isPostDue = true
   },
   onObservation: (id, observation) => updates.set(id, observation),
@@ -34,7 +41,9 @@ const rhythm = setInterval(() => {
   if (updates.size > 0) postObservations()
   const hasChanged = prober.revision !== postedRevision
   postedRevision = prober.revision
-  post({ kind: 'state', stats: prober.stats(), memory: hasChanged ? JSON.stringify(prober.memory()) : undefined })
+  const stats = prober.stats()
+  isLarge = stats.targets > MANY_TARGETS
+  post({ kind: 'state', stats, memory: hasChanged ? JSON.stringify(prober.memory()) : undefined })
 }, STATE_MS)
 
 port.on('message', (order: ProberOrder) => {

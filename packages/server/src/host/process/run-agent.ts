@@ -1,4 +1,5 @@
 import { startProber } from '@windrose/agent'
+import { descriptorLimit, descriptorsForProbes } from '@windrose/answering'
 import { printBuild } from '@windrose/api'
 import {
   ROOT_SERVERS,
@@ -80,6 +81,7 @@ export async function runAgent(options: AgentOptions): Promise<RunningAgent> {
         name,
         resolvers,
         localDir,
+        descriptors: descriptorsForProbes(descriptorLimit(), 0, 1),
         maxRunning,
         memory,
         random: chance.fraction,

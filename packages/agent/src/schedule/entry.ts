@@ -1,0 +1,49 @@
+import { setMaxListeners } from 'node:events'
+import type { ProbeTarget } from '@windrose/health'
+import type { Cancel } from '@windrose/system'
+
+/** What the scheduler knows of one target. */
+export interface Entry {
+  target: ProbeTarget
+  started: boolean
+  /** Whether the target is probed at its fast interval: each result sets the timer for the next probe. */
+  hurried: boolean
+  /** Number of times in a row that its probe was skipped for lack of room. */
+  refusals: number
+  /** Ends the timer of its next probe. */
+  cancel: Cancel | undefined
+  /** Whether a probe of the schedule is running. */
+  isRunning: boolean
+  /** When its latest probe began, extra ones included. */
+  startedAt: number
+  /** When the last probe began that is followed by a whole interval. */
+  routineAt: number | undefined
+  /** The number of its running probes, and what ends them all. */
+  running: number
+  abort: AbortController | undefined
+  /** What stands for it in the `StartQueue`, and since when `start` waits there. */
+  readonly start: () => void
+  startExtra: (() => void) | undefined
+  queuedAt: number | undefined
+  /**
+   * The monotonic time of slot 0. There is one slot per interval. Slots are counted instead of adding up times, which would cause
+   * rounding errors.
+   */
+  firstSlotAt: number
+  /** The slot that the timer is set for. Before the first probe, the slot before that of the second. */
+  slot: number
+}
+
+/** The first slot that starts at or after `time`. */
+export function slotFrom({ firstSlotAt, target }: Entry, time: number): number {
+  return Math.ceil((time - firstSlotAt) / target.check.intervalMs)
+}
+
+/** The probes of a target share a signal until it aborts, because making one takes long. */
+export function signalOf(entry: Entry): AbortSignal {
+  if (entry.abort === undefined) {
+    entry.abort = new AbortController()
+    setMaxListeners(0, entry.abort.signal)
+  }
+  return entry.abort.signal
+}

@@ -1,0 +1,146 @@
+import { type ProbeResult, type ProbeTarget, RENEWALS_PER_SECOND } from '@windrose/health'
+import type { Timing } from '@windrose/system'
+import type { IdleConnection, Reuse } from '../probes/probing.ts'
+import { Allowance } from './allowance.ts'
+
+interface Kept {
+  readonly target: ProbeTarget
+  readonly connection: IdleConnection
+  readonly openedAt: number
+  /** Its name in `#queues`. */
+  queue: string
+  isBusy: boolean
+  /** A new connection has failed during its probe. */
+  isRefuted: boolean
+}
+
+/**
+ * The connections of checks with `keep_connection`. An old connection can work while new ones fail, as after a closed listener, a
+ * bad certificate or a full firewall. So connections are closed at a steady rate, in turn over the sites and the oldest first, and
+ * a target without one connects again.
+ *
+ * Connections that got a failing response take turns as a site of their own. So a few are replaced before they cause a verdict,
+ * and thousands cause no storm of handshakes.
+ */
+export class KeptConnections {
+  readonly #clock: Timing
+  readonly #max: number
+  readonly #kept = new Map<string, Kept>()
+  /** By site, in the order of their turns. */
+  readonly #queues = new Map<string, Set<Kept>>()
+  readonly #perSecond: number
+  readonly #closes: Allowance
+  /** The targets whose connection worked until it was closed here. */
+  readonly #renewing = new Set<string>()
+  /** By site: how many of these have failed in a row. */
+  readonly #failures = new Map<string, number>()
+
+  /** `max` is the number of file descriptors that they may take. */
+  constructor(clock: Timing, max: number, perSecond: number = RENEWALS_PER_SECOND) {
+    this.#perSecond = perSecond
+    this.#closes = new Allowance(perSecond, 1000 / perSecond)
+    this.#clock = clock
+    this.#max = max
+  }
+
+  get size(): number {
+    return this.#kept.size
+  }
+
+  /** Whether the next probe of a target needs no new connection. */
+  hasIdle({ id, check }: ProbeTarget): boolean {
+    const kept = this.#kept.get(id)
+    if (kept === undefined || kept.isBusy) return false
+    const isUsable = kept.connection.isOpen && this.#clock.monotonicMs() - kept.openedAt < (check.keepConnectionMs ?? 0)
+    if (!isUsable) this.close(id)
+    return isUsable
+  }
+
+  /** The next probe of the target will connect. */
+  close(id: string): void {
+    const kept = this.#kept.get(id)
+    this.#renewing.delete(id)
+    if (kept === undefined) return
+    this.#kept.delete(id)
+    this.#leaveQueue(kept)
+    if (!kept.isBusy) kept.connection.close()
+  }
+
+  /** Undefined if the old connection proves nothing, as when a firewall has dropped it. The caller must then probe again. */
+  async probe(
+    target: ProbeTarget,
+    signal: AbortSignal,
+    run: (reuse: Reuse) => Promise<ProbeResult>,
+  ): Promise<ProbeResult | undefined> {
+    const { id } = target
+    const used = this.hasIdle(target) ? this.#kept.get(id) : undefined
+    if (used !== undefined) used.isBusy = true
+    const reuse: Reuse = { idle: used?.connection, left: undefined }
+    const result = await run(reuse)
+    const left = signal.aborted ? void reuse.left?.close() : reuse.left
+    if (used === undefined) this.#endNew(target, result, left)
+    else this.#endOld(used, result, left)
+    if (used !== undefined && (used.isRefuted || (left === undefined && result.outcome !== 'success'))) return undefined
+    return left !== undefined && result.outcome === 'failure' ? { ...result, isAnswered: true } : result
+  }
+
+  #endOld(used: Kept, result: ProbeResult, left: IdleConnection | undefined): void {
+    const { target } = used
+    used.isBusy = false
+    if (this.#kept.get(target.id) !== used) used.connection.close()
+    else if (left === undefined) this.close(target.id)
+    else this.#joinQueue(used, result)
+  }
+
+  #endNew(target: ProbeTarget, result: ProbeResult, connection: IdleConnection | undefined): void {
+    if (result.outcome === 'inconclusive') return void connection?.close()
+    const { id, site = '' } = target
+    const old = this.#kept.get(id)
+    if (old !== undefined) old.isRefuted = result.outcome === 'failure'
+    if (this.#renewing.has(id)) this.#countRenewal(site, result.outcome === 'failure' && connection === undefined)
+    this.close(id)
+    if (connection === undefined || this.#kept.size >= this.#max) return void connection?.close()
+    const kept = { target, connection, openedAt: this.#clock.monotonicMs(), queue: '', isBusy: false, isRefuted: false }
+    this.#kept.set(id, kept)
+    this.#joinQueue(kept, result)
+  }
+
+  /** A site that takes no new connection must not wait for the turns of all its endpoints. */
+  #countRenewal(site: string, hasFailed: boolean): void {
+    const failures = hasFailed ? (this.#failures.get(site) ?? 0) + 1 : 0
+    this.#failures.set(site, failures % FAILURES_OF_A_SITE)
+    if (failures === FAILURES_OF_A_SITE)
+      for (const { target } of this.#queues.get(`${site} success`) ?? []) this.close(target.id)
+  }
+
+  /** Call it often, unless the prober makes as many new connections as it can anyway. */
+  closeInTurn(): void {
+    const now = this.#clock.monotonicMs()
+    while (this.#queues.size > 0 && this.#closes.has(now)) {
+      // Each site has its turn once a second, however many there are.
+      this.#closes.take(now, Math.min(1, this.#perSecond / this.#queues.size))
+      const [name, queue] = this.#queues.entries().next().value!
+      const { id } = queue.values().next().value!.target
+      this.#queues.delete(name)
+      this.#queues.set(name, queue)
+      this.close(id)
+      this.#renewing.add(id)
+    }
+  }
+
+  #joinQueue(kept: Kept, { outcome }: ProbeResult): void {
+    const name = `${kept.target.site ?? ''} ${outcome}`
+    if (kept.queue === name) return
+    this.#leaveQueue(kept)
+    kept.queue = name
+    this.#queues.set(name, (this.#queues.get(name) ?? new Set<Kept>()).add(kept))
+  }
+
+  #leaveQueue(kept: Kept): void {
+    const queue = this.#queues.get(kept.queue)
+    queue?.delete(kept)
+    if (queue?.size === 0) this.#queues.delete(kept.queue)
+  }
+}
+
+const FAILURES_OF_A_SITE = 8

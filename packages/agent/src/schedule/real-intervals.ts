@@ -1,0 +1,61 @@
+import type { Check } from '@windrose/health'
+
+/** The check whose probes are furthest behind their schedule. */
+export interface Behind {
+  readonly check: string
+  readonly intervalMs: number
+  /** The mean time between two probes of a target. */
+  readonly realIntervalMs: number
+  /** What the prober lacks. */
+  readonly lacks: 'cpu' | 'descriptors'
+}
+
+/** Measures how often targets are really probed. Times are milliseconds of one monotonic clock. */
+export class RealIntervals {
+  /** By the name of the check, since `#since`. */
+  readonly #gaps = new Map<string, { intervalMs: number; sumMs: number; count: number }>()
+  #since: number
+  #lacks: Behind['lacks'] = 'cpu'
+  #behind: Behind | undefined
+
+  constructor(now: number) {
+    this.#since = now
+  }
+
+  /** Takes the time between two routine probes of one target, unless a configured limit has caused it. */
+  add({ name, intervalMs }: Check, gapMs: number): void {
+    const gaps = this.#gaps.get(name)
+    if (gaps?.intervalMs !== intervalMs) this.#gaps.set(name, { intervalMs, sumMs: gapMs, count: 1 })
+    else {
+      gaps.sumMs += gapMs
+      gaps.count++
+    }
+  }
+
+  /** A probe was skipped for lack of a file descriptor. */
+  noteNoDescriptor(): void {
+    this.#lacks = 'descriptors'
+  }
+
+  /** Of the last whole window. Undefined if all checks were on time. Call it every few seconds. */
+  behindAt(now: number): Behind | undefined {
+    if (now - this.#since < WINDOW_MS) return this.#behind
+    const factorOf = ({ realIntervalMs, intervalMs }: Behind): number => realIntervalMs / intervalMs
+    this.#behind = [...this.#gaps]
+      .map(([check, { intervalMs, sumMs, count }]) => ({
+        check,
+        intervalMs,
+        realIntervalMs: Math.round(sumMs / count),
+        lacks: this.#lacks,
+      }))
+      .filter((one) => factorOf(one) > TOLERATED)
+      .sort((a, b) => factorOf(b) - factorOf(a))[0]
+    this.#gaps.clear()
+    this.#lacks = 'cpu'
+    this.#since = now
+    return this.#behind
+  }
+}
+
+const WINDOW_MS = 15_000
+const TOLERATED = 1.25

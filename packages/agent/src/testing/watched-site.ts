@@ -1,0 +1,99 @@
+import { CHECK_DEFAULTS, makeProbeTarget, TargetState } from '@windrose/health'
+import { startProber } from '../prober.ts'
+
+/** How a probe ends. `connects`: the origin accepts a new connection. `answers`: the response is complete. */
+export const WELL = { outcome: 'success', afterMs: 10, connects: true, answers: true }
+export const ERRING = { ...WELL, outcome: 'failure' }
+export const SILENT = { outcome: 'failure', afterMs: 2500 }
+export const REFUSED = { outcome: 'failure', afterMs: 1 }
+
+const INIT = { intervalMs: 5000, timeoutMs: 2500, fastIntervalMs: 1000, downAfterMs: 2000, keepConnectionMs: 600_000 }
+
+/** A prober with the check that `init` writes, after 20 s. `origin` gets the number of a target, and whether it has a kept connection. */
+export async function watchSites(sizes, timing = {}, options = {}) {
+  const clock = millisecondClock()
+  const check = { ...CHECK_DEFAULTS, name: 'web', type: 'https', port: 443, ...INIT, ...timing }
+  const targets = sizes
+    .flatMap((size, site) => Array(size).fill(`s${site}`))
+    .map((site, number) => ({ ...makeProbeTarget(`10.0.${number >> 8}.${number & 255}`, 'ipv4', check), site, number }))
+  const world = { origin: (_number, _isKept) => WELL, connects: [], open: new Set(), falls: 0, rounds: 0 }
+  const probe = async ({ number, site }, _surroundings, _signal, { onConnect, reuse }) => {
+    const { outcome, afterMs, connects, answers } = world.origin(number, reuse?.idle !== undefined)
+    if (reuse?.idle === undefined) world.connects.push({ number, site })
+    if (reuse?.idle === undefined && connects) onConnect?.()
+    await new Promise((resolve) => clock.after(afterMs, resolve))
+    if (reuse !== undefined && answers) {
+      reuse.left = reuse.idle ?? { isOpen: true, close: () => world.open.delete(reuse.left) }
+      world.open.add(reuse.left)
+    }
+    return { outcome, reason: outcome, degraded: false, durationMs: afterMs }
+  }
+  const onObservation = (_id, { state }) => {
+    world.falls += Number(state === TargetState.down)
+  }
+  const prober = startProber(
+    {
+      name: 'ns1',
+      descriptors: 20_000,
+      random: () => 0.5,
+      now: clock.wallMs,
+      onStateChange() {},
+      onObservation,
+      ...options,
+    },
+    { clock, probe, askControl: async () => ++world.rounds > 0 },
+  )
+  prober.setTargets(targets, ['192.0.2.53:53'])
+  await clock.advance(20_000)
+  const list = { ids: targets.map(({ id }) => id) }
+  return Object.assign(world, {
+    prober,
+    /** Returns the new connections of that time. */
+    async pass(ms) {
+      world.connects = []
+      await clock.advance(ms)
+      return world.connects
+    },
+    /** Waits until the first `count` targets are down. */
+    async msUntilDown(count) {
+      let ms = 0
+      for (
+        ;
+        ms < 200_000 &&
+        prober
+          .states(list)
+          .subarray(0, count)
+          .some((state) => state !== TargetState.down);
+        ms += 100
+      )
+        await clock.advance(100)
+      return ms
+    },
+  })
+}
+
+/** Other test clocks search all timers for the next one, which takes minutes with a thousand targets. */
+function millisecondClock() {
+  const due = new Map()
+  let now = 0
+  const after = (ms, run) => {
+    const [at, timer] = [now + Math.max(1, Math.ceil(ms)), { run }]
+    due.set(at, (due.get(at) ?? new Set()).add(timer))
+    return () => due.get(at)?.delete(timer)
+  }
+  const every = (ms, run) => {
+    const repeat = () => {
+      cancel = after(ms, repeat)
+      run()
+    }
+    let cancel = after(ms, repeat)
+    return () => cancel()
+  }
+  const advance = async (ms) => {
+    for (const end = now + ms; now < end; ) {
+      for (const { run } of due.get(++now) ?? []) run()
+      if (due.delete(now)) await new Promise(setImmediate)
+    }
+  }
+  return { wallMs: () => now, monotonicMs: () => now, after, every, advance }
+}
