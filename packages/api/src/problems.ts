@@ -11,6 +11,7 @@ export const PROBLEMS = {
   host_left_out: 'Remove the name from the zone, or from the source that lists it.',
   server_lacks_endpoints: 'Upgrade that server.',
   endpoints_unconfirmed: 'Fix the check, or let a server or agent in another location reach the endpoints.',
+  prober_behind: 'Make its checks cheaper, or give it more of what it lacks. Until then it may find a dead site late.',
   checks_not_running: 'Fix the cause on that machine. Until then it does not vote on these targets.',
   clock_wrong: 'Fix NTP on that machine. Scheduled drains depend on its clock.',
   cut_off: "Check this server's network. The other servers decide until it is back.",

@@ -139,6 +139,7 @@ function calmHeadline({ sites, problems, overrides, config, now }: Summary): Hea
 /** Problems that affect no user yet, but belong in the heading. */
 const DOUBTS: Readonly<Record<string, string>> = {
   checks_not_running: 'some checks cannot run',
+  prober_behind: 'some checks run late',
   clock_wrong: 'a clock is wrong',
   service_drained: 'a drained site still gets traffic',
 }

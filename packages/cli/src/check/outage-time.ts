@@ -1,6 +1,7 @@
 import type { Configuration } from '@windrose/config'
 import { type Check, type CheckRule, FOLLOW_UP_MS, leavesOf, OVERDUE_MIN_MS, upForMs } from '@windrose/health'
 import { printSpan } from '@windrose/text'
+import { findSizeDoubt } from './probe-load.ts'
 
 /** How long users are sent to a site that has died without a sound, by the service and the check that take longest. */
 export interface OutageTime {
@@ -11,10 +12,18 @@ export interface OutageTime {
   readonly maxSeconds: number
   /** The TTL of the last answer with it. */
   readonly cachedSeconds: number
+  /** Present if the times may not hold at the size of the configuration: why. */
+  readonly doubt?: string
 }
 
 /** Undefined if no service has a check. */
-export function findOutageTime({ endpoints, joinRules, services, checks }: Configuration): OutageTime | undefined {
+export function findOutageTime({
+  endpoints,
+  joinRules,
+  services,
+  checks,
+  probeTargets,
+}: Configuration): OutageTime | undefined {
   const byName = new Map(checks.map((check) => [check.name, check]))
   const totalOf = ({ maxSeconds, cachedSeconds }: OutageTime): number => maxSeconds + cachedSeconds
   let slowest: OutageTime | undefined
@@ -32,7 +41,8 @@ export function findOutageTime({ endpoints, joinRules, services, checks }: Confi
     }
     if (slowest === undefined || totalOf(time) > totalOf(slowest)) slowest = time
   }
-  return slowest
+  const doubt = findSizeDoubt({ probeTargets, endpoints })
+  return slowest && { ...slowest, ...(doubt !== undefined && { doubt }) }
 }
 
 /** The check that takes an endpoint down when all of them begin to fail at once; undefined if none counts. */
@@ -53,7 +63,8 @@ function verdictMs(check: Check): readonly [min: number, max: number] {
   if (downAfterMs === undefined) {
     const stepMs = fastIntervalMs === undefined ? intervalMs : Math.max(fastIntervalMs, timeoutMs)
     const failingMs = (fall - 1) * stepMs + timeoutMs
-    return [failingMs, failingMs + intervalMs * (1 + jitter)]
+    // The silence of a kept connection is no failure.
+    return [failingMs, failingMs + intervalMs * (1 + jitter + Number(check.keepConnectionMs !== undefined))]
   }
   const followedMs = (fall - 1) * FOLLOW_UP_MS + timeoutMs
   // The verdict comes with a result, and follow-ups are a quarter of `down_after` apart.
@@ -69,6 +80,7 @@ export function printOutageTime(time: OutageTime | undefined, { endpoints, servi
   const unchecked = endpoints.find(({ rule }) => leavesOf(rule).every(({ observe }) => observe))
   const never = unchecked && `; in ${services[unchecked.service]!.name} an endpoint without checks stays for good`
   const { maxConcurrent, maxRate } = checks.find(({ name }) => name === check)!
+  const size = time.doubt === undefined ? '' : `\nthese times may not hold: ${time.doubt}`
   const longer = (maxConcurrent ?? maxRate) === undefined ? '' : ' (longer if max_concurrent or max_rate is reached)'
-  return `a dead site stays in the answers for ${min === max ? max : `${min} to ${max}`}${longer}, and in caches for up to ${cached} more (service ${service}, check ${check})${never ?? ''}`
+  return `a dead site stays in the answers for ${min === max ? max : `${min} to ${max}`}${longer}, and in caches for up to ${cached} more (service ${service}, check ${check})${never ?? ''}${size}`
 }

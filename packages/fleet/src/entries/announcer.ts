@@ -15,7 +15,7 @@ import type { ServerBody } from './server-body.ts'
 
 type Listeners = Pick<Replicator, 'publish' | 'publishPart' | 'received'>
 type About = Pick<FleetOptions, 'self' | 'version' | 'commit' | 'queryRates'>
-type OwnStates = Pick<Prober, 'isCut' | 'states' | 'detail' | 'revision'> & DoubtingProber
+type OwnStates = Pick<Prober, 'isCut' | 'states' | 'detail' | 'revision' | 'stats'> & DoubtingProber
 
 /** Sends this server's check results and the digest of its verdicts to the others. */
 export class Announcer {

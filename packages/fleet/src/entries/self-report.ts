@@ -3,15 +3,19 @@ import type { ServerBody } from './server-body.ts'
 
 /** What servers and agents report about themselves in each beat, so that others notice a wrong clock and checks that cannot run. */
 export class SelfReport {
-  readonly #prober: Pick<Prober, 'detail' | 'revision'>
+  readonly #prober: Pick<Prober, 'detail' | 'revision' | 'stats'>
   #counted: { readonly revision: number; readonly nextAt: number; readonly blind: ServerBody['blind'] } | undefined
 
-  constructor(prober: Pick<Prober, 'detail' | 'revision'>) {
+  constructor(prober: Pick<Prober, 'detail' | 'revision' | 'stats'>) {
     this.#prober = prober
   }
 
   /** `targets` are those of the prober that may lack a state. `now` is in milliseconds of LivedClock, `timeMs` in epoch milliseconds. */
-  make(targets: Iterable<{ readonly id: string }>, now: number, timeMs: number): Pick<ServerBody, 'time' | 'blind'> {
+  make(
+    targets: Iterable<{ readonly id: string }>,
+    now: number,
+    timeMs: number,
+  ): Pick<ServerBody, 'time' | 'blind' | 'behind'> {
     const { revision } = this.#prober
     if (this.#counted === undefined || (this.#counted.revision !== revision && now >= this.#counted.nextAt)) {
       const details = Array.from(targets, ({ id }) => this.#prober.detail(id))
@@ -20,7 +24,12 @@ export class SelfReport {
       this.#counted = { revision, nextAt, blind: blind[0] && { count: blind.length, reason: blind[0].reason } }
     }
     const { blind } = this.#counted
-    return { time: Math.round(timeMs / CLOCK_STEP_MS) * CLOCK_STEP_MS, ...(blind && { blind }) }
+    const { behind } = this.#prober.stats()
+    return {
+      time: Math.round(timeMs / CLOCK_STEP_MS) * CLOCK_STEP_MS,
+      ...(blind && { blind }),
+      ...(behind && { behind }),
+    }
   }
 }
 

@@ -1,3 +1,4 @@
+import type { Behind } from '@windrose/agent'
 import { printableText } from '@windrose/text'
 import * as z from 'zod'
 import type { SiteFlow } from '../capacity/step-capacity.ts'
@@ -25,7 +26,7 @@ export interface Denial {
   readonly user: string
 }
 
-/** The body of a beat of a server. An agent sends only the first fields, up to `blind`. */
+/** The body of a beat of a server. An agent sends only the first fields, up to `behind`. */
 export interface ServerBody {
   /** The process was stopped on purpose, so it is not reported as lost. */
   readonly left?: boolean
@@ -45,6 +46,8 @@ export interface ServerBody {
   readonly time?: number | undefined
   /** Absent if it can run all its checks. */
   readonly blind?: BlindChecks | undefined
+  /** Absent if its probes are on time. Version 0.3.0 does not send it. */
+  readonly behind?: Behind | undefined
   /** For how many milliseconds it has run without a pause or a cut. */
   readonly steady?: number
   readonly revision: string
@@ -90,6 +93,14 @@ const SERVER_BODY = z.object({
   denied: ifValid(z.array(z.object({ store: TEXT, user: z.string().regex(PLAIN_USER).catch('USER') })).max(STORES_MAX)),
   time: ifValid(TIME),
   blind: ifValid(z.object({ count: z.number().positive(), reason: TEXT })),
+  behind: ifValid(
+    z.object({
+      check: TEXT,
+      intervalMs: AMOUNT,
+      realIntervalMs: AMOUNT,
+      lacks: z.enum(['cpu', 'descriptors']).catch('cpu'),
+    }),
+  ),
   steady: FIGURE,
   revision: TEXT,
   bareRevision: ifValid(z.string().min(1)),

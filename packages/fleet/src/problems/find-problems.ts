@@ -10,6 +10,7 @@ import type { Peer } from '../verdicts/peers.ts'
 import type { Verdicts } from '../verdicts/verdicts.ts'
 import { findBlindPeers, findUnconfirmed } from './blind-spots.ts'
 import { findDifferences, findFleetProblems, findFullSites } from './fleet-problems.ts'
+import { findLateProbers } from './late-probers.ts'
 import type { FoundProblem, ProblemClock } from './problems.ts'
 
 interface FleetState {
@@ -52,6 +53,7 @@ export function findProblems(
     }),
     ['endpoints_unconfirmed', unconfirmed],
     ['checks_not_running', findBlindPeers(own.blind, peers)],
+    ['prober_behind', findLateProbers(own.behind, peers)],
     ['clock_wrong', findWrongClocks(peers, clock.timeMs(), notBefore)],
     ['site_full', findFullSites(fleet.capacity.sites(endpointIndex))],
     ['servers_differ', findDifferences(own, peers)],

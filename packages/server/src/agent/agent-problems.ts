@@ -1,5 +1,5 @@
 import type { ProblemKind } from '@windrose/api'
-import { blindProblem, type FoundProblem } from '@windrose/fleet'
+import { behindProblem, blindProblem, type FoundProblem } from '@windrose/fleet'
 import { SILENCE_MS } from '@windrose/health'
 import type { Store } from '@windrose/store'
 
@@ -8,6 +8,7 @@ interface AgentSituation {
   readonly isCut: boolean
   /** Whether a server has published checks. */
   readonly hasChecks: boolean
+  readonly behind?: Parameters<typeof behindProblem>[2]
   readonly blind: Parameters<typeof blindProblem>[2]
   readonly namespace: string
   /** Milliseconds of LivedClock. */
@@ -24,6 +25,7 @@ export function findAgentProblems(situation: AgentSituation): ReadonlyMap<Proble
   return new Map<ProblemKind, readonly FoundProblem[]>([
     ['cut_off', isCut ? [warn('', 'cut off: no control server answers; not voting')] : []],
     ['checks_not_running', blindProblem('this agent', '', situation.blind)],
+    ['prober_behind', behindProblem('this agent', '', situation.behind)],
     ['stores_lost', lost.map(({ label, link }) => warn(label, `store ${label} lost, ${left}: ${link.reason}`))],
     [
       'store_refuses',

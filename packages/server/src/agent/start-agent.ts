@@ -90,7 +90,15 @@ export function startAgent(setup: AgentSetup): Agent {
     const { blind, lists } = loop
     const now = clock.monotonicMs()
     problems.setAll(
-      findAgentProblems({ stores, isCut: prober.isCut, blind, hasChecks: lists !== undefined, namespace, now }),
+      findAgentProblems({
+        stores,
+        isCut: prober.isCut,
+        blind,
+        behind: prober.stats().behind,
+        hasChecks: lists !== undefined,
+        namespace,
+        now,
+      }),
     )
     if (++beats % SAVE_BEATS === 0) void save()
   }

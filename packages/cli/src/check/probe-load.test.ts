@@ -1,0 +1,12 @@
+import { findSizeDoubt } from './probe-load.ts'
+
+test.each([
+  [240, { type: 'https' }, undefined],
+  [3000, { type: 'https' }, expect.stringContaining('about 300 % of one core')],
+  [3000, { type: 'https', keepConnectionMs: 600_000 }, undefined],
+  [4500, { type: 'http' }, expect.stringContaining('a site has 1,500 targets')],
+])('check says whether its times hold for %i endpoints at three sites with %j', (count, keys, doubt) => {
+  const endpoints = Array.from({ length: count }, (_, i) => ({ site: i % 3, targets: [`${i}`] }))
+  const probeTargets = endpoints.map(() => ({ check: { intervalMs: 5000, ...keys } }))
+  expect(findSizeDoubt({ probeTargets, endpoints })).toEqual(doubt)
+})

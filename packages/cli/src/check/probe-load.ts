@@ -1,0 +1,34 @@
+import type { Configuration } from '@windrose/config'
+import { RENEWALS_PER_SECOND, usesTls } from '@windrose/health'
+import { groupBy, maxOf } from '@windrose/system'
+import { printNumber } from '@windrose/text'
+
+/** Why a dead site may stay for longer than its checks say, at the size of this configuration. The costs are from bench/LARGE-SITES.md. */
+export function findSizeDoubt({
+  probeTargets,
+  endpoints,
+}: Pick<Configuration, 'probeTargets' | 'endpoints'>): string | undefined {
+  let [cores, renewals] = [0, 0]
+  for (const { check } of probeTargets.filter((one) => one.check.type !== 'push')) {
+    const isKept = check.keepConnectionMs !== undefined
+    cores +=
+      (isKept ? KEPT_MS : usesTls(check) || check.type === 'command' ? HANDSHAKE_MS : PLAIN_MS) / check.intervalMs
+    if (isKept && usesTls(check)) renewals += 1000 / check.intervalMs
+  }
+  cores += (Math.min(renewals, RENEWALS_PER_SECOND) * HANDSHAKE_MS) / 1000
+  if (cores > CORES_MAX)
+    return `the checks need about ${Math.round(cores * 10) * 10} % of one core; add keep_connection to checks with TLS, or lengthen their intervals`
+  const sites = [...groupBy(endpoints, ({ site }) => `${site}`).values()]
+  const largest = maxOf(sites.map((own) => new Set(own.flatMap(({ targets }) => targets)).size))
+  return largest > SITE_MAX
+    ? `a site has ${printNumber(largest)} targets, and each thousand takes a few seconds more`
+    : undefined
+}
+
+/** The processor time of one probe. */
+const HANDSHAKE_MS = 5
+const PLAIN_MS = 0.5
+const KEPT_MS = 0.3
+/** A failure needs the rest. */
+const CORES_MAX = 0.5
+const SITE_MAX = 1000

@@ -1,0 +1,24 @@
+import { readServerBody } from '../entries/server-body.ts'
+import { findLateProbers } from './late-probers.ts'
+
+const BEHIND = { check: 'web', intervalMs: 5000, realIntervalMs: 18_000, lacks: 'cpu' }
+const agent = (name, behind, isAlive = true) => ({
+  kind: 'agent',
+  vantage: 'ams',
+  name,
+  isAlive,
+  body: readServerBody({ behind }),
+})
+
+test('each living prober that falls behind is named, with its real interval and a remedy', () => {
+  const peers = [
+    agent('a1', { ...BEHIND, lacks: 'descriptors' }),
+    agent('a2'),
+    agent('a3', { check: 1 }),
+    agent('a4', BEHIND, false),
+  ]
+  expect(findLateProbers(BEHIND, peers).map(({ message }) => message)).toEqual([
+    expect.stringMatching(/^this server runs the check web every 18 s instead of every 5 s: .*keep_connection/),
+    expect.stringMatching(/^agent ams\/a1 runs .*LimitNOFILE/),
+  ])
+})

@@ -1,0 +1,29 @@
+import type { Behind } from '@windrose/agent'
+import { printSpan } from '@windrose/text'
+import { isVoting, type Peer } from '../verdicts/peers.ts'
+import type { FoundProblem } from './problems.ts'
+
+/** The problem of a server or agent that probes less often than it should. `who` names it. */
+export function behindProblem(who: string, subject: string, behind: Behind | undefined): readonly FoundProblem[] {
+  if (behind === undefined) return []
+  const { check, intervalMs, realIntervalMs, lacks } = behind
+  const message = `${who} runs the check ${check} every ${printSpan(realIntervalMs)} instead of every ${printSpan(intervalMs)}: ${REMEDIES[lacks]}`
+  return [{ level: 'warn', subject, message, afterMs: BEHIND_MS }]
+}
+
+export function findLateProbers(own: Behind | undefined, peers: readonly Peer[]): readonly FoundProblem[] {
+  const others = peers
+    .filter(isVoting)
+    .flatMap(({ kind, vantage, name, body }) =>
+      behindProblem(`${kind} ${vantage}/${name}`, `${vantage}/${name}`, body.behind),
+    )
+  return [...behindProblem('this server', '', own), ...others]
+}
+
+const REMEDIES: Readonly<Record<Behind['lacks'], string>> = {
+  cpu: 'it lacks processor time; add keep_connection to checks with TLS, or lengthen the interval',
+  descriptors: 'it lacks file descriptors; raise their limit (LimitNOFILE= in systemd)',
+}
+
+/** Longer than one measurement, so that a single pause is not reported. */
+const BEHIND_MS = 20_000
