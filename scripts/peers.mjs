@@ -24,6 +24,7 @@ export const PEERS = {
 
 /** What `npm run test:peers` needs beyond these. */
 export const HEAVY_PEERS = {
+  apache2: 'apache2-bin',
   bird: 'bird2',
   busybox: 'busybox',
   // The plugin brings certbot with it.

@@ -49,10 +49,10 @@ export class TestFleet {
   }
 
   /** Starts an agent. The caller stops it. */
-  startAgent(vantage: string, stores: readonly RedisServer[] = this.stores): Running {
+  startAgent(vantage: string, stores: readonly RedisServer[] = this.stores, program: string = WINDROSE): Running {
     const writer = agent(vantage)
     return new Running(process.execPath, [
-      ...[WINDROSE, 'agent', '--vantage', vantage, '--name', writer.name, '--state-dir', this.#fileOf(writer, 'state')],
+      ...[program, 'agent', '--vantage', vantage, '--name', writer.name, '--state-dir', this.#fileOf(writer, 'state')],
       ...stores.flatMap(({ url }) => ['--store', url]),
       ...['--username', userOf(writer), '--password-file', this.#fileOf(writer, 'password')],
       ...['--keys', join(this.#folder, 'fleet.yaml'), '--signing-key', this.#fileOf(writer, 'key')],
