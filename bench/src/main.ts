@@ -20,7 +20,7 @@ const PROGRESS = fileURLToPath(new URL('progress.json', import.meta.url))
 const USAGE = `Usage: npm run bench [-- OPTIONS]
 
 Measures windrose beside gdnsd, Knot and PowerDNS, on this machine, in network namespaces of its own. About an hour.
-The suites outage, xdp and flood need root, and kubernetes needs kube-apiserver and etcd on the PATH.
+The suites outage, large, xdp and flood need root, and kubernetes needs kube-apiserver and etcd on the PATH.
 
   --only SUITE,...   only these: ${[...SUITES.keys()].join(', ')}
   --rounds N         rounds of each comparison (15)

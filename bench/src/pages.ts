@@ -2,6 +2,7 @@ import { daySection } from './capacity/day-section.ts'
 import { agentCapacity } from './health/agent-capacity.ts'
 import { fleetSize } from './health/fleet-size.ts'
 import { watching } from './health/watching.ts'
+import { largeSites } from './large-site/large-sites.ts'
 import { gdnsd } from './peers/gdnsd.ts'
 import { knot } from './peers/knot.ts'
 import { powerdns } from './peers/powerdns.ts'
@@ -88,6 +89,18 @@ export const PAGES: readonly Page[] = [
       pool: { run: poolSize, skipsDatabase },
       decisions: { run: decisions },
       soak: { run: soak },
+    },
+  },
+  {
+    file: 'LARGE-SITES.md',
+    title: 'Large sites',
+    suites: {
+      large: {
+        run: largeSites,
+        programs: [debian('haproxy'), debian('nginx', 'nginx-light'), debian('nft', 'nftables'), debian('openssl')],
+        needsRoot: true,
+        skipsDatabase,
+      },
     },
   },
   {

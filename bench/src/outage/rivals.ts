@@ -1,9 +1,9 @@
-import { execFileSync, spawn } from 'node:child_process'
-import { mkdirSync, readFileSync, writeFileSync } from 'node:fs'
+import { spawn } from 'node:child_process'
+import { mkdirSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { RedisProcess } from '../health/redis-process.ts'
 import { type Command, endProcess, startPeer } from '../peers/peer.ts'
-import { COMMAND, serveCommand, writeConfiguration } from '../peers/windrose.ts'
+import { COMMAND, checkOfInit, serveCommand, writeConfiguration } from '../peers/windrose.ts'
 import { takePort } from '../suites/bench.ts'
 import { WORLD, ZONE } from '../world/world.ts'
 import { ORIGIN_PORT, SITES, SPARE } from './origins.ts'
@@ -35,7 +35,9 @@ export class Rivals {
   async windrose(title: string, path: string, edit: (check: string) => string = String): Promise<Rival> {
     const stores = await Promise.all([RedisProcess.start(), RedisProcess.start()])
     for (const store of stores) this.#stops.push(() => store.stop())
-    const yaml = windroseSettings(edit(this.#checkOfInit(path)))
+    const yaml = windroseSettings(
+      edit(checkOfInit(join(this.#folder, `init-${takePort()}`), `http://${ZONE}:${ORIGIN_PORT}${path}`)),
+    )
     const ports: number[] = []
     for (const name of ['a', 'b']) {
       const health = JSON.stringify({ control: [], stores: stores.map(({ url }) => url), name, vantage: name })
@@ -95,14 +97,6 @@ plugins => { metafo => { resources => { ${resources.join('\n')} } } }\n`,
 
   async stop(): Promise<void> {
     for (const stop of this.#stops.reverse()) await stop()
-  }
-
-  #checkOfInit(path: string): string {
-    const folder = join(this.#folder, `init-${takePort()}`)
-    const answers = ['--zone', ZONE, '--site', 'fra=192.0.2.1', '--site', 'iad=192.0.2.2']
-    const url = `http://${ZONE}:${ORIGIN_PORT}${path}`
-    execFileSync(process.execPath, [COMMAND, 'init', '--dir', folder, ...answers, '--check', url], { stdio: 'pipe' })
-    return /^ {2}web: (\{ type: .*\})$/m.exec(readFileSync(join(folder, 'windrose.yaml'), 'utf8'))![1]!
   }
 
   async #behindResolver(rival: Omit<Rival, 'resolverPort'>): Promise<Rival> {

@@ -1,4 +1,5 @@
-import { mkdirSync, writeFileSync } from 'node:fs'
+import { execFileSync } from 'node:child_process'
+import { mkdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { SERVER_DEVICE, VETH_NETWORK } from '../network/veth-pair.ts'
@@ -100,4 +101,11 @@ state_dir: state
   mkdirSync(folder, { recursive: true })
   writeFileSync(join(folder, 'zone'), zone)
   writeFileSync(join(folder, 'windrose.yaml'), `${settings}${yaml}`)
+}
+
+/** The check that `init` writes for a URL, as YAML. `folder` must not exist. */
+export function checkOfInit(folder: string, url: string, command: string = COMMAND): string {
+  const answers = ['--zone', ZONE, '--site', 'fra=192.0.2.1', '--site', 'iad=192.0.2.2']
+  execFileSync(process.execPath, [command, 'init', '--dir', folder, ...answers, '--check', url], { stdio: 'pipe' })
+  return /^ {2}web: (\{ type: .*\})$/m.exec(readFileSync(join(folder, 'windrose.yaml'), 'utf8'))![1]!
 }

@@ -1,0 +1,77 @@
+import { type ChildProcess, execFile, execFileSync, spawn } from 'node:child_process'
+import { mkdirSync, statSync, writeFileSync } from 'node:fs'
+import { join } from 'node:path'
+import { promisify } from 'node:util'
+import { WITH_SBIN } from '../network/own-network.ts'
+import { endProcess } from '../peers/peer.ts'
+import { ZONE } from '../world/world.ts'
+
+/** Each service has a pool of ten endpoints at each of three sites, and prefers the first. */
+export interface Size {
+  readonly services: number
+  readonly scheme: 'http' | 'https'
+}
+
+export const SITES: readonly number[] = [1, 2, 3]
+const POOL = 10
+
+export function countEndpoints({ services }: Size): number {
+  return services * SITES.length * POOL
+}
+
+export function addressesOf(site: number, service: number): readonly string[] {
+  return Array.from({ length: POOL }, (_, i) => service * POOL + i).map((n) => `127.${site}.${n >> 7}.${(n & 127) + 1}`)
+}
+
+const RULES = { silent: 'drop', closed: 'tcp flags == syn drop' } as const
+/** `closed`: it takes no new connections, and serves the old ones. */
+export type SiteFailure = keyof typeof RULES
+
+/** One nginx stands for all endpoints. It listens on all addresses of the benchmark's own network namespace. */
+export class Estate {
+  /** Has the certificate, `origin.crt`. */
+  readonly folder: string
+  readonly #nginx: ChildProcess
+
+  constructor(folder: string, core: string) {
+    this.folder = folder
+    mkdirSync(folder)
+    const request = `req -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -days 90 -subj /CN=${ZONE} -addext subjectAltName=DNS:${ZONE}`
+    execFileSync('openssl', [...request.split(' '), '-keyout', 'origin.key', '-out', 'origin.crt'], {
+      cwd: folder,
+      stdio: 'ignore',
+    })
+    writeFileSync(
+      join(folder, 'nginx.conf'),
+      `daemon off; master_process off; pid nginx.pid; events { worker_connections 16000; }
+http { log_format one x; access_log probes.log one; server {
+  listen 80 backlog=4096; listen 443 ssl backlog=4096; ssl_protocols TLSv1.2 TLSv1.3;
+  ssl_certificate origin.crt; ssl_certificate_key origin.key; location / { return 200 ok; } } }`,
+    )
+    this.#nginx = spawn('taskset', ['-c', core, 'nginx', '-p', folder, '-e', 'error.log', '-c', 'nginx.conf'], {
+      env: WITH_SBIN,
+      stdio: 'ignore',
+    })
+  }
+
+  /** The number of requests so far. Each has a line of two bytes. */
+  get probes(): number {
+    return (statSync(join(this.folder, 'probes.log'), { throwIfNoEntry: false })?.size ?? 0) / 2
+  }
+
+  /** Lets the first site fail while `watch` runs. */
+  async fail<T>(failure: SiteFailure, watch: () => Promise<T>): Promise<T> {
+    await nft(
+      `table ip estate { chain input { type filter hook input priority 0; ip daddr 127.1.0.0/16 ${RULES[failure]}; }; }`,
+    )
+    return watch().finally(() => nft('delete table ip estate'))
+  }
+
+  stop(): Promise<void> {
+    return endProcess(this.#nginx)
+  }
+}
+
+async function nft(rules: string): Promise<void> {
+  await promisify(execFile)('nft', [rules], { env: WITH_SBIN })
+}
