@@ -7,17 +7,17 @@ const LIST = listTargets(['a'])
 const INDEX = { list: LIST, targets: [{ id: 'a', check: { intervalMs: 2000, timeoutMs: 500, rise: 4 } }] }
 const DOWN = packedStates(LIST, Uint8Array.of(TargetState.down))
 
-/** This server sees the target up. Returns a function that takes the latest beat of a peer, and says whether its "down" counts. */
+/** Returns a function that takes the latest beat of a peer, and says whether its "down" counts. */
 function openFleet() {
   const received = new Map()
   const [peers, returning] = [new Peers(() => received), new ReturningPeers()]
   peers.setList(LIST, LIST)
-  return (now, receivedAt, words = DOWN) => {
+  return (now, receivedAt, words = DOWN, own = TargetState.up) => {
     const writer = { key: 'server:ams/ns1', kind: 'server', vantage: 'ams', name: 'ns1', start: 1 }
     received.set(writer.key, { ...writer, receivedAt, body: { words }, parts: new Map(), versions: new Map() })
     const all = peers.all(now)
     returning.see(all, INDEX, now)
-    const [peer] = returning.withhold([...all, { states: Uint8Array.of(TargetState.up) }], INDEX)
+    const [peer] = returning.withhold([...all, { states: Uint8Array.of(own) }], INDEX)
     return peer.states[0] === TargetState.down
   }
 }
@@ -40,4 +40,9 @@ test('the votes of a returning peer stay the same row until a vote changes, so t
   const rowBeside = (own) => returning.withhold([peer, { states: Uint8Array.of(own) }], INDEX)[0].states
   expect(rowBeside(TargetState.up)).toBe(rowBeside(TargetState.up))
   expect([...rowBeside(TargetState.up), ...rowBeside(TargetState.down)]).toEqual([TargetState.none, TargetState.down])
+})
+
+test('a failure of a returning peer that this server has seen too still counts while the target recovers', () => {
+  const counts = openFleet()
+  expect([counts(60_000, 60_000, DOWN, TargetState.down), counts(68_000, 68_000)]).toEqual([true, true])
 })

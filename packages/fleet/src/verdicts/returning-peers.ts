@@ -66,22 +66,21 @@ export class ReturningPeers {
     const rows = voters.map(({ states }) => states)
     // Rows that stay the same objects are not counted again. Outdated failures are only ever removed, so their number shows a change.
     const inputs = [list, ...rows, ...outdated, ...outdated.map((failures) => failures?.size)]
-    const counting = COUNTING.of(this, inputs, () =>
-      outdated.map((failures, i) => withoutOutdated(rows, i, failures, list)),
-    )
+    const counting = COUNTING.of(this, inputs, () => rows.map((_, i) => withoutOutdated(rows, i, outdated, list)))
     return voters.map((voter, i) => ({ ...voter, states: counting[i]! }))
   }
 }
 
 const COUNTING = new LastResult<readonly Uint8Array[]>()
 
-/** The votes of one voter that count. It also removes the targets that have risen from `outdated`. */
+/** The votes of one voter that count. It also forgets its outdated failures that have risen, or that the others confirm. */
 function withoutOutdated(
   rows: readonly Uint8Array[],
   voter: number,
-  outdated: Presence['outdated'] | undefined,
+  all: readonly (Presence['outdated'] | undefined)[],
   list: TargetIds,
 ): Uint8Array {
+  const outdated = all[voter]
   if (!outdated?.size) return rows[voter]!
   const [states, positions] = [rows[voter]!.slice(), positionsIn(list)]
   for (const id of outdated.keys()) {
@@ -89,6 +88,8 @@ function withoutOutdated(
     if (i === undefined) continue
     if (states[i] === TargetState.up) outdated.delete(id)
     else if (rows.some((row, other) => other !== voter && isUpState(row[i]!))) states[i] = TargetState.none
+    // To withhold a true failure later would bring a recovering target back early, and take it out again when the time is over.
+    else if (rows.some((row, other) => row[i] === TargetState.down && !all[other]?.has(id))) outdated.delete(id)
   }
   return states
 }
