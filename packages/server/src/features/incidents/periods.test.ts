@@ -30,11 +30,17 @@ test('a pool that keeps failing keeps its longest outages, and counts the others
   expect([outages.length, periodsLeftOut, outages.at(-1).seenAt]).toEqual([20, 10, 25_000])
 })
 
+const lose = (at, clients, groups) => [at, { unserved: [{ clients, groups, began: { earliest: at - 5, latest: at } }] }]
+
+test('the period of some clients goes on while more lose their addresses and get them back', () => {
+  const { unserved } = play(lose(10, 'in EU', ['eu']), lose(60, 'all', ['eu', 'us']), lose(90, 'in EU', ['eu']))
+  expect(unserved.map(({ clients, ended }) => [clients, ended?.latest])).toEqual([
+    ['in EU', undefined],
+    ['all', 90],
+  ])
+})
+
 test('families that lose their addresses together are one period, and those that do so in turn are two', () => {
-  const lose = (at, clients, groups) => [
-    at,
-    { unserved: [{ clients, groups, began: { earliest: at - 5, latest: at } }] },
-  ]
   const clientsOf = (at) =>
     play(lose(10, 'web over IPv6', ['6']), lose(at, 'web', ['4', '6'])).unserved.map(({ clients }) => clients)
   expect([clientsOf(12), clientsOf(60)]).toEqual([['web'], ['web over IPv6', 'web']])

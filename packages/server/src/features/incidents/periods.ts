@@ -114,6 +114,7 @@ type Unserved = NonNullable<Periods['unserved']>
 function followUnserved(known: Unserved, { at, pool, recoveryOf }: PeriodInputs): Unserved {
   const present = pool?.unserved ?? []
   const fresh = present.filter(({ clients }) => !known.some((one) => isOngoing(one) && one.clients === clients))
+  const lasting = new Set(present.flatMap(({ groups }) => groups))
   const kept = known.flatMap((one) => {
     if (!isOngoing(one) || present.some(({ clients }) => clients === one.clients)) return one
     // The families and fences of a site that dies get their verdicts one after the other: that is one event.
@@ -121,7 +122,8 @@ function followUnserved(known: Unserved, { at, pool, recoveryOf }: PeriodInputs)
       ({ groups, began }) =>
         one.groups.every((key) => groups.includes(key)) && (began.earliest ?? at) <= one.began.latest!,
     )
-    return isPart ? [] : end(one, recoveryOf('service'))
+    if (isPart) return []
+    return one.groups.every((key) => lasting.has(key)) ? one : end(one, recoveryOf('service'))
   })
   return [...kept, ...fresh.map((one) => ({ ...one, seenAt: at }))]
 }

@@ -57,6 +57,11 @@ test('bounds cover both servers if they disagree', () => {
   expect(began).toEqual([0, 42])
 })
 
+test('a short outage is listed once, although one server has seen its end before another its start', () => {
+  const early = recordAt('ns2', { began: [0, 1], left: 1, ended: [2, 3] })
+  expect(timesOf(reportOf(early, recordAt('ns3', { began: [1, 4], left: 4, ended: [5, 6] })))).toHaveLength(1)
+})
+
 test('an action that several servers have seen is listed once', () => {
   const drain = (second) => ({ at: at(second), by: 'alice', text: 'drain' })
   const report = reportOf(

@@ -20,9 +20,11 @@ export interface JoinedPeriod<One extends Period> {
 /** Joins the periods of several servers that are the same event. A server that has missed a part of it has wide bounds there. */
 export function joinPeriods<One extends Period>(periods: readonly Witnessed<One>[]): readonly JoinedPeriod<One>[] {
   const spanOf = ({ began, seenAt, ended, recordedUntil }: Witnessed<One>): [number, number] => {
-    if (ended === undefined) return [began.latest!, recordedUntil]
+    // One server may see the end of a short period before another sees its start.
+    const from = Math.max(began.earliest ?? began.latest!, began.latest! - APART_MS)
+    if (ended === undefined) return [from, recordedUntil]
     // A server that returns after hours knows only that the end was some time before.
-    return [began.latest!, Math.max(seenAt, ended.earliest === began.latest ? seenAt : ended.latest!)]
+    return [from, Math.max(seenAt, ended.earliest === began.latest ? seenAt : ended.latest!)]
   }
   return groupOverlapping(periods, spanOf).map((seen) => {
     const byServer = [...groupBy(seen, ({ server }) => server).values()]
@@ -33,6 +35,8 @@ export function joinPeriods<One extends Period>(periods: readonly Witnessed<One>
     }
   })
 }
+
+const APART_MS = 5000
 
 function endOf(periods: readonly Witnessed<Period>[]): Bounds | null {
   const ends = periods.flatMap(({ ended }) => ended ?? [])
