@@ -1,5 +1,6 @@
 import type { Fleet, FleetProblem } from '@windrose/fleet'
 import { SILENCE_MS, TargetState } from '@windrose/health'
+import { minOf } from '@windrose/system'
 import { type Evidence, endpointsOf, findEvidence, findIsolatedPlaces } from '../incidents/evidence.ts'
 import { type Incident, incidentId } from '../incidents/incident.ts'
 import type { Harm } from './harms.ts'
@@ -119,6 +120,8 @@ export class AlertWatch {
     if (endpoints.some(({ id }) => fleet.verdicts.memoryOf(id).verdict === TargetState.down))
       return findEvidence(fleet, part)
     if (endpoints.length > 0 && news.every(({ kind }) => kind !== 'no_address')) return undefined
+    const seenAt = minOf(part.services.flatMap(({ outages }) => outages?.at(-1)?.seenAt ?? []))
+    if (Math.abs(fleet.clock.timeMs() - seenAt) < UNDO_MS) return undefined
     // Dead endpoints may leave their source before the notice is due. If healthy ones have left, another server may have a newer list.
     return this.#evidence.get(incident.id) ?? { seenFrom: findIsolatedPlaces(fleet), isDisputed: true }
   }
@@ -164,6 +167,8 @@ export class AlertWatch {
   }
 }
 
+/** A rollout that has removed the last healthy endpoints is usually undone by then. */
+const UNDO_MS = 15_000
 /** Another server may find a problem before this one does. */
 const AGREE_MS = 30_000
 

@@ -67,6 +67,10 @@ test('a notice of a minority of the places names them, and claims nothing about 
   )
 })
 
+test('the end of one incident does not begin with the bad news of another', () => {
+  expect(compose(ENDED, 'shop has no healthy address.').text).toMatch(/^Resolved: .* shop has no healthy address\.$/)
+})
+
 test('Slack gets an escaped text with a link', () => {
   expect(printForSlack(DOWN)).toEqual({
     text: expect.stringMatching(/status 500 &lt;b&gt;; .* <https:\/\/.*#now\|windrose>$/),

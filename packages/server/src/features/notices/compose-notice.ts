@@ -49,19 +49,23 @@ export function composeNotice(alert: Omit<Alert, 'canConfirm'>, context: NoticeC
   const what = TEXTS[kind][status]({ incident: alert.incident, subject, titleOf, harms: told })
   const label = status === 'up' ? 'Resolved' : news.length > 0 ? 'New' : 'Ongoing'
   const doubt = seenFrom.length > 0 ? `, seen from ${seenFrom.join(', ')} only` : ''
-  const text = [...headingOf(kind, status, context), `${label}${doubt}: ${what}.`, ...describeFlapping(told)].join(' ')
+  const text = [...withHeading(`${label}${doubt}: ${what}.`, kind, status, context), ...describeFlapping(told)].join(
+    ' ',
+  )
   return { status, kind, subject, seenFrom, update, text, link, harms: kind === 'site_down' ? harms : [], incident }
 }
 
-/** Good news must not begin a page, and a minority of the places cannot give it for all users. */
-function headingOf(
+/** Good news must not begin a page, nor bad news an end. A minority of the places cannot give good news for all users. */
+function withHeading(
+  change: string,
   kind: AlertKind,
   status: Notice['status'],
   { headline, seenFrom }: NoticeContext,
 ): readonly string[] {
-  if (kind === 'cut_off') return []
+  if (kind === 'cut_off') return [change]
   const { isHurt, heading } = headline()
-  return isHurt || (status === 'up' && seenFrom.length === 0) ? [heading] : []
+  if (isHurt) return status === 'up' ? [change, heading] : [heading, change]
+  return status === 'up' && seenFrom.length === 0 ? [heading, change] : [change]
 }
 
 /** Lists each pool and each set of clients once. */

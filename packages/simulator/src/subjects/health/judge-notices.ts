@@ -190,7 +190,9 @@ function findKept({ harms, subject }: Notice, status: StatusBody | undefined): s
         one.verdict === 'up' &&
         Date.parse(status.now) - Date.parse(one.since ?? '') > EVERY_MS,
     ) === true
-  return harms.every(isKept) ? 'each of these services has an endpoint up there' : undefined
+  return harms.every((harm) => !harm.clients.includes(' over IPv') && isKept(harm))
+    ? 'each of these services has an endpoint up there'
+    : undefined
 }
 
 /** Why a notice should not have been sent, true or not. `before` are the earlier ones of its topic. */
