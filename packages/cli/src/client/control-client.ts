@@ -201,10 +201,12 @@ export class ControlClient {
     return new Promise((resolve, reject) => {
       const sent = (url.protocol === 'https:' ? https : http).request(
         url,
-        { method, headers, signal, ...trust },
+        { method, headers, signal, timeout: TIMEOUT_MS, ...trust },
         resolve,
       )
       sent.once('error', reject)
+      // A request may take minutes, but a server that is there takes the connection at once.
+      sent.once('timeout', () => sent.socket?.connecting && sent.destroy(new Error('ETIMEDOUT')))
       sent.end(body === undefined ? undefined : JSON.stringify(body))
     })
   }
