@@ -68,7 +68,10 @@ export class Reporter {
 
   /** Whether the latest results contradict the state of a target. */
   isInTransition(id: string): boolean {
-    const { riseFall = UNSEEN, address = '' } = this.#tracked.get(id) ?? {}
+    const tracked = this.#tracked.get(id)
+    const { riseFall = UNSEEN, address = '' } = tracked ?? {}
+    // A control server has answered too late, so the verdict waits for one more failure.
+    if (tracked?.shown === TargetState.failing && this.#isDoubted(tracked)) return true
     // After a start, a target that was up has no state until it answers or has failed `fall` times.
     return (
       isInTransition(riseFall) ||

@@ -15,7 +15,8 @@ import { tlsRequestOf } from './tls/connection.ts'
 
 /**
  * Probes a target once, at exactly its address. Never rejects, and takes no longer than the check's timeout,
- * not counting pauses of the process and the reading of its files. If `signal` aborts, the result is inconclusive.
+ * not counting pauses of the process, the reading of its files, and the wait for the turn of its handshake.
+ * If `signal` aborts, the result is inconclusive.
  */
 export async function probe(
   target: ProbeTarget,
@@ -37,7 +38,7 @@ export async function probe(
 
 async function begin(
   attempt: Attempt,
-  { address: name, family, connectTo }: ProbeTarget,
+  { address: name, family, connectTo, site }: ProbeTarget,
   check: ProbedCheck,
   surroundings: ProbeSurroundings,
   { onConnect, reuse }: ProbeHooks,
@@ -54,7 +55,7 @@ async function begin(
   if ('failure' in resolved) attempt.fail(resolved.failure)
   else if ('ownTrouble' in resolved) attempt.giveUp(resolved.ownTrouble)
   else if (!attempt.isOver)
-    await ask({ attempt, address: resolved.address, name, surroundings, onConnect, reuse }, check)
+    await ask({ attempt, address: resolved.address, name, site, surroundings, onConnect, reuse }, check)
 }
 
 const NOT_PROBED: ProbeResult = {

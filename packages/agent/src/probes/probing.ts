@@ -11,6 +11,7 @@ export interface Probing extends ProbeHooks {
   readonly address: string
   /** The endpoint as configured: an address, or the host name that was resolved to `address`. */
   readonly name: string
+  readonly site?: string | undefined
   readonly surroundings: ProbeSurroundings
 }
 

@@ -59,6 +59,18 @@ test.each([
   left?.close()
 })
 
+test.each([
+  ['1.1', http],
+  ['2', http2],
+])('a failing status in HTTP/%s leaves the connection open, although its body comes later', async (version, module) => {
+  const server = module.createServer((_, response) =>
+    response.writeHead(503).write('n', () => setTimeout(() => response.end('o'), 10)),
+  )
+  const { reason, left } = await probeOn(undefined, { type: 'http', version, port: await servers.listen(server) })
+  expect([reason, left.isOpen]).toEqual([expect.stringContaining('status 503, expected'), true])
+  left.close()
+})
+
 test('what a server sends to an idle connection closes it', async () => {
   const server = http.createServer(ok)
   const connected = once(server, 'connection')

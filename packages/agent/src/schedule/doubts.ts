@@ -53,6 +53,11 @@ export class Doubts {
     this.#options = options
   }
 
+  /** Whether so many targets are in doubt that their probes need all the time of this thread. */
+  get isCrowded(): boolean {
+    return this.#doubted > CROWD
+  }
+
   /** Adds a target, or renews what its id does not cover. */
   add(target: ProbeTarget): void {
     const { downAfterMs, fall, intervalMs } = target.check
@@ -197,7 +202,7 @@ export class Doubts {
   #nextAt({ run, startedAt, target }: Watched, spacedMs: number): number {
     const { fall, downAfterMs = 0 } = target.check
     if (run.begun < fall) return startedAt + FOLLOW_UP_MS
-    if (this.#doubted <= CROWD) return startedAt + spacedMs
+    if (!this.isCrowded) return startedAt + spacedMs
     const lastAt = run.since! + downAfterMs
     return startedAt < lastAt ? lastAt : startedAt + downAfterMs
   }

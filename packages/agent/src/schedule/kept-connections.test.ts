@@ -1,3 +1,4 @@
+import { TargetState } from '@windrose/health'
 import { ERRING, REFUSED, SILENT, WELL, watchSites } from '../testing/watched-site.ts'
 
 test('a small installation connects for each probe', async () => {
@@ -55,6 +56,15 @@ test('without down_after, a site that takes no new connections does not wait for
   const world = await watchSites([1000], { downAfterMs: undefined })
   world.origin = (_number, isKept) => (isKept ? WELL : REFUSED)
   expect(await world.msUntilDown(1000)).toBeLessThan(10_000)
+})
+
+test('a service of a large site that takes no new connections falls as a whole when its first endpoint is tried', async () => {
+  const world = await watchSites([1000], {}, {}, (number) => `check${number % 100}`)
+  world.origin = (number, isKept) => (isKept || number % 100 > 0 ? WELL : REFUSED)
+  const down = () => world.prober.states(world.list).filter((state) => state === TargetState.down).length
+  for (let s = 0; s < 60 && down() === 0; s++) await world.pass(1000)
+  await world.pass(2000)
+  expect(down()).toBe(10)
 })
 
 test('an old connection that answers late does not make up for a new one that has failed', async () => {

@@ -26,6 +26,8 @@ export class KeptConnections {
   readonly #clock: Timing
   readonly #max: number
   readonly #kept = new Map<string, Kept>()
+  /** Those that a probe uses, also if they have been closed meanwhile. */
+  readonly #used = new Map<string, Kept>()
   /** By site, in the order of their turns. */
   readonly #queues = new Map<string, Set<Kept>>()
   readonly #perSecond: number
@@ -45,6 +47,10 @@ export class KeptConnections {
 
   get size(): number {
     return this.#kept.size
+  }
+
+  get isFull(): boolean {
+    return this.#kept.size >= this.#max
   }
 
   /** Whether the next probe of a target needs no new connection. */
@@ -74,7 +80,10 @@ export class KeptConnections {
   ): Promise<ProbeResult | undefined> {
     const { id } = target
     const used = this.hasIdle(target) ? this.#kept.get(id) : undefined
-    if (used !== undefined) used.isBusy = true
+    if (used !== undefined) {
+      used.isBusy = true
+      this.#used.set(id, used)
+    }
     const reuse: Reuse = { idle: used?.connection, left: undefined }
     const result = await run(reuse)
     const left = signal.aborted ? void reuse.left?.close() : reuse.left
@@ -87,6 +96,7 @@ export class KeptConnections {
   #endOld(used: Kept, result: ProbeResult, left: IdleConnection | undefined): void {
     const { target } = used
     used.isBusy = false
+    if (this.#used.get(target.id) === used) this.#used.delete(target.id)
     if (this.#kept.get(target.id) !== used) used.connection.close()
     else if (left === undefined) this.close(target.id)
     else this.#joinQueue(used, result)
@@ -95,11 +105,11 @@ export class KeptConnections {
   #endNew(target: ProbeTarget, result: ProbeResult, connection: IdleConnection | undefined): void {
     if (result.outcome === 'inconclusive') return void connection?.close()
     const { id, site = '' } = target
-    const old = this.#kept.get(id)
+    const old = this.#used.get(id)
     if (old !== undefined) old.isRefuted = result.outcome === 'failure'
     if (this.#renewing.has(id)) this.#countRenewal(site, result.outcome === 'failure' && connection === undefined)
     this.close(id)
-    if (connection === undefined || this.#kept.size >= this.#max) return void connection?.close()
+    if (connection === undefined || this.isFull) return void connection?.close()
     const kept = { target, connection, openedAt: this.#clock.monotonicMs(), queue: '', isBusy: false, isRefuted: false }
     this.#kept.set(id, kept)
     this.#joinQueue(kept, result)
@@ -113,12 +123,13 @@ export class KeptConnections {
       for (const { target } of this.#queues.get(`${site} success`) ?? []) this.close(target.id)
   }
 
-  /** Call it often, unless the prober makes as many new connections as it can anyway. */
-  closeInTurn(): void {
+  /** Call it often, unless the prober makes as many new connections as it can anyway. `isSparing` closes only one of each site a second. */
+  closeInTurn(isSparing: boolean): void {
     const now = this.#clock.monotonicMs()
     while (this.#queues.size > 0 && this.#closes.has(now)) {
       // Each site has its turn once a second, however many there are.
-      this.#closes.take(now, Math.min(1, this.#perSecond / this.#queues.size))
+      const share = this.#perSecond / this.#queues.size
+      this.#closes.take(now, isSparing ? share : Math.min(1, share))
       const [name, queue] = this.#queues.entries().next().value!
       const { id } = queue.values().next().value!.target
       this.#queues.delete(name)

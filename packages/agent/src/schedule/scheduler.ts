@@ -200,6 +200,10 @@ export class Scheduler {
   #measure(entry: Entry, reason: SkipReason | undefined, now: number): void {
     if (reason === 'too_many_running' && this.#options.maxRunning === undefined)
       return void this.#intervals.noteNoDescriptor()
+    if (entry.target.check.keepConnectionMs !== undefined && this.#connections.isFull)
+      this.#intervals.noteNoDescriptor()
+    // The last probe waits for this thread, and not for its origin.
+    if (reason === 'still_running' && this.#options.isCongested()) return
     const isRoutine = reason === undefined && entry.started && !entry.hurried
     if (isRoutine && entry.routineAt !== undefined) this.#intervals.add(entry.target.check, now - entry.routineAt)
     entry.routineAt = isRoutine ? now : undefined
@@ -209,9 +213,9 @@ export class Scheduler {
     const entry = this.#entries.get(id)!
     const hasRoom = (): boolean => this.#refuse(entry.target.check, EXTRA_SHARE) === undefined
     if (!hasRoom()) return false
+    if (mustConnect) this.#connections.close(id)
     entry.startExtra ??= () => {
       entry.startExtra = undefined
-      if (mustConnect) this.#connections.close(id)
       if (hasRoom()) this.#start(entry, true)
       else this.#doubts.noteRefusal(id)
     }
@@ -268,7 +272,7 @@ export class Scheduler {
     entry.running--
     this.#running--
     load.end(result)
-    if (!this.#queue.isBehind) this.#connections.closeInTurn()
+    if (!this.#queue.isBehind) this.#connections.closeInTurn(this.#doubts.isCrowded)
     if (!isExtra) entry.isRunning = false
     // One pause of this process spoils all probes that overlap, and must count as one inconclusive result.
     if (result !== undefined && !(isExtra && result.outcome === 'inconclusive'))

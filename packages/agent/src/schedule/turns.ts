@@ -15,12 +15,12 @@ export const ALONE: Turn = { index: 0, of: 1 }
  */
 export class Turns {
   turn: Turn = ALONE
-  /** The ids of the targets of each site. The one that `neighbours` has not returned for the longest time is first. */
-  readonly #sites = new Map<string, Set<string>>()
+  /** The targets of each site: the names of their checks by their ids. The one that `neighbours` has not returned for the longest time is first. */
+  readonly #sites = new Map<string, Map<string, string>>()
 
   add(target: ProbeTarget): void {
     const site = siteOf(target)
-    this.#sites.set(site, (this.#sites.get(site) ?? new Set<string>()).add(target.id))
+    this.#sites.set(site, (this.#sites.get(site) ?? new Map<string, string>()).set(target.id, target.check.name))
   }
 
   remove(target: ProbeTarget): void {
@@ -37,21 +37,26 @@ export class Turns {
     const { index, of } = this.turn
     const ids = this.#sites.get(siteOf(target))
     if (ids === undefined || ids.size > RANKED_MAX) return ownPhaseOf(target) + index / of
-    const rank = [...ids].filter((id) => id < target.id).length
+    const rank = [...ids.keys()].filter((id) => id < target.id).length
     return fractionOf(siteOf(target)) + (index + rank / ids.size) / of
   }
 
-  /** The ids of some other targets of the same site; the next call returns the next ones. */
+  /**
+   * The ids of some other targets of the same site; the next call returns the next ones. Those with the same check come first,
+   * because they are likely to share a certificate or a deploy.
+   */
   neighbours(target: ProbeTarget, count: number, isWanted: (id: string) => boolean): readonly string[] {
-    const ids = this.#sites.get(siteOf(target)) ?? new Set<string>()
+    const checks = this.#sites.get(siteOf(target)) ?? new Map<string, string>()
     const found: string[] = []
-    for (const id of ids) {
-      if (found.length === count) break
-      if (id !== target.id && isWanted(id)) found.push(id)
-    }
+    for (const isSame of [true, false])
+      for (const [id, check] of checks) {
+        if (found.length === count) break
+        if ((check === target.check.name) === isSame && id !== target.id && isWanted(id)) found.push(id)
+      }
     for (const id of found) {
-      ids.delete(id)
-      ids.add(id)
+      const check = checks.get(id)!
+      checks.delete(id)
+      checks.set(id, check)
     }
     return found
   }

@@ -10,12 +10,16 @@ export const REFUSED = { outcome: 'failure', afterMs: 1 }
 const INIT = { intervalMs: 5000, timeoutMs: 2500, fastIntervalMs: 1000, downAfterMs: 2000, keepConnectionMs: 600_000 }
 
 /** A prober with the check that `init` writes, after 20 s. `origin` gets the number of a target, and whether it has a kept connection. */
-export async function watchSites(sizes, timing = {}, options = {}) {
+export async function watchSites(sizes, timing = {}, options = {}, nameOf = (_number) => 'web') {
   const clock = millisecondClock()
   const check = { ...CHECK_DEFAULTS, name: 'web', type: 'https', port: 443, ...INIT, ...timing }
   const targets = sizes
     .flatMap((size, site) => Array(size).fill(`s${site}`))
-    .map((site, number) => ({ ...makeProbeTarget(`10.0.${number >> 8}.${number & 255}`, 'ipv4', check), site, number }))
+    .map((site, number) => ({
+      ...makeProbeTarget(`10.0.${number >> 8}.${number & 255}`, 'ipv4', { ...check, name: nameOf(number) }),
+      site,
+      number,
+    }))
   const world = { origin: (_number, _isKept) => WELL, connects: [], open: new Set(), falls: 0, rounds: 0 }
   const probe = async ({ number, site }, _surroundings, _signal, { onConnect, reuse }) => {
     const { outcome, afterMs, connects, answers } = world.origin(number, reuse?.idle !== undefined)
@@ -48,6 +52,7 @@ export async function watchSites(sizes, timing = {}, options = {}) {
   const list = { ids: targets.map(({ id }) => id) }
   return Object.assign(world, {
     prober,
+    list,
     /** Returns the new connections of that time. */
     async pass(ms) {
       world.connects = []

@@ -3,19 +3,21 @@ import { RENEWALS_PER_SECOND, usesTls } from '@windrose/health'
 import { groupBy, maxOf } from '@windrose/system'
 import { printNumber } from '@windrose/text'
 
-/** Why a dead site may stay for longer than its checks say, at the size of this configuration. The costs are from bench/LARGE-SITES.md. */
+/** Why a dead site may stay for longer than its checks say, at the size of this configuration. `npm run bench -- --only large` measures the costs. */
 export function findSizeDoubt({
   probeTargets,
   endpoints,
 }: Pick<Configuration, 'probeTargets' | 'endpoints'>): string | undefined {
-  let [cores, renewals] = [0, 0]
+  let [cores, renewals, expiries] = [0, 0, 0]
   for (const { check } of probeTargets.filter((one) => one.check.type !== 'push')) {
     const isKept = check.keepConnectionMs !== undefined
     cores +=
       (isKept ? KEPT_MS : usesTls(check) || check.type === 'command' ? HANDSHAKE_MS : PLAIN_MS) / check.intervalMs
-    if (isKept && usesTls(check)) renewals += 1000 / check.intervalMs
+    if (!isKept || !usesTls(check)) continue
+    renewals += 1000 / check.intervalMs
+    expiries += 1000 / check.keepConnectionMs!
   }
-  cores += (Math.min(renewals, RENEWALS_PER_SECOND) * HANDSHAKE_MS) / 1000
+  cores += (Math.min(renewals, Math.max(expiries, RENEWALS_PER_SECOND)) * HANDSHAKE_MS) / 1000
   if (cores > CORES_MAX)
     return `the checks need about ${Math.round(cores * 10) * 10} % of one core; add keep_connection to checks with TLS, or lengthen their intervals`
   const sites = [...groupBy(endpoints, ({ site }) => `${site}`).values()]
@@ -28,7 +30,7 @@ export function findSizeDoubt({
 /** The processor time of one probe. */
 const HANDSHAKE_MS = 5
 const PLAIN_MS = 0.5
-const KEPT_MS = 0.3
+const KEPT_MS = 0.5
 /** A failure needs the rest. */
 const CORES_MAX = 0.5
 const SITE_MAX = 1000

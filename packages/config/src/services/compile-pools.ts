@@ -133,7 +133,10 @@ function addEndpoint(inventory: Inventory, added: NewEndpoint): Endpoint {
     if (known === undefined) return undefined
     const check = withLoadField(known, inventory.sites[site]?.capacity)
     const probe = makeProbeTarget(text.replace(/\.$/, ''), kind, check, checkAddress)
-    inventory.probeTargets.set(probe.id, probe)
+    // Checks that differ only in `keep_connection` share their probes, and the shorter time holds.
+    const shared = inventory.probeTargets.get(probe.id) ?? probe
+    if ((check.keepConnectionMs ?? 0) <= (shared.check.keepConnectionMs ?? 0))
+      inventory.probeTargets.set(probe.id, probe)
     return { kind: 'check', check: name, target: probe.id, critical: false, observe: false }
   }
   const rule = compileCheckRules(added.checks, checkOf)

@@ -42,11 +42,15 @@ function ask(probing: Probing, check: HttpCheck | HttpsCheck, request: HttpReque
           if (!acceptDates(attempt, checked)) return false
           concern = checked.reason
         }
-        if (isIn(head.status, wantedStatuses(check))) return true
+        // A connection can be kept only after the whole response, also a failing one.
+        if (keep !== undefined || isIn(head.status, wantedStatuses(check))) return true
         followOrFail(probing, check, { request, head, redirectsLeft })
         return false
       },
-      onBody: (body) => checkResponse(probing, check, { head, body, concern }),
+      onBody: (body) =>
+        isIn(head.status, wantedStatuses(check))
+          ? checkResponse(probing, check, { head, body, concern })
+          : followOrFail(probing, check, { request, head, redirectsLeft }),
     })
   })
 }

@@ -61,7 +61,7 @@ export function startTls(
     })
   }
   if (surroundings.handshakes === undefined) begin()
-  else surroundings.handshakes.enter(attempt, begin)
+  else surroundings.handshakes.enter(attempt, probing.site ?? '', begin)
 }
 
 const HUNG_UP = 'connection closed during the TLS handshake'

@@ -4,9 +4,9 @@ import { HandshakeGate } from './handshake-gate.ts'
 beforeEach(() => jest.useFakeTimers())
 afterEach(() => jest.useRealTimers())
 
-const enter = (gate, begin) => {
+const enter = (gate, begin, site = 'fra') => {
   const attempt = new Attempt(500, new AbortController().signal)
-  gate.enter(attempt, () => begin(attempt))
+  gate.enter(attempt, site, () => begin(attempt))
   return attempt
 }
 
@@ -17,7 +17,7 @@ test('a thousand handshakes run a hundred at a time, and none times out while it
     enter(gate, (attempt) => ++begun && setTimeout(() => attempt.succeed('ok'), 400)),
   )
   expect([begun, gate.isCongested]).toEqual([1, true])
-  await jest.advanceTimersByTimeAsync(300)
+  await jest.advanceTimersByTimeAsync(140)
   expect(begun).toBe(100)
   attempts.pop().giveUp('stopped')
   await jest.advanceTimersByTimeAsync(10_000)
@@ -26,6 +26,16 @@ test('a thousand handshakes run a hundred at a time, and none times out while it
     new Set(['success 400']),
     999,
   ])
+})
+
+test('a thousand handshakes that hang fail within seconds, and those of another site do not wait for them', async () => {
+  const gate = new HandshakeGate()
+  const hanging = Array.from({ length: 1000 }, () => enter(gate, () => undefined))
+  const other = enter(gate, (attempt) => attempt.succeed('ok'), 'iad')
+  await jest.advanceTimersByTimeAsync(10)
+  expect(other.isOver).toBe(true)
+  await jest.advanceTimersByTimeAsync(2500)
+  expect(hanging.filter(({ isOver }) => !isOver)).toHaveLength(0)
 })
 
 test('a server that hangs up on a probe that has waited long has not failed', async () => {

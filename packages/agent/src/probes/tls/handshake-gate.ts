@@ -2,20 +2,23 @@ import type { Attempt } from '../attempt.ts'
 
 /**
  * Lets TLS handshakes begin one after the other. Each takes this thread and its origin some milliseconds, so a thousand at once
- * would all time out, as when a site returns from a short silence. The wait does not count against the target.
+ * would all time out, as when a site returns from a short silence. The wait does not count against the target. Sites take turns,
+ * so that one that hangs does not hold up the others.
  */
 export class HandshakeGate {
-  readonly #waiting = new Set<() => void>()
+  /** By site, in the order of their turns. */
+  readonly #queues = new Map<string, Set<() => void>>()
+  #waiting = 0
   #running = 0
   #isDue = false
 
   /** Whether routine probes should not connect yet. */
   get isCongested(): boolean {
-    return this.#waiting.size >= CONGESTED
+    return this.#waiting >= CONGESTED
   }
 
   /** Calls `begin` when it is the turn of this attempt, unless that ends before. `onDone` must follow a completed handshake. */
-  enter(attempt: Attempt, begin: (onDone: () => void) => void): void {
+  enter(attempt: Attempt, site: string, begin: (onDone: () => void) => void): void {
     const resume = attempt.pause()
     const start = (): void => {
       resume()
@@ -23,9 +26,16 @@ export class HandshakeGate {
       attempt.onEnd(onDone)
       begin(onDone)
     }
-    this.#waiting.add(start)
-    attempt.onEnd(() => this.#waiting.delete(start))
+    this.#queues.set(site, (this.#queues.get(site) ?? new Set<() => void>()).add(start))
+    this.#waiting++
+    attempt.onEnd(() => this.#leave(site, start))
     this.#admit()
+  }
+
+  #leave(site: string, start: () => void): void {
+    const queue = this.#queues.get(site)
+    if (queue?.delete(start)) this.#waiting--
+    if (queue?.size === 0) this.#queues.delete(site)
   }
 
   /** Origins that never answer must not hold up the others. */
@@ -44,9 +54,12 @@ export class HandshakeGate {
   }
 
   #admit(): void {
-    const [start] = this.#waiting
-    if (start === undefined || this.#isDue || this.#running >= RUNNING_MAX) return
-    this.#waiting.delete(start)
+    if (this.#waiting === 0 || this.#isDue || this.#running >= RUNNING_MAX) return
+    const [site, queue] = this.#queues.entries().next().value!
+    const start = queue.values().next().value!
+    this.#queues.delete(site)
+    this.#queues.set(site, queue)
+    this.#leave(site, start)
     this.#admitSoon()
     start()
   }
@@ -63,4 +76,4 @@ export class HandshakeGate {
 
 const CONGESTED = 16
 const RUNNING_MAX = 100
-const OCCUPIED_MS = 1000
+const OCCUPIED_MS = 150
