@@ -209,7 +209,7 @@ export function startProber(
       const probed = all.filter(({ check }) => check.type !== 'push').map(fromPublishedTarget)
       for (const [id, earlier] of findPredecessors([...targets.values()], probed)) {
         reporter.inherit(id, earlier)
-        if (details.has(earlier)) details.set(id, details.get(earlier)!)
+        if (details.has(earlier)) details.set(id, structuredClone(details.get(earlier)!))
       }
       targets = new Map(probed.map((target) => [target.id, target]))
       for (const id of details.keys()) if (!targets.has(id)) details.delete(id)

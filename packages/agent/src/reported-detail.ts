@@ -10,9 +10,9 @@ import {
 /** The details of a target from its results, and the version that was last reported. Times are on the monotonic clock. */
 export interface DetailState {
   /** In epoch milliseconds. */
-  readonly times: Pick<TargetDetail, 'passedAt' | 'failedAt'>
+  readonly times: { passedAt?: number; failedAt?: number }
   /** The latest result of each outcome. */
-  readonly results: Partial<Readonly<Record<ProbeResult['outcome'], ProbeResult>>>
+  readonly results: Partial<Record<ProbeResult['outcome'], ProbeResult>>
   readonly latest: ProbeResult
   /** Smoothed duration of successful probes. */
   readonly latencyMs: number | undefined
@@ -22,6 +22,7 @@ export interface DetailState {
   readonly reportedAt: number
 }
 
+/** `before` must not be used afterwards. */
 export function addResult(
   before: DetailState | undefined,
   latest: ProbeResult,
@@ -30,12 +31,13 @@ export function addResult(
 ): DetailState {
   const { outcome, durationMs, exchangeMs = durationMs, load } = latest
   const known = before?.latencyMs ?? exchangeMs
+  // In Node 20 an object that begins with a spread and then gains a key has a hidden class of its own, so these are changed in place.
+  const { times = {}, results = {} } = before ?? {}
+  results[outcome] = latest
+  if (outcome !== 'inconclusive') times[outcome === 'success' ? 'passedAt' : 'failedAt'] = timeMs - durationMs
   return {
-    times: {
-      ...before?.times,
-      ...(outcome !== 'inconclusive' && { [outcome === 'success' ? 'passedAt' : 'failedAt']: timeMs - durationMs }),
-    },
-    results: { ...before?.results, [outcome]: latest },
+    times,
+    results,
     latest,
     // Each success moves the average by a quarter of the difference.
     latencyMs: outcome === 'success' ? known + (exchangeMs - known) / 4 : before?.latencyMs,

@@ -1,5 +1,6 @@
 import type { Socket } from 'node:net'
 import type { LoadFigure, ProbeResult } from '@windrose/health'
+import type { ProbeSignal } from './probe-signal.ts'
 
 /**
  * One probe, from its start to its result.
@@ -28,7 +29,7 @@ export class Attempt {
   readonly #onEnd: (() => void)[] = []
 
   /** `lostMs` returns the time in which the process did not run. It counts neither for the timeout nor for the duration. */
-  constructor(timeoutMs: number, signal: AbortSignal, lostMs: () => number = () => 0) {
+  constructor(timeoutMs: number, signal: ProbeSignal, lostMs: () => number = () => 0) {
     this.timeoutMs = timeoutMs
     this.#lostMs = lostMs
     this.#lostBefore = lostMs()
@@ -37,7 +38,7 @@ export class Attempt {
     })
     this.#deadline = this.#expireIn(timeoutMs)
     const abort = () => this.giveUp('the prober is stopping')
-    signal.addEventListener('abort', abort, { once: true })
+    signal.addEventListener('abort', abort)
     this.onEnd(() => signal.removeEventListener('abort', abort))
     if (signal.aborted) abort()
   }

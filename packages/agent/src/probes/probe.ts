@@ -8,6 +8,7 @@ import { probeHttp } from './http/http.ts'
 import { probeIcmp } from './icmp.ts'
 import { probeMysql } from './mysql.ts'
 import { probePostgres } from './postgres.ts'
+import type { ProbeSignal } from './probe-signal.ts'
 import type { ProbeHooks, ProbeSurroundings, Probing } from './probing.ts'
 import { probeRedis } from './redis.ts'
 import { probeTcp } from './tcp.ts'
@@ -21,7 +22,7 @@ import { tlsRequestOf } from './tls/connection.ts'
 export async function probe(
   target: ProbeTarget,
   surroundings: ProbeSurroundings,
-  signal: AbortSignal,
+  signal: ProbeSignal,
   hooks: ProbeHooks = {},
 ): Promise<ProbeResult> {
   const { check } = target

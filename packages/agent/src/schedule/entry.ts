@@ -1,6 +1,6 @@
-import { setMaxListeners } from 'node:events'
 import type { ProbeTarget } from '@windrose/health'
 import type { Cancel } from '@windrose/system'
+import type { ProbeAbort } from '../probes/probe-signal.ts'
 
 /** What the scheduler knows of one target. */
 export interface Entry {
@@ -20,7 +20,7 @@ export interface Entry {
   routineAt: number | undefined
   /** The number of its running probes, and what ends them all. */
   running: number
-  abort: AbortController | undefined
+  abort: ProbeAbort | undefined
   /** What stands for it in the `StartQueue`, and since when `start` waits there. */
   readonly start: () => void
   startExtra: (() => void) | undefined
@@ -37,13 +37,4 @@ export interface Entry {
 /** The first slot that starts at or after `time`. */
 export function slotFrom({ firstSlotAt, target }: Entry, time: number): number {
   return Math.ceil((time - firstSlotAt) / target.check.intervalMs)
-}
-
-/** The probes of a target share a signal until it aborts, because making one takes long. */
-export function signalOf(entry: Entry): AbortSignal {
-  if (entry.abort === undefined) {
-    entry.abort = new AbortController()
-    setMaxListeners(0, entry.abort.signal)
-  }
-  return entry.abort.signal
 }

@@ -1,5 +1,6 @@
 import { type ProbeResult, type ProbeTarget, RENEWALS_PER_SECOND } from '@windrose/health'
 import type { Timing } from '@windrose/system'
+import type { ProbeSignal } from '../probes/probe-signal.ts'
 import type { IdleConnection, Reuse } from '../probes/probing.ts'
 import { Allowance } from './allowance.ts'
 
@@ -75,7 +76,7 @@ export class KeptConnections {
   /** Undefined if the old connection proves nothing, as when a firewall has dropped it. The caller must then probe again. */
   async probe(
     target: ProbeTarget,
-    signal: AbortSignal,
+    signal: ProbeSignal,
     run: (reuse: Reuse) => Promise<ProbeResult>,
   ): Promise<ProbeResult | undefined> {
     const { id } = target
@@ -90,7 +91,7 @@ export class KeptConnections {
     if (used === undefined) this.#endNew(target, result, left)
     else this.#endOld(used, result, left)
     if (used !== undefined && (used.isRefuted || (left === undefined && result.outcome !== 'success'))) return undefined
-    return left !== undefined && result.outcome === 'failure' ? { ...result, isAnswered: true } : result
+    return left !== undefined && result.outcome === 'failure' ? { isAnswered: true, ...result } : result
   }
 
   #endOld(used: Kept, result: ProbeResult, left: IdleConnection | undefined): void {

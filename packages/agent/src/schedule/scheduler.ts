@@ -1,9 +1,10 @@
 import { type Check, type ProbeResult, type ProbeTarget, usesTls } from '@windrose/health'
 import type { Clock, Timing } from '@windrose/system'
+import { ProbeAbort, type ProbeSignal } from '../probes/probe-signal.ts'
 import type { ProbeHooks, Reuse } from '../probes/probing.ts'
 import { CheckLoad, type CheckStats, type ProbeCounts, type SkipReason, sumCounts } from './check-load.ts'
 import { Doubts, type DoubtsOptions } from './doubts.ts'
-import { type Entry, signalOf, slotFrom } from './entry.ts'
+import { type Entry, slotFrom } from './entry.ts'
 import { KeptConnections } from './kept-connections.ts'
 import { type Behind, RealIntervals } from './real-intervals.ts'
 import { StartQueue } from './start-queue.ts'
@@ -251,7 +252,8 @@ export class Scheduler {
 
   async #start(entry: Entry, isExtra: boolean): Promise<void> {
     const { target } = entry
-    const signal = signalOf(entry)
+    entry.abort ??= new ProbeAbort()
+    const signal = entry.abort
     const load = this.#loadOf(target.check)
     const watch = this.#doubts.watch(target.id, this.#connections.hasIdle(target))
     const run = (reuse?: Reuse): Promise<ProbeResult> =>
@@ -318,7 +320,7 @@ export interface SchedulerOptions extends Pick<DoubtsOptions, 'mayFall' | 'onDou
   readonly agent: string
   readonly clock: Timing & Pick<Clock, 'wallMs'>
   /** Never rejects, and ends soon after the signal aborts. */
-  readonly probe: (target: ProbeTarget, signal: AbortSignal, hooks: ProbeHooks) => Promise<ProbeResult>
+  readonly probe: (target: ProbeTarget, signal: ProbeSignal, hooks: ProbeHooks) => Promise<ProbeResult>
   readonly onResult: (target: ProbeTarget, result: ProbeResult) => void
   /** Whether the latest results contradict the target's verdict. Called after `onResult`. */
   readonly isInTransition: (target: ProbeTarget) => boolean

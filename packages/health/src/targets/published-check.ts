@@ -29,7 +29,7 @@ export function toPublishedTarget(target: ProbeTarget): ProbeTarget {
 export function fromPublishedTarget(target: ProbeTarget): ProbeTarget {
   if (!target.check.type.endsWith(WITH_PROXY) && !('ownTiming' in target.check)) return target
   const { type, ownTiming, ...rest } = target.check as Check & { readonly ownTiming?: object }
-  return { ...target, check: { ...rest, ...ownTiming, type: type.replace(WITH_PROXY, '') } as Check }
+  return { ...target, check: { type: type.replace(WITH_PROXY, ''), ...rest, ...ownTiming } as Check }
 }
 
 const WITH_PROXY = ' with proxy_protocol'

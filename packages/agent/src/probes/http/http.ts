@@ -26,7 +26,7 @@ function ask(probing: Probing, check: HttpCheck | HttpsCheck, request: HttpReque
   const { attempt } = probing
   const alpn = check.version === '2' ? 'h2' : undefined
   const tls =
-    check.type === 'https' ? { ...tlsRequestOf(check, request.host, probing, alpn), readsDate: true } : undefined
+    check.type === 'https' ? { readsDate: true, ...tlsRequestOf(check, request.host, probing, alpn) } : undefined
   reuseConnection(probing, check, tls, (connection, keep) => {
     const { socket, dates } = connection
     let { concern } = connection
