@@ -185,9 +185,9 @@ export function startProber(
       onStateChange()
     },
     probe: async (target, signal, hooks) => {
-      const [lostBefore, previous] = [lost.ms, details.get(target.id)?.latest]
+      const [lostBefore, busyBefore, previous] = [lost.ms, lost.busyMs, details.get(target.id)?.latest]
       const result = await host.probe(target, surroundings, signal, hooks)
-      const counted = discountPause(result, lost.ms - lostBefore, target.check, previous)
+      const counted = discountPause(result, lost.ms - lostBefore, target.check, previous, lost.busyMs - busyBefore)
       const { downAfterMs, intervalMs } = target.check
       return counters.convert(target.id, counted, clock.monotonicMs(), downAfterMs === undefined ? 0 : intervalMs / 2)
     },

@@ -13,6 +13,11 @@ test.each([
   expect(discountPause(given, lostMs, { timeoutMs: 1000 }, result(previous)).outcome).toBe(outcome)
 })
 
+test('short delays of a busy thread excuse a closed connection, but no timeout', () => {
+  const count = (ms) => discountPause(result('failure', ms), 900, { timeoutMs: 1000 }, result('success'), 700).outcome
+  expect([count(20), count(1000)]).toEqual(['inconclusive', 'failure'])
+})
+
 test('a probe times out only when the process has run for the whole timeout', async () => {
   jest.useFakeTimers()
   try {

@@ -8,15 +8,23 @@ export class LostTime {
   readonly stop: Cancel
   readonly #now: () => number
   #lostMs = 0
+  #busyMs = 0
   #polledAt: number
 
   constructor({ monotonicMs, every }: Clock) {
     this.#now = monotonicMs
     this.#polledAt = monotonicMs()
     this.stop = every(POLL_MS, () => {
-      this.#lostMs = this.ms
+      const lateMs = this.ms - this.#lostMs
+      this.#lostMs += lateMs
+      if (lateMs <= POLL_MS) this.#busyMs += lateMs
       this.#polledAt = monotonicMs()
     })
+  }
+
+  /** The part of `ms` that consists of short delays. These lose no packets, and a large site that fails causes many. */
+  get busyMs(): number {
+    return this.#busyMs
   }
 
   /** Milliseconds since the start. */
@@ -33,7 +41,7 @@ const MIN_RUN_MS = 20
 
 /**
  * Makes a failure inconclusive if a pause of this process may have caused it. `lostMs` is the time that the process lost during the
- * probe, and `previous` the result before this one.
+ * probe, `busyMs` its short delays, and `previous` the result before this one.
  *
  * A server may hang up on a client that stalls, so such failures never count. A timeout has waited its full time while the process
  * ran. But a suspended machine also loses packets, so it does not count right after a success.
@@ -43,9 +51,11 @@ export function discountPause(
   lostMs: number,
   { timeoutMs }: Pick<Check, 'timeoutMs'>,
   previous: ProbeResult | undefined,
+  busyMs = 0,
 ): ProbeResult {
   if (result.outcome !== 'failure' || lostMs <= timeoutMs / 4) return result
   const isTimeout = result.durationMs >= timeoutMs
+  if (isTimeout && lostMs - busyMs <= timeoutMs / 4) return result
   if (isTimeout && previous !== undefined && previous.outcome !== 'success') return result
   return { ...result, outcome: 'inconclusive', reason: 'the prober was paused or starved of CPU' }
 }
