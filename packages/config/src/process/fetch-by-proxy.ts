@@ -23,6 +23,7 @@ export function proxiesOf(env: NodeJS.ProcessEnv = process.env): Proxies {
 export async function fetchByProxy(url: URL, init: RequestInit, proxies: Proxies, ca?: string): Promise<Response> {
   const proxy = proxyFor(url, proxies)
   if (proxy === undefined && ca === undefined) return fetch(url, init)
+  const through = proxy === undefined ? undefined : readProxy(proxy)
   // Most machines have no proxy, and the library is large. It is CommonJS, so a bundle has only its default export.
   const { default: undici } = await import('undici')
   const key = JSON.stringify([proxy, ca])
@@ -30,9 +31,9 @@ export async function fetchByProxy(url: URL, init: RequestInit, proxies: Proxies
   // Many proxies allow tunnels only to port 443.
   const dispatcher =
     agents.get(key) ??
-    (proxy === undefined
+    (through === undefined
       ? new undici.Agent({ connect: tls })
-      : new undici.ProxyAgent({ ...readProxy(proxy), proxyTunnel: false, requestTls: tls }))
+      : new undici.ProxyAgent({ ...through, proxyTunnel: false, requestTls: tls }))
   agents.set(key, dispatcher)
   return undici.fetch(url, { ...(init as object), dispatcher }) as Promise<unknown> as Promise<Response>
 }
