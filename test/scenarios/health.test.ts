@@ -113,7 +113,7 @@ zones:
     await close(...ALL.iad)
     expect((await becomes('all', ALL.fra))?.rcode).toBe(0)
     const { output } = await server.verb('status')
-    expect(output).toMatch(/^error for \d+ s: service all has no healthy endpoints, answering fra anyway/)
+    expect(output).toMatch(/^error for \d+ s: service all has no healthy endpoints, answering anyway/)
   })
 })
 

@@ -140,7 +140,12 @@ const FAULTS: Readonly<Record<string, readonly [alert: string, metrics: Series]>
 }
 
 /** The server cannot measure what clients' resolvers do. */
-const NOT_MEASURED = ['their resolver sends no client subnet', 'their resolver ignores the TTL', 'all servers are gone']
+const NOT_MEASURED = [
+  'their resolver sends no client subnet',
+  'their resolver ignores the TTL',
+  'all servers are gone',
+  'the server of `WINDROSE_API` is gone',
+]
 
 /** That is how machines leave a pool that shrinks, and how an endpoint behind a firewall is checked. */
 const NO_FAULT = ['a machine stops renewing its lease', 'a server or agent has never seen an endpoint up']

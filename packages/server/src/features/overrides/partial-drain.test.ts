@@ -81,7 +81,11 @@ test('a preview moves the share of one pool, or lists every service as its own p
   const ask = async (more: string) => (await api.get(`/api/v1/clients?drain=fra%3D25%25&${more}`)).json()
   const { weighted, moved } = await ask('service=plain&only=service')
   expect(moved).toBeCloseTo(0.25)
-  expect((await ask('service=web&services=all')).services).toContainEqual({ service: 'plain', weighted })
+  expect((await ask('service=web&services=all')).services).toContainEqual({
+    service: 'plain',
+    weighted,
+    moves: [{ from: 'fra', to: 'sin', share: 0.25 }],
+  })
   expect(await ask('service=web')).not.toHaveProperty('services')
 })
 

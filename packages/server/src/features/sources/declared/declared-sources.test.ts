@@ -180,7 +180,8 @@ test('a source that leaves the configuration takes its endpoints with it, on eac
   expect([a.pool(), b.pool(), a.sources.registry.endpointCount]).toEqual([[], [], 0])
   a.writeConfig(OF_FILE)
   await a.reloader.reload('api')
-  await pass(10_000)
+  // The reload starts a poll that `pass` cannot wait for.
+  for (let i = 0; i < 20 && a.pool().length === 0; i++) await pass(10_000)
   expect(a.pool()).toEqual(['192.0.2.10 1'])
 })
 
