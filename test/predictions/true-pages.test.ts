@@ -7,6 +7,7 @@ import { timelineHeadline } from '../../packages/dashboard/src/timeline/headline
 import { printIncident } from '../../packages/server/src/features/incidents/incident.ts'
 import { stepIncidents } from '../../packages/server/src/features/incidents/step-incidents.ts'
 import { composeNotice } from '../../packages/server/src/features/notices/compose-notice.ts'
+import { harmsOf } from '../../packages/server/src/features/notices/harms.ts'
 
 const SITES = ['ams', 'fra', 'iad', 'ord', 'sin']
 const SERVICES = ['web', 'api', 'vpn']
@@ -33,10 +34,34 @@ function play(history) {
     const avoided = SITES.flatMap((site) =>
       SERVICES.filter((service) => stateIn(world, site, service) !== 'up').map((service) => {
         const isPartial = stateIn(world, site, service) === 'partial'
-        return { site, service, isPartial, isKeptOut: false, firstFailureAt: at, reason: 'timeout', ttlMs: 30_000 }
+        const harm = {
+          failure: stateIn(world, site, service),
+          began: { earliest: at, latest: at },
+          reach: 0,
+          unserved: [],
+        }
+        return {
+          ...harm,
+          site,
+          service,
+          isPartial,
+          isKeptOut: false,
+          firstFailureAt: at,
+          reason: 'timeout',
+          ttlMs: 30_000,
+        }
       }),
     )
-    return stepIncidents(known, { at, avoided, servers: [], stateOf: () => 'up', full: [], moves: new Map() })
+    const recoveryOf = () => ({ earliest: at, latest: at })
+    return stepIncidents(known, {
+      at,
+      recoveryOf,
+      avoided,
+      servers: [],
+      stateOf: () => 'up',
+      full: [],
+      moves: new Map(),
+    })
   }, [])
   const world = history.at(-1)
   const sites = SITES.map((name, i) => {
@@ -103,8 +128,11 @@ const forAllHistories = (check) =>
 test('the headline, notices and status claim only what is true of each site and service', () => {
   forAllHistories((history, { status, open }) => {
     const { heading, lead } = statusHeadline(status)
-    const context = { seenFrom: [], link: '', heading: () => heading, titleOf: String }
-    const notices = open.map((incident) => composeNotice({ kind: 'site_down', incident }, context).text)
+    const context = { seenFrom: [], link: '', headline: () => ({ heading, isHurt: true }), titleOf: String }
+    const lasting = (incident) => harmsOf(incident).filter(({ isOver }) => !isOver)
+    const notices = open.map(
+      (incident) => composeNotice({ kind: 'site_down', incident }, { ...context, harms: lasting(incident) }).text,
+    )
     for (const text of [heading, lead, ...notices, ...status.incidents.map(incidentLine)]) expectTrue(text, history)
   })
 })

@@ -72,6 +72,7 @@ export const NAMES = [
 /** What a new mapping begins with, where the schema does not say that it is needed. */
 export const BEGINNINGS = [
   [/\.geo\.areas$/, () => ({ default: [] })],
+  [/^notify$/, ({ draw }) => draw.pick([{}, { url: 'http://127.0.0.1:9/', format: 'alertmanager' }])],
   [/\.auth$/, ({ draw }) => draw.pick([{}, { user: 'one', password: 'cookie.txt' }])],
 ]
 

@@ -47,7 +47,7 @@ describe('leases', () => {
       machines.register(5000, 0, 'ns1')
       fail({ kind: 'dead', at: 'ams' }, 20_000)
       history.judges.push(async (world) => {
-        const { incidents = [] } = (await read(world, world.server('ns1'), 'GET /api/v1/incidents'))?.body ?? {}
+        const { incidents = [] } = (await read(world, world.server('ns1'), 'GET /api/v1/status'))?.body ?? {}
         const path = `services/${machines.pool.name}/pools/ams/endpoints/${machines.pool.living[0]}`
         if (incidents.length > 0) void call(world, world.server('ns1'), { method: 'DELETE', path })
         texts.splice(0, texts.length, ...world.outside.notices.map(({ body }) => body.text))
