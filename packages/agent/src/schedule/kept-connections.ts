@@ -3,13 +3,12 @@ import type { Timing } from '@windrose/system'
 import type { ProbeSignal } from '../probes/probe-signal.ts'
 import type { IdleConnection, Reuse } from '../probes/probing.ts'
 import { Allowance } from './allowance.ts'
+import { FairQueue } from './fair-queue.ts'
 
 interface Kept {
   readonly target: ProbeTarget
   readonly connection: IdleConnection
   readonly openedAt: number
-  /** Its name in `#queues`. */
-  queue: string
   isBusy: boolean
   /** A new connection has failed during its probe. */
   isRefuted: boolean
@@ -29,8 +28,7 @@ export class KeptConnections {
   readonly #kept = new Map<string, Kept>()
   /** Those that a probe uses, also if they have been closed meanwhile. */
   readonly #used = new Map<string, Kept>()
-  /** By site, in the order of their turns. */
-  readonly #queues = new Map<string, Set<Kept>>()
+  readonly #queue = new FairQueue<Kept>()
   readonly #perSecond: number
   readonly #closes: Allowance
   /** The targets whose connection worked until it was closed here. */
@@ -69,7 +67,7 @@ export class KeptConnections {
     this.#renewing.delete(id)
     if (kept === undefined) return
     this.#kept.delete(id)
-    this.#leaveQueue(kept)
+    this.#queue.delete(kept)
     if (!kept.isBusy) kept.connection.close()
   }
 
@@ -111,7 +109,7 @@ export class KeptConnections {
     if (this.#renewing.has(id)) this.#countRenewal(site, result.outcome === 'failure' && connection === undefined)
     this.close(id)
     if (connection === undefined || this.isFull) return void connection?.close()
-    const kept = { target, connection, openedAt: this.#clock.monotonicMs(), queue: '', isBusy: false, isRefuted: false }
+    const kept = { target, connection, openedAt: this.#clock.monotonicMs(), isBusy: false, isRefuted: false }
     this.#kept.set(id, kept)
     this.#joinQueue(kept, result)
   }
@@ -121,37 +119,24 @@ export class KeptConnections {
     const failures = hasFailed ? (this.#failures.get(site) ?? 0) + 1 : 0
     this.#failures.set(site, failures % FAILURES_OF_A_SITE)
     if (failures === FAILURES_OF_A_SITE)
-      for (const { target } of this.#queues.get(`${site} success`) ?? []) this.close(target.id)
+      for (const { target } of this.#queue.itemsOf(`${site} success`)) this.close(target.id)
   }
 
   /** Call it often, unless the prober makes as many new connections as it can anyway. `isSparing` closes only one of each site a second. */
   closeInTurn(isSparing: boolean): void {
     const now = this.#clock.monotonicMs()
-    while (this.#queues.size > 0 && this.#closes.has(now)) {
+    while (this.#queue.size > 0 && this.#closes.has(now)) {
       // Each site has its turn once a second, however many there are.
-      const share = this.#perSecond / this.#queues.size
+      const share = this.#perSecond / this.#queue.groupCount
       this.#closes.take(now, isSparing ? share : Math.min(1, share))
-      const [name, queue] = this.#queues.entries().next().value!
-      const { id } = queue.values().next().value!.target
-      this.#queues.delete(name)
-      this.#queues.set(name, queue)
+      const { id } = this.#queue.take().target
       this.close(id)
       this.#renewing.add(id)
     }
   }
 
   #joinQueue(kept: Kept, { outcome }: ProbeResult): void {
-    const name = `${kept.target.site ?? ''} ${outcome}`
-    if (kept.queue === name) return
-    this.#leaveQueue(kept)
-    kept.queue = name
-    this.#queues.set(name, (this.#queues.get(name) ?? new Set<Kept>()).add(kept))
-  }
-
-  #leaveQueue(kept: Kept): void {
-    const queue = this.#queues.get(kept.queue)
-    queue?.delete(kept)
-    if (queue?.size === 0) this.#queues.delete(kept.queue)
+    this.#queue.add(kept, `${kept.target.site ?? ''} ${outcome}`)
   }
 }
 

@@ -1,3 +1,4 @@
+import { FairQueue } from '../../schedule/fair-queue.ts'
 import type { Attempt } from '../attempt.ts'
 
 /**
@@ -6,15 +7,13 @@ import type { Attempt } from '../attempt.ts'
  * so that one that hangs does not hold up the others.
  */
 export class HandshakeGate {
-  /** By site, in the order of their turns. */
-  readonly #queues = new Map<string, Set<() => void>>()
-  #waiting = 0
+  readonly #waiting = new FairQueue<() => void>()
   #running = 0
   #isDue = false
 
   /** Whether routine probes should not connect yet. */
   get isCongested(): boolean {
-    return this.#waiting >= CONGESTED
+    return this.#waiting.size >= CONGESTED
   }
 
   /** Calls `begin` when it is the turn of this attempt, unless that ends before. `onDone` must follow a completed handshake. */
@@ -26,16 +25,9 @@ export class HandshakeGate {
       attempt.onEnd(onDone)
       begin(onDone)
     }
-    this.#queues.set(site, (this.#queues.get(site) ?? new Set<() => void>()).add(start))
-    this.#waiting++
-    attempt.onEnd(() => this.#leave(site, start))
+    this.#waiting.add(start, site)
+    attempt.onEnd(() => this.#waiting.delete(start))
     this.#admit()
-  }
-
-  #leave(site: string, start: () => void): void {
-    const queue = this.#queues.get(site)
-    if (queue?.delete(start)) this.#waiting--
-    if (queue?.size === 0) this.#queues.delete(site)
   }
 
   /** Origins that never answer must not hold up the others. */
@@ -54,12 +46,8 @@ export class HandshakeGate {
   }
 
   #admit(): void {
-    if (this.#waiting === 0 || this.#isDue || this.#running >= RUNNING_MAX) return
-    const [site, queue] = this.#queues.entries().next().value!
-    const start = queue.values().next().value!
-    this.#queues.delete(site)
-    this.#queues.set(site, queue)
-    this.#leave(site, start)
+    if (this.#waiting.size === 0 || this.#isDue || this.#running >= RUNNING_MAX) return
+    const start = this.#waiting.take()
     this.#admitSoon()
     start()
   }

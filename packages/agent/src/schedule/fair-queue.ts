@@ -1,0 +1,45 @@
+/** Items that wait in groups. The groups take turns, and within each the oldest item comes first. */
+export class FairQueue<Item> {
+  /** In the order of their turns. None is empty. */
+  readonly #groups = new Map<string, Set<Item>>()
+  readonly #groupOf = new Map<Item, string>()
+
+  get size(): number {
+    return this.#groupOf.size
+  }
+
+  get groupCount(): number {
+    return this.#groups.size
+  }
+
+  itemsOf(group: string): Iterable<Item> {
+    return this.#groups.get(group) ?? []
+  }
+
+  /** An item that waits already keeps its place, unless its group changes. */
+  add(item: Item, group: string): void {
+    if (this.#groupOf.get(item) === group) return
+    this.delete(item)
+    this.#groupOf.set(item, group)
+    this.#groups.set(group, (this.#groups.get(group) ?? new Set<Item>()).add(item))
+  }
+
+  delete(item: Item): void {
+    const group = this.#groupOf.get(item)
+    if (group === undefined) return
+    const items = this.#groups.get(group)!
+    this.#groupOf.delete(item)
+    items.delete(item)
+    if (items.size === 0) this.#groups.delete(group)
+  }
+
+  /** Removes the item whose turn it is. The queue must not be empty. */
+  take(): Item {
+    const [group, items] = this.#groups.entries().next().value!
+    const item = items.values().next().value!
+    this.#groups.delete(group)
+    this.#groups.set(group, items)
+    this.delete(item)
+    return item
+  }
+}
