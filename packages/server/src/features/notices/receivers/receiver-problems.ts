@@ -45,7 +45,7 @@ export function watchReceivers(server: Server): OnResult {
       const reason = unusable.get(name) ?? refusals.get(name)
       return reason === undefined ? [] : [[name, `${printTarget(target)}: ${reason}`] as const]
     })
-    own = readFaults(Object.fromEntries(faults))
+    own = faultsOf(faults)
     part.publish(Object.fromEntries(own))
     report()
   }
@@ -88,7 +88,12 @@ function setFault(faults: Faults, name: string, fault: string | undefined): void
 
 /** Reads what another process has published or saved, and drops what is malformed or too much. */
 export function readFaults(body: unknown): Faults {
-  const faults = Object.entries(fieldsOf(body)).flatMap(([name, fault]) =>
+  return faultsOf(Object.entries(fieldsOf(body)))
+}
+
+/** Keeps the order of the entries. An object would put the names first that have only digits. */
+function faultsOf(entries: readonly (readonly [string, unknown])[]): Faults {
+  const faults = entries.flatMap(([name, fault]) =>
     NAME.test(name) && typeof fault === 'string' ? [[name, printableText(fault, LENGTH_MAX)] as const] : [],
   )
   return new Map(faults.slice(0, FAULTS_MAX))
