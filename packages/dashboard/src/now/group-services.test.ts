@@ -1,6 +1,6 @@
 import { groupServices, STATES } from './group-services.ts'
 
-/** Each service has two endpoints at fra, of which so many are up, and a healthy one at iad. */
+/** Each service has two endpoints at fra and a healthy one at iad. `upAtFra` says how many of the two are up. */
 function rowsOf(upAtFra: readonly number[], problems = []): readonly string[] {
   const listed = upAtFra.map((up, i) => ({
     service: `s${i}`,

@@ -1,5 +1,6 @@
 import { type Fleet, isVoting } from '@windrose/fleet'
 import { BEAT_MS, detectionMs, SILENCE_MS } from '@windrose/health'
+import { LastResult } from '@windrose/system'
 
 /** Notices repairs. For a while after one, verdicts still describe the fault: endpoints have to rise first. */
 export class RepairWatch {
@@ -9,7 +10,7 @@ export class RepairWatch {
   readonly #startedAt: number
   #joinedAt: number
   #cutAt = Number.NEGATIVE_INFINITY
-  #recovery: { readonly of: unknown; readonly ms: number } | undefined
+  readonly #recovery = new LastResult<number>()
 
   constructor(fleet: Fleet) {
     this.#fleet = fleet
@@ -32,14 +33,13 @@ export class RepairWatch {
   /** How long the slowest check takes to change its result either way, and others to receive that. */
   #recoveryMs(): number {
     const { targets } = this.#fleet.endpointIndex
-    if (this.#recovery?.of !== targets) {
+    return this.#recovery.of(targets, [], () => {
       const slowest = targets.reduce((most, { check }) => {
         const changeMs = (Math.max(check.rise, check.fall) + 1) * check.intervalMs + check.timeoutMs
         return check.type === 'push' ? most : Math.max(most, changeMs, detectionMs(check))
       }, 0)
-      this.#recovery = { of: targets, ms: Math.min(slowest, LONGEST_MS) + SILENCE_MS + BEAT_MS }
-    }
-    return this.#recovery.ms
+      return Math.min(slowest, LONGEST_MS) + SILENCE_MS + BEAT_MS
+    })
   }
 }
 
