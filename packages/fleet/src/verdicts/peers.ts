@@ -2,6 +2,7 @@ import {
   type DetailLookup,
   listTargets,
   packStates,
+  positionsIn,
   readDetails,
   SILENCE_MS,
   StateRow,
@@ -37,13 +38,15 @@ export interface Peer {
   readonly states: Uint8Array
   /** Its votes on the targets of sources are older than its beat, and are left out of `states`. */
   readonly isBehind?: boolean
-  /** Its beat has votes for a list of targets that has not arrived yet, so they are left out of `states`. */
+  /** Its beat has votes for a list of targets that has not arrived yet, and it has no recent others. They are left out of `states`. */
   readonly lacksList?: boolean
 }
 
 /** The results in a beat. */
 interface Declared {
-  /** By position in this server's common list. */
+  /** This server's common list when the beat was read. */
+  readonly list: TargetList
+  /** By position in `list`. */
   readonly states: Uint8Array
   /** By id, if they were sent for other lists. */
   readonly byId?: ReadonlyMap<string, number>
@@ -57,6 +60,8 @@ interface Votes {
   readonly keyed: VotesReader
   readonly row: StateRow
   declared: Declared
+  /** When its beat last had a known list, in milliseconds of LivedClock. */
+  placedAt: number
   isBehind: boolean
 }
 
@@ -100,7 +105,7 @@ export class Peers {
       const ageMs = now - one.receivedAt
       const { body, declared } = this.#readBody(key, one.body)
       if (body.left) return []
-      const { row, isBehind } = this.#readVotes(one, declared, ageMs < SILENCE_MS && !body.cut, now)
+      const votes = this.#readVotes(one, declared, ageMs < SILENCE_MS && !body.cut, now)
       return {
         key,
         kind: one.kind,
@@ -111,9 +116,9 @@ export class Peers {
         ageMs,
         knownMs: now - one.since,
         body,
-        states: body.cut ? new Uint8Array(this.#all.ids.length) : row.of(this.#all),
-        isBehind,
-        lacksList: declared.lacksList === true,
+        states: body.cut ? new Uint8Array(this.#all.ids.length) : votes.row.of(this.#all),
+        isBehind: votes.isBehind,
+        lacksList: votes.declared.lacksList === true,
       }
     })
   }
@@ -125,10 +130,13 @@ export class Peers {
     return (position) => (position < length ? common(position) : undefined) ?? keyed?.detail(ids[position]!)
   }
 
-  #readVotes(writer: PeerEntry, declared: Declared, isVoting: boolean, now: number): Votes {
+  #readVotes(writer: PeerEntry, latest: Declared, isVoting: boolean, now: number): Votes {
     const known = this.#votes.get(writer.key)
-    const votes = known?.start === writer.start ? known : openVotes(writer.start, declared)
+    const votes = known?.start === writer.start ? known : openVotes(writer.start, latest)
     this.#votes.set(writer.key, votes)
+    // A new list and the beat that names it arrive one after the other. Without the last votes, verdicts would turn in between.
+    if (!latest.lacksList) votes.placedAt = writer.receivedAt
+    const declared = latest.lacksList && now - votes.placedAt < SILENCE_MS ? votes.declared : latest
     for (const id of votes.keyed.read(writer, isVoting, now)) votes.row.touch(id)
     const isBehind = isVoting && !votes.keyed.isCurrent
     if (declared !== votes.declared || isBehind !== votes.isBehind) votes.row.touchAll()
@@ -168,16 +176,18 @@ export class Peers {
   }
 
   #unpack({ words }: ServerBody): Declared {
-    const [{ hash: own, ids }] = this.#lists
-    if (words[own] !== undefined) return { states: unpackStates(words[own], ids.length) ?? new Uint8Array(ids.length) }
+    const [list] = this.#lists
+    const { hash: own, ids } = list
+    if (words[own] !== undefined)
+      return { list, states: unpackStates(words[own], ids.length) ?? new Uint8Array(ids.length) }
     const byId = new Map<string, number>()
     for (const [hash, packed] of Object.entries(words)) {
-      const list = this.#listOf(hash)
-      const unpacked = list && unpackStates(packed, list.ids.length)
-      for (const [i, state] of unpacked?.entries() ?? []) byId.set(list!.ids[i]!, state)
+      const other = this.#listOf(hash)
+      const unpacked = other && unpackStates(packed, other.ids.length)
+      for (const [i, state] of unpacked?.entries() ?? []) byId.set(other!.ids[i]!, state)
     }
     const lacksList = byId.size === 0 && Object.keys(words).some((hash) => this.#listOf(hash) === undefined)
-    return { states: Uint8Array.from(ids, (id) => byId.get(id) ?? TargetState.none), byId, lacksList }
+    return { list, states: Uint8Array.from(ids, (id) => byId.get(id) ?? TargetState.none), byId, lacksList }
   }
 
   /** Reorders values from another target list to the one of this server. */
@@ -217,10 +227,12 @@ export class Peers {
 function openVotes(start: number, declared: Declared): Votes {
   const keyed = new VotesReader()
   const row = new StateRow((id, position) => {
-    const state = votes.declared.states[position] ?? votes.declared.byId?.get(id) ?? TargetState.none
+    const { list, states, byId } = votes.declared
+    const placed = list.ids[position] === id ? position : positionsIn(list).get(id)
+    const state = (placed === undefined ? byId?.get(id) : states[placed]) ?? TargetState.none
     return state !== TargetState.none || votes.isBehind ? (state as TargetState) : keyed.state(id)
   })
-  const votes: Votes = { start, keyed, row, declared, isBehind: false }
+  const votes: Votes = { start, keyed, row, declared, placedAt: Number.NEGATIVE_INFINITY, isBehind: false }
   return votes
 }
 
