@@ -85,6 +85,28 @@ test('servers with the same pushes use the same last one, in whatever order they
   )
 })
 
+test('a push from a clock that was ahead yields to a later one, in whatever order they arrive', () => {
+  const [timeMs, hour] = [1e12, 3_600_000]
+  const [old, fresh] = [
+    ['ok', 'old', 60_000, timeMs + hour],
+    ['critical', 'fresh', 0, timeMs],
+  ]
+  for (const order of [
+    [old, fresh],
+    [fresh, old],
+  ]) {
+    const pushes = new Pushes()
+    for (const push of order) pushes.merge({ [id]: push }, 100_000, { sender: 'ams/ns1', timeMs })
+    expect(pushes.of(id).reason).toBe('fresh')
+  }
+})
+
+test('a saved push does not replace a later one because it looks younger', () => {
+  const [pushes, delivery] = [new Pushes(), { sender: 'ams/ns1', timeMs: 1e12 }]
+  pushes.merge({ [id]: ['critical', '', 20_000, 1e12 - 20_000] }, 100_000, delivery)
+  expect(pushes.merge({ [id]: ['ok', '', 0, 1e12 - 60_000] }, 100_000, delivery)).toBe(false)
+})
+
 test('a server that starts later does not take an old push for a new one', async () => {
   const memory = new SharedMemory()
   const settings = { sites: ['fra', 'iad'], check: PUSH as Check }

@@ -4,6 +4,7 @@ import {
   PUSH_STATUSES,
   type Push,
   type PushStatus,
+  SILENCE_MS,
   stateOfPush,
   TargetState,
 } from '@windrose/health'
@@ -16,6 +17,7 @@ import type { ProblemClock } from '../problems/problems.ts'
 import type { EndpointIndex, IndexedEndpoint } from '../verdicts/endpoint-index.ts'
 import { isVoting, type Peer } from '../verdicts/peers.ts'
 import type { Verdicts } from '../verdicts/verdicts.ts'
+import { EQUAL_MS } from './peer-uptimes.ts'
 
 /** The form in which servers exchange pushes and keep them on disk; ages are in milliseconds. */
 export type SavedPushes = Readonly<
@@ -35,6 +37,16 @@ interface CountedPush extends Push {
   /** The next push may be late until then, because that server was lost. In milliseconds of LivedClock. */
   excusedUntil?: number
 }
+
+/** How the pushes of another server have arrived. */
+interface Delivery {
+  /** Version 0.3.0 does not say which server received a push: then it is taken to be this one. */
+  readonly sender: string | undefined
+  /** The time of day here, in epoch milliseconds. */
+  readonly timeMs: number
+}
+
+const NO_DELIVERY: Delivery = { sender: undefined, timeMs: Number.POSITIVE_INFINITY }
 
 /**
  * The last push of each target, to any server. It counts for its whole time, even if the server that received it is gone. After
@@ -56,9 +68,9 @@ export class Pushes {
 
   /**
    * Adds pushes that another server received, or this one before its restart. `readAt` is in milliseconds of LivedClock. True if
-   * any push is new. Version 0.3.0 does not say which server received a push: then it is taken to be the `sender`.
+   * any push is new.
    */
-  merge(saved: unknown, readAt: number, sender?: string): boolean {
+  merge(saved: unknown, readAt: number, { sender, timeMs }: Delivery = NO_DELIVERY): boolean {
     let hasChanged = false
     // Without zod: each server may send thousands at every beat, and a schema takes several times as long.
     for (const [target, one] of Object.entries(fieldsOf(saved))) {
@@ -66,9 +78,15 @@ export class Pushes {
       const status = PUSH_STATUSES.find((known) => known === word)
       if (status === undefined || typeof reason !== 'string' || !isCount(ageMs) || !isCount(count)) continue
       const known = this.#last.get(target)
-      if (known !== undefined && (known.count > count || (known.count === count && known.status <= status))) continue
-      const server = typeof named === 'string' ? named : sender
-      this.#last.set(target, { status, reason, takenAt: readAt - ageMs, count, server })
+      const push = {
+        status,
+        reason,
+        takenAt: readAt - ageMs,
+        count,
+        server: typeof named === 'string' ? named : sender,
+      }
+      if (known !== undefined && !isLater(push, known, timeMs)) continue
+      this.#last.set(target, push)
       hasChanged = true
     }
     return hasChanged
@@ -83,9 +101,9 @@ export class Pushes {
    * Adds the pushes of another server. `livedMs` is the time of that server's LivedClock in its beat, and `receivedAt` when this
    * server read that beat: together they give the age of the pushes.
    */
-  receive(published: unknown, livedMs: number, receivedAt: number, sender?: string): boolean {
+  receive(published: unknown, livedMs: number, receivedAt: number, delivery?: Delivery): boolean {
     const { lived, last } = SENT_PUSHES.parse(fieldsOf(published))
-    return this.merge(last, receivedAt - Math.max(0, livedMs - lived), sender)
+    return this.merge(last, receivedAt - Math.max(0, livedMs - lived), delivery)
   }
 
   of(target: string): Push | undefined {
@@ -163,6 +181,17 @@ export class Pushes {
   }
 }
 
+/**
+ * A count from a clock that was ahead would beat all pushes to a server that has never seen it, until that time has come. So the
+ * ages decide against such a count. Otherwise they do not, because the age of a saved push leaves out the time without a process.
+ */
+function isLater(push: CountedPush, known: CountedPush, timeMs: number): boolean {
+  if (push.count === known.count) return push.status < known.status
+  const isFromFuture = Math.max(push.count, known.count) > timeMs + EQUAL_MS
+  const youngerMs = push.takenAt - known.takenAt
+  return isFromFuture && Math.abs(youngerMs) > SILENCE_MS ? youngerMs > 0 : push.count > known.count
+}
+
 const SENT_PUSHES = z.object({ lived: AMOUNT.catch(0), last: z.unknown().optional() })
 
 type Named = Pick<Peer, 'vantage' | 'name'>
@@ -193,8 +222,8 @@ export class PushSharing {
       // The age of an entry is known only after its writer was seen to write again.
       isReady: ({ receivedAt }) => Number.isFinite(receivedAt),
       onReceived: (published, sender) => {
-        if (pushes.receive(published, readServerBody(sender.body).lived, sender.receivedAt, nameOf(sender)))
-          onReceived()
+        const delivery = { sender: nameOf(sender), timeMs: clock.timeMs() }
+        if (pushes.receive(published, readServerBody(sender.body).lived, sender.receivedAt, delivery)) onReceived()
       },
     })
   }
