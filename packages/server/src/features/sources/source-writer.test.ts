@@ -190,6 +190,15 @@ test('a whole listing writes only what has changed, and one wrong list keeps its
   expect(served()).toEqual(['plain 2', 'web 1'])
 })
 
+test('a forced whole listing writes an unchanged list once, because another server may hold what it dropped', async () => {
+  const forcedAt = async (isForced) => {
+    await list({ plain: [1] }, { isWhole: true, isForced })
+    return server.sources.registry.get('plain/fra/asg').forcedAt
+  }
+  const times = [await forcedAt(false), await forcedAt(true), await forcedAt(true)]
+  expect(times).toEqual([undefined, expect.any(Number), times[1]])
+})
+
 test('a silent or failing source keeps its list, with its age as a problem', async () => {
   await list({ plain: [1] }, { isWhole: true, staleAfterMs: 180_000 })
   expect(problems()).toEqual([])

@@ -231,7 +231,9 @@ export class SourceWriter {
     // Only a listing of a whole site is large enough to leave out what is unchanged: `RecentListings` makes up for that.
     const isTimed = (forMs ?? known?.expiresAt ?? known?.staleAt) !== undefined
     const isSame = JSON.stringify(known?.endpoints ?? []) === JSON.stringify(endpoints)
-    if (isOfSite && isSame && !isTimed && !(listing.isForced && registry.stateOf(key)?.held.length)) return undefined
+    // Another server may still hold what the last version dropped, even if this one does not.
+    const endsGrace = listing.isForced && known?.forcedAt !== known?.at
+    if (isOfSite && isSame && !isTimed && !endsGrace) return undefined
     const at = listing.isTentative ? (known?.at ?? 0) + 1 : registry.nextAt(key)
     const server = this.#server.id
     const knewAt = known?.server === server ? known.knewAt : known?.at
