@@ -101,10 +101,23 @@ test('a push from a clock that was ahead yields to a later one, in whatever orde
   }
 })
 
-test('a saved push does not replace a later one because it looks younger', () => {
+test.each([
+  ['right', 0, 0],
+  ['ahead', 3_600_000, 3_600_000],
+  ['ahead only for the later one', 0, 3_600_000],
+])('a saved push does not replace a later one because it looks younger, with clocks that are %s', (_, saved, later) => {
   const [pushes, delivery] = [new Pushes(), { sender: 'ams/ns1', timeMs: 1e12 }]
-  pushes.merge({ [id]: ['critical', '', 20_000, 1e12 - 20_000] }, 100_000, delivery)
-  expect(pushes.merge({ [id]: ['ok', '', 0, 1e12 - 60_000] }, 100_000, delivery)).toBe(false)
+  pushes.merge({ [id]: ['critical', '', 20_000, 1e12 - 20_000 + later] }, 100_000, delivery)
+  expect(pushes.merge({ [id]: ['ok', '', 0, 1e12 - 60_000 + saved] }, 100_000, delivery)).toBe(false)
+})
+
+test('after a crash, new pushes overtake the lost ones that had their counts from a clock that was ahead', () => {
+  const [crashed, other, ahead] = [new Pushes(), new Pushes(), 1e12 + 3_600_000]
+  crashed.merge({ [id]: ['ok', 'saved', 0, ahead] }, 0)
+  other.merge({ [id]: ['ok', 'lost', 0, ahead + 3000] }, 0)
+  crashed.push(id, { status: 'critical', reason: 'new', takenAt: 4000 }, 1e12)
+  other.merge(crashed.save(endpointIndex, 4000), 4000, { sender: 'ams/ns1', timeMs: 1e12 })
+  expect(other.of(id).reason).toBe('new')
 })
 
 test('a server that starts later does not take an old push for a new one', async () => {

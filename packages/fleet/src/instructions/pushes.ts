@@ -4,7 +4,6 @@ import {
   PUSH_STATUSES,
   type Push,
   type PushStatus,
-  SILENCE_MS,
   stateOfPush,
   TargetState,
 } from '@windrose/health'
@@ -62,7 +61,10 @@ export class Pushes {
 
   /** Records a push that this server received at the time of day `timeMs`, in epoch milliseconds. */
   push(target: string, push: Push, timeMs: number, server?: string): void {
-    const count = Math.max((this.#last.get(target)?.count ?? 0) + 1, Math.floor(timeMs))
+    const last = this.#last.get(target)
+    // A count that is ahead of the time keeps running, so that it overtakes the pushes that this server has lost in a crash.
+    const next = last === undefined ? 0 : last.count + Math.max(1, push.takenAt - last.takenAt)
+    const count = Math.floor(Math.max(next, timeMs))
     this.#last.set(target, { ...push, count, server })
   }
 
@@ -85,7 +87,7 @@ export class Pushes {
         count,
         server: typeof named === 'string' ? named : sender,
       }
-      if (known !== undefined && !isLater(push, known, timeMs)) continue
+      if (known !== undefined && !isLater(push, known, readAt, timeMs)) continue
       this.#last.set(target, push)
       hasChanged = true
     }
@@ -182,14 +184,15 @@ export class Pushes {
 }
 
 /**
- * A count from a clock that was ahead would beat all pushes to a server that has never seen it, until that time has come. So the
- * ages decide against such a count. Otherwise they do not, because the age of a saved push leaves out the time without a process.
+ * A count from a clock that was ahead would beat all pushes to a server that has never seen it, until that time has come. So against
+ * a count from a right clock, its age says when it was received. `timeMs` is the time of day at `now`.
  */
-function isLater(push: CountedPush, known: CountedPush, timeMs: number): boolean {
+function isLater(push: CountedPush, known: CountedPush, now: number, timeMs: number): boolean {
   if (push.count === known.count) return push.status < known.status
-  const isFromFuture = Math.max(push.count, known.count) > timeMs + EQUAL_MS
-  const youngerMs = push.takenAt - known.takenAt
-  return isFromFuture && Math.abs(youngerMs) > SILENCE_MS ? youngerMs > 0 : push.count > known.count
+  const isAhead = ({ count }: CountedPush): boolean => count > timeMs + EQUAL_MS
+  if (isAhead(push) === isAhead(known)) return push.count > known.count
+  const timeOf = (one: CountedPush): number => (isAhead(one) ? timeMs - (now - one.takenAt) : one.count)
+  return timeOf(push) > timeOf(known)
 }
 
 const SENT_PUSHES = z.object({ lived: AMOUNT.catch(0), last: z.unknown().optional() })
