@@ -76,7 +76,8 @@ export class Circumstances {
     const { network, machines, layout } = this.#world
     const states = this.#statesWithin(fallMs(layout, address))
     return (
-      network.origins.mayHaveFailed(address, this.#sentAt) ||
+      // An agent may still vote by the failures that it saw with the same check, before another edition replaced it.
+      network.origins.mayHaveFailed(address, this.#sentAt - RISE_MS) ||
       machines.some(({ member, process }) => {
         const passes = states.map((state) => state.probe(member, address) === 'success')
         // A process that has just started has no result of its own, and goes by the others.
