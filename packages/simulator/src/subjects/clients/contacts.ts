@@ -11,6 +11,8 @@ export interface Contact {
   readonly sureMs: number
   /** How old its latest entry may be; 0 while the contact is sure. */
   readonly unsureMs: number
+  /** How much older than with a sure contact a vote may be that still counts. */
+  readonly staleMs: number
   /** For how long it has surely heard nothing, and whether that has taken the other's vote away. */
   readonly lostMs: number
   readonly isLost: boolean
@@ -28,6 +30,8 @@ export class Contacts {
   readonly #links = new Map<Machine, Map<Machine, Link>>()
   readonly #started = new Set<SimulatedProcess | undefined>()
   #now = 0
+  /** When an entry could last reach a server long after it was written. */
+  #delayedAt = 0
 
   /** Call it twice a second. */
   observe({ machines, servers, network, layout, timeline: { now } }: World): void {
@@ -45,6 +49,8 @@ export class Contacts {
     const isSteady = (one: Machine): boolean => this.hasStarted(one) && !network.has('starved', one.name)
     // After a repair a server may find an entry that is new to it, although its writer is long gone.
     const isRepaired = network.episodes.some(({ to }) => to <= now && to > now - REJOIN_MS)
+    if (isRepaired || !machines.every((one) => isSteady(one) || !one.process?.isAlive)) this.#delayedAt = now
+    if (network.faults.some(({ kind }) => kind === 'slow' || kind === 'frozen')) this.#delayedAt = now
     for (const server of servers) {
       const own = storesOf.get(server)!
       const good = own.filter(({ name }) => !BAD_STORE.some((kind) => network.has(kind, name)))
@@ -71,11 +77,13 @@ export class Contacts {
 
   between(server: Machine, other: Machine): Contact {
     if (server === other)
-      return { sureMs: this.#now - server.process!.startedAt, unsureMs: 0, lostMs: 0, isLost: false }
+      return { sureMs: this.#now - server.process!.startedAt, unsureMs: 0, staleMs: 0, lostMs: 0, isLost: false }
     const { brokenAt, sureAt, possibleAt } = this.#linkOf(server, other)
     return {
       sureMs: Math.max(0, this.#now - brokenAt - REJOIN_MS),
       unsureMs: this.#now - sureAt,
+      // A store that loses entries delays none, so a vote is either recent or over.
+      staleMs: Math.min(this.#now - sureAt, this.#now - this.#delayedAt > VOTE_MS ? VOTE_MS : Number.POSITIVE_INFINITY),
       lostMs: this.#now - possibleAt,
       isLost: this.#now - possibleAt > SILENCE_MS + 4 * BEAT_MS,
     }
@@ -89,3 +97,5 @@ export class Contacts {
 }
 
 const LOADED_MS = 2000
+/** An entry is read within two beats, and counts for a silence. */
+const VOTE_MS = 2 * BEAT_MS + SILENCE_MS

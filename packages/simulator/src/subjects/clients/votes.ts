@@ -18,6 +18,9 @@ export type Result = 'up' | 'sound' | 'disputed' | 'down' | 'never'
 /** A changed vote has reached the servers that hear its writer. */
 export const HEARD_MS: number = BEAT_MS
 
+/** The same through a good store: the writer sends a hint, and the server reads at once. */
+const HINTED_MS = 1000
+
 /** When a prober could last have had each outcome for one address, on a clock that stands while the prober does. */
 class Outcomes {
   passedAt = Number.NEGATIVE_INFINITY
@@ -92,7 +95,8 @@ export class Votes {
       const contact = this.#contacts.between(server, machine)
       if (contact.isLost) continue
       const { passedAt, failedAt, blindAt, hasSeenUp } = outcomes.get(address)!
-      const sentAt = livedMs - (machine === server ? 500 : HEARD_MS + contact.unsureMs)
+      const sentAt =
+        livedMs - (machine === server ? 500 : contact.unsureMs === 0 ? HINTED_MS : HEARD_MS + contact.staleMs)
       const mayBeUp = sentAt - passedAt < fallMs
       const mayBeDown = sentAt - failedAt < riseMs
       // The failures that a returning voter brings along do not count for the time of a rise.
