@@ -1,6 +1,6 @@
 import type { IncidentBody } from '@windrose/api'
 import { matchGlob } from '@windrose/health'
-import { groupBy, TimeSlice } from '@windrose/system'
+import { TimeSlice } from '@windrose/system'
 import { printList } from '@windrose/text'
 import { printTime } from '../../../control/print-values.ts'
 import { ApiError } from '../../../core/api-error.ts'
@@ -11,7 +11,7 @@ import { type Archive, recordOf } from '../records/archive.ts'
 import type { IncidentRecorder } from '../records/incident-recorder.ts'
 import type { RecordExchange } from '../records/record-exchange.ts'
 import { buildReport, type Testimony } from './build-report.ts'
-import { groupOverlapping } from './overlapping.ts'
+import { groupByIncident } from './group-by-incident.ts'
 
 interface Records {
   readonly archive: Archive
@@ -55,7 +55,6 @@ export function addReportRoutes(server: Server, records: Records): void {
   })
 }
 
-/** Records are of the same incident if they have the same site, and their times overlap. */
 async function groupRecords({
   archive,
   recorder,
@@ -64,19 +63,11 @@ async function groupRecords({
 }: Records): Promise<readonly (readonly Testimony[])[]> {
   await started
   const { open } = recorder
-  const all = [...new Map([...archive.all, ...open].map((one) => [one.key, one])).values()].sort(
-    (a, b) => a.downAt - b.downAt || (a.key < b.key ? -1 : 1),
+  const all = [...new Map([...archive.all, ...open].map((one) => [one.key, one])).values()]
+  return groupByIncident(
+    all.map((one) => ({ ...one, isLive: one.upAt === undefined && (open.includes(one) || exchange.isWritten(one)) })),
   )
-  return [...groupBy(all, ({ site, isClockWrong }) => `${site} ${isClockWrong}`).values()].flatMap((ofSite) => {
-    const testimonies = ofSite.map((one) => ({
-      ...one,
-      isLive: one.upAt === undefined && (open.includes(one) || exchange.isWritten(one)),
-    }))
-    return groupOverlapping(testimonies, ({ downAt, isLive, sureUntil }) => [downAt, isLive ? NEVER : sureUntil])
-  })
 }
-
-const NEVER = Number.POSITIVE_INFINITY
 
 /** The records of one server stand for an incident in the list: those of this one, unless another has seen more of it. */
 function chooseRecords(group: readonly Testimony[], self: string): readonly Testimony[] {
