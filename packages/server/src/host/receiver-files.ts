@@ -8,7 +8,7 @@ import {
   readReceiverUrl,
   readRoutingKey,
 } from '@windrose/config'
-import { type Disk, isDiskHang, loadText, reasonOf } from '@windrose/system'
+import { type Disk, isDiskHang, LastResult, loadText, reasonOf } from '@windrose/system'
 
 /** What it takes to post to a receiver. */
 export interface ReceiverAccess {
@@ -25,7 +25,7 @@ export async function loadAccess(
   return {
     url: url?.trim() ?? (await loadValue(disk, { file: urlFile!, text: loadedUrl }, readReceiverUrl)),
     routingKey: routingKey && (await loadValue(disk, routingKey, readRoutingKey)),
-    ca: ca && (await loadValue(disk, ca, readChangedAuthorities)),
+    ca: ca && (await loadValue(disk, ca, (text) => AUTHORITIES.of(ca, [text], () => readAuthorities(text)))),
   }
 }
 
@@ -45,12 +45,7 @@ async function loadValue(
 }
 
 /** A bundle has over a hundred certificates, too many to parse at every check. */
-function readChangedAuthorities(text: string): ReceiverValue {
-  if (!authorities.has(text)) authorities.set(text, readAuthorities(text))
-  return authorities.get(text)!
-}
-
-const authorities = new Map<string, ReceiverValue>()
+const AUTHORITIES = new LastResult<ReceiverValue>()
 
 /** The authorities that this machine trusts, in PEM. Node.js knows only its own list. */
 export async function loadMachineAuthorities(disk: Disk): Promise<string | undefined> {
