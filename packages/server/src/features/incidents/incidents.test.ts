@@ -183,6 +183,27 @@ test('a site below min_healthy that still serves behind a fence is not called do
   expect(lead).toMatch(/^fra had too few healthy endpoints for web at /)
 })
 
+test.each([
+  ['keeps its clients behind a fence has not left', 'on', null],
+  ['loses its clients to another has left', 'off', expect.anything()],
+])('a dead site that %s the answers', async (_, fence, left) => {
+  const config = CONFIG.replace(
+    '[{ failover: [fra, iad] }]',
+    `[{ geo: { areas: { "continent:EU": { sites: [fra], fence: ${fence} }, default: [iad] } } }]`,
+  ).replace('[192.0.2.1, "2001:db8::1"]', '[192.0.2.1]')
+  const server = await openFixture(config, { clock })
+  const api = await openApi(server)
+  closing.push(
+    () => server.close(),
+    () => api.close(),
+  )
+  for (const address of ['192.0.2.1', '192.0.2.2']) await server.report(address, Verdict.up)
+  await server.report('192.0.2.1', Verdict.down)
+  while (server.incidents.open.length === 0) await setImmediate()
+  const { services } = (await api.get(`/api/v1/incidents/${server.incidents.open[0].id}`)).json()
+  expect(services.find(({ service }) => service === 'web').outages).toMatchObject([{ left }])
+})
+
 test('a restart during an incident does not add the services that joined it again, nor the time that caches take', async () => {
   const server = await loseTwoServices(1000)
   const { incidents } = server

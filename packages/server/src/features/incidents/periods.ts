@@ -23,7 +23,7 @@ export interface Outage extends Period {
   readonly isPartial: boolean
   /** It has no endpoint up now. */
   readonly isDown: boolean
-  /** The lowest `reach` of the pool so far, and when it fell to that. `leftAt` is absent while all clients get the site. */
+  /** The lowest `reach` of the pool so far, and when it fell to that. `leftAt` is absent while all its usual clients get the site. */
   readonly reach: number
   readonly leftAt?: number
   readonly ttlMs: number
@@ -54,6 +54,8 @@ export interface PoolHarm {
   readonly reason: string
   /** The share of the kinds of client that can still get the site. */
   readonly reach: number
+  /** The same if its endpoints were up. It is less than 1 if some clients prefer another site, or may not use this one. */
+  readonly usualReach: number
   readonly unserved: readonly (UnservedClients & { readonly began: Bounds })[]
   /** An operator has drained the pool or forced it down: that starts no incident or outage, and ends none. */
   readonly isKeptOut: boolean
@@ -97,7 +99,16 @@ function followOutages(known: readonly Outage[], { at, pool, isUnknown, recovery
   if (pool?.failure === undefined) return open && !isUnknown ? [...earlier, end(open, recoveryOf('pool'))] : known
   if (open === undefined && pool.isKeptOut) return known
   const { began, ttlMs, reach } = pool
-  const outage = open ?? { seenAt: at, began, reason: '', isPartial: true, isDown: false, reach: 1, ttlMs }
+  // Clients that never got the site have not left it. A standby that nobody gets is out of the answers from the start.
+  const outage = open ?? {
+    seenAt: at,
+    began,
+    reason: '',
+    isPartial: true,
+    isDown: false,
+    reach: pool.usualReach || 1,
+    ttlMs,
+  }
   const isDown = pool.isKeptOut ? outage.isDown : pool.failure === 'down'
   const reason = isVague(outage.reason) ? pool.reason : outage.reason
   const left = reach < outage.reach && { reach, leftAt: at }

@@ -23,6 +23,8 @@ export interface Reading {
   /** The health table without the holds of manual failback, and without any drain. Each is made when it is first needed. */
   readonly unheld: () => HealthTable
   readonly unforced: () => HealthTable
+  /** The health table as it would be if no endpoint of a site had failed. */
+  readonly repaired: (site: number) => HealthTable
   readonly reasonOf: (endpoint: Endpoint) => string
 }
 
@@ -116,7 +118,7 @@ function describePool(
   site: string,
   { hasFailed, isKeptOut }: Trouble,
   unserved: AvoidedPool['unserved'],
-  { fleet: { endpointIndex }, at, turns, reasonOf }: Reading,
+  { fleet: { endpointIndex }, at, turns, repaired, reasonOf }: Reading,
 ): AvoidedPool {
   const endpoints = endpointsAt(service, site) ?? []
   const cellOf = ({ index }: Endpoint): number => endpointIndex.table.health.cells[index]!
@@ -143,7 +145,10 @@ function describePool(
       if (failed !== undefined) return reasonOf(failed.endpoint)
       return hasFailed ? 'its healthy endpoints were removed' : 'its endpoints are flapping'
     },
-    reach: reachOf(service, siteIndex, endpointIndex),
+    reach: reachOf(service, siteIndex, endpointIndex, endpointIndex.table.health),
+    get usualReach() {
+      return reachOf(service, siteIndex, endpointIndex, repaired(siteIndex))
+    },
     unserved,
     ttlMs: service.ttl.max * 1000,
   }
@@ -162,7 +167,7 @@ function isPartial(cells: readonly number[]): boolean {
   return cells.some((cell) => read(cell) === Verdict.up)
 }
 
-function isIll(cell: number): boolean {
+export function isIll(cell: number): boolean {
   return cellVerdict(cell) === Verdict.down || cellVerdict(cell) === Verdict.flapping
 }
 

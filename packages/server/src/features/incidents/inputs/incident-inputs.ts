@@ -9,13 +9,14 @@ import {
   FORCED,
   HELD,
   type HealthTable,
+  healthCell,
   isHeldCell,
   type Service,
   Verdict,
 } from '@windrose/steering'
 import type { ChangedServer } from '../incident.ts'
 import type { AvoidedPool, IncidentInputs } from '../step-incidents.ts'
-import { endpointsAt, findAvoided, type Reading } from './avoided-pools.ts'
+import { endpointsAt, findAvoided, isIll, type Reading } from './avoided-pools.ts'
 import { LastAddresses } from './last-addresses.ts'
 import { TurnTimes } from './turn-times.ts'
 
@@ -126,9 +127,9 @@ export class IncidentInputsReader {
 }
 
 function tablesOf(
-  { endpointIndex: { table, endpoints }, overrides }: Fleet,
+  { endpointIndex: { configuration, table, endpoints }, overrides }: Fleet,
   at: number,
-): Pick<Reading, 'unheld' | 'unforced'> {
+): Pick<Reading, 'unheld' | 'unforced' | 'repaired'> {
   const { health } = table
   const changed = (change: (cell: number, row: number) => number): (() => HealthTable) => {
     let made = overrides.inForce.length === 0 ? health : undefined
@@ -142,7 +143,17 @@ function tablesOf(
     )
     return overrideOf(endpoints[row]!.id)?.action === 'drain'
   }
+  const bySite = new Map<number, HealthTable>()
+  const repaired = (site: number): HealthTable => {
+    const repair = (cell: number, row: number): number =>
+      isIll(cell) && configuration.endpoints[row % health.endpoints]?.site === site
+        ? healthCell(Verdict.up, 0, 0)
+        : cell
+    if (!bySite.has(site)) bySite.set(site, { ...health, cells: health.cells.map(repair) })
+    return bySite.get(site)!
+  }
   return {
+    repaired,
     unheld: changed((cell, row) => (isHeldCell(cell) && !isDrainedToo(row) ? cell & ~HELD : cell)),
     unforced: changed((cell) => cell & ~(DRAINED | FORCED)),
   }
