@@ -21,6 +21,7 @@ export class World {
   /** How far the clocks of the servers are ahead. */
   aheadMs = 0
   target = HOOK
+  otherTargets: readonly NotifyTarget[] = []
   hasOldServer = false
   failure = new Error('no route')
   incidents: readonly Incident[] = []
@@ -40,7 +41,12 @@ export class World {
   start(name: string): Notifier {
     const line = (_: object, message: string) => void this.lines.push(message)
     const control = { url: '', listen: [{ address: '127.0.0.1', family: 4, port: 8053 }] }
-    const configuration = () => ({ notify: [this.target], health: { namespace: 'prod' }, control, sites: [] })
+    const configuration = () => ({
+      notify: [this.target, ...this.otherTargets],
+      health: { namespace: 'prod' },
+      control,
+      sites: [],
+    })
     const served = {
       get current() {
         return { compiled: { configuration: configuration() } }

@@ -1,4 +1,4 @@
-import { ALERTMANAGER, failed, HOUR, SECOND, World } from '../../testing/paging-world.ts'
+import { ALERTMANAGER, failed, HOOK, HOUR, SECOND, World } from '../../testing/paging-world.ts'
 
 test('the first server sends one message when an incident begins and one when it is over', async () => {
   const world = new World()
@@ -93,6 +93,18 @@ test('a message that cannot be delivered is repeated, less and less often, until
   world.online.add('ns1')
   await world.pass(162)
   expect(world.received).toEqual(['ns1: fra down'])
+})
+
+test('the pages of a report tell receivers on one host apart, without the secrets of their URLs', async () => {
+  const world = new World()
+  world.otherTargets = ['https://chat.example.com/secret', `${HOOK.url}-2`].map((url) => ({ ...HOOK, url }))
+  world.down()
+  await world.pass(60)
+  expect(world.pages.map(({ receiver }) => receiver)).toEqual([
+    'hooks.example.com #1',
+    'chat.example.com',
+    'hooks.example.com #3',
+  ])
 })
 
 test('no message is sent for a site that is back before the first message', async () => {

@@ -9,7 +9,14 @@ import { dashboardUrl } from '../status/dashboard-url.ts'
 import { type Alert, type AlertWatch, topicOf } from './alert-watch.ts'
 import { composeNotice, type NoticeContext } from './compose-notice.ts'
 import { harmsOf, limitTo } from './harms.ts'
-import { isAlertmanager, NAME_LENGTH, nameOf, printTarget, type Receivers } from './receivers/receivers.ts'
+import {
+  isAlertmanager,
+  NAME_LENGTH,
+  nameOf,
+  printReceiver,
+  printTarget,
+  type Receivers,
+} from './receivers/receivers.ts'
 import { readSentNotices, type SentNotices } from './sent-notices.ts'
 import { statusOf, Topic } from './topic.ts'
 
@@ -151,7 +158,7 @@ export class Notifier {
       isAlertmanager(target) &&
       alert.kind === 'site_down' &&
       (first === undefined ? hasOldServer : first.id === undefined)
-    const { control, sites } = served.current.compiled.configuration
+    const { control, sites, notify } = served.current.compiled.configuration
     const present = harmsOf(alert.incident).filter(({ isOver }) => !isOver)
     const news = new Set(isPending ? topic.harms.news.map((harm) => harm.key) : [])
     const flapping = present.flatMap((harm) => (topic.harms.isFlapping(harm) ? harm.key : [])).join(' ')
@@ -169,8 +176,9 @@ export class Notifier {
     const notice = composeNotice({ ...alert, incident }, context)
     const { status, text, update } = notice
     const fields = { target: printTarget(target), incident: incident.id, status }
+    const receiver = printReceiver(target, notify)
     const record = (error: string | null): void =>
-      this.#reporting.onPage(alert.incident.id, { at: clock.timeMs(), receiver: fields.target, status, text, error })
+      this.#reporting.onPage(alert.incident.id, { at: clock.timeMs(), receiver, status, text, error })
     topic.isSending = true
     try {
       await this.#receivers.send(target, notice, hasOldLabels)

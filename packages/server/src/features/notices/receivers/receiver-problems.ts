@@ -3,7 +3,7 @@ import { fieldsOf } from '@windrose/fleet'
 import { printableText } from '@windrose/text'
 import { NoticeRefused } from '../../../core/host.ts'
 import type { Server } from '../../../core/server.ts'
-import { NAME_LENGTH, nameOf, type OnResult, printTarget } from './receivers.ts'
+import { NAME_LENGTH, nameOf, type OnResult, printReceiver } from './receivers.ts'
 
 /** What is wrong, by the name of the receiver. */
 type Faults = Map<string, string>
@@ -43,7 +43,7 @@ export function watchReceivers(server: Server): OnResult {
     const faults = targets().flatMap((target) => {
       const name = nameOf(target)
       const reason = unusable.get(name) ?? refusals.get(name)
-      return reason === undefined ? [] : [[name, `${printTarget(target)}: ${reason}`] as const]
+      return reason === undefined ? [] : [[name, `${printReceiver(target, targets())}: ${reason}`] as const]
     })
     own = faultsOf(faults)
     part.publish(Object.fromEntries(own))

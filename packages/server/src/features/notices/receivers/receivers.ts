@@ -75,3 +75,10 @@ export function printTarget(target: NotifyTarget): string {
   if (target.kind === 'command') return target.command
   return target.routingKey?.file ?? target.urlFile ?? URL.parse(target.url!)?.host ?? ''
 }
+
+/** The name of a receiver for people. If another one of `all` has the same host, file or command, it ends with its position. */
+export function printReceiver(target: NotifyTarget, all: readonly NotifyTarget[]): string {
+  const printed = printTarget(target)
+  const isShared = all.some((other) => other !== target && printTarget(other) === printed)
+  return isShared ? `${printed} #${all.indexOf(target) + 1}` : printed
+}

@@ -8,9 +8,10 @@ import { ApiError } from '../../../core/api-error.ts'
 import type { Server } from '../../../core/server.ts'
 import { dashboardUrl } from '../../status/dashboard-url.ts'
 import type { Message } from './formats.ts'
-import { type OnResult, printTarget, Receivers } from './receivers.ts'
+import { type OnResult, printReceiver, Receivers } from './receivers.ts'
 
 type Tested = Output<'POST /api/v1/notify/test'>['receivers'][number]
+type Outcome = Pick<Tested, 'result' | 'reason'>
 
 /** `windrose notify test`: sends each receiver of this server a marked message, and then its end. */
 export function addTestRoute(server: Server, onResult: OnResult): void {
@@ -18,7 +19,7 @@ export function addTestRoute(server: Server, onResult: OnResult): void {
   const receivers = new Receivers(server)
   let running: Promise<readonly Tested[]> | undefined
 
-  async function test(target: NotifyTarget, start: Message, hold: () => Promise<unknown>): Promise<Tested> {
+  async function test(target: NotifyTarget, start: Message, hold: () => Promise<unknown>): Promise<Outcome> {
     const send = (message: Message): Promise<Error | undefined> =>
       receivers.send(target, message, false).then(
         () => undefined,
@@ -33,12 +34,12 @@ export function addTestRoute(server: Server, onResult: OnResult): void {
     const reason =
       refusal?.message ??
       (endRefusal && `the test arrived, but its end did not, so resolve it by hand: ${endRefusal.message}`)
-    return printResult(target, reason === undefined ? 'accepted' : 'failed', reason)
+    return { result: reason === undefined ? 'accepted' : 'failed', reason: reason ?? null }
   }
 
-  async function skip(target: NotifyTarget): Promise<Tested> {
+  async function skip(target: NotifyTarget): Promise<Outcome> {
     const reason = await host.checkReceiver(target)
-    return printResult(target, reason === undefined ? 'skipped' : 'failed', reason)
+    return { result: reason === undefined ? 'skipped' : 'failed', reason: reason ?? null }
   }
 
   lifecycle.onStop(() => running)
@@ -54,7 +55,11 @@ export function addTestRoute(server: Server, onResult: OnResult): void {
       holdSeconds > 0 && !early.aborted && within(host.clock, holdSeconds * 1000, aborted)
     const { notify } = served.current.compiled.configuration
     running = Promise.all(
-      notify.map((target) => (target.kind === 'command' && !commands ? skip(target) : test(target, start, hold))),
+      notify.map(async (target) => ({
+        receiver: printReceiver(target, notify),
+        format: formatOf(target),
+        ...(await (target.kind === 'command' && !commands ? skip(target) : test(target, start, hold))),
+      })),
     )
     try {
       return { server: server.id, receivers: await running }
@@ -66,10 +71,6 @@ export function addTestRoute(server: Server, onResult: OnResult): void {
 
 function formatOf(target: NotifyTarget): string {
   return target.kind === 'command' ? 'command' : target.format
-}
-
-function printResult(target: NotifyTarget, result: Tested['result'], reason: string | undefined): Tested {
-  return { receiver: printTarget(target), format: formatOf(target), result, reason: reason ?? null }
 }
 
 /** It has an incident without a site, so that programs which read other notices find their fields. */
