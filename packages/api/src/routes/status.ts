@@ -301,7 +301,7 @@ export type SetupBody = BodyOf<typeof SetupBody>
 export const SetupBody = named('SetupBody', () =>
   z.object({
     receivers: count.describe('number of entries in "notify"'),
-    receiverProblems: z.array(z.string()).describe('why commands or files in "notify" cannot be used'),
+    receiverProblems: z.array(z.string()).describe('why commands, files or services in "notify" cannot be used'),
     unnotified: z.array(z.string()).optional().describe('services whose outages go to no receiver'),
     siteLosses: z
       .array(

@@ -87,16 +87,20 @@ function warnOfUnmatched(
   compilation: Compilation,
   path: DocumentPath,
   patterns: readonly string[],
-  { services, templates }: Known,
+  known: Known,
 ): void {
   for (const [i, pattern] of patterns.entries()) {
-    // The hosts of a template become services later.
-    const end = pattern.split('*').at(-1)!
-    const mayBeHost = templates.some(({ suffix }) => end.endsWith(suffix) || (end !== pattern && suffix.endsWith(end)))
-    if (mayBeHost || services.some(({ name }) => matchGlob(pattern, name))) continue
+    if (matchesService(pattern, known)) continue
     const hint = 'name a service of "services"; "*" stands for any characters'
     report(compilation, { severity: 'warning', path: [...path, i], message: `"${pattern}" matches no service`, hint })
   }
+}
+
+/** Whether a pattern in `services` of a receiver matches a service, or may match one that a template makes later. */
+export function matchesService(pattern: string, { services, templates }: Known): boolean {
+  const end = pattern.split('*').at(-1)!
+  const mayBeHost = templates.some(({ suffix }) => end.endsWith(suffix) || (end !== pattern && suffix.endsWith(end)))
+  return mayBeHost || services.some(({ name }) => matchGlob(pattern, name))
 }
 
 function checkLabels(

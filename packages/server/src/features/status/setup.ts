@@ -7,6 +7,7 @@ import { leavesOf, matchGlob } from '@windrose/health'
 import { type Disk, loadText, maxOf, minOf } from '@windrose/system'
 import { printTime } from '../../control/print-values.ts'
 import type { Server } from '../../core/server.ts'
+import { checkServices } from '../notices/receivers/receiver-problems.ts'
 import { type Dashboards, dnsAddresses } from './dashboard-url.ts'
 
 /** What `windrose check --production` needs beyond the status. It reads files, which the status is asked too often for. */
@@ -34,9 +35,10 @@ async function setupBody({ served, tokens, host }: Server, isOwnFileValid: boole
   const authorities = health.stores
     .map(({ caFile }) => caFile)
     .concat(notify.map((one) => (one.kind === 'url' ? one.ca?.file : undefined)))
+  const faults = await Promise.all(notify.map(host.checkReceiver))
   return {
     receivers: notify.length,
-    receiverProblems: (await Promise.all(notify.map(host.checkReceiver))).flatMap((reason) => reason ?? []),
+    receiverProblems: faults.flatMap((reason, i) => reason ?? checkServices(notify[i]!, configuration) ?? []),
     unnotified: listUnnotified(configuration),
     isOwnFileValid,
     requiresSignatures: health.keysFile !== undefined,

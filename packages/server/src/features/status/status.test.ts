@@ -88,6 +88,14 @@ test('the setup shows a pager command that is missing', async () => {
   expect((await api.get('/api/v1/setup')).json().receiverProblems).toEqual([expect.stringContaining('cannot run')])
 })
 
+test('the setup shows a receiver that is limited to a service that does not exist', async () => {
+  server.writeConfig(`${CONFIG}notify: [{ command: /bin/true }, { command: /bin/true, services: [web, wbe] }]`)
+  await server.reloader.reload('api')
+  expect((await api.get('/api/v1/setup')).json().receiverProblems).toEqual([
+    'no service matches "wbe" in "services" of the receiver',
+  ])
+})
+
 test('the setup names each service at a single site, and each that no receiver covers', async () => {
   const names = [...'abcdefg'].map((letter) => `only-${letter}`)
   const services = names.map((name) => `  ${name}: { policy: failover, checks: [tcp], pools: { iad: [192.0.2.2] } }\n`)

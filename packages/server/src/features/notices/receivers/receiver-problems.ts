@@ -1,6 +1,6 @@
-import type { NotifyTarget } from '@windrose/config'
+import { type Configuration, matchesService, type NotifyTarget } from '@windrose/config'
 import { fieldsOf } from '@windrose/fleet'
-import { printableText } from '@windrose/text'
+import { printableText, printFirst } from '@windrose/text'
 import { NoticeRefused } from '../../../core/host.ts'
 import type { Server } from '../../../core/server.ts'
 import { NAME_LENGTH, nameOf, type OnResult, printReceiver } from './receivers.ts'
@@ -9,8 +9,9 @@ import { NAME_LENGTH, nameOf, type OnResult, printReceiver } from './receivers.t
 type Faults = Map<string, string>
 
 /**
- * Reports `receiver_unusable`: while a file or the program of a receiver cannot be used, and from a failed notice until this server
- * gets one through. Mostly one server sends all notices, so each also reports what the others have found.
+ * Reports `receiver_unusable`: while a file or the program of a receiver cannot be used or it names an unknown service, and from a
+ * failed notice until this server gets one through. Mostly one server sends all notices, so each also reports what the others have
+ * found.
  */
 export function watchReceivers(server: Server): OnResult {
   const { host, served, fleet, lifecycle, log } = server
@@ -42,7 +43,8 @@ export function watchReceivers(server: Server): OnResult {
   function update(): void {
     const faults = targets().flatMap((target) => {
       const name = nameOf(target)
-      const reason = unusable.get(name) ?? refusals.get(name)
+      const reason =
+        unusable.get(name) ?? refusals.get(name) ?? checkServices(target, served.current.compiled.configuration)
       return reason === undefined ? [] : [[name, `${printReceiver(target, targets())}: ${reason}`] as const]
     })
     own = faultsOf(faults)
@@ -79,6 +81,12 @@ export function watchReceivers(server: Server): OnResult {
     setRefusal(nameOf(target), reason === undefined ? undefined : `the last notification failed: ${reason}`)
     update()
   }
+}
+
+/** Why a receiver would miss pages that it is meant to get, if so: a misspelt or renamed service pages nobody. */
+export function checkServices({ services = [] }: NotifyTarget, configuration: Configuration): string | undefined {
+  const unknown = services.filter((pattern) => !matchesService(pattern, configuration)).map((one) => `"${one}"`)
+  return unknown.length === 0 ? undefined : `no service matches ${printFirst(unknown, 3)} in "services" of the receiver`
 }
 
 function setFault(faults: Faults, name: string, fault: string | undefined): void {

@@ -190,6 +190,17 @@ describe('problems', () => {
     expect(JSON.stringify(server.lines)).not.toContain(ROUTING_KEY)
   })
 
+  test('a receiver of a service that does not exist is a problem until it is corrected, also if it accepts a test', async () => {
+    await configure(HOOK, HOOK.replace('{', '{ services: [web, wbe],'))
+    const name = `${new URL(standIn.url).host} #2`
+    expect((await runTest())[1]).toMatchObject({ receiver: name, result: 'accepted' })
+    expect(problems()).toEqual([
+      `fra/ns1 cannot notify ${name}: no service matches "wbe" in "services" of the receiver`,
+    ])
+    await configure(HOOK, HOOK.replace('{', '{ services: ["w*"],'))
+    await until(() => problems().length === 0)
+  })
+
   test('a repaired file ends its problem without a reload', async () => {
     await configure('{ url_file: url }')
     await until(() => problems().length > 0)
