@@ -10,11 +10,19 @@ import { type Dashboards, openDashboardUrl } from './dashboard-url.ts'
 
 /** What users would miss without each site, and without all stores, when servers use only their own checks. */
 export function lossBodies(server: Server): StatusBody['losses'] {
-  const { fleet, served } = server
+  return predictOnce(server, LOSSES, (predictor) => listLosses(server, predictor))
+}
+
+/** Gives the last result of a prediction of losses, until the state that it was made from changes. */
+export function predictOnce<Result>(
+  { fleet, served }: Server,
+  last: LastResult<Result>,
+  predict: (predictor: LossPredictor) => Result,
+): Result {
   const { configuration, geography } = served.current.compiled
   const state = stateBeforeLoss(fleet, geography.maps)
   const inputs = [configuration, ...inputsOfLosses(fleet, state)]
-  return LOSSES.of(fleet.endpointIndex, inputs, () => listLosses(server, new LossPredictor(configuration, state)))
+  return last.of(fleet.endpointIndex, inputs, () => predict(new LossPredictor(configuration, state)))
 }
 
 const LOSSES = new LastResult<StatusBody['losses']>()

@@ -4,6 +4,7 @@ import { LossPredictor } from '@windrose/guarantees'
 import { Verdict } from '@windrose/steering'
 import { SharedMemory } from '../../../../store/src/testing/memory-store.ts'
 import { TestClock } from '../../../../system/src/testing/test-clock.ts'
+import { openApi } from '../../testing/control-api.ts'
 import { CONFIG, openFixture, type ServerFixture } from '../../testing/server.ts'
 import { addEventsRoute } from './events-route.ts'
 
@@ -30,6 +31,19 @@ test('readers of the status share its predictions and counts while nothing chang
   await server.fleet.beat()
   expect(server.status.summary('').losses).toBe(losses)
   expect(server.status.summary('').services[0].endpoints).toBe(services[0].endpoints)
+})
+
+test('readers of the setup share its predictions until a verdict changes', async () => {
+  const api = await openApi(server)
+  const causes = async () => (await api.get('/api/v1/setup')).json().siteLosses.map(({ of, cause }) => `${of}:${cause}`)
+  const first = await causes()
+  const predict = jest.spyOn(LossPredictor.prototype, 'predict')
+  const [second, predictions] = [await causes(), predict.mock.calls.length]
+  await server.report('192.0.2.2', Verdict.down)
+  const third = await causes()
+  await api.close()
+  expect([second, predictions]).toEqual([first, 0])
+  expect([first, third].map((all) => all.includes('fra:unserved:web'))).toEqual([false, true])
 })
 
 test('the headline of a notification predicts no losses', () => {

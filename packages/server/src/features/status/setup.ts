@@ -1,14 +1,14 @@
 import { X509Certificate } from 'node:crypto'
 import type { SetupBody } from '@windrose/api'
 import type { Configuration } from '@windrose/config'
-import { findGaps, stateBeforeLoss } from '@windrose/fleet'
-import { LossPredictor } from '@windrose/guarantees'
+import { findGaps } from '@windrose/fleet'
 import { leavesOf, matchGlob } from '@windrose/health'
-import { type Disk, loadText, maxOf, minOf } from '@windrose/system'
+import { type Disk, LastResult, loadText, maxOf, minOf } from '@windrose/system'
 import { printTime } from '../../control/print-values.ts'
 import type { Server } from '../../core/server.ts'
 import { checkServices } from '../notices/receivers/receiver-problems.ts'
 import { type Dashboards, dnsAddresses } from './dashboard-url.ts'
+import { predictOnce } from './fleet.ts'
 
 /** What `windrose check --production` needs beyond the status. It reads files, which the status is asked too often for. */
 export function addSetupRoute(server: Server, dashboards: Dashboards): void {
@@ -63,17 +63,20 @@ function listUnnotified({ notify, services, templates }: Configuration): readonl
 }
 
 /** Unlike the status, it has an entry for each service, so that accepting one hides no other. */
-function listSiteLosses({ fleet, served, self }: Server): NonNullable<SetupBody['siteLosses']> {
-  const { configuration, geography } = served.current.compiled
-  const predictor = new LossPredictor(configuration, stateBeforeLoss(fleet, geography.maps))
-  return findGaps(fleet, predictor, self).flatMap(({ site, missing, doubts }) =>
-    [...missing, ...doubts].flatMap((gap) => {
-      const { cause, text, names } = gap
-      const parts = names?.map((name) => ({ cause: `${cause}:${name}`, text: `${text} ${name}` })) ?? [{ cause, text }]
-      return parts.map((part) => ({ of: site, ...part, isCertain: missing.includes(gap) }))
-    }),
+function listSiteLosses(server: Server): NonNullable<SetupBody['siteLosses']> {
+  return predictOnce(server, GAPS, (predictor) => findGaps(server.fleet, predictor, server.self)).flatMap(
+    ({ site, missing, doubts }) =>
+      [...missing, ...doubts].flatMap((gap) => {
+        const { cause, text, names } = gap
+        const parts = names?.map((name) => ({ cause: `${cause}:${name}`, text: `${text} ${name}` })) ?? [
+          { cause, text },
+        ]
+        return parts.map((part) => ({ of: site, ...part, isCertain: missing.includes(gap) }))
+      }),
   )
 }
+
+const GAPS = new LastResult<ReturnType<typeof findGaps>>()
 
 function listNameServers(server: Server, dashboards: Dashboards): NonNullable<SetupBody['nameServers']> {
   const others = server.fleet.peers.filter(({ kind, isAlive }) => kind === 'server' && isAlive)
