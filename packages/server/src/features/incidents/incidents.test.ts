@@ -1,3 +1,5 @@
+import { rmSync } from 'node:fs'
+import { join } from 'node:path'
 import { setImmediate } from 'node:timers/promises'
 import { type IncidentBody, type StatusBody, statusHeadline } from '@windrose/api'
 import type { IncidentsBody } from '@windrose/api/routes/incidents'
@@ -8,6 +10,7 @@ import { Lifecycle } from '../../core/lifecycle.ts'
 import { startFeatures } from '../../features.ts'
 import { openApi } from '../../testing/control-api.ts'
 import { CONFIG, openFixture, type ServerFixture } from '../../testing/server.ts'
+import { Archive } from './records/archive.ts'
 
 let clock: TestClock
 beforeEach(() => {
@@ -211,6 +214,28 @@ test('a restart during an incident does not add the services that joined it agai
   const { incidents: restarted } = await restart(server, 3_600_000)
   while (restarted.all.length === 0) await setImmediate()
   expect(restarted.open).toMatchObject([{ services: [{ service: 'web' }, { service: 'api' }], cachesExpireAt }])
+})
+
+test('a server that starts goes on with its incidents, and begins new ones, before it has read the whole archive', async () => {
+  const server = await loseTwoServices(0)
+  const [{ id }] = server.incidents.open
+  const load = jest.spyOn(Archive.prototype, 'load').mockReturnValue(new Promise(() => undefined))
+  const { incidents, fleet } = await restart(server, 1000)
+  while (load.mock.calls.length === 0) await setImmediate()
+  expect(incidents.open).toMatchObject([{ id }])
+  await server.report('192.0.2.2', Verdict.down)
+  fleet.step()
+  incidents.poll()
+  expect(incidents.open).toMatchObject([{ site: 'iad' }, { id }])
+})
+
+test('a server without a list of its tracked incidents finds them in the archive', async () => {
+  const server = await loseTwoServices(0)
+  await server.lifecycle.stop()
+  rmSync(join(server.stateDir, 'tracked-incidents.json'))
+  const { incidents } = await restart(server, 1000)
+  while (!incidents.hasStarted) await setImmediate()
+  expect(incidents.open).toMatchObject([{ id: server.incidents.open[0].id }])
 })
 
 test('a server that is stopping begins no incident', async () => {

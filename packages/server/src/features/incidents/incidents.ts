@@ -24,7 +24,11 @@ export function startIncidents(
   const incidents = new IncidentTracker(server, clientShares, recorder.findMissedEnd)
   incidents.follow((all) => recorder.follow(all))
   fleet.parts.onStep(() => incidents.pollSoon())
-  const started = recorder.recall().then((recalled) => incidents.start(recalled))
+  const started = recorder.recall().then(async (recalled) => {
+    incidents.start(recalled)
+    // Pages do not wait for the records of a year; only reports do.
+    if (!archive.isLoaded) await archive.load()
+  })
   host.clock.every(BEAT_MS, () => {
     incidents.poll()
     recorder.beat()

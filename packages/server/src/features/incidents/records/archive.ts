@@ -56,16 +56,16 @@ export class Archive {
     return [...this.#kept.values()]
   }
 
+  /** Reads some records of one server ahead of `load`, which takes seconds if the archive is full. */
+  async loadSome(server: string, ids: readonly string[]): Promise<void> {
+    for (const id of ids) await this.#read(join(this.#folder, `${keyOf(server, id)}.json`))
+  }
+
   async load(): Promise<void> {
-    const {
-      host: { disk },
-      log,
-    } = this.#server
-    const names = await disk.list(this.#folder).catch(() => [])
+    const { host, log } = this.#server
+    const names = await host.disk.list(this.#folder).catch(() => [])
     for (const file of names.filter((name) => /^\w+\.json$/.test(name)).map((name) => join(this.#folder, name))) {
-      const record = readRecord(await disk.read(file).then(String, () => ''))
-      if (record !== undefined) this.#take(keep(record))
-      else
+      if (!(await this.#read(file)))
         log.warn(
           { event: 'state_unreadable', file },
           `state file ${file} ignored: it is not a valid record of an incident`,
@@ -110,6 +110,13 @@ export class Archive {
     await this.#writing
   }
 
+  /** Returns whether the file has a valid record. */
+  async #read(file: string): Promise<boolean> {
+    const record = readRecord(await this.#server.host.disk.read(file).then(String, () => ''))
+    if (record !== undefined) this.#take(keep(record))
+    return record !== undefined
+  }
+
   #take(kept: KeptRecord): boolean {
     const known = this.#kept.get(kept.key)
     if (known !== undefined && known.savedAt >= kept.savedAt) return false
@@ -149,7 +156,7 @@ export function keep(record: IncidentRecord): KeptRecord {
   const outages = incident.services.flatMap((one) => one.outages ?? [])
   const lastSeenAt = outages.reduce((last, { seenAt, ended }) => Math.max(last, seenAt, ended?.earliest ?? 0), downAt)
   return {
-    key: createHash('sha256').update(`${server} ${id}`).digest('hex').slice(0, 24),
+    key: keyOf(server, id),
     version: createHash('sha256').update(json).digest('base64url').slice(0, VERSION_LENGTH),
     server,
     savedAt,
@@ -163,6 +170,10 @@ export function keep(record: IncidentRecord): KeptRecord {
     isWhole: !isInterrupted && outages.some(({ seenAt, began }) => seenAt === downAt && began.earliest !== null),
     json,
   }
+}
+
+function keyOf(server: string, id: string): string {
+  return createHash('sha256').update(`${server} ${id}`).digest('hex').slice(0, 24)
 }
 
 export function recordOf({ json }: KeptRecord): IncidentRecord {

@@ -1,5 +1,5 @@
 import { isDeepStrictEqual } from 'node:util'
-import { minOf } from '@windrose/system'
+import { minOf, type StateFile } from '@windrose/system'
 import { printableText } from '@windrose/text'
 import { countedLoad } from '../../../core/query-rates.ts'
 import type { Server } from '../../../core/server.ts'
@@ -35,21 +35,30 @@ export class IncidentRecorder {
   readonly #pools = new PoolAnswers()
   /** By id. */
   #drafts = new Map<string, Draft>()
+  /** Lists the ids of the drafts, so that the next process can page before it has read the whole archive. */
+  readonly #tracked: StateFile
+  #savedIds: readonly string[] | undefined
   #beats = 0
 
   constructor(server: Server, archive: Archive, history: History) {
     this.#server = server
     this.#archive = archive
     this.#history = history
+    this.#tracked = server.stateFile('tracked-incidents.json', 1)
     this.#actions = new RecentActions(server.fleet, history)
   }
 
-  /** Reads the disk. Returns the open and the latest incidents of the previous process, newest first. */
+  /** Returns the open and the latest incidents of the previous process, newest first. It may leave the other records unread. */
   async recall(): Promise<readonly Incident[]> {
-    const { id: self, fleet } = this.#server
-    await this.#archive.load()
-    for await (const { at, incident } of this.#history.files.read<IncidentLine>('incident', this.#history.week))
+    const { id: self, fleet, log } = this.#server
+    const ids = this.#tracked.load(log)?.['ids']
+    this.#savedIds = Array.isArray(ids) ? ids.map(String) : undefined
+    await (this.#savedIds === undefined ? this.#archive.load() : this.#archive.loadSome(self, this.#savedIds))
+    for await (const { at, incident } of this.#history.files.read<IncidentLine>('incident', this.#history.week)) {
+      // The line must not replace a later record that is still unread.
+      if (!this.#archive.isLoaded) await this.#archive.loadSome(self, [incident.id])
       this.#archive.put(newRecord(self, incident, at))
+    }
     const own = this.#archive.all.filter(({ server }) => server === self).sort((a, b) => b.downAt - a.downAt)
     // After the loss of a disk, the others return records that were open then. A later one has taken their place.
     const isTracked = (one: KeptRecord, i: number): boolean =>
@@ -96,6 +105,7 @@ export class IncidentRecorder {
       if (incident.upAt !== undefined) this.#countTraffic([draft])
       this.#save(draft, this.#complete(draft))
     }
+    this.#saveIds()
   }
 
   /** Records an attempt to deliver a page. */
@@ -126,9 +136,9 @@ export class IncidentRecorder {
   }
 
   /** Saves the open incidents, and waits for the disk. */
-  close(): Promise<void> {
+  async close(): Promise<void> {
     for (const draft of this.#open) this.#save(draft, this.#complete(draft))
-    return this.#archive.flush()
+    await Promise.all([this.#archive.flush(), this.#tracked.settled()])
   }
 
   get #open(): readonly Draft[] {
@@ -159,6 +169,18 @@ export class IncidentRecorder {
       isClockWrong: record.isClockWrong || this.#isClockWrong,
       actions: this.#actions.addTo(record.actions, record.incident),
     }
+  }
+
+  #saveIds(): void {
+    const ids = [...this.#drafts.keys()]
+    if (isDeepStrictEqual(ids, this.#savedIds) || !this.#server.lifecycle.ownsState.current) return
+    this.#savedIds = ids
+    // A state directory that cannot be written is a problem of its own. The next beat tries again.
+    this.#tracked
+      .save(() => ({ ids }))
+      .catch(() => {
+        this.#savedIds = undefined
+      })
   }
 
   #save(draft: Draft, record: IncidentRecord): void {
