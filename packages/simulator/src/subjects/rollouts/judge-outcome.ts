@@ -51,7 +51,10 @@ export class OutcomeJudge {
     if (isAmong(GOOD, to)) {
       const { phase, aborted } = rollout
       const flaw = isRunning(rollout) ? `has not ended after ${ROLLOUT_MS / 1000}s` : `is ${phase}: ${aborted?.why}`
-      const exception = this.#excuseGood(attempt, around, rollout, retriedAddresses(this.#history, from, to))
+      // A rollback to the own files is as bad as an edit that a server has read from its file.
+      const isHarmful = to === undefined && phase === 'aborted' && this.#ledger.mayOwnAnother(GOOD)
+      const retried = retriedAddresses(this.#history, from, to)
+      const exception = isHarmful ? 'ER5' : this.#excuseGood(attempt, around, rollout, retried)
       return {
         promise: promiseOf(to),
         exception,

@@ -3,7 +3,7 @@ import type { ServerMachine } from '../../host/server-machine.ts'
 import { LOSE_DISK } from '../../world/faults.ts'
 import { ask, read } from '../../world/user.ts'
 import type { World } from '../../world/world.ts'
-import { BOOT_MS, type Edition, editionAt, fedAddress } from './editions.ts'
+import { BOOT_MS, type Change, type Edition, editionAt, fedAddress } from './editions.ts'
 import { type Attempt, isRunning, type Operators } from './operators.ts'
 
 /** What one server shows at one moment. */
@@ -90,9 +90,9 @@ export class Ledger {
     return [...this.#own.values()].some((own) => own.has(edition))
   }
 
-  /** Whether some server may have read other checks or pools from its own file. */
-  mayOwnAnother(): boolean {
-    return this.#operators.edits.some(({ number, change }) => change !== 'only records' && this.mayOwn(number))
+  /** Whether some server may have read another change than these from its own file; by default other checks or pools. */
+  mayOwnAnother(than: readonly Change[] = ['only records']): boolean {
+    return this.#operators.edits.some(({ number, change }) => !than.includes(change) && this.mayOwn(number))
   }
 
   /** A rollout and those that it builds on. */
