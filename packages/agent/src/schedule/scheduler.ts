@@ -1,17 +1,14 @@
-import { type Check, type ProbeResult, type ProbeTarget, usesTls } from '@windrose/health'
+import type { ProbeTarget } from '@windrose/health'
 import type { Clock, Timing } from '@windrose/system'
-import { ProbeAbort, type ProbeSignal } from '../probes/probe-signal.ts'
-import type { ProbeHooks, Reuse } from '../probes/probing.ts'
-import { CheckLoad, type CheckStats, type ProbeCounts, type SkipReason, sumCounts } from './check-load.ts'
+import { type CheckStats, type ProbeCounts, type SkipReason, sumCounts } from './check-load.ts'
 import { Doubts, type DoubtsOptions } from './doubts.ts'
 import { type Entry, slotFrom } from './entry.ts'
-import { KeptConnections } from './kept-connections.ts'
+import { ProbeRunner, type RunnerOptions } from './probe-runner.ts'
 import { type Behind, RealIntervals } from './real-intervals.ts'
-import { StartQueue } from './start-queue.ts'
 import { fractionOf, type Turn, Turns } from './turns.ts'
 
 /**
- * Decides when each target is probed.
+ * Decides when each target is probed. The `ProbeRunner` runs the probes.
  *
  *   first     soon after the start, spread over at most a second, so that verdicts are there when the server needs them. A
  *             target that a source adds later is probed at once
@@ -34,29 +31,20 @@ export class Scheduler {
   readonly #options: SchedulerOptions
   readonly #entries = new Map<string, Entry>()
   readonly #origin: number
-  readonly #loads = new Map<string, CheckLoad>()
-  readonly #queue: StartQueue
-  readonly #connections: KeptConnections
+  readonly #runner: ProbeRunner
   readonly #intervals: RealIntervals
   readonly #turns = new Turns()
   readonly #doubts: Doubts
-  #running = 0
 
   constructor(options: SchedulerOptions) {
     this.#options = options
     this.#doubts = new Doubts({
       ...options,
       turns: this.#turns,
-      probeNow: (id, mustConnect) => this.#probeNow(id, mustConnect),
+      probeNow: (id, mustConnect) => this.#runner.enqueueExtra(this.#entries.get(id)!, mustConnect),
     })
     this.#origin = this.#now()
-    const { clock, isCongested, descriptors = 0 } = options
-    this.#queue = new StartQueue(clock, isCongested)
-    this.#connections = new KeptConnections(
-      clock,
-      descriptors - Math.max(RUNNING_MIN, descriptors / 4),
-      options.renewalsPerSecond,
-    )
+    this.#runner = new ProbeRunner(options, this.#doubts, this.#onEnd)
     this.#intervals = new RealIntervals(this.#origin)
   }
 
@@ -70,21 +58,20 @@ export class Scheduler {
       this.#doubts.add(target)
       return known === undefined
     })
-    for (const load of this.#loads.values()) load.targets = 0
-    for (const { check } of wanted.values()) this.#loadOf(check).targets++
+    this.#runner.countTargets(wanted.values())
     const spreadMs = Math.min(FIRST_SPREAD_MAX_MS, Math.max(FIRST_SPREAD_MIN_MS, added.length))
-    for (const target of added) this.#add(target, spreadMs, this.#loadOf(target.check).targets)
+    for (const target of added) this.#add(target, spreadMs, this.#runner.loadOf(target.check).targets)
   }
 
   /** Removes some targets, and adds others, whose first probes start at once, one each millisecond. */
   changeTargets(added: readonly ProbeTarget[], gone: readonly string[]): void {
     for (const entry of gone.flatMap((id) => this.#entries.get(id) ?? [])) {
-      this.#loadOf(entry.target.check).targets--
+      this.#runner.loadOf(entry.target.check).targets--
       this.#remove(entry)
     }
     const unknown = added.filter(({ id }) => !this.#entries.has(id))
     for (const target of unknown) {
-      this.#loadOf(target.check).targets++
+      this.#runner.loadOf(target.check).targets++
       this.#doubts.add(target)
     }
     for (const target of unknown) this.#add(target, Math.min(FIRST_SPREAD_MAX_MS, unknown.length), unknown.length)
@@ -106,7 +93,7 @@ export class Scheduler {
   }
 
   get stats(): SchedulerStats {
-    const checks = [...this.#loads.values()].map(({ stats }) => stats)
+    const { checks } = this.#runner
     return { targets: this.#entries.size, ...sumCounts(checks), checks, behind: this.#intervals.behindAt(this.#now()) }
   }
 
@@ -141,20 +128,9 @@ export class Scheduler {
 
   #remove(entry: Entry): void {
     this.#entries.delete(entry.target.id)
-    this.#queue.delete(entry.start)
     entry.cancel?.()
-    this.#abort(entry)
+    this.#runner.remove(entry)
     this.#doubts.remove(entry.target.id)
-    this.#connections.close(entry.target.id)
-  }
-
-  /** Ends the running probes of a target, and an extra one that waits. */
-  #abort(entry: Entry): void {
-    if (entry.startExtra !== undefined) this.#queue.delete(entry.startExtra)
-    entry.startExtra = undefined
-    if (entry.running === 0) return
-    entry.abort?.abort()
-    entry.abort = undefined
   }
 
   /** With many targets, the probes of a moment start together: waking up costs as much as a probe. */
@@ -169,30 +145,28 @@ export class Scheduler {
   }
 
   #enqueue(entry: Entry): void {
-    const { target, hurried } = entry
-    const isCostly = usesTls(target.check) && !this.#connections.hasIdle(target)
     entry.queuedAt = this.#now()
-    this.#queue.add(entry.start, hurried ? 'urgent' : isCostly ? 'costly' : 'cheap')
+    this.#runner.enqueue(entry)
   }
 
   #fire(entry: Entry): void {
     const now = this.#now()
     const { check } = entry.target
-    const reason = entry.isRunning ? 'still_running' : this.#refuse(check, 1)
+    const reason = entry.isRunning ? 'still_running' : this.#runner.refuse(entry, false)
     const missed = Math.floor((now - entry.queuedAt!) / check.intervalMs)
-    for (let i = 0; i < missed; i++) this.#loadOf(check).skip('too_many_running')
+    for (let i = 0; i < missed; i++) this.#runner.loadOf(check).skip('too_many_running')
     entry.queuedAt = undefined
     this.#measure(entry, reason, now)
     if (reason === undefined) {
       const nextSlot = entry.refusals === 0 ? entry.slot + 1 : slotFrom(entry, now + check.intervalMs)
-      this.#start(entry, false)
+      this.#runner.start(entry, false)
       // At the fast interval, the result sets the time of the next probe.
       if (!entry.hurried) this.#fireInSlot(entry, nextSlot)
       return
     }
     if (reason !== 'still_running') entry.refusals++
     const asksAgain = reason !== 'still_running' && (!entry.started || entry.hurried)
-    if (!asksAgain || entry.refusals === 1) this.#loadOf(check).skip(reason)
+    if (!asksAgain || entry.refusals === 1) this.#runner.loadOf(check).skip(reason)
     if (asksAgain) this.#fireAt(entry, now + Math.min(RETRY_MS * entry.refusals, RETRY_MAX_MS))
     else this.#fireInSlot(entry, entry.slot + 1)
   }
@@ -201,33 +175,12 @@ export class Scheduler {
   #measure(entry: Entry, reason: SkipReason | undefined, now: number): void {
     if (reason === 'too_many_running' && this.#options.maxRunning === undefined)
       return void this.#intervals.noteNoDescriptor()
-    if (entry.target.check.keepConnectionMs !== undefined && this.#connections.isFull)
-      this.#intervals.noteNoDescriptor()
+    if (entry.target.check.keepConnectionMs !== undefined && !this.#runner.canKeep) this.#intervals.noteNoDescriptor()
     // The last probe waits for this thread, and not for its origin.
     if (reason === 'still_running' && this.#options.isCongested()) return
     const isRoutine = reason === undefined && entry.started && !entry.hurried
     if (isRoutine && entry.routineAt !== undefined) this.#intervals.add(entry.target.check, now - entry.routineAt)
     entry.routineAt = isRoutine ? now : undefined
-  }
-
-  #probeNow(id: string, mustConnect: boolean): boolean {
-    const entry = this.#entries.get(id)!
-    const hasRoom = (): boolean => this.#refuse(entry.target.check, EXTRA_SHARE) === undefined
-    if (!hasRoom()) return false
-    if (mustConnect) this.#connections.close(id)
-    entry.startExtra ??= () => {
-      entry.startExtra = undefined
-      if (hasRoom()) this.#start(entry, true)
-      else this.#doubts.noteRefusal(id)
-    }
-    this.#queue.add(entry.startExtra, 'urgent')
-    return true
-  }
-
-  /** `share` is the part of the room that this kind of probe may fill. */
-  #refuse(check: Check, share: number): SkipReason | undefined {
-    const { descriptors = 0, maxRunning = Math.max(RUNNING_MIN, descriptors - this.#connections.size) } = this.#options
-    return this.#running >= share * maxRunning ? 'too_many_running' : this.#loadOf(check).refuse(check, this.#now())
   }
 
   /**
@@ -250,44 +203,11 @@ export class Scheduler {
     entry.firstSlotAt -= (late - Math.floor(late + DRIFT)) * intervalMs
   }
 
-  async #start(entry: Entry, isExtra: boolean): Promise<void> {
-    const { target } = entry
-    entry.abort ??= new ProbeAbort()
-    const signal = entry.abort
-    const load = this.#loadOf(target.check)
-    const watch = this.#doubts.watch(target.id, this.#connections.hasIdle(target))
-    const run = (reuse?: Reuse): Promise<ProbeResult> =>
-      this.#options.probe(target, signal, { onConnect: watch?.onConnect, reuse })
-    entry.startedAt = this.#now()
-    if (!isExtra) {
-      entry.isRunning = true
-      entry.started = true
-      entry.refusals = 0
-    }
-    entry.running++
-    this.#running++
-    load.begin(target.check)
-    const ended = await (target.check.keepConnectionMs === undefined
-      ? run()
-      : this.#connections.probe(target, signal, run))
-    const result = signal.aborted ? undefined : ended
-    entry.running--
-    this.#running--
-    load.end(result)
-    if (!this.#queue.isBehind) this.#connections.closeInTurn(this.#doubts.isCrowded)
-    if (!isExtra) entry.isRunning = false
-    // One pause of this process spoils all probes that overlap, and must count as one inconclusive result.
-    if (result !== undefined && !(isExtra && result.outcome === 'inconclusive'))
-      this.#options.onResult(entry.target, result)
-    watch?.onEnd(result)
-    // The others could only repeat this result, each with a handshake.
-    if (result?.outcome === 'success') this.#abort(entry)
+  readonly #onEnd = (entry: Entry, isExtra: boolean, needsRetry: boolean): void => {
     // `onResult` may have removed the target.
-    if (this.#entries.get(target.id) === entry) {
-      if (ended === undefined && !signal.aborted) this.#start(entry, isExtra)
-      else if (!entry.isRunning && entry.queuedAt === undefined) this.#pace(entry)
-    }
-    this.#queue.admit()
+    if (this.#entries.get(entry.target.id) !== entry) return
+    if (needsRetry) this.#runner.start(entry, isExtra)
+    else if (!entry.isRunning && entry.queuedAt === undefined) this.#pace(entry)
   }
 
   /**
@@ -304,33 +224,16 @@ export class Scheduler {
     if (hurried) this.#fireAt(entry, startedAt + fastIntervalMs)
     else this.#fireInSlot(entry, slotFrom(entry, startedAt + (downAfterMs === undefined ? intervalMs : 1)))
   }
-
-  #loadOf(check: Check): CheckLoad {
-    let load = this.#loads.get(check.name)
-    if (load === undefined) {
-      load = new CheckLoad(check)
-      this.#loads.set(check.name, load)
-    }
-    return load
-  }
 }
 
-export interface SchedulerOptions extends Pick<DoubtsOptions, 'mayFall' | 'onDoubt' | 'isCongested'> {
+export interface SchedulerOptions extends RunnerOptions, Pick<DoubtsOptions, 'mayFall' | 'onDoubt'> {
   /** The agent's name. */
   readonly agent: string
   readonly clock: Timing & Pick<Clock, 'wallMs'>
-  /** Never rejects, and ends soon after the signal aborts. */
-  readonly probe: (target: ProbeTarget, signal: ProbeSignal, hooks: ProbeHooks) => Promise<ProbeResult>
-  readonly onResult: (target: ProbeTarget, result: ProbeResult) => void
   /** Whether the latest results contradict the target's verdict. Called after `onResult`. */
   readonly isInTransition: (target: ProbeTarget) => boolean
   /** Returns a number from 0 to below 1. */
   readonly random: () => number
-  /** The file descriptors that probes and kept connections may take. */
-  readonly descriptors?: number | undefined
-  /** Maximum number of probes at the same time. By default, as many as there are descriptors for. */
-  readonly maxRunning?: number | undefined
-  readonly renewalsPerSecond?: number | undefined
 }
 
 export interface SchedulerStats extends ProbeCounts {
@@ -355,8 +258,3 @@ const MANY_TARGETS = 200
 /** A probe is delayed by at most one of so many ticks in its interval. */
 const TICKS = 50
 const TICK_MAX_MS = 100
-
-/** Kept connections leave a quarter of the descriptors to running probes, and at least so many. */
-const RUNNING_MIN = 1000
-/** Extra probes leave the rest of the room to those of the schedule. */
-const EXTRA_SHARE = 3 / 4

@@ -1,0 +1,156 @@
+import { type Check, type ProbeResult, type ProbeTarget, usesTls } from '@windrose/health'
+import type { Timing } from '@windrose/system'
+import { ProbeAbort, type ProbeSignal } from '../probes/probe-signal.ts'
+import type { ProbeHooks, Reuse } from '../probes/probing.ts'
+import { CheckLoad, type CheckStats, type SkipReason } from './check-load.ts'
+import type { Doubts } from './doubts.ts'
+import type { Entry } from './entry.ts'
+import { KeptConnections } from './kept-connections.ts'
+import { StartQueue } from './start-queue.ts'
+
+export interface RunnerOptions {
+  readonly clock: Timing
+  /** Never rejects, and ends soon after the signal aborts. */
+  readonly probe: (target: ProbeTarget, signal: ProbeSignal, hooks: ProbeHooks) => Promise<ProbeResult>
+  readonly onResult: (target: ProbeTarget, result: ProbeResult) => void
+  /** Whether handshakes wait for this thread. */
+  readonly isCongested: () => boolean
+  /** The file descriptors that probes and kept connections may take. */
+  readonly descriptors?: number | undefined
+  /** Maximum number of probes at the same time. By default, as many as there are descriptors for. */
+  readonly maxRunning?: number | undefined
+  readonly renewalsPerSecond?: number | undefined
+}
+
+/** Called after each probe. `needsRetry`: it has no result, because its kept connection proved nothing. */
+export type OnEnd = (entry: Entry, isExtra: boolean, needsRetry: boolean) => void
+
+/** Runs the probes that the `Scheduler` and `Doubts` ask for, within the limits of the prober and of each check. */
+export class ProbeRunner {
+  readonly #options: RunnerOptions
+  readonly #doubts: Doubts
+  readonly #onEnd: OnEnd
+  readonly #loads = new Map<string, CheckLoad>()
+  readonly #queue: StartQueue
+  readonly #connections: KeptConnections
+  #running = 0
+
+  constructor(options: RunnerOptions, doubts: Doubts, onEnd: OnEnd) {
+    this.#options = options
+    this.#doubts = doubts
+    this.#onEnd = onEnd
+    const { clock, isCongested, descriptors = 0, renewalsPerSecond } = options
+    const keptMax = descriptors - Math.max(RUNNING_MIN, descriptors / 4)
+    this.#queue = new StartQueue(clock, isCongested)
+    this.#connections = new KeptConnections(clock, keptMax, renewalsPerSecond)
+  }
+
+  get checks(): readonly CheckStats[] {
+    return [...this.#loads.values()].map(({ stats }) => stats)
+  }
+
+  /** Whether a further connection could be kept. */
+  get canKeep(): boolean {
+    return !this.#connections.isFull
+  }
+
+  loadOf(check: Check): CheckLoad {
+    let load = this.#loads.get(check.name)
+    if (load === undefined) {
+      load = new CheckLoad(check)
+      this.#loads.set(check.name, load)
+    }
+    return load
+  }
+
+  /** Sets the number of targets of each check. */
+  countTargets(targets: Iterable<ProbeTarget>): void {
+    for (const load of this.#loads.values()) load.targets = 0
+    for (const { check } of targets) this.loadOf(check).targets++
+  }
+
+  /** Calls the entry's `start` when this thread has time for it. */
+  enqueue({ target, hurried, start }: Entry): void {
+    const isCostly = usesTls(target.check) && !this.#connections.hasIdle(target)
+    this.#queue.add(start, hurried ? 'urgent' : isCostly ? 'costly' : 'cheap')
+  }
+
+  /** Starts a probe outside the schedule, now or soon. False if there is no room for it. */
+  enqueueExtra(entry: Entry, mustConnect: boolean): boolean {
+    const { id } = entry.target
+    if (this.refuse(entry, true) !== undefined) return false
+    if (mustConnect) this.#connections.close(id)
+    entry.startExtra ??= () => {
+      entry.startExtra = undefined
+      if (this.refuse(entry, true) === undefined) this.start(entry, true)
+      else this.#doubts.noteRefusal(id)
+    }
+    this.#queue.add(entry.startExtra, 'urgent')
+    return true
+  }
+
+  /** Why a probe may not start now; undefined if it may. */
+  refuse({ target: { check } }: Entry, isExtra: boolean): SkipReason | undefined {
+    const { descriptors = 0, maxRunning = Math.max(RUNNING_MIN, descriptors - this.#connections.size) } = this.#options
+    if (this.#running >= (isExtra ? EXTRA_SHARE : 1) * maxRunning) return 'too_many_running'
+    return this.loadOf(check).refuse(check, this.#options.clock.monotonicMs())
+  }
+
+  /** Ask `refuse` first. */
+  async start(entry: Entry, isExtra: boolean): Promise<void> {
+    const { target } = entry
+    entry.abort ??= new ProbeAbort()
+    const signal = entry.abort
+    const load = this.loadOf(target.check)
+    const watch = this.#doubts.watch(target.id, this.#connections.hasIdle(target))
+    const run = (reuse?: Reuse): Promise<ProbeResult> =>
+      this.#options.probe(target, signal, { onConnect: watch?.onConnect, reuse })
+    entry.startedAt = this.#options.clock.monotonicMs()
+    if (!isExtra) {
+      entry.isRunning = true
+      entry.started = true
+      entry.refusals = 0
+    }
+    entry.running++
+    this.#running++
+    load.begin(target.check)
+    const ended = await (target.check.keepConnectionMs === undefined
+      ? run()
+      : this.#connections.probe(target, signal, run))
+    const result = signal.aborted ? undefined : ended
+    entry.running--
+    this.#running--
+    load.end(result)
+    if (!this.#queue.isBehind) this.#connections.closeInTurn(this.#doubts.isCrowded)
+    if (!isExtra) entry.isRunning = false
+    // One pause of this process spoils all probes that overlap, and must count as one inconclusive result.
+    if (result !== undefined && !(isExtra && result.outcome === 'inconclusive'))
+      this.#options.onResult(entry.target, result)
+    watch?.onEnd(result)
+    // The others could only repeat this result, each with a handshake.
+    if (result?.outcome === 'success') this.#abort(entry)
+    this.#onEnd(entry, isExtra, ended === undefined && !signal.aborted)
+    this.#queue.admit()
+  }
+
+  /** Ends all probes of a target, and its connection. */
+  remove(entry: Entry): void {
+    this.#queue.delete(entry.start)
+    this.#abort(entry)
+    this.#connections.close(entry.target.id)
+  }
+
+  /** Ends the running probes of a target, and an extra one that waits. */
+  #abort(entry: Entry): void {
+    if (entry.startExtra !== undefined) this.#queue.delete(entry.startExtra)
+    entry.startExtra = undefined
+    if (entry.running === 0) return
+    entry.abort?.abort()
+    entry.abort = undefined
+  }
+}
+
+/** Kept connections leave a quarter of the descriptors to running probes, and at least so many. */
+const RUNNING_MIN = 1000
+/** Extra probes leave the rest of the room to those of the schedule. */
+const EXTRA_SHARE = 3 / 4
