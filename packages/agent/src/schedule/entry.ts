@@ -5,6 +5,7 @@ import type { ProbeAbort } from '../probes/probe-signal.ts'
 /** What the scheduler knows of one target. */
 export interface Entry {
   target: ProbeTarget
+  /** False until its first probe begins, and while the retry of a kept connection waits for room. */
   started: boolean
   /** Whether the target is probed at its fast interval: each result sets the timer for the next probe. */
   hurried: boolean

@@ -41,6 +41,20 @@ test.each([
   expect(world.prober.stats().results).toMatchObject({ failure: 0, inconclusive: 0 })
 })
 
+test('the retry after a dropped connection obeys max_rate, and every endpoint still gets results', async () => {
+  const world = await watchSites([300], { maxRate: 70 })
+  const connected = new Set()
+  let probes = 0
+  world.origin = (number, isKept) => {
+    probes++
+    if (!isKept) connected.add(number)
+    return isKept ? REFUSED : WELL
+  }
+  await world.pass(20_000)
+  expect(probes).toBeLessThanOrEqual(21 * 70)
+  expect([connected.size, world.prober.stats().results.failure]).toEqual([300, 0])
+})
+
 test.each([
   ['goes silent', SILENT, SILENT, 4000],
   ['drops new connections', WELL, SILENT, 4000],

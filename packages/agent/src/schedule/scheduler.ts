@@ -206,8 +206,13 @@ export class Scheduler {
   readonly #onEnd = (entry: Entry, isExtra: boolean, needsRetry: boolean): void => {
     // `onResult` may have removed the target.
     if (this.#entries.get(entry.target.id) !== entry) return
-    if (needsRetry) this.#runner.start(entry, isExtra)
-    else if (!entry.isRunning && entry.queuedAt === undefined) this.#pace(entry)
+    if (needsRetry && this.#runner.refuse(entry, isExtra) === undefined) return void this.#runner.start(entry, isExtra)
+    if (entry.isRunning || entry.queuedAt !== undefined) return
+    if (!needsRetry) return this.#pace(entry)
+    // The target has no result for this interval, so it asks for room until it gets some, as before its first probe.
+    entry.started = false
+    entry.cancel?.()
+    this.#enqueue(entry)
   }
 
   /**
