@@ -21,7 +21,7 @@ export function findLateProbers(own: Behind | undefined, peers: readonly Peer[])
 }
 
 const REMEDIES: Readonly<Record<Behind['lacks'], string>> = {
-  cpu: 'it lacks processor time; add keep_connection to checks with TLS, or lengthen the interval',
+  cpu: 'it lacks processor time; add keep_connection to checks with TLS and set the idle time of their origins above the interval, or lengthen the interval',
   descriptors: 'it lacks file descriptors; raise their limit (LimitNOFILE= in systemd)',
 }
 
