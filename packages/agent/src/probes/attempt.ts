@@ -52,10 +52,7 @@ export class Attempt {
   }
 
   fail(reason: string): void {
-    // A server may hang up on a client that stalls.
-    if (this.#livedMs - this.#ranMs > this.timeoutMs / 4 && reason.startsWith('connection '))
-      this.giveUp('the prober was too busy')
-    else this.#end('failure', reason, false)
+    this.#end('failure', reason, false)
   }
 
   /** Ends the probe as inconclusive: a problem of the agent itself reveals nothing about the target. */
@@ -121,9 +118,11 @@ export class Attempt {
     this.#over = true
     clearTimeout(this.#deadline)
     const durationMs = this.#ranMs
+    const waitedMs = this.#pausedMs + (this.#pausedAt === undefined ? 0 : this.#livedMs - this.#pausedAt)
     for (const release of this.#onEnd.splice(0)) release()
     const exchange = this.#exchangeFrom !== undefined && { exchangeMs: durationMs - this.#exchangeFrom }
-    this.#settle({ outcome, reason, degraded, durationMs, ...exchange, ...(load === undefined ? {} : { load }) })
+    const wait = outcome === 'failure' && waitedMs > 0 && { waitedMs }
+    this.#settle({ outcome, reason, degraded, durationMs, ...exchange, ...wait, ...(load !== undefined && { load }) })
   }
 }
 

@@ -13,9 +13,17 @@ test.each([
   expect(discountPause(given, lostMs, { timeoutMs: 1000 }, result(previous)).outcome).toBe(outcome)
 })
 
-test('short delays of a busy thread excuse a closed connection, but no timeout', () => {
-  const count = (ms) => discountPause(result('failure', ms), 900, { timeoutMs: 1000 }, result('success'), 700).outcome
-  expect([count(20), count(1000)]).toEqual(['inconclusive', 'failure'])
+test.each([
+  ['connection reset', 20, 'inconclusive'],
+  ['status 503, expected 200', 20, 'failure'],
+  ['no answer within 1000 ms', 1000, 'failure'],
+])('after short delays or a wait for its handshake, "%s" after %i ms counts as %s', (reason, durationMs, outcome) => {
+  const failure = { ...result('failure', durationMs), reason }
+  const count = (given, lostMs, busyMs) => discountPause(given, lostMs, { timeoutMs: 1000 }, result('success'), busyMs)
+  expect([count(failure, 900, 700).outcome, count({ waitedMs: 900, ...failure }, 0, 0).outcome]).toEqual([
+    outcome,
+    outcome,
+  ])
 })
 
 test('a probe times out only when the process has run for the whole timeout', async () => {

@@ -43,8 +43,9 @@ const MIN_RUN_MS = 20
  * Makes a failure inconclusive if a pause of this process may have caused it. `lostMs` is the time that the process lost during the
  * probe, `busyMs` its short delays, and `previous` the result before this one.
  *
- * A server may hang up on a client that stalls, so such failures never count. A timeout has waited its full time while the process
- * ran. But a suspended machine also loses packets, so it does not count right after a success.
+ * A server may hang up on a client that stalls, so short delays and the wait for a handshake excuse a lost connection. A longer pause
+ * excuses every failure but a timeout, which has waited its full time while the process ran. But a suspended machine also loses
+ * packets, so such a timeout does not count right after a success.
  */
 export function discountPause(
   result: ProbeResult,
@@ -53,9 +54,11 @@ export function discountPause(
   previous: ProbeResult | undefined,
   busyMs = 0,
 ): ProbeResult {
-  if (result.outcome !== 'failure' || lostMs <= timeoutMs / 4) return result
+  if (result.outcome !== 'failure') return result
   const isTimeout = result.durationMs >= timeoutMs
-  if (isTimeout && lostMs - busyMs <= timeoutMs / 4) return result
+  const isHangUp = !isTimeout && result.reason.startsWith('connection ')
+  const stalledMs = isHangUp ? lostMs + (result.waitedMs ?? 0) : lostMs - busyMs
+  if (stalledMs <= timeoutMs / 4) return result
   if (isTimeout && previous !== undefined && previous.outcome !== 'success') return result
   return { ...result, outcome: 'inconclusive', reason: 'the prober was paused or starved of CPU' }
 }

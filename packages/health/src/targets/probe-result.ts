@@ -13,6 +13,8 @@ export interface ProbeResult {
   readonly degraded: boolean
   /** From the start of the probe to its end. */
   readonly durationMs: number
+  /** Of a failure: how long its open connection waited for the turn of its handshake. `durationMs` leaves this out. */
+  readonly waitedMs?: number
   /** With `keep_connection`: the part of that time after the connection was open. It compares between old and new ones. */
   readonly exchangeMs?: number
   /** With `keep_connection`: the failure is a complete response, and its connection stays open. */

@@ -1,3 +1,4 @@
+import { discountPause } from '../../schedule/lost-time.ts'
 import { Attempt } from '../attempt.ts'
 import { HandshakeGate } from './handshake-gate.ts'
 
@@ -43,5 +44,5 @@ test('a server that hangs up on a probe that has waited long has not failed', as
   attempt.pause()
   await jest.advanceTimersByTimeAsync(2000)
   attempt.fail('connection reset')
-  expect(await attempt.result).toMatchObject({ outcome: 'inconclusive' })
+  expect(discountPause(await attempt.result, 0, attempt, undefined)).toMatchObject({ outcome: 'inconclusive' })
 })
