@@ -17,13 +17,8 @@ export interface OutageTime {
 }
 
 /** Undefined if no service has a check. */
-export function findOutageTime({
-  endpoints,
-  joinRules,
-  services,
-  checks,
-  probeTargets,
-}: Configuration): OutageTime | undefined {
+export function findOutageTime(configuration: Configuration): OutageTime | undefined {
+  const { endpoints, joinRules, services, checks } = configuration
   const byName = new Map(checks.map((check) => [check.name, check]))
   const totalOf = ({ maxSeconds, cachedSeconds }: OutageTime): number => maxSeconds + cachedSeconds
   let slowest: OutageTime | undefined
@@ -41,7 +36,7 @@ export function findOutageTime({
     }
     if (slowest === undefined || totalOf(time) > totalOf(slowest)) slowest = time
   }
-  const doubt = findSizeDoubt({ probeTargets, endpoints })
+  const doubt = findSizeDoubt(configuration)
   return slowest && { ...slowest, ...(doubt !== undefined && { doubt }) }
 }
 

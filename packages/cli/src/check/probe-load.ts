@@ -7,7 +7,9 @@ import { printNumber } from '@windrose/text'
 export function findSizeDoubt({
   probeTargets,
   endpoints,
-}: Pick<Configuration, 'probeTargets' | 'endpoints'>): string | undefined {
+  declaredSources,
+  templates,
+}: Pick<Configuration, 'probeTargets' | 'endpoints' | 'declaredSources' | 'templates'>): string | undefined {
   let [cores, renewals, expiries] = [0, 0, 0]
   for (const { check } of probeTargets.filter((one) => one.check.type !== 'push')) {
     const isKept = check.keepConnectionMs !== undefined
@@ -22,8 +24,10 @@ export function findSizeDoubt({
     return `the checks need about ${Math.round(cores * 10) * 10} % of one core; add keep_connection to checks with TLS, or lengthen their intervals`
   const sites = [...groupBy(endpoints, ({ site }) => `${site}`).values()]
   const largest = maxOf(sites.map((own) => new Set(own.flatMap(({ targets }) => targets)).size))
-  return largest > SITE_MAX
-    ? `a site has ${printNumber(largest)} targets, and each thousand takes a few seconds more`
+  if (largest > SITE_MAX)
+    return `a site has ${printNumber(largest)} targets, and each thousand takes a few seconds more`
+  return declaredSources.size + templates.length > 0
+    ? `they do not count the endpoints of sources, and hold up to ${printNumber(SITE_MAX)} targets at a site; "windrose check --production" shows whether the probes keep up`
     : undefined
 }
 
