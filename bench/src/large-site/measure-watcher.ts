@@ -30,12 +30,12 @@ export async function measureWatcher(
   size: Size,
   { hasReaders, goesOn }: Extras = {},
 ): Promise<Figures> {
-  const { pid, api } = watcher
+  const { pid, api, longIntervalMs } = watcher
   const readers = new AbortController()
   try {
     const start = api === undefined ? Number.NaN : await untilAllUp(api, size)
     if (hasReaders) startReaders(api!, readers.signal)
-    await pause(SETTLE_MS)
+    await pause(api === undefined ? HAPROXY_SETTLE_MS : SETTLE_MS)
     const [usedBefore, probesBefore] = [processSeconds(pid), estate.probes]
     await pause(QUIET_MS)
     const [used, probes] = [processSeconds(pid) - usedBefore, estate.probes - probesBefore]
@@ -43,15 +43,19 @@ export async function measureWatcher(
     await pause(LOOK_MS)
     // A watcher that has left the site while it worked has no time to show.
     const isEarly = watcher.look().includes(true)
-    const silent = isEarly
-      ? Number.NaN
-      : await estate.fail('silent', () => untilMoved(watcher, true).finally(() => pause(api ? DOWN_MS : 0)))
+    const silent =
+      isEarly || longIntervalMs !== undefined
+        ? Number.NaN
+        : await estate.fail('silent', () => untilMoved(watcher, true).finally(() => pause(api ? DOWN_MS : 0)))
     const peakMegabytes = residentMegabytes(pid).peak
-    const recovery = goesOn ? await untilMoved(watcher, false) : Number.NaN
+    const recovery = goesOn && !isEarly ? await untilMoved(watcher, false) : Number.NaN
     if (goesOn) await untilAllUp(api!, size).then(() => pause(DOWN_MS))
-    const closed = goesOn ? await estate.fail('closed', () => untilMoved(watcher, true)) : Number.NaN
-    const cost = { coreShare: (used * 1000) / QUIET_MS, microseconds: (used * 1e6) / probes }
-    const dueShare = probes / (countEndpoints(size) * (QUIET_MS / INTERVAL_MS))
+    const closed = goesOn && !isEarly ? await estate.fail('closed', () => untilMoved(watcher, true)) : Number.NaN
+    const cost = {
+      coreShare: (used * 1000) / QUIET_MS,
+      microseconds: probes === 0 ? Number.NaN : (used * 1e6) / probes,
+    }
+    const dueShare = probes / (countEndpoints(size) * (QUIET_MS / (longIntervalMs ?? INTERVAL_MS)))
     return { start, ...cost, dueShare, silent, recovery, closed, peakMegabytes }
   } finally {
     readers.abort()
@@ -61,12 +65,15 @@ export async function measureWatcher(
 
 const INTERVAL_MS = 5000
 const SETTLE_MS = 10_000
-const QUIET_MS = 10_000
+/** HAProxy begins at its fast interval, and does not say when all endpoints have passed. */
+const HAPROXY_SETTLE_MS = 30_000
+const QUIET_MS = 20_000
 const DOWN_MS = 5000
 const LOOK_MS = 200
 export const LONGEST_S = 60
 const START_MAX_S = 240
 
+/** NaN if that takes too long. The other figures still count. */
 async function untilAllUp(api: string, size: Size): Promise<number> {
   const from = performance.now()
   for (; secondsSince(from) < START_MAX_S; await pause(2000)) {
@@ -77,7 +84,7 @@ async function untilAllUp(api: string, size: Size): Promise<number> {
     const counts = [...text.matchAll(/\{site="\w+",verdict="up"\} (\d+)/g)].map(([, count]) => Number(count))
     if (counts.reduce((sum, count) => sum + count, 0) === countEndpoints(size)) return secondsSince(from)
   }
-  throw new Error(`not all of ${countEndpoints(size)} endpoints were up after ${START_MAX_S} s`)
+  return Number.NaN
 }
 
 async function untilMoved({ look }: Watcher, wanted: boolean): Promise<number> {

@@ -16,6 +16,8 @@ export interface Watcher {
   readonly pid: number
   /** The URL of its control API. */
   readonly api?: string
+  /** Set if it probes less often than `init` asks. Then only its cost is measured. */
+  readonly longIntervalMs?: number | undefined
   /** By service: whether it has left the first site, as of the previous call. */
   readonly look: () => readonly boolean[]
   readonly stop: () => Promise<void>
@@ -68,8 +70,16 @@ zones: { ${ZONE}: { records: zone, steer: { ${names.map((name) => `${name}: ${na
   }
 }
 
-/** With the same interval, timeout and fall. It verifies certificates too, and connects for each probe. */
-export function startHaproxy(bench: Bench, estate: Estate, { services, scheme }: Size): Watcher {
+/**
+ * With the same interval, timeout and fall. It verifies certificates too, and connects for each probe. If it starts more handshakes
+ * than a core can make, all of them time out: `longIntervalMs` avoids that.
+ */
+export function startHaproxy(
+  bench: Bench,
+  estate: Estate,
+  { services, scheme }: Size,
+  longIntervalMs?: number,
+): Watcher {
   const file = join(estate.folder, 'haproxy.cfg')
   const tls =
     scheme === 'https'
@@ -96,7 +106,7 @@ defaults
  timeout client 5s
  timeout server 5s
  option httpchk GET /healthz
- default-server check inter 5s fastinter 1s fall 3 ${tls}
+ default-server check inter ${longIntervalMs ?? '5s fastinter 1s'} fall 3 ${tls}
 frontend unused
  bind 127.0.0.1:${takePort()}
 ${backends.join('\n')}\n`,
@@ -109,5 +119,5 @@ ${backends.join('\n')}\n`,
     const [, n] = /backend '?n(\d+)s1'? has no server/.exec(line) ?? []
     if (n !== undefined) hasLeft[Number(n)] = true
   })
-  return { pid: child.pid!, look: () => hasLeft, stop: () => endProcess(child) }
+  return { pid: child.pid!, longIntervalMs, look: () => hasLeft, stop: () => endProcess(child) }
 }

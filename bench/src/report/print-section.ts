@@ -10,7 +10,7 @@ export function printSection({ title, text, columns, rows }: Section): string {
 export function printGoals(goals: readonly Goal[]): string {
   const rows = goals.map(({ what, value, max, unit }) => [
     what,
-    `${round(value)}${unit}`,
+    Number.isNaN(value) ? 'not measured' : `${round(value)}${unit}`,
     `${max}${unit}`,
     value <= max ? 'yes' : '**no**',
   ])
