@@ -122,7 +122,7 @@ export class KeptConnections {
       for (const { target } of this.#queue.itemsOf(`${site} success`)) this.close(target.id)
   }
 
-  /** Call it often, unless the prober makes as many new connections as it can anyway. `isSparing` closes only one of each site a second. */
+  /** Call it often. `isSparing` closes only one of each site a second, for a prober that is short of time. */
   closeInTurn(isSparing: boolean): void {
     const now = this.#clock.monotonicMs()
     while (this.#queue.size > 0 && this.#closes.has(now)) {

@@ -121,7 +121,7 @@ export class ProbeRunner {
     entry.running--
     this.#running--
     load.end(result)
-    if (!this.#queue.isBehind) this.#connections.closeInTurn(this.#doubts.isCrowded)
+    this.#connections.closeInTurn(this.#queue.isBehind || this.#doubts.isCrowded)
     if (!isExtra) entry.isRunning = false
     // One pause of this process spoils all probes that overlap, and must count as one inconclusive result.
     if (result !== undefined && !(isExtra && result.outcome === 'inconclusive'))

@@ -32,6 +32,14 @@ test('only routine probes with a handshake wait while handshakes are congested',
   expect([world.take(), world.queue.isBehind]).toEqual([[0, 0, 2], false])
 })
 
+test('a long line of handshakes is behind also between two congestions, and a short one is not', () => {
+  const world = open()
+  world.add('costly', 40)
+  expect(world.queue.isBehind).toBe(false)
+  world.add('costly', 500)
+  expect(world.queue.isBehind).toBe(true)
+})
+
 test('the check that is furthest behind is reported with its real interval, until it has caught up', () => {
   const intervals = new RealIntervals(0)
   for (const [name, gapMs] of [

@@ -24,9 +24,9 @@ export class StartQueue {
     this.#isCongested = isCongested
   }
 
-  /** Whether probes wait for their handshakes. */
+  /** Whether probes wait for their handshakes. The congestion ends for a moment with each handshake, so a long line counts too. */
   get isBehind(): boolean {
-    return this.#lanes.costly.size > 0 && this.#isCongested()
+    return this.#lanes.costly.size > (this.#isCongested() ? 0 : STARTS_IN_A_TURN)
   }
 
   /** Usually calls `start` at once. */
