@@ -121,6 +121,7 @@ export function startProber(
     now,
     isClockDoubted: () => isClockDoubted,
     lostMs: () => lost.ms,
+    busyMs: () => lost.busyMs,
     trust: createTrustStore(localFiles),
     localFiles,
     handshakes,

@@ -20,6 +20,9 @@ export class Attempt {
   readonly #startedAt = performance.now()
   readonly #lostMs: () => number
   readonly #lostBefore: number
+  readonly #busyMs: () => number
+  /** While the kernel connects: the value of `#busyMs` when it began. */
+  #busyBefore: number | undefined
   #deadline: NodeJS.Timeout
   /** The time of pauses that have ended, and the start of one that has not. */
   #pausedMs = 0
@@ -28,8 +31,12 @@ export class Attempt {
   #sparesSockets = false
   readonly #onEnd: (() => void)[] = []
 
-  /** `lostMs` returns the time in which the process did not run. It counts neither for the timeout nor for the duration. */
-  constructor(timeoutMs: number, signal: ProbeSignal, lostMs: () => number = () => 0) {
+  /**
+   * `lostMs` returns the time in which the process did not run. It counts neither for the timeout nor for the duration. `busyMs` returns
+   * the part of it that consists of short delays.
+   */
+  constructor(timeoutMs: number, signal: ProbeSignal, lostMs: () => number = noTime, busyMs: () => number = noTime) {
+    this.#busyMs = busyMs
     this.timeoutMs = timeoutMs
     this.#lostMs = lostMs
     this.#lostBefore = lostMs()
@@ -71,6 +78,16 @@ export class Attempt {
     this.#sparesSockets = true
   }
 
+  /** The kernel connects without this thread, so short delays do not extend that wait. A large site that fails causes many. */
+  beginConnect(): void {
+    this.waitingFor = 'no connection'
+    this.#busyBefore = this.#busyMs()
+  }
+
+  endConnect(): void {
+    this.#busyBefore = undefined
+  }
+
   /** The connection is open, and the request goes out now. */
   beginExchange(): void {
     this.#exchangeFrom = this.#ranMs
@@ -97,7 +114,8 @@ export class Attempt {
   }
 
   get #livedMs(): number {
-    return performance.now() - this.#startedAt - (this.#lostMs() - this.#lostBefore)
+    const busyMs = this.#busyBefore === undefined ? 0 : this.#busyMs() - this.#busyBefore
+    return performance.now() - this.#startedAt - (this.#lostMs() - this.#lostBefore) + busyMs
   }
 
   #expireIn(waitMs: number): NodeJS.Timeout {
@@ -127,3 +145,7 @@ export class Attempt {
 }
 
 function ignore(): void {}
+
+function noTime(): number {
+  return 0
+}

@@ -22,12 +22,13 @@ export function openConnection(
 ): void {
   const { attempt, address } = probing
   if (!hasUsableSource(probing, check)) return
-  attempt.waitingFor = 'no connection'
+  attempt.beginConnect()
   const local = check.sourceAddress === undefined ? {} : { localAddress: check.sourceAddress }
   const socket = connect({ host: address, port: check.port, noDelay: true, ...local })
   attempt.hold(socket)
   socket.on('error', (error) => endWithError(attempt, error))
   socket.once('connect', () => {
+    attempt.endConnect()
     probing.onConnect?.()
     if (check.proxyProtocol !== undefined) socket.write(PROXY_PREFACES[check.proxyProtocol])
     if (tls === undefined) onOpen({ socket, concern: undefined })

@@ -30,7 +30,7 @@ export async function probe(
   // The time that the disk takes must not count against the target.
   const loading = surroundings.localFiles.load(check)
   if (loading !== undefined) await loading
-  const attempt = new Attempt(check.timeoutMs, signal, surroundings.lostMs)
+  const attempt = new Attempt(check.timeoutMs, signal, surroundings.lostMs, surroundings.busyMs)
   begin(attempt, target, check, surroundings, hooks).catch((error: Error) =>
     attempt.giveUp(`cannot run the probe: ${error.message}`),
   )

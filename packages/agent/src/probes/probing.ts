@@ -26,6 +26,8 @@ export interface ProbeSurroundings {
   readonly isClockDoubted?: () => boolean
   /** Milliseconds in which the process did not run, since any fixed time. */
   readonly lostMs?: () => number
+  /** The part of `lostMs` that consists of short delays. */
+  readonly busyMs?: () => number
   readonly handshakes?: HandshakeGate
 }
 

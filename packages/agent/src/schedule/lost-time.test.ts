@@ -40,3 +40,26 @@ test('a probe times out only when the process has run for the whole timeout', as
     jest.useRealTimers()
   }
 })
+
+test.each([
+  ['do not extend the wait for a connection', false, true],
+  ['extend the wait for an answer', true, false],
+])('short delays of the thread %s', async (_, connects, isOver) => {
+  jest.useFakeTimers()
+  try {
+    let busyMs = 5000
+    const attempt = new Attempt(
+      1000,
+      new AbortController().signal,
+      () => busyMs,
+      () => busyMs,
+    )
+    attempt.beginConnect()
+    busyMs += 400
+    if (connects) attempt.endConnect()
+    await jest.advanceTimersByTimeAsync(1010)
+    expect(attempt.isOver).toBe(isOver)
+  } finally {
+    jest.useRealTimers()
+  }
+})
