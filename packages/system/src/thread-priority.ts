@@ -33,11 +33,12 @@ export function yieldThread(): void {
 
 /**
  * Lowers the priority of the threads that V8 and libuv have started: on one busy core, compiling code and collecting garbage during
- * a reload would take two thirds of the time from answers. Call it from the main thread, before it starts others.
+ * a reload would take two thirds of the time from answers, and during an outage half of the time from probes.
+ * Call it from the main thread, before it starts others.
  */
 export function yieldHelpers(): void {
   for (const thread of threadsOfProcess()) if (thread !== process.pid) helpers.add(thread)
-  for (const thread of helpers) setNice(thread, HELPING_NICE)
+  for (const thread of helpers) setNice(thread, WAITING_NICE)
 }
 
 /** The threads that V8 and libuv have started. */
