@@ -143,7 +143,7 @@ export class TaskThread {
 
   #start(file: URL): Worker {
     const { name, resourceLimits, heapGrowthPercent } = this.#options
-    const setHeapGrowth = (percent = 0): void => {
+    const setHeapGrowth = (percent = USUAL_GROWTH_PERCENT): void => {
       if (heapGrowthPercent !== undefined) setFlagsFromString(`--heap-growing-percent=${percent}`)
     }
     setHeapGrowth(heapGrowthPercent)
@@ -177,3 +177,5 @@ export class TaskThread {
 }
 
 const ENDING_MS = 5000
+/** Holds when no thread asks for another value. V8's own choice is up to 300, which left 90 MB of garbage in the main thread of a large server. */
+const USUAL_GROWTH_PERCENT = 50

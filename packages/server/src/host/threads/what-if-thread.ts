@@ -18,7 +18,8 @@ export class WhatIfThread implements WhatIfRunner {
     this.#thread = new TaskThread(clock, {
       name: 'what-if',
       entry,
-      resourceLimits: { maxOldGenerationSizeMb: megabytes, maxYoungGenerationSizeMb: 128 },
+      // An incident starts this thread just when the prober needs most memory.
+      resourceLimits: { maxOldGenerationSizeMb: megabytes, maxYoungGenerationSizeMb: 24 },
       // Half of a short task is loading the code, and an incident asks for each of its services.
       idleMs: 2000,
     })
