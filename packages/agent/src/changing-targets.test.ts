@@ -13,7 +13,7 @@ test('a target that is added later is probed at once, and one that is gone never
   const probed: string[] = []
   const scheduler = new Scheduler({
     clock: realClock,
-    ...{ agent: 'a', random: () => 0, maxRunning: 9, mayRun: () => 9, isInTransition: () => false },
+    ...{ agent: 'a', random: () => 0, maxRunning: 9, isCongested: () => false, isInTransition: () => false },
     probe: async ({ address }) => ({ outcome: 'success', reason: `${probed.push(address)}`, durationMs: 1 }),
     onResult: () => undefined,
   })
