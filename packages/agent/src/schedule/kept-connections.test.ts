@@ -41,7 +41,20 @@ test.each([
   expect(world.prober.stats().results).toMatchObject({ failure: 0, inconclusive: 0 })
 })
 
-test('the retry after a dropped connection obeys max_rate, and every endpoint still gets results', async () => {
+test('the retry after a dropped connection waits for max_rate, and not for the next interval', async () => {
+  const world = await watchSites([1], { maxRate: 1 }, { renewalsPerSecond: 0.001 })
+  let hasFailed = false
+  world.origin = (_number, isKept) => {
+    hasFailed ||= isKept
+    return isKept ? REFUSED : WELL
+  }
+  const connects = []
+  for (let ms = 0; ms < 6000 && !hasFailed; ms += 50) connects.push(...(await world.pass(50)))
+  connects.push(...(await world.pass(800)))
+  expect([hasFailed, connects.length, (await world.pass(1000)).length]).toEqual([true, 0, 1])
+})
+
+test('every endpoint gets results if retries after dropped connections use up max_rate', async () => {
   const world = await watchSites([300], { maxRate: 70 })
   const connected = new Set()
   let probes = 0

@@ -45,7 +45,7 @@ export async function watchSites(sizes, timing = {}, options = {}, nameOf = (_nu
       onObservation,
       ...options,
     },
-    { clock, probe, askControl: async () => ++world.rounds > 0 },
+    { clock, probe, renewalsPerSecond: options.renewalsPerSecond, askControl: async () => ++world.rounds > 0 },
   )
   prober.setTargets(targets, ['192.0.2.53:53'])
   await clock.advance(20_000)
