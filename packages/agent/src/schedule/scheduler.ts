@@ -208,7 +208,7 @@ export class Scheduler {
     if (this.#entries.get(entry.target.id) !== entry) return
     if (needsRetry && this.#runner.refuse(entry, isExtra) === undefined) return void this.#runner.start(entry, isExtra)
     if (entry.isRunning || entry.queuedAt !== undefined) return
-    if (!needsRetry) return this.#pace(entry)
+    if (!needsRetry) return void this.#pace(entry)
     // The target has no result for this interval, so it asks for room until it gets some, as before its first probe.
     entry.started = false
     entry.cancel?.()
