@@ -21,12 +21,11 @@ export const largeSites: Suite = async (bench) => {
     startWindrose(bench, estate, size, COMMAND, (check) => check.replace(/, keep_connection: \w+/, ''))
   const other = (size: Size): Watcher =>
     startWindrose(bench, estate, size, join(bench.against!, 'packages/cli/bin/windrose.js'))
-  const haproxy = (size: Size): Promise<Figures> =>
-    size.scheme === 'https' && countEndpoints(size) > 1000
-      ? run(`HAProxy, every ${LONG_INTERVAL_S} s`, size, () =>
-          startHaproxy(bench, estate, size, 1000 * LONG_INTERVAL_S),
-        )
-      : run('HAProxy', size, () => startHaproxy(bench, estate, size))
+  const haproxy = (size: Size): Promise<Figures> => {
+    if (size.scheme === 'http') return run('HAProxy', size, () => startHaproxy(bench, estate, size))
+    const seconds = Math.ceil(countEndpoints(size) / HANDSHAKES_PER_SECOND)
+    return run(`HAProxy, every ${seconds} s`, size, () => startHaproxy(bench, estate, size, 1000 * seconds))
+  }
   const https = (services: number): Size => ({ services, scheme: 'https' })
   const http: Size = { services: 100, scheme: 'http' }
   const goal = (what: string, value: number, max: number, unit = ''): Goal => ({ what, value, max, unit })
@@ -77,11 +76,13 @@ export const largeSites: Suite = async (bench) => {
 }
 
 const ORIGIN_CORE = '1'
-const LONG_INTERVAL_S = 30
+/** About half of what one core can make. */
+const HANDSHAKES_PER_SECOND = 100
 
 const TEXT = `One server on one core has the check that \`init\` writes, and nginx on the other core stands for three equal sites. HAProxy has the
-same interval, timeout and \`fall\`, and verifies certificates too. This HAProxy connects for each probe. One core cannot make the handshakes of
-3,000 endpoints every 5 s, and then HAProxy completes no probe. So it checks these every ${LONG_INTERVAL_S} s, and only its cost is compared. Each row is one run.
+same timeout and \`fall\`, and verifies certificates too. This HAProxy connects for each probe. When it starts more handshakes than its
+core can make, they time out, and each completed probe seems to cost more. So with https it gets a longer interval, and only its cost
+is compared. Each row is one run.
 
 \`start\` lasts until all endpoints are seen up. Then the first site goes \`silent\`, has its \`recovery\`, and is \`closed\`: it drops new
 connections, and serves the old ones. These are mean times until a service moves, ${LONGEST_S} s at most. windrose leaves a pool when most

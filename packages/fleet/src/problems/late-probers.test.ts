@@ -18,7 +18,9 @@ test('each living prober that falls behind is named, with its real interval and 
     agent('a4', BEHIND, false),
   ]
   expect(findLateProbers(BEHIND, peers).map(({ message }) => message)).toEqual([
-    expect.stringMatching(/^this server runs the check web every 18 s instead of every 5 s: .*keep_connection.*idle time/),
+    expect.stringMatching(
+      /^this server runs the check web every 18 s instead of every 5 s: .*keep_connection.*idle time/,
+    ),
     expect.stringMatching(/^agent ams\/a1 runs .*LimitNOFILE/),
   ])
 })
