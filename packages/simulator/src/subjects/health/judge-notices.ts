@@ -131,10 +131,11 @@ export class NoticeJudge {
       [...this.#topics.values()].flat().flatMap(({ text, subject }) => (text.includes('flapping') ? subject : [])),
     )
     for (const last of [...this.#topics.values()].map((notices) => notices.at(-1)!)) {
-      // EH10: a server that loses its disk forgets what it alone has reported.
+      // EH10: a server that loses its disk, or is off for a week, forgets what it alone has reported.
       const isForgotten = network.episodes.some(
-        ({ fault: { kind, at }, to }) =>
-          (kind === 'wiped' || kind === 'restored') && at === last.from.name && to > last.at,
+        ({ fault: { kind, at, skewMs = 0 }, to }) =>
+          to > last.at &&
+          (kind === 'days' ? skewMs >= WEEK_MS : (kind === 'wiped' || kind === 'restored') && at === last.from.name),
       )
       if (flapping.has(last.subject) && !world.demands('S8 end', 'EA3')) continue
       if (
@@ -154,6 +155,7 @@ export const RANK_MS = 30_000
 /** The way to the receiver and back, and a write to the disk. */
 const RESPONSE_MS = 500
 const PAGED_MS = 42_000
+const WEEK_MS = 7 * 86_400_000
 const WANTED: Partial<Record<FaultKind, Notice['kind']>> = {
   burn: 'site_down',
   dead: 'site_down',
