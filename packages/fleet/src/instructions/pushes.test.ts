@@ -96,7 +96,7 @@ test('a push from a clock that was ahead yields to a later one, in whatever orde
     [fresh, old],
   ]) {
     const pushes = new Pushes()
-    for (const push of order) pushes.merge({ [id]: push }, 100_000, { sender: 'ams/ns1', timeMs })
+    for (const push of order) pushes.merge({ [id]: push }, 100_000, { sender: 'ams/ns1', epochMs: timeMs - 100_000 })
     expect(pushes.of(id).reason).toBe('fresh')
   }
 })
@@ -106,7 +106,7 @@ test.each([
   ['ahead', 3_600_000, 3_600_000],
   ['ahead only for the later one', 0, 3_600_000],
 ])('a saved push does not replace a later one because it looks younger, with clocks that are %s', (_, saved, later) => {
-  const [pushes, delivery] = [new Pushes(), { sender: 'ams/ns1', timeMs: 1e12 }]
+  const [pushes, delivery] = [new Pushes(), { sender: 'ams/ns1', epochMs: 1e12 - 100_000 }]
   pushes.merge({ [id]: ['critical', '', 20_000, 1e12 - 20_000 + later] }, 100_000, delivery)
   expect(pushes.merge({ [id]: ['ok', '', 0, 1e12 - 60_000 + saved] }, 100_000, delivery)).toBe(false)
 })
@@ -116,8 +116,37 @@ test('after a crash, new pushes overtake the lost ones that had their counts fro
   crashed.merge({ [id]: ['ok', 'saved', 0, ahead] }, 0)
   other.merge({ [id]: ['ok', 'lost', 0, ahead + 3000] }, 0)
   crashed.push(id, { status: 'critical', reason: 'new', takenAt: 4000 }, 1e12)
-  other.merge(crashed.save(endpointIndex, 4000), 4000, { sender: 'ams/ns1', timeMs: 1e12 })
+  other.merge(crashed.save(endpointIndex, 4000), 4000, { sender: 'ams/ns1', epochMs: 1e12 - 4000 })
   expect(other.of(id).reason).toBe('new')
+})
+
+test('each push replaces the one before it, however the clocks of two servers differ', () => {
+  const anyLead = fc.integer({ min: -60_000, max: 60_000 })
+  fc.assert(
+    fc.property(anyLead, fc.array(fc.integer({ min: 1000, max: 60_000 }), { maxLength: 6 }), (leadMs, pauses) => {
+      const [taker, other] = [new Pushes(), new Pushes()]
+      let now = 0
+      for (const pauseMs of pauses) {
+        now += pauseMs
+        taker.push(id, { status: 'ok', reason: '', takenAt: now }, 1e12 + now + leadMs)
+        expect(other.merge(taker.save(endpointIndex, now), now, { sender: 'ams/ns1', epochMs: 1e12 })).toBe(true)
+      }
+    }),
+  )
+})
+
+test('a push from a clock that was ahead loses although it arrives long after it was published', () => {
+  const pushes = new Pushes()
+  pushes.push(id, { status: 'critical', reason: '', takenAt: 60_000 }, 1e12 + 60_000)
+  const published = { lived: 0, last: { [id]: ['ok', '', 0, 1e12 + 3_600_000] } }
+  expect(pushes.receive(published, 70_000, 70_000, { sender: 'ams/ns1', epochMs: 1e12 })).toBe(false)
+})
+
+test('the time catches up with the count of a clock that was ahead', () => {
+  const pushes = new Pushes()
+  pushes.push(id, { status: 'ok', reason: '', takenAt: 0 }, 1e12 + 60_000)
+  pushes.push(id, { status: 'ok', reason: '', takenAt: 600_000 }, 1e12 + 600_000)
+  expect(pushes.of(id).count).toBe(1e12 + 600_000)
 })
 
 test('a server that starts later does not take an old push for a new one', async () => {

@@ -41,11 +41,11 @@ interface CountedPush extends Push {
 interface Delivery {
   /** Version 0.3.0 does not say which server received a push: then it is taken to be this one. */
   readonly sender: string | undefined
-  /** The time of day here, in epoch milliseconds. */
-  readonly timeMs: number
+  /** The time of day here when LivedClock was at 0, in epoch milliseconds. */
+  readonly epochMs: number
 }
 
-const NO_DELIVERY: Delivery = { sender: undefined, timeMs: Number.POSITIVE_INFINITY }
+const NO_DELIVERY: Delivery = { sender: undefined, epochMs: Number.POSITIVE_INFINITY }
 
 /**
  * The last push of each target, to any server. It counts for its whole time, even if the server that received it is gone. After
@@ -63,7 +63,7 @@ export class Pushes {
   push(target: string, push: Push, timeMs: number, server?: string): void {
     const last = this.#last.get(target)
     // A count that is ahead of the time keeps running, so that it overtakes the pushes that this server has lost in a crash.
-    const next = last === undefined ? 0 : last.count + Math.max(1, push.takenAt - last.takenAt)
+    const next = last === undefined ? 0 : last.count + Math.max(1, COUNT_PACE * (push.takenAt - last.takenAt))
     const count = Math.floor(Math.max(next, timeMs))
     this.#last.set(target, { ...push, count, server })
   }
@@ -72,7 +72,7 @@ export class Pushes {
    * Adds pushes that another server received, or this one before its restart. `readAt` is in milliseconds of LivedClock. True if
    * any push is new.
    */
-  merge(saved: unknown, readAt: number, { sender, timeMs }: Delivery = NO_DELIVERY): boolean {
+  merge(saved: unknown, readAt: number, { sender, epochMs }: Delivery = NO_DELIVERY): boolean {
     let hasChanged = false
     // Without zod: each server may send thousands at every beat, and a schema takes several times as long.
     for (const [target, one] of Object.entries(fieldsOf(saved))) {
@@ -87,7 +87,7 @@ export class Pushes {
         count,
         server: typeof named === 'string' ? named : sender,
       }
-      if (known !== undefined && !isLater(push, known, readAt, timeMs)) continue
+      if (known !== undefined && !isLater(push, known, epochMs)) continue
       this.#last.set(target, push)
       hasChanged = true
     }
@@ -184,16 +184,18 @@ export class Pushes {
 }
 
 /**
- * A count from a clock that was ahead would beat all pushes to a server that has never seen it, until that time has come. So against
- * a count from a right clock, its age says when it was received. `timeMs` is the time of day at `now`.
+ * A count from a clock that was ahead would beat all pushes to a server that has never seen it, until that time has come. So between
+ * such a count and a right one, the ages decide. Otherwise they do not, because a saved push looks younger than it is.
  */
-function isLater(push: CountedPush, known: CountedPush, now: number, timeMs: number): boolean {
+function isLater(push: CountedPush, known: CountedPush, epochMs: number): boolean {
   if (push.count === known.count) return push.status < known.status
-  const isAhead = ({ count }: CountedPush): boolean => count > timeMs + EQUAL_MS
-  if (isAhead(push) === isAhead(known)) return push.count > known.count
-  const timeOf = (one: CountedPush): number => (isAhead(one) ? timeMs - (now - one.takenAt) : one.count)
-  return timeOf(push) > timeOf(known)
+  const isAhead = ({ count, takenAt }: CountedPush): boolean => count > epochMs + takenAt + EQUAL_MS
+  const timeOf = ({ count, takenAt }: CountedPush): number => Math.min(count, epochMs + takenAt)
+  return isAhead(push) === isAhead(known) ? push.count > known.count : timeOf(push) > timeOf(known)
 }
+
+/** Slightly slower than the time, so that the time catches up with a count that is ahead. */
+const COUNT_PACE = 0.9
 
 const SENT_PUSHES = z.object({ lived: AMOUNT.catch(0), last: z.unknown().optional() })
 
@@ -225,7 +227,7 @@ export class PushSharing {
       // The age of an entry is known only after its writer was seen to write again.
       isReady: ({ receivedAt }) => Number.isFinite(receivedAt),
       onReceived: (published, sender) => {
-        const delivery = { sender: nameOf(sender), timeMs: clock.timeMs() }
+        const delivery = { sender: nameOf(sender), epochMs: clock.timeMs() - clock.now() }
         if (pushes.receive(published, readServerBody(sender.body).lived, sender.receivedAt, delivery)) onReceived()
       },
     })
