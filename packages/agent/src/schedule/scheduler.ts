@@ -212,6 +212,8 @@ export class Scheduler {
     // The target has no result for this interval, so it asks for room until it gets some, as before its first probe.
     entry.started = false
     entry.cancel?.()
+    // The retry belongs to the last slot, and must not use up the next.
+    entry.slot--
     this.#enqueue(entry)
   }
 
