@@ -25,7 +25,7 @@ ns1 IN A 127.0.0.1
 
 let server: TestServer
 const pids = new Set<number>()
-/** Number of threads with a lower priority than usual, by proc_pid_stat(5). */
+/** Number of threads that still have the low priority of a start, by proc_pid_stat(5). */
 const lowThreads = (pid: number): number =>
   readdirSync(`/proc/${pid}/task`).filter((thread) => {
     try {
@@ -82,7 +82,6 @@ describe('a takeover', () => {
     expect(await pidNow()).toBe(first)
     server.write('windrose.yaml', good)
 
-    const low = lowThreads(first)
     const drained = drainUntil(server.running.exited)
     const upgraded = await server.verb('upgrade')
     expect(upgraded).toMatchObject({ code: 0, output: expect.stringMatching(/runs in a new process/) })
@@ -91,7 +90,7 @@ describe('a takeover', () => {
     expect(await server.running.exited).toBe(0)
     await eventually(
       () => lowThreads(second),
-      (now) => now === low,
+      (now) => now === 0,
     )
     // The new process logs where the old one did.
     await eventually(

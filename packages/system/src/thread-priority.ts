@@ -3,7 +3,7 @@ import { getPriority, setPriority } from 'node:os'
 
 /* When the processor is busy, answers come first, and what can wait comes last. */
 const ANSWERING_NICE = -5
-const HELPING_NICE = 5
+const STARTING_NICE = 5
 const WAITING_NICE = 10
 
 /** Gives the calling thread priority over the others. Has no effect without CAP_SYS_NICE. */
@@ -16,14 +16,12 @@ export function preferThread(): void {
  * `standBeside`. Nothing changes without the permission to raise a priority: it would stay behind for ever.
  */
 export function putBehind(pid: number): void {
-  if (setNice(pid, ANSWERING_NICE)) setNice(pid, HELPING_NICE)
+  if (setNice(pid, ANSWERING_NICE)) setNice(pid, STARTING_NICE)
 }
 
 /** Ends `putBehind`, called by the process itself: all its threads but the helpers get the usual priority. */
 export function standBeside(): void {
-  for (const thread of threadsOfProcess()) {
-    if (!helpers.has(thread) && niceOf(thread) === HELPING_NICE) setNice(thread, 0)
-  }
+  for (const thread of threadsOfProcess()) if (niceOf(thread) === STARTING_NICE) setNice(thread, 0)
 }
 
 /** Gives the calling thread the lowest priority of the process. */
@@ -37,12 +35,8 @@ export function yieldThread(): void {
  * Call it from the main thread, before it starts others.
  */
 export function yieldHelpers(): void {
-  for (const thread of threadsOfProcess()) if (thread !== process.pid) helpers.add(thread)
-  for (const thread of helpers) setNice(thread, WAITING_NICE)
+  for (const thread of threadsOfProcess()) if (thread !== process.pid) setNice(thread, WAITING_NICE)
 }
-
-/** The threads that V8 and libuv have started. */
-const helpers = new Set<number>()
 
 function threadsOfProcess(): readonly number[] {
   try {

@@ -177,5 +177,8 @@ export class TaskThread {
 }
 
 const ENDING_MS = 5000
-/** Holds when no thread asks for another value. V8's own choice is up to 300, which left 90 MB of garbage in the main thread of a large server. */
+/**
+ * The flag is for the whole process, and has this value from the end of the first compilation on. V8 would choose up to 300, so that
+ * the main thread of a large server gathers 90 MB of garbage.
+ */
 const USUAL_GROWTH_PERCENT = 50
