@@ -52,7 +52,7 @@ export class OutcomeJudge {
       const { phase, aborted } = rollout
       const flaw = isRunning(rollout) ? `has not ended after ${ROLLOUT_MS / 1000}s` : `is ${phase}: ${aborted?.why}`
       // A rollback to the own files is as bad as an edit that a server has read from its file.
-      const isHarmful = to === undefined && phase === 'aborted' && this.#ledger.mayOwnAnother(GOOD)
+      const isHarmful = to === undefined && NAME_LOST.test(aborted?.why ?? '') && this.#ledger.mayOwnAnother(GOOD)
       const retried = retriedAddresses(this.#history, from, to)
       const exception = isHarmful ? 'ER5' : this.#excuseGood(attempt, around, rollout, retried)
       return {
@@ -123,7 +123,7 @@ export class OutcomeJudge {
   }
 
   #isEmptiedMeanwhile({ sentAt, end }: Attempt, { aborted }: RolloutBody): boolean {
-    const label = /([^ .]+)\S* has no healthy endpoint left/.exec(aborted?.why ?? '')?.[1]
+    const label = NAME_LOST.exec(aborted?.why ?? '')?.[1]
     return (
       label !== undefined &&
       this.#history.steps.some(
@@ -146,5 +146,6 @@ interface Assessment {
   readonly flaw?: string | false
 }
 
+const NAME_LOST = /([^ .]+)\S* has no healthy endpoint left/
 /** A step may take so long to reach a server. */
 const RACE_MS = 3000
