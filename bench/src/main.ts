@@ -79,7 +79,11 @@ async function main(): Promise<number> {
   const [rounds, sliceMs, soakSeconds, changes] = numbers as [number, number, number, number]
   const database = join(folder, 'country.mmdb')
   const say = (line: string): void => console.error(`  ${line}`)
-  const args = process.argv.slice(2).filter((argument) => argument !== '--write' && argument !== '--resume')
+  const args = process.argv
+    .slice(2)
+    .filter((argument) => argument !== '--write' && argument !== '--resume')
+    // The pages are read on other machines.
+    .map((argument) => (argument === values.against ? 'FOLDER' : argument))
   const command = ['npm run bench', ...(args.length > 0 ? ['--', ...args] : [])].join(' ')
   const saved = values.resume && existsSync(PROGRESS) ? JSON.parse(readFileSync(PROGRESS, 'utf8')) : {}
   const measured = new Map<string, Section>(saved[command])
