@@ -100,11 +100,31 @@ test('an old connection that answers late does not make up for a new one that ha
   expect(await world.msUntilDown(5)).toBeLessThan(9000)
 })
 
-test('an endpoint stays up if only its old connection gets errors', async () => {
-  const world = await watchSites([500])
-  world.origin = (number, isKept) => (number < 5 && isKept ? ERRING : WELL)
+test.each([5, 1000])('%i endpoints stay up if only their old connections get errors', async (count) => {
+  const world = await watchSites([1000])
+  const erred = new Set()
+  world.origin = (number, _isKept, openedAt) =>
+    number < count && openedAt < 20_000 && erred.add(number) ? ERRING : WELL
   await world.pass(20_000)
-  expect([world.prober.stats().results.failure > 0, world.falls]).toEqual([true, 0])
+  expect([erred.size > count / 2, world.falls]).toEqual([true, 0])
+})
+
+test('errors of old connections do not count because of an earlier outage', async () => {
+  const world = await watchSites([1000])
+  world.origin = () => ERRING
+  await world.pass(5000)
+  world.origin = () => WELL
+  await world.pass(20_000)
+  world.falls = 0
+  world.origin = (_number, _isKept, openedAt) => (openedAt < 45_000 ? ERRING : WELL)
+  await world.pass(20_000)
+  expect(world.falls).toBe(0)
+})
+
+test('a site of 1,000 endpoints whose new connections get errors does not wait for their turns', async () => {
+  const world = await watchSites([1000])
+  world.origin = (_number, _isKept, openedAt) => (openedAt < 20_000 ? WELL : ERRING)
+  expect(await world.msUntilDown(1000)).toBeLessThan(10_000)
 })
 
 test.each([

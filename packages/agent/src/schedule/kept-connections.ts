@@ -10,6 +10,8 @@ interface Kept {
   readonly connection: IdleConnection
   readonly openedAt: number
   isBusy: boolean
+  /** Some probe on it has passed, so it may lead to a process that new connections no longer reach. */
+  hasPassed: boolean
   /** A new connection has failed during its probe. */
   isRefuted: boolean
 }
@@ -19,8 +21,9 @@ interface Kept {
  * bad certificate or a full firewall. So connections are closed at a steady rate, in turn over the sites and the oldest first, and
  * a target without one connects again.
  *
- * Connections that got a failing response take turns as a site of their own. So a few are replaced before they cause a verdict,
- * and thousands cause no storm of handshakes.
+ * An old connection can also get errors while new ones work, as from a process that drains. So its errors count only after a new
+ * connection has got one too, for the same check at the same site. One handshake thus speaks for thousands of endpoints. Connections
+ * with errors take turns as a site of their own, which keeps that sample fresh.
  */
 export class KeptConnections {
   readonly #clock: Timing
@@ -35,6 +38,10 @@ export class KeptConnections {
   readonly #renewing = new Set<string>()
   /** By site: how many of these have failed in a row. */
   readonly #failures = new Map<string, number>()
+  /** The targets whose last response was an error. */
+  readonly #erring = new Set<string>()
+  /** By `groupOf`: a new connection has got an error, and no target has recovered from one since. */
+  readonly #confirmed = new Set<string>()
 
   /** `max` is the number of file descriptors that they may take. */
   constructor(clock: Timing, max: number, perSecond: number = RENEWALS_PER_SECOND) {
@@ -71,6 +78,12 @@ export class KeptConnections {
     if (!kept.isBusy) kept.connection.close()
   }
 
+  /** Forgets a target that is no longer probed. */
+  remove(id: string): void {
+    this.close(id)
+    this.#erring.delete(id)
+  }
+
   /** Undefined if the old connection proves nothing, as when a firewall has dropped it. The caller must then probe again. */
   async probe(
     target: ProbeTarget,
@@ -86,15 +99,28 @@ export class KeptConnections {
     const reuse: Reuse = { idle: used?.connection, left: undefined }
     const result = await run(reuse)
     const left = signal.aborted ? void reuse.left?.close() : reuse.left
+    const isError = left !== undefined && result.outcome === 'failure'
+    const isUnconfirmed = isError && used?.hasPassed === true && !this.#confirmed.has(groupOf(target))
+    if (isError) this.#noteError(target, used)
+    else if (result.outcome === 'success' && this.#erring.delete(id)) this.#confirmed.delete(groupOf(target))
     if (used === undefined) this.#endNew(target, result, left)
-    else this.#endOld(used, result, left)
-    if (used !== undefined && (used.isRefuted || (left === undefined && result.outcome !== 'success'))) return undefined
-    return left !== undefined && result.outcome === 'failure' ? { isAnswered: true, ...result } : result
+    else this.#endOld(used, result, isUnconfirmed ? undefined : left)
+    const isLost = left === undefined && result.outcome !== 'success'
+    if (used !== undefined && (used.isRefuted || isLost || isUnconfirmed)) return undefined
+    return isError ? { isAnswered: true, ...result } : result
+  }
+
+  #noteError(target: ProbeTarget, used: Kept | undefined): void {
+    this.#erring.add(target.id)
+    if (used === undefined) this.#confirmed.add(groupOf(target))
+    // The old connections show this failure too, so they hide nothing.
+    else if (used.hasPassed) this.#failures.delete(target.site ?? '')
   }
 
   #endOld(used: Kept, result: ProbeResult, left: IdleConnection | undefined): void {
     const { target } = used
     used.isBusy = false
+    used.hasPassed ||= result.outcome === 'success'
     if (this.#used.get(target.id) === used) this.#used.delete(target.id)
     if (this.#kept.get(target.id) !== used) used.connection.close()
     else if (left === undefined) this.close(target.id)
@@ -106,15 +132,16 @@ export class KeptConnections {
     const { id, site = '' } = target
     const old = this.#used.get(id)
     if (old !== undefined) old.isRefuted = result.outcome === 'failure'
-    if (this.#renewing.has(id)) this.#countRenewal(site, result.outcome === 'failure' && connection === undefined)
+    if (this.#renewing.has(id)) this.#countRenewal(site, result.outcome === 'failure')
     this.close(id)
     if (connection === undefined || this.isFull) return void connection?.close()
-    const kept = { target, connection, openedAt: this.#clock.monotonicMs(), isBusy: false, isRefuted: false }
+    const [openedAt, hasPassed] = [this.#clock.monotonicMs(), result.outcome === 'success']
+    const kept = { target, connection, openedAt, isBusy: false, hasPassed, isRefuted: false }
     this.#kept.set(id, kept)
     this.#joinQueue(kept, result)
   }
 
-  /** A site that takes no new connection must not wait for the turns of all its endpoints. */
+  /** A site whose new connections fail must not wait for the turns of all its endpoints. */
   #countRenewal(site: string, hasFailed: boolean): void {
     const failures = hasFailed ? (this.#failures.get(site) ?? 0) + 1 : 0
     this.#failures.set(site, failures % FAILURES_OF_A_SITE)
@@ -131,7 +158,7 @@ export class KeptConnections {
       this.#closes.take(now, isSparing ? share : Math.min(1, share))
       const { id } = this.#queue.take().target
       this.close(id)
-      this.#renewing.add(id)
+      if (!this.#erring.has(id)) this.#renewing.add(id)
     }
   }
 
@@ -141,3 +168,7 @@ export class KeptConnections {
 }
 
 const FAILURES_OF_A_SITE = 8
+
+function groupOf({ site = '', check }: ProbeTarget): string {
+  return `${site} ${check.name}`
+}

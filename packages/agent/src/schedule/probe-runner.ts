@@ -137,7 +137,7 @@ export class ProbeRunner {
   remove(entry: Entry): void {
     this.#queue.delete(entry.start)
     this.#abort(entry)
-    this.#connections.close(entry.target.id)
+    this.#connections.remove(entry.target.id)
   }
 
   /** Ends the running probes of a target, and an extra one that waits. */

@@ -9,7 +9,7 @@ export const REFUSED = { outcome: 'failure', afterMs: 1 }
 
 const INIT = { intervalMs: 5000, timeoutMs: 2500, fastIntervalMs: 1000, downAfterMs: 2000, keepConnectionMs: 600_000 }
 
-/** A prober with the check that `init` writes, after 20 s. `origin` gets the number of a target, and whether it has a kept connection. */
+/** A prober with the check that `init` writes, after 20 s. `origin` gets the number of a target, whether it has a kept connection, and when that was opened. */
 export async function watchSites(sizes, timing = {}, options = {}, nameOf = (_number) => 'web') {
   const clock = millisecondClock()
   const check = { ...CHECK_DEFAULTS, name: 'web', type: 'https', port: 443, ...INIT, ...timing }
@@ -22,12 +22,13 @@ export async function watchSites(sizes, timing = {}, options = {}, nameOf = (_nu
     }))
   const world = { origin: (_number, _isKept) => WELL, connects: [], open: new Set(), falls: 0, rounds: 0 }
   const probe = async ({ number, site }, _surroundings, _signal, { onConnect, reuse }) => {
-    const { outcome, afterMs, connects, answers } = world.origin(number, reuse?.idle !== undefined)
+    const openedAt = reuse?.idle?.openedAt ?? clock.monotonicMs()
+    const { outcome, afterMs, connects, answers } = world.origin(number, reuse?.idle !== undefined, openedAt)
     if (reuse?.idle === undefined) world.connects.push({ number, site })
     if (reuse?.idle === undefined && connects) onConnect?.()
     await new Promise((resolve) => clock.after(afterMs, resolve))
     if (reuse !== undefined && answers) {
-      reuse.left = reuse.idle ?? { isOpen: true, close: () => world.open.delete(reuse.left) }
+      reuse.left = reuse.idle ?? { isOpen: true, openedAt, close: () => world.open.delete(reuse.left) }
       world.open.add(reuse.left)
     }
     return { outcome, reason: outcome, degraded: false, durationMs: afterMs }
