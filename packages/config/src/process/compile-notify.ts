@@ -2,6 +2,7 @@ import { accessSync, constants } from 'node:fs'
 import { resolve } from 'node:path'
 import { matchGlob } from '@windrose/health'
 import { reasonOf } from '@windrose/system'
+import { printFirst } from '@windrose/text'
 import { type Compilation, report, reportAtKey, reportError } from '../compilation.ts'
 import type { Configuration, NotifyTarget, ReceiverFile } from '../configuration.ts'
 import { readOwnFile, readSecretFile } from '../files/own-file.ts'
@@ -96,8 +97,14 @@ function warnOfUnmatched(
   }
 }
 
+/** Why a receiver would miss pages that it is meant to get, if so: a misspelt or renamed service pages nobody. */
+export function findServicesProblem({ services = [] }: NotifyTarget, known: Known): string | undefined {
+  const unknown = services.filter((pattern) => !matchesService(pattern, known)).map((one) => `"${one}"`)
+  return unknown.length === 0 ? undefined : `no service matches ${printFirst(unknown, 3)} in "services" of the receiver`
+}
+
 /** Whether a pattern in `services` of a receiver matches a service, or may match one that a template makes later. */
-export function matchesService(pattern: string, { services, templates }: Known): boolean {
+function matchesService(pattern: string, { services, templates }: Known): boolean {
   const end = pattern.split('*').at(-1)!
   const mayBeHost = templates.some(({ suffix }) => end.endsWith(suffix) || (end !== pattern && suffix.endsWith(end)))
   return mayBeHost || services.some(({ name }) => matchGlob(pattern, name))

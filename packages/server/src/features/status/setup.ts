@@ -1,12 +1,11 @@
 import { X509Certificate } from 'node:crypto'
 import type { SetupBody } from '@windrose/api'
-import type { Configuration } from '@windrose/config'
+import { type Configuration, findServicesProblem } from '@windrose/config'
 import { findGaps } from '@windrose/fleet'
 import { leavesOf, matchGlob } from '@windrose/health'
 import { type Disk, LastResult, loadText, maxOf, minOf } from '@windrose/system'
 import { printTime } from '../../control/print-values.ts'
 import type { Server } from '../../core/server.ts'
-import { checkServices } from '../notices/receivers/receiver-problems.ts'
 import { type Dashboards, dnsAddresses } from './dashboard-url.ts'
 import { predictOnce } from './fleet.ts'
 
@@ -38,7 +37,7 @@ async function setupBody({ served, tokens, host }: Server, isOwnFileValid: boole
   const faults = await Promise.all(notify.map(host.checkReceiver))
   return {
     receivers: notify.length,
-    receiverProblems: faults.flatMap((reason, i) => reason ?? checkServices(notify[i]!, configuration) ?? []),
+    receiverProblems: faults.flatMap((reason, i) => reason ?? findServicesProblem(notify[i]!, configuration) ?? []),
     unnotified: listUnnotified(configuration),
     isOwnFileValid,
     requiresSignatures: health.keysFile !== undefined,

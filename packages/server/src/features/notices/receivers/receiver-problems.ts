@@ -1,6 +1,6 @@
-import { type Configuration, matchesService, type NotifyTarget } from '@windrose/config'
+import { findServicesProblem, type NotifyTarget } from '@windrose/config'
 import { fieldsOf } from '@windrose/fleet'
-import { printableText, printFirst } from '@windrose/text'
+import { printableText } from '@windrose/text'
 import { NoticeRefused } from '../../../core/host.ts'
 import type { Server } from '../../../core/server.ts'
 import { NAME_LENGTH, nameOf, type OnResult, printReceiver } from './receivers.ts'
@@ -44,7 +44,7 @@ export function watchReceivers(server: Server): OnResult {
     const faults = targets().flatMap((target) => {
       const name = nameOf(target)
       const reason =
-        unusable.get(name) ?? refusals.get(name) ?? checkServices(target, served.current.compiled.configuration)
+        unusable.get(name) ?? refusals.get(name) ?? findServicesProblem(target, served.current.compiled.configuration)
       return reason === undefined ? [] : [[name, `${printReceiver(target, targets())}: ${reason}`] as const]
     })
     own = faultsOf(faults)
@@ -81,12 +81,6 @@ export function watchReceivers(server: Server): OnResult {
     setRefusal(nameOf(target), reason === undefined ? undefined : `the last notification failed: ${reason}`)
     update()
   }
-}
-
-/** Why a receiver would miss pages that it is meant to get, if so: a misspelt or renamed service pages nobody. */
-export function checkServices({ services = [] }: NotifyTarget, configuration: Configuration): string | undefined {
-  const unknown = services.filter((pattern) => !matchesService(pattern, configuration)).map((one) => `"${one}"`)
-  return unknown.length === 0 ? undefined : `no service matches ${printFirst(unknown, 3)} in "services" of the receiver`
 }
 
 function setFault(faults: Faults, name: string, fault: string | undefined): void {
