@@ -8,12 +8,12 @@ export function groupByIncident(all: readonly Testimony[]): readonly (readonly T
   return [...groupBy(sorted, ({ site, isClockWrong }) => `${site} ${isClockWrong}`).values()].flatMap((ofSite) => {
     // An id finds only one report, so all records with that id must be in it.
     const byId = groupBy(ofSite, ({ id }) => id)
-    return groupOverlapping(ofSite, (one) => [byId.get(one.id)![0]!.downAt, reachOf(one)])
+    return groupOverlapping(ofSite, (one) => [byId.get(one.id)![0]!.downAt, lastTimeOf(one)])
   })
 }
 
 /** The record of a lost server may break off before the others have their verdict, but the incident did not end there. */
-function reachOf({ isLive, upAt, sureUntil }: Testimony): number {
+function lastTimeOf({ isLive, upAt, sureUntil }: Testimony): number {
   if (isLive) return Number.POSITIVE_INFINITY
   return upAt === undefined ? sureUntil + LATER_MS : sureUntil
 }
