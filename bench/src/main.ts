@@ -79,11 +79,7 @@ async function main(): Promise<number> {
   const [rounds, sliceMs, soakSeconds, changes] = numbers as [number, number, number, number]
   const database = join(folder, 'country.mmdb')
   const say = (line: string): void => console.error(`  ${line}`)
-  const args = process.argv
-    .slice(2)
-    .filter((argument) => argument !== '--write' && argument !== '--resume')
-    // The pages are read on other machines.
-    .map((argument) => (argument === values.against ? 'FOLDER' : argument))
+  const args = process.argv.slice(2).filter((argument) => argument !== '--write' && argument !== '--resume')
   const command = ['npm run bench', ...(args.length > 0 ? ['--', ...args] : [])].join(' ')
   const saved = values.resume && existsSync(PROGRESS) ? JSON.parse(readFileSync(PROGRESS, 'utf8')) : {}
   const measured = new Map<string, Section>(saved[command])
@@ -120,7 +116,9 @@ async function main(): Promise<number> {
     generator.stop()
     rmSync(folder, { recursive: true, force: true })
   }
-  report(command, measured, values.write)
+  // The pages are read on other machines.
+  const printed = command.replace(/--against[ =]\S+/, '--against FOLDER')
+  report(printed, measured, values.write)
   console.log(printGoals([...measured.values()].flatMap(({ goals }) => goals)))
   if (failed.length > 0) console.error(`\nfailed, and not in the report: ${failed.join(', ')}`)
   return failed.length > 0 ? 1 : 0
