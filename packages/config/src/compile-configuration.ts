@@ -33,6 +33,7 @@ import { warnOfGroupedDigits, warnOfLowRates } from './warnings/numbers.ts'
 import { warnOfMissingFamilies, warnOfNestedKeys, warnOfSmallPools } from './warnings/services.ts'
 import { warnOfMisplacedSites } from './warnings/sites.ts'
 import { warnOfUnused } from './warnings/unused.ts'
+import { warnOfOrderingWeights } from './warnings/weights.ts'
 import { listSteerFiles } from './zones/compile-steer-file.ts'
 import { compileZones } from './zones/compile-zones.ts'
 
@@ -80,6 +81,7 @@ export function compileConfiguration(
   warnOfGroupedDigits(compilation)
   warnOfNestedKeys(compilation, services)
   warnOfSmallPools(compilation, services)
+  warnOfOrderingWeights(compilation, services)
   warnOfUnknownAreas(compilation, opened, namedAreas)
   warnOfOverruledAreas(compilation, rules, namedAreas)
   const configuration: Omit<Configuration, 'settings'> = {

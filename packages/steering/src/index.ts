@@ -9,6 +9,7 @@ export { answerLength, wholeAnswer } from './answers/circle.ts'
 export { BUCKETS, bucketOf, bucketSeed, FINE_BUCKETS } from './answers/client-bucket.ts'
 export { mixHash } from './answers/mix-hash.ts'
 export { type Move, movesBetween, NOBODY, type Outcome, outcomeOf, outcomeOfVariant } from './answers/outcome.ts'
+export { losesWeights, shuffledShares } from './answers/shuffled-shares.ts'
 export { type ClientClass, type ClientMap, DEFAULT_AREA, SPECIAL_CLASS, UNPLACED } from './client-map.ts'
 export { decide } from './decide.ts'
 export {

@@ -67,7 +67,7 @@ export interface Pool {
  *
  * The last step may set how answers are drawn from the endpoints of the tier that serves:
  *
- * - `weighted` (the default): a draw by weight.
+ * - `weighted`: a draw by weight. Without such a step the draw is the same, but `answers` is Infinity by default.
  * - `consistent`: each client is given the answer that its bucket holds, filled by weight.
  * - `round_robin`: a draw with equal chances.
  * - `all`: every endpoint in each answer, the first by weight.

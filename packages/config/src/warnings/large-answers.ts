@@ -1,8 +1,9 @@
 import { signaturesLength } from '@windrose/nameserver'
-import { allSteps, type Family, type Service, type Step } from '@windrose/steering'
+import { allSteps, type Family, type Service } from '@windrose/steering'
 import { type Compilation, reportAtKey } from '../compilation.ts'
 import type { ConfiguredZone } from '../dnssec/sign-zone.ts'
 import { servicesWithin } from '../services/nest-services.ts'
+import { possibleTiers } from '../services/possible-tiers.ts'
 
 /**
  * Warns of answers that do not fit into a UDP response: resolvers then ask again over TCP each time the TTL ends.
@@ -64,38 +65,12 @@ function answersAll({ steps }: Service): boolean {
 
 /** The most endpoints of a family that one tier of the policy can hold. */
 function largestTier(service: Service, family: Family): number {
-  const sizes = service.pools.map(
-    ({ endpoints }) => endpoints.filter(({ kind, weight }) => kind === family && weight > 0).length,
+  const sizes = possibleTiers(service).map(
+    ({ pools }) =>
+      pools.flatMap(({ endpoints }) => endpoints).filter((one) => one.kind === family && one.weight > 0).length,
   )
-  const all = service.pools.map((_, pool) => pool)
-  const sizeOf = (tier: Tier): number => tier.reduce((sum, pool) => sum + (sizes[pool] ?? 0), 0)
-  const largest = (tiers: readonly Tier[], [step, ...following]: readonly Step[]): number => {
-    if (step === undefined) return tiers.reduce((max, tier) => Math.max(max, sizeOf(tier)), 0)
-    const split = (groups: readonly Tier[]): readonly Tier[] =>
-      tiers
-        .flatMap((tier) => groups.map((group) => group.filter((pool) => tier.includes(pool))))
-        .filter((tier) => tier.length > 0)
-    const unlisted = (groups: readonly Tier[]): Tier => all.filter((pool) => !groups.flat().includes(pool))
-    switch (step.kind) {
-      case 'nearest':
-        return largest(split(all.map((pool) => [pool])), following)
-      case 'failover':
-        return largest(split([...step.tiers, ...unlisted(step.tiers).map((pool) => [pool])]), following)
-      case 'geo': {
-        const sizesByArea = step.areas.map(({ tiers: listed, fence, steps }) =>
-          largest(split(fence ? listed : [...listed, unlisted(listed)]), steps ?? following),
-        )
-        return sizesByArea.reduce((max, size) => Math.max(max, size), 0)
-      }
-      default:
-        return largest(tiers, following)
-    }
-  }
-  return largest([all], service.steps)
+  return sizes.reduce((max, size) => Math.max(max, size), 0)
 }
-
-/** Pool indexes. */
-type Tier = readonly number[]
 
 /** Header, type and class of the question, OPT with a client subnet and a cookie (RFC 7871, RFC 7873). */
 const FIXED_OCTETS: number = 12 + 4 + 11 + 24 + 28

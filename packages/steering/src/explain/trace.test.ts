@@ -124,3 +124,11 @@ describe('the trace shows', () => {
     )
   })
 })
+
+test.each([
+  [Number.POSITIVE_INFINITY, ['resolvers may shuffle an answer; clients then use 50 % fra2, 50 % fra1']],
+  [1, []],
+])('with %d answers, the trace says of weights behind a resolver: %j', (answers, lines) => {
+  expect(linesOf(fixture({ fra: ['U w95', 'U w5'] }, { answers }), 'answers').slice(1)).toEqual(lines)
+  expect(linesOf(fixture({ fra: ['U', 'U'] }, { answers }), 'answers').slice(1)).toEqual([])
+})

@@ -3,6 +3,7 @@ import { type Choice, isAmongHeld } from '../answers/choice.ts'
 import { answerLength } from '../answers/circle.ts'
 import { BUCKETS } from '../answers/client-bucket.ts'
 import type { Filled } from '../answers/fill-up.ts'
+import { shuffledShares } from '../answers/shuffled-shares.ts'
 import type { Lifetime } from '../answers/ttl.ts'
 import type { ClientClass } from '../client-map.ts'
 import { ANSWERS_MAX, type Decision, isAllDown, type TraceLine, type Variant } from '../decision.ts'
@@ -231,8 +232,25 @@ function traceAnswers(service: Service, { choice, outcome, filled }: Findings): 
   const shares = variants.map((variant) => `${printPrecisePercent(variant.share)} ${printAnswer(variant)}`)
   const of = choice.nested.length === 0 ? ` of ${choice.endpoints.length + filled.added.length}` : ''
   const added = filled.added.length === 0 ? '' : `; topped up with ${listLabels(filled.added)}`
-  return [{ stage: 'answers', text: `${size}${of}${why}: ${listTexts(shares)}${added}` }]
+  return [{ stage: 'answers', text: `${size}${of}${why}: ${listTexts(shares)}${added}` }, ...traceShuffle(variants)]
 }
+
+/** Only if the order of the addresses says something: resolvers do not keep it. */
+function traceShuffle(variants: readonly Variant[]): TraceLine[] {
+  const asFirst = new Map<number | undefined, number>()
+  for (const { endpoints, share } of variants) {
+    const first = endpoints[0]?.index
+    asFirst.set(first, (asFirst.get(first) ?? 0) + share)
+  }
+  // The addresses of an alias have no order of their own.
+  const shares = [...shuffledShares(variants)].filter(([{ addressOf }]) => addressOf === undefined)
+  if (shares.every(([{ index }, share]) => Math.abs(share - (asFirst.get(index) ?? 0)) <= share * NOTICEABLE)) return []
+  const parts = shares.map(([{ label }, share]) => `${printPrecisePercent(share)} ${label}`)
+  return [{ stage: 'answers', text: `resolvers may shuffle an answer; clients then use ${listTexts(parts)}` }]
+}
+
+/** Tables of buckets miss a share by less than this part of it. */
+const NOTICEABLE = 0.1
 
 function printAnswer(variant: Variant): string {
   const labels = variant.endpoints.slice(0, ANSWERS_MAX).map(({ label }) => label)
