@@ -24,7 +24,6 @@ export function signZone(
   apex: Name,
   folder: string,
 ): ZoneSigning | undefined {
-  if (compilation.reader.sandbox !== undefined) return undefined
   const directory = relativeFile(sourceOf(compilation.document, path).file, folder)
   const keys = readKeyFolder(directory, apex)
   if ('problem' in keys) {

@@ -92,7 +92,8 @@ function compileZone(
 ): ConfiguredZone | undefined {
   const { path, apex, settings, children, transfer } = source
   const { document, reader } = compilation
-  const keys = settings.dnssec?.keys
+  // A sandbox has no keys, and its answers are compared unsigned.
+  const keys = reader.sandbox === undefined ? settings.dnssec?.keys : undefined
   const isSigned = keys !== undefined
   const signing = isSigned ? signZone(compilation, [...path, 'dnssec', 'keys'], apex, keys) : undefined
   const secondaries = compileSecondaries(compilation, path, settings)
