@@ -1,3 +1,4 @@
+import { cpSync } from 'node:fs'
 import { join } from 'node:path'
 import { ROOT } from '../source-files.ts'
 import { addresses, dig } from '../support/dig.ts'
@@ -46,6 +47,14 @@ test("what is in force is pulled, changed elsewhere, and not undone by the serve
     expect(await server.verb('plan', path('windrose.yaml'))).toMatchObject(says(0, /were left out, .*: log\n/))
     expect(await apply('windrose.yaml')).toMatchObject(says(0, /are not applied: log\n.*: applied/s))
     expect(await answer()).toEqual(['192.0.2.11', '192.0.2.12', '192.0.2.13'])
+
+    // The laptop's folder is behind by now. A checkout of it knows nothing of that.
+    expect(await apply('laptop/gslb.yaml')).toMatchObject(says(1, /laptop was pulled before apply .* would undo/))
+    cpSync(path('laptop'), path('checkout'), { recursive: true })
+    expect(await apply('checkout/gslb.yaml')).toMatchObject(says(0, /: applied/))
+    server.write('laptop/gslb.yaml', server.read('laptop/gslb.yaml').replace('192.0.2.11', '192.0.2.14'))
+    expect(await apply('laptop/gslb.yaml')).toMatchObject(says(0, /: applied/))
+    expect(await server.verb('rollback', '--yes')).toMatchObject(says(0, /192.0.2.14: 100 % -> 0 %.*rolled back/s))
   } finally {
     await server.stop()
   }

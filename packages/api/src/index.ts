@@ -21,8 +21,23 @@ export { ROLES, type Role } from './roles.ts'
 export type { Route } from './route.ts'
 export type { AlertsBody } from './routes/alerts.ts'
 export type { ChallengeBody, ChallengesBody } from './routes/challenges.ts'
+export type { PlannedChainBody } from './routes/changes/chain-fields.ts'
+export type { ConfigBody } from './routes/changes/config.ts'
+export type {
+  OrphanBody,
+  PlanBody,
+  PlannedCheckBody,
+  PlannedLoadBody,
+  PlannedLossBody,
+  PlannedMoveBody,
+  PlannedNameBody,
+  PlannedRecordsBody,
+  PlannedShiftBody,
+  PlannedSourceBody,
+  PlanRequest,
+} from './routes/changes/plan.ts'
+export type { RolloutBody, RolloutsBody } from './routes/changes/rollouts.ts'
 export type { ClientsBody, ClientsRequest } from './routes/clients.ts'
-export type { ConfigBody } from './routes/config.ts'
 export type { DrillBody, DrillMadeBody } from './routes/drills.ts'
 export type { ErrorBody, ProblemBody } from './routes/errors.ts'
 export type {
@@ -50,18 +65,6 @@ export type {
   PreviewBody,
 } from './routes/overrides.ts'
 export type {
-  OrphanBody,
-  PlanBody,
-  PlannedCheckBody,
-  PlannedLoadBody,
-  PlannedLossBody,
-  PlannedMoveBody,
-  PlannedNameBody,
-  PlannedRecordsBody,
-  PlannedSourceBody,
-  PlanRequest,
-} from './routes/plan.ts'
-export type {
   ChangedAspect,
   ReplayBody,
   ReplayedAnswerBody,
@@ -69,7 +72,6 @@ export type {
   ReplayedNameBody,
   ReplayRequest,
 } from './routes/replay.ts'
-export type { RolloutBody, RolloutsBody } from './routes/rollouts.ts'
 export type { FoundBody, ServiceBody, ServicesBody } from './routes/services.ts'
 export type { SessionBody } from './routes/session.ts'
 export type {

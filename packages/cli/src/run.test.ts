@@ -73,6 +73,7 @@ test.each([
   let closed: Promise<unknown> | undefined
   const server = createServer(({ method, url }, response: ServerResponse) => {
     if (method === 'GET') return void response.end(JSON.stringify(ROLLOUTS))
+    if (url.endsWith('/plan')) return void response.writeHead(503).end('{}')
     changes.push(`${method} ${url}`)
     closed = once(response, 'close')
     ctrlC.abort()
@@ -89,8 +90,9 @@ test.each([
 })
 
 test.each(['reload', 'rollback --yes'])('%s waits longer than two compilations may take', async (line) => {
-  const send = jest.spyOn(ControlClient.prototype, 'send').mockImplementation(async ({ method }) => {
+  const send = jest.spyOn(ControlClient.prototype, 'send').mockImplementation(async ({ method, path }) => {
     if (method === 'GET') return ROLLOUTS
+    if (path.endsWith('/plan')) return undefined
     throw new Error('sent')
   })
   await expect(windrose(`${line} --api http://127.0.0.1:1`)).rejects.toThrow('sent')
@@ -100,8 +102,9 @@ test.each(['reload', 'rollback --yes'])('%s waits longer than two compilations m
 test('Ctrl-C after a rollout has begun says that the servers go on', async () => {
   const ctrlC = new AbortController()
   let hasBegun = false
-  const server = createServer(({ method }, response: ServerResponse) => {
+  const server = createServer(({ method, url }, response: ServerResponse) => {
     if (hasBegun) return ctrlC.abort()
+    if (url.endsWith('/plan')) return void response.writeHead(503).end('{}')
     hasBegun = method === 'POST'
     response.end(JSON.stringify(hasBegun ? { id: 'r2', first: 'fra/ns1' } : ROLLOUTS))
   })

@@ -225,6 +225,8 @@ export interface ServerConfiguration {
   readonly resolvers: readonly string[]
   /** How often the delegation of each zone is checked; undefined: never. */
   readonly checkDelegationMs: number | undefined
+  /** The same for the DS records alone. */
+  readonly checkDsMs: number | undefined
   /** The settings of the name server package. */
   readonly settings: NameServerSettings
 }

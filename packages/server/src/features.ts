@@ -61,9 +61,9 @@ export function startFeatures(options: ServerOptions): { readonly run: ServerRun
   const notifier = startNotices(server, { incidents, recorder, history, status }) // pages and webhooks
 
   // What operators try and change.
-  startWhatIf(server, { history, traffic, added: sources.registry, referrers }) // explain, simulate, replay and plan
+  const plan = startWhatIf(server, { history, traffic, added: sources.registry, referrers }) // explain, simulate, replay and plan
   startDrills(server, clientShares) // a drain that ends at the first trouble
-  const rollouts = startRollouts(server) // apply and rollback, on all servers
+  const rollouts = startRollouts(server, plan) // apply and rollback, on all servers
   startConfig(server, rollouts) // the fleet settings in force, as files
   startOrphans(server, referrers, () => runningOf(rollouts.ledger) !== undefined) // what names something that is gone
   startMigration(server, history) // overrides of release 8ff3baa

@@ -9,6 +9,7 @@ export { aliasNames } from './alias/alias-names.ts'
 export type { AliasResolver, SavedAliases } from './alias/alias-resolver.ts'
 export { outsideNames, traceAlias } from './alias/trace-alias.ts'
 export { buildSnapshot } from './build-snapshot.ts'
+export { type ChainRisk, type EntryKey, entryKeysOf, findChainRisks, ownDs } from './compile/chain-risks.ts'
 export { compileEverything, compileRequest } from './compile/compile-everything.ts'
 export { Geographies, type Places, summariseDatabase } from './compile/compile-geography.ts'
 export type {

@@ -62,6 +62,8 @@ export interface ComparedStates {
   readonly notes: readonly string[]
   /** The warnings of the candidate. */
   readonly warnings: readonly Problem[]
+  /** What the candidate was compiled to, without the endpoints of sources. */
+  readonly compiled: ServedParts
   /** Empty for a state that locates no clients. */
   readonly databases: readonly [before: readonly DatabaseSummary[], after: readonly DatabaseSummary[]]
 }
@@ -122,6 +124,7 @@ export async function compareStates(
   return {
     before,
     after,
+    compiled: read,
     databases: [compiled.geography.databases, other.geography.databases],
     changes: [...(candidate === undefined ? [] : [`configuration ${candidate.file}`]), ...tried.changes],
     notes: [

@@ -10,6 +10,7 @@ import type {
 import { ConfigurationRefused, StartRefused } from '@windrose/snapshot'
 import { CLOCK } from './clock.ts'
 import type { WhatIfRefusal } from './compare-states.ts'
+import { describeChain } from './plan/plan-chains.ts'
 import type { StreamedReplay } from './replay/run-replay.ts'
 import type { MovedShare } from './simulate/simulate-database.ts'
 
@@ -30,8 +31,14 @@ export async function simulateFromFile(file: string, request: SimulationRequest)
 export async function planFromFile(file: string, candidate: string): Promise<PlanBody> {
   const { runPlan } = await import('./plan/run-plan.ts')
   const files = { file: candidate, allowsFleetFile: true }
-  const plan = orThrow(await runPlan(file, files, { whyNotRun: 'needs a running server' }, CLOCK))
-  return { ...plan, warnings: plan.warnings.map(({ position, ...problem }) => ({ ...problem, ...position })) }
+  const whyNotRun = 'needs a running server'
+  const { chainRisks, warnings, ...plan } = orThrow(await runPlan(file, files, { whyNotRun }, CLOCK))
+  return {
+    ...plan,
+    chains: chainRisks.map((risk) => describeChain(risk, { unknown: whyNotRun })),
+    // A line of the file may have a secret, and plans end up in pull requests.
+    warnings: warnings.map(({ position, sourceLine: _, ...problem }) => ({ ...problem, ...position })),
+  }
 }
 
 /** Replays recorded queries on two configurations with every endpoint up. Throws like `simulateFromFile`. */

@@ -1,5 +1,6 @@
 import * as z from 'zod'
 import { type BodyOf, named, type Routes } from '../route.ts'
+import { allowBrokenChain } from './changes/chain-fields.ts'
 import { ProblemBody } from './errors.ts'
 import { count, time } from './fields.ts'
 import { VerdictBody } from './history.ts'
@@ -137,6 +138,10 @@ export const ReloadBody = named('ReloadBody', () =>
   z.object({
     revision: z.string(),
     changed: z.boolean().describe('whether the revision changed'),
+    machineSettings: z
+      .array(z.string())
+      .optional()
+      .describe('the keys of the machine settings that changed, and the names of changed files of secrets'),
     loadedAt: time,
     restartNeeded: z.array(z.string()),
     warnings: z.array(ProblemBody()),
@@ -366,6 +371,7 @@ export const STATUS_ROUTES = {
   'POST /api/v1/reload': {
     summary: 'Reload the configuration',
     role: 'administer',
+    input: z.strictObject({ allowBrokenChain }),
     output: ReloadBody,
     errors: [422],
   },

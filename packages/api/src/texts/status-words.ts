@@ -1,6 +1,6 @@
 import { printList, printWholePercent } from '@windrose/text'
+import type { RolloutBody } from '../routes/changes/rollouts.ts'
 import type { OverrideBody } from '../routes/overrides.ts'
-import type { RolloutBody } from '../routes/rollouts.ts'
 import type { SiteBody, StatusBody } from '../routes/status.ts'
 import { isDown } from './incident-extent.ts'
 

@@ -1,3 +1,4 @@
+import { dirname } from 'node:path'
 import { outlineFile, packRevision, type RevisionFiles } from '@windrose/config'
 import { printCount } from '@windrose/text'
 import { reportProblems } from '../check/report-problems.ts'
@@ -8,13 +9,13 @@ import { pulledContentOf } from '../config/pulled-header.ts'
 import { CommandFailure, ExitCode } from '../exit-code.ts'
 import { print, printJson, printNote } from '../output.ts'
 import { askPlan } from '../plan/ask-plan.ts'
-import { planSummary, planText } from '../plan/plan-text.ts'
+import { planText } from '../plan/plan-text.ts'
 import { progress } from '../progress/progress.ts'
 import { readTextFile } from '../read-text-file.ts'
 import type { APPLY } from '../verbs/change.ts'
 import type { InputOf } from '../verbs/define-verb.ts'
-import { originOf, refuseUndoing } from './refuse-undoing.ts'
-import { checkFleet, confirm, runRollout } from './run-rollout.ts'
+import { followBase, originOf, refuseStalePull, refuseUndoing } from './refuse-undoing.ts'
+import { admitPlan, checkFleet, confirm, runRollout } from './run-rollout.ts'
 
 /** `windrose apply FILE`. Returns the exit code. */
 export async function apply(input: InputOf<typeof APPLY>): Promise<ExitCode> {
@@ -37,11 +38,13 @@ export async function apply(input: InputOf<typeof APPLY>): Promise<ExitCode> {
   }
 
   const pulled = pulledContentOf(readTextFile(fleetFile))
+  const base = followBase(dirname(fleetFile), fleet)
   const isApplied = rollouts.some(({ id, content }) => id === head && content !== null)
   // A pull drops empty lines, which count for the hash.
   const isSame = (isApplied && plan.before.revision === plan.after.revision) || (pulled !== undefined && !plan.changed)
   // After a split, applying what is in force says that it shall stay.
   if (settled && isSame && lost.length === 0) {
+    base?.advance(rollouts.find(({ id }) => id === head) ?? null)
     if (input.json) printJson({ plan, notApplied, rollout: null })
     else
       print(
@@ -52,6 +55,8 @@ export async function apply(input: InputOf<typeof APPLY>): Promise<ExitCode> {
   // A server of an earlier release records no origin, and nothing can be pulled from it.
   const server = compared === undefined || input.force ? undefined : findServerOf(file, compared)
   if (server !== undefined) refuseUndoing({ ...server, fleetFile, pulled }, fleet)
+  else if (base !== undefined && plan.changed && !input.force) refuseStalePull(fleetFile, base, fleet)
+  const admitted = admitPlan(plan, input)
   if (plan.failingChecks > 0 && !input.allowFailingChecks) {
     const failed = `${printCount(plan.failingChecks, 'probe')} of new or changed checks failed`
     throw new CommandFailure(`not applied: ${failed}; correct them, or add --allow-failing-checks`)
@@ -63,17 +68,10 @@ export async function apply(input: InputOf<typeof APPLY>): Promise<ExitCode> {
   const origin = compared && originOf(fleetFile)
   // A server of an earlier release refuses a field that it does not know.
   const allowed = input.allowUnserved && { allowUnserved: true }
-  const request = {
-    ...revision,
-    ...allowed,
-    parent: head,
-    plan: planSummary(plan).join('\n').slice(0, PLAN_MAX),
-    origin,
-  }
-  return runRollout(client, 'POST /api/v1/rollouts', request, input, { plan, notApplied })
+  const request = { ...revision, ...allowed, ...admitted, parent: head, origin }
+  const options = { ...input, ...(base && { onDone: base.advance }) }
+  return runRollout(client, 'POST /api/v1/rollouts', request, options, { plan, notApplied })
 }
-
-const PLAN_MAX = 4000
 
 async function pack(file: string): Promise<RevisionFiles> {
   const revision = await packRevision(file)

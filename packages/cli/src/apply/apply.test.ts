@@ -46,8 +46,10 @@ function useServer(before = {}, ending = {}) {
   get.mockResolvedValue({ ...FLEET, rollouts: [{ ...NEW, ...ending }, OLD] })
   const send = jest.fn().mockResolvedValue(NEW)
   const compare = jest.fn().mockResolvedValue({ differing: [], file: '/nowhere/windrose.yaml', stateDir: '/nowhere' })
-  const post = (key, input) => (key.endsWith('/compare') ? compare(input) : send(key, input))
-  const client = { send, compare, call: (key, input) => (key.startsWith('GET') ? get() : post(key, input)) }
+  const plan = jest.fn().mockRejectedValue(new NotFound('no such path: POST /api/v1/rollbacks/plan'))
+  const post = (key, input) =>
+    (key.endsWith('/compare') ? compare : key.endsWith('/plan') ? plan : send.bind(null, key))(input)
+  const client = { send, compare, plan, call: (key, input) => (key.startsWith('GET') ? get() : post(key, input)) }
   jest.mocked(clientOf).mockReturnValue(client)
   return client
 }
@@ -174,6 +176,33 @@ test('rollback names what it returns to, and refuses what was never applied', as
   await expect(rollback({ to: 'r9' })).rejects.toThrow('no rollout "r9"')
   useServer({ head: null })
   await expect(rollback({})).rejects.toThrow('nothing to roll back')
+})
+
+test('rollback shows and records its own plan, not that of the rollout that it undoes', async () => {
+  const { plan, send } = useServer({ rollouts: [{ ...OLD, plan: 'now signed' }] })
+  plan.mockResolvedValue(PLAN)
+  expect(await rollback({ yes: true })).toBe(0)
+  expect([output.includes('the plan'), output.includes('now signed')]).toEqual([true, false])
+  expect(send.mock.calls[0][1].plan).toBe('one\ntwo')
+})
+
+test('rollback goes on without a plan, and says what it undoes', async () => {
+  const { send } = useServer({ rollouts: [{ ...OLD, plan: 'now signed' }] })
+  send.mockResolvedValue({ ...NEW, chains: [{ outcome: 'unknown', message: 'its parent was not asked' }] })
+  expect(await rollback({ yes: true })).toBe(0)
+  expect(output).toMatch(/no plan of this rollback: .*earlier release\nit undoes .*\n +now signed\nwarning: its parent/)
+  expect(send.mock.calls[0][1]).not.toHaveProperty('plan')
+})
+
+test.each([apply, rollback])('%p breaks a chain of trust only with the option', async (verb) => {
+  const breaking = { ...PLAN, chains: [{ zone: 'test.', outcome: 'breaks' }] }
+  jest.mocked(askPlan).mockResolvedValue(breaking)
+  useServer().plan.mockResolvedValue(breaking)
+  await expect(verb({ file, yes: true })).rejects.toThrow('--allow-broken-chain')
+  const { plan, send } = useServer()
+  plan.mockResolvedValue(breaking)
+  expect(await verb({ file, yes: true, allowBrokenChain: true })).toBe(0)
+  expect(send.mock.calls[0][1].allowBrokenChain).toBe(true)
 })
 
 test.each([

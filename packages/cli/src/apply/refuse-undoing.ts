@@ -1,8 +1,9 @@
 import { hostname } from 'node:os'
 import { dirname } from 'node:path'
-import type { RolloutsBody } from '@windrose/api'
-import { printableText } from '@windrose/text'
+import type { RolloutBody, RolloutsBody } from '@windrose/api'
+import { printableText, printFirst } from '@windrose/text'
 import { type LocalServer, placeOf } from '../config/find-own-file.ts'
+import { type FolderBase, readBase, writeBase } from '../config/folder-base.ts'
 import { CommandFailure } from '../exit-code.ts'
 import { rolloutTitle } from './rollout-lines.ts'
 
@@ -33,5 +34,53 @@ export function refuseUndoing({ fleetFile, pulled, isCopy, since }: OwnFile, { h
   throw new CommandFailure(
     `not applied: ${fleetFile} belongs to a server, and would undo what came from ${origin ?? 'elsewhere'} ` +
       `(${rolloutTitle(inForce)}). Run ${pull}; or add --force`,
+  )
+}
+
+/** The base of a pulled folder, and the way to move it on. */
+interface FollowedBase extends FolderBase {
+  readonly advance: (to: RolloutBody | null) => void
+}
+
+/** Undefined unless the folder was pulled from this fleet: what was pulled from a fleet for tests may be applied to another one. */
+export function followBase(dir: string, { servers, rollouts }: RolloutsBody): FollowedBase | undefined {
+  const base = readBase(dir)
+  if (base === undefined) return undefined
+  const { rollout } = base
+  // A ledger forgets its oldest rollouts first.
+  const isForeign =
+    rollout === null
+      ? servers.every(({ server }) => server !== base.server)
+      : rollouts.every(({ id }) => id !== rollout.id) &&
+        (rollouts.findLast(({ phase }) => phase === 'done')?.generation ?? 0) <= rollout.generation
+  if (isForeign) return undefined
+  const advance = (to: RolloutBody | null): void => {
+    try {
+      writeBase(dir, { server: base.server, rollout: to })
+    } catch {
+      // The origin of the rollout tells the same, as long as the ledger has it.
+    }
+  }
+  return { ...base, advance }
+}
+
+/** Throws a CommandFailure if the revision in force is not what the folder builds on, and came from elsewhere. */
+export function refuseStalePull(fleetFile: string, { rollout: base }: FolderBase, fleet: RolloutsBody): void {
+  const done = fleet.rollouts.filter(({ phase }) => phase === 'done')
+  const inForce = done.find(({ id }) => id === fleet.head)
+  if (inForce === undefined || inForce.content === (base?.content ?? null)) return
+  // The command may have been stopped before its rollout ended. And whoever rolls back their own apply knows of that.
+  const isOwn = ({ origin }: RolloutBody): boolean => origin === originOf(fleetFile)
+  const authors = new Set(done.flatMap((one) => (isOwn(one) ? one.author : [])))
+  const later = done.filter((one) => one === inForce || one.generation > (base?.generation ?? 0))
+  const sinceOwn = later.slice(0, later.some(isOwn) ? later.findIndex(isOwn) : undefined)
+  const undone = sinceOwn.filter(({ kind, author }) => kind === 'apply' || !authors.has(author))
+  if (undone.length === 0) return
+  const titles = undone.map((one) => `${rolloutTitle(one)}${one.origin === undefined ? '' : ` (from ${one.origin})`}`)
+  const dir = dirname(fleetFile)
+  throw new CommandFailure(
+    `not applied: ${dir} was pulled before ${printFirst(titles, 3)}, and would undo that. ` +
+      `Run "windrose config pull ${dir}", which saves your edited files, and edit them again. ` +
+      'If your files have that change already, or shall undo it, add --force',
   )
 }

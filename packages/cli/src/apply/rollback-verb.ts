@@ -1,10 +1,12 @@
 import { clientOf } from '../client/api-options.ts'
 import { CommandFailure, type ExitCode } from '../exit-code.ts'
 import { print, printNote } from '../output.ts'
+import { planText } from '../plan/plan-text.ts'
 import type { ROLLBACK } from '../verbs/change.ts'
 import type { InputOf } from '../verbs/define-verb.ts'
+import { askRollbackPlan } from './rollback-plan.ts'
 import { planLines, rolloutTitle } from './rollout-lines.ts'
-import { checkFleet, confirm, isRunning, runRollout } from './run-rollout.ts'
+import { admitPlan, checkFleet, confirm, isRunning, runRollout } from './run-rollout.ts'
 
 /** `windrose rollback`. Returns the exit code. */
 export async function rollback(input: InputOf<typeof ROLLBACK>): Promise<ExitCode> {
@@ -28,14 +30,19 @@ export async function rollback(input: InputOf<typeof ROLLBACK>): Promise<ExitCod
   const files = `each server's own files, as ${rereads ? 'they are now' : 'it last served them'}`
   const back = earlier === undefined ? files : rolloutTitle(earlier)
   const isJoined = running?.kind === 'rollback' && to === undefined
-  const lines = [
-    `${running === undefined ? 'in force:' : 'running: '} ${rolloutTitle(current)}`,
-    ...planLines(current).map((line, i) => (i === 0 ? 'its plan:' : '').padEnd(10) + line),
-    isJoined ? 'it is a rollback already, and goes on' : `back to:  ${back}`,
-  ]
-  ;(input.json ? printNote : print)(lines.join('\n'))
+  const show = input.json ? printNote : print
+  const state = running === undefined ? 'in force:' : 'running: '
+  show(`${state} ${rolloutTitle(current)}\n${isJoined ? 'it is a rollback already, and goes on' : `back to:  ${back}`}`)
+  // A running rollout is ended at once: its servers may be doing harm, and differ in what they serve.
+  const plan = running === undefined ? await askRollbackPlan(client, to) : undefined
+  if (plan !== undefined) show(`\n${planText({ ...plan, after: { ...plan.after, file: 'the rollback' } })}`)
+  else if (!isJoined && to === undefined && current.plan !== '') {
+    show(['it undoes what was planned as:', ...planLines(current).map((line) => `    ${line}`)].join('\n'))
+  }
+  const admitted = admitPlan(plan, input)
   await confirm('Roll back all servers?', input)
   const isEnded = running !== undefined && !isJoined
-  const request = { to, parent: head, ...(!isEarlierRelease && { running: running?.id ?? null }) }
-  return runRollout(client, 'POST /api/v1/rollbacks', request, { ...input, ends: isEnded ? running.id : undefined })
+  const request = { to, parent: head, ...admitted, ...(!isEarlierRelease && { running: running?.id ?? null }) }
+  const options = { ...input, ends: isEnded ? running.id : undefined, hasPlan: plan !== undefined }
+  return runRollout(client, 'POST /api/v1/rollbacks', request, options, { plan: plan ?? null })
 }

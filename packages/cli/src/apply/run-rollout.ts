@@ -1,11 +1,13 @@
 import { createInterface } from 'node:readline'
 import { setTimeout as sleep } from 'node:timers/promises'
-import { type Input, type RolloutBody, type RolloutsBody, rolloutOutcome } from '@windrose/api'
+import { type Input, type PlanBody, type RolloutBody, type RolloutsBody, rolloutOutcome } from '@windrose/api'
+import { printList } from '@windrose/text'
 import { userName } from '../client/api-options.ts'
 import type { ControlClient } from '../client/control-client.ts'
 import { COMPILATIONS_MS } from '../client/waits.ts'
 import { CommandFailure, ExitCode } from '../exit-code.ts'
 import { print, printJson, printNote } from '../output.ts'
+import { planSummary } from '../plan/plan-text.ts'
 import { endProgress, progress } from '../progress/progress.ts'
 import { interruptible, surroundings } from '../surroundings.ts'
 import type { ROLLBACK } from '../verbs/change.ts'
@@ -15,6 +17,10 @@ import { rolloutTitle } from './rollout-lines.ts'
 type StartKey = 'POST /api/v1/rollouts' | 'POST /api/v1/rollbacks'
 
 interface Ending {
+  /** Called with a rollout that is done. */
+  readonly onDone?: (rollout: RolloutBody) => void
+  /** The plan has shown which parent zones cannot be asked. */
+  readonly hasPlan?: boolean
   /** The running rollout that the request ends: then its abort is the success. */
   readonly ends?: string | undefined
 }
@@ -35,12 +41,38 @@ export async function checkFleet(client: ControlClient, { mayRun = false } = {})
   return fleet
 }
 
+/** What a request carries of the plan and of `--allow-broken-chain`. Throws a CommandFailure if that option is missing. */
+export function admitPlan(
+  plan: PlanBody | undefined,
+  { allowBrokenChain }: Pick<InputOf<typeof ROLLBACK>, 'allowBrokenChain'>,
+): { readonly plan?: string; readonly allowBrokenChain?: true } {
+  const broken = plan?.chains?.flatMap(({ zone, outcome }) => (outcome === 'breaks' ? zone : [])) ?? []
+  if (broken.length > 0 && !allowBrokenChain) {
+    const remedy = 'change the DS record first, as the plan says, or add --allow-broken-chain'
+    throw new CommandFailure(`nothing has changed: the chain of trust of ${printList(broken)} would break; ${remedy}`)
+  }
+  // A server of an earlier release refuses a field that it does not know.
+  const isKnown = plan === undefined || plan.chains !== undefined
+  return {
+    ...(plan && { plan: planSummary(plan).join('\n').slice(0, PLAN_MAX) }),
+    ...(allowBrokenChain && isKnown && { allowBrokenChain }),
+  }
+}
+
+const PLAN_MAX = 4000
+
 /** Starts a rollout, and prints each server's progress and the outcome. `more` is added to the JSON. Returns the exit code. */
 export function runRollout<Key extends StartKey>(
   client: ControlClient,
   key: Key,
   request: Omit<Input<Key>, 'reason' | 'author'>,
-  { reason = '', json = false, ends }: Pick<InputOf<typeof ROLLBACK>, 'reason' | 'json'> & Ending,
+  {
+    reason = '',
+    json = false,
+    ends,
+    onDone,
+    hasPlan = true,
+  }: Pick<InputOf<typeof ROLLBACK>, 'reason' | 'json'> & Ending,
   more: object = {},
 ): Promise<ExitCode> {
   return interruptible(async (signal) => {
@@ -50,10 +82,13 @@ export function runRollout<Key extends StartKey>(
       const input = { ...request, reason, author: userName() } as Input<StartKey>
       const begun = await client.call<StartKey>(key, input, { signal, timeoutMs: COMPILATIONS_MS })
       hasBegun = true
+      const doubts = hasPlan ? [] : (begun.chains ?? []).filter(({ outcome }) => outcome === 'unknown')
+      for (const { message } of doubts) printNote(`warning: ${message}`)
       if (begun.id !== ends) printNote(`rollout ${begun.id} started on ${begun.first}`)
       progress('waiting for the servers and their checks')
       const { rollout, fleet } = await followRollout(client, begun, signal)
       warnOfServers(fleet)
+      if (rollout.phase === 'done') onDone?.(rollout)
       if (json) printJson({ ...more, rollout, settled: fleet.settled, servers: fleet.servers })
       else print(`rollout ${rollout.id}: ${printOutcome(rollout, fleet)}`)
       const isBack = rollout.id === ends && isTakenBack(rollout, fleet)

@@ -30,7 +30,7 @@ export async function pullConfig(input: InputOf<typeof CONFIG_PULL>): Promise<vo
   const { dir } = input
   const body = await askConfig(input)
   const plan = planPull(dir, layOut(body), body)
-  const backup = writePull(dir, plan)
+  const backup = writePull(dir, plan, body)
   const inDir = (name: string): string => join(dir, name)
   const file = inDir(plan.main)
   const [written, removed, saved] = [

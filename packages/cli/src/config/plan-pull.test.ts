@@ -30,7 +30,7 @@ function write(name, text) {
 
 function pull(files = FILES, content = 'a'.repeat(64)) {
   const plan = planPull(dir, layOutRevision({ files }), { head: 'r1', content })
-  return { ...plan, backup: writePull(dir, plan) }
+  return { ...plan, backup: writePull(dir, plan, { server: 'fra/ns1', rollout: null }) }
 }
 
 beforeEach(() => {
@@ -46,7 +46,7 @@ test('a pull writes all files, a second one none, and a later one replaces and r
   const later = pull({ 'windrose.yaml': MAIN, 'zones/org': `${ZONE}a TXT b\n` }, 'b'.repeat(64))
   expect(later).toMatchObject({ removals: ['d/a.yaml'], backup: undefined })
   expect(pulledContentOf(read('gslb.yaml'))).toBe('b'.repeat(12))
-  expect(readdirSync(dir).sort()).toEqual(['.windrose-pulled.json', 'd', 'gslb.yaml', 'zones'])
+  expect(readdirSync(dir).sort()).toEqual(['.windrose-base', '.windrose-pulled.json', 'd', 'gslb.yaml', 'zones'])
 })
 
 test('edited files and files that a pattern would add are saved, and files with the same settings keep their comments', () => {

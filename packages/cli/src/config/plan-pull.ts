@@ -12,6 +12,7 @@ import {
 } from '@windrose/config'
 import { readText, reasonOf } from '@windrose/system'
 import { CommandFailure } from '../exit-code.ts'
+import { BASE_FILES } from './folder-base.ts'
 import { FLEET_FILE, withPulledHeader } from './pulled-header.ts'
 
 /** What a pull does to a folder. Paths are relative to it. */
@@ -45,7 +46,7 @@ function plan(dir: string, revision: LaidOutRevision, from: Pick<ConfigBody, 'he
   const { folders, isMatched } = revision
   const main = chooseMain(dir, (name) => revision.others.has(name) || isMatched(name))
   const wanted = new Map([...revision.others, [main, revision.main]])
-  for (const name of [...wanted.keys(), ...folders, PULLED_LIST]) refuseLinks(dir, name)
+  for (const name of [...wanted.keys(), ...folders, PULLED_LIST, ...BASE_FILES]) refuseLinks(dir, name)
 
   const pulled = readPulledList(join(dir, PULLED_LIST))
   const configured = new Set(

@@ -11,6 +11,7 @@ import {
 } from 'node:fs'
 import { dirname, join } from 'node:path'
 import { CommandFailure } from '../exit-code.ts'
+import { type FolderBase, writeBase } from './folder-base.ts'
 import { PULLED_LIST, type PullPlan } from './plan-pull.ts'
 
 /**
@@ -20,6 +21,7 @@ import { PULLED_LIST, type PullPlan } from './plan-pull.ts'
 export function writePull(
   dir: string,
   { main, writes, removals, saves, folders, pulled }: PullPlan,
+  base: FolderBase,
 ): string | undefined {
   const files = [[PULLED_LIST, `${JSON.stringify(pulled, null, 2)}\n`] as const, ...writes]
   let aside: string | undefined
@@ -40,6 +42,8 @@ export function writePull(
       mkdirSync(join(dir, folder), { recursive: true })
     for (const name of removals) rmSync(join(dir, name))
     for (const [i, [name]] of files.entries()) renameSync(join(aside, `${i}`), join(dir, name))
+    // Last, so that a pull that fails half way does not count.
+    writeBase(dir, base)
     return backup
   } catch (error) {
     const saved = backup === undefined ? '' : `; copies of edited files are in ${backup}`

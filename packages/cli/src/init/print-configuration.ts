@@ -62,6 +62,12 @@ const ALONE = `# For a first try on this machine. In production: the server's ow
 listen: [127.0.0.1:5300]
 state_dir: state`
 
+const CHECK_DS = `
+server:
+  # Asks the parent zone for its DS records. "windrose status" has an error if they do not match the zone's keys.
+  check_ds: 5m
+`
+
 /** A server's own file, with its machine settings. */
 export function printOwnFile({ stores, receiver, isTrial }: Design, server: DesignedServer): string {
   const api = apiOf(server)
@@ -77,7 +83,7 @@ listen: ${list(server.addresses.map(({ address, port }) => withPort(address, por
 state_dir: ${isTrial ? 'state' : '/var/lib/windrose'}
 # "windrose apply FILE" changes all servers at once. Turn it off if other tools deploy these files.
 revisions: on
-
+${isTrial ? '' : CHECK_DS}
 control:
   listen: ${list(isTrial ? [api] : [`127.0.0.1:${API_PORT}`, api])}${tls}
   tokens: tokens.yaml

@@ -1,6 +1,7 @@
 import type { PlanBody } from '@windrose/api'
 import { visible } from '../output.ts'
-import { planHeadline, planSections } from './plan-sections.ts'
+import { planHeadline } from './plan-headline.ts'
+import { planSections } from './plan-sections.ts'
 import { LINES_MAX, remarks, sidesText } from './plan-text.ts'
 
 /** Prints a plan as a comment for a pull request. Names, reasons and records are in code blocks, where nothing is markup. */

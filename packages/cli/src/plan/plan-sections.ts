@@ -1,17 +1,19 @@
 import type {
-  OrphanBody,
   PlanBody,
+  PlannedChainBody,
   PlannedCheckBody,
   PlannedLoadBody,
   PlannedLossBody,
   PlannedMoveBody,
   PlannedNameBody,
   PlannedRecordsBody,
+  PlannedShiftBody,
   PlannedSourceBody,
 } from '@windrose/api'
 import { WEIGHT_WORDS } from '@windrose/api'
 import { printAlignedPercent, printCount, printLargeNumber, printList } from '@windrose/text'
 import { printSite, shareAt } from '../what-if/print-shares.ts'
+import { isOver } from './plan-headline.ts'
 
 /** One difference. `!` marks danger, `-` what goes, `+` what comes, `~` what changes, `?` what is unknown. */
 export interface PlanLine {
@@ -40,11 +42,13 @@ export function planSections(body: PlanBody, max: number): readonly PlanSection[
   const isEstimate = body.moves.some(({ by }) => by !== 'queries')
   const orphans = (body.orphans ?? []).map(({ message }): PlanLine => ({ mark: '!', text: message }))
   return [
+    ...section('Chain of trust', (body.chains ?? []).map(chainLine)),
     ...section('Names', body.names.map(nameLine), body.leftOut.names),
     ...section('Failing checks', failing.map(checkLine)),
     ...section('Sources', (body.sources ?? []).map(sourceLine)),
     ...section('Orphans', orphans, body.leftOut.orphans),
     ...section('Moves', body.moves.map(moveLine)),
+    ...section('Moves within sites', (body.shifts ?? []).map(shiftLine), body.leftOut.shifts),
     ...section(
       'Load',
       body.loads.map((load) => loadLine(load, isEstimate)),
@@ -56,53 +60,13 @@ export function planSections(body: PlanBody, max: number): readonly PlanSection[
   ]
 }
 
-/** The plan in one sentence. */
-export function planHeadline(body: PlanBody): string {
-  const { changed, names, failingChecks, checks, losses, loads, orphans = [], sources = [] } = body
-  if (!changed) return body.comparedAll === false ? 'No changes in what was compared.' : 'No changes.'
-  const named = (change: PlannedNameBody['change']): number => names.filter((one) => one.change === change).length
-  const counted = (count: number, word: string, rest: string): string[] =>
-    count === 0 ? [] : [`${printCount(count, word)} ${rest}`]
-  const orphaned = (kind: OrphanBody['kind']): number =>
-    new Set(orphans.flatMap((one) => (one.kind === kind ? one.name : []))).size
-  const parts = [
-    ...counted(named('unserved'), 'name', 'without a healthy endpoint'),
-    ...counted(named('removed'), 'name', 'removed'),
-    ...counted(failingChecks, 'probe', 'failed'),
-    ...counted(checks.filter(({ notRun }) => notRun > 0).length, 'check', 'not run in full'),
-    ...counted(sources.filter(({ outcome }) => outcome !== 'read').length, 'source', 'not read'),
-    ...counted(orphaned('override'), 'override', 'orphaned'),
-    ...counted(orphaned('list'), 'pool', 'with orphaned lists'),
-    ...counted(orphaned('token'), 'token', 'orphaned'),
-    ...counted(loads.filter(isOver).length, 'site', 'over capacity'),
-    ...(losses.length > 0
-      ? [
-          `the loss of ${printList(
-            losses.map(({ of }) => of),
-            4,
-            'or',
-          )} no longer survived`,
-        ]
-      : []),
-    movesText(body),
-  ]
-  return `Plan: ${parts.join('; ')}.`
-}
-
-function movesText({ moves: [largest], names, knowsMoves }: PlanBody): string {
-  if (largest === undefined) {
-    const clients = names.some(({ change }) => change === 'removed') ? 'no other clients' : 'no clients'
-    return `${clients} ${knowsMoves === false ? 'are known to move' : 'move'} between sites`
-  }
-  const { service, moved, by } = largest
-  return moved === 0
-    ? `some clients of ${service} move`
-    : `${printAlignedPercent(moved)} of the ${WEIGHT_WORDS[by]} of ${service} move`
-}
-
 function markOf(setting: string): PlanLine['mark'] {
   if (setting.endsWith('no longer signed')) return '!'
   return setting.endsWith(' added') ? '+' : setting.endsWith(' removed') ? '-' : '~'
+}
+
+function chainLine({ outcome, message }: PlannedChainBody): PlanLine {
+  return { mark: outcome === 'breaks' ? '!' : outcome === 'unknown' ? '?' : '~', text: message }
 }
 
 function nameLine({ name, change, service, serviceAfter, clients }: PlannedNameBody): PlanLine {
@@ -172,8 +136,16 @@ function moveLine({
   }
 }
 
-function isOver({ after, limit }: PlannedLoadBody): boolean {
-  return after !== null && limit !== null && after > limit
+function shiftLine({ service, site, type, moved, isForAll, endpoints, endpointsLeftOut }: PlannedShiftBody): PlanLine {
+  const shares = endpoints.map(
+    ({ address, before, after }) => `${address}: ${printAlignedPercent(before)} -> ${printAlignedPercent(after)}`,
+  )
+  const share = `${isForAll ? '' : 'up to '}${printAlignedPercent(moved)}`
+  return {
+    mark: '~',
+    text: `${service}/${site} ${type}: ${share} of its clients move to another address`,
+    details: firstOf(shares, endpointsLeftOut),
+  }
 }
 
 function loadLine(load: PlannedLoadBody, isEstimate: boolean): PlanLine {
@@ -203,8 +175,8 @@ function recordsLine({ name, type, before, after }: PlannedRecordsBody): PlanLin
   return { mark: '~', text: `${name} ${type} ${printList(before)} -> ${printList(after)}` }
 }
 
-function firstOf(details: readonly string[]): readonly string[] {
-  const more = details.length - DETAILS_MAX
+function firstOf(details: readonly string[], leftOut = 0): readonly string[] {
+  const more = details.length + leftOut - DETAILS_MAX
   return more > 0 ? [...details.slice(0, DETAILS_MAX), `and ${more} more`] : details
 }
 

@@ -73,7 +73,7 @@ Checks
 Settings
   + sites.sin added
 
-Plan: 1 name removed; 1 probe failed; 1 check not run in full; 1 site over capacity; the loss of iad no longer survived; 25.0 % of the recent queries of web move.`)
+Plan: 1 name removed (old.test.); 1 probe failed; 1 check not run in full; 1 site over capacity; the loss of iad no longer survived; 25.0 % of the recent queries of web move.`)
   expect(planText(EMPTY)).toMatch(/overrides\n\nNo changes\.$/)
 })
 
@@ -107,5 +107,7 @@ test('a plan fails if a probe failed, or it is over a limit, but not at the limi
   expect(planFailures(passing, { failIfMoved: 0.25 })).toEqual([])
   expect(planFailures(passing, { failIfMoved: 0.05 })).toEqual([expect.stringContaining('allows 5.0 %')])
   expect(planFailures(passing, { failIfChanged: true })).toHaveLength(1)
+  const chains = [{ zone: 'test.', change: 'unsigned', outcome: 'breaks', message: '' }] as const
+  expect(planFailures({ ...EMPTY, chains })).toEqual(['the chain of trust of test. would break'])
   expect(planFailures(EMPTY, { failIfChanged: true, failIfMoved: 0 })).toEqual([])
 })

@@ -1,6 +1,7 @@
 import type { PlanBody, ProblemBody } from '@windrose/api'
 import { paint, visible } from '../output.ts'
-import { type PlanLine, planHeadline, planSections } from './plan-sections.ts'
+import { planHeadline } from './plan-headline.ts'
+import { type PlanLine, planSections } from './plan-sections.ts'
 
 /** Prints a plan for a terminal: only what differs, the most dangerous first. */
 export function planText(body: PlanBody): string {

@@ -14,7 +14,7 @@ import { askPlan } from './ask-plan.ts'
 import { planMarkdown, refusalMarkdown } from './plan-markdown.ts'
 import { planText, problemText } from './plan-text.ts'
 
-/** `windrose plan FILE`. Returns the exit code: `refused` if a check would fail, or the plan is over a limit of the options. */
+/** `windrose plan FILE`. Returns the exit code: `refused` if a check would fail, a chain of trust would break, or the plan is over a limit of the options. */
 export async function plan(input: InputOf<typeof PLAN>): Promise<ExitCode> {
   const client = clientOf(input)
   progress('planning')
@@ -28,10 +28,11 @@ export async function plan(input: InputOf<typeof PLAN>): Promise<ExitCode> {
 
 /** Why a plan must stop a pipeline; empty if it may go on. */
 export function planFailures(
-  { failingChecks, moved, changed }: PlanBody,
+  { failingChecks, moved, changed, chains = [] }: PlanBody,
   { failIfMoved = 1, failIfChanged = false }: Partial<InputOf<typeof PLAN>> = {},
 ): readonly string[] {
   return [
+    ...chains.flatMap(({ zone, outcome }) => (outcome === 'breaks' ? `the chain of trust of ${zone} would break` : [])),
     ...(failingChecks > 0 ? [`${printCount(failingChecks, 'probe')} of new or changed checks failed`] : []),
     // Sums of weights may be off in their last digits.
     ...(moved > failIfMoved * (1 + 1e-9)

@@ -8,7 +8,9 @@ import type { RELOAD } from '../verbs/start.ts'
 /** `windrose reload`: reloads like SIGHUP, and prints the result. */
 export async function reload(input: InputOf<typeof RELOAD>, client = clientOf(input)): Promise<void> {
   progress('waiting for the server to load the configuration')
-  const outcome = await client.call('POST /api/v1/reload', {}, { timeoutMs: COMPILATIONS_MS })
+  // A server of an earlier release takes no fields.
+  const allowed = input.allowBrokenChain ? { allowBrokenChain: true } : {}
+  const outcome = await client.call('POST /api/v1/reload', allowed, { timeoutMs: COMPILATIONS_MS })
   if (input.json) {
     printJson(outcome)
     return
@@ -16,7 +18,8 @@ export async function reload(input: InputOf<typeof RELOAD>, client = clientOf(in
   for (const { file, line, column, message } of outcome.warnings)
     printNote(`${file}:${line}:${column}: warning: ${message}`)
   if (outcome.restartNeeded.length > 0) printNote(`restart needed to apply ${outcome.restartNeeded.join(', ')}`)
-  print(
-    outcome.changed ? `serving revision ${outcome.revision}` : `no change: still serving revision ${outcome.revision}`,
-  )
+  const { changed, revision, machineSettings = [] } = outcome
+  const read = machineSettings.length > 0 ? [`changed: ${machineSettings.join(', ')}`] : []
+  if (changed || read.length > 0) print([...read, `${changed ? '' : 'still '}serving revision ${revision}`].join('; '))
+  else print(`no change: still serving revision ${revision}`)
 }

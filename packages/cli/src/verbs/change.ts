@@ -1,6 +1,6 @@
 import { OVERRIDE_HISTORY as OVERRIDE_HISTORY_NOTICE } from '@windrose/compat'
 import { defineVerb, type Verb, type VerbGroup } from './define-verb.ts'
-import { FLEET_OPTIONS, JSON_AND_FLEET } from './parameters.ts'
+import { ALLOW_BROKEN_CHAIN, FLEET_OPTIONS, JSON_AND_FLEET } from './parameters.ts'
 
 /* The verbs that change what running servers answer. */
 
@@ -178,7 +178,8 @@ export const APPLY = defineVerb({
     ...ROLLOUT_OPTIONS,
     '--allow-failing-checks': 'go on even if a new or changed check fails in the plan',
     '--allow-unserved': 'go on even if clients lose their last healthy address',
-    '--force': "apply a server's own file even if that undoes revisions from elsewhere",
+    ...ALLOW_BROKEN_CHAIN,
+    '--force': "apply a pulled folder or a server's own file even if that undoes revisions from elsewhere",
     ...JSON_AND_FLEET,
   },
   examples: ['gslb.yaml --reason "add sin"', 'gslb.yaml --yes --json'],
@@ -187,10 +188,11 @@ export const APPLY = defineVerb({
 export const ROLLBACK = defineVerb({
   name: 'rollback',
   summary: 'end a rollout, or return to an earlier revision',
-  description: 'end a running rollout, or return all servers to an earlier revision',
+  description: 'end a running rollout, or show the plan and return all servers to an earlier revision',
   options: {
     '--to <id>': 'a rollout in "windrose history", or "files" for the own files (default: the one before)',
     ...ROLLOUT_OPTIONS,
+    ...ALLOW_BROKEN_CHAIN,
     ...JSON_AND_FLEET,
   },
   examples: ['--reason "sin is too slow"', '--to files'],

@@ -52,3 +52,7 @@ export function addValue(text: string, before: readonly string[] = []): readonly
 export function addWords(text: string, before: readonly string[] | false = []): readonly string[] {
   return [...(before || []), ...text.split(/\s+/).filter((word) => word !== '')]
 }
+
+export const ALLOW_BROKEN_CHAIN = {
+  '--allow-broken-chain': "go on even if a signed zone stops matching its parent's DS record",
+} as const

@@ -3,6 +3,7 @@ import { CommandFailure, ExitCode } from '../exit-code.ts'
 import { print } from '../output.ts'
 import { defineVerb, type Verb, type VerbGroup } from './define-verb.ts'
 import {
+  ALLOW_BROKEN_CHAIN,
   API_OPTIONS,
   addValue,
   addWords,
@@ -206,7 +207,7 @@ export const RELOAD = defineVerb({
   name: 'reload',
   summary: 'reload the configuration',
   description: 'reload the configuration; if it has errors, the current one stays',
-  options: JSON_AND_API,
+  options: { ...ALLOW_BROKEN_CHAIN, ...JSON_AND_API },
   examples: [''],
 }).runs(async () => (await import('../serve/reload-verb.ts')).reload)
 

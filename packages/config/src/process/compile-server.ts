@@ -28,6 +28,7 @@ export function compileServer(
     stopDelayMs: server.stop_delay,
     resolvers: compileResolvers(compilation, server.resolvers),
     checkDelegationMs: server.check_delegation,
+    checkDsMs: server.check_ds,
     tcp: { maxConnections: server.tcp.max_connections, idleTimeoutMs },
     ...(server.query_log !== undefined && {
       queryLog: {

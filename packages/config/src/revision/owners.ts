@@ -31,6 +31,7 @@ const OWNERS: Owners<Omit<Settings, Split>> & { readonly [Key in Split]: Owners<
     query_log: 'machine',
     resolvers: 'machine',
     check_delegation: 'machine',
+    check_ds: 'machine',
   },
   health: {
     // A revision that changed it would cut the server off from the next one.

@@ -102,6 +102,11 @@ export const serverSchema = z
       .describe(
         'How often the server checks the delegation of its zones, at their parents and all their name servers. By default never.',
       ),
+    check_ds: durationBetween(60_000, 604_800_000)
+      .optional()
+      .describe(
+        'How often the server compares the DS records of the parents with its keys. `check_delegation` includes this. By default never.',
+      ),
   })
   .prefault({})
   .describe('How queries are received and answered.')

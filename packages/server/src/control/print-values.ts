@@ -21,6 +21,11 @@ export function flattenProblem({ severity, position, message, hint, sourceLine }
   }
 }
 
+/** The same without its line of the file, which may have a secret: for warnings, and for callers without a token. */
+export function publicProblem({ sourceLine: _, ...problem }: Problem): ProblemBody {
+  return flattenProblem(problem)
+}
+
 /** A rate for the API: whole numbers from 100 on, two decimals below. */
 export function roundRate(rate: number): number {
   return rate >= 100 ? Math.round(rate) : Math.round(rate * 100) / 100

@@ -11,7 +11,14 @@ export interface ReloadFailure {
 }
 
 export type ReloadOutcome =
-  | { readonly reloaded: true; readonly changed: boolean; readonly warnings: readonly Problem[] }
+  | {
+      readonly reloaded: true
+      /** Whether the hash of the fleet settings changed. */
+      readonly changed: boolean
+      /** The keys of the machine settings that changed, and the names of changed files of secrets. */
+      readonly machineSettings: readonly string[]
+      readonly warnings: readonly Problem[]
+    }
   | { readonly reloaded: false; readonly failure: ReloadFailure }
 
 /** Logs one line per problem, with its position. */

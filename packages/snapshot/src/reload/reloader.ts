@@ -1,5 +1,6 @@
 import { dirname } from 'node:path'
 import {
+  type Configuration,
   editHashOf,
   type FileContents,
   hasSameSettings,
@@ -7,6 +8,7 @@ import {
   revisionEntry,
   revisionIn,
 } from '@windrose/config'
+import type { Problem } from '@windrose/dns'
 import type { Compiled, CompileRefusal } from '../compile/compiled.ts'
 import type { Inputs, Prepared } from '../file-source.ts'
 import type { LoadContext } from './compile-queue.ts'
@@ -30,6 +32,9 @@ interface ApplyOptions extends Pick<Inputs, 'isSent' | 'signal'>, Pick<FinishedR
   readonly isWayBack?: boolean
 }
 
+/** Judges what a reload would serve by what no file tells. An error among the problems refuses it. */
+type ReloadGuard = (next: Compiled) => Promise<readonly Problem[]>
+
 /** Loads the configuration again. If it is refused, the old one stays, and the log and the status show the reason. */
 export class Reloader {
   readonly #context: LoadContext
@@ -40,6 +45,7 @@ export class Reloader {
   #editHash: string | undefined
   /** The contents that were served before the last revision. */
   #earlier: FileContents | undefined
+  #guard: ReloadGuard | undefined
 
   /** `file` is the path of `windrose.yaml`. */
   constructor(context: LoadContext, file: string, pendingZones: PendingZoneCompiler) {
@@ -55,16 +61,26 @@ export class Reloader {
     this.#followers.push(onReload)
   }
 
+  /** Has the reloads that people ask for judged, unless they say `skipsGuard`. */
+  guardWith(guard: ReloadGuard): void {
+    this.#guard = guard
+  }
+
   /** The revision that is served; undefined while the server serves its own file. */
   get applied(): RevisionFiles | undefined {
     return revisionIn(this.#context.files.current.contents, this.#file)
   }
 
   /** Reads the server's own file again. An applied revision stays, unless the file now says `revisions: off`. */
-  async reload(trigger: ReloadTrigger, by: string = trigger): Promise<ReloadOutcome> {
+  async reload(
+    trigger: ReloadTrigger,
+    by: string = trigger,
+    { skipsGuard = false }: { readonly skipsGuard?: boolean } = {},
+  ): Promise<ReloadOutcome> {
     const { files, queue, status } = this.#context
     const before = files.current
-    const outcome = await queue.inTurn(trigger === 'learnt' ? 'learnt' : 'config', async () => {
+    const isGuarded = !skipsGuard && (trigger === 'SIGHUP' || trigger === 'api')
+    const load = async (): Promise<ReloadOutcome> => {
       const prepared = await files.prepare({
         ...this.#inputs(this.#keptFor(trigger)),
         skipsGuarantees: trigger === 'learnt',
@@ -73,11 +89,16 @@ export class Reloader {
         'refusal' in prepared
           ? prepared
           : (this.#findEmptied(prepared) ?? (await this.#unlessHidden(prepared, trigger)))
-      if (!('refusal' in checked)) return this.#serve(checked, trigger)
-      const refused = this.#refuse(checked, trigger)
+      const judged = 'refusal' in checked || !isGuarded ? checked : await this.#judge(checked)
+      if (!('refusal' in judged)) return this.#serve(judged, trigger)
+      const refused = this.#refuse(judged, trigger)
       status.noteReload(refused.failure)
       return refused
-    })
+    }
+    // A reload that waits must neither get the leave of another one, nor lose its own.
+    const outcome = await (skipsGuard
+      ? queue.alone(load)
+      : queue.inTurn(trigger === 'learnt' ? 'learnt' : 'config', load))
     for (const onReload of this.#followers) onReload({ by, trigger, outcome, before, after: files.current })
     return outcome
   }
@@ -192,9 +213,19 @@ export class Reloader {
     return { refusal, problems: [{ severity: 'error', position, message: refusal, hint }] }
   }
 
+  async #judge(prepared: Prepared): Promise<Prepared | CompileRefusal> {
+    const { compiled } = prepared
+    const problems = (await this.#guard?.(compiled)) ?? []
+    const error = problems.find(({ severity }) => severity === 'error')
+    if (error !== undefined) return { refusal: error.message, problems: [] }
+    if (problems.length === 0) return prepared
+    return { ...prepared, compiled: { ...compiled, warnings: [...compiled.warnings, ...problems] } }
+  }
+
   #serve(prepared: Prepared, trigger: ReloadTrigger): ReloadOutcome {
     const { files, status, log } = this.#context
-    const before = files.current.configuration.revision
+    const earlier = files.current.configuration
+    const before = earlier.revision
     const { warnings, configuration } = prepared.compiled
     const { revision } = configuration
     status.noteReload()
@@ -211,7 +242,8 @@ export class Reloader {
       log.warn({ component: 'config', event: 'restart_needed', keys: restartNeeded }, message)
     }
     this.#pendingZones.afterReload(prepared.restored)
-    return { reloaded: true, changed: revision !== before, warnings }
+    const machineSettings = findMachineChanges(earlier, configuration)
+    return { reloaded: true, changed: revision !== before, machineSettings, warnings }
   }
 
   #refuse({ refusal, problems }: CompileRefusal, trigger: ReloadTrigger): ReloadOutcome & { reloaded: false } {
@@ -225,6 +257,16 @@ export class Reloader {
     logProblems(log, problems)
     return { reloaded: false, failure }
   }
+}
+
+/** What the hash of a revision does not cover: machine settings by their keys, and the files of secrets by their names. */
+function findMachineChanges(before: Configuration, after: Configuration): readonly string[] {
+  const [were = {}, are = {}] = [before.machineDigests, after.machineDigests]
+  const files = before.revision === after.revision ? [...after.settings.files] : []
+  return [
+    ...Object.keys(are).filter((key) => are[key] !== were[key]),
+    ...files.flatMap(([name, digest]) => ((before.settings.files.get(name) ?? digest) === digest ? [] : name)),
+  ]
 }
 
 /** Whether a file that both have differs. The revision is no file. */

@@ -1,12 +1,13 @@
 import { isDeepStrictEqual } from 'node:util'
 import type { PlannedMoveBody } from '@windrose/api'
-import type { Family, Pool, Service } from '@windrose/steering'
+import type { Service } from '@windrose/steering'
 import type { RecentByService } from '../compare-states.ts'
 import type { Side } from '../side.ts'
 import type { Census } from '../simulate/census.ts'
 import { ServiceKinds } from '../simulate/service-kinds.ts'
 import { ServiceMoves } from '../simulate/service-moves.ts'
 import { SiteNumbers } from '../simulate/site-numbers.ts'
+import { canDiffer, distinctPairs, familiesOf, hasFamily } from './compared-pairs.ts'
 import type { SteeredPair } from './plan-names.ts'
 
 /** The moves of a service's clients, and the part of its names that they concern. */
@@ -34,8 +35,7 @@ export function planMoves(
     ] as const
     const clients = census.of(...sided)
     const bodies: KindMoves[] = []
-    for (const [type, family] of TYPES) {
-      if (!hasFamily(was, family) && !hasFamily(is, family)) continue
+    for (const [type, family] of familiesOf(was, is)) {
       const moves = new ServiceMoves(...sided, family)
       if (!clients.anyMove(moves)) continue
       const { by, sums, movedByCountry, queriesAtMost } = clients.weighBriefly(moves, recent?.get(was.name))
@@ -68,50 +68,4 @@ export function planMoves(
 
 type KindMoves = Omit<PlannedMoveBody, 'service' | 'serviceAfter'> & Pick<ServiceMovement, 'queriesAtMost'>
 
-const TYPES = [
-  ['A', 'ipv4'],
-  ['AAAA', 'ipv6'],
-] as const
 const COUNTRIES_MAX = 5
-
-function hasFamily({ pools }: Service, family: Family): boolean {
-  return pools.some(
-    ({ endpoints, nested }) =>
-      endpoints.some(({ kind }) => kind === family || kind === 'name') ||
-      (nested !== undefined && hasFamily(nested.service, family)),
-  )
-}
-
-/** Each pair of services once. Queries are counted by service, so its names are taken to have equal parts of them. */
-function distinctPairs(pairs: readonly SteeredPair[]): { was: Service; is: Service; part: number }[] {
-  const names = new Map<Service | undefined, number>()
-  for (const { before } of pairs) names.set(before, (names.get(before) ?? 0) + 1)
-  const distinct = new Map<string, { was: Service; is: Service; part: number }>()
-  for (const { before: was, after: is } of pairs) {
-    if (was === undefined || is === undefined) continue
-    const key = `${was.index} ${is.index}`
-    distinct.set(key, { was, is, part: (distinct.get(key)?.part ?? 0) + 1 / names.get(was)! })
-  }
-  return [...distinct.values()]
-}
-
-/** Whether any client may get another answer from `is` than from `was`. If not, there is no need to simulate them. */
-function canDiffer(before: Side, was: Service, after: Side, is: Service): boolean {
-  const [one, other] = [before.snapshot, after.snapshot]
-  if (one.maps[was.clientMap] !== other.maps[is.clientMap]) return true
-  if (is.capacity === true && one.shares !== other.shares) return true
-  return fingerprint(before, was) !== fingerprint(after, is)
-}
-
-/** All that a decision reads of a service, with verdicts in place of the indexes, which other services shift. */
-function fingerprint(side: Side, { index: _, clientMap: __, pools, ...service }: Service): string {
-  const { cells, endpoints: rowLength, vantages } = side.snapshot.health
-  const cellsOf = (index: number): number[] =>
-    Array.from({ length: vantages.length + 1 }, (_cell, view) => cells[view * rowLength + index]!)
-  const printPool = ({ endpoints, nested, ...pool }: Pool): unknown => [
-    pool,
-    nested && [nested.weight, fingerprint(side, nested.service)],
-    endpoints.map(({ index, target: _target, addressOf, ...endpoint }) => [endpoint, addressOf?.id, cellsOf(index)]),
-  ]
-  return JSON.stringify([service, vantages, pools.map(printPool)])
-}

@@ -36,7 +36,8 @@ export function planRecords(
   const records = first.map(({ key, from, to }) => {
     const [name = '', rtype] = key.split('\n')
     const [old, now] = [printRecords(from), printRecords(to)]
-    return { name, type: printRtype(Number(rtype)), before: without(old, now), after: without(now, old) }
+    const changed = { before: without(old, now), after: without(now, old) }
+    return { name, type: printRtype(Number(rtype)), ...changed, isRemoved: to === undefined }
   })
   return { records, leftOut: differing.length - first.length }
 }
@@ -51,7 +52,8 @@ export function byApex(zones: ZoneSet): ReadonlyMap<string, ZoneImage> {
   return new Map([...openZones(zones)].map((image) => [printName(image.octets, 0).toLowerCase(), image]))
 }
 
-function isSame(one: ZoneImage, other: ZoneImage): boolean {
+/** Whether two images have the same octets. */
+export function isSame(one: ZoneImage, other: ZoneImage): boolean {
   return bufferOf(one.words).equals(bufferOf(other.words)) && bufferOf(one.octets).equals(bufferOf(other.octets))
 }
 

@@ -11,6 +11,7 @@ import { realMachine } from '@windrose/system'
 import fc from 'fast-check'
 import { CLOCK } from '../clock.ts'
 import { type ComparedStates, compareStates, type PresentState, presentFromFile } from '../compare-states.ts'
+import { planFromFile } from '../from-file.ts'
 import { runReplay } from '../replay/run-replay.ts'
 import { runClients } from '../simulate/run-clients.ts'
 import { runSimulation } from '../simulate/run-simulation.ts'
@@ -139,10 +140,60 @@ test('a name that loses its last IPv6 endpoint is unserved over IPv6', async () 
 test('static records that go, change and come are listed in this order', async () => {
   write('other', ZONE.replace('old TXT a', 'fresh TXT b').replace('192.0.2.25', '192.0.2.26'))
   expect((await planOf(BASE.replace('records: zone', 'records: other'))).records).toEqual([
-    { name: 'old.example.org.', type: 'TXT', before: ['300 "a"'], after: [] },
-    { name: 'mail.example.org.', type: 'A', before: ['300 192.0.2.25'], after: ['300 192.0.2.26'] },
-    { name: 'fresh.example.org.', type: 'TXT', before: [], after: ['300 "b"'] },
+    { name: 'old.example.org.', type: 'TXT', before: ['300 "a"'], after: [], isRemoved: true },
+    { name: 'mail.example.org.', type: 'A', before: ['300 192.0.2.25'], after: ['300 192.0.2.26'], isRemoved: false },
+    { name: 'fresh.example.org.', type: 'TXT', before: [], after: ['300 "b"'], isRemoved: false },
   ])
+})
+
+test('a name is gone if it loses its records and its service, but not if one takes the place of the other', async () => {
+  write('fewer', `${ZONE.replace('old TXT a', '').replace('mail A 192.0.2.25', '')}api A 192.0.2.4\n`)
+  const plan = await planOf(BASE.replace('records: zone', 'records: fewer').replace('api: api', 'mail: api'))
+  expect([plan.namesGone, plan.zonesGone]).toEqual([['old.example.org.'], []])
+  const renamed = await planOf(BASE.replace('example.org', 'example.net'))
+  expect([renamed.namesGone.length, renamed.zonesGone]).toEqual([6, ['example.org.']])
+})
+
+const canary = (percent, policy = '[nearest, weighted]') =>
+  BASE.replace('policy: nearest', `policy: ${policy}`).replace(
+    'fra: [192.0.2.1]',
+    `fra: [{ address: 192.0.2.1, weight: ${100 - percent} }, { address: 192.0.2.9, weight: ${percent} }]`,
+  )
+
+test.each([
+  ['a new canary', BASE, canary(5), [0, 0.05]],
+  ['a larger canary', canary(25), canary(100), [0.25, 1]],
+  ['a canary whose weight only orders the answer', BASE, canary(5, 'nearest'), [0, 0.5]],
+  ['a policy that makes weights hold', canary(5, 'nearest'), canary(5), [0.5, 0.05]],
+])(
+  'a plan shows the clients that %s moves within a site, apart from moves between sites',
+  async (_, was, is, [before, after]) => {
+    const { shifts, moved, moves } = await planOf(is, {}, undefined, was)
+    expect([moved, moves]).toEqual([0, []])
+    expect(shifts).toMatchObject([{ service: 'web', site: 'fra', type: 'A', isForAll: true }])
+    expect(shifts[0].moved).toBeCloseTo(Math.abs(after - before))
+    expect(shifts[0].endpoints).toContainEqual({ address: '192.0.2.9', before, after })
+  },
+)
+
+test('a shift that only one area has is not said to be for all', async () => {
+  const byArea = (policy) =>
+    `{ geo: { areas: { "country:DE": { sites: [fra], policy: [${policy}] }, default: [fra] } } }`
+  const [was, is] = ['weighted', 'round_robin'].map((draw) => canary(5, `[${byArea(draw)}, weighted]`))
+  expect((await planOf(is, {}, undefined, was)).shifts).toMatchObject([{ moved: 0.45, isForAll: false }])
+})
+
+test.each([
+  ['weights that only order an answer', canary(5, 'nearest'), canary(25, 'nearest')],
+  ['the loss of a whole site', BASE, WITHOUT_FRA],
+])('a change of %s moves nobody within a site', async (_, was, is) => {
+  expect((await planOf(is, {}, undefined, was)).shifts).toEqual([])
+})
+
+test('a plan of files has the warning of weights, but no line of the file', async () => {
+  const { warnings } = await planFromFile(write('old.yaml', BASE), write('new.yaml', canary(5, 'nearest')))
+  expect(JSON.stringify(warnings)).toContain('only order an answer')
+  expect(JSON.stringify(warnings)).not.toContain('sourceLine')
 })
 
 test('moves are weighted by recent queries, and only the changed service has some', async () => {

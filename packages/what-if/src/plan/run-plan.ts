@@ -1,7 +1,7 @@
-import type { OrphanBody, PlanBody } from '@windrose/api'
+import type { OrphanBody, PlanBody, PlannedShiftBody } from '@windrose/api'
 import type { Configuration } from '@windrose/config'
 import type { Problem } from '@windrose/dns'
-import { type ConfigurationFiles, Geographies } from '@windrose/snapshot'
+import { type ChainRisk, type ConfigurationFiles, findChainRisks, Geographies } from '@windrose/snapshot'
 import { realMachine } from '@windrose/system'
 import type { Clock } from '../clock.ts'
 import {
@@ -20,12 +20,17 @@ import { Fallbacks } from './plan-losses.ts'
 import { planMoves, type ServiceMovement } from './plan-moves.ts'
 import { pairNames, planNames, type SteeredPair } from './plan-names.ts'
 import { planRecords } from './plan-records.ts'
+import { planRemovals } from './plan-removals.ts'
 import { comparesMachine, planSettings } from './plan-settings.ts'
+import { planShifts } from './plan-shifts.ts'
 import { type CheckTrial, type ProbeTargets, TRIAL_LIMITS, tryChecks } from './try-checks.ts'
 import { type ReadSource, type TriedSources, trySources } from './try-sources.ts'
 
-/** A plan whose warnings still have their text, which not every caller may see. */
-export type ComputedPlan = Omit<PlanBody, 'warnings'> & { readonly warnings: readonly Problem[] }
+/** A plan before the parents of zones are asked. Its warnings still have their text, which not every caller may see. */
+export type ComputedPlan = Omit<PlanBody, 'warnings' | 'chains'> & {
+  readonly warnings: readonly Problem[]
+  readonly chainRisks: readonly ChainRisk[]
+}
 
 /** The most names, record sets, orphans and settings that a plan lists, of each. */
 export const LISTED_MAX = 1000
@@ -51,7 +56,7 @@ export async function runPlan(
   let checks: PlanBody['checks'] = []
   let sources: TriedSources['sources'] = []
   const isTrusted = trial.whyNotRun === undefined
-  const states = await compareStates(present, { ...candidate, holdsGuarantees: true }, undefined, geographies, {
+  const states = await compareStates(present, { holdsGuarantees: true, ...candidate }, undefined, geographies, {
     sources: async (other) => {
       const served = comparesMachine(configuration, other, candidate, isTrusted)
         ? other
@@ -81,8 +86,10 @@ export async function runPlan(
   return orRefusal(() => {
     const pairs = pairNames(states.before, states.after)
     const { settings, uncompared } = planSettings(states, candidate, isTrusted)
-    const moved = planMoves(states.before, states.after, pairs, openCensus(configuration, geographies), present.recent)
-    const differences = compare(states, present, pairs, moved, settings)
+    const census = openCensus(configuration, geographies)
+    const moved = planMoves(states.before, states.after, pairs, census, present.recent)
+    const shifts = planShifts(states.before, states.after, pairs, census)
+    const differences = compare(states, present, pairs, { moved, shifts, settings })
     const tried = { checks, sources, changed: differences.changed || checks.length + sources.length > 0 }
     const doubts = doubtMoves(states, present, pairs, moved, { ...differences, ...tried })
     return {
@@ -93,6 +100,8 @@ export async function runPlan(
       knowsMoves: doubts.length === 0,
       failingChecks: checks.flatMap(({ failures }) => failures).filter(({ isDownNow }) => !isDownNow).length,
       warnings: states.warnings,
+      // A candidate that was sent as text is compiled without keys.
+      chainRisks: candidate.sandbox === undefined ? findChainRisks(present.compiled, states.compiled) : [],
       notes: [...doubts, ...uncompared],
       seconds: clock.seconds() - startedAt,
     }
@@ -101,36 +110,52 @@ export async function runPlan(
 
 const NO_READER = 'needs a running server'
 
+interface Found {
+  readonly moved: readonly ServiceMovement[]
+  readonly shifts: readonly PlannedShiftBody[]
+  readonly settings: readonly string[]
+}
+
+/** The lists that end at `LISTED_MAX`. */
+type Listed = keyof PlanBody['leftOut']
+
 function compare(
   { before, after }: ComparedStates,
   { measured, referrers }: PresentState,
   pairs: readonly SteeredPair[],
-  moved: readonly ServiceMovement[],
-  settings: readonly string[],
-): Pick<
-  PlanBody,
-  'changed' | 'moved' | 'names' | 'moves' | 'loads' | 'losses' | 'orphans' | 'records' | 'settings' | 'leftOut'
-> {
+  { moved, shifts, settings }: Found,
+): Pick<PlanBody, Listed | 'changed' | 'moved' | 'moves' | 'loads' | 'losses' | 'zonesGone' | 'leftOut'> {
   const fallbacks = new Fallbacks(before, after, measured)
   const names = planNames(pairs, (was, is) => fallbacks.unserved(was, is))
   const loads = planLoads(measured, before, after, moved)
   const { records, leftOut } = planRecords(before.snapshot.zones, after.snapshot.zones, LISTED_MAX)
+  const { namesGone, zonesGone } = planRemovals(before.snapshot.zones, after.snapshot.zones)
   const orphans = referrers === undefined ? [] : planOrphans(before.configuration, after.configuration, referrers)
   const isLost =
     pairs.some((pair) => pair.before !== undefined && pair.after === undefined) ||
     names.some(({ change, service, clients }) => change === 'unserved' && service !== null && clients.length === 0)
   const beyond = ({ length }: readonly unknown[]): number => Math.max(0, length - LISTED_MAX)
   return {
-    changed: [names, moved, records, settings].some(({ length }) => length > 0),
+    changed: [names, moved, shifts, records, settings].some(({ length }) => length > 0),
     moved: isLost ? 1 : (moved[0]?.body.moved ?? 0),
     names: names.slice(0, LISTED_MAX),
+    namesGone: namesGone.slice(0, LISTED_MAX),
+    zonesGone,
     moves: moved.map(({ body }) => body),
+    shifts: shifts.slice(0, LISTED_MAX),
     loads: loads.filter(({ isChanged }) => isChanged).map(({ body }) => body),
     losses: fallbacks.losses(pairs),
     orphans: orphans.slice(0, LISTED_MAX),
     records,
     settings: settings.slice(0, LISTED_MAX),
-    leftOut: { names: beyond(names), orphans: beyond(orphans), records: leftOut, settings: beyond(settings) },
+    leftOut: {
+      names: beyond(names),
+      namesGone: beyond(namesGone),
+      shifts: beyond(shifts),
+      orphans: beyond(orphans),
+      records: leftOut,
+      settings: beyond(settings),
+    },
   }
 }
 

@@ -24,6 +24,8 @@ export interface WeighedMoves {
   readonly movedByCountry: () => ReadonlyMap<string, number>
 }
 
+type Counted = Pick<SidedService, 'side' | 'service'>
+
 /** The one count of clients, for plans, simulations and drains. It counts once for each pair of client maps, and only when asked. */
 export class Census {
   readonly #openSpace: () => ClientSpace
@@ -35,7 +37,7 @@ export class Census {
   }
 
   /** The clients of a service in both states. `counted` is from an earlier census of the same maps. */
-  of(was: SidedService, is: SidedService, counted: CountedFamilies = {}): Clients {
+  of(was: Counted, is: Counted, counted: CountedFamilies = {}): Clients {
     const [before, after] = [was, is].map(({ side, service }) => service && side.snapshot.maps[service.clientMap])
     const known = this.#known.find(({ maps }) => maps[0] === before && maps[1] === after)
     if (known !== undefined) return known
@@ -74,9 +76,14 @@ export class Clients {
   /** Includes clients without weight, such as private networks. IPv6 takes most of the time, so it comes last. */
   anyMove(moves: ServiceMoves): boolean {
     const isMoved = ({ before, after }: ClassCount): boolean => moves.moved(before, after) > 0
-    if (!this.#isSameMap) return this.#pairsOf(4).some(isMoved) || this.#pairsOf(6).some(isMoved)
+    return (!this.#isSameMap && this.#pairsOf(4).some(isMoved)) || this.classPairs().some(isMoved)
+  }
+
+  /** Each pair of classes that a client can have, without its weight. */
+  classPairs(): readonly ClassCount[] {
+    if (!this.#isSameMap) return [...this.#pairsOf(4), ...this.#pairsOf(6)]
     const length = this.maps[0]?.classes.length ?? 1
-    return Array.from({ length }, (_, one) => ({ before: one, after: one, units: 0 })).some(isMoved)
+    return Array.from({ length }, (_, one) => ({ before: one, after: one, units: 0 }))
   }
 
   /**

@@ -32,14 +32,12 @@ export interface DelegationReport {
  * and DS records, and checks their answers over UDP and TCP. Returns the servers that were asked. Rejects if no name server of
  * the parent answers.
  */
-export async function checkDelegation(
-  zone: DelegatedZone,
-  { host: { dns, clock }, resolvers: servers, parent, port = 53 }: DelegationOptions,
-): Promise<DelegationReport> {
+export async function checkDelegation(zone: DelegatedZone, options: DelegationOptions): Promise<DelegationReport> {
+  const { dns, clock } = options.host
+  const { port = 53 } = options
   const { apex, zones, sample } = zone
-  const resolvers = new Resolvers(dns, servers, { timeoutMs: RESOLVER_MS })
-  const parents = parent ? [parent] : (await findParent(apex, resolvers)).map((address) => ({ address, port }))
-  const delegation = await readDelegation(dns, apex, parents)
+  const resolvers = resolversOf(options)
+  const delegation = await askParent(apex, options)
   const own = recordsAt(zones, apex, Rtype.NS)
   if (delegation.hosts.length === 0) {
     const hint = `add there: ${[...own.map(printNs), ...glueLines(zone, own.map(hostOf))].join('; ')}`
@@ -71,6 +69,17 @@ export async function checkDelegation(
       ...compareServers(zone, states),
     ],
   }
+}
+
+/** The records that the parent has for a zone. Rejects if no name server of the parent answers. */
+export async function askParent(apex: Name, options: DelegationOptions): Promise<Delegation> {
+  const { host, parent, port = 53 } = options
+  const found = parent ? [] : await findParent(apex, resolversOf(options))
+  return readDelegation(host.dns, apex, parent ? [parent] : found.map((address) => ({ address, port })))
+}
+
+function resolversOf({ host, resolvers }: DelegationOptions): Resolvers {
+  return new Resolvers(host.dns, resolvers, { timeoutMs: RESOLVER_MS })
 }
 
 /** A name or an address that only the zone has cannot be learnt while the other servers are down. */

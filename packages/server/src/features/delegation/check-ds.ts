@@ -1,13 +1,14 @@
 import { createHash } from 'node:crypto'
-import { digestedOctets, keyTag, type Name, printName, printRdata, Rtype } from '@windrose/dns'
+import { digestedOctets, type Name, printName, printRdata, Rtype } from '@windrose/dns'
+import { type EntryKey, entryKeysOf } from '@windrose/snapshot'
 import { maxOf } from '@windrose/system'
 import { recordsAt } from '@windrose/zone'
 import { printTime } from '../../control/print-values.ts'
 import type { DelegatedZone, DelegationFinding } from './delegated-zone.ts'
 
 /**
- * Compares the DS records of the parent with the keys of the zone. One DS record of a key that stays in the zone is enough. It
- * must be a key of this configuration: the keys of other providers in the zone file do not sign here. `now` is in epoch seconds.
+ * Compares the DS records of the parent with the keys of the zone. One DS record of a key that stays in the zone is enough.
+ * `now` is in epoch seconds.
  */
 export function checkDs(
   ds: readonly Uint8Array[],
@@ -29,18 +30,12 @@ export function checkDs(
     const message = `${zone} is signed, but the parent has no DS record: resolvers do not validate its answers`
     return [{ level: 'warn', message, hint: `add there: ${wanted.join('; ')}` }]
   }
-  const named = signer.entryKeys.filter((key) =>
-    recordsAt(zones, apex, Rtype.DNSKEY).some(
-      ({ rdata }) =>
-        rdata[3] === key.algorithm && keyTag(rdata) === key.tag && ds.some((one) => isOfKey(one, apex, rdata)),
-    ),
-  )
+  const end = trustedUntil(ds, apex, entryKeysOf(zones, apex, signer))
   const hint = `replace them with: ${wanted.join('; ')}`
-  if (named.length === 0) {
+  if (end === 0) {
     const message = `no DS record of the parent names a key of ${zone}: validating resolvers refuse its answers`
     return [{ level: 'error', message, hint }]
   }
-  const end = maxOf(named.map(({ withdrawnAt = Number.POSITIVE_INFINITY }) => withdrawnAt))
   if (end > now + WARNED_SECONDS) return []
   const date = printTime(end * 1000).slice(0, 10)
   const message = `the DS records of the parent name only a key of ${zone} that is withdrawn on ${date}: validating resolvers will refuse its answers`
@@ -48,6 +43,12 @@ export function checkDs(
 }
 
 const WARNED_SECONDS = 30 * 86_400
+
+/** Epoch seconds at which the last key that a DS record names leaves the zone. 0 if none is named, Infinity if one stays. */
+export function trustedUntil(ds: readonly Uint8Array[], apex: Name, keys: readonly EntryKey[]): number {
+  const named = keys.filter(({ dnskey }) => ds.some((one) => isOfKey(one, apex, dnskey)))
+  return maxOf([0, ...named.map(({ until }) => until)])
+}
 
 /** Compares a DS record with a key. Its fields are tag, algorithm, digest type and digest: RFC 4034 section 5.1. */
 function isOfKey(ds: Uint8Array, apex: Name, dnskey: Uint8Array): boolean {

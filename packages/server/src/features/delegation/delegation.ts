@@ -1,41 +1,45 @@
 import { type Name, readName } from '@windrose/dns'
 import { resolverAddresses } from '@windrose/dns-client'
 import type { FoundProblem } from '@windrose/fleet'
+import { entryKeysOf, ownDs } from '@windrose/snapshot'
 import type { Cancel } from '@windrose/system'
 import type { Server } from '../../core/server.ts'
-import { checkDelegation } from './check-delegation.ts'
+import { askParent, checkDelegation, type DelegationOptions } from './check-delegation.ts'
+import { checkDs } from './check-ds.ts'
+import type { DelegatedZone, DelegationFinding } from './delegated-zone.ts'
 
 /**
- * Compares each zone with what its parent has, at the interval `server.check_delegation`; without it no query is sent. The findings of
- * `checkDelegation` are listed as problems while they last.
+ * Compares each zone with what its parent has: all of it at the interval `server.check_delegation`, or else only the DS records at
+ * the interval `server.check_ds`. Without both, no query is sent. The findings are listed as problems while they last.
  */
 export function startDelegation(server: Server): void {
   const { host, served, fleet } = server
   let cancel: Cancel | undefined
-  let everyMs: number | undefined
+  let followed: { readonly schedule: string; readonly keys: string } | undefined
   let known: Findings = new Map()
 
-  async function check(): Promise<void> {
-    const { findings, failures } = await checkZones(server, known)
-    // A reload has ended the checks meanwhile.
-    if (everyMs === undefined) return
-    known = findings
-    fleet.problems.set('delegation', [...[...findings.values()].flat(), ...failures])
-    checkAfter(everyMs)
-  }
-
-  function checkAfter(ms: number): void {
+  function checkAfter(ms: number, everyMs: number): void {
     cancel?.()
-    cancel = host.clock.after(ms, check)
+    const own = host.clock.after(ms, async () => {
+      const { findings, failures } = await checkZones(server, known)
+      // A change of the configuration has ended this check meanwhile.
+      if (cancel !== own) return
+      known = findings
+      fleet.problems.set('delegation', [...[...findings.values()].flat(), ...failures])
+      checkAfter(everyMs, everyMs)
+    })
+    cancel = own
   }
 
   function applyConfiguration(): void {
-    const { checkDelegationMs } = served.current.compiled.configuration.server
-    if (checkDelegationMs === everyMs) return
-    everyMs = checkDelegationMs
-    if (everyMs !== undefined) checkAfter(FIRST_MS)
+    const { checkDelegationMs, checkDsMs } = served.current.compiled.configuration.server
+    const [before, everyMs] = [followed, checkDelegationMs ?? checkDsMs]
+    followed = { schedule: `${checkDelegationMs} ${checkDsMs}`, keys: everyMs === undefined ? '' : printKeys(server) }
+    if (followed.schedule === before?.schedule && followed.keys === before.keys) return
+    if (everyMs !== undefined) checkAfter(checkDelegationMs === undefined ? DS_FIRST_MS : FIRST_MS, everyMs)
     else {
       cancel?.()
+      cancel = undefined
       fleet.problems.set('delegation', [])
     }
   }
@@ -44,35 +48,61 @@ export function startDelegation(server: Server): void {
   applyConfiguration()
 }
 
-/** By then, all servers of a fleet that starts together answer. */
+/** By then, all servers of a fleet that starts or changes together answer alike. */
 const FIRST_MS = 60_000
+/** No other server is asked, so nothing has to settle. */
+const DS_FIRST_MS = 2000
+
+function zonesOf({ served }: Server): readonly (readonly [name: string, zone: DelegatedZone])[] {
+  const { zones, keys, copies, configuration } = served.current.compiled
+  const copied = new Set(configuration.health.stores.length === 0 ? copies.map(({ apex }) => apex) : [])
+  return configuration.zones.map(({ apex }, i) => [
+    apex,
+    { apex: readName(apex) as Name, zones, signer: keys?.signers[i], hasOwnSerials: copied.has(apex.toLowerCase()) },
+  ])
+}
+
+/** Changes whenever the DS records must be compared again. */
+function printKeys(server: Server): string {
+  if (server.served.current.compiled.keys === undefined) return ''
+  const signed = zonesOf(server).filter(([, { signer }]) => signer !== undefined)
+  return JSON.stringify(
+    signed.map(([name, { zones, apex, signer }]) => [name, entryKeysOf(zones, apex, signer), ownDs(zones, apex)]),
+  )
+}
 
 /** By apex: the findings of the last check that was possible. */
 type Findings = ReadonlyMap<string, readonly FoundProblem[]>
 
 async function checkZones(
-  { host, served }: Server,
+  server: Server,
   known: Findings,
 ): Promise<{ readonly findings: Findings; readonly failures: readonly FoundProblem[] }> {
-  const { zones, keys, copies, configuration } = served.current.compiled
-  const resolvers = resolverAddresses(host.dns, configuration.server.resolvers)
+  const { host, served } = server
+  const { resolvers, checkDelegationMs } = served.current.compiled.configuration.server
+  const options = { host, resolvers: resolverAddresses(host.dns, resolvers) }
+  const isWhole = checkDelegationMs !== undefined
   const found = new Map<string, readonly FoundProblem[]>()
   const failures: FoundProblem[] = []
-  for (const [i, { apex }] of configuration.zones.entries()) {
-    const hasOwnSerials =
-      configuration.health.stores.length === 0 && copies.some((copy) => copy.apex === apex.toLowerCase())
-    const zone = { apex: readName(apex) as Name, zones, signer: keys?.signers[i], hasOwnSerials }
+  for (const [apex, zone] of zonesOf(server)) {
     try {
-      const { findings } = await checkDelegation(zone, { host, resolvers })
+      const findings = isWhole ? (await checkDelegation(zone, options)).findings : await checkChain(zone, options)
       found.set(
         apex,
         findings.map(({ level, message, hint }) => ({ level, subject: message, message: `${message}: ${hint}` })),
       )
     } catch (error) {
       found.set(apex, known.get(apex) ?? [])
-      const message = `cannot check the delegation of ${apex}: ${(error as Error).message}`
-      failures.push({ level: 'warn', subject: apex, message })
+      const message = `cannot check the ${isWhole ? 'delegation' : 'DS record'} of ${apex}: ${(error as Error).message}`
+      // A private zone has no parent to ask, and is seldom signed.
+      if (isWhole || zone.signer !== undefined) failures.push({ level: 'warn', subject: apex, message })
     }
   }
   return { findings: found, failures }
+}
+
+/** Only what breaks the chain of trust: a zone is signed for a while before its parent gets the DS record. */
+async function checkChain(zone: DelegatedZone, options: DelegationOptions): Promise<readonly DelegationFinding[]> {
+  const ds = ownDs(zone.zones, zone.apex) ?? (await askParent(zone.apex, options)).ds
+  return checkDs(ds, zone, options.host.clock.wallMs() / 1000).filter(({ level }) => level === 'error')
 }

@@ -19,8 +19,8 @@ export async function readDelegation(
   let failure: unknown = new Error('the parent zone has no name server')
   for (const parent of parents) {
     try {
-      const referral = await askParent(dns, parent, apex, Rtype.NS)
-      const { answers } = await askParent(dns, parent, apex, Rtype.DS)
+      const referral = await askOne(dns, parent, apex, Rtype.NS)
+      const { answers } = await askOne(dns, parent, apex, Rtype.DS)
       const { additionals } = referral
       const isOwn = hostsIn(referral.answers, apex).length > 0
       return {
@@ -35,7 +35,7 @@ export async function readDelegation(
   throw failure
 }
 
-async function askParent(dns: DnsClient, parent: ServerAddress, qname: Name, qtype: number): Promise<Message> {
+async function askOne(dns: DnsClient, parent: ServerAddress, qname: Name, qtype: number): Promise<Message> {
   const response = await dns.ask({ ...parent, qname, qtype, tcp: false, timeoutMs: PARENT_MS })
   if (response.rcode === Rcode.NOERROR || response.rcode === Rcode.NXDOMAIN) return response
   throw new NoResponse(parent, `returned ${printRcode(response.rcode)}`)

@@ -1,10 +1,13 @@
 import type { ProblemBody } from '@windrose/api'
+import type { Problem } from '@windrose/dns'
+import { type Compiled, findChainRisks } from '@windrose/snapshot'
 import { watchFiles } from '@windrose/system'
 import { findIneffective, type Referrers } from '@windrose/what-if'
 import { authorOf } from '../../control/access/caller.ts'
-import { flattenProblem, printTime } from '../../control/print-values.ts'
+import { flattenProblem, printTime, publicProblem } from '../../control/print-values.ts'
 import { ApiError } from '../../core/api-error.ts'
 import type { Server } from '../../core/server.ts'
+import { judgeChains, refuseBrokenChain } from '../delegation/judge-chains.ts'
 import { RELOAD_METRICS } from './reload-metrics.ts'
 
 /**
@@ -15,14 +18,15 @@ export function startReload(server: Server, referrers: () => Referrers): void {
   const { routes, metrics, host, served } = server
   const { reloader, loadStatus } = server.loader
   metrics.add(RELOAD_METRICS, { served, loadStatus })
+  reloader.guardWith((next) => guardChains(server, next))
   watchFiles(host, {
     files: () => [served.current.compiled.configuration.geo.learnt?.file ?? []].flat(),
     intervalMs: LEARNT_POLL_MS,
     onChange: () => void reloader.reload('learnt', 'windrose learn'),
   })
 
-  routes.add('POST /api/v1/reload', async (_, { caller }) => {
-    const outcome = await reloader.reload('api', authorOf(caller, undefined))
+  routes.add('POST /api/v1/reload', async ({ allowBrokenChain = false }, { caller }) => {
+    const outcome = await reloader.reload('api', authorOf(caller, undefined), { skipsGuard: allowBrokenChain })
     const { loadedAt, restartNeeded } = loadStatus
     const { configuration } = served.current.compiled
     const { revision, file } = configuration
@@ -36,11 +40,23 @@ export function startReload(server: Server, referrers: () => Referrers): void {
     return {
       revision,
       changed: outcome.changed,
+      machineSettings: outcome.machineSettings,
       loadedAt: printTime(loadedAt),
       restartNeeded,
-      warnings: [...outcome.warnings.map(flattenProblem), ...orphans],
+      warnings: [...outcome.warnings.map(publicProblem), ...orphans],
     }
   })
 }
 
 const LEARNT_POLL_MS = 2000
+
+/** An error if a reload breaks a chain of trust, and a warning for each parent that cannot be asked. */
+async function guardChains(server: Server, next: Compiled): Promise<readonly Problem[]> {
+  const chains = await judgeChains(server, findChainRisks(server.served.current.compiled, next))
+  const position = { file: next.configuration.file, line: 1, column: 1 }
+  const refusal = refuseBrokenChain(chains, 'run "windrose reload --allow-broken-chain"')
+  if (refusal !== undefined) return [{ severity: 'error', position, message: refusal }]
+  return chains.flatMap(({ outcome, message }) =>
+    outcome === 'unknown' ? { severity: 'warning', position, message } : [],
+  )
+}

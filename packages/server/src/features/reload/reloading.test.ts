@@ -18,6 +18,20 @@ afterEach(() => server.close())
 const revision = (): string => server.served.current.compiled.configuration.revision
 
 describe('a reload', () => {
+  test('names the machine settings and the files of secrets that have changed', async () => {
+    const reload = async (secret: string) => {
+      writeFileSync(join(server.directory, 'cookie'), secret.repeat(32), { mode: 0o600 })
+      return server.reloader.reload('api')
+    }
+    server.writeConfig(
+      `${CONFIG}server: { nsid: one, cookie_secrets: [cookie] }\nnotify: [{ url: "http://127.0.0.1/" }]\n`,
+    )
+    const machineSettings = ['server.nsid', 'server.cookie_secrets', 'notify']
+    expect(await reload('a')).toMatchObject({ changed: false, machineSettings })
+    expect(await reload('b')).toMatchObject({ machineSettings: ['cookie'] })
+    expect(await reload('b')).toMatchObject({ machineSettings: [] })
+  })
+
   test('serves the new configuration by one published snapshot', async () => {
     const before = revision()
     server.writeConfig(CONFIG.replace('ttl: 60s', 'ttl: 90s'))

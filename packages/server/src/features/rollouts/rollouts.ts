@@ -1,13 +1,16 @@
-import type { RolloutBody } from '@windrose/api'
+import type { PlannedChainBody, RolloutBody } from '@windrose/api'
 import { type RevisionFiles, readRevisionFiles, revisionIn } from '@windrose/config'
-import type { Compiled, CompileRefusal } from '@windrose/snapshot'
+import { type Compiled, type CompileRefusal, findChainRisks } from '@windrose/snapshot'
 import { printableText } from '@windrose/text'
 import { authorOf } from '../../control/access/caller.ts'
-import { flattenProblem } from '../../control/print-values.ts'
+import { flattenProblem, publicProblem } from '../../control/print-values.ts'
 import { ApiError } from '../../core/api-error.ts'
 import type { Host } from '../../core/host.ts'
 import type { Metric } from '../../core/metrics/metric.ts'
 import type { Server } from '../../core/server.ts'
+import { judgeChains, refuseBrokenChain } from '../delegation/judge-chains.ts'
+import { admitWayBack } from '../what-if/candidate.ts'
+import type { Planner } from '../what-if/plan-route.ts'
 import { headOf, runningOf } from './ledger.ts'
 import { planRollback, type WayBack } from './plan-rollback.ts'
 import { refuseBeside, refuseIfChanged } from './refusals.ts'
@@ -19,8 +22,8 @@ import { RolloutDriver } from './rollout-driver.ts'
  * servers finish it without the caller. `revision-trial.ts` finds a fault, `step-rollouts.ts` aborts or finishes the rollout, and
  * `revision-follower.ts` serves what the ledger wants.
  */
-export function startRollouts(server: Server): RolloutDriver {
-  const { host, lifecycle, routes, metrics } = server
+export function startRollouts(server: Server, makePlan: Planner): RolloutDriver {
+  const { host, lifecycle, routes, metrics, served } = server
   const { reloader } = server.loader
   const rollouts = new RolloutDriver(server)
   lifecycle.onRunning(() => rollouts.start())
@@ -38,23 +41,38 @@ export function startRollouts(server: Server): RolloutDriver {
 
   routes.add(
     'POST /api/v1/rollouts',
-    async ({ files, parent, plan, origin, allowUnserved, reason, author }, { caller, signal, reply }) => {
+    async (
+      { files, parent, plan, origin, allowUnserved, allowBrokenChain, reason, author },
+      { caller, signal, reply },
+    ) => {
       refuseUnlessFree(rollouts, parent)
       const sent = readRevisionFiles({ files })
       if ('problem' in sent) throw new ApiError(400, sent.problem)
       // Only to refuse what is too large before it is compiled.
       await compress(host, sent)
       // The contents have the revision without comments and unused files.
-      const { contents, configuration, warnings } = orRefuse(await reloader.tryRevision(sent, { isSent: true, signal }))
+      const tried = orRefuse(await reloader.tryRevision(sent, { isSent: true, signal }))
+      const { contents, configuration, warnings } = tried
+      const chains = await guardChains(server, tried, allowBrokenChain)
       const packed = await compress(host, revisionIn(contents, configuration.file)!)
       const about = { author: authorOf(caller, author), reason, plan: printablePlan(plan), origin, allowUnserved }
       const begun = await begin(rollouts, { ...about, kind: 'apply', content: packed.hash }, parent, packed, signal)
       reply.code(201)
-      return { ...begun, warnings: warnings.map(flattenProblem) }
+      return { ...begun, warnings: warnings.map(publicProblem), chains }
     },
   )
 
-  routes.add('POST /api/v1/rollbacks', async ({ reason, author, ...request }, { caller, signal, reply }) => {
+  routes.add('POST /api/v1/rollbacks/plan', async ({ to }, call) => {
+    refuseUnlessReady(rollouts)
+    const plan = planRollback(rollouts.ledger, { to })
+    if (plan.action === 'refuse') throw new ApiError(plan.status, plan.message)
+    if (plan.action !== 'begin') throw new ApiError(409, `a rollback would only end rollout ${plan.rollout.id}`)
+    const { revision } = await obtainEarlier(rollouts, plan)
+    return makePlan(admitWayBack(revision, served.current.compiled), call)
+  })
+
+  routes.add('POST /api/v1/rollbacks', async (input, { caller, signal, reply }) => {
+    const { reason, author, plan: summary, allowBrokenChain, ...request } = input
     refuseUnlessReady(rollouts)
     const plan = planRollback(rollouts.ledger, request)
     if (plan.action === 'refuse') throw new ApiError(plan.status, plan.message)
@@ -62,23 +80,41 @@ export function startRollouts(server: Server): RolloutDriver {
     if (plan.action === 'abort') await rollouts.abort(plan.rollout, about)
     if (plan.action !== 'begin') return bodyOf(rollouts, plan.rollout.id)
     const { aborts, parent, earlier, what, rereads } = plan
-    const packed = await obtainEarlier(rollouts, plan)
-    const revision = packed?.revision ?? (rereads ? undefined : rollouts.ownSettings)
-    orRefuse(await reloader.tryRevision(revision, { isWayBack: true, signal }))
+    const { packed, revision } = await obtainEarlier(rollouts, plan)
+    const tried = orRefuse(await reloader.tryRevision(revision, { isWayBack: true, signal }))
     signal.throwIfAborted()
     if (aborts !== undefined) await rollouts.abort(aborts, about)
+    // After the abort, because nothing may keep a running rollout from being ended.
+    const chains = await guardChains(server, tried, allowBrokenChain, aborts && `rollout ${aborts.id} was ended`)
     const asked = {
       ...about,
       kind: 'rollback',
       content: earlier?.content ?? null,
-      plan: `Back to ${what}.`,
+      plan: printablePlan(`Back to ${what}.\n${summary}`.trimEnd().slice(0, PLAN_MAX)),
       ...(rereads && { rereads }),
     } as const
     const begun = await begin(rollouts, asked, parent, packed, signal)
     reply.code(201)
-    return begun
+    return { ...begun, chains }
   })
   return rollouts
+}
+
+/** As much as a ledger takes. */
+const PLAN_MAX = 4000
+
+/** Throws an ApiError if serving `next` would break a chain of trust, unless that is allowed. */
+async function guardChains(
+  server: Server,
+  next: Compiled,
+  isAllowed = false,
+  outcome = 'nothing has changed',
+): Promise<readonly PlannedChainBody[]> {
+  if (isAllowed) return []
+  const chains = await judgeChains(server, findChainRisks(server.served.current.compiled, next))
+  const refusal = refuseBrokenChain(chains, 'add --allow-broken-chain (in the API: allowBrokenChain)')
+  if (refusal !== undefined) throw new ApiError(422, `${refusal}; ${outcome}`)
+  return chains
 }
 
 /** Throws an ApiError if the result is too large. */
@@ -123,11 +159,14 @@ function refuseUnlessReady({ unavailable, isInformed }: RolloutDriver): void {
   if (!isInformed) throw new ApiError(503, 'this server is starting or stopping: try again in a moment')
 }
 
-/** Undefined for the own files. Throws an ApiError if no server offers the revision. */
-async function obtainEarlier(rollouts: RolloutDriver, { earlier, what }: WayBack): Promise<PackedRevision | undefined> {
-  if (earlier === undefined || earlier.content === null) return undefined
+/** The own files are not packed, and have no revision if they are read again. Throws an ApiError if no server offers the revision. */
+async function obtainEarlier(
+  rollouts: RolloutDriver,
+  { earlier, what, rereads }: WayBack,
+): Promise<{ readonly packed?: PackedRevision; readonly revision: RevisionFiles | undefined }> {
+  if (earlier === undefined || earlier.content === null) return { revision: rereads ? undefined : rollouts.ownSettings }
   const packed = await rollouts.obtain(earlier.content)
-  if (packed !== undefined) return packed
+  if (packed !== undefined) return { packed, revision: packed.revision }
   const others = `ask another that has served it, such as ${earlier.agreed.slice(0, 3).join(' or ')}`
   throw new ApiError(404, `this server does not have ${what}: ${others}, or apply its files again`)
 }

@@ -1,15 +1,14 @@
 import type { Socket } from 'node:net'
 import type { ThreadStatus } from '@windrose/answering'
 import { printListenAddress } from '@windrose/answering'
-import type { ProblemBody, SiteBody, StatusBody } from '@windrose/api'
+import type { SiteBody, StatusBody } from '@windrose/api'
 import type { Configuration } from '@windrose/config'
-import type { Problem } from '@windrose/dns'
 import type { SiteUse } from '@windrose/fleet'
 import { printPrefix } from '@windrose/ip'
 import { Counter } from '@windrose/nameserver'
 import type { DatabaseSummary, LoadStatus, ReloadFailure } from '@windrose/snapshot'
 import { tokenFile } from '../../control/access/grants.ts'
-import { flattenProblem, printTime } from '../../control/print-values.ts'
+import { printTime, publicProblem } from '../../control/print-values.ts'
 import { countEndpoints } from '../../core/fleet-summary.ts'
 import type { Server } from '../../core/server.ts'
 import { type Incident, printIncident } from '../incidents/incident.ts'
@@ -159,11 +158,6 @@ function databaseBody(
   const ageDays = Math.round((nowMs - builtAt) / 8_640_000) / 10
   const shown = attribution === '' ? {} : { attribution }
   return { file, type, precision, built: printTime(builtAt), ageDays, ...shown }
-}
-
-/** The problem without its line of the file, for clients without a token. */
-function publicProblem({ sourceLine: _, ...problem }: Problem): ProblemBody {
-  return flattenProblem(problem)
 }
 
 /** The local address of a request's connection. */

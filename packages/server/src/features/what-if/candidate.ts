@@ -1,5 +1,5 @@
 import { basename, dirname, isAbsolute, resolve, sep } from 'node:path'
-import { readRevisionFiles, withRevisionUnpacked } from '@windrose/config'
+import { type FileContents, type RevisionFiles, readRevisionFiles, withRevisionUnpacked } from '@windrose/config'
 import type { Problem } from '@windrose/dns'
 import type { Compiled, ConfigurationFiles } from '@windrose/snapshot'
 import { type Disk, decodeText, isDiskHang } from '@windrose/system'
@@ -36,7 +36,7 @@ export async function admitCandidate(
   config: string,
   sent: Readonly<Record<string, string>> | undefined,
   caller: Caller | undefined,
-  { configuration, contents }: Pick<Compiled, 'configuration' | 'contents'>,
+  { configuration, contents }: InForce,
 ): Promise<Candidate> {
   const folder = dirname(resolve(configuration.file))
   if (sent !== undefined) {
@@ -61,19 +61,30 @@ export async function admitCandidate(
  * A revision, for any role: it reads only what the server's own file names. Errors quote what was sent. The own file is read from
  * the disk, as `apply` reads it: it may name a new key.
  */
-export function admitRevision(
-  sent: unknown,
-  caller: Caller | undefined,
-  { configuration: { file, transfers }, contents }: Pick<Compiled, 'configuration' | 'contents'>,
-): Candidate {
+export function admitRevision(sent: unknown, caller: Caller | undefined, compiled: InForce): Candidate {
   const revision = readRevisionFiles(sent)
   if ('problem' in revision) throw new ApiError(400, revision.problem)
   const isSent = (path: string): boolean => Object.hasOwn(revision.files, path)
-  const copies = [...contents].filter(([path]) => transfers.some((transfer) => transfer.file === path))
   return {
-    files: { file: resolve(file), contents: new Map(copies), revision, isSent: true },
+    files: { file: resolve(compiled.configuration.file), contents: copiesIn(compiled), revision, isSent: true },
     conceal: quoting((path) => caller?.role === 'administer' || isSent(path)),
   }
+}
+
+/** What a rollback returns to, for an administrator: a stored revision, or with undefined the own files on the disk. */
+export function admitWayBack(revision: RevisionFiles | undefined, compiled: InForce): Candidate {
+  const contents = revision === undefined ? copiesIn(compiled) : compiled.contents
+  return {
+    files: { file: resolve(compiled.configuration.file), contents, revision, holdsGuarantees: false },
+    conceal: quoting(() => true),
+  }
+}
+
+type InForce = Pick<Compiled, 'configuration' | 'contents'>
+
+/** The zones that were transferred. */
+function copiesIn({ configuration: { transfers }, contents }: InForce): FileContents {
+  return new Map([...contents].filter(([path]) => transfers.some((transfer) => transfer.file === path)))
 }
 
 /** Whether this machine has the same texts at the same paths. Only an administrator may learn that. */

@@ -40,6 +40,16 @@ test('only an administrator runs the checks of a candidate', async () => {
   expect(run.checks).toMatchObject([{ check: 'own', passed: 1, notRun: 0 }])
 })
 
+test('the warnings of a plan and of a reload have no line of the file, which may have a secret', async () => {
+  const text = CONFIG.replace('    ttl: 60s', '    on_all_down: nodata # hunter2')
+  server.writeConfig(text)
+  const plan = await api.post('/api/v1/plan', { config: 'new.yaml', files: { 'new.yaml': text } })
+  for (const reply of [plan, await api.post('/api/v1/reload')]) {
+    expect(JSON.stringify(reply.json().warnings)).toContain('empty answer')
+    expect(reply.body).not.toContain('hunter2')
+  }
+})
+
 /** A candidate whose name `plain` gets a new service with a source. */
 function withSource(content: string, labels = '{}') {
   writeFileSync(join(dirname(server.configFile), 'targets'), content)

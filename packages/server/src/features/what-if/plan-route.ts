@@ -1,47 +1,60 @@
+import type { PlanBody } from '@windrose/api'
 import type { Fleet } from '@windrose/fleet'
 import { countVotes } from '@windrose/health'
 import type { AddedEndpoint } from '@windrose/snapshot'
 import type { Source } from '@windrose/system'
 import { presentState, type Referrers } from '@windrose/what-if'
 import { whoAsks } from '../../control/access/limit-callers.ts'
-import { flattenProblem } from '../../control/print-values.ts'
+import { publicProblem } from '../../control/print-values.ts'
+import type { Call } from '../../core/routes.ts'
 import type { Server } from '../../core/server.ts'
+import { judgeChains } from '../delegation/judge-chains.ts'
 import { recentQueries } from '../traffic/client-shares.ts'
 import type { Traffic } from '../traffic/traffic-meter.ts'
-import { admitCandidate, admitRevision, isOnDisk, orThrowConcealed } from './candidate.ts'
+import { admitCandidate, admitRevision, type Candidate, isOnDisk, orThrowConcealed } from './candidate.ts'
 
-/** The route that shows what a candidate would change. Only an administrator's request runs the candidate's checks, reads its sources and sees tokens. */
+/** Makes the plan of a candidate. Only an administrator's request runs its checks, reads its sources and sees tokens. Throws an ApiError. */
+export type Planner = (candidate: Candidate, call: Call) => Promise<PlanBody>
+
+/** Adds the route that shows what a candidate would change. */
 export function addPlanRoute(
-  { host, routes, served, fleet }: Server,
+  server: Server,
   traffic: Traffic,
   added: Source<readonly AddedEndpoint[]>,
   referrers: () => Referrers,
-): void {
+): Planner {
+  const { host, routes, served, fleet } = server
   const { clock, disk, whatIf } = host
-  routes.add('POST /api/v1/plan', async ({ config, files, revision }, { caller, signal, request }) => {
+  const plan: Planner = async (candidate, { caller, signal, request }) => {
     const isAdministrator = caller?.role === 'administer'
-    // Read from the disk, a candidate has its keys and databases too.
-    const sent = isAdministrator && files !== undefined && (await isOnDisk(disk, files)) ? undefined : files
-    const { compiled } = served.current
-    const candidate =
-      config === undefined
-        ? admitRevision(revision, caller, compiled)
-        : await admitCandidate(disk, config, sent, caller, compiled)
+    const { keys, configuration } = served.current.compiled
+    const state = presentState(served.current, fleet, clock.wallMs())
     const present = {
-      ...presentState(served.current, fleet, clock.wallMs()),
+      ...state,
+      compiled: { ...state.compiled, ...(keys && { keys }) },
       added: added.current,
       referrers: { ...referrers(), ...(!isAdministrator && { tokens: [] }) },
-      recent: recentQueries(traffic, compiled.configuration.services),
+      recent: recentQueries(traffic, configuration.services),
     }
     // A check can send the secrets of this machine to any address, and start its programs. A source can name any file.
     const trial = { states: targetStates(fleet), ...(isAdministrator ? {} : { whyNotRun: NEEDS_ROLE }) }
     const task = { kind: 'plan', present, candidate: candidate.files, trial } as const
-    const plan = await orThrowConcealed(await whatIf.run(task, whoAsks(request), signal), candidate)
-    const concealed = await Promise.all(plan.warnings.map(candidate.conceal))
+    const { chainRisks, ...body } = await orThrowConcealed(await whatIf.run(task, whoAsks(request), signal), candidate)
+    const concealed = await Promise.all(body.warnings.map(candidate.conceal))
     // A warning without its text would only alarm.
-    const warnings = plan.warnings.filter((warning, i) => concealed[i] === warning).map(flattenProblem)
-    return { ...plan, warnings }
+    const warnings = body.warnings.filter((warning, i) => concealed[i] === warning).map(publicProblem)
+    return { ...body, chains: await judgeChains(server, chainRisks), warnings }
+  }
+
+  routes.add('POST /api/v1/plan', async ({ config, files, revision }, call) => {
+    const { caller } = call
+    // Read from the disk, a candidate has its keys and databases too.
+    const isHere = caller?.role === 'administer' && files !== undefined && (await isOnDisk(disk, files))
+    const { compiled } = served.current
+    if (config === undefined) return plan(admitRevision(revision, caller, compiled), call)
+    return plan(await admitCandidate(disk, config, isHere ? undefined : files, caller, compiled), call)
   })
+  return plan
 }
 
 const NEEDS_ROLE = 'needs the role administer'

@@ -20,7 +20,7 @@ import type { History } from '../history/recorder.ts'
 import { recentQueries, servicesBySize } from '../traffic/client-shares.ts'
 import type { Traffic } from '../traffic/traffic-meter.ts'
 import { admitCandidate, orThrowConcealed } from './candidate.ts'
-import { addPlanRoute } from './plan-route.ts'
+import { addPlanRoute, type Planner } from './plan-route.ts'
 
 interface Needs {
   readonly history: History
@@ -33,7 +33,7 @@ interface Needs {
  * Answers questions that change nothing: explain, simulate, replay and plan. The package `what-if` computes the answers, the slow ones
  * in a separate thread, one at a time. `candidate.ts` decides which files a caller may try.
  */
-export function startWhatIf(server: Server, { history, traffic, added, referrers }: Needs): void {
+export function startWhatIf(server: Server, { history, traffic, added, referrers }: Needs): Planner {
   const { host, routes, served, fleet } = server
   const readers = new DatabaseReaders()
   const present = () => presentState(served.current, fleet, host.clock.wallMs())
@@ -77,7 +77,7 @@ export function startWhatIf(server: Server, { history, traffic, added, referrers
     return orThrowConcealed(result, other)
   })
 
-  addPlanRoute(server, traffic, added, referrers)
+  return addPlanRoute(server, traffic, added, referrers)
 }
 
 /** A name of the largest service that has one. Throws an ApiError if no name is steered. */

@@ -1,8 +1,9 @@
 import * as z from 'zod'
-import type { BodyOf, Routes } from '../route.ts'
-import { UPLOAD_KIB } from './candidate-fields.ts'
-import { ProblemBody } from './errors.ts'
-import { author, count, line, time } from './fields.ts'
+import type { BodyOf, Routes } from '../../route.ts'
+import { UPLOAD_KIB } from '../candidate-fields.ts'
+import { ProblemBody } from '../errors.ts'
+import { author, count, line, time } from '../fields.ts'
+import { allowBrokenChain, PlannedChainBody } from './chain-fields.ts'
 
 const server = () => z.string().describe('as vantage/name')
 const ORIGIN = 'the file that was applied, as HOST:PATH'
@@ -64,6 +65,22 @@ const parent = z.string().max(64).nullable()
 const PARENT = 'the "head" of GET /api/v1/rollouts that the plan was made against: an id, or null'
 const reason = line.default('').describe('a text of at most 500 characters')
 
+const plan = z.string().max(4000).default('').describe('a summary of the plan, of at most 4000 characters')
+
+export const rollbackTarget = z
+  .string()
+  .max(64)
+  .optional()
+  .describe(
+    'the id of a rollout that was done, or "files" for the own files, which are read again if a revision is in force (default: what was before the running rollout, or else before the head)',
+  )
+
+const BegunBody = () =>
+  RolloutBody().extend({
+    warnings: z.array(ProblemBody()).optional().describe('such as of a possible secret'),
+    chains: z.array(PlannedChainBody()).optional(),
+  })
+
 /** Routes that change the configuration of all servers. */
 export const ROLLOUT_ROUTES = {
   'GET /api/v1/rollouts': {
@@ -78,14 +95,14 @@ export const ROLLOUT_ROUTES = {
     input: z.strictObject({
       files: z.record(z.string(), z.string()).describe('the texts of the files of a revision, by relative path'),
       parent: parent.describe(PARENT),
-      plan: z.string().max(4000).default('').describe('a summary of the plan, of at most 4000 characters'),
+      plan,
       origin: line.optional().describe(ORIGIN),
       allowUnserved: z.boolean().optional().describe('do not abort if clients lose their last healthy address'),
+      allowBrokenChain,
       reason,
       author,
     }),
-    output: () =>
-      RolloutBody().extend({ warnings: z.array(ProblemBody()).optional().describe('such as of a possible secret') }),
+    output: BegunBody,
     statuses: [201],
     errors: [409, 422, 503],
     maxBodyKib: UPLOAD_KIB,
@@ -94,23 +111,19 @@ export const ROLLOUT_ROUTES = {
     summary: 'End the running rollout (200), or start to roll an earlier revision out again (201)',
     role: 'administer',
     input: z.strictObject({
-      to: z
-        .string()
-        .max(64)
-        .optional()
-        .describe(
-          'the id of a rollout that was done, or "files" for the own files, which are read again if a revision is in force (default: what was before the running rollout, or else before the head)',
-        ),
+      to: rollbackTarget,
       parent: parent.optional().describe(PARENT),
       running: parent
         .optional()
         .describe(
           'the running rollout that the caller has seen, or null: no other apply is ended, and if it has ended by itself, the head stays',
         ),
+      plan,
+      allowBrokenChain,
       reason,
       author,
     }),
-    output: RolloutBody,
+    output: BegunBody,
     statuses: [201, 200],
     errors: [404, 409, 422, 503],
   },

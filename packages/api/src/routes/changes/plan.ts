@@ -1,9 +1,11 @@
 import * as z from 'zod'
-import type { BodyOf, Routes, Sent } from '../route.ts'
-import { configuration, files, NO_CONFIGURATION, namesConfiguration, UPLOAD_KIB } from './candidate-fields.ts'
-import { ProblemBody } from './errors.ts'
-import { count, share, Weight } from './fields.ts'
-import { compared, PopulationBody } from './simulation.ts'
+import type { BodyOf, Routes, Sent } from '../../route.ts'
+import { configuration, files, NO_CONFIGURATION, namesConfiguration, UPLOAD_KIB } from '../candidate-fields.ts'
+import { ProblemBody } from '../errors.ts'
+import { count, share, Weight } from '../fields.ts'
+import { compared, PopulationBody } from '../simulation.ts'
+import { PlannedChainBody } from './chain-fields.ts'
+import { rollbackTarget } from './rollouts.ts'
 
 export type PlannedNameBody = BodyOf<typeof PlannedNameBody>
 export const PlannedNameBody = () =>
@@ -64,6 +66,23 @@ export const PlannedMoveBody = () =>
         .describe('where most of the moved clients are: always an estimate by population'),
     })
 
+export type PlannedShiftBody = BodyOf<typeof PlannedShiftBody>
+export const PlannedShiftBody = () =>
+  z
+    .object({
+      service: z.string(),
+      serviceAfter: z.string(),
+      site: z.string(),
+      type: z.enum(['A', 'AAAA']),
+      moved: share.describe("of the site's clients"),
+      isForAll: z.boolean().describe('false if areas or views differ: then this is the largest shift of any'),
+      endpoints: z
+        .array(z.object({ address: z.string(), before: share, after: share }))
+        .describe("the shares of the site's clients that change, largest change first"),
+      endpointsLeftOut: count,
+    })
+    .describe('Clients that move between the endpoints of one site, behind resolvers that shuffle answers.')
+
 export type PlannedLoadBody = BodyOf<typeof PlannedLoadBody>
 export const PlannedLoadBody = () =>
   z.object({
@@ -89,6 +108,7 @@ export const PlannedRecordsBody = () =>
     type: z.string(),
     before: z.array(z.string()).describe('TTL and data of the records that go'),
     after: z.array(z.string()).describe('TTL and data of the records that come'),
+    isRemoved: z.boolean().optional().describe('no record of this type is left at the name'),
   })
 
 export type OrphanBody = BodyOf<typeof OrphanBody>
@@ -108,9 +128,13 @@ export const PlanBody = () =>
     failingChecks: count.describe('failed probes, without those of endpoints that are down already'),
     moved: share.describe("the largest share of one service's clients that moves; 1 if a name is removed or unserved"),
     names: z.array(PlannedNameBody()).describe('steered names, the most dangerous change first'),
+    namesGone: z.array(z.string()).optional().describe('names that lose all records and their service'),
+    zonesGone: z.array(z.string()).optional(),
+    chains: z.array(PlannedChainBody()).optional(),
     checks: z.array(PlannedCheckBody()).describe('most failures first'),
     sources: z.array(PlannedSourceBody()).optional().describe('failed ones first'),
     moves: z.array(PlannedMoveBody()).describe('largest first'),
+    shifts: z.array(PlannedShiftBody()).optional().describe('largest first; they do not count for "moved"'),
     knowsMoves: z.boolean().optional().describe('false if other clients may move too; the notes say why'),
     loads: z.array(PlannedLoadBody()).describe('sites whose load or limit changes; empty without a running server'),
     losses: z.array(PlannedLossBody()).describe('losses that are survived before the change, but not after it'),
@@ -121,7 +145,14 @@ export const PlanBody = () =>
     records: z.array(PlannedRecordsBody()).describe('static records, removed ones first'),
     settings: z.array(z.string()).describe('each setting that differs, by its path, and each changed file, in words'),
     leftOut: z
-      .object({ names: count, orphans: count.optional(), records: count, settings: count })
+      .object({
+        names: count,
+        namesGone: count.optional(),
+        shifts: count.optional(),
+        orphans: count.optional(),
+        records: count,
+        settings: count,
+      })
       .describe('entries beyond the first 1,000'),
     warnings: z.array(ProblemBody()).describe('the warnings of the candidate'),
   })
@@ -142,7 +173,7 @@ const PlanRequest = z
   )
   .refine(namesConfiguration, NO_CONFIGURATION)
 
-/** The route that shows what a candidate configuration changes. */
+/** The routes that show what a candidate configuration or a rollback changes. */
 export const PLAN_ROUTES = {
   'POST /api/v1/plan': {
     summary:
@@ -152,6 +183,14 @@ export const PLAN_ROUTES = {
     output: PlanBody,
     errors: [422, 503],
     maxBodyKib: UPLOAD_KIB,
+    quota: 'uploads',
+  },
+  'POST /api/v1/rollbacks/plan': {
+    summary: 'Show what a rollback changes',
+    role: 'administer',
+    input: z.strictObject({ to: rollbackTarget }),
+    output: PlanBody,
+    errors: [404, 409, 422, 503],
     quota: 'uploads',
   },
 } as const satisfies Routes

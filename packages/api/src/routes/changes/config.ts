@@ -1,5 +1,5 @@
 import * as z from 'zod'
-import type { BodyOf, Routes } from '../route.ts'
+import type { BodyOf, Routes } from '../../route.ts'
 import { RolloutBody } from './rollouts.ts'
 
 export type ConfigBody = BodyOf<typeof ConfigBody>

@@ -1,0 +1,26 @@
+import * as z from 'zod'
+import type { BodyOf } from '../../route.ts'
+
+/* The fields of the routes that can break a chain of trust: plans, rollouts and reloads. */
+
+export type PlannedChainBody = BodyOf<typeof PlannedChainBody>
+export const PlannedChainBody = () =>
+  z
+    .object({
+      zone: z.string(),
+      change: z
+        .enum(['unsigned', 'removed', 'keys', 'ds'])
+        .describe('keys: a key goes, or gets an earlier end; ds: the parent is served here, and loses a DS record'),
+      outcome: z
+        .enum(['breaks', 'unknown', 'harmless'])
+        .describe(
+          'breaks: a DS record matches the zone now, and none does afterwards; unknown: the parent was not asked',
+        ),
+      message: z.string(),
+    })
+    .describe('A change that can break the chain of trust of a signed zone.')
+
+export const allowBrokenChain = z
+  .boolean()
+  .optional()
+  .describe("go on even if a signed zone stops matching its parent's DS record")

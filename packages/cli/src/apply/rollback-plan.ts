@@ -1,0 +1,23 @@
+import type { PlanBody } from '@windrose/api'
+import { type ControlClient, NotFound } from '../client/control-client.ts'
+import { CommandFailure } from '../exit-code.ts'
+import { printNote } from '../output.ts'
+import { progress } from '../progress/progress.ts'
+
+/** Undefined, with a warning, if there is no plan: the way back must not depend on one. */
+export async function askRollbackPlan(client: ControlClient, to: string | undefined): Promise<PlanBody | undefined> {
+  progress('planning')
+  try {
+    return await client.call('POST /api/v1/rollbacks/plan', { to }, { timeoutMs: PLAN_MS })
+  } catch (error) {
+    if (!(error instanceof CommandFailure)) throw error
+    const isEarlierRelease = error instanceof NotFound && error.message.includes('/rollbacks/plan')
+    printNote(
+      `warning: no plan of this rollback: ${isEarlierRelease ? 'the server is of an earlier release' : error.message}`,
+    )
+    return undefined
+  }
+}
+
+/** Whoever rolls back is in a hurry. This is enough for the probes of a plan and for its question to a parent zone. */
+const PLAN_MS = 25_000

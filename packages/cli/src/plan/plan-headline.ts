@@ -1,0 +1,108 @@
+import { type OrphanBody, type PlanBody, type PlannedLoadBody, WEIGHT_WORDS } from '@windrose/api'
+import { printAlignedPercent, printCount, printList } from '@windrose/text'
+
+/** The plan in one sentence, the worst first. Many people read nothing else. */
+export function planHeadline(body: PlanBody): string {
+  if (!body.changed) return body.comparedAll === false ? 'No changes in what was compared.' : 'No changes.'
+  return `Plan: ${[...harms(body), ...doubts(body), ...shiftsText(body), movesText(body)].join('; ')}.`
+}
+
+/** What users notice at once. Each part names the first of its subjects. */
+function harms(body: PlanBody): readonly string[] {
+  const { names, records, leftOut, chains = [], zonesGone = [] } = body
+  const zones = (outcome: string, change?: string): string[] =>
+    chains.flatMap((one) => (one.outcome === outcome && (change ?? one.change) === one.change ? one.zone : []))
+  const unserved = names.flatMap(({ name, change }) => (change === 'unserved' ? name : []))
+  const gone = namesGone(body)
+  const isGone = new Set(gone)
+  const added = new Set(names.flatMap(({ name, change }) => (change === 'added' ? name : [])))
+  const isSteeredNow = (name: string, type: string): boolean => added.has(name) && /^(A|AAAA|CNAME)$/.test(type)
+  const emptied = records.flatMap(({ name, type, isRemoved }) =>
+    isRemoved && !isGone.has(name) && !isSteeredNow(name, type) ? `${name} ${type}` : [],
+  )
+  const unsteered = names.flatMap(({ name, change }) => (change === 'removed' && !isGone.has(name) ? name : []))
+  return [
+    ...named(zones('breaks'), 'zone', 'with a broken chain of trust'),
+    ...named(zonesGone, 'zone', 'removed'),
+    ...named(unserved, 'name', 'without a healthy endpoint'),
+    ...named(gone, 'name', 'removed', leftOut.namesGone),
+    ...withoutAddress(body),
+    ...named([...zones('unknown', 'unsigned'), ...zones('harmless', 'unsigned')], 'zone', 'no longer signed'),
+    ...named([...zones('unknown', 'keys'), ...zones('unknown', 'removed')], 'zone', 'whose chain of trust may break'),
+    ...named(emptied, 'record set', 'removed'),
+    ...named(unsteered, 'name', 'no longer steered'),
+  ]
+}
+
+/** A server of an earlier release knows this only of steered names. */
+function namesGone({ names, namesGone: gone }: PlanBody): readonly string[] {
+  return gone ?? names.flatMap(({ name, change }) => (change === 'removed' ? name : []))
+}
+
+function withoutAddress({ moves }: PlanBody): readonly string[] {
+  const [worst, ...others] = moves
+    .map((body) => ({ ...body, lost: body.moves.reduce((sum, { to, share }) => (to === null ? sum + share : sum), 0) }))
+    .filter(({ lost }) => lost > 0)
+    .sort((a, b) => b.lost - a.lost)
+  if (worst === undefined) return []
+  const { lost, by, service, types } = worst
+  const more = new Set(others.flatMap((one) => (one.service === service ? [] : one.service))).size
+  const also = more === 0 ? '' : `, like clients of ${printCount(more, 'other service')}`
+  return [
+    `${printAlignedPercent(lost)} of the ${WEIGHT_WORDS[by]} of ${service} get no address (${types.join(' and ')})${also}`,
+  ]
+}
+
+/** What may do harm, or does so at the next failure. */
+function doubts({ failingChecks, checks, losses, loads, orphans = [], sources = [] }: PlanBody): readonly string[] {
+  const orphaned = (kind: OrphanBody['kind']): number =>
+    new Set(orphans.flatMap((one) => (one.kind === kind ? one.name : []))).size
+  const lost = losses.map(({ of }) => of)
+  return [
+    ...counted(failingChecks, 'probe', 'failed'),
+    ...counted(checks.filter(({ notRun }) => notRun > 0).length, 'check', 'not run in full'),
+    ...counted(sources.filter(({ outcome }) => outcome !== 'read').length, 'source', 'not read'),
+    ...counted(orphaned('override'), 'override', 'orphaned'),
+    ...counted(orphaned('list'), 'pool', 'with orphaned lists'),
+    ...counted(orphaned('token'), 'token', 'orphaned'),
+    ...counted(loads.filter(isOver).length, 'site', 'over capacity'),
+    ...(lost.length > 0 ? [`the loss of ${printList(lost, 4, 'or')} no longer survived`] : []),
+  ]
+}
+
+function shiftsText({ shifts: [largest] = [] }: PlanBody): readonly string[] {
+  if (largest === undefined) return []
+  const { moved, service, site, isForAll } = largest
+  const share = `${isForAll ? '' : 'up to '}${printAlignedPercent(moved)}`
+  return [`${share} of the clients of ${service} at ${site} move to another address there`]
+}
+
+function movesText({ moves, names, knowsMoves }: PlanBody): string {
+  // Clients that only lose their address were named before.
+  const largest = moves.find((one) => one.moves.length === 0 || one.moves.some(({ to }) => to !== null))
+  if (largest === undefined) {
+    const hasOthers = moves.length > 0 || names.some(({ change }) => change === 'removed')
+    return `no ${hasOthers ? 'other ' : ''}clients ${knowsMoves === false ? 'are known to move' : 'move'} between sites`
+  }
+  const { service, moved, by } = largest
+  return moved === 0
+    ? `some clients of ${service} move`
+    : `${printAlignedPercent(moved)} of the ${WEIGHT_WORDS[by]} of ${service} move`
+}
+
+function counted(count: number, word: string, rest: string): string[] {
+  return count === 0 ? [] : [`${printCount(count, word)} ${rest}`]
+}
+
+function named(subjects: readonly string[], word: string, rest: string, leftOut = 0): string[] {
+  const shown =
+    subjects.length > SUBJECTS_MAX ? `${subjects.slice(0, SUBJECTS_MAX).join(', ')}, ...` : subjects.join(', ')
+  return counted(subjects.length + leftOut, word, `${rest} (${shown})`)
+}
+
+const SUBJECTS_MAX = 2
+
+/** Whether a site's load is over its limit after the change. */
+export function isOver({ after, limit }: PlannedLoadBody): boolean {
+  return after !== null && limit !== null && after > limit
+}

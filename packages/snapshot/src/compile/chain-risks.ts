@@ -1,0 +1,71 @@
+import { keyTag, type Name, Rtype, readName } from '@windrose/dns'
+import type { ZoneSigner } from '@windrose/nameserver'
+import { findName, lookupName, recordsAt, rrsetRecords, type ZoneSet } from '@windrose/zone'
+import type { Compiled } from './compiled.ts'
+
+/** A key that the parent's DS record may name. */
+export interface EntryKey {
+  /** Its rdata. */
+  readonly dnskey: Uint8Array
+  /** Epoch seconds at which it leaves the zone; Infinity if no date is set. */
+  readonly until: number
+}
+
+/** The keys of this configuration alone: those of other providers in the zone file do not sign here. */
+export function entryKeysOf(zones: ZoneSet, apex: Name, signer: ZoneSigner | undefined): readonly EntryKey[] {
+  const published = signer === undefined ? [] : recordsAt(zones, apex, Rtype.DNSKEY)
+  return published.flatMap(({ rdata: dnskey }) => {
+    const key = signer!.entryKeys.find(({ algorithm, tag }) => dnskey[3] === algorithm && keyTag(dnskey) === tag)
+    return key === undefined ? [] : { dnskey, until: key.withdrawnAt ?? Number.POSITIVE_INFINITY }
+  })
+}
+
+/** A change of a signed zone that breaks its chain of trust, if the parent's DS records depend on what goes. */
+export interface ChainRisk {
+  readonly zone: string
+  readonly change: 'unsigned' | 'removed' | 'keys' | 'ds'
+  readonly before: ChainEnds
+  readonly after: ChainEnds
+}
+
+interface ChainEnds {
+  readonly keys: readonly EntryKey[]
+  /** The rdata of the DS records; undefined unless the parent is served here too. */
+  readonly ds: readonly Uint8Array[] | undefined
+}
+
+type Signed = Pick<Compiled, 'configuration' | 'zones' | 'keys'>
+
+/** Finds the signed zones that lose a key or a DS record. It asks nobody, so most changes cost no query to a parent. */
+export function findChainRisks(before: Signed, after: Signed): readonly ChainRisk[] {
+  if (before.keys === undefined) return []
+  const positions = new Map(after.configuration.zones.map(({ apex }, i) => [apex.toLowerCase(), i]))
+  return before.configuration.zones.flatMap(({ apex: zone }, i): ChainRisk[] => {
+    if (before.keys?.signers[i] === undefined) return []
+    const [apex, position] = [readName(zone) as Name, positions.get(zone.toLowerCase())]
+    const [was, is] = [endsOf(before, apex, i), endsOf(after, apex, position ?? -1)]
+    const found = (change: ChainRisk['change']): ChainRisk[] => [{ zone, change, before: was, after: is }]
+    if (is.keys.length === 0) return found(position === undefined ? 'removed' : 'unsigned')
+    const isKept = (key: EntryKey): boolean =>
+      is.keys.some(({ dnskey, until }) => isSame(dnskey, key.dnskey) && until >= key.until)
+    if (!was.keys.every(isKept)) return found('keys')
+    const losesDs = was.ds?.some((one) => is.ds?.every((other) => !isSame(one, other))) === true
+    return losesDs ? found('ds') : []
+  })
+}
+
+function endsOf({ zones, keys }: Signed, apex: Name, position: number): ChainEnds {
+  return { keys: entryKeysOf(zones, apex, keys?.signers[position]), ds: ownDs(zones, apex) }
+}
+
+/** The DS records of a served zone, if its parent is served too. */
+export function ownDs(zones: ZoneSet, apex: Name): readonly Uint8Array[] | undefined {
+  const { zone, image, rrset } = lookupName(zones, apex, Rtype.DS)
+  if (zone < 0 || zone === findName(zones, apex)?.zone) return undefined
+  const records = rrset < 0 ? [] : rrsetRecords(image, rrset)
+  return records.flatMap(({ rtype, rdata }) => (rtype === Rtype.DS ? [rdata] : []))
+}
+
+function isSame(one: Uint8Array, other: Uint8Array): boolean {
+  return Buffer.compare(one, other) === 0
+}

@@ -1,0 +1,46 @@
+import { printName, Rtype } from '@windrose/dns'
+import { ACME_SERVICE } from '@windrose/nameserver'
+import {
+  findName,
+  nodeCount,
+  nodeName,
+  nodeRrset,
+  nodeRrsetCount,
+  nodeService,
+  type ZoneImage,
+  type ZoneSet,
+} from '@windrose/zone'
+import { byApex, isSame } from './plan-records.ts'
+
+/** The zones that go, and the names that lose all that answered for them. A name that moves to another zone stays. */
+export function planRemovals(
+  before: ZoneSet,
+  after: ZoneSet,
+): { readonly zonesGone: readonly string[]; readonly namesGone: readonly string[] } {
+  const [were, are] = [byApex(before), byApex(after)]
+  const zonesGone = [...were.keys()].filter((apex) => !are.has(apex))
+  const hasNewZone = are.size > were.size - zonesGone.length
+  const namesGone: string[] = []
+  for (const [apex, image] of were) {
+    // A new zone hides the names below its apex in the zone above it.
+    if (!hasNewZone && are.has(apex) && isSame(image, are.get(apex)!)) continue
+    for (let node = 0; node < nodeCount(image); node++) {
+      if (!hasAnswers(image, node)) continue
+      const name = nodeName(image, node)
+      if (isAnswered(before, name) && !isAnswered(after, name)) namesGone.push(printName(name).toLowerCase())
+    }
+  }
+  return { zonesGone, namesGone: [...new Set(namesGone)] }
+}
+
+function isAnswered(zones: ZoneSet, name: Uint8Array): boolean {
+  const found = findName(zones, name)
+  return found !== undefined && found.node >= 0 && hasAnswers(found.image, found.node)
+}
+
+/** The name of a challenge is empty most of the time, and signing gives it an NSEC record. */
+function hasAnswers(image: ZoneImage, node: number): boolean {
+  const service = nodeService(image, node)
+  if (service >= 0 && service !== ACME_SERVICE) return true
+  return nodeRrsetCount(image, node) > Number(nodeRrset(image, node, Rtype.NSEC) >= 0)
+}
