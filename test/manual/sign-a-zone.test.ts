@@ -1,3 +1,4 @@
+import { PARENT_ZONE } from './lab/internet.ts'
 import { testHowTo } from './lab/page.ts'
 
 const dayBefore = (_, year, month, day) =>
@@ -14,6 +15,10 @@ testHowTo('sign-a-zone', async (lab, page) => {
         /^; fully validated/,
       )
   }
+  const replaceDs = async (ds: string) => {
+    await lab.on('internet').run(`sed -i '/ DS /d' ${PARENT_ZONE}`)
+    await lab.addToParent(ds)
+  }
   await page.through('delv')
   const first = operator.read('ds')
   await lab.addToParent(first)
@@ -23,12 +28,25 @@ testHowTo('sign-a-zone', async (lab, page) => {
   // A day passes: the dates of the keys move back.
   for (const file of (await operator.run('ls dnssec-keys/*')).split('\n'))
     operator.write(file, operator.read(file).replace(/(?<=: )(\d{4})(\d\d)(\d\d)(?=\d{6}\b)/g, dayBefore))
+  await page.through('--finish')
+  await page.through('scp')
+  await expect(lab.on('ns1').run('chown -R windrose: /etc/windrose/dnssec-keys && windrose reload')).rejects.toThrow(
+    '--allow-broken-chain',
+  )
+  await replaceDs(operator.read('ds'))
   await page.upTo('@ CDS')
   expect(operator.read('ds')).not.toBe(first)
   await untilValid(operator.read('ds'))
 
   await page.through('windrose apply')
   await lab.untilAnswered('gslb.example.com CDS', '0 0 0 00')
+  await page.upTo('windrose apply')
+  await expect(operator.run('windrose apply gslb/gslb.yaml --yes')).rejects.toThrow('--allow-broken-chain')
+  await operator.run('windrose apply gslb/gslb.yaml --yes --allow-broken-chain')
+  await lab.untilShown('operator', 'windrose status', /has a DS record, but gslb.example.com. is not signed/)
+  await operator.run('windrose rollback --yes')
+  await lab.untilShown('operator', 'windrose status', /all healthy/)
+  await replaceDs('')
   await page.through('windrose apply')
   await lab.untilAnswered('gslb.example.com DNSKEY', '')
 })
