@@ -58,7 +58,7 @@ export class Dialogue {
   #ask(question: ExplainedQuestion & { readonly draw: number }): Message {
     const exchange = this.#exchange
     exchange.take(composeMessage(queryMessage(question)))
-    exchange.tcp = true
+    exchange.takeTransport(true)
     exchange.source.set(question.resolver)
     exchange.family = question.resolver.length === 4 ? 4 : 6
     this.#draw = question.draw

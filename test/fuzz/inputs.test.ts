@@ -45,7 +45,7 @@ test('any packet gets a matching response, or none', () => {
     const isSigned = i % 4 === 0
     const packet = hostilePacket(isSigned ? new TsigSession(TSIG_KEY, () => 0).sign(query) : query, random)
     exchange.take(packet)
-    exchange.tcp = i % 2 === 0
+    exchange.takeTransport(i % 2 === 0)
     const length = respond(exchange, runtime)
     if (length === SILENCE) continue
     const response = exchange.out.slice(0, length)

@@ -9,6 +9,9 @@ testHowTo('encrypted-dns', async (lab, page) => {
   await operator.run('windrose apply gslb/gslb.yaml --yes')
   const ask = 'kdig @192.0.2.53 who.gslb.example.com TXT'
   for (const transport of ['+notcp', '+tcp', '+tls', '+https'])
-    await lab.untilShown('operator', `${ask} ${transport}`, /"client-subnet 203\.0\.113\.0\/24"/)
+    await lab.untilShown('operator', `${ask} ${transport}`, /"resolver 203\.0\.113\.\d+"/)
   await lab.untilShown('operator', `${ask} +subnet=81.2.69.0/24`, /"client-subnet 81\.2\.69\.0\/24"/)
+  // dnsdist forwards this one over UDP, and says in the header that the client has a connection.
+  await lab.untilShown('operator', `${ask} +https`, /"transport tcp"/)
+  await lab.untilShown('ns1', 'windrose query who.gslb.example.com TXT', /resolver 127\.0\.0\.1/)
 })

@@ -41,6 +41,8 @@ export const VALUES = [
   [/\.bias\.\*$/, () => [-90, 50, 99]],
   [/\.at$/, ({ path }) => Object.values(SITES).map((at) => at[path.at(-1)])],
   [/\.country$/, () => ['DE', 'US', 'SG']],
+  [/^server\.proxy_protocol\.listen$/, () => ['127.0.0.1:5302']],
+  [/^server\.proxy_protocol\.from$/, () => PREFIXES],
   [/\.(prefix|client_subnet|allow|networks|readers|exempt|addresses)$/, () => [...PREFIXES, 'networks.yaml']],
   [/^geo\.databases$/, () => ['clients.mmdb', 'moved.mmdb']],
   [/\.records$/, () => ['records.zone', 'more.zone']],

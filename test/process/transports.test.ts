@@ -1,8 +1,11 @@
 import { createSocket } from 'node:dgram'
+import { once } from 'node:events'
 import { existsSync, mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { type Libc, loadLibc } from '@windrose/system'
+import { proxyHeader } from '../../packages/answering/src/testing/proxy-headers.ts'
+import { freePort } from '../../packages/store/src/testing/free-port.ts'
 import { addresses, dig } from '../support/dig.ts'
 import { hostilePacket, seededRandom } from '../support/mutations.ts'
 import { namespaceOf } from '../support/namespace.ts'
@@ -11,7 +14,7 @@ import { eventually, windrose } from '../support/processes.ts'
 import { startServer, type TestServer } from '../support/server.ts'
 import { metric, statusOf } from '../support/status.ts'
 import { TcpClient } from '../support/tcp-client.ts'
-import { composeQuery, type Question, UdpClient } from '../support/udp-client.ts'
+import { composeQuery, type Question, readResponse, UdpClient } from '../support/udp-client.ts'
 import { CLIENT, describeAsRoot, SERVER, type VethPair, vethPair } from '../support/veth.ts'
 import { AMERICA, ASHBURN, COUNTRIES, FRANKFURT, LONDON, THREE_SITES, ZONE } from '../support/zone.ts'
 
@@ -40,14 +43,17 @@ function transportSuite(transport: 'mmsg' | 'dgram' | 'xdp'): void {
   let server: TestServer
   let primary: Awaited<ReturnType<typeof startPrimary>>
   let leave: () => void
+  let proxyPort: number
   const closers: { close(): void }[] = []
   const configuration = (more = ''): string =>
     `${THREE_SITES}    dnssec: { keys: ${keys} }
   copy.example: { records: { primaries: ["${clientHost}:${primary.port}"] } }
-${COUNTRIES}server: { udp_threads: 1, xdp: [${isXdp ? 'eth0' : ''}], ${more} }
+${COUNTRIES}server: { udp_threads: 1, xdp: [${isXdp ? 'eth0' : ''}],
+  proxy_protocol: { listen: ["${hosts[4]}:${proxyPort}"], from: [${clientHost}] }, ${more} }
 `
 
   beforeAll(async () => {
+    proxyPort = await freePort()
     network = await (isXdp ? vethPair() : loopback())
     primary = await network.client.within(() => startPrimary(clientHost, 'copy.example'))
     const zone = `${ZONE}long IN TXT ( ${`"${'a'.repeat(250)}" `.repeat(4)})\n`
@@ -161,6 +167,15 @@ ${COUNTRIES}server: { udp_threads: 1, xdp: [${isXdp ? 'eth0' : ''}], ${more} }
     const steered = await ask('www.gslb.example', '+dnssec', `+subnet=${LONDON}`)
     expect(steered.answer.map((line) => line.split(' ')[2])).toEqual(['A', 'RRSIG'])
     expect((await ask('nothing.gslb.example', '+dnssec')).authority.join()).toContain('RRSIG NSEC')
+  })
+
+  test('a listener for the PROXY protocol steers the client that the header names', async () => {
+    const socket = createSocket('udp4')
+    closers.push(socket)
+    for (const [client, site] of Object.entries({ '81.2.69.1': FRANKFURT, '8.8.8.8': ASHBURN })) {
+      socket.send([proxyHeader(client, 'udp'), composeQuery({ name: 'www.gslb.example' })], proxyPort, hosts[4])
+      expect(readResponse((await once(socket, 'message'))[0]).addresses).toBe(site)
+    }
   })
 
   test('a NOTIFY of the primary is answered, and the zone is transferred', async () => {

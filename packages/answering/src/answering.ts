@@ -1,3 +1,4 @@
+import { buildPrefixList, type Prefix } from '@windrose/ip'
 import type { Snapshot } from '@windrose/nameserver'
 import type { AnsweringEvent } from './answering-event.ts'
 import { connectionShares, descriptorLimit } from './descriptor-limit.ts'
@@ -21,6 +22,8 @@ import type { Transport, TransportStatus } from './transport/transport.ts'
 /** Options of `startAnswering`. */
 export interface AnsweringOptions {
   readonly listen: readonly ListenAddress[]
+  /** More listeners, which take queries only from these networks and behind a header of the PROXY protocol. */
+  readonly proxyProtocol?: { readonly listen: readonly ListenAddress[]; readonly from: readonly Prefix[] } | undefined
   readonly snapshot: Snapshot
   /** Number of UDP threads. node:dgram always uses one. */
   readonly udpThreads: number
@@ -59,6 +62,7 @@ export interface Answering {
   publish(snapshot: Snapshot): void
   /** Whether other threads are busy. Answering threads then collect queries for a fifth of a millisecond before answering. */
   yieldCpu(isBusy: boolean): void
+  /** Where ordinary queries are answered: without the listeners for the PROXY protocol. */
   readonly addresses: readonly ListenAddress[]
   readonly transport: TransportStatus
   threads(): readonly ThreadStatus[]
@@ -87,7 +91,7 @@ export async function startAnswering(options: AnsweringOptions): Promise<Answeri
   const relay = new MainRelay(options.onUpdate, (route, response) => udp.send?.(route, response))
   const supervisor = new ThreadSupervisor(options.snapshot, onEvent, (message, from) => void relay.take(message, from))
   const { threads, snapshots } = supervisor
-  const tcpSockets = new TcpSockets(transport.libc, options.listen, held)
+  const tcpSockets = new TcpSockets(transport.libc, listenersOf(options), held)
   const startTcp = superviseTcp(supervisor, tcpSockets, { tcp, warmUp })
   const udp = transport.addThreads(supervisor, { udpThreads, held, warmUp, onEvent })
   const stopThreads = async (): Promise<void> => {
@@ -114,7 +118,7 @@ export async function startAnswering(options: AnsweringOptions): Promise<Answeri
   const sum = (cellsOf: (thread: AnsweringThread) => Float64Array): Float64Array =>
     threads.map(cellsOf).reduce((all, one) => all.map((cell, i) => cell + one[i]!))
   return {
-    addresses,
+    addresses: addresses.filter(({ proxies }) => proxies === undefined),
     get transport() {
       return transport.describe()
     },
@@ -148,6 +152,12 @@ export async function startAnswering(options: AnsweringOptions): Promise<Answeri
 /** Lets the first threads load their code, long before `startAnswering` needs them. */
 export function loadSpareThreads(choice: TransportChoice): SpareThreads {
   return new SpareThreads([TCP_THREAD, likelyThread(choice)])
+}
+
+function listenersOf({ listen, proxyProtocol }: AnsweringOptions): readonly ListenAddress[] {
+  if (proxyProtocol === undefined) return listen
+  const proxies = buildPrefixList(proxyProtocol.from)
+  return [...listen, ...proxyProtocol.listen.map((address) => ({ ...address, proxies }))]
 }
 
 /** Short enough that no client notices. */

@@ -15,6 +15,7 @@ import { compileControl } from './process/compile-control.ts'
 import { compileHealth } from './process/compile-health.ts'
 import { compileListen } from './process/compile-listen.ts'
 import { compileNotify } from './process/compile-notify.ts'
+import { compileProxyProtocol } from './process/compile-proxy-protocol.ts'
 import { compileServer } from './process/compile-server.ts'
 import { stateDirOf } from './process/state-dir.ts'
 import { fleetSettings } from './revision/owners.ts'
@@ -48,7 +49,8 @@ export function compileConfiguration(
 ): { readonly configuration: Omit<Configuration, 'settings'>; readonly zones: readonly ConfiguredZone[] } {
   const { file, settings, reader } = compilation
   const listen = compileListen(compilation, options)
-  const control = compileControl(compilation, listen)
+  const proxyProtocol = compileProxyProtocol(compilation, listen)
+  const control = compileControl(compilation, [...listen, ...(proxyProtocol?.listen ?? [])])
   const sites = compileSites(compilation)
   refuseBadAreas(compilation)
   const vantages = compileVantages(compilation)
@@ -89,6 +91,7 @@ export function compileConfiguration(
     revision: reader.revision(file, JSON.stringify(fleetSettings(settings))),
     files: reader.files(),
     listen,
+    ...(proxyProtocol && { proxyProtocol }),
     sites: sitesWithLoad,
     checks,
     services,

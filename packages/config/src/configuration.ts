@@ -31,6 +31,8 @@ export interface Configuration {
   /** Absolute paths of all files that were read: the configuration, master files and their includes, files of networks. */
   readonly files: readonly string[]
   readonly listen: readonly SocketAddress[]
+  /** Left out if no listener is for the PROXY protocol. */
+  readonly proxyProtocol?: ProxyProtocol
   /** In file order; steering and client maps refer to sites by index. */
   readonly sites: readonly Site[]
   readonly checks: readonly Check[]
@@ -75,6 +77,13 @@ export interface Configuration {
   readonly log: { readonly level: LogLevel }
   /** Whether `windrose apply` may replace the fleet settings of the file. */
   readonly takesRevisions: boolean
+}
+
+/** Listeners beside those of `listen`, on which proxies name their clients. */
+export interface ProxyProtocol {
+  readonly listen: readonly SocketAddress[]
+  /** The networks of the proxies. */
+  readonly from: readonly Prefix[]
 }
 
 /** A data centre. If only its country is given, it is placed in the middle of the country. */

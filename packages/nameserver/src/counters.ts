@@ -16,6 +16,10 @@ export const Counter = {
   cacheHits: 9,
   cacheMisses: 10,
   chains: 11,
+  /** Datagrams and connections that a listener for the PROXY protocol has dropped: for their sender, or for their header. */
+  proxyUntrusted: 12,
+  proxyMissing: 13,
+  proxyInvalid: 14,
   /** 16 cells, indexed by the low four bits of the rcode. */
   rcodes: 16,
   badvers: 32,

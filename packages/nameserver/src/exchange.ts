@@ -25,6 +25,8 @@ export class Exchange {
   family: 4 | 6 = 4
   /** Over TCP a response may have up to 65,535 octets. */
   tcp = false
+  /** Whether the client has made a connection, which proves its address. Without a proxy, this is the same as `tcp`. */
+  isConnected = false
   /** What the packet asks, once it is parsed. */
   readonly query: Query = new Query()
   /** What is answered. */
@@ -53,6 +55,12 @@ export class Exchange {
     this.length = length
   }
 
+  /** Notes whether the sender uses TCP. */
+  takeTransport(isTcp: boolean): void {
+    this.tcp = isTcp
+    this.isConnected = isTcp
+  }
+
   /** Takes the source address that starts at `start`. Allocates nothing. */
   takeSource(octets: DataView, start: number, family: 4 | 6): void {
     this.family = family
@@ -65,8 +73,8 @@ export class Exchange {
  * Whether the client receives what is sent to its address: it uses TCP or sent a valid cookie. Otherwise the address may be
  * forged.
  */
-export function isAtItsAddress({ tcp, query }: Exchange): boolean {
-  return tcp || query.isProven
+export function isAtItsAddress({ isConnected, query }: Exchange): boolean {
+  return isConnected || query.isProven
 }
 
 /** An array's octets as a view. */

@@ -1,3 +1,4 @@
+import type { PrefixList } from '@windrose/ip'
 import type { Libc } from '@windrose/system'
 import * as linux from './linux.ts'
 import { composeSockaddr, SOCKADDR_OCTETS } from './socket-address.ts'
@@ -8,6 +9,8 @@ export interface UdpSocket {
   readonly family: 4 | 6
   /** Bound to all addresses: replies must leave from the address that was asked (IP_PKTINFO). */
   readonly wildcard: boolean
+  /** Present if the socket is for the PROXY protocol: the senders that it accepts. */
+  readonly proxies?: PrefixList
 }
 
 /** Error of a libc call. */

@@ -2,6 +2,7 @@ import type { Socket } from 'node:net'
 import { frameMessage } from '@windrose/dns-client'
 import { readAddress } from '@windrose/ip'
 import { Exchange, RELAYED, SILENCE } from '@windrose/nameserver'
+import type { ProxyGate } from '../proxy/proxy-gate.ts'
 import type { RelayUpdate } from '../relay/thread-relay.ts'
 
 /** Returns the messages of a zone transfer if the query requests one that is allowed; undefined for any other query. */
@@ -29,10 +30,10 @@ export class TcpConnection {
   /** Time of the last complete query, by `performance.now()`. */
   activeAt: number = performance.now()
   /** The client's address; empty if it disconnected at once. */
-  readonly source: Uint8Array
+  source: Uint8Array
   readonly #socket: Socket
   readonly #respond: (exchange: Exchange) => number
-  readonly #beginTransfer: BeginTransfer | undefined
+  #beginTransfer: BeginTransfer | undefined
   readonly #relay: RelayUpdate | undefined
   readonly #events: ConnectionEvents
   readonly #exchange: Exchange
@@ -59,15 +60,9 @@ export class TcpConnection {
     this.#events = events
     this.source = readAddress(socket.remoteAddress?.split('%', 1)[0] ?? '') ?? NOTHING
     this.#exchange = new Exchange(NOTHING, SHARED_OUT)
-    this.#exchange.tcp = true
+    this.#exchange.takeTransport(true)
     this.#exchange.family = socket.remoteFamily === 'IPv6' ? 6 : 4
     this.#exchange.source.set(this.source)
-    socket.on('data', (octets) => {
-      if (!socket.writable) return
-      events.onReceived()
-      this.#rest = this.#rest.length === 0 ? octets : Buffer.concat([this.#rest, octets])
-      this.takeTurn()
-    })
     socket.on('drain', () => this.#goOn())
     socket.on('end', () => {
       this.#isHalfClosed = true
@@ -75,6 +70,31 @@ export class TcpConnection {
     })
     socket.on('error', () => socket.destroy())
     socket.on('close', () => events.closed(this))
+  }
+
+  /** Starts to read queries. */
+  read(): void {
+    this.#socket.on('data', (octets) => this.#receive(octets))
+  }
+
+  /**
+   * Reads a PROXY protocol header, calls `onClient` with the client's address, and then reads queries. Returns false and closes
+   * the connection if the peer is not one of the proxies.
+   */
+  readBehind(gate: ProxyGate, onClient: (source: Uint8Array) => void): boolean {
+    const exchange = this.#exchange
+    if (!gate.admits(exchange)) {
+      this.destroy()
+      return false
+    }
+    gate.awaitHeader(this.#socket, exchange, (rest) => {
+      onClient(exchange.source.slice(0, exchange.family === 4 ? 4 : 16))
+      // The address of a client that reached the proxy over UDP may be forged.
+      if (!exchange.isConnected) this.#beginTransfer = undefined
+      this.read()
+      this.#receive(rest)
+    })
+    return true
   }
 
   /** Whether the client waits for the response to an UPDATE. */
@@ -124,6 +144,13 @@ export class TcpConnection {
       socket.write(responses.length === 1 ? responses[0]! : Buffer.concat(responses))
     }
     this.#goOn()
+  }
+
+  #receive(octets: Uint8Array): void {
+    if (!this.#socket.writable) return
+    this.#events.onReceived()
+    this.#rest = this.#rest.length === 0 ? octets : Buffer.concat([this.#rest, octets])
+    this.takeTurn()
   }
 
   /** Reads on when everything is answered and sent. Until then, the client's data waits in the kernel's buffers. */

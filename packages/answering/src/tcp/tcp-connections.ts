@@ -1,5 +1,6 @@
 import type { Socket } from 'node:net'
 import type { Exchange } from '@windrose/nameserver'
+import type { ProxyGate } from '../proxy/proxy-gate.ts'
 import type { RelayUpdate } from '../relay/thread-relay.ts'
 import type { TcpLimits } from '../threads/thread-data.ts'
 import { ClientNetworks } from './client-networks.ts'
@@ -47,7 +48,8 @@ export class TcpConnections {
     return this.#open.size
   }
 
-  add(socket: Socket): void {
+  /** With a `gate`, the connection counts for the proxy's network until its header names the client. */
+  add(socket: Socket, gate?: ProxyGate): void {
     const connection = new TcpConnection(
       socket,
       this.#respond,
@@ -60,6 +62,8 @@ export class TcpConnections {
       this.#beginTransfer,
       this.#relay,
     )
+    if (gate === undefined) connection.read()
+    else if (!connection.readBehind(gate, (source) => this.#regroup(connection, source))) return
     this.#open.add(connection)
     this.#networks.add(connection)
     if (this.#open.size <= this.#limits.maxConnections) return
@@ -85,6 +89,13 @@ export class TcpConnections {
   #forget(connection: TcpConnection): void {
     this.#open.delete(connection)
     this.#networks.delete(connection)
+  }
+
+  #regroup(connection: TcpConnection, source: Uint8Array): void {
+    if (!this.#open.has(connection)) return
+    this.#networks.delete(connection)
+    connection.source = source
+    this.#networks.add(connection)
   }
 
   #moveLast(connection: TcpConnection): void {

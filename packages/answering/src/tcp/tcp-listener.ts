@@ -1,5 +1,6 @@
 import { createServer, type Server } from 'node:net'
 import type { Libc } from '@windrose/system'
+import type { ProxyGate } from '../proxy/proxy-gate.ts'
 import type { ListenSocket } from '../threads/thread-data.ts'
 import { boundClientMemory, descriptorOf } from './bound-client-memory.ts'
 import type { TcpConnections } from './tcp-connections.ts'
@@ -9,13 +10,14 @@ export class TcpListener {
   readonly wanted: ListenSocket
   readonly #server: Server
 
-  constructor(wanted: ListenSocket, connections: TcpConnections) {
+  constructor(wanted: ListenSocket, connections: TcpConnections, gate?: ProxyGate) {
     this.wanted = wanted
-    this.#server = createServer({ allowHalfOpen: true, noDelay: true }, (socket) => connections.add(socket))
+    this.#server = createServer({ allowHalfOpen: true, noDelay: true }, (socket) => connections.add(socket, gate))
   }
 
   listen(): Promise<ListenSocket> {
-    const { address, family, port, fd } = this.wanted
+    const { fd, ...wanted } = this.wanted
+    const { address, family, port } = wanted
     const place = fd === undefined ? { host: address, port, ipv6Only: family === 6, exclusive: true } : { fd }
     return new Promise((resolve, reject) => {
       this.#server.once('error', reject)
@@ -24,8 +26,7 @@ export class TcpListener {
         const bound = this.#server.address()
         const own = descriptorOf(this.#server)
         resolve({
-          address,
-          family,
+          ...wanted,
           port: bound !== null && typeof bound === 'object' ? bound.port : port,
           ...(own === undefined ? {} : { fd: own }),
         })

@@ -1,4 +1,5 @@
 import type { MessagePort } from 'node:worker_threads'
+import type { PrefixList } from '@windrose/ip'
 import type { ProtectionMemory, Snapshot } from '@windrose/nameserver'
 import type { SnapshotChanges } from './snapshot-changes.ts'
 
@@ -7,6 +8,8 @@ export interface ListenAddress {
   readonly address: string
   readonly family: 4 | 6
   readonly port: number
+  /** Present if the listener is for the PROXY protocol: the senders that it accepts. */
+  readonly proxies?: PrefixList
 }
 
 /** With the descriptor of the socket if it is already open. */

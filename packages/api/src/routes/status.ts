@@ -320,7 +320,14 @@ export const SetupBody = named('SetupBody', () =>
       .optional()
       .describe('the impact of losing each site, with an entry for each service'),
     nameServers: z
-      .array(z.object({ vantage: z.string(), name: z.string(), addresses: z.array(z.string()) }))
+      .array(
+        z.object({
+          vantage: z.string(),
+          name: z.string(),
+          addresses: z.array(z.string()),
+          isProxied: z.boolean().optional().describe('true if it also listens for the PROXY protocol'),
+        }),
+      )
       .optional()
       .describe('the running servers, with up to 64 addresses that they listen on; none if unknown'),
     isOwnFileValid: z.boolean().describe('whether the configuration on the disk, which a restart needs, has no errors'),

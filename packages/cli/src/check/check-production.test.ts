@@ -112,6 +112,13 @@ test.each([
   ])
 })
 
+test('a delegation to unknown addresses is only a warning if the servers listen for a proxy', () => {
+  const nameServers = listening([OTHER], [OTHER]).map((server) => ({ ...server, isProxied: true }))
+  expect(judge({ delegation: delegatedTo(FRA, IAD), nameServers })).toMatchObject([
+    { level: 'warn', kind: 'delegation' },
+  ])
+})
+
 test('a delegation to other addresses is only a warning, because they may lead here through NAT', () => {
   for (const hidden of [['10.0.0.53'], ['0.0.0.0'], []])
     expect(judge({ nameServers: listening([FRA], hidden) })).toMatchObject([{ level: 'warn', kind: 'delegation' }])

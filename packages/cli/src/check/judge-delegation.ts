@@ -61,14 +61,14 @@ function listensOn({ addresses }: NameServer, address: string): boolean {
   })
 }
 
-/** NAT or a proxy may lead to a server that names no public address of a family. */
-function mayHaveOtherAddress({ addresses }: NameServer): boolean {
+/** NAT or a proxy may lead to a server that listens for a proxy, or names no public address of a family. */
+function mayHaveOtherAddress({ addresses, isProxied }: NameServer): boolean {
   const isPrivate = (text: string): boolean => {
     const address = readAddress(text)
     return address === undefined || PRIVATE.some((prefix) => containsAddress(prefix, address))
   }
   const ipv4 = addresses.filter((text) => !text.includes(':'))
-  return addresses.some(isWildcard) || (ipv4.length > 0 ? ipv4 : addresses).every(isPrivate)
+  return isProxied === true || addresses.some(isWildcard) || (ipv4.length > 0 ? ipv4 : addresses).every(isPrivate)
 }
 
 /** One address, or one host with an address of each family. */

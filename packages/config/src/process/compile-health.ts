@@ -1,4 +1,5 @@
-import { readFleetKeys, readPrivateKey } from '@windrose/system'
+import { readAddress } from '@windrose/ip'
+import { readFleetKeys, readPrivateKey, readRedisUrl } from '@windrose/system'
 import { type Compilation, reportAtKey, reportError } from '../compilation.ts'
 import { localDirOf } from '../files/local-file.ts'
 import { readOwnFile, readSecretFile } from '../files/own-file.ts'
@@ -10,16 +11,17 @@ import type { HealthConfiguration } from './health-configuration.ts'
 import { ROOT_SERVERS } from './root-servers.ts'
 
 /**
- * How this server takes part in the fleet. A server that listens on loopback only is a test and sends no queries to other
- * machines.
+ * How this server takes part in the fleet. A server that listens on loopback only, and not for a proxy, is taken for a test and
+ * sends no queries to other machines.
  */
 export function compileHealth(
   compilation: Compilation,
   { vantages, views, listen }: CompiledViews & { readonly listen: readonly SocketAddress[] },
 ): HealthConfiguration {
-  const { health } = compilation.settings
-  const isTest = listen.every(isLoopback)
+  const { health, server } = compilation.settings
+  const isTest = listen.every(isLoopback) && server.proxy_protocol === undefined
   if (!isTest) warnOfSinglePoints(compilation)
+  else if (health.control === undefined) warnOfMissingControl(compilation)
   return {
     stores: compileStores(compilation),
     namespace: health.namespace,
@@ -78,6 +80,26 @@ function compileControlServer(compilation: Compilation, text: string, i: number)
   if ('problem' in read) reportError(compilation, path, read.problem, read.hint)
   else reportError(compilation, path, 'needs a port other than 0')
   return []
+}
+
+/** A server with a store on another machine votes in a real fleet, whatever it listens on. */
+function warnOfMissingControl(compilation: Compilation): void {
+  const isElsewhere = ({ url }: { readonly url: string }): boolean => {
+    const read = readRedisUrl(url)
+    return 'hosts' in read && read.hosts.some(({ host }) => !isOwnHost(host))
+  }
+  if (!compilation.settings.health.stores.some(isElsewhere)) return
+  reportAtKey(compilation, {
+    severity: 'warning',
+    path: ['health', 'stores'],
+    message:
+      'health.control is off because "listen" has only loopback addresses: if this server is cut off, it takes healthy sites for down',
+    hint: 'behind a proxy, set server.proxy_protocol; or list DNS servers outside in health.control, or [] for a test',
+  })
+}
+
+function isOwnHost(host: string): boolean {
+  return host === 'localhost' || (readAddress(host) !== undefined && isLoopback({ address: host }))
 }
 
 /** Warns of parts that could be lost together with one site, as far as the file shows it. */

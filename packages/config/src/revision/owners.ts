@@ -23,6 +23,7 @@ const OWNERS: Owners<Omit<Settings, Split>> & { readonly [Key in Split]: Owners<
     udp_threads: 'machine',
     xdp: 'machine',
     tcp: 'machine',
+    proxy_protocol: 'machine',
     stop_delay: 'machine',
     chaos: 'machine',
     nsid: 'machine',

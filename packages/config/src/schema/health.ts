@@ -41,7 +41,7 @@ export const healthSchema = z
       .array(textSchema)
       .optional()
       .describe(
-        'External DNS servers, ADDRESS:PORT. If none of them answers, this server is cut off and does not vote. By default the root name servers; none where `listen` has loopback addresses only.',
+        'External DNS servers, ADDRESS:PORT. If none of them answers, this server is cut off and does not vote. By default the root name servers; none where `listen` has loopback addresses only and `server.proxy_protocol` is not set.',
       ),
     keys: textSchema
       .optional()

@@ -37,6 +37,23 @@ export const serverSchema = z
       })
       .prefault({})
       .describe('Queries over TCP.'),
+    proxy_protocol: z
+      .strictObject({
+        listen: z
+          .array(textSchema)
+          .min(1)
+          .max(16)
+          .describe('More addresses for UDP and TCP, on which every query needs the header: ADDRESS:PORT.'),
+        from: z
+          .array(textSchema)
+          .min(1)
+          .max(1000)
+          .describe('Addresses and prefixes of the proxies. Queries of other senders are dropped on these listeners.'),
+      })
+      .optional()
+      .describe(
+        'Listeners for a proxy such as dnsdist, which names its client in a header of the PROXY protocol, version 2. By default none.',
+      ),
     stop_delay: durationBetween(0, 3_600_000)
       .prefault('0s')
       .describe('How long the server still answers queries after SIGTERM, while /readyz reports that it is stopping.'),

@@ -195,7 +195,8 @@ export const MODEL: readonly Row[] = [
       '': 'listen server revisions state_dir',
       server:
         'udp_threads xdp tcp tcp.max_connections tcp.idle_timeout stop_delay edns_payload chaos chaos.version chaos.id nsid ' +
-        'rate_limit rate_limit.mode rate_limit.octets rate_limit.exempt cookie_secrets resolvers',
+        'rate_limit rate_limit.mode rate_limit.octets rate_limit.exempt cookie_secrets resolvers ' +
+        'proxy_protocol proxy_protocol.listen proxy_protocol.from',
     },
     state: {
       snapshot: 'revision bodies epochs challenges updated awaited expired unheard signing',

@@ -50,7 +50,7 @@ export function explain(question: ExplainedQuestion, snapshot: Snapshot): Explan
 /** Answers a packet as if this resolver had sent it over TCP. Returns the length of the response. */
 export function askOverTcp(exchange: Exchange, runtime: Runtime, packet: Uint8Array, resolver: Address): number {
   exchange.take(packet)
-  exchange.tcp = true
+  exchange.takeTransport(true)
   exchange.source.set(resolver)
   exchange.family = resolver.length === 4 ? 4 : 6
   return respond(exchange, runtime)

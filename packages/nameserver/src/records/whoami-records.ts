@@ -32,7 +32,7 @@ export function whoamiRecords(exchange: Exchange, runtime: Runtime, owner: Name)
 
 function describeClient(exchange: Exchange, runtime: Runtime): string[] {
   const lines = [`resolver ${printAddress(sourceAddress(exchange))}`]
-  lines.push(`transport ${exchange.tcp ? 'tcp' : 'udp'}`)
+  lines.push(`transport ${exchange.isConnected ? 'tcp' : 'udp'}`)
   lines.push(`client-subnet ${printSubnet(exchange.query)}`)
   for (const service of firstServicePerMap(runtime.snapshot)) {
     const clientClass = classFor(exchange, runtime, service)

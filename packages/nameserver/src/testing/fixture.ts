@@ -197,7 +197,7 @@ export function exchangeOf(packet: Uint8Array, parts: QueryParts, exchange = cre
   exchange.source.fill(0xee)
   exchange.source.set(source)
   exchange.family = source.length === 4 ? 4 : 6
-  exchange.tcp = parts.tcp ?? false
+  exchange.takeTransport(parts.tcp ?? false)
   return exchange
 }
 

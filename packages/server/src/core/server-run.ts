@@ -33,9 +33,10 @@ export class ServerRun {
     await Promise.all([verdicts, lifecycle.prepareFirstAnswer()])
     await served.joined()
     if (this.#isStopping) return undefined
-    const { listen, server: settings } = this.#atStart
+    const { listen, proxyProtocol, server: settings } = this.#atStart
     const started = await host.startAnswering({
       listen,
+      proxyProtocol,
       snapshot: served.current.snapshot,
       udpThreads: settings.udpThreads,
       tcp: settings.tcp,

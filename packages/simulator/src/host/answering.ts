@@ -36,7 +36,7 @@ export class SimulatedAnswering implements Answering {
     EXCHANGE.take(packet)
     EXCHANGE.source.set(source)
     EXCHANGE.family = source.length === 4 ? 4 : 6
-    EXCHANGE.tcp = true
+    EXCHANGE.takeTransport(true)
     const length = respond(EXCHANGE, this.runtime)
     if (length === RELAYED) return this.#onUpdate({ packet, source, isTcp: true })
     return length === SILENCE ? undefined : EXCHANGE.out.slice(0, length)

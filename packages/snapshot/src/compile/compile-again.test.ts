@@ -50,7 +50,7 @@ function ask(compiled, name, type) {
   )
   const exchange = new Exchange(new Uint8Array(0), new Uint8Array(512))
   // Over UDP, the hosts of MX records come without addresses.
-  exchange.tcp = true
+  exchange.takeTransport(true)
   exchange.take(composeMessage(queryMessage({ qname: readName(name), qtype: rtypeOf(type) })))
   const { answers, additionals } = parseMessage(exchange.out.subarray(0, respond(exchange, runtime)))
   return [...answers, ...additionals].map((record) => printRr(record).replace(/^.* IN /, ''))

@@ -27,7 +27,7 @@ export function proveSnapshot(snapshot: Snapshot, zones: readonly Zone[]): strin
     snapshot,
   )
   const exchange = new Exchange(new Uint8Array(0), new Uint8Array(MESSAGE_OCTETS_MAX))
-  exchange.tcp = true
+  exchange.takeTransport(true)
   const ask = (qname: Name, qtype: number): string | undefined => flawOf(exchange, runtime, qname, qtype)
   for (const { apex, steered } of zones) {
     const flaw = ask(apex, Rtype.SOA)

@@ -89,6 +89,7 @@ function changedAtStart(started: Configuration, now: Configuration): string[] {
     ...(differs(({ control }) => control.tls) ? ['control.cert_file'] : []),
     ...(differs(({ server }) => server.udpThreads) ? ['server.udp_threads'] : []),
     ...(differs(({ server }) => server.xdp) ? ['server.xdp'] : []),
+    ...(differs(({ proxyProtocol }) => proxyProtocol) ? ['server.proxy_protocol'] : []),
     ...(differs(({ server }) => server.tcp) ? ['server.tcp'] : []),
     // The memory for packets is allocated at the start and cannot grow.
     ...(roomFor(now) > roomFor(started) ? ['server.edns_payload'] : []),

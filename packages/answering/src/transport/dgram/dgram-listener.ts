@@ -1,6 +1,7 @@
 import { createSocket, type RemoteInfo, type Socket } from 'node:dgram'
 import { readAddress } from '@windrose/ip'
 import { Exchange, RELAYED, SILENCE } from '@windrose/nameserver'
+import type { ProxyGate } from '../../proxy/proxy-gate.ts'
 import type { RelayUpdate } from '../../relay/thread-relay.ts'
 import { BUFFER_OCTETS } from '../../sockets/udp-socket.ts'
 import type { ListenAddress } from '../../threads/thread-data.ts'
@@ -23,9 +24,10 @@ export class DgramListener {
   constructor(
     wanted: ListenAddress,
     parts: { answer: (exchange: Exchange) => number; relay: RelayUpdate; cells: Int32Array; takeUpdates: () => void },
+    gate?: ProxyGate,
   ) {
     this.wanted = wanted
-    this.#answer = parts.answer
+    this.#answer = gate === undefined ? parts.answer : behind(gate, wanted.family, parts.answer)
     this.#relay = parts.relay
     this.#cells = parts.cells
     this.#takeUpdates = parts.takeUpdates
@@ -34,7 +36,7 @@ export class DgramListener {
   }
 
   listen(): Promise<ListenAddress> {
-    const { address, family, port } = this.wanted
+    const { address, port } = this.wanted
     return new Promise((resolve, reject) => {
       this.#socket.once('error', reject)
       this.#socket.bind({ address, port, exclusive: true }, () => {
@@ -42,7 +44,7 @@ export class DgramListener {
         this.#socket.on('error', () => this.#cells[WorkerCell.sendFailures]!++)
         this.#socket.on('message', (packet, from) => this.#receive(packet, from))
         this.#enlargeBuffers()
-        resolve({ address, family, port: this.#socket.address().port })
+        resolve({ ...this.wanted, port: this.#socket.address().port })
       })
     })
   }
@@ -82,6 +84,17 @@ export class DgramListener {
     } catch {
       // The kernel allows only a smaller buffer: the server works, but handles smaller bursts.
     }
+  }
+}
+
+type Answer = (exchange: Exchange) => number
+
+/** `answer` for the datagrams of proxies, on a socket of this family. */
+function behind(gate: ProxyGate, family: 4 | 6, answer: Answer): Answer {
+  return (exchange) => {
+    // The exchange still has the family of the last client.
+    exchange.family = family
+    return gate.unwrap(exchange) ? answer(exchange) : SILENCE
   }
 }
 

@@ -1,5 +1,6 @@
 import { RELAYED, SILENCE } from '@windrose/nameserver'
 import type { Libc } from '@windrose/system'
+import type { ProxyGate } from '../../proxy/proxy-gate.ts'
 import type { ThreadRelay } from '../../relay/thread-relay.ts'
 import * as linux from '../../sockets/linux.ts'
 import { RECEIVE_TIMEOUT_MS, type UdpSocket } from '../../sockets/udp-socket.ts'
@@ -15,6 +16,8 @@ interface MmsgLoopParts extends BatchAnswering {
   readonly libc: Libc
   readonly arena: Arena
   readonly sockets: readonly UdpSocket[]
+  /** The gate of each socket that is for the PROXY protocol. */
+  readonly gates?: readonly (ProxyGate | undefined)[]
   readonly relay?: Pick<ThreadRelay, 'pass'>
 }
 
@@ -89,22 +92,40 @@ export class MmsgLoop {
     cells[WorkerCell.held] = received
     cells[WorkerCell.atHand] = 0
     this.#batch.takeIn(received, socket.family)
-    if (received > 1) prefetch(this.#batch)
     const isLogged = answerAndLog !== undefined && cells[WorkerCell.logOneIn] !== 0
     const answer = isLogged ? answerAndLog : this.#parts.answer
-    for (let slot = 0; slot < received; slot++) this.#answer(slot, index, answer)
+    const gate = this.#parts.gates?.[index]
+    if (gate === undefined) {
+      if (received > 1) prefetch(this.#batch)
+      for (let slot = 0; slot < received; slot++) this.#answer(slot, index, answer)
+    } else this.#answerProxies(gate, index, answer)
     this.#send(socket.fd, received)
     arena.makeRoom(received)
     cells[WorkerCell.held] = 0
     return received
   }
 
-  /** Answers one query. The response goes to the source of the query, from the address that was asked. */
   #answer(slot: number, index: number, answer: MmsgLoopParts['answer']): void {
-    const { arena, cells, sockets } = this.#parts
+    this.#parts.cells[WorkerCell.atHand] = slot
+    this.#address(slot, index, answer(this.#batch.open(slot)))
+  }
+
+  /** Answers a batch with PROXY protocol headers. It has a loop of its own, so that the code for other sockets stays as fast. */
+  #answerProxies(gate: ProxyGate, index: number, answer: MmsgLoopParts['answer']): void {
+    const batch = this.#batch
+    for (let slot = 0; slot < batch.count; slot++) {
+      this.#parts.cells[WorkerCell.atHand] = slot
+      const exchange = batch.open(slot)
+      this.#address(slot, index, gate.unwrap(exchange) ? answer(exchange) : SILENCE)
+    }
+    // The other sockets use the same exchange.
+    batch.exchange.isConnected = false
+  }
+
+  /** Prepares a response for sending. It goes to the sender of the datagram, from the address that was asked. */
+  #address(slot: number, index: number, length: number): void {
+    const { arena, sockets } = this.#parts
     const { family, wildcard } = sockets[index]!
-    cells[WorkerCell.atHand] = slot
-    const length = answer(this.#batch.open(slot))
     this.#lengths[slot] = length
     const view = arena.view
     const header = arena.header(slot)

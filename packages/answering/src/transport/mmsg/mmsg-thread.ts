@@ -1,5 +1,6 @@
 import { parentPort } from 'node:worker_threads'
 import { loadLibc, nameThread, preferThread, shrinkHeap } from '@windrose/system'
+import { gateOf } from '../../proxy/proxy-gate.ts'
 import { ThreadRelay } from '../../relay/thread-relay.ts'
 import { receiveOrder } from '../../threads/receive-order.ts'
 import type { ListenOutcome, ThreadData } from '../../threads/thread-data.ts'
@@ -20,8 +21,10 @@ nameThread(libc, data.name)
 const relay = new ThreadRelay(parentPort!, cells)
 const answering = answerInBatches(data, relay)
 const arena = new Arena(data.arena, data.room, libc.addressOf)
-if (data.warmUp) answering.dryRun((setTime) => warmUp({ ...answering, libc, arena, sockets, setTime }))
-const loop = new MmsgLoop({ ...answering, libc, arena, sockets, relay })
+const ordinary = sockets.filter(({ proxies }) => proxies === undefined)
+if (data.warmUp) answering.dryRun((setTime) => warmUp({ ...answering, libc, arena, sockets: ordinary, setTime }))
+const gates = sockets.map((socket) => gateOf(socket, data.counters))
+const loop = new MmsgLoop({ ...answering, libc, arena, sockets, gates, relay })
 preferThread()
 parentPort!.postMessage({ kind: 'listening', addresses: [] } satisfies ListenOutcome)
 Atomics.store(cells, WorkerCell.ready, 1)

@@ -95,7 +95,7 @@ function openUdpSockets(
     for (const place of listen) {
       const address = readAddress(place.address)
       if (address === undefined) throw new ListenError('udp', place, 'EINVAL')
-      const taken = held.take('udp', place).map((fd) => setUpUdpSocket(libc, fd, address))
+      const taken = held.take('udp', place).map((fd) => servingAs(place, setUpUdpSocket(libc, fd, address)))
       for (let i = 0; i < Math.max(workers, taken.length); i++) {
         sockets[i % workers]!.push(taken[i] ?? open(libc, place, address, taken[i % taken.length]))
       }
@@ -107,10 +107,14 @@ function openUdpSockets(
   return sockets
 }
 
+function servingAs({ proxies }: ListenAddress, socket: UdpSocket): UdpSocket {
+  return proxies === undefined ? socket : { ...socket, proxies }
+}
+
 /** If the process that opened `other` did not allow more sockets on its port, several threads share it. */
 function open(libc: Libc, place: ListenAddress, address: Uint8Array, other: UdpSocket | undefined): UdpSocket {
   try {
-    return openUdpSocket(libc, address, place.port)
+    return servingAs(place, openUdpSocket(libc, address, place.port))
   } catch (error) {
     if (!(error instanceof SocketError)) throw error
     const code = errnoCode(error.errno)

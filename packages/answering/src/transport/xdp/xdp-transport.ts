@@ -40,7 +40,9 @@ export function xdpTransport(
         ...ordinary,
         start: async (listen) => {
           await ordinary.start(listen)
-          reader = new NetworkReader(libc, listen)
+          // The filter leaves the datagrams of proxies to the sockets, which check their sender and their header.
+          const direct = listen.filter(({ proxies }) => proxies === undefined)
+          reader = new NetworkReader(libc, direct)
           const follow = (): void => {
             if (running.length === 0) return
             const network = reader!.read()

@@ -25,6 +25,16 @@ export const ANSWERING_METRICS: readonly Metric<Server>[] = [
     'Packets dropped without a response because they were too short or not queries.',
     'dropped',
   ),
+  {
+    name: 'windrose_dns_proxy_dropped_total',
+    type: 'counter',
+    help: 'Datagrams and connections dropped on listeners for the PROXY protocol, by reason.',
+    collect: (server) =>
+      Object.entries(PROXY_DROPS).map(([reason, cell]) => ({
+        labels: { reason },
+        value: sum(server, ({ counters }) => counters[cell]!),
+      })),
+  },
   count('windrose_dns_edns_queries_total', 'Queries with EDNS.', 'edns'),
   count('windrose_dns_client_subnet_queries_total', 'Queries with a client subnet (ECS).', 'clientSubnet'),
   count(
@@ -105,6 +115,12 @@ const QUERIES = [
   { cell: Counter.queriesTcp4, transport: 'tcp', family: 'ipv4' },
   { cell: Counter.queriesTcp6, transport: 'tcp', family: 'ipv6' },
 ] as const
+
+const PROXY_DROPS = {
+  untrusted_sender: Counter.proxyUntrusted,
+  missing_header: Counter.proxyMissing,
+  invalid_header: Counter.proxyInvalid,
+} as const
 
 const RCODES = 16
 

@@ -21,7 +21,13 @@ export function openDashboardUrl(control: Control): string | null {
 }
 
 /** Where people open the dashboard of each other server, and the addresses on which it answers queries. */
-export type Dashboards = SharedPart<{ readonly url: string | null; readonly addresses: readonly string[] }>
+export type Dashboards = SharedPart<{ readonly url: string | null } & DnsAddresses>
+
+interface DnsAddresses {
+  readonly addresses: readonly string[]
+  /** Present if it also answers through a proxy, whose addresses it does not know. */
+  readonly isProxied?: true | undefined
+}
 
 /** Publishes where the dashboard of this server is, so that those of the others can link to it. */
 export function shareDashboardUrl(server: Server): Dashboards {
@@ -29,7 +35,7 @@ export function shareDashboardUrl(server: Server): Dashboards {
   const part = fleet.parts.share('page', { read: (body) => PAGE.parse(fieldsOf(body)) })
   const publish = (): void =>
     part.publish(
-      { url: openDashboardUrl(served.current.compiled.configuration.control), addresses: dnsAddresses(server) },
+      { url: openDashboardUrl(served.current.compiled.configuration.control), ...dnsAddresses(server) },
       true,
     )
   served.followFiles(publish)
@@ -38,10 +44,10 @@ export function shareDashboardUrl(server: Server): Dashboards {
 }
 
 /** The addresses on which this server answers queries, without their ports. */
-export function dnsAddresses({ answering, served }: Server): readonly string[] {
-  return (answering.current?.addresses ?? served.current.compiled.configuration.listen)
-    .map(({ address }) => address)
-    .slice(0, ADDRESSES_MAX)
+export function dnsAddresses({ answering, served }: Server): DnsAddresses {
+  const { listen, proxyProtocol } = served.current.compiled.configuration
+  const addresses = (answering.current?.addresses ?? listen).map(({ address }) => address).slice(0, ADDRESSES_MAX)
+  return { addresses, ...(proxyProtocol && { isProxied: true }) }
 }
 
 /** So many fit into the part. */
@@ -56,4 +62,5 @@ const PAGE = z.object({
     .catch(null),
   // Release bcc11872 does not publish them.
   addresses: z.array(z.string()).catch([]),
+  isProxied: z.literal(true).optional().catch(undefined),
 })

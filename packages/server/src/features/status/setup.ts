@@ -80,8 +80,11 @@ const GAPS = new LastResult<ReturnType<typeof findGaps>>()
 function listNameServers(server: Server, dashboards: Dashboards): NonNullable<SetupBody['nameServers']> {
   const others = server.fleet.peers.filter(({ kind, isAlive }) => kind === 'server' && isAlive)
   return [
-    { ...server.self, addresses: dnsAddresses(server) },
-    ...others.map(({ vantage, name, key }) => ({ vantage, name, addresses: dashboards.of(key)?.addresses ?? [] })),
+    { ...server.self, ...dnsAddresses(server) },
+    ...others.map(({ vantage, name, key }) => {
+      const { addresses = [], isProxied } = dashboards.of(key) ?? {}
+      return { vantage, name, addresses, ...(isProxied && { isProxied }) }
+    }),
   ]
 }
 

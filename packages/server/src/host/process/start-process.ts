@@ -44,9 +44,10 @@ export async function startProcess(options: ProcessOptions): Promise<RunningServ
     mayStartAgain: options.args !== undefined,
   })
   const compiled = await withSavedState(first, loading)
-  const { stateDir, control: wanted, health, revision } = compiled.configuration
+  const { stateDir, proxyProtocol, control: wanted, health, revision } = compiled.configuration
   makeStateDir(stateDir)
-  const addresses = [...compiled.configuration.listen, ...wanted.listen, ...(wanted.metrics ? [wanted.metrics] : [])]
+  const forQueries = [...compiled.configuration.listen, ...(proxyProtocol?.listen ?? [])]
+  const addresses = [...forQueries, ...wanted.listen, ...(wanted.metrics ? [wanted.metrics] : [])]
   const { predecessor, held, patienceMs } = await findBeginning(stateDir, takeover, addresses, sockets)
   const isSuccessor = predecessor !== undefined
   const xdp = isSuccessor ? inheritXdp(sockets.libc!, opened, predecessor.xdp) : opened
@@ -58,7 +59,7 @@ export async function startProcess(options: ProcessOptions): Promise<RunningServ
     }
     const disk = guardDisk(realMachine.disk, realClock, stateDir)
     const ownToken = followToken(stateDir, log, { clock: lifecycle.clock, disk })
-    await checkListen(compiled.configuration.listen, held, patienceMs)
+    await checkListen(forQueries, held, patienceMs)
 
     const whatIf = new WhatIfThread()
     lifecycle.onStop(() => whatIf.stop())
