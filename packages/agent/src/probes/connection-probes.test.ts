@@ -188,19 +188,19 @@ describe('a tcp check', () => {
   })
 
   test.each([
-    ['v1', '50524f585920554e4b4e4f574e0d0a'],
-    ['v2', '0d0a0d0a000d0a515549540a20000000'],
+    ['v1', /^PROXY TCP4 [\d. ]+\r\nhi$/],
+    ['v2', /^\r\n\r\n\0\r\nQUIT\n \0\0\0hi$/],
   ] as const)('sends the header of the PROXY protocol %s before everything else', async (proxyProtocol, header) => {
     const received = new Promise<string>((resolve) => {
       void serve((socket) => {
         let all = ''
         socket.on('data', (octets) => {
-          all += octets.toString('hex')
+          all += octets.toString('latin1')
         })
         socket.on('close', () => resolve(all))
       }).then((port) => runProbe({ type: 'tcp', port, proxyProtocol, send: 'hi' }))
     })
-    expect(await received).toBe(`${header}6869`)
+    expect(await received).toMatch(header)
   })
 
   test('sends the whole PROXY header even if it only connects', async () => {

@@ -1,4 +1,4 @@
-import { connect, isIP } from 'node:net'
+import { connect, isIP, type Socket } from 'node:net'
 import type { CheckCommon, PortCheck } from '@windrose/health'
 import type { Attempt } from './attempt.ts'
 import { endWithError } from './error-reason.ts'
@@ -30,20 +30,25 @@ export function openConnection(
   socket.once('connect', () => {
     attempt.endConnect()
     probing.onConnect?.()
-    if (check.proxyProtocol !== undefined) socket.write(PROXY_PREFACES[check.proxyProtocol])
+    if (check.proxyProtocol !== undefined)
+      socket.write(check.proxyProtocol === 'v1' ? proxyLine(socket, address, check.port) : PROXY_V2_LOCAL)
     if (tls === undefined) onOpen({ socket, concern: undefined })
     else startTls(probing, socket, tls, onOpen)
   })
 }
 
 /**
- * The PROXY protocol header for a connection that the proxy itself makes, which its specification requires for health checks:
- * UNKNOWN in version 1, the command LOCAL in version 2, without addresses.
+ * The header of the PROXY protocol, version 1. Section 2.1 of its specification asks health checks for the real addresses, because
+ * some servers, such as Apache, refuse UNKNOWN. The peer's address is passed in, as a socket forgets it after a reset.
  */
-const PROXY_PREFACES = {
-  v1: Buffer.from('PROXY UNKNOWN\r\n'),
-  v2: Buffer.from('0d0a0d0a000d0a515549540a20000000', 'hex'),
+function proxyLine({ localAddress = '', localPort }: Socket, address: string, port: number): string {
+  // The line has no room for the zone of a link-local address, and an IPv4-mapped address is IPv4 on the wire.
+  const [from, to] = [localAddress, address].map((text) => text.replace(/%.*|^::ffff:(?=.*\.)/g, ''))
+  return `PROXY TCP${isIP(to!)} ${from} ${to} ${localPort} ${port}\r\n`
 }
+
+/** Version 2 has the command LOCAL for health checks, which needs no addresses (section 2.2). */
+const PROXY_V2_LOCAL = Buffer.from('0d0a0d0a000d0a515549540a20000000', 'hex')
 
 /**
  * Checks that the source address has the same family as the target. Otherwise the system would report an error that is hard to
