@@ -50,7 +50,7 @@ const tlsSchema = z
         min_days_left: integerBetween(0, 3650)
           .optional()
           .describe(
-            'The endpoint is degraded when its certificate expires in fewer days. By default 14, at most a third of its lifetime; 0 turns this off.',
+            'The endpoint is degraded when a certificate of its chain expires in fewer days. By default 14, at most a third of its lifetime, and off without `verify`; 0 turns this off.',
           ),
       }),
     ],

@@ -356,8 +356,8 @@ export interface TlsOptions {
   /** Default: TLS 1.3. */
   readonly maxVersion?: TlsVersion
   /**
-   * A target whose certificate expires in fewer days is degraded. 0 turns this off.
-   * Default: EXPIRY_CONCERN_DAYS, at most a third of the certificate's lifetime.
+   * A target is degraded if a certificate of its chain expires in fewer days. 0 turns this off.
+   * Default: EXPIRY_CONCERN_DAYS, at most a third of each certificate's lifetime; off without `verify`.
    */
   readonly minDaysLeft?: number
 }

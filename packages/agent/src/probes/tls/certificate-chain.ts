@@ -1,56 +1,92 @@
 import { X509Certificate } from 'node:crypto'
 import type { DetailedPeerCertificate } from 'node:tls'
+import type { Authority } from './authorities.ts'
+import type { Term } from './certificate.ts'
 import type { Validity } from './certificate-dates.ts'
 
-/**
- * Follows the signatures from a server's certificate to a trusted authority, and returns when that chain is valid. Undefined if
- * there is no such chain, or if it has name constraints, which are not checked here.
- *
- * OpenSSL reports only its last objection and looks at dates last, so a wrong date hides an unknown authority. Node cannot make it
- * verify at another time.
- */
-export function validityOfChain(
-  leaf: DetailedPeerCertificate,
-  authorities: readonly X509Certificate[],
-): Validity | undefined {
-  if (leaf.ext_key_usage?.includes(SERVER_AUTH) === false) return undefined
-  const chain: X509Certificate[] = []
-  for (let sent = leaf; sent !== undefined && chain.length < CHAIN_LIMIT; sent = sent.issuerCertificate) {
-    const certificate = new X509Certificate(sent.raw)
-    const below = chain.at(-1)
-    if (below !== undefined && !hasIssued(certificate, below)) return undefined
-    chain.push(certificate)
-    const root = authorities.find((one) => one.raw.equals(certificate.raw) || hasIssued(one, certificate))
-    if (root !== undefined) return validityOf([...chain, root])
-  }
-  return undefined
-}
+/** Finds the chain of a server's certificate. Node does not show the one that OpenSSL has verified, so it is built again. */
+export class Chains {
+  readonly #readAuthorities: () => readonly Authority[]
+  #authorities: readonly Authority[] | undefined
+  /** By the fingerprints of the certificates. Parsing them and checking signatures would double the cost of a handshake. */
+  readonly #terms = new Map<string, readonly Term[]>()
 
-export function parseCertificates(pem: string): X509Certificate[] {
-  const blocks = pem.match(/-----BEGIN CERTIFICATE-----[^-]+-----END CERTIFICATE-----/g) ?? []
-  return blocks.flatMap((block) => {
-    try {
-      return [new X509Certificate(block)]
-    } catch {
-      // OpenSSL does not trust a damaged certificate either.
-      return []
+  constructor(readAuthorities: () => readonly Authority[]) {
+    this.#readAuthorities = readAuthorities
+  }
+
+  /** The terms of the server's certificate and of its issuers. Without a trusted issuer, these are the ones that the server sent. */
+  termsOf(leaf: DetailedPeerCertificate): readonly Term[] {
+    const sent = listSent(leaf)
+    const key = sent.map(({ fingerprint256 }) => fingerprint256).join()
+    let terms = this.#terms.get(key)
+    if (terms === undefined) {
+      terms = this.#build(sent).chain.map(termOf)
+      if (this.#terms.size >= REMEMBERED_MAX) this.#terms.clear()
+      this.#terms.set(key, terms)
     }
-  })
+    return terms
+  }
+
+  /**
+   * When the chain to a trusted authority is valid. Undefined if there is no such chain, or if it has name constraints or trust
+   * settings, which are not checked here.
+   *
+   * OpenSSL reports only its last objection and looks at dates last, so a wrong date hides an unknown authority. Node cannot make it
+   * verify at another time.
+   */
+  validityOf(leaf: DetailedPeerCertificate): Validity | undefined {
+    if (leaf.ext_key_usage?.includes(SERVER_AUTH) === false) return undefined
+    const { chain, anchor } = this.#build(listSent(leaf))
+    if (anchor === undefined || anchor.hasTrustSettings) return undefined
+    if (chain.some(({ raw, ca }, i) => raw.includes(NAME_CONSTRAINTS) || (i > 0 && !ca))) return undefined
+    const terms = chain.map(termOf)
+    const from = Math.max(...terms.map((term) => term.from))
+    const to = Math.min(...terms.map((term) => term.to))
+    return from <= to ? { from, to } : undefined
+  }
+
+  /** Like OpenSSL, takes a trusted issuer before one that was sent, and stops there. So an unused cross-signature is left out. */
+  #build(sent: readonly DetailedPeerCertificate[]): { chain: X509Certificate[]; anchor: Authority | undefined } {
+    this.#authorities ??= this.#readAuthorities()
+    const chain: X509Certificate[] = []
+    for (const { raw } of sent) {
+      const certificate = new X509Certificate(raw)
+      const below = chain.at(-1)
+      if (below !== undefined && !hasIssued(certificate, below)) break
+      chain.push(certificate)
+      // A file may have an authority twice, as it was and renewed. OpenSSL takes the one that is valid.
+      const [anchor] = this.#authorities
+        .filter((one) => hasIssued(one.certificate, certificate))
+        .sort((a, b) => Date.parse(b.certificate.validTo) - Date.parse(a.certificate.validTo))
+      if (anchor !== undefined)
+        return { chain: anchor.certificate.raw.equals(raw) ? chain : [...chain, anchor.certificate], anchor }
+    }
+    return { chain, anchor: this.#authorities.find(({ certificate }) => chain[0]?.raw.equals(certificate.raw)) }
+  }
 }
 
 const CHAIN_LIMIT = 10
+const REMEMBERED_MAX = 10_000
 /** RFC 5280 section 4.2.1.12. */
 const SERVER_AUTH = '1.3.6.1.5.5.7.3.1'
 /** The object identifier 2.5.29.30 in DER (RFC 5280 section 4.2.1.10). */
 const NAME_CONSTRAINTS = Buffer.from('0603551d1e', 'hex')
 
-function hasIssued(issuer: X509Certificate, certificate: X509Certificate): boolean {
-  return issuer.ca && certificate.checkIssued(issuer) && certificate.verify(issuer.publicKey)
+/** Node links each certificate to its issuer, in whatever order they were sent, and a root to itself. */
+function listSent(leaf: DetailedPeerCertificate): DetailedPeerCertificate[] {
+  const sent: DetailedPeerCertificate[] = []
+  for (let one = leaf; one?.raw && !sent.includes(one) && sent.length < CHAIN_LIMIT; one = one.issuerCertificate)
+    sent.push(one)
+  return sent
 }
 
-function validityOf(chain: readonly X509Certificate[]): Validity | undefined {
-  if (chain.some(({ raw }) => raw.includes(NAME_CONSTRAINTS))) return undefined
-  const from = Math.max(...chain.map(({ validFrom }) => Date.parse(validFrom)))
-  const to = Math.min(...chain.map(({ validTo }) => Date.parse(validTo)))
-  return from <= to ? { from, to } : undefined
+function hasIssued(issuer: X509Certificate, certificate: X509Certificate): boolean {
+  // This is false for an issuer whose key OpenSSL cannot read, so `publicKey` does not throw.
+  return certificate.checkIssued(issuer) && certificate.verify(issuer.publicKey)
+}
+
+function termOf({ validFrom, validTo, subject = '' }: X509Certificate, position: number): Term {
+  const authority = position === 0 ? undefined : (/^CN=(.*)$/m.exec(subject)?.[1] ?? subject)
+  return { from: Date.parse(validFrom), to: Date.parse(validTo), authority }
 }

@@ -1,4 +1,4 @@
-import { checkCertificate } from './certificate.ts'
+import { explainRefusal, findExpiry } from './certificate.ts'
 
 const certificate = {
   valid_from: 'May  1 00:00:00 2026 GMT',
@@ -6,6 +6,7 @@ const certificate = {
   subject: { CN: 'old.example.org' } as never,
   subjectaltname: 'DNS:a.test, IP Address:2001:DB8:0:0:0:0:0:1, URI:https://x',
 }
+const term = { from: Date.UTC(2026, 4, 1), to: Date.UTC(2026, 6, 30), authority: undefined }
 const JUNE = Date.UTC(2026, 5, 1)
 
 describe('certificates', () => {
@@ -17,19 +18,12 @@ describe('certificates', () => {
     ['SELF_SIGNED_CERT_IN_CHAIN', JUNE, 'certificate is signed by an unknown authority'],
     ['CERT_REVOKED', JUNE, 'certificate refused: cert revoked'],
   ])('a certificate with the error %s gets a readable reason', (error, timeMs, problem) => {
-    expect(checkCertificate(certificate, { error, name: 'www.test', minDaysLeft: 14 }, timeMs)).toEqual({
-      problem,
-      concern: undefined,
-    })
+    expect(explainRefusal(certificate, error, 'www.test', timeMs)).toBe(problem)
   })
 
   test('a certificate without alternative names is identified by its common name', () => {
     const { subjectaltname: _, ...old } = certificate
-    const { problem } = checkCertificate(
-      old,
-      { error: 'ERR_TLS_CERT_ALTNAME_INVALID', name: 'www.test', minDaysLeft: 14 },
-      JUNE,
-    )
+    const problem = explainRefusal(old, 'ERR_TLS_CERT_ALTNAME_INVALID', 'www.test', JUNE)
     expect(problem).toBe('certificate is for old.example.org, not www.test')
   })
 
@@ -39,8 +33,7 @@ describe('certificates', () => {
     [30, Date.UTC(2026, 5, 30) + 1, 'certificate expires on 2026-07-30'],
     [0, Date.UTC(2026, 6, 30), undefined],
   ])('a valid certificate is reported from %i days before it expires (%i)', (minDaysLeft, timeMs, concern) => {
-    const demand = { error: undefined, name: 'a.test', minDaysLeft }
-    expect(checkCertificate(certificate, demand, timeMs)).toEqual({ problem: undefined, concern })
+    expect(findExpiry([term], minDaysLeft, timeMs)).toBe(concern)
   })
 })
 
@@ -51,8 +44,14 @@ test.each([
 ])(
   'a certificate for six days is reported in its last third, or as configured (%s days, on May %i)',
   (minDaysLeft, day, concern) => {
-    const short = { ...certificate, valid_to: 'May  7 00:00:00 2026 GMT' }
-    const demand = { error: undefined, name: 'a.test', minDaysLeft }
-    expect(checkCertificate(short, demand, Date.UTC(2026, 4, day)).concern).toBe(concern)
+    const short = { ...term, to: Date.UTC(2026, 4, 7) }
+    expect(findExpiry([short], minDaysLeft, Date.UTC(2026, 4, day))).toBe(concern)
   },
 )
+
+test('by default each certificate of a chain is judged by its own lifetime', () => {
+  const short = { from: Date.UTC(2026, 6, 20), to: Date.UTC(2026, 6, 26), authority: undefined }
+  expect(findExpiry([short, { ...term, authority: 'R3\n' }], undefined, Date.UTC(2026, 6, 21))).toBe(
+    'CA certificate "R3" expires on 2026-07-30',
+  )
+})

@@ -1,39 +1,44 @@
-import type { PeerCertificate } from 'node:tls'
+import { isIP } from 'node:net'
+import { checkServerIdentity, type PeerCertificate } from 'node:tls'
 import { EXPIRY_CONCERN_DAYS } from '@windrose/health'
-import { printFirst } from '@windrose/text'
+import { printableText, printFirst } from '@windrose/text'
 
-export interface CertificateResult {
-  /** Set if the certificate is not valid for the name. */
-  readonly problem: string | undefined
-  /** Set if the certificate is valid but expires soon. */
-  readonly concern: string | undefined
+/** When one certificate of a chain is valid, in epoch milliseconds. */
+export interface Term {
+  readonly from: number
+  readonly to: number
+  /** The name of a CA certificate; undefined for the server's own. */
+  readonly authority: string | undefined
 }
 
-/** What a certificate is checked against. */
-interface CertificateDemand {
-  /** The error code of the verification; undefined if it succeeded. */
-  readonly error: string | undefined
-  /** The name that the certificate must be valid for. */
-  readonly name: string
-  /** If the certificate expires in fewer days, this is reported. Default: two weeks, at most a third of its lifetime. */
-  readonly minDaysLeft: number | undefined
+/** Like `checkServerIdentity`. As in curl, a certificate without alternative names may have an address as its common name. */
+export function checkName(name: string, certificate: PeerCertificate): Error | undefined {
+  const isOwnAddress = isIP(name) !== 0 && certificate.subjectaltname === undefined && certificate.subject?.CN === name
+  return isOwnAddress ? undefined : checkServerIdentity(name, certificate)
 }
 
-export function checkCertificate(
-  certificate: Pick<PeerCertificate, 'valid_from' | 'valid_to' | 'subject' | 'subjectaltname'>,
-  { error, name, minDaysLeft }: CertificateDemand,
+/**
+ * A warning about the first certificate of a chain to expire, of those with fewer than `minDaysLeft`. The default is two weeks, at
+ * most a third of each certificate's lifetime.
+ */
+export function findExpiry(
+  terms: readonly Term[],
+  minDaysLeft: number | undefined,
   timeMs: number,
-): CertificateResult {
-  const expiresAt = Date.parse(certificate.valid_to)
-  if (error !== undefined) return { problem: explain(certificate, error, name, timeMs), concern: undefined }
-  const usualMs = Math.min(EXPIRY_CONCERN_DAYS * DAY_MS, (expiresAt - Date.parse(certificate.valid_from)) / 3)
-  const soon = expiresAt - timeMs < (minDaysLeft === undefined ? usualMs : minDaysLeft * DAY_MS)
-  return { problem: undefined, concern: soon ? `certificate expires on ${printDay(expiresAt)}` : undefined }
+): string | undefined {
+  if (minDaysLeft === 0) return undefined
+  const marginMs = ({ from, to }: Term): number =>
+    minDaysLeft === undefined ? Math.min(EXPIRY_CONCERN_DAYS * DAY_MS, (to - from) / 3) : minDaysLeft * DAY_MS
+  const [first] = terms.filter((term) => term.to - timeMs < marginMs(term)).sort((a, b) => a.to - b.to)
+  if (first === undefined) return undefined
+  const which = first.authority === undefined ? 'certificate' : `CA certificate "${printableText(first.authority, 64)}"`
+  return `${which} ${first.to < timeMs ? 'expired' : 'expires'} on ${printDay(first.to)}`
 }
 
 const DAY_MS = 24 * 3600 * 1000
 
-function explain(
+/** Why a certificate is not valid for the name. `error` is the code of OpenSSL or of the name check. */
+export function explainRefusal(
   certificate: Pick<PeerCertificate, 'valid_from' | 'valid_to' | 'subject' | 'subjectaltname'>,
   error: string,
   name: string,

@@ -1,18 +1,17 @@
-import type { X509Certificate } from 'node:crypto'
 import { isIP, type Socket } from 'node:net'
-import { checkServerIdentity, connect, type TLSSocket } from 'node:tls'
+import { connect, type DetailedPeerCertificate, type TLSSocket } from 'node:tls'
 import { NOT_BEFORE_MS, type TlsOptions } from '@windrose/health'
 import type { Attempt } from '../attempt.ts'
 import { endWithError, isHangUp } from '../error-reason.ts'
-import type { Probing } from '../probing.ts'
-import { type CertificateResult, checkCertificate } from './certificate.ts'
-import { validityOfChain } from './certificate-chain.ts'
+import type { ProbeSurroundings, Probing } from '../probing.ts'
+import { checkName, explainRefusal, findExpiry, type Term } from './certificate.ts'
+import type { Chains } from './certificate-chain.ts'
 import { checkDates, type DatesResult, isClockWrong, type ProberClock, UNKNOWN_DATES } from './certificate-dates.ts'
 
 /** A connection on which application data can be sent. */
 export interface Connection {
   readonly socket: Socket
-  /** A warning about the certificate, for example that it expires soon. */
+  /** A warning about the certificate, for example that it expires soon. It follows the clock while the connection is kept. */
   readonly concern: string | undefined
   /** Set if the certificate is valid only if the `Date` of the reply confirms it. */
   readonly dates?: DoubtedDates
@@ -80,13 +79,18 @@ function shakeHands(
     return
   }
   attempt.waitingFor = 'no TLS handshake'
+  let seen: DetailedPeerCertificate | undefined
   const socket = connect({
     socket: lower,
     // SNI allows only names, no addresses (RFC 6066 section 3).
     ...(isIP(name) === 0 ? { servername: name } : {}),
     ...(alpn === undefined ? {} : { ALPNProtocols: [alpn] }),
     secureContext: trusted.context,
-    checkServerIdentity: (_, certificate) => checkServerIdentity(name, certificate),
+    checkServerIdentity: (_, certificate) => {
+      // Node passes the whole chain, and reading it again would take up to a millisecond.
+      seen = certificate as DetailedPeerCertificate
+      return checkName(name, certificate)
+    },
     // The certificate is checked below, where the reason can be reported in full.
     rejectUnauthorized: false,
   })
@@ -96,22 +100,26 @@ function shakeHands(
     if (!handshaken && isHangUp(error)) attempt.fail(HUNG_UP)
     else endWithError(attempt, error)
   })
-  const open = (findings: Omit<Connection, 'socket'>) => {
+  const open = (connection: Connection) => {
     if (alpn !== undefined && socket.alpnProtocol !== alpn) attempt.fail(`the server does not offer ${alpn} by ALPN`)
-    else onOpen({ socket, ...findings })
+    else onOpen(connection)
   }
   const finish = () => {
     if (attempt.isOver) return
-    const demand = { name, minDaysLeft: request.options.minDaysLeft, authorities: trusted.authorities }
+    const { verify, minDaysLeft } = request.options
     const clock = { timeMs: surroundings.now(), isDoubted: surroundings.isClockDoubted?.() ?? false }
-    const result = request.options.verify ? checkPeer(socket, demand, clock) : NOT_VERIFIED
-    if ('problem' in result) {
-      if (result.problem === undefined) open({ concern: result.concern })
-      else attempt.fail(result.problem)
-    } else if (request.readsDate && result.isExcusable) open({ concern: undefined, dates: result })
+    const readChain = () => seen ?? socket.getPeerCertificate(true)
+    // The default of `min_days_left` would degrade endpoints whose operators have chosen to ignore the certificate.
+    const readUnverified = () => ({ terms: minDaysLeft ? trusted.chains.termsOf(readChain()) : [] })
+    const result = verify ? checkPeer(socket, readChain(), name, trusted.chains, clock) : readUnverified()
+    // A kept connection would hold the chain in memory.
+    seen = undefined
+    if ('problem' in result) attempt.fail(result.problem)
+    else if ('terms' in result) open(withExpiry(socket, result.terms, minDaysLeft, surroundings))
+    else if (request.readsDate && result.isExcusable) open({ socket, concern: undefined, dates: result })
     else {
       const dates = result.checkAgainst(Number.NaN)
-      if (acceptDates(attempt, dates)) open({ concern: dates.reason })
+      if (acceptDates(attempt, dates)) open({ socket, concern: dates.reason })
     }
   }
   socket.once('secureConnect', () => {
@@ -128,18 +136,23 @@ export function acceptDates(attempt: Attempt, { outcome, reason }: DatesResult):
   return outcome === 'success'
 }
 
-const NOT_VERIFIED: CertificateResult = { problem: undefined, concern: undefined }
+function withExpiry(
+  socket: Socket,
+  terms: readonly Term[],
+  minDaysLeft: number | undefined,
+  surroundings: ProbeSurroundings,
+): Connection {
+  return {
+    socket,
+    get concern() {
+      return findExpiry(terms, minDaysLeft, surroundings.now())
+    },
+  }
+}
 
 /** Removes the port and the brackets from a Host header: `www.example.org:8443`, `[::1]:8443`. */
 function withoutPort(host: string): string {
   return host.replace(/:\d+$/, '').replace(/^\[(.*)\]$/, '$1')
-}
-
-interface PeerDemand {
-  /** The name that the certificate must be valid for. */
-  readonly name: string
-  readonly minDaysLeft: number | undefined
-  readonly authorities: () => readonly X509Certificate[]
 }
 
 /** A certificate whose dates the prober's clock cannot decide. */
@@ -150,23 +163,33 @@ interface DoubtedDates {
   readonly checkAgainst: (replyMs: number) => DatesResult
 }
 
-/** Evaluates the certificate of a server after the handshake. */
-function checkPeer(socket: TLSSocket, demand: PeerDemand, clock: ProberClock): CertificateResult | DoubtedDates {
-  const { name, minDaysLeft } = demand
-  // Declared as an Error, but it is the code of OpenSSL or of the name check.
-  const error = socket.authorized ? undefined : String(socket.authorizationError)
-  const isAboutDates = error === 'CERT_HAS_EXPIRED' || error === 'CERT_NOT_YET_VALID'
-  const certificate = socket.getPeerCertificate(isAboutDates)
-  const checkAs = (code: string | undefined, timeMs = clock.timeMs) =>
-    checkCertificate(certificate, { error: code, name, minDaysLeft }, timeMs)
+type PeerResult = { readonly terms: readonly Term[] } | { readonly problem: string } | DoubtedDates
+
+/** Evaluates the certificate of a server after the handshake. No probe resumes a session, so the server has sent its chain. */
+function checkPeer(
+  socket: TLSSocket,
+  certificate: DetailedPeerCertificate,
+  name: string,
+  chains: Chains,
+  clock: ProberClock,
+): PeerResult {
+  const refuse = (code: string, timeMs = clock.timeMs) => ({ problem: explainRefusal(certificate, code, name, timeMs) })
   // A clock that is behind does not bring back a certificate that had expired when this program was made.
-  if (Date.parse(certificate.valid_to) < NOT_BEFORE_MS) return checkAs('CERT_HAS_EXPIRED', NOT_BEFORE_MS)
-  if (!isAboutDates || (error === 'CERT_HAS_EXPIRED' && !isClockWrong(clock))) return checkAs(error)
+  if (Date.parse(certificate.valid_to) < NOT_BEFORE_MS) return refuse('CERT_HAS_EXPIRED', NOT_BEFORE_MS)
+  // Of two copies of an intermediate, Node shows the first. If that has expired, OpenSSL has used the other.
+  if (socket.authorized)
+    return { terms: chains.termsOf(certificate).filter(({ to }, i) => i === 0 || to >= clock.timeMs) }
+  // Declared as an Error, but it is the code of OpenSSL or of the name check.
+  const error = String(socket.authorizationError)
+  // With a `ca` file, OpenSSL has no code of its own for a certificate that came without its issuer.
+  if (error === 'UNABLE_TO_GET_ISSUER_CERT_LOCALLY' && certificate.issuerCertificate === undefined)
+    return refuse('UNABLE_TO_VERIFY_LEAF_SIGNATURE')
+  if (error !== 'CERT_NOT_YET_VALID' && !(error === 'CERT_HAS_EXPIRED' && isClockWrong(clock))) return refuse(error)
   // Node compares the names only if OpenSSL has no objection.
-  if (checkServerIdentity(name, certificate) !== undefined) return checkAs('ERR_TLS_CERT_ALTNAME_INVALID')
-  const validity = validityOfChain(socket.getPeerCertificate(true), demand.authorities())
+  if (checkName(name, certificate) !== undefined) return refuse('ERR_TLS_CERT_ALTNAME_INVALID')
+  const validity = chains.validityOf(certificate)
   if (validity === undefined)
-    return isClockWrong(clock) ? { isExcusable: false, checkAgainst: () => UNKNOWN_DATES } : checkAs(error)
+    return isClockWrong(clock) ? { isExcusable: false, checkAgainst: () => UNKNOWN_DATES } : refuse(error)
   const checkAgainst = (replyMs: number) => checkDates(validity, clock, replyMs)
   return { isExcusable: checkAgainst(validity.to).outcome === 'success', checkAgainst }
 }

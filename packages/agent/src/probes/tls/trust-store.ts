@@ -1,9 +1,9 @@
-import type { X509Certificate } from 'node:crypto'
 import { createSecureContext, rootCertificates, type SecureContext, type SecureContextOptions } from 'node:tls'
 import type { TlsOptions } from '@windrose/health'
 import { plainSpaces } from '@windrose/system'
 import type { CheckFiles } from '../check-files.ts'
-import { parseCertificates } from './certificate-chain.ts'
+import { type Authority, readAuthorities, withoutCircles } from './authorities.ts'
+import { Chains } from './certificate-chain.ts'
 
 /**
  * Returns the TLS context of a check, with its trusted authorities and client certificate, or a problem with one of the files. A
@@ -14,8 +14,7 @@ export type TrustStore = (options: TrustOptions) => Trust | { readonly problem: 
 
 interface Trust {
   readonly context: SecureContext
-  /** The trusted authorities. They are parsed at the first call, because few probes need them. */
-  readonly authorities: () => readonly X509Certificate[]
+  readonly chains: Chains
 }
 
 type TrustOptions = Pick<TlsOptions, 'caFile' | 'certFile' | 'keyFile' | 'minVersion' | 'maxVersion'>
@@ -40,25 +39,43 @@ export function createTrustStore(localFiles: CheckFiles): TrustStore {
       })
       if (known?.texts.every((text, i) => text === texts[i])) return known.made
       let context = createSecureContext(options)
+      let own: readonly Authority[] | undefined
       // Use one file at a time, so that the error names the right one.
       for (const { part, name } of files) {
         reading = name
         const text = plainSpaces(localFiles.textOf(name))
+        const certificates = readAuthorities(text)
         // A file without a certificate would give a context that trusts nobody, and every target would be down.
-        if (part !== 'key' && !text.includes('-----BEGIN CERTIFICATE-----'))
-          throw new Error('it has no PEM certificate')
-        context = createSecureContext(Object.assign(options, { [part]: text }))
+        if (part !== 'key' && certificates.length === 0) throw new Error(NO_CERTIFICATE)
+        if (part === 'ca') own = certificates
+        context = createSecureContext(Object.assign(options, part === 'ca' ? trusting(certificates) : { [part]: text }))
       }
-      let parsed: readonly X509Certificate[] | undefined
-      const authorities = () => {
-        parsed ??= parseCertificates(String(options.ca ?? rootCertificates))
-        return parsed
-      }
-      const made = { context, authorities }
+      const made = { context, chains: new Chains(() => own ?? readBuiltIn()) }
       contexts.set(key, { texts, made })
       return made
     } catch (error) {
       return { problem: `cannot use ${reading} for TLS: ${(error as Error).message}` }
     }
   }
+}
+
+const NO_CERTIFICATE =
+  'it has no PEM certificate that can be read: expected "-----BEGIN CERTIFICATE-----"; "openssl x509 -inform der" converts DER'
+
+/** As with `curl --cacert`, each certificate is trusted, also an intermediate or the server's own. Node has the option since 20.18. */
+function trusting(authorities: readonly Authority[]): SecureContextOptions {
+  const usable = withoutCircles(authorities)
+  if (usable === undefined)
+    throw new Error(
+      'its authorities sign each other in a circle: add the self-signed certificate of one, or remove one',
+    )
+  return { ca: usable.map(({ pem }) => pem), allowPartialTrustChain: true }
+}
+
+let builtIn: readonly Authority[] | undefined
+
+/** Parsing the authorities of Node takes up to 50 ms, so it is done once, when a probe needs them. */
+function readBuiltIn(): readonly Authority[] {
+  builtIn ??= readAuthorities(rootCertificates.join('\n'))
+  return builtIn
 }
