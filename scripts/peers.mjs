@@ -34,6 +34,7 @@ export const HEAVY_PEERS = {
   ethtool: 'ethtool',
   fish: 'fish',
   gdnsd: 'gdnsd',
+  haproxy: 'haproxy',
   knotd: 'knot',
   'ldns-read-zone': 'ldnsutils',
   lego: 'lego',
