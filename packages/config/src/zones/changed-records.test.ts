@@ -17,6 +17,7 @@ async function changesIn(text, more = '') {
 test.each([
   ['an owner in Unicode', 'bücher TXT "x"', 'zone:8 xn--bcher-kva.example.org. 3600 IN TXT "x"'],
   ['a target in Unicode', 'a CNAME müller.example.', 'zone:8 a.example.org. 3600 IN CNAME xn--mller-kva.example.'],
+  ['an $ORIGIN in Unicode', '$ORIGIN bücher\na TXT x', 'zone:9 a.xn--bcher-kva.example.org. 3600 IN TXT "x"'],
   ['a generated name in Unicode', '$GENERATE 1-1 ü$ TXT x', 'zone:8 xn--1-dha.example.org. 3600 IN TXT "x"'],
   ['a no-break space in unquoted text', 'a TXT one\u00a0two', 'zone:8 a.example.org. 3600 IN TXT "one" "two"'],
   ['a thin space behind a quoted text', 'a TXT "one"\u2009', 'zone:8 a.example.org. 3600 IN TXT "one"'],
@@ -34,6 +35,22 @@ test('check warns of changed records in included files', async () => {
     'more:1 a.example.org. 3600 IN TXT "x"',
     'more:2 b.example.org. 3600 IN TXT "y"',
   ])
+})
+
+test('the origin of an $INCLUDE gets its xn-- form, and check warns of the change', async () => {
+  expect(await changesIn('$INCLUDE more bücher.example.org.', '@ TXT x\n')).toEqual([
+    'more:1 xn--bcher-kva.example.org. 3600 IN TXT "x"',
+  ])
+})
+
+test('a zone in Unicode can have its name as $ORIGIN, and gets no warning of changed records', async () => {
+  const zone = '$ORIGIN bücher.example.\n$TTL 1h\n@ SOA ns hostmaster 1 2h 15m 2w 5m\n@ NS ns\nns A 192.0.2.53\n'
+  const { zones, problems } = await readWritten({
+    'windrose.yaml': YAML.replace('example.org', 'bücher.example'),
+    zone,
+  })
+  expect(zones).toHaveLength(1)
+  expect(problems.filter(({ message }) => CHANGED.test(message))).toEqual([])
 })
 
 test.each([

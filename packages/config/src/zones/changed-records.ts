@@ -1,4 +1,5 @@
 import {
+  equalNames,
   type FileRr,
   type MasterFileSource,
   type Name,
@@ -36,7 +37,7 @@ export function findChangedRecords(reader: Pick<FileReader, 'readMaster'>, file:
   const former = countGenerated(literal) > countGenerated(present) ? { ...literal, countGenerated: () => {} } : literal
   let hadSoa = false
   const problems = scanMasterFile(former, (record) => {
-    hadSoa ||= record.rtype === Rtype.SOA
+    hadSoa ||= record.rtype === Rtype.SOA && equalNames(record.owner, apex)
     count(record, 1)
   })
   // A file that was refused has no former meaning.

@@ -16,7 +16,7 @@ export interface IncludeRequest {
 export function readOrigin(reading: Reading, open: OpenFile, entry: Entry): void {
   const word = soleArgument(reading, open, entry, 'a name')
   if (word === undefined) return
-  const origin = readFileName(word.text, open.origin)
+  const origin = readFileName(reading.toAscii?.(word.text) ?? word.text, open.origin)
   if ('problem' in origin) addError(reading, open, word, { message: `invalid name "${word.text}": ${origin.problem}` })
   else open.origin = origin
 }
@@ -50,7 +50,7 @@ export function readInclude(reading: Reading, open: OpenFile, entry: Entry): Inc
   else if (extra !== undefined) addError(reading, open, extra, { message: `unexpected "${extra.text}" after $INCLUDE` })
   else if (name === undefined) return { path, origin: open.origin }
   else {
-    const origin = readFileName(name.text, open.origin)
+    const origin = readFileName(reading.toAscii?.(name.text) ?? name.text, open.origin)
     if (!('problem' in origin)) return { path, origin }
     addError(reading, open, name, { message: `invalid name "${name.text}": ${origin.problem}` })
   }
