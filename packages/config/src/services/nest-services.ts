@@ -1,8 +1,9 @@
 import type { Pool, Service } from '@windrose/steering'
-import { type Compilation, isLeftOut, reportError } from '../compilation.ts'
+import { type Compilation, isLeftOut, report, reportError } from '../compilation.ts'
 import type { ConfiguredEndpoint } from '../configuration.ts'
 import { withTablesFrom } from '../geo/compile-map-spec.ts'
 import { didYouMean } from '../problems/did-you-mean.ts'
+import type { DocumentPath } from '../yaml/document-path.ts'
 import type { DraftPool } from './compile-pools.ts'
 import { type DraftService, findService, noService } from './draft-service.ts'
 
@@ -33,6 +34,8 @@ export function nestServices(compilation: Compilation, drafts: readonly DraftSer
         }
         return []
       }
+      if (chain.length === 1 && !pool.isLastResort)
+        warnOfPoolCircle(compilation, byName, path, `${chain[0]}/${pool.siteName}`)
       if (chain.includes(service)) {
         const circle = [...chain.slice(chain.indexOf(service)), service].join(' -> ')
         // Reported only if the chain closes at its first service: otherwise every service that leads into the circle would
@@ -52,6 +55,32 @@ export function nestServices(compilation: Compilation, drafts: readonly DraftSer
   }
   // A service for a single pool is named after its reference: `web/fra`.
   return drafts.map((draft) => nest(draft, [draft.name.includes('/') ? '' : draft.name], { next: 0, nested: 0 }))
+}
+
+/**
+ * Warns if references to single pools lead from the pool `start` back to it. It then has no endpoints. This is not an error, because
+ * the other pools answer, and such files are in use.
+ */
+function warnOfPoolCircle(
+  compilation: Compilation,
+  byName: ReadonlyMap<string, DraftService>,
+  path: DocumentPath,
+  start: string,
+): void {
+  const seen = new Set<string>()
+  let next: string | undefined = start
+  while (next?.includes('/') && !seen.has(next) && seen.size <= NESTED_MAX) {
+    seen.add(next)
+    next = findService(byName, next)?.pools[0]?.standsFor?.service
+  }
+  if (next !== start) return
+  const message = `circular reference: ${[...seen, start].join(' -> ')}; this pool is never answered`
+  report(compilation, {
+    severity: 'warning',
+    path,
+    message,
+    hint: 'give it endpoints, name another pool, or remove it',
+  })
 }
 
 /** Counters of one outermost service: the number of its next area table, and how many services are nested in it so far. */
