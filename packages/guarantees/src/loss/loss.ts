@@ -1,4 +1,4 @@
-import { type CheckRule, evaluateRule, TargetState } from '@windrose/health'
+import { type CheckRule, evaluateRule, TargetState, unmarked } from '@windrose/health'
 import { cellResult, DRAINED, FLAPPING, FORCED, healthCell, REJOINED, STABILITY_MAX, Verdict } from '@windrose/steering'
 
 /** Endpoints that go out of service together. */
@@ -36,7 +36,7 @@ export function takesLoad(cell: number): boolean {
   return isHealthy(cell) && (cell & (FLAPPING | REJOINED)) !== FLAPPING
 }
 
-/** Whether an endpoint with this rule is down when all its probes fail. */
+/** Whether an endpoint with this rule is down when all its probes fail. A source's report of readiness is not a check. */
 export function noticesFailure(rule: CheckRule): boolean {
-  return evaluateRule(rule, () => TargetState.down) === TargetState.down
+  return evaluateRule(unmarked(rule), () => TargetState.down) === TargetState.down
 }

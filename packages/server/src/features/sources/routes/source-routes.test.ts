@@ -306,3 +306,13 @@ test('an address is down with a reason if no entry calls it ready, and has no gr
   expect((await lists())[0].endpoints).toEqual([{ address, weight: 1, ready: false }])
   expect(await put()).toMatchObject({ removed: [`plain/fra/${address}`], held: [] })
 })
+
+test('an endpoint without a check counts as unchecked also while its source calls it not ready', async () => {
+  const bare = '  bare: { policy: all, pools: { iad: [] } }\n'
+  server.writeConfig(CONFIG.replace('geo:', `${bare}geo:`))
+  await server.reloader.reload('SIGHUP')
+  await send('PUT', SITE.replace('fra', 'iad'), {
+    lists: [{ service: 'bare', endpoints: [{ address: '192.0.2.30', ready: false }] }],
+  })
+  expect((await api.get('/api/v1/setup')).json().unchecked).toEqual(['plain', 'bare'])
+})
