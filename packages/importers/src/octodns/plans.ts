@@ -81,6 +81,7 @@ function areasOf(
   { pools, lastSite }: { readonly pools: readonly string[]; readonly lastSite: string },
 ): Map<string, Area> {
   const areas = new Map<string, Area>()
+  const fallbacks = fallbacksOf(draft, record, dynamic, pools)
   for (const rule of dynamic.at('rules')?.items ?? []) {
     const { position } = rule
     const pool = rule.textAt('pool') ?? ''
@@ -88,7 +89,7 @@ function areasOf(
       draft.leaveOut(position, `${title(record)}: there is no pool "${pool}"`, 'correct it in the source')
     const sites = [pool]
     for (let next = pool; ; sites.push(next)) {
-      next = dynamic.textAt('pools', next, 'fallback') ?? lastSite
+      next = fallbacks.get(next) ?? lastSite
       if (sites.includes(next)) break
     }
     const codes = (rule.at('geos')?.items ?? []).map((geo) => areaOfCode(draft, geo.text ?? '', geo.position))
@@ -104,6 +105,32 @@ function areasOf(
   const last = areas.get('default') ?? { sites: [...pools, lastSite] }
   areas.delete('default')
   return areas.set('default', last)
+}
+
+/** The fallback of each pool that has one. octoDNS refuses a fallback that is unknown or leads back, so these are reported. */
+function fallbacksOf(
+  draft: Draft,
+  record: OctodnsRecord,
+  dynamic: SourceValue,
+  pools: readonly string[],
+): Map<string, string> {
+  const fallbacks = new Map<string, string>()
+  for (const pool of pools) {
+    const written = dynamic.at('pools', pool, 'fallback')
+    if (written?.text === undefined) continue
+    const { text, position } = written
+    let end: string | undefined = text
+    while (end !== undefined && end !== pool) end = fallbacks.get(end)
+    const fault = !pools.includes(text) ? 'is not a pool' : end === pool ? 'leads back to it' : undefined
+    if (fault === undefined) fallbacks.set(pool, text)
+    else
+      draft.leaveOut(
+        position,
+        `${title(record)}: the fallback "${text}" of pool "${pool}" ${fault}`,
+        'correct it in the source',
+      )
+  }
+  return fallbacks
 }
 
 /** `NA`, `NA-US` or `NA-US-KY`. */

@@ -227,6 +227,28 @@ x: { type: A, value: 192.0.2.9, dynamic: { pools: { eu: { value: 192.0.2.1 } }, 
   expect(findings).toContain('example.com.yaml:2 left out: x.example.com A: there is no pool "default"')
 })
 
+test.each([
+  ['nowhere', 'is not a pool'],
+  ['default', 'is not a pool'],
+  ['us', 'leads back to it'],
+  ['eu', 'leads back to it'],
+])('a fallback to "%s" that %s is listed, and the values of the record take its place', async (fallback, fault) => {
+  const { services, findings } = await octodns(`
+x:
+  type: A
+  value: 192.0.2.9
+  dynamic:
+    pools:
+      eu: { fallback: us, values: [{ value: 192.0.2.1 }] }
+      us: { fallback: ${fallback}, values: [{ value: 192.0.2.2 }] }
+    rules: [{ pool: eu }]
+`)
+  expect(findings).toContain(
+    `example.com.yaml:8 left out: x.example.com A: the fallback "${fallback}" of pool "us" ${fault}`,
+  )
+  expect(Object.keys(services.x.pools)).toEqual(['eu', 'us', 'default'])
+})
+
 test.each(['HTTP', 'HTTPS', 'TCP'])('the port of a %s check is 443 by default', async (protocol) => {
   const { checks } = await octodns(`
 x:
