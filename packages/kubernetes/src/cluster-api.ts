@@ -30,9 +30,12 @@ export function hasStatus(error: unknown, status: number): boolean {
 /** What ends a request early. */
 export interface RequestBounds {
   readonly signal: AbortSignal
-  /** The longest time without an octet from the server. */
+  /** The longest time without an octet from the server. The whole answer may take twice as long. */
   readonly silenceMs: number
 }
+
+/** Adds the credentials to a request. The signal says that nobody waits for them any longer. */
+type Authorize = (options: RequestOptions, signal: AbortSignal) => Promise<void>
 
 /**
  * Requests to an API server. The client library supplies credentials, TLS and proxies. Its own informer is not used, because that
@@ -40,10 +43,10 @@ export interface RequestBounds {
  */
 export class ClusterApi {
   readonly server: string
-  readonly #authorize: (options: RequestOptions) => Promise<void>
+  readonly #authorize: Authorize
 
   /** `authorize` adds the credentials to each request, so that rotated tokens are used. */
-  constructor(server: string, authorize: (options: RequestOptions) => Promise<void>) {
+  constructor(server: string, authorize: Authorize) {
     this.server = server.replace(/\/+$/, '')
     this.#authorize = authorize
   }
@@ -61,22 +64,55 @@ export class ClusterApi {
   async #open(path: string, { signal, silenceMs }: RequestBounds, body?: unknown): Promise<IncomingMessage> {
     const headers = { accept: 'application/json', 'content-type': 'application/json', 'user-agent': 'windrose' }
     const options: RequestOptions = { method: body === undefined ? 'GET' : 'POST', headers }
-    await this.#authorize(options)
-    const response = await new Promise<IncomingMessage>((resolve, reject) => {
-      let received: IncomingMessage | undefined
+    const credentialsMs = Math.min(silenceMs, CREDENTIALS_MAX_MS)
+    const late = `no credentials within ${credentialsMs / 1000} s: check that the kubeconfig's plugin works without a prompt`
+    await within(credentialsMs, late, signal, (ended) => this.#authorize(options, ended))
+    const silent = `no answer within ${silenceMs / 1000} s`
+    // The timeout of a request starts with its socket, which a proxy may never deliver.
+    const response = await within(silenceMs, silent, signal, (ended) => {
       const client = this.server.startsWith('https:') ? https : http
-      const sent = client.request(this.server + path, { ...options, signal, timeout: silenceMs }, (answer) => {
-        received = answer
-        resolve(answer)
+      const sent = client.request(this.server + path, { ...options, signal, timeout: silenceMs })
+      ended.addEventListener('abort', () => sent.destroy())
+      return new Promise<IncomingMessage>((resolve, reject) => {
+        sent.on('response', (answer) => {
+          sent.on('timeout', () => answer.destroy(new Error(silent)))
+          resolve(answer)
+        })
+        sent.on('error', reject).end(body === undefined ? undefined : JSON.stringify(body))
       })
-      sent.on('timeout', () => (received ?? sent).destroy(new Error(`no answer within ${silenceMs / 1000} s`)))
-      sent.on('error', reject).end(body === undefined ? undefined : JSON.stringify(body))
     })
+    // A proxy that sends empty lines keeps a dead watch from falling silent.
+    const endless = new Error(`the answer did not end within ${(2 * silenceMs) / 1000} s`)
+    const timer = setTimeout(() => response.destroy(endless), 2 * silenceMs).unref()
+    response.once('close', () => clearTimeout(timer))
     const { statusCode = 0 } = response
     if (statusCode >= 200 && statusCode < 300) return response
     const text = await readBody(response)
     const message = text.startsWith('{') ? (parseJson(text) as Error).message : text
     throw new ClusterRefusal(statusCode, message, response.headers['retry-after'])
+  }
+}
+
+/** Rejects with `problem` after `ms`, or when `signal` is aborted, even if `run` ignores the signal that it then gets. */
+async function within<T>(
+  ms: number,
+  problem: string,
+  signal: AbortSignal,
+  run: (ended: AbortSignal) => Promise<T>,
+): Promise<T> {
+  signal.throwIfAborted()
+  const ended = new AbortController()
+  const stop = (): void => ended.abort(signal.reason)
+  const timer = setTimeout(() => ended.abort(new Error(problem)), ms)
+  signal.addEventListener('abort', stop)
+  try {
+    return await new Promise<T>((resolve, reject) => {
+      ended.signal.addEventListener('abort', () => reject(ended.signal.reason))
+      run(ended.signal).then(resolve, reject)
+    })
+  } finally {
+    clearTimeout(timer)
+    signal.removeEventListener('abort', stop)
   }
 }
 
@@ -114,3 +150,4 @@ function parseJson(text: string): unknown {
 const LINE_MAX = 16 << 20
 const BODY_MAX = 128 << 20
 const RETRY_AFTER_MAX_MS = 300_000
+const CREDENTIALS_MAX_MS = 30_000

@@ -27,6 +27,7 @@ async function openCluster(services, byPath = {}) {
     cluster.asked.push(request.url)
     const others = byPath[pathname.split('/').slice(-2).join('/')]
     const fault = cluster.fault(request.url) ?? (pathname.includes('gateway') && !others ? 404 : undefined)
+    if (fault === 'hangs') return
     if (fault !== undefined) return response.writeHead(fault, cluster.headers).end('{"message":"fault"}')
     if (request.method === 'POST') {
       const event = JSON.parse(await text(request))
@@ -116,6 +117,29 @@ test('lists again after a watch that hangs', async () => {
   cluster.services = [service('a', 'a', [B])]
   await until(() => sent.includes(`a ${B}`))
   expect(logged).toEqual(expect.arrayContaining(['watch_failed', 'watch_restored']))
+})
+
+test('renews nothing while the API server does not accept the next watch, although it answers other requests', async () => {
+  const cluster = await openCluster([service('a', 'a', [A])])
+  const { sent } = start(cluster, { times: { renewMs: 2 } })
+  await until(() => sent.length > 2)
+  let [hung, signs] = [0, 0]
+  cluster.fault = (url) => {
+    if (hung > 0 && url === '/version') signs++
+    return url.includes('services?watch') && ++hung ? 'hangs' : undefined
+  }
+  cluster.watches[0].end()
+  await until(() => signs > 5)
+  const count = sent.length
+  await until(() => signs > 10)
+  expect(sent).toHaveLength(count)
+})
+
+test('gives up a list whose pages do not end', async () => {
+  const cluster = await openCluster([service('a', 'a', [A]), service('b', 'b', [B])])
+  const { controller, sent } = start(cluster, { times: { listMs: 0 } })
+  await until(() => controller.whatIsMissing().includes('services: the list did not end within 0 s'))
+  expect(sent).toEqual([])
 })
 
 test('continues a watch that the server has ended at its last bookmark, without a list', async () => {

@@ -138,6 +138,8 @@ export class Controller {
     const mustSend = isDue || !isRepeated || this.#sender.problem !== undefined
     if (mustSend) {
       if (isRepeated && !(await this.#isClusterThere())) return 'failed'
+      // That answer may have taken long, and it says nothing about a watch that is still waiting for its own.
+      if (isRepeated && !this.#informers.every(({ isConfirmed }) => isConfirmed)) return 'failed'
       // A request that fails may still have arrived.
       if (!isRepeated) this.#sent = undefined
       if (!(await this.#sender.send(lists, signal))) return 'failed'

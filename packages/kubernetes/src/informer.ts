@@ -35,6 +35,8 @@ export class Informer {
   #hasWarned = false
   /** The API server has forbidden this kind, and has allowed another since. */
   #expectsDenial = false
+  /** When the watch was requested that the API server has not accepted yet. */
+  #openingSince: number | undefined
 
   constructor(kind: WatchedKind, namespace: string | undefined, parts: Parts) {
     const { plural } = KINDS[kind]
@@ -42,6 +44,12 @@ export class Informer {
     this.namespace = namespace
     this.label = namespace === undefined ? plural : `${plural} in ${namespace}`
     this.#parts = parts
+  }
+
+  /** Whether `objects` are known to be current. The usual moment between two watches does not count against it. */
+  get isConfirmed(): boolean {
+    const waitedMs = this.#openingSince === undefined ? 0 : performance.now() - this.#openingSince
+    return this.problem === undefined && waitedMs <= this.#parts.times.retryMs
   }
 
   /** Resolves when the signal has ended it. */
@@ -102,8 +110,12 @@ export class Informer {
     const { api, signal, times } = this.#parts
     const objects = new Map<string, ClusterObject>()
     let metadata: Page['metadata'] | undefined
+    const endAt = performance.now() + times.listMs
     try {
       do {
+        if (metadata !== undefined && performance.now() > endAt) {
+          throw new Error(`the list did not end within ${times.listMs / 1000} s`)
+        }
         const query = new URLSearchParams({ limit: `${PAGE_SIZE}`, continue: metadata?.continue ?? '' })
         const page = await api.request<Page>(`${path}?${query}`, { signal, silenceMs: times.requestMs })
         if (!page?.metadata?.resourceVersion || page.items === undefined) throw new Error('the answer is not a list')
@@ -135,7 +147,10 @@ export class Informer {
     })
     const startedAt = performance.now()
     const bounds = { signal, silenceMs: times.watchMs + times.requestMs }
-    const events = await api.watch<WatchEvent>(`${path}?${query}`, bounds)
+    this.#openingSince = startedAt
+    const events = await api.watch<WatchEvent>(`${path}?${query}`, bounds).finally(() => {
+      this.#openingSince = undefined
+    })
     this.#settle(undefined)
     let version = from
     for await (const event of events) {

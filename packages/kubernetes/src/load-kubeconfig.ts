@@ -6,6 +6,7 @@ import { KubeConfig } from '@kubernetes/client-node/dist/config.js'
 import { readText } from '@windrose/system'
 import { printableText } from '@windrose/text'
 import { ClusterApi } from './cluster-api.ts'
+import { limitPlugin } from './credential-plugin.ts'
 import { type KubeCluster, type KubeUser, readKubeconfig } from './read-kubeconfig.ts'
 
 /**
@@ -48,8 +49,9 @@ function connect(cluster: KubeCluster, given: KubeUser): ClusterApi {
       'current-context': name,
     }),
   )
-  return new ClusterApi(server, async (options) => {
-    await config.applyToHTTPSOptions(options)
+  const authorize = limitPlugin(config)
+  return new ClusterApi(server, async (options, signal) => {
+    await authorize(options, signal)
     const token = tokenOf()
     options.headers = {
       ...options.headers,

@@ -9,6 +9,8 @@ export interface ControllerTimes {
   readonly retryMaxMs: number
   /** The wait for an answer of the API server. */
   readonly requestMs: number
+  /** No further page of a list is requested after this time. */
+  readonly listMs: number
   /** The length of one watch. */
   readonly watchMs: number
   /** Between two checks for a custom resource that the cluster lacks. */
@@ -27,6 +29,7 @@ export const TIMES: ControllerTimes = {
   retryMs: 500,
   retryMaxMs: 15_000,
   requestMs: 30_000,
+  listMs: 300_000,
   watchMs: 45_000,
   absentMs: 30_000,
   eventMs: 200,
