@@ -264,6 +264,13 @@ test('routes are published once the Gateway API is installed and their Gateway h
     await answered(`${name}.apps`, '127.0.1.5')
   }
   expect(await addressesOf('closed.apps')).toBe('')
+  for (const kind of ['TCPRoute', 'UDPRoute']) {
+    const name = kind.toLowerCase()
+    const annotations = { 'windrose/hostname': `${name}.apps.gslb.example` }
+    await create(kind, { name, annotations }, { parentRefs: [parentRef] })
+    await setStatus(fra, `${GATEWAY_API}/${name}s/${name}`, { parents: [{ parentRef, conditions }] })
+    await answered(`${name}.apps`, '127.0.1.5')
+  }
 })
 
 test('a cluster without a ready pod loses its clients, unless no cluster has one or the application scales to zero', async () => {
@@ -333,7 +340,7 @@ test('the service account has exactly the rights that the controller uses, and w
     return rights.filter((line) => !ofAnybody.includes(line)).sort()
   }
   const watched = [
-    ...['gateways', 'listenersets', 'httproutes', 'grpcroutes', 'tlsroutes'].map(
+    ...['gateways', 'listenersets', 'httproutes', 'grpcroutes', 'tlsroutes', 'tcproutes', 'udproutes'].map(
       (one) => `${one}.gateway.networking.k8s.io`,
     ),
     ...['endpointslices.discovery.k8s.io', 'ingresses.networking.k8s.io', 'services'],

@@ -96,7 +96,7 @@ const LIFETIME_MS = 3_600_000
 /** Defines the kinds of the Gateway API, without their schemas and defaults. */
 export async function installGatewayApi(cluster: TestCluster) {
   const group = 'gateway.networking.k8s.io'
-  for (const kind of ['Gateway', 'ListenerSet', 'HTTPRoute', 'GRPCRoute', 'TLSRoute']) {
+  for (const kind of ['Gateway', 'ListenerSet', 'HTTPRoute', 'GRPCRoute', 'TLSRoute', 'TCPRoute', 'UDPRoute']) {
     const plural = `${kind.toLowerCase()}s`
     const schema = { openAPIV3Schema: { type: 'object', 'x-kubernetes-preserve-unknown-fields': true } }
     const versions = [{ name: 'v1', served: true, storage: true, schema, subresources: { status: {} } }]

@@ -1,12 +1,12 @@
 import { isIP } from 'node:net'
-import { printableText } from '@windrose/text'
+import { printableText, printFirst } from '@windrose/text'
 import type { WatchedKind } from './kinds.ts'
 import type { Manifest } from './manifest.ts'
 
 /** What the annotations of an object ask for. */
 export interface Publication {
-  /** `invalid` and `withdrawn` publish nothing, and only get an Event. */
-  readonly state: 'wanted' | 'invalid' | 'withdrawn'
+  /** All but `wanted` publish nothing, and only get an Event. An `ignored` object has only annotations without effect. */
+  readonly state: 'wanted' | 'invalid' | 'withdrawn' | 'ignored'
   /** In lower case, without the final dot. */
   readonly hosts: readonly string[]
   /** Whether the hosts come from the annotation, and not from the spec. */
@@ -32,12 +32,37 @@ const WEIGHT = 'windrose/weight'
 const SCALES_TO_ZERO = 'windrose/scales-to-zero'
 /** The annotation that replaces the addresses in a status. */
 export const ADDRESS = 'windrose/address'
+const KNOWN = [HOSTNAME, PUBLISH, WEIGHT, ADDRESS, SCALES_TO_ZERO]
 /** Of host names, and of addresses. */
 const WORDS_MAX = 100
 const NOTHING = { hosts: [], hasOwnHosts: false, weight: 1, scalesToZero: false, problems: [] }
 
 /** Undefined if the object is not annotated. An invalid value keeps that of `before`, the object's last version. */
 export function readPublication(
+  kind: WatchedKind,
+  manifest: Manifest,
+  before: Publication | undefined,
+): Publication | undefined {
+  const keys = Object.keys(manifest.metadata.annotations ?? {}).filter((key) => /^windrose\//i.test(key))
+  const unknown = keys.filter((key) => !KNOWN.includes(key))
+  const isPublishable = kind !== 'Gateway' && kind !== 'ListenerSet' && kind !== 'EndpointSlice'
+  const read = isPublishable ? readWish(kind, manifest, before?.state === 'ignored' ? undefined : before) : undefined
+  // The other annotations of an object that is turned off wait for its return.
+  const isUsed = read !== undefined || (isPublishable && keys.includes(PUBLISH))
+  const idle = isUsed ? [] : keys.filter((key) => KNOWN.includes(key) && (kind !== 'Gateway' || key !== ADDRESS))
+  const advice = isPublishable ? `set ${HOSTNAME} or ${PUBLISH}` : `annotate a route, an Ingress or a Service`
+  const problems = [
+    ...(unknown.length === 0
+      ? []
+      : [`unknown annotation ${printFirst(unknown.map(quote), 3)} ignored: expected one of ${KNOWN.join(', ')}`]),
+    ...(idle.length === 0 ? [] : [`${idle.join(', ')} ignored on this ${kind}: ${advice}`]),
+  ]
+  if (problems.length === 0) return read
+  return read ? { ...read, problems: [...read.problems, ...problems] } : { ...NOTHING, state: 'ignored', problems }
+}
+
+/** What the known annotations of a Service, an Ingress or a route ask for. */
+function readWish(
   kind: WatchedKind,
   { metadata: { annotations = {} }, spec = {} }: Manifest,
   before: Publication | undefined,
@@ -60,8 +85,10 @@ export function readPublication(
   if (!(readSwitch(PUBLISH, true) ?? before?.state === 'wanted')) return { ...NOTHING, state: 'invalid', problems }
   const inSpec = spec.hostnames ?? spec.rules?.flatMap(({ host }) => host ?? []) ?? []
   const given = named === undefined ? inSpec : wordsOf(named)
-  // A route without hostnames has those of its listeners.
-  if (given.length === 0 && (!kind.endsWith('Route') || named !== undefined)) {
+  // TCP and UDP carry no host name, so only the annotation can name these routes.
+  const hasOwnHosts = named !== undefined || kind === 'TCPRoute' || kind === 'UDPRoute'
+  // Another route without hostnames has those of its listeners.
+  if (given.length === 0 && (!kind.endsWith('Route') || hasOwnHosts)) {
     problems.push(`no host name: set the annotation ${HOSTNAME}`)
   }
   const isWeight = /^\d{1,5}$/.test(weightText.trim()) && Number(weightText) <= 65_535
@@ -72,7 +99,7 @@ export function readPublication(
   return {
     state: 'wanted',
     hosts: readHosts(given, problems),
-    hasOwnHosts: named !== undefined,
+    hasOwnHosts,
     weight,
     scalesToZero: readSwitch(SCALES_TO_ZERO, false) ?? before?.scalesToZero ?? false,
     problems,

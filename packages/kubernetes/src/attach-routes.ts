@@ -1,6 +1,6 @@
 import { isDeepStrictEqual } from 'node:util'
 import type { LoadBalancer } from './annotations.ts'
-import { GATEWAY_GROUP, type RouteKind } from './kinds.ts'
+import { GATEWAY_GROUP, type HostRouteKind } from './kinds.ts'
 import type { GatewayListener, LabelSelector, ParentRef } from './manifest.ts'
 import type { AnnotatedObject, ClusterObject } from './objects.ts'
 
@@ -78,7 +78,7 @@ function servedHosts(
   return hosts.length > 0 ? { hosts } : { hosts, lack: `the route has no host name that a listener of ${label} serves` }
 }
 
-const PROTOCOLS: Readonly<Record<RouteKind, readonly string[]>> = {
+const PROTOCOLS: Readonly<Record<HostRouteKind, readonly string[]>> = {
   HTTPRoute: ['HTTP', 'HTTPS'],
   GRPCRoute: ['HTTP', 'HTTPS'],
   TLSRoute: ['TLS'],
@@ -92,7 +92,7 @@ function admits(
 ): boolean | undefined {
   const { kinds = [], namespaces: { from = 'Same', selector = {} } = {} } = allowedRoutes
   const isListed = kinds.some(({ group = GATEWAY_GROUP, kind }) => group === GATEWAY_GROUP && kind === route.kind)
-  if (!PROTOCOLS[route.kind as RouteKind].includes(protocol) || (kinds.length > 0 && !isListed)) return false
+  if (!PROTOCOLS[route.kind as HostRouteKind].includes(protocol) || (kinds.length > 0 && !isListed)) return false
   if (from === 'Selector') return selects(selector, route.namespace)
   return from === 'All' || (from === 'Same' && parent.namespace === route.namespace)
 }

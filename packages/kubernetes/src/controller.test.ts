@@ -5,7 +5,7 @@ import { setTimeout as pause } from 'node:timers/promises'
 import { createClient } from '@windrose/api'
 import { ClusterApi } from './cluster-api.ts'
 import { Controller } from './controller.ts'
-import { gateway, route, service, slice } from './testing/manifests.ts'
+import { gateway, patched, route, service, slice } from './testing/manifests.ts'
 import { TIMES } from './times.ts'
 
 const [A, B] = ['192.0.2.1', '192.0.2.2']
@@ -243,11 +243,11 @@ const UNREADY = { 'v1/endpointslices': [slice('a', false)] }
 
 test('works without the rights that a role may lack, says so once for each, and uses a right that is granted later', async () => {
   const cluster = await openCluster([service('a', 'a', [A])], UNREADY)
-  cluster.fault = (url) => (/endpointslices|grpcroutes|tlsroutes|listenersets/.test(url) ? 403 : undefined)
+  cluster.fault = (url) => (/endpointslices|(grpc|tls|tcp|udp)routes|listenersets/.test(url) ? 403 : undefined)
   const { controller, sent, logged } = start(cluster, { times: { absentMs: 2 } })
   await until(() => logged.includes('lists_sent') && cluster.asked.length > 100)
   expect([sent, controller.whatIsMissing()]).toEqual([[`a ${A}`], []])
-  expect(logged).toEqual([...Array(4).fill('watch_forbidden'), 'lists_sent'])
+  expect(logged).toEqual([...Array(6).fill('watch_forbidden'), 'lists_sent'])
   cluster.fault = () => undefined
   await until(() => sent.at(-1) === `a ${A} not ready`)
 })
@@ -270,6 +270,28 @@ test('finds TLSRoutes of an alpha version, and does not withdraw them when their
   cluster.disconnect()
   await until(() => controller.stats().watches.some(({ failures }) => failures > 20))
   expect(sent).toEqual([`a ${A}`])
+})
+
+test.each(['v1/tcproutes', 'v1alpha2/tcproutes', 'v1/udproutes', 'v1alpha2/udproutes'])(
+  'publishes a route of %s at the addresses of its Gateway',
+  async (path) => {
+    const annotations = { 'windrose/hostname': 'db' }
+    const routes = [patched(route('a', undefined, { name: 'edge' }), { metadata: { annotations } })]
+    const { sent } = start(await openCluster([], { [path]: routes, 'v1/gateways': [gateway('edge', [A])] }))
+    await until(() => sent.length > 0)
+    expect(sent).toEqual([`db ${A}`])
+  },
+)
+
+test('works on when it loses the right to a kind whose objects have only ignored annotations', async () => {
+  const routes = [patched(route('a', [], { name: 'edge' }), { metadata: { annotations: { 'windrose/host': 'a' } } })]
+  const cluster = await openCluster([], { 'v1/tcproutes': routes })
+  const { logged } = start(cluster)
+  await until(() => cluster.events.length > 0)
+  expect(cluster.events[0]).toMatchObject({ type: 'Warning', reason: 'Invalid', involvedObject: { kind: 'TCPRoute' } })
+  cluster.fault = (url) => (url.includes('tcproutes') ? 403 : undefined)
+  cluster.disconnect()
+  await until(() => logged.includes('watch_forbidden'))
 })
 
 test.each(['/ingresses', '/events', '/version'])(

@@ -80,7 +80,8 @@ export class Informer {
       await this.#follow()
     } catch (error) {
       // A right that is taken away must not withdraw names.
-      const isNeeded = withoutRight === undefined || (kind !== 'EndpointSlice' && this.objects.size > 0)
+      const isUsed = [...this.objects.values()].some((one) => one.listeners || one.publication?.state !== 'ignored')
+      const isNeeded = withoutRight === undefined || (kind !== 'EndpointSlice' && isUsed)
       if (isNeeded || !hasStatus(error, 403)) throw error
       if (!this.#expectsDenial) {
         // An API server that has just started forbids everything, until it has read the roles.

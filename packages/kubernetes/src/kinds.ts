@@ -1,8 +1,9 @@
 /** The API group of the Gateway API. */
 export const GATEWAY_GROUP = 'gateway.networking.k8s.io'
 
-/** The kinds that attach to listeners. */
-export type RouteKind = 'HTTPRoute' | 'GRPCRoute' | 'TLSRoute'
+/** The kinds that attach to listeners by host name. */
+export type HostRouteKind = 'HTTPRoute' | 'GRPCRoute' | 'TLSRoute'
+type RouteKind = HostRouteKind | 'TCPRoute' | 'UDPRoute'
 export type WatchedKind = 'Service' | 'Ingress' | 'EndpointSlice' | 'Gateway' | 'ListenerSet' | RouteKind
 
 interface Resource {
@@ -36,6 +37,8 @@ export const KINDS: Readonly<Record<WatchedKind, Resource>> = {
   HTTPRoute: ofGatewayApi('httproutes'),
   GRPCRoute: { ...ofGatewayApi('grpcroutes'), withoutRight: 'they are not published' },
   TLSRoute: { ...ofGatewayApi('tlsroutes', ['v1', 'v1alpha3', 'v1alpha2']), withoutRight: 'they are not published' },
+  TCPRoute: { ...ofGatewayApi('tcproutes', ['v1', 'v1alpha2']), withoutRight: 'they are not published' },
+  UDPRoute: { ...ofGatewayApi('udproutes', ['v1', 'v1alpha2']), withoutRight: 'they are not published' },
 }
 
 /** The paths of a kind's collection, one for each version. Without a namespace, they have the objects of all. */

@@ -40,11 +40,14 @@ export function readObject(kind: WatchedKind, manifest: Manifest, before?: Clust
   const { apiVersion = KINDS[kind].apiVersions[0]!, metadata } = manifest
   const { namespace, name, uid } = metadata
   // A finalizer keeps the object while its load balancer is taken down.
-  const parts = metadata.deletionTimestamp === undefined ? readParts(kind, manifest, before) : undefined
-  return parts && { apiVersion, kind, namespace, name, uid, ...parts }
+  if (metadata.deletionTimestamp !== undefined) return undefined
+  const publication = readPublication(kind, manifest, before?.publication)
+  const parts = readParts(kind, manifest, publication !== undefined)
+  if (parts === undefined && publication === undefined) return undefined
+  return { apiVersion, kind, namespace, name, uid, ...parts, ...(publication && { publication }) }
 }
 
-function readParts(kind: WatchedKind, manifest: Manifest, before?: ClusterObject): Partial<ClusterObject> | undefined {
+function readParts(kind: WatchedKind, manifest: Manifest, isAnnotated: boolean): Partial<ClusterObject> | undefined {
   const { metadata, spec = {}, status = {}, endpoints } = manifest
   const { namespace, name } = metadata
   if (kind === 'EndpointSlice') {
@@ -61,16 +64,14 @@ function readParts(kind: WatchedKind, manifest: Manifest, before?: ClusterObject
       listeners: spec.listeners?.filter((one) => !refused?.includes(one.name)) ?? [],
     }
   }
-  const publication = readPublication(kind, manifest, before?.publication)
   if (kind === 'Service') {
     const selectsPods = spec.type !== 'ExternalName' && spec.selector !== undefined
-    if (publication === undefined) return { selectsPods }
-    return { selectsPods, publication, balancer: balancerOf(manifest), backends: [{ namespace, service: name }] }
+    if (!isAnnotated) return { selectsPods }
+    return { selectsPods, balancer: balancerOf(manifest), backends: [{ namespace, service: name }] }
   }
-  if (publication === undefined) return undefined
-  if (kind === 'Ingress') return { publication, balancer: balancerOf(manifest), backends: backendsOfIngress(manifest) }
+  if (!isAnnotated) return undefined
+  if (kind === 'Ingress') return { balancer: balancerOf(manifest), backends: backendsOfIngress(manifest) }
   return {
-    publication,
     balancer: readGivenAddresses(manifest),
     backends: backendsOfRoute(manifest),
     parents: acceptingParents(manifest),

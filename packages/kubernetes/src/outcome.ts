@@ -18,7 +18,6 @@ export function outcomeOf(
   site: string,
 ): ObjectOutcome | undefined {
   const { state, weight } = object.publication
-  if (state === 'withdrawn') return { reason: 'Withdrawn', message: `no longer published at site ${site}` }
   if (isPending) return undefined
   const refusals = new Set<string>()
   const isTaken = (key: string, name: string): boolean => {
@@ -31,6 +30,7 @@ export function outcomeOf(
   const where = `at site ${site}${weight === 1 ? '' : ` with weight ${weight}`}`
   const parts: readonly (readonly [ObjectOutcome['reason'], string])[] = [
     ...problems.map((text) => ['Invalid', text] as const),
+    ...(state === 'withdrawn' ? [['Withdrawn', `no longer published at site ${site}`] as const] : []),
     ...[...refusals].map((text) => ['Refused', text] as const),
     ...(isPublished && unready.length > 0
       ? [['NotReady', `no ready pod for ${printFirst(unready, NAMED)}`] as const]
