@@ -21,8 +21,25 @@ testHowTo('anycast', async (lab, page) => {
   await page.through('check --live')
   await lab.untilShown('operator', `${ASK} +tcp`, /"ns1"/)
 
+  for (const [name, id] of Object.entries({ ns1: '192.0.2.53', ns2: '198.51.100.53' })) {
+    await lab.untilShown('internet', `birdc show protocols all ${name}`, new RegExp(`Neighbor ID: +${id}`))
+  }
+
+  // BIRD is reloaded. It counts the routes that it has withdrawn.
+  await ns1.run('for how in "" soft ""; do birdc configure $how; sleep 1; done')
+  const uplink = await ns1.run('birdc show protocols all uplink')
+  expect(uplink).toMatch(/Routes: +0 imported, 1 exported.*Export withdraws: +0 /s)
+
+  await ns1.run('systemctl restart bird')
+  await lab.untilShown('ns1', 'birdc show route export uplink || true', /203\.0\.113\.99/)
+  await untilAnsweredBy('ns1')
+
   await page.through('stop windrose-anycast')
   await untilAnsweredBy('ns2')
+  // Neither a restart nor a reload announces a server that is taken out.
+  await ns1.run('systemctl restart bird')
+  await lab.untilShown('ns1', 'birdc show protocols uplink || true', /Established/)
+  expect(await ns1.run('birdc configure; birdc show route')).not.toContain('203.0.113.99')
   await page.through('start windrose-anycast')
   await untilAnsweredBy('ns1')
 
