@@ -75,7 +75,7 @@ test.each([
   ['{ type: A, value: 192.0.2.1, octodns: { ignored: yes } }', 'left out: x.example.com A: octoDNS ignores it'],
   [
     '{ type: A, value: 192.0.2.1, octodns: { cloudflare: { proxied: true } } }',
-    'changed: x.example.com A: imported without octodns.cloudflare',
+    'changed: x.example.com A: was proxied by Cloudflare; clients now get the origin',
   ],
   ['{ type: A, ttl: 5m, value: 192.0.2.1 }', 'changed: x.example.com A: the TTL is not a number'],
   [naptr('!^\\+49!a!'), 'changed: x.example.com NAPTR: a single backslash'],
@@ -86,6 +86,16 @@ test.each([
   [aliases(alias('gone', 'MX')), 'left out: x.example.com MX: the alias leads to nothing in this zone'],
 ])('%s is listed', async (record, finding) => {
   expect((await octodns(`x: ${record}`)).findings).toContainEqual(expect.stringContaining(finding))
+})
+
+test.each([
+  ['type: CNAME, value: a.example.', 'proxied: yes', ['was proxied']],
+  ['type: AAAA, value: "100::"', 'proxied: true, auto-ttl: true', ['imported without', 'was proxied']],
+  ['type: A, value: 192.0.2.1', 'proxied: false, auto-ttl: true', ['imported without']],
+  ['type: TXT, value: a', 'proxied: true', []],
+])('a record with %s and %s for Cloudflare is listed as %j', async (record, options, causes) => {
+  const { findings } = await octodns(`x: { ${record}, octodns: { cloudflare: { ${options} } } }`)
+  expect(findings.flatMap((one) => /was proxied|imported without/.exec(one) ?? []).sort()).toEqual(causes)
 })
 
 test('a number is read in each notation of YAML 1.1, and no text makes the reader fail', () => {

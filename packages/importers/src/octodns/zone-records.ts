@@ -94,8 +94,19 @@ function joinComments(name: Origin, { above = [], ...own }: Origin): Origin {
   return { ...own, above: [name.above ?? [], name.beside ?? [], above].flat() }
 }
 
+/** octoDNS ignores `proxied` on other types. */
+const PROXIABLE_TYPES: ReadonlySet<string> = new Set(['A', 'AAAA', 'ALIAS', 'CNAME'])
+
 /** Reports the settings of a record that have an effect and are not imported. */
 function reportOptions(draft: Draft, record: OctodnsRecord): void {
+  const proxied = record.view.at('octodns', 'cloudflare', 'proxied')
+  if (proxied?.flagAt() === true && PROXIABLE_TYPES.has(record.type)) {
+    draft.change(
+      proxied.position,
+      `${title(record)}: was proxied by Cloudflare; clients now get the origin, without Cloudflare's cache, certificate and protection`,
+      'make sure that the origin is no placeholder, may be public and serves clients itself, or keep this name at Cloudflare',
+    )
+  }
   for (const [key, option] of record.view.at('octodns')?.entries ?? []) {
     if (['healthcheck', 'ignored', 'lenient'].includes(key) || !hasEffect(key, option)) continue
     const what = /^(in|ex)cluded$/.test(key) ? 'which keeps it from some providers' : 'a setting for another provider'
@@ -107,6 +118,8 @@ function reportOptions(draft: Draft, record: OctodnsRecord): void {
 /** A switch that is off has none. Checks take over the interval and threshold of Route 53; its latency graphs change no answer. */
 function hasEffect(path: string, option: SourceValue): boolean {
   if (/^route53\.healthcheck\.(request_interval|failure_threshold|measure_latency)$/.test(path)) return false
+  // This one has a finding of its own.
+  if (path === 'cloudflare.proxied' && option.flagAt() === true) return false
   // Included files can repeat each other many times, so the depth is limited.
   if (option.entries.length === 0 || path.split('.').length > 4)
     return option.flagAt() !== false && option.items.length > 0
