@@ -26,6 +26,7 @@ export function showAcl(input: InputOf<typeof STORE_ACL>): void {
   printNote(`# CONFIG SET keeps an agent from filling the memory, if maxmemory is at least ${STORE_MEMORY}.`)
   printNote('# Without "aclfile" in redis.conf ACL SAVE fails, and CONFIG REWRITE keeps the rules too.')
   printNote('# Without redis.conf a restart of Redis loses everything here.')
+  printNote('# A managed Redis may refuse these commands: give it the rules from "on" onward, and the password apart.')
   if (input.agent === undefined) printNote('# For an agent: windrose store acl --agent VANTAGE/NAME')
 }
 

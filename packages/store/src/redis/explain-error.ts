@@ -11,6 +11,9 @@ export function isConsequence(message: string): boolean {
   return /Stream isn't writeable|Connection is closed|None of startup nodes/i.test(message)
 }
 
+/** For a URL that names one node of a Cluster. */
+export const CLUSTER_ADVICE = 'this is a node of a Cluster: use redis+cluster://, or rediss+cluster:// with TLS'
+
 interface Hint {
   readonly of: RegExp
   /**
@@ -23,6 +26,7 @@ interface Hint {
 
 const HINTS: readonly Hint[] = [
   { of: /NOPERM/, hint: '"windrose store acl" prints the rules that a user needs' },
+  { of: /^MOVED /, hint: CLUSTER_ADVICE },
   { of: /OOM/, hint: 'raise maxmemory' },
   { of: /self-signed certificate|unable to (get|verify)/i, hint: 'set ca_file or --ca-file to the authority to trust' },
   { of: /does not match certificate/i, hint: 'set server_name or --server-name to the name in it' },

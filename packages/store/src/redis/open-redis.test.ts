@@ -9,6 +9,7 @@ import { RedisServer } from '../testing/redis-server.ts'
 import { TcpProxy } from '../testing/tcp-proxy.ts'
 import { until } from '../testing/until.ts'
 import { openRedis } from './open-redis.ts'
+import { visitRedis } from './visit-redis.ts'
 
 const AMS = 'server:ams/ns1'
 const stores: Store[] = []
@@ -176,7 +177,7 @@ test.each([
 })
 
 describe('a Redis that answers but refuses something is reported:', () => {
-  test('writes when memory is full, and a policy that evicts keys', async () => {
+  test('writes when memory is full, and a policy that is about to evict keys', async () => {
     const own = await RedisServer.start(['--maxmemory', '1000'])
     const store = await opened({ url: own.url })
     await expect(store.write([[AMS, Buffer.from('one')]])).rejects.toThrow()
@@ -188,12 +189,33 @@ describe('a Redis that answers but refuses something is reported:', () => {
     await client.config('SET', 'maxmemory', '100mb')
     await store.write([[AMS, Buffer.from('one')]])
     expect(store.link.reason).toBe('')
-    await client.config('SET', 'maxmemory-policy', 'allkeys-lru')
+    await client.config('SET', 'maxmemory-policy', 'volatile-lru')
+    await client.setrange('cache', 85 << 20, 'x')
+    const clock = { ...realMachine.clock, every: (_, run) => realMachine.clock.every(20, run) }
+    const other = openRedis({ ...realMachine, clock }, { url: own.url }, { namespace: 'test', name: 'ns2' })
+    stores.push(other)
+    other.listen(() => undefined)
+    await until(() => other.link.reason.startsWith('memory is over 80% full, and maxmemory-policy volatile-lru'))
+    await client.del('cache')
+    await until(() => other.link.up && other.link.reason === '')
     client.disconnect()
-    const other = await opened({ url: own.url })
-    await until(() => other.link.reason !== '')
-    expect(other.link.reason).toMatch(/allkeys-lru.*set noeviction/)
     await own.stop()
+  })
+
+  test('a node of a Cluster behind redis:// gets the right scheme, and a visit does not count as refused', async () => {
+    const fake = await FakeRedis.start(([name]) =>
+      /^(set|hgetall)$/i.test(name) ? '-MOVED 1 127.0.0.1:1\r\n' : undefined,
+    )
+    const store = await opened({ url: fake.url })
+    await expect(store.write([[AMS, Buffer.from('one')]])).rejects.toThrow()
+    expect(store.link.reason).toMatch(/^writing is refused: MOVED .*use redis\+cluster:\/\//)
+    const onFailure = jest.fn()
+    const job = (visit) => visit.call('hgetall', 'old')
+    const stop = visitRedis(realMachine, { url: fake.url }, { name: 'visit', job, onFailure })
+    await until(() => onFailure.mock.calls.some(([reason]) => reason.startsWith('MOVED')))
+    stop()
+    expect(onFailure).not.toHaveBeenCalledWith(expect.anything(), true)
+    await fake.stop()
   })
 
   test('writes to a replica', async () => {

@@ -2,7 +2,8 @@ import { type Cancel, type Machine, type StoreAccess, shareLookups, withoutPassw
 import type { Redis } from 'ioredis'
 import { CONNECTING, type ReadValue, type Store, type StoreEntry, type StoreLink } from '../store.ts'
 import type { RedisClient } from './create-client.ts'
-import { explainError } from './explain-error.ts'
+import { EvictionWatch } from './eviction-watch.ts'
+import { CLUSTER_ADVICE, explainError } from './explain-error.ts'
 import { primariesOf, RedisConnection } from './redis-connection.ts'
 import { userOf } from './redis-login.ts'
 
@@ -34,6 +35,7 @@ class RedisStore implements Store {
   /** The keys of writes that the ACL has denied. Redis does not report which key it was, so each stays until it is written. */
   readonly #denied = new Set<string>()
   #stopPings: Cancel | undefined
+  readonly #evictions = new EvictionWatch()
   readonly #cursors = new WeakMap<Redis, string>()
 
   constructor(machine: Machine, access: StoreAccess, options: RedisOptions) {
@@ -46,7 +48,10 @@ class RedisStore implements Store {
     this.#prefix = `windrose:{${options.namespace}}:`
     this.#channel = `windrose:{${options.namespace}}`
     this.#commands = new RedisConnection(machine, access, options.name, {
-      onReady: (client) => void this.#begin(client),
+      onReady: () => {
+        this.#setLink(true)
+        void this.#checkSettings()
+      },
       onLost: (reason) => this.#setLink(false, reason),
     })
   }
@@ -119,6 +124,7 @@ class RedisStore implements Store {
       this.#note('hints', count > HINTS_MAX ? 'flooded with pub/sub messages: changes may arrive 2 s late' : undefined)
       count = 0
       hints.client?.ping().catch((error: Error) => hints.leave(error.message))
+      void this.#checkSettings()
     })
   }
 
@@ -159,13 +165,15 @@ class RedisStore implements Store {
     return found
   }
 
-  async #begin(client: RedisClient): Promise<void> {
-    this.#setLink(true)
-    const memory = await client.info('memory').catch(() => '')
-    const [, policy = 'noeviction'] = /maxmemory_policy:(\S+)/.exec(memory) ?? []
-    const isEvicting = /^maxmemory:[1-9]/m.test(memory) && policy !== 'noeviction'
-    const problem = `maxmemory-policy ${policy} drops entries when memory is full: set noeviction`
-    this.#note('keeping', isEvicting ? problem : undefined)
+  async #checkSettings(): Promise<void> {
+    const { client } = this.#commands
+    if (client === undefined) return
+    // Hosted stores may rename or forbid INFO.
+    const infos = await Promise.all(primariesOf(client).map((node) => node.info().catch(() => '')))
+    this.#note('keeping', this.#evictions.problemOf(infos, this.#machine.clock.monotonicMs()))
+    // The node may have the keys by chance, but only until a failover or until their slot moves.
+    const isNode = !client.isCluster && /^cluster_enabled:1/m.test(infos[0]!)
+    this.#note('scheme', isNode ? CLUSTER_ADVICE : undefined)
   }
 
   #demandClient(): RedisClient {
@@ -195,7 +203,13 @@ class RedisStore implements Store {
     if (this.#link.up) this.#setLink(true)
   }
 
-  #setLink(up: boolean, reason: string = [...this.#problems.values()].join('; ')): void {
+  /** Leaves out advice that another problem already has. */
+  #printProblems(): string {
+    const all = [...this.#problems.values()]
+    return all.filter((one) => !all.some((other) => other.includes(`(${one})`))).join('; ')
+  }
+
+  #setLink(up: boolean, reason: string = this.#printProblems()): void {
     if (up === this.#link.up && reason === this.#link.reason) return
     this.#link = { up, since: up === this.#link.up ? this.#link.since : this.#machine.clock.wallMs(), reason }
   }

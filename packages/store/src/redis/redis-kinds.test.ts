@@ -95,7 +95,7 @@ test('Sentinels may ask for a password of their own, and a wrong one is named', 
   expect(JSON.stringify([stranger.link, stranger.label])).not.toMatch(/secret|watchword/)
 })
 
-test('all keys are in one slot of a Cluster', async () => {
+test('all keys are in one slot of a Cluster, and a URL of one node is reported even if that node has the slot', async () => {
   const args = [
     '--cluster-enabled',
     'yes',
@@ -114,6 +114,9 @@ test('all keys are in one slot of a Cluster', async () => {
   await passes({ url: `redis+cluster://127.0.0.1:${redis.port}` })
   const slots = await Promise.all((await client.keys('*')).map((key) => client.cluster('KEYSLOT', key)))
   expect(new Set(slots).size).toBe(1)
+  const direct = open({ url: `redis://127.0.0.1:${redis.port}` })
+  await until(() => direct.link.reason.includes('use redis+cluster://'))
+  expect(stores[0].link.reason).not.toContain('redis+cluster://')
   client.disconnect()
 })
 

@@ -25,7 +25,8 @@ export function visitRedis(machine: Machine, access: StoreAccess, { name, job, o
       void job(openVisit(client, connection)).then(
         () => connection.close(),
         ({ name: kind, message }: Error) => {
-          if (kind === 'ReplyError') onFailure(message, true)
+          // A node of a Cluster that points to another has refused nothing. If the URL is wrong, the store itself reports that.
+          if (kind === 'ReplyError' && !message.startsWith('MOVED ')) onFailure(message, true)
           connection.leave(message, RETRY_MS)
         },
       ),
