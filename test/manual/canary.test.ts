@@ -30,7 +30,6 @@ testHowTo('canary', async (lab, page) => {
     const tolerance = 6 * Math.sqrt((share * (1 - share)) / QUERIES)
     for (const resolver of [RESOLVER, UNBOUND]) {
       const found = await shareBehind(resolver, percent)
-      console.log('SHARE', resolver, percent, found)
       expect(Math.abs(found - share)).toBeLessThanOrEqual(tolerance)
     }
   }
