@@ -1,5 +1,6 @@
 import type { Problem } from '@windrose/dns'
 import type { BuildCache } from '@windrose/zone'
+import type { ZoneKey } from './dnssec/zone-key.ts'
 import type { FileReader } from './files/file-reader.ts'
 import type { Settings } from './schema/settings.ts'
 import type { DocumentPath } from './yaml/document-path.ts'
@@ -21,6 +22,8 @@ export interface Compilation {
   readonly isOffServer?: boolean
   /** Gets a hash of each secret file and key folder that is compiled, by absolute path. The reader does not have them. */
   readonly secrets?: Map<string, string>
+  /** Keys that are used in place of their folders. Gets those that are read. */
+  readonly zoneKeys?: Map<string, readonly ZoneKey[]>
 }
 
 /** Settings of the command line that replace those of the file. */

@@ -132,7 +132,13 @@ export function compileConfiguration(
   return { configuration, zones }
 }
 
-function summariseZone({ apex, records, steered }: ConfiguredZone): ZoneSummary {
+function summariseZone({ apex, records, steered, hasDnssec }: ConfiguredZone): ZoneSummary {
   const { length } = steered.filter((name) => !isChallenge(name))
-  return { apex: printName(apex), records, steered: length, ...(length < steered.length && { hasAcme: true }) }
+  return {
+    apex: printName(apex),
+    records,
+    steered: length,
+    ...(hasDnssec && { hasDnssec }),
+    ...(length < steered.length && { hasAcme: true }),
+  }
 }

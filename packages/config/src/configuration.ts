@@ -248,6 +248,8 @@ export interface ZoneSummary {
   readonly records: number
   /** Number of steered names. */
   readonly steered: number
+  /** Whether it is to be signed. */
+  readonly hasDnssec?: true
   /** Whether it has names under `acme`. */
   readonly hasAcme?: true
   readonly leftOut?: readonly LeftOutHost[]

@@ -46,7 +46,7 @@ export { fetchByProxy, type Proxies, proxiesOf } from './process/fetch-by-proxy.
 export { type ReceiverValue, readAuthorities, readReceiverUrl, readRoutingKey } from './process/receiver-values.ts'
 export { ROOT_SERVERS } from './process/root-servers.ts'
 export { defaultStateDir } from './process/state-dir.ts'
-export { readConfiguration } from './read-configuration.ts'
+export { type KnownKeys, readConfiguration } from './read-configuration.ts'
 export { mainFileBeside } from './revision/join-revision.ts'
 export { type LaidOutRevision, layOutRevision } from './revision/lay-out-revision.ts'
 export { outlineFile } from './revision/outline-file.ts'
@@ -77,6 +77,7 @@ export {
   type SocketAddress,
 } from './values/socket-address.ts'
 export { splitLogin } from './values/url-login.ts'
+export { findOrderingWeights } from './warnings/weights.ts'
 export type { DocumentPath } from './yaml/document-path.ts'
 export { declareYaml12, readDocument } from './yaml/read-document.ts'
 export { entriesInOrder, positionOf, type SourceDocument, scalarSource, tagAt } from './yaml/source-document.ts'

@@ -9,9 +9,10 @@ import { listProblems, readWritten, ZONE_FILE } from './testing/written-configur
 const EXAMPLE = join(__dirname, 'testing/example/windrose.yaml')
 
 describe('the example', () => {
-  test('the example is valid, with a warning about the site without IPv6', async () => {
+  test('the example is valid, with warnings about its weights and the site without IPv6', async () => {
     const { problems } = await readConfiguration(EXAMPLE)
     expect(problems.map(({ severity, message }) => `${severity}: ${message}`)).toEqual([
+      expect.stringMatching(/^warning: .*the weights at sin only order an answer/),
       expect.stringMatching(/^warning: .*no IPv6 address at sin, only at fra, iad: clients of sin use IPv4$/),
     ])
   })

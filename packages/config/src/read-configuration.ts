@@ -8,6 +8,7 @@ import type { ConfigurationOptions } from './compilation.ts'
 import { compileConfiguration } from './compile-configuration.ts'
 import type { Configuration } from './configuration.ts'
 import type { ConfiguredZone } from './dnssec/sign-zone.ts'
+import type { ZoneKey } from './dnssec/zone-key.ts'
 import {
   createFileReader,
   type FileContents,
@@ -38,10 +39,14 @@ export interface ReadConfiguration {
   readonly zones: readonly ConfiguredZone[]
   /** For the next reading. */
   readonly knownFiles: KnownFiles
+  readonly zoneKeys?: KnownKeys
   /** The content of the files when they were read. */
   readonly contents: FileContents
   readonly problems: readonly Problem[]
 }
+
+/** The DNSSEC keys of each zone, by their folder and the zone's name. */
+export type KnownKeys = ReadonlyMap<string, readonly ZoneKey[]>
 
 interface ReadOptions extends ConfigurationOptions {
   readonly contents?: FileContents | undefined
@@ -54,6 +59,8 @@ interface ReadOptions extends ConfigurationOptions {
   readonly allowsFleetFile?: boolean | undefined
   readonly knownFiles?: KnownFiles | undefined
   readonly cache?: BuildCache
+  /** These folders of keys are not read again. */
+  readonly zoneKeys?: KnownKeys | undefined
 }
 
 /**
@@ -81,9 +88,10 @@ export async function readConfiguration(file: string, options: ReadOptions = {})
 
   const settings = read && withMachineSettings(read.settings, options.env ?? process.env, problems)
   const isOffServer = options.allowsFleetFile === true && own !== undefined && isFleetFile(own)
-  const secrets = new Map<string, string>()
+  const [secrets, zoneKeys] = [new Map<string, string>(), new Map(options.zoneKeys)]
   const compiled =
-    settings && compileConfiguration({ ...read, settings, reader, cache, problems, isOffServer, secrets }, options)
+    settings &&
+    compileConfiguration({ ...read, settings, reader, cache, problems, isOffServer, secrets, zoneKeys }, options)
   const shown = [
     ...(admitted?.problems ?? []),
     ...(revision ? showProblems(ownProblems, ownReader, file) : []),
@@ -92,7 +100,7 @@ export async function readConfiguration(file: string, options: ReadOptions = {})
   const isOnDisk = (path: string): boolean => !reader.isMounted(path)
   const contents = new Map([...ownReader.contents(), ...[...reader.contents()].filter(([path]) => isOnDisk(path))])
   if (revision) contents.set(revisionEntry(file), shared(Buffer.from(JSON.stringify(admitted?.bare ?? revision))))
-  const found = { knownFiles: reader.knownFiles(), contents, problems: shown }
+  const found = { knownFiles: reader.knownFiles(), zoneKeys, contents, problems: shown }
   if (compiled === undefined || shown.some(({ severity }) => severity === 'error')) return { zones: [], ...found }
   const files = [...new Set([...ownReader.files(), ...reader.files().filter(isOnDisk)])]
   const hashes = {

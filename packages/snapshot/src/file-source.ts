@@ -26,6 +26,8 @@ export interface Inputs {
   readonly signal?: AbortSignal | undefined
   /** Set where a broken guarantee is a problem in the status and no refusal: for new data, and for a start. */
   readonly skipsGuarantees?: boolean
+  /** Folders of DNSSEC keys are not read again. */
+  readonly keepsKeys?: boolean
 }
 
 /** A configuration that has compiled and passed its test queries. */
@@ -84,7 +86,7 @@ export class FileSource extends Value<Compiled> {
   /** Compiles the files as they were last loaded, with the hosts that sources list now. */
   prepareHosts(): Promise<Prepared | CompileRefusal> {
     return this.#prepareWith(
-      { file: this.#options.file, contents: this.current.contents, skipsGuarantees: true },
+      { file: this.#options.file, contents: this.current.contents, skipsGuarantees: true, keepsKeys: true },
       this.#listed(),
     )
   }
@@ -110,7 +112,10 @@ export class FileSource extends Value<Compiled> {
     const { compiler, file } = this.#options
     const { contents, geography, configuration } = this.current
     return compiler.zones(
-      this.#request({ file, contents: new Map([...contents, ...changed]), skipsGuarantees: true }, configuration.hosts),
+      this.#request(
+        { file, contents: new Map([...contents, ...changed]), skipsGuarantees: true, keepsKeys: true },
+        configuration.hosts,
+      ),
       geography,
     )
   }
@@ -130,7 +135,7 @@ export class FileSource extends Value<Compiled> {
   }
 
   #request(
-    { file, contents, revision, isSent, skipsGuarantees }: Inputs,
+    { file, contents, revision, isSent, skipsGuarantees, keepsKeys }: Inputs,
     hosts: readonly string[],
   ): ConfigurationFiles {
     const { kept, geography } = this.current
@@ -140,6 +145,7 @@ export class FileSource extends Value<Compiled> {
       contents,
       revision,
       isSent,
+      keepsKeys,
       hosts,
       holdsGuarantees: skipsGuarantees !== true,
       runTime: this.#runTime(),

@@ -378,7 +378,8 @@ export const STATUS_ROUTES = {
   'POST /api/v1/reload': {
     summary: 'Reload the configuration',
     role: 'administer',
-    input: z.strictObject({ allowBrokenChain }),
+    // Earlier releases took any body.
+    input: z.object({ allowBrokenChain }),
     output: ReloadBody,
     errors: [422],
   },

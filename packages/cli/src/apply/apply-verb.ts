@@ -56,7 +56,7 @@ export async function apply(input: InputOf<typeof APPLY>): Promise<ExitCode> {
   const server = compared === undefined || input.force ? undefined : findServerOf(file, compared)
   if (server !== undefined) refuseUndoing({ ...server, fleetFile, pulled }, fleet)
   else if (base !== undefined && plan.changed && !input.force) refuseStalePull(fleetFile, base, fleet)
-  const admitted = admitPlan(plan, input)
+  const admitted = admitPlan(plan, fleet, input)
   if (plan.failingChecks > 0 && !input.allowFailingChecks) {
     const failed = `${printCount(plan.failingChecks, 'probe')} of new or changed checks failed`
     throw new CommandFailure(`not applied: ${failed}; correct them, or add --allow-failing-checks`)

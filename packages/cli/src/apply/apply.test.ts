@@ -199,10 +199,13 @@ test.each([apply, rollback])('%p breaks a chain of trust only with the option', 
   jest.mocked(askPlan).mockResolvedValue(breaking)
   useServer().plan.mockResolvedValue(breaking)
   await expect(verb({ file, yes: true })).rejects.toThrow('--allow-broken-chain')
-  const { plan, send } = useServer()
+  const { plan, send } = useServer({ guardsChains: true })
   plan.mockResolvedValue(breaking)
   expect(await verb({ file, yes: true, allowBrokenChain: true })).toBe(0)
   expect(send.mock.calls[0][1].allowBrokenChain).toBe(true)
+  const earlier = useServer()
+  expect(await verb({ file, yes: true, allowBrokenChain: true })).toBe(0)
+  expect(earlier.send.mock.calls[0][1]).not.toHaveProperty('allowBrokenChain')
 })
 
 test.each([

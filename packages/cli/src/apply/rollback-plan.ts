@@ -19,5 +19,5 @@ export async function askRollbackPlan(client: ControlClient, to: string | undefi
   }
 }
 
-/** Whoever rolls back is in a hurry. This is enough for the probes of a plan and for its question to a parent zone. */
+/** Whoever rolls back is in a hurry. A plan whose probes, sources and parent zones all time out takes longer, and is given up. */
 const PLAN_MS = 25_000

@@ -11,7 +11,8 @@ import { admitPlan, checkFleet, confirm, isRunning, runRollout } from './run-rol
 /** `windrose rollback`. Returns the exit code. */
 export async function rollback(input: InputOf<typeof ROLLBACK>): Promise<ExitCode> {
   const client = clientOf(input)
-  const { head, lost, rollouts } = await checkFleet(client, { mayRun: true })
+  const fleet = await checkFleet(client, { mayRun: true })
+  const { head, lost, rollouts } = fleet
   const running = rollouts.find(isRunning)
   const current = running ?? rollouts.find(({ id }) => id === head)
   if (current === undefined) throw new CommandFailure('nothing to roll back: no revision has been applied')
@@ -39,7 +40,7 @@ export async function rollback(input: InputOf<typeof ROLLBACK>): Promise<ExitCod
   else if (!isJoined && to === undefined && current.plan !== '') {
     show(['it undoes what was planned as:', ...planLines(current).map((line) => `    ${line}`)].join('\n'))
   }
-  const admitted = admitPlan(plan, input)
+  const admitted = admitPlan(plan, fleet, input)
   await confirm('Roll back all servers?', input)
   const isEnded = running !== undefined && !isJoined
   const request = { to, parent: head, ...admitted, ...(!isEarlierRelease && { running: running?.id ?? null }) }

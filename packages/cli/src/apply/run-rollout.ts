@@ -44,6 +44,7 @@ export async function checkFleet(client: ControlClient, { mayRun = false } = {})
 /** What a request carries of the plan and of `--allow-broken-chain`. Throws a CommandFailure if that option is missing. */
 export function admitPlan(
   plan: PlanBody | undefined,
+  { guardsChains }: Pick<RolloutsBody, 'guardsChains'>,
   { allowBrokenChain }: Pick<InputOf<typeof ROLLBACK>, 'allowBrokenChain'>,
 ): { readonly plan?: string; readonly allowBrokenChain?: true } {
   const broken = plan?.chains?.flatMap(({ zone, outcome }) => (outcome === 'breaks' ? zone : [])) ?? []
@@ -52,10 +53,9 @@ export function admitPlan(
     throw new CommandFailure(`nothing has changed: the chain of trust of ${printList(broken)} would break; ${remedy}`)
   }
   // A server of an earlier release refuses a field that it does not know.
-  const isKnown = plan === undefined || plan.chains !== undefined
   return {
     ...(plan && { plan: planSummary(plan).join('\n').slice(0, PLAN_MAX) }),
-    ...(allowBrokenChain && isKnown && { allowBrokenChain }),
+    ...(allowBrokenChain && guardsChains && { allowBrokenChain }),
   }
 }
 

@@ -1,5 +1,4 @@
 import { mkdirSync, readFileSync, statSync, writeFileSync } from 'node:fs'
-import { hostname } from 'node:os'
 import { join } from 'node:path'
 import type { RolloutBody } from '@windrose/api'
 
@@ -37,8 +36,8 @@ export function writeBase(dir: string, { server, rollout }: FolderBase): void {
   writeFileSync(join(dir, BASE), `${JSON.stringify({ identity: identityOf(dir), server, rollout: kept })}\n`)
 }
 
-/** A move keeps it, and a copy has another one. The number of an inode alone is soon used again. */
+/** A move keeps it, and a copy has another one. The number of an inode alone is soon used again, and host names change. */
 function identityOf(dir: string): string {
   const { ino, birthtimeNs } = statSync(join(dir, IGNORE), { bigint: true })
-  return `${hostname()} ${ino} ${birthtimeNs}`
+  return `${ino} ${birthtimeNs}`
 }

@@ -4,7 +4,8 @@ import { printAlignedPercent, printCount, printList } from '@windrose/text'
 /** The plan in one sentence, the worst first. Many people read nothing else. */
 export function planHeadline(body: PlanBody): string {
   if (!body.changed) return body.comparedAll === false ? 'No changes in what was compared.' : 'No changes.'
-  return `Plan: ${[...harms(body), ...doubts(body), ...shiftsText(body), movesText(body)].join('; ')}.`
+  const moves = [movesText(body), ...shiftsText(body)]
+  return `Plan: ${[...harms(body), ...doubts(body), ...(body.moves.length > 0 ? moves : moves.reverse())].join('; ')}.`
 }
 
 /** What users notice at once. Each part names the first of its subjects. */

@@ -50,7 +50,12 @@ async function makePlan(client: ControlClient, input: InputOf<typeof PLAN>): Pro
   // A pull request gets its comment even if there is no plan.
   const report = (error: Error): never => {
     if (input.markdown === true) print(refusalMarkdown(reasonsOf(error)))
-    throw error
+    if (!(error instanceof ConfigurationRefused)) throw error
+    // Plans run in pipelines, whose logs many people read, and a line of the file may have a secret.
+    throw new ConfigurationRefused(
+      error.problems.map(({ sourceLine: _, ...problem }) => problem),
+      error.message,
+    )
   }
   if (current !== undefined) return fromConfiguration(() => planFromFile(current, file).catch(report))
   return askPlan(client, file, true).catch((error: Error) => {

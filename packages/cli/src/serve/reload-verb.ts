@@ -8,9 +8,8 @@ import type { RELOAD } from '../verbs/start.ts'
 /** `windrose reload`: reloads like SIGHUP, and prints the result. */
 export async function reload(input: InputOf<typeof RELOAD>, client = clientOf(input)): Promise<void> {
   progress('waiting for the server to load the configuration')
-  // A server of an earlier release takes no fields.
-  const allowed = input.allowBrokenChain ? { allowBrokenChain: true } : {}
-  const outcome = await client.call('POST /api/v1/reload', allowed, { timeoutMs: COMPILATIONS_MS })
+  const { allowBrokenChain } = input
+  const outcome = await client.call('POST /api/v1/reload', { allowBrokenChain }, { timeoutMs: COMPILATIONS_MS })
   if (input.json) {
     printJson(outcome)
     return

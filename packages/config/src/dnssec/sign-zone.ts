@@ -13,25 +13,39 @@ import { DNSKEY_TTL, signingOf, type ZoneSigning } from './zone-signing.ts'
 
 /** A zone with its signing keys and its secondaries. */
 export interface ConfiguredZone extends Zone {
+  /** It is to be signed. Away from the servers, its keys may be missing. */
+  readonly hasDnssec?: true
   readonly signing?: ZoneSigning
   readonly secondaries?: Secondaries
 }
 
-/** Signs the zone with its active keys; reports a problem and returns undefined if they cannot sign it. */
+/**
+ * Signs the zone with its active keys; reports a problem and returns undefined if they cannot sign it. `unchecked` where only the
+ * servers have the keys: the zone is then compiled unsigned.
+ */
 export function signZone(
   compilation: Compilation,
   path: DocumentPath,
   apex: Name,
   folder: string,
-): ZoneSigning | undefined {
+): ZoneSigning | 'unchecked' | undefined {
+  if (compilation.reader.sandbox !== undefined) return 'unchecked'
   const directory = relativeFile(sourceOf(compilation.document, path).file, folder)
-  const keys = readKeyFolder(directory, apex)
+  const zone = printName(apex)
+  // Zones may share a folder.
+  const pattern = resolve(directory, `K${zone}*`)
+  const known = compilation.zoneKeys?.get(pattern)
+  const keys = known ?? readKeyFolder(directory, apex)
   if ('problem' in keys) {
-    if (keys.isMissing && compilation.isOffServer) reportUnchecked(compilation, path, keys.problem)
+    const isUnchecked = keys.isMissing && compilation.isOffServer
+    if (isUnchecked) reportUnchecked(compilation, path, keys.problem)
     else reportError(compilation, path, keys.problem, keys.hint)
-    return undefined
+    return isUnchecked ? 'unchecked' : undefined
   }
-  const [fleetKey] = readdirSync(directory).filter((name) => /^(server|agent)-.*\.pem$/.test(name))
+  compilation.zoneKeys?.set(pattern, keys)
+  const [fleetKey] = (known === undefined ? readdirSync(directory) : []).filter((name) =>
+    /^(server|agent)-.*\.pem$/.test(name),
+  )
   if (fleetKey !== undefined) {
     const message = `${folder} goes to every server, and has the private fleet key ${fleetKey}`
     const hint = 'keep fleet keys in another folder, each on its own machine; replace those that were copied'
@@ -40,9 +54,7 @@ export function signZone(
   // The public halves count for the revision, so that servers with different keys notice each other: resolvers that ask both
   // would get answers that do not validate.
   for (const { name } of keys) compilation.reader.read(join(directory, `${name}.key`))
-  const zone = printName(apex)
-  // Zones may share a folder.
-  compilation.secrets?.set(resolve(directory, `K${zone}*`), buildKey(keys.map(({ name, times }) => [name, times])))
+  compilation.secrets?.set(pattern, buildKey(keys.map(({ name, times }) => [name, times])))
   const generate = `windrose keys dnssec generate ${zone} --dir ${folder}`
   const signing = signingOf(apex, keys, Date.now() / 1000)
   if (signing !== undefined) return signing

@@ -1,24 +1,30 @@
-import { type Endpoint, type Family, losesWeights, type Service } from '@windrose/steering'
+import { allSteps, type Endpoint, type Family, losesWeights, type Service } from '@windrose/steering'
 import { type Compilation, reportAtKey } from '../compilation.ts'
 import { type PossibleTier, possibleTiers } from '../services/possible-tiers.ts'
 
 /** Warns of weights that decide only which address is first in an answer: resolvers shuffle it, and the weights are lost. */
 export function warnOfOrderingWeights(compilation: Compilation, services: readonly Service[]): void {
   for (const service of services) {
-    const weights = new Set(service.pools.flatMap(({ endpoints }) => endpoints.map(({ weight }) => weight)))
-    if (weights.size < 2) continue
-    const ordered = possibleTiers(service)
-      .flatMap((tier) => (['ipv4', 'ipv6'] as const).map((family) => findOrdered(service, tier, family)))
-      .find((found) => found !== undefined)
-    if (ordered === undefined) continue
-    const { tier, size, heaviest } = ordered
-    const sites = tier.pools.map(({ siteName }) => siteName).join(', ')
-    const message =
-      `the weights at ${sites} only order an answer of ${size} addresses, which resolvers shuffle: ` +
-      `${heaviest.label} gets no more clients than the others in it`
-    const hint = `to split clients by weight, ${adviceFor(compilation, service, tier)}`
-    reportAtKey(compilation, { severity: 'warning', path: ['services', service.name, 'policy'], message, hint })
+    const found = findOrderingWeights(service)
+    if (found !== undefined)
+      reportAtKey(compilation, { severity: 'warning', path: ['services', service.name, 'policy'], ...found })
   }
+}
+
+/** That warning for one service, which may have endpoints of sources. */
+export function findOrderingWeights(service: Service): { readonly message: string; readonly hint: string } | undefined {
+  const weights = new Set(service.pools.flatMap(({ endpoints }) => endpoints.map(({ weight }) => weight)))
+  if (weights.size < 2) return undefined
+  const ordered = possibleTiers(service)
+    .flatMap((tier) => (['ipv4', 'ipv6'] as const).map((family) => findOrdered(service, tier, family)))
+    .find((found) => found !== undefined)
+  if (ordered === undefined) return undefined
+  const { tier, size, heaviest } = ordered
+  const sites = tier.pools.map(({ siteName }) => siteName).join(', ')
+  const message =
+    `the weights at ${sites} only order an answer of ${size} addresses, which resolvers shuffle: ` +
+    `${heaviest.label} gets no more clients than the others in it`
+  return { message, hint: `to split clients by weight, ${adviceFor(service, tier)}` }
 }
 
 interface Ordered {
@@ -48,9 +54,10 @@ function findOrdered({ answers }: Service, tier: PossibleTier, family: Family): 
   return { tier, size, heaviest }
 }
 
-function adviceFor({ settings }: Compilation, { name, minAnswers, answers }: Service, { draw }: PossibleTier): string {
+function adviceFor({ minAnswers, answers, steps }: Service, { draw }: PossibleTier): string {
   if (draw === 'all') return 'write weighted in place of all'
   if (minAnswers > 1) return 'remove min_answers, and write answers: 1'
-  const isDefault = settings.services[name]?.answers === undefined && answers === Number.POSITIVE_INFINITY
-  return isDefault ? 'end the policy with weighted, as in [nearest, weighted]' : 'write answers: 1'
+  const hasDraw = allSteps(steps).some(({ kind }) => kind === draw)
+  if (hasDraw || Number.isFinite(answers)) return 'write answers: 1'
+  return 'end the policy with weighted, as in [nearest, weighted], and leave "answers" out'
 }

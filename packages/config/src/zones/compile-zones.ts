@@ -92,10 +92,9 @@ function compileZone(
 ): ConfiguredZone | undefined {
   const { path, apex, settings, children, transfer } = source
   const { document, reader } = compilation
-  // A sandbox has no keys, and its answers are compared unsigned.
-  const keys = reader.sandbox === undefined ? settings.dnssec?.keys : undefined
-  const isSigned = keys !== undefined
-  const signing = isSigned ? signZone(compilation, [...path, 'dnssec', 'keys'], apex, keys) : undefined
+  const keys = settings.dnssec?.keys
+  const found = keys === undefined ? 'unchecked' : signZone(compilation, [...path, 'dnssec', 'keys'], apex, keys)
+  const [isSigned, signing] = found === 'unchecked' ? [false, undefined] : [true, found]
   const secondaries = compileSecondaries(compilation, path, settings)
   const steered = [
     ...compileSteeredNames(compilation, source, steering.byName),
@@ -132,7 +131,12 @@ function compileZone(
   // One by one: a large zone can have more of them than a call can take arguments.
   for (const problem of problems) compilation.problems.push(problem)
   if (zone === undefined || (isSigned && signing === undefined)) return undefined
-  return { ...zone, ...(signing && { signing }), ...(secondaries && { secondaries }) }
+  return {
+    ...zone,
+    ...(keys !== undefined && { hasDnssec: true }),
+    ...(signing && { signing }),
+    ...(secondaries && { secondaries }),
+  }
 }
 
 /** Reads the master file, or the copy of a transferred zone. */

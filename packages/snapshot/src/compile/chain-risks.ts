@@ -38,14 +38,16 @@ type Signed = Pick<Compiled, 'configuration' | 'zones' | 'keys'>
 
 /** Finds the signed zones that lose a key or a DS record. It asks nobody, so most changes cost no query to a parent. */
 export function findChainRisks(before: Signed, after: Signed): readonly ChainRisk[] {
-  if (before.keys === undefined) return []
   const positions = new Map(after.configuration.zones.map(({ apex }, i) => [apex.toLowerCase(), i]))
-  return before.configuration.zones.flatMap(({ apex: zone }, i): ChainRisk[] => {
-    if (before.keys?.signers[i] === undefined) return []
+  return before.configuration.zones.flatMap(({ apex: zone, hasDnssec }, i): ChainRisk[] => {
+    if (!hasDnssec) return []
     const [apex, position] = [readName(zone) as Name, positions.get(zone.toLowerCase())]
     const [was, is] = [endsOf(before, apex, i), endsOf(after, apex, position ?? -1)]
     const found = (change: ChainRisk['change']): ChainRisk[] => [{ zone, change, before: was, after: is }]
-    if (is.keys.length === 0) return found(position === undefined ? 'removed' : 'unsigned')
+    if (position === undefined) return found('removed')
+    if (!after.configuration.zones[position]!.hasDnssec) return found('unsigned')
+    // A candidate that was compiled without its keys tells nothing of them.
+    if (after.keys?.signers[position] === undefined) return []
     const isKept = (key: EntryKey): boolean =>
       is.keys.some(({ dnskey, until }) => isSame(dnskey, key.dnskey) && until >= key.until)
     if (!was.keys.every(isKept)) return found('keys')

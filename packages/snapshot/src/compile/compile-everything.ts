@@ -51,9 +51,16 @@ export async function compileEverything(
     configuration,
     zones: loaded,
     knownFiles,
+    zoneKeys,
     contents,
     problems,
-  } = await readConfiguration(file, { ...options, allowsFleetFile, revision: known.revision, isSent: known.isSent })
+  } = await readConfiguration(file, {
+    ...options,
+    zoneKeys: known.keepsKeys ? before?.zoneKeys : undefined,
+    allowsFleetFile,
+    revision: known.revision,
+    isSent: known.isSent,
+  })
   if (configuration === undefined || problems.some((problem) => problem.severity === 'error')) {
     return { refusal: countErrors(problems), problems: firstProblems(problems, file) }
   }
@@ -76,7 +83,7 @@ export async function compileEverything(
     copies,
     geography,
     contents,
-    kept: { files: knownFiles, builds: cache.kept },
+    kept: { files: knownFiles, builds: cache.kept, zoneKeys },
     warnings: firstProblems([...problems, ...doubts, ...warnOfLostNames(served, configuration.services)], file),
   }
   if (known.isBaseline === true) return compiled

@@ -1,4 +1,12 @@
-import type { Configuration, FileContents, KnownFiles, RevisionFiles, Sandbox, ZoneSummary } from '@windrose/config'
+import type {
+  Configuration,
+  FileContents,
+  KnownFiles,
+  KnownKeys,
+  RevisionFiles,
+  Sandbox,
+  ZoneSummary,
+} from '@windrose/config'
 import type { Problem } from '@windrose/dns'
 import type { Signing } from '@windrose/nameserver'
 import type { ClientMap } from '@windrose/steering'
@@ -46,6 +54,7 @@ export interface CompiledZones
 export interface Kept {
   readonly files: KnownFiles
   readonly builds: KeptBuilds
+  readonly zoneKeys?: KnownKeys | undefined
 }
 
 /** The client maps, and the databases they were compiled from. */
@@ -105,6 +114,8 @@ export interface ConfigurationFiles {
   readonly runTime?: RunTimeRecords
   /** For these copies too. Default: those in the state directory. */
   readonly serials?: ZoneSerials | undefined
+  /** The DNSSEC keys of the last compilation are used. Only people decide when new ones count, because they can break a zone. */
+  readonly keepsKeys?: boolean | undefined
   /** From the last compilation. */
   readonly before?: Kept & { readonly geography?: Geography }
 }

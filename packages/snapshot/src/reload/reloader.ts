@@ -84,6 +84,7 @@ export class Reloader {
       const prepared = await files.prepare({
         ...this.#inputs(this.#keptFor(trigger)),
         skipsGuarantees: trigger === 'learnt',
+        keepsKeys: trigger === 'learnt',
       })
       const checked =
         'refusal' in prepared
@@ -150,7 +151,7 @@ export class Reloader {
   ): Promise<Prepared | CompileRefusal> {
     const { files } = this.#context
     const prepareWith = (kept: FileContents = new Map()): Promise<Prepared | CompileRefusal> =>
-      files.prepare({ ...this.#inputs(kept, revision), ...options, skipsGuarantees: isWayBack })
+      files.prepare({ ...this.#inputs(kept, revision), ...options, skipsGuarantees: isWayBack, keepsKeys: isWayBack })
     if (!isWayBack || revision === undefined) return prepareWith()
     const first = await prepareWith(files.current.contents)
     for (const kept of 'refusal' in first ? [undefined, ...(this.#earlier ? [this.#earlier] : [])] : []) {

@@ -2,9 +2,7 @@ import { readFileSync } from 'node:fs'
 import { type Configuration, compareSettings } from '@windrose/config'
 import { isDefaultDatabase } from '@windrose/geo'
 import type { ConfigurationFiles, DatabaseSummary } from '@windrose/snapshot'
-import { isSignedZone } from '@windrose/zone'
 import type { ComparedStates } from '../compare-states.ts'
-import { byApex } from './plan-records.ts'
 
 export interface PlannedSettings {
   readonly settings: readonly string[]
@@ -21,7 +19,7 @@ export function planSettings(
   const [was, is] = [states.before.configuration, states.after.configuration]
   const isSent = candidate.sandbox !== undefined
   const withMachine = comparesMachine(was, is, candidate, isTrusted)
-  const ofFiles = isSent ? [] : [...compareSigning(states), ...compareDatabases(states)]
+  const ofFiles = [...compareSigning(states), ...(isSent ? [] : compareDatabases(states))]
   return {
     settings: [...ofFiles, ...compareSettings(was.settings, is.settings, withMachine)],
     uncompared: [
@@ -50,11 +48,11 @@ const FLEET_FILE = 'the candidate has only fleet settings: machine settings were
 const HIDDEN = 'machine settings were not compared: that needs the role administer'
 
 function compareSigning({ before, after }: ComparedStates): readonly string[] {
-  const were = byApex(before.snapshot.zones)
-  return [...byApex(after.snapshot.zones)].flatMap(([apex, image]) => {
-    const was = were.get(apex)
-    if (was === undefined || isSignedZone(was) === isSignedZone(image)) return []
-    return [`zone ${apex}: ${isSignedZone(image) ? 'now signed' : 'no longer signed'}`]
+  const were = new Map(before.configuration.zones.map(({ apex, hasDnssec }) => [apex.toLowerCase(), hasDnssec]))
+  return after.configuration.zones.flatMap(({ apex: written, hasDnssec }) => {
+    const apex = written.toLowerCase()
+    if (!were.has(apex) || were.get(apex) === hasDnssec) return []
+    return [`zone ${apex}: ${hasDnssec ? 'now signed' : 'no longer signed'}`]
   })
 }
 

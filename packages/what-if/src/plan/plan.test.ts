@@ -190,6 +190,13 @@ test.each([
   expect((await planOf(is, {}, undefined, was)).shifts).toEqual([])
 })
 
+test('a plan of files without their keys keeps the zone, and finds that it is no longer signed', async () => {
+  const signed = write('old.yaml', BASE.replace('records: zone', 'records: zone, dnssec: { keys: nowhere }'))
+  expect(await planFromFile(signed, signed)).toMatchObject({ changed: false, chains: [] })
+  const { chains, namesGone } = await planFromFile(signed, write('new.yaml', BASE))
+  expect([chains, namesGone]).toMatchObject([[{ change: 'unsigned', outcome: 'unknown' }], []])
+})
+
 test('a plan of files has the warning of weights, but no line of the file', async () => {
   const { warnings } = await planFromFile(write('old.yaml', BASE), write('new.yaml', canary(5, 'nearest')))
   expect(JSON.stringify(warnings)).toContain('only order an answer')

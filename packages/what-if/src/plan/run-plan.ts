@@ -100,8 +100,7 @@ export async function runPlan(
       knowsMoves: doubts.length === 0,
       failingChecks: checks.flatMap(({ failures }) => failures).filter(({ isDownNow }) => !isDownNow).length,
       warnings: states.warnings,
-      // A candidate that was sent as text is compiled without keys.
-      chainRisks: candidate.sandbox === undefined ? findChainRisks(present.compiled, states.compiled) : [],
+      chainRisks: findChainRisks(present.compiled, states.compiled),
       notes: [...doubts, ...uncompared],
       seconds: clock.seconds() - startedAt,
     }

@@ -50,6 +50,10 @@ export const RolloutsBody = () =>
       .array(z.string())
       .exactOptional()
       .describe('rollouts that were applied and have lost after a split, until the next one is done'),
+    guardsChains: z
+      .boolean()
+      .optional()
+      .describe('this server takes "allowBrokenChain"; earlier releases leave it out'),
     settled: z.boolean().describe('no rollout runs, and every living server that takes part serves the head'),
     servers: z.array(
       z.object({

@@ -13,7 +13,7 @@ test('a wrong delegation stays a problem while the parent cannot be asked, until
   let rcode: number = Rcode.NXDOMAIN
   const ask = async ({ address, qname, qtype }) => {
     const response = { ...queryMessage({ qname, qtype, id: 1 }), qr: true }
-    if (address === '192.0.2.1') return { ...response, rcode }
+    if (address === '192.0.2.1') return { ...response, rcode, aa: true }
     return {
       ...response,
       answers: records.filter((one) => printName(one.owner) === printName(qname) && one.rtype === qtype),

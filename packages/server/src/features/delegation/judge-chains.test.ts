@@ -26,7 +26,7 @@ let asked: number
 
 async function ask({ address, qname, qtype }) {
   asked++
-  const response = { ...queryMessage({ qname, qtype, id: 1 }), qr: true }
+  const response = { ...queryMessage({ qname, qtype, id: 1 }), qr: true, aa: parent !== 'lame' }
   if (address === '192.0.2.1' && parent === 'fails') return { ...response, rcode: Rcode.SERVFAIL }
   if (address === '192.0.2.1' && parent === 'hangs') return new Promise(() => {})
   const { records } = readMasterFile({
@@ -110,6 +110,7 @@ test.each([
   ['has no DS record', '', 'harmless'],
   ['names another key, so that the chain is broken already', dsOf(OTHER), 'harmless'],
   ['answers with an error', 'fails', 'unknown'],
+  ['is lame', 'lame', 'unknown'],
   ['does not answer', 'hangs', 'unknown'],
 ])('signing may stop if the parent %s', async (_, records, outcome) => {
   await finish(start(signed(FLEET)))
@@ -160,6 +161,15 @@ test.each([
   expect((await post('reload')).statusCode).toBe(200)
 })
 
+test('keys that a reload was refused for are not served by a renewal or a learnt map either', async () => {
+  await post('reload', { reason: 'an earlier release took any field' })
+  writeKeys(OTHER)
+  expect(refusal(await post('reload'))).toMatch(NEEDS_OPTION)
+  await server.zoneRenewer.renewZones()
+  expect(await server.reloader.reload('learnt')).toMatchObject({ reloaded: true })
+  expect(server.served.current.compiled.keys.signers[0].entryKeys).toMatchObject([{ tag: KEY.tag }])
+})
+
 test('a reload that stops signing is a warning if the parent cannot be asked', async () => {
   await post('reload')
   server.writeConfig(OWN)
@@ -206,4 +216,6 @@ test('a signed zone that is planned as text keeps its names', async () => {
   await post('reload')
   const plan = (await post('plan', { config: 'new.yaml', files: { 'new.yaml': signed(OWN) } })).json()
   expect(plan).toMatchObject({ names: [], namesGone: [], zonesGone: [], records: [], chains: [] })
+  const unsigned = (await post('plan', { config: 'new.yaml', files: { 'new.yaml': OWN } })).json()
+  expect(unsigned.chains).toMatchObject([{ change: 'unsigned', outcome: 'breaks' }])
 })

@@ -20,7 +20,9 @@ export async function readDelegation(
   for (const parent of parents) {
     try {
       const referral = await askOne(dns, parent, apex, Rtype.NS)
-      const { answers } = await askOne(dns, parent, apex, Rtype.DS)
+      const { answers, aa } = await askOne(dns, parent, apex, Rtype.DS)
+      // A lame server has no DS record of any zone.
+      if (!aa && answers.length === 0) throw new NoResponse(parent, 'is not authoritative')
       const { additionals } = referral
       const isOwn = hostsIn(referral.answers, apex).length > 0
       return {

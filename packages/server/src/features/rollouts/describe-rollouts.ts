@@ -29,6 +29,7 @@ export function describeRollouts(
     ...(unavailable !== undefined && { unavailable }),
     head: headOf(ledger)?.id ?? null,
     lost: lostRollouts(ledger).map(({ id }) => id),
+    guardsChains: true,
     settled: runningOf(ledger) === undefined && servers.every(({ state }) => state !== 'behind'),
     servers,
     rollouts: ledger.map((rollout) => describeRollout(ledger, rollout, all)),

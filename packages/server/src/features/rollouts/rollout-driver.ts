@@ -165,6 +165,13 @@ export class RolloutDriver {
     await this.flush()
   }
 
+  /** Resolves when this server serves the revision in force again, or has refused that. */
+  async untilBack(): Promise<void> {
+    await this.#following
+    this.#step()
+    await this.#following
+  }
+
   /** Resolves when the present ledger and its revision are on the disk, or cannot be written. */
   async flush(): Promise<void> {
     if (this.#ledger.length === 0 || this.#ledger === this.#saver.savedLedger) return

@@ -84,6 +84,7 @@ export function startRollouts(server: Server, makePlan: Planner): RolloutDriver 
     const tried = orRefuse(await reloader.tryRevision(revision, { isWayBack: true, signal }))
     signal.throwIfAborted()
     if (aborts !== undefined) await rollouts.abort(aborts, about)
+    if (aborts !== undefined) await rollouts.untilBack()
     // After the abort, because nothing may keep a running rollout from being ended.
     const chains = await guardChains(server, tried, allowBrokenChain, aborts && `rollout ${aborts.id} was ended`)
     const asked = {

@@ -1,5 +1,5 @@
 import type { ListingBody } from '@windrose/api'
-import type { Grant } from '@windrose/config'
+import { findOrderingWeights, type Grant } from '@windrose/config'
 import { indexServices } from '@windrose/snapshot'
 import type { Endpoint, Pool } from '@windrose/steering'
 import { authorOf } from '../../../control/access/caller.ts'
@@ -57,7 +57,7 @@ export async function replaceLists(
     warnings: [
       ...server.fleet.problems.all.flatMap(({ kind, message }) => (kind === 'sources_not_saved' ? message : [])),
       ...[...listing.lists.keys()]
-        .flatMap((service) => warnOfIgnored(server, { ...listing, service }))
+        .flatMap((service) => [...warnOfIgnored(server, { ...listing, service }), ...warnOfWeights(server, service)])
         .slice(0, SOURCE_LIMITS.endpoints),
     ],
   }
@@ -90,6 +90,12 @@ function warnOfIgnored(server: WithSources, list: Pick<SourceList, 'service' | '
       return isOverruled ? `${id} keeps the weight ${holder.weight}: ${ownerOf(holder)} has it` : []
     }),
   )
+}
+
+function warnOfWeights({ served }: WithSources, name: string): readonly string[] {
+  const service = indexServices(served.current.compiled.configuration.services).get(name)
+  const found = service && findOrderingWeights(service)
+  return found === undefined ? [] : [`${name}: ${found.message}; ${found.hint}`]
 }
 
 /** A removed address stays if somebody else has it too. */
