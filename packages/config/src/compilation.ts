@@ -1,8 +1,9 @@
-import type { Problem } from '@windrose/dns'
+import type { FileRr, Problem } from '@windrose/dns'
 import type { BuildCache } from '@windrose/zone'
 import type { ZoneKey } from './dnssec/zone-key.ts'
 import type { FileReader } from './files/file-reader.ts'
 import type { Settings } from './schema/settings.ts'
+import type { Team } from './teams/team.ts'
 import type { DocumentPath } from './yaml/document-path.ts'
 import { type DocumentFinding, problemAt, type SourceDocument } from './yaml/source-document.ts'
 
@@ -22,6 +23,14 @@ export interface Compilation {
   readonly isOffServer?: boolean
   /** Gets a hash of each secret file and key folder that is compiled, by absolute path. The reader does not have them. */
   readonly secrets?: Map<string, string>
+  /** What the files of teams bring beside `settings`, which has their other entries. */
+  readonly teams?: {
+    readonly all: readonly Team[]
+    /** By the key of the zone. */
+    readonly records: ReadonlyMap<string, readonly FileRr[]>
+    /** By position in `settings.guarantees`: whose it is, and its position in that team's file. */
+    readonly guarantees: ReadonlyMap<number, { readonly team: string; readonly index: number }>
+  }
   /** Keys that are used in place of their folders. Gets those that are read. */
   readonly zoneKeys?: Map<string, readonly ZoneKey[]>
 }

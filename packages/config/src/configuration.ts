@@ -9,6 +9,7 @@ import type { Guarantee } from './guarantees/guarantee.ts'
 import type { HealthConfiguration } from './process/health-configuration.ts'
 import type { LogLevel } from './schema/settings.ts'
 import type { DeclaredSource } from './services/compile-sources.ts'
+import type { Team } from './teams/team.ts'
 import type { Template } from './templates/template.ts'
 import type { SocketAddress } from './values/socket-address.ts'
 import type { TransferredZone } from './zones/compile-transfer.ts'
@@ -67,6 +68,10 @@ export interface Configuration {
   readonly updates: readonly UpdateRule[]
   /** Left out if there are none. */
   readonly guarantees?: readonly Guarantee[]
+  /** Left out without the section `teams`. */
+  readonly teams?: readonly Team[]
+  /** If teams have files: the two hashes as the platform's files alone have them. */
+  readonly platformHashes?: Pick<Configuration, 'revision' | 'bareRevision'>
   readonly geo: GeoConfiguration
   readonly control: ControlConfiguration
   readonly notify: readonly NotifyTarget[]

@@ -55,8 +55,10 @@ export {
   MAIN_FILE,
   octetsOfText,
   ownRevisionOf,
+  REVISION_OCTETS_MAX,
   type RevisionFiles,
   readRevisionFiles,
+  readTexts,
   revisionEntry,
   revisionIn,
   withRevisionUnpacked,
@@ -66,6 +68,19 @@ export { configurationJsonSchema } from './schema/json-schema.ts'
 export { withLoadField } from './services/compile-pools.ts'
 export { type DeclaredSource, isUndeclared } from './services/compile-sources.ts'
 export { servicesWithin } from './services/nest-services.ts'
+export { type Changer, heldGuarantees } from './teams/held-guarantees.ts'
+export { packTeam } from './teams/pack-team.ts'
+export { isInNetworks, type Team, teamOfName, teamOfService } from './teams/team.ts'
+export {
+  filesOfTeam,
+  nameTeamFile,
+  readTeamFileName,
+  TEAM_FILE,
+  type TeamFiles,
+  type TeamsFiles,
+  type TeamTexts,
+} from './teams/team-files.ts'
+export { TEAM_LIMITS } from './teams/team-limits.ts'
 export { chooseHosts, withHost } from './templates/copy-services.ts'
 export { findHostClash, HOSTS_MAX, templateOf } from './templates/template.ts'
 export { asciiName } from './values/ascii-host.ts'

@@ -4,7 +4,7 @@ import { shared } from '@windrose/system'
 import { BuildCache } from '@windrose/zone'
 import type * as z from 'zod'
 import { keepSettings } from './compare/keep-settings.ts'
-import type { ConfigurationOptions } from './compilation.ts'
+import type { Compilation, ConfigurationOptions } from './compilation.ts'
 import { compileConfiguration } from './compile-configuration.ts'
 import type { Configuration } from './configuration.ts'
 import type { ConfiguredZone } from './dnssec/sign-zone.ts'
@@ -20,7 +20,7 @@ import { readNamedFiles } from './files/read-named-files.ts'
 import { hideForeignText } from './problems/hide-foreign-text.ts'
 import { type FileSettings, readFileSettings } from './read-file-settings.ts'
 import { joinRevision, mountBeside, withPathInRevision } from './revision/join-revision.ts'
-import { machineDigests, machinePathsIn } from './revision/owners.ts'
+import { fleetSettings, machineDigests, machinePathsIn } from './revision/owners.ts'
 import { packFiles } from './revision/pack-revision.ts'
 import { bareDigestsOf, bareRevisionOf, storedRevisionOf } from './revision/remove-comments.ts'
 import { MAIN_FILE, type RevisionFiles, revisionEntry, revisionIn } from './revision/revision-files.ts'
@@ -28,6 +28,9 @@ import { textsOf } from './schema/findings.ts'
 import { nameSchema, textSchema } from './schema/name.ts'
 import { nsidSchema } from './schema/server.ts'
 import type { Settings } from './schema/settings.ts'
+import { compileWithTeams } from './teams/compile-with-teams.ts'
+import { storeTeamTexts } from './teams/pack-team.ts'
+import { filesOfTeam, type TeamsFiles, withTeamHashes } from './teams/team-files.ts'
 import { addHosts } from './templates/add-hosts.ts'
 import { problemAt } from './yaml/source-document.ts'
 import { lineAt, type SourceText, sourceText } from './yaml/source-text.ts'
@@ -54,6 +57,10 @@ interface ReadOptions extends ConfigurationOptions {
   readonly revision?: RevisionFiles | undefined
   /** The revision is new, and is packed again before it is compiled. One that a server has stored is taken as it is. */
   readonly isSent?: boolean | undefined
+  /** With `isSent`: only the files of this team are new. */
+  readonly team?: string | undefined
+  /** The files of teams, for a configuration that is not a revision. */
+  readonly teams?: TeamsFiles | undefined
   readonly sandbox?: Sandbox | undefined
   /** No server is started with the file. If it has fleet settings alone, what only servers have may be missing. */
   readonly allowsFleetFile?: boolean | undefined
@@ -89,9 +96,9 @@ export async function readConfiguration(file: string, options: ReadOptions = {})
   const settings = read && withMachineSettings(read.settings, options.env ?? process.env, problems)
   const isOffServer = options.allowsFleetFile === true && own !== undefined && isFleetFile(own)
   const [secrets, zoneKeys] = [new Map<string, string>(), new Map(options.zoneKeys)]
-  const compiled =
-    settings &&
-    compileConfiguration({ ...read, settings, reader, cache, problems, isOffServer, secrets, zoneKeys }, options)
+  const teams = revision?.teams ?? options.teams
+  const compilation = settings && { ...read, settings, reader, cache, problems, isOffServer, secrets, zoneKeys }
+  const compiled = compilation && compileAll(compilation, teams, options)
   const shown = [
     ...(admitted?.problems ?? []),
     ...(revision ? showProblems(ownProblems, ownReader, file) : []),
@@ -103,8 +110,12 @@ export async function readConfiguration(file: string, options: ReadOptions = {})
   const found = { knownFiles: reader.knownFiles(), zoneKeys, contents, problems: shown }
   if (compiled === undefined || shown.some(({ severity }) => severity === 'error')) return { zones: [], ...found }
   const files = [...new Set([...ownReader.files(), ...reader.files().filter(isOnDisk)])]
+  // The joined settings have the entries of teams, which `withTeamHashes` adds.
+  const ownRevision = compiled.joined
+    ? reader.revision(read!.file, JSON.stringify(fleetSettings(read!.settings)))
+    : compiled.configuration.revision
   const hashes = {
-    revision: admitted?.bare ? storedRevisionOf(read!, reader) : compiled.configuration.revision,
+    revision: admitted?.bare ? storedRevisionOf(read!, reader) : ownRevision,
     bareRevision: bareRevisionOf(read!, reader),
     ...(read!.settings.revisions && !revision && { textRevision: bareRevisionOf(read!, reader, true) }),
   }
@@ -113,11 +124,25 @@ export async function readConfiguration(file: string, options: ReadOptions = {})
     ...compiled.configuration,
     file,
     files,
-    ...hashes,
+    ...withTeamHashes(hashes, compiled.configuration.teams, teams),
     machineDigests: machineDigests(own!.settings),
-    settings: keepSettings({ ...read!, settings: settings! }, digests, !revision && isFleetFile(own!)),
+    settings: keepSettings(
+      compiled.joined ?? { ...read!, settings: settings! },
+      digests,
+      !revision && isFleetFile(own!),
+    ),
   }
-  return { ...addHosts({ ...compiled, configuration }, hosts, cache), ...found }
+  return { ...addHosts({ zones: compiled.zones, configuration }, hosts, cache), ...found }
+}
+
+function compileAll(
+  compilation: Compilation,
+  files: TeamsFiles | undefined,
+  options: ReadOptions,
+): (ReturnType<typeof compileConfiguration> & { readonly joined?: FileSettings }) | undefined {
+  if (compilation.settings.teams === undefined) return compileConfiguration(compilation, options)
+  const sentBy = options.isSent ? options.team : undefined
+  return compileWithTeams(compilation, { files, sentBy }, (whole) => compileConfiguration(whole, options))
 }
 
 /** A server can run without machine settings, on defaults and its environment. So the usual name of its file counts, too. */
@@ -138,7 +163,7 @@ interface Admitted {
 function admit(
   own: FileSettings,
   revision: RevisionFiles | undefined,
-  { isSent, sandbox, contents }: ReadOptions,
+  { isSent, team, sandbox, contents }: ReadOptions,
 ): Admitted {
   const { file } = own
   if (revision === undefined) {
@@ -147,6 +172,7 @@ function admit(
     return excess === undefined ? { problems: [] } : { isRefused: true, problems: [excess] }
   }
   if (isSent !== true) return { revision, problems: [] }
+  if (team !== undefined) return admitTeam(revision, team)
   const reader = createFileReader(undefined, undefined, undefined, undefined, {
     ...mountBeside(own, revision),
     isLocal: () => false,
@@ -158,12 +184,22 @@ function admit(
   }
   const packed = packFiles(read, reader)
   const secrets = packed.secrets.map((problem) => withPathInRevision(problem, file))
+  const teams = revision.teams && { teams: revision.teams }
   return {
-    revision: packed.revision,
-    bare: packed.bare,
+    revision: packed.revision && { ...packed.revision, ...teams },
+    bare: packed.bare && { ...packed.bare, ...teams },
     isRefused: packed.revision === undefined,
     problems: [...secrets, ...showProblems(packed.problems, reader, file)],
   }
+}
+
+/** The files of all other owners were checked when they were sent. */
+function admitTeam(revision: RevisionFiles, team: string): Admitted {
+  const problems: Problem[] = []
+  const sent = filesOfTeam(revision.teams, team)!
+  const files = storeTeamTexts(team, sent.files, problems)
+  if (files === undefined) return { isRefused: true, problems }
+  return { revision: { ...revision, teams: { ...revision.teams, [team]: { ...sent, files } } }, problems }
 }
 
 /** A new revision needs `revisions: on`. The one in the contents is dropped without it, and the server returns to its file. */

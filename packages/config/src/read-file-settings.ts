@@ -3,8 +3,9 @@ import { translateConfiguration } from '@windrose/compat'
 import type { Problem } from '@windrose/dns'
 import type { Compilation } from './compilation.ts'
 import { relativeFile } from './files/relative-file.ts'
-import { readSettings } from './read-settings.ts'
+import { readShape } from './read-settings.ts'
 import { fleetPathsIn, joinSettings, machinePathsIn, ownerOf } from './revision/owners.ts'
+import { configurationSchema } from './schema/settings.ts'
 import type { DocumentPath } from './yaml/document-path.ts'
 import { includeParts, NAMED_SECTIONS } from './yaml/include-parts.ts'
 import { type ReadDocument, readDocument } from './yaml/read-document.ts'
@@ -90,7 +91,7 @@ function hasOnlyNamedSections({ value }: SourceDocument): boolean {
 
 function checkShape(written: SourceDocument, problems: Problem[]): FileSettings | undefined {
   const document = withTodaysKeys(written, problems)
-  const { settings, findings, leftOut } = readSettings(document)
+  const { settings, findings, leftOut } = readShape(document, configurationSchema)
   for (const finding of findings) problems.push(problemAt(document, finding))
   return settings && { file: document.source.file, document, settings, leftOut }
 }

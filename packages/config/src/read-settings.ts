@@ -2,14 +2,13 @@ import { suggestName } from '@windrose/dns'
 import type { z } from 'zod'
 import { allowedKeys } from './schema/allowed-keys.ts'
 import { issueMessage, schemaFindings } from './schema/findings.ts'
-import { configurationSchema, type Settings } from './schema/settings.ts'
 import { NAMED_SECTIONS } from './yaml/include-parts.ts'
 import type { DocumentFinding, SourceDocument } from './yaml/source-document.ts'
 
 /** The settings of a document, as far as its shape is valid. */
-interface ReadSettings {
+interface ReadShape<Shape> {
   /** Without the entries whose shape is invalid; missing if too little would be left. */
-  readonly settings?: Settings
+  readonly settings?: Shape
   /** The problems with the shape. */
   readonly findings: readonly DocumentFinding[]
   /** Sections and entries that were left out (`services.web` as `services/web`): references to them are not reported. */
@@ -17,28 +16,28 @@ interface ReadSettings {
 }
 
 /**
- * Checks the shape of a configuration.
+ * Checks the shape of a configuration, or of a team's file.
  *
  * An invalid entry does not hide problems elsewhere: it is left out and reading goes on, so that one run lists everything. For an
  * unknown key only the key is left out, or it is taken for the key that was probably meant. Any other problem removes its whole
  * entry (a site, a service).
  */
-export function readSettings(document: SourceDocument): ReadSettings {
+export function readShape<Shape>(document: SourceDocument, schema: z.ZodType<Shape>): ReadShape<Shape> {
   if (typeof document.value !== 'object' || document.value === null || Array.isArray(document.value)) {
     const message = (document.value ?? null) === null ? EMPTY : NOT_A_MAPPING
     return { findings: [{ severity: 'error', path: [], message }], leftOut: new Set() }
   }
   const value = withoutUnread(document.value as Record<string, unknown>)
-  const first = configurationSchema.safeParse(value, { error: issueMessage })
+  const first = schema.safeParse(value, { error: issueMessage })
   if (first.success) return { settings: first.data, findings: [], leftOut: new Set() }
-  const findings = schemaFindings(first.error.issues, configurationSchema, document)
+  const findings = schemaFindings(first.error.issues, schema, document)
   const leftOut = new Set<string>()
   const rest = structuredClone(value)
   let { issues } = first.error
   for (let pass = 0; pass < PASSES_MAX; pass++) {
     const unknownKeys = issues.filter(({ code }) => code === 'unrecognized_keys')
-    leaveOut(rest, unknownKeys.length > 0 ? unknownKeys : issues, leftOut)
-    const again = configurationSchema.safeParse(rest)
+    leaveOut(schema, rest, unknownKeys.length > 0 ? unknownKeys : issues, leftOut)
+    const again = schema.safeParse(rest)
     if (again.success) return { settings: again.data, findings, leftOut }
     issues = again.error.issues
   }
@@ -56,12 +55,17 @@ function withoutUnread(value: Record<string, unknown>): Record<string, unknown> 
   return Object.fromEntries(Object.entries(value).filter(([key, section]) => section !== null && !key.startsWith('x-')))
 }
 
-function leaveOut(value: Record<string, unknown>, issues: readonly z.core.$ZodIssue[], leftOut: Set<string>): void {
+function leaveOut(
+  schema: z.ZodType,
+  value: Record<string, unknown>,
+  issues: readonly z.core.$ZodIssue[],
+  leftOut: Set<string>,
+): void {
   for (const issue of issues) {
     if (issue.code === 'unrecognized_keys') {
       const mapping = issue.path.reduce<unknown>(entryOf, value)
       for (const key of issue.keys) {
-        const meant = suggestName(key, allowedKeys(configurationSchema, issue.path.map(segmentOf)))
+        const meant = suggestName(key, allowedKeys(schema, issue.path.map(segmentOf)))
         if (isMapping(mapping)) renameKey(mapping, key, meant)
         if (issue.path.length === 0 && meant !== undefined) leftOut.add(meant)
       }

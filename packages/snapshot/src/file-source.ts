@@ -22,6 +22,8 @@ export interface Inputs {
   readonly revision?: RevisionFiles | undefined
   /** The revision comes from a request, not from a store or the disk. */
   readonly isSent?: boolean
+  /** Only the files of this team have changed, so only its services are held to guarantees. */
+  readonly team?: string | undefined
   /** Ends the compilation with a refusal. */
   readonly signal?: AbortSignal | undefined
   /** Set where a broken guarantee is a problem in the status and no refusal: for new data, and for a start. */
@@ -135,7 +137,7 @@ export class FileSource extends Value<Compiled> {
   }
 
   #request(
-    { file, contents, revision, isSent, skipsGuarantees, keepsKeys }: Inputs,
+    { file, contents, revision, isSent, team, skipsGuarantees, keepsKeys }: Inputs,
     hosts: readonly string[],
   ): ConfigurationFiles {
     const { kept, geography } = this.current
@@ -145,6 +147,7 @@ export class FileSource extends Value<Compiled> {
       contents,
       revision,
       isSent,
+      team,
       keepsKeys,
       hosts,
       holdsGuarantees: skipsGuarantees !== true,

@@ -39,7 +39,12 @@ export function compileGuarantees(compilation: Compilation, known: Known): Pick<
   const compiled = {
     guarantees: guarantees.flatMap((written, i): Guarantee[] => {
       const entry = { ...known, compilation, written, path: ['guarantees', i] }
-      const services = findServices(entry, steered)
+      const { team, index = i } = compilation.teams?.guarantees.get(i) ?? {}
+      const own = new Set(compilation.teams?.all.find(({ name }) => name === team)?.services)
+      const services = findServices(
+        entry,
+        team === undefined ? steered : steered.filter(({ name }) => own.has(name.split('/')[0]!)),
+      )
       const clients = readClients(entry)
       const claim = readClaim(entry, services)
       if (claim === undefined) return []
@@ -53,7 +58,7 @@ export function compileGuarantees(compilation: Compilation, known: Known): Pick<
       const indexes = services.map(({ index }) => index)
       return [
         {
-          name: `guarantees[${i}]`,
+          name: `guarantees[${index}]${team === undefined ? '' : ` of team ${team}`}`,
           text: printGuarantee(written),
           at,
           clients,
@@ -86,7 +91,7 @@ function findServices(
 ): readonly Service[] {
   const { service: name } = written
   if (name === undefined) {
-    if (steered.length === 0 && compilation.leftOut.size === 0) {
+    if (steered.length === 0 && compilation.leftOut.size === 0 && compilation.teams === undefined) {
       reportError(compilation, path, 'no name is steered to a service', 'steer a name, or add "service: NAME"')
     }
     return steered

@@ -19,6 +19,8 @@ export interface Grant extends TokenLimits {
   /** For the log: the name of the token. */
   readonly name: string
   readonly role: Role
+  /** It counts only for the files, services and names of this team. */
+  readonly team?: string
   /** The only check that a `push` token may report to. */
   readonly check?: string
 }

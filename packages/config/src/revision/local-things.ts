@@ -25,7 +25,10 @@ type Kind =
   | 'source address'
 
 /** All files, programs and addresses of the machine that the fleet settings name. */
-export function findLocalThings({ document, settings }: FileSettings): readonly LocalThing[] {
+export function findLocalThings({
+  document,
+  settings,
+}: Pick<FileSettings, 'document' | 'settings'>): readonly LocalThing[] {
   const things: LocalThing[] = []
   const add = (kind: Kind, path: DocumentPath, name: string | undefined): void => {
     if (name !== undefined) things.push({ kind, path, name })

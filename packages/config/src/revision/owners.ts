@@ -56,6 +56,7 @@ const OWNERS: Owners<Omit<Settings, Split>> & { readonly [Key in Split]: Owners<
   log: 'machine',
   revisions: 'machine',
   guarantees: 'fleet',
+  teams: 'fleet',
 }
 
 type Mapping = Readonly<Record<string, unknown>>

@@ -2,11 +2,14 @@ import { isUtf8 } from 'node:buffer'
 import { dirname, resolve } from 'node:path'
 import type { Configuration } from '../configuration.ts'
 import type { FileContents } from '../files/file-reader.ts'
+import type { TeamFiles, TeamsFiles } from '../teams/team-files.ts'
 
 /** The fleet settings of a configuration, with all files that they name. It has no machine settings. */
 export interface RevisionFiles {
   /** Texts by relative path. The main file is always `windrose.yaml`. */
   readonly files: Readonly<Record<string, string>>
+  /** Left out until a team has applied. They are not among `files`, so no other file can include them. */
+  readonly teams?: TeamsFiles
   /** These are the server's own files as it once served them, with their machine settings. They never leave it. */
   readonly isOwn?: true
 }
@@ -18,8 +21,31 @@ const REVISION_FILES_MAX = 1000
 const PATH_MAX = 1024
 
 /** Checks a value from a request, a store or the disk. It does not compile the files. */
-export function readRevisionFiles(value: unknown): RevisionFiles | { readonly problem: string } {
-  const files: unknown = (value as Partial<RevisionFiles> | null | undefined)?.files
+export function readRevisionFiles(value: unknown): RevisionFiles | Invalid {
+  const { files, teams } = (value ?? {}) as { readonly files?: unknown; readonly teams?: unknown }
+  const own = readTexts(files)
+  if ('problem' in own) return own
+  if (!Object.hasOwn(own.files, MAIN_FILE)) return { problem: `the revision has no ${MAIN_FILE}` }
+  if (teams === undefined) return own
+  const read = Object.entries(teams ?? {}).map(([team, one]) => [team, readTeamFiles(one)] as const)
+  const [wrong] = read.find(([, one]) => one === undefined) ?? []
+  if (wrong !== undefined) return { problem: `invalid files of team ${JSON.stringify(wrong.slice(0, 100))}` }
+  return { ...own, teams: Object.fromEntries(read) as TeamsFiles }
+}
+
+interface Invalid {
+  readonly problem: string
+}
+
+function readTeamFiles(value: unknown): TeamFiles | undefined {
+  const { files, previous, isOverruled } = (value ?? {}) as Partial<TeamFiles>
+  const [now, before] = [readTexts(files), previous && readTexts(previous)]
+  if ('problem' in now || (before && 'problem' in before)) return undefined
+  return { ...now, ...(before && { previous: before.files }), ...(isOverruled === true && { isOverruled }) }
+}
+
+/** Checks texts by relative path. */
+export function readTexts(files: unknown): Pick<RevisionFiles, 'files'> | Invalid {
   if (typeof files !== 'object' || files === null || Array.isArray(files)) {
     return { problem: 'invalid revision: expected { files: { PATH: TEXT } }' }
   }
@@ -39,7 +65,6 @@ export function readRevisionFiles(value: unknown): RevisionFiles | { readonly pr
       problem: `the revision is larger than ${REVISION_OCTETS_MAX >> 20} MiB: transfer large zones from a primary`,
     }
   }
-  if (!Object.hasOwn(files, MAIN_FILE)) return { problem: `the revision has no ${MAIN_FILE}` }
   return { files: Object.fromEntries(entries) }
 }
 

@@ -1,5 +1,6 @@
 import * as z from 'zod'
 import { guaranteesSchema } from '../guarantees/guarantee-settings.ts'
+import { teamsSchema } from '../teams/team-settings.ts'
 import { checksSchema } from './check.ts'
 import { durationBetween } from './duration.ts'
 import { geoSchema } from './geo.ts'
@@ -42,6 +43,7 @@ export const configurationSchema = z.strictObject({
     .describe('Settings for all sources that add endpoints at run time.'),
   zones: zonesSchema,
   guarantees: guaranteesSchema,
+  teams: teamsSchema,
   health: healthSchema,
   control: z
     .strictObject({

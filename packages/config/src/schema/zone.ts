@@ -47,7 +47,7 @@ const updateSchema = z.strictObject({
     .describe('Networks that the addresses of its endpoints must lie in. By default any address is accepted.'),
 })
 
-const zoneSchema = z.strictObject({
+export const zoneSchema = z.strictObject({
   records: z
     .union([textSchema, primariesSchema], { error: 'expected a master file, or { primaries: [ADDRESS] }' })
     .describe(

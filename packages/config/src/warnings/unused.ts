@@ -27,8 +27,10 @@ export function warnOfUnused(compilation: Compilation): void {
   const lastResorts = services.map((service) => service.on_all_down)
   const templates = Object.values(settings.zones).flatMap((zone) => Object.values(zone.templates ?? {}))
   const usedServices = new Set([...steered, ...nested, ...lastResorts, ...templates].map((name) => name.split('/')[0]!))
-  if (!hasNetworkFiles) warn(compilation, 'sites', usedSites, 'no service has a pool here')
-  warn(compilation, 'checks', usedChecks, 'no service uses this check')
+  // The platform keeps sites and checks for its teams, whose files may not be at hand.
+  const isShared = settings.teams !== undefined
+  if (!hasNetworkFiles && !isShared) warn(compilation, 'sites', usedSites, 'no service has a pool here')
+  if (!isShared) warn(compilation, 'checks', usedChecks, 'no service uses this check')
   warn(compilation, 'services', usedServices, 'no name is steered to this service')
   if (Object.keys(settings.zones).length === 0) {
     problems.push({

@@ -18,7 +18,7 @@ export interface SourceDocument {
   readonly pairs: KnownPairs
   /** Where the file has a value of `value`, if keys of an earlier release were translated. */
   readonly writtenPath?: (path: DocumentPath) => DocumentPath
-  /** The other document that has the value at a path: for a revision, the server's own file has the machine settings. */
+  /** The other document that has the value at a path: for a revision, the server's own file has the machine settings, and a team's file its entries. */
   readonly elsewhere?: (path: DocumentPath) => SourceDocument | undefined
 }
 
@@ -133,7 +133,8 @@ export function entriesInOrder<Value>(
 ): (readonly [key: string, value: Value])[] {
   const node = nodeAt(document, path)
   if (!isMap(node)) return Object.entries(values)
-  return [...pairsOf(document, node).keys()].flatMap((name) => {
+  // Those of teams are in other files, and come last.
+  return [...new Set([...pairsOf(document, node).keys(), ...Object.keys(values)])].flatMap((name) => {
     const value = Object.hasOwn(values, name) ? values[name] : undefined
     return value === undefined ? [] : [[name, value] as const]
   })

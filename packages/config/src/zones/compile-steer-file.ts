@@ -80,11 +80,22 @@ export function steeredServices(compilation: Compilation): ReadonlySet<string> {
   const references = new Set<string>()
   for (const [apex, settings] of Object.entries(compilation.settings.zones)) {
     for (const reference of Object.values(settings.steer)) references.add(reference)
-    const read = openSteerFile(compilation, ['zones', apex], settings)
-    if (read === undefined || 'problem' in read) continue
-    for (const entry of readSteerFile(read.file, read.text)) if ('service' in entry) references.add(entry.service)
+    for (const [, reference] of listSteerFileEntries(compilation, apex, settings)) references.add(reference)
   }
   return references
+}
+
+/** The valid lines of a zone's `steer_file`, as they are written. Reports nothing. */
+export function listSteerFileEntries(
+  compilation: Compilation,
+  zone: string,
+  settings: ZoneSettings,
+): readonly (readonly [name: string, service: string])[] {
+  const read = openSteerFile(compilation, ['zones', zone], settings)
+  if (read === undefined || 'problem' in read) return []
+  return [...readSteerFile(read.file, read.text)].flatMap((entry) =>
+    'service' in entry ? [[entry.name, entry.service] as const] : [],
+  )
 }
 
 function openSteerFile(

@@ -7,6 +7,7 @@ import { type Compilation, isKnown, reportError } from '../compilation.ts'
 import { readPrefixes } from '../geo/read-prefixes.ts'
 import { didYouMean } from '../problems/did-you-mean.ts'
 import type { ZoneSettings } from '../schema/zone.ts'
+import { teamOfName } from '../teams/team.ts'
 import { asciiName } from '../values/ascii-host.ts'
 import type { DocumentPath } from '../yaml/document-path.ts'
 import { readChallengeName } from './compile-challenges.ts'
@@ -82,7 +83,9 @@ function checkKind(compilation: Compilation, path: DocumentPath, entry: Entry, z
       return refuse([], 'the key may change nothing', 'add "site: NAME" for endpoints, or "acme: on" for challenges')
     if (networks !== undefined) return refuse(['networks'], 'an "acme" key sets no addresses', 'remove "networks"')
     return (
-      zone.settings.acme.length > 0 || refuse(['acme'], 'the zone has no names under "acme"', 'list them: acme: [www]')
+      zone.settings.acme.length > 0 ||
+      compilation.teams !== undefined ||
+      refuse(['acme'], 'the zone has no names under "acme"', 'list them: acme: [www]')
     )
   }
   if (acme)
@@ -108,6 +111,8 @@ function readOwner(
   const owner = isAcme ? readChallengeName(text, apex) : readName(asciiName(text), apex)
   if ('problem' in owner) return refuse(`not a name: ${owner.problem}`)
   const found = steered.find((one) => isChallenge(one) === isAcme && equalNames(one.owner, owner))
+  // The team decides whether it has this name.
+  if (teamOfName(compilation.teams?.all, owner) !== undefined) return [nameKey(owner)]
   if (found === undefined) {
     const [section, known] = isAcme ? ['acme', settings.acme] : ['steer', Object.keys(settings.steer)]
     return refuse(`"${text}" is not listed under "${section}" of this zone`, didYouMean(text, known) ?? 'add it there')

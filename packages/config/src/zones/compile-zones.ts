@@ -112,6 +112,7 @@ function compileZone(
     isSigned,
     signing,
     file,
+    teamRecords: compilation.teams?.records.get(String(path[1])) ?? [],
     isTransferred: transfer !== undefined,
     steered: withChallenges,
     position: positionOf(document, path, 'key'),

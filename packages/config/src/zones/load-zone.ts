@@ -25,6 +25,8 @@ import { replacedBy } from './compile-transfer.ts'
 /** Everything that a zone is made from. */
 export interface ZoneInputs extends Required<Omit<ZoneSource, 'key'>> {
   readonly file: MasterFile
+  /** They are added to those of the file. */
+  readonly teamRecords: readonly FileRr[]
   /** Whether the file is the copy of a primary's zone. */
   readonly isTransferred: boolean
   readonly signing: ZoneSigning | undefined
@@ -75,7 +77,8 @@ export function loadZone(compilation: Pick<Compilation, 'reader' | 'cache'>, inp
 const WARNINGS_MAX = 10_000
 
 /** Positions in the configuration are left out of zones with a file: only errors name them. */
-function keyOf({ apex, steered, isSigned, children, file, isTransferred, signing, check }: ZoneInputs): string {
+function keyOf(inputs: ZoneInputs): string {
+  const { apex, steered, isSigned, children, file, teamRecords, isTransferred, signing, check } = inputs
   return buildKey([
     [printName(apex), file.file, file.digest, isTransferred, isSigned],
     steered.map(({ owner, service }) => `${service} ${printName(owner)}`),
@@ -83,6 +86,7 @@ function keyOf({ apex, steered, isSigned, children, file, isTransferred, signing
     signing?.records.map(printRr),
     check.inputs,
     isTransferred && steered.map(({ position }) => position),
+    ...teamRecords.map((record) => `${printPosition(record.position)} ${printRr(record)}`),
   ])
 }
 
@@ -141,7 +145,7 @@ function buildZone({ reader }: Pick<Compilation, 'reader'>, inputs: ZoneInputs):
   const syntaxError = ofFile.find(({ severity }) => severity === 'error')
   if (syntaxError !== undefined) return { problems: [...ofFile, ...builder.abandon()], syntaxError }
   for (const warning of mayHaveChanged ? findChangedRecords(reader, file, apex) : []) ofFile.push(warning)
-  for (const record of keyRecords) builder.add(record)
+  for (const record of [...keyRecords, ...inputs.teamRecords]) builder.add(record)
   for (const record of signing === undefined ? [] : signerRecords(signing, keyRecords, position)) builder.add(record)
   const built = builder.build()
   const refused = check.run(built, steered)

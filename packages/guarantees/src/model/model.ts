@@ -192,7 +192,8 @@ export const MODEL: readonly Row[] = [
       'services.*': 'ttl ttl.max ttl.min',
       'zones.*': 'acme dnssec dnssec.keys records.primaries records.tsig updates.tsig updates.acme',
       'zones.*.secondaries': 'tsig allow notify',
-      '': 'listen server revisions state_dir',
+      '': 'listen server revisions state_dir teams',
+      'teams.*': 'names networks checks',
       server:
         'udp_threads xdp tcp tcp.max_connections tcp.idle_timeout stop_delay edns_payload chaos chaos.version chaos.id nsid ' +
         'rate_limit rate_limit.mode rate_limit.octets rate_limit.exempt cookie_secrets resolvers ' +

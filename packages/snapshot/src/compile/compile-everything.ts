@@ -1,4 +1,4 @@
-import { buildKey, type ConfiguredZone, readConfiguration } from '@windrose/config'
+import { buildKey, type Changer, type ConfiguredZone, heldGuarantees, readConfiguration } from '@windrose/config'
 import type { Problem } from '@windrose/dns'
 import { nameKey, printName } from '@windrose/dns'
 import { createTable } from '@windrose/fleet'
@@ -60,13 +60,23 @@ export async function compileEverything(
     allowsFleetFile,
     revision: known.revision,
     isSent: known.isSent,
+    team: known.team,
+    teams: known.teams,
   })
   if (configuration === undefined || problems.some((problem) => problem.severity === 'error')) {
     return { refusal: countErrors(problems), problems: firstProblems(problems, file) }
   }
   const geography = geographies.compile(configuration.geo, before?.geography)
   if ('refusal' in geography) return geography
-  const doubts = known.holdsGuarantees === true ? problemsOf(proveGuarantees(configuration, geography.maps)) : []
+  const doubts =
+    known.holdsGuarantees === true
+      ? problemsOf(
+          proveGuarantees(
+            { ...configuration, guarantees: heldGuarantees(configuration, changerOf(known)) },
+            geography.maps,
+          ),
+        )
+      : []
   const broken = doubts.find(({ severity }) => severity === 'error')
   if (broken !== undefined) return { refusal: broken.message, problems: firstProblems(doubts, file) }
   const runTime = added === undefined ? known.runTime : runTimeRecordsWith(configuration, added)
@@ -93,6 +103,11 @@ export async function compileEverything(
   )
   const flaw = proveSnapshot(buildSnapshot(compiled, createTable(compiled.configuration), aliases), served)
   return flaw === undefined ? compiled : { refusal: flaw, problems: [] }
+}
+
+function changerOf({ isSent, team, teams }: Pick<ConfigurationFiles, 'isSent' | 'team' | 'teams'>): Changer {
+  if (team !== undefined) return { team }
+  return isSent === true || teams !== undefined ? 'platform' : 'server'
 }
 
 /** Compiles new master files with the present client maps. Most of the result is unchanged and is not sent to the main thread. */

@@ -5,6 +5,7 @@ import type {
   KnownKeys,
   RevisionFiles,
   Sandbox,
+  TeamsFiles,
   ZoneSummary,
 } from '@windrose/config'
 import type { Problem } from '@windrose/dns'
@@ -104,6 +105,10 @@ export interface ConfigurationFiles {
   readonly added?: readonly AddedEndpoint[]
   /** The revision comes from a request: secrets refuse it, and the contents get it without comments and unused files. */
   readonly isSent?: boolean | undefined
+  /** With `isSent`: only the files of this team are new. */
+  readonly team?: string | undefined
+  /** The files of teams, for a configuration that is not a revision. */
+  readonly teams?: TeamsFiles | undefined
   /** No server is started with the file. If it has fleet settings alone, what only servers have may be missing. */
   readonly allowsFleetFile?: boolean
   /** Whether a broken guarantee refuses the configuration. Otherwise guarantees are not proven here. */

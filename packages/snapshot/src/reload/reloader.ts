@@ -27,7 +27,7 @@ export interface FinishedReload {
   readonly after: Compiled
 }
 
-interface ApplyOptions extends Pick<Inputs, 'isSent' | 'signal'>, Pick<FinishedReload, 'reason'> {
+interface ApplyOptions extends Pick<Inputs, 'isSent' | 'team' | 'signal'>, Pick<FinishedReload, 'reason'> {
   /** The revision was in force before, or is on other servers: neither a guarantee nor an edit of the own file refuses it. */
   readonly isWayBack?: boolean
 }
@@ -203,7 +203,10 @@ export class Reloader {
     const own = await this.#prepareOwnFile()
     if ('refusal' in own) return { ...own, refusal: `the server cannot start again with its own file: ${own.refusal}` }
     const { configuration } = own.compiled
-    if (editHashOf(configuration) === this.#editHash || hasSameSettings(configuration, served)) {
+    if (
+      editHashOf(configuration) === this.#editHash ||
+      hasSameSettings(configuration, served.platformHashes ?? served)
+    ) {
       this.#editHash = editHashOf(configuration)
       return prepared
     }

@@ -14,8 +14,10 @@ export interface PackedRevision {
 export const PACKED_OCTETS_MAX: number = 4 * 1024 * 1024
 const UNPACKED_OCTETS_MAX = 64 * 1024 * 1024
 
-function printRevision({ files }: RevisionFiles): string {
-  return JSON.stringify({ files: Object.fromEntries(Object.entries(files).sort(([a], [b]) => (a < b ? -1 : 1))) })
+function printRevision({ files, teams }: RevisionFiles): string {
+  return JSON.stringify({ files, teams }, (_, value) =>
+    typeof value === 'object' ? Object.fromEntries(Object.entries(value).sort(([a], [b]) => (a < b ? -1 : 1))) : value,
+  )
 }
 
 const hashes = new WeakMap<RevisionFiles, string>()

@@ -70,7 +70,8 @@ export class RolloutSaver {
       const done = doneRollouts(ledger).slice(0, LEDGER_LIMITS.done)
       await this.#cache.keep(new Set([...inUse, ...done.map(({ content }) => content)]), new Set(inUse))
       await this.#ledgerFile.save(() => ({ ledger }))
-      if (isGood && good !== before?.good) await this.#revisionFile.save(() => applied && { files: applied.files })
+      if (isGood && good !== before?.good)
+        await this.#revisionFile.save(() => applied && { files: applied.files, teams: applied.teams })
       this.#saved = { ledger, good, offers }
       fleet.problems.set('revision_not_saved', [])
     } catch (error) {

@@ -1,0 +1,77 @@
+import { concatNames, isWithin, type Name, nameKey, parentName, printName, readName } from '@windrose/dns'
+import { findName, linkZones, nodeCount, nodeName, nodeRrsetCount, nodeService, type ZoneSet } from '@windrose/zone'
+import { type Compilation, reportAtKey } from '../compilation.ts'
+import type { Configuration } from '../configuration.ts'
+import type { ConfiguredZone } from '../dnssec/sign-zone.ts'
+import { templateOf } from '../templates/template.ts'
+import { type Team, teamOfName } from './team.ts'
+import { TEAM_LIMITS } from './team-limits.ts'
+
+/** Reports what a team has beyond its grant or its limits, as far as only the compiled configuration shows it. */
+export function checkCompiledTeam(
+  compilation: Compilation,
+  { services, templates }: Pick<Configuration, 'services' | 'templates'>,
+  team: Team,
+): void {
+  const own = new Set(team.services)
+  const maps = new Set<number>()
+  for (const { name, clientMap } of services.filter((service) => own.has(service.name))) {
+    const refuse = (message: string, hint: string): void =>
+      reportAtKey(compilation, { severity: 'error', path: ['services', name], message, hint })
+    const template = templateOf(templates, name)
+    if (template !== undefined && !own.has(services[template.service]!.name)) {
+      refuse(`the name is that of a host of the template *${template.suffix}`, 'choose another name')
+    }
+    if (clientMap >= 0 && !maps.has(clientMap) && maps.add(clientMap).size > TEAM_LIMITS.clientMaps) {
+      const message = `the team's services locate clients in more than ${TEAM_LIMITS.clientMaps} ways, which is the limit of a team`
+      refuse(message, 'give more of them the same sites, areas and biases')
+    }
+  }
+}
+
+/**
+ * Refuses a team's name that takes a name of somebody else away from a wildcard. A name exists as soon as one below it does, and a
+ * wildcard answers only for names that do not exist (RFC 4592 section 2.2).
+ */
+export function refuseHidingWildcards(
+  compilation: Compilation,
+  zones: readonly ConfiguredZone[],
+  teams: readonly Team[],
+  team: Team,
+): void {
+  const linked = linkZones(zones)
+  const records = [...(compilation.teams?.records.values() ?? [])].flat()
+  const own = [...zones.flatMap(({ steered }) => steered), ...records].filter(
+    ({ owner, position }) => position.file.startsWith('team:') && teamOfName(teams, owner) === team,
+  )
+  const judged = new Set<string>()
+  for (const { owner, position } of own) {
+    const apex = zones[findName(linked, owner)?.zone ?? -1]?.apex ?? owner
+    for (
+      let above = parentName(owner);
+      above.length > apex.length && !judged.has(nameKey(above));
+      above = parentName(above)
+    ) {
+      judged.add(nameKey(above))
+      const wildcard = concatNames(ASTERISK, parentName(above))!
+      if (teamOfName(teams, above) === team || (findName(linked, wildcard)?.node ?? -1) < 0) continue
+      if (existsWithout(linked, above, (name) => teamOfName(teams, name) === team)) continue
+      const message = `with ${printName(owner)}, the wildcard ${printName(wildcard)} would no longer answer for ${printName(above)}`
+      const hint = `ask the platform to give ${printName(above)} records of its own, or to grant it`
+      compilation.problems.push({ severity: 'error', position, message, hint })
+    }
+  }
+}
+
+const ASTERISK = readName('*.') as Name
+
+/** Whether a name has records, or one below it does, apart from the names that `isOwn`. */
+function existsWithout(zones: ZoneSet, name: Name, isOwn: (name: Name) => boolean): boolean {
+  const { image, node: top } = findName(zones, name)!
+  for (let node = 0; node < nodeCount(image); node++) {
+    if (nodeService(image, node) < 0 && nodeRrsetCount(image, node) === 0) continue
+    const other = nodeName(image, node)
+    if (node === top || (isWithin(other, name) && !isOwn(other))) return true
+  }
+  return false
+}

@@ -1,0 +1,328 @@
+import { printRr } from '@windrose/dns'
+import { zoneRecords } from '@windrose/zone'
+import { PLATFORM, PLATFORM_ZONE, readWithTeams, SHOP } from '../testing/teams.ts'
+import { heldGuarantees } from './held-guarantees.ts'
+import { teamOfService } from './team.ts'
+
+const shop = (text = SHOP, more = {}) => ({ shop: { files: { 'team.yaml': text, ...more } } })
+const withRecords = (records) => shop(`${SHOP}    records: shop.zone\n`, { 'shop.zone': `$TTL 60\n${records}\n` })
+const list = ({ problems }, severity) =>
+  problems.flatMap(({ position: { file, line }, message, ...one }) =>
+    one.severity === severity ? `${file}:${line}: ${message}` : [],
+  )
+const errorsOf = async (written) => list(await readWithTeams(written), 'error')
+const edit = (from, to) => shop(SHOP.replace(from, to))
+const withCheck = (keys) => shop(`checks: { own: { ${keys} } }\n${SHOP.replace('[open]', '[own]')}`)
+const IAD = 'iad: [192.0.2.11]'
+
+test("a team's services, names and records join the platform's", async () => {
+  const read = await readWithTeams({
+    teams: withRecords('shop MX 10 mail.example.net.\na.shop TXT "x" ; secret'),
+    sentBy: 'shop',
+  })
+  const { configuration, zones, contents } = read
+  expect(read.problems).toEqual([])
+  expect(configuration.teams).toMatchObject([
+    { name: 'shop', services: ['shop'] },
+    { name: 'mail', services: [] },
+  ])
+  expect(['web', 'shop', 'shop/fra'].map((name) => teamOfService(configuration, name)?.name)).toEqual([
+    undefined,
+    'shop',
+    'shop',
+  ])
+  expect([...zoneRecords(zones[0])].map(printRr).join()).toMatch(/a\.shop\.example\.org\.\s+60\s+IN\s+TXT/)
+  expect([...contents.values()].map((one) => Buffer.from(one).toString()).join()).not.toContain('; secret')
+})
+
+test("the hash of a revision follows a team's files, and the platform's own hash does not", async () => {
+  const [none, one, other] = await Promise.all(
+    [{}, shop(), edit('.10', '.12')].map((teams) => readWithTeams({ teams })),
+  )
+  expect(new Set([none, one, other].map(({ configuration }) => configuration.revision)).size).toBe(3)
+  expect(one.configuration.platformHashes.revision).toBe(none.configuration.revision)
+})
+
+test.each([
+  ['a section of the platform', shop(`${SHOP}sites: {}\n`), 'team.yaml:9: .*sites'],
+  [
+    'a name outside its grant',
+    edit('{ shop: shop }', '{ pay: shop }'),
+    'team.yaml:8: .*pay.example.org. is not a name of team shop',
+  ],
+  ['a wildcard above its grant', edit('{ shop: shop }', '{ "*": shop }'), 'not a name of team shop'],
+  [
+    'a template outside its grant',
+    edit('steer: { shop: shop }', 'templates: { "*.apps": shop }'),
+    'not a name of team shop',
+  ],
+  [
+    'a challenge outside its grant',
+    edit('steer: { shop: shop }', 'acme: [www]'),
+    '_acme-challenge.www.example.org. is not a name',
+  ],
+  ['an invalid name', edit('{ shop: shop }', '{ "a..shop": shop }'), 'not a name: '],
+  ['a zone that is not served', edit('example.org', 'example.net'), 'no such zone'],
+  ['a zone in two spellings', shop(`${SHOP}  EXAMPLE.org.: {}\n`), 'listed twice'],
+  ["the platform's service for its name", edit('{ shop: shop }', '{ shop: web }'), 'the team has no service "web"'],
+  ["the platform's service in a pool", edit(IAD, 'iad: { service: web/iad }'), 'the team has no service "web"'],
+  ["the platform's service as last resort", edit('policy:', 'on_all_down: web\n    policy:'), 'no service "web"'],
+  [
+    "a guarantee on the platform's service",
+    shop(`${SHOP}guarantees: [{ service: web, survives: 1 }]`),
+    'no service "web"',
+  ],
+  [
+    "the name of the platform's service",
+    shop(SHOP.replace('  shop:', '  web:').replace('shop: shop', 'shop: web')),
+    'another one with this name',
+  ],
+  ['a site that does not exist', edit('iad:', 'ams:'), 'team.yaml:5: .*there is no site "ams"'],
+  ['a check that does not exist', edit('[open]', '[other]'), 'neither the team nor the platform'],
+  ['a check with a secret', edit('[open]', '[secret]'), 'is not granted'],
+  [
+    'a check with a secret for one endpoint',
+    edit('192.0.2.11', '{ address: 192.0.2.11, checks: { any: [secret] } }'),
+    'is not granted',
+  ],
+  ['a command', withCheck('type: command, command: [id]'), 'cannot name a command'],
+  ['a secret file', withCheck('type: http, auth: { token: token }'), 'cannot name a secret file'],
+  ['a source address', withCheck('type: tcp, port: 1, source_address: 10.0.0.1'), 'cannot name a source address'],
+  ['a plain secret', withCheck('type: http, headers: { Authorization: x }'), 'cannot hold a secret'],
+  ['a file of endpoints', edit(IAD, 'iad: { sources: { a: { file: /etc/hosts } } }'), 'cannot name a source file'],
+  ['an address outside its networks', edit('192.0.2.11', '192.0.2.200'), '192.0.2.200 would be contacted'],
+  [
+    'a check address outside',
+    edit('192.0.2.11', '{ address: 192.0.2.11, check_address: 10.0.0.1 }'),
+    '10.0.0.1 would be contacted',
+  ],
+  [
+    'a resolver outside',
+    edit(IAD, 'iad: { sources: { a: { srv: _a._tcp.example.net, resolver: 10.0.0.1 } } }'),
+    '10.0.0.1 would be',
+  ],
+  ['a CNAME that is probed', edit('192.0.2.11', '{ cname: cdn.example.net }'), 'could reach any address'],
+  ['a check that begins late', withCheck('type: tcp, port: 1, initial_delay: 1m'), 'would wait for this check'],
+  ['a check with a rate', withCheck('type: tcp, port: 1, max_rate: 0.01'), 'would wait for this check'],
+  [
+    'a record outside its grant',
+    withRecords('www TXT "x"'),
+    'shop.zone:2: www.example.org. is not a name of team shop',
+  ],
+  ['a record outside by $ORIGIN', withRecords('$ORIGIN example.org.\n@ MX 1 a'), 'not a name of team shop'],
+  ['a delegation', withRecords('a.shop NS ns.example.net.'), 'cannot have NS records'],
+  ['a DNAME', withRecords('a.shop DNAME example.net.'), 'cannot have DNAME records'],
+  ['an address beside its steered name', withRecords('shop A 192.0.2.9'), 'is steered, but has records'],
+  ['an included file', withRecords('$INCLUDE /etc/hosts'), 'cannot use \\$INCLUDE'],
+  ['generated records', withRecords('$GENERATE 1-9 a$.shop A 192.0.2.$'), 'has \\$GENERATE'],
+  ["the platform's zone file", shop(`${SHOP}    records: org.zone\n`), "not among the team's files"],
+  ['its main file as records', shop(`${SHOP}    records: team.yaml\n`), 'used twice'],
+])("%s is an error in the team's own file", async (_, teams, pattern) => {
+  const errors = await errorsOf({ teams, sentBy: 'shop' })
+  expect(errors[0]).toMatch(new RegExp(`^(?=team:shop/).*${pattern}`))
+})
+
+const many = (count, each) => Array.from({ length: count }, (_, i) => each(i)).join(', ')
+const poolOf = (endpoints, checks = '[]') => shop(SHOP.replace('[open]', checks).replace(IAD, `iad: [${endpoints}]`))
+const servicesOf = (count, each) =>
+  shop(
+    `checks: { quick: { type: tcp, port: 1, interval: 100ms } }\nservices: { ${many(count, (i) => `s${i}: ${each(i)}`)} }`,
+  )
+
+test.each([
+  ['5,000 endpoints', poolOf(many(5000, (i) => `10.0.${i >> 8}.${i & 255}`))],
+  ['100 aliases', poolOf(many(101, (i) => `{ alias: a${i}.example.net }`))],
+  ['100 SRV names', edit(IAD, `iad: { sources: { ${many(101, (i) => `a${i}: { srv: _a._tcp.example.net }`)} } }`)],
+  ['1,000 probes a second', servicesOf(101, () => '{ policy: all, checks: [quick], pools: { fra: [192.0.2.1] } }')],
+  [
+    '2,000 services',
+    servicesOf(
+      40,
+      (i) => `{ policy: weighted, pools: { a: { service: s${(i + 1) % 40} }, b: { service: s${(i + 1) % 40} } } }`,
+    ),
+  ],
+  [
+    '16 ways',
+    servicesOf(
+      17,
+      (i) =>
+        `{ policy: { geo: { areas: { 10.${i}.0.0/16: [fra], default: [iad] } } }, pools: { fra: [10.0.0.1], iad: [10.0.0.2] } }`,
+    ),
+  ],
+])('a team cannot have more than %s', async (limit, teams) => {
+  expect(await errorsOf({ teams, sentBy: 'shop' })).toEqual([expect.stringContaining(`more than ${limit}`)])
+})
+
+test.each([
+  ['a granted check', edit('[open]', '[secret]'), PLATFORM.replace('networks:', 'checks: [secret], networks:')],
+  ['an address that is not probed', edit('192.0.2.11', '{ address: 10.0.0.1, checks: [] }'), PLATFORM],
+  [
+    'a CNAME with a check address',
+    edit('192.0.2.11', '{ cname: cdn.example.net, check_address: 192.0.2.11 }'),
+    PLATFORM,
+  ],
+  ['an empty file', shop(''), PLATFORM],
+  [
+    'a template and a challenge',
+    edit('steer: { shop: shop }', 'templates: { "*.apps.shop": shop }\n    acme: [shop]'),
+    PLATFORM,
+  ],
+])('a team may have %s', async (_, teams, platform) => {
+  expect(await errorsOf({ teams, platform, sentBy: 'shop' })).toEqual([])
+})
+
+test.each([
+  ['grants that overlap', ['_dmarc.example.org', 'a.b.shop.example.org'], 'team shop has *.shop.example.org. already'],
+  ['one name for two teams', ['_dmarc.example.org', 'SHOP.example.org.'], 'team shop has shop.example.org. already'],
+  ['a pattern within a label', ['_dmarc.example.org', '"a*.example.org"'], 'a * must be the whole first label'],
+  ['a grant of an unknown check', ['networks:', 'checks: [none], networks:'], 'there is no check "none"'],
+  ["a name for a team's service", ['www: web', 'www: shop'], '"shop" belongs to team shop'],
+  ["a pool that is a team's service", ['iad: [198.51.100.1]', 'iad: { service: shop }'], '"shop" belongs to team shop'],
+  ["a use of a team's check", ['checks: [open]', 'checks: [own]'], '"own" belongs to team shop'],
+])("%s is an error in the platform's file", async (_, [from, to], message) => {
+  const errors = await errorsOf({ teams: withCheck('type: tcp, port: 1'), platform: PLATFORM.replace(from, to) })
+  expect(errors).toEqual([expect.stringMatching(/^windrose\.yaml:/)])
+  expect(errors[0]).toContain(message)
+})
+
+test('two teams cannot have services of one name, and each finds the error in its own file', async () => {
+  const teams = {
+    ...shop(),
+    mail: { files: { 'team.yaml': 'services: { shop: { policy: all, pools: { fra: [10.0.0.1] } } }' } },
+  }
+  expect((await errorsOf({ teams })).map((error) => error.split('/')[0]).sort()).toEqual(['team:mail', 'team:shop'])
+})
+
+test("a team's service cannot have the name of a host of the platform's template", async () => {
+  const platform = PLATFORM.replace('steer: {', 'templates: { "*.apps": web }, steer: {')
+  const teams = shop('services: { a.apps.example.org: { policy: all, pools: { fra: [10.0.0.1] } } }')
+  expect(await errorsOf({ teams, platform })).toEqual([expect.stringContaining('a host of the template')])
+})
+
+test('a check that reports load must be granted, and a transferred zone takes no records', async () => {
+  const platform = PLATFORM.replace(
+    'country: DE',
+    'country: DE, capacity: { value: 9, source: { check: open, header: X-Load } }',
+  )
+  expect(await errorsOf({ teams: shop(), platform })).toEqual([expect.stringContaining('is not granted')])
+  const transferred = PLATFORM.replace('records: org.zone', 'records: { primaries: [192.0.2.1] }')
+  expect(await errorsOf({ teams: withRecords('a.shop TXT x'), platform: transferred })).toEqual([
+    expect.stringContaining('transferred'),
+  ])
+})
+
+test("a team's record cannot take the name above it away from a wildcard", async () => {
+  const platform = PLATFORM.replace('_dmarc.example.org', '_dmarc.news.example.org')
+  const teams = {
+    mail: { files: { 'team.yaml': 'zones: { example.org: { records: z } }', z: '_dmarc.news 60 TXT x' } },
+  }
+  const zone = `${PLATFORM_ZONE}* A 192.0.2.80\n`
+  expect(await errorsOf({ platform, teams, zone, sentBy: 'mail' })).toEqual([
+    expect.stringContaining('no longer answer for news.example.org.'),
+  ])
+  expect(await errorsOf({ platform, teams, zone: `${zone}news A 192.0.2.80\n`, sentBy: 'mail' })).toEqual([])
+})
+
+describe('a service that moves to a team', () => {
+  const SERVICE = '  web: { policy: failover, checks: [open], pools: { fra: [192.0.2.1], iad: [198.51.100.1] } }\n'
+  const granting = PLATFORM.replace('names: [shop', 'names: [www.example.org, shop').replace(
+    '/25',
+    '/25, 198.51.100.0/24',
+  )
+  const copy = shop(`services:\n${SERVICE}zones: { example.org: { steer: { www: web } } }`)
+
+  test("stays the platform's until the platform removes it, and keeps its endpoints", async () => {
+    const both = await readWithTeams({ platform: granting, teams: copy, sentBy: 'shop' })
+    const moved = await readWithTeams({ platform: granting.replace(SERVICE, '').replace('www: web', ''), teams: copy })
+    expect([both, moved].map(({ configuration }) => teamOfService(configuration, 'web')?.name)).toEqual([
+      undefined,
+      'shop',
+    ])
+    expect(list(both, 'warning')).toHaveLength(2)
+    expect(moved.configuration.endpoints).toEqual(both.configuration.endpoints)
+  })
+
+  test('cannot take its name to another service', async () => {
+    const errors = await errorsOf({
+      platform: granting,
+      teams: edit('{ shop: shop }', '{ www: shop }'),
+      sentBy: 'shop',
+    })
+    expect(errors).toEqual([expect.stringContaining("the platform's file steers this to web")])
+  })
+})
+
+describe('after a change of the platform', () => {
+  const withoutIad = PLATFORM.replace('iad: { country: US }, ', '').replace(', iad: [198.51.100.1]', '')
+  const overruled = ({ shop: own }) => ({ shop: { ...own, isOverruled: true } })
+  const fenced = edit(
+    'policy: failover',
+    'policy: { geo: { areas: { 10.0.0.0/8: { sites: [iad], fence: on }, default: [iad, fra] } } }',
+  )
+  const serviceOf = ({ configuration }) => configuration.services.find(({ name }) => name === 'shop')
+
+  test.each(['failover', '{ failover: [[iad], fra] }', '{ nearest: { bias: { iad: 9 } } }'])(
+    'a removed site drops out of the pools and of the policy %s, with a warning',
+    async (policy) => {
+      const read = await readWithTeams({ platform: withoutIad, teams: edit('failover', policy) })
+      expect(serviceOf(read).pools.map(({ siteName }) => siteName)).toEqual(['fra'])
+      expect(list(read, 'warning')).toContainEqual(
+        expect.stringMatching(/team.yaml:5: .*the platform has no site "iad"/),
+      )
+    },
+  )
+
+  test('a fence that loses its last site is an error, or answers nothing if the team is overruled', async () => {
+    expect(await errorsOf({ platform: withoutIad, teams: fenced })).toEqual([
+      expect.stringContaining('a fence without sites'),
+    ])
+    const read = await readWithTeams({ platform: withoutIad, teams: overruled(fenced) })
+    expect(serviceOf(read).steps[0].areas[1]).toMatchObject({ tiers: [], fence: true })
+    expect(read.configuration.teams[0].leftOut).toMatchObject([{ entry: 'services.shop, area 10.0.0.0/8' }])
+  })
+
+  const TWO = `${SHOP.replace('zones:', '  cart: { policy: all, pools: { fra: [10.0.0.1] } }\nzones:').replace('shop: shop', 'shop: shop, cart.shop: cart')}    records: shop.zone\n`
+  const two = shop(TWO, { 'shop.zone': '$TTL 60\na.shop TXT x\nshop TXT y\n' })
+  const NAME = 'zones["example.org"].steer'
+
+  test.each([
+    ['a smaller network', ['/25]', '/29]'], ['services.shop', `${NAME}.shop`], ['web', 'cart']],
+    [
+      'a service of the same name',
+      ['  web:', '  cart: { policy: all, pools: { sin: [10.0.0.9] } }\n  web:'],
+      ['services.cart', `${NAME}["cart.shop"]`],
+      ['cart', 'web', 'shop'],
+    ],
+    [
+      'a smaller grant',
+      [', "*.shop.example.org"', ''],
+      [`${NAME}["cart.shop"]`, 'shop.zone:2'],
+      ['web', 'shop', 'cart'],
+    ],
+    [
+      'the removal of its zone',
+      ['example.org: {', 'example.net: {'],
+      ['zones["example.org"]'],
+      ['web', 'shop', 'cart'],
+    ],
+  ])('%s is an error, or leaves out only what does not fit', async (_, [from, to], entries, services) => {
+    const platform = PLATFORM.replace(from, to)
+    expect((await errorsOf({ platform, teams: two }))[0]).toMatch(/^team:shop\//)
+    const { configuration } = await readWithTeams({ platform, teams: overruled(two) })
+    expect(configuration.teams[0].leftOut.map(({ entry }) => entry)).toEqual(entries)
+    expect(configuration.services.map(({ name }) => name)).toEqual(services)
+  })
+})
+
+test('each change is held to the guarantees of the services that its owner answers for', async () => {
+  const platform = `${PLATFORM}guarantees: [{ survives: 1 }]\n`
+  const teams = shop(`${SHOP}guarantees: [{ served_by: [fra, iad] }]\n`)
+  const held = async (changer, isOverruled = false) => {
+    const { configuration } = await readWithTeams({ platform, teams: { shop: { ...teams.shop, isOverruled } } })
+    return heldGuarantees(configuration, changer).map(({ name, services }) => `${name}: ${services}`)
+  }
+  expect(await held('platform')).toEqual(['guarantees[0]: 0,1', 'guarantees[0] of team shop: 1'])
+  expect(await held({ team: 'shop' })).toEqual(['guarantees[0]: 1', 'guarantees[0] of team shop: 1'])
+  expect(await held({ team: 'mail' })).toEqual([])
+  expect([await held('server'), await held('platform', true)]).toEqual([['guarantees[0]: 0'], ['guarantees[0]: 0']])
+})

@@ -1,0 +1,71 @@
+import { createHash } from 'node:crypto'
+import { posix } from 'node:path'
+import type { Configuration } from '../configuration.ts'
+import { buildKey } from '../files/build-key.ts'
+
+/** Texts by relative path. The main file is always `team.yaml`. */
+export type TeamTexts = Readonly<Record<string, string>>
+
+/** What a revision has of one team. */
+export interface TeamFiles {
+  /** Empty before the team's first apply. */
+  readonly files: TeamTexts
+  /** The files before its last rollout. They travel with every revision, so that the way back outlasts the ledger. */
+  readonly previous?: TeamTexts
+  /** An administrator has changed the platform although these files no longer fit. What does not fit is left out. */
+  readonly isOverruled?: true
+}
+
+/** By team. */
+export type TeamsFiles = Readonly<Record<string, TeamFiles>>
+
+export const TEAM_FILE = 'team.yaml'
+
+/** The name of a team's file in a problem. No path of a revision has this form, and no file is read by it. */
+export function nameTeamFile(team: string, path: string): string {
+  return `team:${team}/${path}`
+}
+
+/** The team and the path that `nameTeamFile` was given. Undefined for any other file. */
+export function readTeamFileName(file: string): { readonly team: string; readonly path: string } | undefined {
+  const [, team, path] = /^team:([\w.-]+)\/(.+)$/s.exec(file) ?? []
+  return team === undefined || path === undefined ? undefined : { team, path }
+}
+
+/** The path in a team's texts of a file that its main file names. */
+export function pathInTeam(written: string): string {
+  return posix.normalize(written)
+}
+
+/** The files of a team, if a revision has some. The name may be one such as `constructor`. */
+export function filesOfTeam(teams: TeamsFiles | undefined, team: string): TeamFiles | undefined {
+  return teams !== undefined && Object.hasOwn(teams, team) ? teams[team] : undefined
+}
+
+type Hashes = Pick<Configuration, 'revision' | 'bareRevision'>
+
+/** The hashes of the platform's files, extended by the files of the teams that are served. Without any they stay as they are. */
+export function withTeamHashes<Own extends Hashes>(
+  hashes: Own,
+  teams: Configuration['teams'] = [],
+  files?: TeamsFiles,
+): Own & Pick<Configuration, 'platformHashes'> {
+  const served = teams.flatMap(({ name }) => {
+    const own = filesOfTeam(files, name)
+    return own === undefined ? [] : [[name, own.files, own.isOverruled]]
+  })
+  if (served.length === 0) return hashes
+  const ofTeams = buildKey(served)
+  const extend = (hash: string): string =>
+    createHash('sha256')
+      .update(hash + ofTeams)
+      .digest('hex')
+      .slice(0, hash.length)
+  const { revision, bareRevision } = hashes
+  return {
+    ...hashes,
+    revision: extend(revision),
+    bareRevision: bareRevision && extend(bareRevision),
+    platformHashes: { revision, bareRevision },
+  }
+}
