@@ -37,6 +37,7 @@ export type {
   PlanRequest,
 } from './routes/changes/plan.ts'
 export type { RolloutBody, RolloutsBody } from './routes/changes/rollouts.ts'
+export type { TeamBody } from './routes/changes/teams.ts'
 export type { ClientsBody, ClientsRequest } from './routes/clients.ts'
 export type { DrillBody, DrillMadeBody } from './routes/drills.ts'
 export type { ErrorBody, ProblemBody } from './routes/errors.ts'

@@ -25,7 +25,8 @@ export const PROBLEMS = {
   revision_not_served: 'Repair what that server names and reload it, or apply another revision.',
   orphaned: 'Bring the name back, or set this again for the new name and remove the old override, list or token.',
   revision_lost:
-    'Merge its change and apply, or return to it: windrose rollback --to ID. To do without it, apply what is in force again.',
+    'Merge its change and apply, or return to it: windrose rollback --to ID. To do without it: windrose config dismiss ID.',
+  team_overruled: "Correct the team's files, and apply them: windrose apply FILE --team TEAM.",
   revision_not_saved: 'Free disk space in the state directory, or repair its disk.',
   site_full: 'Add capacity, or drain less important services.',
   state_not_saved: 'Free disk space, or fix the permissions or the disk of the state directory.',

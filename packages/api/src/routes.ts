@@ -5,6 +5,7 @@ import { CHALLENGE_ROUTES } from './routes/challenges.ts'
 import { CONFIG_ROUTES } from './routes/changes/config.ts'
 import { PLAN_ROUTES } from './routes/changes/plan.ts'
 import { ROLLOUT_ROUTES } from './routes/changes/rollouts.ts'
+import { TEAM_ROUTES } from './routes/changes/teams.ts'
 import { CLIENT_ROUTES } from './routes/clients.ts'
 import { DRILL_ROUTES } from './routes/drills.ts'
 import { EXPLANATION_ROUTES } from './routes/explanation.ts'
@@ -45,6 +46,7 @@ export const ROUTES = {
   ...ZONE_ROUTES,
   ...ROLLOUT_ROUTES,
   ...CONFIG_ROUTES,
+  ...TEAM_ROUTES,
 }
 
 /** The method and path of a route, such as `POST /api/v1/drills`. */

@@ -14,7 +14,9 @@ export const ConfigBody = () =>
     content: z.string().nullable().describe("the hash of the revision's files; null if they are the server's own"),
     files: z
       .record(z.string(), z.string())
-      .describe('the texts by relative path, without comments and machine settings; the main file is windrose.yaml'),
+      .describe(
+        'the texts by relative path, without comments and machine settings; the main file is windrose.yaml, or team.yaml',
+      ),
   })
 
 /** Routes that read the configuration in force. */
@@ -22,9 +24,11 @@ export const CONFIG_ROUTES = {
   'GET /api/v1/config': {
     summary: 'Get the files of the fleet settings in force, and where they came from',
     role: 'administer',
-    input: z.strictObject({}),
+    input: z.strictObject({
+      rollout: z.string().max(64).optional().describe('the id of another rollout of the platform, such as a lost one'),
+    }),
     output: ConfigBody,
-    errors: [409, 422, 503],
+    errors: [404, 409, 422, 503],
     quota: 'uploads',
   },
   'POST /api/v1/config/compare': {

@@ -5,7 +5,7 @@ import { ProblemBody } from '../errors.ts'
 import { count, share, Weight } from '../fields.ts'
 import { compared, PopulationBody } from '../simulation.ts'
 import { PlannedChainBody } from './chain-fields.ts'
-import { rollbackTarget } from './rollouts.ts'
+import { overrule, rollbackTarget } from './rollouts.ts'
 
 export type PlannedNameBody = BodyOf<typeof PlannedNameBody>
 export const PlannedNameBody = () =>
@@ -166,6 +166,7 @@ const PlanRequest = z
       .strictObject({ files: z.record(z.string(), z.string()) })
       .optional()
       .describe('{ files: { PATH: TEXT } }: a revision, which is compiled with the machine settings of the server'),
+    overrule,
   })
   .refine(
     ({ config, revision }) => (config === undefined) !== (revision === undefined),
@@ -188,7 +189,7 @@ export const PLAN_ROUTES = {
   'POST /api/v1/rollbacks/plan': {
     summary: 'Show what a rollback changes',
     role: 'administer',
-    input: z.strictObject({ to: rollbackTarget }),
+    input: z.strictObject({ to: rollbackTarget, overrule }),
     output: PlanBody,
     errors: [404, 409, 422, 503],
     quota: 'uploads',

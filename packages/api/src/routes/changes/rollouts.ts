@@ -18,6 +18,14 @@ export const RolloutBody = () =>
       generation: count.describe('one more than that of any rollout that was done before'),
       kind: z.enum(['apply', 'rollback']),
       content: content(),
+      team: z.string().exactOptional().describe("the team whose files it changes; left out for the platform's"),
+      ownContent: z.string().exactOptional().describe("with teams: the hash of its owner's files alone"),
+      previous: z
+        .string()
+        .nullable()
+        .exactOptional()
+        .describe("with teams: its owner's rollout that was in force when it began"),
+      dismissedBy: z.string().exactOptional().describe('who has accepted that it is lost'),
       author: z.string(),
       reason: z.string(),
       plan: z.string().describe('the summary of the plan, as its author sent it'),
@@ -46,10 +54,16 @@ export const RolloutsBody = () =>
     now: time,
     unavailable: z.string().exactOptional().describe('why this server takes no revisions'),
     head: z.string().nullable().describe('the rollout that is in force; null before the first one is done'),
+    heads: z
+      .object({ platform: z.string().nullable(), teams: z.record(z.string(), z.string()) })
+      .exactOptional()
+      .describe('once a team has applied: the last rollout of each owner that the head contains'),
     lost: z
       .array(z.string())
       .exactOptional()
-      .describe('rollouts that were applied and have lost after a split, until the next one is done'),
+      .describe(
+        'rollouts that were applied and have lost after a split, until their owner applies again or they are dismissed',
+      ),
     guardsChains: z
       .boolean()
       .optional()
@@ -79,7 +93,36 @@ export const rollbackTarget = z
     'the id of a rollout that was done, or "files" for the own files, which are read again if a revision is in force (default: what was before the running rollout, or else before the head)',
   )
 
-const BegunBody = () =>
+export const teamName = z.string().regex(/^[A-Za-z0-9][\w.-]{0,62}$/)
+export const overrule = z
+  .array(teamName)
+  .max(200)
+  .optional()
+  .describe('names of teams whose files may stop fitting: what does not fit is left out')
+
+/** What the requests of the platform and of a team have in common. */
+export const APPLY_FIELDS = {
+  parent: parent.describe(PARENT),
+  plan,
+  origin: line.optional().describe(ORIGIN),
+  allowUnserved: z.boolean().optional().describe('do not abort if clients lose their last healthy address'),
+  reason,
+  author,
+}
+
+export const ROLLBACK_FIELDS = {
+  parent: parent.optional().describe(PARENT),
+  running: parent
+    .optional()
+    .describe(
+      'the running rollout that the caller has seen, or null: no other apply is ended, and if it has ended by itself, the head stays',
+    ),
+  plan,
+  reason,
+  author,
+}
+
+export const BegunBody = () =>
   RolloutBody().extend({
     warnings: z.array(ProblemBody()).optional().describe('such as of a possible secret'),
     chains: z.array(PlannedChainBody()).optional(),
@@ -98,13 +141,9 @@ export const ROLLOUT_ROUTES = {
     role: 'administer',
     input: z.strictObject({
       files: z.record(z.string(), z.string()).describe('the texts of the files of a revision, by relative path'),
-      parent: parent.describe(PARENT),
-      plan,
-      origin: line.optional().describe(ORIGIN),
-      allowUnserved: z.boolean().optional().describe('do not abort if clients lose their last healthy address'),
+      ...APPLY_FIELDS,
       allowBrokenChain,
-      reason,
-      author,
+      overrule,
     }),
     output: BegunBody,
     statuses: [201],
@@ -116,19 +155,19 @@ export const ROLLOUT_ROUTES = {
     role: 'administer',
     input: z.strictObject({
       to: rollbackTarget,
-      parent: parent.optional().describe(PARENT),
-      running: parent
-        .optional()
-        .describe(
-          'the running rollout that the caller has seen, or null: no other apply is ended, and if it has ended by itself, the head stays',
-        ),
-      plan,
+      ...ROLLBACK_FIELDS,
       allowBrokenChain,
-      reason,
-      author,
+      overrule,
     }),
     output: BegunBody,
     statuses: [201, 200],
     errors: [404, 409, 422, 503],
+  },
+  'POST /api/v1/rollouts/{id}/dismissal': {
+    summary: 'Accept that a split has lost a rollout, which ends its problem',
+    role: 'administer',
+    input: z.strictObject({ id: z.string().max(64).describe('the id of a lost rollout'), author }),
+    output: RolloutBody,
+    errors: [404, 409, 503],
   },
 } as const satisfies Routes
