@@ -22,6 +22,7 @@ import { runningOf } from './features/rollouts/ledger.ts'
 import { startRollouts } from './features/rollouts/rollouts.ts'
 import { restoreSources, startSources } from './features/sources/sources.ts'
 import { startStatus } from './features/status/status.ts'
+import { startTeams } from './features/teams/teams.ts'
 import { startTraffic } from './features/traffic/traffic.ts'
 import { startUpdates } from './features/updates/updates.ts'
 import { startWhatIf } from './features/what-if/what-if.ts'
@@ -64,6 +65,7 @@ export function startFeatures(options: ServerOptions): { readonly run: ServerRun
   const plan = startWhatIf(server, { history, traffic, added: sources.registry, referrers }) // explain, simulate, replay and plan
   startDrills(server, clientShares) // a drain that ends at the first trouble
   const rollouts = startRollouts(server, plan) // apply and rollback, on all servers
+  startTeams(server, rollouts, plan) // the same for the files of each team
   startConfig(server, rollouts) // the fleet settings in force, as files
   startOrphans(server, referrers, () => runningOf(rollouts.ledger) !== undefined) // what names something that is gone
   startMigration(server, history) // overrides of release 8ff3baa

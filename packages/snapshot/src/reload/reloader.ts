@@ -46,6 +46,8 @@ export class Reloader {
   /** The contents that were served before the last revision. */
   #earlier: FileContents | undefined
   #guard: ReloadGuard | undefined
+  /** What was tried for a team, and on what. Teams apply all day, so their first server compiles only once. */
+  readonly #tried = new WeakMap<RevisionFiles, { readonly prepared: Prepared; readonly on: Compiled }>()
 
   /** `file` is the path of `windrose.yaml`. */
   constructor(context: LoadContext, file: string, pendingZones: PendingZoneCompiler) {
@@ -116,7 +118,9 @@ export class Reloader {
     const { files, queue } = this.#context
     return queue.alone(async () => {
       const before = files.current
-      const prepared = await this.#prepare(revision, options)
+      const tried = revision && this.#tried.get(revision)
+      if (revision !== undefined) this.#tried.delete(revision)
+      const prepared = tried?.on === before ? tried.prepared : await this.#prepare(revision, options)
       const outcome = 'refusal' in prepared ? this.#refuse(prepared, 'apply') : this.#serve(prepared, 'apply')
       for (const onReload of this.#followers)
         onReload({ by, reason, trigger: 'apply', outcome, before, after: files.current })
@@ -139,8 +143,13 @@ export class Reloader {
     revision: RevisionFiles | undefined,
     options: ApplyOptions = {},
   ): Promise<Compiled | CompileRefusal> {
-    const prepared = await this.#context.queue.alone(() => this.#prepare(revision, options))
+    const { files, queue } = this.#context
+    const [on, prepared] = await queue.alone(
+      async () => [files.current, await this.#prepare(revision, options)] as const,
+    )
     if ('refusal' in prepared) return prepared
+    if (options.team !== undefined)
+      this.#tried.set(revisionIn(prepared.compiled.contents, this.#file)!, { prepared, on })
     return (options.isSent ? this.#findEmptied(prepared) : undefined) ?? prepared.compiled
   }
 

@@ -1,41 +1,82 @@
 import { resolve } from 'node:path'
-import { type RevisionFiles, revisionEntry, withRevisionUnpacked } from '@windrose/config'
-import { whoAsks } from '../../control/access/limit-callers.ts'
-import { flattenProblem } from '../../control/print-values.ts'
+import type { ConfigBody } from '@windrose/api'
+import { filesOfTeam, type RevisionFiles } from '@windrose/config'
 import { ApiError } from '../../core/api-error.ts'
 import type { Call } from '../../core/routes.ts'
 import type { Server } from '../../core/server.ts'
+import { headOf } from '../rollouts/ledger.ts'
+import { type Owner, ownRollouts } from '../rollouts/owners.ts'
+import { packOwn } from '../rollouts/requests/pack-own.ts'
+import { bodyOf, obtainOf } from '../rollouts/requests/roll-out.ts'
 import { hashOf } from '../rollouts/revision-cache.ts'
 import type { RolloutDriver } from '../rollouts/rollout-driver.ts'
+import { requireTeam } from '../teams/team-changes.ts'
 
-/** Hands out the fleet settings in force, so that people and programs can change them without undoing the changes of others. */
+/** Hands out each owner's files in force, so that people and programs can change them without undoing the changes of others. */
 export function startConfig(server: Server, rollouts: RolloutDriver): void {
-  const { routes, served, loader, catchUp, stateDir } = server
+  const { host, routes, served, loader, catchUp, stateDir } = server
 
-  routes.add('GET /api/v1/config', async (_, call) => {
-    const { unavailable, head, rollouts: all } = rollouts.list()
-    const takesPart = unavailable === undefined
+  /** The owner's files in force, or those of one of its rollouts. */
+  async function read(owner: Owner, id: string | undefined, call: Call): Promise<ConfigBody> {
+    const takesPart = rollouts.unavailable === undefined
     if (takesPart && !(rollouts.isInformed && catchUp.isServed)) {
       throw new ApiError(
         503,
         'this server has not caught up with its fleet: try again in a moment, or ask another server',
       )
     }
-    const rollout = (takesPart && all.find(({ id }) => id === head)) || null
-    const about = { server: server.id, head: rollout?.id ?? null, rollout }
-    if (rollout !== null && rollout.content !== null) {
-      const packed = await rollouts.obtain(rollout.content)
-      if (packed !== undefined) return { ...about, content: packed.hash, files: packed.revision.files }
-      throw new ApiError(503, `this server does not have the revision of rollout ${rollout.id} yet: ask another server`)
+    const ledger = takesPart ? rollouts.ledger : []
+    const { head, all } = ownRollouts(ledger, owner)
+    const named = all.find((one) => one.id === id && one.doneAt !== undefined && one.content !== null)
+    if (id !== undefined && named === undefined) {
+      throw new ApiError(
+        404,
+        `${JSON.stringify(id)} is no finished rollout of these files: "windrose history" lists them`,
+      )
+    }
+    const rollout = named ?? head
+    const about = {
+      server: server.id,
+      head: rollout?.id ?? null,
+      rollout: rollout ? bodyOf(rollouts, rollout.id) : null,
+    }
+    const partOf = (revision: RevisionFiles | undefined): Pick<ConfigBody, 'content' | 'files'> => {
+      const files = owner === undefined ? revision?.files : filesOfTeam(revision?.teams, owner)?.files
+      return { content: files === undefined ? null : hashOf({ files }), files: files ?? {} }
+    }
+    if (named !== undefined) return { ...about, ...partOf(await obtainOf(rollouts, named)) }
+    const content = headOf(ledger)?.content ?? null
+    if (content !== null) {
+      const packed = await rollouts.obtain(content)
+      if (packed === undefined)
+        throw new ApiError(503, 'this server does not have the revision in force yet: ask another server')
+      // Until the platform applies, the revisions of teams carry a copy of its own files.
+      return {
+        ...about,
+        ...partOf(packed.revision),
+        ...(owner === undefined && head === undefined && { content: null }),
+      }
     }
     const { applied } = loader.reloader
-    if (applied === undefined || applied.isOwn) return { ...about, content: null, ...(await packOwn(server, call)) }
-    const content = hashOf(applied)
-    const tried = all.find((one) => one.content === content)
+    if (applied === undefined || applied.isOwn) {
+      return {
+        ...about,
+        content: null,
+        files: owner === undefined ? (await packOwn(host, served.current.compiled, call)).files : {},
+      }
+    }
+    const tried = ledger.find((one) => one.content === hashOf(applied))
     // After the loss of the ledger, the saved revision stays in force.
-    if (tried === undefined) return { ...about, content, files: applied.files }
+    if (tried === undefined) return { ...about, ...partOf(applied) }
     const why = `the own files are in force, but this server serves the revision of rollout ${tried.id} for now`
     throw new ApiError(409, `${why}: try again when the rollout has ended`)
+  }
+
+  routes.add('GET /api/v1/config', ({ rollout }, call) => read(undefined, rollout, call))
+
+  routes.add('GET /api/v1/teams/{team}/files', async ({ team, rollout }, call) => {
+    requireTeam(served.current.compiled.configuration, team)
+    return read(team, rollout, call)
   })
 
   routes.add('POST /api/v1/config/compare', async ({ machineSettings }) => {
@@ -43,17 +84,4 @@ export function startConfig(server: Server, rollouts: RolloutDriver): void {
     const differing = Object.keys(machineSettings).filter((key) => machineSettings[key] !== machineDigests[key])
     return { differing, file: resolve(file), stateDir }
   })
-}
-
-/** The own files as they are served, whatever the disk has now. */
-async function packOwn({ host, served }: Server, { request, signal }: Call): Promise<RevisionFiles> {
-  const { configuration, contents: all } = served.current.compiled
-  const file = resolve(configuration.file)
-  const saved = [...all].filter(([path]) => path === revisionEntry(file))
-  const contents = saved.length === 0 ? all : withRevisionUnpacked(new Map(saved), file)
-  const packed = await host.whatIf.run({ kind: 'pack', file, contents }, whoAsks(request), signal)
-  if ('files' in packed) return packed
-  if ('unavailable' in packed) throw new ApiError(503, packed.unavailable)
-  const problems = 'problems' in packed ? packed.problems.map(flattenProblem) : []
-  throw new ApiError(422, `the own files of this server cannot be a revision: read ${file} on its machine`, problems)
 }

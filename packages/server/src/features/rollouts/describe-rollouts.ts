@@ -2,7 +2,17 @@ import type { RolloutBody, RolloutsBody } from '@windrose/api'
 import type { FoundProblem } from '@windrose/fleet'
 import type { Log } from '@windrose/system'
 import { printTime } from '../../control/print-values.ts'
-import { headOf, lostRollouts, phaseOf, type Rollout, type RolloutLedger, runningOf, wantedBy } from './ledger.ts'
+import {
+  headIdOf,
+  headOf,
+  lostRollouts,
+  phaseOf,
+  type Rollout,
+  type RolloutLedger,
+  runningOf,
+  wantedBy,
+} from './ledger.ts'
+import { teamHeadsOf } from './owners.ts'
 import type { RolloutPeer } from './rollout-peers.ts'
 import { printLoss } from './step-rollouts.ts'
 
@@ -24,10 +34,12 @@ export function describeRollouts(
       ...(state === 'behind' && reported?.problem !== undefined && { problem: reported.problem }),
     }
   })
+  const head = headOf(ledger)
   return {
     now: printTime(timeMs),
     ...(unavailable !== undefined && { unavailable }),
-    head: headOf(ledger)?.id ?? null,
+    head: head?.id ?? null,
+    ...(head?.heads && { heads: { platform: headIdOf(head, undefined) ?? null, teams: teamHeadsOf(head) } }),
     lost: lostRollouts(ledger).map(({ id }) => id),
     guardsChains: true,
     settled: runningOf(ledger) === undefined && servers.every(({ state }) => state !== 'behind'),
@@ -49,6 +61,7 @@ function absenceOf({ takesPart, isLost }: RolloutPeer): 'lost' | 'not_taking_par
 
 function describeRollout(ledger: RolloutLedger, rollout: Rollout, all: readonly RolloutPeer[]): RolloutBody {
   const { id, parent, generation, kind, content, author, reason, plan, origin, first, at, agreed } = rollout
+  const { team, ownContent, previous, dismissedBy } = rollout
   const ending = endingOf(ledger, rollout)
   const endedAt = ending?.at ?? rollout.doneAt
   const states = new Map<string, RolloutBody['servers'][number]['state']>()
@@ -62,6 +75,10 @@ function describeRollout(ledger: RolloutLedger, rollout: Rollout, all: readonly 
   return {
     ...{ id, parent, generation, kind, content, author, reason, plan, first },
     ...(origin !== undefined && { origin }),
+    ...(team !== undefined && { team }),
+    ...(ownContent !== undefined && { ownContent }),
+    ...(previous !== undefined && { previous }),
+    ...(dismissedBy !== undefined && ending !== undefined && { dismissedBy }),
     startedAt: printTime(at),
     ...(endedAt !== undefined && { endedAt: printTime(endedAt) }),
     phase: phaseOf(ledger, rollout),
@@ -83,10 +100,10 @@ function endingOf(ledger: RolloutLedger, rollout: Rollout): Rollout['aborted'] {
 /** The problem of each rollout that was applied and is not in force. */
 export function findLost(ledger: RolloutLedger): readonly FoundProblem[] {
   return lostRollouts(ledger).map((rollout) => {
-    const { id, author, reason, first } = rollout
+    const { id, author, reason, first, team } = rollout
     const { why } = endingOf(ledger, rollout)!
-    const remedy = `apply a file with both changes, or run "windrose rollback --to ${id}"`
-    const what = `rollout ${id} of ${author}${reason === '' ? '' : ` (${reason})`} was applied at ${first}`
+    const remedy = `apply a file with both changes, or run "windrose rollback${team === undefined ? '' : ` --team ${team}`} --to ${id}"`
+    const what = `rollout ${id} of ${author}${team === undefined ? '' : ` for team ${team}`}${reason === '' ? '' : ` (${reason})`} was applied at ${first}`
     return {
       level: 'error',
       subject: id,
@@ -104,7 +121,15 @@ export function logPhases(before: RolloutLedger, after: RolloutLedger, log: Log)
     if (phase === phases.get(id)) continue
     const ending = endingOf(after, rollout)
     const { event, text } = EVENTS[phase]
-    const fields = { event, rollout: id, author, reason, first, ...(ending && { by: ending.by, why: ending.why }) }
+    const fields = {
+      event,
+      rollout: id,
+      team: rollout.team,
+      author,
+      reason,
+      first,
+      ...(ending && { by: ending.by, why: ending.why }),
+    }
     const message = `rollout ${id} of ${author} ${text}`
     if (ending === undefined) log.info(fields, message)
     else log.warn(fields, `${message}: ${ending.by}: ${ending.why}`)

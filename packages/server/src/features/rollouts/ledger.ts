@@ -15,6 +15,14 @@ export interface Rollout extends RolloutFacts {
   readonly kind: 'apply' | 'rollback'
   /** The hash of the revision; null for each server's own files. */
   readonly content: string | null
+  /** The team whose files it changes; left out for the platform's. */
+  readonly team?: string | undefined
+  /** Only with teams: the hash of its owner's files alone. */
+  readonly ownContent?: string | undefined
+  /** Only with teams: its owner's rollout that was in force when it began. */
+  readonly previous?: string | null | undefined
+  /** Only with teams: the last rollout of each other owner that its revision contains. The platform's key is empty. */
+  readonly heads?: Readonly<Record<string, string>> | undefined
   /** Without a content: servers read their own files again, instead of serving them as they last did. */
   readonly rereads?: boolean | undefined
   /** Its author accepts that clients lose their last healthy address. Earlier releases pass this on, and ignore it. */
@@ -38,6 +46,8 @@ interface RolloutFacts {
   readonly doneAt?: number | undefined
   /** A server has found a fault in the revision, or somebody has rolled it back (`isAsked`). This beats `doneAt`. */
   readonly aborted?: (RolloutEnding & { readonly isAsked?: boolean | undefined }) | undefined
+  /** Who has accepted that it is not in force. */
+  readonly dismissedBy?: string | undefined
   /** A server has stopped waiting. `doneAt` beats this: a server that is cut off must not undo what the others have finished. */
   readonly dropped?: (RolloutEnding & { readonly lostTo?: string | undefined }) | undefined
 }
@@ -54,17 +64,38 @@ export type RolloutLedger = readonly Rollout[]
 
 export type RolloutPhase = 'first' | 'rest' | 'done' | 'aborted' | 'lost'
 
-/** How many rollouts a ledger keeps: the newest of any phase, and the newest that are done. */
-export const LEDGER_LIMITS = { newest: 40, done: 10 } as const
+/** How many rollouts a ledger keeps: the newest of any phase, and the newest that are done. With teams it also has `keptForOwners`. */
+export const LEDGER_LIMITS = { newest: 40, done: 10, all: 400 } as const
 
 /** Merges two ledgers; their order does not matter. Returns `own` itself if `other` adds nothing. */
 export function mergeLedgers(own: RolloutLedger, other: RolloutLedger): RolloutLedger {
   const byId = new Map(own.map((rollout) => [rollout.id, rollout]))
   for (const rollout of other) byId.set(rollout.id, mergeFacts(byId.get(rollout.id) ?? rollout, rollout))
   const all = [...byId.values()].sort((a, b) => b.generation - a.generation || b.at - a.at || compare(b.id, a.id))
-  const done = new Set(doneRollouts(all).slice(0, LEDGER_LIMITS.done))
-  const merged = all.filter((rollout, i) => i < LEDGER_LIMITS.newest || done.has(rollout))
+  const heads = new Set(Object.values(headOf(all)?.heads ?? {}))
+  const kept = new Set([...recentRollouts(all), ...keptForOwners(all)])
+  const merged = all.filter((rollout) => kept.has(rollout) || heads.has(rollout.id))
   return JSON.stringify(merged) === JSON.stringify(own) ? own : merged
+}
+
+/** The part of a ledger that has no gaps. */
+export function recentRollouts(ledger: RolloutLedger): readonly Rollout[] {
+  const done = new Set(doneRollouts(ledger).slice(0, LEDGER_LIMITS.done))
+  return ledger.filter((rollout, i) => i < LEDGER_LIMITS.newest || done.has(rollout))
+}
+
+/** The rollouts whose revisions must outlast those of teams: the platform's ways back, and what a split has lost. */
+export function keptForOwners(ledger: RolloutLedger): readonly Rollout[] {
+  if (ledger.every(({ heads }) => heads === undefined)) return []
+  const ofPlatform = doneRollouts(ledger).filter(({ team }) => team === undefined)
+  return [...ofPlatform.slice(0, LEDGER_LIMITS.done), ...lostRollouts(ledger).slice(0, LEDGER_LIMITS.newest)]
+}
+
+/** The id of an owner's last rollout that this one contains. `team` is undefined for the platform. */
+export function headIdOf(rollout: Rollout | undefined, team: string | undefined): string | undefined {
+  if (rollout === undefined || rollout.team === team) return rollout?.id
+  const { heads = {} } = rollout
+  return Object.hasOwn(heads, team ?? '') ? heads[team ?? ''] : undefined
 }
 
 function mergeFacts(a: Rollout, b: Rollout): Rollout {
@@ -76,6 +107,7 @@ function mergeFacts(a: Rollout, b: Rollout): Rollout {
     doneAt: a.doneAt === undefined ? b.doneAt : Math.min(a.doneAt, b.doneAt ?? a.doneAt),
     aborted: earlier(a.aborted, b.aborted),
     dropped: earlier(a.dropped, b.dropped),
+    dismissedBy: [a.dismissedBy, b.dismissedBy].sort()[0],
   }
 }
 
@@ -118,7 +150,13 @@ function branchesOf(ledger: RolloutLedger): Branches {
   const head = (tips.every(({ knew }) => knew !== undefined) ? tips.sort(bySupport) : tips)[0] ?? done[0]
   const branches = {
     done: head === undefined ? [] : [head, ...done.filter((one) => one !== head)],
-    lost: last.filter((one) => one !== head),
+    lost: finished.filter(
+      (one) =>
+        !one.aborted?.isAsked &&
+        one.dismissedBy === undefined &&
+        one.id !== headIdOf(head, one.team) &&
+        !done.some((other) => other.team === one.team && supersedes(other, one)),
+    ),
   }
   BRANCHES.set(ledger, branches)
   return branches
@@ -129,7 +167,7 @@ export function doneRollouts(ledger: RolloutLedger): readonly Rollout[] {
   return branchesOf(ledger).done
 }
 
-/** The rollouts that were done, are not in force, and that nobody has seen before an apply or a rollback: what a split has cost. */
+/** The rollouts that were done, are not in force, and that their owner has not seen before an apply or a rollback: what a split has cost. */
 export function lostRollouts(ledger: RolloutLedger): readonly Rollout[] {
   return branchesOf(ledger).lost
 }
@@ -173,7 +211,8 @@ export function wantedBy(ledger: RolloutLedger, server: string): Rollout | undef
 export function phaseOf(ledger: RolloutLedger, rollout: Rollout): RolloutPhase {
   const { aborted, doneAt, dropped, agreed, first } = rollout
   if (aborted !== undefined) return 'aborted'
-  if (doneAt !== undefined) return leadsToHead(ledger, rollout) ? 'done' : 'lost'
+  if (doneAt !== undefined)
+    return leadsToHead(ledger, rollout) && !lostRollouts(ledger).includes(rollout) ? 'done' : 'lost'
   if (dropped !== undefined) return dropped.lostTo === undefined ? 'aborted' : 'lost'
   if (rollout !== runningOf(ledger)) return 'lost'
   return agreed.includes(first) ? 'rest' : 'first'
@@ -192,6 +231,11 @@ const isRollout = guardOf<Rollout>(
       .max(2 * LEDGER_LIMITS.newest)
       .optional(),
     forgot: z.int().min(0).optional(),
+    team: NAME.optional(),
+    ownContent: NAME.optional(),
+    previous: NAME.nullable().optional(),
+    heads: z.record(NAME, NAME).optional(),
+    dismissedBy: TEXT.optional(),
     rereads: z.boolean().optional(),
     allowUnserved: z.boolean().optional(),
     generation: z.int().min(1),
@@ -217,5 +261,5 @@ const isRollout = guardOf<Rollout>(
 /** Reads a ledger of another process or from the disk, and drops what is malformed. */
 export function readLedger(value: unknown): RolloutLedger {
   if (!Array.isArray(value)) return []
-  return mergeLedgers([], value.slice(0, 2 * LEDGER_LIMITS.newest).filter(isRollout))
+  return mergeLedgers([], value.slice(0, LEDGER_LIMITS.all).filter(isRollout))
 }

@@ -143,6 +143,7 @@ export class RevisionFollower {
       const reason = undone && isWayBack ? `undo of ${undone.reason || 'an aborted rollout'}` : rollout?.reason
       const outcome = await this.#server.loader.reloader.apply(revision, rollout?.author ?? 'rollout', {
         isWayBack,
+        team: rollout?.team,
         reason,
       })
       if (!outcome.reloaded) return outcome

@@ -2,20 +2,24 @@ import { join } from 'node:path'
 import type { RolloutsBody } from '@windrose/api'
 import type { RevisionFiles } from '@windrose/config'
 import type { FoundProblem } from '@windrose/fleet'
+import { ApiError } from '../../core/api-error.ts'
 import type { Server } from '../../core/server.ts'
 import { describeRollouts, findLost, logPhases } from './describe-rollouts.ts'
 import { headOf, mergeLedgers, type Rollout, type RolloutLedger, runningOf } from './ledger.ts'
+import { ownRollouts, previousOf, teamHeadsOf } from './owners.ts'
 import { compressRevision, type PackedRevision, RevisionCache } from './revision-cache.ts'
 import { RevisionFollower } from './revision-follower.ts'
 import { type RolloutPeer, RolloutPeers, type RolloutsPart } from './rollout-peers.ts'
 import { RolloutSaver } from './rollout-saver.ts'
-import { nextRollout, stepRollouts } from './step-rollouts.ts'
+import { nextRollout, type RevisionFinding, stepRollouts } from './step-rollouts.ts'
+import { Turns, type Waiter } from './turns.ts'
 
 /**
  * This server's share in rollouts (docs/decisions/servers-drive-a-rollout.md). It merges the ledgers of the others, adds its own
  * facts, publishes the result and has it saved. The rules are in `step-rollouts.ts`.
  */
 export class RolloutDriver {
+  readonly turns: Turns = new Turns()
   readonly #server: Server
   /** Whoever can write to a store could then change every answer. Stores and keys change only with a restart. */
   readonly #isUnsigned: boolean
@@ -142,15 +146,52 @@ export class RolloutDriver {
     return packed
   }
 
+  /** The revision in force; undefined for the own files. Throws an ApiError if this server lacks it. */
+  async obtainInForce(): Promise<RevisionFiles | undefined> {
+    const good = this.#follower.goodIn(this.#ledger)
+    const packed = good === null ? undefined : await this.obtain(good)
+    // Only the files of teams must be carried over. Without them, a new apply is the way out of a revision that is lost.
+    if (packed !== undefined || headOf(this.#ledger)?.heads === undefined) return packed?.revision
+    throw new ApiError(503, 'this server does not have the revision in force yet: ask another server')
+  }
+
+  /** Whether an owner that has joined `turns` may begin now. */
+  isDue(waiter: Waiter): boolean {
+    const { fleet, id: self } = this.#server
+    const living = this.#peers.all.filter(({ takesPart, isLost }) => takesPart && !isLost)
+    const peers = living.map(({ server, reported }) => ({ server, waiting: reported?.waiting ?? [] }))
+    return this.turns.isDue(waiter, { ledger: this.#ledger, self, peers, now: fleet.clock.now() })
+  }
+
+  /** The living servers whose release would refuse a revision with teams. */
+  get serversWithoutTeams(): readonly string[] {
+    return this.#peers.all.flatMap(({ server, takesPart, isLost, reported }) =>
+      takesPart && !isLost && reported !== undefined && reported.waiting === undefined ? server : [],
+    )
+  }
+
+  /** Ends the problem of a lost rollout. Resolves when that is on the disk. */
+  async dismiss(rollout: Rollout, dismissedBy: string): Promise<void> {
+    this.#merge([{ ...rollout, dismissedBy }])
+    await this.flush()
+  }
+
   /** Begins a rollout that follows the head, with this server as the first. Resolves with its id when it is on the disk. */
   async begin(
-    asked: Pick<Rollout, 'kind' | 'content' | 'author' | 'reason' | 'plan' | 'origin' | 'rereads' | 'allowUnserved'>,
+    asked: Omit<Parameters<typeof nextRollout>[1], 'id' | 'first' | 'at'>,
     packed: PackedRevision | undefined,
   ): Promise<string> {
     const { host, id: first } = this.#server
     const id = host.chance.hex(5)
     if (packed !== undefined) this.#cache.add(packed)
-    this.#merge([nextRollout(this.#ledger, { ...asked, id, first, at: host.clock.wallMs() })])
+    const rollout = nextRollout(this.#ledger, { ...asked, id, first, at: host.clock.wallMs() })
+    // The last rollout of a team whose files go must not count as lost.
+    const [were, are] = [teamHeadsOf(headOf(this.#ledger)), teamHeadsOf(rollout)]
+    const gone = new Set(Object.entries(were).flatMap(([team, last]) => (Object.hasOwn(are, team) ? [] : last)))
+    this.#merge([
+      rollout,
+      ...this.#ledger.flatMap((one) => (gone.has(one.id) ? { ...one, dismissedBy: asked.author } : [])),
+    ])
     // The own file may be the one that is applied, and a restart would read it.
     await this.#follower.keepOwn(this.#ledger)
     await this.flush()
@@ -217,10 +258,16 @@ export class RolloutDriver {
     const [running, now] = [runningOf(this.#ledger), fleet.clock.now()]
     if (running !== undefined && running.id !== this.#running.id) this.#running = { id: running.id, since: now }
     const members = [self, ...peers.filter(({ isLost }) => !isLost).map(({ server }) => server)]
-    const finding = running === undefined ? 'pending' : this.#follower.evaluate(running)
+    const finding = running === undefined ? 'pending' : this.#evaluate(running)
     const view = { self, members, finding, knownMs: now - this.#running.since, timeMs: fleet.clock.timeMs() }
     const next = stepRollouts(this.#ledger, view)
     if (next !== this.#ledger) this.#merge(next)
+  }
+
+  #evaluate(running: Rollout): RevisionFinding {
+    const losesTeams = running.heads === undefined && Object.keys(teamHeadsOf(headOf(this.#ledger))).length > 0
+    if (!losesTeams) return this.#follower.evaluate(running)
+    return { fault: `${running.first} runs an earlier release, and has left out the files of all teams` }
   }
 
   #merge(other: RolloutLedger): void {
@@ -235,18 +282,18 @@ export class RolloutDriver {
     if (this.#isRunning) await this.#follower.follow(this.#ledger)
   }
 
-  /** The last good revision, and that of the running rollout, or else the one before: a new server must be able to roll back. */
+  /** The last good revision, and that of the running rollout, or else the platform's before: a new server must be able to roll back. */
   #inUse(): readonly string[] {
     const ledger = this.#ledger
-    const parent = headOf(ledger)?.parent
-    const other = runningOf(ledger) ?? ledger.find(({ id }) => id === parent)
+    const { head } = ownRollouts(ledger, undefined)
+    const other = runningOf(ledger) ?? (head && ledger.find(({ id }) => id === previousOf(head)))
     return [other?.content, this.#follower.goodIn(ledger)].filter((hash) => hash != null)
   }
 
   #ownPart(): RolloutsPart {
     if (this.unavailable !== undefined) return { isOff: true, ledger: NO_ROLLOUTS, serving: null }
     const { serving, isSwitching, problem } = this.#follower
-    return { ledger: this.#ledger, serving: isSwitching ? SWITCHING : serving, problem }
+    return { ledger: this.#ledger, serving: isSwitching ? SWITCHING : serving, problem, waiting: this.turns.waiting }
   }
 
   #publish(): void {

@@ -4,6 +4,7 @@ import * as z from 'zod'
 import type { Server } from '../../core/server.ts'
 import { type RolloutLedger, readLedger } from './ledger.ts'
 import { type PackedRevision, unpackRevision } from './revision-cache.ts'
+import type { Waiter } from './turns.ts'
 
 /** What a server publishes about rollouts. */
 export interface RolloutsPart {
@@ -14,12 +15,19 @@ export interface RolloutsPart {
   readonly serving: string | null
   /** Why it does not serve what it should. */
   readonly problem?: string | undefined
+  /** The owners that wait there for their turn. A release without teams leaves it out. */
+  readonly waiting?: readonly Waiter[] | undefined
 }
 
 const PART = z.object({
   isOff: z.boolean().optional().catch(undefined),
   serving: z.string().max(64).nullable().catch(null),
   problem: z.string().max(4000).optional().catch(undefined),
+  waiting: z
+    .array(z.object({ team: z.string().max(64).optional(), isLast: z.boolean().optional() }))
+    .max(2000)
+    .optional()
+    .catch([]),
 })
 
 /** Reads the part of another server. */
@@ -87,7 +95,9 @@ export class RolloutPeers {
       const contents = offered.map(({ hash, gzipped }) => [hash, gzipped.toString('base64')])
       this.#revisions.publish(Object.fromEntries(contents), before !== undefined)
     }
-    const isSame = (['isOff', 'ledger', 'serving', 'problem'] as const).every((key) => part[key] === before?.part[key])
+    const isSame = (['isOff', 'ledger', 'serving', 'problem', 'waiting'] as const).every(
+      (key) => part[key] === before?.part[key],
+    )
     if (!isSame) this.#rollouts.publish(part, before !== undefined)
     this.#published = { part, hashes }
   }

@@ -1,6 +1,6 @@
 import type { StateFile } from '@windrose/system'
 import type { Server } from '../../core/server.ts'
-import { doneRollouts, LEDGER_LIMITS, type RolloutLedger, readLedger } from './ledger.ts'
+import { doneRollouts, keptForOwners, LEDGER_LIMITS, type RolloutLedger, readLedger } from './ledger.ts'
 import type { RevisionCache } from './revision-cache.ts'
 import type { RevisionFollower } from './revision-follower.ts'
 import { REVISION_FILE, REVISION_FORMAT } from './saved-revision.ts'
@@ -67,7 +67,7 @@ export class RolloutSaver {
     const isSaved = ledger === before?.ledger && good === before.good && offers === before.offers
     if (isSaved || ledger.length === 0 || fleet.clock.now() < this.#saveAgainAt) return
     try {
-      const done = doneRollouts(ledger).slice(0, LEDGER_LIMITS.done)
+      const done = [...doneRollouts(ledger).slice(0, LEDGER_LIMITS.done), ...keptForOwners(ledger)]
       await this.#cache.keep(new Set([...inUse, ...done.map(({ content }) => content)]), new Set(inUse))
       await this.#ledgerFile.save(() => ({ ledger }))
       if (isGood && good !== before?.good)

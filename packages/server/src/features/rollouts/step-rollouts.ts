@@ -4,10 +4,12 @@ import { printSpan } from '@windrose/text'
 import {
   doneRollouts,
   headOf,
+  LEDGER_LIMITS,
   mergeLedgers,
   openRollouts,
   type Rollout,
   type RolloutLedger,
+  recentRollouts,
   runningOf,
 } from './ledger.ts'
 
@@ -29,6 +31,8 @@ export interface RolloutView {
 
 /** A rollout ends within this time. */
 export const ROLLOUT_DEADLINE_MS = 300_000
+/** That of a team ends sooner, because all other owners wait for it. */
+export const TEAM_DEADLINE_MS = 60_000
 
 /** Adds the facts that follow from a server's view. Every server does the same, so none is needed to end a rollout. */
 export function stepRollouts(ledger: RolloutLedger, view: RolloutView): RolloutLedger {
@@ -58,8 +62,9 @@ function advance(rollout: Rollout, { self, members, finding, knownMs, timeMs }: 
   if (!hasPassed && !members.includes(rollout.first) && knownMs >= SILENCE_MS) {
     return { ...rollout, dropped: ending(`the first server, ${rollout.first}, is lost`) }
   }
-  if (knownMs < ROLLOUT_DEADLINE_MS) return { ...rollout, agreed }
-  const why = `no result from ${awaited.slice(0, 5).join(', ')} within ${printSpan(ROLLOUT_DEADLINE_MS)}`
+  const deadlineMs = rollout.team === undefined ? ROLLOUT_DEADLINE_MS : TEAM_DEADLINE_MS
+  if (knownMs < deadlineMs) return { ...rollout, agreed }
+  const why = `no result from ${awaited.slice(0, 5).join(', ')} within ${printSpan(deadlineMs)}`
   return { ...rollout, dropped: ending(why) }
 }
 
@@ -69,10 +74,15 @@ export function nextRollout(
   asked: Omit<Rollout, 'parent' | 'knew' | 'forgot' | 'generation' | 'agreed'>,
 ): Rollout {
   const head = headOf(ledger)
-  const generations = doneRollouts(ledger).map((one) => one.generation)
+  const recent = new Set(recentRollouts(ledger))
+  const generations = doneRollouts(ledger)
+    .filter((one) => recent.has(one))
+    .map((one) => one.generation)
   const generation = maxOf([0, ...generations]) + 1
   const forgot = minOf([generation, ...generations]) - 1
-  const knew = ledger.flatMap(({ id, doneAt }) => (doneAt === undefined ? [] : id))
+  const knew = ledger
+    .flatMap((one) => (one.doneAt !== undefined && (recent.has(one) || one.generation > forgot) ? one.id : []))
+    .slice(0, 2 * LEDGER_LIMITS.newest)
   // A server with a slow clock must not make a record that counts as the oldest, and is the first to be forgotten.
   const at = ledger.reduce((max, one) => (one.generation === generation ? Math.max(max, one.at + 1) : max), asked.at)
   return { ...asked, parent: head?.id ?? null, knew, forgot, generation, at, agreed: [] }

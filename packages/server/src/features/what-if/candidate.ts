@@ -1,5 +1,11 @@
 import { basename, dirname, isAbsolute, resolve, sep } from 'node:path'
-import { type FileContents, type RevisionFiles, readRevisionFiles, withRevisionUnpacked } from '@windrose/config'
+import {
+  type FileContents,
+  type RevisionFiles,
+  readRevisionFiles,
+  revisionIn,
+  withRevisionUnpacked,
+} from '@windrose/config'
 import type { Problem } from '@windrose/dns'
 import type { Compiled, ConfigurationFiles } from '@windrose/snapshot'
 import { type Disk, decodeText, isDiskHang } from '@windrose/system'
@@ -7,12 +13,15 @@ import type { WhatIfRefusal } from '@windrose/what-if'
 import { orThrow } from '../../control/or-throw.ts'
 import { ApiError } from '../../core/api-error.ts'
 import type { Caller } from '../../core/routes.ts'
+import { adviseOverruling, withTeamsOf } from './with-teams.ts'
 
 /** Another configuration that a caller wants to try. */
 export interface Candidate {
   readonly files: ConfigurationFiles
   /** Removes from a problem the text that this caller may not see. Its position stays. */
   readonly conceal: (problem: Problem) => Promise<Problem>
+  /** Chooses the problems that concern the caller. By default all do. */
+  readonly select?: (problems: readonly Problem[]) => readonly Problem[]
 }
 
 /** `orThrow` for a task with a candidate, whose problems may quote files. */
@@ -21,7 +30,9 @@ export async function orThrowConcealed<Body extends object>(
   candidate: Candidate | undefined,
 ): Promise<Body> {
   if (candidate === undefined || !('refusal' in result)) return orThrow<Body>(result)
-  return orThrow<Body>({ ...result, problems: await Promise.all(result.problems.map(candidate.conceal)) })
+  const { select, conceal } = candidate
+  const problems = await Promise.all((select?.(result.problems) ?? result.problems).map(conceal))
+  return orThrow<Body>({ ...result, refusal: select ? result.refusal : adviseOverruling(result), problems })
 }
 
 /**
@@ -39,15 +50,16 @@ export async function admitCandidate(
   { configuration, contents }: InForce,
 ): Promise<Candidate> {
   const folder = dirname(resolve(configuration.file))
+  const { teams } = revisionIn(contents, configuration.file) ?? {}
   if (sent !== undefined) {
     const own = new Map(Object.entries(sent).map(([path, text]) => [resolve(folder, path), ENCODER.encode(text)]))
     // The results of patterns are among the contents, and would hide a new file.
     const inForce = [...withRevisionUnpacked(contents, configuration.file)].filter(([path]) => !path.includes('*'))
     const sandbox = { databases: configuration.geo.databases }
-    const files = { file: resolve(folder, config), contents: new Map([...inForce, ...own]), sandbox }
+    const files = { file: resolve(folder, config), contents: new Map([...inForce, ...own]), sandbox, teams }
     return { files, conceal: quoting((file) => own.has(resolve(file))) }
   }
-  const files = { file: config }
+  const files = { file: config, teams }
   if (caller?.role === 'administer') {
     const isYaml = /\.ya?ml\b/i.test(basename(config))
     return { files, conceal: quoting(async (file) => isYaml && !(await isWithin(disk, file, configuration.stateDir))) }
@@ -61,9 +73,15 @@ export async function admitCandidate(
  * A revision, for any role: it reads only what the server's own file names. Errors quote what was sent. The own file is read from
  * the disk, as `apply` reads it: it may name a new key.
  */
-export function admitRevision(sent: unknown, caller: Caller | undefined, compiled: InForce): Candidate {
-  const revision = readRevisionFiles(sent)
-  if ('problem' in revision) throw new ApiError(400, revision.problem)
+export function admitRevision(
+  sent: unknown,
+  caller: Caller | undefined,
+  compiled: InForce,
+  overrule?: readonly string[],
+): Candidate {
+  const own = readRevisionFiles(sent)
+  if ('problem' in own) throw new ApiError(400, own.problem)
+  const revision = withTeamsOf(own, revisionIn(compiled.contents, compiled.configuration.file), overrule)
   const isSent = (path: string): boolean => Object.hasOwn(revision.files, path)
   return {
     files: { file: resolve(compiled.configuration.file), contents: copiesIn(compiled), revision, isSent: true },
@@ -78,6 +96,17 @@ export function admitWayBack(revision: RevisionFiles | undefined, compiled: InFo
     files: { file: resolve(compiled.configuration.file), contents, revision, holdsGuarantees: false },
     conceal: quoting(() => true),
   }
+}
+
+/** A revision in which only the files of one team are new. Those of a rollback were not sent, and are held to no guarantee. */
+export function admitTeamRevision(
+  revision: RevisionFiles,
+  { team, isSent }: { readonly team: string; readonly isSent: boolean },
+  compiled: InForce,
+  select: NonNullable<Candidate['select']>,
+): Candidate {
+  const { files, conceal } = admitWayBack(revision, compiled)
+  return { files: { ...files, team, isSent, holdsGuarantees: isSent }, conceal, select }
 }
 
 type InForce = Pick<Compiled, 'configuration' | 'contents'>

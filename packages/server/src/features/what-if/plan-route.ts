@@ -33,25 +33,26 @@ export function addPlanRoute(
       ...state,
       compiled: { ...state.compiled, ...(keys && { keys }) },
       added: added.current,
-      referrers: { ...referrers(), ...(!isAdministrator && { tokens: [] }) },
+      referrers: { ...referrers(), ...((!isAdministrator || caller.team !== undefined) && { tokens: [] }) },
       recent: recentQueries(traffic, configuration.services),
     }
     // A check can send the secrets of this machine to any address, and start its programs. A source can name any file.
     const trial = { states: targetStates(fleet), ...(isAdministrator ? {} : { whyNotRun: NEEDS_ROLE }) }
     const task = { kind: 'plan', present, candidate: candidate.files, trial } as const
     const { chainRisks, ...body } = await orThrowConcealed(await whatIf.run(task, whoAsks(request), signal), candidate)
-    const concealed = await Promise.all(body.warnings.map(candidate.conceal))
+    const selected = candidate.select?.(body.warnings) ?? body.warnings
+    const concealed = await Promise.all(selected.map(candidate.conceal))
     // A warning without its text would only alarm.
-    const warnings = body.warnings.filter((warning, i) => concealed[i] === warning).map(publicProblem)
+    const warnings = selected.filter((warning, i) => concealed[i] === warning).map(publicProblem)
     return { ...body, chains: await judgeChains(server, chainRisks), warnings }
   }
 
-  routes.add('POST /api/v1/plan', async ({ config, files, revision }, call) => {
+  routes.add('POST /api/v1/plan', async ({ config, files, revision, overrule }, call) => {
     const { caller } = call
     // Read from the disk, a candidate has its keys and databases too.
     const isHere = caller?.role === 'administer' && files !== undefined && (await isOnDisk(disk, files))
     const { compiled } = served.current
-    if (config === undefined) return plan(admitRevision(revision, caller, compiled), call)
+    if (config === undefined) return plan(admitRevision(revision, caller, compiled, overrule), call)
     return plan(await admitCandidate(disk, config, isHere ? undefined : files, caller, compiled), call)
   })
   return plan

@@ -1,8 +1,10 @@
-import { doneRollouts, headOf, lostRollouts, type Rollout, type RolloutLedger, runningOf } from './ledger.ts'
+import type { Rollout, RolloutLedger } from '../ledger.ts'
+import { type Owner, type OwnRollouts, ownContentOf, ownRollouts, previousOf } from '../owners.ts'
 import { type Refusal, refuse, refuseBeside, refuseIfChanged } from './refusals.ts'
 
 /** What the caller of a rollback asks for, and what it has seen. What it leaves out is taken from the ledger. */
 export interface RollbackRequest {
+  readonly team?: Owner
   /** The id of a rollout, or `files`. */
   readonly to?: string | undefined
   readonly parent?: string | null | undefined
@@ -15,7 +17,7 @@ export interface WayBack {
   /** The running rollout, which must be aborted first. */
   readonly aborts: Rollout | undefined
   readonly parent: string | null
-  /** The rollout whose files return; undefined for those before the first. */
+  /** The rollout whose files return; undefined for the own files, or for a team's previous files. */
   readonly earlier: Rollout | undefined
   /** These files, in words. */
   readonly what: string
@@ -25,38 +27,50 @@ export interface WayBack {
 /** `abort` ends a running rollout. `report` changes nothing: that rollout has ended, or does what the caller wants. */
 export type RollbackPlan = Refusal | WayBack | { readonly action: 'abort' | 'report'; readonly rollout: Rollout }
 
-/** Decides what a request for a rollback means. */
+/** Decides what a request for a rollback means. It concerns only the rollouts of its owner. */
 export function planRollback(ledger: RolloutLedger, request: RollbackRequest): RollbackPlan {
-  const [running, head] = [runningOf(ledger), headOf(ledger)]
-  const { to, parent = head?.id ?? null, running: meant = running?.id ?? null } = request
-  const changed = refuseIfChanged(ledger, parent)
+  const own = ownRollouts(ledger, request.team)
+  const { running, head } = own
+  const { team, to, running: meant = running?.id ?? null } = request
+  const changed = refuseIfChanged(ledger, request)
   if (changed !== undefined) return changed
   if (running?.kind === 'apply' && running.id !== meant) return refuseBeside(running)
   // The rollout that the caller means may have ended by itself. Then the head must stay.
-  const ending = running ?? ledger.find(({ id }) => id === meant)
+  const ending = running ?? own.all.find(({ id }) => id === meant)
   if (meant !== null && ending === undefined) return refuse(404, `no rollout ${JSON.stringify(meant)} is known`)
-  const id = to ?? (ending === undefined ? head?.parent : head?.id) ?? 'files'
-  const earlier = doneRollouts(ledger).find((one) => one.id === id)
-  if (id !== 'files' && earlier === undefined)
+  if (team !== undefined && to === undefined && ending === undefined) {
+    if (head === undefined) return refuse(409, `nothing to roll back: team ${team} has applied nothing`)
+    return {
+      action: 'begin',
+      aborts: undefined,
+      parent: head.id,
+      earlier: undefined,
+      what: 'the previous files',
+      rereads: false,
+    }
+  }
+  const id = to ?? (head && (ending === undefined ? previousOf(head) : head.id)) ?? 'files'
+  const earlier = own.done.find((one) => one.id === id)
+  if (earlier === undefined && (id !== 'files' || (team !== undefined && to !== undefined)))
     return refuse(404, `no rollout ${JSON.stringify(id)} is known to be done: "windrose history" lists them`)
-  if (ending === undefined || !isInForce(ledger, earlier)) return planWayBack(ledger, earlier, to === 'files')
+  if (ending === undefined || !isInForce(own, earlier)) return planWayBack(own, earlier, to === 'files')
   // Two people who roll back at once want the same.
   const aborts = ending === running && (ending.kind === 'apply' || to !== undefined)
   return { action: aborts ? 'abort' : 'report', rollout: ending }
 }
 
-function planWayBack(ledger: RolloutLedger, earlier: Rollout | undefined, asksForFiles: boolean): WayBack | Refusal {
+function planWayBack(own: OwnRollouts, earlier: Rollout | undefined, asksForFiles: boolean): WayBack | Refusal {
   const isOwn = earlier === undefined || earlier.content === null
   const what = isOwn ? "each server's own files" : `the revision of rollout ${earlier.id}`
   // After a split, going back to what is in force says that it shall stay.
-  if (isInForce(ledger, earlier) && lostRollouts(ledger).length === 0) {
+  if (isInForce(own, earlier) && own.lost.length === 0) {
     const remedy = isOwn ? '; "windrose reload" reads them again' : ''
     return refuse(409, `nothing to roll back: the fleet is at ${what}${remedy}`)
   }
-  const rereads = asksForFiles && !isInForce(ledger, earlier)
-  return { action: 'begin', aborts: runningOf(ledger), parent: headOf(ledger)?.id ?? null, earlier, what, rereads }
+  const rereads = asksForFiles && !isInForce(own, earlier)
+  return { action: 'begin', aborts: own.running, parent: own.head?.id ?? null, earlier, what, rereads }
 }
 
-function isInForce(ledger: RolloutLedger, rollout: Rollout | undefined): boolean {
-  return (rollout?.content ?? null) === (headOf(ledger)?.content ?? null)
+function isInForce({ head }: OwnRollouts, rollout: Rollout | undefined): boolean {
+  return ownContentOf(rollout) === ownContentOf(head)
 }

@@ -1,6 +1,6 @@
-import { mergeLedgers } from './ledger.ts'
+import { mergeLedgers } from '../ledger.ts'
+import { nextRollout } from '../step-rollouts.ts'
 import { planRollback } from './plan-rollback.ts'
-import { nextRollout } from './step-rollouts.ts'
 
 function add(ledger, id, facts) {
   const asked = { id, kind: 'apply', content: id, author: 'ann', first: 'ns1', at: 1 }

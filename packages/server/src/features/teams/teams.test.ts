@@ -1,0 +1,279 @@
+import { setTimeout as sleep } from 'node:timers/promises'
+import { Verdict } from '@windrose/steering'
+import { TestClock } from '../../../../system/src/testing/test-clock.ts'
+import { AUTHORIZED, openApi } from '../../testing/control-api.ts'
+import { CONFIG, inlineCompiler, openFixture, ZONE } from '../../testing/server.ts'
+import { RolloutPeers } from '../rollouts/rollout-peers.ts'
+import { readSavedRevision } from '../rollouts/saved-revision.ts'
+
+const TEAMS = `teams:
+  shop: { names: [shop.gslb.example.com], networks: [192.0.2.0/24] }
+  mail: { names: [mail.gslb.example.com] }
+`
+const PLATFORM = CONFIG.replace(/^(listen|state_dir|geo):.*\n/gm, '') + TEAMS
+const textOf = (team, text) => ({
+  'team.yaml': 'zones: { gslb.example.com: { records: own.zone } }',
+  'own.zone': `${team} 60 TXT "${text}"\n`,
+})
+const shopAt = (pools, more = '') => ({
+  'team.yaml': `services: { shop: { policy: all, ${more} pools: { ${pools} } } }\nzones: { gslb.example.com: { steer: { shop: shop } } }`,
+})
+/** Its endpoint never gets a result, so its rollout goes on. */
+const WAITING = shopAt('fra: [192.0.2.99]', 'checks: [tcp],')
+
+let [server, api, clock] = []
+beforeEach(async () => {
+  clock = new TestClock()
+  server = await openFixture(`${CONFIG}${TEAMS}revisions: on\n`, { clock })
+  api = await openApi(server)
+  for (const address of ['192.0.2.1', '2001:db8::1', '192.0.2.2']) await server.report(address, Verdict.up)
+  server.lifecycle.run()
+})
+afterEach(async () => {
+  jest.restoreAllMocks()
+  await api.close()
+  await server.close()
+})
+
+/** The short real pause is for the disk. */
+async function until(isSo) {
+  while (!isSo()) await Promise.all([clock.advance(100), sleep(2)])
+}
+
+/** Lets time pass until the response has come. */
+async function reply(request) {
+  let found: unknown
+  const settle = (one) => {
+    found = one
+  }
+  request.then(settle, settle)
+  await until(() => found !== undefined)
+  return request
+}
+
+const send = (method, path, body = {}) =>
+  api.call(method, `/api/v1/${path}`, { ...AUTHORIZED, 'content-type': 'application/json' }, JSON.stringify(body))
+const start = (team, files, more = {}) => send('PUT', `teams/${team}/files`, { files, ...more })
+const put = (...args) => reply(start(...args))
+const post = (path, body) => reply(send('POST', path, body))
+const fleet = () => server.rollouts.list()
+const platform = (text, more = {}) => ({
+  files: { 'windrose.yaml': text, 'gslb.zone': ZONE },
+  parent: fleet().heads?.platform ?? (fleet().heads ? null : fleet().head),
+  ...more,
+})
+const filesOf = async (team, query = '') =>
+  (await api.call('GET', `/api/v1/teams/${team}/files${query}`, AUTHORIZED)).json()
+const refusal = (one) => `${one.statusCode} ${one.json().detail}`
+const served = () => server.served.current.compiled.configuration
+const isRunning = () => fleet().rollouts[0]?.phase === 'first'
+
+test('a team puts and gets its files, also before the platform has applied, and a restart has them', async () => {
+  expect(await filesOf('mail')).toMatchObject({ head: null, files: {} })
+  const done = (await put('mail', textOf('mail', 'one'))).json()
+  expect(done).toMatchObject({ phase: 'done', team: 'mail', previous: null })
+  expect(await filesOf('mail')).toMatchObject({ head: done.id, files: textOf('mail', 'one') })
+  await server.rollouts.flush()
+  expect(readSavedRevision(server.host.disk, server.stateDir).teams.mail.files).toEqual(textOf('mail', 'one'))
+  const config = (await api.call('GET', '/api/v1/config', AUTHORIZED)).json()
+  expect([config.head, Object.keys(config.files).sort()]).toEqual([null, ['gslb.zone', 'windrose.yaml']])
+})
+
+test('the same files again begin no rollout, and the first server compiles once', async () => {
+  await put('mail', textOf('mail', 'one'))
+  const compile = jest.spyOn(inlineCompiler, 'everything')
+  const { id } = (await put('mail', textOf('mail', 'two'))).json()
+  expect(compile).toHaveBeenCalledTimes(1)
+  expect((await put('mail', textOf('mail', 'two'))).json().id).toBe(id)
+})
+
+test('owners who apply at once all succeed, the platform first, and none undoes another', async () => {
+  await post('rollouts', platform(PLATFORM))
+  const blocking = start('shop', WAITING, { failIfAborted: false })
+  await until(isRunning)
+  const requests = [
+    start('shop', textOf('shop', 's')),
+    start('mail', textOf('mail', 'm')),
+    send('POST', 'rollouts', platform(PLATFORM.replace('60s', '61s'))),
+  ]
+  const replies = await reply(Promise.all([blocking, ...requests]))
+  expect(replies.map((one) => one.json().phase)).toEqual(['aborted', 'done', 'done', 'done'])
+  expect(replies[0].json().aborted.why).toContain('within 60 s')
+  expect(fleet().rollouts.map(({ team }) => team)).toEqual(['shop', 'mail', undefined, 'shop', undefined])
+  expect(server.reloader.applied).toMatchObject({
+    files: { 'windrose.yaml': expect.stringContaining('61s') },
+    teams: { shop: { files: textOf('shop', 's') }, mail: { files: textOf('mail', 'm') } },
+  })
+})
+
+test('every owner goes back to its previous files after the ledger has forgotten the rollouts between', async () => {
+  await post('rollouts', platform(PLATFORM))
+  await put('shop', textOf('shop', 'old'))
+  await post('rollouts', platform(PLATFORM.replace('60s', '61s')))
+  await put('shop', textOf('shop', 'new'))
+  for (let i = 0; i < 42; i++) await put('mail', textOf('mail', i))
+  expect((await post('teams/shop/rollbacks/plan')).json().records).toMatchObject([{ after: ['60 "old"'] }])
+  expect((await post('teams/shop/rollbacks')).json()).toMatchObject({ phase: 'done', kind: 'rollback' })
+  expect((await post('rollbacks')).json()).toMatchObject({ phase: 'done' })
+  expect(server.reloader.applied).toMatchObject({
+    files: { 'windrose.yaml': expect.stringContaining('60s') },
+    teams: { shop: { files: textOf('shop', 'old') }, mail: { files: textOf('mail', 41) } },
+  })
+  expect(fleet().lost).toEqual([])
+}, 240_000)
+
+test('a rollback to the own files keeps the files of teams', async () => {
+  await post('rollouts', platform(PLATFORM.replace('60s', '61s')))
+  await put('mail', textOf('mail', 'one'))
+  expect((await post('rollbacks', { to: 'files' })).json().phase).toBe('done')
+  expect([served().services[1].ttl.max, (await filesOf('mail')).files]).toEqual([60, textOf('mail', 'one')])
+})
+
+test("a team ends its own running rollout, and no other owner's rollback does", async () => {
+  const waiting = start('shop', WAITING)
+  await until(isRunning)
+  expect(refusal(await post('teams/mail/rollbacks'))).toMatch(/^409 nothing to roll back/)
+  expect(refusal(await post('rollbacks'))).toMatch(/^409 nothing to roll back/)
+  expect((await post('teams/shop/rollbacks')).statusCode).toBe(200)
+  expect(refusal(await reply(waiting))).toMatch(/^422 rollout \w+: aborted/)
+})
+
+test("a team's errors and plan have only its own files, by their own names", async () => {
+  await put('shop', shopAt('fra: [192.0.2.9]', 'on_all_down: nodata,'))
+  const refused = await put('mail', textOf('www', 'x'))
+  expect([refused.statusCode, refused.json().problems]).toMatchObject([422, [{ file: 'own.zone', line: 1 }]])
+  const plan = (await post('teams/mail/plan', { files: textOf('mail', 'x') })).json()
+  expect(plan).toMatchObject({ records: [{ name: 'mail.gslb.example.com.' }], names: [], settings: [], warnings: [] })
+})
+
+test.each([
+  ['an unknown team', 'other', textOf('mail', 'x'), {}, '404 there is no team'],
+  ['files without a main file', 'mail', { 'mail.yaml': '' }, {}, '400 the files have no team.yaml'],
+  ['a path that leaves the folder', 'mail', { 'team.yaml': '', '../x': '' }, {}, '400 invalid path'],
+  [
+    'too many files',
+    'mail',
+    Object.fromEntries(['team.yaml', ...Array(20).keys()].map((name) => [name, ''])),
+    {},
+    '413 21 files',
+  ],
+  ['too much text', 'mail', { 'team.yaml': '#'.repeat(600_000) }, {}, '413 the files have 600,009 bytes'],
+  ['a head that is not in force', 'mail', textOf('mail', 'x'), { parent: 'other' }, '409 the fleet has changed'],
+])('%s is refused', async (_, team, files, more, text) => {
+  expect(refusal(await put(team, files, more))).toContain(text)
+})
+
+test("a team cannot name another owner's rollout", async () => {
+  const { id } = (await put('shop', textOf('shop', 's'))).json()
+  await put('mail', textOf('mail', 'm'))
+  expect((await filesOf('mail', `?rollout=${id}`)).status).toBe(404)
+  for (const to of [id, 'files']) expect((await post('teams/mail/rollbacks', { to })).statusCode).toBe(404)
+})
+
+test('the ninth waiting request of a team is refused', async () => {
+  const blocking = start('shop', WAITING)
+  await until(isRunning)
+  const waiting = Array.from({ length: 9 }, () => start('mail', textOf('mail', 'm')))
+  const replies = await reply(Promise.all([blocking, ...waiting]))
+  expect(
+    replies
+      .slice(1)
+      .map(({ statusCode }) => statusCode)
+      .sort(),
+  ).toEqual([...Array(8).fill(200), 503])
+})
+
+describe('a change of the platform', () => {
+  const problems = () => server.fleet.problems.all.filter(({ kind }) => kind === 'team_overruled')
+  const SHOP = shopAt('fra: [192.0.2.1]', 'checks: [tcp],')
+
+  test('that a team does not fit needs its name, and is a problem until the team applies', async () => {
+    await put('shop', SHOP)
+    const smaller = PLATFORM.replace('192.0.2.0/24', '192.0.2.2/32')
+    expect(refusal(await post('plan', { revision: { files: platform(smaller).files } }))).toContain('--overrule shop')
+    expect(refusal(await post('rollouts', platform(smaller)))).toContain('--overrule shop')
+    expect(refusal(await post('rollouts', platform(smaller, { overrule: ['mail'] })))).toMatch(/^400 no team "mail"/)
+    const plan = (await post('plan', { revision: { files: platform(smaller).files }, overrule: ['shop'] })).json()
+    expect(plan.namesGone).toEqual(['shop.gslb.example.com.'])
+    expect((await post('rollouts', platform(smaller, { overrule: ['shop'] }))).json().phase).toBe('done')
+    expect(problems()).toMatchObject([{ subject: 'shop', message: expect.stringContaining('services.shop') }])
+    expect((await api.get('/api/v1/teams')).json().teams[0]).toMatchObject({ overruled: true, services: [] })
+    expect((await put('mail', textOf('mail', 'm'))).statusCode).toBe(200)
+    await put('shop', shopAt('fra: [192.0.2.2]', 'checks: [tcp],'))
+    expect([problems(), served().teams[0].isOverruled]).toEqual([[], false])
+  })
+
+  test('that takes more from a team that was overruled needs its name again', async () => {
+    await put('shop', SHOP)
+    await post('rollouts', platform(PLATFORM, { overrule: ['shop'] }))
+    const smaller = PLATFORM.replace('192.0.2.0/24', '192.0.2.2/32')
+    expect(refusal(await post('rollouts', platform(smaller)))).toMatch(/^422 team shop would lose services.shop/)
+  })
+
+  test("that breaks a team's guarantee needs its name", async () => {
+    await put('shop', {
+      'team.yaml': `${shopAt('fra: [192.0.2.7], sin: [192.0.2.8]')['team.yaml']}\nguarantees: [{ served_by: [fra, sin] }, { within: 20000km }]`,
+    })
+    const moved = PLATFORM.replace(/sin: \{ at.*\n/, 'sin: {}\n').replace(
+      'policy: [{ failover: [fra, sin] }]',
+      'policy: failover',
+    )
+    expect(refusal(await post('rollouts', platform(moved)))).toContain('--overrule shop')
+    expect((await post('rollouts', platform(moved, { overrule: ['shop'] }))).json().phase).toBe('done')
+  })
+
+  test('that removes a team needs its name, a rollback brings its files back, and a later apply drops them', async () => {
+    await post('rollouts', platform(PLATFORM))
+    await put('mail', textOf('mail', 'm'))
+    const without = PLATFORM.replace(/ {2}mail:.*\n/, '')
+    expect(refusal(await post('rollouts', platform(without)))).toContain('team mail would lose all')
+    await post('rollouts', platform(without, { overrule: ['mail'] }))
+    await post('rollbacks')
+    expect((await filesOf('mail')).files).toEqual(textOf('mail', 'm'))
+    await post('rollouts', platform(without, { overrule: ['mail'] }))
+    await post('rollouts', platform(without.replace('60s', '61s')))
+    expect([server.reloader.applied.teams, fleet().lost]).toEqual([undefined, []])
+  })
+})
+
+test('teams are refused while a living server has an earlier release', async () => {
+  const peer = { server: 'iad/ns2', takesPart: true, isLost: false, reported: { ledger: [], serving: null } }
+  jest.spyOn(RolloutPeers.prototype, 'all', 'get').mockReturnValue([peer])
+  const why = /^409 iad\/ns2 runs an earlier release, which has no teams; nothing has changed/
+  expect(refusal(await post('rollouts', platform(PLATFORM)))).toMatch(why)
+  expect(refusal(await put('mail', textOf('mail', 'm')))).toMatch(why)
+  expect(fleet().rollouts).toEqual([])
+})
+
+test('a rollout of an earlier release, which has no files of teams, is aborted', async () => {
+  const { id } = (await put('mail', textOf('mail', 'm'))).json()
+  const [head] = server.rollouts.ledger
+  const { team: _, heads: __, doneAt: ___, ...rest } = head
+  const earlier = { ...rest, id: 'old', parent: id, knew: [id], generation: 2, first: 'iad/ns2', agreed: [] }
+  const peer = { server: 'iad/ns2', takesPart: true, isLost: false, reported: { ledger: [earlier], serving: null } }
+  jest.spyOn(RolloutPeers.prototype, 'all', 'get').mockReturnValue([peer])
+  await until(() => fleet().rollouts[0].phase === 'aborted')
+  expect(fleet().rollouts[0].aborted.why).toContain('has left out the files of all teams')
+})
+
+test('a change that a split has lost can be fetched, and is a problem until its own owner acts or it is dismissed', async () => {
+  const lost = (await put('mail', textOf('mail', 'lost'))).json()
+  const [own] = server.rollouts.ledger
+  const winner = { ...own, id: 'won', team: 'shop', agreed: ['a/1', 'a/2'] }
+  const peer = {
+    server: 'a/1',
+    takesPart: true,
+    isLost: true,
+    reported: { ledger: [winner], serving: null, waiting: [] },
+  }
+  jest.spyOn(RolloutPeers.prototype, 'all', 'get').mockReturnValue([peer])
+  await until(() => fleet().head === 'won')
+  await put('shop', textOf('shop', 'later'))
+  expect(server.fleet.problems.all.find(({ kind }) => kind === 'revision_lost').message).toContain(
+    `--team mail --to ${lost.id}`,
+  )
+  expect((await filesOf('mail', `?rollout=${lost.id}`)).files).toEqual(textOf('mail', 'lost'))
+  expect((await post('rollouts/won/dismissal')).statusCode).toBe(404)
+  expect((await post(`rollouts/${lost.id}/dismissal`, { author: 'ann' })).json().dismissedBy).toBe('ann')
+  expect(fleet().lost).toEqual([])
+})

@@ -1,0 +1,170 @@
+import { resolve } from 'node:path'
+import { rolloutOutcome } from '@windrose/api'
+import { filesOfTeam, type RevisionFiles, revisionIn, type TeamTexts } from '@windrose/config'
+import type { FoundProblem } from '@windrose/fleet'
+import { printPrefix } from '@windrose/ip'
+import type { Compiled } from '@windrose/snapshot'
+import { printFirst } from '@windrose/text'
+import { authorOf } from '../../control/access/caller.ts'
+import { flattenProblem, publicProblem } from '../../control/print-values.ts'
+import { ApiError } from '../../core/api-error.ts'
+import type { Call } from '../../core/routes.ts'
+import type { Server } from '../../core/server.ts'
+import { ownRollouts } from '../rollouts/owners.ts'
+import { refuseEarlierReleases } from '../rollouts/requests/guard-teams.ts'
+import { packOwn } from '../rollouts/requests/pack-own.ts'
+import { planRollback, type WayBack } from '../rollouts/requests/plan-rollback.ts'
+import { orThrowRefusal } from '../rollouts/requests/refusals.ts'
+import { bodyOf, obtainOf, type PreparedChange, refuseUnlessReady, rollOut } from '../rollouts/requests/roll-out.ts'
+import { hashOf } from '../rollouts/revision-cache.ts'
+import type { RolloutDriver } from '../rollouts/rollout-driver.ts'
+import { admitTeamRevision } from '../what-if/candidate.ts'
+import type { Planner } from '../what-if/plan-route.ts'
+import { admitTexts, problemsFor, requireTeam, withTeamTexts } from './team-changes.ts'
+
+/**
+ * Lets each team plan, apply and roll back its own files (docs/decisions/teams-own-files-of-the-revision.md). The package `config`
+ * holds the files against the grant, and the guard in front of the routes keeps other teams out.
+ */
+export function startTeams(server: Server, rollouts: RolloutDriver, makePlan: Planner): void {
+  const { host, routes, served, fleet } = server
+  const { reloader } = server.loader
+  const report = (): void => fleet.problems.set('team_overruled', findOverruled(served.current.compiled))
+  served.followFiles(report)
+  report()
+
+  /** Throws an ApiError unless the team exists, and can have a rollout. */
+  function admit(team: string): Compiled {
+    refuseUnlessReady(rollouts)
+    requireTeam(served.current.compiled.configuration, team)
+    return served.current.compiled
+  }
+
+  /** Until the platform applies, its files are the server's own. */
+  async function orOwn(revision: RevisionFiles | undefined, call: Call): Promise<RevisionFiles> {
+    return revision !== undefined && !revision.isOwn ? revision : packOwn(host, served.current.compiled, call)
+  }
+
+  async function tryTexts(
+    team: string,
+    base: RevisionFiles,
+    texts: TeamTexts,
+    isSent: boolean,
+    { signal }: Call,
+  ): Promise<Required<Pick<PreparedChange, 'warnings'>> & { readonly revision: RevisionFiles }> {
+    refuseEarlierReleases(rollouts)
+    const tried = await reloader.tryRevision(withTeamTexts(base, team, texts), {
+      team,
+      isSent,
+      isWayBack: !isSent,
+      signal,
+    })
+    if ('refusal' in tried) {
+      throw new ApiError(
+        422,
+        `${tried.refusal}; nothing has changed`,
+        problemsFor(team, tried.problems).map(flattenProblem),
+      )
+    }
+    // The platform may have removed it while this request waited.
+    requireTeam(tried.configuration, team)
+    return {
+      revision: revisionIn(tried.contents, resolve(tried.configuration.file))!,
+      warnings: problemsFor(team, tried.warnings).map(publicProblem),
+    }
+  }
+
+  async function textsOf({ earlier }: WayBack, team: string, base: RevisionFiles): Promise<TeamTexts> {
+    if (earlier !== undefined) return filesOfTeam((await obtainOf(rollouts, earlier)).teams, team)!.files
+    return filesOfTeam(base.teams, team)?.previous ?? {}
+  }
+
+  function plan(team: string, revision: RevisionFiles, isSent: boolean, call: Call): ReturnType<Planner> {
+    return makePlan(
+      admitTeamRevision(revision, { team, isSent }, served.current.compiled, (all) => problemsFor(team, all)),
+      call,
+    )
+  }
+
+  routes.add('GET /api/v1/teams', async () => ({
+    teams: (served.current.compiled.configuration.teams ?? []).map(
+      ({ name, names, networks, services, isOverruled, leftOut }) => ({
+        ...{ name, names, services, leftOut },
+        networks: networks.map((prefix) => printPrefix(prefix)),
+        overruled: isOverruled,
+      }),
+    ),
+  }))
+
+  routes.add('POST /api/v1/teams/{team}/plan', async ({ team, files }, call) => {
+    const texts = admitTexts(admit(team).configuration, files)
+    // What is served, and not the head: the plan then has no change of another owner.
+    return plan(team, withTeamTexts(await orOwn(reloader.applied, call), team, texts), true, call)
+  })
+
+  routes.add(
+    'PUT /api/v1/teams/{team}/files',
+    async ({ team, files, parent, failIfAborted, author, ...about }, call) => {
+      const texts = admitTexts(admit(team).configuration, files)
+      const prepare = async (inForce: RevisionFiles | undefined): Promise<PreparedChange | undefined> => {
+        const prepared = await tryTexts(team, await orOwn(inForce, call), texts, true, call)
+        const [was, is] = [filesOfTeam(inForce?.teams, team), filesOfTeam(prepared.revision.teams, team)!]
+        if (was === undefined || hashOf({ files: was.files }) !== hashOf({ files: is.files })) return prepared
+        // The same files end a mark or a loss, and must not take the place of the way back.
+        const { head, lost } = ownRollouts(rollouts.ledger, team)
+        if (!was.isOverruled && lost.length === 0 && head !== undefined) return undefined
+        const { isOverruled: _, ...same } = was
+        return { ...prepared, revision: { ...prepared.revision, teams: { ...prepared.revision.teams, [team]: same } } }
+      }
+      const asked = { ...about, kind: 'apply', author: authorOf(call.caller, author) } as const
+      const ended = await rollOut(server, rollouts, { team, parent, about: asked, prepare }, call)
+      if (ended.phase === 'done' || !failIfAborted) return ended
+      if (ended.aborted === undefined)
+        throw new ApiError(503, `this server stops, and rollout ${ended.id} goes on: ask another one`)
+      throw new ApiError(422, `rollout ${ended.id}: ${rolloutOutcome(ended)}`)
+    },
+  )
+
+  routes.add('POST /api/v1/teams/{team}/rollbacks/plan', async ({ team, to }, call) => {
+    admit(team)
+    const way = orThrowRefusal(planRollback(rollouts.ledger, { team, to }))
+    if (way.action !== 'begin') throw new ApiError(409, `a rollback would only end rollout ${way.rollout.id}`)
+    const base = await orOwn(reloader.applied, call)
+    return plan(team, withTeamTexts(base, team, await textsOf(way, team, base)), false, call)
+  })
+
+  routes.add('POST /api/v1/teams/{team}/rollbacks', async (input, call) => {
+    const { team, reason } = input
+    admit(team)
+    const way = orThrowRefusal(planRollback(rollouts.ledger, input))
+    const asked = { author: authorOf(call.caller, input.author), reason }
+    const ended = way.action === 'begin' ? way.aborts : way.action === 'abort' ? way.rollout : undefined
+    if (ended !== undefined) await rollouts.abort(ended, asked)
+    if (way.action !== 'begin') return bodyOf(rollouts, way.rollout.id)
+    const prepare = async (inForce: RevisionFiles | undefined): Promise<PreparedChange> => {
+      const base = await orOwn(inForce, call)
+      return tryTexts(team, base, await textsOf(way, team, base), false, call)
+    }
+    const about = { ...asked, kind: 'rollback', plan: `Back to ${way.what}.\n${input.plan}`.trimEnd() } as const
+    const begun = await rollOut(server, rollouts, { team, parent: way.parent, about, prepare }, call)
+    call.reply.code(201)
+    return begun
+  })
+}
+
+function findOverruled({ configuration: { teams = [] } }: Compiled): readonly FoundProblem[] {
+  return teams.flatMap(({ name, leftOut }): FoundProblem[] => {
+    if (leftOut.length === 0) return []
+    const entries = printFirst(
+      leftOut.map(({ entry }) => entry),
+      3,
+    )
+    return [
+      {
+        level: 'warn',
+        subject: name,
+        message: `team ${name} was overruled, and this is not served: ${entries} (${leftOut[0]!.why})`,
+      },
+    ]
+  })
+}
