@@ -22,7 +22,9 @@ export interface Compilation {
   readonly isOffServer?: boolean
   /** Gets a hash of each secret file and key folder that is compiled, by absolute path. The reader does not have them. */
   readonly secrets?: Map<string, string>
-  /** Keys that are used in place of their folders. Gets those that are read. */
+  /** Keys that are used in place of their folders. */
+  readonly knownKeys?: ReadonlyMap<string, readonly ZoneKey[]> | undefined
+  /** Gets the keys that are used, whether they were known or read. */
   readonly zoneKeys?: Map<string, readonly ZoneKey[]>
 }
 

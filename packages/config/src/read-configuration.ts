@@ -88,10 +88,13 @@ export async function readConfiguration(file: string, options: ReadOptions = {})
 
   const settings = read && withMachineSettings(read.settings, options.env ?? process.env, problems)
   const isOffServer = options.allowsFleetFile === true && own !== undefined && isFleetFile(own)
-  const [secrets, zoneKeys] = [new Map<string, string>(), new Map(options.zoneKeys)]
+  const [secrets, zoneKeys] = [new Map<string, string>(), new Map<string, readonly ZoneKey[]>()]
   const compiled =
     settings &&
-    compileConfiguration({ ...read, settings, reader, cache, problems, isOffServer, secrets, zoneKeys }, options)
+    compileConfiguration(
+      { ...read, settings, reader, cache, problems, isOffServer, secrets, zoneKeys, knownKeys: options.zoneKeys },
+      options,
+    )
   const shown = [
     ...(admitted?.problems ?? []),
     ...(revision ? showProblems(ownProblems, ownReader, file) : []),

@@ -9,6 +9,7 @@ import type {
   ConfigurationFiles,
   Geography,
 } from './compile/compiled.ts'
+import { withServedKeys } from './compile/served-keys.ts'
 import type { RunTimeRecords } from './copy/run-time-records.ts'
 import type { ZoneSerials } from './copy/zone-serials.ts'
 
@@ -26,7 +27,7 @@ export interface Inputs {
   readonly signal?: AbortSignal | undefined
   /** Set where a broken guarantee is a problem in the status and no refusal: for new data, and for a start. */
   readonly skipsGuarantees?: boolean
-  /** Folders of DNSSEC keys are not read again. */
+  /** Folders of DNSSEC keys that are in use are not read again. */
   readonly keepsKeys?: boolean
 }
 
@@ -139,19 +140,19 @@ export class FileSource extends Value<Compiled> {
     hosts: readonly string[],
   ): ConfigurationFiles {
     const { kept, geography } = this.current
-    return {
+    const files = {
       file,
       listen: this.#options.listen,
       contents,
       revision,
       isSent,
-      keepsKeys,
       hosts,
       holdsGuarantees: skipsGuarantees !== true,
       runTime: this.#runTime(),
       serials: this.#options.serials?.current,
       before: { ...kept, geography },
     }
+    return keepsKeys ? withServedKeys(files, this.current) : files
   }
 
   /** The served copies of the transferred zones that `compiled` lacks. */

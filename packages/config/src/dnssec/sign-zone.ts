@@ -34,7 +34,7 @@ export function signZone(
   const zone = printName(apex)
   // Zones may share a folder.
   const pattern = resolve(directory, `K${zone}*`)
-  const known = compilation.zoneKeys?.get(pattern)
+  const known = compilation.knownKeys?.get(pattern)
   const keys = known ?? readKeyFolder(directory, apex)
   if ('problem' in keys) {
     const isUnchecked = keys.isMissing && compilation.isOffServer

@@ -56,7 +56,7 @@ export async function compileEverything(
     problems,
   } = await readConfiguration(file, {
     ...options,
-    zoneKeys: known.keepsKeys ? before?.zoneKeys : undefined,
+    zoneKeys: known.zoneKeys,
     allowsFleetFile,
     revision: known.revision,
     isSent: known.isSent,

@@ -114,8 +114,8 @@ export interface ConfigurationFiles {
   readonly runTime?: RunTimeRecords
   /** For these copies too. Default: those in the state directory. */
   readonly serials?: ZoneSerials | undefined
-  /** The DNSSEC keys of the last compilation are used. Only people decide when new ones count, because they can break a zone. */
-  readonly keepsKeys?: boolean | undefined
+  /** DNSSEC keys that are used in place of their folders: see `withServedKeys`. */
+  readonly zoneKeys?: KnownKeys | undefined
   /** From the last compilation. */
   readonly before?: Kept & { readonly geography?: Geography }
 }

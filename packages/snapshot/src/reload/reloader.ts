@@ -151,7 +151,7 @@ export class Reloader {
   ): Promise<Prepared | CompileRefusal> {
     const { files } = this.#context
     const prepareWith = (kept: FileContents = new Map()): Promise<Prepared | CompileRefusal> =>
-      files.prepare({ ...this.#inputs(kept, revision), ...options, skipsGuarantees: isWayBack, keepsKeys: isWayBack })
+      files.prepare({ ...this.#inputs(kept, revision), ...options, skipsGuarantees: isWayBack, keepsKeys: true })
     if (!isWayBack || revision === undefined) return prepareWith()
     const first = await prepareWith(files.current.contents)
     for (const kept of 'refusal' in first ? [undefined, ...(this.#earlier ? [this.#earlier] : [])] : []) {

@@ -15,7 +15,7 @@ export function describeChain({ zone, change }: ChainRisk, finding: ChainFinding
     const harm = "its parent's DS record would no longer match, and validating resolvers would refuse its answers"
     return { ...about, outcome: finding, message: `${zone} ${what}: ${harm}. ${remedy}` }
   }
-  const doubt = `its parent was not asked (${finding.unknown}). If a DS record depends on that, validating resolvers will refuse its answers`
+  const doubt = `the DS records of its parent are unknown (${finding.unknown}). If one depends on that, validating resolvers will refuse its answers`
   return { ...about, outcome: 'unknown', message: `${zone} ${what}, and ${doubt}` }
 }
 

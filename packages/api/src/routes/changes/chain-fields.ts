@@ -14,7 +14,7 @@ export const PlannedChainBody = () =>
       outcome: z
         .enum(['breaks', 'unknown', 'harmless'])
         .describe(
-          'breaks: a DS record matches the zone now, and none does afterwards; unknown: the parent was not asked',
+          'breaks: a DS record matches the zone now, and none does afterwards; unknown: the parent was not asked, or did not answer',
         ),
       message: z.string(),
     })

@@ -170,11 +170,47 @@ test('keys that a reload was refused for are not served by a renewal or a learnt
   expect(server.served.current.compiled.keys.signers[0].entryKeys).toMatchObject([{ tag: KEY.tag }])
 })
 
+const signingTags = () => server.served.current.compiled.keys.signers[0].entryKeys.map(({ tag }) => tag)
+const servedRevision = () => server.served.current.compiled.configuration.revision
+
+test('an apply, a rollback and their plans use the keys that are served, whatever is on the disk', async () => {
+  const other = signed(FLEET).replace('60s', '61s')
+  await finish(start(signed(FLEET)))
+  const first = servedRevision()
+  const plan = async () => (await post('plan', { revision: { files: filesOf(other) } })).json()
+  const { after, settings } = await plan()
+  writeKeys(OTHER)
+  expect(await plan()).toMatchObject({ after, settings, chains: [] })
+  expect((await finish(start(other))).statusCode).toBe(201)
+  expect([signingTags(), servedRevision()]).toEqual([[KEY.tag], after.revision])
+  expect((await post('rollbacks/plan', {})).json().chains).toEqual([])
+  expect((await finish(post('rollbacks', {}))).statusCode).toBe(201)
+  expect([signingTags(), servedRevision()]).toEqual([[KEY.tag], first])
+})
+
+test('a rollback to the own files keeps the keys that are served', async () => {
+  await post('reload')
+  await finish(start(signed(FLEET).replace('60s', '61s')))
+  writeKeys(OTHER)
+  expect((await post('rollbacks/plan', {})).json().chains).toEqual([])
+  expect((await finish(post('rollbacks', {}))).statusCode).toBe(201)
+  expect(signingTags()).toEqual([KEY.tag])
+})
+
+test('a zone that is signed again after a pause gets the keys of its folder', async () => {
+  parent = ''
+  await finish(start(signed(FLEET)))
+  await finish(start(FLEET))
+  writeKeys(OTHER)
+  await finish(start(signed(FLEET)))
+  expect(signingTags()).toEqual([OTHER.tag])
+})
+
 test('a reload that stops signing is a warning if the parent cannot be asked', async () => {
   await post('reload')
   server.writeConfig(OWN)
   parent = 'fails'
-  expect((await post('reload')).json().warnings.at(-1).message).toContain('its parent was not asked')
+  expect((await post('reload')).json().warnings.at(-1).message).toContain('the DS records of its parent are unknown (')
 })
 
 test('a chain that was broken with the option is an error within seconds, and until the DS record goes', async () => {

@@ -1,7 +1,7 @@
 import { basename, dirname, isAbsolute, resolve, sep } from 'node:path'
 import { type FileContents, type RevisionFiles, readRevisionFiles, withRevisionUnpacked } from '@windrose/config'
 import type { Problem } from '@windrose/dns'
-import type { Compiled, ConfigurationFiles } from '@windrose/snapshot'
+import { type Compiled, type ConfigurationFiles, withServedKeys } from '@windrose/snapshot'
 import { type Disk, decodeText, isDiskHang } from '@windrose/system'
 import type { WhatIfRefusal } from '@windrose/what-if'
 import { orThrow } from '../../control/or-throw.ts'
@@ -65,8 +65,9 @@ export function admitRevision(sent: unknown, caller: Caller | undefined, compile
   const revision = readRevisionFiles(sent)
   if ('problem' in revision) throw new ApiError(400, revision.problem)
   const isSent = (path: string): boolean => Object.hasOwn(revision.files, path)
+  const files = { file: resolve(compiled.configuration.file), contents: copiesIn(compiled), revision, isSent: true }
   return {
-    files: { file: resolve(compiled.configuration.file), contents: copiesIn(compiled), revision, isSent: true },
+    files: withServedKeys(files, compiled),
     conceal: quoting((path) => caller?.role === 'administer' || isSent(path)),
   }
 }
@@ -74,13 +75,11 @@ export function admitRevision(sent: unknown, caller: Caller | undefined, compile
 /** What a rollback returns to, for an administrator: a stored revision, or with undefined the own files on the disk. */
 export function admitWayBack(revision: RevisionFiles | undefined, compiled: InForce): Candidate {
   const contents = revision === undefined ? copiesIn(compiled) : compiled.contents
-  return {
-    files: { file: resolve(compiled.configuration.file), contents, revision, holdsGuarantees: false },
-    conceal: quoting(() => true),
-  }
+  const files = { file: resolve(compiled.configuration.file), contents, revision, holdsGuarantees: false }
+  return { files: withServedKeys(files, compiled), conceal: quoting(() => true) }
 }
 
-type InForce = Pick<Compiled, 'configuration' | 'contents'>
+type InForce = Pick<Compiled, 'configuration' | 'contents' | 'kept'>
 
 /** The zones that were transferred. */
 function copiesIn({ configuration: { transfers }, contents }: InForce): FileContents {
