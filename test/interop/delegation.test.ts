@@ -224,7 +224,7 @@ test.each([
   [
     'wrongds',
     'error: no DS record of the parent names a key of wrongds.example.: validating resolvers refuse its answers',
-    'replace them with: wrongds.example. IN DS',
+    'replace the DS records with: wrongds.example. IN DS',
   ],
   [
     'nods',

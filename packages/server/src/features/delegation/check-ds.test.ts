@@ -25,7 +25,7 @@ function checkWith(more: string, named: readonly ZoneKey[]): readonly string[] {
   const { zone } = buildZone({ apex, records: all, steered: [], position: all[0]!.position, isSigned: true })
   const ds = named.map((key) => dsRdata(apex, key))
   return checkDs(ds, { apex, zones: linkZones([zone!]), signer }, NOW).map(
-    ({ level, message }) => `${level} ${message}`,
+    ({ level, message, hint }) => `${level} ${message}: ${hint}`,
   )
 }
 
@@ -41,6 +41,10 @@ test('a DS record that names only a key that is about to leave the zone is an er
 
 test('a DS record of another provider alone is an error, because its key does not sign here', () => {
   expect(check(ofOtherProvider)).toEqual([expect.stringMatching(/^error no DS record of the parent names a key/)])
+})
+
+test('the advice for keys that no DS record names begins with copying the right keys', () => {
+  expect(check(ofOtherProvider)[0]).toMatch(/copy their folder of keys .* replace the DS records with: example/)
 })
 
 test('a parent without a DS record is right only if the zone asks for that with a CDS record', () => {

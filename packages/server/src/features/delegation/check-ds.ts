@@ -31,15 +31,22 @@ export function checkDs(
     return [{ level: 'warn', message, hint: `add there: ${wanted.join('; ')}` }]
   }
   const end = trustedUntil(ds, apex, entryKeysOf(zones, apex, signer))
-  const hint = `replace them with: ${wanted.join('; ')}`
   if (end === 0) {
     const message = `no DS record of the parent names a key of ${zone}: validating resolvers refuse its answers`
-    return [{ level: 'error', message, hint }]
+    // This server may be the only one with these keys. A new DS record would then break the zone on all others.
+    const copy = 'if other servers have the right keys, copy their folder of keys to this one and reload'
+    return [
+      {
+        level: 'error',
+        message,
+        hint: `${copy}; if all have the same keys, replace the DS records with: ${wanted.join('; ')}`,
+      },
+    ]
   }
   if (end > now + WARNED_SECONDS) return []
   const date = printTime(end * 1000).slice(0, 10)
   const message = `the DS records of the parent name only a key of ${zone} that is withdrawn on ${date}: validating resolvers will refuse its answers`
-  return [{ level: 'error', message, hint }]
+  return [{ level: 'error', message, hint: `replace them with: ${wanted.join('; ')}` }]
 }
 
 const WARNED_SECONDS = 30 * 86_400
