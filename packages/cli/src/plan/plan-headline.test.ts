@@ -15,6 +15,7 @@ test.each([
   [chain('unsigned', 'breaks'), '1 zone with a broken chain of trust (test.); no clients'],
   [chain('unsigned', 'harmless'), '1 zone no longer signed (test.); no clients'],
   [chain('keys', 'unknown'), '1 zone whose chain of trust may break (test.); no clients'],
+  [chain('unsigned', 'unknown'), '1 zone whose chain of trust may break (test.); 1 zone no longer signed (test.)'],
   [chain('keys', 'harmless'), 'no clients'],
   [{ zonesGone: ['test.'], namesGone: ['test.'] }, '1 zone removed (test.); 1 name removed (test.)'],
   [{ namesGone: ['a.', 'b.', 'c.'], leftOut: { namesGone: 7 } }, '10 names removed (a., b., ...)'],
@@ -31,6 +32,17 @@ test.each([
   [
     { shifts: [{ service: 'web', site: 'fra', moved: 0.75, isForAll: true }] },
     '75.0 % of the clients of web at fra move to another address there; no clients move between sites.',
+  ],
+  [
+    { shifts: ['web', 'web', 'api', 'shop'].map((service) => ({ service, site: 'fra', moved: 1, isForAll: true })) },
+    '100 % of the clients of web at fra move to another address there (and 2 more services);',
+  ],
+  [
+    {
+      names: [{ name: 'a.', change: 'unserved', clients: ['web over IPv6'] }],
+      moves: [{ ...move('web', null, 1), types: ['AAAA'] }],
+    },
+    '1 name without a healthy endpoint (a. over IPv6); 100 % of the IPv6 clients (by population) of web get no address',
   ],
 ])('the last line of the plan %j begins with the worst: %s', (found, start) => {
   expect(planHeadline({ ...EMPTY, ...found }).slice(0, 6 + start.length)).toBe(`Plan: ${start}`)

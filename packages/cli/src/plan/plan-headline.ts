@@ -13,7 +13,9 @@ function harms(body: PlanBody): readonly string[] {
   const { names, records, leftOut, chains = [], zonesGone = [] } = body
   const zones = (outcome: string, change?: string): string[] =>
     chains.flatMap((one) => (one.outcome === outcome && (change ?? one.change) === one.change ? one.zone : []))
-  const unserved = names.flatMap(({ name, change }) => (change === 'unserved' ? name : []))
+  const unserved = names.flatMap(({ name, change, clients }) =>
+    change === 'unserved' ? `${name}${isOfIpv6(clients) ? ' over IPv6' : ''}` : [],
+  )
   const gone = namesGone(body)
   const isGone = new Set(gone)
   const added = new Set(names.flatMap(({ name, change }) => (change === 'added' ? name : [])))
@@ -28,11 +30,15 @@ function harms(body: PlanBody): readonly string[] {
     ...named(unserved, 'name', 'without a healthy endpoint'),
     ...named(gone, 'name', 'removed', leftOut.namesGone),
     ...withoutAddress(body),
+    ...named(zones('unknown'), 'zone', 'whose chain of trust may break'),
     ...named([...zones('unknown', 'unsigned'), ...zones('harmless', 'unsigned')], 'zone', 'no longer signed'),
-    ...named([...zones('unknown', 'keys'), ...zones('unknown', 'removed')], 'zone', 'whose chain of trust may break'),
     ...named(emptied, 'record set', 'removed'),
     ...named(unsteered, 'name', 'no longer steered'),
   ]
+}
+
+function isOfIpv6(clients: readonly string[]): boolean {
+  return clients.length > 0 && clients.every((one) => one.includes(' over IPv6'))
 }
 
 /** A server of an earlier release knows this only of steered names. */
@@ -49,9 +55,8 @@ function withoutAddress({ moves }: PlanBody): readonly string[] {
   const { lost, by, service, types } = worst
   const more = new Set(others.flatMap((one) => (one.service === service ? [] : one.service))).size
   const also = more === 0 ? '' : `, like clients of ${printCount(more, 'other service')}`
-  return [
-    `${printAlignedPercent(lost)} of the ${WEIGHT_WORDS[by]} of ${service} get no address (${types.join(' and ')})${also}`,
-  ]
+  const who = `${types.includes('A') ? '' : 'IPv6 '}${WEIGHT_WORDS[by]}`
+  return [`${printAlignedPercent(lost)} of the ${who} of ${service} get no address (${types.join(' and ')})${also}`]
 }
 
 /** What may do harm, or does so at the next failure. */
@@ -71,11 +76,14 @@ function doubts({ failingChecks, checks, losses, loads, orphans = [], sources = 
   ]
 }
 
-function shiftsText({ shifts: [largest] = [] }: PlanBody): readonly string[] {
+function shiftsText({ shifts = [], leftOut }: PlanBody): readonly string[] {
+  const [largest] = shifts
   if (largest === undefined) return []
   const { moved, service, site, isForAll } = largest
   const share = `${isForAll ? '' : 'up to '}${printAlignedPercent(moved)}`
-  return [`${share} of the clients of ${service} at ${site} move to another address there`]
+  const more = new Set(shifts.map((one) => one.service)).size - 1
+  const also = more === 0 ? '' : ` (and ${leftOut.shifts ? 'at least ' : ''}${printCount(more, 'more service')})`
+  return [`${share} of the clients of ${service} at ${site} move to another address there${also}`]
 }
 
 function movesText({ moves, names, knowsMoves }: PlanBody): string {

@@ -3,6 +3,8 @@ import { ACME_SERVICE } from '@windrose/nameserver'
 import {
   findName,
   nodeCount,
+  nodeCut,
+  nodeDname,
   nodeName,
   nodeRrset,
   nodeRrsetCount,
@@ -27,15 +29,21 @@ export function planRemovals(
     for (let node = 0; node < nodeCount(image); node++) {
       if (!hasAnswers(image, node)) continue
       const name = nodeName(image, node)
-      if (isAnswered(before, name) && !isAnswered(after, name)) namesGone.push(printName(name).toLowerCase())
+      const [was, is] = [answerOf(before, name), answerOf(after, name)]
+      if (was !== undefined && is !== was && is !== 'records') namesGone.push(printName(name).toLowerCase())
     }
   }
   return { zonesGone, namesGone: [...new Set(namesGone)] }
 }
 
-function isAnswered(zones: ZoneSet, name: Uint8Array): boolean {
+/** A zone keeps the names below a zone cut or a DNAME, but answers nothing of them. At a cut it serves only the referral. */
+function answerOf(zones: ZoneSet, name: Uint8Array): 'records' | 'referral' | undefined {
   const found = findName(zones, name)
-  return found !== undefined && found.node >= 0 && hasAnswers(found.image, found.node)
+  if (found === undefined || found.node < 0) return undefined
+  const { image, node } = found
+  const cut = nodeCut(image, node)
+  if (!hasAnswers(image, node) || nodeDname(image, node) >= 0 || (cut >= 0 && cut !== node)) return undefined
+  return cut === node ? 'referral' : 'records'
 }
 
 /** The name of a challenge is empty most of the time, and signing gives it an NSEC record. */
