@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { planHeadline } from '@windrose/cli/plan/plan-sections'
+import { planHeadline } from '@windrose/cli/plan/plan-headline'
 import { POPULATIONS } from '@windrose/geo'
 import { Draw } from '@windrose/simulator/draw'
 import { CLOCK } from '@windrose/what-if/clock'
@@ -125,7 +125,7 @@ function judgeMoves(plan, headline, before, after) {
         [before, after].map(({ dryRun }) => sitesOf(ask(dryRun, label, type, client, FAR_RESOLVER)))
       if (
         headline.includes('clients move between') &&
-        SUBNETS.some((client) => movedBetween(...sitesFor(client)) > 1e-6)
+        SUBNETS.some((client) => unnamedMoves(headline, ...sitesFor(client)) > 1e-6)
       ) {
         return [`${label} ${type}: clients move: "${headline}"`]
       }
@@ -181,6 +181,12 @@ function countClients(clients, was, is, label, type, step) {
     }
   }
   return seen
+}
+
+/** The last line names the clients that lose their address apart from those that move between sites. */
+function unnamedMoves(headline, before, after) {
+  const lost = Math.max(0, (after.get(null) ?? 0) - (before.get(null) ?? 0))
+  return movedBetween(before, after) - (headline.includes('get no address') ? lost : 0)
 }
 
 function movedBetween(before, after) {

@@ -74,13 +74,15 @@ export function ask(dryRun, label, type, client, resolver = client.split('/')[0]
   return dryRun.likelyAnswers(composeQuestion(question))
 }
 
-/** The share of a client's queries that each site gets; `null` for those without an address. */
+/** The share of a client's queries that each site gets behind a resolver that shuffles; `null` for those without an address. */
 export function sitesOf(answers) {
   const shares = new Map()
   for (const { share, response } of answers) {
-    const [first] = response.answers
-    const site = first === undefined ? null : siteOfTarget(printRdata(first.rtype, first.rdata))
-    shares.set(site, (shares.get(site) ?? 0) + share)
+    // The records behind a CNAME are no choice of their own.
+    const choices = response.answers.filter(({ rtype }, _, [first]) => rtype === first.rtype)
+    const sites =
+      choices.length === 0 ? [null] : choices.map(({ rtype, rdata }) => siteOfTarget(printRdata(rtype, rdata)))
+    for (const site of sites) shares.set(site, (shares.get(site) ?? 0) + share / sites.length)
   }
   return shares
 }

@@ -3,6 +3,7 @@ import { decide } from '../decide.ts'
 import type { Decision } from '../decision.ts'
 import type { Endpoint } from '../service.ts'
 import { anyClient, anyFixture } from '../testing/fixtures.ts'
+import { closeCircle, turnCircle } from './circle.ts'
 import { BUCKETS } from './client-bucket.ts'
 import { type Move, movesBetween, NOBODY, type Outcome, outcomeOf } from './outcome.ts'
 
@@ -40,17 +41,29 @@ const outcome = (...parts: Parameters<typeof decision>): Outcome => outcomeOf(de
 const print = (moves: readonly Move[]): string[] => moves.map(({ from, to, share }) => `${from}>${to} ${share}`).sort()
 
 describe('an outcome', () => {
-  test('a client counts for the site of the first address', () => {
+  test('the clients of an answer count evenly for its addresses, in whatever order they are', () => {
     expect([
       ...outcome([
         [0.5, 0, 2],
-        [0.25, 1, 2],
+        [0.25, 0, 1, 2, 4],
         [0.25, 2, 0],
       ]).shares,
     ]).toEqual([
-      [0, 0.75],
-      [1, 0.25],
+      [0, 0.5],
+      [1, 0.4375],
+      [2, 0.0625],
     ])
+  })
+
+  test('an answer of a whole circle counts for all its addresses, and not only for those that are listed', () => {
+    const circle = closeCircle(Array.from({ length: 100 }, (_, i) => endpoint(i < 75 ? 0 : 2)))
+    const variants = [{ ...turnCircle(circle, 0), share: 1 }]
+    expect([...outcomeOf({ ...decision([]), variants }, siteOf).shares.values()]).toEqual([0.75, 0.25])
+  })
+
+  test('an endpoint without an address takes no clients from the others of its answer', () => {
+    const { shares } = outcomeOf(decision([[1, 0, 2]]), ({ index }) => (index === 0 ? NOBODY : 1))
+    expect([...shares]).toEqual([[1, 1]])
   })
 
   test('an outcome is nobody where there is no answer', () => expect([...outcome([]).shares]).toEqual([[NOBODY, 1]]))
@@ -72,7 +85,7 @@ describe('an outcome', () => {
           [0.5, 2],
         ],
         [0, 1],
-      ).buckets,
+      ).buckets.table,
     ).toHaveLength(BUCKETS)
   })
 })
@@ -122,6 +135,19 @@ describe('moves', () => {
     expect(print(movesBetween(one, other, true))).toEqual(['0>1 0.5', '1>0 0.5'])
     expect(print(movesBetween(one, one, true))).toEqual(['0>0 0.5', '1>1 0.5'])
     expect(print(movesBetween(one, other, false))).toEqual(['0>0 0.5', '1>1 0.5'])
+  })
+
+  test('a bucket that changes one of its two addresses moves half of its clients', () => {
+    const [one, other] = [2, 6].map((second) =>
+      outcome(
+        [
+          [0.5, 0, second],
+          [0.5, 4],
+        ],
+        [0, 1],
+      ),
+    )
+    expect(print(movesBetween(one, other, true))).toEqual(['0>0 0.25', '1>3 0.25', '2>2 0.5'])
   })
 
   test('for any two decisions the moves add up to the shares, and as many clients as possible stay', () => {
@@ -185,7 +211,8 @@ test('clients are followed from a bucket to its fine parts', () => {
     [0, 1],
   )
   // The first part of each bucket goes to a third site.
-  const buckets = new Int32Array(BUCKETS * 64).map((_, fine) => (fine % 64 === 0 ? 2 : (fine >> 6) % 2))
+  const table = new Int32Array(BUCKETS * 64).map((_, fine) => (fine % 64 === 0 ? 2 : (fine >> 6) % 2))
+  const buckets = { table, splits: [0, 1, 2].map((site) => new Map([[site, 1]])) }
   const moves = print(movesBetween(coarse, { shares: new Map(), buckets }, true))
   expect(moves).toEqual([`0>0 ${63 / 128}`, `0>2 ${1 / 128}`, `1>1 ${63 / 128}`, `1>2 ${1 / 128}`])
 })

@@ -1,39 +1,61 @@
-import type { Decision, Variant } from '../decision.ts'
+import type { Circle, Decision, Variant } from '../decision.ts'
 import type { Endpoint } from '../service.ts'
 import { shiftTo } from './client-bucket.ts'
 
 /** The group of clients that get no address. */
 export const NOBODY = -1
 
+/** Share of some clients by group; NOBODY for empty answers. The shares sum to 1. */
+type Shares = ReadonlyMap<number, number>
+
 /**
  * Where a decision sends its clients, by groups of endpoints, such as their sites.
  *
- * A client counts for the group of the first address in its answer: most clients try that one first, and weights apply to it.
+ * Resolvers shuffle an answer, so its clients count evenly for its addresses. The counters of answers are split in the same way.
  */
 export interface Outcome {
-  /** Share of the clients by group; NOBODY for empty answers. The shares sum to 1. */
-  readonly shares: ReadonlyMap<number, number>
-  /** The group of each bucket, if clients of different buckets are sent to different groups. */
-  readonly buckets: Int32Array | undefined
+  readonly shares: Shares
+  /** Only if clients of different buckets are sent to different groups. The table has a position in `splits` for each bucket. */
+  readonly buckets: { readonly table: Int32Array; readonly splits: readonly Shares[] } | undefined
 }
 
+/** `groupOf` returns NOBODY for an endpoint that adds no address to an answer. */
 export function outcomeOf({ variants, buckets }: Decision, groupOf: (endpoint: Endpoint) => number): Outcome {
-  if (variants.length === 0) return outcomeIn(NOBODY)
-  const groups = variants.map(({ endpoints: [first] }) => (first === undefined ? NOBODY : groupOf(first)))
+  if (variants.length === 0) return { shares: splitAnswer([], groupOf), buckets: undefined }
+  const splits: Shares[] = []
+  const known = new Map<number | string | Circle, number>()
+  const positionOf = ({ endpoints, turn }: Variant): number => {
+    // The turns of a circle are one answer. Reading each would take quadratic time.
+    if (turn !== undefined && known.has(turn.circle)) return known.get(turn.circle)!
+    const split = splitAnswer(turn?.circle.endpoints ?? endpoints, groupOf)
+    const key = split.size === 1 ? split.keys().next().value! : [...split].join(' ')
+    if (!known.has(key)) known.set(key, splits.push(split) - 1)
+    if (turn !== undefined) known.set(turn.circle, known.get(key)!)
+    return known.get(key)!
+  }
+  const positions = variants.map(positionOf)
+  // A single split has all clients, whatever rounding would make of the sum.
+  if (splits.length === 1) return { shares: splits[0]!, buckets: undefined }
   const shares = new Map<number, number>()
-  for (const [i, { share }] of variants.entries()) shares.set(groups[i]!, (shares.get(groups[i]!) ?? 0) + share)
-  // A single group has all clients, whatever rounding made of the sum.
-  if (shares.size === 1) return outcomeIn(groups[0]!)
-  return { shares, buckets: buckets && new Int32Array(buckets).map((variant) => groups[variant]!) }
+  for (const [i, { share }] of variants.entries()) {
+    for (const [group, part] of splits[positions[i]!]!) shares.set(group, (shares.get(group) ?? 0) + share * part)
+  }
+  const table = buckets && new Int32Array(buckets).map((variant) => positions[variant]!)
+  return { shares, buckets: table && { table, splits } }
 }
 
 /** The outcome for clients that are known to get this variant. */
-export function outcomeOfVariant({ endpoints: [first] }: Variant, groupOf: (endpoint: Endpoint) => number): Outcome {
-  return outcomeIn(first === undefined ? NOBODY : groupOf(first))
+export function outcomeOfVariant({ endpoints, turn }: Variant, groupOf: (endpoint: Endpoint) => number): Outcome {
+  return { shares: splitAnswer(turn?.circle.endpoints ?? endpoints, groupOf), buckets: undefined }
 }
 
-function outcomeIn(group: number): Outcome {
-  return { shares: new Map([[group, 1]]), buckets: undefined }
+/** The groups are sorted, so that the order of the addresses changes nothing. */
+function splitAnswer(endpoints: readonly Endpoint[], groupOf: (endpoint: Endpoint) => number): Shares {
+  const groups = endpoints.map((endpoint) => groupOf(endpoint)).filter((group) => group !== NOBODY)
+  if (groups.every((group) => group === groups[0])) return new Map([[groups[0] ?? NOBODY, 1]])
+  const counts = new Map<number, number>()
+  for (const group of groups.sort((a, b) => a - b)) counts.set(group, (counts.get(group) ?? 0) + 1)
+  return new Map([...counts].map(([group, count]) => [group, count / groups.length]))
 }
 
 /** Clients that are in one group before a change and in another one after it. Clients that stay are moves to their own group. */
@@ -47,10 +69,9 @@ export interface Move {
 /**
  * How clients move from one outcome to another.
  *
- * If both outcomes give every bucket a group, a client moves when the group of its bucket changes. If answers are drawn, no
- * client belongs to a group: as many clients as possible are taken to stay, and what a group loses goes to the groups that gain,
- * in proportion to their gain. `sameBuckets` states whether a client is in the same bucket before and after: buckets depend on the
- * service's name.
+ * If answers are drawn or shuffled, no client belongs to a group: as many clients as possible are taken to stay, and what a group
+ * loses goes to the groups that gain, in proportion to their gain. If both outcomes have buckets, this holds for each bucket alone.
+ * `sameBuckets` states whether a client is in the same bucket before and after: buckets depend on the service's name.
  */
 export function movesBetween(before: Outcome, after: Outcome, sameBuckets: boolean): readonly Move[] {
   if (sameBuckets && before.buckets !== undefined && after.buckets !== undefined) {
@@ -59,7 +80,12 @@ export function movesBetween(before: Outcome, after: Outcome, sameBuckets: boole
   return moveShares(before.shares, after.shares)
 }
 
-function moveBuckets(before: Int32Array, after: Int32Array): readonly Move[] {
+type Buckets = NonNullable<Outcome['buckets']>
+
+function moveBuckets(
+  { table: before, splits: were }: Buckets,
+  { table: after, splits: are }: Buckets,
+): readonly Move[] {
   const counts = new Map<number, Map<number, number>>()
   const size = Math.max(before.length, after.length)
   for (let bucket = 0; bucket < size; bucket++) {
@@ -72,10 +98,19 @@ function moveBuckets(before: Int32Array, after: Int32Array): readonly Move[] {
     }
     row.set(to, (row.get(to) ?? 0) + 1)
   }
-  return [...counts].flatMap(([from, row]) => [...row].map(([to, count]) => ({ from, to, share: count / size })))
+  const moves = new Map<string, Move>()
+  for (const [was, row] of counts) {
+    for (const [is, count] of row) {
+      for (const { from, to, share } of moveShares(were[was]!, are[is]!)) {
+        const key = `${from} ${to}`
+        moves.set(key, { from, to, share: (moves.get(key)?.share ?? 0) + (share * count) / size })
+      }
+    }
+  }
+  return [...moves.values()]
 }
 
-function moveShares(before: ReadonlyMap<number, number>, after: ReadonlyMap<number, number>): readonly Move[] {
+function moveShares(before: Shares, after: Shares): readonly Move[] {
   const moves: Move[] = []
   const losses: [group: number, share: number][] = []
   for (const [group, share] of before) {

@@ -154,6 +154,20 @@ test('a name is gone if it loses its records and its service, but not if one tak
   expect([renamed.namesGone.length, renamed.zonesGone]).toEqual([6, ['example.org.']])
 })
 
+test.each([
+  ['lab NS ns.example.net.', ['a.lab.example.org.', 'lab.example.org.']],
+  ['lab DNAME example.net.', ['a.lab.example.org.']],
+])('names that the new record "%s" hides are gone, but only once', async (record, gone) => {
+  write('open', `${ZONE}lab TXT a\na.lab TXT a\n`)
+  write('hidden', `${ZONE}lab TXT a\na.lab TXT a\n${record}\n`)
+  write('tidied', `${ZONE}lab TXT a\n${record}\n`)
+  const [open, hidden, tidied] = ['open', 'hidden', 'tidied'].map((file) =>
+    BASE.replace('records: zone', `records: ${file}`),
+  )
+  expect((await planOf(hidden, {}, undefined, open)).namesGone.toSorted()).toEqual(gone)
+  expect((await planOf(tidied, {}, undefined, hidden)).namesGone).toEqual([])
+})
+
 const canary = (percent, policy = '[nearest, weighted]') =>
   BASE.replace('policy: nearest', `policy: ${policy}`).replace(
     'fra: [192.0.2.1]',
@@ -188,6 +202,21 @@ test.each([
   ['the loss of a whole site', BASE, WITHOUT_FRA],
 ])('a change of %s moves nobody within a site', async (_, was, is) => {
   expect((await planOf(is, {}, undefined, was)).shifts).toEqual([])
+})
+
+const ofTwoSites = (policy, [fra, iad] = [1, 1]) =>
+  BASE.replace(
+    /web: \{.*/,
+    `web: { policy: ${policy}, pools: { fra: [{ address: 192.0.2.1, weight: ${fra} }], iad: [{ address: 192.0.2.2, weight: ${iad} }] } }`,
+  )
+
+test.each([
+  ['a second site with a weight that only orders the answer', ofTwoSites('failover'), ofTwoSites('all', [95, 5]), 0.5],
+  ['the removal of such weights', ofTwoSites('all', [95, 5]), ofTwoSites('all'), 0],
+  ['a second site with a weight that holds', ofTwoSites('failover'), ofTwoSites('weighted', [95, 5]), 0.05],
+  ['an address that min_answers adds', ofTwoSites('failover'), ofTwoSites('failover, min_answers: 2'), 0.5],
+])('a plan of %s moves the clients that move behind a resolver', async (_, was, is, moved) => {
+  expect((await planOf(is, {}, undefined, was)).moved).toBeCloseTo(moved, 9)
 })
 
 test('a plan of files without their keys keeps the zone, and finds that it is no longer signed', async () => {

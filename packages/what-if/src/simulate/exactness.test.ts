@@ -173,22 +173,31 @@ const QUESTIONS = CLIENTS.map((text) => {
 })
 
 /**
- * The answer to a client, by the site of the first address. If the client's bucket decides, this combines the answers of all
- * buckets.
+ * The answer to a client, shared evenly among the sites of its addresses. If the client's bucket decides, this combines the answers
+ * of all buckets.
  */
 function sharesFor(dryRun: DryRun, question: ComposedQuestion): [site: string | null, share: number][] {
-  const answers = dryRun
-    .likelyAnswers(question)
-    .map(({ share, response }): [string | null, number] => [siteOf(response.answers[0]?.rdata), share])
+  const spread = (addresses: Uint8Array[], share: number): [string | null, number][] =>
+    addresses.length === 0 ? [[null, share]] : addresses.map((address) => [siteOf(address), share / addresses.length])
+  const answers = dryRun.likelyAnswers(question).flatMap(({ share, response }) =>
+    spread(
+      response.answers.map(({ rdata }) => rdata),
+      share,
+    ),
+  )
   const { decision, variant } = dryRun.steering(question)!
   if (decision.buckets === undefined) return answers
-  const siteOfVariant = (index: number): string => siteOf(decision.variants[index]!.endpoints[0]!.target)!
-  expect(answers).toEqual([[siteOfVariant(variant!), 1]])
+  const spreadVariant = (index: number, share: number) =>
+    spread(
+      decision.variants[index]!.endpoints.map(({ target }) => target),
+      share,
+    )
+  expect(answers).toEqual(spreadVariant(variant!, 1))
   const known = ALL_BUCKETS.get(decision)
   if (known !== undefined) return known
-  const counts = new Map<string, number>()
-  for (const index of decision.buckets) counts.set(siteOfVariant(index), (counts.get(siteOfVariant(index)) ?? 0) + 1)
-  const shares = [...counts].map(([site, count]): [string, number] => [site, count / BUCKETS])
+  const counts = new Map<number, number>()
+  for (const index of decision.buckets) counts.set(index, (counts.get(index) ?? 0) + 1)
+  const shares = [...counts].flatMap(([index, count]) => spreadVariant(index, count / BUCKETS))
   ALL_BUCKETS.set(decision, shares)
   return shares
 }
@@ -196,8 +205,8 @@ function sharesFor(dryRun: DryRun, question: ComposedQuestion): [site: string | 
 /** The answers of all buckets of a decision. */
 const ALL_BUCKETS = new WeakMap<Decision, [site: string, share: number][]>()
 
-function siteOf(address: Uint8Array | undefined): string | null {
-  return address === undefined ? null : NAMES[address[2]!]!
+function siteOf(address: Uint8Array): string {
+  return NAMES[address[2]!]!
 }
 
 function expectEqual(population: PopulationBody, asked: Asked | undefined): void {

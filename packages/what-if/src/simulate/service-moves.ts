@@ -115,7 +115,9 @@ class ClassOutcomes {
   }
 
   #number(outcome: Outcome): NumberedOutcome {
-    const key = `${[...outcome.shares].join(' ')} ${outcome.buckets?.join() ?? ''}`
+    const { shares, buckets } = outcome
+    const splits = [shares, ...(buckets?.splits ?? [])].map((split) => [...split].join(' '))
+    const key = `${splits.join(';')} ${buckets?.table.join() ?? ''}`
     const numbered = this.#distinct.get(key) ?? { number: this.#distinct.size, outcome }
     this.#distinct.set(key, numbered)
     return numbered
