@@ -62,7 +62,9 @@ export class Chains {
       if (anchor !== undefined)
         return { chain: anchor.certificate.raw.equals(raw) ? chain : [...chain, anchor.certificate], anchor }
     }
-    return { chain, anchor: this.#authorities.find(({ certificate }) => chain[0]?.raw.equals(certificate.raw)) }
+    // If only the server's own certificate is trusted, OpenSSL ignores all above it.
+    const anchor = this.#authorities.find(({ certificate }) => chain[0]?.raw.equals(certificate.raw))
+    return { chain: anchor === undefined ? chain : chain.slice(0, 1), anchor }
   }
 }
 

@@ -40,6 +40,8 @@ describe.each([true, false])('with verify: %s', (verify) => {
     ['leaf middle ending-cross', 'old', 'CA certificate "root" expires'],
     ['leaf middle', 'ending-middle', 'CA certificate "middle" expires'],
     ['leaf middle ending-cross', 'old root', undefined],
+    ['leaf ending-middle', 'leaf', undefined],
+    ['ending-leaf ending-middle', 'ending-leaf', 'certificate expires'],
     ['leaf middle old', 'root', undefined],
     ['leaf middle ending-root', 'root', undefined],
     ['leaf middle', 'ending-root root', undefined],
