@@ -40,6 +40,14 @@ export function compileProxyProtocol(
     }
     return prefix ?? []
   })
+  // An entry with an error may be meant for this family.
+  const isWhole = from.length === settings.from.length && listen.length === settings.listen.length
+  for (const [i, listener] of isWhole ? listen.entries() : []) {
+    if (from.some(({ address }) => (address.length === 4 ? 4 : 6) === listener.family)) continue
+    const message = `${printSocketAddress(listener)} drops every query: "from" has no IPv${listener.family} network`
+    const hint = 'add the address of your proxy to "from", or remove this listener'
+    report(compilation, { severity: 'warning', path: [...PATH, 'listen', i], message, hint })
+  }
   return { listen, from }
 }
 
