@@ -63,6 +63,11 @@ describe('consistent', () => {
     expect(told('ttl')[1]).toBe('other clients may get a different answer')
   })
 
+  test('explains that answers which are drawn differ by query, not by client', () => {
+    const { trace } = ask(fixture({ p: ['U', 'U'] }, { steps: [{ kind: 'weighted' }], answers: 1 }))
+    expect(trace.at(-1)!.text).toMatch(/^one of these answers is drawn for each query/)
+  })
+
   test('explains that all clients get the same answer if there is only one', () => {
     const { trace } = ask(fixture({ p: ['U'] }, { steps: consistent }))
     expect(trace.at(-1)!.text).toBe('every client gets the same answer')

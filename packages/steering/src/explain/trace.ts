@@ -266,7 +266,9 @@ function traceTtl({ service, client }: SteeringQuestion, { lifetime, outcome }: 
   const scope =
     outcome.dependsOnClient || outcome.buckets !== undefined
       ? 'other clients may get a different answer'
-      : 'every client gets the same answer'
+      : outcome.variants.length > 1
+        ? 'one of these answers is drawn for each query, with the same shares for every client'
+        : 'every client gets the same answer'
   return [
     { stage: 'ttl', text },
     { stage: 'ttl', text: scope },
