@@ -104,7 +104,7 @@ function reportOptions(draft: Draft, record: OctodnsRecord): void {
     draft.change(
       proxied.position,
       `${title(record)}: was proxied by Cloudflare; clients now get the origin, without Cloudflare's cache, certificate and protection`,
-      'make sure that the origin is no placeholder, may be public and serves clients itself, or keep this name at Cloudflare',
+      'make sure that the origin is not a placeholder, may be public and serves clients itself, or keep this name at Cloudflare',
     )
   }
   for (const [key, option] of record.view.at('octodns')?.entries ?? []) {
