@@ -49,12 +49,14 @@ test("what is in force is pulled, changed elsewhere, and not undone by the serve
     expect(await answer()).toEqual(['192.0.2.11', '192.0.2.12', '192.0.2.13'])
 
     // The laptop's folder is behind by now. A checkout of it knows nothing of that.
-    expect(await apply('laptop/gslb.yaml')).toMatchObject(says(1, /laptop was pulled before apply .* would undo/))
+    expect(await server.verb('plan', path('laptop/gslb.yaml'))).toMatchObject(says(0, /"windrose apply" will refuse/))
+    expect(await apply('laptop/gslb.yaml')).toMatchObject(says(1, /laptop was pulled before apply .* may undo/))
     cpSync(path('laptop'), path('checkout'), { recursive: true })
     expect(await apply('checkout/gslb.yaml')).toMatchObject(says(0, /: applied/))
     server.write('laptop/gslb.yaml', server.read('laptop/gslb.yaml').replace('192.0.2.11', '192.0.2.14'))
     expect(await apply('laptop/gslb.yaml')).toMatchObject(says(0, /: applied/))
     expect(await server.verb('rollback', '--yes')).toMatchObject(says(0, /192.0.2.14: 100 % -> 0 %.*rolled back/s))
+    expect(await apply('laptop/gslb.yaml')).toMatchObject(says(0, /warning: .* before rollback \w+ by .*: applied/s))
   } finally {
     await server.stop()
   }

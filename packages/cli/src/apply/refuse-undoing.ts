@@ -5,6 +5,7 @@ import { printableText, printFirst } from '@windrose/text'
 import { type LocalServer, placeOf } from '../config/find-own-file.ts'
 import { type FolderBase, readBase, writeBase } from '../config/folder-base.ts'
 import { CommandFailure } from '../exit-code.ts'
+import { printNote } from '../output.ts'
 import { rolloutTitle } from './rollout-lines.ts'
 
 /** A file of this machine as a rollout records it. */
@@ -65,22 +66,41 @@ export function followBase(dir: string, { servers, rollouts }: RolloutsBody): Fo
 }
 
 /** Throws a CommandFailure if the revision in force is not what the folder builds on, and came from elsewhere. */
-export function refuseStalePull(fleetFile: string, { rollout: base }: FolderBase, fleet: RolloutsBody): void {
+export function refuseStalePull(fleetFile: string, base: FolderBase, fleet: RolloutsBody): void {
+  const stale = findStalePull(fleetFile, base, fleet)
+  if (stale?.isRefused) throw new CommandFailure(`not applied: ${stale.message}`)
+  if (stale !== undefined) printNote(`warning: ${stale.message}`)
+}
+
+/** What an apply from a pulled folder may undo, and what to do. Undefined if the folder builds on the revision in force. */
+export function findStalePull(
+  fleetFile: string,
+  { rollout: base }: FolderBase,
+  fleet: RolloutsBody,
+): { readonly message: string; readonly isRefused: boolean } | undefined {
   const done = fleet.rollouts.filter(({ phase }) => phase === 'done')
   const inForce = done.find(({ id }) => id === fleet.head)
-  if (inForce === undefined || inForce.content === (base?.content ?? null)) return
-  // The command may have been stopped before its rollout ended. And whoever rolls back their own apply knows of that.
+  if (inForce === undefined || inForce.content === (base?.content ?? null)) return undefined
+  // The command may have been stopped before its rollout ended.
   const isOwn = ({ origin }: RolloutBody): boolean => origin === originOf(fleetFile)
   const authors = new Set(done.flatMap((one) => (isOwn(one) ? one.author : [])))
   const later = done.filter((one) => one === inForce || one.generation > (base?.generation ?? 0))
   const sinceOwn = later.slice(0, later.some(isOwn) ? later.findIndex(isOwn) : undefined)
-  const undone = sinceOwn.filter(({ kind, author }) => kind === 'apply' || !authors.has(author))
-  if (undone.length === 0) return
-  const titles = undone.map((one) => `${rolloutTitle(one)}${one.origin === undefined ? '' : ` (from ${one.origin})`}`)
+  if (sinceOwn.length === 0) return undefined
   const dir = dirname(fleetFile)
-  throw new CommandFailure(
-    `not applied: ${dir} was pulled before ${printFirst(titles, 3)}, and would undo that. ` +
-      `Run "windrose config pull ${dir}", which saves your edited files, and edit them again. ` +
-      'If your files have that change already, or shall undo it, add --force',
-  )
+  // People repair what they have rolled back, and apply it again. But a login may be shared, so they get a warning.
+  const undone = sinceOwn.filter(({ kind, author }) => kind === 'apply' || !authors.has(author))
+  if (undone.length === 0) {
+    const check = 'check in the plan that it does not bring back what was rolled back'
+    return {
+      message: `${dir} was last applied before ${rolloutTitle(sinceOwn[0]!)}, and may undo that: ${check}`,
+      isRefused: false,
+    }
+  }
+  const titles = undone.map((one) => `${rolloutTitle(one)}${one.origin === undefined ? '' : ` (from ${one.origin})`}`)
+  const message =
+    `${dir} was pulled before ${printFirst(titles, 3)}, and may undo that. ` +
+    `Run "windrose config pull ${dir}", which saves your edited files, and edit them again. ` +
+    'If your files have that change already, or shall undo it, add --force'
+  return { message, isRefused: true }
 }

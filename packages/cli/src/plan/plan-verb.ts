@@ -1,9 +1,13 @@
+import { dirname } from 'node:path'
 import type { PlanBody } from '@windrose/api'
+import { outlineFile } from '@windrose/config'
 import { ConfigurationRefused } from '@windrose/snapshot'
 import { printAlignedPercent, printCount } from '@windrose/text'
 import { planFromFile } from '@windrose/what-if'
+import { findStalePull, followBase } from '../apply/refuse-undoing.ts'
 import { clientOf } from '../client/api-options.ts'
 import { type ControlClient, FilesRefused } from '../client/control-client.ts'
+import { readBase } from '../config/folder-base.ts'
 import { CommandFailure, ExitCode } from '../exit-code.ts'
 import { print, printJson, printNote, withForeignTexts } from '../output.ts'
 import { progress } from '../progress/progress.ts'
@@ -58,10 +62,22 @@ async function makePlan(client: ControlClient, input: InputOf<typeof PLAN>): Pro
     )
   }
   if (current !== undefined) return fromConfiguration(() => planFromFile(current, file).catch(report))
-  return askPlan(client, file, true).catch((error: Error) => {
+  const body = await askPlan(client, file, true).catch((error: Error) => {
     if (!(error instanceof CommandFailure) || error.code !== ExitCode.unreachable) return report(error)
     throw new CommandFailure(`${error.message}; or compare two files with --against FILE`, error.code)
   })
+  return body.changed ? { ...body, notes: [...body.notes, ...(await noteStalePull(client, file))] } : body
+}
+
+/** What `apply` will say of a pulled folder that is behind. The plan is of use without it, so a failed call is no error. */
+async function noteStalePull(client: ControlClient, file: string): Promise<readonly string[]> {
+  const { fleetFile = file } = outlineFile(file) ?? {}
+  if (readBase(dirname(fleetFile)) === undefined) return []
+  const fleet = await client.call('GET /api/v1/rollouts').catch(() => undefined)
+  const base = fleet && followBase(dirname(fleetFile), fleet)
+  const stale = base && findStalePull(fleetFile, base, fleet)
+  if (stale === undefined) return []
+  return [stale.isRefused ? `"windrose apply" will refuse these files: ${stale.message}` : stale.message]
 }
 
 function reasonsOf(error: Error): readonly string[] {
