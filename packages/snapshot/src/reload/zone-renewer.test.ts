@@ -14,7 +14,7 @@ test.each([0.5, 1.5, 40 * 24])('the zones are signed again when a key date %d ho
   const changeAt = hours * HOUR_MS
   const renewed = { keys: { changeAt: Number.POSITIVE_INFINITY }, summaries: [] }
   const zones = jest.fn(async () => renewed)
-  const first = { configuration: {}, contents: new Map(), keys: { changeAt } } as unknown as Compiled
+  const first = { configuration: {}, contents: new Map(), kept: {}, keys: { changeAt } } as unknown as Compiled
   const files = new FileSource({ compiler: { zones } as unknown as Compiler, file: '', listen: undefined }, first)
   new ZoneRenewer({
     files,
