@@ -224,7 +224,7 @@ test.each([
   [
     'wrongds',
     'error: no DS record of the parent names a key of wrongds.example.: validating resolvers refuse its answers',
-    'replace the DS records with: wrongds.example. IN DS',
+    'if some servers have the right keys, copy these to the others and reload; otherwise replace the DS records with: wrongds.example. IN DS',
   ],
   [
     'nods',

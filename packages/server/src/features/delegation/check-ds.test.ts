@@ -44,7 +44,7 @@ test('a DS record of another provider alone is an error, because its key does no
 })
 
 test('the advice for keys that no DS record names begins with copying the right keys', () => {
-  expect(check(ofOtherProvider)[0]).toMatch(/copy their folder of keys .* replace the DS records with: example/)
+  expect(check(ofOtherProvider)[0]).toMatch(/copy these to the others .* replace the DS records with: example/)
 })
 
 test('a parent without a DS record is right only if the zone asks for that with a CDS record', () => {

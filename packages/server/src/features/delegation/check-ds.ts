@@ -34,12 +34,12 @@ export function checkDs(
   if (end === 0) {
     const message = `no DS record of the parent names a key of ${zone}: validating resolvers refuse its answers`
     // This server may be the only one with these keys. A new DS record would then break the zone on all others.
-    const copy = 'if other servers have the right keys, copy their folder of keys to this one and reload'
+    const copy = 'if some servers have the right keys, copy these to the others and reload'
     return [
       {
         level: 'error',
         message,
-        hint: `${copy}; if all have the same keys, replace the DS records with: ${wanted.join('; ')}`,
+        hint: `${copy}; otherwise replace the DS records with: ${wanted.join('; ')}`,
       },
     ]
   }
