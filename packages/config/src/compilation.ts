@@ -31,7 +31,9 @@ export interface Compilation {
     /** By position in `settings.guarantees`: whose it is, and its position in that team's file. */
     readonly guarantees: ReadonlyMap<number, { readonly team: string; readonly index: number }>
   }
-  /** Keys that are used in place of their folders. Gets those that are read. */
+  /** Keys that are used in place of their folders. */
+  readonly knownKeys?: ReadonlyMap<string, readonly ZoneKey[]> | undefined
+  /** Gets the keys that are used, whether they were known or read. */
   readonly zoneKeys?: Map<string, readonly ZoneKey[]>
 }
 

@@ -69,7 +69,7 @@ export { withLoadField } from './services/compile-pools.ts'
 export { type DeclaredSource, isUndeclared } from './services/compile-sources.ts'
 export { servicesWithin } from './services/nest-services.ts'
 export { type Changer, heldGuarantees } from './teams/held-guarantees.ts'
-export { packTeam } from './teams/pack-team.ts'
+export { packTeam, storeTeamTexts } from './teams/pack-team.ts'
 export { isInNetworks, type Team, teamOfName, teamOfService } from './teams/team.ts'
 export {
   filesOfTeam,

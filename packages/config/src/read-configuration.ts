@@ -95,9 +95,19 @@ export async function readConfiguration(file: string, options: ReadOptions = {})
 
   const settings = read && withMachineSettings(read.settings, options.env ?? process.env, problems)
   const isOffServer = options.allowsFleetFile === true && own !== undefined && isFleetFile(own)
-  const [secrets, zoneKeys] = [new Map<string, string>(), new Map(options.zoneKeys)]
+  const [secrets, zoneKeys] = [new Map<string, string>(), new Map<string, readonly ZoneKey[]>()]
   const teams = revision?.teams ?? options.teams
-  const compilation = settings && { ...read, settings, reader, cache, problems, isOffServer, secrets, zoneKeys }
+  const compilation = settings && {
+    ...read,
+    settings,
+    reader,
+    cache,
+    problems,
+    isOffServer,
+    secrets,
+    zoneKeys,
+    knownKeys: options.zoneKeys,
+  }
   const compiled = compilation && compileAll(compilation, teams, options)
   const shown = [
     ...(admitted?.problems ?? []),

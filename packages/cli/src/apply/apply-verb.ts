@@ -14,19 +14,21 @@ import { progress } from '../progress/progress.ts'
 import { readTextFile } from '../read-text-file.ts'
 import type { APPLY } from '../verbs/change.ts'
 import type { InputOf } from '../verbs/define-verb.ts'
+import { applyTeam } from './apply-team.ts'
 import { followBase, originOf, refuseStalePull, refuseUndoing } from './refuse-undoing.ts'
-import { admitPlan, checkFleet, confirm, runRollout } from './run-rollout.ts'
+import { admitPlan, checkFleet, confirm, refuseFailingChecks, runRollout } from './run-rollout.ts'
 
 /** `windrose apply FILE`. Returns the exit code. */
 export async function apply(input: InputOf<typeof APPLY>): Promise<ExitCode> {
+  if (input.team !== undefined) return applyTeam(input, input.team)
   const client = clientOf(input)
-  const { file } = input
+  const { file, overrule } = input
   const revision = await pack(file)
   // Before the plan: the server refuses the request if another apply ends in between.
   const fleet = await checkFleet(client)
   const { head, settled, lost = [], rollouts } = fleet
   progress('planning')
-  const plan = await askPlan(client, file)
+  const plan = await askPlan(client, file, { overrule })
   ;(input.json ? printNote : print)(planText(plan))
   const { fleetFile = file, machineSettings = {} } = outlineFile(file) ?? {}
   const compared = await compareMachine(client, machineSettings)
@@ -57,10 +59,7 @@ export async function apply(input: InputOf<typeof APPLY>): Promise<ExitCode> {
   if (server !== undefined) refuseUndoing({ ...server, fleetFile, pulled }, fleet)
   else if (base !== undefined && plan.changed && !input.force) refuseStalePull(fleetFile, base, fleet)
   const admitted = admitPlan(plan, fleet, input)
-  if (plan.failingChecks > 0 && !input.allowFailingChecks) {
-    const failed = `${printCount(plan.failingChecks, 'probe')} of new or changed checks failed`
-    throw new CommandFailure(`not applied: ${failed}; correct them, or add --allow-failing-checks`)
-  }
+  refuseFailingChecks(plan, input)
   if (JSON.stringify(await pack(file)) !== JSON.stringify(revision)) {
     throw new CommandFailure('not applied: the files changed while the plan was made; run the command again')
   }
@@ -68,7 +67,7 @@ export async function apply(input: InputOf<typeof APPLY>): Promise<ExitCode> {
   const origin = compared && originOf(fleetFile)
   // A server of an earlier release refuses a field that it does not know.
   const allowed = input.allowUnserved && { allowUnserved: true }
-  const request = { ...revision, ...allowed, ...admitted, parent: head, origin }
+  const request = { ...revision, ...allowed, ...admitted, parent: head, origin, overrule }
   const options = { ...input, ...(base && { onDone: base.advance }) }
   return runRollout(client, 'POST /api/v1/rollouts', request, options, { plan, notApplied })
 }

@@ -3,12 +3,19 @@ import { type ControlClient, NotFound } from '../client/control-client.ts'
 import { CommandFailure } from '../exit-code.ts'
 import { printNote } from '../output.ts'
 import { progress } from '../progress/progress.ts'
+import type { ROLLBACK } from '../verbs/change.ts'
+import type { InputOf } from '../verbs/define-verb.ts'
 
 /** Undefined, with a warning, if there is no plan: the way back must not depend on one. */
-export async function askRollbackPlan(client: ControlClient, to: string | undefined): Promise<PlanBody | undefined> {
+export async function askRollbackPlan(
+  client: ControlClient,
+  { to, team, overrule }: Pick<InputOf<typeof ROLLBACK>, 'to' | 'team' | 'overrule'>,
+): Promise<PlanBody | undefined> {
   progress('planning')
   try {
-    return await client.call('POST /api/v1/rollbacks/plan', { to }, { timeoutMs: PLAN_MS })
+    if (team !== undefined)
+      return await client.call('POST /api/v1/teams/{team}/rollbacks/plan', { team, to }, { timeoutMs: PLAN_MS })
+    return await client.call('POST /api/v1/rollbacks/plan', { to, overrule }, { timeoutMs: PLAN_MS })
   } catch (error) {
     if (!(error instanceof CommandFailure)) throw error
     const isEarlierRelease = error instanceof NotFound && error.message.includes('/rollbacks/plan')

@@ -11,15 +11,16 @@ import { admitPlan, checkFleet, confirm, isRunning, runRollout } from './run-rol
 /** `windrose rollback`. Returns the exit code. */
 export async function rollback(input: InputOf<typeof ROLLBACK>): Promise<ExitCode> {
   const client = clientOf(input)
-  const fleet = await checkFleet(client, { mayRun: true })
+  const { to, team, overrule } = input
+  const fleet = await checkFleet(client, { mayRun: true, team })
   const { head, lost, rollouts } = fleet
   const running = rollouts.find(isRunning)
   const current = running ?? rollouts.find(({ id }) => id === head)
   if (current === undefined) throw new CommandFailure('nothing to roll back: no revision has been applied')
-  const { to } = input
   const target = to ?? current.parent ?? 'files'
   const earlier = rollouts.find(({ id, phase }) => id === target && (phase === 'done' || phase === 'lost'))
-  if (earlier === undefined && target !== 'files') {
+  // The revision in force has a team's previous files, whatever the ledger has forgotten.
+  if (earlier === undefined && (team === undefined ? target !== 'files' : to !== undefined)) {
     throw new CommandFailure(
       `no rollout ${JSON.stringify(target)} was applied: "windrose history --since 7d" lists them`,
     )
@@ -29,21 +30,25 @@ export async function rollback(input: InputOf<typeof ROLLBACK>): Promise<ExitCod
   const rereads =
     isEarlierRelease || (to === 'files' && rollouts.some((one) => one.id === head && one.content !== null))
   const files = `each server's own files, as ${rereads ? 'they are now' : 'it last served them'}`
-  const back = earlier === undefined ? files : rolloutTitle(earlier)
+  const before = team === undefined ? files : `the files that team ${team} had before`
+  const back = earlier === undefined ? before : rolloutTitle(earlier)
   const isJoined = running?.kind === 'rollback' && to === undefined
   const show = input.json ? printNote : print
   const state = running === undefined ? 'in force:' : 'running: '
   show(`${state} ${rolloutTitle(current)}\n${isJoined ? 'it is a rollback already, and goes on' : `back to:  ${back}`}`)
   // A running rollout is ended at once: its servers may be doing harm, and differ in what they serve.
-  const plan = running === undefined ? await askRollbackPlan(client, to) : undefined
+  const plan = running === undefined ? await askRollbackPlan(client, input) : undefined
   if (plan !== undefined) show(`\n${planText({ ...plan, after: { ...plan.after, file: 'the rollback' } })}`)
   else if (!isJoined && to === undefined && current.plan !== '') {
     show(['it undoes what was planned as:', ...planLines(current).map((line) => `    ${line}`)].join('\n'))
   }
-  const admitted = admitPlan(plan, fleet, input)
+  const admitted = admitPlan(plan, fleet, team === undefined ? input : {})
   await confirm('Roll back all servers?', input)
   const isEnded = running !== undefined && !isJoined
   const request = { to, parent: head, ...admitted, ...(!isEarlierRelease && { running: running?.id ?? null }) }
   const options = { ...input, ends: isEnded ? running.id : undefined, hasPlan: plan !== undefined }
-  return runRollout(client, 'POST /api/v1/rollbacks', request, options, { plan: plan ?? null })
+  const more = { plan: plan ?? null }
+  if (team !== undefined)
+    return runRollout(client, 'POST /api/v1/teams/{team}/rollbacks', { ...request, team }, options, more)
+  return runRollout(client, 'POST /api/v1/rollbacks', { ...request, overrule }, options, more)
 }

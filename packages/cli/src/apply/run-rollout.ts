@@ -1,10 +1,10 @@
 import { createInterface } from 'node:readline'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { type Input, type PlanBody, type RolloutBody, type RolloutsBody, rolloutOutcome } from '@windrose/api'
-import { printList } from '@windrose/text'
+import { printCount, printList } from '@windrose/text'
 import { userName } from '../client/api-options.ts'
 import type { ControlClient } from '../client/control-client.ts'
-import { COMPILATIONS_MS } from '../client/waits.ts'
+import { TURN_MS } from '../client/waits.ts'
 import { CommandFailure, ExitCode } from '../exit-code.ts'
 import { print, printJson, printNote } from '../output.ts'
 import { planSummary } from '../plan/plan-text.ts'
@@ -12,11 +12,17 @@ import { endProgress, progress } from '../progress/progress.ts'
 import { interruptible, surroundings } from '../surroundings.ts'
 import type { ROLLBACK } from '../verbs/change.ts'
 import type { InputOf } from '../verbs/define-verb.ts'
+import { ownerView } from './owner-view.ts'
 import { rolloutTitle } from './rollout-lines.ts'
 
-type StartKey = 'POST /api/v1/rollouts' | 'POST /api/v1/rollbacks'
+type StartKey =
+  | 'POST /api/v1/rollouts'
+  | 'POST /api/v1/rollbacks'
+  | 'PUT /api/v1/teams/{team}/files'
+  | 'POST /api/v1/teams/{team}/rollbacks'
 
 interface Ending {
+  readonly nameFile?: (named: string) => string
   /** Called with a rollout that is done. */
   readonly onDone?: (rollout: RolloutBody) => void
   /** The plan has shown which parent zones cannot be asked. */
@@ -29,9 +35,12 @@ interface Ending {
 const CANCELLED = 'cancelled during the compilation; "windrose history" shows whether the rollout had begun'
 const GOES_ON = 'the servers go on by themselves; "windrose history" shows the outcome'
 
-/** The rollouts before a new one. Throws a CommandFailure if none can start, and warns of servers that will not follow it. */
-export async function checkFleet(client: ControlClient, { mayRun = false } = {}): Promise<RolloutsBody> {
-  const fleet = await client.call('GET /api/v1/rollouts')
+/** The owner's rollouts before a new one. Throws a CommandFailure if none can start, and warns of servers that will not follow it. */
+export async function checkFleet(
+  client: ControlClient,
+  { mayRun = false, team }: { readonly mayRun?: boolean; readonly team?: string | undefined } = {},
+): Promise<RolloutsBody> {
+  const fleet = ownerView(await client.call('GET /api/v1/rollouts'), team)
   if (fleet.unavailable !== undefined) throw new CommandFailure(fleet.unavailable)
   const running = fleet.rollouts.find(isRunning)
   if (running !== undefined && !mayRun) {
@@ -61,6 +70,16 @@ export function admitPlan(
 
 const PLAN_MAX = 4000
 
+/** Throws a CommandFailure if a probe of the plan has failed, unless that is allowed. */
+export function refuseFailingChecks(
+  { failingChecks }: PlanBody,
+  { allowFailingChecks = false }: { readonly allowFailingChecks?: boolean },
+): void {
+  if (failingChecks === 0 || allowFailingChecks) return
+  const failed = `${printCount(failingChecks, 'probe')} of new or changed checks failed`
+  throw new CommandFailure(`not applied: ${failed}; correct them, or add --allow-failing-checks`)
+}
+
 /** Starts a rollout, and prints each server's progress and the outcome. `more` is added to the JSON. Returns the exit code. */
 export function runRollout<Key extends StartKey>(
   client: ControlClient,
@@ -72,15 +91,20 @@ export function runRollout<Key extends StartKey>(
     ends,
     onDone,
     hasPlan = true,
+    nameFile,
   }: Pick<InputOf<typeof ROLLBACK>, 'reason' | 'json'> & Ending,
   more: object = {},
 ): Promise<ExitCode> {
   return interruptible(async (signal) => {
     let hasBegun = false
     try {
-      progress('waiting for the first server to compile the revision')
+      progress('waiting for the first server')
       const input = { ...request, reason, author: userName() } as Input<StartKey>
-      const begun = await client.call<StartKey>(key, input, { signal, timeoutMs: COMPILATIONS_MS })
+      const begun = await client.call<StartKey>(key, input, {
+        signal,
+        timeoutMs: TURN_MS,
+        ...(nameFile && { nameFile }),
+      })
       hasBegun = true
       const doubts = hasPlan ? [] : (begun.chains ?? []).filter(({ outcome }) => outcome === 'unknown')
       for (const { message } of doubts) printNote(`warning: ${message}`)
@@ -88,7 +112,7 @@ export function runRollout<Key extends StartKey>(
       progress('waiting for the servers and their checks')
       const { rollout, fleet } = await followRollout(client, begun, signal)
       warnOfServers(fleet)
-      if (rollout.phase === 'done') onDone?.(rollout)
+      if (rollout.phase === 'done') onDone?.({ ...rollout, content: rollout.ownContent ?? rollout.content })
       if (json) printJson({ ...more, rollout, settled: fleet.settled, servers: fleet.servers })
       else print(`rollout ${rollout.id}: ${printOutcome(rollout, fleet)}`)
       const isBack = rollout.id === ends && isTakenBack(rollout, fleet)
@@ -106,7 +130,7 @@ export function runRollout<Key extends StartKey>(
 /** Polls until the rollout has ended and the servers have followed. The server may restart meanwhile. */
 export async function followRollout(
   client: Pick<ControlClient, 'call'>,
-  { id }: Pick<RolloutBody, 'id'>,
+  { id, team }: Pick<RolloutBody, 'id' | 'team'>,
   signal: AbortSignal,
   pause: () => Promise<void> = () => sleep(POLL_MS),
 ): Promise<{ readonly rollout: RolloutBody; readonly fleet: RolloutsBody }> {
@@ -116,6 +140,7 @@ export async function followRollout(
   for (let poll = 0; poll < POLLS_MAX; poll++, await pause()) {
     const fleet = await client
       .call('GET /api/v1/rollouts', {}, { signal, timeoutMs: ANSWER_MS })
+      .then((all) => ({ ...all, settled: ownerView(all, team).settled }))
       .catch((error: Error) => error)
     signal.throwIfAborted()
     const rollout = fleet instanceof Error ? undefined : fleet.rollouts.find((one) => one.id === id)
@@ -157,8 +182,10 @@ export function isRunning({ phase }: RolloutBody): boolean {
   return phase === 'first' || phase === 'rest'
 }
 
-function warnOfServers({ servers }: RolloutsBody): void {
+function warnOfServers({ servers, settled }: RolloutsBody): void {
   for (const { server, state, problem } of servers) {
+    // The fleet is settled for this owner, so that server is on its way to the rollout of another.
+    if (settled && state === 'behind' && problem === undefined) continue
     if (state !== 'current') printNote(`warning: server ${server} ${WARNINGS[state]}${problem ? `: ${problem}` : ''}`)
   }
 }

@@ -12,3 +12,6 @@ export const TRANSFER_MS: number = 600_000 + COMPILE_LIMIT_MS + 2 * MARGIN_MS
 
 /** A little longer than the limit of the server for `plan`, `simulate`, `replay` and `explain`. */
 export const WHAT_IF_TIMEOUT_MS = 70_000
+
+/** With teams, a change waits up to ten minutes for its turn, and is answered when its rollout of up to five has ended. */
+export const TURN_MS: number = 900_000 + COMPILATIONS_MS

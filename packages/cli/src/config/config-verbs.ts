@@ -1,16 +1,22 @@
 import { join } from 'node:path'
 import type { ConfigBody } from '@windrose/api'
-import { type LaidOutRevision, layOutRevision, readRevisionFiles } from '@windrose/config'
+import {
+  type LaidOutRevision,
+  layOutRevision,
+  type RevisionFiles,
+  readRevisionFiles,
+  readTexts,
+} from '@windrose/config'
 import { printCount } from '@windrose/text'
 import { rolloutTitle } from '../apply/rollout-lines.ts'
-import { type ApiOptions, clientOf } from '../client/api-options.ts'
+import { clientOf, userName } from '../client/api-options.ts'
 import { NotFound } from '../client/control-client.ts'
 import { WHAT_IF_TIMEOUT_MS } from '../client/waits.ts'
 import { CommandFailure } from '../exit-code.ts'
 import { foreignLines, print, printJson, printNote } from '../output.ts'
-import type { CONFIG_PULL, CONFIG_SHOW } from '../verbs/change.ts'
+import type { CONFIG_DISMISS, CONFIG_PULL, CONFIG_SHOW } from '../verbs/change.ts'
 import type { InputOf } from '../verbs/define-verb.ts'
-import { planPull } from './plan-pull.ts'
+import { planPull, planTeamPull } from './plan-pull.ts'
 import { FLEET_FILE } from './pulled-header.ts'
 import { writePull } from './write-pull.ts'
 
@@ -18,19 +24,21 @@ import { writePull } from './write-pull.ts'
 export async function showConfig(input: InputOf<typeof CONFIG_SHOW>): Promise<void> {
   const body = await askConfig(input)
   if (input.json) return printJson(body)
-  const { main, others } = layOut(body)
-  print(`# ${describeSource(body)}`)
-  for (const [name, text] of [[FLEET_FILE, main] as const, ...others]) {
+  const laidOut = input.team === undefined ? layOut(body) : undefined
+  const texts = laidOut ? [[FLEET_FILE, laidOut.main] as const, ...laidOut.others] : Object.entries(textsOf(body).files)
+  print(`# ${describeSource(body, input)}`)
+  for (const [name, text] of texts) {
     print(`\n# ==> ${name} <==\n${text.replaceAll('\r\n', '\n').trimEnd()}`)
   }
 }
 
 /** `windrose config pull DIR`. */
 export async function pullConfig(input: InputOf<typeof CONFIG_PULL>): Promise<void> {
-  const { dir } = input
+  const { dir, team } = input
   const body = await askConfig(input)
-  const plan = planPull(dir, layOut(body), body)
-  const backup = writePull(dir, plan, body)
+  const plan = team === undefined ? planPull(dir, layOut(body), body) : planTeamPull(dir, team, textsOf(body).files)
+  const { server, rollout, content } = body
+  const backup = writePull(dir, plan, { server, team, rollout: rollout && { ...rollout, content } })
   const inDir = (name: string): string => join(dir, name)
   const file = inDir(plan.main)
   const [written, removed, saved] = [
@@ -44,31 +52,59 @@ export async function pullConfig(input: InputOf<typeof CONFIG_PULL>): Promise<vo
     )
   }
   if (input.json) return printJson({ head: body.head, file, written, removed, saved, backup: backup ?? null })
-  print(describeSource(body))
+  print(describeSource(body, input))
   for (const path of removed) print(`removed ${path}, which "include" would have added`)
-  print(`${printCount(written.length, 'file')} written; after a change: windrose apply ${file}`)
+  print(
+    `${printCount(written.length, 'file')} written; after a change: windrose apply ${file}${team === undefined ? '' : ` --team ${team}`}`,
+  )
 }
 
-async function askConfig(options: ApiOptions): Promise<ConfigBody> {
+/** `windrose config dismiss ID`. */
+export async function dismissRollout(input: InputOf<typeof CONFIG_DISMISS>): Promise<void> {
+  const rollout = await clientOf(input).call('POST /api/v1/rollouts/{id}/dismissal', {
+    id: input.id,
+    author: userName(),
+  })
+  if (input.json) printJson(rollout)
+  else print(`dismissed ${rolloutTitle(rollout)}`)
+}
+
+async function askConfig(input: InputOf<typeof CONFIG_SHOW>): Promise<ConfigBody> {
+  const { team, rollout } = input
+  const [client, options] = [clientOf(input), { needsToken: true, timeoutMs: WHAT_IF_TIMEOUT_MS }]
   try {
-    return await clientOf(options).call('GET /api/v1/config', {}, { needsToken: true, timeoutMs: WHAT_IF_TIMEOUT_MS })
+    if (team !== undefined) return await client.call('GET /api/v1/teams/{team}/files', { team, rollout }, options)
+    return await client.call('GET /api/v1/config', { rollout }, options)
   } catch (error) {
-    if (!(error instanceof NotFound)) throw error
+    if (!(error instanceof NotFound && error.message.startsWith('no such path'))) throw error
     throw new CommandFailure(
       'this server is of an earlier release, and cannot show its configuration: ask an upgraded one',
     )
   }
 }
 
-function layOut({ files = {} }: ConfigBody): LaidOutRevision {
-  const texts = Object.entries(files).map(([name, text]) => [name, foreignLines(text).join('\n')])
-  // The paths are written to.
-  const revision = readRevisionFiles({ files: Object.fromEntries(texts) })
-  if ('problem' in revision) throw new CommandFailure(`invalid response of the server: ${revision.problem}`)
-  return layOutRevision(revision)
+function layOut(body: ConfigBody): LaidOutRevision {
+  return layOutRevision(orInvalid(readRevisionFiles(textsOf(body))))
 }
 
-function describeSource({ server, rollout, content }: ConfigBody): string {
+/** The paths are written to, so they are checked. */
+function textsOf({ files = {} }: ConfigBody): RevisionFiles {
+  return orInvalid(
+    readTexts(Object.fromEntries(Object.entries(files).map(([name, text]) => [name, foreignLines(text).join('\n')]))),
+  )
+}
+
+function orInvalid(read: RevisionFiles | { readonly problem: string }): RevisionFiles {
+  if ('problem' in read) throw new CommandFailure(`invalid response of the server: ${read.problem}`)
+  return read
+}
+
+function describeSource(
+  { server, rollout, content }: ConfigBody,
+  asked: Pick<InputOf<typeof CONFIG_SHOW>, 'team' | 'rollout'>,
+): string {
+  if (asked.rollout !== undefined && rollout !== null) return `the files of ${rolloutTitle(rollout)}`
+  if (asked.team !== undefined && content === null) return `team ${asked.team} has applied no files`
   const own = `the own files of server ${server}`
   if (rollout === null) return `in force: ${content === null ? own : `the revision that server ${server} has saved`}`
   const from = rollout.origin === undefined ? '' : `, from ${rollout.origin}`

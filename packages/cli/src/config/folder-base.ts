@@ -6,6 +6,8 @@ import type { RolloutBody } from '@windrose/api'
 export interface FolderBase {
   /** The server that was asked, as `vantage/name`. */
   readonly server: string
+  /** Left out for the platform's files. */
+  readonly team?: string | undefined
   /** Null before the first rollout. */
   readonly rollout: Pick<RolloutBody, 'id' | 'generation' | 'content'> | null
 }
@@ -20,20 +22,20 @@ export const BASE_FILES: readonly string[] = [IGNORE, BASE]
 /** Undefined unless this very folder was pulled on this machine. A copy of it, such as a checkout, builds on nothing known. */
 export function readBase(dir: string): FolderBase | undefined {
   try {
-    const { identity, server, rollout } = JSON.parse(readFileSync(join(dir, BASE), 'utf8'))
+    const { identity, server, team, rollout } = JSON.parse(readFileSync(join(dir, BASE), 'utf8'))
     const isValid = typeof server === 'string' && (rollout === null || typeof rollout.id === 'string')
-    return isValid && identity === identityOf(dir) ? { server, rollout } : undefined
+    return isValid && identity === identityOf(dir) ? { server, team, rollout } : undefined
   } catch {
     return undefined
   }
 }
 
 /** Throws if the folder cannot be written to. */
-export function writeBase(dir: string, { server, rollout }: FolderBase): void {
+export function writeBase(dir: string, { server, team, rollout }: FolderBase): void {
   mkdirSync(join(dir, FOLDER), { recursive: true })
   writeFileSync(join(dir, IGNORE), '*\n')
   const kept = rollout && { id: rollout.id, generation: rollout.generation, content: rollout.content }
-  writeFileSync(join(dir, BASE), `${JSON.stringify({ identity: identityOf(dir), server, rollout: kept })}\n`)
+  writeFileSync(join(dir, BASE), `${JSON.stringify({ identity: identityOf(dir), server, team, rollout: kept })}\n`)
 }
 
 /** A move keeps it, and a copy has another one. The number of an inode alone is soon used again, and host names change. */

@@ -9,6 +9,10 @@ import {
   octetsOfText,
   outlineFile,
   packBareRevision,
+  packTeam,
+  storeTeamTexts,
+  TEAM_FILE,
+  type TeamTexts,
 } from '@windrose/config'
 import { readText, reasonOf } from '@windrose/system'
 import { CommandFailure } from '../exit-code.ts'
@@ -89,6 +93,30 @@ function plan(dir: string, revision: LaidOutRevision, from: Pick<ConfigBody, 'he
     pulled.delete(name)
   }
   return { main, writes, removals, saves, folders, pulled: Object.fromEntries(pulled) }
+}
+
+/** The same for the files of a team, whose main file is named after it. */
+export function planTeamPull(dir: string, team: string, texts: TeamTexts): PullPlan {
+  const main = `${team}.yaml`
+  const { [TEAM_FILE]: text = '', ...others } = texts
+  if (Object.hasOwn(others, main)) throw refusal(`the team uses the name ${main} for another file`)
+  try {
+    const wanted = [...Object.entries(others), [main, text] as const]
+    for (const name of [...wanted.map(([one]) => one), PULLED_LIST, ...BASE_FILES]) refuseLinks(dir, name)
+    const pulled = readPulledList(join(dir, PULLED_LIST))
+    const packed = packTeam(join(dir, main))
+    const local = ('files' in packed && storeTeamTexts(team, packed.files, [])) || {}
+    // A file with the same settings keeps its comments.
+    const changed = wanted.filter(([name, own]) => local[name === main ? TEAM_FILE : name] !== own)
+    const writes = new Map(changed.map(([name, own]) => [name, octetsOfText(own)]))
+    const saves = [...writes.keys()].filter(
+      (name) => existsSync(join(dir, name)) && pulled.get(name) !== hashOf(readFileSync(join(dir, name))),
+    )
+    for (const [name, octets] of writes) pulled.set(name, hashOf(octets))
+    return { main, writes, removals: [], saves, folders: [], pulled: Object.fromEntries(pulled) }
+  } catch (error) {
+    throw error instanceof CommandFailure ? error : refusal(`cannot read ${dir}: ${reasonOf(error)}`)
+  }
 }
 
 /** In a server's folder, this is the copy that its own file includes. */

@@ -1,6 +1,7 @@
-import { resolve } from 'node:path'
+import { dirname, join, resolve } from 'node:path'
 import type { PlanBody, PlanRequest } from '@windrose/api'
-import { mainFileBeside, outlineFile, packRevision } from '@windrose/config'
+import { mainFileBeside, outlineFile, packRevision, packTeam, TEAM_FILE, type TeamTexts } from '@windrose/config'
+import type { Problem } from '@windrose/dns'
 import { ConfigurationRefused } from '@windrose/snapshot'
 import { reportProblems } from '../check/report-problems.ts'
 import { type ControlClient, FilesRefused } from '../client/control-client.ts'
@@ -9,16 +10,29 @@ import { compareMachine } from '../config/compare-machine.ts'
 import { CommandFailure, ExitCode } from '../exit-code.ts'
 import { readTexts } from '../what-if/from-configuration.ts'
 
+interface PlanOptions {
+  readonly notesMachineSettings?: boolean
+  readonly overrule?: readonly string[] | undefined
+}
+
 /**
  * Asks the running server for the plan of a configuration: as a revision if the server takes them, otherwise as a replacement of
  * its file. The texts are always sent: on the server's machine the same path may be another file. Throws a CommandFailure.
  * `apply` warns of the machine settings that a revision leaves out in its own words.
  */
-export async function askPlan(client: ControlClient, file: string, notesMachineSettings = false): Promise<PlanBody> {
+export async function askPlan(
+  client: ControlClient,
+  file: string,
+  { notesMachineSettings = false, overrule }: PlanOptions = {},
+): Promise<PlanBody> {
   const config = resolve(file)
   const request = (await takesRevisions(client)) ? await revisionOf(file) : { config, files: await readTexts(config) }
   const nameFile = (named: string): string => (named === mainFileBeside(named) ? file : named)
-  const body = await client.call('POST /api/v1/plan', request, { timeoutMs: WHAT_IF_TIMEOUT_MS, nameFile })
+  const body = await client.call(
+    'POST /api/v1/plan',
+    { ...request, overrule },
+    { timeoutMs: WHAT_IF_TIMEOUT_MS, nameFile },
+  )
   const leftOut = notesMachineSettings && 'revision' in request ? await findMachineChanges(client, file) : []
   const note = `a revision has no machine settings, so these were left out, and may differ from the server's: ${leftOut.join(', ')}`
   const uncompared = leftOut.length > 0 && { comparedAll: false, notes: [...body.notes, note] }
@@ -44,8 +58,39 @@ async function takesRevisions(client: ControlClient): Promise<boolean> {
 
 async function revisionOf(file: string): Promise<PlanRequest> {
   const revision = await packRevision(file)
-  if (!('problems' in revision)) return { revision }
-  const { problems } = revision
+  return 'problems' in revision ? refuse(revision.problems) : { revision }
+}
+
+/** The plan of a team's files, as `packTeamFiles` has read them from `file`. Throws a CommandFailure. */
+export async function askTeamPlan(
+  client: ControlClient,
+  file: string,
+  team: string,
+  files: TeamTexts,
+): Promise<PlanBody> {
+  const nameFile = teamFileNamer(file)
+  const body = await client.call(
+    'POST /api/v1/teams/{team}/plan',
+    { team, files },
+    { timeoutMs: WHAT_IF_TIMEOUT_MS, nameFile },
+  )
+  const warnings = body.warnings.map((warning) => ({ ...warning, file: nameFile(warning.file) }))
+  return { ...body, warnings, before: { ...body.before, file: `team ${team}` }, after: { ...body.after, file } }
+}
+
+/** Prints the problems of a team's file, and throws a CommandFailure, if it has any. */
+export function packTeamFiles(file: string): TeamTexts {
+  const packed = packTeam(file)
+  return 'problems' in packed ? refuse(packed.problems) : packed.files
+}
+
+/** Returns a function that names a file of a team as this machine has it. */
+export function teamFileNamer(file: string): (named: string) => string {
+  return (named) =>
+    named === TEAM_FILE ? file : /\.ya?ml$|^\/|^team:/.test(named) ? named : join(dirname(file), named)
+}
+
+function refuse(problems: readonly Problem[]): never {
   reportProblems(problems)
   const flat = problems.map(({ position, ...problem }) => ({ ...problem, ...position }))
   throw new FilesRefused(new ConfigurationRefused(problems).message, flat)

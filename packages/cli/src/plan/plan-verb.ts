@@ -1,16 +1,21 @@
+import { dirname } from 'node:path'
 import type { PlanBody } from '@windrose/api'
+import { outlineFile } from '@windrose/config'
 import { ConfigurationRefused } from '@windrose/snapshot'
 import { printAlignedPercent, printCount } from '@windrose/text'
 import { planFromFile } from '@windrose/what-if'
+import { ownerView } from '../apply/owner-view.ts'
+import { findStalePull, followBase } from '../apply/refuse-undoing.ts'
 import { clientOf } from '../client/api-options.ts'
 import { type ControlClient, FilesRefused } from '../client/control-client.ts'
+import { readBase } from '../config/folder-base.ts'
 import { CommandFailure, ExitCode } from '../exit-code.ts'
 import { print, printJson, printNote, withForeignTexts } from '../output.ts'
 import { progress } from '../progress/progress.ts'
 import type { InputOf } from '../verbs/define-verb.ts'
 import type { PLAN } from '../verbs/inspect.ts'
 import { fromConfiguration } from '../what-if/from-configuration.ts'
-import { askPlan } from './ask-plan.ts'
+import { askPlan, askTeamPlan, packTeamFiles } from './ask-plan.ts'
 import { planMarkdown, refusalMarkdown } from './plan-markdown.ts'
 import { planText, problemText } from './plan-text.ts'
 
@@ -45,7 +50,7 @@ export function planFailures(
 }
 
 async function makePlan(client: ControlClient, input: InputOf<typeof PLAN>): Promise<PlanBody> {
-  const { file } = input
+  const { file, team, overrule } = input
   const current = input.current ?? input.against
   // A pull request gets its comment even if there is no plan.
   const report = (error: Error): never => {
@@ -58,10 +63,32 @@ async function makePlan(client: ControlClient, input: InputOf<typeof PLAN>): Pro
     )
   }
   if (current !== undefined) return fromConfiguration(() => planFromFile(current, file).catch(report))
-  return askPlan(client, file, true).catch((error: Error) => {
-    if (!(error instanceof CommandFailure) || error.code !== ExitCode.unreachable) return report(error)
+  const ask = async (): Promise<PlanBody> =>
+    team === undefined
+      ? askPlan(client, file, { notesMachineSettings: true, overrule })
+      : askTeamPlan(client, file, team, packTeamFiles(file))
+  const body = await ask().catch((error: Error) => {
+    if (!(error instanceof CommandFailure) || error.code !== ExitCode.unreachable || team !== undefined)
+      return report(error)
     throw new CommandFailure(`${error.message}; or compare two files with --against FILE`, error.code)
   })
+  return body.changed ? { ...body, notes: [...body.notes, ...(await noteStalePull(client, file, team))] } : body
+}
+
+/** What `apply` will say of a pulled folder that is behind. The plan is of use without it, so a failed call is no error. */
+async function noteStalePull(
+  client: ControlClient,
+  file: string,
+  team: string | undefined,
+): Promise<readonly string[]> {
+  const { fleetFile = file } = (team === undefined && outlineFile(file)) || {}
+  if (readBase(dirname(fleetFile)) === undefined) return []
+  const all = await client.call('GET /api/v1/rollouts').catch(() => undefined)
+  const fleet = all && ownerView(all, team)
+  const base = fleet && followBase(dirname(fleetFile), fleet, team)
+  const stale = base && findStalePull(fleetFile, base, fleet)
+  if (stale === undefined) return []
+  return [stale.isRefused ? `"windrose apply" will refuse these files: ${stale.message}` : stale.message]
 }
 
 function reasonsOf(error: Error): readonly string[] {

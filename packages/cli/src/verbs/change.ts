@@ -1,6 +1,6 @@
 import { OVERRIDE_HISTORY as OVERRIDE_HISTORY_NOTICE } from '@windrose/compat'
 import { defineVerb, type Verb, type VerbGroup } from './define-verb.ts'
-import { ALLOW_BROKEN_CHAIN, FLEET_OPTIONS, JSON_AND_FLEET } from './parameters.ts'
+import { ALLOW_BROKEN_CHAIN, FLEET_OPTIONS, JSON_AND_FLEET, OVERRULE_OPTION, TEAM_OPTION } from './parameters.ts'
 
 /* The verbs that change what running servers answer. */
 
@@ -179,10 +179,12 @@ export const APPLY = defineVerb({
     '--allow-failing-checks': 'go on even if a new or changed check fails in the plan',
     '--allow-unserved': 'go on even if clients lose their last healthy address',
     ...ALLOW_BROKEN_CHAIN,
+    ...TEAM_OPTION,
+    ...OVERRULE_OPTION,
     '--force': "apply a pulled folder or a server's own file even if that undoes revisions from elsewhere",
     ...JSON_AND_FLEET,
   },
-  examples: ['gslb.yaml --reason "add sin"', 'gslb.yaml --yes --json'],
+  examples: ['gslb.yaml --reason "add sin"', 'gslb.yaml --yes --json', 'shop.yaml --team shop'],
 }).runs(async () => (await import('../apply/apply-verb.ts')).apply)
 
 export const ROLLBACK = defineVerb({
@@ -193,15 +195,23 @@ export const ROLLBACK = defineVerb({
     '--to <id>': 'a rollout in "windrose history", or "files" for the own files (default: the one before)',
     ...ROLLOUT_OPTIONS,
     ...ALLOW_BROKEN_CHAIN,
+    ...TEAM_OPTION,
+    ...OVERRULE_OPTION,
     ...JSON_AND_FLEET,
   },
   examples: ['--reason "sin is too slow"', '--to files'],
 }).runs(async () => (await import('../apply/rollback-verb.ts')).rollback)
 
+const CONFIG_OPTIONS = {
+  ...TEAM_OPTION,
+  '--rollout <id>': 'the files of this rollout, such as a lost one (default: those in force)',
+  ...JSON_AND_FLEET,
+}
+
 export const CONFIG_SHOW = defineVerb({
   name: 'show',
   description: 'print the fleet settings in force, and where they came from',
-  options: JSON_AND_FLEET,
+  options: CONFIG_OPTIONS,
   examples: [''],
 }).runs(async () => (await import('../config/config-verbs.ts')).showConfig)
 
@@ -209,14 +219,22 @@ export const CONFIG_PULL = defineVerb({
   name: 'pull',
   description: 'write the fleet settings in force into a folder, with their zone files',
   arguments: { '<dir>': "where to write; in a server's own folder, this brings its copy up to date" },
-  options: JSON_AND_FLEET,
+  options: CONFIG_OPTIONS,
   examples: ['gslb/', '/etc/windrose'],
 }).runs(async () => (await import('../config/config-verbs.ts')).pullConfig)
+
+export const CONFIG_DISMISS = defineVerb({
+  name: 'dismiss',
+  description: 'accept that a split has lost a rollout, which ends the problem revision_lost',
+  arguments: { '<id>': 'the lost rollout, as "windrose status" names it' },
+  options: JSON_AND_FLEET,
+  examples: ['5d1c03a9e2'],
+}).runs(async () => (await import('../config/config-verbs.ts')).dismissRollout)
 
 const CONFIG: Verb = {
   name: 'config',
   description: 'show or pull the fleet settings in force',
-  verbs: [CONFIG_SHOW, CONFIG_PULL],
+  verbs: [CONFIG_SHOW, CONFIG_PULL, CONFIG_DISMISS],
 }
 
 export const CHANGE_SERVERS: VerbGroup = { heading: 'Change all servers:', verbs: [CONFIG, APPLY, ROLLBACK] }

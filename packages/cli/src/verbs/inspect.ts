@@ -1,6 +1,6 @@
 import { InvalidArgumentError } from 'commander'
 import { defineVerb, type Verb, type VerbGroup } from './define-verb.ts'
-import { addValue, JSON_AND_FLEET, JSON_OPTION, wholeNumber } from './parameters.ts'
+import { addValue, JSON_AND_FLEET, JSON_OPTION, OVERRULE_OPTION, TEAM_OPTION, wholeNumber } from './parameters.ts'
 
 /* The verbs that change nothing: they show the present state, or the effect of a change in advance. */
 
@@ -135,6 +135,8 @@ export const PLAN = defineVerb({
       parse: readShare,
     },
     '--fail-if-changed': 'exit with 1 if anything differs',
+    '--team <name>': { help: TEAM_OPTION['--team <name>'], conflicts: ['current', 'against'] },
+    ...OVERRULE_OPTION,
     ...JSON_AND_FLEET,
   },
   examples: ['new.yaml', 'new.yaml --against windrose.yaml', 'new.yaml --markdown --fail-if-moved 5%'],

@@ -53,6 +53,17 @@ export function addWords(text: string, before: readonly string[] | false = []): 
   return [...(before || []), ...text.split(/\s+/).filter((word) => word !== '')]
 }
 
+/** For the verbs that work on the files of one owner. */
+export const TEAM_OPTION = { '--team <name>': "the files are those of this team, and not the platform's" } as const
+
+export const OVERRULE_OPTION = {
+  '--overrule <team>': {
+    help: "go on although this team's files no longer fit, and leave out what does not; repeatable",
+    parse: addValue,
+    conflicts: ['team'],
+  },
+} as const
+
 export const ALLOW_BROKEN_CHAIN = {
   '--allow-broken-chain': "go on even if a signed zone stops matching its parent's DS record",
 } as const

@@ -7,7 +7,7 @@ import {
   withRevisionUnpacked,
 } from '@windrose/config'
 import type { Problem } from '@windrose/dns'
-import type { Compiled, ConfigurationFiles } from '@windrose/snapshot'
+import { type Compiled, type ConfigurationFiles, withServedKeys } from '@windrose/snapshot'
 import { type Disk, decodeText, isDiskHang } from '@windrose/system'
 import type { WhatIfRefusal } from '@windrose/what-if'
 import { orThrow } from '../../control/or-throw.ts'
@@ -83,8 +83,9 @@ export function admitRevision(
   if ('problem' in own) throw new ApiError(400, own.problem)
   const revision = withTeamsOf(own, revisionIn(compiled.contents, compiled.configuration.file), overrule)
   const isSent = (path: string): boolean => Object.hasOwn(revision.files, path)
+  const files = { file: resolve(compiled.configuration.file), contents: copiesIn(compiled), revision, isSent: true }
   return {
-    files: { file: resolve(compiled.configuration.file), contents: copiesIn(compiled), revision, isSent: true },
+    files: withServedKeys(files, compiled),
     conceal: quoting((path) => caller?.role === 'administer' || isSent(path)),
   }
 }
@@ -92,10 +93,8 @@ export function admitRevision(
 /** What a rollback returns to, for an administrator: a stored revision, or with undefined the own files on the disk. */
 export function admitWayBack(revision: RevisionFiles | undefined, compiled: InForce): Candidate {
   const contents = revision === undefined ? copiesIn(compiled) : compiled.contents
-  return {
-    files: { file: resolve(compiled.configuration.file), contents, revision, holdsGuarantees: false },
-    conceal: quoting(() => true),
-  }
+  const files = { file: resolve(compiled.configuration.file), contents, revision, holdsGuarantees: false }
+  return { files: withServedKeys(files, compiled), conceal: quoting(() => true) }
 }
 
 /** A revision in which only the files of one team are new. Those of a rollback were not sent, and are held to no guarantee. */
@@ -109,7 +108,7 @@ export function admitTeamRevision(
   return { files: { ...files, team, isSent, holdsGuarantees: isSent }, conceal, select }
 }
 
-type InForce = Pick<Compiled, 'configuration' | 'contents'>
+type InForce = Pick<Compiled, 'configuration' | 'contents' | 'kept'>
 
 /** The zones that were transferred. */
 function copiesIn({ configuration: { transfers }, contents }: InForce): FileContents {

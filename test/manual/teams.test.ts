@@ -1,0 +1,26 @@
+import { testHowTo } from './lab/page.ts'
+
+const LONDON = '+subnet=81.2.69.0/24'
+
+testHowTo('teams', async (lab, page) => {
+  const operator = lab.on('operator')
+  await page.upTo('windrose plan')
+  await lab.untilAccepted('shop.token')
+  await page.through('windrose apply')
+  await lab.untilAnswered(`shop.gslb.example.com ${LONDON}`, '192.0.2.30')
+  await lab.untilAnswered('shop.gslb.example.com MX', '10 mail.example.com.')
+  await expect(operator.run('windrose drain web/fra --token-file shop.token')).rejects.toThrow('shop')
+  await expect(operator.run('windrose apply gslb/gslb.yaml --token-file shop.token --yes')).rejects.toThrow()
+
+  await page.through('rollback')
+  await lab.untilAnswered('shop.gslb.example.com MX', '')
+  await page.through('-X PUT')
+  await lab.untilAnswered('verify.shop.gslb.example.com TXT', '"abc"')
+
+  await page.upTo('sed -i')
+  await operator.run('windrose drain web/fra --for 10m')
+  expect(await page.through('web goes to shop')).toContain('no clients move between sites')
+  await lab.untilAnswered(`www.gslb.example.com ${LONDON}`, '198.51.100.10')
+  await operator.run('windrose undrain web/fra --token-file shop.token')
+  await lab.untilAnswered(`www.gslb.example.com ${LONDON}`, '192.0.2.10')
+})
