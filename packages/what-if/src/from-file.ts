@@ -37,7 +37,7 @@ export async function planFromFile(file: string, candidate: string): Promise<Pla
     ...plan,
     chains: chainRisks.map((risk) => describeChain(risk, { unknown: whyNotRun })),
     // A line of the file may have a secret, and plans end up in pull requests.
-    warnings: warnings.map(({ position, sourceLine: _, ...problem }) => ({ ...problem, ...position })),
+    warnings: warnings.map(({ position, ...problem }) => ({ ...problem, ...position, sourceLine: '' })),
   }
 }
 

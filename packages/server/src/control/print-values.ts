@@ -21,7 +21,12 @@ export function flattenProblem({ severity, position, message, hint, sourceLine }
   }
 }
 
-/** The same without its line of the file, which may have a secret: for warnings, and for callers without a token. */
+/** The same with an empty line of the file. Warnings end up in the logs of pipelines, and a line may have a secret. */
+export function flattenWarning(warning: Problem): ProblemBody {
+  return flattenProblem({ ...warning, sourceLine: '' })
+}
+
+/** The problem without its line of the file, for callers without a token. */
 export function publicProblem({ sourceLine: _, ...problem }: Problem): ProblemBody {
   return flattenProblem(problem)
 }

@@ -229,7 +229,7 @@ test('a plan of files without their keys keeps the zone, and finds that it is no
 test('a plan of files has the warning of weights, but no line of the file', async () => {
   const { warnings } = await planFromFile(write('old.yaml', BASE), write('new.yaml', canary(5, 'nearest')))
   expect(JSON.stringify(warnings)).toContain('only order an answer')
-  expect(JSON.stringify(warnings)).not.toContain('sourceLine')
+  expect(new Set(warnings.map(({ sourceLine }) => sourceLine))).toEqual(new Set(['']))
 })
 
 test('moves are weighted by recent queries, and only the changed service has some', async () => {

@@ -4,7 +4,7 @@ import { type Compiled, findChainRisks } from '@windrose/snapshot'
 import { watchFiles } from '@windrose/system'
 import { findIneffective, type Referrers } from '@windrose/what-if'
 import { authorOf } from '../../control/access/caller.ts'
-import { flattenProblem, printTime, publicProblem } from '../../control/print-values.ts'
+import { flattenProblem, flattenWarning, printTime } from '../../control/print-values.ts'
 import { ApiError } from '../../core/api-error.ts'
 import type { Server } from '../../core/server.ts'
 import { judgeChains, refuseBrokenChain } from '../delegation/judge-chains.ts'
@@ -43,7 +43,7 @@ export function startReload(server: Server, referrers: () => Referrers): void {
       machineSettings: outcome.machineSettings,
       loadedAt: printTime(loadedAt),
       restartNeeded,
-      warnings: [...outcome.warnings.map(publicProblem), ...orphans],
+      warnings: [...outcome.warnings.map(flattenWarning), ...orphans],
     }
   })
 }

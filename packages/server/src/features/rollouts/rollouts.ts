@@ -3,7 +3,7 @@ import { type RevisionFiles, readRevisionFiles, revisionIn } from '@windrose/con
 import { type Compiled, type CompileRefusal, findChainRisks } from '@windrose/snapshot'
 import { printableText } from '@windrose/text'
 import { authorOf } from '../../control/access/caller.ts'
-import { flattenProblem, publicProblem } from '../../control/print-values.ts'
+import { flattenProblem, flattenWarning } from '../../control/print-values.ts'
 import { ApiError } from '../../core/api-error.ts'
 import type { Host } from '../../core/host.ts'
 import type { Metric } from '../../core/metrics/metric.ts'
@@ -58,7 +58,7 @@ export function startRollouts(server: Server, makePlan: Planner): RolloutDriver 
       const about = { author: authorOf(caller, author), reason, plan: printablePlan(plan), origin, allowUnserved }
       const begun = await begin(rollouts, { ...about, kind: 'apply', content: packed.hash }, parent, packed, signal)
       reply.code(201)
-      return { ...begun, warnings: warnings.map(publicProblem), chains }
+      return { ...begun, warnings: warnings.map(flattenWarning), chains }
     },
   )
 

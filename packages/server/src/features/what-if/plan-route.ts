@@ -5,7 +5,7 @@ import type { AddedEndpoint } from '@windrose/snapshot'
 import type { Source } from '@windrose/system'
 import { presentState, type Referrers } from '@windrose/what-if'
 import { whoAsks } from '../../control/access/limit-callers.ts'
-import { publicProblem } from '../../control/print-values.ts'
+import { flattenWarning } from '../../control/print-values.ts'
 import type { Call } from '../../core/routes.ts'
 import type { Server } from '../../core/server.ts'
 import { judgeChains } from '../delegation/judge-chains.ts'
@@ -42,7 +42,7 @@ export function addPlanRoute(
     const { chainRisks, ...body } = await orThrowConcealed(await whatIf.run(task, whoAsks(request), signal), candidate)
     const concealed = await Promise.all(body.warnings.map(candidate.conceal))
     // A warning without its text would only alarm.
-    const warnings = body.warnings.filter((warning, i) => concealed[i] === warning).map(publicProblem)
+    const warnings = body.warnings.filter((warning, i) => concealed[i] === warning).map(flattenWarning)
     return { ...body, chains: await judgeChains(server, chainRisks), warnings }
   }
 
