@@ -6,7 +6,7 @@ import { printPrefix } from '@windrose/ip'
 import type { Compiled } from '@windrose/snapshot'
 import { printFirst } from '@windrose/text'
 import { authorOf } from '../../control/access/caller.ts'
-import { flattenProblem, publicProblem } from '../../control/print-values.ts'
+import { flattenProblem, flattenWarning } from '../../control/print-values.ts'
 import { ApiError } from '../../core/api-error.ts'
 import type { Call } from '../../core/routes.ts'
 import type { Server } from '../../core/server.ts'
@@ -70,7 +70,7 @@ export function startTeams(server: Server, rollouts: RolloutDriver, makePlan: Pl
     requireTeam(tried.configuration, team)
     return {
       revision: revisionIn(tried.contents, resolve(tried.configuration.file))!,
-      warnings: problemsFor(team, tried.warnings).map(publicProblem),
+      warnings: problemsFor(team, tried.warnings).map(flattenWarning),
     }
   }
 
