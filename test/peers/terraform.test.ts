@@ -3,7 +3,7 @@ import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { keyFile } from '../../packages/server/src/testing/update-messages.ts'
 import { ROOT } from '../source-files.ts'
-import { addresses, dig } from '../support/dig.ts'
+import { addresses, type Dug, dig } from '../support/dig.ts'
 import { TestFleet } from '../support/fleet.ts'
 import { eventually, Running } from '../support/processes.ts'
 import { startServer, type TestServer } from '../support/server.ts'
@@ -26,8 +26,16 @@ beforeAll(async () => {
     const configuration = `${fleet.health(vantage)}
 sites: { fra: {}, iad: {} }
 server: { resolvers: ["127.0.0.1:1"] }
-services: { web: { policy: failover, pools: { iad: [198.51.100.10], fra: [] } } }
-zones: { gslb.example.com: { records: zone, steer: { www: web }, updates: [{ tsig: fra.key, site: fra }] } }
+sources: { grace: 0s }
+services:
+  web: { policy: failover, pools: { iad: [198.51.100.10], fra: [] } }
+  app: { policy: failover, pools: { fra: [] } }
+zones:
+  gslb.example.com:
+    records: zone
+    steer: { www: web }
+    templates: { "*.apps": app }
+    updates: [{ tsig: fra.key, site: fra, names: [www], templates: ["*.apps"] }]
 `
     const zone = '$TTL 60\n@ SOA ns1 hostmaster 1 3600 900 604800 30\n@ NS ns1\nns1 A 127.0.0.1\n'
     servers.push(await startServer({ 'windrose.yaml': configuration, zone, 'fra.key': keyFile('fra') }))
@@ -83,4 +91,33 @@ test('Terraform creates, changes, imports and destroys endpoints, and any server
   expect(await tofu(other, 'plan')).toContain('No changes')
   await tofu(other, 'destroy', '-auto-approve')
   await untilRead(one, [])
+})
+
+test('Terraform creates hosts of a template on all servers, changes their TTL, and removes them', async () => {
+  const [one, other] = servers
+  const wantHosts = (ttl: number) => {
+    want([`192.0.2.1\${count.index}`], `count = 3\nttl = ${ttl}`)
+    const file = join(one.folder, 'tofu/main.tf')
+    one.write('tofu/main.tf', readFileSync(file, 'utf8').replace('= "www"', `= "h\${count.index}.apps"`))
+  }
+  const untilAll = async (isRight: (dug: Dug, host: number) => boolean) => {
+    for (const { port } of servers)
+      for (const host of [0, 1, 2])
+        await eventually(
+          () => dig('127.0.0.1', port, `h${host}.apps.gslb.example.com`),
+          (dug) => isRight(dug, host),
+        )
+  }
+  wantHosts(60)
+  await tofu(one, 'init', `-plugin-dir=${PLUGINS}`)
+  expect(await tofu(one, 'apply', '-auto-approve')).toContain('3 added')
+  expect(await tofu(one, 'plan')).toContain('No changes')
+  await untilAll((dug, host) => addresses(dug).join() === `192.0.2.1${host}`)
+  expect(await tofu(other, 'plan')).toContain('No changes')
+
+  wantHosts(120)
+  expect(await tofu(one, 'apply', '-auto-approve')).toContain('3 added, 0 changed, 3 destroyed')
+  expect(await tofu(one, 'plan')).toContain('No changes')
+  await tofu(one, 'destroy', '-auto-approve')
+  await untilAll(({ status }) => status === 'NXDOMAIN')
 })

@@ -103,6 +103,27 @@ describe.each(['signed', 'transferred'])('in a %s zone', (kind) => {
     expect(await run(nsupdate, ['delete www.gslb.example.com A 192.0.2.4'])).toBe('')
   })
 
+  test('dig transfers the records of a key in several messages, with valid TSIGs and without DNSSEC records', async () => {
+    const nsupdate = ['nsupdate', '-v', '-k', 'fra.key']
+    const records = Array.from({ length: 600 }, (_, i) => `www.gslb.example.com. 60 AAAA 2001:db8::1:${i + 1}`)
+    expect(
+      await run(
+        nsupdate,
+        records.map((record) => `add ${record}`),
+      ),
+    ).toBe('')
+    const { text } = await ask('-k', join(servers[kind].folder, 'fra.key'), 'gslb.example.com', 'AXFR')
+    expect(text).toMatch(/XFR size: 603 records \(messages [2-9]/)
+    expect(text).not.toMatch(/Couldn't verify|could not be validated|RRSIG|DNSKEY|192\.0\.2\.1/)
+    expect((await ask('gslb.example.com', 'AXFR')).text).toContain('Transfer failed')
+    expect(
+      await run(
+        nsupdate,
+        records.map((record) => `delete ${record}`),
+      ),
+    ).toBe('')
+  })
+
   test('knsupdate sets and deletes a challenge', async () => {
     const knsupdate = ['knsupdate', '-y', `hmac-sha256:acme:${btoa('secret of acme')}`]
     expect(await run(knsupdate, ['zone gslb.example.com.', `add ${CHALLENGE}. 60 TXT "token"`])).toBe('')

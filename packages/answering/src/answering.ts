@@ -88,7 +88,13 @@ export interface Answering {
 export async function startAnswering(options: AnsweringOptions): Promise<Answering> {
   const { transport, udpThreads, onEvent, spare, held = new HeldSockets(), isSuccessor: warmUp = false } = options
   const tcp = withinDescriptors(options.tcp, onEvent)
-  const relay = new MainRelay(options.onUpdate, (route, response) => udp.send?.(route, response))
+  const answerUpdate: AnsweringOptions['onUpdate'] = async (update) => {
+    const response = await options.onUpdate(update)
+    // The client may read its change at once, and the change may wait behind a large snapshot that is sent in slices.
+    await snapshots.settled()
+    return response
+  }
+  const relay = new MainRelay(answerUpdate, (route, response) => udp.send?.(route, response))
   const supervisor = new ThreadSupervisor(options.snapshot, onEvent, (message, from) => void relay.take(message, from))
   const { threads, snapshots } = supervisor
   const tcpSockets = new TcpSockets(transport.libc, listenersOf(options), held)

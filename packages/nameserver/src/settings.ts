@@ -32,13 +32,15 @@ export interface ResponseSettings {
 }
 
 /** A key that sets the endpoints of a site with DNS UPDATE in one zone, and reads them back. */
-interface SiteKey {
+export interface SiteKey {
   readonly apex: Name
   readonly key: TsigKey
   readonly site: string
   readonly source: string
   /** The owners that it may change, by the keys of their names. Left out: all. */
   readonly names?: readonly string[]
+  /** All templates of its zone, because the longest pattern counts. Left out: it creates no hosts. */
+  readonly templates?: readonly { readonly suffix: string; readonly isGranted: boolean }[]
 }
 
 /** 1280 (the least IPv6 MTU) - 40 (IPv6) - 8 (UDP): a response this long is never fragmented. */

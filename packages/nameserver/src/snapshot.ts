@@ -22,6 +22,14 @@ export function poolAliasKey(cell: number, name: string): string {
   return `${cell} ${name}`
 }
 
+/** The A or AAAA records that one key has in one pool. Spaces separate the addresses: one string is quickly copied to a thread. */
+export interface UpdatedRrset {
+  readonly ttl: number
+  readonly addresses: string
+  /** The addresses by the names that the key wrote them under. Left out if that is only the name of the service, as for a host. */
+  readonly byName?: readonly (readonly [name: string, addresses: string])[]
+}
+
 /** The key of the A or AAAA records that one source has in one pool. */
 export function updatedRrsetKey(
   { service, site, source }: Readonly<Record<'service' | 'site' | 'source', string>>,
@@ -51,11 +59,8 @@ export interface Snapshot {
   readonly aliases: ReadonlyMap<string, AliasAddresses>
   /** The current TXT rdata of names of the ACME_SERVICE, by the key of the name; undefined if there are none. */
   readonly challenges?: ReadonlyMap<string, readonly Uint8Array[]>
-  /**
-   * The records that the keys of sites have set with DNS UPDATE, by `updatedRrsetKey`. Spaces separate the addresses: one string is
-   * quickly copied to a thread.
-   */
-  readonly updated?: ReadonlyMap<string, { readonly ttl: number; readonly addresses: string }>
+  /** The records that the keys of sites have set with DNS UPDATE, by `updatedRrsetKey`. */
+  readonly updated?: ReadonlyMap<string, UpdatedRrset>
   /** Configured zones that have not been transferred yet; undefined if there are none. */
   readonly awaited?: readonly Name[]
   /** By zone: whether its copy is older than its SOA allows. Undefined if none is. */

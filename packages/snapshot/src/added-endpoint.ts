@@ -1,5 +1,6 @@
 import { Rtype } from '@windrose/dns'
-import { type Snapshot, updatedRrsetKey } from '@windrose/nameserver'
+import { type Snapshot, type UpdatedRrset, updatedRrsetKey } from '@windrose/nameserver'
+import { groupBy } from '@windrose/system'
 
 /** An address that a source adds to a pool. */
 export interface AddedEndpoint {
@@ -11,6 +12,8 @@ export interface AddedEndpoint {
   readonly source: string
   /** Only while a key of DNS UPDATE lists it: the TTL that the key reads back, in seconds. */
   readonly ttl?: number
+  /** With `ttl`: the names that the key wrote it under. Default: the name of the service. */
+  readonly names?: readonly string[]
   /** Of the sources that list an address in a service, the earliest keeps it. Default 0. */
   readonly since?: number
   readonly standby?: true
@@ -22,15 +25,24 @@ export interface AddedEndpoint {
 
 /** The records that keys read back. TTLs that servers took apart may differ: the lowest counts (RFC 2181 5.2). */
 export function updatedRrsets(added: readonly AddedEndpoint[]): NonNullable<Snapshot['updated']> {
-  const rrsets = new Map<string, { ttl: number; addresses: string[] }>()
-  for (const endpoint of added) {
-    const { address, ttl } = endpoint
-    if (ttl === undefined) continue
-    const key = updatedRrsetKey(endpoint, address.includes(':') ? Rtype.AAAA : Rtype.A)
-    const rrset = rrsets.get(key) ?? { ttl, addresses: [] }
-    rrsets.set(key, rrset)
-    rrset.ttl = Math.min(rrset.ttl, ttl)
-    rrset.addresses.push(address)
-  }
-  return new Map([...rrsets].map(([key, { ttl, addresses }]) => [key, { ttl, addresses: addresses.join(' ') }]))
+  const rrsets = groupBy(
+    added.filter(({ ttl }) => ttl !== undefined),
+    (one) => updatedRrsetKey(one, one.address.includes(':') ? Rtype.AAAA : Rtype.A),
+  )
+  return new Map([...rrsets].map(([key, endpoints]) => [key, rrsetOf(endpoints)]))
+}
+
+function rrsetOf(endpoints: readonly AddedEndpoint[]): UpdatedRrset {
+  const ttl = endpoints.reduce((lowest, one) => Math.min(lowest, one.ttl!), Number.POSITIVE_INFINITY)
+  const addresses = joinAddresses(endpoints)
+  if (endpoints.every(({ names }) => names === undefined)) return { ttl, addresses }
+  const records = endpoints.flatMap(({ service, address, names = [service] }) =>
+    names.map((name) => ({ name, address })),
+  )
+  const byName = groupBy(records, ({ name }) => name)
+  return { ttl, addresses, byName: [...byName].map(([name, written]) => [name, joinAddresses(written)]) }
+}
+
+function joinAddresses(records: readonly { readonly address: string }[]): string {
+  return records.map(({ address }) => address).join(' ')
 }

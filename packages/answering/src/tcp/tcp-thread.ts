@@ -15,7 +15,7 @@ import type { TcpThreadData } from '../threads/thread-data.ts'
 import { WorkerCell } from '../threads/worker-cells.ts'
 import { QuerySampler } from '../traffic/sample-queries.ts'
 import { SampleRing } from '../traffic/sample-ring.ts'
-import { sendZone, type TransferEvent } from '../transfer/send-zone.ts'
+import { asksForZone, sendZone, type TransferEvent } from '../transfer/send-zone.ts'
 import { checkTsig } from '../transfer/tsig.ts'
 import { TcpConnections } from './tcp-connections.ts'
 import { TcpListener } from './tcp-listener.ts'
@@ -32,9 +32,11 @@ const intake = new SnapshotIntake(runtime, data.port, data.cells)
 const takeUpdates = (): void => intake.keepUp()
 const onTransfer = reportTransfers(counters, (event) => parentPort!.postMessage(event))
 const transfer = (exchange: Exchange): Iterator<Uint8Array, undefined> | undefined => {
-  const { copies = [], settings } = runtime.snapshot
-  if (copies.length === 0) return undefined
-  return sendZone(exchange.packet, exchange, { copies, keys: settings.tsigKeys, sign, now: Date.now, onTransfer })
+  const { snapshot } = runtime
+  const { copies = [], settings } = snapshot
+  if ((copies.length === 0 && settings.siteKeys === undefined) || !asksForZone(exchange.packet)) return undefined
+  const options = { copies, keys: settings.tsigKeys, snapshot, sign, now: Date.now, onTransfer }
+  return sendZone(exchange.packet, exchange, options)
 }
 const sampler = new QuerySampler(new SampleRing(data.samples), data.cells, runtime.random())
 const answer = sampler.around((exchange) => recorder.answer(exchange))

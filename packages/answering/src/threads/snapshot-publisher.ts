@@ -26,6 +26,11 @@ export class SnapshotPublisher {
     return this.#sent
   }
 
+  /** Resolves when the threads have been sent all snapshots that were published until now. */
+  async settled(): Promise<void> {
+    await this.#copying
+  }
+
   publish(snapshot: Snapshot): void {
     const before = this.#latest
     const changes = changesBetween(before, snapshot)

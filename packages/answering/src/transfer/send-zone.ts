@@ -1,19 +1,27 @@
 import {
   composeMessage,
   equalNames,
+  HEADER_OCTETS,
   isNewer,
   type Message,
   parseMessage,
   printName,
   type Question,
-  Reader,
   type Rr,
   Rtype,
   readSoa,
 } from '@windrose/dns'
 import { isListed, printAddress } from '@windrose/ip'
-import type { Sign, TsigKey, ZoneCopy } from '@windrose/nameserver'
-import { rrsetRecords, zoneSoa } from '@windrose/zone'
+import {
+  findSiteKey,
+  isSameKey,
+  keyRecords,
+  type Sign,
+  type Snapshot,
+  type TsigKey,
+  type ZoneCopy,
+} from '@windrose/nameserver'
+import { recordsAt, rrsetRecords, zoneSoa } from '@windrose/zone'
 import { copyRecords } from './copy-records.ts'
 import { type OpenedQuery, openQuery, printTsigError, type TsigSession } from './tsig.ts'
 
@@ -22,6 +30,8 @@ export interface TransferOptions {
   readonly copies: readonly ZoneCopy[]
   /** All keys of the server: a query may be signed even if the zone does not require it. */
   readonly keys: readonly TsigKey[]
+  /** It has the records of the keys of DNS UPDATE. Without it, only copies are transferred. */
+  readonly snapshot?: Snapshot
   readonly sign: Sign
   /** Milliseconds since 1970. */
   readonly now: () => number
@@ -43,28 +53,31 @@ export interface ClientAddress {
 
 /**
  * Returns the messages that answer a zone transfer (AXFR, RFC 5936), composed one by one on demand. IXFR also gets the whole
- * zone, or only the SOA if the client's copy is current (RFC 1995 section 4).
+ * zone, or only the SOA if the client's copy is current (RFC 1995 section 4). The UPDATE key of a site that may not have the
+ * whole zone gets its own records.
  *
  * Returns undefined for other queries, and for transfers that are not allowed: the caller then refuses them.
  */
 export function sendZone(
   query: Uint8Array,
   client: ClientAddress,
-  { copies, keys, sign, now, onTransfer }: TransferOptions,
+  options: TransferOptions,
 ): Iterator<Uint8Array, undefined> | undefined {
+  const { copies, keys, sign, now, onTransfer } = options
   if (!asksForZone(query)) return undefined
   const message = parseMessage(query)
   if ('malformed' in message || message.qr || message.questions.length !== 1) return undefined
   const [question] = message.questions as [Question]
   const copy = copies.find(({ image }) => equalNames(soaOf(image).owner, question.qname))
-  if (copy === undefined) return undefined
+  if (copy === undefined) return sendOwnRecords(query, message, options)
   const opened = openQuery(query, copy.key === undefined ? keys : [copy.key], now)
   const soa = soaOf(copy.image)
   const subject = `${printName(soa.owner)} to ${printAddress(client.source.slice(0, client.family === 4 ? 4 : 16))}`
   const refusal = refusalOf(copy, client, opened)
   if (refusal !== undefined) {
-    onTransfer({ kind: 'zone_refused', message: `refused to transfer ${subject}: ${refusal}` })
-    return undefined
+    const own = sendOwnRecords(query, message, options, copy.key)
+    if (own === undefined) onTransfer({ kind: 'zone_refused', message: `refused to transfer ${subject}: ${refusal}` })
+    return own
   }
   const [known] = message.authorities
   const isCurrent =
@@ -75,6 +88,35 @@ export function sendZone(
   return composeTransfer(message, rrsets, opened?.session, () => onTransfer(sent))
 }
 
+/**
+ * Answers the AXFR of a site's UPDATE key with the SOA, the apex NS and the key's own records, so that a tool which deletes what it
+ * does not know can delete nothing of others. There is no RRSIG, as in `readBack`.
+ *
+ * A secondary must not take this for the zone. So the key of the secondaries never gets it, and neither does IXFR.
+ */
+function sendOwnRecords(
+  query: Uint8Array,
+  message: Message,
+  { snapshot, keys, now }: TransferOptions,
+  ofSecondaries?: TsigKey,
+): Iterator<Uint8Array, undefined> | undefined {
+  const { qname, qtype } = message.questions[0]!
+  // A tool would forget the addresses that a server lacks before it has heard its fleet, and never delete them.
+  if (snapshot === undefined || snapshot.unheard !== undefined || qtype !== Rtype.AXFR) return undefined
+  const { key, session, error } = openQuery(query, keys, now) ?? {}
+  if (key === undefined || error !== 0 || (ofSecondaries && isSameKey(key, ofSecondaries))) return undefined
+  const rule = findSiteKey(snapshot, qname, key)
+  const soa = recordsAt(snapshot.zones, qname, Rtype.SOA)
+  if (rule === undefined || soa.length === 0) return undefined
+  const servers = recordsAt(snapshot.zones, qname, Rtype.NS)
+  return composeTransfer(message, joined([soa, servers], keyRecords(snapshot, rule), [soa]), session)
+}
+
+function* joined<Item>(...parts: readonly Iterable<Item>[]): Generator<Item, undefined> {
+  for (const part of parts) yield* part
+  return undefined
+}
+
 /** Why this client does not get the zone; undefined if it does. */
 function refusalOf({ allow, key }: ZoneCopy, { source, family }: ClientAddress, opened: OpenedQuery | undefined) {
   if (allow !== undefined && !isListed(allow, source, family)) return '"allow" does not list this address'
@@ -82,15 +124,13 @@ function refusalOf({ allow, key }: ZoneCopy, { source, family }: ClientAddress, 
   return opened.error === 0 ? undefined : printTsigError(opened.error)
 }
 
-/** Looks only at the question, because this is called for every query over TCP. */
-function asksForZone(query: Uint8Array): boolean {
-  const reader = new Reader(query, 0)
-  reader.skip(2)
-  const isQuery = (reader.u16() & 0xf800) === 0
-  reader.skip(8)
-  reader.name()
-  const qtype = reader.u16()
-  return isQuery && (qtype === Rtype.AXFR || qtype === Rtype.IXFR)
+/** Looks only at the question and allocates nothing, because this is called for every query over TCP. */
+export function asksForZone(query: Uint8Array): boolean {
+  let at = HEADER_OCTETS
+  while (at < query.length && query[at] !== 0) at += query[at]! + 1
+  if (at + 2 >= query.length || (query[2]! & 0xf8) !== 0) return false
+  const qtype = (query[at + 1]! << 8) | query[at + 2]!
+  return qtype === Rtype.AXFR || qtype === Rtype.IXFR
 }
 
 function soaOf(image: ZoneCopy['image']): Rr {

@@ -39,7 +39,14 @@ const updateSchema = z.strictObject({
     .array(textSchema)
     .min(1)
     .optional()
-    .describe('The names that the key may change, as in "steer" or "acme". By default all of them.'),
+    .describe(
+      'The names that the key may change, as in "steer" or "acme". By default all of them, or none if it has "templates".',
+    ),
+  templates: z
+    .array(textSchema)
+    .min(1)
+    .optional()
+    .describe('Patterns under "templates" of the zone. The key may create, change and remove their hosts.'),
   networks: z
     .array(textSchema)
     .min(1)

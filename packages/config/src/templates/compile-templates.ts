@@ -1,4 +1,4 @@
-import { isWithin, parentName, printName, readName } from '@windrose/dns'
+import { isWithin, type Name, parentName, printName, readName } from '@windrose/dns'
 import type { Service } from '@windrose/steering'
 import { type Compilation, isLeftOut, reportAtKey, reportError } from '../compilation.ts'
 import { noService } from '../services/draft-service.ts'
@@ -21,10 +21,9 @@ export function compileTemplates(compilation: Compilation, services: readonly Se
         const { message, hint } = noService(services, name)
         reportError(compilation, path, message, hint)
       }
-      const owner = readName(asciiName(pattern), apex)
-      const text = 'problem' in owner ? '' : printName(owner).toLowerCase()
-      const suffix = text.slice(1, -1)
-      if ('problem' in owner || !/^\*(\.[\w-]+)+\.$/.test(text)) {
+      const { owner, suffix = '' } = readPattern(pattern, apex) ?? {}
+      const text = `*${suffix}.`
+      if (owner === undefined) {
         refuse('not a pattern of host names', 'a pattern is "*" or starts with "*.", such as "*.apps"')
       } else if (!isWithin(parentName(owner), apex)) {
         refuse(`${text} is outside the zone`, 'write it relative to the zone, such as "*.apps"')
@@ -33,4 +32,15 @@ export function compileTemplates(compilation: Compilation, services: readonly Se
     }
   }
   return [...templates.values()]
+}
+
+/** A pattern as a name, and its `Template.suffix`; undefined if the text is not a pattern. */
+export function readPattern(
+  pattern: string,
+  apex: Name,
+): { readonly owner: Name; readonly suffix: string } | undefined {
+  const owner = readName(asciiName(pattern), apex)
+  if ('problem' in owner) return undefined
+  const text = printName(owner).toLowerCase()
+  return /^\*(\.[\w-]+)+\.$/.test(text) ? { owner, suffix: text.slice(1, -1) } : undefined
 }

@@ -1,6 +1,9 @@
 import { type Name, Rtype, readName } from '@windrose/dns'
 import { Found, findName, lookupName, nodeRrsetCount, nodeService, type ZoneSet } from '@windrose/zone'
 
+// It lies there because the answering threads match the names of signed queries too.
+export { templateOf } from '@windrose/nameserver'
+
 /** Allows host names to get a copy of a service as soon as a source lists endpoints for them. */
 export interface Template {
   /** What follows the `*` of the pattern, in lower case: `.apps.example.com`. */
@@ -13,20 +16,6 @@ export interface Template {
 
 /** The hosts of all templates together. Callers share this limit: see `findOveruse`. */
 export const HOSTS_MAX = 10_000
-
-/** The template with the longest pattern that allows a host name. The name is in lower case and has no final dot. */
-export function templateOf(templates: readonly Template[], host: string): Template | undefined {
-  let found: Template | undefined
-  for (const template of templates) {
-    const { suffix } = template
-    if (suffix.length <= (found?.suffix.length ?? 0) || !host.endsWith(suffix)) continue
-    if (host.length <= 253 && LABELS.test(host.slice(0, -suffix.length))) found = template
-  }
-  return found
-}
-
-/** Without `_` and `*`, so that a host is neither a wildcard nor a name such as `_acme-challenge`. */
-const LABELS = /^(?!-)[a-z0-9-]{1,63}(?<!-)(\.(?!-)[a-z0-9-]{1,63}(?<!-))*$/
 
 /** The name of a host that a template allows. */
 export function nameOfHost(host: string): Name {

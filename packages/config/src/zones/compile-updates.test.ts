@@ -9,6 +9,7 @@ zones:
   example.org:
     records: org.zone
     steer: { www: web }
+    templates: { "*.apps": web }
     acme: ${acme}
     updates: [${updates}]
 `,
@@ -41,11 +42,15 @@ test.each([
   ['{ tsig: a.key, acme: on, networks: [192.0.2.0/24] }', 'sets no addresses', 'remove "networks"'],
   ['{ tsig: a.key, acme: on }', 'the zone has no names under "acme"', 'list them', '[]'],
   ['{ tsig: a.key, site: fra }, { tsig: a.key, acme: on }', 'is listed twice', 'its own key'],
+  ['{ tsig: a.key, site: fra, templates: ["*.app"] }', '"*.app" is not listed under "templates"', 'mean "*.apps"?'],
+  ['{ tsig: a.key, site: fra, templates: [a..b] }', '"a..b" is not listed under "templates"', 'add it there'],
+  ['{ tsig: a.key, site: iad, templates: ["*.apps"] }', 'copy web, which has no pool at "iad"', 'add "iad: []"'],
+  ['{ tsig: a.key, acme: on, templates: ["*.apps"] }', 'creates no hosts', 'remove "templates"'],
   ['{ tsig: odd.key, site: fra }', 'invalid key name "a/b"', 'tsig-keygen'],
   ['{ tsig: none.key, site: fra }', 'none.key', 'the server needs this file'],
 ])('the entry %s is refused at its line', async (...[updates, message, hint, acme]) => {
   const listing = await listProblems(filesOf(updates, acme))
-  expect(listing).toMatch(/^windrose\.yaml:9:\d+: zones/m)
+  expect(listing).toMatch(/^windrose\.yaml:10:\d+: zones/m)
   expect((await readWritten(filesOf(updates, acme))).problems).toContainEqual(
     expect.objectContaining({ severity: 'error' }),
   )

@@ -1,12 +1,13 @@
 import { equalNames, type Name, nameKey, printName, readName } from '@windrose/dns'
 import type { Prefix } from '@windrose/ip'
-import type { TsigKey } from '@windrose/nameserver'
+import type { SiteKey, TsigKey } from '@windrose/nameserver'
 import type { Service } from '@windrose/steering'
 import { isChallenge, type SteeredName } from '@windrose/zone'
 import { type Compilation, isKnown, reportError } from '../compilation.ts'
 import { readPrefixes } from '../geo/read-prefixes.ts'
 import { didYouMean } from '../problems/did-you-mean.ts'
 import type { ZoneSettings } from '../schema/zone.ts'
+import { readPattern } from '../templates/compile-templates.ts'
 import { asciiName } from '../values/ascii-host.ts'
 import type { DocumentPath } from '../yaml/document-path.ts'
 import { readChallengeName } from './compile-challenges.ts'
@@ -22,6 +23,7 @@ export interface UpdateRule {
   readonly site?: string
   /** The owners that it may change, by the keys of their names. Left out: all of its kind. */
   readonly names?: readonly string[]
+  readonly templates?: NonNullable<SiteKey['templates']>
   /** Its addresses must lie in one of these. Empty: anywhere. */
   readonly networks: readonly Prefix[]
 }
@@ -46,7 +48,10 @@ export function compileUpdates(compilation: Compilation, zone: UpdatedZone): rea
     const { key } = readTsig(compilation, [...path, 'tsig'], entry.tsig, 'error')
     const networks = readPrefixes(compilation, [...path, 'networks'], entry.networks ?? [])
     if (!checkKind(compilation, path, entry, zone)) continue
-    const names = entry.names?.flatMap((text, n) => readOwner(compilation, [...path, 'names', n], text, site, zone))
+    const templates = entry.templates && grantTemplates(compilation, [...path, 'templates'], entry, zone)
+    const names = (entry.names ?? (templates && []))?.flatMap((text, n) =>
+      readOwner(compilation, [...path, 'names', n], text, site, zone),
+    )
     if (key === undefined) continue
     const name = printName(key.name).slice(0, -1)
     if (!/^[\w.-]{1,190}$/.test(name)) {
@@ -65,6 +70,7 @@ export function compileUpdates(compilation: Compilation, zone: UpdatedZone): rea
       networks,
       ...(site && { site }),
       ...(names && { names }),
+      ...(templates && { templates }),
     })
   }
   return rules
@@ -81,6 +87,8 @@ function checkKind(compilation: Compilation, path: DocumentPath, entry: Entry, z
     if (!acme)
       return refuse([], 'the key may change nothing', 'add "site: NAME" for endpoints, or "acme: on" for challenges')
     if (networks !== undefined) return refuse(['networks'], 'an "acme" key sets no addresses', 'remove "networks"')
+    if (entry.templates !== undefined)
+      return refuse(['templates'], 'an "acme" key creates no hosts', 'remove "templates"')
     return (
       zone.settings.acme.length > 0 || refuse(['acme'], 'the zone has no names under "acme"', 'list them: acme: [www]')
     )
@@ -90,6 +98,30 @@ function checkKind(compilation: Compilation, path: DocumentPath, entry: Entry, z
   if (isKnown(compilation, 'sites', site)) return true
   const hint = didYouMean(site, Object.keys(compilation.settings.sites)) ?? 'give it an entry in "sites"'
   return refuse(['site'], `there is no site "${site}"`, hint)
+}
+
+/** The templates of the zone, and which of them the entry names. Reports the patterns whose hosts it could not create. */
+function grantTemplates(
+  compilation: Compilation,
+  path: DocumentPath,
+  { site, templates: patterns = [] }: Entry,
+  { apex, settings: { templates = {} }, services }: UpdatedZone,
+): NonNullable<UpdateRule['templates']> {
+  const suffixOf = (pattern: string): string => readPattern(pattern, apex)?.suffix ?? pattern
+  const known = new Map(Object.entries(templates).map(([pattern, service]) => [suffixOf(pattern), service]))
+  for (const [i, pattern] of patterns.entries()) {
+    const name = known.get(suffixOf(pattern))
+    const service = services.find((one) => one.name === name)
+    if (name === undefined) {
+      const hint = didYouMean(pattern, Object.keys(templates)) ?? 'add it there, with the service that its hosts copy'
+      reportError(compilation, [...path, i], `"${pattern}" is not listed under "templates" of this zone`, hint)
+    } else if (service !== undefined && !service.pools.some(({ siteName }) => siteName === site)) {
+      const message = `hosts of "${pattern}" copy ${name}, which has no pool at "${site}"`
+      reportError(compilation, [...path, i], message, `add "${site}: []" to its pools`)
+    }
+  }
+  const granted = new Set(patterns.map(suffixOf))
+  return [...known.keys()].map((suffix) => ({ suffix, isGranted: granted.has(suffix) }))
 }
 
 /** The key of an owner under `names`. Empty if the entry cannot change it; this was reported. */

@@ -1,15 +1,15 @@
-import { equalNames, type Name, nameKey, Rclass, Rcode, Rtype } from '@windrose/dns'
-import { readAddress } from '@windrose/ip'
-import { APEX, lookup, nodeName } from '@windrose/zone'
+import { type Name, Rcode, Rtype } from '@windrose/dns'
+import { APEX, Found, lookup, nodeName } from '@windrose/zone'
 import { countZone } from '../count-question.ts'
 import type { Exchange } from '../exchange.ts'
-import { isSameKey, type TsigKey } from '../protection/tsig.ts'
+import type { TsigKey } from '../protection/tsig.ts'
 import type { Runtime } from '../runtime.ts'
 import { updatedRrsetKey } from '../snapshot.ts'
 import { answered, negativeAnswer } from '../static/static-answer.ts'
 import { addExtendedError, InfoCode } from '../wire/extended-error.ts'
 import { HEADER_LENGTH } from '../wire/parse-query.ts'
 import { writeAnswer, writeEmpty } from '../wire/write-response.ts'
+import { addressRecords, findSiteKey, listOfName } from './key-records.ts'
 
 /**
  * Answers a site's key with the addresses that it has set, healthy or not. Tools such as Terraform compare them with what they
@@ -23,12 +23,10 @@ export function readBack(exchange: Exchange, runtime: Runtime, key: TsigKey): nu
   const { snapshot, found } = runtime
   const owner: Name = exchange.packet.slice(HEADER_LENGTH, HEADER_LENGTH + qname.length)
   lookup(runtime.zones, qname, Rtype.A, found)
-  const [service, site] = snapshot.services[found.service]?.name.split('/') ?? []
-  if (service === undefined || found.wildcard) return undefined
-  const apex = nodeName(found.image, APEX)
-  const rule = snapshot.settings.siteKeys?.find((one) => equalNames(one.apex, apex) && isSameKey(one.key, key))
-  if (rule === undefined || (site ?? rule.site) !== rule.site) return undefined
-  if (rule.names?.includes(nameKey(owner)) === false) return undefined
+  if (found.kind === Found.outside) return undefined
+  const rule = findSiteKey(snapshot, nodeName(found.image, APEX), key)
+  const service = rule && listOfName(snapshot, rule, owner, found)
+  if (rule === undefined || service === undefined) return undefined
 
   countZone(runtime)
   // A tool would forget the addresses that this server lacks, and never delete them.
@@ -38,9 +36,5 @@ export function readBack(exchange: Exchange, runtime: Runtime, key: TsigKey): nu
   }
   const rrset = snapshot.updated?.get(updatedRrsetKey({ ...rule, service }, rtype))
   if (rrset === undefined) return writeAnswer(exchange, runtime, negativeAnswer(found.image, 0))
-  const { ttl, addresses } = rrset
-  const answers = addresses
-    .split(' ')
-    .map((address) => ({ owner, rtype, rclass: Rclass.IN, ttl, rdata: readAddress(address)! }))
-  return writeAnswer(exchange, runtime, answered({ answers }))
+  return writeAnswer(exchange, runtime, answered({ answers: addressRecords(owner, rtype, rrset.ttl, rrset.addresses) }))
 }

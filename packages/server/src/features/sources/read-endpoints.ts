@@ -5,6 +5,7 @@ import { type ListedEndpoint, SOURCE_LIMITS } from './lists/source-list.ts'
 export interface GivenEndpoint {
   readonly address: string
   readonly ttl?: number | undefined
+  readonly names?: readonly string[] | undefined
   readonly weight?: number | undefined
   readonly standby?: true
   /** Default true. `null` leaves it to other entries with this address. */
@@ -22,7 +23,7 @@ export function readEndpoints(
   if (given.length > max) return { problem: `${given.length} endpoints: a source may have ${max} in one pool` }
   const endpoints = new Map<string, ListedEndpoint>()
   const readiness = new Map<string, boolean>()
-  for (const { address: text, ttl, weight = 1, standby, ready = true } of given) {
+  for (const { address: text, ttl, names, weight = 1, standby, ready = true } of given) {
     const octets = readAddress(text)
     const shown = JSON.stringify(text.slice(0, 60))
     if (octets === undefined) return { problem: `invalid endpoint ${shown}: expected an IP address without a port` }
@@ -35,6 +36,7 @@ export function readEndpoints(
     endpoints.set(address, {
       address,
       ...(ttl !== undefined && { ttl }),
+      ...(names !== undefined && { names }),
       ...(weight !== 1 && { weight }),
       ...(standby && { standby }),
       ...(readiness.get(address) === false && { ready: false }),

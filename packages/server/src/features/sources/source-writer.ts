@@ -50,6 +50,8 @@ export interface Listing {
   readonly staleAfterMs?: number | undefined
   /** Takes endpoints away without a grace period. */
   readonly isForced?: boolean | undefined
+  /** The services whose last addresses stay for a moment, unless the listing is forced: see `BRIDGE_MS`. */
+  readonly bridged?: ReadonlySet<string>
   /** By service, if the lists are the result of changes to single addresses. Other servers then apply only these changes. */
   readonly edits?: ReadonlyMap<string, Edit>
 }
@@ -189,18 +191,19 @@ export class SourceWriter {
   }
 
   /** The lists with the endpoints that stay for a grace period. */
-  #withHeld({ site, source }: Listing, lists: Lists, wallMs: number): Lists {
+  #withHeld({ site, source, bridged }: Listing, lists: Lists, wallMs: number): Lists {
     const { registry } = this
     const { graceMs } = this.#server.served.current.compiled.configuration.sources
     const replacements = [...lists].map(([service, endpoints]) => ({
       before: registry.stateOf(listKey({ service, site, source })),
       endpoints,
+      isBridged: bridged?.has(service),
     }))
     const marked = markHeld(replacements, { graceMs, wallMs, offsetMs: registry.clock.offsetMs }, registry.viewHealth())
     return new Map([...lists.keys()].map((service, i) => [service, marked[i]!]))
   }
 
-  /** Returns an error message if these versions exceed the author's quota. A listing that adds no endpoints is always taken. */
+  /** Returns an error message if these versions exceed the author's quota. A listing that adds no endpoints or names is always taken. */
   #findOveruse(listing: Listing, next: readonly SourceList[]): string | undefined {
     const steps = next.map((list) => {
       const known = this.registry.get(listKey(list))
@@ -211,7 +214,9 @@ export class SourceWriter {
         after: list.endpoints.length + (list.standby?.length ?? 0),
       }
     })
-    if (steps.every(({ before, after }) => after <= before)) return undefined
+    const isNoLarger = ({ list, known, before, after }: (typeof steps)[number]): boolean =>
+      after <= before && nameOctetsOf(list) <= nameOctetsOf(known)
+    if (steps.every(isNoLarger)) return undefined
     const growth = { endpoints: 0, octets: 0 }
     for (const { list, known, before, after } of steps) {
       growth.endpoints += after - before
@@ -264,6 +269,10 @@ export class SourceWriter {
       ...(edit !== undefined && { edits: editsAfter(known, edit, { endpoints, at }, registry.watermarks.floor) }),
     }
   }
+}
+
+function nameOctetsOf(list: SourceList | undefined): number {
+  return list?.endpoints.reduce((sum, { names }) => sum + (names?.join(' ').length ?? 0), 0) ?? 0
 }
 
 type Lists = ReadonlyMap<string, readonly ListedEndpoint[]>

@@ -1,18 +1,20 @@
 import { type Name, printName, Rcode, type Rr, Rtype, TTL_MAX } from '@windrose/dns'
 import { containsAddress, printAddress } from '@windrose/ip'
-import { findOpenPool } from '@windrose/snapshot'
+import { grantedHost, hostNameOf, templateOf } from '@windrose/nameserver'
+import { findOpenPool, indexServices } from '@windrose/snapshot'
 import { lookupName } from '@windrose/zone'
 import type { Edit } from '../sources/lists/edits.ts'
-import { type ListedEndpoint, listKey } from '../sources/lists/source-list.ts'
+import { type ListedEndpoint, listKey, SOURCE_LIMITS } from '../sources/lists/source-list.ts'
 import type { GivenEndpoint } from '../sources/read-endpoints.ts'
 import type { WithSources } from '../sources/source-writer.ts'
+import { serviceOfHost } from '../sources/template-hosts.ts'
 import type { KeyRecords, RecordList } from './apply-update.ts'
 import type { Update } from './read-update.ts'
 import type { ListVersion, ReplayGuard } from './replay-guard.ts'
 import { checkOwner, type SignedUpdate } from './signed-update.ts'
 import { OUTDATED, prohibited, refusal, type UpdateOutcome, type UpdateRefusal } from './update-outcome.ts'
 
-/** The A and AAAA records of a site's key: its list of endpoints in the pool of each steered name, by service. */
+/** The A and AAAA records of a site's key: its list of endpoints in the pool of each steered name or host, by service. */
 export class EndpointRecords implements KeyRecords {
   readonly types: readonly number[] = [Rtype.A, Rtype.AAAA]
   readonly #server: WithSources
@@ -28,13 +30,34 @@ export class EndpointRecords implements KeyRecords {
   }
 
   listOf(owner: Name): string | UpdateRefusal {
+    const steered = this.#steeredService(owner)
+    const host = grantedHost(this.#update.rule, owner)
+    if (typeof steered === 'string' || host === undefined) return steered
+    const { configuration } = this.#server.served.current.compiled
+    const service = indexServices(configuration.services).get(host)
+    if (service !== undefined && configuration.joinRules[service.index]!.host === undefined)
+      return prohibited(`${host} is the name of a service in the configuration, and not a host of a template`)
+    // The zone may have taken the name since. The key can then still empty its list, and the writer refuses anything else.
+    if (this.#listed(host).length > 0) return host
+    const found = serviceOfHost(this.#server, host)
+    if ('problem' in found) return prohibited(found.problem)
+    return found.service === host
+      ? host
+      : prohibited(`${host} is steered to ${found.service}: add it to the "names" of the key`)
+  }
+
+  #steeredService(owner: Name): string | UpdateRefusal {
     const { served } = this.#server
     const refused = checkOwner(this.#update, owner)
     if (refused !== undefined) return refused
     const { snapshot, compiled } = served.current
     const found = lookupName(snapshot.zones, owner, Rtype.A)
     const reference = snapshot.services[found.service]?.name
-    if (reference === undefined) return prohibited(`${printName(owner)} is not steered to a service`)
+    if (reference === undefined) {
+      const isHost = templateOf(compiled.configuration.templates, hostNameOf(owner)) !== undefined
+      const hint = isHost ? ': to create it, the key needs its pattern under "templates"' : ''
+      return prohibited(`${printName(owner)} is not steered to a service${hint}`)
+    }
     // The addresses would be those of all names below the wildcard.
     if (found.wildcard)
       return prohibited(`${printName(owner)} is steered only by a wildcard: update the wildcard itself`)
@@ -61,7 +84,7 @@ export class EndpointRecords implements KeyRecords {
 
   async replace(records: ReadonlyMap<string, RecordList>, changes: Update['changes']): Promise<UpdateOutcome> {
     const { rule, signedBy } = this.#update
-    const lists = this.#withTtls(records, changes)
+    const lists = this.#endpointsOf(records, changes)
     const services = [...lists.keys()]
     if (services.some((service) => this.#replays.changedElsewhereAt(this.#version(service)) > signedBy)) {
       // A client that got no response may have tried the next server.
@@ -73,6 +96,9 @@ export class EndpointRecords implements KeyRecords {
       site: this.#site,
       lists,
       edits: this.#edits(changes),
+      bridged: new Set(
+        changes.flatMap(({ kind, owner }) => (kind === 'delete_rrset' && grantedHost(rule, owner)) || []),
+      ),
       author: rule.source,
       // A client that names an address means it. One that deletes the RRset and adds nothing may have lost its own list.
       isForced: kinds.has('delete') && !kinds.has('delete_rrset'),
@@ -87,24 +113,43 @@ export class EndpointRecords implements KeyRecords {
     return this.#server.sources.registry.stateOf(this.#keyOf(service))?.listed ?? []
   }
 
-  /** As in BIND, the last added record gives its TTL to the whole RRset. One with the highest bit set means 0 (RFC 2181 8). */
-  #withTtls(
+  /**
+   * Gives the addresses their TTLs and names. As in BIND, the last added record gives its TTL to the whole RRset. One with the
+   * highest bit set means 0 (RFC 2181 8).
+   */
+  #endpointsOf(
     lists: ReadonlyMap<string, RecordList>,
     changes: Update['changes'],
   ): ReadonlyMap<string, readonly GivenEndpoint[]> {
-    const added = new Map<string, number>()
-    for (const { kind, owner, rtype, ttl } of changes)
-      if (kind === 'add') added.set(`${this.listOf(owner)} ${rtype}`, ttl > TTL_MAX ? 0 : ttl)
+    const ttls = new Map<string, number>()
+    const names = new Map<string, readonly string[]>()
+    /** The names whose RRset or record the message deletes, as `NAME TYPE` or `NAME ADDRESS`. */
+    const deleted = new Set<string>()
+    for (const change of changes) {
+      const { kind, owner, rtype, ttl } = change
+      if (kind !== 'add') {
+        deleted.add(`${hostNameOf(owner)} ${kind === 'delete' ? this.textOf(change) : rtype}`)
+        continue
+      }
+      const service = this.listOf(owner)
+      ttls.set(`${service} ${rtype}`, ttl > TTL_MAX ? 0 : ttl)
+      const key = `${service} ${this.textOf(change)}`
+      names.set(key, withNames(names.get(key) ?? [], [hostNameOf(owner)]))
+    }
     return new Map(
       [...lists].map(([service, list]) => {
-        const known = ttlsOf(this.#listed(service))
-        return [
-          service,
-          [...list].map(([address, rtype]) => ({
-            address,
-            ttl: added.get(`${service} ${rtype}`) ?? known.get(address),
-          })),
-        ]
+        const known = new Map(this.#listed(service).map((one) => [one.address, one]))
+        const endpoints = [...list].map(([address, rtype]): GivenEndpoint => {
+          const before = known.get(address)
+          // A tool that renames a record deletes it and adds it in one message.
+          const kept = (before?.names ?? []).filter(
+            (name) => ![address, rtype, Rtype.ANY].some((what) => deleted.has(`${name} ${what}`)),
+          )
+          const all = withNames(kept, names.get(`${service} ${address}`) ?? [])
+          const ttl = ttls.get(`${service} ${rtype}`) ?? before?.ttl
+          return { address, ttl, names: all.every((name) => name === service) ? undefined : all }
+        })
+        return [service, endpoints]
       }),
     )
   }
@@ -141,6 +186,11 @@ export class EndpointRecords implements KeyRecords {
       }
     )
   }
+}
+
+/** The names of an address after a message has added it under these. The earliest go if there are too many. */
+function withNames(known: readonly string[], added: readonly string[]): readonly string[] {
+  return [...known.filter((name) => !added.includes(name)), ...added].slice(-SOURCE_LIMITS.addressNames)
 }
 
 function ttlsOf(endpoints: readonly ListedEndpoint[]): ReadonlyMap<string, number | undefined> {

@@ -1,13 +1,11 @@
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import { checkTsig } from '@windrose/answering'
-import { Opcode, parseMessage, Rclass, Rcode, Rtype, readName } from '@windrose/dns'
-import { printAddress } from '@windrose/ip'
-import { ambientFrom, createGains, Exchange, Runtime, respond } from '@windrose/nameserver'
+import { Rcode, Rtype } from '@windrose/dns'
 import { Verdict } from '@windrose/steering'
 import { CONFIG, openFixture } from '../../testing/server.ts'
-import { composeUpdate, keyFile } from '../../testing/update-messages.ts'
+import { updateClient } from '../../testing/update-client.ts'
+import { keyFile } from '../../testing/update-messages.ts'
 
 const folder = mkdtempSync(join(tmpdir(), 'windrose-keys-'))
 const KEYS = {
@@ -37,26 +35,10 @@ beforeEach(async () => {
 afterEach(() => server.close())
 
 async function send(key, lines, ttl = 60) {
-  const { packet } = composeUpdate(lines, { key: KEYS[key], ttl })
-  const response = await server.updates.answer({ packet, source: Uint8Array.of(127, 0, 0, 1), isTcp: false })
-  expect(parseMessage(response).rcode).toBe(Rcode.NOERROR)
+  expect(await updateClient(server, KEYS[key]).send(lines, { ttl })).toBe('NOERROR')
 }
-
-/** Asks `www A` as a thread gets it. */
-function ask(key, question, { tcp = false, unheard, timeMs } = {}) {
-  const [name, type] = question.split(' ')
-  const questions = [{ qname: readName(name, readName('gslb.example.com.')), qtype: Rtype[type], qclass: Rclass.IN }]
-  const { packet } = composeUpdate([], { key: KEYS[key], timeMs, message: { opcode: Opcode.QUERY, questions } })
-  const protection = { gains: createGains(0), cookieSecret: new Uint8Array(16) }
-  const runtime = new Runtime(
-    { ...ambientFrom(() => 0), protection, checkTsig },
-    { ...server.served.current.snapshot, unheard },
-  )
-  runtime.protection.setTime(Date.now())
-  const exchange = Object.assign(new Exchange(packet, new Uint8Array(65_535)), { length: packet.length, tcp })
-  return parseMessage(exchange.out.slice(0, respond(exchange, runtime)))
-}
-const read = (key, question) => ask(key, question).answers.map(({ ttl, rdata }) => `${ttl} ${printAddress(rdata)}`)
+const ask = (key, question, options = {}) => updateClient(server, KEYS[key]).ask(question, options)
+const read = (key, question) => updateClient(server, KEYS[key]).read(question)
 
 test('a key reads all its addresses and no others, also those that are down or that the configuration has', async () => {
   await send('fra', ['add www A 192.0.2.10', 'add www A 192.0.2.2'])

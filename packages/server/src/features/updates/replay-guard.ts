@@ -54,6 +54,11 @@ export class ReplayGuard {
     if (list !== undefined) this.#timesOf(list).own = list.at
   }
 
+  /** Call it with the keys of lists that the server has forgotten: hosts come and go. */
+  forgetLists(keys: readonly string[]): void {
+    for (const key of keys) this.#lists.delete(key)
+  }
+
   isOwnChallenge(id: string): boolean {
     return this.#challenges.has(id)
   }

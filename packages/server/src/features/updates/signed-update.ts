@@ -28,5 +28,6 @@ export function checkZone(served: Served, { apex }: UpdateRule, { prerequisites,
 /** Why a key may not change this owner, whatever records it has. */
 export function checkOwner({ rule }: SignedUpdate, owner: Name): UpdateOutcome {
   if (rule.names === undefined || rule.names.includes(nameKey(owner))) return undefined
-  return prohibited(`${printName(owner)} is not among the "names" of the key`)
+  const hosts = rule.templates === undefined ? '' : ', and is not a host of its "templates"'
+  return prohibited(`${printName(owner)} is not among the "names" of the key${hosts}`)
 }

@@ -24,6 +24,7 @@ export class UpdateHandler {
 
   constructor(server: WithSources) {
     this.#server = server
+    server.sources.registry.followLists((_, forgotten) => this.#replays.forgetLists(forgotten))
   }
 
   /** Resolves with the signed response when the change is answered. Undefined if a reload has just removed the key. */

@@ -1,7 +1,7 @@
 import type { HealthView } from './health-view.ts'
 import { answeredOf, type Grace, type HeldEndpoint, type ListState, timeFailure } from './list-state.ts'
 import type { ListTerms } from './list-terms.ts'
-import { hasMissed, type ListedEndpoint, SOURCE_LIMITS, withoutStandby } from './source-list.ts'
+import { familyOf, hasMissed, type ListedEndpoint, SOURCE_LIMITS, withoutStandby } from './source-list.ts'
 
 /*
  * A healthy endpoint that its source drops stays for a grace period, unless it is removed by name or with `force`. `graceOf`
@@ -41,7 +41,15 @@ function measureShrinkage(present: readonly Present[], next: readonly ListedEndp
 export interface Replacement {
   readonly before: ListState | undefined
   readonly endpoints: readonly ListedEndpoint[]
+  /** The last addresses of a family count as dropped suddenly, and stay for BRIDGE_MS even if they are not healthy. */
+  readonly isBridged?: boolean | undefined
 }
+
+/**
+ * Terraform changes a TTL by deleting the RRset and adding it again. Without an address in between, the host would be compiled out
+ * of its zone, and resolvers would cache the denial.
+ */
+export const BRIDGE_MS = 10_000
 
 /**
  * For each list of one listing: its endpoints, and with `heldUntil` those that it has dropped suddenly. `offsetMs` is that of the
@@ -56,14 +64,18 @@ export function markHeld(
     before ? withoutStandby([...before.listed, ...before.held.filter(({ hold }) => hold === 'sudden')]) : [],
   )
   const shrinkage = measureShrinkage(present.flat(), withoutStandby(replacements.flatMap(({ endpoints }) => endpoints)))
-  return replacements.map(({ before, endpoints }, i) => {
+  return replacements.map(({ before, endpoints, isBridged = false }, i) => {
+    const families = new Set(endpoints.map(({ address }) => familyOf(address)))
     const wanted = new Set(endpoints.map(({ address }) => address))
     const held = present[i]!.flatMap((one): ListedEndpoint[] => {
       const { address, weight } = one
-      if (wanted.has(address) || graceOf(one, health.isHealthy(before!.list, address), shrinkage) !== 'sudden')
-        return []
+      if (wanted.has(address)) return []
+      const isHealthy = health.isHealthy(before!.list, address)
+      const isLast = isBridged && !families.has(familyOf(address))
+      if (!isLast && graceOf(one, isHealthy, shrinkage) !== 'sudden') return []
       if ('hold' in one) return [{ address, ...(weight !== undefined && { weight }), heldUntil: one.until + offsetMs }]
-      return graceMs > 0 ? [{ ...one, heldUntil: wallMs + graceMs }] : []
+      const forMs = Math.max(isHealthy ? graceMs : 0, isLast ? BRIDGE_MS : 0)
+      return forMs > 0 ? [{ ...one, heldUntil: wallMs + forMs }] : []
     })
     return [...endpoints, ...held.slice(0, SOURCE_LIMITS.endpoints)]
   })

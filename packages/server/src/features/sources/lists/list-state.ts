@@ -104,7 +104,8 @@ export function endpointsOf(
       standby || ('hold' in one && one.hold !== 'sudden') ? NO_SENIORITY : (times.get(address) ?? same?.since ?? 0)
     const ttl = 'hold' in one || !source.startsWith('update:') ? undefined : (one.ttl ?? UNKNOWN_TTL)
     const isAlike = same?.weight === weight && same.ttl === ttl && same.standby === standby && same.ready === ready
-    if (isAlike && same.since === since) return same
+    const names = 'hold' in one ? undefined : one.names
+    if (isAlike && same.since === since && same.names?.join(' ') === names?.join(' ')) return same
     const isNew = same === undefined ? !list.isInitial && since !== NO_SENIORITY && since >= newFrom : same.isNew
     return {
       service,
@@ -114,6 +115,7 @@ export function endpointsOf(
       source,
       since,
       ...(ttl !== undefined && { ttl }),
+      ...(names !== undefined && { names }),
       ...(standby && { standby }),
       ...(ready === false && { ready }),
       ...(isNew && { isNew }),

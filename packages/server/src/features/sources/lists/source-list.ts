@@ -1,4 +1,4 @@
-import { TTL_MAX } from '@windrose/dns'
+import { NAME_OCTETS_MAX, TTL_MAX } from '@windrose/dns'
 import { guardOf, TIME, type TypeGuard } from '@windrose/fleet'
 import { printAddress, readAddress } from '@windrose/ip'
 import * as z from 'zod'
@@ -71,6 +71,11 @@ export interface ListedEndpoint {
   readonly address: string
   /** The TTL that DNS UPDATE gave it, in seconds. Only its key sees that. */
   readonly ttl?: number
+  /**
+   * The names that DNS UPDATE added it under, the latest last, for the transfers of its key. Left out if that is only the name of
+   * the service, as for a host. Release 0.3.0 drops them when it changes the list.
+   */
+  readonly names?: readonly string[]
   /** Default 1. */
   readonly weight?: number
   readonly standby?: true
@@ -97,6 +102,8 @@ export const SOURCE_LIMITS = {
   lapsedEndpoints: 10_000,
   /** Addresses that were removed by name, and that one list remembers. */
   removedAddresses: 1000,
+  /** The names that one address remembers. */
+  addressNames: 16,
 } as const
 
 /** `web/fra/asg` */
@@ -140,12 +147,15 @@ export const DAY_MS = 86_400_000
 
 const NAME = z.string().regex(/^[\w*.:-]{1,255}$/)
 const TEXT = z.string().max(512)
+/** An octet of a name may be printed as `\DDD`. */
+const NAME_TEXT_MAX = 4 * NAME_OCTETS_MAX
 const FLAG = z.literal(true).optional()
 const ADDRESS = z.string().refine(isCanonical)
 
 export const LISTED_ENDPOINT: z.ZodType = z.object({
   address: ADDRESS,
   ttl: z.int().min(0).max(TTL_MAX).optional(),
+  names: z.array(z.string().max(NAME_TEXT_MAX)).max(SOURCE_LIMITS.addressNames).optional(),
   weight: z.int().min(0).max(65_535).optional(),
   standby: FLAG,
   ready: z.literal(false).optional(),
