@@ -74,3 +74,25 @@ test('a thread that cannot be started again at once is started later', async () 
   ])
   await answering.stop()
 })
+
+test('the response to an update leaves after its snapshot, also if that is sent in slices', async () => {
+  const workers: Worker[] = []
+  const take = () => workers[workers.push(new Worker(THREAD, { eval: true })) - 1]
+  const names = Array.from({ length: 1200 }, (_, i) => `service-${i}`)
+  const answering = await startAnswering({
+    listen: [{ address: '127.0.0.1', family: 4, port: 5300 }],
+    snapshot: snapshotOf(['web', 'api', 'www']),
+    udpThreads: 1,
+    transport: dgramTransport('a test'),
+    tcp: { maxConnections: 8, idleTimeoutMs: 1000 },
+    onEvent: () => undefined,
+    onUpdate: async () => void answering.publish(snapshotOf(names)),
+    spare: { take, end: () => undefined } as unknown as SpareThreads,
+  })
+  const sentPools = await new Promise((resolve) => {
+    jest.spyOn(workers[0], 'postMessage').mockImplementationOnce(() => resolve(answering.load().pools.length))
+    workers[0].emit('message', { kind: 'update', update: {}, way: 1 })
+  })
+  await answering.stop()
+  expect(sentPools).toBe(names.length)
+})

@@ -82,6 +82,7 @@ export class Served extends Value<Generation> {
   readonly #clock: Clock
   /** Lists of sources may change many times a second, also in the middle of a step of the fleet. */
   readonly #joining: TimeShare
+  readonly #listing: TimeShare
   #aliasEndpoints: AliasEndpoints
   #cancelWaiting: Cancel | undefined
   #merged: MergedEndpoints
@@ -100,6 +101,7 @@ export class Served extends Value<Generation> {
     this.#log = log
     this.#clock = clock
     this.#joining = new TimeShare(clock, JOINING_SHARE, () => this.#makeNext())
+    this.#listing = new TimeShare(clock, JOINING_SHARE, () => this.#refreshUpdated())
     this.#aliasEndpoints = first.aliasEndpoints
     this.#merged = first.merged
     const { files, aliases, endpoints, challenges, expired, hearing } = sources
@@ -136,6 +138,15 @@ export class Served extends Value<Generation> {
   /** Resolves when the present lists of sources are served. */
   joined(): Promise<void> {
     return this.#joining.settled()
+  }
+
+  /**
+   * Resolves when the keys of DNS UPDATE read their present lists back. Among many services that is much sooner than `joined`,
+   * which may wait a second for its share of the time.
+   */
+  listed(): Promise<void> {
+    this.#listing.ask()
+    return this.#listing.settled()
   }
 
   /**
@@ -180,6 +191,11 @@ export class Served extends Value<Generation> {
   #updatedRrsets(): NonNullable<Snapshot['updated']> {
     const [known, next] = [this.current.snapshot.updated, updatedRrsets(this.#sources.endpoints.current)]
     return known !== undefined && isDeepStrictEqual(known, next) ? known : next
+  }
+
+  #refreshUpdated(): void {
+    const [{ snapshot }, updated] = [this.current, this.#updatedRrsets()]
+    if (updated !== snapshot.updated) this.set({ ...this.current, snapshot: { ...snapshot, updated } })
   }
 
   /** Updates only challenges, expired zones and what is withheld, and keeps everything that is expensive to make. */

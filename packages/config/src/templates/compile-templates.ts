@@ -1,9 +1,9 @@
-import { isWithin, type Name, parentName, printName, readName } from '@windrose/dns'
+import { isWithin, parentName, printName, readName } from '@windrose/dns'
 import type { Service } from '@windrose/steering'
 import { type Compilation, isLeftOut, reportAtKey, reportError } from '../compilation.ts'
 import { noService } from '../services/draft-service.ts'
 import { asciiName } from '../values/ascii-host.ts'
-import type { Template } from './template.ts'
+import { readPattern, type Template } from './template.ts'
 
 /** The templates of all zones. */
 export function compileTemplates(compilation: Compilation, services: readonly Service[]): readonly Template[] {
@@ -32,15 +32,4 @@ export function compileTemplates(compilation: Compilation, services: readonly Se
     }
   }
   return [...templates.values()]
-}
-
-/** A pattern as a name, and its `Template.suffix`; undefined if the text is not a pattern. */
-export function readPattern(
-  pattern: string,
-  apex: Name,
-): { readonly owner: Name; readonly suffix: string } | undefined {
-  const owner = readName(asciiName(pattern), apex)
-  if ('problem' in owner) return undefined
-  const text = printName(owner).toLowerCase()
-  return /^\*(\.[\w-]+)+\.$/.test(text) ? { owner, suffix: text.slice(1, -1) } : undefined
 }

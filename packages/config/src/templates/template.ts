@@ -1,7 +1,8 @@
-import { type Name, Rtype, readName } from '@windrose/dns'
+import { type Name, printName, Rtype, readName } from '@windrose/dns'
 import { Found, findName, lookupName, nodeRrsetCount, nodeService, type ZoneSet } from '@windrose/zone'
+import { asciiName } from '../values/ascii-host.ts'
 
-// It lies there because the answering threads match the names of signed queries too.
+// The answering threads also match host names, for signed queries, so this function is in an earlier package.
 export { templateOf } from '@windrose/nameserver'
 
 /** Allows host names to get a copy of a service as soon as a source lists endpoints for them. */
@@ -16,6 +17,17 @@ export interface Template {
 
 /** The hosts of all templates together. Callers share this limit: see `findOveruse`. */
 export const HOSTS_MAX = 10_000
+
+/** A pattern as a name, and its `Template.suffix`; undefined if the text is not a pattern. */
+export function readPattern(
+  pattern: string,
+  apex: Name,
+): { readonly owner: Name; readonly suffix: string } | undefined {
+  const owner = readName(asciiName(pattern), apex)
+  if ('problem' in owner) return undefined
+  const text = printName(owner).toLowerCase()
+  return /^\*(\.[\w-]+)+\.$/.test(text) ? { owner, suffix: text.slice(1, -1) } : undefined
+}
 
 /** The name of a host that a template allows. */
 export function nameOfHost(host: string): Name {

@@ -52,6 +52,8 @@ export interface Listing {
   readonly isForced?: boolean | undefined
   /** The services whose last addresses stay for a moment, unless the listing is forced: see `BRIDGE_MS`. */
   readonly bridged?: ReadonlySet<string>
+  /** Its caller cannot wait until the lists are answered, only until its UPDATE key reads them back. */
+  readonly isHurried?: boolean
   /** By service, if the lists are the result of changes to single addresses. Other servers then apply only these changes. */
   readonly edits?: ReadonlyMap<string, Edit>
 }
@@ -114,7 +116,7 @@ export class SourceWriter {
     )
     const saved = this.#journal.flush()
     // Nobody acknowledges a declared source, and its next reading must not wait for the disk.
-    await Promise.all([served.joined(), listing.isDeclared ? undefined : saved])
+    await Promise.all([listing.isHurried ? served.listed() : served.joined(), listing.isDeclared ? undefined : saved])
     return {
       added: changes.flatMap(({ list, added }) => added.map((address) => `${list.service}/${site}/${address}`)),
       removed: changes.flatMap(({ list, removed }) => removed.map((address) => `${list.service}/${site}/${address}`)),

@@ -99,6 +99,8 @@ export class EndpointRecords implements KeyRecords {
       bridged: new Set(
         changes.flatMap(({ kind, owner }) => (kind === 'delete_rrset' && grantedHost(rule, owner)) || []),
       ),
+      // Terraform gives up after 2 s, and a host may have to wait for a compilation anyway.
+      isHurried: changes.every(({ owner }) => grantedHost(rule, owner) === this.listOf(owner)),
       author: rule.source,
       // A client that names an address means it. One that deletes the RRset and adds nothing may have lost its own list.
       isForced: kinds.has('delete') && !kinds.has('delete_rrset'),

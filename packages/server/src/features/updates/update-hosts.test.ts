@@ -4,6 +4,7 @@ import { join } from 'node:path'
 import { HOSTS_MAX } from '@windrose/config'
 import { Rcode } from '@windrose/dns'
 import { Verdict } from '@windrose/steering'
+import { TimeShare } from '@windrose/system'
 import { TestClock } from '../../../../system/src/testing/test-clock.ts'
 import { CONFIG, inlineCompiler, openFixture, type ServerFixture, ZONE } from '../../testing/server.ts'
 import { updateClient } from '../../testing/update-client.ts'
@@ -52,7 +53,7 @@ const hosts = () => server.served.current.compiled.configuration.hosts
 async function pass(ms = 0) {
   await clock.advance(ms)
   let isSettled = false
-  void server.templateCompiler.settled().then(() => (isSettled = true))
+  void Promise.all([server.templateCompiler.settled(), server.served.joined()]).then(() => (isSettled = true))
   while (!isSettled) await clock.advance(0)
 }
 async function withRecords(records: string) {
@@ -73,6 +74,23 @@ test('a key creates a host, and reads it back while the compilation has not ende
   await pass()
   expect(anybody.read('shop.apps A')).toEqual([expect.stringContaining('192.0.2.30')])
   expect(tofu.read('shop.apps A')).toEqual(['60 192.0.2.30'])
+})
+
+test('an update of hosts is answered and read back while new endpoints wait for their turn, and one of a steered name waits', async () => {
+  const joined = jest.spyOn(server.served, 'joined')
+  const { ask } = TimeShare.prototype
+  // Of all work that shares the time, only that for the response gets a turn.
+  const asking = jest.spyOn(TimeShare.prototype, 'ask').mockImplementation(() => undefined)
+  const { listed } = server.served
+  jest.spyOn(server.served, 'listed').mockImplementation(() => {
+    asking.mockImplementationOnce(ask)
+    return listed.call(server.served)
+  })
+  expect(await iad.send(['add shop.apps A 192.0.2.40'])).toBe('NOERROR')
+  expect(iad.read('shop.apps A')).toEqual(['60 192.0.2.40'])
+  expect(joined).not.toHaveBeenCalled()
+  await iad.send(['add shop.apps A 192.0.2.41', 'add www A 192.0.2.41'])
+  expect(joined).toHaveBeenCalled()
 })
 
 test('a key reads no address of a wildcard or of another key at a host that it could create', async () => {
