@@ -12,7 +12,8 @@ testHowTo('dns-update', async (lab, page) => {
   // In place of the registry: the folder where conda-forge puts providers.
   const plugins = process.env['TOFU_PLUGINS'] ?? '$(dirname "$(which tofu)")/../plugins'
   await operator.run(`export CHECKPOINT_DISABLE=1 TF_CLI_ARGS_init="-plugin-dir=${plugins}"`)
-  await lab.setFailing('192.0.2.12', true)
   await page.through('tofu apply')
-  await lab.untilAnswered(LONDON, '192.0.2.13')
+  await lab.untilAnswered(LONDON, '192.0.2.12 192.0.2.13')
+  await page.through('tofu apply')
+  await lab.untilAnswered('shop.apps.gslb.example.com', '192.0.2.14')
 })
