@@ -14,13 +14,18 @@ import type { Bench } from './suites/bench.ts'
 import { writeCountryDatabase } from './world/country-database.ts'
 
 const SUITES: ReadonlyMap<string, ListedSuite> = new Map(PAGES.flatMap(({ suites }) => Object.entries(suites)))
+/** Debian does not have the programs of these suites, so a run of all suites does not insist on them. */
+const OPTIONAL: ReadonlyMap<string, string> = new Map([
+  ['kubernetes', 'kube-apiserver'],
+  ['terraform', 'tofu'],
+])
 /** The results of the last run so far. */
 const PROGRESS = fileURLToPath(new URL('progress.json', import.meta.url))
 
 const USAGE = `Usage: npm run bench [-- OPTIONS]
 
 Measures windrose beside gdnsd, Knot and PowerDNS, on this machine, in network namespaces of its own. About an hour.
-The suites outage, large, xdp and flood need root, and kubernetes needs kube-apiserver and etcd on the PATH.
+The suites outage, large, xdp and flood need root. On the PATH, kubernetes needs kube-apiserver and etcd, and terraform needs tofu.
 
   --only SUITE,...   only these: ${[...SUITES.keys()].join(', ')}
   --rounds N         rounds of each comparison (15)
@@ -50,9 +55,8 @@ async function main(): Promise<number> {
     console.log(USAGE)
     return 0
   }
-  // Debian has no API server of Kubernetes, so a run of all suites does not insist on one.
   const wanted =
-    values.only?.split(',') ?? [...SUITES.keys()].filter((name) => name !== 'kubernetes' || isOnPath('kube-apiserver'))
+    values.only?.split(',') ?? [...SUITES.keys()].filter((name) => !OPTIONAL.has(name) || isOnPath(OPTIONAL.get(name)!))
   const unknown = wanted.filter((name) => !SUITES.has(name))
   const numbers = [values.rounds, values.slice, values.soak, values.changes].map(Number)
   if (unknown.length > 0 || numbers.some((number) => !(number >= 1))) {

@@ -6,6 +6,7 @@ import { largeSites } from './large-site/large-sites.ts'
 import { gdnsd } from './peers/gdnsd.ts'
 import { knot } from './peers/knot.ts'
 import { powerdns } from './peers/powerdns.ts'
+import { terraform } from './sources/terraform.ts'
 import type { Suite } from './suites/bench.ts'
 import { changes as changesUnderLoad } from './suites/changes.ts'
 import { costPerQuery } from './suites/cost-per-query.ts'
@@ -131,6 +132,11 @@ export const PAGES: readonly Page[] = [
       losses: { run: losses, skipsDatabase },
       dashboard: { run: dashboard, programs: [debian(process.env['CHROMIUM'] ?? 'chromium', 'chromium')] },
     },
+  },
+  {
+    file: 'TERRAFORM.md',
+    title: 'Terraform',
+    suites: { terraform: { run: terraform, skipsDatabase } },
   },
   {
     file: 'CHANGES.md',
