@@ -1,6 +1,6 @@
 import { equalNames, type Name, nameKey, printName, readName } from '@windrose/dns'
 import type { Prefix } from '@windrose/ip'
-import type { TsigKey } from '@windrose/nameserver'
+import type { SiteKey, TsigKey } from '@windrose/nameserver'
 import type { Service } from '@windrose/steering'
 import { isChallenge, type SteeredName } from '@windrose/zone'
 import { type Compilation, isKnown, reportError } from '../compilation.ts'
@@ -8,6 +8,7 @@ import { readPrefixes } from '../geo/read-prefixes.ts'
 import { didYouMean } from '../problems/did-you-mean.ts'
 import type { ZoneSettings } from '../schema/zone.ts'
 import { teamOfName } from '../teams/team.ts'
+import { readPattern } from '../templates/template.ts'
 import { asciiName } from '../values/ascii-host.ts'
 import type { DocumentPath } from '../yaml/document-path.ts'
 import { readChallengeName } from './compile-challenges.ts'
@@ -23,6 +24,7 @@ export interface UpdateRule {
   readonly site?: string
   /** The owners that it may change, by the keys of their names. Left out: all of its kind. */
   readonly names?: readonly string[]
+  readonly templates?: NonNullable<SiteKey['templates']>
   /** Its addresses must lie in one of these. Empty: anywhere. */
   readonly networks: readonly Prefix[]
 }
@@ -47,7 +49,10 @@ export function compileUpdates(compilation: Compilation, zone: UpdatedZone): rea
     const { key } = readTsig(compilation, [...path, 'tsig'], entry.tsig, 'error')
     const networks = readPrefixes(compilation, [...path, 'networks'], entry.networks ?? [])
     if (!checkKind(compilation, path, entry, zone)) continue
-    const names = entry.names?.flatMap((text, n) => readOwner(compilation, [...path, 'names', n], text, site, zone))
+    const templates = entry.templates && grantTemplates(compilation, [...path, 'templates'], entry, zone)
+    const names = (entry.names ?? (templates && []))?.flatMap((text, n) =>
+      readOwner(compilation, [...path, 'names', n], text, site, zone),
+    )
     if (key === undefined) continue
     const name = printName(key.name).slice(0, -1)
     if (!/^[\w.-]{1,190}$/.test(name)) {
@@ -66,6 +71,7 @@ export function compileUpdates(compilation: Compilation, zone: UpdatedZone): rea
       networks,
       ...(site && { site }),
       ...(names && { names }),
+      ...(templates && { templates }),
     })
   }
   return rules
@@ -82,6 +88,8 @@ function checkKind(compilation: Compilation, path: DocumentPath, entry: Entry, z
     if (!acme)
       return refuse([], 'the key may change nothing', 'add "site: NAME" for endpoints, or "acme: on" for challenges')
     if (networks !== undefined) return refuse(['networks'], 'an "acme" key sets no addresses', 'remove "networks"')
+    if (entry.templates !== undefined)
+      return refuse(['templates'], 'an "acme" key creates no hosts', 'remove "templates"')
     return (
       zone.settings.acme.length > 0 ||
       compilation.teams !== undefined ||
@@ -93,6 +101,30 @@ function checkKind(compilation: Compilation, path: DocumentPath, entry: Entry, z
   if (isKnown(compilation, 'sites', site)) return true
   const hint = didYouMean(site, Object.keys(compilation.settings.sites)) ?? 'give it an entry in "sites"'
   return refuse(['site'], `there is no site "${site}"`, hint)
+}
+
+/** The templates of the zone, and which of them the entry names. Reports the patterns whose hosts it could not create. */
+function grantTemplates(
+  compilation: Compilation,
+  path: DocumentPath,
+  { site, templates: patterns = [] }: Entry,
+  { apex, settings: { templates = {} }, services }: UpdatedZone,
+): NonNullable<UpdateRule['templates']> {
+  const suffixOf = (pattern: string): string => readPattern(pattern, apex)?.suffix ?? pattern
+  const known = new Map(Object.entries(templates).map(([pattern, service]) => [suffixOf(pattern), service]))
+  for (const [i, pattern] of patterns.entries()) {
+    const name = known.get(suffixOf(pattern))
+    const service = services.find((one) => one.name === name)
+    if (name === undefined) {
+      const hint = didYouMean(pattern, Object.keys(templates)) ?? 'add it there, with the service that its hosts copy'
+      reportError(compilation, [...path, i], `"${pattern}" is not listed under "templates" of this zone`, hint)
+    } else if (service !== undefined && !service.pools.some(({ siteName }) => siteName === site)) {
+      const message = `hosts of "${pattern}" copy ${name}, which has no pool at "${site}"`
+      reportError(compilation, [...path, i], message, `add "${site}: []" to its pools`)
+    }
+  }
+  const granted = new Set(patterns.map(suffixOf))
+  return [...known.keys()].map((suffix) => ({ suffix, isGranted: granted.has(suffix) }))
 }
 
 /** The key of an owner under `names`. Empty if the entry cannot change it; this was reported. */
