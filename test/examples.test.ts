@@ -10,10 +10,10 @@ import {
 } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import { printProblems, readConfiguration } from '@windrose/config'
+import { packTeam, printProblems, readConfiguration } from '@windrose/config'
 import { printRr, readMasterFile, readName } from '@windrose/dns'
 import { explainFromFile, planFromFile, simulateFromFile } from '@windrose/what-if'
-import { readInventory } from './company/inventory.ts'
+import { readInventory, TEAMS } from './company/inventory.ts'
 import { ROOT } from './source-files.ts'
 import { windrose } from './support/processes.ts'
 
@@ -111,6 +111,18 @@ test('company steers 40 services with pools of 1 to 12, and each address belongs
   expect(new Set(endpoints.map(({ address }) => address)).size).toBe(endpoints.length)
   const sizes = endpoints.map(({ pool }) => endpoints.filter((one) => one.pool === pool).length)
   expect([Math.min(...sizes), Math.max(...sizes)]).toEqual([1, 12])
+})
+
+test('the files of the five teams of company fit their grants without a warning', async () => {
+  const [read, pathOf] = [(path) => readFileSync(path, 'latin1'), (name) => join(folder, 'company', name)]
+  const files = {
+    'windrose.yaml': read(pathOf('gslb.yaml')),
+    'gslb.example.com.zone': read(pathOf('gslb.example.com.zone')),
+  }
+  const teams = Object.fromEntries(TEAMS.map((team) => [team, packTeam(pathOf(`teams/${team}.yaml`))]))
+  const { configuration, problems } = await readConfiguration(fileOf('company'), { revision: { files, teams } })
+  expect(printProblems(problems, { color: false })).toBe('')
+  expect(configuration.teams.map(({ services }) => services.length)).toEqual([10, 8, 8, 8, 6])
 })
 
 async function run(...args) {

@@ -8,7 +8,7 @@ import { eventually } from '../support/processes.ts'
 import { Application, type Condition } from './application.ts'
 import { FleetApi } from './fleet-api.ts'
 import { type Inventory, NEVER_INSTALLED, readInventory, SITES, type Site } from './inventory.ts'
-import { bootMachines, PAGER, startUnbound, writeFleetFiles } from './machines.ts'
+import { applyTeams, bootMachines, PAGER, startUnbound, writeFleetFiles } from './machines.ts'
 
 /** A notification, with the server that sent it. */
 export interface Page {
@@ -47,13 +47,13 @@ export class Company {
 
   /**
    * Resolves when all servers see every application up. `releases` has built source trees for the servers that shall run another
-   * release. Unbound does not ask those, so the clients get the answers of this checkout.
+   * release. Unbound does not ask those, so the clients get the answers of this checkout. Such a fleet cannot have teams.
    */
   async start(releases: Readonly<Record<string, string>> = {}): Promise<void> {
-    const lab = this.#lab
+    const [lab, hasTeams] = [this.#lab, Object.keys(releases).length === 0]
     await bootMachines(lab)
     for (const [server, tree] of Object.entries(releases)) await lab.installRelease(server, tree)
-    await writeFleetFiles(lab)
+    await writeFleetFiles(lab, hasTeams)
     await this.#enterNetwork()
     this.#fleet = new FleetApi(lab.on('operator'))
     const certificate = { key: lab.on('internet').read('web.key'), cert: lab.on('internet').read('web.crt') }
@@ -69,6 +69,7 @@ export class Company {
       async () => (await this.fleet.statuses()).flatMap(({ servers }) => servers.map(({ state }) => state)),
       (states) => states.filter((state) => state === 'voting').length === SITES.length ** 2,
     )
+    if (hasTeams) await applyTeams(lab)
     await Promise.all(installed.map(({ endpoint }) => this.fleet.untilSeen(endpoint, 'up')))
   }
 

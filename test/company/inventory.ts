@@ -1,5 +1,5 @@
 /** The machines of examples/company: what its files say, and what only the lab knows. */
-import { readdirSync, readFileSync } from 'node:fs'
+import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { parse } from 'yaml'
 import { ROOT } from '../source-files.ts'
@@ -89,17 +89,32 @@ interface WrittenService {
   readonly pools: Readonly<Record<string, WrittenEndpoints | { endpoints?: WrittenEndpoints }>>
 }
 
-/** Reads the files as plain YAML, so that what tests expect does not come from the program that they test. */
-export function readInventory(): Inventory {
-  const read = (file: string): string => readFileSync(join(EXAMPLE, file), 'utf8')
-  const teams = readdirSync(join(EXAMPLE, 'teams')).map((file) => `teams/${file}`)
-  const files = ['gslb.yaml', ...teams].map((file) => parse(read(file)))
-  const checks: Record<string, Check> = Object.assign({}, ...files.map((file) => file.checks))
-  const services: Record<string, WrittenService> = Object.assign({}, ...files.map((file) => file.services))
-  const lines = [...read('zones/names.txt').matchAll(/^([\w-]+) +(\S+)$/gm)]
+/** Reads a file of the example as plain YAML, so that what tests expect does not come from the program that they test. */
+function readExample(file: string) {
+  return parse(readFileSync(join(EXAMPLE, file), 'utf8'))
+}
+
+export const TEAMS: readonly string[] = Object.keys(readExample('gslb.yaml').teams)
+
+/** The company before it had teams: one file with all services, which earlier releases can read. */
+export function joinTeams() {
+  const { teams: _grants, ...platform } = readExample('gslb.yaml')
+  const teams = TEAMS.map((team) => readExample(`teams/${team}.yaml`))
+  const merge = (parts: readonly object[]) => Object.assign({}, ...parts)
   return {
-    labels: new Map(lines.map(([, label, service]) => [service!, label!])),
-    endpoints: Object.entries(services).flatMap(([name, service]) => endpointsOf(name, service, checks)),
+    ...platform,
+    checks: merge([platform, ...teams].map(({ checks }) => checks)),
+    services: merge(teams.map(({ services }) => services)),
+    guarantees: teams.flatMap(({ guarantees = [] }) => guarantees),
+    zones: { [ZONE]: { ...platform.zones[ZONE], steer: merge(teams.map(({ zones }) => zones[ZONE].steer)) } },
+  }
+}
+
+export function readInventory(): Inventory {
+  const { checks, services, zones } = joinTeams()
+  return {
+    labels: new Map(Object.entries<string>(zones[ZONE].steer).map(([label, service]) => [service, label])),
+    endpoints: Object.entries<WrittenService>(services).flatMap(([name, one]) => endpointsOf(name, one, checks)),
   }
 }
 

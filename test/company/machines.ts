@@ -1,9 +1,10 @@
 /** Sets up the machines of the company in a lab. */
-import { cpSync } from 'node:fs'
+import { cpSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
+import { stringify } from 'yaml'
 import { PARENT, RESOLVER } from '../manual/lab/internet.ts'
 import type { Lab } from '../manual/lab/lab.ts'
-import { EXAMPLE, SITES, ZONE } from './inventory.ts'
+import { EXAMPLE, joinTeams, SITES, TEAMS, ZONE } from './inventory.ts'
 
 /** The resolver of the clients. Unlike the lab's BIND, it passes on their subnets. */
 export const UNBOUND = '203.0.113.3'
@@ -24,17 +25,21 @@ export async function bootMachines(lab: Lab): Promise<void> {
   }
 }
 
-/** Lets `init` make keys, stores and machine settings, and puts the example in place of its fleet settings. */
-export async function writeFleetFiles(lab: Lab): Promise<void> {
+/**
+ * Lets `init` make keys, stores and machine settings, and puts the example in place of its fleet settings. Without `hasTeams`, the
+ * platform's file has all services.
+ */
+export async function writeFleetFiles(lab: Lab, hasTeams: boolean): Promise<void> {
   const operator = lab.on('operator')
   const places = SITES.map(({ name, ipv4 }) => `${name}=${ipv4}`)
   await operator.run(`windrose init --zone ${ZONE} --site ${places.join(' --site ')} --servers ${places.join()} &&
     rm {gslb,ns?/windrose}/{gslb.yaml,${ZONE}.zone}`)
   const folders = [operator.pathOf('gslb'), ...SITES.map(({ server }) => lab.on(server).pathOf('/etc/windrose'))]
   for (const folder of folders) {
-    for (const part of ['gslb.yaml', 'teams', 'zones'])
-      cpSync(join(EXAMPLE, part), join(folder, part), { recursive: true })
+    for (const part of ['gslb.yaml', `${ZONE}.zone`]) cpSync(join(EXAMPLE, part), join(folder, part))
+    if (!hasTeams) writeFileSync(join(folder, 'gslb.yaml'), stringify(joinTeams()))
   }
+  cpSync(join(EXAMPLE, 'teams'), operator.pathOf('teams'), { recursive: true })
   for (const { server } of SITES) {
     operator.merge(`${server}/windrose/windrose.yaml`, {
       health: { control: [`${PARENT}:53`] },
@@ -42,6 +47,21 @@ export async function writeFleetFiles(lab: Lab): Promise<void> {
       notify: [{ url: `http://${PAGER}/${server}` }],
     })
   }
+}
+
+/** Gives each team a token, which is `TEAM.token` in the operator's home. Then all teams apply their files at once. */
+export async function applyTeams(lab: Lab): Promise<void> {
+  const [operator, tokens] = [lab.on('operator'), '/etc/windrose/tokens.yaml']
+  for (const team of TEAMS)
+    await lab.on('ns1').run(`windrose keys token ${team}-ci --team ${team} --file ${tokens} > ${team}.token`)
+  for (const { server } of SITES.slice(1)) await lab.on('ns1').run(`scp ${tokens} ${server}:${tokens}`)
+  for (const team of TEAMS) await operator.run(`scp ns1:${team}.token .`)
+  await lab.untilAccepted(`${TEAMS.at(-1)}.token`)
+  await Promise.all(
+    TEAMS.map((team) =>
+      operator.run(`windrose apply teams/${team}.yaml --team ${team} --token-file ${team}.token --yes`),
+    ),
+  )
 }
 
 /** Starts Unbound, which follows the delegation from the lab's root. It never asks the servers at the addresses `avoided`. */

@@ -1,9 +1,14 @@
 /** A day at examples/company, as its clients see it through Unbound. The tests are its phases, and run in order. */
+import { readFileSync } from 'node:fs'
+import { join } from 'node:path'
 import { setTimeout as pause } from 'node:timers/promises'
+import { parse } from 'yaml'
 import { type Answer, askAs, type Client, type Departures, listClients, watchDepartures } from '../company/clients.ts'
 import { Company } from '../company/company.ts'
-import { readInventory, SITES } from '../company/inventory.ts'
+import { EXAMPLE, readInventory, SITES } from '../company/inventory.ts'
+import { applyTeams } from '../company/machines.ts'
 import { Lab } from '../manual/lab/lab.ts'
+import { ROOT } from '../source-files.ts'
 import { eventually } from '../support/processes.ts'
 import { buildRelease } from '../support/release-build.ts'
 import { describeAsRoot } from '../support/veth.ts'
@@ -208,6 +213,54 @@ describeAsRoot('the company, with one server of bcc11872', () => {
           () => findWrong(server),
           (wrong) => wrong.length === 0,
         )
+    },
+    LONG_MS,
+  )
+
+  const platform = readFileSync(join(EXAMPLE, 'gslb.yaml'), 'utf8')
+  const applyPlatform = 'windrose apply gslb/gslb.yaml --yes'
+
+  test(
+    'the first team is refused while the server of bcc11872 is in the fleet, and nothing is lost',
+    async () => {
+      const revisions = async () => (await company.fleet.statuses()).map(({ revision }) => revision)
+      await eventually(revisions, (all) => all.length === SITES.length)
+      const before = await revisions()
+      lab.on('operator').merge('gslb/gslb.yaml', { teams: parse(platform).teams })
+      expect(await lab.on('operator').shell(applyPlatform)).toMatchObject({
+        code: 1,
+        output: expect.stringMatching(/ns3.* earlier release/),
+      })
+      expect(await revisions()).toEqual(before)
+      await untilServed(clients)
+    },
+    LONG_MS,
+  )
+
+  test(
+    'after its upgrade, five teams take over their services, which keep their answers, leases and drains',
+    async () => {
+      await lab.installRelease(EARLIER.server, ROOT)
+      await lab.on(EARLIER.server).run('systemctl restart windrose')
+      // Pools return by themselves after a while, which would look like a change.
+      const watched = clients.filter(
+        ({ service, country }) => country === 'JP' && ['web', 'render', 'api'].includes(service),
+      )
+      const ask = async (): Promise<string> => (await askAs(inventory, watched, SITES[1]!.ipv4)).map(poolsOf).join()
+      const before = await ask()
+      expect(before).toMatch(/web\/(fra|iad).*api\/sin.*render\/sin/)
+      const moved = (async () => {
+        await lab.untilShown('operator', applyPlatform, /: applied/)
+        await applyTeams(lab)
+        lab.on('operator').write('gslb/gslb.yaml', platform)
+        await lab.on('operator').run(applyPlatform)
+      })()
+      const seen = new Set([before])
+      while ((await Promise.race([moved, pause(200, 'running')])) === 'running') seen.add(await ask())
+      expect([...seen.add(await ask())]).toEqual([before])
+      await untilServed(clients)
+      const undrain = (team: string) => lab.on('operator').shell(`windrose undrain web/sin --token-file ${team}.token`)
+      expect([(await undrain('media')).code === 0, (await undrain('shop')).code === 0]).toEqual([false, true])
     },
     LONG_MS,
   )

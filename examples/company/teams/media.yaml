@@ -65,3 +65,15 @@ services:
       fra: [192.0.2.116]
       iad: [198.51.100.111]
       sin: [203.0.113.183]
+
+zones:
+  gslb.example.com:
+    steer:
+      images: images
+      video: video
+      uploads: uploads
+      downloads: downloads
+      mirrors: mirrors
+      thumbnails: thumbnails
+      live: live
+      fonts: fonts

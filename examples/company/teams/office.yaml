@@ -46,3 +46,13 @@ services:
     pools:
       fra: [192.0.2.140]
       iad: [198.51.100.134]
+
+zones:
+  gslb.example.com:
+    steer:
+      wiki: wiki
+      git: git
+      vpn: vpn
+      chat: chat
+      helpdesk: helpdesk
+      intranet: intranet

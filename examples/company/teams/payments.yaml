@@ -76,3 +76,18 @@ services:
       fra: [192.0.2.102, 192.0.2.103]
       iad: [198.51.100.94, 198.51.100.95]
       sin: [203.0.113.250]
+
+guarantees:
+  - { service: payments, clients: "continent:EU", served_by: [fra] }
+
+zones:
+  gslb.example.com:
+    steer:
+      payments: payments
+      orders: orders
+      orders-db: orders-db
+      ledger: ledger
+      fraud: fraud
+      invoices: invoices
+      tax: tax
+      partners: partners

@@ -110,3 +110,17 @@ services:
       fra: []
       iad: []
       sin: []
+
+zones:
+  gslb.example.com:
+    steer:
+      www: web
+      api: api
+      cart: cart
+      search: search
+      catalog: catalog
+      reviews: reviews
+      recommend: recommend
+      checkout: checkout
+      sorry: sorry
+      render: render

@@ -1,4 +1,4 @@
-# The platform team.
+# The infrastructure team.
 checks:
   smtp: { type: tcp, port: 25, expect_text: "220 ", fast_interval: 1s, rise: 2 }
   mqtt: { type: tls, port: 8883, tls: { server_name: mqtt.example.com }, fast_interval: 1s, rise: 2 }
@@ -69,3 +69,15 @@ services:
     pools:
       iad: [198.51.100.127]
       sin: [203.0.113.190, 203.0.113.191]
+
+zones:
+  gslb.example.com:
+    steer:
+      login: login
+      sessions: sessions
+      mail: mail
+      devices: devices
+      resolver: resolver
+      registry: registry
+      logs: logs
+      status: status
