@@ -8,6 +8,7 @@ export const PROBLEMS = {
   lapsed_endpoints_answered:
     'Let the machines renew their leases, or add endpoints. "windrose endpoint remove" takes one away at once.',
   source_failing: 'Fix the source. Its last list of endpoints is still in use.',
+  outside_networks: "Use addresses in the team's networks, or ask the platform to grant more.",
   host_left_out: 'Remove the name from the zone, or from the source that lists it.',
   server_lacks_endpoints: 'Upgrade that server.',
   endpoints_unconfirmed: 'Fix the check, or let a server or agent in another location reach the endpoints.',

@@ -4,6 +4,7 @@ import type { Service } from '@windrose/steering'
 import type { AddedEndpoint } from './added-endpoint.ts'
 import type { CompiledEndpoint, ExpandedAlias } from './alias/expand-alias.ts'
 import { AddedPlacer } from './place-added.ts'
+import { listUnprobedAliases, type Unprobed, withoutProbesByName, withoutReportsByName } from './team-networks.ts'
 
 export interface MergedEndpoints {
   readonly configuration: Configuration
@@ -13,6 +14,8 @@ export interface MergedEndpoints {
   readonly changed: readonly number[]
   /** Why some of the added endpoints are ignored, one message each. */
   readonly refused: readonly string[]
+  /** What is left out for the sake of the networks of teams. */
+  readonly unprobed: readonly Unprobed[]
   /** Passes to the next merge, which changes it. */
   readonly placement: Placement
 }
@@ -24,7 +27,8 @@ interface Placement {
 }
 
 /**
- * Adds the endpoints from run time and the addresses of aliases to the configuration.
+ * Adds the endpoints from run time and the addresses of aliases to the configuration. No probe of the result leaves the
+ * networks of a team.
  *
  * `before` is the last result for the same configuration. Unchanged parts are the same objects in both. Added endpoints keep
  * their rows; if rows in the middle become free, the last endpoints move there. There may be tens of thousands of configured
@@ -33,9 +37,11 @@ interface Placement {
 export function mergeEndpoints(
   configuration: Configuration,
   added: readonly AddedEndpoint[],
-  aliases: MergedEndpoints['aliases'],
+  expanded: MergedEndpoints['aliases'],
   last?: MergedEndpoints,
 ): MergedEndpoints {
+  const aliases = withoutProbesByName(configuration, expanded)
+  const sites = withoutReportsByName(configuration)
   const before = last?.configuration ?? configuration
   const aliasesBefore: MergedEndpoints['aliases'] = last?.aliases ?? new Map()
   const placement = last?.placement ?? { placer: new AddedPlacer(configuration), rows: new Map() }
@@ -56,13 +62,17 @@ export function mergeEndpoints(
   return {
     configuration: {
       ...configuration,
+      sites,
       endpoints,
       services: renewServices(configuration, endpoints, before, changed),
-      probeTargets: areProbed ? targetsOf(configuration, endpoints, aliases, before) : before.probeTargets,
+      probeTargets: areProbed
+        ? targetsOf({ ...configuration, sites }, endpoints, aliases, before)
+        : before.probeTargets,
     },
     aliases,
     changed,
     refused: placement.placer.refused,
+    unprobed: [...listUnprobedAliases(configuration, expanded), ...placement.placer.unprobed],
     placement,
   }
 }

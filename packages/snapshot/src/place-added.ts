@@ -1,4 +1,4 @@
-import { type Configuration, isUndeclared, withHost, withLoadField } from '@windrose/config'
+import { type Configuration, isUndeclared, teamOfService, withHost, withLoadField } from '@windrose/config'
 import { makeProbeTarget, markUnready, type ProbeTarget } from '@windrose/health'
 import { readAddress } from '@windrose/ip'
 import type { Service } from '@windrose/steering'
@@ -6,6 +6,7 @@ import type { AddedEndpoint } from './added-endpoint.ts'
 import type { CompiledEndpoint } from './alias/expand-alias.ts'
 import { mapLeaves, withRule } from './alias/expand-alias.ts'
 import { findOpenPool, indexServices } from './open-pool.ts'
+import { findOutsideNetworks, type Unprobed } from './team-networks.ts'
 
 /**
  * Makes endpoints of what sources list, with the checks of their services, for one configuration. It remembers them, because of ten
@@ -20,6 +21,7 @@ export class AddedPlacer {
   /** By key, the chosen one first. */
   readonly #claims = new Map<string, readonly Placement[]>()
   readonly #refused = new Map<string, readonly string[]>()
+  readonly #unprobed = new Map<AddedEndpoint, Unprobed>()
   #added: readonly AddedEndpoint[] = []
 
   constructor(configuration: Configuration) {
@@ -31,6 +33,11 @@ export class AddedPlacer {
     return [...this.#refused.values()].flat()
   }
 
+  /** The endpoints that are ignored because they are outside the networks of their team. */
+  get unprobed(): Iterable<Unprobed> {
+    return this.#unprobed.values()
+  }
+
   /** Returns the endpoints that differ from the last call, by id and without a row; undefined for those that are gone. */
   place(added: readonly AddedEndpoint[]): Map<string, CompiledEndpoint | undefined> {
     const { came, gone } = this.#compare(added)
@@ -40,6 +47,7 @@ export class AddedPlacer {
     for (const one of gone) {
       const { key } = this.#placements.get(one)!
       this.#placements.delete(one)
+      this.#unprobed.delete(one)
       claims.set(
         key,
         claimsOf(key).filter((placement) => placement.added !== one),
@@ -48,6 +56,8 @@ export class AddedPlacer {
     for (const one of came) {
       const placement = placementOf(this.#configuration, one)
       this.#placements.set(one, placement)
+      if (placement.isOutside)
+        this.#unprobed.set(one, { service: one.service, message: printIgnored(placement, placement.problem!) })
       claims.set(placement.key, [...claimsOf(placement.key), placement])
     }
     const changes = new Map<string, CompiledEndpoint | undefined>()
@@ -65,7 +75,7 @@ export class AddedPlacer {
     const sorted = rivals.toSorted(bySeniority)
     const chosen = chosenOf(sorted)
     const refused = sorted.flatMap(({ id, added, problem = id === chosen!.id ? '' : `it is ${chosen!.id}` }) =>
-      problem === '' ? [] : [`endpoint ${id} of source ${added.source} ignored: ${problem}`],
+      problem === '' ? [] : [printIgnored({ id, added }, problem)],
     )
     if (sorted.length === 0) this.#claims.delete(key)
     else this.#claims.set(key, sorted)
@@ -99,6 +109,12 @@ interface Placement {
   readonly key: string
   /** Why it is left out; empty if that is expected, as when the configuration has the same endpoint. */
   readonly problem: string | undefined
+  /** Whether the reason is the networks of its team. */
+  readonly isOutside: boolean
+}
+
+function printIgnored({ id, added }: Pick<Placement, 'id' | 'added'>, problem: string): string {
+  return `endpoint ${id} of source ${added.source} ignored: ${problem}`
 }
 
 function chosenOf(sorted: readonly Placement[]): Placement | undefined {
@@ -111,7 +127,10 @@ function placementOf(configuration: Configuration, added: AddedEndpoint): Placem
   // Other servers may still have the source, or have it already.
   const isSkipped = isUndeclared(configuration.declaredSources, added) || ('pool' in found && found.isOfTemplate)
   const problem = isSkipped ? '' : 'problem' in found ? found.problem : clashOf(found.service, added)
-  return { added, id: `${service}/${site}/${address}`, key: `${service}/${address}`, problem }
+  const team = problem === undefined ? teamOfService(configuration, service) : undefined
+  const outside = team && findOutsideNetworks(team, address)
+  const names = { id: `${service}/${site}/${address}`, key: `${service}/${address}` }
+  return { added, ...names, problem: problem ?? outside, isOutside: outside !== undefined }
 }
 
 function clashOf({ pools }: Service, { site, address }: AddedEndpoint): string | undefined {

@@ -57,7 +57,9 @@ export function withAliases<T extends Pick<Compiled, 'configuration' | 'zones'>>
   if (aliases === undefined) return compiled
   const expanded = new AliasEndpoints(compiled.configuration).expand(compiled.zones, aliases)
   // Nothing is known of names that only this configuration has.
-  const known = new Map([...expanded].filter(([, { addresses }]) => addresses.length > 0))
+  const known = new Map(
+    [...expanded].filter(([, { addresses, outside }]) => addresses.length > 0 || outside !== undefined),
+  )
   return { ...compiled, configuration: mergeEndpoints(compiled.configuration, added, known).configuration }
 }
 
@@ -120,6 +122,11 @@ export class Served extends Value<Generation> {
   /** The ids of the aliases whose old addresses are all that some clients have. */
   get lastResortAliases(): readonly string[] {
     return this.#aliasEndpoints.lastResorts
+  }
+
+  /** What is left out for the sake of the networks of teams. */
+  get unprobed(): MergedEndpoints['unprobed'] {
+    return this.#merged.unprobed
   }
 
   /** What is answered to everybody, but is in no file. */

@@ -2,6 +2,7 @@ import type { Configuration } from '@windrose/config'
 import type { ProbeTarget } from '@windrose/health'
 import type { Snapshot } from '@windrose/nameserver'
 import type { ZoneSet } from '@windrose/zone'
+import { confineAlias } from '../team-networks.ts'
 import { addressesFor } from './alias-names.ts'
 import type { CompiledEndpoint } from './expand-alias.ts'
 import { type ExpandedAlias, expandAlias } from './expand-alias.ts'
@@ -50,16 +51,24 @@ export class AliasEndpoints {
    * have endpoints of their own.
    */
   expand(zones: ZoneSet, resolved: Snapshot['aliases'], health?: AliasHealth): ReadonlyMap<number, ExpandedAlias> {
-    const present = this.#aliases.flatMap((configured): readonly FoundAlias[] => {
+    const named = this.#aliases.flatMap((configured): readonly FoundAlias[] => {
       const end = traceAlias(zones, configured.endpoint.target)
       if (end.kind === 'steered') return []
       if (end.kind === 'static') return [{ configured, addresses: end.addresses }]
       const known = addressesFor(resolved, end.name, this.configuration.sites[configured.site]?.clientSubnet)
       return [{ configured, addresses: known && { ...known, ttl: Math.min(known.ttl, end.ttl) } }]
     })
+    const outsides = new Map<CompiledEndpoint, readonly string[]>()
+    const confine = ({ configured, addresses: all }: FoundAlias): FoundAlias => {
+      const { addresses, outside } = confineAlias(this.configuration, configured, all)
+      if (outside.length > 0 && !outsides.has(configured)) outsides.set(configured, outside)
+      return { configured, addresses }
+    }
+    const present = named.map(confine)
     const completed = health && keepFormerAddresses(present, this.#served, this.#former, health)
     this.#former = completed ?? NO_FORMER_ADDRESSES
-    const found = completed?.found ?? present
+    // The networks may have shrunk since a former address was served.
+    const found = completed?.found.map(confine) ?? present
     const empty = found.filter(
       ({ addresses }) => addresses === undefined || addresses.ipv4.length + addresses.ipv6.length === 0,
     )
@@ -69,7 +78,9 @@ export class AliasEndpoints {
     for (const { configured, addresses } of found) {
       const row = configured.endpoint.index
       const last = before.get(row)
+      const outside = outsides.get(configured)
       const mark = JSON.stringify([
+        outside,
         unusable.has(configured),
         addresses?.ipv4.map(String),
         addresses?.ipv6.map(String),
@@ -80,7 +91,12 @@ export class AliasEndpoints {
         : configured
       if (last?.mark === mark) this.#last.set(row, last)
       else if (addresses === undefined) this.#last.set(row, { alias, addresses: [], probes: [], mark })
-      else this.#last.set(row, { ...expandAlias(alias, addresses, (id) => this.#probes.get(id)!), mark })
+      else
+        this.#last.set(row, {
+          ...expandAlias(alias, addresses, (id) => this.#probes.get(id)!),
+          ...(outside && { outside }),
+          mark,
+        })
     }
     this.#served = new Map([...this.#last.values()].map(({ alias, addresses }) => [alias.endpoint.id, addresses]))
     return this.#last

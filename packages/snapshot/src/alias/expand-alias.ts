@@ -15,6 +15,8 @@ export interface ExpandedAlias {
   readonly addresses: readonly CompiledEndpoint[]
   /** The targets that the addresses need, beside the configured ones. */
   readonly probes: readonly ProbeTarget[]
+  /** For the alias of a team: why each of its other addresses is left out. */
+  readonly outside?: readonly string[]
 }
 
 /**

@@ -1,5 +1,6 @@
 import type { ProblemKind } from '@windrose/api'
 import type { FoundProblem } from '@windrose/fleet'
+import type { Served } from '@windrose/snapshot'
 import { findOverflow } from '@windrose/system'
 import { printFirst, printPlainCount, printSpan } from '@windrose/text'
 import { overdueAt } from './lists/leases.ts'
@@ -58,6 +59,16 @@ export function findSourceProblems(server: WithSources): ReadonlyMap<ProblemKind
 }
 
 const LISTED_MAX = 100
+
+/** One problem for each service of a team that has addresses outside the team's networks, from sources or from aliases. */
+export function findNetworkProblems({ unprobed }: Served): readonly FoundProblem[] {
+  const byService = new Map<string, string[]>()
+  for (const { service, message } of unprobed)
+    (byService.get(service) ?? byService.set(service, []).get(service)!).push(message)
+  return [...byService].slice(0, LISTED_MAX).map(([subject, [first, ...more]]): FoundProblem => {
+    return { level: 'warn', subject, message: more.length === 0 ? first! : `${first} (and ${more.length} more)` }
+  })
+}
 
 /** Why endpoints stay that the source has not asked for. */
 function describeKept(state: ListState, now: number): { text: string; afterMs?: number } | undefined {

@@ -10,7 +10,7 @@ import { shareSources } from './lists/source-sharing.ts'
 import { SteadyClock } from './lists/steady-clock.ts'
 import { addSourceRoutes } from './routes/source-routes.ts'
 import { SOURCE_METRICS } from './source-metrics.ts'
-import { findSourceProblems } from './source-problems.ts'
+import { findNetworkProblems, findSourceProblems } from './source-problems.ts'
 import { SourceWriter, type WithSources } from './source-writer.ts'
 import { findHostProblems } from './template-hosts.ts'
 
@@ -46,6 +46,7 @@ export function startSources(server: Server, { registry, journal }: RestoredSour
   journal.failure.follow(() => fleet.problems.set('sources_not_saved', findJournalProblems(journal.failure.current)))
   host.clock.every(POLL_MS, () => {
     fleet.problems.setAll(findSourceProblems(withSources))
+    fleet.problems.set('outside_networks', findNetworkProblems(served))
     fleet.problems.set('host_left_out', findHostProblems(served, loader.templateCompiler))
     journal.keepTime()
     void journal.repair()
