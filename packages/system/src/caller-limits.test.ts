@@ -1,5 +1,5 @@
 import fc from 'fast-check'
-import { findOverflow, Usage } from './caller-limits.ts'
+import { authorInTeam, findOverflow, teamOfAuthor, Usage } from './caller-limits.ts'
 
 function takeAll(usage: Usage, caller: string, limit: number): number {
   while (usage.findOveruse('seats', caller, 1, limit) === undefined) usage.add('seats', caller, 1)
@@ -43,4 +43,20 @@ test('the overflow is the last items of the callers that hold the most', () => {
   expect(overflow(5)).toEqual(['a4', 'a3'])
   expect(overflow(3)).toEqual(['a4', 'a3', 'b2', 'a2'])
   expect(overflow(10, (item) => (item === 'c1' ? 9 : 1))).toEqual(['c1'])
+})
+
+test('more members of a team get no more of a limit, and push out nobody else', () => {
+  const [usage, members] = [new Usage(), ['a', 'b'].map((name) => authorInTeam(name, 'shop'))]
+  takeAll(usage, members[0], 100)
+  expect(usage.findOveruse('seats', members[1], 1, 100)).toContain('would have 101')
+  expect([...findOverflow([...members, 'c'], 2, (author) => author)]).toEqual([members[1]])
+})
+
+test('an author names its team and fits into 200 characters, whatever the member is called', () => {
+  const name = fc.oneof(fc.string({ maxLength: 200, size: 'max' }), fc.constant('a (team other)'))
+  const property = fc.property(name, fc.stringMatching(/^[A-Za-z0-9][\w.-]{0,62}$/), (member, team) => {
+    const author = authorInTeam(member, team)
+    return teamOfAuthor(author) === team && author.length <= 200
+  })
+  fc.assert(property, { seed: 1 })
 })

@@ -16,6 +16,25 @@ export function findOveruse(what: string, wanted: number, limit: number, heldByO
   return `too many ${what}: this caller would have ${wanted}, and its limit is ${part}${why}`
 }
 
+/**
+ * The author that is recorded for a member of a team. It names the team, so that every server counts what it holds for that team,
+ * also after its token is gone. The result fits into the 200 characters of the shortest field for an author.
+ */
+export function authorInTeam(name: string, team: string): string {
+  return `${name.slice(0, 128)} (team ${team})`
+}
+
+/** The team that `authorInTeam` has named; undefined for any other author. */
+export function teamOfAuthor(author: string): string | undefined {
+  return author.endsWith(')') ? / \(team ([\w.-]+)\)$/.exec(author)?.[1] : undefined
+}
+
+/** Whose part of a shared limit an author takes. The members of a team share one part, so more tokens bring no more. */
+export function holderOf(author: string): string {
+  const team = teamOfAuthor(author)
+  return team === undefined ? author : authorInTeam('', team)
+}
+
 /** How much each caller holds of resources that all share. The name of a resource is a plural, such as `endpoints in web/fra`. */
 export class Usage {
   readonly #amounts = new Map<string, number>()
@@ -50,7 +69,7 @@ export class Usage {
 }
 
 function keyOf(resource: string, caller: string): string {
-  return `${resource}\n${caller}`
+  return `${resource}\n${holderOf(caller)}`
 }
 
 /**
@@ -66,7 +85,7 @@ export function findOverflow<T>(
   const sums = new Map<string, number>()
   let total = 0
   const ranked = items.map((item) => {
-    const [caller, size] = [callerOf(item), sizeOf(item)]
+    const [caller, size] = [holderOf(callerOf(item)), sizeOf(item)]
     const sum = (sums.get(caller) ?? 0) + size
     sums.set(caller, sum)
     total += size

@@ -5,7 +5,7 @@
  * restart is a source. `credentials/` reads what a process proves itself with: keys, logins of stores, secrets of checks.
  */
 
-export { findOverflow, findOveruse, Usage } from './caller-limits.ts'
+export { authorInTeam, findOverflow, findOveruse, holderOf, teamOfAuthor, Usage } from './caller-limits.ts'
 export { Capability, dropCapabilities, hasCapability } from './capabilities.ts'
 export { type FleetKeys, printFleetKeys, readFleetKeys } from './credentials/fleet-keys.ts'
 export { findLocalFile, findLocalFileSync } from './credentials/local-files.ts'
