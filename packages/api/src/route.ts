@@ -7,6 +7,12 @@ export interface Route {
   /** The role that a caller needs; undefined if anyone may call. */
   readonly role: Role | undefined
   /**
+   * What a POST, PUT or DELETE changes. Without it, the route is closed to callers that are limited to a team, sites or services.
+   * `team` is the files of the team in the path. For `services` and `names`, the handler passes them to `refuseExcess` before it
+   * changes anything.
+   */
+  readonly touches?: 'nothing' | 'team' | 'services' | 'names'
+  /**
    * Fields that are not in the path come from the query of GET and DELETE, and from the body of POST and PUT. The description of a
    * field says what is expected. It is used in the OpenAPI document, and in the error for an invalid value.
    */

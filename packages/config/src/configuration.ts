@@ -6,6 +6,7 @@ import type { ResponseSettings as NameServerSettings } from '@windrose/nameserve
 import type { Endpoint, Service } from '@windrose/steering'
 import type { KeptSettings } from './compare/keep-settings.ts'
 import type { Guarantee } from './guarantees/guarantee.ts'
+import type { Grant } from './process/control-tokens.ts'
 import type { HealthConfiguration } from './process/health-configuration.ts'
 import type { LogLevel } from './schema/settings.ts'
 import type { DeclaredSource } from './services/compile-sources.ts'
@@ -192,8 +193,19 @@ export interface ControlConfiguration {
   readonly tokensFile?: string
   /** Networks that may read without signing in. */
   readonly readers: readonly Prefix[]
-  /** Proxies that sign users in and send their names in this header (lower case). */
-  readonly proxy?: { readonly addresses: readonly Prefix[]; readonly header: string; readonly role: Role }
+  readonly proxy?: SignInProxy
+}
+
+/** Proxies that sign users in, and name them and their groups in headers. The names of the headers are in lower case. */
+export interface SignInProxy {
+  readonly addresses: readonly Prefix[]
+  readonly header: string
+  /** For a user that neither `groups` nor `users` match. */
+  readonly role: Role | 'none'
+  readonly groupsHeader?: string
+  /** The name of each grant is that of a group. */
+  readonly groups?: readonly Grant[]
+  readonly users?: readonly Grant[]
 }
 
 /** Where messages about incidents are sent. */

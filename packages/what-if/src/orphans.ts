@@ -107,9 +107,17 @@ function ofLists(configuration: Configuration, lists: Referrers['lists']): reado
 
 const SHOWN_MAX = 3
 
-function ofToken(configuration: Configuration, { name, sites = [], services = [], check }: Grant): readonly Orphan[] {
-  const limits = { site: sites, service: services, check: check === undefined ? [] : [check] }
-  return (['site', 'service', 'check'] as const).flatMap((kind) =>
+function ofToken(
+  configuration: Configuration,
+  { name, sites = [], services = [], check, team }: Grant,
+): readonly Orphan[] {
+  const limits = {
+    site: sites,
+    service: services,
+    check: check === undefined ? [] : [check],
+    team: team === undefined ? [] : [team],
+  }
+  return (['site', 'service', 'check', 'team'] as const).flatMap((kind) =>
     limits[kind]
       .filter((limit) => lacks(configuration, kind, limit))
       .map((limit): Orphan => {
@@ -119,12 +127,12 @@ function ofToken(configuration: Configuration, { name, sites = [], services = []
   )
 }
 
-type NameKind = 'site' | 'service' | 'check'
+type NameKind = 'site' | 'service' | 'check' | 'team'
 
 function lacks(configuration: Configuration, kind: NameKind, name: string): boolean {
   if (isGlob(name)) return false
   if (kind === 'service') return serviceOf(configuration, name) === undefined
-  return !configuration[`${kind}s`].some((one) => one.name === name)
+  return !configuration[`${kind}s`]?.some((one) => one.name === name)
 }
 
 function printLack(kind: NameKind, name: string): string {

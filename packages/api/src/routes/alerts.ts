@@ -51,6 +51,7 @@ export const ALERT_ROUTES = {
   'POST /api/v1/alerts': {
     summary: 'Drain the targets of firing alerts, as a webhook of Alertmanager',
     role: 'alert',
+    touches: 'services',
     input: AlertsRequest,
     output: AlertsBody,
     errors: [429, 503],

@@ -56,6 +56,7 @@ export const CHALLENGE_ROUTES = {
   'POST /api/v1/acme': {
     summary: 'Set an _acme-challenge record; one name may have several',
     role: 'acme',
+    touches: 'names',
     input: ChallengeRequest,
     output: ChallengeSetBody,
     statuses: [201],
@@ -64,6 +65,7 @@ export const CHALLENGE_ROUTES = {
   'DELETE /api/v1/acme/{name}': {
     summary: 'Remove all _acme-challenge records of a name, or one by its value',
     role: 'acme',
+    touches: 'names',
     input: z.strictObject({
       name: challengeName,
       value: challengeValue.exactOptional().describe(CHALLENGE_VALUE),

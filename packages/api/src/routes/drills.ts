@@ -59,6 +59,7 @@ export const DRILL_ROUTES = {
   'POST /api/v1/drills': {
     summary: 'Start a drill of a site; status 200 when it is refused or dryRun is true',
     role: 'operate',
+    touches: 'services',
     input: DrillRequest,
     output: DrillMadeBody,
     statuses: [201, 200],

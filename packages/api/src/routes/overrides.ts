@@ -122,13 +122,16 @@ export const OVERRIDE_ROUTES = {
   'POST /api/v1/overrides': {
     summary: 'Create an override; status 200 when dryRun is true',
     role: 'operate',
+    touches: 'services',
     input: OverrideRequest,
     output: OverrideMadeBody,
     statuses: [201, 200],
+    errors: [429],
   },
   'DELETE /api/v1/overrides/{target}': {
     summary: 'Clear an override, or all overrides of a target',
     role: 'operate',
+    touches: 'services',
     input: z.strictObject({
       target: z.string().describe('the id of an override, or a target: all its overrides are cleared'),
       author: z.string().optional().describe('an author: only overrides by this one are cleared'),

@@ -8,6 +8,7 @@ export const PUSH_ROUTES = {
   'PUT /api/v1/push/{check}/{endpoint}': {
     summary: 'Report the health of an endpoint to a push check',
     role: 'push',
+    touches: 'services',
     input: z.strictObject({
       check: z.string().describe('the name of a push check'),
       endpoint: z.string().describe('the address or name of an endpoint, as configured'),

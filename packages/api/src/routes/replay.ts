@@ -69,6 +69,7 @@ export const REPLAY_ROUTES = {
   'POST /api/v1/replay': {
     summary: 'Replay recorded queries against a candidate configuration',
     role: 'read',
+    touches: 'nothing',
     input: ReplayRequest,
     output: ReplayBody,
     errors: [422, 503],

@@ -9,6 +9,10 @@ export const SessionBody = named('SessionBody', () =>
       .enum(['read', 'push', 'acme', 'register', 'alert', 'operate', 'administer'])
       .nullable()
       .describe('the role of the caller; null if the caller must sign in first'),
+    teams: z
+      .array(z.string())
+      .optional()
+      .describe('the teams in which the caller has a role; absent if there are none'),
     by: z.enum(['token', 'session', 'proxy']).nullable().describe('how the caller was authenticated'),
   }),
 )
@@ -23,11 +27,13 @@ export const SESSION_ROUTES = {
   'POST /api/v1/session': {
     summary: 'Sign in and get a session cookie, valid for 12 hours',
     role: 'read',
+    touches: 'nothing',
     output: SessionBody,
   },
   'DELETE /api/v1/session': {
     summary: 'Sign out',
     role: undefined,
+    touches: 'nothing',
     output: () => z.void(),
     statuses: [204],
   },

@@ -206,6 +206,7 @@ export const SIMULATION_ROUTES = {
   'POST /api/v1/simulate': {
     summary: 'Simulate where clients go after a change',
     role: 'read',
+    touches: 'nothing',
     input: SimulationRequest,
     output: SimulationBody,
     errors: [422, 503],

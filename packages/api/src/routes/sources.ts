@@ -128,6 +128,7 @@ export const SOURCE_ROUTES = {
   'PUT /api/v1/services/{service}/pools/{site}/sources/{source}': {
     summary: 'Replace the endpoints that a source has in a pool',
     role: 'register',
+    touches: 'services',
     input: z.strictObject({
       service,
       site,
@@ -144,6 +145,7 @@ export const SOURCE_ROUTES = {
   'DELETE /api/v1/services/{service}/pools/{site}/sources/{source}': {
     summary: 'Remove the endpoints that a source has in a pool, without a grace period',
     role: 'register',
+    touches: 'services',
     input: z.strictObject({
       service,
       site,
@@ -157,6 +159,7 @@ export const SOURCE_ROUTES = {
   'PUT /api/v1/services/{service}/pools/{site}/endpoints/{address}': {
     summary: 'Add or renew one endpoint, as a source of its own',
     role: 'register',
+    touches: 'services',
     input: z.strictObject({
       service,
       site,
@@ -171,6 +174,7 @@ export const SOURCE_ROUTES = {
   'DELETE /api/v1/services/{service}/pools/{site}/endpoints/{address}': {
     summary: 'Remove an endpoint that was added on its own',
     role: 'register',
+    touches: 'services',
     input: z.strictObject({
       service,
       site,
@@ -183,6 +187,7 @@ export const SOURCE_ROUTES = {
   'PUT /api/v1/sites/{site}/sources/{source}': {
     summary: 'Replace all lists that a source has at a site',
     role: 'register',
+    touches: 'services',
     input: z.strictObject({
       site,
       source: ownSource,
@@ -198,6 +203,7 @@ export const SOURCE_ROUTES = {
   'DELETE /api/v1/sites/{site}/sources/{source}': {
     summary: 'Retire a source: remove all its endpoints at a site, without a grace period',
     role: 'register',
+    touches: 'services',
     input: z.strictObject({ site, source: anySource, author }),
     output: ListingBody,
     errors: [404, 503],

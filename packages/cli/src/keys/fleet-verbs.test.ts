@@ -66,6 +66,13 @@ describe('windrose keys token', () => {
   }
   const holderOf = (token: string) => findToken(readTokens(readFileSync(file(), 'utf8')) as KeptToken[], token)
 
+  test("a team's token administers by default, and any other needs a role", () => {
+    makeToken({ name: 'shop-ci', team: 'shop', file: file() })
+    expect(holderOf(printed.at(-1)!.trim())).toMatchObject({ role: 'administer', team: 'shop' })
+    expect(() => makeToken({ name: 'nobody', file: file() })).toThrow('add --role')
+    expect(() => makeToken({ name: 'nobody', team: '', file: file() })).toThrow('invalid team ""')
+  })
+
   test('warns that a registered address receives the secret of its check, and names --network if it is missing', () => {
     const warningOf = (name: string, role: Role, limits = {}): string => {
       const write = jest.mocked(process.stderr.write).mockClear()

@@ -13,8 +13,13 @@ import { findTokenFile } from './find-token-file.ts'
 
 /** `windrose keys token`: creates a token, shows it once, and stores its hash. */
 export function makeToken(input: InputOf<typeof KEYS_TOKEN>): void {
-  const { name, role, check, for: duration, site, service, source, network } = input
+  const { name, team, check, for: duration, site, service, source, network } = input
+  const role = input.role ?? (team === undefined ? undefined : 'administer')
+  if (role === undefined) {
+    throw new CommandFailure('the token has no role: add --role, such as --role read, or --team NAME', ExitCode.usage)
+  }
   const limits = {
+    ...(team !== undefined && { team }),
     ...(site && { sites: site }),
     ...(service && { services: service }),
     ...(source && { sources: source }),
@@ -40,7 +45,7 @@ export function makeToken(input: InputOf<typeof KEYS_TOKEN>): void {
   const grant = { name, role, ...(check === undefined ? {} : { check }), ...limits }
   write(file, [...kept, { ...grant, sha256: hashToken(token), ...expiry }])
   protectOutput()
-  if (role === 'register') printNote(warnOfChecks(limits))
+  if (role === 'register' && team === undefined) printNote(warnOfChecks(limits))
   printNote(`added to ${file}; copy that file to "control.tokens" of every other server. The token is not shown again:`)
   print(token)
 }
@@ -87,9 +92,9 @@ export function listTokens({ file = findTokenFile() }: InputOf<typeof KEYS_TOKEN
   print(table(['NAME', 'ROLE', 'CHECK', 'EXPIRES', 'LIMITS'], rows))
 }
 
-/** `site fra, iad; network 192.0.2.0/24` */
-function printLimits({ sites: site, services: service, sources: source, networks: network }: TokenLimits): string {
-  return Object.entries({ site, service, source, network })
+/** `team shop; site fra, iad; network 192.0.2.0/24` */
+function printLimits({ team, sites: site, services: service, sources: source, networks: network }: KeptToken): string {
+  return Object.entries({ team: team === undefined ? undefined : [team], site, service, source, network })
     .flatMap(([kind, values]) => (values === undefined ? [] : `${kind} ${values.join(', ')}`))
     .join('; ')
 }

@@ -172,10 +172,17 @@ export const KEYS_TOKEN = defineVerb({
   description: 'create an API token; only its hash is stored',
   arguments: { '<name>': 'name of its user, shown in the log' },
   options: {
-    '--role <role>': { help: 'permissions of the token', choices: ROLES, required: true },
+    '--role <role>': { help: 'permissions of the token; required without --team', choices: ROLES },
+    '--team <name>': 'only the files, services and names of this team; the default role is then administer',
     '--check <name>': 'with --role push: the only check that it may report to',
-    '--site <name>': { help: 'with --role register or alert: only this site; may be repeated', parse: addValue },
-    '--service <name>': { help: 'with --role register or alert: only this service; may be repeated', parse: addValue },
+    '--site <name>': {
+      help: 'with --role register, alert or operate: only this site; may be repeated',
+      parse: addValue,
+    },
+    '--service <name>': {
+      help: 'with --role register, alert or operate: only this service; may be repeated',
+      parse: addValue,
+    },
     '--source <name>': { help: 'with --role register: only this source; may be repeated', parse: addValue },
     '--network <prefix>': {
       help: 'with --role register: only addresses in this network; may be repeated',
@@ -186,6 +193,7 @@ export const KEYS_TOKEN = defineVerb({
   },
   examples: [
     'grafana --role read --for 90d',
+    'shop-ci --team shop',
     'nightly-batch --role push --check heartbeat',
     'web-fra --role register --site fra --network 192.0.2.0/24',
   ],

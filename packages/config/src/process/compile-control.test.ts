@@ -16,6 +16,29 @@ test('reads prefixes of readers and proxies, and finds the header in any case', 
   expect(proxy).toMatchObject({ header: 'x-auth-user', role: 'read' })
 })
 
+test('reads the roles and teams of the groups and users of a proxy', async () => {
+  const grants = 'groups_header: X-Groups, groups: { sre: { role: operate } }, users: { ci: { team: shop } }'
+  const { configuration } = await readWritten(write(`proxy: { addresses: [192.0.2.80], role: none, ${grants} }`))
+  expect(configuration!.control.proxy).toMatchObject({
+    role: 'none',
+    groupsHeader: 'x-groups',
+    groups: [{ name: 'sre', role: 'operate' }],
+    users: [{ name: 'ci', role: 'administer', team: 'shop' }],
+  })
+})
+
+test.each([
+  ['"groups" needs "groups_header"', 'groups: { sre: { role: read } }'],
+  ['this entry grants nothing', 'users: { bob: {} }'],
+  ['no header can carry this name', 'users: { "a,b": { role: read } }'],
+  [
+    'more than 1000 entries',
+    `users: { ${Array.from({ length: 1001 }, (_, i) => `u${i}: { role: read }`).join(', ')} }`,
+  ],
+])('refuses the grants of a proxy with: %s', async (message, grants) => {
+  expect(await listProblems(write(`proxy: { addresses: [192.0.2.80], ${grants} }`))).toContain(message)
+})
+
 test.each(['127.0.0.0/8', '"::1"', '0.0.0.0/0'])(
   '%s is refused as a proxy: everybody here comes from there',
   async (from) => {

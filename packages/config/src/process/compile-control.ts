@@ -10,7 +10,7 @@ import { isLoopback, printSocketAddress, readSocketAddress, type SocketAddress }
 import type { DocumentPath } from '../yaml/document-path.ts'
 import { valueAt } from '../yaml/source-document.ts'
 import { sameSocket } from './compile-listen.ts'
-import { readTokens } from './control-tokens.ts'
+import { type Grant, readTokens } from './control-tokens.ts'
 
 /** Compiles the control API's addresses and access rules. `taken` are the addresses that queries use. */
 export function compileControl(compilation: Compilation, taken: readonly SocketAddress[]): ControlConfiguration {
@@ -57,7 +57,14 @@ export function compileControl(compilation: Compilation, taken: readonly SocketA
 /** Refuses a proxy on loopback: every user of the machine connects from there, so nobody could tell the proxy from them. */
 function compileProxy(
   compilation: Compilation,
-  { addresses: texts, header, role }: NonNullable<Settings['control']['proxy']>,
+  {
+    addresses: texts,
+    header,
+    role,
+    groups_header: groupsHeader,
+    groups,
+    users,
+  }: NonNullable<Settings['control']['proxy']>,
 ): NonNullable<ControlConfiguration['proxy']> {
   const path = ['control', 'proxy', 'addresses']
   const addresses = readPrefixes(compilation, path, texts)
@@ -67,7 +74,33 @@ function compileProxy(
     const hint = 'let the proxy connect to an address that other machines reach'
     reportError(compilation, path, 'on loopback every user of this machine could use any name', hint)
   }
-  return { addresses, header: header.toLowerCase(), role }
+  if (groups !== undefined && groupsHeader === undefined) {
+    const hint = 'name the header in which the proxy sends the groups, such as X-Forwarded-Groups'
+    const message = '"groups" needs "groups_header"'
+    reportAtKey(compilation, { severity: 'error', path: ['control', 'proxy', 'groups'], message, hint })
+  }
+  return {
+    addresses,
+    header: header.toLowerCase(),
+    role,
+    ...(groupsHeader !== undefined && { groupsHeader: groupsHeader.toLowerCase() }),
+    ...(groups && { groups: compileProxyGrants(compilation, 'groups') }),
+    ...(users && { users: compileProxyGrants(compilation, 'users') }),
+  }
+}
+
+function compileProxyGrants(compilation: Compilation, key: 'groups' | 'users'): readonly Grant[] {
+  return Object.entries(compilation.settings.control.proxy![key]!).flatMap(([name, { role, team }]): Grant | [] => {
+    const path = ['control', 'proxy', key, name]
+    if (!/^(?! )[^\p{Cc},]{1,200}(?<! )$/u.test(name)) {
+      const hint = 'expected 1 to 200 characters, without commas and without spaces at the ends'
+      reportAtKey(compilation, { severity: 'error', path, message: 'no header can carry this name', hint })
+    }
+    if (team !== undefined) return { name, role: role ?? 'administer', team }
+    if (role !== undefined) return { name, role }
+    reportError(compilation, path, 'this entry grants nothing', 'add "role", "team" or both')
+    return []
+  })
 }
 
 const LOOPBACK = ['127.0.0.1', '::1'].map((text) => readAddress(text)!)

@@ -3,6 +3,7 @@ import { ROLES, type Role } from '@windrose/api'
 import { readPrefix } from '@windrose/ip'
 import { parse, stringify } from 'yaml'
 import * as z from 'zod'
+import { nameSchema } from '../schema/name.ts'
 import { timeSchema } from '../schema/time.ts'
 
 /** What a token may touch. Names may be patterns with `*`. A missing list allows everything. */
@@ -35,14 +36,16 @@ export interface KeptToken extends Grant {
 
 /** The roles that each limit applies to. */
 const LIMITED_ROLES: Readonly<Record<keyof TokenLimits, readonly Role[]>> = {
-  sites: ['register', 'alert'],
-  services: ['register', 'alert'],
+  sites: ['register', 'alert', 'operate'],
+  services: ['register', 'alert', 'operate'],
   sources: ['register'],
   networks: ['register'],
 }
 
 /** Why a token cannot have these limits; undefined if it can. */
 export function findLimitProblem(grant: Omit<Grant, 'name'>): string | undefined {
+  if (grant.team !== undefined && !nameSchema.safeParse(grant.team).success)
+    return `invalid team ${JSON.stringify(grant.team.slice(0, 100))}: expected a name from "teams" of the configuration`
   for (const [kind, roles] of Object.entries(LIMITED_ROLES)) {
     const values = grant[kind as keyof TokenLimits]
     if (values === undefined) continue
@@ -65,6 +68,7 @@ const schema = z.record(
   z
     .strictObject({
       role: z.enum(ROLES),
+      team: z.string().exactOptional(),
       check: z.string().exactOptional(),
       sites: limit,
       services: limit,
@@ -95,6 +99,7 @@ export function readTokens(text: string): readonly KeptToken[] | { readonly prob
   if (field !== undefined && Object.hasOwn(LIMITED_ROLES, field)) {
     return { problem: `invalid "${String(field)}" of token "${String(name)}": expected a list with at least one entry` }
   }
+  if (field === 'team') return { problem: `invalid "team" of token "${String(name)}": expected the name of one team` }
   if (field === 'expires') {
     return { problem: `invalid "expires" of token "${String(name)}": expected a time such as 2027-03-01T00:00:00Z` }
   }

@@ -5,7 +5,7 @@ const read = (more: object) =>
 
 test('the token file keeps the limits of a token', () => {
   const limits = { sites: ['fra'], services: ['*.example.com'], sources: ['endpoint:*'], networks: ['2001:db8::/32'] }
-  expect(read(limits)).toMatchObject([limits])
+  expect(read({ ...limits, team: 'shop' })).toMatchObject([{ ...limits, team: 'shop' }])
 })
 
 test.each([
@@ -14,7 +14,9 @@ test.each([
   [{ services: [''] }, 'invalid service ""'],
   [{ networks: ['192.0.2.1/24'] }, 'without host bits'],
   [{ networks: ['fra'] }, 'invalid network "fra"'],
-  [{ role: 'operate', sites: ['fra'] }, 'is for the role register or alert, not operate'],
+  [{ role: 'administer', sites: ['fra'] }, 'is for the role register or alert or operate, not administer'],
+  [{ team: 'a b' }, 'invalid team "a b"'],
+  [{ team: ['shop'] }, 'expected the name of one team'],
   [{ role: 'alert', networks: ['192.0.2.0/24'] }, 'is for the role register, not alert'],
 ])('the token file refuses the limit %j', (more, text) => {
   expect(read(more)).toEqual({ problem: expect.stringContaining(text) })

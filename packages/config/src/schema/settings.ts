@@ -12,6 +12,22 @@ import { servicesSchema } from './service.ts'
 import { siteSchema } from './site.ts'
 import { zonesSchema } from './zone.ts'
 
+const USER_ROLES = ['read', 'operate', 'administer'] as const
+const PROXY_GRANTS_MAX = 1000
+
+const proxyGrantsSchema = z
+  .record(
+    z.string(),
+    z.strictObject({
+      role: z.enum(USER_ROLES).optional().describe('The role. With `team`, the default is administer.'),
+      team: nameSchema.optional().describe('The role counts only for the files, services and names of this team.'),
+    }),
+  )
+  .refine((grants) => Object.keys(grants).length <= PROXY_GRANTS_MAX, {
+    error: `more than ${PROXY_GRANTS_MAX} entries`,
+  })
+  .optional()
+
 /** The shape of windrose.yaml. Every key has a description: they are the reference. */
 export const configurationSchema = z.strictObject({
   listen: z
@@ -78,9 +94,16 @@ export const configurationSchema = z.strictObject({
             .describe('Prefixes of the proxies. The header is ignored from all other addresses.'),
           header: textSchema.prefault('X-Remote-User').describe('The header with the name of the user.'),
           role: z
-            .enum(['read', 'operate', 'administer'])
+            .enum([...USER_ROLES, 'none'])
             .prefault('read')
-            .describe('The role of the users that it signs in.'),
+            .describe('The role of the users that it signs in, unless `groups` or `users` match them.'),
+          groups_header: textSchema
+            .optional()
+            .describe(
+              'The header with the groups of the user, separated by commas. The proxy must remove it from what clients send.',
+            ),
+          groups: proxyGrantsSchema.describe('The role and the team of the members of a group, by its name.'),
+          users: proxyGrantsSchema.describe('The role and the team of a user, by name.'),
         })
         .optional()
         .describe('A proxy in front that signs users in and names them in a header.'),

@@ -1,4 +1,4 @@
-import type { Role } from '@windrose/api'
+import type { Role, Route } from '@windrose/api'
 import {
   type FastifyError,
   type FastifyInstance,
@@ -41,12 +41,14 @@ export function createControlServer(
   const http =
     tls === undefined ? fastify(options) : (fastify({ ...options, https: tls }) as unknown as FastifyInstance)
   http.decorateRequest('caller', undefined)
-  const admit = ({ method, headers, routeOptions, params, socket }: FastifyRequest): Caller | undefined => {
+  const admit = ({ method, headers, routeOptions, params, socket, raw }: FastifyRequest): Caller | undefined => {
     const route = findRoute(method, routeOptions.url)
-    const { check } = params as { readonly check?: string }
+    const { check, team } = params as { readonly check?: string; readonly team?: string }
     const needs =
       route !== undefined || PAGE_URLS.has(routeOptions.url) ? route?.role : (routeOptions.config.needs ?? 'read')
-    return guard({ method, headers, remote: socket.remoteAddress ?? '', needs, check }, rules)
+    const { touches } = route ?? routeOptions.config
+    const shown = { headers, rawHeaders: raw.rawHeaders, remote: socket.remoteAddress ?? '' }
+    return guard({ ...shown, method, needs, check, touches, team }, rules)
   }
   http.decorate('admit', admit)
   http.addHook('onRequest', async (request) => {
@@ -107,6 +109,7 @@ declare module 'fastify' {
   interface FastifyContextConfig {
     /** The role that a route needs, if it is not one of today's API. */
     needs?: Role
+    touches?: Route['touches']
   }
   interface FastifyInstance {
     /** Throws an ApiError if the request is not allowed, or no longer. */

@@ -1,4 +1,4 @@
-import { type OverridesBody, ROUTES } from '@windrose/api'
+import { type OverridesBody, ROUTES, type Route } from '@windrose/api'
 import { EARLIER_ROUTES, ROUTES_WITH_EARLIER_FIELDS, readEarlierRequest, withEarlierFields } from '@windrose/compat'
 import type { FastifyInstance, FastifyReply, FastifyRequest, RouteHandlerMethod } from 'fastify'
 import { ApiError } from '../core/api-error.ts'
@@ -25,14 +25,19 @@ export function addEarlierRoutes(http: FastifyInstance): void {
   }
 
   for (const route of EARLIER_ROUTES) {
-    http.post(route.path, { config: { needs: ROUTES[route.today].role } }, async (request, reply) => {
-      reply.header('deprecation', 'true')
-      const read = readEarlierRequest(route, request.body)
-      if ('problem' in read) throw new ApiError(400, read.problem)
-      const answer = await forward(route.today, read.parameters, request, reply)
-      const overrides = async () =>
-        ((await forward('GET /api/v1/overrides', {}, request, reply)) as OverridesBody).overrides
-      return route.answer?.make(request.body as Record<string, unknown>, overrides) ?? answer
-    })
+    const today: Route = ROUTES[route.today]
+    http.post(
+      route.path,
+      { config: { needs: ROUTES[route.today].role, touches: today.touches } },
+      async (request, reply) => {
+        reply.header('deprecation', 'true')
+        const read = readEarlierRequest(route, request.body)
+        if ('problem' in read) throw new ApiError(400, read.problem)
+        const answer = await forward(route.today, read.parameters, request, reply)
+        const overrides = async () =>
+          ((await forward('GET /api/v1/overrides', {}, request, reply)) as OverridesBody).overrides
+        return route.answer?.make(request.body as Record<string, unknown>, overrides) ?? answer
+      },
+    )
   }
 }

@@ -6,7 +6,10 @@ import type { FastifyInstance, FastifyReply, FastifyRequest } from 'fastify'
 import { ApiError } from './api-error.ts'
 
 /** The caller of the API, and how it was authenticated. */
-export type Caller = (KeptToken & { readonly by: 'token' }) | (Grant & { readonly by: 'session' | 'proxy' })
+export type Caller = ((KeptToken & { readonly by: 'token' }) | (Grant & { readonly by: 'session' | 'proxy' })) & {
+  /** The further grants of a user in several groups, as far as they allow the route. */
+  readonly others?: readonly Caller[]
+}
 
 declare module 'fastify' {
   interface FastifyRequest {
@@ -53,8 +56,34 @@ export function addRoute<Key extends RouteKey>(http: FastifyInstance, key: Key, 
     method,
     url: urlOf(path),
     handler: async (request, reply) =>
-      handler(readInput(key, request), { caller: request.caller, signal: signalOf(reply), request, reply }),
+      withEachGrant(handler, readInput(key, request), {
+        caller: request.caller,
+        signal: signalOf(reply),
+        request,
+        reply,
+      }),
   })
+}
+
+/**
+ * A handler sees one grant, so the role of one group never meets the limits of another. It refuses before it changes anything, and is
+ * then called with the next grant. If none is enough, the first refusal counts.
+ */
+async function withEachGrant<Key extends RouteKey>(
+  handler: Handler<Key>,
+  input: ParsedInput<Key>,
+  call: Call,
+): Promise<Output<Key> | Readable> {
+  let refusal: ApiError | undefined
+  for (const caller of [call.caller, ...(call.caller?.others ?? [])]) {
+    try {
+      return await handler(input, { ...call, caller })
+    } catch (error) {
+      if (!(error instanceof ApiError) || error.status !== 403) throw error
+      refusal ??= error
+    }
+  }
+  throw refusal
 }
 
 function readInput<Key extends RouteKey>(key: Key, { params, query, body }: FastifyRequest): ParsedInput<Key> {

@@ -180,6 +180,7 @@ export const PLAN_ROUTES = {
     summary:
       'Show what a candidate configuration changes; with the role administer, run its new checks and read its new sources once',
     role: 'read',
+    touches: 'nothing',
     input: PlanRequest,
     output: PlanBody,
     errors: [422, 503],

@@ -48,6 +48,7 @@ export const TEAM_ROUTES = {
   'PUT /api/v1/teams/{team}/files': {
     summary: "Replace a team's files on all servers. The response comes when the rollout has ended",
     role: 'administer',
+    touches: 'team',
     input: z.strictObject({
       team,
       files,
@@ -62,6 +63,7 @@ export const TEAM_ROUTES = {
   'POST /api/v1/teams/{team}/plan': {
     summary: 'Show what other files of a team change; with the role administer, run their new checks once',
     role: 'read',
+    touches: 'team',
     input: z.strictObject({ team, files }),
     output: PlanBody,
     errors: [404, 409, 422, 503],
@@ -70,6 +72,7 @@ export const TEAM_ROUTES = {
   'POST /api/v1/teams/{team}/rollbacks/plan': {
     summary: "Show what a team's rollback changes",
     role: 'administer',
+    touches: 'team',
     input: z.strictObject({ team, to }),
     output: PlanBody,
     errors: [404, 409, 422, 503],
@@ -77,6 +80,7 @@ export const TEAM_ROUTES = {
   'POST /api/v1/teams/{team}/rollbacks': {
     summary: "End the team's running rollout (200), or roll its earlier files out again (201)",
     role: 'administer',
+    touches: 'team',
     input: z.strictObject({ team, to, ...ROLLBACK_FIELDS }),
     output: BegunBody,
     statuses: [201, 200],

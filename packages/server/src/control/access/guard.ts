@@ -1,10 +1,11 @@
-import type { Role } from '@windrose/api'
+import type { Role, Route } from '@windrose/api'
 import type { ControlConfiguration, Grant } from '@windrose/config'
 import { readAddress } from '@windrose/ip'
 import { ApiError } from '../../core/api-error.ts'
 import type { Caller } from '../../core/routes.ts'
-import { findCaller, isAmong, type Shown } from './caller.ts'
+import { identify, isAmong, type Shown } from './caller.ts'
 import type { Grants } from './grants.ts'
+import { isLimited } from './token-limits.ts'
 
 /** The part of a request that decides whether it is allowed. */
 interface GuardedRequest extends Shown {
@@ -13,6 +14,9 @@ interface GuardedRequest extends Shown {
   readonly needs: Role | undefined
   /** For a push: the name of its check. */
   readonly check?: string | undefined
+  readonly touches: Route['touches']
+  /** The team in the path. */
+  readonly team?: string | undefined
 }
 
 export interface GuardRules {
@@ -36,9 +40,11 @@ export interface GuardRules {
  *   Origin   If present, it must be the same host: pages of other origins cannot send requests in the name of a user.
  *   role     Needed for all methods that may change something, and for what a reader may not see. Other machines also need it
  *            for reading, except `readers`.
+ *   limits   A team administers only the routes that have its name in the path. A limited caller can change something only by a
+ *            route that declares what it touches.
  */
 export function guard(request: GuardedRequest, rules: GuardRules): Caller | undefined {
-  const { method, headers, needs, check } = request
+  const { method, headers, needs } = request
   const { host, origin } = headers
   if (typeof host !== 'string' || (rules.isLocal && !isOwnHost(host, rules.address))) {
     throw new ApiError(403, `the Host header must name this server: localhost or ${rules.address}`)
@@ -49,9 +55,14 @@ export function guard(request: GuardedRequest, rules: GuardRules): Caller | unde
   ) {
     throw new ApiError(403, `requests from pages of ${String(origin).slice(0, 200)} are refused`)
   }
-  const caller = findCaller(request, rules)
+  const { callers: found, proxyUser } = identify(request, rules)
+  const callers = inOrderOfTrial(found, request)
+  const caller = firstOf(callers)
   const isReading = needs === 'read' && SAFE_METHODS.has(method)
   if (needs === undefined || (isReading && isFreeToRead(request, rules))) return caller
+  if (proxyUser !== undefined) {
+    throw new ApiError(403, `"${proxyUser}" has no role: add the user or one of its groups to control.proxy`)
+  }
   if (caller === undefined) {
     const isWrong = headers['authorization'] !== undefined
     throw new ApiError(
@@ -65,9 +76,36 @@ export function guard(request: GuardedRequest, rules: GuardRules): Caller | unde
   if (caller.by === 'session' && !SAFE_METHODS.has(method) && origin === undefined) {
     throw new ApiError(403, 'Origin header missing: a session can change something only from the dashboard')
   }
-  if (mayUse(caller, needs, check)) return caller
-  const role = caller.check === undefined ? caller.role : `push for the check ${caller.check}`
-  throw new ApiError(403, `"${caller.name}" has the role ${role}; this needs ${needs}`)
+  const admitted = firstOf(callers.filter((one) => findRefusal(one, request, needs) === undefined))
+  if (admitted !== undefined) return admitted
+  throw new ApiError(403, findRefusal(caller, request, needs)!)
+}
+
+function firstOf([first, ...others]: readonly Caller[]): Caller | undefined {
+  return first === undefined || others.length === 0 ? first : { ...first, others }
+}
+
+/** A role for the whole fleet allows the most, except on a team's own routes. The session shows the highest role. */
+function inOrderOfTrial(callers: readonly Caller[], { team, needs }: GuardedRequest): readonly Caller[] {
+  const isByRank = team !== undefined || needs === undefined
+  const scoreOf = (one: Caller): number =>
+    RANKS[one.role] + (one.team !== undefined ? 0 : isByRank ? 0.5 : RANKS.administer)
+  return callers.toSorted((a, b) => scoreOf(b) - scoreOf(a))
+}
+
+/** Why one grant does not allow the request; undefined if it does. */
+function findRefusal(grant: Grant, { method, check, touches, team }: GuardedRequest, needs: Role): string | undefined {
+  const { name } = grant
+  if (!mayUse(grant, needs, check)) {
+    const role = grant.check === undefined ? grant.role : `push for the check ${grant.check}`
+    return `"${name}" has the role ${role}; this needs ${needs}`
+  }
+  if (grant.team !== undefined && team !== grant.team && (team !== undefined || needs === 'administer')) {
+    const needed = team === undefined ? 'administer for the whole fleet' : `the team ${team.slice(0, 100)}`
+    return `"${name}" is limited to the team ${grant.team}; this needs ${needed}`
+  }
+  if (SAFE_METHODS.has(method) || touches !== undefined || !isLimited(grant)) return undefined
+  return `"${name}" is limited to a team, sites or services; this needs the role ${needs} without limits`
 }
 
 /** Whether reading needs no sign-in: on this machine, and for the networks in `readers`. */

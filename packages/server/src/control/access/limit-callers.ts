@@ -55,7 +55,8 @@ export function limitCallers(http: FastifyInstance, connections: number): void {
 
 /** Whose part of a shared limit a request takes. */
 export function whoAsks({ caller, socket }: FastifyRequest): string {
-  return caller === undefined ? `address ${socket.remoteAddress}` : `name ${caller.name}`
+  if (caller === undefined) return `address ${socket.remoteAddress}`
+  return caller.team === undefined ? `name ${caller.name}` : `team ${caller.team}`
 }
 
 interface Limit {

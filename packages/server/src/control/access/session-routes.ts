@@ -1,7 +1,7 @@
 import type { SessionBody } from '@windrose/api'
 import type { FastifyInstance } from 'fastify'
 import { ApiError } from '../../core/api-error.ts'
-import { addRoute } from '../../core/routes.ts'
+import { addRoute, type Caller } from '../../core/routes.ts'
 import type { Server } from '../../core/server.ts'
 import { authorOf } from './caller.ts'
 import { type GuardRules, isFreeToRead } from './guard.ts'
@@ -10,22 +10,28 @@ import { printSessionCookie, readSessionCookie } from './session-cookie.ts'
 /** Sign-in for browsers: a token is exchanged for a cookie. Each address has its own `rules`, so it adds these routes itself. */
 export function addSessionRoutes(http: FastifyInstance, { log }: Pick<Server, 'log'>, rules: GuardRules): void {
   addRoute(http, 'GET /api/v1/session', async (_, { caller, request: { socket } }): Promise<SessionBody> => {
-    if (caller !== undefined) return { user: authorOf(caller, undefined), role: caller.role, by: caller.by }
+    if (caller !== undefined) return describeCaller(caller)
     return { user: null, role: isFreeToRead({ remote: socket.remoteAddress ?? '' }, rules) ? 'read' : null, by: null }
   })
 
   addRoute(http, 'POST /api/v1/session', async (_, { caller, request: { headers }, reply }): Promise<SessionBody> => {
     if (caller?.by !== 'token') throw new ApiError(400, 'to sign in, send "Authorization: Bearer TOKEN"')
-    const { role } = caller
-    const user = authorOf(caller, undefined)
+    const body = describeCaller(caller)
+    const { user, role } = body
     log.info({ event: 'signed_in', user, role }, `${user} signed in`)
     const session = rules.grants.openSession(caller, rules.now())
     reply.header('set-cookie', printSessionCookie(headers, !rules.isLocal, session))
-    return { user, role, by: 'session' }
+    return { ...body, by: 'session' }
   })
 
   addRoute(http, 'DELETE /api/v1/session', async (_, { request: { headers }, reply }) => {
     rules.grants.closeSession(readSessionCookie(headers) ?? '', rules.now())
     reply.code(204).header('set-cookie', printSessionCookie(headers, !rules.isLocal))
   })
+}
+
+function describeCaller(caller: Caller): SessionBody {
+  const teams = [...new Set([caller, ...(caller.others ?? [])].flatMap(({ team }) => team ?? []))].sort()
+  const user = caller.name || authorOf(caller, undefined)
+  return { user, role: caller.role, ...(teams.length > 0 && { teams }), by: caller.by }
 }

@@ -1,6 +1,9 @@
-import type { Grant } from '@windrose/config'
-import { matchGlob } from '@windrose/health'
+import { type Configuration, type Grant, teamOfName, teamOfService, templateOf } from '@windrose/config'
+import { type Name, printName } from '@windrose/dns'
+import { isGlob, matchGlob, type OverrideTarget } from '@windrose/health'
 import { containsAddress, readAddress, readPrefix } from '@windrose/ip'
+import { findOutsideNetworks, indexServices } from '@windrose/snapshot'
+import { teamOfAuthor } from '@windrose/system'
 import { ApiError } from '../../core/api-error.ts'
 
 /** What a request would change. */
@@ -8,12 +11,59 @@ export interface Touched {
   readonly site?: string | undefined
   readonly service?: string | undefined
   readonly source?: string | undefined
+  /** The addresses that it adds or removes. */
   readonly addresses?: readonly string[]
+  /** The addresses that it lists for the service. A team may remove others, because its networks may have shrunk. */
+  readonly listed?: readonly string[]
+  readonly name?: Name
+  /** The author of what it removes. */
+  readonly author?: string | undefined
+}
+
+/** What an override touches. A site has all services, and a service is at all sites. */
+export function touchedBy(target: OverrideTarget): Touched {
+  return { site: '*', service: '*', ...target }
+}
+
+/** Whether the grant counts only for a part of the fleet. */
+export function isLimited({ team, sites, services, sources, networks }: Grant): boolean {
+  return (team ?? sites ?? services ?? sources ?? networks) !== undefined
 }
 
 /** Says which limit of a token forbids a change; undefined if none does. Invalid addresses are left to the code that reads them. */
-export function findExcess(grant: Grant | undefined, touched: Touched): string | undefined {
-  if (grant === undefined) return undefined
+export function findExcess(
+  configuration: Configuration,
+  grant: Grant | undefined,
+  touched: Touched,
+): string | undefined {
+  return grant && (findTeamExcess(configuration, grant, touched) ?? findListedExcess(grant, touched))
+}
+
+function findTeamExcess(
+  configuration: Configuration,
+  { name: caller, team }: Grant,
+  { service, name, author = '', listed = [] }: Touched,
+): string | undefined {
+  if (team === undefined) return undefined
+  const limited = `"${caller}" is limited to the team ${team}`
+  if (!configuration.teams?.some((one) => one.name === team)) return `${limited}, which the configuration does not have`
+  if (name !== undefined && teamOfName(configuration.teams, name)?.name !== team)
+    return `${limited}, which is not granted the name ${printName(name)}`
+  if (service === undefined) return undefined
+  if (service === '*') return `${limited}; this needs all services`
+  // A pattern may match the services that others add later.
+  if (isGlob(service)) return `${limited}: name one of its services, without *`
+  const owner = teamOfService(configuration, service)
+  if (owner?.name === team) return listed.map((address) => findOutsideNetworks(owner, address)).find(Boolean)
+  // A team cleans up after a service that it has removed.
+  const isGone = !indexServices(configuration.services).has(service) && !templateOf(configuration.templates, service)
+  if (isGone && listed.length === 0 && teamOfAuthor(author) === team) return undefined
+  return `${limited}, which does not own the service ${service.slice(0, 255)}`
+}
+
+function findListedExcess(grant: Grant, given: Touched): string | undefined {
+  // A name belongs to no single site or service.
+  const touched = given.name === undefined ? given : { ...given, site: '*', service: '*' }
   const describe = (kind: string, allowed: readonly string[], wanted: string): string =>
     `"${grant.name}" is limited to the ${kind} ${allowed.join(', ')}; this needs ${wanted.slice(0, 255)}`
   for (const kind of ['site', 'service', 'source'] as const) {
@@ -32,7 +82,7 @@ export function findExcess(grant: Grant | undefined, touched: Touched): string |
 }
 
 /** Throws an ApiError if a limit of the token forbids the change. */
-export function refuseExcess(grant: Grant | undefined, touched: Touched): void {
-  const problem = findExcess(grant, touched)
+export function refuseExcess(configuration: Configuration, grant: Grant | undefined, touched: Touched): void {
+  const problem = findExcess(configuration, grant, touched)
   if (problem !== undefined) throw new ApiError(403, problem)
 }

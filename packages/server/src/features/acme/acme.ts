@@ -4,6 +4,7 @@ import { foldName, type Name, printName, ROOT } from '@windrose/dns'
 import type { Challenge } from '@windrose/health'
 import { hasChallenges } from '@windrose/nameserver'
 import { authorOf } from '../../control/access/caller.ts'
+import { refuseExcess } from '../../control/access/token-limits.ts'
 import { printTime } from '../../control/print-values.ts'
 import { ApiError } from '../../core/api-error.ts'
 import type { Server } from '../../core/server.ts'
@@ -26,6 +27,7 @@ export function startAcme(server: Server): void {
     async ({ name: text, value, author: named, for: durationMs }, { caller, signal, reply }) => {
       const author = authorOf(caller, named)
       const owner = readOwner(text)
+      refuseExcess(served.current.compiled.configuration, caller, { name: owner })
       const name = printName(owner)
       if (!hasChallenges(served.current.snapshot.zones, owner)) {
         throw new ApiError(404, `${name} is not listed under "acme" of any zone: add it in the configuration`)
@@ -49,7 +51,9 @@ export function startAcme(server: Server): void {
 
   routes.add('DELETE /api/v1/acme/{name}', async ({ name: text, value, by: named }, { caller }) => {
     const by = authorOf(caller, named)
-    const name = printName(readOwner(text))
+    const owner = readOwner(text)
+    refuseExcess(served.current.compiled.configuration, caller, { name: owner })
+    const name = printName(owner)
     const cleared = challenges.inForce.filter((one) => one.name === name && (value ?? one.value) === one.value)
     // It may have expired.
     if (cleared.length === 0) return { cleared: [], servers: { have: [], missing: [] } }

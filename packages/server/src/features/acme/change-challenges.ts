@@ -2,6 +2,7 @@ import type { EffectBody } from '@windrose/api'
 import { type Name, nameKey, Rtype, readName } from '@windrose/dns'
 import type { Challenge } from '@windrose/health'
 import { challengeKey } from '@windrose/snapshot'
+import { holderOf } from '@windrose/system'
 import { awaitServers } from '../../control/await-servers.ts'
 import type { Server } from '../../core/server.ts'
 
@@ -57,7 +58,7 @@ export function findChallengeLimit({ fleet, host }: Server, author: string, coun
   const known = [...fleet.challenges.set.made.values()].filter(({ expiresAt }) => expiresAt > since)
   const printLimit = (whose: string, max: number): string =>
     `${whose} set ${max} records that ended less than a day ago: try again later`
-  if (known.filter((one) => one.author === author).length + count > PER_AUTHOR_MAX)
+  if (known.filter((one) => holderOf(one.author) === holderOf(author)).length + count > PER_AUTHOR_MAX)
     return printLimit(`${author} has`, PER_AUTHOR_MAX)
   return known.length + count > RECORDS_MAX ? printLimit('all callers together have', RECORDS_MAX) : undefined
 }

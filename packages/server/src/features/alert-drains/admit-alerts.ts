@@ -5,7 +5,7 @@ import { indexServices } from '@windrose/snapshot'
 import type { TimeSlice } from '@windrose/system'
 import { printableText } from '@windrose/text'
 import { knownNames, readKnownTarget, type TargetNames } from '@windrose/what-if'
-import { findExcess } from '../../control/access/token-limits.ts'
+import { findExcess, touchedBy } from '../../control/access/token-limits.ts'
 import type { AdmittedAlerts, RefusedAlerts, TargetAlerts } from './apply-notification.ts'
 import type { SentAlert } from './read-notification.ts'
 
@@ -28,7 +28,7 @@ export async function admitAlerts(
   const byText = new Map<string, TargetAlerts | Refused>()
 
   function admit(text: string): TargetAlerts | Refused {
-    const read = readTarget(text, known, caller)
+    const read = readTarget(text, known, caller, configuration)
     if ('problem' in read) return { ...read, problem: printableText(read.problem, 500), alerts: [] }
     // `fra` and `site:fra` are one target.
     const name = printOverrideTarget(read.target)
@@ -59,6 +59,7 @@ function readTarget(
   text: string,
   known: TargetNames,
   caller: Grant | undefined,
+  configuration: Configuration,
 ): Pick<TargetAlerts, 'target'> | Omit<RefusedAlerts, 'alerts'> {
   if (text === '') return { status: 400, problem: 'no target: add the label windrose_target, or ?target= to the URL' }
   if (!/^[\w*.:/-]{1,600}$/.test(text)) {
@@ -67,8 +68,7 @@ function readTarget(
   }
   const read = readKnownTarget(text, known)
   if ('problem' in read) return { status: 400, problem: read.problem }
-  // A site has all services, and a service is at all sites.
-  const problem = findExcess(caller, { site: '*', service: '*', ...read.target })
+  const problem = findExcess(configuration, caller, touchedBy(read.target))
   return problem === undefined ? { target: read.target } : { status: 403, problem }
 }
 

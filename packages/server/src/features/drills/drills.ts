@@ -2,6 +2,7 @@ import type { DrillBody } from '@windrose/api'
 import type { Fleet } from '@windrose/fleet'
 import { isExpired, type Override } from '@windrose/health'
 import { authorOf } from '../../control/access/caller.ts'
+import { refuseExcess, touchedBy } from '../../control/access/token-limits.ts'
 import { awaitServers } from '../../control/await-servers.ts'
 import { printTime } from '../../control/print-values.ts'
 import { ApiError } from '../../core/api-error.ts'
@@ -17,13 +18,14 @@ import { findTroubles } from './find-troubles.ts'
  * `evaluate-drill.ts` decides whether one may begin, and `find-troubles.ts` when it must end.
  */
 export function startDrills(server: Server, clientShares: ClientShares): void {
-  const { host, lifecycle, routes, fleet, log } = server
+  const { host, lifecycle, routes, fleet, served, log } = server
   const { clock, chance } = host
   lifecycle.onRunning(() => clock.every(WATCH_MS, () => endRiskyDrills(server)))
 
   routes.add(
     'POST /api/v1/drills',
     async ({ site, for: durationMs, reason, author, dryRun }, { caller, signal, reply }) => {
+      refuseExcess(served.current.compiled.configuration, caller, touchedBy({ kind: 'site', site }))
       // A drill that has just expired stays in force until the next step.
       fleet.step()
       const evaluation = await evaluateDrill(server, clientShares, { site, durationMs, signal })

@@ -1,5 +1,5 @@
 import type { OverridesBody, PreviewBody } from '@windrose/api'
-import { stateBeforeLoss } from '@windrose/fleet'
+import { isAlertDrain, stateBeforeLoss } from '@windrose/fleet'
 import {
   differInShare,
   type GrowingSet,
@@ -9,8 +9,10 @@ import {
   type Override,
   printOverrideTarget,
 } from '@windrose/health'
+import { teamOfAuthor, Usage } from '@windrose/system'
 import { knownNames, readKnownTarget } from '@windrose/what-if'
 import { authorOf } from '../../control/access/caller.ts'
+import { refuseExcess, touchedBy } from '../../control/access/token-limits.ts'
 import { awaitServers } from '../../control/await-servers.ts'
 import { ApiError } from '../../core/api-error.ts'
 import type { Server } from '../../core/server.ts'
@@ -40,6 +42,7 @@ export function startOverrides(server: Server): void {
     const createdAt = host.clock.wallMs()
     // Compute the effect before the override is in force, to compare with the present state.
     const { target, effect } = preview(server, asked.target, action)
+    refuseExcess(served.current.compiled.configuration, caller, touchedBy(target))
     if (from !== undefined && from <= createdAt)
       throw new ApiError(400, 'from is in the past: leave it out to begin now')
     const startsAt = from ?? createdAt
@@ -62,6 +65,7 @@ export function startOverrides(server: Server): void {
       ...times,
     }
     const { replaced, notes } = findReplaced(override, fleet.overrides.inForce)
+    if (caller?.team !== undefined && !dryRun && replaced.length === 0) refuseTeamOveruse(server, author)
     const { affected, ttlSeconds } = effect
     const warnings = [...effect.warnings.map((text) => (percent < 100 ? `for a full drain: ${text}` : text)), ...notes]
     const body = {
@@ -107,6 +111,8 @@ export function startOverrides(server: Server): void {
       const whose = author === undefined ? '' : ` by ${author.slice(0, 100)}`
       throw new ApiError(404, `no override${whose} with the id or target "${target.slice(0, 100)}"`)
     }
+    for (const one of cleared)
+      refuseExcess(served.current.compiled.configuration, caller, { ...touchedBy(one.target), author: one.author })
     const { affected, ttlSeconds } = effectOf(server, cleared)
     const areKept = cleared.map((override) => {
       const isKept = fleet.clear({ id: override.id, by, at: host.clock.wallMs() })
@@ -119,6 +125,18 @@ export function startOverrides(server: Server): void {
     return { cleared: cleared.map(printOverride), affected, ttlSeconds, warnings, servers }
   })
 }
+
+/** All overrides travel in one part of limited size, in which teams must leave room for the platform. Alerts have their own limit. */
+function refuseTeamOveruse({ fleet }: Server, author: string): void {
+  const usage = new Usage()
+  for (const one of [...fleet.overrides.inForce, ...fleet.overrides.planned])
+    if (teamOfAuthor(one.author) !== undefined && !isAlertDrain(one)) usage.add(OF_TEAMS, one.author, 1)
+  const overuse = usage.findOveruse(OF_TEAMS, author, 1, TEAM_OVERRIDES_MAX)
+  if (overuse !== undefined) throw new ApiError(429, `${overuse}; clear some, or drain whole pools`)
+}
+
+const OF_TEAMS = 'overrides of teams'
+const TEAM_OVERRIDES_MAX = 200
 
 /**
  * The drains that a new one replaces: those of its target with another share. A full drain of another author stays, because the

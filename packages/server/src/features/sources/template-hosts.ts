@@ -2,7 +2,7 @@ import { chooseHosts, findHostClash, HOSTS_MAX, templateOf } from '@windrose/con
 import { readName } from '@windrose/dns'
 import type { FoundProblem } from '@windrose/fleet'
 import { findOpenPool, indexServices, type Served, type TemplateCompiler } from '@windrose/snapshot'
-import { findOveruse } from '@windrose/system'
+import { findOveruse, holderOf } from '@windrose/system'
 import { findName, nodeService } from '@windrose/zone'
 import type { SourceRegistry } from './lists/source-registry.ts'
 
@@ -67,7 +67,7 @@ export function admitLists(
             some.map(({ service }) => service),
           ),
         )
-      hosts = { all: hostsOf(lists), own: hostsOf(lists.filter((list) => list.author === author)) }
+      hosts = { all: hostsOf(lists), own: hostsOf(lists.filter((list) => holderOf(list.author) === holderOf(author))) }
     }
     const { all, own } = hosts
     const overuse = all.has(name) ? undefined : findOveruse(WHAT, own.size + 1, HOSTS_MAX, all.size - own.size)

@@ -10,6 +10,7 @@ import type { Problem } from '@windrose/dns'
 import { type Compiled, type ConfigurationFiles, withServedKeys } from '@windrose/snapshot'
 import { type Disk, decodeText, isDiskHang } from '@windrose/system'
 import type { WhatIfRefusal } from '@windrose/what-if'
+import { administersFleet } from '../../control/access/caller.ts'
 import { orThrow } from '../../control/or-throw.ts'
 import { ApiError } from '../../core/api-error.ts'
 import type { Caller } from '../../core/routes.ts'
@@ -60,7 +61,7 @@ export async function admitCandidate(
     return { files, conceal: quoting((file) => own.has(resolve(file))) }
   }
   const files = { file: config, teams }
-  if (caller?.role === 'administer') {
+  if (administersFleet(caller)) {
     const isYaml = /\.ya?ml\b/i.test(basename(config))
     return { files, conceal: quoting(async (file) => isYaml && !(await isWithin(disk, file, configuration.stateDir))) }
   }
@@ -86,7 +87,7 @@ export function admitRevision(
   const files = { file: resolve(compiled.configuration.file), contents: copiesIn(compiled), revision, isSent: true }
   return {
     files: withServedKeys(files, compiled),
-    conceal: quoting((path) => caller?.role === 'administer' || isSent(path)),
+    conceal: quoting((path) => administersFleet(caller) || isSent(path)),
   }
 }
 

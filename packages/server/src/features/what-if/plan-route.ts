@@ -4,6 +4,7 @@ import { countVotes } from '@windrose/health'
 import type { AddedEndpoint } from '@windrose/snapshot'
 import type { Source } from '@windrose/system'
 import { presentState, type Referrers } from '@windrose/what-if'
+import { administersFleet } from '../../control/access/caller.ts'
 import { whoAsks } from '../../control/access/limit-callers.ts'
 import { flattenWarning } from '../../control/print-values.ts'
 import type { Call } from '../../core/routes.ts'
@@ -26,7 +27,7 @@ export function addPlanRoute(
   const { host, routes, served, fleet } = server
   const { clock, disk, whatIf } = host
   const plan: Planner = async (candidate, { caller, signal, request }) => {
-    const isAdministrator = caller?.role === 'administer'
+    const isAdministrator = administersFleet(caller)
     const { keys, configuration } = served.current.compiled
     const state = presentState(served.current, fleet, clock.wallMs())
     const present = {
@@ -50,7 +51,7 @@ export function addPlanRoute(
   routes.add('POST /api/v1/plan', async ({ config, files, revision, overrule }, call) => {
     const { caller } = call
     // Read from the disk, a candidate has its keys and databases too.
-    const isHere = caller?.role === 'administer' && files !== undefined && (await isOnDisk(disk, files))
+    const isHere = administersFleet(caller) && files !== undefined && (await isOnDisk(disk, files))
     const { compiled } = served.current
     if (config === undefined) return plan(admitRevision(revision, caller, compiled, overrule), call)
     return plan(await admitCandidate(disk, config, isHere ? undefined : files, caller, compiled), call)

@@ -1,12 +1,12 @@
 import type { ListingBody } from '@windrose/api'
-import { findOrderingWeights, type Grant } from '@windrose/config'
-import { indexServices } from '@windrose/snapshot'
+import { findOrderingWeights, type Grant, teamOfService } from '@windrose/config'
+import { findOutsideNetworks, indexServices } from '@windrose/snapshot'
 import type { Endpoint, Pool } from '@windrose/steering'
 import { authorOf } from '../../../control/access/caller.ts'
-import { refuseExcess } from '../../../control/access/token-limits.ts'
+import { findExcess, refuseExcess } from '../../../control/access/token-limits.ts'
 import { printTime } from '../../../control/print-values.ts'
 import { ApiError } from '../../../core/api-error.ts'
-import { listKey, SOURCE_LIMITS, type SourceList } from '../lists/source-list.ts'
+import { listKey, SOURCE_LIMITS, type SourceList, WHOLE_SITE } from '../lists/source-list.ts'
 import type { GivenEndpoint } from '../read-endpoints.ts'
 import type { Listing, WithSources } from '../source-writer.ts'
 
@@ -25,8 +25,12 @@ export async function replacePool(
   const { site, source } = listing
   const key = listKey({ service, site, source })
   const before = addressesOf(server, key)
+  const listed = endpoints.map(({ address }) => address)
+  const { configuration } = server.served.current.compiled
+  const author = server.sources.registry.get(key)?.author
   // A token must not remove what it could not have added.
-  refuseExcess(caller, { service, site, source, addresses: [...endpoints.map(({ address }) => address), ...before] })
+  refuseExcess(configuration, caller, { service, site, source, addresses: [...listed, ...before], listed, author })
+  if (listed.length > 0 && before.length === 0) refuseTakenSource(server, caller, listing)
   const body = await replaceLists(server, caller, { ...listing, lists: new Map([[service, endpoints]]) })
   const list = server.sources.registry.get(key)
   const kept = addressesOf(server, key)
@@ -38,6 +42,34 @@ export async function replacePool(
     ...(list?.expiresAt === undefined ? {} : { expiresAt: printTime(list.expiresAt) }),
     warnings: [...body.warnings, ...holders.map((holder) => `${holder.id} stays: ${ownerOf(holder)} has it`)],
   }
+}
+
+/** A limited source cannot list a whole site while it has a list of somebody else there. So no team may give it one. */
+function refuseTakenSource(server: WithSources, caller: Grant | undefined, { site, source }: ListOwner): void {
+  if (caller?.team === undefined) return
+  if (server.sources.registry.get(listKey({ service: WHOLE_SITE, site, source })) === undefined) return
+  const { name, role, team } = caller
+  if (findForeign(server, { name, role, team }, { site, source }) === undefined) return
+  throw new ApiError(403, `the source ${source} lists the services of another owner at ${site}: choose another name`)
+}
+
+/** A source at a site. */
+export type ListOwner = Pick<SourceList, 'site' | 'source'>
+
+/** Why the caller may not empty one of the lists of a source at a site. */
+export function findForeign(server: WithSources, caller: Grant | undefined, owner: ListOwner): string | undefined {
+  const { configuration } = server.served.current.compiled
+  return listsOf(server, owner)
+    .map((list) => {
+      const { service, author } = list
+      return findExcess(configuration, caller, { service, author, addresses: addressesOf(server, listKey(list)) })
+    })
+    .find((excess) => excess !== undefined)
+}
+
+/** The lists of a source at a site that have endpoints. */
+export function listsOf({ sources }: WithSources, { site, source }: ListOwner): SourceList[] {
+  return sources.registry.inForce.flatMap(({ list }) => (list.source === source && list.site === site ? list : []))
 }
 
 /** Passes a listing to the sources. Throws an ApiError if it is refused as a whole. */
@@ -57,7 +89,11 @@ export async function replaceLists(
     warnings: [
       ...server.fleet.problems.all.flatMap(({ kind, message }) => (kind === 'sources_not_saved' ? message : [])),
       ...[...listing.lists.keys()]
-        .flatMap((service) => [...warnOfIgnored(server, { ...listing, service }), ...warnOfWeights(server, service)])
+        .flatMap((service) => [
+          ...warnOfIgnored(server, { ...listing, service }),
+          ...warnOfOutside(server, { ...listing, service }),
+          ...warnOfWeights(server, service),
+        ])
         .slice(0, SOURCE_LIMITS.endpoints),
     ],
   }
@@ -71,7 +107,7 @@ export function givenEndpoints(sent: readonly (string | GivenEndpoint)[]): reado
 }
 
 /** The addresses that a list has on this server, be it only as a last resort. */
-export function addressesOf({ sources }: WithSources, key: string): readonly string[] {
+function addressesOf({ sources }: WithSources, key: string): readonly string[] {
   const { listed = [], held = [] } = sources.registry.stateOf(key) ?? {}
   return [...listed, ...held].map(({ address }) => address)
 }
@@ -90,6 +126,18 @@ function warnOfIgnored(server: WithSources, list: Pick<SourceList, 'service' | '
       return isOverruled ? `${id} keeps the weight ${holder.weight}: ${ownerOf(holder)} has it` : []
     }),
   )
+}
+
+function warnOfOutside(
+  { served, sources }: WithSources,
+  list: Pick<SourceList, 'service' | 'site' | 'source'>,
+): readonly string[] {
+  const team = teamOfService(served.current.compiled.configuration, list.service)
+  if (team === undefined) return []
+  return (sources.registry.stateOf(listKey(list))?.listed ?? []).flatMap(({ address }) => {
+    const problem = findOutsideNetworks(team, address)
+    return problem === undefined ? [] : `${list.service}/${list.site}/${address} is ignored: ${problem}`
+  })
 }
 
 function warnOfWeights({ served }: WithSources, name: string): readonly string[] {

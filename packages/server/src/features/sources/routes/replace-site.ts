@@ -6,11 +6,10 @@ import { listKey, SOURCE_LIMITS, type SourceList } from '../lists/source-list.ts
 import { findUnconnectable, type GivenEndpoint } from '../read-endpoints.ts'
 import type { WithSources } from '../source-writer.ts'
 import { serviceOfHost } from '../template-hosts.ts'
-import { addressesOf, givenEndpoints, replaceLists } from './replace-lists.ts'
+import { findForeign, givenEndpoints, type ListOwner, listsOf, replaceLists } from './replace-lists.ts'
 
 type SiteRequest = ParsedInput<'PUT /api/v1/sites/{site}/sources/{source}'>
 type Entry = SiteRequest['lists'][number]
-type Owner = Pick<SiteRequest, 'site' | 'source'>
 
 /** Replaces all lists of a source at a site. A refused entry keeps the last list of its service, and does not stop the others. */
 export async function replaceSite(
@@ -19,6 +18,7 @@ export async function replaceSite(
   { site, source, author, lists: entries, staleAfter: staleAfterMs, force: isForced }: SiteRequest,
 ): Promise<ListingBody> {
   admitLists(server, caller, { site, source })
+  const { configuration } = server.served.current.compiled
   const problems = new Map<Entry, string>()
   const byService = groupByService(server, entries, problems)
   const refuse = (service: string, problem: string): void => {
@@ -27,8 +27,11 @@ export async function replaceSite(
   const lists = new Map<string, readonly GivenEndpoint[]>()
   const leftOut = new Map<string, RefusedAddresses>()
   for (const [service, own] of byService) {
-    const { endpoints, refused } = sortOutAddresses(caller, own)
-    const excess = findExcess(caller, { service, addresses: endpoints.map(({ address }) => address) })
+    const lastAuthor = server.sources.registry.get(listKey({ service, site, source }))?.author
+    const excessOf = (listed: readonly string[]): string | undefined =>
+      findExcess(configuration, caller, { service, author: lastAuthor, addresses: listed, listed })
+    const { endpoints, refused } = sortOutAddresses(excessOf, own)
+    const excess = excessOf(endpoints.map(({ address }) => address))
     if (excess === undefined) {
       lists.set(service, endpoints)
       if (refused.length > 0) leftOut.set(service, refused)
@@ -69,14 +72,14 @@ type RefusedAddresses = NonNullable<ListingBody['refusedAddresses']>
  * would leave none, or the list is too long, it stays whole, so that it is refused and the last one is kept.
  */
 function sortOutAddresses(
-  caller: Grant | undefined,
+  excessOf: (addresses: readonly string[]) => string | undefined,
   entries: readonly Entry[],
 ): { readonly endpoints: readonly GivenEndpoint[]; readonly refused: RefusedAddresses } {
   const whole = { endpoints: entries.flatMap((entry) => givenEndpoints(entry.endpoints)), refused: [] }
   if (whole.endpoints.length <= 1 || whole.endpoints.length > SOURCE_LIMITS.endpoints) return whole
   const refused = entries.flatMap(({ endpoints, ...name }) =>
     givenEndpoints(endpoints).flatMap(({ address }) => {
-      const problem = findExcess(caller, { addresses: [address] }) ?? findUnconnectable(address)
+      const problem = excessOf([address]) ?? findUnconnectable(address)
       return problem === undefined ? [] : { ...name, address, problem }
     }),
   )
@@ -89,7 +92,7 @@ function sortOutAddresses(
 export async function retireSource(
   server: WithSources,
   caller: Grant | undefined,
-  asked: Owner & Pick<SiteRequest, 'author'>,
+  asked: ListOwner & Pick<SiteRequest, 'author'>,
 ): Promise<ListingBody> {
   const own = admitLists(server, caller, asked)
   const isConfigured = server.served.current.compiled.configuration.sites.some(({ name }) => name === asked.site)
@@ -101,22 +104,11 @@ export async function retireSource(
 }
 
 /** The present lists of a source at a site. The request may empty each of them, so the token must be allowed to. */
-function admitLists(server: WithSources, caller: Grant | undefined, { site, source }: Owner): SourceList[] {
-  refuseExcess(caller, { site, source })
+function admitLists(server: WithSources, caller: Grant | undefined, { site, source }: ListOwner): SourceList[] {
+  refuseExcess(server.served.current.compiled.configuration, caller, { site, source })
   const foreign = findForeign(server, caller, { site, source })
   if (foreign !== undefined) throw new ApiError(403, foreign)
   return listsOf(server, { site, source })
-}
-
-/** Why the caller may not empty one of these lists. */
-function findForeign(server: WithSources, caller: Grant | undefined, owner: Owner): string | undefined {
-  return listsOf(server, owner)
-    .map((list) => findExcess(caller, { service: list.service, addresses: addressesOf(server, listKey(list)) }))
-    .find((excess) => excess !== undefined)
-}
-
-function listsOf({ sources }: WithSources, { site, source }: Owner): SourceList[] {
-  return sources.registry.inForce.flatMap(({ list }) => (list.source === source && list.site === site ? list : []))
 }
 
 /** Several host names may lead to one service. Those that lead to none are added to `problems`. */

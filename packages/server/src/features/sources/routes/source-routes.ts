@@ -12,7 +12,7 @@ import { urlOf } from '../../../core/routes.ts'
 import { answeredOf, type ListState } from '../lists/list-state.ts'
 import { type ListedEndpoint, listKey, WHOLE_SITE } from '../lists/source-list.ts'
 import type { WithSources } from '../source-writer.ts'
-import { givenEndpoints, replacePool } from './replace-lists.ts'
+import { findForeign, givenEndpoints, replacePool } from './replace-lists.ts'
 import { replaceSite, retireSource } from './replace-site.ts'
 
 const POOL = '/api/v1/services/{service}/pools/{site}'
@@ -49,7 +49,7 @@ export function addSourceRoutes(server: WithSources): void {
 
   routes.add(`DELETE ${ENDPOINT}`, async ({ address: text, ...pool }, { caller }) => {
     const { address, source } = readEndpoint(text)
-    refuseExcess(caller, { addresses: [address] })
+    refuseExcess(server.served.current.compiled.configuration, caller, { addresses: [address] })
     return replacePool(server, caller, { ...pool, source, endpoints: [], isForced: true }, address)
   })
 
@@ -85,7 +85,8 @@ function assumeJson({ caller, raw: { headers } }: FastifyRequest): void {
 }
 
 /** A source that sends garbage keeps its last list. Its operator may not read the response, so it becomes a problem too. */
-function noteGarbage({ sources, served }: WithSources, request: FastifyRequest, error: FastifyError): void {
+function noteGarbage(server: WithSources, request: FastifyRequest, error: FastifyError): void {
+  const { sources, served } = server
   const { method, routeOptions, params, caller } = request
   if (method !== 'PUT' || caller === undefined || !routeOptions.url?.endsWith('/sources/*')) return
   const { status, detail } = explainError(error, request)
@@ -93,8 +94,9 @@ function noteGarbage({ sources, served }: WithSources, request: FastifyRequest, 
   if (![400, 413, 415, 429].includes(status) || !/^[\w.-]{1,63}$/.test(source)) return
   const list = { service: service ?? WHOLE_SITE, site, source }
   const addresses = sources.registry.get(listKey(list))?.endpoints.map(({ address }) => address) ?? []
-  if (findExcess(caller, { service, site, source, addresses }) !== undefined) return
   const { configuration } = served.current.compiled
+  if (findExcess(configuration, caller, { service, site, source, addresses }) !== undefined) return
+  if (caller.team !== undefined && service === undefined && findForeign(server, caller, list) !== undefined) return
   const exists =
     service === undefined
       ? configuration.sites.some(({ name }) => name === site)
