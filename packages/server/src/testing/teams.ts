@@ -61,7 +61,7 @@ export async function openTeams(grants: readonly Grant[], rules: Partial<GuardRu
       { files: { 'windrose.yaml': platform, 'gslb.zone': ZONE }, teams },
       'test',
     )
-    if ('refusal' in outcome) throw new Error(JSON.stringify(outcome))
+    if (!outcome.reloaded) throw new Error(JSON.stringify(outcome))
   }
   await apply({})
   return {

@@ -114,7 +114,7 @@ test.each([{ team: 'shop' }, { sites: ['fra'] }, { services: ['web'] }])(
 test('a team keeps the limits of its role, and cannot name paths on the server', async () => {
   expect(await statusOf('shop-oncall', 'GET /teams/shop/files')).toBe(403)
   expect((await drain('shop-reader', 'shop')).statusCode).toBe(403)
-  expect(await statusOf('shop-reader', 'GET /status')).toBe(200)
+  expect(await statusOf('shop-reader', 'GET /overrides')).toBe(200)
   for (const route of ['POST /plan', 'POST /simulate'])
     expect(await statusOf('shop-ci', route, { config: `${teams.server.directory}/state/a.yaml` })).toBe(403)
 })

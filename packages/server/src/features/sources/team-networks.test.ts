@@ -1,6 +1,8 @@
+import { type AddressInfo, createServer } from 'node:net'
 import { nameKey, readName } from '@windrose/dns'
 import { readAddress } from '@windrose/ip'
 import { createGeneration, withAliases } from '@windrose/snapshot'
+import { ZONE } from '../../testing/server.ts'
 import { openTeams, PLATFORM, SHOP, type TeamsFixture } from '../../testing/teams.ts'
 import { findNetworkProblems } from './source-problems.ts'
 
@@ -9,6 +11,10 @@ beforeEach(async () => {
   teams = await openTeams([{ name: 'shop-ci', role: 'administer', team: 'shop' }])
 })
 afterEach(() => teams.close())
+
+const origin = createServer((socket) => socket.destroy())
+beforeAll(() => new Promise<void>((resolve) => origin.listen(0, '127.0.0.1', resolve)))
+afterAll(() => origin.close())
 
 const LIST = 'PUT /services/shop/pools/fra/sources/asg'
 const present = () => teams.server.served.current.compiled.configuration
@@ -40,6 +46,25 @@ test('a service that moves to a team keeps its lists', async () => {
   await teams.send('own', 'PUT /services/cart/pools/fra/sources/asg', { endpoints: ['198.51.100.31'] })
   await teams.apply({ shop: withCart(SHOP) })
   expect(probed(present())).toContain('198.51.100.31')
+})
+
+test("a team's token runs checks only in the plan of its own files, and only inside its networks", async () => {
+  const platform = PLATFORM.replace('198.51.100.0/25', '198.51.100.0/25, 127.0.0.1/32')
+  const shop = 'services:\n  shop: { policy: failover, pools: { fra: [127.0.0.1] } }\n'
+  await teams.apply({ platform, shop })
+  await teams.send('own', LIST, { endpoints: ['127.0.0.2'] })
+  const check = `own: { type: tcp, port: ${(origin.address() as AddressInfo).port} }`
+  const files = { 'team.yaml': `checks: { ${check} }\n${shop.replace('pools', 'checks: [own], pools')}` }
+  expect((await teams.send('shop-ci', 'POST /teams/shop/plan', { files })).json()).toMatchObject({
+    checks: [{ passed: 1, failed: 0, notRun: 0 }],
+  })
+  const text = platform
+    .replace('checks:\n', `checks:\n  ${check}\n`)
+    .replace('services:\n', 'services:\n  new: { policy: failover, checks: [own], pools: { fra: [127.0.0.1] } }\n')
+  const revision = { files: { 'windrose.yaml': text, 'gslb.zone': ZONE } }
+  expect((await teams.send('shop-ci', 'POST /plan', { revision })).json()).toMatchObject({
+    checks: [{ passed: 0, notRun: 1 }],
+  })
 })
 
 describe('with an alias', () => {

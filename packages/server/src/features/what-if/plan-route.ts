@@ -34,11 +34,13 @@ export function addPlanRoute(
       ...state,
       compiled: { ...state.compiled, ...(keys && { keys }) },
       added: added.current,
-      referrers: { ...referrers(), ...((!isAdministrator || caller.team !== undefined) && { tokens: [] }) },
+      referrers: { ...referrers(), ...(!isAdministrator && { tokens: [] }) },
       recent: recentQueries(traffic, configuration.services),
     }
     // A check can send the secrets of this machine to any address, and start its programs. A source can name any file.
-    const trial = { states: targetStates(fleet), ...(isAdministrator ? {} : { whyNotRun: NEEDS_ROLE }) }
+    // A team's own files can do neither, because the compilation holds them against its grant.
+    const mayTry = isAdministrator || (caller?.role === 'administer' && caller.team === candidate.files.team)
+    const trial = { states: targetStates(fleet), ...(mayTry ? {} : { whyNotRun: NEEDS_ROLE }) }
     const task = { kind: 'plan', present, candidate: candidate.files, trial } as const
     const { chainRisks, ...body } = await orThrowConcealed(await whatIf.run(task, whoAsks(request), signal), candidate)
     const selected = candidate.select?.(body.warnings) ?? body.warnings
