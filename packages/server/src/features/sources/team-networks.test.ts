@@ -51,6 +51,7 @@ test('a service that moves to a team keeps its lists', async () => {
 test("a team's token runs checks only in the plan of its own files, and only inside its networks", async () => {
   const platform = PLATFORM.replace('198.51.100.0/25', '198.51.100.0/25, 127.0.0.1/32')
   const shop = 'services:\n  shop: { policy: failover, pools: { fra: [127.0.0.1] } }\n'
+  teams.server.lifecycle.run()
   await teams.apply({ platform, shop })
   await teams.send('own', LIST, { endpoints: ['127.0.0.2'] })
   const check = `own: { type: tcp, port: ${(origin.address() as AddressInfo).port} }`
