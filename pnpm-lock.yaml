@@ -263,6 +263,9 @@ importers:
       reflect-metadata:
         specifier: 0.2.2
         version: 0.2.2
+      yaml:
+        specifier: 2.9.1
+        version: 2.9.1
 
   packages/compat:
     dependencies:

@@ -5,8 +5,9 @@
  */
 
 export type { PeerEntry, PeerPart } from './peer-entries.ts'
+export { changeUser } from './redis/change-user.ts'
 export { openRedis } from './redis/open-redis.ts'
-export { agentAcl, ownKeysAcl, STORE_LIMITS, STORE_MEMORY, serverAcl } from './redis/redis-acl.ts'
+export { ADMINISTRATOR_ACL, agentAcl, ownKeysAcl, STORE_LIMITS, STORE_MEMORY, serverAcl } from './redis/redis-acl.ts'
 export { storeAccessProblem } from './redis/redis-login.ts'
 export { type Visit, type Visitor, visitRedis } from './redis/visit-redis.ts'
 export { Replicator, type ReplicatorMemory, type StoreProblem } from './replicator.ts'

@@ -9,7 +9,7 @@ export { authorInTeam, findOverflow, findOveruse, holderOf, teamOfAuthor, Usage 
 export { Capability, dropCapabilities, hasCapability } from './capabilities.ts'
 export { type FleetKeys, printFleetKeys, readFleetKeys } from './credentials/fleet-keys.ts'
 export { findLocalFile, findLocalFileSync } from './credentials/local-files.ts'
-export { printPublicKey, readPrivateKey } from './credentials/signing-key.ts'
+export { printPublicKey, readPrivateKey, readPublicKey } from './credentials/signing-key.ts'
 export { type RedisUrl, readRedisUrl, type StoreAccess, withoutPassword } from './credentials/store-access.ts'
 export { type EntryWriter, isName, nameProblem, readWriterKey, writerKey } from './credentials/writer.ts'
 export { binaryProblem, decodeText, encodingOf, hasMoreLines, plainSpaces } from './decode-text.ts'

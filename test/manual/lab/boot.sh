@@ -38,6 +38,13 @@ mkdir -p /etc/windrose /etc/systemd/system
 cp -rT /run/lab/checkout/deploy/drop-ins /usr/share/windrose
 install -d -m 700 -o windrose -g windrose /var/lib/windrose
 
+# In place of sshd. No other machine can enter the processes of this one.
+jobs=/run/lab/shared/$name.jobs
+rm -f "$jobs" && mkfifo "$jobs"
+while read -r job; do
+  (set +e; cd; bash "$job/command" < /dev/null > "$job/stdout" 2> "$job/stderr"; echo $? > "$job/code") &
+done <> "$jobs" > /dev/null &
+
 ln -sfn "/run/lab/proc/$outer_pid/root" "/run/lab/shared/$name.root"
 echo "$outer_pid"
 read -r _

@@ -87,6 +87,16 @@ export class Lab {
     await restartParent(internet)
   }
 
+  async removeFromParent(records: readonly string[]): Promise<void> {
+    const internet = this.on('internet')
+    const kept = internet
+      .read(PARENT_ZONE)
+      .split('\n')
+      .filter((line) => !records.includes(line))
+    internet.write(PARENT_ZONE, kept.join('\n'))
+    await restartParent(internet)
+  }
+
   /** Makes an endpoint answer with status 503, or with 200 again. */
   async setFailing(address: string, isFailing: boolean): Promise<void> {
     await this.on('internet').run(`${isFailing ? 'touch' : 'rm'} ~/${address}.fails`)

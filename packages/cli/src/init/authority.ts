@@ -1,6 +1,6 @@
 // The certificate library needs it before it is loaded.
 import 'reflect-metadata'
-import { KeyObject, webcrypto } from 'node:crypto'
+import { createPrivateKey, KeyObject, webcrypto, X509Certificate } from 'node:crypto'
 import * as x509 from '@peculiar/x509'
 
 /** A certificate and its private key, as PEM. */
@@ -23,14 +23,8 @@ const P256 = { name: 'ECDSA', namedCurve: 'P-256', hash: 'SHA-256' }
 
 export async function createPrivateAuthority(now: Date): Promise<PrivateAuthority> {
   const keys = await makeKeys()
-  const common = {
-    // The clock of another machine may be behind.
-    notBefore: new Date(now.getTime() - DAY_MS),
-    notAfter: new Date(now.getTime() + CERTIFICATE_YEARS * 365.25 * DAY_MS),
-    signingAlgorithm: P256,
-  }
   const own = await x509.X509CertificateGenerator.createSelfSigned({
-    ...common,
+    ...termsOf(now),
     name: 'CN=windrose authority',
     keys,
     extensions: [
@@ -39,19 +33,37 @@ export async function createPrivateAuthority(now: Date): Promise<PrivateAuthorit
       await x509.SubjectKeyIdentifierExtension.create(keys.publicKey),
     ],
   })
+  return openPrivateAuthority(toPem(own, keys.privateKey), now)
+}
+
+/** The authority of earlier files. `cert` may have further certificates. Rejects if none is that of `key`, or if the key is not P-256. */
+export async function openPrivateAuthority({ cert, key }: Certified, now: Date): Promise<PrivateAuthority> {
+  const secret = createPrivateKey(key)
+  const own = x509.PemConverter.decode(cert).find((der) =>
+    new X509Certificate(Buffer.from(der)).checkPrivateKey(secret),
+  )
+  if (own === undefined) throw new Error('the key does not belong to the certificate')
+  const { subjectName, publicKey: authorityKey } = new x509.X509Certificate(own)
+  const signingKey = await webcrypto.subtle.importKey(
+    'pkcs8',
+    secret.export({ format: 'der', type: 'pkcs8' }),
+    P256,
+    false,
+    ['sign'],
+  )
   const issue = async (host: string, addresses: readonly string[]): Promise<Certified> => {
     const { publicKey, privateKey } = await makeKeys()
     const cert = await x509.X509CertificateGenerator.create({
-      ...common,
+      ...termsOf(now),
       subject: `CN=${host.split('.')[0]}`,
-      issuer: own.subject,
+      issuer: subjectName,
       publicKey,
-      signingKey: keys.privateKey,
+      signingKey,
       extensions: [
         new x509.BasicConstraintsExtension(false, undefined, true),
         new x509.KeyUsagesExtension(x509.KeyUsageFlags.digitalSignature, true),
         new x509.ExtendedKeyUsageExtension([x509.ExtendedKeyUsage.serverAuth]),
-        await x509.AuthorityKeyIdentifierExtension.create(keys.publicKey),
+        await x509.AuthorityKeyIdentifierExtension.create(authorityKey),
         new x509.SubjectAlternativeNameExtension([
           { type: 'dns', value: host },
           ...addresses.map((value) => ({ type: 'ip' as const, value })),
@@ -60,7 +72,16 @@ export async function createPrivateAuthority(now: Date): Promise<PrivateAuthorit
     })
     return toPem(cert, privateKey)
   }
-  return { ...toPem(own, keys.privateKey), issue }
+  return { cert, key, issue }
+}
+
+function termsOf(now: Date) {
+  return {
+    // The clock of another machine may be behind.
+    notBefore: new Date(now.getTime() - DAY_MS),
+    notAfter: new Date(now.getTime() + CERTIFICATE_YEARS * 365.25 * DAY_MS),
+    signingAlgorithm: P256,
+  }
 }
 
 function makeKeys(): Promise<webcrypto.CryptoKeyPair> {

@@ -1,6 +1,7 @@
 import { isLoopback, type SocketAddress } from '@windrose/config'
 import { containsAddress, maskAddress, readAddress } from '@windrose/ip'
 import { CommandFailure, ExitCode } from '../exit-code.ts'
+import { AGENT_PREFIX } from './member.ts'
 import { placeSite, type SitePlace } from './place-site.ts'
 import {
   type GivenCheck,
@@ -73,8 +74,7 @@ export function design(answers: InitAnswers): Design {
     throw usage('--agent needs --servers: agents report through their stores')
   if (answers.notify !== undefined && servers.length === 0)
     throw usage('--notify needs --servers: for a first try, add "notify" to windrose.yaml')
-  const clash = servers.find(({ name }) => ['operator', 'gslb', 'www'].includes(name) || name.startsWith('agent-'))
-  if (clash !== undefined) throw usage(`the name ${clash.name} is reserved: choose another for the server, such as ns1`)
+  for (const { name } of servers) refuseReserved(name)
   const kinds = new Set(servers.flatMap(({ addresses }) => addresses.map(isLoopback)))
   if (kinds.size > 1) throw usage('some servers have loopback addresses, which the others cannot reach')
   if (answers.notify === undefined && kinds.has(false))
@@ -90,6 +90,12 @@ export function design(answers: InitAnswers): Design {
     isTrial: kinds.has(true),
     assumptions,
   }
+}
+
+/** Throws a usage error if a server's folder or host name would be that of something else. */
+export function refuseReserved(name: string): void {
+  if (['operator', 'gslb', 'www'].includes(name) || name.startsWith(AGENT_PREFIX))
+    throw usage(`the name ${name} is reserved: choose another for the server, such as ns1`)
 }
 
 /** A site that is given twice gets the addresses of both. */

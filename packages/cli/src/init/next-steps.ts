@@ -1,20 +1,32 @@
 import { FALLBACKS_MAX } from '../client/api-addresses.ts'
 import { FLEET_FILE } from '../config/pulled-header.ts'
 import type { Design } from './design.ts'
-import { agentFolder, agentOptions } from './machine-files.ts'
-import { API_PORT, apiOf, FLEET_FOLDER, METRICS_PORT, parentRecords, STORE_PORT } from './print-configuration.ts'
+import { agentOptions } from './machine-files.ts'
+import { agentAt, machineOf } from './member.ts'
+import {
+  API_PORT,
+  apiOf,
+  FLEET_FOLDER,
+  METRICS_PORT,
+  parentRecords,
+  STORE_PORT,
+  storeUrl,
+} from './print-configuration.ts'
 import { withPort } from './read-answers.ts'
 
 /** What to do with the files, as numbered steps. Paths are relative to the folder that has them. */
 export function nextSteps(design: Design): string {
-  const steps = design.servers.length === 0 ? alone(design) : design.isTrial ? trial(design) : production(design)
+  return printSteps(design.servers.length === 0 ? alone(design) : design.isTrial ? trial(design) : production(design))
+}
+
+export function printSteps(steps: readonly Step[]): string {
   return steps
     .map(([text, ...lines], i) => [`${i + 1}. ${text}`, ...lines.map((line) => `     ${line}`)].join('\n'))
     .join('\n\n')
 }
 
 /** A sentence, and the lines to type or paste. */
-type Step = readonly [string, ...string[]]
+export type Step = readonly [string, ...string[]]
 
 function alone(design: Design): Step[] {
   const { zone, sites } = design
@@ -39,16 +51,12 @@ function alone(design: Design): Step[] {
 function trial(design: Design): Step[] {
   const { zone, servers, stores, agents } = design
   const { address, port } = servers[0]!.addresses[0]!
-  const agentLine = (vantage: string): string => {
-    const folder = `${agentFolder(vantage)}/windrose`
-    return `windrose agent ${agentOptions(design, vantage, folder)} --state-dir ${folder}/state --no-control`
-  }
   return [
     [
       'All servers have loopback addresses. Start each of these in a terminal of its own:',
       ...stores.map(({ name }) => `redis-server ${name}/redis/redis-windrose.conf`),
       ...servers.map(({ name }) => `windrose serve -c ${name}/windrose/windrose.yaml`),
-      ...agents.map(agentLine),
+      ...agents.map((vantage) => trialAgentCommand(vantage, stores.map(storeUrl))),
     ],
     [
       'Ask the first server:',
@@ -60,6 +68,11 @@ function trial(design: Design): Step[] {
   ]
 }
 
+export function trialAgentCommand(vantage: string, stores: readonly string[]): string {
+  const folder = `${machineOf(agentAt(vantage))}/windrose`
+  return `windrose agent ${agentOptions(vantage, stores, folder)} --state-dir ${folder}/state --no-control`
+}
+
 function production(design: Design): Step[] {
   const { zone, servers, stores, agents } = design
   const names = (some: Design['servers']): string => some.map(({ name }) => name).join(', ')
@@ -67,7 +80,7 @@ function production(design: Design): Step[] {
   const install = 'install -o windrose -g windrose -m 600 windrose/* /etc/windrose/'
   const fallbacks = servers.slice(1, 1 + FALLBACKS_MAX).map((server) => `https://${apiOf(server)}`)
   const onAgents: Step = [
-    `On each agent (${agents.map(agentFolder).join(', ')}):`,
+    `On each agent (${agents.map(agentAt).map(machineOf).join(', ')}):`,
     install,
     'install -m 644 windrose-agent /etc/default/',
     'systemctl disable --now windrose',
@@ -108,7 +121,7 @@ function production(design: Design): Step[] {
   ]
 }
 
-const TOKEN_FILE = 'operator/admin.token'
+export const TOKEN_FILE = 'operator/admin.token'
 
 function change(...options: readonly string[]): Step {
   const file = `${FLEET_FOLDER}/${FLEET_FILE}`

@@ -70,34 +70,50 @@ server:
 
 /** A server's own file, with its machine settings. */
 export function printOwnFile({ stores, receiver, isTrial }: Design, server: DesignedServer): string {
-  const api = apiOf(server)
   const tls = isTrial ? '' : `\n  cert_file: ${server.name}.crt\n  key_file: ${server.name}.key`
   const notify =
     receiver === undefined ? '' : `\nnotify:\n  - { url_file: ${RECEIVER_FILE}, format: ${receiver.format} }\n`
-  const login = `username: ${userOf(server.name)}, password_file: redis.password, ca_file: ca.crt`
+  const own = ownValues(server, isTrial)
   return `# Made by "windrose init". The settings of this machine. After a change: windrose check, then windrose reload.
 # For sites, checks, services and zones, edit and apply ${FLEET_FOLDER}/${FLEET_FILE}. This is a copy of it for the first start:
 include: ${FLEET_FILE}
 
-listen: ${list(server.addresses.map(({ address, port }) => withPort(address, port)))}
+listen: ${own.listen}
 state_dir: ${isTrial ? 'state' : '/var/lib/windrose'}
 # "windrose apply FILE" changes all servers at once. Turn it off if other tools deploy these files.
 revisions: on
 ${isTrial ? '' : CHECK_DS}
 control:
-  listen: ${list(isTrial ? [api] : [`127.0.0.1:${API_PORT}`, api])}${tls}
+  listen: ${own['control.listen']}${tls}
   tokens: tokens.yaml
   # /metrics, /livez and /readyz, without a token.
-  metrics: ${scalar(withPort(addressOf(server), METRICS_PORT))}
+  metrics: ${own['control.metrics']}
 ${notify}
 health:
-  name: ${scalar(server.name)}
-  vantage: ${scalar(server.vantage)}
+  name: ${own['health.name']}
+  vantage: ${own['health.vantage']}
   keys: fleet.yaml
   signing_key: fleet.key
   stores:
-${stores.map((store) => `    - { url: "${storeUrl(store)}", ${login} }`).join('\n')}
+${stores.map((store) => `    - ${printStore(storeUrl(store), server.name)}`).join('\n')}
 `
+}
+
+/** The values of a server's own file that name the server, as YAML, by their keys. */
+export function ownValues(server: DesignedServer, isTrial: boolean) {
+  const api = apiOf(server)
+  return {
+    listen: list(server.addresses.map(({ address, port }) => withPort(address, port))),
+    'control.listen': list(isTrial ? [api] : [`127.0.0.1:${API_PORT}`, api]),
+    'control.metrics': scalar(withPort(addressOf(server), METRICS_PORT)),
+    'health.name': scalar(server.name),
+    'health.vantage': scalar(server.vantage),
+  }
+}
+
+/** An entry of `health.stores` of the server with this name. */
+export function printStore(url: string, name: string): string {
+  return `{ url: "${url}", username: ${userOf(name)}, password_file: redis.password, ca_file: ca.crt }`
 }
 
 function printSite({ name, title, at, country }: DesignedSite): string {
@@ -115,8 +131,10 @@ ${servers.map(({ name }) => `@ IN NS ${name}`).join('\n')}
 ${note}${addressRecords(design, (name) => name).join('\n')}\n`
 }
 
+type Zone = Pick<Design, 'zone' | 'servers'>
+
 /** The NS and glue records for the parent zone. The TTL is short, because resolvers keep a mistake that long. */
-export function parentRecords(design: Design): string[] {
+export function parentRecords(design: Zone): string[] {
   const { zone } = design
   return [
     ...nameServers(design).map(({ name }) => `${zone}. 300 IN NS ${name}.${zone}.`),
@@ -124,13 +142,13 @@ export function parentRecords(design: Design): string[] {
   ]
 }
 
-function addressRecords(design: Design, owner: (name: string) => string): string[] {
+function addressRecords(design: Zone, owner: (name: string) => string): string[] {
   return nameServers(design).flatMap(({ name, addresses }) =>
     addresses.map(({ address, family }) => `${owner(name)} IN ${family === 4 ? 'A' : 'AAAA'} ${address}`),
   )
 }
 
-function nameServers({ servers }: Design): readonly (DesignedServer | (typeof EXAMPLE_SERVERS)[number])[] {
+function nameServers({ servers }: Zone): readonly (DesignedServer | (typeof EXAMPLE_SERVERS)[number])[] {
   return servers.length > 0 ? servers : EXAMPLE_SERVERS
 }
 
@@ -157,7 +175,7 @@ function list(values: readonly string[]): string {
 }
 
 /** Quotes what YAML would not read as this text: `::1`, `null`, and Norway's `NO` for readers of YAML 1.1. */
-function scalar(value: string | number): string {
+export function scalar(value: string | number): string {
   if (typeof value === 'number') return String(value)
   const isPlain = /^(?:[a-z/][\w ./-]*\w|\/|\d+(?:\.\d+){3}(?::\d+)?)$/i.test(value)
   return isPlain && !/^(?:null|true|false|yes|no|on|off)$/i.test(value) ? value : JSON.stringify(value)

@@ -5,7 +5,7 @@ import { CommandFailure } from '../exit-code.ts'
 export interface NewFile {
   /** Relative to the folder that is written. */
   readonly path: string
-  readonly text: string
+  readonly text: string | Uint8Array
   /** Only its owner may read it. */
   readonly isSecret?: boolean
 }

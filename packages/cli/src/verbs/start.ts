@@ -2,6 +2,7 @@ import { SHELL_SCRIPTS } from '../completion/shell-scripts.ts'
 import { CommandFailure, ExitCode } from '../exit-code.ts'
 import { print } from '../output.ts'
 import { defineVerb, type Verb, type VerbGroup } from './define-verb.ts'
+import { FLEET } from './fleet.ts'
 import {
   ALLOW_BROKEN_CHAIN,
   API_OPTIONS,
@@ -111,7 +112,7 @@ const COMPLETION = defineVerb({
       print(SHELL_SCRIPTS[shell]),
 )
 
-export const GET_STARTED: VerbGroup = { heading: 'Get started:', verbs: [DEMO, INIT, CHECK, COMPLETION] }
+export const GET_STARTED: VerbGroup = { heading: 'Get started:', verbs: [DEMO, INIT, FLEET, CHECK, COMPLETION] }
 
 export const SERVE = defineVerb({
   name: 'serve',

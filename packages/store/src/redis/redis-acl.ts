@@ -8,6 +8,9 @@ export function serverAcl(namespace: string): string {
   return rules([`~${base}:*`, `&${base}`], [...OF_ALL, 'getrange'])
 }
 
+/** Rules for a user that adds and removes the other users. */
+export const ADMINISTRATOR_ACL = 'on resetkeys resetchannels -@all +acl|setuser +acl|deluser +auth +client|setname'
+
 type Agent = Omit<EntryWriter, 'kind'>
 
 /**

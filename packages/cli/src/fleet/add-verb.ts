@@ -1,0 +1,181 @@
+import { join } from 'node:path'
+import { isLoopback } from '@windrose/config'
+import { printList } from '@windrose/text'
+import { CommandFailure, ExitCode } from '../exit-code.ts'
+import { INIT_LIMITS, refuseReserved } from '../init/design.ts'
+import { agentAt, hashPassword, type Member, machineOf, makeSecrets, secretFiles } from '../init/member.ts'
+import { printSteps, type Step, trialAgentCommand } from '../init/next-steps.ts'
+import { apiOf, FLEET_FOLDER, parentRecords, STORE_PORT, storeUrl } from '../init/print-configuration.ts'
+import { invalid, readLabel, readServers } from '../init/read-answers.ts'
+import { STORE_FILE } from '../init/store-files.ts'
+import { writeNewFiles } from '../init/write-new-files.ts'
+import type { InputOf } from '../verbs/define-verb.ts'
+import type { FLEET_ADD } from '../verbs/fleet.ts'
+import { changeFolder, type FolderChange } from './change-folder.ts'
+import { type Change, OWN_FILE } from './change-machine.ts'
+import { agentFiles, ownFilesOf, serverFiles } from './new-folder.ts'
+import { type Fleet, type FolderServer, readFolder } from './read-folder.ts'
+import { applyCommand, nameServers, report, restartForStore, STEPS_FILE, tellOthers } from './steps.ts'
+
+/** `windrose fleet add`. */
+export async function addMachine(input: InputOf<typeof FLEET_ADD>): Promise<void> {
+  if (input.server === undefined && input.agent === undefined)
+    throw new CommandFailure('name the machine: --server SITE=ADDRESS or --agent PLACE', ExitCode.usage)
+  const fleet = readFolder(input.dir)
+  const server = input.server === undefined ? undefined : designServer(fleet, input.server, input.store ?? false)
+  const member = server ?? agentAt(readLabel('agent', input.agent!))
+  refuseSurplus(fleet, member)
+  const [name, secrets] = [machineOf(member), makeSecrets()]
+  const change = {
+    member,
+    joins: { publicKey: secrets.publicKey, passwordHash: hashPassword(secrets.password) },
+    store: server?.store,
+  }
+  const changed = changeFolder(fleet, change, server)
+  const steps = server === undefined ? agentSteps(fleet, change) : serverSteps(fleet, change, server, changed)
+  const files = [
+    ...(server === undefined ? agentFiles(fleet, member, change) : await serverFiles(fleet, server, change)),
+    ...secretFiles(member, secrets),
+    { path: `${name}/${STEPS_FILE}`, text: `${printSteps(steps)}\n` },
+  ]
+  writeNewFiles(fleet.dir, files)
+  changed.edits.write()
+  const written = files.map(({ path }) => join(fleet.dir, path))
+  report(fleet, input.json, { headline: `Wrote ${name}/`, written, changed: changed.edits.files, steps })
+}
+
+/** `sin=203.0.113.53` or `ns7@sin=203.0.113.53`, and the same again for the other family. */
+function designServer({ servers, isTrial }: Fleet, texts: readonly string[], hasStore: boolean): FolderServer {
+  const given = readServers(texts.join())
+  const { label, site } = given[0] ?? {}
+  const addresses = given.map(({ address }) => address)
+  const isOne =
+    given.every((one) => one.label === label && one.site === site) &&
+    new Set(addresses.map(({ family }) => family)).size === given.length
+  if (label === undefined || !isOne || (site === undefined && /^ns\d+$/.test(label)))
+    throw invalid(
+      'server',
+      texts.join(),
+      'expected SITE=ADDRESS or NAME@SITE=ADDRESS of one server, once for each family',
+    )
+  const numbers = servers.map(({ name }) => Number(/^ns(\d{1,3})$/.exec(name)?.[1] ?? 0))
+  const name = site === undefined ? `ns${Math.max(...numbers) + 1}` : label
+  refuseReserved(name)
+  for (const one of addresses) {
+    const owner = servers.find((other) => other.addresses.some(({ address }) => address === one.address))
+    if (owner !== undefined)
+      throw new CommandFailure(`${owner.name} has the address ${one.address} already: give each server its own`)
+    if (isLoopback(one) !== isTrial)
+      throw new CommandFailure(`${one.address} cannot join: either all servers have loopback addresses, or none`)
+  }
+  const server = { kind: 'server', name, vantage: site ?? label, addresses } as const
+  return { ...server, store: hasStore ? storeUrl(server) : undefined }
+}
+
+function refuseSurplus(fleet: Fleet, member: Member): void {
+  const [name, kind] = [machineOf(member), `${member.kind}s` as const]
+  if (fleet[kind].some((other) => machineOf(other) === name))
+    throw new CommandFailure(`the fleet has ${name} already. To replace it, first run: windrose fleet remove ${name}`)
+  if (fleet[kind].length >= INIT_LIMITS[kind])
+    throw new CommandFailure(`the fleet has ${INIT_LIMITS[kind]} ${kind}, which is the limit: remove one first`)
+}
+
+/** Resolvers learn of the server last, when it has the revision in force. */
+function serverSteps(fleet: Fleet, change: Change, server: FolderServer, { zones, zonesByHand }: FolderChange): Step[] {
+  const { name } = server
+  const [host, api] = [`${name}.${fleet.zone}.`, `--api ${fleet.isTrial ? 'http' : 'https'}://${apiOf(server)}`]
+  const records = parentRecords({ zone: fleet.zone, servers: [server] })
+  const byHand: Step[] =
+    zonesByHand.length === 0
+      ? []
+      : [
+          [
+            `Add the NS record and the addresses of ${host} to ${printList(zonesByHand)} yourself: this command could not.`,
+          ],
+        ]
+  return [
+    ...(fleet.isTrial ? startOnTrial(fleet, change, server) : startServer(fleet, change, server)),
+    ...restartForStore(fleet, change),
+    ['Go on only when this shows no problem:', `windrose status --all --check ${api}`],
+    ...byHand,
+    [`Put ${name} into the zone, and commit ${FLEET_FOLDER}/:`, applyCommand(fleet, `add ${name}`)],
+    [`Add these records to the parent of ${fleet.zone}:`, ...records],
+    ...zones
+      .slice(1)
+      .map(
+        (zone): Step => [
+          `Add this record to the parent of ${zone}, if the fleet is delegated there:`,
+          `${zone}. 300 IN NS ${host}`,
+        ],
+      ),
+    ...nameServers(fleet, [...fleet.servers, server]),
+    ...(fleet.isTrial
+      ? []
+      : [['Check the delegation, and what the server still lacks:', `windrose check --production ${api}`] as const]),
+  ]
+}
+
+function startServer(fleet: Fleet, change: Change, { name, store }: FolderServer): Step[] {
+  const model = fleet.servers[0]!.name
+  const withStore = fleet.servers.find((other) => other.store !== undefined)?.name
+  const own = ownFilesOf(fleet).join()
+  // Passwords may have been rotated on the stores since this folder was written.
+  const users = `sed -i '/^user windrose-/d' ${name}/${STORE_FILE} && ssh root@${withStore} "grep '^user windrose-' /etc/${STORE_FILE}" >> ${name}/${STORE_FILE}`
+  const installStore =
+    'install -o redis -g redis -m 600 redis/* /etc/redis/ && systemctl enable --now redis-server@windrose && '
+  return [
+    [
+      `Install windrose${store === undefined ? '' : ' and redis-server'} on ${name}. Open its ports as those of ${model}, and let it reach port ${STORE_PORT} of all stores.\n` +
+        `   It has the settings of ${model}/${OWN_FILE}. If you have changed them on ${model} itself, do the same in ${name}/${OWN_FILE}.`,
+    ],
+    ...tellOthers(fleet, change),
+    [
+      `Fetch the tokens and keys that all servers share, as ${model} has them now:`,
+      `ssh root@${model} tar -cC /etc/windrose --exclude=./{${own}} . | tar -x --no-same-owner -C ${name}/windrose`,
+      ...(store === undefined || withStore === undefined ? [] : [users]),
+    ],
+    [
+      `Start ${name}:`,
+      `scp -r ${name}/* root@${name}:`,
+      `ssh root@${name} '${store === undefined ? '' : installStore}cp -r windrose /etc/ && chown -R windrose: /etc/windrose && systemctl restart windrose'`,
+    ],
+  ]
+}
+
+function startOnTrial(fleet: Fleet, change: Change, { name, store }: FolderServer): Step[] {
+  const stores = store === undefined ? [] : [`redis-server ${name}/${STORE_FILE}`]
+  return [
+    ...tellOthers(fleet, change),
+    ['Start each of these in a terminal of its own:', ...stores, `windrose serve -c ${name}/${OWN_FILE}`],
+  ]
+}
+
+function agentSteps(fleet: Fleet, change: Change): Step[] {
+  const [name, { vantage }] = [machineOf(change.member), change.member]
+  const apply: Step = [
+    `Put ${vantage} into the list of vantages, and commit ${FLEET_FOLDER}/:`,
+    applyCommand(fleet, `add ${name}`),
+  ]
+  if (fleet.isTrial) {
+    const stores = fleet.servers.flatMap(({ store }) => store ?? [])
+    return [
+      ...tellOthers(fleet, change),
+      ['Start it in a terminal of its own:', trialAgentCommand(vantage, stores)],
+      apply,
+    ]
+  }
+  const install =
+    'install -o windrose -g windrose -m 600 windrose/* /etc/windrose/ && install -m 644 windrose-agent /etc/default/'
+  return [
+    [`Install windrose on ${name}. Let it reach your endpoints, and port ${STORE_PORT} of all stores.`],
+    ...tellOthers(fleet, change),
+    [
+      `Start ${name}, with the public keys that ${fleet.servers[0]!.name} has now:`,
+      `scp root@${fleet.servers[0]!.name}:/etc/windrose/fleet.yaml ${name}/windrose/`,
+      `scp -r ${name}/* root@${name}:`,
+      `ssh root@${name} '${install} && systemctl disable --now windrose && systemctl enable --now windrose-agent'`,
+    ],
+    apply,
+    ['See that it votes:', 'windrose status --all'],
+  ]
+}

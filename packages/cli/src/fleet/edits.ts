@@ -1,0 +1,65 @@
+import { existsSync, statSync } from 'node:fs'
+import { reasonOf, replaceFileSync } from '@windrose/system'
+import { parse } from 'yaml'
+import { CommandFailure } from '../exit-code.ts'
+import { readTextFile } from '../read-text-file.ts'
+
+/** Changes to several files. Nothing is written before all have been worked out, so a file that cannot be read changes no other. */
+export class Edits {
+  readonly #texts = new Map<string, { readonly text: string; readonly secretLike?: string }>()
+
+  get files(): readonly string[] {
+    return [...this.#texts.keys()]
+  }
+
+  /** Does nothing if the file does not exist, or if `edit` returns the same text. */
+  change(file: string, edit: (text: string) => string): void {
+    if (!existsSync(file)) return
+    const before = readTextFile(file)
+    const text = edit(before)
+    if (text !== before) this.#texts.set(file, { text })
+  }
+
+  /** Adds a file that only the owner of the file `like` can read. */
+  addSecret(file: string, text: string, like: string): void {
+    this.#texts.set(file, { text, secretLike: like })
+  }
+
+  write(): void {
+    for (const [file, { text, secretLike }] of this.#texts) {
+      try {
+        replaceFileSync(file, text, secretLike === undefined ? undefined : { ...statSync(secretLike), mode: 0o600 })
+      } catch (error) {
+        throw new CommandFailure(`cannot write ${file}: ${reasonOf(error)}`)
+      }
+    }
+  }
+}
+
+/** The keys of the files of `init` that the verbs of a fleet look at. `windrose check` judges their values. */
+export interface WrittenSettings {
+  readonly listen?: readonly string[]
+  readonly control?: { readonly cert_file?: string; readonly key_file?: string }
+  readonly health?: {
+    readonly signing_key?: string
+    readonly vantage?: string
+    readonly name?: string
+    readonly vantages?: Readonly<Record<string, object | null>>
+    readonly stores?: readonly (string | { readonly url: string; readonly username?: string })[]
+  }
+  readonly zones?: Readonly<Record<string, { readonly records?: unknown } | null>>
+}
+
+export function parseSettings(file: string, text: string = readTextFile(file)): WrittenSettings {
+  try {
+    return parse(text, { logLevel: 'error' }) ?? {}
+  } catch (error) {
+    throw new CommandFailure(
+      `${file}: ${(error as Error).message.split('\n')[0]} Correct it first; nothing has changed`,
+    )
+  }
+}
+
+export function storesOf({ health }: WrittenSettings): readonly string[] {
+  return (Array.isArray(health?.stores) ? health.stores : []).map((store) => store?.url ?? store)
+}

@@ -1,0 +1,59 @@
+import { defineVerb, type Verb } from './define-verb.ts'
+import { JSON_OPTION } from './parameters.ts'
+
+const FOLDER_OPTION = {
+  '--dir <dir>': { help: 'the folder that "windrose init --servers" wrote', default: '.' },
+} as const
+
+export const FLEET_ADD = defineVerb({
+  name: 'add',
+  description: 'write the folder of a new server or agent, and print the steps that bring it into the fleet',
+  options: {
+    '--server <site=address...>': 'a name server: sin=203.0.113.53 or NAME@SITE=ADDRESS, once for each address family',
+    '--store': { help: 'with --server: run a store beside it', conflicts: ['agent'] },
+    '--agent <place>': { help: 'an agent at this place', conflicts: ['server'] },
+    ...FOLDER_OPTION,
+    ...JSON_OPTION,
+  },
+  examples: ['--server sin=203.0.113.53', '--agent syd'],
+}).runs(async () => (await import('../fleet/add-verb.ts')).addMachine)
+
+export const FLEET_REMOVE = defineVerb({
+  name: 'remove',
+  description: 'take a server or agent out of the files, and print the steps that retire it',
+  arguments: { '<machine>': 'the name of its folder' },
+  options: { ...FOLDER_OPTION, ...JSON_OPTION },
+  examples: ['ns3', 'agent-syd'],
+}).runs(async () => (await import('../fleet/remove-verb.ts')).removeMachine)
+
+const MEMBER_ARGUMENT = { '<member>': 'server:VANTAGE/NAME or agent:VANTAGE/agent' } as const
+const MACHINE_OPTIONS = {
+  '--store <url>': 'the store beside it',
+  '--dir <dir>': { help: 'the folder that has windrose/ and redis/ of this machine', default: '/etc' },
+} as const
+
+export const FLEET_TRUST = defineVerb({
+  name: 'trust',
+  description: 'on a machine of the fleet: add the key and the Redis user of a new one, as "fleet add" prints it',
+  arguments: MEMBER_ARGUMENT,
+  options: {
+    '--key <base64>': { help: 'its public key', required: true },
+    '--password-hash <hex>': { help: 'the SHA-256 hash of its Redis password', required: true },
+    ...MACHINE_OPTIONS,
+  },
+  examples: ['server:sin/ns3 --key KEY --password-hash HASH'],
+}).runs(async () => (await import('../fleet/trust-verbs.ts')).trust)
+
+export const FLEET_DISTRUST = defineVerb({
+  name: 'distrust',
+  description: 'on a machine of the fleet: remove the key and the Redis user of another',
+  arguments: MEMBER_ARGUMENT,
+  options: MACHINE_OPTIONS,
+  examples: ['server:sin/ns3'],
+}).runs(async () => (await import('../fleet/trust-verbs.ts')).distrust)
+
+export const FLEET: Verb = {
+  name: 'fleet',
+  description: 'add and remove servers and agents',
+  verbs: [FLEET_ADD, FLEET_REMOVE, FLEET_TRUST, FLEET_DISTRUST],
+}

@@ -1,0 +1,20 @@
+import { once } from 'node:events'
+import type { Disk, StoreAccess } from '@windrose/system'
+import { createClient } from './create-client.ts'
+import { readLogin } from './redis-login.ts'
+
+/**
+ * Gives a user of a running store exactly these rules. Without rules it removes the user, and Redis closes its connections. Rejects
+ * if the store is unreachable or refuses.
+ */
+export async function changeUser(disk: Disk, access: StoreAccess, user: string, rules?: string): Promise<void> {
+  const client = createClient(await readLogin(disk, access), 'administrator')
+  try {
+    await once(client, 'ready')
+    // Each selector is one argument.
+    const words = rules?.match(/\([^)]*\)|\S+/g)
+    await (words ? client.call('ACL', 'SETUSER', user, 'reset', ...words) : client.call('ACL', 'DELUSER', user))
+  } finally {
+    client.on('error', () => undefined).disconnect()
+  }
+}

@@ -1,0 +1,112 @@
+import { setTimeout as pause } from 'node:timers/promises'
+import { buildRelease } from '../support/release-build.ts'
+import { describeAsRoot } from '../support/veth.ts'
+import { followSteps } from './lab/follow-steps.ts'
+import { PARENT_ZONE } from './lab/internet.ts'
+import { Lab, SERVERS } from './lab/lab.ts'
+import { testHowTo } from './lab/page.ts'
+
+const pidsOfStores = (lab) => SERVERS.map((name) => lab.on(name).read('/run/lab/redis-server@windrose.pid'))
+
+/** Asks each server that the parent zone names, until the function that it returns is called. That lists the lost queries. */
+function keepAsking(lab) {
+  const [lost, client] = [[], lab.on('client')]
+  const delegated = () =>
+    lab
+      .on('internet')
+      .read(PARENT_ZONE)
+      .match(/(?<=^ns\d\.gslb\S+ 300 IN A ).*/gm) ?? []
+  let isOver = false
+  const asking = (async () => {
+    for (; !isOver; await pause(100)) {
+      for (const address of delegated()) {
+        const { output } = await client.shell(`dig @${address} +short +tries=1 +time=20 www.gslb.example.com`)
+        if (!/^[\d.]+\s*$/.test(output) && delegated().includes(address)) lost.push(`${address}: ${output}`)
+      }
+    }
+  })()
+  return async () => {
+    isOver = true
+    await asking
+    return lost
+  }
+}
+
+testHowTo('add-a-server', async (lab, page) => {
+  const operator = lab.on('operator')
+  await Promise.all([
+    lab.add('ns3', '203.0.113.53'),
+    lab.add('agent-syd', '203.0.113.41'),
+    lab.add('client', '203.0.113.9'),
+  ])
+  await lab.on('ns1').run('windrose keys token late --role read --file /etc/windrose/tokens.yaml > late.token')
+  await lab.on('ns1').run('scp /etc/windrose/tokens.yaml ns2:/etc/windrose/ && scp late.token operator:')
+  for (const name of SERVERS)
+    lab.on(name).merge('/etc/windrose/windrose.yaml', { notify: [{ url: 'https://hooks.example.com/oncall' }] })
+  await operator.run('scp ns1:/etc/windrose/windrose.yaml ns1/windrose/ && ssh ns1 systemctl reload windrose')
+  const [stores, stopAsking] = [pidsOfStores(lab), keepAsking(lab)]
+
+  expect(1 + (await followSteps(lab, await page.through('--server'))).length).toBeLessThanOrEqual(10)
+  await lab.untilShown('operator', 'dig @203.0.113.53 applied.gslb.example.com TXT', /"once"/)
+  await operator.run('windrose status --api https://203.0.113.53:8053 --token-file late.token')
+  await followSteps(lab, await page.through('--agent'))
+  await lab.untilShown('operator', 'windrose status --all --api https://203.0.113.53:8053', /^syd\/agent +voting/m)
+  expect(pidsOfStores(lab)).toEqual(stores)
+
+  // A second store, so that ns2 can go with its own.
+  await lab.add('ns4', '198.51.100.54')
+  await followSteps(lab, await operator.run('windrose fleet add --server iad=198.51.100.54 --store'))
+  await operator.run('windrose drain iad --reason "set by ns2" --api https://198.51.100.53:8053')
+  await followSteps(lab, await page.through('remove ns2'), ['check --production'])
+  await followSteps(lab, await page.through('remove agent-sin'), ['check --production'])
+  expect(await stopAsking()).toEqual([])
+  const status = await lab.untilShown(
+    'operator',
+    'windrose status --all',
+    /^(?!.*(iad\/ns2 |sin\/agent|198.51.100.53))(?=.*iad\/ns4 +voting)/s,
+  )
+  expect(status.match(/^rediss:\S+ +up /gm)).toHaveLength(2)
+  expect(status).toContain('set by ns2')
+  await operator.run('windrose undrain iad')
+  await lab.untilShown('operator', 'windrose check --production', /ns1: ready for production/)
+
+  // The removed agent can neither log in, nor be heard with the password of another.
+  await lab.on('agent-sin').run('systemctl start windrose-agent')
+  await lab.untilShown('agent-sin', 'cat /run/lab/windrose-agent.log', /WRONGPASS|refused/)
+  await lab
+    .on('ns2')
+    .run(
+      `scp ns1:/etc/windrose/redis.password /etc/windrose/ && sed -i s/windrose-ns2/windrose-ns1/ /etc/windrose/windrose.yaml`,
+    )
+  await lab.on('ns2').run('systemctl start windrose')
+  await lab.untilShown('operator', 'curl -s 192.0.2.53:9153/metrics', /^windrose_store_entries_refused_total\S* [1-9]/m)
+  expect(await operator.run('windrose status --all')).not.toMatch(/iad\/ns2 +voting/)
+})
+
+describeAsRoot('a folder that bcc11872 made', () => {
+  let lab
+  afterEach(() => lab.close())
+  test('grows by a server after one restart of each store, and then by an agent without one', async () => {
+    lab = new Lab()
+    await lab.boot()
+    await Promise.all([
+      lab.add('ns3', '203.0.113.53'),
+      lab.add('agent-syd', '203.0.113.41'),
+      lab.add('client', '203.0.113.9'),
+    ])
+    const operator = lab.on('operator')
+    await lab.installRelease('operator', buildRelease('bcc11872'))
+    await lab.startFleet()
+    await operator.run('ln -sf /run/lab/checkout/packages/cli/bin/windrose.js /run/lab/bin/windrose')
+    const [before, stopAsking] = [pidsOfStores(lab), keepAsking(lab)]
+    const commands = await followSteps(lab, await operator.run('windrose fleet add --server sin=203.0.113.53'), [
+      'check --production',
+    ])
+    expect(commands.length).toBeLessThanOrEqual(10)
+    const restarted = pidsOfStores(lab)
+    expect(restarted.filter((pid, i) => pid === before[i])).toEqual([])
+    await followSteps(lab, await operator.run('windrose fleet add --agent syd'))
+    await lab.untilShown('operator', 'windrose status --all', /^(?=.*sin\/ns3 +voting)(?=.*syd\/agent +voting)/s)
+    expect([pidsOfStores(lab), await stopAsking()]).toEqual([restarted, []])
+  }, 900_000)
+})
