@@ -84,7 +84,7 @@ testHowTo('add-a-server', async (lab, page) => {
 })
 
 describeAsRoot('a folder that bcc11872 made', () => {
-  let lab
+  let lab: Lab
   afterEach(() => lab.close())
   test('grows by a server after one restart of each store, and then by an agent without one', async () => {
     lab = new Lab()

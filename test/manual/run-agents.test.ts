@@ -1,11 +1,9 @@
-import { PARENT } from './lab/internet.ts'
+import { followSteps } from './lab/follow-steps.ts'
 import { testHowTo } from './lab/page.ts'
 
 testHowTo('run-agents', async (lab, page) => {
-  const agent = await lab.add('agent-syd', '203.0.113.41')
-  await page.through('OPTIONS=')
-  // In place of the root name servers.
-  await agent.run(`sed -i 's/OPTIONS="/&--control ${PARENT}:53 /' /etc/default/windrose-agent`)
+  await lab.add('agent-syd', '203.0.113.41')
+  await followSteps(lab, await page.through('fleet add'))
   await page.through('status --all')
 
   // Its own probes reach both servers: it alone cannot reach an endpoint, and so has one disagreement among two targets.

@@ -10,20 +10,13 @@ testHowTo('set-up-redis', async (lab, page) => {
   await internet.run('redis-server ./redis.conf > redis.log &')
   await lab.untilShown('internet', 'cat redis.log', /Ready to accept/)
   lab.on('agent-sin').write('redis-ca.crt', internet.read('web.crt'))
-  await lab.add('ns3', '203.0.113.53')
 
   await page.through('status --all')
-  await page.through('status --all')
-  await lab.untilShown('operator', 'dig @203.0.113.53 applied.gslb.example.com TXT', /"once"/)
-  await lab.untilShown(
-    'operator',
-    'windrose status --all --api https://203.0.113.53:8053',
-    /(^rediss:\S+ +up .*\n){3}/m,
-  )
+  await lab.untilShown('ns2', 'windrose status --all', /(^rediss:\S+ +up .*\n){3}/m)
 
-  // The added store alone carries a drain to the added server, and has the agent's reports.
+  // The added store alone carries a drain to the other server, and has the agent's reports.
   for (const name of SERVERS) await lab.on(name).run('systemctl stop redis-server@windrose')
   await lab.on('operator').run('windrose drain fra --reason test')
-  await lab.untilShown('operator', 'dig @203.0.113.53 www.gslb.example.com +subnet=81.2.69.0/24', /198\.51\.100\.10/)
+  await lab.untilShown('operator', 'dig @198.51.100.53 www.gslb.example.com +subnet=81.2.69.0/24', /198\.51\.100\.10/)
   await lab.untilShown('operator', 'redis-cli -h redis.example.com --tls --scan', /agent:sin\/agent/)
 })

@@ -1,0 +1,180 @@
+import { cpSync, mkdtempSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs'
+import { tmpdir } from 'node:os'
+import { dirname, join } from 'node:path'
+import { readConfiguration } from '@windrose/config'
+import { eventually, Running, WINDROSE, windrose } from '../support/processes.ts'
+
+const SITES = ['--zone', 'gslb.example', '--site', 'fra=192.0.2.10', 'iad=198.51.100.10', '--check', 'none']
+const KEY = `${'A'.repeat(42)}E=`
+const TRUST = ['--key', KEY, '--password-hash', 'a'.repeat(64)]
+let dir: string
+const started: Running[] = []
+const read = (path) => readFileSync(join(dir, path), 'utf8')
+const edit = (path, from, to) => writeFileSync(join(dir, path), read(path).replace(from, to))
+const fleet = (verb, ...args) => windrose('fleet', verb, '--dir', dir, ...args)
+const init = (servers = 'fra=192.0.2.53,iad=198.51.100.53') =>
+  windrose('init', '--dir', dir, ...SITES, '--servers', servers, '--agent', 'sin')
+const readAll = () =>
+  Object.fromEntries(
+    readdirSync(dir, { recursive: true }).flatMap((path) =>
+      statSync(join(dir, path)).isFile() ? [[path, read(path)]] : [],
+    ),
+  )
+
+beforeEach(() => {
+  dir = mkdtempSync(join(tmpdir(), 'windrose-fleet-'))
+})
+
+afterEach(async () => {
+  await Promise.all(started.splice(0).map((running) => running.stop()))
+  rmSync(dir, { recursive: true })
+})
+
+test('a new server has the edits of the first one, and none of its private keys', async () => {
+  await init()
+  cpSync(join(dir, 'ns1/windrose/fleet.key'), join(dir, 'ns1/windrose/rotated.key'))
+  edit('ns1/windrose/windrose.yaml', 'signing_key: fleet.key', 'signing_key: rotated.key # mine')
+  writeFileSync(join(dir, 'ns1/windrose/transfer.key'), 'shared', { mode: 0o600 })
+  const { steps } = JSON.parse(
+    (await fleet('add', '--server', 'dns@gru=203.0.113.53', 'dns@gru=2001:db8::53', '--json')).output,
+  )
+  expect(read('dns/windrose/windrose.yaml')).toContain('signing_key: fleet.key # mine')
+  expect(read('dns/windrose/windrose.yaml')).not.toContain('ns1')
+  expect(statSync(join(dir, 'dns/windrose/transfer.key')).mode & 0o777).toBe(0o600)
+  const own = Object.entries(readAll()).flatMap(([path, text]) => (path.startsWith('dns/') ? text : []))
+  for (const name of ['fleet.key', 'ns1.key', 'redis.password']) expect(own).not.toContain(read(`ns1/windrose/${name}`))
+  expect(steps.flatMap(({ lines }) => lines)).toEqual(
+    expect.arrayContaining([
+      expect.stringMatching(/--exclude=.*rotated.key/),
+      'dns.gslb.example. 300 IN AAAA 2001:db8::53',
+    ]),
+  )
+  const { configuration } = await readConfiguration(join(dir, 'dns/windrose/windrose.yaml'))
+  expect(configuration.health).toMatchObject({ name: 'dns', vantage: 'gru' })
+})
+
+test.each([
+  ['ns3', '--server', 'gru=203.0.113.53', '--store'],
+  ['ns3', '--server', 'sin=203.0.113.53'],
+  ['agent-syd', '--agent', 'syd'],
+])('removing %s after adding it with %s %s leaves the other files as they were', async (name, ...args) => {
+  await init()
+  edit(
+    'gslb/gslb.yaml',
+    'vantages: { fra: {}, iad: {}, sin: {} }',
+    'vantages:\n    fra: {} # mine\n    iad: {}\n    sin: {}',
+  )
+  const before = readAll()
+  for (const kept of [`${name}.removed`, `${name}.removed-2`]) {
+    expect(await fleet('add', ...args)).toMatchObject({ code: 0 })
+    expect(read('agent-sin/windrose/fleet.yaml')).toBe(read(`${name}/windrose/fleet.yaml`))
+    expect(read('ns2/redis/redis-windrose.conf')).toContain(`user windrose-${name} #`)
+    expect(await fleet('remove', name)).toMatchObject({ code: 0, output: expect.stringContaining(kept) })
+  }
+  expect(readAll()).toMatchObject(before)
+})
+
+test('the steps name what the command cannot do: a zone that is kept elsewhere, and a Redis of your own', async () => {
+  await init()
+  rmSync(join(dir, 'gslb'), { recursive: true })
+  edit('ns1/windrose/windrose.yaml', '  stores:\n', '  stores:\n    - redis://u:secret@redis.example\n')
+  const { output } = await fleet('add', '--server', 'sin=203.0.113.53')
+  expect(output).toMatch(/login at redis:\S+redis.example.*addresses of ns3.gslb.example. to gslb.example yourself/s)
+  expect(output).not.toContain('secret@')
+})
+
+const none = () => undefined
+test.each([
+  ['name the machine', ['add'], none],
+  ['expected SITE=ADDRESS or NAME@SITE', ['add', '--server', '203.0.113.53'], none],
+  ['expected SITE=ADDRESS or NAME@SITE', ['add', '--server', 'ns3=203.0.113.53'], none],
+  ['once for each family', ['add', '--server', 'sin=203.0.113.53', 'sin=203.0.113.54'], none],
+  ['once for each family', ['add', '--server', 'sin=203.0.113.53', 'gru=2001:db8::1'], none],
+  ['is reserved', ['add', '--server', 'gslb@sin=203.0.113.53'], none],
+  ['ns2 has the address', ['add', '--server', 'sin=198.51.100.53'], none],
+  ['loopback addresses, or none', ['add', '--server', 'sin=127.0.0.1'], none],
+  ['has ns2 already', ['add', '--server', 'ns2@sin=203.0.113.53'], none],
+  ['has agent-sin already', ['add', '--agent', 'sin'], none],
+  ['it has ns1, ns2 and agent-sin', ['remove', 'ns3'], none],
+  ['is not a folder of', ['remove', 'ns1'], () => rmSync(join(dir, 'operator'), { recursive: true })],
+  ['the only server', ['remove', 'ns1'], () => fleet('remove', 'ns2')],
+  [
+    'the only store',
+    ['remove', 'ns1'],
+    () => fleet('remove', 'ns2').then(() => fleet('add', '--server', 'sin=203.0.113.53')),
+  ],
+  ['lacks listen, health.vantage', ['remove', 'ns1'], () => edit('ns2/windrose/windrose.yaml', 'name: ns2', 'name: x')],
+  ['gslb.yaml: .* Correct it first', ['add', '--agent', 'syd'], () => edit('gslb/gslb.yaml', 'sites:', 'sites: [')],
+  [
+    'fleet.yaml: .* Correct it first',
+    ['add', '--agent', 'syd'],
+    () => edit('agent-sin/windrose/fleet.yaml', 'agents', 'x'),
+  ],
+  ['not a certificate', ['add', '--agent', 'syd'], () => edit('ns2/windrose/ns2.crt', /.*/s, 'x')],
+  [
+    'does not belong to',
+    ['add', '--server', 'sin=203.0.113.53'],
+    () => edit('operator/ca.key', /.*/s, read('ns1/windrose/ns1.key')),
+  ],
+  ['never overwrites', ['add', '--agent', 'syd'], () => writeFileSync(join(dir, 'agent-syd'), '')],
+  ['invalid member', ['distrust', 'ns3'], none],
+  ['invalid store', ['distrust', 'server:sin/ns3', '--store', 'rediss://a"b'], none],
+  ['cannot find .*fleet.yaml', ['distrust', 'server:sin/ns3'], none],
+  ['invalid key', ['trust', 'server:sin/ns3', ...TRUST, '--key', 'x'], none],
+  ['invalid hash', ['trust', 'server:sin/ns3', ...TRUST, '--password-hash', 'x on'], none],
+])('"%s" refuses %j, and nothing changes', async (message, args, prepare) => {
+  await init()
+  await prepare()
+  const before = readAll()
+  const { code, output } = await fleet(...args)
+  expect([code > 0, output]).toEqual([true, expect.stringMatching(message)])
+  expect(readAll()).toEqual(before)
+})
+
+test('a fleet has at most 13 servers', async () => {
+  await init(Array.from({ length: 13 }, (_, i) => `192.0.2.${i + 20}`).join())
+  expect(await fleet('add', '--server', 'sin=203.0.113.53')).toMatchObject({
+    code: 1,
+    output: expect.stringContaining('13 servers'),
+  })
+})
+
+test('a machine keeps the key that it knows, and says when its store did not take a change', async () => {
+  await init('fra=127.33.0.53:5331,iad=127.34.0.53:5331')
+  const trust = (member, name) => windrose('fleet', 'trust', member, ...TRUST, '--dir', join(dir, name))
+  expect(await trust('server:fra/ns1', 'ns2')).toMatchObject({
+    code: 1,
+    output: expect.stringContaining('another key'),
+  })
+  expect(await trust('server:sin/ns3', 'ns2')).toMatchObject({
+    code: 3,
+    output: expect.stringContaining('Its file has it'),
+  })
+  expect(read('ns2/redis/redis-windrose.conf')).toContain('user windrose-ns3')
+})
+
+test('the steps of a trial add a server to running stores, and remove it again', async () => {
+  const follow = async (steps) => {
+    for (const [, program, words] of steps.matchAll(/^ +(redis-server|windrose(?= serve)|for(?= machine)) (.*)/gm)) {
+      if (program !== 'for') {
+        started.push(new Running(program === 'windrose' ? WINDROSE : program, words.split(' '), { cwd: dir }))
+        continue
+      }
+      const script = `PATH="${dirname(process.execPath)}:$PATH"; windrose() { "${WINDROSE}" "$@" || exit; }; for ${words}`
+      const loop = new Running('bash', ['-c', script], { cwd: dir })
+      expect([await loop.closed, loop.output]).toEqual([0, expect.stringMatching(/(the store at .*){2}/s)])
+    }
+  }
+  const untilUp = (address, count) =>
+    eventually(
+      async () => (await fetch(`http://${address}:8053/api/v1/status`).catch(() => undefined))?.json(),
+      (status) => status?.stores.filter(({ up }) => up).length === count,
+    )
+  await init('fra=127.33.0.53:5331,iad=127.34.0.53:5331')
+  await follow(read('NEXT-STEPS.txt'))
+  await untilUp('127.33.0.53', 2)
+  await follow((await fleet('add', '--server', 'sin=127.35.0.53:5331')).output)
+  await untilUp('127.35.0.53', 2)
+  await follow((await fleet('remove', 'ns3')).output)
+  await untilUp('127.35.0.53', 0)
+})
