@@ -136,7 +136,8 @@ describe('the host', () => {
   )
 
   test.each([
-    ['timers', /\b(setTimeout|setInterval|setImmediate|AbortSignal\.timeout)\b/],
+    // The idle limit of a socket is not a timer of the program.
+    ['timers', /(?<!socket\.)\b(setTimeout|setInterval|setImmediate|AbortSignal\.timeout)\b/],
     ['the time', /\b(Date\.now|Date\(\)|new Date\b(?!\()|performance|hrtime)/],
     ['random numbers', /\b(Math\.random|random[A-Z]\w*|getRandomValues)\b/],
     ['the process', /(?<![.\w])(process\.|(?<!async )fetch\()/],

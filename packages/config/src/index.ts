@@ -70,7 +70,7 @@ export { type DeclaredSource, isUndeclared } from './services/compile-sources.ts
 export { servicesWithin } from './services/nest-services.ts'
 export { type Changer, heldGuarantees } from './teams/held-guarantees.ts'
 export { packTeam, storeTeamTexts } from './teams/pack-team.ts'
-export { isInNetworks, type Team, teamOfName, teamOfService } from './teams/team.ts'
+export { isInNetworks, type Team, teamOfName } from './teams/team.ts'
 export {
   filesOfTeam,
   nameTeamFile,
@@ -81,6 +81,7 @@ export {
   type TeamTexts,
 } from './teams/team-files.ts'
 export { TEAM_LIMITS } from './teams/team-limits.ts'
+export { teamOfService } from './teams/team-of-service.ts'
 export { chooseHosts, withHost } from './templates/copy-services.ts'
 export { findHostClash, HOSTS_MAX, templateOf } from './templates/template.ts'
 export { asciiName } from './values/ascii-host.ts'

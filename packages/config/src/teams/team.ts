@@ -1,7 +1,5 @@
 import { isWildcard, type Name, parentName, printName } from '@windrose/dns'
 import { containsAddress, type Prefix, readAddress } from '@windrose/ip'
-import type { Configuration } from '../configuration.ts'
-import { templateOf } from '../templates/template.ts'
 
 /** What the platform's file gives to a team. */
 export interface TeamGrant {
@@ -30,7 +28,7 @@ export interface LeftOutEntry {
 /** The team whose grant has a name; undefined for a name of the platform. */
 export function teamOfName<Own extends TeamGrant>(teams: readonly Own[] | undefined, name: Name): Own | undefined {
   if (teams === undefined) return undefined
-  const byName = indexOf(teams, 'names')
+  const byName = indexOf(teams)
   // A wildcard answers for the names below its parent, so only their owner has it.
   let found = isWildcard(name) ? undefined : byName.get(printName(name).toLowerCase())
   for (let above = name; found === undefined && above.length > 1; ) {
@@ -40,32 +38,15 @@ export function teamOfName<Own extends TeamGrant>(teams: readonly Own[] | undefi
   return found as Own | undefined
 }
 
-/** The team that owns `web`, `web/fra`, or the host of a template, also one that has no service yet. Undefined for the platform. */
-export function teamOfService(
-  { teams, templates, services, hosts }: Pick<Configuration, 'teams' | 'templates' | 'services' | 'hosts'>,
-  service: string,
-): Team | undefined {
-  if (teams === undefined) return undefined
-  const [name = ''] = service.split('/')
-  const byService = indexOf(teams, 'services') as ReadonlyMap<string, Team>
-  const template = byService.has(name) ? undefined : templateOf(templates, name)
-  if (template === undefined) return byService.get(name)
-  // The platform may have a service that is named like a host.
-  const isConfigured = services.some((one, i) => i < services.length - hosts.length && one.name === name)
-  return isConfigured ? undefined : byService.get(services[template.service]!.name)
-}
-
 /** Whether a team's checks may connect to this address. */
 export function isInNetworks({ networks }: Pick<TeamGrant, 'networks'>, text: string): boolean {
   const address = readAddress(text)
   return address !== undefined && networks.some((prefix) => containsAddress(prefix, address))
 }
 
-const INDEXES = { names: new WeakMap(), services: new WeakMap() } as const
+const BY_NAME = new WeakMap<readonly TeamGrant[], ReadonlyMap<string, TeamGrant>>()
 
-function indexOf(teams: readonly TeamGrant[], key: keyof typeof INDEXES): ReadonlyMap<string, TeamGrant> {
-  if (!INDEXES[key].has(teams)) {
-    INDEXES[key].set(teams, new Map(teams.flatMap((team) => (team as Team)[key].map((one) => [one, team] as const))))
-  }
-  return INDEXES[key].get(teams)
+function indexOf(teams: readonly TeamGrant[]): ReadonlyMap<string, TeamGrant> {
+  if (!BY_NAME.has(teams)) BY_NAME.set(teams, new Map(teams.flatMap((team) => team.names.map((name) => [name, team]))))
+  return BY_NAME.get(teams)!
 }
