@@ -10,7 +10,7 @@ testHowTo('teams', async (lab, page) => {
   await lab.untilAnswered(`shop.gslb.example.com ${LONDON}`, '192.0.2.30')
   await lab.untilAnswered('shop.gslb.example.com MX', '10 mail.example.com.')
   await expect(operator.run('windrose drain web/fra --token-file shop.token')).rejects.toThrow('shop')
-  await expect(operator.run('windrose apply gslb/gslb.yaml --token-file shop.token --yes')).rejects.toThrow()
+  await expect(operator.run('windrose rollback --token-file shop.token --yes')).rejects.toThrow('team shop')
 
   await page.through('rollback')
   await lab.untilAnswered('shop.gslb.example.com MX', '')

@@ -8,7 +8,6 @@ import { Company } from '../company/company.ts'
 import { EXAMPLE, readInventory, SITES } from '../company/inventory.ts'
 import { applyTeams } from '../company/machines.ts'
 import { Lab } from '../manual/lab/lab.ts'
-import { ROOT } from '../source-files.ts'
 import { eventually } from '../support/processes.ts'
 import { buildRelease } from '../support/release-build.ts'
 import { describeAsRoot } from '../support/veth.ts'
@@ -240,8 +239,9 @@ describeAsRoot('the company, with one server of bcc11872', () => {
   test(
     'after its upgrade, five teams take over their services, which keep their answers, leases and drains',
     async () => {
-      await lab.installRelease(EARLIER.server, ROOT)
+      await lab.installCheckout(EARLIER.server)
       await lab.on(EARLIER.server).run('systemctl restart windrose')
+      await lab.on('ns2').run('windrose drain web/sin --reason maintenance')
       // Pools return by themselves after a while, which would look like a change.
       const watched = clients.filter(
         ({ service, country }) => country === 'JP' && ['web', 'render', 'api'].includes(service),

@@ -71,6 +71,11 @@ export class Lab {
       ln -sf ${programIn('/run/lab/earlier')} /run/lab/bin/windrose`)
   }
 
+  /** Undoes `installRelease`. */
+  async installCheckout(name: string): Promise<void> {
+    await this.on(name).run(`ln -sf ${programIn('/run/lab/checkout')} /run/lab/bin/windrose`)
+  }
+
   /** By default, servers and agents would ask the root name servers. `folder` has the files of `init`. */
   nameControlServer(folder: string): void {
     const operator = this.on('operator')

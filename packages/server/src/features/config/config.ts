@@ -31,7 +31,7 @@ export function startConfig(server: Server, rollouts: RolloutDriver): void {
     if (id !== undefined && named === undefined) {
       throw new ApiError(
         404,
-        `${JSON.stringify(id)} is no finished rollout of these files: "windrose history" lists them`,
+        `${JSON.stringify(id)} is not a finished rollout of these files: "windrose history" lists them`,
       )
     }
     const rollout = named ?? head
