@@ -77,6 +77,7 @@ test.each([
     shop(SHOP.replace('  shop:', '  web:').replace('shop: shop', 'shop: web')),
     'another one with this name',
   ],
+  ['the name of the built-in service', shop(SHOP.replace('  shop:', '  whoami:')), 'taken by the built-in service'],
   ['a site that does not exist', edit('iad:', 'ams:'), 'team.yaml:5: .*there is no site "ams"'],
   ['a check that does not exist', edit('[open]', '[other]'), 'neither the team nor the platform'],
   ['a check with a secret', edit('[open]', '[secret]'), 'is not granted'],
@@ -198,6 +199,27 @@ test("a team's service cannot have the name of a host of the platform's template
   const teams = shop('services: { a.apps.example.org: { policy: all, pools: { fra: [10.0.0.1] } } }')
   expect(await errorsOf({ teams, platform })).toEqual([expect.stringContaining('a host of the template')])
 })
+
+test("a team's service cannot be named like a host in another team's grant", async () => {
+  const teams = {
+    mail: { files: { 'team.yaml': 'services: { a.shop.example.org: { policy: all, pools: { fra: [10.0.0.1] } } }' } },
+  }
+  expect(await errorsOf({ teams })).toEqual([expect.stringMatching(/^team:mail.*taken by team shop/)])
+})
+
+test.each([
+  ['CNAME record', { zone: `${PLATFORM_ZONE}a.shop CNAME example.net.\n` }, ['shop.zone:2', 'shop.zone:3']],
+  ['steered name', { platform: PLATFORM.replace('www: web', 'a.shop: web') }, ['shop.zone:3']],
+])(
+  "a team's records that clash with the platform's %s are the team's errors, and can be left out",
+  async (_, written, lines) => {
+    const teams = withRecords('a.shop TXT x\na.shop A 192.0.2.9\nb.shop TXT x')
+    const errors = await errorsOf({ ...written, teams, sentBy: 'shop' })
+    expect(errors).toEqual(lines.map((line) => expect.stringContaining(`team:shop/${line}: this does not fit`)))
+    const { configuration } = await readWithTeams({ ...written, teams: { shop: { ...teams.shop, isOverruled: true } } })
+    expect(configuration.teams[0].leftOut.map(({ entry }) => entry)).toEqual(lines)
+  },
+)
 
 test('a check that reports load must be granted, and a transferred zone takes no records', async () => {
   const platform = PLATFORM.replace(

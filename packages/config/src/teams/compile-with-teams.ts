@@ -4,6 +4,7 @@ import type { compileConfiguration } from '../compile-configuration.ts'
 import type { FileSettings } from '../read-file-settings.ts'
 import { type DocumentPath, printPath } from '../yaml/document-path.ts'
 import { problemAt } from '../yaml/source-document.ts'
+import { blameTeams, type ServedTeam } from './blame-teams.ts'
 import { checkCompiledTeam, refuseHidingWildcards } from './check-compiled.ts'
 import { compileGrants } from './compile-grants.ts'
 import { dropSites } from './drop-sites.ts'
@@ -106,10 +107,18 @@ function compileOnce(
   const { joined, records, guarantees } = settings
   const whole = { ...compilation, ...joined, teams: { all: teams, records, guarantees } }
   const { configuration, zones } = compile(whole)
+  for (const problem of blameTeams(problems.splice(0), members.flatMap(servedOf))) problems.push(problem)
   for (const team of teams) checkCompiledTeam(whole, configuration, team)
   const sender = teams[members.findIndex(({ isSender }) => isSender)]
   if (sender !== undefined && !problems.some(isError)) refuseHidingWildcards(whole, zones, teams, sender)
   return { configuration: { ...configuration, teams }, zones, joined }
+}
+
+/** What is not left out of a team's files. */
+function servedOf({ read, leftOut }: Member): readonly ServedTeam[] {
+  return read === undefined
+    ? []
+    : [{ read: leftOut?.filter(read) ?? read, keeps: (path) => leftOut?.keeps(path) ?? true }]
 }
 
 /** Adds a team's entries to the settings, unless they exceed its grant. */

@@ -31,7 +31,14 @@ export function refuseExcess(read: ReadTeam, grant: TeamGrant, platform: Platfor
 }
 
 /** An exact copy of the platform's entry is how a team takes it over. */
-function refuseTakenNames({ read, platform, refuse }: Judged): void {
+function refuseTakenNames({ read, grant, platform, refuse }: Judged): void {
+  for (const name of Object.keys(read.settings.services)) {
+    // The hosts of templates are services with their own names, so this one would keep the other team from having a template.
+    const host = readApex(name)
+    const { name: owner = grant.name } = (host && teamOfName(platform.grants, host)) ?? {}
+    const taker = name === 'whoami' ? 'the built-in service' : owner !== grant.name && `team ${owner}`
+    if (taker) refuse(['services', name], `the name is taken by ${taker}`, 'choose another name', 'key')
+  }
   for (const section of ['checks', 'services'] as const) {
     for (const [name, own] of Object.entries(read.settings[section])) {
       const theirs = platform.settings[section]
