@@ -1,7 +1,7 @@
 /**
  * Asks random servers a million random questions and holds each answer against its trace; then plays histories of faults in
- * the simulator and holds them to the promises of health; mutates packets, transfers, master files, configurations, store entries and
- * HTTP responses; holds plans and proofs against the wire; and tries the laws of the other tests with new cases. The last two
+ * the simulator and holds them to the promises of health; mutates packets, transfers, master files, configurations, store entries,
+ * HTTP responses and the files of teams; holds plans and proofs against the wire; and tries the laws of the other tests with new cases. The last two
  * run COUNT times as many cases as they state (the suites: a quarter):
  * `--queries COUNT --histories COUNT --inputs COUNT --predictions COUNT --laws COUNT --seed NUMBER`.
  */
