@@ -19,7 +19,7 @@ test('docs/promises.md defines each promise and exception that a judge names, ex
   const defined = readFileSync('docs/promises.md', 'utf8').match(/(?<=^\| )[A-Z]+\d+(?= \|)/gm)
   const named = readdirSync(join(__dirname, 'subjects'), { recursive: true })
     .filter((file) => file.endsWith('.ts'))
-    .flatMap((file) => readFileSync(join(__dirname, 'subjects', file), 'utf8').match(/\bE?[HCSRA]\d+\b/g) ?? [])
+    .flatMap((file) => readFileSync(join(__dirname, 'subjects', file), 'utf8').match(/\bE?[HCSRAT]\d+\b/g) ?? [])
   expect(named).toContain('S1')
   expect([...new Set(named)].filter((id) => !defined.includes(id))).toEqual([])
   expect(defined).toEqual([...new Set(defined)])

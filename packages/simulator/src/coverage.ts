@@ -1,5 +1,5 @@
 /** The number of an exception in docs/promises.md. A test holds the judges to that page. */
-export type Exception = `E${'A' | 'H' | 'C' | 'S' | 'R'}${number}`
+export type Exception = `E${'A' | 'H' | 'C' | 'S' | 'R' | 'T'}${number}`
 
 interface Count {
   judged: number

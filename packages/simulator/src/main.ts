@@ -24,7 +24,7 @@ was judged and excused. Exits with 1 if one breaks.
   --keep-going       do not stop at a failure; print one line for each, without shrinking it
   --no-shrink        stop at the first failure, and print one line
   --steps 1,4,7      play only these steps of the seed
-  --planted          instead, plant faults one at a time, and search for each for two minutes; rollouts have their own
+  --planted          instead, plant faults one at a time, and search for each for two minutes; rollouts and teams have their own
   --traffic          instead, measure what a server of a large fleet reads from a store
   --lossy            instead, count false verdicts on a network that loses packets, with down_after and without
   --flapping         instead, count the moves of clients whose pool fails for 5 s in each minute of an hour

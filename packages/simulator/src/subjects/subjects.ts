@@ -6,6 +6,7 @@ import { DEPLOYS, INSTRUCTIONS } from './instructions/instructions.ts'
 import { ROLLOUTS } from './rollouts/rollouts.ts'
 import { DAYS, LEASES, LISTS, READINGS } from './sources/sources.ts'
 import { START } from './start/start.ts'
+import { TEAM_FILES } from './teams/teams.ts'
 
 export const SUBJECTS: readonly Subject[] = [
   HEALTH,
@@ -19,4 +20,5 @@ export const SUBJECTS: readonly Subject[] = [
   DEPLOYS,
   ALIASES,
   ROLLOUTS,
+  TEAM_FILES,
 ]

@@ -72,6 +72,8 @@ export interface Request {
   readonly body?: object
   /** The name of the token. Default: operator. */
   readonly token?: string
+  /** How long the caller waits for the response. Default: CALL_MS. */
+  readonly waitMs?: number
 }
 
 export interface Response<Body = unknown> {
@@ -96,7 +98,13 @@ export async function call<Body>(
   request: Request,
   from: Member = OUTSIDE,
 ): Promise<Response<Body> | undefined> {
-  const response = await send(world, server, from, async () => server.http && inject(world, server, request))
+  const response = await send(
+    world,
+    server,
+    from,
+    async () => server.http && inject(world, server, request),
+    request.waitMs,
+  )
   world.trace?.(
     `${request.method} ${request.path} at ${server.name} ${JSON.stringify(request.body ?? {})}: ${response?.status ?? 'no response'}`,
   )
@@ -123,9 +131,10 @@ function send<T>(
   server: ServerMachine,
   from: Member,
   handle: () => Promise<T>,
+  waitMs: number = CALL_MS,
 ): Promise<T | undefined> {
   return new Promise((resolve) => {
-    timeline.after(CALL_MS, () => resolve(undefined))
+    timeline.after(waitMs, () => resolve(undefined))
     const { process, member } = server
     if (process === undefined || !network.reaches(from, member)) return
     const delayMs = network.delayMs(from, member, process.chance)

@@ -1,0 +1,111 @@
+import { Rtype } from '@windrose/dns'
+import type { History } from '../../history.ts'
+import type { ServerMachine } from '../../host/server-machine.ts'
+import { revisionOf, ZONE } from '../../world/configuration.ts'
+import { addressAt, type Layout } from '../../world/layout.ts'
+import { CLOSED_PORT } from '../../world/network.ts'
+import { resolve } from '../../world/resolver.ts'
+
+export const PLATFORM = 'platform'
+export const TEAMS = ['red', 'green', 'blue'] as const
+export const OWNERS: readonly Owner[] = [PLATFORM, ...TEAMS]
+export type Team = (typeof TEAMS)[number]
+export type Owner = typeof PLATFORM | Team
+
+/** The files of one owner. The TXT record with the owner's name shows which ones a server answers with. */
+export interface Edition {
+  readonly number: number
+  readonly change: Change
+}
+
+/** The platform's own files, and a team before its first apply. */
+export const FIRST: Edition = { number: 0, change: 'only a record' }
+
+export const OF_TEAM = ['only a record', 'a pool at the spare site', 'a fence around the spare site'] as const
+export const OF_PLATFORM = ['only a record', 'no spare site'] as const
+export const EXCESSES = ["another owner's record", "another owner's name", 'a probe outside its networks'] as const
+/** Its trial would take 80 s to find the fault. */
+export const SLOW = 'a check that fails slowly'
+export type Change = typeof SLOW | (typeof OF_TEAM | typeof OF_PLATFORM | typeof EXCESSES)[number]
+
+const SUBNET = 80
+/** No server stands there, so the platform can remove it. */
+const SPARE = 'spare'
+
+/** Adds the grants, the tokens and the spare site to the own files. */
+export function addFirstEdition({ layout, settings }: History): void {
+  const grant = (team: Team): object => ({ names: [`${team}.${ZONE}`], networks: [`${homeAddress(layout, team)}/32`] })
+  settings.more['teams'] = Object.fromEntries(TEAMS.map((team) => [team, grant(team)]))
+  settings.sites[SPARE] = { at: [-60, 0] }
+  settings.records.push(`${PLATFORM} TXT 0`)
+  for (const team of TEAMS) settings.tokens[team] = { role: 'administer', team }
+}
+
+export function platformFiles({ layout, settings: first }: History, { number, change }: Edition): object {
+  const settings = structuredClone(first)
+  if (change === 'no spare site') delete settings.sites[SPARE]
+  const records = first.records.map((line) => line.replace(`${PLATFORM} TXT 0`, `${PLATFORM} TXT ${number}`))
+  return revisionOf(layout, { ...settings, records })
+}
+
+export function teamFiles(layout: Layout, team: Team, edition: Edition): object {
+  const { number, change } = edition
+  const [home, other] = [layout.sites[0]!, OWNERS[(OWNERS.indexOf(team) + 1) % OWNERS.length]!]
+  const areas = { [`${addressAt(layout, home, 255, 0)}/24`]: { sites: [SPARE], fence: 'on' }, default: [home] }
+  const isOutside = change === 'a probe outside its networks'
+  const checks = { [team]: { type: 'tcp', port: CLOSED_PORT, interval: '60s', timeout: '20s' } }
+  const service = {
+    policy: isFenced(edition) ? [{ geo: { areas } }, 'all'] : 'all',
+    capacity: 'off',
+    checks: change === SLOW || isOutside ? [team] : [],
+    pools: {
+      [home]: [homeAddress(layout, isOutside ? other : team)],
+      ...(usesSpare(edition) && { [SPARE]: [spareAddress(team)] }),
+    },
+  }
+  const steer = { [change === "another owner's name" ? other : team]: team }
+  return {
+    'team.yaml': JSON.stringify({
+      checks,
+      services: { [team]: service },
+      zones: { [ZONE]: { steer, records: 'own.zone' } },
+    }),
+    'own.zone': `${change === "another owner's record" ? other : team} 300 TXT ${number}\n`,
+  }
+}
+
+export function isFenced({ change }: Edition): boolean {
+  return change === 'a fence around the spare site'
+}
+
+export function usesSpare(edition: Edition): boolean {
+  return isFenced(edition) || edition.change === 'a pool at the spare site'
+}
+
+export function hasSpare(platform: Edition): boolean {
+  return platform.change !== 'no spare site'
+}
+
+export function isExcess({ change }: Edition): boolean {
+  return EXCESSES.some((one) => one === change)
+}
+
+/** What a client at the first site gets for the name of a team, in ascending order. */
+export function addressesOf(layout: Layout, team: Team, own: Edition, platform: Edition): readonly string[] {
+  const spare = usesSpare(own) && hasSpare(platform) ? [spareAddress(team)] : []
+  return own === FIRST || isFenced(own) ? spare : [...spare, homeAddress(layout, team)]
+}
+
+/** The number in an owner's record. Undefined if the server does not answer. */
+export function editionAt(server: ServerMachine, owner: Owner): number | undefined {
+  const { rcode = 'SERVFAIL', records = [] } = resolve(server, owner, Rtype.TXT) ?? {}
+  return rcode === 'SERVFAIL' ? undefined : Number(records.map((one) => one.split(' ')[1]).join())
+}
+
+function homeAddress(layout: Layout, owner: Owner): string {
+  return addressAt(layout, layout.sites[0]!, SUBNET, OWNERS.indexOf(owner))
+}
+
+function spareAddress(team: Team): string {
+  return `10.0.${SUBNET}.${OWNERS.indexOf(team)}`
+}

@@ -1,0 +1,75 @@
+import type { ConfigBody } from '@windrose/api'
+import { LOSE_DISK } from '../../world/faults.ts'
+import { call, read } from '../../world/user.ts'
+import type { World } from '../../world/world.ts'
+import { hasHad } from '../sources/hearing.ts'
+import { PLATFORM } from './editions.ts'
+import type { Ledger, Listed, Shown } from './ledger.ts'
+import type { Owners } from './owners.ts'
+
+/** T4: what an owner was told is applied stays in force, or is a problem that only this owner or a dismissal ends. */
+export class LossJudge {
+  readonly #owners: Owners
+  readonly #ledger: Ledger
+  readonly #fetched = new Set<string>()
+
+  constructor(owners: Owners, ledger: Ledger) {
+    this.#owners = owners
+    this.#ledger = ledger
+  }
+
+  /** Call it when all servers hear each other, and no rollout runs. */
+  async judge(world: World, { server, fleet }: Shown): Promise<void> {
+    const line = this.#ledger.lineOf(fleet.head)
+    const { problems } = (await read(world, server, 'GET /api/v1/status'))!.body
+    for (const { response, reason, owner } of this.#owners.attempts) {
+      const { id = '', phase, reason: own } = response?.body ?? {}
+      const lost = this.#ledger.listed.get(id)
+      if (phase !== 'done' || own !== reason || lost === undefined || line.includes(id)) continue
+      const isNamed = problems.some(({ kind, message }) => kind === 'revision_lost' && message.includes(id))
+      const others = [...this.#ledger.listed.values()].filter((one) => one !== lost && one.attempt.owner === owner)
+      const what = `${reason}, of ${owner}, was applied and is not in force`
+      const knew = ({ attempt }: Listed): boolean => attempt.before.lost?.includes(id) === true
+      if (others.some((one) => knew(one) && line.includes(one.rollout.id))) {
+        world.judged('T4')
+        if (isNamed) world.breach('T4', `${what}; that is still a problem after its owner's next rollout`)
+        continue
+      }
+      if (this.#owners.dismissed.has(id) || others.some((one) => this.#mayReplace(one, lost))) continue
+      const keepers = response!.body.servers.flatMap(({ server: one, state }) => {
+        const name = one.split('/')[1]!
+        const hasLostDisk = LOSE_DISK.some((kind) => hasHad(world, kind, name, Number.POSITIVE_INFINITY))
+        return state === 'agrees' && !hasLostDisk ? name : []
+      })
+      if (!world.demands('T4', keepers.length === 0 && 'ER8')) continue
+      if (isNamed) void this.#fetch(world, lost, keepers[0]!)
+      else world.breach('T4', `${what}, and the status of ${server.name} does not name it`)
+    }
+  }
+
+  /** Whether another rollout of the same owner was done, and can have known this one. */
+  #mayReplace({ rollout, attempt, listedAt }: Listed, lost: Listed): boolean {
+    return (
+      this.#ledger.wasDone(rollout.id) &&
+      (this.#ledger.lineOf(rollout.id).includes(lost.rollout.id) ||
+        this.#ledger.learntAt(attempt.server, lost.rollout.id) <= listedAt)
+    )
+  }
+
+  async #fetch(world: World, { rollout: { id, content }, attempt }: Listed, at: string): Promise<void> {
+    const { owner } = attempt
+    // The own files are no revision.
+    if (this.#fetched.has(id) || content === null) return
+    this.#fetched.add(id)
+    const path = `${owner === PLATFORM ? 'config' : `teams/${owner}/files`}?rollout=${id}`
+    const response = await call<ConfigBody>(world, world.server(at), { method: 'GET', path })
+    // A server that is starting says so.
+    if (response === undefined || response.status === 503) return
+    const { number } = this.#ledger.holdingsOf(id)[owner].edition
+    const text = Object.values(response.body.files ?? {}).join('\n')
+    const record = new RegExp(`^${owner} (300 )?TXT ${number}$`, 'm')
+    world.judged('T4 files')
+    if (response.status !== 200 || (number > 0 && !record.test(text)))
+      world.breach('T4', `${at} had ${attempt.reason}, and gives ${JSON.stringify(response.body)} for its files`)
+  }
+}

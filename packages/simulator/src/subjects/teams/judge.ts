@@ -1,0 +1,107 @@
+import type { History } from '../../history.ts'
+import type { World } from '../../world/world.ts'
+import { ROLLOUT_MS } from '../rollouts/judge-outcome.ts'
+import { isRunning } from '../rollouts/operators.ts'
+import { type Hearing, hasHad, hearingOf, REJOIN_MS } from '../sources/hearing.ts'
+import { addressesOf, isExcess, OWNERS, PLATFORM } from './editions.ts'
+import { LossJudge } from './judge-losses.ts'
+import { listMisfits, OutcomeJudge } from './judge-outcome.ts'
+import { Ledger, type Listed, printAnswers, type Shown } from './ledger.ts'
+import type { Attempt, Owners } from './owners.ts'
+
+/** T1 to T5. */
+export class TeamJudge {
+  readonly #owners: Owners
+  readonly #ledger: Ledger
+  readonly #hearing: Hearing
+  readonly #outcomes: OutcomeJudge
+  readonly #losses: LossJudge
+  /** By server, process and rollout: when it was first listed as running. */
+  readonly #runningSince = new Map<string, number>()
+
+  constructor(history: History, owners: Owners) {
+    this.#owners = owners
+    this.#ledger = new Ledger(owners.attempts)
+    this.#hearing = hearingOf(history)
+    this.#outcomes = new OutcomeJudge(owners.attempts, this.#ledger, this.#hearing)
+    this.#losses = new LossJudge(owners, this.#ledger)
+  }
+
+  async judge(world: World): Promise<void> {
+    if (this.#owners.attempts.length === 0) return
+    const { now } = world.timeline
+    await this.#ledger.observe(world)
+    for (const one of this.#ledger.listed.values()) if (one.listedAt === now) this.#judgeBegun(world, one)
+    for (const shown of this.#ledger.shown) {
+      if (shown.fleet.settled) this.#judgeServed(world, shown, shown.fleet.head)
+      else this.#judgeHold(world, shown)
+    }
+    this.#outcomes.judge(world)
+    if (now % CALM_EVERY_MS === 0) await this.#judgeCalm(world)
+  }
+
+  /** T1 and T2: no rollout begins that exceeds a grant or breaks a team's files. */
+  #judgeBegun(world: World, { rollout, attempt }: Listed): void {
+    const { reason, owner, edition } = attempt
+    world.judged('T1')
+    if (edition && isExcess(edition)) world.breach('T1', `${reason}, of ${owner}, is rolled out with ${edition.change}`)
+    const [misfit] = listMisfits(this.#ledger.holdingsOf(rollout.parent), attempt)
+    if (misfit) world.breach('T2', `${reason}, of ${owner}, empties the fence of ${misfit}, which nobody has overruled`)
+    if (owner === PLATFORM) this.#judgeTurn(world, attempt)
+  }
+
+  /** T5: no team has passed the platform while it waited. */
+  #judgeTurn(world: World, { reason, sentAt }: Attempt): void {
+    if (!world.demands('T5 turn', this.#hearing.wholeSince > sentAt - REJOIN_MS && 'ET3')) return
+    const { attempt } =
+      [...this.#ledger.listed.values()].find(
+        (one) => one.attempt.owner !== PLATFORM && one.listedAt > sentAt + QUEUED_MS,
+      ) ?? {}
+    if (attempt)
+      world.breach('T5', `${attempt.reason}, of ${attempt.owner}, began while ${reason} of the platform waited`)
+  }
+
+  /** T2, T3 and T5: each owner's name is answered by the files that this owner has asked for. */
+  #judgeServed(world: World, { server, answers }: Shown, head: string | null): void {
+    const holdings = this.#ledger.holdingsOf(head)
+    const { attempt } = this.#ledger.listed.get(head ?? '') ?? {}
+    world.judged('T2')
+    for (const [i, owner] of OWNERS.entries()) {
+      const { edition } = holdings[owner]
+      const addresses = owner === PLATFORM ? [] : addressesOf(world.layout, owner, edition, holdings[PLATFORM].edition)
+      const wanted = printAnswers(owner, edition.number, addresses)
+      if (answers[i] === wanted) continue
+      const promise = attempt?.isRollback && attempt.owner === owner ? 'T3' : 'T2'
+      const when = attempt === undefined ? 'without a rollout' : `after ${attempt.reason}, of ${attempt.owner}`
+      world.breach(promise, `${when}, ${server.name} answers ${answers[i]} instead of ${wanted}`)
+    }
+  }
+
+  /** T5: no server waits for a team's rollout for much more than a minute. */
+  #judgeHold(world: World, { server, fleet }: Shown): void {
+    const { now } = world.timeline
+    const running = fleet.rollouts.find(isRunning)
+    if (running?.team === undefined) return
+    const key = `${server.name} ${server.process!.startedAt} ${running.id}`
+    const since = this.#runningSince.get(key) ?? now
+    this.#runningSince.set(key, since)
+    if (world.demands('T5', hasHad(world, 'starved', server.name, now - since) && 'ET2') && now > since + HOLD_MS)
+      world.breach('T5', `${running.reason}, of ${running.team}, has held ${server.name} for ${HOLD_MS / 1000}s`)
+  }
+
+  /** When all hear each other again, they serve one branch. */
+  async #judgeCalm(world: World): Promise<void> {
+    const { shown, listed } = this.#ledger
+    const calmSince = Math.max(this.#hearing.wholeSince, ...[...listed.values()].map(({ listedAt }) => listedAt))
+    const isCalm = world.timeline.now >= calmSince + ROLLOUT_MS && shown.length === world.servers.length
+    if (!world.demands('T4 calm', !isCalm && 'ER6') || shown.some(({ fleet }) => fleet.rollouts.some(isRunning))) return
+    for (const one of shown) this.#judgeServed(world, one, shown[0]!.fleet.head)
+    await this.#losses.judge(world, shown[(world.timeline.now / CALM_EVERY_MS) % shown.length]!)
+  }
+}
+
+const CALM_EVERY_MS = 4000
+/** The minute of a team, and the time to notice its end. */
+const HOLD_MS = 65_000
+/** All servers know by then that a request waits. */
+const QUEUED_MS = 3000
