@@ -89,6 +89,8 @@ export interface GeoArea {
   readonly tiers: readonly (readonly number[])[]
   /** Whether its clients never get pools outside the list. */
   readonly fence: boolean
+  /** A fence whose sites are gone. Unlike `nodata`, it also holds the clients of `geo.networks`. */
+  readonly isClosed?: true
   /** Steps that follow for its clients; left out: the following steps of the service. */
   readonly steps?: readonly Step[]
 }

@@ -16,6 +16,8 @@ export interface GeoAreaSettings<Step> {
   readonly fence?: boolean | undefined
   /** They get an empty answer. */
   readonly isRefused?: true
+  /** With `isRefused`: it was a team's fence, and the platform has removed its last site. */
+  readonly isClosed?: true
   /** Steps that follow for these clients, in place of the service's. */
   readonly policy?: readonly Step[] | undefined
 }

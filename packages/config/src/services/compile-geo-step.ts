@@ -145,7 +145,7 @@ function compileArea(
 ): Gets {
   const isList = Array.isArray(valueAt(compilation.document, path))
   const fence = area.fence ?? source.settings.fence
-  if (area.isRefused) return { tiers: [], fence: true }
+  if (area.isRefused) return { tiers: [], fence: true, ...(area.isClosed && { isClosed: true }) }
   if (fence && area.sites.flat().length === 0) {
     const message = 'a fence without sites: its clients would never get an answer'
     reportAtKey(compilation, { severity: 'error', path, message, hint: 'list sites, or write nodata' })

@@ -299,7 +299,7 @@ describe('after a change of the platform', () => {
       expect.stringContaining('a fence without sites'),
     ])
     const read = await readWithTeams({ platform: withoutIad, teams: overruled(fenced) })
-    expect(serviceOf(read).steps[0].areas[1]).toMatchObject({ tiers: [], fence: true })
+    expect(serviceOf(read).steps[0].areas[1]).toMatchObject({ tiers: [], fence: true, isClosed: true })
     expect(read.configuration.teams[0].leftOut).toMatchObject([{ entry: 'services.shop, area 10.0.0.0/8' }])
   })
 

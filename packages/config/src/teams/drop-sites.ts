@@ -60,7 +60,7 @@ function stepsWithout(
       const sites = tiersWithout(area.sites, gone)
       if (close !== undefined && (area.fence ?? geo.fence) && sites.length === 0 && area.sites.length > 0) {
         close(key)
-        return [key, { sites, isRefused: true }]
+        return [key, { sites, isRefused: true, isClosed: true }]
       }
       return [key, { ...area, sites, ...(area.policy && { policy: stepsWithout(area.policy, gone, close) }) }]
     })

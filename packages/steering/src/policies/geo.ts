@@ -20,7 +20,7 @@ export const geo: StepRule<GeoStep> = {
     const area = areaOf(step, client)
     const isListed = ({ position }: PoolState) => area.tiers.some((group) => group.includes(position))
     if (client.rule >= 0) {
-      const isFenced = area.fence && !getsNothing(area)
+      const isFenced = area.isClosed ?? (area.fence && !getsNothing(area))
       return bySites(isFenced ? tier.filter(isListed) : tier, client.sites)
     }
     const listed = area.tiers.map((group) => tier.filter((state) => group.includes(state.position)))
