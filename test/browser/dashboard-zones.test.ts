@@ -51,6 +51,11 @@ test('the dashboard shows serials, transfers and keys, and a zone whose primary 
     expect(await textOf(page.locator('tbody tr').first())).toMatch(/^transferred\.example.+refused/is)
     expect(await findBarriers(page)).toEqual([])
     await keepPicture(page, 'zones')
+
+    // A fleet without teams has no choice of one.
+    await page.goto(`${server.api}/#now`)
+    await untilHeading(page, 'There are no sites yet.')
+    expect(await page.locator('.team').count()).toBe(0)
   } finally {
     for (const step of cleanUp.reverse()) await step()
   }

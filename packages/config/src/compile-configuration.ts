@@ -117,7 +117,12 @@ export function compileConfiguration(
       isAlongCables: settings.geo.distance !== 'great_circle',
     },
     control,
-    notify: compileNotify(compilation, { services, templates }),
+    notify: compileNotify(compilation, {
+      services,
+      templates,
+      hosts: [],
+      ...(compilation.teams && { teams: compilation.teams.all }),
+    }),
     server: compileServer(
       compilation,
       transfers,

@@ -200,6 +200,8 @@ export interface ControlConfiguration {
 export type NotifyTarget = NotifyAddress & {
   /** Patterns with `*`. The receiver then gets only the incidents of these services. */
   readonly services?: readonly string[]
+  /** The receiver gets only the incidents of this team's services. With `services`, a service must fit both. */
+  readonly team?: string
 }
 
 /** A file that is read for each notice: its absolute path, and its text when the configuration was read. */

@@ -30,7 +30,7 @@ export { includedAmong, updatedFiles } from './geo/compile-databases.ts'
 export type { Guarantee } from './guarantees/guarantee.ts'
 export { printProblem, printProblems } from './problems/print-problem.ts'
 export { factsOf } from './problems/problem-facts.ts'
-export { findServicesProblem } from './process/compile-notify.ts'
+export { findServicesProblem, receivesService } from './process/compile-notify.ts'
 export {
   findLimitProblem,
   findToken,

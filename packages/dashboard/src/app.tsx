@@ -2,6 +2,7 @@ import type { StatusBody } from '@windrose/api'
 import { clock, printBuild, statusHeadline } from '@windrose/api'
 import { printRoughDuration } from '@windrose/text'
 import type { JSX } from 'preact'
+import { useRef } from 'preact/hooks'
 import { type Live, useLive } from './client/live.ts'
 import { SessionContext, useOwnSession } from './client/session.ts'
 import { GapsContext } from './client/use-response.ts'
@@ -15,6 +16,7 @@ import { linkTo, useRoute } from './route.ts'
 import { Search } from './search.tsx'
 import { ServiceView } from './service/service-view.tsx'
 import { SignInDialog, SignInView, WhoIsIt } from './sign-in.tsx'
+import { TeamChoice, UnknownTeam, useIsUnknown } from './team-choice.tsx'
 import { ThemeButton } from './theme.tsx'
 import { TimelineView } from './timeline/timeline-view.tsx'
 import { TrafficView } from './traffic/traffic-view.tsx'
@@ -23,18 +25,20 @@ import { ZonesView } from './zones/zones-view.tsx'
 interface View {
   /** The title in the menu; empty for views that are reached only by links and the search. */
   readonly title: string
+  /** It can be limited to a team. The others need the whole status: a drain of a site moves the clients of all teams. */
+  readonly hasTeams?: boolean
   readonly View: (props: { readonly status: StatusBody; readonly asked: URLSearchParams }) => JSX.Element
 }
 
 /** Views by their name in the URL. */
 const VIEWS: Readonly<Record<string, View>> = {
-  now: { title: 'Now', View: NowView },
+  now: { title: 'Now', View: NowView, hasTeams: true },
   explain: { title: 'Explain', View: ExplainView },
   drain: { title: 'Drain', View: DrainView },
   traffic: { title: 'Traffic', View: TrafficView },
   zones: { title: 'Zones', View: ZonesView },
   fleet: { title: 'Fleet', View: FleetView },
-  timeline: { title: 'Timeline', View: TimelineView },
+  timeline: { title: 'Timeline', View: TimelineView, hasTeams: true },
   incident: { title: '', View: IncidentView },
   service: { title: '', View: ServiceView },
 }
@@ -42,10 +46,15 @@ const VIEWS: Readonly<Record<string, View>> = {
 export function App(): JSX.Element {
   const session = useOwnSession()
   const isStranger = session.known?.role === null
-  const live = useLive(!isStranger, session.refresh)
   const { view, asked } = useRoute()
-  const View = VIEWS[view]?.View ?? NowView
+  const { View, hasTeams = false } = VIEWS[view]?.View === undefined ? VIEWS['now']! : VIEWS[view]
+  const team = (hasTeams && asked.get('team')) || undefined
+  const live = useLive(!isStranger, team, session.refresh)
   const { status } = live
+  const isUnknownTeam = useIsUnknown(isStranger || live.link === 'live' ? undefined : team) && live.link !== 'live'
+  // The choice stays, and keeps the focus, while the status of another team loads.
+  const teams = useRef(status?.teams)
+  if (status !== undefined) teams.current = status.teams
   const headline = status && live.link !== 'lost' ? statusHeadline(status) : undefined
   return (
     <SessionContext value={session}>
@@ -71,7 +80,7 @@ export function App(): JSX.Element {
         </div>
         {/* Now begins with the same sentence. */}
         {headline?.isHurt && View !== NowView && (
-          <a class={live.link === 'stale' ? 'alarm aged' : 'alarm'} href={linkTo('now')}>
+          <a class={live.link === 'stale' ? 'alarm aged' : 'alarm'} href={linkTo('now', { team: team ?? '' })}>
             <p class="wide" role="status">
               <b>{headline.heading}</b> <u class="whole">Show details</u>
             </p>
@@ -80,8 +89,10 @@ export function App(): JSX.Element {
       </header>
       <main id="main" tabIndex={-1}>
         {isStranger && <SignInView />}
-        {!isStranger && live.link === 'lost' && <Lost {...live} />}
-        {isStranger ? undefined : status === undefined ? (
+        {!isStranger && hasTeams && teams.current && <TeamChoice teams={teams.current} view={view} asked={asked} />}
+        {isUnknownTeam && <UnknownTeam team={team!} />}
+        {!isStranger && !isUnknownTeam && live.link === 'lost' && <Lost {...live} />}
+        {isStranger || isUnknownTeam ? undefined : status === undefined ? (
           live.link === 'loading' && (
             <Answer isHurt={false} heading="Connecting …" lead="Waiting for the status of this server." />
           )

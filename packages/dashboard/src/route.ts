@@ -14,12 +14,17 @@ export function useRoute(): PageRoute {
     addEventListener('hashchange', follow)
     return () => removeEventListener('hashchange', follow)
   }, [])
+  return readRoute(hash)
+}
+
+function readRoute(hash: string): PageRoute {
   const [view = '', query = ''] = hash.slice(1).split('?')
   return { view, asked: new URLSearchParams(query) }
 }
 
-/** The URL of a view; parameters without a value are left out. */
+/** The URL of a view; parameters without a value are left out. It keeps the chosen team, unless `asked` has another. */
 export function linkTo(view: string, asked: Readonly<Record<string, string>> = {}): string {
-  const query = new URLSearchParams(Object.entries(asked).filter(([, value]) => value !== ''))
+  const team = readRoute(location.hash).asked.get('team') ?? ''
+  const query = new URLSearchParams(Object.entries({ team, ...asked }).filter(([, value]) => value !== ''))
   return `#${view}${query.size === 0 ? '' : `?${query}`}`
 }

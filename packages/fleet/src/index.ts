@@ -42,7 +42,14 @@ export { blindProblem } from './problems/blind-spots.ts'
 export { behindProblem } from './problems/late-probers.ts'
 export { type FleetProblem, type FoundProblem, Problems } from './problems/problems.ts'
 export type { UnservedSubject } from './problems/service-problems.ts'
-export { findGaps, inputsOfLosses, predictLosses, predictLossOfStores, stateBeforeLoss } from './problems/survival.ts'
+export {
+  describeLosses,
+  findGaps,
+  inputsOfLosses,
+  predictLosses,
+  predictLossOfStores,
+  stateBeforeLoss,
+} from './problems/survival.ts'
 export { type RestoredFleet, readSavedFleet } from './state/read-saved-fleet.ts'
 export { createTable, type Table, viewsOf } from './table/table.ts'
 export { underOverride } from './verdicts/endpoint-cell.ts'

@@ -84,6 +84,7 @@ export type { AlertEnd, Challenge, Revocation } from './instructions.ts'
 export { drainAfterFall, isDrainAfterFall } from './overrides/drain-after-fall.ts'
 export { isGlob, matchGlob } from './overrides/glob.ts'
 export {
+  compileTarget,
   differInShare,
   findUnmatched,
   matchesOverride,

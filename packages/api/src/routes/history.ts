@@ -20,6 +20,10 @@ const load = () =>
     by: z.string().describe('start, SIGHUP, or the name of a token; empty for another server'),
     revision: z.string().describe('the revision that is active after this event'),
     reason: z.string().optional().describe('the reason of the apply or rollback; absent for another server'),
+    team: z
+      .string()
+      .optional()
+      .describe("the team whose rollout it was; absent for the platform's, and for another server"),
     changes: z.array(z.string()).describe('a summary of the changes; empty for another server'),
     error: z.string().nullable().describe('why the new configuration was rejected'),
   })

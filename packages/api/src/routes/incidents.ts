@@ -1,5 +1,6 @@
 import * as z from 'zod'
 import { type BodyOf, named, type Routes } from '../route.ts'
+import { teamName } from './changes/rollouts.ts'
 import { limit, moment, time } from './fields.ts'
 import { endedAs, IncidentReportBody, moved, weighted } from './incident-report.ts'
 
@@ -86,8 +87,10 @@ export const INCIDENT_ROUTES = {
       limit,
       from: moment,
       service: z.string().max(255).optional().describe('the name of a service; * stands for any characters'),
+      team: teamName.optional().describe('the name of a team: only incidents of the services that it has now'),
     }),
     output: IncidentsBody,
+    errors: [404],
   },
   'GET /api/v1/incidents/{id}': {
     summary: 'Report what an incident did to each service',

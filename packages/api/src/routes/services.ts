@@ -1,5 +1,6 @@
 import * as z from 'zod'
 import { type BodyOf, named, type Routes } from '../route.ts'
+import { teamName } from './changes/rollouts.ts'
 import { count } from './fields.ts'
 import { VerdictBody } from './history.ts'
 import { EndpointBody } from './status.ts'
@@ -109,7 +110,10 @@ export const SERVICE_ROUTES = {
   'GET /api/v1/services': {
     summary: 'List services with their names and sites',
     role: 'read',
+    // Earlier releases took any parameter.
+    input: z.object({ team: teamName.optional().describe('the name of a team: only its services') }),
     output: ServicesBody,
+    errors: [404],
   },
   'GET /api/v1/services/{service}': {
     summary: 'Get a service with the check results from each vantage',

@@ -1,6 +1,7 @@
 import * as z from 'zod'
 import { type BodyOf, named, type Routes } from '../route.ts'
 import { allowBrokenChain } from './changes/chain-fields.ts'
+import { teamName } from './changes/rollouts.ts'
 import { ProblemBody } from './errors.ts'
 import { count, time } from './fields.ts'
 import { VerdictBody } from './history.ts'
@@ -22,6 +23,7 @@ const problem = () =>
       kind: z.string().describe('as in the log and in the metric windrose_problems, such as service_unhealthy'),
       subject: z.string().describe('the service, store, server or agent; empty for this server'),
       service: z.string().exactOptional().describe('the service, if the subject is one of its fenced areas'),
+      team: z.string().exactOptional().describe('the team, if the subject is one of its rollouts'),
       message: z.string(),
       since: time,
     })
@@ -30,7 +32,7 @@ const problem = () =>
 export type CauseBody = BodyOf<typeof CauseBody>
 export const CauseBody = named('CauseBody', () =>
   problem()
-    .omit({ service: true })
+    .omit({ service: true, team: true })
     .extend({
       kind: z.string().describe('site_lost: no endpoint of the site is up, and its servers and agents are unreachable'),
       subject: z.string().describe('the site'),
@@ -259,6 +261,8 @@ const prober = () =>
 export type StatusBody = BodyOf<typeof StatusBody>
 export const StatusBody = named('StatusBody', () =>
   ReadyBody().extend({
+    teams: z.array(z.string()).optional().describe('the names of all teams; absent in a fleet without teams'),
+    team: z.string().optional().describe('present if this status is limited to a team'),
     causes: z.array(CauseBody()),
     problems: z.array(problem()).describe('the worst first'),
     incidents: z.array(IncidentBody()).describe('ongoing incidents, newest first'),
@@ -342,7 +346,10 @@ export const SetupBody = named('SetupBody', () =>
   }),
 )
 
+const team = teamName.exactOptional().describe('the name of a team: only its services, and what concerns them')
+
 const StatusRequest = z.strictObject({
+  team,
   service: z.string().exactOptional().describe('the name of a service: only its endpoints are listed'),
   verdict: z
     .enum(['up', 'flapping', 'unknown', 'down'])
@@ -371,7 +378,10 @@ export const STATUS_ROUTES = {
   'GET /api/v1/events': {
     summary: 'Stream the status, without endpoints, as server-sent events: after changes, and at least every 2 s',
     role: 'read',
+    // Earlier releases took any parameter.
+    input: z.object({ team }),
     output: () => z.string(),
+    errors: [404],
     type: 'text/event-stream',
     quota: 'streams',
   },

@@ -50,13 +50,14 @@ export function statusHeadline(status: Summary): Headline {
   )
   if (unhealthy.length > 0) {
     const subjects = new Set(unhealthy.map(({ subject }) => subject))
-    const isAll = status.services.every(({ name }) => subjects.has(name))
+    const isAll = status.team === undefined && status.services.every(({ name }) => subjects.has(name))
     const effect = `users${isAll ? '' : ` of ${printList([...subjects])}`} reach no healthy site`
     const caused = new Set(incidents.flatMap((incident) => strandedBy(incident, status)).map(({ subject }) => subject))
     const isCaused = caused.size === subjects.size
     return afterOutage(status, effect, describeProblem(unhealthy[0]!), isCaused)
   }
   const total = sumEndpoints(sites)
+  if (status.team !== undefined && total.total === 0) return calmHeadline(status)
   if (status.prober.targets === 0 && total.up === total.total) {
     return calm(
       'Status unknown: no health checks are configured.',
@@ -108,8 +109,9 @@ export function strandedBy(
   )
 }
 
-function calmHeadline({ sites, problems, overrides, config, now }: Summary): Headline {
+function calmHeadline({ sites, problems, overrides, config, now, team }: Summary): Headline {
   const total = sumEndpoints(sites)
+  const used = sites.filter(({ endpoints }) => team === undefined || endpoints.total > 0)
   const others = [
     ['down', total.down],
     ['flapping', total.flapping],
@@ -118,7 +120,7 @@ function calmHeadline({ sites, problems, overrides, config, now }: Summary): Hea
   const state =
     total.up === total.total
       ? (['There are no endpoints.', 'The only endpoint is up.', 'Both endpoints are up.'][total.total] ??
-        `All ${printCount(total.total, 'endpoint')} at ${printCount(sites.length, 'site')} are up.`)
+        `All ${printCount(total.total, 'endpoint')} at ${printCount(used.length, 'site')} are up.`)
       : `${printNumber(total.up)} of ${printCount(total.total, 'endpoint')} are up, ${printList(
           others.flatMap(([word, count]) => (count === 0 ? [] : `${printNumber(count)} ${word}`)),
         )}.`
@@ -130,8 +132,9 @@ function calmHeadline({ sites, problems, overrides, config, now }: Summary): Hea
   }
   const open = problems.length + (config.lastError === undefined ? 0 : 1)
   const attention = open === 0 ? '' : ` ${printCount(open, 'problem')} ${open === 1 ? 'needs' : 'need'} attention.`
+  if (team !== undefined && total.total === 0) return calm(`Team ${team} has no endpoints.`, attention.trim())
   return {
-    ...calm('All users reach a healthy site.', `${lead}${attention}`),
+    ...calm(`All users${team === undefined ? '' : ` of team ${team}`} reach a healthy site.`, `${lead}${attention}`),
     isHealthy: open === 0 && total.up === total.total,
   }
 }

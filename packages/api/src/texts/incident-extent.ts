@@ -64,7 +64,7 @@ export function stageWords(stage: Stage, incident: IncidentBody, status: SiteFac
   return isWhole ? VERBS.went.down : extentWords(stage, 'went')
 }
 
-export type SiteFacts = Pick<StatusBody, 'sites' | 'causes'>
+export type SiteFacts = Pick<StatusBody, 'sites' | 'causes' | 'team'>
 
 /** Whether a site has endpoints, and all fail now. Servers of 0.3.0 do not count `failing`. */
 export function isDown({ endpoints }: Pick<SiteBody, 'endpoints'>): boolean {
@@ -72,9 +72,11 @@ export function isDown({ endpoints }: Pick<SiteBody, 'endpoints'>): boolean {
 }
 
 /** Whether the incident is ongoing, and its site is down for all services. */
-export function isLost({ site, upAt }: IncidentBody, { sites, causes }: SiteFacts): boolean {
+export function isLost({ site, upAt }: IncidentBody, { sites, causes, team }: SiteFacts): boolean {
   if (upAt !== null) return false
-  return causes.some(({ subject }) => subject === site) || sites.some((one) => one.name === site && isDown(one))
+  if (causes.some(({ subject }) => subject === site)) return true
+  // The status of a team counts only its own endpoints.
+  return team === undefined && sites.some((one) => one.name === site && isDown(one))
 }
 
 /** Lost sites first, then those that are down for most services. Equal ones keep their order. */

@@ -13,15 +13,17 @@ const LISTED_MAX = 1000
 
 /** `windrose incident list`. */
 export async function listIncidents(input: InputOf<typeof INCIDENT_LIST>): Promise<void> {
-  const { service, since } = input
+  const { service, team, since } = input
   const from = new Date(Math.max(0, Date.now() - readDurationOption('--since', since))).toISOString()
   const body = await clientOf(input)
-    .call('GET /api/v1/incidents', { limit: LISTED_MAX, from, service })
-    .catch(explainOldServer)
+    .call('GET /api/v1/incidents', { limit: LISTED_MAX, from, service, team })
+    .catch((error: Error) => explainOldServer(error, team === undefined ? undefined : NO_TEAMS))
   const { incidents, notes = [] } = body
   if (input.json) printJson(body)
   else if (incidents.length === 0)
-    print(`no incident${service ? ` of ${service}` : ''} is recorded in the last ${since}`)
+    print(
+      `no incident${service ? ` of ${service}` : ''}${team ? ` of team ${team}` : ''} is recorded in the last ${since}`,
+    )
   else print(`${table(HEADINGS, incidents.map(incidentRow))}\n\nmore: windrose incident show ${incidents[0]!.id}`)
   for (const note of notes) printNote(`note: ${note}`)
   if (incidents.length === LISTED_MAX) {
@@ -53,10 +55,12 @@ export async function showIncident(input: InputOf<typeof INCIDENT_SHOW>): Promis
   else print(input.markdown ? reportMarkdown(report) : reportText(report))
 }
 
+const NO_REPORTS =
+  'this server runs a release without incident reports: upgrade it, name another with --api, or run "windrose history"'
+const NO_TEAMS = 'this server runs a release without teams: upgrade it, or name another with --api'
+
 /** Version 0.3.0 has neither the route of the report nor the filters of the list. */
-function explainOldServer(error: Error): never {
+function explainOldServer(error: Error, message: string = NO_REPORTS): never {
   if (!/^(?:no such path|unknown parameter)/.test(error.message)) throw error
-  throw new CommandFailure(
-    'this server runs a release without incident reports: upgrade it, name another with --api, or run "windrose history"',
-  )
+  throw new CommandFailure(message)
 }

@@ -110,8 +110,8 @@ function actionText(action: ActionBody): string {
     const { level, message } = action
     return action.action === 'ended' ? `resolved: ${message}` : paint(level === 'error' ? 'red' : 'yellow', message)
   }
-  const { server, by, revision, changes, error } = action
-  const who = by === '' ? '' : ` (${by})`
+  const { server, by, team, revision, changes, error } = action
+  const who = `${team === undefined ? '' : ` for team ${team}`}${by === '' ? '' : ` (${by})`}`
   if (error !== null) return paint('yellow', `server ${server} rejected a configuration${who}: ${error}`)
   return `server ${server} loaded configuration ${revision}${who}${changes.length === 0 ? '' : `: ${changes.join('; ')}`}`
 }

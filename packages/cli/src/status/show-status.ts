@@ -2,7 +2,7 @@ import type { StatusBody } from '@windrose/api'
 import { statusHeadline } from '@windrose/api'
 import { printFirst } from '@windrose/text'
 import { clientOf } from '../client/api-options.ts'
-import type { ControlClient } from '../client/control-client.ts'
+import { type ControlClient, NotFound } from '../client/control-client.ts'
 import { CommandFailure, ExitCode } from '../exit-code.ts'
 import { paint, print, printJson } from '../output.ts'
 import { pause } from '../surroundings.ts'
@@ -19,10 +19,11 @@ import { shortStatusText, statusText } from './status-text.ts'
 /** `windrose status`. Returns the exit code: `refused` only with `check`, if what was asked about is not healthy. */
 export async function showStatus(input: InputOf<typeof STATUS>): Promise<ExitCode> {
   const client = clientOf(input)
-  if (input.follow) await followStatus(client)
-  const { name, down = false, all = false, check = false, json = false } = input
-  const { service, site } = name === undefined ? {} : await findSubject(client, name)
+  const { name, team, down = false, all = false, check = false, json = false } = input
+  if (input.follow) await followStatus(client, team)
+  const { service, site } = name === undefined ? {} : await findSubject(client, name, team)
   const whole = await client.call('GET /api/v1/status', {
+    team,
     service,
     verdict: down ? 'down' : undefined,
     // The API has no filter for sites.
@@ -51,13 +52,16 @@ interface Subject {
 }
 
 /** A name that is both means the service, as it did before sites could be named. */
-async function findSubject(client: ControlClient, text: string): Promise<Subject> {
-  const { services, sites } = await client.call('GET /api/v1/status', { endpoints: 'off' })
+async function findSubject(client: ControlClient, text: string, team: string | undefined): Promise<Subject> {
+  const { services, sites } = await client.call('GET /api/v1/status', { team, endpoints: 'off' })
   const service = services.find(({ name }) => text === name || text === `service:${name}`)
   if (service !== undefined) return { service: service.name }
   const site = sites.find(({ name }) => text === name || text === `site:${name}`)
   if (site !== undefined) return { site: site.name }
-  throw new CommandFailure(`no service or site "${text}"; services: ${listNames(services)}; sites: ${listNames(sites)}`)
+  const owner = team === undefined ? '' : ` of team ${team}`
+  throw new CommandFailure(
+    `no service or site "${text}"; services${owner}: ${listNames(services)}; sites: ${listNames(sites)}`,
+  )
 }
 
 function listNames(named: readonly { readonly name: string }[]): string {
@@ -98,11 +102,13 @@ async function serviceTexts(client: ControlClient, service: string, down: boolea
  * `windrose status --follow`: prints a line when the heading of the dashboard changes, until it is stopped. If the server does not
  * answer, the line reports that, and the next request may go to a fallback.
  */
-async function followStatus(client: ControlClient): Promise<never> {
+async function followStatus(client: ControlClient, team: string | undefined): Promise<never> {
   for (let last = ''; ; await pause(POLL_MS)) {
     const { isHurt, heading, lead } = await client
-      .call('GET /api/v1/status', { endpoints: 'off' })
+      .call('GET /api/v1/status', { team, endpoints: 'off' })
       .then(statusHeadline, (error: Error) => {
+        // Waiting does not help against a misspelt team.
+        if (team !== undefined && error instanceof NotFound) throw error
         client.forgetServer()
         return unknown(error)
       })

@@ -28,12 +28,12 @@ export function wrongLines(status: StatusBody): readonly string[] {
  * Each cause with its consequences below it, then the other problems. Servers of release b7b9a8c8 send no causes: the default can go
  * when that release is no longer supported.
  */
-function problemLines({ causes = [], problems, incidents, sites, now }: StatusBody): readonly string[] {
+function problemLines({ causes = [], problems, incidents, sites, team, now }: StatusBody): readonly string[] {
   const line = ({ level, message, since }: Omit<StatusBody['problems'][number], 'kind' | 'subject'>): string =>
     paint(level === 'error' ? 'red' : 'yellow', `${level} for ${age(since, now)}: ${message}`)
   const linesUnder = (cause: CauseBody | undefined): readonly string[] => [
     ...problems.filter((_, i) => causes.find((one) => one.problems.includes(i)) === cause).map(line),
-    ...worstIncidentsFirst(incidents, { sites, causes })
+    ...worstIncidentsFirst(incidents, { sites, causes, team })
       .filter(({ id }) => causes.find((one) => one.incident === id) === cause)
       .map((incident) => line({ level: 'warn', since: incident.downAt, message: incidentLine(incident) })),
   ]

@@ -15,14 +15,15 @@ export function shortStatusText(status: StatusBody): string {
   const more = endpoints.length - ENDPOINTS_SHOWN
   const shown = endpointTable({ ...status, endpoints: endpoints.slice(0, ENDPOINTS_SHOWN), endpointsLeftOut: 0 })
   const rest = status.endpointsLeftOut > 0 && endpoints.length === status.endpoints.length ? 'over ' : ''
+  const command = `windrose status${status.team === undefined ? '' : ` --team ${status.team}`}`
   return [
     summaryText(status),
     ...siteTable(status.sites),
     ...loadTable(status.sites),
-    ...fleetTables(status, 'unwell'),
+    ...(status.team === undefined ? fleetTables(status, 'unwell') : []),
     ...overrideTables(status),
     ...(endpoints.length === 0 ? [] : [more > 0 ? `${shown}\nand ${rest}${more} more` : shown]),
-    `${totalsText(status)}\nmore: windrose status SITE, windrose status SERVICE, windrose status --all`,
+    `${totalsText(status)}\nmore: ${command} SITE, ${command} SERVICE, ${command} --all`,
   ].join('\n\n')
 }
 

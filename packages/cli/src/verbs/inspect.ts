@@ -18,13 +18,14 @@ export const STATUS = defineVerb({
   description: 'show problems, the health of each site, and which failures users would notice',
   arguments: { '[name]': 'show only this service or site; write site:NAME if a service has the same name' },
   options: {
+    '--team <name>': "show only this team's services, and the problems that concern them or the team",
     '--all': 'also list all servers, agents, stores and healthy endpoints',
     '--down': 'show only endpoints that are down',
     '--check': 'exit with 1 if there is a problem; with a name or --down, if a listed endpoint is not up',
     '--follow': { help: 'print a line when user impact begins or ends', conflicts: ['all', 'check'], progress: false },
     ...JSON_AND_FLEET,
   },
-  examples: ['', 'fra', 'web --down', '--check'],
+  examples: ['', 'fra', 'web --down', '--check', '--team shop'],
 }).runs(async () => (await import('../status/show-status.ts')).showStatus)
 
 export const EXPLAIN = defineVerb({
@@ -99,6 +100,7 @@ export const INCIDENT_LIST = defineVerb({
   description: 'list the outages of sites, newest first',
   options: {
     '--service <name>': 'only incidents of this service; * stands for any characters',
+    '--team <name>': "only incidents of this team's services",
     '--since <duration>': { help: 'how far to look back', default: '365d' },
     ...JSON_AND_FLEET,
   },

@@ -88,3 +88,11 @@ test.each([
     }),
   )
 })
+
+test('a receiver of a team that does not exist is a warning, because a revision may bring the team', async () => {
+  const { configuration, problems } = await readWritten('notify: [{ command: page, team: shop }]')
+  expect(configuration?.notify).toMatchObject([{ team: 'shop' }])
+  expect(problems).toContainEqual(
+    expect.objectContaining({ severity: 'warning', message: 'notify[0].team: there is no team "shop"' }),
+  )
+})

@@ -7,18 +7,19 @@ import { type Compilation, report, reportAtKey, reportError } from '../compilati
 import type { Configuration, NotifyTarget, ReceiverFile } from '../configuration.ts'
 import { readOwnFile, readSecretFile } from '../files/own-file.ts'
 import { relativeFile } from '../files/relative-file.ts'
+import { teamOfService } from '../teams/team.ts'
 import type { DocumentPath } from '../yaml/document-path.ts'
 import { sourceOf } from '../yaml/source-document.ts'
 import { type ReceiverValue, readAuthorities, readReceiverUrl, readRoutingKey } from './receiver-values.ts'
 
 type Entry = Compilation['settings']['notify'][number]
-type Known = Pick<Configuration, 'services' | 'templates'>
+type Known = Pick<Configuration, 'services' | 'templates' | 'hosts' | 'teams'>
 
 /** Where messages about incidents are sent. */
 export function compileNotify(compilation: Compilation, known: Known): readonly NotifyTarget[] {
   return compilation.settings.notify.flatMap((entry, i): NotifyTarget[] => {
     const path = ['notify', i]
-    const { url, url_file: urlFile, command, format, labels, services } = entry
+    const { url, url_file: urlFile, command, format, labels, services, team } = entry
     const addresses = [url, urlFile, command].filter((one) => one !== undefined).length
     if (addresses > 1 || (addresses === 0 && format !== 'pagerduty')) {
       reportError(compilation, path, 'expected either "url", "url_file" or "command"')
@@ -26,12 +27,12 @@ export function compileNotify(compilation: Compilation, known: Known): readonly 
     }
     if (labels !== undefined) checkLabels(compilation, [...path, 'labels'], labels, format)
     checkKeys(compilation, path, entry)
-    warnOfUnmatched(compilation, [...path, 'services'], services ?? [], known)
+    warnOfUnmatched(compilation, path, entry, known)
     const target: NotifyTarget =
       command === undefined
         ? compileUrl(compilation, path, entry)
         : { kind: 'command', command: findCommand(compilation, path, command) }
-    return [{ ...target, ...(services && { services }) }]
+    return [{ ...target, ...(services && { services }), ...(team !== undefined && { team }) }]
   })
 }
 
@@ -83,31 +84,63 @@ function checkKeys(compilation: Compilation, path: DocumentPath, entry: Entry): 
     refuse('format', 'PagerDuty needs an integration key: add "routing_key_file"')
 }
 
-/** It is only a warning, because a revision may remove a service without knowing the receivers of each machine. */
+/** It is only a warning, because a revision may remove a service or a team without knowing the receivers of each machine. */
 function warnOfUnmatched(
   compilation: Compilation,
   path: DocumentPath,
-  patterns: readonly string[],
+  { services: patterns = [], team }: Entry,
   known: Known,
 ): void {
+  if (lacksTeam(team, known)) {
+    const hint = 'name a team of "teams"'
+    report(compilation, { severity: 'warning', path: [...path, 'team'], message: `there is no team "${team}"`, hint })
+    return
+  }
   for (const [i, pattern] of patterns.entries()) {
-    if (matchesService(pattern, known)) continue
+    if (matchesService(pattern, team, known)) continue
     const hint = 'name a service of "services"; "*" stands for any characters'
-    report(compilation, { severity: 'warning', path: [...path, i], message: `"${pattern}" matches no service`, hint })
+    const message = `"${pattern}" matches no service${printOwner(team)}`
+    report(compilation, { severity: 'warning', path: [...path, 'services', i], message, hint })
   }
 }
 
-/** Why a receiver would miss pages that it is meant to get, if so: a misspelt or renamed service pages nobody. */
-export function findServicesProblem({ services = [] }: NotifyTarget, known: Known): string | undefined {
-  const unknown = services.filter((pattern) => !matchesService(pattern, known)).map((one) => `"${one}"`)
-  return unknown.length === 0 ? undefined : `no service matches ${printFirst(unknown, 3)} in "services" of the receiver`
+/** Why a receiver would miss pages that it is meant to get, if so: a misspelt or renamed service or team pages nobody. */
+export function findServicesProblem({ services = [], team }: NotifyTarget, known: Known): string | undefined {
+  if (lacksTeam(team, known)) return `there is no team "${team}": correct "team" of the receiver`
+  const unknown = services.filter((pattern) => !matchesService(pattern, team, known)).map((one) => `"${one}"`)
+  return unknown.length === 0
+    ? undefined
+    : `no service${printOwner(team)} matches ${printFirst(unknown, 3)} in "services" of the receiver`
+}
+
+function lacksTeam(team: string | undefined, { teams = [] }: Known): boolean {
+  return team !== undefined && !teams.some(({ name }) => name === team)
+}
+
+function printOwner(team: string | undefined): string {
+  return team === undefined ? '' : ` of team ${team}`
+}
+
+/** Whether a receiver gets the outages of a service. */
+export function receivesService({ services, team }: NotifyTarget, service: string, known: Known): boolean {
+  return isOfTeam(service, team, known) && (services?.some((pattern) => matchGlob(pattern, service)) ?? true)
+}
+
+/** Without a team, every service counts. */
+function isOfTeam(service: string, team: string | undefined, known: Known): boolean {
+  return team === undefined || teamOfService(known, service)?.name === team
 }
 
 /** Whether a pattern in `services` of a receiver matches a service, or may match one that a template makes later. */
-function matchesService(pattern: string, { services, templates }: Known): boolean {
+function matchesService(pattern: string, team: string | undefined, known: Known): boolean {
+  const { services, templates } = known
   const end = pattern.split('*').at(-1)!
-  const mayBeHost = templates.some(({ suffix }) => end.endsWith(suffix) || (end !== pattern && suffix.endsWith(end)))
-  return mayBeHost || services.some(({ name }) => matchGlob(pattern, name))
+  const mayBeHost = templates.some(
+    ({ suffix, service }) =>
+      (end.endsWith(suffix) || (end !== pattern && suffix.endsWith(end))) &&
+      isOfTeam(services[service]!.name, team, known),
+  )
+  return mayBeHost || services.some(({ name }) => matchGlob(pattern, name) && isOfTeam(name, team, known))
 }
 
 function checkLabels(

@@ -1,5 +1,5 @@
 import * as z from 'zod'
-import { textSchema } from './name.ts'
+import { nameSchema, textSchema } from './name.ts'
 
 export const notifySchema = z
   .array(
@@ -33,6 +33,9 @@ export const notifySchema = z
         .max(100, { error: 'expected at most 100 services\nuse patterns such as "shop-*"' })
         .optional()
         .describe('Limits the receiver to outages of these services. `*` stands for any characters.'),
+      team: nameSchema
+        .optional()
+        .describe("Limits the receiver to outages of this team's services. With `services`, a service must fit both."),
       labels: z
         .record(z.string(), textSchema)
         .optional()

@@ -51,9 +51,13 @@ export function teamOfService(
   const template = byService.has(name) ? undefined : templateOf(templates, name)
   if (template === undefined) return byService.get(name)
   // The platform may have a service that is named like a host.
-  const isConfigured = services.some((one, i) => i < services.length - hosts.length && one.name === name)
-  return isConfigured ? undefined : byService.get(services[template.service]!.name)
+  if (!CONFIGURED.has(services))
+    CONFIGURED.set(services, new Set(services.slice(0, services.length - hosts.length).map((one) => one.name)))
+  return CONFIGURED.get(services)!.has(name) ? undefined : byService.get(services[template.service]!.name)
 }
+
+/** The names of the services that are not hosts. A filter asks for the team of each of ten thousand hosts. */
+const CONFIGURED = new WeakMap<Configuration['services'], ReadonlySet<string>>()
 
 /** Whether a team's checks may connect to this address. */
 export function isInNetworks({ networks }: Pick<TeamGrant, 'networks'>, text: string): boolean {

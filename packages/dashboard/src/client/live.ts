@@ -15,21 +15,25 @@ export interface Live {
 const STALE_MS = 5000
 const LOST_MS = 10_000
 
-/** Receives the status while that is allowed, and reconnects as long as the page is open. */
-export function useLive(isAllowed: boolean, onFailure: () => void): Live {
-  const [status, setStatus] = useState<StatusBody>()
+/** Receives the status while that is allowed, and reconnects as long as the page is open. With a team, it is that team's. */
+export function useLive(isAllowed: boolean, team: string | undefined, onFailure: () => void): Live {
+  const [received, setStatus] = useState<StatusBody>()
   const [receivedAt, setReceivedAt] = useState(Date.now)
   const [now, setNow] = useState(Date.now)
   const [gaps, setGaps] = useState(0)
   useEffect(() => {
     if (!isAllowed) return setStatus(undefined)
-    return follow((next, isAfterGap) => {
-      setStatus(next)
-      setReceivedAt(Date.now())
-      setNow(Date.now())
-      if (isAfterGap) setGaps((count) => count + 1)
-    }, onFailure)
-  }, [isAllowed])
+    return follow(
+      team,
+      (next, isAfterGap) => {
+        setStatus(next)
+        setReceivedAt(Date.now())
+        setNow(Date.now())
+        if (isAfterGap) setGaps((count) => count + 1)
+      },
+      onFailure,
+    )
+  }, [isAllowed, team])
   useEffect(() => {
     const timer = setInterval(() => {
       setNow(Date.now())
@@ -38,20 +42,26 @@ export function useLive(isAllowed: boolean, onFailure: () => void): Live {
     }, 1000)
     return () => clearInterval(timer)
   }, [isAllowed])
+  // The status of the previous choice must not pass for that of the new one.
+  const status = received?.team === team ? received : undefined
   const ageMs = Math.max(0, now - receivedAt)
   const link = ageMs >= LOST_MS ? 'lost' : status === undefined ? 'loading' : ageMs >= STALE_MS ? 'stale' : 'live'
   return { status, ageMs, link, gaps }
 }
 
 /** Every event contains the whole present status. Reconnects after 1, 2, 4 ... 30 s. */
-function follow(onStatus: (status: StatusBody, isAfterGap: boolean) => void, onFailure: () => void): () => void {
+function follow(
+  team: string | undefined,
+  onStatus: (status: StatusBody, isAfterGap: boolean) => void,
+  onFailure: () => void,
+): () => void {
   let source: EventSource
   let timer: ReturnType<typeof setTimeout>
   let waitMs = 1000
   let lastAt: number
   const connect = (): void => {
     lastAt = 0
-    source = new EventSource('/api/v1/events')
+    source = new EventSource(`/api/v1/events${team === undefined ? '' : `?${new URLSearchParams({ team })}`}`)
     source.addEventListener('status', ({ data }: MessageEvent<string>) => {
       waitMs = 1000
       onStatus(JSON.parse(data) as StatusBody, Date.now() - lastAt > STALE_MS)

@@ -227,7 +227,8 @@ function RevisionList({ now }: Pick<StatusBody, 'now'>): JSX.Element | null {
               {one.id === body?.head && ', in force'}
             </span>
             <small>
-              {one.kind} <span class="mono">{one.id}</span> by {one.author || 'unknown'},{' '}
+              {one.kind} <span class="mono">{one.id}</span>
+              {one.team !== undefined && ` of team ${one.team}`} by {one.author || 'unknown'},{' '}
               {clock(one.startedAt, Date.parse(now))} UTC
             </small>
             {one.plan !== '' && (

@@ -146,7 +146,7 @@ function describeSourceChange({ at, service, site, source, message }: AuditBody[
 function describeAction(action: AuditBody['actions'][number]): Change {
   const at = Date.parse(action.at)
   if (action.kind === 'configuration') {
-    const { reason, server, by, changes, error } = action
+    const { reason, team, server, by, changes, error } = action
     const text =
       error === null
         ? `loaded by ${server}${by === 'start' ? ' at startup' : by === '' ? '' : ` (${by})`}`
@@ -156,7 +156,7 @@ function describeAction(action: AuditBody['actions'][number]): Change {
       at,
       kind: 'configuration',
       isHarm: false,
-      subject: reason === undefined ? 'Configuration' : `Configuration "${reason}"`,
+      subject: `Configuration${team === undefined ? '' : ` of team ${team}`}${reason === undefined ? '' : ` "${reason}"`}`,
       text,
       ...detail,
     }

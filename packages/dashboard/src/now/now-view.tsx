@@ -15,6 +15,7 @@ import { linkTo } from '../route.ts'
 import { ChangeList } from './change-list.tsx'
 import { listChanges } from './changes.ts'
 import { foldChanges } from './fold-changes.ts'
+import { limitEvents } from './limit-events.ts'
 import { Outage } from './outage.tsx'
 import { NextLoss, ProblemList } from './problem-list.tsx'
 import { ServiceTable } from './service-table.tsx'
@@ -22,7 +23,14 @@ import { SiteTable } from './site-table.tsx'
 
 /** Shows whether users are affected, how DNS reacted, and where clients go. */
 export function NowView({ status }: { readonly status: StatusBody }): JSX.Element {
-  return status.sites.length === 0 ? <Answer {...statusHeadline(status)} /> : <Sites status={status} />
+  if (status.sites.length === 0) return <Answer {...statusHeadline(status)} />
+  if (status.team === undefined || status.services.length > 0) return <Sites status={status} />
+  // A team that has only records has no map and no sites, but it may have problems.
+  return (
+    <Answer {...statusHeadline(status)}>
+      <ProblemList status={status} />
+    </Answer>
+  )
 }
 
 function Sites({ status }: { readonly status: StatusBody }): JSX.Element {
@@ -32,24 +40,27 @@ function Sites({ status }: { readonly status: StatusBody }): JSX.Element {
   const [type, setType] = useState<ShownFamily>('A')
   const [only, setOnly] = useState<string>()
   const mark = markOf(status)
+  // Without a choice, the server takes the service with most endpoints, of any team.
+  const [largest] = [...services].sort((a, b) => b.endpoints.total - a.endpoints.total)
+  const service = chosen ?? largest?.name
   // The first request must equal the one that index.html preloads.
-  const query = { service: chosen || undefined, type: type === 'A' ? undefined : type }
+  const query = {
+    service: (status.team === undefined ? chosen : service) || undefined,
+    type: type === 'A' ? undefined : type,
+  }
   // Recent queries change without an event, so the map is requested every ten seconds.
   const {
     body: clients,
     error,
     isOld,
   } = useResponse('GET /api/v1/clients', query, `${mark} ${status.now.slice(0, 18)}`)
-  // Without a choice, the server takes the service with most endpoints.
-  const [largest] = [...services].sort((a, b) => b.endpoints.total - a.endpoints.total)
-  const service = chosen ?? largest?.name
   const downSince = new Map(incidents.map((one) => [one.site, Date.parse(stagesOf(one).at(-1)!.at)]))
   const colours = colourSites(sites)
   const fleet = fleetHeadline(status)
   const hasMoved = movedCountries(clients).length > 0
   const forced = [...overrides, ...status.planned]
   const hasProblems = problems.length > 0 || status.config.lastError !== undefined
-  const events = <RecentEvents incidents={incidents} mark={mark} />
+  const events = <RecentEvents status={status} mark={mark} />
   return (
     <>
       <Answer {...statusHeadline(status)}>{incidents.length > 0 && <Outage status={status} />}</Answer>
@@ -119,17 +130,20 @@ function describeMap(clients: ClientsBody | undefined, hasMoved: boolean): strin
     : 'Each country or region has the colour of the site that serves it.'
 }
 
-function RecentEvents({ incidents, mark }: Pick<StatusBody, 'incidents'> & { readonly mark: string }): JSX.Element {
+function RecentEvents({ status, mark }: { readonly status: StatusBody; readonly mark: string }): JSX.Element {
+  const { incidents, team } = status
   const health = useResponse('GET /api/v1/transitions', { limit: 200 }, mark)
   const audit = useResponse('GET /api/v1/audit', { limit: 20 }, mark)
-  const past = useResponse('GET /api/v1/incidents', { limit: 20 }, mark)
+  const past = useResponse('GET /api/v1/incidents', { limit: 20, team }, mark)
   const { missing, isOld } = progressOf(health, audit, past)
-  const changes = listChanges({
-    transitions: health.body?.transitions ?? [],
-    actions: audit.body?.actions ?? [],
-    // Ongoing incidents come with the status, which is updated more often.
-    incidents: [...incidents, ...(past.body?.incidents ?? []).filter(({ upAt }) => upAt !== null)],
-  })
+  const changes = listChanges(
+    limitEvents(status, {
+      transitions: health.body?.transitions ?? [],
+      actions: audit.body?.actions ?? [],
+      // Ongoing incidents come with the status, which is updated more often.
+      incidents: [...incidents, ...(past.body?.incidents ?? []).filter(({ upAt }) => upAt !== null)],
+    }),
+  )
   return (
     <section class="last" aria-busy={isOld}>
       <div class="head">

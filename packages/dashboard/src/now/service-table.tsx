@@ -20,7 +20,11 @@ const SHOWN = 15
 
 /** Services without a healthy endpoint come first and are never hidden; then come those with something down. */
 export function ServiceTable({ status, mark, colours }: ServiceTableProps): JSX.Element {
-  const { body, error, isOld } = useResponse('GET /api/v1/services', {}, `${mark} ${status.now.slice(0, 16)}`)
+  const { body, error, isOld } = useResponse(
+    'GET /api/v1/services',
+    { team: status.team },
+    `${mark} ${status.now.slice(0, 16)}`,
+  )
   const listed = new Set(body?.services.map(({ service }) => service))
   const ill = status.services.filter(({ name, endpoints }) => endpoints.up < endpoints.total && !listed.has(name))
   const groups = groupServices(body?.services ?? [], status)

@@ -25,7 +25,9 @@ export function SiteTable({ status, colours, downSince, onPoint }: SiteTableProp
   )
   const failedAt = Math.min(...status.incidents.map(({ firstFailureAt }) => Date.parse(firstFailureAt)))
   const shares = body && { now: siteShares(body.series), before: siteShares(body.series, failedAt) }
-  const sites = orderSites(status.sites, shares?.now)
+  const sites = orderSites(status.sites, shares?.now).filter(
+    ({ endpoints }) => status.team === undefined || endpoints.total > 0,
+  )
   const isDense = sites.length > MANY_SITES
   const hasLoad = sites.some(({ load }) => load !== null)
   const troubled = sites.filter(({ endpoints }) => endpoints.down + endpoints.drained > 0).length

@@ -40,7 +40,8 @@ export function timelineHeadline(
         : `The last change was ${describeAction(change)}, at ${clock(change.at, now)}.`
     const when =
       startedAt === undefined ? `in the last ${span}` : `since this server started at ${clock(startedAt, now)}`
-    return { heading: `No site went down ${when}.`, lead }
+    const whom = status.team === undefined ? '' : ` for team ${status.team}`
+    return { heading: `No site went down${whom} ${when}.`, lead }
   }
   const describe = (incident: IncidentBody): string => {
     const stage = worstStage(incident)

@@ -13,6 +13,7 @@ import { colourSites } from '../map/site-colours.ts'
 import { ChangeList } from '../now/change-list.tsx'
 import { type Change, listChanges } from '../now/changes.ts'
 import { foldChanges } from '../now/fold-changes.ts'
+import { limitEvents } from '../now/limit-events.ts'
 import { Chip } from '../now/site-table.tsx'
 import { linkTo } from '../route.ts'
 import { beforeOutages, timelineHeadline } from './headline.ts'
@@ -44,19 +45,21 @@ export function TimelineView({ status, asked }: TimelineViewProps): JSX.Element 
   // A new request would empty the page, so its start stays while the span does.
   const askedFrom = useMemo(() => from, [span])
   const mark = markOf(status)
+  const { team } = status
   const health = useResponse('GET /api/v1/transitions', { limit: 1000, from: askedFrom }, mark)
-  const past = useResponse('GET /api/v1/incidents', { limit: 100 }, mark)
+  const past = useResponse('GET /api/v1/incidents', { limit: 100, team }, mark)
   const incidents = (past.body?.incidents ?? []).filter(({ upAt }) => upAt === null || upAt > from)
   const auditFrom = beforeOutages(incidents, askedFrom, SPANS[span])
   const audit = useResponse('GET /api/v1/audit', { limit: 1000, from: auditFrom }, mark)
-  const failing = useResponse('GET /api/v1/status', { verdict: 'down' }, mark)
+  const failing = useResponse('GET /api/v1/status', { verdict: 'down', team }, mark)
   const { missing, isOld } = progressOf(health, past, audit, failing)
   // Empty lanes would say that nothing has happened.
   if (missing !== undefined) return <Answer isHurt={false} heading="Timeline" lead={missing} />
+  const all = limitEvents(status, { ...health.body!, ...audit.body!, incidents })
   const happened = {
-    transitions: health.body!.transitions.filter(({ at }) => at >= from),
-    actions: audit.body!.actions.filter(({ at }) => at >= from),
-    sources: (audit.body!.sources ?? []).filter(({ at }) => at >= from),
+    transitions: all.transitions.filter(({ at }) => at >= from),
+    actions: all.actions.filter(({ at }) => at >= from),
+    sources: (all.sources ?? []).filter(({ at }) => at >= from),
     incidents,
     problems: status.problems,
     isDown: downIn(failing.body!),
@@ -67,13 +70,7 @@ export function TimelineView({ status, asked }: TimelineViewProps): JSX.Element 
   )
   const scale = scaleTime(Date.parse(from), now)
   const isYoung = status.startedAt > from
-  const heading = timelineHeadline(
-    { incidents, ...audit.body! },
-    span,
-    now,
-    status,
-    isYoung ? status.startedAt : undefined,
-  )
+  const heading = timelineHeadline(all, span, now, status, isYoung ? status.startedAt : undefined)
   return (
     <>
       <Answer isHurt={false} isOld={isOld} {...heading} />

@@ -41,7 +41,12 @@ interface SiteGaps {
 
 /** Finds what the present fleet can lose, in a few sentences for each site. */
 export function predictLosses(fleet: Fleet, predictor: LossPredictor, self: Standing): readonly SiteLoss[] {
-  return findGaps(fleet, predictor, self).map(({ site, missing, doubts }) => {
+  return describeLosses(findGaps(fleet, predictor, self))
+}
+
+/** Puts the gaps of each site into a few sentences. */
+export function describeLosses(gaps: readonly SiteGaps[]): readonly SiteLoss[] {
+  return gaps.map(({ site, missing, doubts }) => {
     if (missing.length === 0) return { site, missing: [], ...(doubts[0] && { unknown: printGap(doubts[0]) }) }
     const ofEndpoints = doubts.filter(({ cause }) => cause !== 'cut_off' && cause !== 'unplaced_server')
     return { site, missing: [...missing, ...ofEndpoints.slice(0, 1)].map(printGap) }

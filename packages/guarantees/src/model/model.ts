@@ -212,7 +212,7 @@ export const MODEL: readonly Row[] = [
       '': 'control notify log log.level geo.networks.comment',
       'sites.*': 'title',
       control: 'listen cert_file key_file metrics url tokens readers proxy proxy.addresses proxy.header proxy.role',
-      notify: 'url url_file ca_file routing_key_file services command format labels',
+      notify: 'url url_file ca_file routing_key_file services team command format labels',
       server: 'query_log query_log.file query_log.one_in check_delegation check_ds',
     },
     state: { override: 'id drill alerts reason author createdAt' },

@@ -32,6 +32,16 @@ export function countEndpoints(
   return COUNTS[by].of(configuration, [cells], () => countCells(configuration, cells, by))
 }
 
+/** Counts some of the endpoints by site. */
+export function countEndpointsBySite(
+  configuration: Configuration,
+  cells: Uint32Array,
+  endpoints: Configuration['endpoints'],
+): readonly EndpointCounts[] {
+  const own = Uint32Array.from(endpoints, ({ endpoint }) => cells[endpoint.index]!)
+  return countCells({ ...configuration, endpoints }, own, 'site')
+}
+
 const COUNTS = {
   service: new LastResult<readonly EndpointCounts[]>(),
   site: new LastResult<readonly EndpointCounts[]>(),

@@ -22,6 +22,7 @@ export class World {
   aheadMs = 0
   target = HOOK
   otherTargets: readonly NotifyTarget[] = []
+  teams: readonly { name: string; services: readonly string[] }[] | undefined
   hasOldServer = false
   failure = new Error('no route')
   incidents: readonly Incident[] = []
@@ -46,6 +47,8 @@ export class World {
       health: { namespace: 'prod' },
       control,
       sites: [],
+      templates: [],
+      teams: this.teams,
     })
     const served = {
       get current() {

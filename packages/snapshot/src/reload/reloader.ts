@@ -21,13 +21,15 @@ export interface FinishedReload {
   readonly by: string
   /** Why a revision was applied. */
   readonly reason?: string | undefined
+  /** The team whose rollout was applied or undone. */
+  readonly ofTeam?: string | undefined
   readonly trigger: ReloadTrigger
   readonly outcome: ReloadOutcome
   readonly before: Compiled
   readonly after: Compiled
 }
 
-interface ApplyOptions extends Pick<Inputs, 'isSent' | 'team' | 'signal'>, Pick<FinishedReload, 'reason'> {
+interface ApplyOptions extends Pick<Inputs, 'isSent' | 'team' | 'signal'>, Pick<FinishedReload, 'reason' | 'ofTeam'> {
   /** The revision was in force before, or is on other servers: neither a guarantee nor an edit of the own file refuses it. */
   readonly isWayBack?: boolean
 }
@@ -113,7 +115,7 @@ export class Reloader {
   apply(
     revision: RevisionFiles | undefined,
     by: string,
-    { reason, ...options }: ApplyOptions = {},
+    { reason, ofTeam, ...options }: ApplyOptions = {},
   ): Promise<ReloadOutcome> {
     const { files, queue } = this.#context
     return queue.alone(async () => {
@@ -123,7 +125,7 @@ export class Reloader {
       const prepared = tried?.on === before ? tried.prepared : await this.#prepare(revision, options)
       const outcome = 'refusal' in prepared ? this.#refuse(prepared, 'apply') : this.#serve(prepared, 'apply')
       for (const onReload of this.#followers)
-        onReload({ by, reason, trigger: 'apply', outcome, before, after: files.current })
+        onReload({ by, reason, ofTeam, trigger: 'apply', outcome, before, after: files.current })
       if (!outcome.reloaded) return outcome
       this.#earlier = before.contents
       // People name a new key in the own file, and apply a revision that uses it.

@@ -23,6 +23,8 @@ export interface ConfigurationLine extends HistoryLine {
   readonly revision: string
   /** Why it was applied or rolled back. */
   readonly reason?: string
+  /** The team whose rollout it was. */
+  readonly team?: string
   readonly changes: readonly string[]
   readonly error: string | null
 }
@@ -118,11 +120,19 @@ export class History {
   }
 
   /** Records who reloaded the configuration, and what changed or why it was refused. */
-  addReload({ by, reason, outcome, before, after }: FinishedReload): void {
+  addReload({ by, reason, ofTeam: team, outcome, before, after }: FinishedReload): void {
     const { revision } = after.configuration
     const error = outcome.reloaded ? null : outcome.failure.message
     const changes = outcome.reloaded ? describeChanges(before, after) : []
-    this.#addConfiguration({ server: this.#server.id, by, revision, ...(reason && { reason }), changes, error })
+    this.#addConfiguration({
+      server: this.#server.id,
+      by,
+      revision,
+      ...(reason && { reason }),
+      ...(team && { team }),
+      changes,
+      error,
+    })
     if (outcome.reloaded) this.#addServed(revision, after.contents)
   }
 

@@ -8,7 +8,8 @@ import type { Page } from '../incidents/records/record.ts'
 import { dashboardUrl } from '../status/dashboard-url.ts'
 import { type Alert, type AlertWatch, topicOf } from './alert-watch.ts'
 import { composeNotice, type NoticeContext } from './compose-notice.ts'
-import { harmsOf, limitTo } from './harms.ts'
+import { harmsOf } from './harms.ts'
+import { viewOf } from './receiver-view.ts'
 import {
   isAlertmanager,
   NAME_LENGTH,
@@ -94,7 +95,8 @@ export class Notifier {
   /** Call it at every beat. The newest incident of each site must come first. */
   poll(incidents: readonly Incident[]): void {
     const clock = this.#clock
-    const { notify: targets } = this.#server.served.current.compiled.configuration
+    const { configuration } = this.#server.served.current.compiled
+    const { notify: targets } = configuration
     if (targets.length === 0 || this.#isRecalling) return
     const open = Object.entries(this.sent.current).filter(([, { status }]) => status === 'down')
     const openTopics = [...new Set(open.map(([key]) => key.slice(NAME_LENGTH + 1)))]
@@ -108,9 +110,9 @@ export class Notifier {
         const topic = this.#topics.get(key) ?? new Topic()
         this.#topics.set(key, topic)
         if (topic.isSending) continue
-        const seen = viewOf(target, byTopic.get(name), targets)
-        const upAt = seen?.incident.upAt
         const sent = this.sent.current[key]
+        const seen = viewOf(target, byTopic.get(name), configuration, { followed: topic.alert?.incident, sent })
+        const upAt = seen?.incident.upAt
         topic.see(seen, sent, { now, isSettled, isOld: upAt !== undefined && clock.timeMs() - upAt > RECENT_MS })
         if (topic.alert === undefined || now < topic.nextAt) continue
         const alert = topic.isHeldOpen
@@ -220,21 +222,6 @@ export class Notifier {
       topic.isSending = false
     }
   }
-}
-
-/** A problem has no services. It goes to the receivers that are not limited, or to all if there is none. */
-function viewOf({ services }: NotifyTarget, alert: Alert | undefined, all: readonly NotifyTarget[]): Alert | undefined {
-  if (alert === undefined || services === undefined) return alert
-  if (alert.kind !== 'site_down') return all.every((one) => one.services !== undefined) ? alert : undefined
-  const incident = limitTo(services, alert.incident)
-  // Its end needs no evidence, although the incident of the site goes on.
-  return (
-    incident && {
-      ...alert,
-      incident,
-      canConfirm: (news) => alert.canConfirm(incident.upAt === undefined ? news : undefined),
-    }
-  )
 }
 
 /** Each server waits for those that rank before it. */

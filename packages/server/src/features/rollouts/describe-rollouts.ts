@@ -107,6 +107,7 @@ export function findLost(ledger: RolloutLedger): readonly FoundProblem[] {
     return {
       level: 'error',
       subject: id,
+      ...(team !== undefined && { team }),
       message: `${what}, and is not in force: ${why}; ${rollout.aborted ? 'apply it again' : remedy}`,
     }
   })

@@ -145,6 +145,7 @@ export class RevisionFollower {
         isWayBack,
         team: rollout?.team,
         reason,
+        ofTeam: (undone && isWayBack ? undone : rollout)?.team,
       })
       if (!outcome.reloaded) return outcome
       this.#switchedTo = rollout?.id

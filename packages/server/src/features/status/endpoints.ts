@@ -6,10 +6,12 @@ import { printTime } from '../../control/print-values.ts'
 import { countEndpoints } from '../../core/fleet-summary.ts'
 import type { Server } from '../../core/server.ts'
 import { VERDICT_WORDS, type VerdictWord } from '../../core/transition-log.ts'
+import type { ServiceChoice } from '../incidents/limit-incident.ts'
 
 /** Selects the endpoints of a status; by default all. */
 export interface EndpointChoice {
   readonly service?: string | undefined
+  readonly isChosen?: ServiceChoice
   readonly verdict?: VerdictWord | undefined
   /** If there are more, endpoints that are not up come first. */
   readonly limit?: number
@@ -20,12 +22,13 @@ export interface EndpointChoice {
 /** The present state of the selected endpoints. Each one is computed only when it is read. */
 export function listEndpoints(
   { fleet, served }: Pick<Server, 'fleet' | 'served'>,
-  { service, verdict, limit = Number.POSITIVE_INFINITY, wanted: id }: EndpointChoice,
+  { service, isChosen, verdict, limit = Number.POSITIVE_INFINITY, wanted: id }: EndpointChoice,
 ): { readonly listed: Iterable<EndpointBody>; readonly leftOut: number } {
   const { configuration } = served.current.compiled
   const { endpoints, table } = fleet.endpointIndex
   const { cells } = table.health
-  const serviceIndex = configuration.services.findIndex(({ name }) => name === service)
+  const isListed = configuration.services.map(({ name }) => name === (service ?? name) && (isChosen?.(name) ?? true))
+  const isAll = !isListed.includes(false)
   const wanted = verdict === undefined ? -1 : VERDICT_WORDS.indexOf(verdict)
   const up: number[] = []
   const others: number[] = []
@@ -34,7 +37,7 @@ export function listEndpoints(
   for (let index = 0; index < endpoints.length; index++) {
     const present = cellVerdict(cells[index]!)
     if (wanted >= 0 && present !== wanted) continue
-    if (service !== undefined && configuration.endpoints[index]!.service !== serviceIndex) continue
+    if (!isAll && !isListed[configuration.endpoints[index]!.service]) continue
     matching++
     const same = present === Verdict.up && endpoints[index]!.id !== id ? up : others
     if (same.length < limit) same.push(index)

@@ -3,6 +3,7 @@ import type { FastifyRequest } from 'fastify'
 import type { Call } from '../../core/routes.ts'
 import type { Server } from '../../core/server.ts'
 import type { IncidentTracker } from '../incidents/incident-tracker.ts'
+import { requireTeam } from '../teams/team-changes.ts'
 import { printControl, type Summary } from './summary.ts'
 
 /**
@@ -12,37 +13,51 @@ import { printControl, type Summary } from './summary.ts'
 export function addEventsRoute(
   server: Server,
   incidents: IncidentTracker,
-  summary: (control: string) => Summary,
+  summary: (control: string, team?: string) => Summary,
 ): void {
   const { clock } = server.host
-  // All clients get the same text.
-  let last = { mark: '', at: Number.NEGATIVE_INFINITY, transitions: 0, text: Buffer.alloc(0) }
+  // All clients that ask for the same team, or for none, get the same text.
+  let last = { mark: '', at: Number.NEGATIVE_INFINITY, transitions: 0, texts: new Map<string | undefined, Buffer>() }
   let restsUntil = Number.NEGATIVE_INFINITY
 
-  server.routes.add('GET /api/v1/events', async (_, call) => {
+  server.routes.add('GET /api/v1/events', async ({ team }, call) => {
+    if (team !== undefined) requireTeam(server.served.current.compiled.configuration, team)
     // Without this header, nginx would buffer several kilobytes of events.
     call.reply.type('text/event-stream').header('x-accel-buffering', 'no')
-    return Readable.from(follow(call))
+    return Readable.from(follow(call, team))
   })
 
-  function renew(control: string): void {
+  function renew(): void {
     const [mark, at] = [markOf(server, incidents), clock.monotonicMs()]
     restsUntil = Math.max(restsUntil, at + REST_MS)
     if (mark === last.mark && at - last.at < BEAT_MS) return
     const transitions = server.transitions.count
     restsUntil = at + Math.min(BEAT_MS, REST_MS + (transitions - last.transitions) * REST_PER_TRANSITION_MS)
-    const data = JSON.stringify({ ...summary(control), endpoints: [] })
-    last = { mark, at, transitions, text: Buffer.from(`event: status\ndata: ${data}\n\n`) }
+    last = { mark, at, transitions, texts: new Map() }
   }
 
-  async function* follow({ request, signal }: Call): AsyncGenerator<Buffer> {
+  function textFor(control: string, team: string | undefined): Buffer {
+    if (!last.texts.has(team)) {
+      const data = JSON.stringify({ ...summary(control, team), endpoints: [] })
+      last.texts.set(team, Buffer.from(`event: status\ndata: ${data}\n\n`))
+    }
+    return last.texts.get(team)!
+  }
+
+  /** The platform may remove a team while its page is open. */
+  function exists(team: string | undefined): boolean {
+    const { teams = [] } = server.served.current.compiled.configuration
+    return team === undefined || teams.some(({ name }) => name === team)
+  }
+
+  async function* follow({ request, signal }: Call, team: string | undefined): AsyncGenerator<Buffer> {
     const control = printControl(request.socket)
     let sent: typeof last | undefined
     const end = clock.monotonicMs() + STREAM_MS
-    while (clock.monotonicMs() < end && !signal.aborted && isAllowed(request)) {
+    while (clock.monotonicMs() < end && !signal.aborted && isAllowed(request) && exists(team)) {
       // A new client begins with the present state, even during a rest.
-      if (sent === undefined || clock.monotonicMs() >= restsUntil) renew(control)
-      if (last !== sent) yield last.text
+      if (sent === undefined || clock.monotonicMs() >= restsUntil) renew()
+      if (last !== sent) yield textFor(control, team)
       sent = last
       await clock.sleep(POLL_MS)
     }

@@ -1,5 +1,12 @@
 import type { KnownAgentBody, KnownServerBody, StatusBody } from '@windrose/api'
-import { inputsOfLosses, type Peer, predictLosses, predictLossOfStores, stateBeforeLoss } from '@windrose/fleet'
+import {
+  findGaps,
+  inputsOfLosses,
+  type Peer,
+  predictLosses,
+  predictLossOfStores,
+  stateBeforeLoss,
+} from '@windrose/fleet'
 import { LossPredictor } from '@windrose/guarantees'
 import { isUpState, TargetState } from '@windrose/health'
 import { LastResult } from '@windrose/system'
@@ -13,8 +20,13 @@ export function lossBodies(server: Server): StatusBody['losses'] {
   return predictOnce(server, LOSSES, (predictor) => listLosses(server, predictor))
 }
 
+/** Why users would notice the loss of each site, with the names of all services. */
+export function listGaps(server: Server): ReturnType<typeof findGaps> {
+  return predictOnce(server, GAPS, (predictor) => findGaps(server.fleet, predictor, server.self))
+}
+
 /** Gives the last result of a prediction of losses, until the state that it was made from changes. */
-export function predictOnce<Result>(
+function predictOnce<Result>(
   { fleet, served }: Server,
   last: LastResult<Result>,
   predict: (predictor: LossPredictor) => Result,
@@ -25,6 +37,7 @@ export function predictOnce<Result>(
   return last.of(fleet.endpointIndex, inputs, () => predict(new LossPredictor(configuration, state)))
 }
 
+const GAPS = new LastResult<ReturnType<typeof findGaps>>()
 const LOSSES = new LastResult<StatusBody['losses']>()
 
 function listLosses({ fleet, self, stores }: Server, predictor: LossPredictor): StatusBody['losses'] {

@@ -9,6 +9,7 @@ import { ApiError } from '../../core/api-error.ts'
 import { countedLoad } from '../../core/query-rates.ts'
 import type { Server } from '../../core/server.ts'
 import { VERDICT_WORDS } from '../../core/transition-log.ts'
+import { chooseServices } from '../teams/choose-services.ts'
 import { ANSWER_RATES_MS, AnswerRates } from './answer-rates.ts'
 import { BEAT_LOG_MS, BeatLog } from './beat-log.ts'
 import { listEndpoints } from './endpoints.ts'
@@ -22,7 +23,7 @@ export function addServiceRoutes(server: Server): void {
   const answerRates = new AnswerRates(clock.monotonicMs())
   clock.every(ANSWER_RATES_MS, () => answerRates.take(countedLoad(answering), clock.monotonicMs()))
 
-  routes.add('GET /api/v1/services', async () => listServices(server, answerRates))
+  routes.add('GET /api/v1/services', async ({ team }) => listServices(server, answerRates, team))
   routes.add('GET /api/v1/services/{service}', async (asked) => describeService(server, beatLog, answerRates, asked))
   routes.add('GET /api/v1/find', async ({ text }, { signal }) => find(server, text.toLowerCase(), signal))
 }
@@ -32,12 +33,15 @@ const NAMES_SHOWN = 20
 const ENDPOINTS_SHOWN = 100
 
 /** Lists all services in a single pass over names and endpoints, because there may be many. */
-function listServices(server: Server, answerRates: AnswerRates): ServicesBody {
+function listServices(server: Server, answerRates: AnswerRates, team: string | undefined): ServicesBody {
   const { configuration } = server.served.current.compiled
+  const isChosen = chooseServices(configuration, team)
   const names = namesOf(server)
   const sites = sitesByService(server)
   const lost = sites.map(severity)
-  const order = configuration.services.map(({ index }) => index).sort((a, b) => lost[b]! - lost[a]! || a - b)
+  const order = configuration.services
+    .flatMap(({ name, index }) => (isChosen(name) ? index : []))
+    .sort((a, b) => lost[b]! - lost[a]! || a - b)
   return {
     services: order.slice(0, SERVICES_SHOWN).map((index) => ({
       service: configuration.services[index]!.name,

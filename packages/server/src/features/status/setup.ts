@@ -1,13 +1,12 @@
 import { X509Certificate } from 'node:crypto'
 import type { SetupBody } from '@windrose/api'
-import { type Configuration, findServicesProblem } from '@windrose/config'
-import { findGaps } from '@windrose/fleet'
+import { type Configuration, findServicesProblem, receivesService, teamOfService } from '@windrose/config'
 import { leavesOf, matchGlob } from '@windrose/health'
-import { type Disk, LastResult, loadText, maxOf, minOf } from '@windrose/system'
+import { type Disk, loadText, maxOf, minOf } from '@windrose/system'
 import { printTime } from '../../control/print-values.ts'
 import type { Server } from '../../core/server.ts'
 import { type Dashboards, dnsAddresses } from './dashboard-url.ts'
-import { predictOnce } from './fleet.ts'
+import { listGaps } from './fleet.ts'
 
 /** What `windrose check --production` needs beyond the status. It reads files, which the status is asked too often for. */
 export function addSetupRoute(server: Server, dashboards: Dashboards): void {
@@ -50,11 +49,17 @@ async function setupBody({ served, tokens, host }: Server, isOwnFileValid: boole
   }
 }
 
-function listUnnotified({ notify, services, templates }: Configuration): readonly string[] {
-  const patterns = notify.flatMap((target) => target.services ?? '*')
-  const isCovered = (name: string): boolean => patterns.some((pattern) => matchGlob(pattern, name))
+function listUnnotified(configuration: Configuration): readonly string[] {
+  const { notify, services, templates } = configuration
+  const isCovered = (name: string): boolean => notify.some((target) => receivesService(target, name, configuration))
   // The service of a template fails under the names of its hosts.
-  const copied = templates.filter(({ suffix }) => isCovered(`*${suffix}`)).map(({ service }) => service)
+  const coversHosts = ({ suffix, service }: Configuration['templates'][number]): boolean =>
+    notify.some(
+      ({ services: patterns = ['*'], team }) =>
+        patterns.some((pattern) => matchGlob(pattern, `*${suffix}`)) &&
+        (team === undefined || teamOfService(configuration, services[service]!.name)?.name === team),
+    )
+  const copied = templates.filter(coversHosts).map(({ service }) => service)
   // `web/fra` is a pool of `web` that another service uses.
   return services
     .filter(({ name, index }) => !name.includes('/') && !isCovered(name) && !copied.includes(index))
@@ -63,19 +68,14 @@ function listUnnotified({ notify, services, templates }: Configuration): readonl
 
 /** Unlike the status, it has an entry for each service, so that accepting one hides no other. */
 function listSiteLosses(server: Server): NonNullable<SetupBody['siteLosses']> {
-  return predictOnce(server, GAPS, (predictor) => findGaps(server.fleet, predictor, server.self)).flatMap(
-    ({ site, missing, doubts }) =>
-      [...missing, ...doubts].flatMap((gap) => {
-        const { cause, text, names } = gap
-        const parts = names?.map((name) => ({ cause: `${cause}:${name}`, text: `${text} ${name}` })) ?? [
-          { cause, text },
-        ]
-        return parts.map((part) => ({ of: site, ...part, isCertain: missing.includes(gap) }))
-      }),
+  return listGaps(server).flatMap(({ site, missing, doubts }) =>
+    [...missing, ...doubts].flatMap((gap) => {
+      const { cause, text, names } = gap
+      const parts = names?.map((name) => ({ cause: `${cause}:${name}`, text: `${text} ${name}` })) ?? [{ cause, text }]
+      return parts.map((part) => ({ of: site, ...part, isCertain: missing.includes(gap) }))
+    }),
   )
 }
-
-const GAPS = new LastResult<ReturnType<typeof findGaps>>()
 
 function listNameServers(server: Server, dashboards: Dashboards): NonNullable<SetupBody['nameServers']> {
   const others = server.fleet.peers.filter(({ kind, isAlive }) => kind === 'server' && isAlive)

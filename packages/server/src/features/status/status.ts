@@ -4,6 +4,7 @@ import { TimeSlice } from '@windrose/system'
 import { ApiError } from '../../core/api-error.ts'
 import type { Server } from '../../core/server.ts'
 import type { IncidentTracker } from '../incidents/incident-tracker.ts'
+import { chooseServices } from '../teams/choose-services.ts'
 import { shareDashboardUrl } from './dashboard-url.ts'
 import { type EndpointChoice, listEndpoints } from './endpoints.ts'
 import { addEventsRoute } from './events-route.ts'
@@ -11,6 +12,7 @@ import { MovedClients } from './moved-clients.ts'
 import { addServiceRoutes } from './service-routes.ts'
 import { addSetupRoute } from './setup.ts'
 import { buildSummary, printControl, type Summary } from './summary.ts'
+import { limitToTeam } from './team-status.ts'
 
 export interface Status {
   /** `control` is the address that a request came to. */
@@ -24,22 +26,27 @@ export interface Status {
 export function startStatus(server: Server, incidents: IncidentTracker): Status {
   const { routes, served } = server
   const dashboards = shareDashboardUrl(server)
-  const summary = (control: string): Summary => buildSummary(server, incidents.open, dashboards, control)
+  const summary = (control: string, team?: string): Summary => {
+    const whole = buildSummary(server, incidents.open, dashboards, control)
+    return team === undefined ? whole : limitToTeam(server, whole, incidents.open, team)
+  }
   const movedClients = new MovedClients(server.host.clock)
   addServiceRoutes(server)
   addSetupRoute(server, dashboards)
   addEventsRoute(server, incidents, summary)
 
-  routes.add('GET /api/v1/status', async ({ endpoints, service, verdict }, { request, reply }) => {
-    const views = await movedClients.list(server.fleet.endpointIndex)
-    const { services } = served.current.compiled.configuration
-    if (service !== undefined && !services.some(({ name }) => name === service)) {
-      throw new ApiError(404, `no service "${service.slice(0, 100)}"`)
+  routes.add('GET /api/v1/status', async ({ endpoints, service, verdict, team }, { request, reply }) => {
+    const all = await movedClients.list(server.fleet.endpointIndex)
+    const { configuration } = served.current.compiled
+    const isChosen = chooseServices(configuration, team)
+    if (service !== undefined && !(isChosen(service) && configuration.services.some(({ name }) => name === service))) {
+      throw new ApiError(404, `${team === undefined ? '' : `team ${team} has `}no service "${service.slice(0, 100)}"`)
     }
+    const views = all && { ...all, moved: all.moved.filter((one) => isChosen(one.service)) }
     reply.type('application/json; charset=utf-8')
     const control = printControl(request.socket)
-    const head = (): Summary => ({ ...summary(control), views })
-    return Readable.from(streamStatus(server, head, { service, verdict, limit: LIMITS[endpoints] }))
+    const head = (): Summary => ({ ...summary(control, team), views })
+    return Readable.from(streamStatus(server, head, { service, isChosen, verdict, limit: LIMITS[endpoints] }))
   })
   return { summary }
 }

@@ -45,6 +45,7 @@ export function buildSummary(
   return {
     ready: readiness.ready,
     waitingFor: readiness.waitingFor(),
+    ...(configuration.teams?.[0] && { teams: configuration.teams.map(({ name }) => name) }),
     causes: findCauses({ ...facts, problems }),
     problems: problems.map(({ notVoting: _, ...problem }) => problem),
     ...facts,

@@ -6,6 +6,7 @@ import { printTime } from '../../../control/print-values.ts'
 import { ApiError } from '../../../core/api-error.ts'
 import type { Server } from '../../../core/server.ts'
 import type { History } from '../../history/recorder.ts'
+import { chooseServices } from '../../teams/choose-services.ts'
 import { printIncident } from '../incident.ts'
 import { type Archive, recordOf } from '../records/archive.ts'
 import type { IncidentRecorder } from '../records/incident-recorder.ts'
@@ -25,9 +26,11 @@ interface Records {
 /** Lists the incidents of the fleet, and reports on each. */
 export function addReportRoutes(server: Server, records: Records): void {
   const { routes, served, host } = server
-  routes.add('GET /api/v1/incidents', async ({ limit, from = 0, service }, { signal }) => {
+  routes.add('GET /api/v1/incidents', async ({ limit, from = 0, service, team }, { signal }) => {
+    const isOfTeam = chooseServices(served.current.compiled.configuration, team)
+    const fits = (name: string): boolean => matchGlob(service ?? '*', name) && isOfTeam(name)
     const isWanted = ({ isLive, sureUntil, services }: Testimony): boolean =>
-      (isLive || sureUntil >= from) && (service === undefined || services.some((name) => matchGlob(service, name)))
+      (isLive || sureUntil >= from) && ((service ?? team) === undefined || services.some(fits))
     const chosen = (await groupRecords(records))
       .flatMap((group) => chooseRecords(group.filter(isWanted), server.id))
       .sort((a, b) => b.downAt - a.downAt)
@@ -37,10 +40,10 @@ export function addReportRoutes(server: Server, records: Records): void {
       incidents.push(printListed(one, server.id))
     }
     const { services } = served.current.compiled.configuration
-    const isTypo =
-      service !== undefined && chosen.length === 0 && !services.some(({ name }) => matchGlob(service, name))
+    const isTypo = service !== undefined && chosen.length === 0 && !services.some(({ name }) => fits(name))
     const notes = await listNotes(server, records, from)
-    return { incidents, notes: isTypo ? [`The configuration has no service "${service}".`, ...notes] : notes }
+    const owner = team === undefined ? 'The configuration' : `Team ${team}`
+    return { incidents, notes: isTypo ? [`${owner} has no service "${service}".`, ...notes] : notes }
   })
   routes.add('GET /api/v1/incidents/{id}', async ({ id }) => {
     const group = (await groupRecords(records)).find((all) => all.some((one) => one.id === id))

@@ -9,7 +9,7 @@ import { NAME_LENGTH, nameOf, type OnResult, printReceiver } from './receivers.t
 type Faults = Map<string, string>
 
 /**
- * Reports `receiver_unusable`: while a file or the program of a receiver cannot be used or it names an unknown service, and from a
+ * Reports `receiver_unusable`: while a file or the program of a receiver cannot be used or it names an unknown service or team, and from a
  * failed notice until this server gets one through. Mostly one server sends all notices, so each also reports what the others have
  * found.
  */

@@ -41,12 +41,18 @@ export class Receivers {
     const { clock } = this.#server.fleet
     const { namespace } = this.#server.served.current.compiled.configuration.health
     // Receivers of different services may share an address, and the end of one alert must not end the other's.
-    const { services } = target
-    if (target.format === 'pagerduty') return printForPagerDuty(notice, [namespace, ...(services ?? [])])
-    const labels = { namespace, ...(services && { services: services.join(',') }), ...target.labels }
+    const { services, team } = target
+    const scope = [namespace, ...(services ?? []), ...(team === undefined ? [] : [`team:${team}`])]
+    if (target.format === 'pagerduty') return printForPagerDuty(notice, scope)
+    const labels = {
+      namespace,
+      ...(services && { services: services.join(',') }),
+      ...(team && { team }),
+      ...target.labels,
+    }
     const offset = this.#offsets.get(nameOf(target))
     const alerts = printForAlertmanager(notice, {
-      labels: hasOldLabels && services === undefined ? undefined : labels,
+      labels: hasOldLabels && !isLimited(target) ? undefined : labels,
       ourTime: clock.timeMs(),
       theirTime: offset === undefined ? undefined : clock.now() + offset,
     })
@@ -58,6 +64,11 @@ export function isAlertmanager(target: NotifyTarget): boolean {
   return target.kind === 'url' && target.format === 'alertmanager'
 }
 
+/** Whether a receiver gets the outages of some services only. */
+export function isLimited({ services, team }: NotifyTarget): boolean {
+  return services !== undefined || team !== undefined
+}
+
 export const NAME_LENGTH = 8
 
 /** A name that is equal on all servers with the same target, whatever their release. Saved notices have it, so it must not change. */
@@ -66,7 +77,7 @@ export function nameOf(target: NotifyTarget): string {
     target.kind === 'command'
       ? { command: target.command }
       : { format: target.format, url: target.url, urlFile: target.urlFile, routingKey: target.routingKey?.file }
-  const text = JSON.stringify({ kind: target.kind, ...address, services: target.services })
+  const text = JSON.stringify({ kind: target.kind, ...address, services: target.services, team: target.team })
   return createHash('sha256').update(text).digest('hex').slice(0, NAME_LENGTH)
 }
 

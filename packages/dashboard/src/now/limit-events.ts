@@ -1,0 +1,38 @@
+import { type ActionBody, type StatusBody, targetName } from '@windrose/api'
+import type { Happened } from './changes.ts'
+
+/**
+ * Leaves out the events of other owners, if the status is that of a team. The server has limited the incidents already. What the
+ * platform does to all teams stays: its configurations, and its overrides of the team's sites or of a pattern.
+ */
+export function limitEvents<Events extends Happened>(
+  { team, services, sites }: Pick<StatusBody, 'team' | 'services' | 'sites'>,
+  events: Events,
+): Events {
+  if (team === undefined) return events
+  const names = new Set(services.map(({ name }) => name))
+  const used = new Set(sites.flatMap(({ name, endpoints }) => (endpoints.total > 0 ? name : [])))
+  const isOwn = (part: string): boolean => names.has(part.split(/[/ ]/)[0]!)
+  // Only this server's own entry names the team, so those of other servers are known by their revision.
+  const foreign = new Set(
+    events.actions.flatMap((one) =>
+      one.kind === 'configuration' && (one.team ?? team) !== team && one.error === null ? one.revision : [],
+    ),
+  )
+  const concerns = (action: ActionBody): boolean => {
+    if (action.kind === 'configuration')
+      return action.by === '' ? !foreign.has(action.revision) : (action.team ?? team) === team
+    if (action.kind === 'problem')
+      return action.problem === 'team_overruled'
+        ? action.subject === team
+        : isOwn(action.subject) || used.has(action.subject)
+    const name = targetName(action.override.target)
+    return name.split('/')[0]!.includes('*') || (action.override.kind === 'site' ? used.has(name) : isOwn(name))
+  }
+  return {
+    ...events,
+    transitions: events.transitions.filter(({ endpoint }) => isOwn(endpoint)),
+    actions: events.actions.filter(concerns),
+    sources: events.sources?.filter(({ service }) => isOwn(service)),
+  }
+}

@@ -1,0 +1,150 @@
+import { setTimeout as sleep } from 'node:timers/promises'
+import { statusHeadline } from '@windrose/api'
+import { Verdict } from '@windrose/steering'
+import { TestClock } from '../../../../system/src/testing/test-clock.ts'
+import { AUTHORIZED, openApi } from '../../testing/control-api.ts'
+import { CONFIG, openFixture } from '../../testing/server.ts'
+import { nameOf } from '../notices/receivers/receivers.ts'
+
+const TEAMS = `teams:
+  shop: { names: [shop.gslb.example.com, "*.shop.gslb.example.com"], networks: [192.0.2.0/24] }
+  mail: { names: [mail.gslb.example.com] }
+revisions: on
+`
+const SHOP = `services:
+  shop: { policy: failover, checks: [tcp], pools: { fra: [192.0.2.1], iad: [192.0.2.2] } }
+  till: { policy: all, pools: { iad: [192.0.2.5] } }
+  apps: { policy: all, pools: { iad: [] } }
+zones:
+  gslb.example.com: { steer: { shop: shop, till.shop: till }, templates: { "*.apps.shop": apps } }
+`
+
+let [server, api, clock] = []
+afterEach(async () => {
+  await api.close()
+  await server.close()
+})
+
+const get = async (path) => (await api.get(`/api/v1/${path}`)).json()
+
+/** Lets time pass until the response has come. The short real pause is for the disk. */
+async function send(method, path, body) {
+  let isDone = false
+  const headers = { ...AUTHORIZED, 'content-type': 'application/json' }
+  const request = api.call(method, `/api/v1/${path}`, headers, JSON.stringify(body)).finally(() => {
+    isDone = true
+  })
+  while (!isDone) await Promise.all([clock.advance(100), sleep(2)])
+  const response = await request
+  if (response.statusCode >= 300) throw new Error(JSON.stringify(response.json()))
+}
+
+/** The server starts with the platform's settings alone, and then gets the files of shop. */
+async function open(receivers = '') {
+  clock = new TestClock()
+  server = await openFixture(`${CONFIG}${TEAMS}notify: [${receivers}]\n`, { clock })
+  api = await openApi(server)
+  for (const address of ['192.0.2.1', '2001:db8::1', '192.0.2.2']) await server.report(address, Verdict.up)
+  server.lifecycle.run()
+  await send('PUT', 'teams/shop/files', { files: { 'team.yaml': SHOP } })
+}
+
+const addHost = () => send('PUT', 'services/a.apps.shop.gslb.example.com/pools/iad/endpoints/192.0.2.9', {})
+
+test("a team's status has its services and hosts, their endpoints, and the overrides that cover them", async () => {
+  await open()
+  await addHost()
+  for (const target of ['web/fra', 'shop/fra', 'site:sin', 'site:iad', 'service:pl*', 'service:ti*'])
+    await send('POST', 'overrides', { target, action: 'up', reason: 'test', for: '1h' })
+  const status = await get('status?team=shop')
+  const names = ['shop', 'till', 'apps', 'a.apps.shop.gslb.example.com']
+  expect(status).toMatchObject({ team: 'shop', teams: ['shop', 'mail'] })
+  expect(status.services.map(({ name }) => name)).toEqual(names)
+  expect((await get('services?team=shop')).services.map(({ service }) => service)).toEqual(names)
+  expect(status.endpoints.map(({ service }) => service)).toEqual(['shop', 'shop', 'till', names[3]])
+  expect(status.sites.map(({ endpoints }) => endpoints.total)).toEqual([1, 3, 0])
+  expect(status.overrides.map(({ target }) => target).sort()).toEqual(['service:ti*', 'shop/fra', 'site:iad'])
+  expect(JSON.stringify(status.losses)).toMatch(/till/)
+  expect(JSON.stringify(status.losses)).not.toMatch(/web|plain/)
+  expect(statusHeadline(await get('status?team=mail'))).toMatchObject({ heading: 'Team mail has no endpoints.' })
+})
+
+test('a team sees the problems that concern it or its services, and no others', async () => {
+  await open('{ url: "http://127.0.0.1:1", team: shop }')
+  const receiver = nameOf(server.served.current.compiled.configuration.notify[0])
+  const cases = {
+    service_unhealthy: ['shop over IPv6', 'web'],
+    pool_too_small: ['shop/fra', 'web/fra'],
+    host_left_out: ['b.apps.shop.gslb.example.com', 'b.gslb.example.com'],
+    source_failing: ['*/fra/k8s', '*/sin/k8s'],
+    alias_failing: ['till/iad/192.0.2.5', 'cdn.example.net.'],
+    site_full: ['fra', 'sin'],
+    zone_not_refreshed: ['gslb.example.com.', 'lb.example.com.'],
+    receiver_unusable: [`a/ns1/${receiver}`, 'a/ns1/00000000'],
+    team_overruled: ['shop', 'mail'],
+    cut_off: [''],
+  }
+  const found = (subject, more = {}) => ({ level: 'warn', subject, message: 'test', ...more })
+  for (const [kind, subjects] of Object.entries(cases))
+    server.fleet.problems.set(
+      kind,
+      subjects.map((subject) => found(subject)),
+    )
+  server.fleet.problems.set('revision_lost', [found('1', { team: 'shop' }), found('2', { team: 'mail' }), found('3')])
+  server.fleet.problems.set('stores_lost', [found('shop')])
+  const { problems } = await get('status?team=shop')
+  expect(problems.map(({ kind, subject }) => `${kind} ${subject}`).sort()).toEqual(
+    [...Object.entries(cases).map(([kind, [own]]) => `${kind} ${own}`), 'revision_lost 1'].sort(),
+  )
+})
+
+test("an incident is a team's only with its own services, and never calls the site down for all", async () => {
+  await open()
+  await server.report('192.0.2.1', Verdict.down)
+  while ((await get('status')).incidents[0]?.services.length !== 2) await clock.advance(1000)
+  const status = await get('status?team=shop')
+  expect(status.incidents).toMatchObject([{ site: 'fra', services: [{ service: 'shop' }] }])
+  expect(statusHeadline(status).heading).toMatch(/^fra is down for shop/)
+  expect((await get('status?team=mail')).incidents).toEqual([])
+  expect((await get('incidents?team=shop')).incidents).toHaveLength(1)
+  expect((await get('incidents?team=mail')).incidents).toEqual([])
+  expect(await get('incidents?team=shop&service=web')).toMatchObject({
+    incidents: [],
+    notes: expect.arrayContaining(['Team shop has no service "web".']),
+  })
+})
+
+test("an unknown team, and another owner's service, are refused", async () => {
+  await open()
+  for (const path of ['status', 'events', 'services', 'incidents'])
+    expect(await get(`${path}?team=shoe`)).toMatchObject({
+      status: 404,
+      detail: expect.stringContaining('no team "shoe"'),
+    })
+  expect(await get('status?team=shop&service=web')).toMatchObject({ detail: 'team shop has no service "web"' })
+})
+
+test("a team's receiver counts for its services and templates, and for no others", async () => {
+  await open('{ url: "http://127.0.0.1:1", team: shop }, { url: "http://127.0.0.1:1", team: mail }')
+  await addHost()
+  expect(await get('setup')).toMatchObject({ unnotified: ['web', 'plain'], receiverProblems: [], isOwnFileValid: true })
+})
+
+test("an unknown team, or a pattern for none of the team's services, is a problem of the receiver", async () => {
+  await open(
+    '{ url: "http://127.0.0.1:1", team: shoe }, { url: "http://127.0.0.1:1", team: shop, services: [web, till] }',
+  )
+  expect(await get('setup')).toMatchObject({
+    unnotified: ['web', 'plain', 'shop', 'apps'],
+    receiverProblems: [
+      expect.stringContaining('no team "shoe"'),
+      expect.stringContaining('of team shop matches "web" in'),
+    ],
+  })
+})
+
+test('the audit names the team of a rollout', async () => {
+  await open()
+  const loads = (await get('audit')).actions.filter(({ kind }) => kind === 'configuration')
+  expect(loads.map(({ team }) => team).sort()).toEqual(['shop', undefined])
+})

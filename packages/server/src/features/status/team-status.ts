@@ -1,0 +1,148 @@
+import type { CauseBody, ProblemKind, SiteBody, StatusBody } from '@windrose/api'
+import type { Configuration } from '@windrose/config'
+import { printName } from '@windrose/dns'
+import { describeLosses } from '@windrose/fleet'
+import { compileTarget, type Override, splitEndpointId } from '@windrose/health'
+import { traceAlias } from '@windrose/snapshot'
+import { countEndpointsBySite } from '../../core/fleet-summary.ts'
+import type { Server } from '../../core/server.ts'
+import { type Incident, printIncident } from '../incidents/incident.ts'
+import { limitTo, type ServiceChoice } from '../incidents/limit-incident.ts'
+import { nameOf } from '../notices/receivers/receivers.ts'
+import { printOverride } from '../overrides/print-override.ts'
+import { WHOLE_SITE } from '../sources/lists/source-list.ts'
+import { chooseServices } from '../teams/choose-services.ts'
+import { listGaps } from './fleet.ts'
+import type { Summary } from './summary.ts'
+
+/** What a team has. */
+interface Share {
+  readonly team: string
+  readonly isOwn: ServiceChoice
+  readonly endpoints: Configuration['endpoints']
+  /** The sites where it has endpoints. */
+  readonly sites: ReadonlySet<string>
+}
+
+/**
+ * Limits a status to the services of a team, and to what concerns them. The facts about servers, agents and stores stay, but their
+ * problems and failed reloads are the platform's. `open` are the ongoing incidents. Throws an ApiError for an unknown team.
+ */
+export function limitToTeam(server: Server, whole: Summary, open: readonly Incident[], team: string): Summary {
+  const { fleet, served } = server
+  const { configuration } = served.current.compiled
+  const isOwn = chooseServices(configuration, team)
+  const owned = configuration.services.map(({ name }) => isOwn(name))
+  const endpoints = configuration.endpoints.filter(({ service }) => owned[service])
+  const counts = countEndpointsBySite(configuration, fleet.endpointIndex.table.health.cells, endpoints)
+  const sites = whole.sites.map((site, i): SiteBody => ({ ...site, endpoints: counts[i]! }))
+  const used = new Set(sites.flatMap(({ name, endpoints: { total } }) => (total > 0 ? name : [])))
+  const share = { team, isOwn, endpoints, sites: used }
+  const problems = whole.problems.filter((problem) => concerns(server, share, problem))
+  const incidents = open.flatMap((one) => limitTo(isOwn, one) ?? []).filter(({ upAt }) => upAt === undefined)
+  const { lastError: _, ...config } = whole.config
+  const { lastError: __, ...geo } = whole.geo
+  return {
+    ...whole,
+    team,
+    causes: whole.causes.flatMap((cause) =>
+      used.has(cause.subject) ? limitCause(cause, whole, problems, incidents) : [],
+    ),
+    problems,
+    incidents: incidents.map(printIncident),
+    sites,
+    losses: listLosses(server, share),
+    overrides: fleet.overrides.inForce.filter((one) => covers(one, share)).map(printOverride),
+    planned: fleet.overrides.planned.filter((one) => covers(one, share)).map(printOverride),
+    services: whole.services.filter(({ name }) => isOwn(name)),
+    config: { ...config, restartNeeded: [] },
+    geo,
+  }
+}
+
+function concerns({ served }: Server, share: Share, problem: StatusBody['problems'][number]): boolean {
+  const { configuration, zones } = served.current.compiled
+  const { team, isOwn, endpoints, sites } = share
+  const { subject } = problem
+  switch (problem.kind as ProblemKind) {
+    case 'service_unhealthy':
+    case 'service_unresolved':
+    case 'service_drained':
+    case 'pool_too_small':
+    case 'lapsed_endpoints_answered':
+    case 'host_left_out':
+      return isOwn(subject)
+    case 'source_failing':
+      return subject.startsWith(`${WHOLE_SITE}/`) ? sites.has(subject.split('/')[1]!) : isOwn(subject)
+    case 'alias_failing':
+      // Its subject is an endpoint, or a name outside the zones.
+      return endpoints.some(({ endpoint }) => {
+        if (endpoint.id === subject) return true
+        const end = endpoint.isAlias ? traceAlias(zones, endpoint.target) : undefined
+        return end?.kind === 'outside' && bare(printName(end.name)) === bare(subject)
+      })
+    case 'endpoints_unconfirmed':
+    case 'site_full':
+      return sites.has(subject)
+    case 'guarantee_broken':
+    case 'guarantee_unproven': {
+      const { services = [] } = configuration.guarantees?.find(({ name }) => name === subject) ?? {}
+      return services.some((index) => isOwn(configuration.services[index]!.name))
+    }
+    case 'zone_not_refreshed': {
+      const { names } = configuration.teams!.find(({ name }) => name === team)!
+      return names.some((name) => `.${bare(name)}`.endsWith(`.${bare(subject)}`))
+    }
+    case 'receiver_unusable':
+      return configuration.notify.some((target) => target.team === team && subject.endsWith(`/${nameOf(target)}`))
+    case 'team_overruled':
+      return subject === team
+    // This server cannot know the health of any service then.
+    case 'cut_off':
+    case 'fleet_not_heard':
+      return true
+    default:
+      return problem.team === team
+  }
+}
+
+function bare(name: string): string {
+  return name.toLowerCase().replace(/\.$/, '')
+}
+
+/** A cause refers to its problems by position, so it needs those of the shorter list. */
+function limitCause(
+  cause: CauseBody,
+  whole: Summary,
+  problems: StatusBody['problems'],
+  incidents: readonly Incident[],
+): CauseBody {
+  const positions = cause.problems.map((i) => problems.indexOf(whole.problems[i]!)).filter((i) => i >= 0)
+  return {
+    ...cause,
+    level: positions.some((i) => problems[i]!.level === 'error') ? 'error' : 'warn',
+    problems: positions,
+    incident: incidents.some(({ id }) => id === cause.incident) ? cause.incident : null,
+  }
+}
+
+/** A gap without names, such as the last name server, is one for every team. */
+function listLosses(server: Server, { isOwn }: Share): StatusBody['losses'] {
+  const limit = <Gap extends { readonly names?: readonly string[] }>(gaps: readonly Gap[]): Gap[] =>
+    gaps
+      .map((gap) => (gap.names === undefined ? gap : { ...gap, names: gap.names.filter(isOwn) }))
+      .filter(({ names }) => names?.length !== 0)
+  const gaps = listGaps(server).map(({ site, missing, doubts }) => ({
+    site,
+    missing: limit(missing),
+    doubts: limit(doubts),
+  }))
+  return describeLosses(gaps).map(({ site, ...loss }) => ({ of: site, ...loss }))
+}
+
+function covers({ target }: Override, { isOwn, endpoints }: Share): boolean {
+  // Only a site and a pattern need a look at each endpoint, and alerts may have drained thousands of single ones.
+  if (target.kind !== 'site' && !target.service.includes('*')) return isOwn(target.service)
+  const matches = compileTarget(target)
+  return endpoints.some(({ endpoint }) => matches(splitEndpointId(endpoint.id)))
+}

@@ -1,0 +1,106 @@
+import { join } from 'node:path'
+import type { Browser } from 'playwright-core'
+import { openBrowser } from '../../bench/src/measure/open-browser.ts'
+import { freePort } from '../../packages/store/src/testing/free-port.ts'
+import { findBarriers, keepPicture, listRows, openView, textOf, untilHeading } from '../support/browser.ts'
+import { Origin } from '../support/origins.ts'
+import { eventually } from '../support/processes.ts'
+import { startServer, type TestServer } from '../support/server.ts'
+import { ZONE } from '../support/zone.ts'
+
+const failing = new Set<string>()
+let browser: Browser
+let origin: Origin
+let server: TestServer
+
+const serviceAt = (fra: string, iad: string) =>
+  `{ policy: failover, checks: [app], pools: { fra: [${fra}], iad: [${iad}] } }`
+
+beforeAll(async () => {
+  const port = await freePort('0.0.0.0')
+  origin = Origin.http('0.0.0.0', port, ({ socket: { localAddress = '' } }, response) => {
+    response.writeHead(failing.has(localAddress) ? 503 : 200).end()
+  })
+  await origin.open()
+  const teamFile = (name: string, net: string) => `services: { ${name}: ${serviceAt(`${net}.1`, `${net}.2`)} }
+zones: { gslb.example: { steer: { ${name}: ${name} } } }`
+  server = await startServer({
+    'windrose.yaml': `revisions: on
+health: { control: [] }
+sites: { fra: { title: Frankfurt, country: DE }, iad: { title: Ashburn, country: US } }
+checks: { app: { type: http, port: ${port}, interval: 2s, fast_interval: 200ms, timeout: 1900ms } }
+services: { web: ${serviceAt('127.0.7.1', '127.0.7.2')} }
+zones: { gslb.example: { records: zone, steer: { www: web } } }
+teams:
+  shop: { names: [shop.gslb.example], networks: [127.0.8.0/24] }
+  wiki: { names: [wiki.gslb.example], networks: [127.0.9.0/24] }
+  mail: { names: [mail.gslb.example] }
+`,
+    zone: ZONE,
+    'shop.yaml': teamFile('shop', '127.0.8'),
+    'wiki.yaml': teamFile('wiki', '127.0.9'),
+  })
+  for (const team of ['shop', 'wiki'])
+    expect(await server.verb('apply', join(server.folder, `${team}.yaml`), '--team', team, '--yes')).toMatchObject({
+      code: 0,
+    })
+  failing.add('127.0.9.1')
+  await eventually(async () => expect((await server.verb('incident', 'list')).output).toContain('wiki'))
+  browser = await openBrowser()
+})
+afterAll(async () => {
+  await browser?.close()
+  await server?.stop()
+  await origin?.close()
+})
+
+test('status and the list of incidents show only what concerns a team, and the exit code follows', async () => {
+  const says = (code, text) => ({ code, output: expect.stringMatching(text) })
+  await eventually(async () =>
+    expect(await server.verb('status', '--team', 'shop', '--check')).toMatchObject(says(0, /^all healthy(?!.*wiki)/s)),
+  )
+  expect(await server.verb('status', '--team', 'wiki', '--check')).toMatchObject(says(1, /1 of 2 endpoints are not up/))
+  expect(await server.verb('status', '--team', 'shop', 'wiki')).toMatchObject(says(1, /services of team shop: shop;/))
+  expect(await server.verb('incident', 'list', '--team', 'wiki')).toMatchObject(says(0, /fra .* wiki/))
+  expect(await server.verb('incident', 'list', '--team', 'shop')).toMatchObject(says(0, /no incident of team shop/))
+  for (const verb of [['status'], ['status', '--follow'], ['incident', 'list']])
+    expect(await server.verb(...verb, '--team', 'shoe')).toMatchObject(says(1, /there is no team "shoe"/))
+  expect(await server.verb('history')).toMatchObject(says(0, /loaded configuration \w+ for team shop/))
+  expect(await server.verb('history')).toMatchObject(says(0, /apply \w+ of team shop/))
+})
+
+test('the dashboard shows the chosen team, keeps it in the URL, and names a team that does not exist', async () => {
+  const page = await browser.newPage({ viewport: { width: 1440, height: 900 } })
+  page.setDefaultTimeout(120_000)
+  await openView(page, server.api)
+  await untilHeading(page, 'Frankfurt is down for wiki')
+  await page.getByRole('combobox', { name: 'Team' }).selectOption('shop')
+  await untilHeading(page, 'All users of team shop reach a healthy site.')
+  expect(page.url()).toMatch(/#now\?team=shop$/)
+  await page.reload()
+  await openView(page, page.url())
+  expect(await listRows(page, 'Services')).toEqual(['shop'])
+  expect(await textOf(page.locator('main > div:last-child'))).not.toMatch(/wiki|web/)
+  expect(await findBarriers(page)).toEqual([])
+  await keepPicture(page, 'team')
+
+  // A drain moves the clients of all teams, so its view has the whole status.
+  await page.getByRole('link', { name: 'Drain', exact: true }).click()
+  await page.locator('.alarm', { hasText: 'wiki' }).waitFor()
+  await page.getByRole('link', { name: 'Timeline', exact: true }).first().click()
+  await untilHeading(page, 'No site went down for team shop')
+  await keepPicture(page, 'team-timeline')
+
+  await page.setViewportSize({ width: 375, height: 700 })
+  await page.goto(`${server.api}/#now?team=wiki`)
+  await untilHeading(page, 'Frankfurt is down for wiki')
+  expect(await openView(page, page.url())).toBe(375)
+  await keepPicture(page, 'team-phone')
+  await page.goto(`${server.api}/#now?team=mail`)
+  await untilHeading(page, 'Team mail has no endpoints.')
+  await page.goto(`${server.api}/#now?team=shoe`)
+  await untilHeading(page, 'There is no team "shoe".')
+  await keepPicture(page, 'team-unknown')
+  await page.getByRole('link', { name: 'Show all services' }).click()
+  await untilHeading(page, 'Frankfurt is down for wiki')
+})
