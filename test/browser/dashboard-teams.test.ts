@@ -44,8 +44,16 @@ teams:
     expect(await server.verb('apply', join(server.folder, `${team}.yaml`), '--team', team, '--yes')).toMatchObject({
       code: 0,
     })
+  // An endpoint that has never been up begins no incident.
+  await eventually(
+    () => server.verb('status', '--check'),
+    ({ code }) => code === 0,
+  )
   failing.add('127.0.9.1')
-  await eventually(async () => expect((await server.verb('incident', 'list')).output).toContain('wiki'))
+  await eventually(
+    () => server.verb('incident', 'list'),
+    ({ output }) => output.includes('wiki'),
+  )
   browser = await openBrowser()
 })
 afterAll(async () => {
@@ -56,9 +64,7 @@ afterAll(async () => {
 
 test('status and the list of incidents show only what concerns a team, and the exit code follows', async () => {
   const says = (code, text) => ({ code, output: expect.stringMatching(text) })
-  await eventually(async () =>
-    expect(await server.verb('status', '--team', 'shop', '--check')).toMatchObject(says(0, /^all healthy(?!.*wiki)/s)),
-  )
+  expect(await server.verb('status', '--team', 'shop', '--check')).toMatchObject(says(0, /^all healthy(?!.*wiki)/s))
   expect(await server.verb('status', '--team', 'wiki', '--check')).toMatchObject(says(1, /1 of 2 endpoints are not up/))
   expect(await server.verb('status', '--team', 'shop', 'wiki')).toMatchObject(says(1, /services of team shop: shop;/))
   expect(await server.verb('incident', 'list', '--team', 'wiki')).toMatchObject(says(0, /fra .* wiki/))
@@ -103,4 +109,13 @@ test('the dashboard shows the chosen team, keeps it in the URL, and names a team
   await keepPicture(page, 'team-unknown')
   await page.getByRole('link', { name: 'Show all services' }).click()
   await untilHeading(page, 'Frankfurt is down for wiki')
+
+  await page.goto(`${server.api}/#now?team=mail`)
+  await untilHeading(page, 'Team mail has no endpoints.')
+  server.write(
+    'next.yaml',
+    server.read('windrose.yaml').replace(/^( {2}mail|revisions|health|listen|control|state_dir):.*\n/gm, ''),
+  )
+  expect(await server.verb('apply', join(server.folder, 'next.yaml'), '--yes')).toMatchObject({ code: 0 })
+  await untilHeading(page, 'There is no team "mail".')
 })

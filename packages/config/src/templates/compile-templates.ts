@@ -3,7 +3,7 @@ import type { Service } from '@windrose/steering'
 import { type Compilation, isLeftOut, reportAtKey, reportError } from '../compilation.ts'
 import { noService } from '../services/draft-service.ts'
 import { asciiName } from '../values/ascii-host.ts'
-import type { Template } from './template.ts'
+import { readPattern, type Template } from './template.ts'
 
 /** The templates of all zones. */
 export function compileTemplates(compilation: Compilation, services: readonly Service[]): readonly Template[] {
@@ -21,10 +21,9 @@ export function compileTemplates(compilation: Compilation, services: readonly Se
         const { message, hint } = noService(services, name)
         reportError(compilation, path, message, hint)
       }
-      const owner = readName(asciiName(pattern), apex)
-      const text = 'problem' in owner ? '' : printName(owner).toLowerCase()
-      const suffix = text.slice(1, -1)
-      if ('problem' in owner || !/^\*(\.[\w-]+)+\.$/.test(text)) {
+      const { owner, suffix = '' } = readPattern(pattern, apex) ?? {}
+      const text = `*${suffix}.`
+      if (owner === undefined) {
         refuse('not a pattern of host names', 'a pattern is "*" or starts with "*.", such as "*.apps"')
       } else if (!isWithin(parentName(owner), apex)) {
         refuse(`${text} is outside the zone`, 'write it relative to the zone, such as "*.apps"')

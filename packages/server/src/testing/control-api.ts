@@ -106,7 +106,7 @@ function checkReply(asked: string, { statusCode, body, json }: Reply): void {
   expect(Object.keys(paths[path]![method.toLowerCase()]!.responses)).toContain(String(statusCode))
   const isSuccess = statuses.includes(statusCode)
   const schema = isSuccess ? output() : ErrorBody()
-  const value = type !== undefined ? body : body === '' ? undefined : json()
+  const value = isSuccess && type !== undefined ? body : body === '' ? undefined : json()
   // Parsing drops fields that the schema does not have.
   const parsed = schema.parse(value)
   expect(isSuccess ? withEarlierFields(key, parsed) : parsed).toEqual(value)

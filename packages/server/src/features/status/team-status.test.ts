@@ -5,6 +5,7 @@ import { TestClock } from '../../../../system/src/testing/test-clock.ts'
 import { AUTHORIZED, openApi } from '../../testing/control-api.ts'
 import { CONFIG, openFixture } from '../../testing/server.ts'
 import { nameOf } from '../notices/receivers/receivers.ts'
+import { limitToTeam } from './team-status.ts'
 
 const TEAMS = `teams:
   shop: { names: [shop.gslb.example.com, "*.shop.gslb.example.com"], networks: [192.0.2.0/24] }
@@ -15,6 +16,7 @@ const SHOP = `services:
   shop: { policy: failover, checks: [tcp], pools: { fra: [192.0.2.1], iad: [192.0.2.2] } }
   till: { policy: all, pools: { iad: [192.0.2.5] } }
   apps: { policy: all, pools: { iad: [] } }
+guarantees: [{ services: [shop], survives: 1 }]
 zones:
   gslb.example.com: { steer: { shop: shop, till.shop: till }, templates: { "*.apps.shop": apps } }
 `
@@ -78,6 +80,8 @@ test('a team sees the problems that concern it or its services, and no others', 
     host_left_out: ['b.apps.shop.gslb.example.com', 'b.gslb.example.com'],
     source_failing: ['*/fra/k8s', '*/sin/k8s'],
     alias_failing: ['till/iad/192.0.2.5', 'cdn.example.net.'],
+    outside_networks: ['till', 'web'],
+    guarantee_broken: ['guarantees[0] of team shop', 'guarantees'],
     site_full: ['fra', 'sin'],
     zone_not_refreshed: ['gslb.example.com.', 'lb.example.com.'],
     receiver_unusable: [`a/ns1/${receiver}`, 'a/ns1/00000000'],
@@ -112,6 +116,15 @@ test("an incident is a team's only with its own services, and never calls the si
     incidents: [],
     notes: expect.arrayContaining(['Team shop has no service "web".']),
   })
+})
+
+test("a lost site is a team's cause only where it has endpoints, with its own consequences", async () => {
+  await open()
+  const problems = ['web', 'shop'].map((subject) => ({ kind: 'service_unhealthy', level: 'error', subject }))
+  const causes = ['fra', 'sin'].map((subject) => ({ subject, level: 'error', problems: [0, 1], incident: 'other' }))
+  expect(limitToTeam(server, { ...(await get('status')), problems, causes }, [], 'shop').causes).toEqual([
+    { subject: 'fra', level: 'error', problems: [0], incident: null },
+  ])
 })
 
 test("an unknown team, and another owner's service, are refused", async () => {

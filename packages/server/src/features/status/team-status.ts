@@ -70,6 +70,7 @@ function concerns({ served }: Server, share: Share, problem: StatusBody['problem
     case 'service_drained':
     case 'pool_too_small':
     case 'lapsed_endpoints_answered':
+    case 'outside_networks':
     case 'host_left_out':
       return isOwn(subject)
     case 'source_failing':

@@ -4,8 +4,9 @@ import { countVotes } from '@windrose/health'
 import type { AddedEndpoint } from '@windrose/snapshot'
 import type { Source } from '@windrose/system'
 import { presentState, type Referrers } from '@windrose/what-if'
+import { administersFleet } from '../../control/access/caller.ts'
 import { whoAsks } from '../../control/access/limit-callers.ts'
-import { publicProblem } from '../../control/print-values.ts'
+import { flattenWarning } from '../../control/print-values.ts'
 import type { Call } from '../../core/routes.ts'
 import type { Server } from '../../core/server.ts'
 import { judgeChains } from '../delegation/judge-chains.ts'
@@ -26,31 +27,33 @@ export function addPlanRoute(
   const { host, routes, served, fleet } = server
   const { clock, disk, whatIf } = host
   const plan: Planner = async (candidate, { caller, signal, request }) => {
-    const isAdministrator = caller?.role === 'administer'
+    const isAdministrator = administersFleet(caller)
     const { keys, configuration } = served.current.compiled
     const state = presentState(served.current, fleet, clock.wallMs())
     const present = {
       ...state,
       compiled: { ...state.compiled, ...(keys && { keys }) },
       added: added.current,
-      referrers: { ...referrers(), ...((!isAdministrator || caller.team !== undefined) && { tokens: [] }) },
+      referrers: { ...referrers(), ...(!isAdministrator && { tokens: [] }) },
       recent: recentQueries(traffic, configuration.services),
     }
     // A check can send the secrets of this machine to any address, and start its programs. A source can name any file.
-    const trial = { states: targetStates(fleet), ...(isAdministrator ? {} : { whyNotRun: NEEDS_ROLE }) }
+    // A team's own files can do neither, because the compilation holds them against its grant.
+    const mayTry = isAdministrator || (caller?.role === 'administer' && caller.team === candidate.files.team)
+    const trial = { states: targetStates(fleet), ...(mayTry ? {} : { whyNotRun: NEEDS_ROLE }) }
     const task = { kind: 'plan', present, candidate: candidate.files, trial } as const
     const { chainRisks, ...body } = await orThrowConcealed(await whatIf.run(task, whoAsks(request), signal), candidate)
     const selected = candidate.select?.(body.warnings) ?? body.warnings
     const concealed = await Promise.all(selected.map(candidate.conceal))
     // A warning without its text would only alarm.
-    const warnings = selected.filter((warning, i) => concealed[i] === warning).map(publicProblem)
+    const warnings = selected.filter((warning, i) => concealed[i] === warning).map(flattenWarning)
     return { ...body, chains: await judgeChains(server, chainRisks), warnings }
   }
 
   routes.add('POST /api/v1/plan', async ({ config, files, revision, overrule }, call) => {
     const { caller } = call
     // Read from the disk, a candidate has its keys and databases too.
-    const isHere = caller?.role === 'administer' && files !== undefined && (await isOnDisk(disk, files))
+    const isHere = administersFleet(caller) && files !== undefined && (await isOnDisk(disk, files))
     const { compiled } = served.current
     if (config === undefined) return plan(admitRevision(revision, caller, compiled, overrule), call)
     return plan(await admitCandidate(disk, config, isHere ? undefined : files, caller, compiled), call)

@@ -2,7 +2,7 @@ import type { PlannedChainBody } from '@windrose/api'
 import { type RevisionFiles, readRevisionFiles, revisionIn } from '@windrose/config'
 import { type Compiled, type CompileRefusal, findChainRisks } from '@windrose/snapshot'
 import { authorOf } from '../../../control/access/caller.ts'
-import { flattenProblem, publicProblem } from '../../../control/print-values.ts'
+import { flattenProblem, flattenWarning } from '../../../control/print-values.ts'
 import { ApiError } from '../../../core/api-error.ts'
 import type { Call } from '../../../core/routes.ts'
 import type { Server } from '../../../core/server.ts'
@@ -35,7 +35,7 @@ export function addPlatformRoutes(server: Server, rollouts: RolloutDriver, makeP
       const tried = orRefuse(await reloader.tryRevision(revision, { isSent: true, signal }))
       // The contents have the revision without comments and unused files.
       const stored = revisionIn(tried.contents, tried.configuration.file)!
-      return { ...(await guard(server, rollouts, tried, stored, input)), warnings: tried.warnings.map(publicProblem) }
+      return { ...(await guard(server, rollouts, tried, stored, input)), warnings: tried.warnings.map(flattenWarning) }
     }
     const about = { kind: 'apply', author: authorOf(caller, author), reason, plan, origin, allowUnserved } as const
     const begun = await rollOut(server, rollouts, { parent, about, prepare }, call)
