@@ -23,7 +23,7 @@ const problem = () =>
       kind: z.string().describe('as in the log and in the metric windrose_problems, such as service_unhealthy'),
       subject: z.string().describe('the service, store, server or agent; empty for this server'),
       service: z.string().exactOptional().describe('the service, if the subject is one of its fenced areas'),
-      team: z.string().exactOptional().describe('the team, if the subject is one of its rollouts'),
+      team: z.string().exactOptional().describe('the team, if the subject is one of its rollouts or receivers'),
       message: z.string(),
       since: time,
     })

@@ -2,6 +2,7 @@ import { resolve } from 'node:path'
 import type { ConfigBody } from '@windrose/api'
 import { filesOfTeam, type RevisionFiles } from '@windrose/config'
 import { ApiError } from '../../core/api-error.ts'
+import { requireTeam } from '../../core/choose-services.ts'
 import type { Call } from '../../core/routes.ts'
 import type { Server } from '../../core/server.ts'
 import { headOf } from '../rollouts/ledger.ts'
@@ -10,7 +11,6 @@ import { packOwn } from '../rollouts/requests/pack-own.ts'
 import { bodyOf, obtainOf } from '../rollouts/requests/roll-out.ts'
 import { hashOf } from '../rollouts/revision-cache.ts'
 import type { RolloutDriver } from '../rollouts/rollout-driver.ts'
-import { requireTeam } from '../teams/team-changes.ts'
 
 /** Hands out each owner's files in force, so that people and programs can change them without undoing the changes of others. */
 export function startConfig(server: Server, rollouts: RolloutDriver): void {

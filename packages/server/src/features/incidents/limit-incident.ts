@@ -1,9 +1,7 @@
 import { maxOf } from '@windrose/system'
+import type { ServiceChoice } from '../../core/choose-services.ts'
 import type { Incident } from './incident.ts'
 import { groupOverlapping } from './reports/overlapping.ts'
-
-/** Whether a service, by its name, is among those that somebody wants to see. */
-export type ServiceChoice = (service: string) => boolean
 
 /** An incident as a receiver or a team sees it that is limited to some services: it ends when these have recovered. */
 export function limitTo(isChosen: ServiceChoice, incident: Incident): Incident | undefined {

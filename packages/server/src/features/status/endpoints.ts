@@ -3,10 +3,10 @@ import type { Configuration } from '@windrose/config'
 import { createReporter, type EndpointReport } from '@windrose/fleet'
 import { cellStability, cellVerdict, FORCED, Verdict } from '@windrose/steering'
 import { printTime } from '../../control/print-values.ts'
+import type { ServiceChoice } from '../../core/choose-services.ts'
 import { countEndpoints } from '../../core/fleet-summary.ts'
 import type { Server } from '../../core/server.ts'
 import { VERDICT_WORDS, type VerdictWord } from '../../core/transition-log.ts'
-import type { ServiceChoice } from '../incidents/limit-incident.ts'
 
 /** Selects the endpoints of a status; by default all. */
 export interface EndpointChoice {

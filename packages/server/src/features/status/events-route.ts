@@ -1,9 +1,9 @@
 import { Readable } from 'node:stream'
 import type { FastifyRequest } from 'fastify'
+import { requireTeam } from '../../core/choose-services.ts'
 import type { Call } from '../../core/routes.ts'
 import type { Server } from '../../core/server.ts'
 import type { IncidentTracker } from '../incidents/incident-tracker.ts'
-import { requireTeam } from '../teams/team-changes.ts'
 import { printControl, type Summary } from './summary.ts'
 
 /**

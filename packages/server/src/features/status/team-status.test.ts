@@ -4,7 +4,6 @@ import { Verdict } from '@windrose/steering'
 import { TestClock } from '../../../../system/src/testing/test-clock.ts'
 import { AUTHORIZED, openApi } from '../../testing/control-api.ts'
 import { CONFIG, openFixture } from '../../testing/server.ts'
-import { nameOf } from '../notices/receivers/receivers.ts'
 import { limitToTeam } from './team-status.ts'
 
 const TEAMS = `teams:
@@ -16,7 +15,7 @@ const SHOP = `services:
   shop: { policy: failover, checks: [tcp], pools: { fra: [192.0.2.1], iad: [192.0.2.2] } }
   till: { policy: all, pools: { iad: [192.0.2.5] } }
   apps: { policy: all, pools: { iad: [] } }
-guarantees: [{ services: [shop], survives: 1 }]
+guarantees: [{ service: shop, survives: 1 }]
 zones:
   gslb.example.com: { steer: { shop: shop, till.shop: till }, templates: { "*.apps.shop": apps } }
 `
@@ -72,8 +71,7 @@ test("a team's status has its services and hosts, their endpoints, and the overr
 })
 
 test('a team sees the problems that concern it or its services, and no others', async () => {
-  await open('{ url: "http://127.0.0.1:1", team: shop }')
-  const receiver = nameOf(server.served.current.compiled.configuration.notify[0])
+  await open()
   const cases = {
     service_unhealthy: ['shop over IPv6', 'web'],
     pool_too_small: ['shop/fra', 'web/fra'],
@@ -84,7 +82,6 @@ test('a team sees the problems that concern it or its services, and no others', 
     guarantee_broken: ['guarantees[0] of team shop', 'guarantees'],
     site_full: ['fra', 'sin'],
     zone_not_refreshed: ['gslb.example.com.', 'lb.example.com.'],
-    receiver_unusable: [`a/ns1/${receiver}`, 'a/ns1/00000000'],
     team_overruled: ['shop', 'mail'],
     cut_off: [''],
   }
@@ -154,6 +151,10 @@ test("an unknown team, or a pattern for none of the team's services, is a proble
       expect.stringContaining('of team shop matches "web" in'),
     ],
   })
+  const unusable = async (team) =>
+    (await get(`status?team=${team}`)).problems.filter(({ kind }) => kind === 'receiver_unusable')
+  while ((await unusable('shop')).length === 0) await clock.advance(1000)
+  expect(await unusable('mail')).toEqual([])
 })
 
 test('the audit names the team of a rollout', async () => {

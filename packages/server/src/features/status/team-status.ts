@@ -4,14 +4,13 @@ import { printName } from '@windrose/dns'
 import { describeLosses } from '@windrose/fleet'
 import { compileTarget, type Override, splitEndpointId } from '@windrose/health'
 import { traceAlias } from '@windrose/snapshot'
+import { chooseServices, type ServiceChoice } from '../../core/choose-services.ts'
 import { countEndpointsBySite } from '../../core/fleet-summary.ts'
 import type { Server } from '../../core/server.ts'
 import { type Incident, printIncident } from '../incidents/incident.ts'
-import { limitTo, type ServiceChoice } from '../incidents/limit-incident.ts'
-import { nameOf } from '../notices/receivers/receivers.ts'
+import { limitTo } from '../incidents/limit-incident.ts'
 import { printOverride } from '../overrides/print-override.ts'
 import { WHOLE_SITE } from '../sources/lists/source-list.ts'
-import { chooseServices } from '../teams/choose-services.ts'
 import { listGaps } from './fleet.ts'
 import type { Summary } from './summary.ts'
 
@@ -94,14 +93,13 @@ function concerns({ served }: Server, share: Share, problem: StatusBody['problem
       const { names } = configuration.teams!.find(({ name }) => name === team)!
       return names.some((name) => `.${bare(name)}`.endsWith(`.${bare(subject)}`))
     }
-    case 'receiver_unusable':
-      return configuration.notify.some((target) => target.team === team && subject.endsWith(`/${nameOf(target)}`))
     case 'team_overruled':
       return subject === team
     // This server cannot know the health of any service then.
     case 'cut_off':
     case 'fleet_not_heard':
       return true
+    // A lost rollout and an unusable receiver name their team.
     default:
       return problem.team === team
   }

@@ -13,12 +13,6 @@ import type { Problem } from '@windrose/dns'
 import { printNumber } from '@windrose/text'
 import { ApiError } from '../../core/api-error.ts'
 
-/** Throws an ApiError unless the platform's file has this team. */
-export function requireTeam({ teams = [] }: Configuration, team: string): void {
-  if (teams.some(({ name }) => name === team)) return
-  throw new ApiError(404, `there is no team "${team}": the platform lists its teams under "teams"`)
-}
-
 /** The texts of a request, if they are within the team's limits. Throws an ApiError. */
 export function admitTexts(configuration: Configuration, sent: TeamTexts): TeamTexts {
   const read = readTexts(sent)

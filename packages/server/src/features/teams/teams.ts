@@ -8,6 +8,7 @@ import { printFirst } from '@windrose/text'
 import { authorOf } from '../../control/access/caller.ts'
 import { flattenProblem, flattenWarning } from '../../control/print-values.ts'
 import { ApiError } from '../../core/api-error.ts'
+import { requireTeam } from '../../core/choose-services.ts'
 import type { Call } from '../../core/routes.ts'
 import type { Server } from '../../core/server.ts'
 import { ownRollouts } from '../rollouts/owners.ts'
@@ -20,7 +21,7 @@ import { hashOf } from '../rollouts/revision-cache.ts'
 import type { RolloutDriver } from '../rollouts/rollout-driver.ts'
 import { admitTeamRevision } from '../what-if/candidate.ts'
 import type { Planner } from '../what-if/plan-route.ts'
-import { admitTexts, problemsFor, requireTeam, withTeamTexts } from './team-changes.ts'
+import { admitTexts, problemsFor, withTeamTexts } from './team-changes.ts'
 
 /**
  * Lets each team plan, apply and roll back its own files (docs/decisions/teams-own-files-of-the-revision.md). The package `config`

@@ -28,12 +28,16 @@ export function watchReceivers(server: Server): OnResult {
       { id: server.id, faults: own },
       ...others.map(({ vantage, name, key }) => ({ id: `${vantage}/${name}`, faults: part.of(key) ?? [] })),
     ]
+    const teams = new Map(
+      targets().flatMap((one) => (one.team === undefined ? [] : [[nameOf(one), { team: one.team }]])),
+    )
     fleet.problems.set(
       'receiver_unusable',
       all.flatMap(({ id, faults }) =>
         [...faults].map(([name, fault]) => ({
           level: 'warn',
           subject: `${id}/${name}`,
+          ...teams.get(name),
           message: `${id} cannot notify ${fault}`,
         })),
       ),

@@ -1,6 +1,14 @@
 import { type Configuration, teamOfService } from '@windrose/config'
-import type { ServiceChoice } from '../incidents/limit-incident.ts'
-import { requireTeam } from './team-changes.ts'
+import { ApiError } from './api-error.ts'
+
+/** Whether a service, by its name, is among those that somebody wants to see. */
+export type ServiceChoice = (service: string) => boolean
+
+/** Throws an ApiError unless the platform's file has this team. */
+export function requireTeam({ teams = [] }: Configuration, team: string): void {
+  if (teams.some(({ name }) => name === team)) return
+  throw new ApiError(404, `there is no team "${team}": the platform lists its teams under "teams"`)
+}
 
 /**
  * Chooses the services of a team with the hosts of its templates, or all services without a team. The choice also takes the name of
