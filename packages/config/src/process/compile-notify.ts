@@ -7,7 +7,7 @@ import { type Compilation, report, reportAtKey, reportError } from '../compilati
 import type { Configuration, NotifyTarget, ReceiverFile } from '../configuration.ts'
 import { readOwnFile, readSecretFile } from '../files/own-file.ts'
 import { relativeFile } from '../files/relative-file.ts'
-import { teamOfService } from '../teams/team.ts'
+import { teamOfService } from '../teams/team-of-service.ts'
 import type { DocumentPath } from '../yaml/document-path.ts'
 import { sourceOf } from '../yaml/source-document.ts'
 import { type ReceiverValue, readAuthorities, readReceiverUrl, readRoutingKey } from './receiver-values.ts'
