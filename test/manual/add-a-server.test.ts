@@ -97,7 +97,7 @@ describeAsRoot('a folder that bcc11872 made', () => {
     const operator = lab.on('operator')
     await lab.installRelease('operator', buildRelease('bcc11872'))
     await lab.startFleet()
-    await operator.run('ln -sf /run/lab/checkout/packages/cli/bin/windrose.js /run/lab/bin/windrose')
+    await lab.installCheckout('operator')
     const [before, stopAsking] = [pidsOfStores(lab), keepAsking(lab)]
     const commands = await followSteps(lab, await operator.run('windrose fleet add --server sin=203.0.113.53'), [
       'check --production',

@@ -108,7 +108,7 @@ test.each([
   [
     'fleet.yaml: .* Correct it first',
     ['add', '--agent', 'syd'],
-    () => edit('agent-sin/windrose/fleet.yaml', 'agents', 'x'),
+    () => edit('agent-sin/windrose/fleet.yaml', 'agents:', 'x:'),
   ],
   ['not a certificate', ['add', '--agent', 'syd'], () => edit('ns2/windrose/ns2.crt', /.*/s, 'x')],
   [

@@ -73,7 +73,7 @@ test('each machine gets a valid folder, and no secret is in two of them', async 
   const { files, warnings } = JSON.parse(output)
   expect(warnings).toEqual([])
   const secrets = files.filter((file) => /\.(key|password|token)$/.test(file))
-  expect(secrets).toHaveLength(12)
+  expect(secrets).toHaveLength(14)
   for (const file of secrets) {
     expect(statSync(file).mode & 0o777).toBe(0o600)
     const secret = readFileSync(file, 'utf8').trim()

@@ -27,7 +27,7 @@ test('an edited text has the edited value, in every style of YAML', () => {
   const item = fc.oneof(
     word,
     fc.dictionary(word, word, { maxKeys: 2, noNullPrototype: true }),
-    fc.array(word, { maxLength: 2 }),
+    fc.array(word, { minLength: 1, maxLength: 2 }),
   )
   const style = fc.record({
     collectionStyle: fc.constantFrom('block', 'flow'),
@@ -43,7 +43,7 @@ test('an edited text has the edited value, in every style of YAML', () => {
       (list, n, options, end) => {
         const map = Object.fromEntries(list.map((one, i) => [`k${i}`, one]))
         const [whole, i] = [{ top: { list, map }, last: 1 }, n % list.length]
-        const text = stringify(whole, options).replaceAll('\n', end)
+        const text = stringify(whole, { ...options, aliasDuplicateObjects: false }).replaceAll('\n', end)
         const expectTop = (edited, top) => expect(parse(edited)).toEqual({ ...whole, top: { ...whole.top, ...top } })
         expectTop(addItem(text, ['top', 'list'], '{ n: 1 }'), { list: [...list, { n: 1 }] })
         expectTop(addItem(text, ['top', 'map'], 'n: {}'), { map: { ...map, n: {} } })

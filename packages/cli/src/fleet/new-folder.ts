@@ -32,9 +32,10 @@ export async function serverFiles(fleet: Fleet, server: FolderServer, change: Ch
   const from = join(dir, model, 'windrose')
   const own = [...ownFilesOf(fleet), 'fleet.yaml']
   const shared = readdirSync(from, { recursive: true, encoding: 'utf8' }).flatMap((path): NewFile[] => {
-    const info = statSync(join(from, path))
     // A server of a trial keeps its state here.
-    if (!info.isFile() || own.includes(path) || path.startsWith('state/')) return []
+    if (own.includes(path) || path.startsWith('state/')) return []
+    const info = statSync(join(from, path), { throwIfNoEntry: false })
+    if (!info?.isFile()) return []
     return [
       {
         path: `${server.name}/windrose/${path}`,
