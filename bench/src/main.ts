@@ -32,7 +32,7 @@ The suites outage, large, xdp and flood need root. On the PATH, kubernetes needs
   --slice MS         length of one load (500)
   --soak SECONDS     length of the soak test (600)
   --changes N        reloads, rollouts and changes of health under load (100)
-  --against FOLDER   a built checkout of another version, for the suites pool, proof, losses, large, fleet and watching
+  --against FOLDER   a built checkout of another version, for the suites pool, proof, losses, large, fleet, watching and teams
   --resume           go on with the last run, if it had the same options: run only the suites that it lacks
   --write            replace each page in bench/ whose suites have all run
 `

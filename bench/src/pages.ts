@@ -38,6 +38,7 @@ import { startUp } from './suites/start-up.ts'
 import { twoWorkers } from './suites/two-workers.ts'
 import { whatIf } from './suites/what-if.ts'
 import { xdp } from './suites/xdp.ts'
+import { teams } from './teams/teams.ts'
 
 /** A program that the benchmark does not install. */
 export interface Needed {
@@ -134,9 +135,9 @@ export const PAGES: readonly Page[] = [
     },
   },
   {
-    file: 'TERRAFORM.md',
-    title: 'Terraform',
-    suites: { terraform: { run: terraform, skipsDatabase } },
+    file: 'TEAMS.md',
+    title: 'Teams and Terraform',
+    suites: { teams: { run: teams, programs: REDIS, skipsDatabase }, terraform: { run: terraform, skipsDatabase } },
   },
   {
     file: 'CHANGES.md',

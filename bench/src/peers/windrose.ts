@@ -37,8 +37,8 @@ export const windroseOverXdp: Peer = {
   },
 }
 
-export function serveCommand({ folder }: PeerPlace): Command {
-  return { program: process.execPath, args: [COMMAND, 'serve', '-c', join(folder, 'windrose.yaml')] }
+export function serveCommand({ folder }: PeerPlace, command: string = COMMAND): Command {
+  return { program: process.execPath, args: [command, 'serve', '-c', join(folder, 'windrose.yaml')] }
 }
 
 /** All defaults stay on. The control API has its own port next to the one for DNS. */

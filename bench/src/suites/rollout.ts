@@ -1,60 +1,21 @@
-import { execFileSync } from 'node:child_process'
-import { once } from 'node:events'
-import { type AddressInfo, createServer } from 'node:net'
-import { join } from 'node:path'
-import { setTimeout as pause } from 'node:timers/promises'
 import { composeMessage, type Name, queryMessage, Rtype, readName } from '@windrose/dns'
-import { RedisProcess } from '../health/redis-process.ts'
 import { AnswerWatch } from '../load/answer-watch.ts'
 import { controlCall } from '../measure/control-call.ts'
 import { median } from '../measure/statistics.ts'
-import { type Peer, type RunningPeer, startPeer } from '../peers/peer.ts'
-import { COMMAND, serveCommand, windrose, writeConfiguration } from '../peers/windrose.ts'
+import { type PlatformFiles, type RunningFleet, untilSettled, withFleet } from '../peers/windrose-fleet.ts'
 import type { Section } from '../report/section.ts'
-import { WORLD, ZONE } from '../world/world.ts'
-import { type Bench, type Suite, takePort } from './bench.ts'
+import { ZONE } from '../world/world.ts'
+import type { Bench, Suite } from './bench.ts'
 
-const NAMES = ['ns1', 'ns2', 'ns3']
 const QUERIES_PER_SECOND = 1000
 const QUERY = composeMessage(queryMessage({ qname: readName(`www.${ZONE}.`) as Name, qtype: Rtype.A }))
 
-type Files = { readonly 'windrose.yaml': string; readonly zone: string }
-
 /** Applies a revision and rolls it back, again and again, while three servers answer; counts lost and mixed answers. */
-export const rollout: Suite = async (bench) => {
-  const keys = join(bench.folder, 'rollout-keys')
-  const names = NAMES.map((name) => `${name}/${name}`)
-  execFileSync(process.execPath, [COMMAND, 'keys', 'fleet', ...names, '--dir', keys], { stdio: 'pipe' })
-  const redis = await RedisProcess.start()
-  const origin = createServer((socket) => socket.on('error', () => undefined).end())
-  await once(origin.listen(0, '127.0.0.1'), 'listening')
-  const [before, after] = [0, 1].map((n) => filesOf(n, (origin.address() as AddressInfo).port)) as [Files, Files]
-  const servers: RunningPeer[] = []
-  try {
-    for (const name of NAMES) {
-      const signed = `keys: ${keys}/fleet.yaml, signing_key: ${keys}/server-${name}-${name}.pem`
-      const health = `{ control: [], stores: ["${redis.url}"], name: ${name}, ${signed} }`
-      const peer: Peer = {
-        ...windrose,
-        isRight: () => true,
-        prepare: (world, place) => {
-          writeConfiguration(`revisions: on\n${before['windrose.yaml']}`, before.zone, { world, place, health })
-          return serveCommand(place)
-        },
-      }
-      const place = { folder: join(bench.folder, `rollout-${name}`), port: takePort(), database: '' }
-      servers.push(await startPeer(peer, WORLD, place, '0,1'))
-    }
-    return await measure(bench, servers, [before, after])
-  } finally {
-    await Promise.all(servers.map((server) => server.stop()))
-    origin.close()
-    await redis.stop()
-  }
-}
+export const rollout: Suite = (bench) =>
+  withFleet(bench, { size: 3, filesOf: (port) => filesOf(0, port) }, (fleet) => measure(bench, fleet))
 
 /** The revisions differ in a record of the zone and in a service, and one answer shows both. */
-function filesOf(n: number, port: number): Files {
+function filesOf(n: number, port: number): PlatformFiles {
   return {
     'windrose.yaml': `
 sites: { fra: {} }
@@ -66,17 +27,17 @@ zones: { ${ZONE}: { records: zone, steer: { web0: web, web1: web } } }
   }
 }
 
-async function measure(
-  bench: Bench,
-  servers: readonly RunningPeer[],
-  [before, after]: [Files, Files],
-): Promise<Section> {
-  let head = await untilSettled(servers, null)
-  const change = async (i: number, files?: Files): Promise<number> => {
+async function measure(bench: Bench, { servers, originPort }: RunningFleet): Promise<Section> {
+  const [before, after] = [filesOf(0, originPort), filesOf(1, originPort)]
+  let head: string | null = null
+  const change = async (i: number, files?: PlatformFiles): Promise<number> => {
     const start = performance.now()
     const path = files === undefined ? '/rollbacks' : '/rollouts'
-    const { id } = (await controlCall(servers[i % servers.length]!, 'POST', path, { files, parent: head })) as Listed
-    head = await untilSettled(servers, id)
+    const { id } = (await controlCall(servers[i % servers.length]!, 'POST', path, { files, parent: head })) as {
+      id: string
+    }
+    await untilSettled(servers, id)
+    head = id
     return performance.now() - start
   }
   const right = new Set<string>()
@@ -128,26 +89,4 @@ the time includes no wait for a probe.`,
       { what: `answers of neither revision in ${what}`, value: mixed, max: 0, unit: '' },
     ],
   }
-}
-
-interface Listed {
-  readonly id: string
-  readonly head: string | null
-  readonly settled: boolean
-  readonly servers: readonly unknown[]
-}
-
-/** Waits until all servers know each other, and serve this head. */
-async function untilSettled(servers: readonly RunningPeer[], id: string | null): Promise<string | null> {
-  const end = performance.now() + 60_000
-  for (const server of servers) {
-    for (;;) {
-      const listed = (await controlCall(server, 'GET', '/rollouts')) as Listed
-      if (listed.head === id && listed.settled && listed.servers.length === servers.length) break
-      if (performance.now() > end)
-        throw new Error(`rollout ${id} is not done: ${JSON.stringify(listed).slice(0, 2000)}`)
-      await pause(50)
-    }
-  }
-  return id
 }
