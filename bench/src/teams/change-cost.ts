@@ -12,7 +12,7 @@ export const SERVICES = 1000
 export const AFTER_MS = 1000
 const IDLE_MS = 3000
 
-/** Processor seconds of the first server, one value for each round. */
+/** Processor seconds of the first server without its idle work, one value for each round. */
 export interface Costs {
   readonly service: number[]
   readonly record: number[]
@@ -60,30 +60,46 @@ async function takeTurns({ rounds, say }: Bench, versions: readonly Version[]): 
   const costs = versions.map((): Costs => ({ service: [], record: [], idle: [] }))
   let state: TeamState = { ...STATES[0]!, text: 'warm' }
   // The first rollout of a fleet also keeps the server's own files, so it does not count.
-  for (const version of versions) await timeChange(version, state)
+  await Promise.all(versions.map((version) => timeChange(version, state)))
   for (let round = 0; round < rounds; round++) {
+    const idle = await Promise.all(versions.map(({ fleet }) => timeIdleSecond(fleet)))
+    for (const [i, seconds] of idle.entries()) costs[i]!.idle.push(seconds)
     for (const kind of ['service', 'record'] as const) {
       state = kind === 'service' ? { ...state, host: 2 + (round % 250) } : { ...state, text: `round-${round}` }
-      for (const [i, version] of versions.entries()) costs[i]![kind].push(await timeChange(version, state))
-      say(`one ${kind}: ${costs.map((one) => `${one[kind].at(-1)!.toFixed(2)} s`).join(' and ')}`)
+      for (const [i, version] of versions.entries()) {
+        const { cpu, elapsed } = await timeChange(version, state)
+        costs[i]![kind].push(cpu - idle[i]! * elapsed)
+        say(`one ${kind}: ${cpu.toFixed(2)} CPU s in ${elapsed.toFixed(1)} s, ${idle[i]!.toFixed(3)} in an idle second`)
+      }
     }
-    const idle = await Promise.all(versions.map(({ fleet }) => timeFirstServer(fleet, () => pause(IDLE_MS))))
-    for (const [i, seconds] of idle.entries()) costs[i]!.idle.push((1000 * seconds) / IDLE_MS)
   }
   return costs
 }
 
-async function timeChange({ fleet, apply }: Version, state: TeamState): Promise<number> {
-  const seconds = await timeFirstServer(fleet, async () => {
+/** In seconds. */
+interface Times {
+  readonly cpu: number
+  readonly elapsed: number
+}
+
+async function timeChange({ fleet, apply }: Version, state: TeamState): Promise<Times> {
+  const times = await timeFirstServer(fleet, async () => {
     await untilSettled(fleet.servers, await apply(state))
     await pause(AFTER_MS)
   })
   if (!(await isInForce(fleet.servers[0]!, state))) throw new Error(`${JSON.stringify(state)} is not answered`)
-  return seconds
+  return times
 }
 
-async function timeFirstServer({ servers }: RunningFleet, run: () => Promise<void>): Promise<number> {
-  const before = processSeconds(servers[0]!.pid)
+async function timeIdleSecond(fleet: RunningFleet): Promise<number> {
+  // The work after a change must have ended.
+  await pause(IDLE_MS)
+  const { cpu, elapsed } = await timeFirstServer(fleet, () => pause(IDLE_MS))
+  return cpu / elapsed
+}
+
+async function timeFirstServer({ servers }: RunningFleet, run: () => Promise<void>): Promise<Times> {
+  const [before, start] = [processSeconds(servers[0]!.pid), performance.now()]
   await run()
-  return processSeconds(servers[0]!.pid) - before
+  return { cpu: processSeconds(servers[0]!.pid) - before, elapsed: (performance.now() - start) / 1000 }
 }

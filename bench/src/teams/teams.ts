@@ -32,7 +32,7 @@ ended, each server is asked over DNS for each change.
 **One change ${among}.** Each team has ${SERVICES / TEAMS} services, which share three addresses. One team gives one service new
 addresses, or changes one TXT record. The other version has the same services in one file, and takes the same change as a rollout without
 a plan. Each version has one server, which does the work of a rollout's first server. They take turns, and ratios are those within a round.
-CPU is that of all threads, from the request until ${AFTER_MS / 1000} s after the rollout is done. Idle work is not subtracted.`,
+CPU is that of all threads, from the request until ${AFTER_MS / 1000} s after the rollout is done. The idle work of the same time is subtracted.`,
     columns: ['figure', 'windrose', 'the other version', 'ratio'],
     rows: [
       ['at once: requests', `${TEAMS * rounds.length}`],
