@@ -1,5 +1,5 @@
 import { printRr } from '@windrose/dns'
-import { zoneRecords } from '@windrose/zone'
+import { BuildCache, zoneRecords } from '@windrose/zone'
 import { PLATFORM, PLATFORM_ZONE, readWithTeams, SHOP } from '../testing/teams.ts'
 import { heldGuarantees } from './held-guarantees.ts'
 import { teamOfService } from './team.ts'
@@ -33,6 +33,20 @@ test("a team's services, names and records join the platform's", async () => {
   ])
   expect([...zoneRecords(zones[0])].map(printRr).join()).toMatch(/a\.shop\.example\.org\.\s+60\s+IN\s+TXT/)
   expect([...contents.values()].map((one) => Buffer.from(one).toString()).join()).not.toContain('; secret')
+})
+
+test.each([
+  ['is valid', shop()],
+  ['has an error', edit('{ shop: shop }', '{ pay: shop }')],
+])("a team's file that %s compiles the same from the cache", async (_, teams) => {
+  const compile = async (cache) => {
+    const { configuration, problems } = await readWithTeams({ teams, cache })
+    return { problems, services: configuration?.services, revision: configuration?.revision }
+  }
+  const cache = new BuildCache()
+  const first = await compile(cache)
+  expect([...cache.kept.keys()]).toContainEqual(expect.stringMatching(/^yaml /))
+  expect(await compile(new BuildCache(cache.kept))).toEqual(first)
 })
 
 test("the hash of a revision follows a team's files, and the platform's own hash does not", async () => {

@@ -65,7 +65,8 @@ function readMember(
   sentBy: string | undefined,
 ): Member {
   const { files = {}, isOverruled = false } = filesOfTeam(all, grant.name) ?? {}
-  const written = Object.keys(files).length === 0 ? undefined : readTeam(grant.name, files, compilation.problems)
+  const written =
+    Object.keys(files).length === 0 ? undefined : readTeam(grant.name, files, compilation.problems, compilation.cache)
   const isSender = grant.name === sentBy
   if (written === undefined || isSender) return { grant, read: written, isSender, leftOut: undefined, closedFences: [] }
   const { settings, dropped, closed } = dropSites(

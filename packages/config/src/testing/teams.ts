@@ -1,6 +1,7 @@
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
+import { BuildCache } from '@windrose/zone'
 import { type ReadConfiguration, readConfiguration } from '../read-configuration.ts'
 import type { TeamsFiles } from '../teams/team-files.ts'
 
@@ -35,6 +36,7 @@ interface WrittenTeams {
   readonly teams: TeamsFiles
   /** The team whose files are new. */
   readonly sentBy?: string
+  readonly cache?: BuildCache
 }
 
 /** Compiles a revision with teams, as a server does. */
@@ -43,6 +45,7 @@ export async function readWithTeams({
   zone = PLATFORM_ZONE,
   teams,
   sentBy,
+  cache = new BuildCache(),
 }: WrittenTeams): Promise<ReadConfiguration> {
   const folder = mkdtempSync(join(tmpdir(), 'windrose-teams-'))
   try {
@@ -50,7 +53,11 @@ export async function readWithTeams({
     writeFileSync(file, `revisions: on\nhealth: { local_dir: . }\n${PLATFORM}`)
     writeFileSync(join(folder, 'token'), 'secret', { mode: 0o600 })
     const revision = { files: { 'windrose.yaml': platform, 'org.zone': zone }, teams }
-    return await readConfiguration(file, { revision, ...(sentBy !== undefined && { isSent: true, team: sentBy }) })
+    return await readConfiguration(file, {
+      revision,
+      cache,
+      ...(sentBy !== undefined && { isSent: true, team: sentBy }),
+    })
   } finally {
     rmSync(folder, { recursive: true })
   }

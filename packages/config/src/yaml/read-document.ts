@@ -32,6 +32,11 @@ export function readList(file: string, text: string): Iterable<ReadDocument> {
   return readSlices(sourceText(file, text), true)
 }
 
+/** Like `readDocument`, for a text whose nodes are known. */
+export function readParsed(file: string, text: string, yaml: Document): ReadDocument {
+  return documentOf(sourceText(file, text), yaml, { named: new Map(), targets: new Map(), repeated: 0 })
+}
+
 /** Lets `readDocument` take a file of another program that declares YAML 1.1. All positions stay the same. */
 export function declareYaml12(text: string): string {
   return text.replace(/^%YAML 1\.1\b/m, '%YAML 1.2')
