@@ -69,15 +69,7 @@ describe('the packages', () => {
 
 describe('the files', () => {
   test('files have no circular imports, including type imports', () => {
-    // What a verb runs takes the type of its input from the declaration, which loads it only when the verb is called.
-    const withoutLoaders = SOURCES.map((source) => {
-      if (!source.path.startsWith('packages/cli/src/verbs/')) return source
-      const loaded = [...source.text.matchAll(/\bimport\('(.+?)'\)/g)].map(([, file]) =>
-        join(dirname(source.path), file!),
-      )
-      return { ...source, imports: source.imports.filter((target) => !loaded.includes(target)) }
-    })
-    expect(circles(withoutLoaders)).toEqual([])
+    expect(circles(SOURCES)).toEqual([])
   })
 
   test('files hold at most 400 lines', () => {

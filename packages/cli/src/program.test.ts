@@ -1,5 +1,6 @@
-import { allCommands, createProgram, GROUPS } from './program.ts'
+import { allCommands, createProgram } from './program.ts'
 import { pathOf } from './verbs/define-verb.ts'
+import { GROUPS } from './verbs/groups.ts'
 
 const commands = () => allCommands(createProgram())
 const nameOf = (command) => pathOf(command).slice(1).join(' ')

@@ -2,24 +2,8 @@ import { printBuild } from '@windrose/api'
 import { BUILD } from '@windrose/server'
 import { Command } from 'commander'
 import type { ExitCode } from './exit-code.ts'
-import { CHANGE_ENDPOINTS, CHANGE_SERVERS, MOVE_TRAFFIC } from './verbs/change.ts'
-import { addVerb, pathOf, type Verb, type VerbGroup } from './verbs/define-verb.ts'
-import { INSPECT, PREVIEW } from './verbs/inspect.ts'
-import { MANAGE_ACCESS, MANAGE_DATA } from './verbs/manage.ts'
-import { GET_STARTED, RUN_SERVER } from './verbs/start.ts'
-
-/** All verbs, in the order of `windrose --help`. */
-export const GROUPS: readonly VerbGroup[] = [
-  GET_STARTED,
-  RUN_SERVER,
-  INSPECT,
-  MOVE_TRAFFIC,
-  CHANGE_ENDPOINTS,
-  PREVIEW,
-  CHANGE_SERVERS,
-  MANAGE_DATA,
-  MANAGE_ACCESS,
-]
+import { addVerb, pathOf, type Verb } from './verbs/define-verb.ts'
+import { GROUPS } from './verbs/groups.ts'
 
 /** The parser of the command line, with the help of all verbs. The exit code of a verb is passed to `exit`. */
 export function createProgram(exit: (code: ExitCode) => void = () => undefined): Command {

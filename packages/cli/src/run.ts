@@ -8,8 +8,8 @@ import { CommandFailure, ExitCode } from './exit-code.ts'
 import { print, printNote } from './output.ts'
 import { allCommands, createProgram } from './program.ts'
 import { Interrupted, type Surroundings, withSurroundings } from './surroundings.ts'
-import { OVERRIDE_HISTORY } from './verbs/change.ts'
 import { addVerb } from './verbs/define-verb.ts'
+import { OVERRIDE_HISTORY } from './verbs/groups.ts'
 
 /**
  * Runs `windrose` with these arguments, and returns the exit code; after a signal, 128 plus its number, as a shell does. `serve`

@@ -1,6 +1,6 @@
 import fc from 'fast-check'
 import { ControlClient, NotFound } from '../client/control-client.ts'
-import { CHECK } from '../verbs/start.ts'
+import { GROUPS } from '../verbs/groups.ts'
 import { checkProduction } from './check-production.ts'
 import { applyAcceptances, error, readAcceptances } from './finding.ts'
 import { judgeDelegation, nameServersOf } from './judge-delegation.ts'
@@ -156,7 +156,8 @@ describe('accepted findings', () => {
   })
 
   test('--accept without --production is a usage error', async () => {
-    await expect(CHECK.load({ accept: ['a=b'] })).rejects.toThrow('--accept needs --production')
+    const { load } = GROUPS.flatMap(({ verbs }) => verbs).find(({ name }) => name === 'check')
+    await expect(load({ accept: ['a=b'] })).rejects.toThrow('--accept needs --production')
   })
 
   test('every finding can be accepted by its id, which is safe to paste into a shell', () => {

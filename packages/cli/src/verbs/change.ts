@@ -1,5 +1,5 @@
 import { OVERRIDE_HISTORY as OVERRIDE_HISTORY_NOTICE } from '@windrose/compat'
-import { defineVerb, type Verb, type VerbGroup } from './define-verb.ts'
+import { defineVerb } from './define-verb.ts'
 import { ALLOW_BROKEN_CHAIN, FLEET_OPTIONS, JSON_AND_FLEET, OVERRULE_OPTION, TEAM_OPTION } from './parameters.ts'
 
 /* The verbs that change what running servers answer. */
@@ -35,7 +35,7 @@ export const DRAIN = defineVerb({
     'fra --share 25% --reason "too much load"',
     'web/fra --reason "new release" --from 22:30Z',
   ],
-}).runs(async () => (await import('../overrides/override-verbs.ts')).drain)
+})
 
 export const UNDRAIN = defineVerb({
   name: 'undrain',
@@ -44,7 +44,7 @@ export const UNDRAIN = defineVerb({
   arguments: { '<target>': 'the target that was drained, such as fra or web/fra' },
   options: JSON_AND_FLEET,
   examples: ['fra', 'web/fra'],
-}).runs(async () => (await import('../overrides/override-verbs.ts')).undrain)
+})
 
 export const DRILL = defineVerb({
   name: 'drill',
@@ -60,7 +60,7 @@ export const DRILL = defineVerb({
     ...JSON_AND_FLEET,
   },
   examples: ['fra --for 30m --dry-run', 'fra --for 30m --report drill.md'],
-}).runs(async () => (await import('../drill/drill-verb.ts')).drill)
+})
 
 export const FAILBACK = defineVerb({
   name: 'failback',
@@ -68,7 +68,7 @@ export const FAILBACK = defineVerb({
   arguments: { '<service/site>': { help: 'pool that waits for its failback', as: 'pool' } },
   options: JSON_AND_FLEET,
   examples: ['web/fra'],
-}).runs(async () => (await import('../overrides/override-verbs.ts')).failback)
+})
 
 export const OVERRIDE_SET = defineVerb({
   name: 'set',
@@ -76,14 +76,14 @@ export const OVERRIDE_SET = defineVerb({
   arguments: { ...TARGET_ARGUMENT, '<action>': { help: 'state to force', choices: ['up', 'down', 'drain'] } },
   options: { ...OVERRIDE_OPTIONS, ...JSON_AND_FLEET },
   examples: ['web/fra/192.0.2.10 down --reason "serves stale data" --for 1h'],
-}).runs(async () => (await import('../overrides/override-verbs.ts')).setOverride)
+})
 
 export const OVERRIDE_LIST = defineVerb({
   name: 'list',
   description: 'list active and planned overrides',
   options: JSON_AND_FLEET,
   examples: [''],
-}).runs(async () => (await import('../overrides/override-verbs.ts')).listOverrides)
+})
 
 export const OVERRIDE_CLEAR = defineVerb({
   name: 'clear',
@@ -91,22 +91,13 @@ export const OVERRIDE_CLEAR = defineVerb({
   arguments: { '<id|target>': { help: 'as shown by "windrose override list"', as: 'which' } },
   options: JSON_AND_FLEET,
   examples: ['9f3c01d2ab', 'web/fra/192.0.2.10'],
-}).runs(async () => (await import('../overrides/override-verbs.ts')).clearOverrides)
+})
 
-/** No help lists it. Scripts written for release 8ff3baa call it, so it stays as long as that release is supported. */
 export const OVERRIDE_HISTORY = defineVerb({
   name: 'history',
   description: OVERRIDE_HISTORY_NOTICE,
   options: { ...FLEET_OPTIONS, '--json': { help: 'as JSON', progress: false } },
-}).runs(async () => (await import('../status/show-history.ts')).showOverrideHistory)
-
-const OVERRIDE: Verb = {
-  name: 'override',
-  description: 'force endpoints up or down, and list or clear overrides',
-  verbs: [OVERRIDE_SET, OVERRIDE_LIST, OVERRIDE_CLEAR],
-}
-
-export const MOVE_TRAFFIC: VerbGroup = { heading: 'Move traffic:', verbs: [DRAIN, UNDRAIN, DRILL, FAILBACK, OVERRIDE] }
+})
 
 const ENDPOINT_ARGUMENT = { '<service/site/address>': { help: 'such as web/fra/192.0.2.12', as: 'id' } } as const
 
@@ -120,7 +111,7 @@ export const ENDPOINT_ADD = defineVerb({
     ...JSON_AND_FLEET,
   },
   examples: ['web/fra/192.0.2.12 --weight 2 --for 10m'],
-}).runs(async () => (await import('../sources/source-verbs.ts')).addEndpoint)
+})
 
 export const ENDPOINT_REMOVE = defineVerb({
   name: 'remove',
@@ -128,7 +119,7 @@ export const ENDPOINT_REMOVE = defineVerb({
   arguments: ENDPOINT_ARGUMENT,
   options: JSON_AND_FLEET,
   examples: ['web/fra/192.0.2.12'],
-}).runs(async () => (await import('../sources/source-verbs.ts')).removeEndpoint)
+})
 
 export const ENDPOINT_LIST = defineVerb({
   name: 'list',
@@ -136,20 +127,14 @@ export const ENDPOINT_LIST = defineVerb({
   arguments: { '[service[/site]]': { help: 'only this service or pool', as: 'pool' } },
   options: JSON_AND_FLEET,
   examples: ['', 'web/fra'],
-}).runs(async () => (await import('../sources/source-verbs.ts')).listEndpoints)
-
-const ENDPOINT: Verb = {
-  name: 'endpoint',
-  description: 'add, remove and list endpoints without a reload',
-  verbs: [ENDPOINT_ADD, ENDPOINT_REMOVE, ENDPOINT_LIST],
-}
+})
 
 export const SOURCE_LIST = defineVerb({
   name: 'list',
   description: 'list the sources of each pool, with the age of their lists',
   options: JSON_AND_FLEET,
   examples: [''],
-}).runs(async () => (await import('../sources/source-verbs.ts')).listSources)
+})
 
 export const SOURCE_RETIRE = defineVerb({
   name: 'retire',
@@ -157,15 +142,7 @@ export const SOURCE_RETIRE = defineVerb({
   arguments: { '<site>': 'site of the source', '<source>': 'as shown by "windrose source list"' },
   options: JSON_AND_FLEET,
   examples: ['fra asg'],
-}).runs(async () => (await import('../sources/source-verbs.ts')).retireSource)
-
-const SOURCE: Verb = {
-  name: 'source',
-  description: 'list and retire the sources of endpoints',
-  verbs: [SOURCE_LIST, SOURCE_RETIRE],
-}
-
-export const CHANGE_ENDPOINTS: VerbGroup = { heading: 'Change endpoints:', verbs: [ENDPOINT, SOURCE] }
+})
 
 const ROLLOUT_OPTIONS = { '--reason <text>': 'why, for the history', '--yes': 'do not ask; needed without a terminal' }
 
@@ -185,7 +162,7 @@ export const APPLY = defineVerb({
     ...JSON_AND_FLEET,
   },
   examples: ['gslb.yaml --reason "add sin"', 'gslb.yaml --yes --json', 'shop.yaml --team shop'],
-}).runs(async () => (await import('../apply/apply-verb.ts')).apply)
+})
 
 export const ROLLBACK = defineVerb({
   name: 'rollback',
@@ -200,7 +177,7 @@ export const ROLLBACK = defineVerb({
     ...JSON_AND_FLEET,
   },
   examples: ['--reason "sin is too slow"', '--to files'],
-}).runs(async () => (await import('../apply/rollback-verb.ts')).rollback)
+})
 
 const CONFIG_OPTIONS = {
   ...TEAM_OPTION,
@@ -213,7 +190,7 @@ export const CONFIG_SHOW = defineVerb({
   description: 'print the fleet settings in force, and where they came from',
   options: CONFIG_OPTIONS,
   examples: [''],
-}).runs(async () => (await import('../config/config-verbs.ts')).showConfig)
+})
 
 export const CONFIG_PULL = defineVerb({
   name: 'pull',
@@ -221,7 +198,7 @@ export const CONFIG_PULL = defineVerb({
   arguments: { '<dir>': "where to write; in a server's own folder, this brings its copy up to date" },
   options: CONFIG_OPTIONS,
   examples: ['gslb/', '/etc/windrose'],
-}).runs(async () => (await import('../config/config-verbs.ts')).pullConfig)
+})
 
 export const CONFIG_DISMISS = defineVerb({
   name: 'dismiss',
@@ -229,12 +206,4 @@ export const CONFIG_DISMISS = defineVerb({
   arguments: { '<id>': 'the lost rollout, as "windrose status" names it' },
   options: JSON_AND_FLEET,
   examples: ['5d1c03a9e2'],
-}).runs(async () => (await import('../config/config-verbs.ts')).dismissRollout)
-
-const CONFIG: Verb = {
-  name: 'config',
-  description: 'show or pull the fleet settings in force',
-  verbs: [CONFIG_SHOW, CONFIG_PULL, CONFIG_DISMISS],
-}
-
-export const CHANGE_SERVERS: VerbGroup = { heading: 'Change all servers:', verbs: [CONFIG, APPLY, ROLLBACK] }
+})

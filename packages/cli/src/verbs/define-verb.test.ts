@@ -1,6 +1,6 @@
 import { Command } from 'commander'
 import { progress } from '../progress/progress.ts'
-import { addVerb, defineVerb } from './define-verb.ts'
+import { addVerb, defineVerb, runs } from './define-verb.ts'
 import { addValue, JSON_OPTION, wholeNumber } from './parameters.ts'
 
 jest.mock('../progress/progress.ts', () => ({ allowProgress() {}, progress: jest.fn(), endProgress() {} }))
@@ -18,13 +18,13 @@ const MOVE = defineVerb({
     '--tag <name>': { help: 'repeat for several', parse: addValue },
     ...JSON_OPTION,
   },
-}).runs(load)
+})
 
 /** Returns the exit code. */
 async function parse(line: string): Promise<number | undefined> {
   const exit = jest.fn()
   const program = new Command('windrose').exitOverride().configureOutput({ writeErr: () => undefined })
-  addVerb(program, { name: 'pool', description: 'pools', verbs: [MOVE] }, exit)
+  addVerb(program, { name: 'pool', description: 'pools', verbs: [runs(MOVE, load)] }, exit)
   await program.parseAsync(line.split(' '), { from: 'user' })
   return exit.mock.lastCall?.[0]
 }

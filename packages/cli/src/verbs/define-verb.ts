@@ -34,8 +34,6 @@ interface Declaration {
   readonly options?: Parameters
   /** The words after the verb. The help also shows the first example of each of `verbs`. A test parses all of them. */
   readonly examples?: readonly string[]
-  /** The verbs below this one: `list` in `windrose override list`. */
-  readonly verbs?: readonly Verb[]
   /** For a verb that asks questions, or runs until it is stopped. */
   readonly progress?: false
 }
@@ -45,12 +43,14 @@ interface Declaration {
 type Action<Input> = (input: Input) => ExitCode | void | Promise<ExitCode | void>
 
 /** Imports the code of a verb when the verb is called, so that no command waits for the code of another. */
-type Loader<Input> = (input: Input) => Promise<Action<Input>>
+export type Loader<V extends Declaration> = (input: InputOf<V>) => Promise<Action<InputOf<V>>>
 
-/** A verb of the command. One without a loader only holds other verbs. */
-export interface Verb extends Declaration {
-  readonly load?: Loader<never>
-}
+/** A verb of the command. It has an action, or verbs below it (`list` in `windrose override list`), or both. */
+export type Verb = Declaration &
+  (
+    | { readonly load: (input: never) => Promise<Action<never>>; readonly verbs?: readonly Verb[] }
+    | { readonly load?: never; readonly verbs: readonly Verb[] }
+  )
 
 /** A heading of `windrose --help`, and its verbs in their order. */
 export interface VerbGroup {
@@ -61,12 +61,14 @@ export interface VerbGroup {
 /** What the action of a verb gets: the arguments and options, with `--dry-run` as `dryRun`. */
 export type InputOf<V extends Declaration> = Values<V['arguments'] & {}> & Values<V['options'] & {}>
 
-/**
- * Declares a verb: `defineVerb({ ... }).runs(async () => (await import('./drill-verb.ts')).drill)`. The action takes
- * `InputOf<typeof THE_VERB>`. The loader is given in a second step, because that type must not depend on the action.
- */
-export function defineVerb<const V extends Declaration>(declaration: V): { runs(load: Loader<InputOf<V>>): V } {
-  return { runs: (load) => ({ ...declaration, load }) }
+/** Declares a verb. Its action takes `InputOf<typeof THE_VERB>`. */
+export function defineVerb<const V extends Declaration>(declaration: V): V {
+  return declaration
+}
+
+/** Gives a verb its action: `runs(DRILL, async () => (await import(FILE)).drill)`. */
+export function runs<V extends Declaration>(declaration: V, load: NoInfer<Loader<V>>): Verb {
+  return { ...declaration, load }
 }
 
 type Values<P> = string extends keyof P

@@ -1,4 +1,4 @@
-import { defineVerb, type Verb } from './define-verb.ts'
+import { defineVerb } from './define-verb.ts'
 import { JSON_OPTION } from './parameters.ts'
 
 const FOLDER_OPTION = {
@@ -16,7 +16,7 @@ export const FLEET_ADD = defineVerb({
     ...JSON_OPTION,
   },
   examples: ['--server sin=203.0.113.53', '--agent syd'],
-}).runs(async () => (await import('../fleet/add-verb.ts')).addMachine)
+})
 
 export const FLEET_REMOVE = defineVerb({
   name: 'remove',
@@ -24,7 +24,7 @@ export const FLEET_REMOVE = defineVerb({
   arguments: { '<machine>': 'the name of its folder' },
   options: { ...FOLDER_OPTION, ...JSON_OPTION },
   examples: ['ns3', 'agent-syd'],
-}).runs(async () => (await import('../fleet/remove-verb.ts')).removeMachine)
+})
 
 const MEMBER_ARGUMENT = { '<member>': 'server:VANTAGE/NAME or agent:VANTAGE/agent' } as const
 const MACHINE_OPTIONS = {
@@ -42,7 +42,7 @@ export const FLEET_TRUST = defineVerb({
     ...MACHINE_OPTIONS,
   },
   examples: ['server:sin/ns3 --key KEY --password-hash HASH'],
-}).runs(async () => (await import('../fleet/trust-verbs.ts')).trust)
+})
 
 export const FLEET_DISTRUST = defineVerb({
   name: 'distrust',
@@ -50,10 +50,4 @@ export const FLEET_DISTRUST = defineVerb({
   arguments: MEMBER_ARGUMENT,
   options: MACHINE_OPTIONS,
   examples: ['server:sin/ns3'],
-}).runs(async () => (await import('../fleet/trust-verbs.ts')).distrust)
-
-export const FLEET: Verb = {
-  name: 'fleet',
-  description: 'add and remove servers and agents',
-  verbs: [FLEET_ADD, FLEET_REMOVE, FLEET_TRUST, FLEET_DISTRUST],
-}
+})

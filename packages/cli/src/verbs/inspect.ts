@@ -1,5 +1,5 @@
 import { InvalidArgumentError } from 'commander'
-import { defineVerb, type Verb, type VerbGroup } from './define-verb.ts'
+import { defineVerb } from './define-verb.ts'
 import { addValue, JSON_AND_FLEET, JSON_OPTION, OVERRULE_OPTION, TEAM_OPTION, wholeNumber } from './parameters.ts'
 
 /* The verbs that change nothing: they show the present state, or the effect of a change in advance. */
@@ -26,7 +26,7 @@ export const STATUS = defineVerb({
     ...JSON_AND_FLEET,
   },
   examples: ['', 'fra', 'web --down', '--check', '--team shop'],
-}).runs(async () => (await import('../status/show-status.ts')).showStatus)
+})
 
 export const EXPLAIN = defineVerb({
   name: 'explain',
@@ -47,7 +47,7 @@ export const EXPLAIN = defineVerb({
     'www.gslb.example.com AAAA --client DE',
     'www.gslb.example.com --client 198.51.100.7 --at 03:12Z',
   ],
-}).runs(async () => (await import('../explain/explain-verb.ts')).explain)
+})
 
 export const QUERY = defineVerb({
   name: 'query',
@@ -60,7 +60,7 @@ export const QUERY = defineVerb({
     ...JSON_AND_FLEET,
   },
   examples: ['www.gslb.example.com --client 198.51.100.0/24', 'gslb.example.com SOA --server 192.0.2.53:53'],
-}).runs(async () => (await import('../query/query-verb.ts')).query)
+})
 
 const LIMIT_MAX = 100
 
@@ -74,7 +74,7 @@ export const TOP = defineVerb({
     ...JSON_AND_FLEET,
   },
   examples: ['--span day --limit 20'],
-}).runs(async () => (await import('../status/show-top.ts')).showTop)
+})
 
 function readLimit(text: string): number {
   const limit = /^\d+$/.test(text) ? Number(text) : 0
@@ -93,7 +93,7 @@ export const HISTORY = defineVerb({
     ...JSON_AND_FLEET,
   },
   examples: ['--since 2h'],
-}).runs(async () => (await import('../status/show-history.ts')).showHistory)
+})
 
 export const INCIDENT_LIST = defineVerb({
   name: 'list',
@@ -105,7 +105,7 @@ export const INCIDENT_LIST = defineVerb({
     ...JSON_AND_FLEET,
   },
   examples: ['--service shop', '--since 30d'],
-}).runs(async () => (await import('../incident/incident-verbs.ts')).listIncidents)
+})
 
 export const INCIDENT_SHOW = defineVerb({
   name: 'show',
@@ -113,15 +113,7 @@ export const INCIDENT_SHOW = defineVerb({
   arguments: { '<id>': 'id from "windrose incident list"' },
   options: { '--markdown': { help: 'print Markdown, for a post-mortem', conflicts: ['json'] }, ...JSON_AND_FLEET },
   examples: ['ID', 'ID --markdown > post-mortem.md'],
-}).runs(async () => (await import('../incident/incident-verbs.ts')).showIncident)
-
-const INCIDENT: Verb = {
-  name: 'incident',
-  description: 'show who was affected by an outage, and for how long',
-  verbs: [INCIDENT_LIST, INCIDENT_SHOW],
-}
-
-export const INSPECT: VerbGroup = { heading: 'Inspect:', verbs: [STATUS, EXPLAIN, QUERY, TOP, HISTORY, INCIDENT] }
+})
 
 export const PLAN = defineVerb({
   name: 'plan',
@@ -142,7 +134,7 @@ export const PLAN = defineVerb({
     ...JSON_AND_FLEET,
   },
   examples: ['new.yaml', 'new.yaml --against windrose.yaml', 'new.yaml --markdown --fail-if-moved 5%'],
-}).runs(async () => (await import('../plan/plan-verb.ts')).plan)
+})
 
 /** Returns 0 to 1. The sign is required: 0.5 could be a half, or half a percent. */
 function readShare(text: string): number {
@@ -172,7 +164,7 @@ export const SIMULATE = defineVerb({
     ...JSON_AND_FLEET,
   },
   examples: ['--kill fra', '--candidate new.yaml --service web', '--current windrose.yaml --drain fra --html map.html'],
-}).runs(async () => (await import('../what-if/simulate-verb.ts')).simulate)
+})
 
 export const REPLAY = defineVerb({
   name: 'replay',
@@ -185,7 +177,7 @@ export const REPLAY = defineVerb({
     ...JSON_AND_FLEET,
   },
   examples: ['queries.log --candidate new.yaml', 'queries.log --current old.yaml --candidate new.yaml'],
-}).runs(async () => (await import('../what-if/replay-verb.ts')).replay)
+})
 
 function numberOption(help: string, value: number): { help: string; parse: typeof wholeNumber; default: number } {
   return { help, parse: wholeNumber, default: value }
@@ -212,6 +204,4 @@ export const DIFF_ANSWERS = defineVerb({
     ...JSON_OPTION,
   },
   examples: ['--current 192.0.2.53:53 --candidate 127.0.0.1:5300 --names www.gslb.example.com'],
-}).runs(async () => (await import('../diff-answers/diff-answers-verb.ts')).diffAnswers)
-
-export const PREVIEW: VerbGroup = { heading: 'Preview a change:', verbs: [PLAN, SIMULATE, REPLAY, DIFF_ANSWERS] }
+})

@@ -1,5 +1,5 @@
 import type { Role } from '@windrose/api'
-import { defineVerb, type Verb, type VerbGroup } from './define-verb.ts'
+import { defineVerb } from './define-verb.ts'
 import {
   API_OPTIONS,
   addValue,
@@ -24,7 +24,7 @@ export const ZONE_EXPORT = defineVerb({
   arguments: ZONE_ARGUMENT,
   options: CONFIG_OPTION,
   examples: ['gslb.example.com > gslb.example.com.zone'],
-}).runs(async () => (await import('../zone/export-verb.ts')).printZone)
+})
 
 export const ZONE_RETRANSFER = defineVerb({
   name: 'retransfer',
@@ -33,13 +33,7 @@ export const ZONE_RETRANSFER = defineVerb({
   arguments: ZONE_ARGUMENT,
   options: JSON_AND_API,
   examples: ['gslb.example.com'],
-}).runs(async () => (await import('../zone/retransfer-verb.ts')).retransfer)
-
-const ZONE: Verb = {
-  name: 'zone',
-  description: 'export a zone, or transfer it again',
-  verbs: [ZONE_EXPORT, ZONE_RETRANSFER],
-}
+})
 
 export const ACME_PRESENT = defineVerb({
   name: 'present',
@@ -51,7 +45,7 @@ export const ACME_PRESENT = defineVerb({
   },
   options: { '--for <duration>': { help: 'remove it after this time, at most 7d', default: '1h' }, ...FLEET_OPTIONS },
   examples: ['www.gslb.example.com "$CERTBOT_VALIDATION"'],
-}).runs(async () => (await import('../zone/acme-verbs.ts')).presentChallenge)
+})
 
 export const ACME_CLEANUP = defineVerb({
   name: 'cleanup',
@@ -59,21 +53,14 @@ export const ACME_CLEANUP = defineVerb({
   arguments: { '<name>': 'name that gets the certificate', '[value]': 'only the record with this value' },
   options: FLEET_OPTIONS,
   examples: ['www.gslb.example.com'],
-}).runs(async () => (await import('../zone/acme-verbs.ts')).cleanUpChallenge)
+})
 
 export const ACME_LIST = defineVerb({
   name: 'list',
   description: 'list the _acme-challenge records that are set',
   options: JSON_AND_FLEET,
   examples: [''],
-}).runs(async () => (await import('../zone/acme-verbs.ts')).listChallenges)
-
-/** The names are those that ACME clients use, so their hooks can pass on their arguments. */
-const ACME: Verb = {
-  name: 'acme',
-  description: 'answer DNS-01 challenges, to get certificates',
-  verbs: [ACME_PRESENT, ACME_CLEANUP, ACME_LIST],
-}
+})
 
 export const IMPORT = defineVerb({
   name: 'import',
@@ -91,7 +78,7 @@ export const IMPORT = defineVerb({
     ...JSON_OPTION,
   },
   examples: ['gdnsd /etc/gdnsd --out new', 'route53 records.json --health-checks checks.json --out new'],
-}).runs(async () => (await import('../import/import-verb.ts')).importFrom)
+})
 
 export const GEO_UPDATE = defineVerb({
   name: 'update',
@@ -116,13 +103,7 @@ export const GEO_UPDATE = defineVerb({
     ...API_OPTIONS,
   },
   examples: ['-c /etc/windrose/windrose.yaml', '--to city.mmdb --edition GeoLite2-City --account 123456'],
-}).runs(async ({ every }) =>
-  every === undefined
-    ? (await import('../geo/update-geo.ts')).updateGeo
-    : (await import('../geo/repeat.ts')).repeatUpdate,
-)
-
-const GEO: Verb = { name: 'geo', description: 'update geo databases', verbs: [GEO_UPDATE] }
+})
 
 export const LEARN = defineVerb({
   name: 'learn',
@@ -143,9 +124,7 @@ export const LEARN = defineVerb({
     ...JSON_OPTION,
   },
   examples: ['-c /etc/windrose/windrose.yaml /var/log/nginx/access.log*'],
-}).runs(async () => (await import('../learn/learn-verb.ts')).learn)
-
-export const MANAGE_DATA: VerbGroup = { heading: 'Manage zones and data:', verbs: [ZONE, ACME, IMPORT, GEO, LEARN] }
+})
 
 export const KEYS_FLEET = defineVerb({
   name: 'fleet',
@@ -158,7 +137,7 @@ export const KEYS_FLEET = defineVerb({
     '--rotate': { help: 'add a new key for members that have one', default: false },
   },
   examples: ['fra/ns1 iad/ns2 --agent sin/probe-1 --dir fleet-keys'],
-}).runs(async () => (await import('../keys/fleet-verb.ts')).makeFleetKeys)
+})
 
 const TOKEN_FILE_OPTION = {
   '--file <file>': 'token file (default: ./tokens.yaml if it exists, else "control.tokens" of this machine)',
@@ -197,14 +176,14 @@ export const KEYS_TOKEN = defineVerb({
     'nightly-batch --role push --check heartbeat',
     'web-fra --role register --site fra --network 192.0.2.0/24',
   ],
-}).runs(async () => (await import('../keys/token-verbs.ts')).makeToken)
+})
 
 export const KEYS_TOKENS = defineVerb({
   name: 'tokens',
   description: 'list the API tokens',
   options: TOKEN_FILE_OPTION,
   examples: ['--file /etc/windrose/tokens.yaml'],
-}).runs(async () => (await import('../keys/token-verbs.ts')).listTokens)
+})
 
 export const KEYS_REVOKE = defineVerb({
   name: 'revoke',
@@ -212,7 +191,7 @@ export const KEYS_REVOKE = defineVerb({
   arguments: { '<name>': 'name of the token' },
   options: TOKEN_FILE_OPTION,
   examples: ['grafana'],
-}).runs(async () => (await import('../keys/token-verbs.ts')).revokeToken)
+})
 
 const ALGORITHMS = ['ecdsa', 'ed25519', 'ecdsa384', 'rsa'] as const
 
@@ -227,7 +206,7 @@ export const DNSSEC_GENERATE = defineVerb({
     '--algorithm <name>': { help: 'signature algorithm', choices: ALGORITHMS, default: 'ecdsa' },
   },
   examples: ['gslb.example.com'],
-}).runs(async () => (await import('../keys/dnssec-verbs.ts')).generateKey)
+})
 
 export const DNSSEC_IMPORT = defineVerb({
   name: 'import',
@@ -235,7 +214,7 @@ export const DNSSEC_IMPORT = defineVerb({
   arguments: { '<file>': 'the .key or .private file; both must be in one directory' },
   options: KEY_DIR_OPTION,
   examples: ['Kgslb.example.com.+013+12345.key'],
-}).runs(async () => (await import('../keys/dnssec-verbs.ts')).importKey)
+})
 
 export const DNSSEC_LIST = defineVerb({
   name: 'list',
@@ -243,7 +222,7 @@ export const DNSSEC_LIST = defineVerb({
   arguments: ZONE_ARGUMENT,
   options: KEY_DIR_OPTION,
   examples: ['gslb.example.com'],
-}).runs(async () => (await import('../keys/dnssec-verbs.ts')).listKeys)
+})
 
 export const DNSSEC_DS = defineVerb({
   name: 'ds',
@@ -251,7 +230,7 @@ export const DNSSEC_DS = defineVerb({
   arguments: ZONE_ARGUMENT,
   options: KEY_DIR_OPTION,
   examples: ['gslb.example.com'],
-}).runs(async () => (await import('../keys/dnssec-verbs.ts')).printDs)
+})
 
 export const DNSSEC_ROLLOVER = defineVerb({
   name: 'rollover',
@@ -267,19 +246,7 @@ export const DNSSEC_ROLLOVER = defineVerb({
     '--finish': { help: 'retire the old key, once the parent zone has the new DS record', default: false },
   },
   examples: ['gslb.example.com', 'gslb.example.com --finish'],
-}).runs(async () => (await import('../keys/dnssec-verbs.ts')).rollOver)
-
-const DNSSEC: Verb = {
-  name: 'dnssec',
-  description: 'generate, import and roll over DNSSEC keys',
-  verbs: [DNSSEC_GENERATE, DNSSEC_IMPORT, DNSSEC_LIST, DNSSEC_DS, DNSSEC_ROLLOVER],
-}
-
-const KEYS: Verb = {
-  name: 'keys',
-  description: 'manage API tokens, DNSSEC keys and fleet keys',
-  verbs: [KEYS_FLEET, KEYS_TOKEN, KEYS_TOKENS, KEYS_REVOKE, DNSSEC],
-}
+})
 
 export const STORE_ACL = defineVerb({
   name: 'acl',
@@ -290,8 +257,4 @@ export const STORE_ACL = defineVerb({
     ...NAMESPACE_OPTION,
   },
   examples: ['--password-file redis.password | redis-cli', '--agent sin/probe-1 | redis-cli'],
-}).runs(async () => (await import('../keys/store-acl-verb.ts')).showAcl)
-
-const STORE: Verb = { name: 'store', description: 'set up Redis or Valkey as the shared store', verbs: [STORE_ACL] }
-
-export const MANAGE_ACCESS: VerbGroup = { heading: 'Manage access:', verbs: [KEYS, STORE] }
+})

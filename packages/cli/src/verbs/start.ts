@@ -1,8 +1,4 @@
-import { SHELL_SCRIPTS } from '../completion/shell-scripts.ts'
-import { CommandFailure, ExitCode } from '../exit-code.ts'
-import { print } from '../output.ts'
-import { defineVerb, type Verb, type VerbGroup } from './define-verb.ts'
-import { FLEET } from './fleet.ts'
+import { defineVerb } from './define-verb.ts'
 import {
   ALLOW_BROKEN_CHAIN,
   API_OPTIONS,
@@ -28,21 +24,20 @@ export const DEMO_KILL = defineVerb({
   name: 'kill',
   description: "stop a site's origins in the running demo",
   ...OF_DEMO_SITE,
-}).runs(async () => (await import('../demo/change-site.ts')).killSite)
+})
 
-const DEMO_HEAL = defineVerb({
+export const DEMO_HEAL = defineVerb({
   name: 'heal',
   description: "start a site's origins again in the running demo",
   ...OF_DEMO_SITE,
-}).runs(async () => (await import('../demo/change-site.ts')).healSite)
+})
 
-const DEMO = defineVerb({
+export const DEMO = defineVerb({
   name: 'demo',
   description: 'try windrose with example data centres on this machine',
   examples: [''],
-  verbs: [DEMO_KILL, DEMO_HEAL],
   progress: false,
-}).runs(async () => (await import('../demo/run-demo.ts')).runDemo)
+})
 
 export const INIT = defineVerb({
   name: 'init',
@@ -67,7 +62,7 @@ export const INIT = defineVerb({
     '--zone gslb.example.com --site fra=192.0.2.10 --servers fra=192.0.2.53',
   ],
   progress: false,
-}).runs(async () => (await import('../init/init-verb.ts')).init)
+})
 
 export const CHECK = defineVerb({
   name: 'check',
@@ -90,14 +85,9 @@ export const CHECK = defineVerb({
     ...JSON_AND_API,
   },
   examples: ['/etc/windrose/windrose.yaml', '--live gslb.example.com', '--production'],
-}).runs(async ({ live, production, accept }) => {
-  if (production) return (await import('../check/check-production.ts')).checkProduction
-  if (accept !== undefined) throw new CommandFailure('--accept needs --production', ExitCode.usage)
-  if (live !== undefined) return (await import('../check/check-live.ts')).checkLive
-  return (await import('../check/check-verb.ts')).check
 })
 
-const COMPLETION = defineVerb({
+export const COMPLETION = defineVerb({
   name: 'completion',
   description: 'print the tab completion for bash, zsh or fish',
   arguments: { '<shell>': { help: 'your shell', choices: ['bash', 'zsh', 'fish'] } },
@@ -106,13 +96,7 @@ const COMPLETION = defineVerb({
     'zsh > "$fpath[1]/_windrose"',
     'fish > ~/.config/fish/completions/windrose.fish',
   ],
-}).runs(
-  async () =>
-    ({ shell }) =>
-      print(SHELL_SCRIPTS[shell]),
-)
-
-export const GET_STARTED: VerbGroup = { heading: 'Get started:', verbs: [DEMO, INIT, FLEET, CHECK, COMPLETION] }
+})
 
 export const SERVE = defineVerb({
   name: 'serve',
@@ -129,7 +113,7 @@ export const SERVE = defineVerb({
   },
   examples: ['-c /etc/windrose/windrose.yaml', '--listen 127.0.0.1:5300'],
   progress: false,
-}).runs(async () => (await import('../serve/serve-verb.ts')).serve)
+})
 
 const METRICS_OPTION = { '--metrics <address:port>': 'serve /metrics, /livez and /readyz here (default: off)' }
 
@@ -175,7 +159,7 @@ export const AGENT = defineVerb({
   },
   examples: ['--vantage sin --store rediss://redis.example.com --password-file redis.password'],
   progress: false,
-}).runs(async () => (await import('../serve/agent-verb.ts')).agent)
+})
 
 export const KUBERNETES = defineVerb({
   name: 'kubernetes',
@@ -202,7 +186,7 @@ export const KUBERNETES = defineVerb({
   },
   examples: ['--site fra --api https://ns1.example.com:8053 --token-file fra.token'],
   progress: false,
-}).runs(async () => (await import('../kubernetes/kubernetes-verb.ts')).runController)
+})
 
 export const RELOAD = defineVerb({
   name: 'reload',
@@ -210,7 +194,7 @@ export const RELOAD = defineVerb({
   description: 'reload the configuration; if it has errors, the current one stays',
   options: { ...ALLOW_BROKEN_CHAIN, ...JSON_AND_API },
   examples: [''],
-}).runs(async () => (await import('../serve/reload-verb.ts')).reload)
+})
 
 export const UPGRADE = defineVerb({
   name: 'upgrade',
@@ -218,7 +202,7 @@ export const UPGRADE = defineVerb({
   description: 'replace the running server with this version of windrose; no query is lost',
   options: API_OPTIONS,
   examples: [''],
-}).runs(async () => (await import('../serve/upgrade-verb.ts')).upgrade)
+})
 
 export const NOTIFY_TEST = defineVerb({
   name: 'test',
@@ -230,11 +214,4 @@ export const NOTIFY_TEST = defineVerb({
     ...JSON_AND_API,
   },
   examples: ['', '--commands --hold 60'],
-}).runs(async () => (await import('../serve/notify-verb.ts')).testReceivers)
-
-const NOTIFY: Verb = { name: 'notify', description: 'test the receivers of notifications', verbs: [NOTIFY_TEST] }
-
-export const RUN_SERVER: VerbGroup = {
-  heading: 'Run a server:',
-  verbs: [SERVE, AGENT, KUBERNETES, RELOAD, UPGRADE, NOTIFY],
-}
+})
