@@ -7,6 +7,7 @@
  */
 import { readdirSync, readFileSync } from 'node:fs'
 import { parseArgs } from 'node:util'
+import { installPeers, peersOf } from './peers.mjs'
 import { ROOT, runInstalled } from './run.mjs'
 
 const { values } = parseArgs({
@@ -38,6 +39,7 @@ const lawful = readdirSync(`${ROOT}packages`)
   .map((name) => `packages/${name}/src/`)
   .flatMap((source) => readdirSync(ROOT + source, { recursive: true }).map((file) => source + file))
   .filter((file) => file.endsWith('.test.ts') && readFileSync(ROOT + file, 'utf8').includes(" from 'fast-check'"))
+if (laws > 0) installPeers(peersOf(lawful))
 const TESTS = [
   [queries, 'test/fuzz/trace'],
   [histories, 'test/fuzz/health-promises'],

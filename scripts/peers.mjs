@@ -22,7 +22,32 @@ export const PEERS = {
   'redis-server': 'redis-server',
 }
 
-/** What `npm run test:peers` needs beyond these. */
+/** Which of PEERS the quick tests of a package use; the other packages use none. test/test-suites.test.ts compares it with the tests. */
+export const PEERS_OF_PACKAGES = {
+  agent: ['ip', 'openssl', 'redis-server'],
+  cli: ['git', 'openssl', 'redis-server'],
+  compat: ['promtool'],
+  config: ['openssl'],
+  geo: ['mmdblookup'],
+  importers: ['curl', 'openssl'],
+  server: ['openssl', 'promtool', 'redis-server'],
+  store: ['openssl', 'redis-server'],
+}
+
+/**
+ * The part of PEERS that quick tests need. A file outside the packages may use all.
+ * @param {readonly string[]} files Paths in the workspace.
+ * @returns {Record<string, string>}
+ */
+export function peersOf(files) {
+  const programs = files.flatMap((file) => {
+    const [top, name] = file.split('/')
+    return top === 'packages' ? (PEERS_OF_PACKAGES[name] ?? []) : Object.keys(PEERS)
+  })
+  return Object.fromEntries(Object.entries(PEERS).filter(([program]) => programs.includes(program)))
+}
+
+/** What `npm run test:peers` needs beyond PEERS. */
 export const HEAVY_PEERS = {
   apache2: 'apache2-bin',
   bird: 'bird2',
@@ -73,7 +98,7 @@ export function installPeers(peers) {
   if (missing.length === 0) return
   const packages = [...new Set(missing.map((program) => peers[program]))]
   const command = `apt-get install -y --no-install-recommends ${packages.join(' ')}`
-  if (process.getuid?.() !== 0 || !onPath('apt-get')) {
+  if (!canInstall()) {
     console.error(`The tests need ${missing.join(', ')}. On Debian, as root: ${command}`)
     process.exit(1)
   }
@@ -88,6 +113,11 @@ export function installPeers(peers) {
     console.error(`${still.join(', ')} still missing after: ${command}`)
     process.exit(1)
   }
+}
+
+/** @returns {boolean} */
+export function canInstall() {
+  return process.getuid?.() === 0 && onPath('apt-get')
 }
 
 function missingPeers(peers) {

@@ -39,7 +39,7 @@ export const GROUPS = [
  * with 1 if they select nothing here.
  * @param {Group['command']} command
  * @param {readonly string[]} args For jest.
- * @returns {Promise<Group[]>}
+ * @returns {Promise<(Group & { selected?: string[] })[]>} Each with its selected files, if the arguments name any.
  */
 export async function selectGroups(command, args) {
   // With what has just been installed.
@@ -49,14 +49,17 @@ export async function selectGroups(command, args) {
   if (patterns.length === 0) return GROUPS.filter((group) => group.command === command)
 
   const files = listTestFiles(findRelatedTests ? ['--findRelatedTests', ...patterns] : patterns)
-  const selected = GROUPS.filter((group) => files.some((file) => holds(group, file)))
-  for (const other of selected.filter((group) => group.command !== command)) {
-    const left = files.filter((file) => holds(other, file))
+  const groups = GROUPS.flatMap((group) => {
+    const selected = files.filter((file) => holds(group, file))
+    return selected.length === 0 ? [] : { ...group, selected }
+  })
+  for (const other of groups.filter((group) => group.command !== command)) {
+    const left = other.selected
     console.error(
       `Not run by this command. Use: ${other.command} -- ${left.length > 3 ? patterns.join(' ') : left.join(' ')}`,
     )
   }
-  const own = selected.filter((group) => group.command === command)
+  const own = groups.filter((group) => group.command === command)
   if (own.length > 0) return own
   console.error(`No test file of "${command}" matches ${patterns.join(' ')}`)
   process.exit(1)
