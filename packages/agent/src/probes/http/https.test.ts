@@ -144,7 +144,9 @@ describe('an https check', () => {
 
   test('refuses an expired certificate, and reports the day', async () => {
     const yesterday = new Date(Date.now() - DAY_MS).toISOString().slice(0, 10)
-    const port = await serve(authority.issue('DNS:www.example.org', -1))
+    const port = await serve(
+      authority.issueBetween('DNS:www.example.org', Date.now() - 2 * DAY_MS, Date.now() - DAY_MS),
+    )
     expect(await run(port, { host: 'www.example.org' })).toMatchObject({
       outcome: 'failure',
       reason: `certificate expired on ${yesterday}`,
