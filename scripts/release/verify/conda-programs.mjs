@@ -9,8 +9,18 @@ import { join } from 'node:path'
  */
 export function findPrograms(programs, packages, work) {
   const found = programs.map((name) => spawnSync('which', [name], { encoding: 'utf8' }).stdout?.trim())
-  if (found.every(Boolean)) return found
-  const prefix = join(work, `conda-${packages.join('-')}`)
+  return found.every(Boolean) ? found : installPrograms(programs, packages, work)
+}
+
+/**
+ * Like `findPrograms`, but ignores the PATH.
+ * @param {readonly string[]} programs
+ * @param {readonly string[]} packages Names, perhaps with versions: `nodejs>=24`.
+ * @param {string} work
+ * @returns {string[] | undefined}
+ */
+export function installPrograms(programs, packages, work) {
+  const prefix = join(work, `conda-${packages.join('-').replace(/[^\w.-]+/g, '-')}`)
   const inPrefix = programs.map((name) => join(prefix, 'bin', name))
   if (!inPrefix.every(existsSync)) {
     // micromamba refuses the folder that an interrupted installation leaves.
