@@ -1,0 +1,64 @@
+name: CI
+
+on:
+  push:
+    branches: [main]
+  pull_request:
+  schedule:
+    - cron: "17 2 * * *"
+  workflow_dispatch:
+
+permissions:
+  contents: read
+
+jobs:
+  test:
+    runs-on: ubuntu-latest
+    timeout-minutes: 120
+    container:
+      # The tests install Debian's packages, as root.
+      image: node:20-bookworm
+      # They make network namespaces and load XDP programs. The init process collects the processes that they orphan.
+      options: --privileged --init
+    steps:
+      - uses: actions/checkout@v4
+        with:
+          # The slow tests build earlier commits.
+          fetch-depth: 0
+          persist-credentials: false
+      - uses: mamba-org/setup-micromamba@v2
+        with:
+          init-shell: none
+      # The checkout belongs to the runner's user, so git would refuse it to root.
+      - run: git config --system --add safe.directory "$GITHUB_WORKSPACE"
+      - run: bash .ci/run
+
+  audit:
+    runs-on: ubuntu-latest
+    timeout-minutes: 10
+    container: node:20-bookworm
+    steps:
+      - uses: actions/checkout@v4
+        with:
+          persist-credentials: false
+      - run: npx --yes "$(node --print 'require("./package.json").packageManager')" audit
+
+  # Both commands take their seed from the clock, and print it for a replay.
+  search:
+    if: github.event_name == 'schedule' || github.event_name == 'workflow_dispatch'
+    strategy:
+      fail-fast: false
+      matrix:
+        command:
+          - npm run simulate:fleet -- --minutes 60
+          - npm run fuzz
+    runs-on: ubuntu-latest
+    timeout-minutes: 120
+    container:
+      image: node:20-bookworm
+      options: --init
+    steps:
+      - uses: actions/checkout@v4
+        with:
+          persist-credentials: false
+      - run: ${{ matrix.command }}
