@@ -165,7 +165,8 @@ const ENDED_BY_ROLLOUT = [
 
 test('every fault of docs/what-happens-when.md has an alert', () => {
   const document = readFileSync(join(ROOT, 'docs/what-happens-when.md'), 'utf8')
-  const faults = [...document.matchAll(/^\| ([^|]+) \|/gm)].map(([, fault]) => fault!)
+  const tables = document.slice(document.indexOf('| what fails |'))
+  const faults = [...tables.matchAll(/^\| ([^|]+) \|/gm)].map(([, fault]) => fault!)
   const rows = faults.filter((fault) => fault !== 'what fails' && fault !== 'what')
   expect(
     rows.filter((fault) => !(fault in FAULTS) && ![...NO_FAULT, ...NOT_MEASURED, ...ENDED_BY_ROLLOUT].includes(fault)),
