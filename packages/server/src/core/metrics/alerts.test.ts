@@ -25,7 +25,7 @@ const FRA_DOWN: Series = {
 const SOURCE_FAILING = ['WindroseProblem', problem('source_failing')] as const
 const WEB = 'service="web"'
 
-/** The metrics during each fault of docs/what-happens-when.md, and the alert that must fire. */
+/** The metrics during each fault of docs/what-happens-when.md and its corner cases, and the alert that must fire. */
 const FAULTS: Readonly<Record<string, readonly [alert: string, metrics: Series]>> = {
   'an endpoint': ['WindroseEndpointDown', { [`windrose_service_endpoints{${WEB},verdict="down"}`]: ALWAYS(1) }],
   'a site': ['WindroseSiteDown', FRA_DOWN],
@@ -49,11 +49,11 @@ const FAULTS: Readonly<Record<string, readonly [alert: string, metrics: Series]>
     'WindroseEndpointFlapping',
     { [`windrose_service_endpoints{${WEB},verdict="flapping"}`]: ALWAYS(1) },
   ],
-  'one of three places reports wrong results': [
+  'one of three vantages reports wrong results': [
     'WindroseWitnessesDisagree',
     { windrose_witnesses_disagreeing: ALWAYS(1) },
   ],
-  'one of two places reports wrong results': [
+  'one of two vantages reports wrong results': [
     'WindroseEndpointDown',
     { [`windrose_service_endpoints{${WEB},verdict="down"}`]: ALWAYS(1) },
   ],
@@ -65,19 +65,19 @@ const FAULTS: Readonly<Record<string, readonly [alert: string, metrics: Series]>
   'one store': ['WindroseStoreDown', { 'windrose_store_up{store="redis.fra"}': ALWAYS(0) }],
   'all stores': ['WindroseProblem', problem('stores_lost')],
   'a store takes seconds for each command': ['WindroseProblem', problem('witness_lost')],
-  'the names of stores get no answer': ['WindroseStoreDown', { 'windrose_store_up{store="redis.fra"}': ALWAYS(0) }],
+  'the host names of the stores do not resolve': [
+    'WindroseStoreDown',
+    { 'windrose_store_up{store="redis.fra"}': ALWAYS(0) },
+  ],
   'a store comes back empty or old': ['WindroseStoreDown', { 'windrose_store_up{store="redis.fra"}': ALWAYS(0) }],
   'an entry is damaged or has a wrong signature': [
     'WindroseEntryRefused',
     { windrose_store_entries_refused_total: RISING },
   ],
-  'no server or agent can check an endpoint: a file of the check is gone, or the only place that reached it is lost': [
-    'WindroseCannotCheck',
-    problem('endpoints_unconfirmed'),
-  ],
-  'the link between two places, and it returns': ['WindroseProblem', problem('witness_lost')],
+  'no server or agent can check an endpoint': ['WindroseCannotCheck', problem('endpoints_unconfirmed')],
+  'the link between two vantages': ['WindroseProblem', problem('witness_lost')],
   'the uplink of a server, so that it reaches no other server or agent': ['WindroseProblem', problem('cut_off')],
-  'one place is isolated, with `failback: manual`': ['WindroseProblem', problem('witness_lost')],
+  'one vantage is isolated, with `failback: manual`': ['WindroseProblem', problem('witness_lost')],
   'several servers see one incident, and one of them is cut off or restarts': ['WindroseProblem', problem('cut_off')],
   'a site, while `status` said that it could be lost': ['WindroseSiteDown', FRA_DOWN],
   'a server restarts, is killed, or returns after a long time': [
@@ -98,7 +98,7 @@ const FAULTS: Readonly<Record<string, readonly [alert: string, metrics: Series]>
   'one resolver is wrong about an alias': ['WindroseProblem', problem('alias_failing')],
   'a reload has errors': ['WindroseReloadRefused', { windrose_config_last_reload_successful: ALWAYS(0) }],
   'two servers have different configurations': ['WindroseProblem', problem('servers_differ')],
-  'two servers have one name': ['WindroseProblem', problem('name_in_use')],
+  'two servers have the same name': ['WindroseProblem', problem('name_in_use')],
   'a thread crashes': ['WindroseThreadsCrash', { 'windrose_thread_restarts_total{thread="udp-0"}': RISING }],
   'an unexpected error in windrose': ['WindroseProblem', problem('unexpected_error')],
   '[AF_XDP](how-to/xdp.md) cannot be used on an interface': ['WindroseProblem', problem('xdp_unused')],
@@ -107,8 +107,8 @@ const FAULTS: Readonly<Record<string, readonly [alert: string, metrics: Series]>
   'the port is in use': ['WindroseDown', { up: ALWAYS(0) }],
   'the clock is wrong': ['WindroseClockWrong', { windrose_time_seconds: '100+60x30' }],
   'a geo database is broken': ['WindroseGeoDatabaseRefused', { windrose_geo_last_reload_successful: ALWAYS(0) }],
-  'a lease is over while a server is not heard, or is cut off': SOURCE_FAILING,
-  'the last leases that a client may use end': ['WindroseProblem', problem('lapsed_endpoints_answered')],
+  'a lease expires while a server is unreachable or cut off': SOURCE_FAILING,
+  'the leases of all endpoints that a client may use expire': ['WindroseProblem', problem('lapsed_endpoints_answered')],
   'a list drops most of its endpoints': SOURCE_FAILING,
   'a list replaces its healthy endpoints': SOURCE_FAILING,
   'a source cannot be read, or its list is refused': SOURCE_FAILING,
@@ -116,14 +116,14 @@ const FAULTS: Readonly<Record<string, readonly [alert: string, metrics: Series]>
   'one resolver is wrong about an SRV name': SOURCE_FAILING,
   'the servers have different files of endpoints': SOURCE_FAILING,
   'two servers take writes to one list without hearing each other': ['WindroseProblem', problem('witness_lost')],
-  'a server loses its disk before a write has left it': ['WindroseProblem', problem('witness_lost')],
+  'a server loses its disk before it has shared a new list': ['WindroseProblem', problem('witness_lost')],
   'a server is restored from a backup of any age': ['WindroseProblem', problem('witness_lost')],
   'the dead endpoints of a site leave their source': ['WindroseSiteDown', FRA_DOWN],
   'a process pauses for seconds, again and again': ['WindroseProblem', problem('witness_lost')],
   'several things at once': ['WindroseProblem', problem('witness_lost')],
-  'the first server dies before its checks agree': ['WindroseProblem', problem('witness_lost')],
+  'the first server of a rollout dies before its checks have passed': ['WindroseProblem', problem('witness_lost')],
   'another server dies or is cut off': ['WindroseProblem', problem('witness_lost')],
-  'both sides of a split finish a rollout': ['WindroseProblem', problem('revision_lost')],
+  'both sides of a network split finish a rollout': ['WindroseProblem', problem('revision_lost')],
   'a server that was away refuses the revision': ['WindroseProblem', problem('revision_not_served')],
   'all stores are gone': ['WindroseProblem', problem('stores_lost')],
   'a revision or a reload removes what an override, a list or a token names': ['WindroseProblem', problem('orphaned')],
@@ -132,7 +132,7 @@ const FAULTS: Readonly<Record<string, readonly [alert: string, metrics: Series]>
     'WindroseRestarted',
     { process_start_time_seconds: '100+0x10 700+0x20' },
   ],
-  'a server feeds a secondary while no other hears it, and never returns': ['WindroseProblem', problem('witness_lost')],
+  'an isolated server gives a secondary a new version, and never returns': ['WindroseProblem', problem('witness_lost')],
   'somebody floods the server': [
     'WindroseQueriesDropped',
     { 'windrose_udp_kernel_drops_total{thread="udp-0"}': RISING },
@@ -147,20 +147,17 @@ const NOT_MEASURED = [
   'the server of `WINDROSE_API` is gone',
 ]
 
-/** That is how machines leave a pool that shrinks, and how an endpoint behind a firewall is checked. */
-const NO_FAULT = ['a machine stops renewing its lease', 'a server or agent has never seen an endpoint up']
+/** That is how machines leave a pool that shrinks. */
+const NO_FAULT = ['a machine stops renewing its lease']
 
 /** The fleet ends on a good revision by itself, and the person who applies is told. Nobody else has to get up. */
 const ENDED_BY_ROLLOUT = [
   'a changed check fails on healthy endpoints',
   'some clients lose their last healthy address',
-  'a check changes while the places disagree about an endpoint',
-  'a first rollout is aborted or rolled back',
+  'the first rollout of a fleet is aborted or rolled back',
   'a server refuses the revision',
   '`windrose apply` is killed',
   'two people apply at once',
-  'a secondary has taken a revision that is then aborted, lost or rolled back',
-  'two servers number different contents in the same second',
 ]
 
 test('every fault of docs/what-happens-when.md has an alert', () => {
