@@ -55,7 +55,7 @@ const INPUTS = {
     ),
   'files and SRV names of all pools': (n) =>
     yaml(SERVICE.replace('[192.0.2.1]', `{ sources: { ${list(n, (i) => `s${i}: { file: a }`, ', ')} } }`)),
-  'sites that are sorted for each client': (n) => yaml(`geo: { preferred_sites: ${n} }`),
+  '`geo.preferred_sites`': (n) => yaml(`geo: { preferred_sites: ${n} }`),
 }
 
 const page = readFileSync(join(ROOT, 'docs/limits.md'), 'utf8').split('## A running server')[0]
