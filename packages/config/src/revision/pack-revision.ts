@@ -5,6 +5,7 @@ import { textOf } from '../files/file-content.ts'
 import { createFileReader, type FileContents, type FileReader } from '../files/file-reader.ts'
 import { readNamedFiles } from '../files/read-named-files.ts'
 import { hideForeignText } from '../problems/hide-foreign-text.ts'
+import { isError } from '../problems/is-error.ts'
 import { type FileSettings, readFileSettings } from '../read-file-settings.ts'
 import { blankMachineSettings } from './blank-machine-settings.ts'
 import { findInlineSecrets } from './inline-secrets.ts'
@@ -121,10 +122,6 @@ function findLinksOut(file: string, reader: FileReader): readonly Problem[] {
 
 function errorIn(file: string, message: string, hint?: string): Problem {
   return { severity: 'error', position: { file, line: 1, column: 1 }, message, ...(hint && { hint }) }
-}
-
-function isError({ severity }: Problem): boolean {
-  return severity === 'error'
 }
 
 /** Whether a revision has the fleet settings that were read. */

@@ -38,6 +38,9 @@ const SOURCES_MAX = 1000
 /** The sources of all pools, by `service/site/source`. Their files are not read: they change without a reload, and may be missing. */
 export function compileSources(compilation: Compilation): ReadonlyMap<string, DeclaredSource> {
   const declared = new Map<string, DeclaredSource>()
+  // Teams have a limit of their own, so that they cannot use up the platform's.
+  const ofTeams = new Set(compilation.teams?.all.flatMap(({ services }) => services))
+  let count = 0
   for (const [service, { pools }] of Object.entries(compilation.settings.services)) {
     for (const [site, pool] of Object.entries(pools)) {
       if (!('sources' in pool) || pool.sources === undefined) continue
@@ -50,7 +53,7 @@ export function compileSources(compilation: Compilation): ReadonlyMap<string, De
         const origin = (settings.file === undefined ? compileSrv : compileFile)(compilation, [...path, name], settings)
         const source = `${origin.kind}:${name}`
         declared.set(`${service}/${site}/${source}`, { service, site, source, ...origin })
-        if (declared.size !== SOURCES_MAX + 1) continue
+        if (ofTeams.has(service) || ++count !== SOURCES_MAX + 1) continue
         const message = `more than ${SOURCES_MAX} files and SRV names`
         reportAtKey(compilation, { severity: 'error', path: [...path, name], message, hint: 'use the API for so many' })
       }

@@ -1,9 +1,20 @@
-import { concatNames, isWithin, type Name, nameKey, parentName, printName, readName } from '@windrose/dns'
+import {
+  concatNames,
+  isWithin,
+  type Name,
+  nameKey,
+  type Position,
+  parentName,
+  printName,
+  readName,
+} from '@windrose/dns'
 import { findName, linkZones, nodeCount, nodeName, nodeRrsetCount, nodeService, type ZoneSet } from '@windrose/zone'
 import { type Compilation, reportAtKey } from '../compilation.ts'
 import type { Configuration } from '../configuration.ts'
 import type { ConfiguredZone } from '../dnssec/sign-zone.ts'
-import { templateOf } from '../templates/template.ts'
+import { readPattern, templateOf } from '../templates/template.ts'
+import { positionOf } from '../yaml/source-document.ts'
+import { readApex } from './read-team.ts'
 import { type Team, teamOfName } from './team.ts'
 import { TEAM_LIMITS } from './team-limits.ts'
 
@@ -41,7 +52,7 @@ export function refuseHidingWildcards(
 ): void {
   const linked = linkZones(zones)
   const records = [...(compilation.teams?.records.values() ?? [])].flat()
-  const own = [...zones.flatMap(({ steered }) => steered), ...records].filter(
+  const own = [...zones.flatMap(({ steered }) => steered), ...records, ...listPatterns(compilation)].filter(
     ({ owner, position }) => position.file.startsWith('team:') && teamOfName(teams, owner) === team,
   )
   const judged = new Set<string>()
@@ -61,6 +72,16 @@ export function refuseHidingWildcards(
       compilation.problems.push({ severity: 'error', position, message, hint })
     }
   }
+}
+
+/** Each host of a template will be such a name. */
+function listPatterns({ settings, document }: Compilation): readonly { owner: Name; position: Position }[] {
+  return Object.entries(settings.zones).flatMap(([zone, { templates = {} }]) =>
+    Object.keys(templates).map((pattern) => ({
+      owner: readPattern(pattern, readApex(zone)!)!.owner,
+      position: positionOf(document, ['zones', zone, 'templates', pattern], 'key'),
+    })),
+  )
 }
 
 const ASTERISK = readName('*.') as Name

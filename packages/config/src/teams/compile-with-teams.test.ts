@@ -92,6 +92,11 @@ test.each([
     'another one with this name',
   ],
   ['the name of the built-in service', shop(SHOP.replace('  shop:', '  whoami:')), 'taken by the built-in service'],
+  [
+    'the name of a site',
+    shop(SHOP.replace('  shop:', '  fra:').replace('shop: shop', 'shop: fra')),
+    'no longer mean the site',
+  ],
   ['a site that does not exist', edit('iad:', 'ams:'), 'team.yaml:5: .*there is no site "ams"'],
   ['a check that does not exist', edit('[open]', '[other]'), 'neither the team nor the platform'],
   ['a check with a secret', edit('[open]', '[secret]'), 'is not granted'],
@@ -146,6 +151,11 @@ const servicesOf = (count, each) =>
 
 test.each([
   ['5,000 endpoints', poolOf(many(5000, (i) => `10.0.${i >> 8}.${i & 255}`))],
+  [
+    '10,000 checks of endpoints',
+    shop(`checks: { ${many(101, (i) => `c${i}: { type: push, ttl: 1m }`)} }
+services: { shop: { policy: all, checks: [${many(101, (i) => `c${i}`)}], pools: { fra: [${many(100, (i) => `192.0.2.${i}`)}] } } }`),
+  ],
   ['100 aliases', poolOf(many(101, (i) => `{ alias: a${i}.example.net }`))],
   ['100 SRV names', edit(IAD, `iad: { sources: { ${many(101, (i) => `a${i}: { srv: _a._tcp.example.net }`)} } }`)],
   ['1,000 probes a second', servicesOf(101, () => '{ policy: all, checks: [quick], pools: { fra: [192.0.2.1] } }')],
@@ -257,6 +267,52 @@ test("a team's record cannot take the name above it away from a wildcard", async
     expect.stringContaining('no longer answer for news.example.org.'),
   ])
   expect(await errorsOf({ platform, teams, zone: `${zone}news A 192.0.2.80\n`, sentBy: 'mail' })).toEqual([])
+})
+
+test('the hosts of a template cannot take the name above them away from a wildcard', async () => {
+  const [platform, zone] = [PLATFORM.replace('[shop.example.org, ', '['), `${PLATFORM_ZONE}* A 192.0.2.80\n`]
+  const teams = edit('steer: { shop: shop }', 'templates: { "*.shop": shop }')
+  expect(await errorsOf({ platform, teams, zone, sentBy: 'shop' })).toEqual([
+    expect.stringMatching(/team.yaml:8: .*no longer answer for shop.example.org./),
+  ])
+})
+
+test("the platform's push check must be granted, except in the copy of a service that the platform still has", async () => {
+  const platform = PLATFORM.replace('type: tcp, port: 80', 'type: push, ttl: 1m').replace('/25', '/25, 198.51.100.0/24')
+  expect(await errorsOf({ teams: shop(), platform })).toEqual([expect.stringContaining('is not granted')])
+  expect(await errorsOf({ teams: shop(/^services:\n.*\n/m.exec(PLATFORM)[0]), platform })).toEqual([])
+})
+
+test("a team's guarantee does not count while the platform has its service", async () => {
+  const copy = `${/^services:\n.*\n/m.exec(PLATFORM)[0]}guarantees: [{ service: web, served_by: [iad] }]`
+  const { configuration } = await readWithTeams({
+    teams: shop(copy),
+    platform: PLATFORM.replace('/25', '/25, 198.51.100.0/24'),
+  })
+  expect(configuration.guarantees).toBeUndefined()
+})
+
+test("the SRV names of teams leave the platform's limit to the platform", async () => {
+  const srv = (name, count) =>
+    `services:\n  ${name}: { policy: all, pools: { fra: { sources: { ${many(count, (i) => `s${i}: { srv: _a._tcp.example.net }`)} } } } }\n`
+  const platform = PLATFORM.replace('services:\n', srv('own', 1000))
+  expect(await errorsOf({ teams: shop(srv('shop', 1)), platform })).toEqual([])
+})
+
+test("an UPDATE key may name a team's template before the team has it", async () => {
+  const withKey = (pattern) =>
+    PLATFORM.replace('steer: {', `updates: [{ tsig: update.key, site: fra, templates: ["${pattern}"] }], steer: {`)
+  expect(await errorsOf({ teams: shop(), platform: withKey('*.shop') })).toEqual([])
+  expect(await errorsOf({ teams: shop(), platform: withKey('*.apps') })).toEqual([
+    expect.stringContaining('not listed under'),
+  ])
+})
+
+test('a fleet has at most 200 teams', async () => {
+  const more = Array.from({ length: 199 }, (_, i) => `  t${i}: { names: [t${i}.example.org] }\n`).join('')
+  expect(await errorsOf({ teams: {}, platform: PLATFORM + more })).toEqual([
+    expect.stringContaining('more than 200 teams'),
+  ])
 })
 
 describe('a service that moves to a team', () => {

@@ -1,6 +1,7 @@
 import type { Problem } from '@windrose/dns'
 import { type Compilation, isKnown } from '../compilation.ts'
 import type { compileConfiguration } from '../compile-configuration.ts'
+import { isError } from '../problems/is-error.ts'
 import type { FileSettings } from '../read-file-settings.ts'
 import { type DocumentPath, printPath } from '../yaml/document-path.ts'
 import { problemAt } from '../yaml/source-document.ts'
@@ -12,7 +13,7 @@ import { JoinedSettings } from './join-team.ts'
 import { LeftOut } from './left-out.ts'
 import { Platform } from './platform.ts'
 import { type ReadTeam, readTeam } from './read-team.ts'
-import { refuseExcess } from './refuse-excess.ts'
+import { refuseBeyondGrant } from './refuse-beyond-grant.ts'
 import type { LeftOutEntry, Team, TeamGrant } from './team.ts'
 import { filesOfTeam, readTeamFileName, type TeamsFiles } from './team-files.ts'
 import { refuseOverLimits } from './team-limits.ts'
@@ -141,7 +142,7 @@ function admit(member: Member, platform: Platform, settings: JoinedSettings, pro
   }
   if (read === undefined) return team
   const found = [
-    ...refuseExcess(read, grant, platform),
+    ...refuseBeyondGrant(read, grant, platform),
     ...refuseOverLimits(read, platform.settings),
     ...settings.findTaken(grant.name, read),
   ]
@@ -171,7 +172,3 @@ function leaveOutMore(members: readonly Member[], problems: readonly Problem[], 
 
 /** Each pass follows one more reference: from a check to its service, to the service around that, to its name. */
 const PASSES_MAX = 12
-
-function isError({ severity }: Problem): boolean {
-  return severity === 'error'
-}

@@ -72,6 +72,8 @@ export class JoinedSettings {
     }
     for (const [index, guarantee] of (settings.guarantees ?? []).entries()) {
       if (!keeps(['guarantees', index])) continue
+      // It would bind the platform, which no overruling could end.
+      if (guarantee.service !== undefined && Object.hasOwn(this.#file.settings.services, guarantee.service)) continue
       this.#settings.guarantees ??= []
       this.#written.guarantees ??= []
       this.guarantees.set(this.#settings.guarantees.length, { team, index })

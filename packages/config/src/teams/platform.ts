@@ -27,7 +27,10 @@ export class Platform {
     this.grants = grants
     const local = findLocalThings(compilation).flatMap(({ path }) => (path[0] === 'checks' ? String(path[1]) : []))
     // The load that a team's endpoints report would move the clients of other teams.
-    this.guardedChecks = new Set([...local, ...listLoadChecks(settings).map(({ name }) => name)])
+    const load = listLoadChecks(settings).map(({ name }) => name)
+    // All endpoints with the same push check and address share one result.
+    const pushed = Object.keys(settings.checks).filter((name) => settings.checks[name]!.type === 'push')
+    this.guardedChecks = new Set([...local, ...load, ...pushed])
     this.#usedServices = [...listUsedServices(settings)]
     for (const [key, zone] of Object.entries(settings.zones)) {
       const apex = readApex(key)

@@ -1,6 +1,7 @@
 import { type FileRr, type Name, type Problem, readMasterFile, readName } from '@windrose/dns'
 import type { BuildCache } from '@windrose/zone'
 import { masterTextOf } from '../files/file-content.ts'
+import { isError } from '../problems/is-error.ts'
 import { readShape } from '../read-settings.ts'
 import { octetsOfText } from '../revision/revision-files.ts'
 import { asciiName } from '../values/ascii-host.ts'
@@ -77,8 +78,4 @@ export function readTeamMain(
 export function readApex(key: string): Name | undefined {
   const apex = readName(asciiName(key.replace(/\.?$/, '.')))
   return 'problem' in apex ? undefined : apex
-}
-
-function isError({ severity }: Problem): boolean {
-  return severity === 'error'
 }

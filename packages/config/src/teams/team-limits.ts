@@ -17,6 +17,8 @@ export const TEAM_LIMITS = {
   /** Each use of a service within another counts again. */
   services: 2000,
   endpoints: 5000,
+  /** Each check of each endpoint. */
+  targets: 10_000,
   probesPerSecond: 1000,
   aliases: 100,
   sources: 100,
@@ -55,13 +57,14 @@ export function refuseOverLimits(
 const COUNTED = {
   services: 'services, with those within others',
   endpoints: 'endpoints',
+  targets: 'checks of endpoints',
   probesPerSecond: 'probes a second',
   aliases: 'aliases',
   sources: 'SRV names',
 } as const
 
 function countUse({ services }: TeamSettings, checks: Settings['checks']): Record<keyof typeof COUNTED, number> {
-  const counts = { services: 0, endpoints: 0, probesPerSecond: 0, aliases: 0, sources: 0 }
+  const counts = { services: 0, endpoints: 0, targets: 0, probesPerSecond: 0, aliases: 0, sources: 0 }
   const rateOf = (name: string): number => {
     const { interval = CHECK_DEFAULTS.intervalMs, type = 'push' } = Object.hasOwn(checks, name) ? checks[name]! : {}
     return type === 'push' ? 0 : 1000 / interval
@@ -76,8 +79,10 @@ function countUse({ services }: TeamSettings, checks: Settings['checks']): Recor
     for (const { endpoint } of listEndpoints(name, service)) {
       counts.endpoints++
       counts.aliases += Number(endpoint.alias !== undefined)
-      for (const check of new Set((endpoint.checks ?? service.checks).flatMap(checkNamesIn)))
+      for (const check of new Set((endpoint.checks ?? service.checks).flatMap(checkNamesIn))) {
+        counts.targets++
         counts.probesPerSecond += rateOf(check)
+      }
     }
     for (const pool of Object.values(service.pools))
       counts.sources += Object.keys(('sources' in pool && pool.sources) || {}).length

@@ -23,7 +23,9 @@ const grantSchema = z.strictObject({
     .array(nameSchema)
     .max(ENTRIES_MAX)
     .prefault([])
-    .describe('Checks of this file that the team may use although they have a secret, run a command or report load.'),
+    .describe(
+      'Checks of this file that the team may use although they have a secret, run a command, take pushes or report load.',
+    ),
 })
 
 /** The section `teams` of the platform's file. */

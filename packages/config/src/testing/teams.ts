@@ -50,7 +50,14 @@ export async function readWithTeams({
   const folder = mkdtempSync(join(tmpdir(), 'windrose-teams-'))
   try {
     const file = join(folder, 'windrose.yaml')
-    writeFileSync(file, `revisions: on\nhealth: { local_dir: . }\n${PLATFORM}`)
+    // A revision may name only the keys that the server's own file names.
+    const own = platform.includes('update.key')
+      ? PLATFORM.replace('steer: {', 'updates: [{ tsig: update.key, site: fra }], steer: {')
+      : PLATFORM
+    writeFileSync(file, `revisions: on\nhealth: { local_dir: . }\n${own}`)
+    writeFileSync(join(folder, 'update.key'), `key "fra" { algorithm hmac-sha256; secret "${'A'.repeat(43)}="; };`, {
+      mode: 0o600,
+    })
     writeFileSync(join(folder, 'token'), 'secret', { mode: 0o600 })
     const revision = { files: { 'windrose.yaml': platform, 'org.zone': zone }, teams }
     return await readConfiguration(file, {

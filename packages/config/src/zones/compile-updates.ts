@@ -113,6 +113,9 @@ function grantTemplates(
   const suffixOf = (pattern: string): string => readPattern(pattern, apex)?.suffix ?? pattern
   const known = new Map(Object.entries(templates).map(([pattern, service]) => [suffixOf(pattern), service]))
   for (const [i, pattern] of patterns.entries()) {
+    // The team decides whether it has this template.
+    const owner = readPattern(pattern, apex)?.owner
+    if (owner !== undefined && teamOfName(compilation.teams?.all, owner) !== undefined) continue
     const name = known.get(suffixOf(pattern))
     const service = services.find((one) => one.name === name)
     if (name === undefined) {

@@ -12,7 +12,7 @@ export const PLATFORM = `${CONFIG.replace(/^(listen|state_dir|geo):.*\n/gm, '')
     'services:\n  batch: { policy: failover, checks: [beat], pools: { fra: [198.51.100.9] } }\n',
   )}    acme: [www]
 teams:
-  shop: { names: [shop.gslb.example.com, "*.shop.gslb.example.com"], networks: [198.51.100.0/25] }
+  shop: { names: [shop.gslb.example.com, "*.shop.gslb.example.com"], networks: [198.51.100.0/25], checks: [beat] }
   mail: { names: [mail.gslb.example.com], networks: [198.51.100.128/25] }
 `
 

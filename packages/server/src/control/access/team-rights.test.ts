@@ -213,6 +213,25 @@ test('the tokens of a team share one part of each limit', async () => {
   expect(whoAsks({ caller: GRANTS[0] })).toBe(whoAsks({ caller: GRANTS[1] }))
 })
 
+test('the expired drains of a team count for a day', async () => {
+  const ended = {
+    action: 'drain',
+    target: { kind: 'service', service: 'jobs' },
+    author: 'shop-ci (team shop)',
+    reason: 'x'.repeat(500),
+  }
+  const made = Array.from({ length: 2000 }, (_, i) => ({
+    id: `a${i}`,
+    ...ended,
+    createdAt: Date.now() - 9000,
+    expiresAt: Date.now() - 5000,
+  }))
+  await teams.server.fleet.change(teams.server.fleet.overrides, { made })
+  expect([(await drain('shop-oncall', 'shop')).statusCode, (await drain('mail-ci', 'mail')).statusCode]).toEqual([
+    429, 201,
+  ])
+})
+
 test('a token of a team that does not exist is an orphan', () => {
   const referrers = { overrides: [], lists: [], tokens: GRANTS, configured: new Set<string>() }
   expect(findOrphans(teams.server.served.current.compiled.configuration, referrers)).toMatchObject([

@@ -5,7 +5,7 @@ import type { Incident } from '../incidents/incident.ts'
 import { limitTo } from '../incidents/limit-incident.ts'
 import type { Alert } from './alert-watch.ts'
 import { harmsOf } from './harms.ts'
-import { isLimited } from './receivers/receivers.ts'
+import { hasScope } from './receivers/receivers.ts'
 import type { SentNotice } from './sent-notices.ts'
 
 /** What is known of a topic at one receiver. */
@@ -22,8 +22,8 @@ export function viewOf(
   configuration: Configuration,
   told: Told,
 ): Alert | undefined {
-  if (alert === undefined || !isLimited(target)) return alert
-  if (alert.kind !== 'site_down') return configuration.notify.every(isLimited) ? alert : undefined
+  if (alert === undefined || !hasScope(target)) return alert
+  if (alert.kind !== 'site_down') return configuration.notify.every(hasScope) ? alert : undefined
   const isOwn = CHOICES.of(target, [configuration], () => (service) => receivesService(target, service, configuration))
   // A service may leave a team during its outage. The team's alert would then never end.
   const former = new Set(target.team === undefined ? [] : listOpen(alert.incident, told).filter((one) => !isOwn(one)))

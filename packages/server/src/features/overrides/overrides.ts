@@ -1,5 +1,5 @@
 import type { OverridesBody, PreviewBody } from '@windrose/api'
-import { isAlertDrain, stateBeforeLoss } from '@windrose/fleet'
+import { stateBeforeLoss } from '@windrose/fleet'
 import {
   differInShare,
   type GrowingSet,
@@ -9,7 +9,6 @@ import {
   type Override,
   printOverrideTarget,
 } from '@windrose/health'
-import { teamOfAuthor, Usage } from '@windrose/system'
 import { knownNames, readKnownTarget } from '@windrose/what-if'
 import { authorOf } from '../../control/access/caller.ts'
 import { refuseExcess, touchedBy } from '../../control/access/token-limits.ts'
@@ -19,6 +18,7 @@ import type { Server } from '../../core/server.ts'
 import { warnOfGuarantees } from '../guarantees/warn-of-guarantees.ts'
 import { predictOverride } from './override-effect.ts'
 import { describeOverride, logCleared, logMade, printOverride } from './print-override.ts'
+import { refuseTeamOveruse } from './team-overuse.ts'
 
 /**
  * Operators drain a target, or force it up or down. This feature makes and clears overrides, and warns of their effect
@@ -65,7 +65,7 @@ export function startOverrides(server: Server): void {
       ...times,
     }
     const { replaced, notes } = findReplaced(override, fleet.overrides.inForce)
-    if (caller?.team !== undefined && !dryRun && replaced.length === 0) refuseTeamOveruse(server, author)
+    if (caller?.team !== undefined && !dryRun) refuseTeamOveruse(fleet.overrides, author, replaced.length)
     const { affected, ttlSeconds } = effect
     const warnings = [...effect.warnings.map((text) => (percent < 100 ? `for a full drain: ${text}` : text)), ...notes]
     const body = {
@@ -125,18 +125,6 @@ export function startOverrides(server: Server): void {
     return { cleared: cleared.map(printOverride), affected, ttlSeconds, warnings, servers }
   })
 }
-
-/** All overrides travel in one part of limited size, in which teams must leave room for the platform. Alerts have their own limit. */
-function refuseTeamOveruse({ fleet }: Server, author: string): void {
-  const usage = new Usage()
-  for (const one of [...fleet.overrides.inForce, ...fleet.overrides.planned])
-    if (teamOfAuthor(one.author) !== undefined && !isAlertDrain(one)) usage.add(OF_TEAMS, one.author, 1)
-  const overuse = usage.findOveruse(OF_TEAMS, author, 1, TEAM_OVERRIDES_MAX)
-  if (overuse !== undefined) throw new ApiError(429, `${overuse}; clear some, or drain whole pools`)
-}
-
-const OF_TEAMS = 'overrides of teams'
-const TEAM_OVERRIDES_MAX = 200
 
 /**
  * The drains that a new one replaces: those of its target with another share. A full drain of another author stays, because the

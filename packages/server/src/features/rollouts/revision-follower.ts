@@ -1,3 +1,4 @@
+import { teamOfService } from '@windrose/config'
 import { type ReloadOutcome, steeredNames } from '@windrose/snapshot'
 import { printableText } from '@windrose/text'
 import type { Server } from '../../core/server.ts'
@@ -94,7 +95,9 @@ export class RevisionFollower {
     const isRollback = running.kind === 'rollback'
     if (this.#trial === undefined) {
       const names = (): ReturnType<typeof steeredNames> => steeredNames(served.current.compiled.zones)
-      this.#trial = { id: running.id, trial: new RevisionTrial(fleet, names, running) }
+      const isOverruled = (endpoint: string): boolean =>
+        teamOfService(served.current.compiled.configuration, endpoint)?.isOverruled === true
+      this.#trial = { id: running.id, trial: new RevisionTrial(fleet, names, running, isOverruled) }
       fleet.verdicts.holdChanged()
     }
     // No failure of an endpoint aborts a rollback, so its checks must count while it waits for other servers.

@@ -13,7 +13,7 @@ const CHANGES = {
 }
 
 /** A fleet with one service, whose endpoints are given as `{ id: target }`, and results that the test sets. */
-function openWorld(endpoints, results, isRollback = false) {
+function openWorld(endpoints, results, isRollback = false, overruled = []) {
   const world = {
     now: 0,
     results,
@@ -33,9 +33,14 @@ function openWorld(endpoints, results, isRollback = false) {
     },
     details: () => resultAt,
   }
-  const trial = new RevisionTrial(fleet, () => [{ name: 'www.example.', service: 0 }], {
-    kind: isRollback ? 'rollback' : 'apply',
-  })
+  const trial = new RevisionTrial(
+    fleet,
+    () => [{ name: 'www.example.', service: 0 }],
+    {
+      kind: isRollback ? 'rollback' : 'apply',
+    },
+    (id) => overruled.includes(id),
+  )
   const pollAt = (now) => {
     world.now = now
     return trial.poll()
@@ -72,6 +77,12 @@ test('a changed check is awaited, and its failure counts after one more probe', 
   expect([world.pollAt(8000), world.pollAt(20_000)]).toEqual(['pending', 'pending'])
   world.results.a2 = UP
   expect(world.pollAt(21_000)).toBe('agrees')
+})
+
+test('the endpoint of an overruled team may fail its changed check', () => {
+  const world = openWorld({ a: 'a1' }, { a1: UP, a2: NEVER_UP }, false, ['a'])
+  world.serve({ a: 'a2' })
+  expect([world.pollAt(0), world.pollAt(60_000)]).toEqual(['agrees', 'agrees'])
 })
 
 test('a changed check must pass here too, whatever the first server sees', () => {

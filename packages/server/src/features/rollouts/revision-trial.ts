@@ -28,6 +28,8 @@ export class RevisionTrial {
   /** Undefined if the rollout accepts that clients lose their addresses. */
   readonly #clients: ClientTrial | undefined
   readonly #isRollback: boolean
+  /** By the id of the endpoint. The failures of an overruled team abort nothing. */
+  readonly #isOverruled: (endpoint: string) => boolean
   /** Since when each present fault has been seen, in milliseconds of LivedClock. */
   #faultsSince: ReadonlyMap<string, number> = new Map()
 
@@ -37,8 +39,14 @@ export class RevisionTrial {
   }
 
   /** A rollback may undo a check that is too lenient, so only a name without any healthy endpoint aborts it. */
-  constructor(fleet: Fleet, names: SteeredNames, { kind, allowUnserved }: Pick<Rollout, 'kind' | 'allowUnserved'>) {
+  constructor(
+    fleet: Fleet,
+    names: SteeredNames,
+    { kind, allowUnserved }: Pick<Rollout, 'kind' | 'allowUnserved'>,
+    isOverruled: (endpoint: string) => boolean,
+  ) {
     this.#fleet = fleet
+    this.#isOverruled = isOverruled
     this.#isRollback = kind === 'rollback'
     const { endpoints, targets } = fleet.endpointIndex
     this.#targetsBefore = targets
@@ -97,7 +105,8 @@ export class RevisionTrial {
     let isWaiting = false
     for (const endpoint of endpoints) {
       const [state, before] = [stateOn(endpoint, states), this.#before.get(endpoint.id)]
-      const isSame = before !== undefined && this.#failsOnlyAsBefore(endpoint, before)
+      const isSame =
+        before !== undefined && (this.#failsOnlyAsBefore(endpoint, before) || this.#isOverruled(endpoint.id))
       results.push(this.#resultOf(endpoint, state, isSame))
       if (isSame && before.wasHealthy && stateOn(endpoint, fleet.votes.global) === TargetState.down)
         fallen.push(endpoint)

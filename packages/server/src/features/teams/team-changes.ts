@@ -1,6 +1,7 @@
 import {
   type Configuration,
   filesOfTeam,
+  isError,
   REVISION_OCTETS_MAX,
   type RevisionFiles,
   readTeamFileName,
@@ -12,6 +13,8 @@ import {
 import type { Problem } from '@windrose/dns'
 import { printNumber } from '@windrose/text'
 import { ApiError } from '../../core/api-error.ts'
+import type { Host } from '../../core/host.ts'
+import { compressRevision, PACKED_OCTETS_MAX } from '../rollouts/revision-cache.ts'
 
 /** The texts of a request, if they are within the team's limits. Throws an ApiError. */
 export function admitTexts(configuration: Configuration, sent: TeamTexts): TeamTexts {
@@ -31,6 +34,24 @@ export function admitTexts(configuration: Configuration, sent: TeamTexts): TeamT
   )
 }
 
+/**
+ * Throws an ApiError if the stored texts take more than the team's part of a compressed revision. With their previous files, all teams
+ * together leave half of it to the platform.
+ */
+export async function refuseBulky(
+  { compression }: Host,
+  { teams = [] }: Configuration,
+  files: TeamTexts,
+): Promise<void> {
+  const { length } = (await compressRevision(compression, { files })).gzipped
+  const max = Math.floor(PACKED_OCTETS_MAX / 4 / teams.length)
+  if (length > max)
+    throw new ApiError(
+      413,
+      `the files have ${printNumber(length)} bytes when compressed: a team of this fleet may have ${printNumber(max)}`,
+    )
+}
+
 /** The revision with other files of one team. Its present files become its previous ones, and it is no longer overruled. */
 export function withTeamTexts({ files, teams }: RevisionFiles, team: string, texts: TeamTexts): RevisionFiles {
   return { files, teams: { ...teams, [team]: { files: texts, previous: filesOfTeam(teams, team)?.files ?? {} } } }
@@ -45,6 +66,5 @@ export function problemsFor(team: string, problems: readonly Problem[]): readonl
     const found = readTeamFileName(problem.position.file)
     return found?.team === team ? { ...problem, position: { ...problem.position, file: found.path } } : []
   })
-  const isError = ({ severity }: Problem): boolean => severity === 'error'
   return own.some(isError) ? own : [...own, ...problems.filter(isError).map(({ sourceLine: _, ...problem }) => problem)]
 }

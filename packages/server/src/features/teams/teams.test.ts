@@ -1,3 +1,4 @@
+import { createHash } from 'node:crypto'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { Verdict } from '@windrose/steering'
 import { TestClock } from '../../../../system/src/testing/test-clock.ts'
@@ -234,6 +235,51 @@ describe('a change of the platform', () => {
     await post('rollouts', platform(without.replace('60s', '61s')))
     expect([server.reloader.applied.teams, fleet().lost]).toEqual([undefined, []])
   })
+})
+
+test('a team cannot take the service of an overruled team', async () => {
+  await put('shop', shopAt('fra: [192.0.2.7]'))
+  await post('rollouts', platform(PLATFORM, { overrule: ['shop'] }))
+  const taking = { 'team.yaml': 'services: { shop: { policy: all, pools: { fra: [203.0.113.1] } } }' }
+  expect(refusal(await put('mail', taking))).toMatch(/^422 team shop would lose its services.shop/)
+})
+
+test('a team has only its part of a compressed revision', async () => {
+  const more = Array.from({ length: 60 }, (_, i) => `  t${i}: { names: [t${i}.gslb.example.com] }\n`).join('')
+  await post('rollouts', platform(PLATFORM + more))
+  const lines = Array.from(
+    { length: 300 },
+    (_, i) => `mail 60 TXT "${createHash('sha512').update(`${i}`).digest('base64')}"\n`,
+  )
+  expect(refusal(await put('mail', { ...textOf('mail', ''), 'own.zone': lines.join('') }))).toMatch(
+    /^413 .* when compressed/,
+  )
+})
+
+test('the revision has nothing of teams once their files are empty and the grants are gone', async () => {
+  await put('mail', textOf('mail', 'm'))
+  await put('mail', { 'team.yaml': '' })
+  expect((await post('rollouts', platform(PLATFORM.replace(TEAMS, '')))).json().phase).toBe('done')
+  expect(server.reloader.applied.teams).toBeUndefined()
+})
+
+test('the platform cannot go back to its files while only teams have applied, and is told what to do', async () => {
+  await put('mail', textOf('mail', 'm'))
+  expect(refusal(await post('rollbacks', { to: 'files' }))).toMatch(/^409 .*only teams have applied/)
+})
+
+test('a rollback whose files are refused does not end the running rollout', async () => {
+  const first = (await post('rollouts', platform(PLATFORM))).json()
+  const wider = PLATFORM.replace('192.0.2.0/24', '192.0.2.0/24, 203.0.113.0/24')
+  await post('rollouts', platform(wider))
+  await server.report('203.0.113.1', Verdict.up)
+  await put('shop', shopAt('fra: [203.0.113.1]', 'checks: [tcp],'))
+  const waiting = send('POST', 'rollouts', platform(wider.replace('192.0.2.2', '192.0.2.99')))
+  await until(isRunning)
+  expect(refusal(await post('rollbacks', { to: first.id }))).toContain('--overrule shop')
+  expect(isRunning()).toBe(true)
+  await post('rollbacks')
+  await reply(waiting)
 })
 
 test('teams are refused while a living server has an earlier release', async () => {

@@ -12,7 +12,7 @@ import { requireTeam } from '../../core/choose-services.ts'
 import type { Call } from '../../core/routes.ts'
 import type { Server } from '../../core/server.ts'
 import { ownRollouts } from '../rollouts/owners.ts'
-import { refuseEarlierReleases } from '../rollouts/requests/guard-teams.ts'
+import { findLostEntries, refuseEarlierReleases } from '../rollouts/requests/guard-teams.ts'
 import { packOwn } from '../rollouts/requests/pack-own.ts'
 import { planRollback, type WayBack } from '../rollouts/requests/plan-rollback.ts'
 import { orThrowRefusal } from '../rollouts/requests/refusals.ts'
@@ -21,7 +21,7 @@ import { hashOf } from '../rollouts/revision-cache.ts'
 import type { RolloutDriver } from '../rollouts/rollout-driver.ts'
 import { admitTeamRevision } from '../what-if/candidate.ts'
 import type { Planner } from '../what-if/plan-route.ts'
-import { admitTexts, problemsFor, withTeamTexts } from './team-changes.ts'
+import { admitTexts, problemsFor, refuseBulky, withTeamTexts } from './team-changes.ts'
 
 /**
  * Lets each team plan, apply and roll back its own files (docs/decisions/teams-own-files-of-the-revision.md). The package `config`
@@ -69,8 +69,17 @@ export function startTeams(server: Server, rollouts: RolloutDriver, makePlan: Pl
     }
     // The platform may have removed it while this request waited.
     requireTeam(tried.configuration, team)
+    // An overruled team loses every entry that has an error, also if this change is its cause.
+    for (const { name } of tried.configuration.teams!) {
+      const [lost] =
+        name === team ? [] : findLostEntries(served.current.compiled.configuration, tried.configuration, name)
+      if (lost !== undefined)
+        throw new ApiError(422, `team ${name} would lose its ${lost}: choose another name; nothing has changed`)
+    }
+    const revision = revisionIn(tried.contents, resolve(tried.configuration.file))!
+    if (isSent) await refuseBulky(host, tried.configuration, filesOfTeam(revision.teams, team)!.files)
     return {
-      revision: revisionIn(tried.contents, resolve(tried.configuration.file))!,
+      revision,
       warnings: problemsFor(team, tried.warnings).map(flattenWarning),
     }
   }

@@ -52,7 +52,7 @@ export class Receivers {
     }
     const offset = this.#offsets.get(nameOf(target))
     const alerts = printForAlertmanager(notice, {
-      labels: hasOldLabels && !isLimited(target) ? undefined : labels,
+      labels: hasOldLabels && !hasScope(target) ? undefined : labels,
       ourTime: clock.timeMs(),
       theirTime: offset === undefined ? undefined : clock.now() + offset,
     })
@@ -65,7 +65,7 @@ export function isAlertmanager(target: NotifyTarget): boolean {
 }
 
 /** Whether a receiver gets the outages of some services only. */
-export function isLimited({ services, team }: NotifyTarget): boolean {
+export function hasScope({ services, team }: NotifyTarget): boolean {
   return services !== undefined || team !== undefined
 }
 

@@ -1,4 +1,4 @@
-import { type Configuration, filesOfTeam, type RevisionFiles, TEAM_FILE } from '@windrose/config'
+import { type Configuration, filesOfTeam, type RevisionFiles, TEAM_FILE, type TeamFiles } from '@windrose/config'
 import { printFirst, printList } from '@windrose/text'
 import { ApiError } from '../../../core/api-error.ts'
 import type { RolloutDriver } from '../rollout-driver.ts'
@@ -10,11 +10,9 @@ export function guardTeams(
   { teams }: RevisionFiles,
   overrule: readonly string[] = [],
 ): void {
-  for (const { name, leftOut } of before.teams ?? []) {
-    if (overrule.includes(name) || (filesOfTeam(teams, name)?.files[TEAM_FILE] ?? '').trim() === '') continue
-    const known = new Set(leftOut.map(({ entry }) => entry))
-    const now = after.teams?.find((one) => one.name === name)
-    const lost = now?.leftOut.flatMap(({ entry }) => (known.has(entry) ? [] : entry)) ?? ['all its services and names']
+  for (const { name } of before.teams ?? []) {
+    if (overrule.includes(name) || isBlank(filesOfTeam(teams, name))) continue
+    const lost = findLostEntries(before, after, name)
     if (lost.length === 0) continue
     throw new ApiError(
       422,
@@ -23,16 +21,30 @@ export function guardTeams(
   }
 }
 
+/** What a change leaves out of a team's files, and was served before. */
+export function findLostEntries(before: Configuration, after: Configuration, team: string): readonly string[] {
+  const [was, now] = [before, after].map(({ teams }) => teams?.find(({ name }) => name === team)?.leftOut)
+  const known = new Set(was?.map(({ entry }) => entry))
+  return now?.flatMap(({ entry }) => (known.has(entry) ? [] : entry)) ?? ['all its services and names']
+}
+
+function isBlank(own: TeamFiles | undefined): boolean {
+  return (own?.files[TEAM_FILE] ?? '').trim() === ''
+}
+
 /**
- * The revision without the files of teams that neither configuration has. Those of a team that has just been removed stay, so that
- * a rollback brings them back.
+ * The revision without the files of former teams. Those of a team that has just been removed stay, so that a rollback brings them
+ * back. Blank ones go at once: earlier releases cannot open a revision that has any.
  */
 export function withoutFormerTeams(
   revision: RevisionFiles,
-  ...configurations: readonly Configuration[]
+  before: Configuration,
+  after: Configuration,
 ): RevisionFiles {
-  const declared = new Set(configurations.flatMap(({ teams = [] }) => teams.map(({ name }) => name)))
-  const kept = Object.entries(revision.teams ?? {}).filter(([name]) => declared.has(name))
+  const has = ({ teams = [] }: Configuration, team: string): boolean => teams.some(({ name }) => name === team)
+  const kept = Object.entries(revision.teams ?? {}).filter(
+    ([name, own]) => has(after, name) || (has(before, name) && !isBlank(own)),
+  )
   return { files: revision.files, ...(kept.length > 0 && { teams: Object.fromEntries(kept) }) }
 }
 

@@ -1,4 +1,4 @@
-import type { Rollout, RolloutLedger } from '../ledger.ts'
+import { headOf, type Rollout, type RolloutLedger } from '../ledger.ts'
 import { type Owner, type OwnRollouts, ownContentOf, ownRollouts, previousOf } from '../owners.ts'
 import { type Refusal, refuse, refuseBeside, refuseIfChanged } from './refusals.ts'
 
@@ -53,17 +53,27 @@ export function planRollback(ledger: RolloutLedger, request: RollbackRequest): R
   const earlier = own.done.find((one) => one.id === id)
   if (earlier === undefined && (id !== 'files' || (team !== undefined && to !== undefined)))
     return refuse(404, `no rollout ${JSON.stringify(id)} is known to be done: "windrose history" lists them`)
-  if (ending === undefined || !isInForce(own, earlier)) return planWayBack(own, earlier, to === 'files')
+  if (ending === undefined || !isInForce(own, earlier)) return planWayBack(ledger, own, earlier, to === 'files')
   // Two people who roll back at once want the same.
   const aborts = ending === running && (ending.kind === 'apply' || to !== undefined)
   return { action: aborts ? 'abort' : 'report', rollout: ending }
 }
 
-function planWayBack(own: OwnRollouts, earlier: Rollout | undefined, asksForFiles: boolean): WayBack | Refusal {
+function planWayBack(
+  ledger: RolloutLedger,
+  own: OwnRollouts,
+  earlier: Rollout | undefined,
+  asksForFiles: boolean,
+): WayBack | Refusal {
   const isOwn = earlier === undefined || earlier.content === null
   const what = isOwn ? "each server's own files" : `the revision of rollout ${earlier.id}`
   // After a split, going back to what is in force says that it shall stay.
   if (isInForce(own, earlier) && own.lost.length === 0) {
+    if (isOwn && (headOf(ledger)?.content ?? null) !== null)
+      return refuse(
+        409,
+        'nothing to roll back: only teams have applied. Change the platform\'s files with "windrose apply"',
+      )
     const remedy = isOwn ? '; "windrose reload" reads them again' : ''
     return refuse(409, `nothing to roll back: the fleet is at ${what}${remedy}`)
   }

@@ -74,11 +74,18 @@ export function addPlatformRoutes(server: Server, rollouts: RolloutDriver, makeP
     if (plan.action === 'abort') await rollouts.abort(plan.rollout, asked)
     if (plan.action !== 'begin') return bodyOf(rollouts, plan.rollout.id)
     const { aborts, parent, what } = plan
-    // First of all, because nothing may keep a running rollout from being ended.
-    if (aborts !== undefined) await rollouts.abort(aborts, asked).then(() => rollouts.untilBack())
-    const prepare = async (inForce: RevisionFiles | undefined): Promise<PreparedChange> => {
+    const tryWayBack = async (inForce: RevisionFiles | undefined) => {
       const revision = await wayBack(plan, inForce, input.overrule, call)
-      const tried = orRefuse(await reloader.tryRevision(revision, { isWayBack: true, signal }))
+      return { revision, tried: orRefuse(await reloader.tryRevision(revision, { isWayBack: true, signal })) }
+    }
+    if (aborts !== undefined) {
+      // Files that are gone or invalid end nothing. The guards come later, because they must not keep a rollout from being ended.
+      await tryWayBack(await rollouts.obtainInForce())
+      signal.throwIfAborted()
+      await rollouts.abort(aborts, asked).then(() => rollouts.untilBack())
+    }
+    const prepare = async (inForce: RevisionFiles | undefined): Promise<PreparedChange> => {
+      const { revision, tried } = await tryWayBack(inForce)
       const stored = revision?.isOwn ? undefined : revision
       return { ...(await guard(server, rollouts, tried, stored, input)), rereads: plan.rereads && stored === undefined }
     }

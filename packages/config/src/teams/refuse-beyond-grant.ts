@@ -21,7 +21,7 @@ interface Judged {
 }
 
 /** An error for all that a team's files have beyond its grant. Files with such an error are never compiled. */
-export function refuseExcess(read: ReadTeam, grant: TeamGrant, platform: Platform): readonly Problem[] {
+export function refuseBeyondGrant(read: ReadTeam, grant: TeamGrant, platform: Platform): readonly Problem[] {
   const problems: Problem[] = []
   const refuse: Judged['refuse'] = (path, message, hint, part = 'value') =>
     void problems.push(problemAt(read.document, { severity: 'error', path, message, hint, at: { path, part } }))
@@ -47,6 +47,8 @@ function refuseTakenNames({ read, grant, platform, refuse }: Judged): void {
       refuse([section, name], "the platform's file has another one with this name", hint, 'key')
     }
   }
+  for (const name of Object.keys(read.settings.services).filter((one) => Object.hasOwn(platform.settings.sites, one)))
+    refuse(['services', name], `"windrose drain ${name}" would no longer mean the site`, 'choose another name', 'key')
 }
 
 /** The order of pools counts too. */
@@ -62,9 +64,15 @@ function refuseForeignUse({ read: { settings }, grant, platform, refuse }: Judge
   }
   const granted = platform.settings.teams?.[grant.name]?.checks ?? []
   for (const { path, name } of listUsedChecks(settings.services)) {
+    // The copy of a service that the platform still has does nothing.
+    if (Object.hasOwn(platform.settings.services, String(path[1]))) continue
     if (platform.guardedChecks.has(name) && !granted.includes(name)) {
       const hint = `ask the platform to add it to teams.${grant.name}.checks`
-      refuse(path, `the check "${name}" has a secret, runs a command or reports load, and is not granted`, hint)
+      refuse(
+        path,
+        `the check "${name}" has a secret, runs a command, takes pushes or reports load, and is not granted`,
+        hint,
+      )
     } else if (!Object.hasOwn(settings.checks, name) && !Object.hasOwn(platform.settings.checks, name)) {
       const known = [...Object.keys(settings.checks), ...Object.keys(platform.settings.checks)]
       refuse(
