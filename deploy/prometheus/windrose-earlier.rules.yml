@@ -1,5 +1,5 @@
 # Recording rules that keep the names of renamed metrics, for alerts and dashboards that were written against the first
-# release of windrose. See docs/how-to/upgrade.md.
+# release of windrose. See docs/how-to/upgrade-from-older-releases.md.
 groups:
   - name: windrose-earlier
     rules:

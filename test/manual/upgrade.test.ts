@@ -1,63 +1,28 @@
-import { buildRelease, programIn } from '../support/release-build.ts'
-import { type Lab, SERVERS } from './lab/lab.ts'
+import { buildRelease } from '../support/release-build.ts'
+import { SERVERS } from './lab/lab.ts'
 import { testHowTo } from './lab/page.ts'
-
-const LONDON = 'www.gslb.example.com +subnet=81.2.69.0/24'
-
-/** Does what a package manager would. */
-const install = (lab: Lab, name: string) =>
-  lab.on(name).run(`ln -sf ${programIn('/run/lab/checkout')} /run/lab/bin/windrose`)
-
-/** The fleet that `init` of 0.2.0 makes, with a revision and a drain in force. */
-async function startEarlierFleet(lab: Lab): Promise<void> {
-  const tree = buildRelease('3ca5e60c')
-  const operator = lab.on('operator')
-  for (const name of ['operator', ...SERVERS, 'agent-sin']) await lab.installRelease(name, tree)
-  await operator.run(`windrose init --zone gslb.example.com --site fra=192.0.2.10 --site iad=198.51.100.10 \
-    --check https://www.example.com/healthz --servers fra=192.0.2.53,iad=198.51.100.53 --agent sin`)
-  lab.nameControlServer('.')
-  const steps = operator.read('NEXT-STEPS.txt').split('\n\n')
-  for (const name of [...SERVERS, 'agent-sin']) {
-    await operator.run(`scp -r ${name}/* ${name}:`)
-    const own = steps.filter((step) => new RegExp(`On each .*\\b${name}\\b`).test(step)).join('\n')
-    for (const line of own.match(/(?<=^ {5})(?!apt ).*/gm)!) await lab.on(name).run(line)
-  }
-  await operator.run(
-    'export WINDROSE_API=https://192.0.2.53:8053 WINDROSE_CA_FILE=$PWD/operator/ca.crt WINDROSE_TOKEN_FILE=$PWD/operator/admin.token',
-  )
-  await lab.untilShown('operator', 'windrose status --all', /^(?=.*iad\/ns2)(?=.*sin\/agent)(?=.*all healthy)/s)
-  await operator.run(`echo 'applied IN TXT "once"' >> ns1/windrose/gslb.example.com.zone`)
-  await operator.run('windrose apply ns1/windrose/windrose.yaml --yes --reason "first change"')
-  await operator.run('windrose drain fra --reason maintenance')
-}
 
 testHowTo(
   'upgrade',
   async (lab, page) => {
     const operator = lab.on('operator')
     const versionOf = async (name: string) => JSON.parse(await lab.on(name).run('windrose status --json')).version
-    await startEarlierFleet(lab)
-    await install(lab, 'operator')
+    for (const name of ['operator', ...SERVERS, 'agent-sin']) await lab.installRelease(name, buildRelease('bcc11872'))
+    await lab.startFleet()
+    await operator.run('windrose drain fra --reason maintenance')
+    await lab.installCheckout('operator')
     for (const name of SERVERS) {
       await page.upTo('windrose upgrade')
-      expect(await versionOf(name)).toBe('0.2.0')
-      await install(lab, name)
+      expect(await versionOf(name)).toBe('0.3.0')
+      await lab.installCheckout(name)
       await page.through('windrose upgrade')
-      expect(await operator.run('windrose --version')).toContain(await versionOf(name))
-      await lab.untilAnswered(LONDON, '198.51.100.10')
+      expect(await versionOf(name)).toBe('0.4.0')
+      await lab.untilAnswered('www.gslb.example.com +subnet=81.2.69.0/24', '198.51.100.10')
       await lab.untilAnswered('applied.gslb.example.com TXT', 'once')
     }
-    await install(lab, 'agent-sin')
+    await lab.installCheckout('agent-sin')
     await page.through('restart windrose-agent')
-
-    await operator.run('windrose endpoint add web/iad/198.51.100.11')
-    await lab.untilShown('operator', 'windrose status', /cannot write its votes/)
-    await page.through('restart redis-server')
-    await lab.untilShown('operator', 'windrose status --all', /^(?=.*sin\/agent)(?=.*all healthy)/s)
-    expect(lab.on('ns2').read('/etc/redis/redis-windrose.conf')).toContain('maxmemory 512mb')
-
-    await page.through('config pull')
-    expect(operator.read('gslb/gslb.example.com.zone')).toContain('once')
+    await lab.untilShown('operator', 'windrose status --all', /^sin\/agent +voting .*0\.4\.0/m)
   },
   { hasFleet: false },
 )

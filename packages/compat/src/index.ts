@@ -1,7 +1,7 @@
 /**
  * Translates the keys, flags, routes and stored state of earlier releases, so that other packages know only today's forms.
  *
- * Read `configuration.ts` first. docs/how-to/upgrade.md lists what is translated.
+ * Read `configuration.ts` first. docs/how-to/upgrade-from-older-releases.md lists what is translated.
  */
 
 export {

@@ -1,4 +1,4 @@
-# docs/how-to/upgrade.md says what operators do about these.
+# docs/how-to/upgrade-from-older-releases.md says what operators do about these.
 - reason: The two releases give the same configuration different meanings, and that of b7b9a8c8 stands.
   facts:
     - "configuration: services.*.capacity: default *"
