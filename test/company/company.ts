@@ -138,7 +138,7 @@ export class Company {
     const posts = this.#lab
       .on('internet')
       .read('posts')
-      .matchAll(new RegExp(`^${PAGER}/(\\w+) (.*)\n`, 'gm'))
+      .matchAll(new RegExp(`^${PAGER}/([\\w-]+) (.*)\n`, 'gm'))
     return [...posts].map(([, server, body]) => ({ server, ...JSON.parse(body!) }))
   }
 

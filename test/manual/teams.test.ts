@@ -9,16 +9,18 @@ testHowTo('teams', async (lab, page) => {
   await page.through('windrose apply')
   await lab.untilAnswered(`shop.gslb.example.com ${LONDON}`, '192.0.2.30')
   await lab.untilAnswered('shop.gslb.example.com MX', '10 mail.example.com.')
-  await expect(operator.run('windrose drain web/fra --token-file shop.token')).rejects.toThrow('shop')
+  await expect(operator.run('windrose drain web/fra --reason test --token-file shop.token')).rejects.toThrow(
+    'team shop',
+  )
   await expect(operator.run('windrose rollback --token-file shop.token --yes')).rejects.toThrow('team shop')
 
   await page.through('rollback')
   await lab.untilAnswered('shop.gslb.example.com MX', '')
   await page.through('-X PUT')
-  await lab.untilAnswered('verify.shop.gslb.example.com TXT', '"abc"')
+  await lab.untilAnswered('verify.shop.gslb.example.com TXT', 'abc')
 
   await page.upTo('sed -i')
-  await operator.run('windrose drain web/fra --for 10m')
+  await operator.run('windrose drain web/fra --for 10m --reason test')
   expect(await page.through('web goes to shop')).toContain('no clients move between sites')
   await lab.untilAnswered(`www.gslb.example.com ${LONDON}`, '198.51.100.10')
   await operator.run('windrose undrain web/fra --token-file shop.token')

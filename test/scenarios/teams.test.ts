@@ -34,6 +34,8 @@ test('a team plans, applies, pulls and rolls back its own files, and the platfor
       says(1, /shop\/shop.zone:1:1: .* not a name of team shop/),
     )
     server.write('shop/shop.zone', 'shop 60 TXT "x" ; why\n')
+    for (const verb of ['plan', 'apply'])
+      expect(await server.verb(verb, path('shop/shop.yaml'))).toMatchObject(says(1, /file of a team, add --team TEAM/))
     expect(await asShop('apply', path('shop/shop.yaml'), '--yes')).toMatchObject(
       says(0, /\+ shop.gslb.example. is steered.*: applied/s),
     )
@@ -64,4 +66,4 @@ test('a team plans, applies, pulls and rolls back its own files, and the platfor
   } finally {
     await server.stop()
   }
-})
+}, 600_000)

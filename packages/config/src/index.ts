@@ -74,6 +74,7 @@ export { packTeam, storeTeamTexts } from './teams/pack-team.ts'
 export { isInNetworks, type Team, teamOfName } from './teams/team.ts'
 export {
   filesOfTeam,
+  isBlank,
   nameTeamFile,
   readTeamFileName,
   TEAM_FILE,

@@ -8,6 +8,7 @@ import { findServerOf } from '../config/find-own-file.ts'
 import { pulledContentOf } from '../config/pulled-header.ts'
 import { CommandFailure, ExitCode } from '../exit-code.ts'
 import { print, printJson, printNote } from '../output.ts'
+import { advisingTeam } from '../plan/advise-team.ts'
 import { askPlan } from '../plan/ask-plan.ts'
 import { planText } from '../plan/plan-text.ts'
 import { progress } from '../progress/progress.ts'
@@ -23,12 +24,12 @@ export async function apply(input: InputOf<typeof APPLY>): Promise<ExitCode> {
   if (input.team !== undefined) return applyTeam(input, input.team)
   const client = clientOf(input)
   const { file, overrule } = input
-  const revision = await pack(file)
+  const revision = await advisingTeam(file, () => pack(file))
   // Before the plan: the server refuses the request if another apply ends in between.
   const fleet = await checkFleet(client)
   const { head, settled, lost = [], rollouts } = fleet
   progress('planning')
-  const plan = await askPlan(client, file, { overrule })
+  const plan = await advisingTeam(file, () => askPlan(client, file, { overrule }))
   ;(input.json ? printNote : print)(planText(plan))
   const { fleetFile = file, machineSettings = {} } = outlineFile(file) ?? {}
   const compared = await compareMachine(client, machineSettings)

@@ -16,10 +16,12 @@ export async function rollback(input: InputOf<typeof ROLLBACK>): Promise<ExitCod
   const { head, lost, rollouts } = fleet
   const running = rollouts.find(isRunning)
   const current = running ?? rollouts.find(({ id }) => id === head)
-  if (current === undefined)
+  if (current === undefined) {
+    const ofPlatform = fleet.heads === undefined ? '' : " by the platform. For a team's files, add --team TEAM"
     throw new CommandFailure(
-      `nothing to roll back: no revision has been applied${team === undefined ? '' : ` by team ${team}`}`,
+      `nothing to roll back: no revision has been applied${team === undefined ? ofPlatform : ` by team ${team}`}`,
     )
+  }
   const target = to ?? current.parent ?? 'files'
   const earlier = rollouts.find(({ id, phase }) => id === target && (phase === 'done' || phase === 'lost'))
   // The revision in force has a team's previous files, whatever the ledger has forgotten.

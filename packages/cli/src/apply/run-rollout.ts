@@ -98,6 +98,8 @@ export function runRollout<Key extends StartKey>(
   return interruptible(async (signal) => {
     let hasBegun = false
     try {
+      // The response takes minutes if other owners go first, and a pipeline shows no line of progress.
+      if ('team' in request) printNote("waiting for the team's turn, and then for the checks of its rollout")
       progress('waiting for the first server')
       const input = { ...request, reason, author: userName() } as Input<StartKey>
       const begun = await client.call<StartKey>(key, input, {

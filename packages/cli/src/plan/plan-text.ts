@@ -30,7 +30,7 @@ export function remarks({ warnings, notes }: PlanBody): readonly string[] {
   const more = warnings.length - WARNINGS_MAX
   return [
     ...warnings.slice(0, WARNINGS_MAX).map((warning) => `warning: ${problemText(warning)}`),
-    ...(more > 0 ? [`and ${more} more warnings: see "windrose check"`] : []),
+    ...(more > 0 ? [`and ${more} more warnings: --json lists all`] : []),
     ...notes.map((note) => `note: ${note}`),
   ]
 }

@@ -15,6 +15,7 @@ import { progress } from '../progress/progress.ts'
 import type { InputOf } from '../verbs/define-verb.ts'
 import type { PLAN } from '../verbs/inspect.ts'
 import { fromConfiguration } from '../what-if/from-configuration.ts'
+import { advisingTeam } from './advise-team.ts'
 import { askPlan, askTeamPlan, packTeamFiles } from './ask-plan.ts'
 import { planMarkdown, refusalMarkdown } from './plan-markdown.ts'
 import { planText, problemText } from './plan-text.ts'
@@ -65,7 +66,7 @@ async function makePlan(client: ControlClient, input: InputOf<typeof PLAN>): Pro
   if (current !== undefined) return fromConfiguration(() => planFromFile(current, file).catch(report))
   const ask = async (): Promise<PlanBody> =>
     team === undefined
-      ? askPlan(client, file, { notesMachineSettings: true, overrule })
+      ? advisingTeam(file, () => askPlan(client, file, { notesMachineSettings: true, overrule }))
       : askTeamPlan(client, file, team, packTeamFiles(file))
   const body = await ask().catch((error: Error) => {
     if (!(error instanceof CommandFailure) || error.code !== ExitCode.unreachable || team !== undefined)

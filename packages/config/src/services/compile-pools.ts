@@ -2,6 +2,7 @@ import { printName, readName } from '@windrose/dns'
 import { type Check, type CheckLeaf, leavesOf, makeProbeTarget, type ProbeTarget } from '@windrose/health'
 import { printAddress, readAddress } from '@windrose/ip'
 import type { Endpoint, Pool } from '@windrose/steering'
+import { printFirst } from '@windrose/text'
 import { compileCheckRules, refuseBadChecks } from '../checks/rules.ts'
 import { type Compilation, isKnown, reportAtKey, reportError } from '../compilation.ts'
 import type { ConfiguredEndpoint, Site, SiteCapacity } from '../configuration.ts'
@@ -56,11 +57,11 @@ export function compilePools(compilation: Compilation, service: PoolSource, inve
     if ('service' in list) return [{ site, siteName, endpoints: [], standsFor: list }]
     const [own, ownPath] = 'length' in list ? [list, poolPath] : [list.endpoints, [...poolPath, 'endpoints']]
     if (site === -1 && !isKnown(compilation, 'sites', siteName)) {
-      const hint =
-        didYouMean(
-          siteName,
-          inventory.sites.map(({ name }) => name),
-        ) ?? `give it an entry in "sites"`
+      const sites = inventory.sites.map(({ name }) => name)
+      // A team cannot add a site.
+      const remedy =
+        compilation.teams === undefined ? 'give it an entry in "sites"' : `the sites are ${printFirst(sites, 10)}`
+      const hint = didYouMean(siteName, sites) ?? remedy
       reportAtKey(compilation, { severity: 'error', path: poolPath, message: `there is no site "${siteName}"`, hint })
     }
     const endpoints = own.flatMap((settings, i) => {

@@ -57,6 +57,13 @@ test("the hash of a revision follows a team's files, and the platform's own hash
   expect(one.configuration.platformHashes.revision).toBe(none.configuration.revision)
 })
 
+test("the hash of a revision does not depend on the order of a team's files", async () => {
+  const { files } = withRecords('shop TXT x').shop
+  const orders = [files, Object.fromEntries(Object.entries(files).reverse())]
+  const [one, other] = await Promise.all(orders.map((one) => readWithTeams({ teams: { shop: { files: one } } })))
+  expect(one.configuration.revision).toBe(other.configuration.revision)
+})
+
 test.each([
   ['a section of the platform', shop(`${SHOP}sites: {}\n`), 'team.yaml:9: .*sites'],
   [

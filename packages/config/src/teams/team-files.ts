@@ -42,6 +42,11 @@ export function filesOfTeam(teams: TeamsFiles | undefined, team: string): TeamFi
   return teams !== undefined && Object.hasOwn(teams, team) ? teams[team] : undefined
 }
 
+/** Whether a team has applied nothing, or an empty file. */
+export function isBlank(own: TeamFiles | undefined): boolean {
+  return (own?.files[TEAM_FILE] ?? '').trim() === ''
+}
+
 type Hashes = Pick<Configuration, 'revision' | 'bareRevision'>
 
 /** The hashes of the platform's files, extended by the files of the teams that are served. Without any they stay as they are. */
@@ -52,7 +57,10 @@ export function withTeamHashes<Own extends Hashes>(
 ): Own & Pick<Configuration, 'platformHashes'> {
   const served = teams.flatMap(({ name }) => {
     const own = filesOfTeam(files, name)
-    return own === undefined ? [] : [[name, own.files, own.isOverruled]]
+    // The first server has the files in the order of the request, and the others in that of the packed revision.
+    return own === undefined
+      ? []
+      : [[name, Object.entries(own.files).sort(([a], [b]) => (a < b ? -1 : 1)), own.isOverruled]]
   })
   if (served.length === 0) return hashes
   const ofTeams = buildKey(served)

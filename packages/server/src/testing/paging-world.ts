@@ -16,6 +16,8 @@ export function failed(service, at, isDown = true) {
 
 /** Servers that share what they have sent, and a receiver that may be unreachable. */
 export class World {
+  /** The headline about a team. */
+  teamHeadline = {}
   /** The monotonic clock, and the time of the receiver. */
   time = 1_000_000_000
   /** How far the clocks of the servers are ahead. */
@@ -49,6 +51,8 @@ export class World {
       sites: [],
       templates: [],
       teams: this.teams,
+      services: [],
+      hosts: [],
     })
     const served = {
       get current() {
@@ -87,7 +91,7 @@ export class World {
     return new Notifier(
       server,
       { poll },
-      { headline: () => ({}), onPage: (_, page) => this.pages.push(page) },
+      { headline: (team) => (team === undefined ? {} : this.teamHeadline), onPage: (_, page) => this.pages.push(page) },
       new Receivers(server),
     )
   }

@@ -1,5 +1,5 @@
 import type { OrphanBody, PlanBody, PlannedShiftBody } from '@windrose/api'
-import type { Configuration } from '@windrose/config'
+import { type Configuration, filesOfTeam, isBlank } from '@windrose/config'
 import type { Problem } from '@windrose/dns'
 import { type ChainRisk, type ConfigurationFiles, findChainRisks, Geographies } from '@windrose/snapshot'
 import { realMachine } from '@windrose/system'
@@ -101,9 +101,23 @@ export async function runPlan(
       failingChecks: checks.flatMap(({ failures }) => failures).filter(({ isDownNow }) => !isDownNow).length,
       warnings: states.warnings,
       chainRisks: findChainRisks(present.compiled, states.compiled),
-      notes: [...doubts, ...uncompared],
+      notes: [...doubts, ...uncompared, ...noteRemovedTeams(states.compiled.configuration, configuration, candidate)],
       seconds: clock.seconds() - startedAt,
     }
+  })
+}
+
+/** `apply` refuses to remove a team that has files, unless it is overruled. */
+function noteRemovedTeams(
+  after: Configuration,
+  before: Configuration,
+  { revision }: ConfigurationFiles,
+): readonly string[] {
+  return (before.teams ?? []).flatMap(({ name }) => {
+    const isRemoved = !after.teams?.some((one) => one.name === name) && !isBlank(filesOfTeam(revision?.teams, name))
+    return isRemoved
+      ? `team ${name} would lose all its services and names; apply needs --overrule ${name} for that`
+      : []
   })
 }
 

@@ -101,7 +101,10 @@ function findRefusal(grant: Grant, { method, check, touches, team }: GuardedRequ
     return `"${name}" has the role ${role}; this needs ${needs}`
   }
   if (grant.team !== undefined && team !== grant.team && (team !== undefined || needs === 'administer')) {
-    const needed = team === undefined ? 'administer for the whole fleet' : `the team ${team.slice(0, 100)}`
+    const needed =
+      team === undefined
+        ? `administer for the whole fleet. For the team's files, add --team ${grant.team}`
+        : `the team ${team.slice(0, 100)}`
     return `"${name}" is limited to the team ${grant.team}; this needs ${needed}`
   }
   if (SAFE_METHODS.has(method) || touches !== undefined || !isLimited(grant)) return undefined

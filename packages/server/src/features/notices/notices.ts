@@ -33,7 +33,11 @@ export function startNotices(
   const receivers = startReceivers(server)
 
   const reporting: Reporting = {
-    headline: () => statusHeadline(status.summary('')),
+    headline: (team) => {
+      // The end of an outage is still sent after its team has been removed.
+      const { teams } = server.served.current.compiled.configuration
+      return statusHeadline(status.summary('', teams?.find(({ name }) => name === team)?.name))
+    },
     onPage: (id, page) => recorder.addPage(id, page),
   }
   const notifier = new Notifier(server, new AlertWatch(server.fleet, server.id), reporting, receivers)

@@ -35,7 +35,8 @@ interface Delivery {
 
 /** What a notifier takes from other features, and gives to them. */
 export interface Reporting {
-  readonly headline: NoticeContext['headline']
+  /** With a team, it speaks only of that team's services. */
+  readonly headline: (team: string | undefined) => ReturnType<NoticeContext['headline']>
   /** Gets each attempt to deliver news, with this server's id of the incident. */
   readonly onPage: (id: string, page: Page) => void
 }
@@ -173,7 +174,7 @@ export class Notifier {
       seenFrom,
       link: `${dashboardUrl(control)}/#now`,
       titleOf: (site: string) => sites.find(({ name }) => name === site)?.title ?? site,
-      headline: this.#reporting.headline,
+      headline: () => this.#reporting.headline(target.team),
     }
     const notice = composeNotice({ ...alert, incident }, context)
     const { status, text, update } = notice

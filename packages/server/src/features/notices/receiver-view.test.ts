@@ -24,6 +24,14 @@ test("a team's receiver hears only of its services, and of those only the ones t
   expect(texts()).toEqual(['New: site fra is down for cart: timeout.', 'Resolved: site fra is up again for cart'])
 })
 
+test("a team's page begins with the headline about its own services", async () => {
+  world.teamHeadline = { isHurt: true, heading: 'fra is down for cart.' }
+  world.down()
+  world.worsen('cart')
+  await world.pass(120)
+  expect(texts()).toEqual([expect.stringMatching(/^fra is down for cart. New: /)])
+})
+
 test('a receiver hears of a service from when it joins the team, and of no outage that begins after it has left', async () => {
   world.down()
   await world.pass(120)

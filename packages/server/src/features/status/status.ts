@@ -16,7 +16,7 @@ import { limitToTeam } from './team-status.ts'
 
 export interface Status {
   /** `control` is the address that a request came to. */
-  readonly summary: (control: string) => Summary
+  readonly summary: (control: string, team?: string) => Summary
 }
 
 /**

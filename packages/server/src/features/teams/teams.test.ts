@@ -227,6 +227,9 @@ describe('a change of the platform', () => {
     await post('rollouts', platform(PLATFORM))
     await put('mail', textOf('mail', 'm'))
     const without = PLATFORM.replace(/ {2}mail:.*\n/, '')
+    expect((await post('plan', { revision: { files: platform(without).files } })).json().notes.join()).toContain(
+      '--overrule mail',
+    )
     expect(refusal(await post('rollouts', platform(without)))).toContain('team mail would lose all')
     await post('rollouts', platform(without, { overrule: ['mail'] }))
     await post('rollbacks')

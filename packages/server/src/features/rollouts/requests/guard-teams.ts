@@ -1,4 +1,4 @@
-import { type Configuration, filesOfTeam, type RevisionFiles, TEAM_FILE, type TeamFiles } from '@windrose/config'
+import { type Configuration, filesOfTeam, isBlank, type RevisionFiles } from '@windrose/config'
 import { printFirst, printList } from '@windrose/text'
 import { ApiError } from '../../../core/api-error.ts'
 import type { RolloutDriver } from '../rollout-driver.ts'
@@ -26,10 +26,6 @@ export function findLostEntries(before: Configuration, after: Configuration, tea
   const [was, now] = [before, after].map(({ teams }) => teams?.find(({ name }) => name === team)?.leftOut)
   const known = new Set(was?.map(({ entry }) => entry))
   return now?.flatMap(({ entry }) => (known.has(entry) ? [] : entry)) ?? ['all its services and names']
-}
-
-function isBlank(own: TeamFiles | undefined): boolean {
-  return (own?.files[TEAM_FILE] ?? '').trim() === ''
 }
 
 /**
