@@ -122,6 +122,12 @@ const PAGES = [
     summary: 'configuration of the windrose name server',
   },
   {
+    name: 'windrose-configuration-keys',
+    section: 5,
+    document: 'docs/configuration-keys.md',
+    summary: 'every key in the configuration of the windrose name server',
+  },
+  {
     name: 'windrose-checks',
     section: 5,
     document: 'docs/checks.md',

@@ -1,4 +1,4 @@
-import type { MysqlCheck } from '@windrose/health'
+import { DEFAULT_DATABASE_USER, type MysqlCheck } from '@windrose/health'
 import { printableText } from '@windrose/text'
 import type { Attempt } from './attempt.ts'
 import { openConnection, succeedWith } from './connection.ts'
@@ -50,7 +50,7 @@ const HOST_IS_BLOCKED = 1129
 function logIn(
   attempt: Attempt,
   connection: Connection,
-  { user = 'windrose' }: MysqlCheck,
+  { user = DEFAULT_DATABASE_USER }: MysqlCheck,
   isTls: boolean,
   onDone: (connection: Connection) => void,
 ): void {

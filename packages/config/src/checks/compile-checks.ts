@@ -2,7 +2,9 @@ import {
   CHECK_DEFAULTS,
   type Check,
   type CheckCommon,
+  DEFAULT_DATABASE_USER,
   DEFAULT_PORTS,
+  DNS_DEFAULTS,
   type DnsCheck,
   defaultTimeoutMs,
   type Octets,
@@ -135,7 +137,7 @@ function compileCheck(compilation: Compilation, timing: CheckCommon, check: Chec
       return withoutUndefined({ type: 'redis', ...common, user: check.user, passwordFile, mustNotExist, tls } as const)
     }
     case 'postgres': {
-      const { user = 'windrose', database } = check
+      const { user = DEFAULT_DATABASE_USER, database } = check
       return withoutUndefined({ type: 'postgres', ...common, user, database, tls } as const)
     }
     case 'mysql':
@@ -178,7 +180,7 @@ function compileDns(
   check: CheckSettings,
   tls: TlsOptions | undefined,
 ): DnsCheck {
-  const { qtype = 'A', expect = {}, transport = tls === undefined ? 'udp' : 'tcp' } = check
+  const { qtype = DNS_DEFAULTS.qtype, expect = {}, transport = tls === undefined ? 'udp' : 'tcp' } = check
   if (tls !== undefined && transport === 'udp')
     reportError(compilation, ['checks', common.name, 'transport'], 'DNS over TLS goes over TCP')
   if (common.proxyProtocol !== undefined && transport === 'udp') {
@@ -194,19 +196,16 @@ function compileDns(
   return withoutUndefined({
     type: 'dns',
     ...common,
-    port: check.port ?? (tls === undefined ? common.port : TLS_PORT),
+    port: check.port ?? (tls === undefined ? common.port : DNS_DEFAULTS.tlsPort),
     transport,
     qname: check.qname ?? '.',
     qtype,
     recursionDesired: check.recursion_desired ?? false,
-    expectRcodes: expect.rcodes ?? ['NOERROR'],
+    expectRcodes: expect.rcodes ?? DNS_DEFAULTS.expectRcodes,
     expectAnswers: expect.answers,
     tls,
   } as const)
 }
-
-/** RFC 7858 section 3.1. */
-const TLS_PORT = 853
 
 /** The TLS options of a check; undefined if it does not use TLS. */
 function compileTls(compilation: Compilation, name: string, check: CheckSettings): TlsOptions | undefined {

@@ -20,7 +20,8 @@ export function refuseWrongKeys(compilation: Compilation, name: string, check: C
   }
 }
 
-const NEEDED_KEYS: Readonly<Partial<Record<CheckType, readonly (keyof CheckSettings)[]>>> = {
+/** The keys that a type of check cannot do without. */
+export const NEEDED_KEYS: Readonly<Partial<Record<CheckType, readonly (keyof CheckSettings)[]>>> = {
   tcp: ['port'],
   grpc: ['port'],
   dns: ['qname'],
@@ -30,10 +31,11 @@ const NEEDED_KEYS: Readonly<Partial<Record<CheckType, readonly (keyof CheckSetti
 
 const HTTP: readonly CheckType[] = ['http', 'https']
 const CONNECTED: readonly CheckType[] = [...HTTP, 'tcp', 'tls', 'dns', 'grpc', 'redis', 'postgres', 'mysql']
-const PROBED: readonly CheckType[] = [...CONNECTED, 'icmp', 'command']
+/** All types that send probes. */
+export const PROBED: readonly CheckType[] = [...CONNECTED, 'icmp', 'command']
 
 /** Keys, and keys of nested mappings, with the check types that use them. `type` itself is for all. */
-const KEY_TYPES: Readonly<Record<string, readonly CheckType[]>> = {
+export const KEY_TYPES: Readonly<Record<string, readonly CheckType[]>> = {
   port: [...CONNECTED, 'command'],
   version: HTTP,
   path: HTTP,

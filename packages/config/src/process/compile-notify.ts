@@ -7,6 +7,7 @@ import { type Compilation, report, reportAtKey, reportError } from '../compilati
 import type { Configuration, NotifyTarget, ReceiverFile } from '../configuration.ts'
 import { readOwnFile, readSecretFile } from '../files/own-file.ts'
 import { relativeFile } from '../files/relative-file.ts'
+import { NOTIFY_DEFAULTS } from '../schema/notify.ts'
 import { teamOfService } from '../teams/team-of-service.ts'
 import type { DocumentPath } from '../yaml/document-path.ts'
 import { sourceOf } from '../yaml/source-document.ts'
@@ -50,7 +51,7 @@ function compileUrl(compilation: Compilation, path: DocumentPath, entry: Entry):
       report(compilation, { severity: 'warning', path: [...path, key], message: `${loaded.file}: ${found.problem}` })
     return loaded
   }
-  const { url = PAGERDUTY_URL, format = 'json', labels } = entry
+  const { url = NOTIFY_DEFAULTS.pagerDutyUrl, format = NOTIFY_DEFAULTS.format, labels } = entry
   const read = readReceiverUrl(url)
   if ('problem' in read)
     reportError(compilation, [...path, 'url'], read.problem, 'for example https://hooks.example.com/oncall')
@@ -66,8 +67,6 @@ function compileUrl(compilation: Compilation, path: DocumentPath, entry: Entry):
     ...(ca && { ca }),
   }
 }
-
-const PAGERDUTY_URL = 'https://events.pagerduty.com/v2/enqueue'
 
 /** Refuses keys that do not go together. */
 function checkKeys(compilation: Compilation, path: DocumentPath, entry: Entry): void {

@@ -32,7 +32,7 @@ export function jsonSchemaOf(schema: z.ZodType): JsonSchema {
 /** Cached, because a file with a thousand unknown keys asks a thousand times. */
 const made = new WeakMap<z.ZodType, JsonSchema>()
 
-/** The parts of a JSON Schema that the walk needs. */
+/** The parts of a JSON Schema that the walk and the reference of the keys need. */
 export interface JsonSchema {
   readonly properties?: Readonly<Record<string, JsonSchema>>
   readonly additionalProperties?: JsonSchema | boolean
@@ -42,6 +42,19 @@ export interface JsonSchema {
   readonly $ref?: string
   readonly $defs?: Readonly<Record<string, JsonSchema>>
   readonly const?: unknown
+  readonly type?: string
+  /** The name of a type in the reference of the keys. */
+  readonly title?: string
+  readonly description?: string
+  readonly default?: unknown
+  readonly required?: readonly string[]
+  readonly prefixItems?: readonly JsonSchema[]
+  readonly minimum?: number
+  readonly exclusiveMinimum?: number
+  readonly maximum?: number
+  readonly maxLength?: number
+  readonly minItems?: number
+  readonly maxItems?: number
 }
 
 /** The forms that a value may have. */

@@ -1,4 +1,4 @@
-import { DNS_CHECK_RCODES } from '@windrose/health'
+import { DNS_CHECK_RCODES, DNS_DEFAULTS, HTTP_DEFAULTS } from '@windrose/health'
 import * as z from 'zod'
 import { integerBetween, switchSchema, textSchema } from './name.ts'
 
@@ -6,10 +6,11 @@ const statusSchema = z
   .string()
   .regex(/^[1-5]\d\d(-[1-5]\d\d)?$/, { error: 'expected a status or a range\nfor example "204" or "200-299"' })
 
-export const statusesSchema = z.union(
-  [statusSchema, z.array(z.union([integerBetween(100, 599), statusSchema])).min(1)],
-  { error: 'expected statuses\nfor example "200-299" or [200, 204, "300-399"]' },
-)
+export const statusesSchema = z
+  .union([statusSchema, z.array(z.union([integerBetween(100, 599), statusSchema])).min(1)], {
+    error: 'expected statuses\nfor example "200-299" or [200, 204, "300-399"]',
+  })
+  .meta({ title: 'statuses' })
 
 export type StatusSettings = z.infer<typeof statusesSchema>
 
@@ -19,12 +20,18 @@ export const expectSchema = z
   .strictObject({
     status: statusesSchema
       .optional()
-      .describe('http, https: the statuses that count as up: a range, or a list. By default 200-299.'),
-    body: textSchema.optional().describe('http, https: text that the body must contain.'),
-    body_matches: textSchema.optional().describe('http, https: a regular expression that the body must match.'),
+      .describe(
+        `The HTTP statuses that count as a success. Default: \`${HTTP_DEFAULTS.expectStatus.map((range) => range.join('-')).join(', ')}\`.`,
+      ),
+    body: textSchema.optional().describe('Text that the body of the response must contain. Default: none.'),
+    body_matches: textSchema
+      .optional()
+      .describe(
+        'A regular expression that the body must match. If matching takes over 100 ms, the probe is inconclusive. Default: none.',
+      ),
     body_limit: integerBetween(1, 1_048_576)
       .optional()
-      .describe('http, https: how many bytes of the body are read. By default 65536.'),
+      .describe(`How many bytes of the body are read. Default: \`${HTTP_DEFAULTS.bodyLimit}\`.`),
     headers: z
       .record(
         headerNameSchema,
@@ -32,24 +39,36 @@ export const expectSchema = z
           [
             z.string(),
             z.strictObject({
-              matches: textSchema.optional().describe('A regular expression that the header must match.'),
-              present: switchSchema.optional().describe('Whether the header must be present (on) or absent (off).'),
+              matches: textSchema
+                .optional()
+                .describe(
+                  'A regular expression that the header must match. Write either this key or `present`. Default: none.',
+                ),
+              present: switchSchema
+                .optional()
+                .describe(
+                  'Whether the header must be present (`on`) or absent (`off`). Write either this key or `matches`. Default: none.',
+                ),
             }),
           ],
           { error: 'expected the text of the header, { matches: PATTERN } or { present: on }' },
         ),
       )
       .optional()
-      .describe('http, https: expected headers of the response, by name.'),
+      .describe(
+        'Headers that the response must have, by name. Each value is the exact text, `{ matches: PATTERN }` or `{ present: on }`. Default: none.',
+      ),
     rcodes: z
       .array(z.enum(DNS_CHECK_RCODES))
       .min(1)
       .optional()
-      .describe('dns: the response codes that count as up. By default [NOERROR].'),
+      .describe(`The response codes that count as a success. Default: \`[${DNS_DEFAULTS.expectRcodes.join(', ')}]\`.`),
     answers: z
       .array(textSchema)
       .min(1)
       .optional()
-      .describe('dns: rdata that the answer must contain, in presentation format.'),
+      .describe(
+        'Record data that the answer must contain, written as in a zone file, such as `[192.0.2.1]`. Default: none.',
+      ),
   })
-  .describe('http, https, dns: what a good answer looks like.')
+  .describe('What a good response looks like. Default: the defaults of its keys.')

@@ -27,17 +27,25 @@ const listSchema = z.array(ruleSchema).min(1)
 
 const optionsSchema: z.ZodType<CheckRuleOptions> = z
   .strictObject({
-    check: nameSchema.optional().describe('The name of one check.'),
+    check: nameSchema
+      .optional()
+      .describe(
+        'The name of one check. A rule has exactly one of `check`, `all`, `any` and `at_least`. Default: none.',
+      ),
     critical: switchSchema
       .optional()
-      .describe('When this check is down, the endpoint is down, whatever the result of the others.'),
+      .describe(
+        'With `check`: while this check is down, the endpoint is down, whatever the other checks report. Default: `off`.',
+      ),
     observe: switchSchema
       .optional()
-      .describe('The check does not affect health. A failure is shown in the status of the endpoint.'),
-    all: listSchema.optional().describe('All of these must be up.'),
-    any: listSchema.optional().describe('One of these must be up.'),
-    at_least: integerBetween(1, 255).optional().describe('How many of those in "of" must be up.'),
-    of: listSchema.optional().describe('The checks that "at_least" counts.'),
+      .describe(
+        'With `check`: the check does not count for the verdict. While it fails, the reason of the endpoint names it. Default: `off`.',
+      ),
+    all: listSchema.optional().describe('All of these checks must be up. Default: none.'),
+    any: listSchema.optional().describe('At least one of these checks must be up. Default: none.'),
+    at_least: integerBetween(1, 255).optional().describe('How many of the checks in `of` must be up. Default: none.'),
+    of: listSchema.optional().describe('The checks that `at_least` counts. Write both keys or neither. Default: none.'),
   })
   .refine((rule) => WAYS.filter((key) => rule[key] !== undefined).length === 1, {
     error: 'has exactly one of "check", "all", "any" and "at_least"',
@@ -51,7 +59,7 @@ const optionsSchema: z.ZodType<CheckRuleOptions> = z
   .refine((rule) => !(rule.critical && rule.observe), {
     error: 'a check that never counts cannot be critical\nkeep "critical" or "observe"',
   })
-  .meta({ id: 'check_combination' })
+  .meta({ id: 'check_combination', title: 'rule' })
 
 const WAYS = ['check', 'all', 'any', 'at_least'] as const
 

@@ -1,11 +1,22 @@
-import { CHECK_DEFAULTS, type Check, DNS_CHECK_QTYPES } from '@windrose/health'
+import {
+  CHECK_DEFAULTS,
+  type Check,
+  DEFAULT_DATABASE_USER,
+  DEFAULT_PORTS,
+  DNS_CHECK_QTYPES,
+  DNS_DEFAULTS,
+  defaultTimeoutMs,
+  EXPIRY_CONCERN_DAYS,
+  HTTP_DEFAULTS,
+} from '@windrose/health'
 import { printDuration } from '@windrose/text'
 import * as z from 'zod'
 import { expectSchema, headerNameSchema, statusesSchema } from './check-expect.ts'
 import { durationBetween } from './duration.ts'
-import { integerBetween, localFileSchema, nameSchema, switchSchema, textSchema } from './name.ts'
+import { addressSchema, integerBetween, localFileSchema, nameSchema, switchSchema, textSchema } from './name.ts'
 
-const CHECK_TYPES = [
+/** In the order of docs/checks.md. */
+export const CHECK_TYPES = [
   'http',
   'https',
   'tcp',
@@ -20,43 +31,60 @@ const CHECK_TYPES = [
   'push',
 ] as const satisfies readonly Check['type'][]
 
+const PORTS: string = Object.entries(DEFAULT_PORTS)
+  .map(([type, port]) => `\`${port}\` for \`${type}\``)
+  .join(', ')
+
 const headersSchema = z.record(
   headerNameSchema,
   z.string().regex(/^[\t\x20-\x7e]*$/, { error: 'a header is printable ASCII' }),
 )
 
-const qnameSchema = z.string().regex(/^(?=.{1,254}$)(\.|([!-\-/-[\]-~]{1,63}\.)*[!-\-/-[\]-~]{1,63}\.?)$/, {
-  error: 'not a domain name\nlabels of up to 63 printable ASCII characters, without escapes',
-})
+const qnameSchema = z
+  .string()
+  .regex(/^(?=.{1,254}$)(\.|([!-\-/-[\]-~]{1,63}\.)*[!-\-/-[\]-~]{1,63}\.?)$/, {
+    error: 'not a domain name\nlabels of up to 63 printable ASCII characters, without escapes',
+  })
+  .meta({ title: 'domain name' })
 
 const tlsSchema = z
   .union(
     [
       switchSchema,
       z.strictObject({
-        verify: switchSchema.optional().describe('Whether the certificate must be valid for the name. On by default.'),
+        verify: switchSchema.optional().describe('Whether the certificate must be valid for the name. Default: `on`.'),
         server_name: textSchema
           .optional()
-          .describe('The name that is sent (SNI) and that the certificate must carry. By default `host`.'),
+          .describe(
+            'The name that the probe sends (SNI), and that the certificate must have. Default: `host`, or else the endpoint.',
+          ),
         ca: localFileSchema
           .optional()
-          .describe("Certificate authorities to trust instead of the system's: a PEM file in `health.local_dir`."),
+          .describe(
+            'A PEM file with the only certificates to trust: roots, intermediates, or that of the server itself. Default: the authorities of Node.js.',
+          ),
         cert: localFileSchema
           .optional()
-          .describe('The client certificate with its intermediates: a PEM file in `health.local_dir`.'),
-        key: localFileSchema.optional().describe('The key of `cert`: a PEM file in `health.local_dir`.'),
-        min_version: numeralSchema(['1.2', '1.3']).optional().describe('The lowest TLS version. By default 1.2.'),
-        max_version: numeralSchema(['1.2', '1.3']).optional().describe('The highest TLS version. By default 1.3.'),
+          .describe('A PEM file with the client certificate and its intermediates. It needs `key`. Default: none.'),
+        key: localFileSchema.optional().describe('A PEM file with the private key of `cert`. Default: none.'),
+        min_version: numeralSchema(['1.2', '1.3'])
+          .optional()
+          .describe('The lowest version of TLS that the probe accepts. Default: `1.2`.'),
+        max_version: numeralSchema(['1.2', '1.3'])
+          .optional()
+          .describe('The highest version of TLS that the probe offers. Default: `1.3`.'),
         min_days_left: integerBetween(0, 3650)
           .optional()
           .describe(
-            'The endpoint is degraded when a certificate of its chain expires in fewer days. By default 14, at most a third of its lifetime, and off without `verify`; 0 turns this off.',
+            `If a certificate of the chain has fewer days left than this, the endpoint is degraded. 0 turns the warning off. Default: \`${EXPIRY_CONCERN_DAYS}\`, but at most a third of the lifetime of each certificate; \`0\` with \`verify: off\`.`,
           ),
       }),
     ],
     { error: 'expected on, off, or a mapping of its options' },
   )
-  .describe('https, tls, tcp, dns, grpc, redis, postgres, mysql: use TLS, and check the certificate in this way.')
+  .describe(
+    'Whether the probe uses TLS. A mapping turns TLS on and sets its options. See docs/checks.md#tls. Default: `on` for `https` and `tls`, which cannot turn it off; `off` for the other types.',
+  )
 
 /** Octets as pairs of hexadecimal digits, blanks between them allowed; its value is the digits alone, in lower case. */
 export const hexSchema: z.ZodType<string> = z
@@ -68,136 +96,189 @@ export const hexSchema: z.ZodType<string> = z
 
 /** What is probed and how; durations in milliseconds. Which keys go with which type is checked later. */
 const checkSchema = z.strictObject({
-  type: z.enum(CHECK_TYPES).describe('The kind of probe. docs/checks.md has a section for each.'),
+  type: z.enum(CHECK_TYPES).describe('The kind of probe. See docs/checks.md, which has an example of each.'),
   port: integerBetween(1, 65_535)
     .optional()
-    .describe('The port to connect to. By default the usual port of the type; tcp and grpc need one.'),
-  version: numeralSchema(['1.1', '2']).optional().describe('http, https: the version of HTTP. By default 1.1.'),
+    .describe(
+      `The port that the probe connects to. A command gets it as \`WINDROSE_PORT\`. Default: ${PORTS}; \`${DNS_DEFAULTS.tlsPort}\` for \`dns\` with TLS; none for \`command\`.`,
+    ),
+  version: numeralSchema(['1.1', '2']).optional().describe('The version of HTTP. Default: `1.1`.'),
   path: z
     .string()
     .regex(/^\/[\x21-\x7e]*$/, { error: 'a path starts with "/" and holds no spaces' })
     .optional()
-    .describe('http, https: the path, with its query. By default "/".'),
+    .describe(`The path of the request, with its query. It starts with \`/\`. Default: \`${HTTP_DEFAULTS.path}\`.`),
   host: textSchema
     .optional()
-    .describe("http, https, grpc: the Host header, and the name sent in TLS. By default the endpoint's address."),
+    .describe(
+      'The Host header, which is also the name for TLS. The probe still connects to the endpoint. Default: the endpoint.',
+    ),
   method: z
     .string()
     .regex(/^(?!CONNECT$)[A-Z][A-Z-]*$/, {
       error: 'not a method\nin capitals, such as GET or POST; CONNECT is not sent',
     })
     .optional()
-    .describe('http, https: the method. By default GET.'),
-  headers: headersSchema.optional().describe('http, https: more headers of the request. grpc: metadata of the call.'),
-  body: textSchema.optional().describe('http, https: the body of the request.'),
+    .describe(`The method of the request, in capitals. CONNECT is not allowed. Default: \`${HTTP_DEFAULTS.method}\`.`),
+  headers: headersSchema
+    .optional()
+    .describe('More headers of the request, by name. With `grpc`, they are the metadata of the call. Default: none.'),
+  body: textSchema.optional().describe('The body of the request. Default: none.'),
   auth: z
     .strictObject({
-      user: textSchema.optional().describe('The user of basic authentication; with `password`.'),
-      password: localFileSchema.optional().describe('The file in `health.local_dir` that holds the password.'),
-      token: localFileSchema.optional().describe('The file in `health.local_dir` that holds a bearer token.'),
+      user: textSchema.optional().describe('The user for basic authentication. It needs `password`. Default: none.'),
+      password: localFileSchema.optional().describe('The file that holds the password of `user`. Default: none.'),
+      token: localFileSchema.optional().describe('The file that holds a bearer token. Default: none.'),
     })
     .optional()
-    .describe('http, https: credentials: user and password, or a token.'),
+    .describe('The credentials of the request: either `user` and `password`, or `token`. Default: none.'),
   redirects: integerBetween(0, 10)
     .optional()
-    .describe("http, https: how many redirects are followed, on the endpoint's own address. By default none."),
+    .describe(
+      'How many redirects the probe follows. It follows them only at the same address, scheme and port. Default: `0`.',
+    ),
   expect: expectSchema.optional(),
   tls: tlsSchema.optional(),
-  send: textSchema.optional().describe('tcp: text to send after connecting.'),
-  send_hex: hexSchema.optional().describe('tcp: the same as hexadecimal digits.'),
+  send: textSchema.optional().describe('Text that the probe sends after it has connected. Default: none.'),
+  send_hex: hexSchema
+    .optional()
+    .describe('Bytes to send in place of `send`, as hexadecimal digits such as `"0d 0a"`. Default: none.'),
   expect_text: textSchema
     .optional()
-    .describe('tcp: text that the endpoint must send. By default a connection is enough.'),
-  expect_hex: hexSchema.optional().describe('tcp: the same as hexadecimal digits.'),
-  expect_matches: textSchema.optional().describe('tcp: a regular expression that the text of the endpoint must match.'),
+    .describe(
+      'Text that the endpoint must send. Write at most one of `expect_text`, `expect_hex` and `expect_matches`. Without any, a connection is enough. Default: none.',
+    ),
+  expect_hex: hexSchema
+    .optional()
+    .describe('Bytes that the endpoint must send, as hexadecimal digits such as `"ff"`. Default: none.'),
+  expect_matches: textSchema
+    .optional()
+    .describe('A regular expression that the text from the endpoint must match. Default: none.'),
   proxy_protocol: z
     .enum(['v1', 'v2'])
     .optional()
-    .describe('Checks over TCP: send a PROXY protocol header first, as a proxy does for its health checks.'),
-  transport: z.enum(['udp', 'tcp']).optional().describe('dns: the transport. By default udp.'),
-  qname: qnameSchema.optional().describe('dns: the name to query.'),
-  qtype: z.enum(DNS_CHECK_QTYPES).optional().describe('dns: the type to query. By default A.'),
-  recursion_desired: switchSchema.optional().describe('dns: the RD flag of the question. By default off.'),
-  service: textSchema.optional().describe('grpc: the service to check. By default the server as a whole.'),
+    .describe(
+      'Sends a header of the PROXY protocol first. `v1` has the addresses of the connection as the prober sees them, and `v2` has the command LOCAL. The check must use TCP. Default: none.',
+    ),
+  transport: z.enum(['udp', 'tcp']).optional().describe('How the query is sent. Default: `udp`; `tcp` with TLS.'),
+  qname: qnameSchema.optional().describe('The name to query.'),
+  qtype: z
+    .enum(DNS_CHECK_QTYPES)
+    .optional()
+    .describe(`The type of record to query. Default: \`${DNS_DEFAULTS.qtype}\`.`),
+  recursion_desired: switchSchema
+    .optional()
+    .describe('Whether the query asks for recursion (the RD flag). Turn it on to check a resolver. Default: `off`.'),
+  service: textSchema
+    .optional()
+    .describe('The gRPC service whose health is asked for. Default: the server as a whole.'),
   user: textSchema
     .optional()
-    .describe('redis: the user of `password`, by default none. postgres, mysql: the user, by default windrose.'),
-  password: localFileSchema.optional().describe('redis: the file in `health.local_dir` that holds the password.'),
-  must_not_exist: textSchema.optional().describe('redis: a key that marks maintenance: while it exists, probes fail.'),
-  database: textSchema.optional().describe('postgres: the database. By default the one named like the user.'),
+    .describe(
+      `The user that the probe names. With \`redis\`, it needs \`password\`. Default: \`${DEFAULT_DATABASE_USER}\` for \`postgres\` and \`mysql\`; none for \`redis\`.`,
+    ),
+  password: localFileSchema.optional().describe('The file that holds the password. Default: none.'),
+  must_not_exist: textSchema
+    .optional()
+    .describe('A Redis key that marks maintenance. While it exists, probes fail. Default: none.'),
+  database: textSchema
+    .optional()
+    .describe('The database that the probe names. Default: the database with the name of `user`.'),
   command: z
     .tuple([localFileSchema], textSchema)
     .optional()
-    .describe('command: a program in `health.local_dir` and its arguments, as a list. It runs without a shell.'),
+    .describe(
+      'A program in `health.local_dir` and its arguments, such as `[check_x, -w, "5"]`. It runs without a shell. See docs/checks.md#command.',
+    ),
   env: z
     .array(z.string().regex(/^[A-Za-z_][A-Za-z0-9_]*$/, { error: 'not the name of an environment variable' }))
     .optional()
-    .describe("command: the agent's environment variables that the program may see. By default none."),
+    .describe('The environment variables of the server or agent that are passed on to the program. Default: none.'),
   ttl: durationBetween(1_000, 7 * 86_400_000)
     .optional()
-    .describe('push: how long a push is valid. Without a new one in this time the endpoint is down.'),
+    .describe(
+      'How long a report of the endpoint is valid. If no new report arrives in this time, the endpoint goes down.',
+    ),
   interval: durationBetween(100, 86_400_000)
     .optional()
     .describe(
-      `Time from the start of one probe to the start of the next. By default ${printDuration(CHECK_DEFAULTS.intervalMs)}.`,
+      `The time from the start of one probe to the start of the next. Default: \`${printDuration(CHECK_DEFAULTS.intervalMs)}\`.`,
     ),
   timeout: durationBetween(10, 3_600_000)
     .optional()
-    .describe('How long a whole probe may take; must be below the interval. By default half of it, at most 3s.'),
+    .describe(
+      `How long a whole probe may take. It must be shorter than \`interval\`. Default: half of \`interval\`, but at most \`${printDuration(defaultTimeoutMs(Infinity))}\`.`,
+    ),
   jitter: z
     .number()
     .min(0)
     .max(1)
     .optional()
-    .describe(`Random delay of each probe, as a share of the interval: 0 to 1. By default ${CHECK_DEFAULTS.jitter}.`),
+    .describe(`A random delay of each probe, as a share of \`interval\`. Default: \`${CHECK_DEFAULTS.jitter}\`.`),
   rise: integerBetween(1, 100)
     .optional()
-    .describe(`Consecutive successful probes that mark an endpoint up. By default ${CHECK_DEFAULTS.rise}.`),
+    .describe(
+      `How many probes in a row must succeed to bring an endpoint up again. Default: \`${CHECK_DEFAULTS.rise}\`.`,
+    ),
   fall: integerBetween(1, 100)
     .optional()
-    .describe(`Consecutive failed probes that mark an endpoint down. By default ${CHECK_DEFAULTS.fall}.`),
+    .describe(`How many probes in a row must fail to take an endpoint down. Default: \`${CHECK_DEFAULTS.fall}\`.`),
   down_after: durationBetween(100, 3_600_000)
     .optional()
     .describe(
-      'How long a failure must last: an endpoint is down when `fall` probes in a row have failed and none has succeeded for this long. A failed or slow probe then starts further ones at once.',
+      'Finds a dead site within seconds, because a failed or slow probe is repeated at once. An endpoint is down when `fall` probes in a row have failed and none has succeeded for this long. See docs/checks.md#down_after. Default: none.',
     ),
   keep_connection: durationBetween(1000, 3_600_000)
     .optional()
     .describe(
-      'http, https, grpc: for how long further probes may use a connection. Some connections are still replaced every second. By default each probe connects.',
+      'How long later probes may reuse a connection, which saves TLS handshakes. It must be longer than `interval`, and cannot be used with `redirects`. See docs/checks.md#keep_connection. Default: none, so each probe connects.',
     ),
   tolerant: integerBetween(1, 100)
     .optional()
-    .describe('Consecutive successful probes that reset the count of failures. By default one.'),
+    .describe(
+      'How many probes in a row must succeed to clear earlier failures. With 10, an endpoint that fails every second probe goes down. A value above 1 cannot be used with `down_after`. Default: `1`.',
+    ),
   without_data: z
     .enum(['unknown', 'keep'])
     .optional()
     .describe(
-      'How an endpoint that was up ranks while no server or agent can check it: as unknown (the default), or as before.',
+      'How an endpoint that was up ranks while no server or agent can check it. With `unknown` it ranks behind confirmed endpoints, and with `keep` it keeps its rank. `windrose status` reports it either way. Default: `unknown`.',
     ),
-  initial_delay: durationBetween(0, 3_600_000).optional().describe('Delay of the first probe. By default none.'),
+  initial_delay: durationBetween(0, 3_600_000)
+    .optional()
+    .describe('How long the first probe is delayed. Default: none.'),
   fast_interval: durationBetween(100, 86_400_000)
     .optional()
-    .describe('The interval while a verdict is about to change; must be below `interval`. By default the same.'),
+    .describe(
+      'The interval while a verdict is about to change. It must be shorter than `interval`. Default: the value of `interval`.',
+    ),
   max_concurrent: integerBetween(1, 100_000)
     .optional()
-    .describe("Maximum concurrent probes of this check in one agent. By default only the agent's own limit applies."),
+    .describe(
+      'How many probes of this check each server or agent may run at the same time. Default: no limit for this check.',
+    ),
   max_rate: z
     .number()
     .min(0.01)
     .max(100_000)
     .optional()
-    .describe('Maximum probes of this check per second in one agent. By default no limit.'),
-  source_address: textSchema.optional().describe('The source address of probes. By default the system chooses.'),
+    .describe('How many probes of this check each server or agent may start in a second. Default: no limit.'),
+  source_address: addressSchema
+    .optional()
+    .describe('The source address of the probes. Default: the operating system chooses.'),
   degraded_when: z
     .strictObject({
       slower_than: durationBetween(1, 3_600_000)
         .optional()
-        .describe('A successful probe that takes longer than this counts as degraded.'),
-      status: statusesSchema.optional().describe('http, https: accepted statuses that count as degraded.'),
+        .describe('A successful probe that takes longer than this marks the endpoint as degraded. Default: none.'),
+      status: statusesSchema
+        .optional()
+        .describe('HTTP statuses that count as a success, but mark the endpoint as degraded. Default: none.'),
     })
     .optional()
-    .describe('When a successful probe counts as degraded: the endpoint still serves, but needs attention.'),
+    .describe(
+      'When a successful probe marks the endpoint as degraded. Such an endpoint stays up, with a warning. Default: none.',
+    ),
 })
 
 export type CheckSettings = z.infer<typeof checkSchema>

@@ -15,6 +15,7 @@ export function durationBetween(minMs: number, maxMs: number): z.ZodType<number>
       if (durationMs > maxMs) context.addIssue(`must be at most ${printDuration(maxMs)}`)
       return durationMs
     })
+    .meta({ title: `duration from ${printDuration(minMs)} to ${printDuration(maxMs)}` })
 }
 
 /** A TTL: written like a duration, in whole seconds; its value is seconds. */

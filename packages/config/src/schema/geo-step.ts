@@ -34,13 +34,19 @@ export function geoStepSchema<Step>(
         z.literal('nodata'),
         sites,
         z.strictObject({
-          sites: sites.describe('Sites in order, most preferred first; a list inside the list is one tier.'),
+          sites: sites.describe(
+            'The sites of the area, most preferred first. Sites in an inner list are equally preferred.',
+          ),
           fence: switchSchema
             .optional()
-            .describe('Whether these clients stay at the listed sites even when all of them are down.'),
+            .describe(
+              'Whether these clients stay at the listed sites, even when all of them are down. Default: the `fence` of the step.',
+            ),
           policy: policy
             .optional()
-            .describe('The steps that follow for these clients, instead of the following steps of the service.'),
+            .describe(
+              'The next steps for the clients of this area only. Default: the steps that follow in the policy of the service.',
+            ),
         }),
       ],
       {
@@ -58,8 +64,10 @@ export function geoStepSchema<Step>(
         error: 'expected areas with their sites\nfor example { "country:DE": [fra], default: [iad] }',
       })
       .describe(
-        'Sites by the area of the client. The most specific area applies: a prefix (the longest), asn:64500, city:DE/Berlin, subdivision:US/CA, country:DE, continent:EU, default. Or an area of `geo.areas`. nodata: its clients get no answer.',
+        'The sites for each area, most preferred first. The most specific area that matches a client applies. From most to least specific, an area is a prefix, `asn:64500`, `city:DE/Berlin`, `subdivision:US/CA`, `country:DE`, `continent:EU` or `default`, which is required. A name from `geo.areas` works too. With `nodata`, the clients get an empty answer.',
       ),
-    fence: switchSchema.prefault(false).describe('The default `fence` of all areas in this step.'),
+    fence: switchSchema
+      .prefault(false)
+      .describe('Whether all areas of this step are fenced. An area can set its own `fence`.'),
   })
 }

@@ -1,17 +1,22 @@
 import * as z from 'zod'
-import { integerBetween, nameSchema, textSchema } from './name.ts'
+import { integerBetween, nameSchema, pathSchema, prefixSchema, textSchema } from './name.ts'
 import { timeSchema } from './time.ts'
 
 const networkSchema = z.strictObject({
-  prefix: textSchema.describe('The clients: an IPv4 or IPv6 prefix, or one address. The longest prefix wins.'),
-  sites: z.array(nameSchema).min(1).describe('Their sites in order, most preferred first.'),
-  vantage: nameSchema.optional().describe('The vantage whose view of the endpoints applies to them.'),
+  prefix: prefixSchema.describe(
+    'The network of the clients, or one address. If several entries match a client, the longest prefix wins.',
+  ),
+  sites: z
+    .array(nameSchema)
+    .min(1)
+    .describe('The sites for these clients, most preferred first. Only a fence overrides them.'),
+  vantage: nameSchema
+    .optional()
+    .describe('The vantage whose checks decide for these clients. See docs/configuration.md#views. Default: none.'),
   until: timeSchema
     .optional()
-    .describe(
-      'When the entry expires; after that the databases locate these clients again. A date (00:00 UTC) or a time.',
-    ),
-  comment: z.string().optional().describe('The reason. `windrose explain` shows it.'),
+    .describe('When the entry expires. After that, the databases locate these clients again. Default: never.'),
+  comment: z.string().optional().describe('Why the entry exists. `windrose explain` shows it. Default: none.'),
 })
 
 export type NetworkSettings = z.infer<typeof networkSchema>
@@ -27,42 +32,44 @@ export type Distance = z.infer<typeof distanceSchema>
 export const geoSchema = z
   .strictObject({
     databases: z
-      .array(textSchema)
+      .array(pathSchema)
       .min(1)
       .optional()
       .describe(
-        'MMDB files and geofeeds that locate clients; the first one that has an address decides. Relative to this file. The word `included` stands for the database that comes with windrose, which is the default.',
+        'The MMDB files and geofeeds that locate clients. The first one that knows a client decides. The word `included` means the database that comes with windrose. See docs/configuration.md#geo. Default: `[included]`.',
       ),
     networks: z
       .array(
-        z.union([textSchema, networkSchema], {
+        z.union([pathSchema, networkSchema], {
           error:
             'expected a network\n{ prefix: 10.20.0.0/16, sites: [fra] }, or the path of a file with a list of them',
         }),
       )
       .prefault([])
       .describe(
-        'Networks whose sites are set here; they take precedence over the databases. A string is the path of a YAML list of networks, a CSV file or a geofeed.',
+        'Networks whose sites you set yourself, such as offices. They win over the databases. A path names a file of networks: such a list in YAML, a CSV file or a geofeed.',
       ),
     areas: z
       .record(nameSchema, z.array(textSchema).min(1))
       .prefault({})
       .describe(
-        'Your own names for groups of areas, for use in policies and vantages: { benelux: [country:BE, country:NL, country:LU] }.',
+        'Your own names for groups of areas, such as `{ benelux: [country:BE, country:NL, country:LU] }`. Policies, vantages and guarantees can use them. See docs/how-to/steer-by-area.md#give-several-areas-a-name.',
       ),
     distance: distanceSchema
       .optional()
       .describe(
-        'How the nearest site or vantage is found: along the main cables (the default), or by the great circle.',
+        'How the distance to a site or vantage is measured. `cables` follows the main sea cables between continents, by an estimate of this project. `great_circle` takes the shortest line on the globe. Default: `cables`.',
       ),
-    learnt: textSchema
+    learnt: pathSchema
       .optional()
       .describe(
-        'The file that `windrose learn` writes: round trips of real users correct the distances. Relative to this file.',
+        'The map that `windrose learn` writes. It corrects the distances by the round trips of real users. See docs/how-to/learn-from-users.md. Default: none.',
       ),
     preferred_sites: integerBetween(1, 16)
       .prefault(3)
-      .describe('How many of the nearest sites are ordered for each client; the others follow in one common order.'),
+      .describe(
+        'How many of the nearest sites are ranked for each client. The other sites follow in one order for all clients.',
+      ),
   })
   .prefault({})
-  .describe('Where clients are.')
+  .describe('How clients are located.')

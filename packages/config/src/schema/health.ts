@@ -1,18 +1,16 @@
 import * as z from 'zod'
 import { durationBetween } from './duration.ts'
-import { nameSchema, textSchema } from './name.ts'
+import { nameSchema, pathSchema, socketSchema, textSchema } from './name.ts'
 import { coordinatesSchema } from './site.ts'
 import { storeSchema } from './store.ts'
 
 const vantageSchema = z.strictObject({
-  at: coordinatesSchema
-    .optional()
-    .describe('The location of the vantage: [latitude, longitude], for `views: nearest`.'),
+  at: coordinatesSchema.optional().describe('Where the vantage is, for `views: nearest`. Default: none.'),
   areas: z
     .array(textSchema)
     .prefault([])
     .describe(
-      'The areas whose clients get its view: country codes (US), names of continents (north-america), areas of `geo.areas`.',
+      'The areas whose clients get the view of this vantage: countries such as `US`, continents such as `north-america`, or names from `geo.areas`.',
     ),
 })
 
@@ -22,37 +20,41 @@ export const healthSchema = z
       .array(storeSchema)
       .prefault([])
       .describe(
-        'Redis or Valkey servers through which servers and agents share health and overrides: ideally one at each of two or three sites. Each is independent of the others; any one is enough.',
+        'The Redis or Valkey servers through which servers and agents share health and overrides. Each is a URL or a mapping. The stores are independent, and any one is enough. Run one at each of two or three sites.',
       ),
     namespace: nameSchema
       .prefault('default')
-      .describe('The name of this installation in the stores, the same for all its servers and agents.'),
+      .describe(
+        'Separates installations that use the same stores. All servers and agents of a fleet need the same value.',
+      ),
     vantage: nameSchema
       .optional()
       .describe(
-        'The location that this server checks from. Servers and agents at the same location use the same name: together they have one vote. By default `name`.',
+        'The vantage from which this server checks: the name of its site, or of another location. All servers and agents of a vantage have one vote together. Without this key, `windrose status` cannot tell which sites you could lose. Default: the value of `health.name`.',
       ),
     name: nameSchema
       .optional()
       .describe(
-        'The name of this server, unique at its vantage. By default derived from the host name, and kept in `state_dir`.',
+        'The name of this server. It must be unique at its vantage. Default: a name that is derived from the host name, and kept in `state_dir`.',
       ),
     control: z
-      .array(textSchema)
+      .array(socketSchema)
       .optional()
       .describe(
-        'External DNS servers, ADDRESS:PORT. If none of them answers, this server is cut off and does not vote. By default the root name servers; none where `listen` has loopback addresses only and `server.proxy_protocol` is not set.',
+        'The test servers of the connectivity test: DNS servers outside your network. If none of them answers, this server is cut off and does not vote. `[]` turns the test off. Default: the root name servers; `[]` if `listen` has only loopback addresses and `server.proxy_protocol` is not set.',
       ),
-    keys: textSchema
+    keys: pathSchema
       .optional()
       .describe(
-        'The file with the public keys of all servers and agents, made by `windrose keys fleet`. With this file set, only signed entries count.',
+        'The file `fleet.yaml` with the public keys of all servers and agents, which `windrose keys fleet` writes. With this key, only signed entries of the stores count. It needs `signing_key`. Default: none.',
       ),
-    signing_key: textSchema.optional().describe('The private key of this server: a PEM file.'),
-    local_dir: textSchema
+    signing_key: pathSchema
+      .optional()
+      .describe('A PEM file with the private key of this server, which `windrose keys fleet` writes. Default: none.'),
+    local_dir: pathSchema
       .optional()
       .describe(
-        'The folder with the secrets, certificates and commands that checks refer to, for the probes of this server.',
+        'The folder with the secrets, certificates and programs that checks name. See docs/configuration.md#files-of-checks. Default: none.',
       ),
     ramp: z
       .union([z.literal(['off', false]), durationBetween(1000, 86_400_000)], {
@@ -61,14 +63,17 @@ export const healthSchema = z
       .prefault('off')
       .transform((ramp) => (typeof ramp === 'number' ? ramp : 0))
       .describe(
-        'Slow start: how long an endpoint that has recovered, or that a source adds, takes to get all its clients: a duration, or off.',
+        'How long an endpoint takes to get all its clients, after it has recovered or a source has added it. See docs/configuration.md#slow-start.',
       ),
-    vantages: z.record(nameSchema, vantageSchema).prefault({}).describe('The vantages for `views`, by name.'),
+    vantages: z
+      .record(nameSchema, vantageSchema)
+      .prefault({})
+      .describe('The vantages that `views` can choose from, by name.'),
     views: z
       .enum(['off', 'areas', 'nearest'])
       .optional()
       .describe(
-        "Whose verdicts steer a client: the verdicts of all vantages (off), of the vantage that has the client's area (areas), or of the nearest one if no vantage has it (nearest). By default areas where a vantage has areas or an entry of `geo.networks` names one, else off.",
+        'Whose checks decide for a client. With `off`, the votes of all vantages decide together. With `areas`, the vantage that lists the country or continent of the client decides. `nearest` does the same, and gives every other client the nearest vantage. Default: `areas` if a vantage has `areas` or an entry of `geo.networks` has a `vantage`; otherwise `off`.',
       ),
   })
   .prefault({})

@@ -1,6 +1,15 @@
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
+import { RESTART_RULES } from '@windrose/snapshot/reload/restart-keys'
+import * as z from 'zod'
+import { listKeys } from '../reference/list-keys.ts'
+import { printReference } from '../reference/print-reference.ts'
+import { printType } from '../reference/print-type.ts'
+import { teamFileSchema } from '../teams/team-settings.ts'
+import { listSchemaKeys } from '../testing/schema-keys.ts'
+import { jsonSchemaOf } from './allowed-keys.ts'
 import { configurationJsonSchema } from './json-schema.ts'
+import { configurationSchema } from './settings.ts'
 
 interface Node {
   readonly description?: string
@@ -33,6 +42,70 @@ describe('the JSON Schema', () => {
       }
     })
     expect(open).toEqual([])
+  })
+})
+
+describe('the reference of the keys', () => {
+  const page = readFileSync(join(__dirname, '../../../../docs/configuration-keys.md'), 'utf8')
+  const keys = listKeys(jsonSchemaOf(configurationSchema))
+  const entryOf = (path: string) => page.split(/^#+ /m).find((entry) => entry.startsWith(`\`${path}\`\n`))
+  const unstated = (schema: z.ZodType) =>
+    listKeys(jsonSchemaOf(schema)).flatMap(({ path, isRequired, defaultText }) =>
+      isRequired || defaultText ? [] : path,
+    )
+
+  test('docs/configuration-keys.md is current: if not, build and run node packages/config/scripts/write-json-schema.mjs', () => {
+    expect(page).toBe(printReference(RESTART_RULES))
+  })
+
+  test('every optional key states its default: end its description with "Default: none." or the default', () => {
+    expect([...unstated(configurationSchema), ...unstated(teamFileSchema)]).toEqual([])
+  })
+
+  test('an optional key that does not state its default is found, also within a list', () => {
+    const item = z.object({
+      needed: z.string(),
+      filled: z.string().prefault('a'),
+      stated: z.string().optional().describe('A text. Default: none.'),
+      silent: z.string().optional().describe('A text.'),
+    })
+    expect(unstated(z.object({ items: z.array(item) }))).toEqual(['items[].silent'])
+  })
+
+  test('a type that the page does not define is refused', () => {
+    expect(() => printType({ type: 'string', title: 'colour' }, {})).toThrow('unknown type "colour"')
+  })
+
+  test('the reference has the description of every key that the schema accepts', () => {
+    const listed = new Set(keys.map(({ node }) => node.description))
+    const named = [...listSchemaKeys()].filter(([key]) => !key.endsWith('*'))
+    expect(named.length).toBeGreaterThan(200)
+    expect(
+      named.filter(([, ways]) => ways.some((way) => !listed.has(way.at(-1)!.value.description))).map(([key]) => key),
+    ).toEqual([])
+  })
+
+  test('no two headings of the reference have the same anchor', () => {
+    const anchors = page.match(/(?<=^#+ ).+/gm)!.map((heading) => heading.toLowerCase().replace(/[^\w -]/g, ''))
+    expect(anchors.filter((anchor, i) => anchors.indexOf(anchor) !== i)).toEqual([])
+  })
+
+  test('every key that needs a restart is a key of the schema', () => {
+    expect(RESTART_RULES.flatMap((rule) => rule.keys).filter((path) => entryOf(path) === undefined)).toEqual([])
+  })
+
+  test.each([
+    ['checks.*.port', '`6379` for `redis`'],
+    ['checks.*.qname', '* Required\n* Types of check: `dns`'],
+    ['checks.*.tls.ca', 'Types of check: `https`, `tls`, `tcp`'],
+    ['checks.*.interval', 'Type: duration from 100ms to 1d\n* Default: `10s`'],
+    ['step.nearest.bias', 'integer from -99 to 99'],
+    ['server.query_log.one_in', 'Default: `100`\n* Machine setting. A change needs: reload'],
+    ['server.tcp.idle_timeout', 'Machine setting. A change needs: **restart**'],
+    ['health.vantage', 'Machine setting. A change needs: **restart**'],
+    ['health.vantages', 'Fleet setting. A change needs: apply\n'],
+  ])('the entry of %s says %j', (path, fact) => {
+    expect(entryOf(path)).toContain(fact)
   })
 })
 

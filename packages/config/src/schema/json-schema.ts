@@ -1,4 +1,6 @@
 import * as z from 'zod'
+import { KEY_TYPES } from '../checks/keys.ts'
+import type { JsonSchema } from './allowed-keys.ts'
 import { configurationSchema } from './settings.ts'
 
 /**
@@ -7,6 +9,7 @@ import { configurationSchema } from './settings.ts'
  */
 export function configurationJsonSchema(): Readonly<Record<string, unknown>> {
   const { $schema, ...shape } = z.toJSONSchema(configurationSchema, { io: 'input' })
+  nameCheckTypes(shape as JsonSchema)
   return {
     $schema,
     title: 'windrose.yaml',
@@ -15,5 +18,14 @@ export function configurationJsonSchema(): Readonly<Record<string, unknown>> {
     patternProperties: {
       '^x-': { description: 'Ignored: holds YAML anchors that other entries merge with "<<: *NAME".' },
     },
+  }
+}
+
+/** An editor offers every key for every type of check, so each description begins with the types that accept the key. */
+function nameCheckTypes(root: JsonSchema): void {
+  const check = root.properties!['checks']!.additionalProperties as JsonSchema
+  for (const [key, types] of Object.entries(KEY_TYPES)) {
+    const node = key.split('.').reduce((outer, name) => outer.properties![name]!, check)
+    Object.assign(node, { description: `${types.join(', ')}: ${node.description}` })
   }
 }

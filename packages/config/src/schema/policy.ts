@@ -38,19 +38,23 @@ const failoverSchema = z
       z.strictObject({
         tiers: tiersSchema
           .optional()
-          .describe('Sites in order, most preferred first; a list inside the list is one tier: [[fra, iad], sin].'),
+          .describe(
+            'The sites, most preferred first. Sites in an inner list are equally preferred, as in `[[fra, iad], sin]`. Default: the order of the pools in the file.',
+          ),
         failback: z
           .enum(['auto', 'manual'])
           .prefault('auto')
           .describe(
-            'Whether a failed pool serves again when it recovers (auto), or stays drained until `windrose failback` (manual).',
+            'With `auto`, a failed pool gets its clients back when it recovers. With `manual`, it stays drained until you run `windrose failback SERVICE/SITE`.',
           ),
         trickle: z
           .number()
           .min(0)
           .max(0.5)
           .prefault(0)
-          .describe('The share of answers from the next tier while the first one is healthy, 0 to 0.5.'),
+          .describe(
+            'The share of answers that go to the next tier while the first one is healthy, so that you know that the next tier works.',
+          ),
       }),
     ],
     {
@@ -65,13 +69,13 @@ const failoverSchema = z
 const latencySchema = z.strictObject({
   tolerance: durationBetween(0, 10_000)
     .prefault('10ms')
-    .describe('How much slower than the best site another may be and still count as good.'),
+    .describe('A site that is slower than the best site by less than this time counts as equally good.'),
   tolerance_percent: z
     .number()
     .min(0)
     .max(1000)
     .prefault(10)
-    .describe('The same in percent of the best round trip; the larger of the two applies.'),
+    .describe('The same tolerance, in percent of the best round trip. The larger of the two tolerances applies.'),
 })
 
 /** An area may have steps of its own. */
@@ -79,26 +83,38 @@ const areaPolicySchema: z.ZodType<readonly StepSettings[]> = z.lazy(() => policy
 
 const stepOptionsSchema = z
   .strictObject({
-    geo: geoStepSchema(tierSchema, areaPolicySchema).optional().describe("Orders pools by the client's area."),
-    failover: failoverSchema.optional().describe('Sites in order, most preferred first.'),
+    geo: geoStepSchema(tierSchema, areaPolicySchema)
+      .optional()
+      .describe(
+        'Prefers the sites that you list for the area of the client. See docs/configuration.md#geo-steps. Default: none.',
+      ),
+    failover: failoverSchema
+      .optional()
+      .describe(
+        'Prefers sites in a fixed order. A list is short for `{ tiers: LIST }`. See docs/configuration.md#failover. Default: none.',
+      ),
     nearest: z
       .strictObject({
-        distance: distanceSchema.optional().describe('Replaces geo.distance for this service.'),
+        distance: distanceSchema
+          .optional()
+          .describe('How distances are measured for this service. Default: the value of `geo.distance`.'),
         bias: z
           .record(nameSchema, integerBetween(-99, 99))
           .prefault({})
           .describe(
-            'Makes a site seem nearer (positive) or farther (negative), by site name: -99 to 99. 50 halves the distance, -50 doubles it.',
+            'Makes a site seem nearer or farther, by the name of the site. With 50 it seems half as far away, and with -50 twice as far.',
           ),
       })
       .optional()
-      .describe('Orders pools by their distance from the client.'),
-    latency: latencySchema.optional().describe("Orders pools by their round trip from the client's vantage."),
+      .describe('Prefers the site that is nearest to the client. Default: none.'),
+    latency: latencySchema
+      .optional()
+      .describe('Prefers the site with the shortest round trip from the vantage of the client. Default: none.'),
   })
   .refine((step) => Object.values(step).filter((options) => options !== undefined).length === 1, {
     error: 'a step has exactly one key\ngeo, failover, nearest or latency; several steps are a list',
   })
-  .meta({ minProperties: 1, maxProperties: 1 })
+  .meta({ title: 'step', minProperties: 1, maxProperties: 1 })
 
 const stepSchema: z.ZodType<StepSettings> = z.union([z.enum(STEP_NAMES), stepOptionsSchema], {
   error:
@@ -112,6 +128,7 @@ export const policySchema: z.ZodType<readonly StepSettings[]> = z
       'expected a policy\nnearest, failover, latency, weighted, consistent, round_robin, all, a step such as { geo: ... }, or a list of steps',
   })
   .transform((policy) => (isList(policy) ? policy : [policy]))
+  .meta({ title: 'policy' })
 
 function isList(policy: StepSettings | readonly StepSettings[]): policy is readonly StepSettings[] {
   return Array.isArray(policy)

@@ -1,32 +1,54 @@
 import * as z from 'zod'
 import { checkRulesSchema } from './check-rule.ts'
 import { ttlSchema } from './duration.ts'
-import { integerBetween, nameSchema, serviceReferenceSchema, switchSchema, textSchema } from './name.ts'
+import {
+  addressSchema,
+  domainSchema,
+  integerBetween,
+  nameSchema,
+  serviceReferenceSchema,
+  switchSchema,
+} from './name.ts'
 import { policySchema } from './policy.ts'
 import { poolSourcesSchema } from './source.ts'
 
 const endpointOptionsSchema = z
   .strictObject({
-    address: textSchema.optional().describe('An IPv4 or IPv6 address.'),
-    cname: textSchema.optional().describe('A domain name, answered as a CNAME.'),
-    alias: textSchema
+    address: addressSchema
       .optional()
-      .describe('A domain name, answered with its addresses. Unlike a CNAME this also works at an apex.'),
+      .describe(
+        'The address that is answered. An endpoint has exactly one of `address`, `cname` and `alias`. Default: none.',
+      ),
+    cname: domainSchema.optional().describe('A name that is answered as a CNAME. Default: none.'),
+    alias: domainSchema
+      .optional()
+      .describe(
+        'A name whose addresses are answered. Unlike a CNAME, this also works at an apex. See docs/configuration.md#aliases. Default: none.',
+      ),
     weight: integerBetween(0, 65_535)
       .prefault(1)
-      .describe('The share of answers, relative to the other weights. 0 is never served.'),
-    standby: switchSchema.optional().describe('Served only when nothing else is up.'),
-    checks: checkRulesSchema.optional().describe("Checks for this endpoint, instead of the service's."),
-    check_address: textSchema
+      .describe(
+        "The endpoint's share of the clients, relative to the other weights, if the policy has `weighted` or `consistent`. An endpoint with weight 0 is never answered.",
+      ),
+    standby: switchSchema
       .optional()
-      .describe('The IP address that checks connect to, if it is not the one that is answered.'),
+      .describe('Whether the endpoint is answered only when nothing else is up. Default: `off`.'),
+    checks: checkRulesSchema
+      .optional()
+      .describe('The checks of this endpoint. They replace those of the service. Default: the checks of the service.'),
+    check_address: addressSchema
+      .optional()
+      .describe(
+        'The address that checks connect to, such as one behind NAT. Host headers and certificates still name the endpoint. Default: the endpoint.',
+      ),
   })
   .refine(({ address, cname, alias }) => [address, cname, alias].filter((one) => one !== undefined).length === 1, {
     error: 'an endpoint has one of "address", "cname" and "alias"',
   })
+  .meta({ title: 'endpoint' })
 
 const endpointSchema = z
-  .union([textSchema, endpointOptionsSchema], {
+  .union([addressSchema, endpointOptionsSchema], {
     error: 'expected an endpoint\nan address, { address: ADDRESS, weight: 1 }, { cname: NAME } or { alias: NAME }',
   })
   .transform((endpoint) => (typeof endpoint === 'string' ? { address: endpoint, weight: 1 } : endpoint))
@@ -35,25 +57,30 @@ export type EndpointSettings = z.infer<typeof endpointSchema>
 
 const nestedSchema = z.strictObject({
   service: serviceReferenceSchema.describe(
-    'Another service, or SERVICE/SITE for its pool at one site. Its own policy decides what is answered here.',
+    'Another service that decides for this pool, by its own policy and checks. Such a pool has no other key but `weight`. See docs/configuration.md#services-in-services. Default: none.',
   ),
   weight: integerBetween(0, 65_535)
     .prefault(1)
-    .describe('Its share of answers, relative to the other weights of the tier. 0 is never served.'),
+    .describe(
+      'With `service`: the share of this pool in the answers, relative to the other weights of its tier. A pool with weight 0 is never answered.',
+    ),
 })
 
 export type NestedSettings = z.infer<typeof nestedSchema>
 
 const poolOptionsSchema = z.strictObject({
-  endpoints: z.array(endpointSchema).prefault([]).describe('The endpoints, as in a plain list.'),
+  endpoints: z
+    .array(endpointSchema)
+    .prefault([])
+    .describe('The endpoints of the pool. A pool that needs no other key can be just this list.'),
   sources: poolSourcesSchema,
   all_while_any_up: switchSchema
     .optional()
-    .describe('Whether all endpoints are answered as long as one is up. By default only the ones that are up.'),
+    .describe('Whether all endpoints of the pool are answered as long as one of them is up. Default: `off`.'),
   min_healthy: integerBetween(1, 10_000)
     .optional()
     .describe(
-      'The pool is skipped while fewer of its endpoints of an address family are up and another pool has enough.',
+      'While fewer endpoints than this are up, the pool is skipped if another pool has enough. IPv4 and IPv6 are counted separately. See docs/configuration.md#pools. Default: none.',
     ),
 })
 
@@ -66,33 +93,35 @@ export type PoolSettings = z.infer<typeof poolSchema>
 
 const serviceSchema = z.strictObject({
   policy: policySchema.describe(
-    'How pools become an answer: nearest, failover (pools in the order of the file), latency, weighted, consistent (each client keeps its answer), round_robin or all, or a list of steps such as [{ failover: [[fra, iad], sin] }, nearest, weighted].',
+    'How the service chooses among its pools and endpoints, such as `nearest` or `[{ failover: [[fra, iad], sin] }, nearest, weighted]`. See docs/configuration.md#policy.',
   ),
   checks: checkRulesSchema
     .prefault([])
     .describe(
-      'The checks that every endpoint must pass: a list, or a combination with all, any or at_least. Without any, endpoints always count as up.',
+      'The checks that every endpoint must pass. Without checks, endpoints are always up. See docs/configuration.md#checks-of-a-service.',
     ),
   answers: z
     .union([integerBetween(1, 64), z.literal('all')], { error: 'expected a number of answers\n1 to 64, or all' })
     .optional()
     .describe(
-      'How many addresses one answer holds, or "all". By default 1 if the policy has a weighted, consistent or round_robin step, else all.',
+      'How many addresses an answer has. `all` means as many as fit. If you write a number and that many do not fit into a UDP response, resolvers ask again over TCP. Default: the value of `min_answers` if the policy has `weighted`, `consistent` or `round_robin`; otherwise `all`.',
     ),
   min_answers: integerBetween(1, 64)
     .prefault(1)
     .describe(
-      'Minimum number of addresses in an answer: if fewer are up in the serving tier, the next tiers add theirs.',
+      'The smallest number of addresses in an answer. If fewer are up in the preferred pools, the next pools add theirs, by weight.',
     ),
   distinct_by: z
     .enum(['site', 'risk_group'])
     .optional()
-    .describe('At most one address in an answer for each site, or for the sites of one risk group.'),
+    .describe(
+      'An answer has at most one address of each site (`site`), or of the sites that share a risk group (`risk_group`). Default: none.',
+    ),
   missing_family: z
     .enum(['next_site', 'same_site'])
     .prefault('same_site')
     .describe(
-      'Whether a client is sent to one site for IPv4 and IPv6 (same_site), or each family to the nearest site that has it (next_site).',
+      'With `same_site`, AAAA queries get the site that A queries get, and an empty answer if that site has no IPv6. With `next_site`, each address family gets the best site that has it. See docs/decisions/one-site-for-both-families.md.',
     ),
   ttl: z
     .union(
@@ -100,23 +129,27 @@ const serviceSchema = z.strictObject({
         ttlSchema,
         z.strictObject({
           max: ttlSchema.prefault('30s').describe('The longest TTL of an answer.'),
-          min: ttlSchema.optional().describe('The shortest TTL of an answer. By default half of max.'),
+          min: ttlSchema
+            .optional()
+            .describe('The shortest TTL that the checks can cause. Default: half of `max`, but at least `1s`.'),
         }),
       ],
       { error: 'expected a TTL\nfor example 30s or { max: 30s, min: 10s }' },
     )
     .prefault('30s')
     .transform((ttl) => (typeof ttl === 'number' ? { max: ttl } : ttl))
-    .describe('How long resolvers may cache an answer: the maximum, or { max, min }.'),
+    .describe(
+      'How long resolvers may cache an answer, in whole seconds. A duration is short for `{ max: DURATION }`. The TTL gets shorter when an endpoint could change its state sooner.',
+    ),
   ecs: switchSchema
     .prefault(true)
     .describe(
-      'Whether clients are located by the client subnet that resolvers send. If off, by the address of the resolver.',
+      'Whether clients are located by the client subnet that their resolver sends. With `off`, they are located by the address of the resolver.',
     ),
   capacity: switchSchema
     .optional()
     .describe(
-      'Whether clients go on to the next site when one is full. By default on if one of its sites has a capacity.',
+      'Whether clients go to the next site when their site is full. Default: `on` if a site of the service has a capacity; otherwise `off`.',
     ),
   panic: z
     .number()
@@ -124,7 +157,7 @@ const serviceSchema = z.strictObject({
     .max(1)
     .prefault(0.5)
     .describe(
-      'The panic threshold: a pool is skipped while less than this share of its weight is up and another pool has enough. 0 turns that off.',
+      'While less than this share of the weight of a pool is up, the pool is skipped if another pool has enough. 0 turns this off.',
     ),
   on_all_down: z
     .union([z.enum(['serve_all', 'nodata', 'servfail']), serviceReferenceSchema], {
@@ -132,9 +165,13 @@ const serviceSchema = z.strictObject({
     })
     .prefault('serve_all')
     .describe(
-      'What is answered when every endpoint is down: all of them, an empty answer, SERVFAIL, or what another service (SERVICE or SERVICE/SITE) answers.',
+      'What is answered when every endpoint is down. `serve_all` answers as if all were up, but leaves out addresses that seem to have no machine. `nodata` gives an empty answer, and `servfail` an error. A service, such as `sorry` or `web/fra`, answers in place of this one. Clients behind a fence stay behind it. See docs/decisions/when-everything-is-down.md.',
     ),
-  pools: z.record(nameSchema, poolSchema).describe('The endpoints, by site; or another service in place of a list.'),
+  pools: z
+    .record(nameSchema, poolSchema)
+    .describe(
+      'The pool of each site, by the name of the site. A pool is a list of endpoints, or a mapping with the keys below.',
+    ),
 })
 
 export type ServiceSettings = z.infer<typeof serviceSchema>
@@ -142,4 +179,4 @@ export type ServiceSettings = z.infer<typeof serviceSchema>
 export const servicesSchema = z
   .record(nameSchema, serviceSchema)
   .prefault({})
-  .describe('What steered names point at, by name. "whoami" is built in.')
+  .describe('The services that steered names point at, by name. The service `whoami` is built in.')

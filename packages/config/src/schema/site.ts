@@ -1,11 +1,13 @@
 import * as z from 'zod'
 import { headerNameSchema } from './check-expect.ts'
-import { integerBetween, nameSchema, textSchema } from './name.ts'
+import { integerBetween, nameSchema, prefixSchema, textSchema } from './name.ts'
 
 /** Latitude and longitude in degrees. */
-export const coordinatesSchema = z.tuple([degreesBetween('latitude', 90), degreesBetween('longitude', 180)], {
-  error: 'expected [latitude, longitude]\nfor example [50.11, 8.68]',
-})
+export const coordinatesSchema = z
+  .tuple([degreesBetween('latitude', 90), degreesBetween('longitude', 180)], {
+    error: 'expected [latitude, longitude]\nfor example [50.11, 8.68]',
+  })
+  .meta({ title: 'coordinates' })
 
 /** Room for what resolvers have cached, and for clients of a site that fails. */
 const MAX_UTILIZATION = 0.8
@@ -13,26 +15,30 @@ const MAX_UTILIZATION = 0.8
 const capacityValue = integerBetween(1, 1_000_000_000)
 
 const sourceSchema = z.strictObject({
-  check: nameSchema.describe("The http or https check whose responses contain the load of the site's endpoints."),
-  header: headerNameSchema.optional().describe('The header whose value is the load.'),
+  check: nameSchema.describe(
+    'The `http` or `https` check whose responses contain the load. Write one of `header`, `json` and `metric` to say where.',
+  ),
+  header: headerNameSchema.optional().describe('The header of the response whose value is the load. Default: none.'),
   json: z
     .string()
     .regex(/^(\/([^~/]|~[01])*)+$/, {
       error: 'not a JSON Pointer\na "/" before each key, as in /load/current (RFC 6901)',
     })
     .optional()
-    .describe('Where in a JSON body the load is, as a JSON Pointer (RFC 6901).'),
+    .describe('Where the load is in a JSON body, as a JSON Pointer (RFC 6901) such as `/load/current`. Default: none.'),
   metric: z
     .string()
     .regex(/^[a-zA-Z_:][a-zA-Z0-9_:]*$/, {
       error: 'not the name of a metric\nlabels have a key of their own: { metric: in_flight, labels: { pool: web } }',
     })
     .optional()
-    .describe('The metric whose samples add up to the load, if the body is in the text format of Prometheus.'),
+    .describe(
+      'The metric whose samples add up to the load, if the body is in the text format of Prometheus. Default: none.',
+    ),
   labels: z
     .record(z.string().regex(/^[a-zA-Z_][a-zA-Z0-9_]*$/, { error: 'not the name of a label' }), z.string())
     .optional()
-    .describe('metric: labels that a sample must have to count. By default all samples count.'),
+    .describe('With `metric`: the labels that a sample must have to count. Default: all samples count.'),
   combine: z
     .enum(['sum', 'mean', 'max'])
     .prefault('sum')
@@ -53,7 +59,7 @@ const capacitySchema = z
           .gt(0)
           .max(1_000_000_000)
           .describe(
-            'The load at which the site is full: answers per second over all services and servers, or in `unit`.',
+            'The load at which the site is full. With `source: queries`, it is in answers a second, over all services and servers.',
           ),
         max_utilization: z
           .number()
@@ -65,14 +71,16 @@ const capacitySchema = z
           .string()
           .regex(/^[!-~]([ -~]{0,38}[!-~])?$/, { error: 'a unit is up to 40 characters of printable ASCII' })
           .optional()
-          .describe('The unit of `value`, for display. By default queries, or the name of the source.'),
+          .describe(
+            'The unit of `value`, for display, in up to 40 characters. Default: `queries`, or the value of `header`, `json` or `metric`.',
+          ),
         source: z
           .union([z.literal('queries'), sourceSchema], {
             error: 'expected the source of the load\nqueries, or { check: NAME, header: X-Load }',
           })
           .prefault('queries')
           .describe(
-            "The source of a site's load: the server counts queries, or a check reads the load from the endpoints.",
+            'The load metric of the site. With `queries`, the servers count their answers. With a mapping, a check reads the load from the endpoints.',
           ),
       }),
     ],
@@ -90,27 +98,31 @@ export const siteSchema = z.strictObject({
   title: textSchema
     .max(40, { error: 'a title has at most 40 characters' })
     .optional()
-    .describe('What the dashboard and `notify` call the site, such as Frankfurt. By default its name.'),
-  at: coordinatesSchema
-    .optional()
-    .describe('Where the site is: [latitude, longitude] in degrees, north and east positive.'),
+    .describe(
+      'What the dashboard and notifications call the site, such as `Frankfurt`. Default: the name of the site.',
+    ),
+  at: coordinatesSchema.optional().describe('Where the site is. Default: the middle of `country`.'),
   country: z
     .string()
     .regex(/^[A-Z]{2}$/, { error: 'not a country code\ntwo capital letters, as in ISO 3166-1: DE, US, SG' })
     .optional()
-    .describe(
-      'The country of the site, ISO 3166-1 alpha-2. Without `at`, the site is placed in the middle of the country.',
-    ),
+    .describe('The country of the site, as two capitals of ISO 3166-1 such as `DE`. Default: none.'),
   capacity: capacitySchema
     .optional()
-    .describe('How many answers per second the site can take: a number, or { value, max_utilization, unit, source }.'),
-  client_subnet: textSchema
+    .describe(
+      'How much load the site can take. A number is in answers a second. See docs/how-to/capacity.md. Default: no limit.',
+    ),
+  client_subnet: prefixSchema
     .optional()
-    .describe('A network of typical clients of the site. An `alias` in its pools is resolved as for these clients.'),
+    .describe(
+      'A network of typical clients of the site, such as `84.160.0.0/24`. Aliases in the pools of the site are resolved for this network. See docs/configuration.md#aliases. Default: none.',
+    ),
   risk_groups: z
     .array(textSchema)
     .prefault([])
-    .describe('Risks that the site shares with other sites: a provider, a power feed.'),
+    .describe(
+      'Names of things that the site shares with other sites, such as a provider or a power feed. `distinct_by` of a service uses them.',
+    ),
 })
 
 function degreesBetween(what: string, max: number): z.ZodType<number> {

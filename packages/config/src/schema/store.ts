@@ -1,5 +1,5 @@
 import * as z from 'zod'
-import { textSchema } from './name.ts'
+import { pathSchema, textSchema } from './name.ts'
 
 /** A store by its URL, or that and how to log in. */
 export const storeSchema = z
@@ -8,18 +8,28 @@ export const storeSchema = z
       textSchema,
       z.strictObject({
         url: textSchema.describe(
-          'redis://HOST:PORT or, over TLS, rediss://HOST:PORT. Sentinels: redis+sentinel://HOST:PORT,HOST:PORT/MASTER. Redis Cluster: redis+cluster://HOST:PORT,HOST:PORT.',
+          '`redis://HOST:PORT`, or `rediss://HOST:PORT` for TLS. For Sentinels, write `redis+sentinel://HOST:PORT,HOST:PORT/MASTER`; their default port is 26379. For Redis Cluster, write `redis+cluster://HOST:PORT,HOST:PORT`.',
         ),
-        username: textSchema.optional().describe('The ACL user.'),
-        password_file: textSchema.optional().describe('A file that holds the password and nothing else.'),
-        ca_file: textSchema
+        username: textSchema.optional().describe('The ACL user that logs in to the store. Default: none.'),
+        password_file: pathSchema
           .optional()
-          .describe("A PEM file with the certificate authorities to trust, instead of the system's."),
-        cert_file: textSchema.optional().describe('A PEM file with the client certificate.'),
-        key_file: textSchema.optional().describe('A PEM file with the key of `cert_file`.'),
-        server_name: textSchema.optional().describe("The name in the store's certificate, if it is not the host."),
-        sentinel_username: textSchema.optional().describe('The ACL user of the Sentinels.'),
-        sentinel_password_file: textSchema.optional().describe('A file that holds the password of the Sentinels.'),
+          .describe('A file that holds the password and nothing else. Default: none.'),
+        ca_file: pathSchema
+          .optional()
+          .describe('A PEM file with the only certificate authorities to trust. Default: the authorities of Node.js.'),
+        cert_file: pathSchema
+          .optional()
+          .describe('A PEM file with the client certificate. It needs `key_file`. Default: none.'),
+        key_file: pathSchema.optional().describe('A PEM file with the key of `cert_file`. Default: none.'),
+        server_name: textSchema
+          .optional()
+          .describe('The name that the certificate of the store must have. Default: the host of the URL.'),
+        sentinel_username: textSchema
+          .optional()
+          .describe('The ACL user that logs in to the Sentinels. It needs `sentinel_password_file`. Default: none.'),
+        sentinel_password_file: pathSchema
+          .optional()
+          .describe('A file that holds the password of the Sentinels. Default: none.'),
       }),
     ],
     { error: 'expected a store\nfor example rediss://redis.example.net, or { url: ..., password_file: FILE }' },

@@ -1,102 +1,126 @@
 import * as z from 'zod'
-import { nameSchema, serviceReferenceSchema, switchSchema, textSchema } from './name.ts'
+import {
+  dnsServerSchema,
+  nameSchema,
+  pathSchema,
+  prefixSchema,
+  serviceReferenceSchema,
+  switchSchema,
+  textSchema,
+} from './name.ts'
 
 const primariesSchema = z.strictObject({
   primaries: z
-    .array(textSchema)
+    .array(dnsServerSchema)
     .min(1)
-    .describe(
-      'Name servers to transfer the zone from, as ADDRESS or ADDRESS:PORT. The first one that answers is used.',
-    ),
-  tsig: textSchema
+    .describe('The name servers to transfer the zone from. The first one that answers is used.'),
+  tsig: pathSchema
     .optional()
-    .describe('A file with the key that signs the transfer (RFC 8945), as "tsig-keygen" prints it.'),
+    .describe(
+      'A file with the TSIG key (RFC 8945) that signs the transfer, as `tsig-keygen NAME` prints it. Default: none.',
+    ),
 })
 
 const secondariesSchema = z.strictObject({
-  tsig: textSchema
+  tsig: pathSchema
     .optional()
-    .describe('A file with the key that transfers must be signed with (RFC 8945), as "tsig-keygen" prints it.'),
+    .describe(
+      'A file with the TSIG key (RFC 8945) that transfers must be signed with, as `tsig-keygen NAME` prints it. NOTIFY is signed with it too. Default: none.',
+    ),
   allow: z
-    .array(textSchema)
+    .array(prefixSchema)
     .prefault([])
-    .describe('Networks that may transfer the zone. By default every client that has the key.'),
+    .describe(
+      'The networks that may transfer the zone. With `tsig`, a transfer needs both the address and the key. Default: every client that has the key.',
+    ),
   notify: z
-    .array(textSchema)
+    .array(dnsServerSchema)
     .prefault([])
-    .describe('Name servers that get a NOTIFY when the zone has changed, as ADDRESS or ADDRESS:PORT.'),
+    .describe('The name servers that get a NOTIFY when the zone has changed.'),
 })
 
 const updateSchema = z.strictObject({
-  tsig: textSchema.describe(
-    'A file with the key that updates must be signed with (RFC 8945), as "tsig-keygen" prints it.',
+  tsig: pathSchema.describe(
+    'A file with the TSIG key (RFC 8945) that updates must be signed with, as `tsig-keygen NAME` prints it. HMAC-MD5 is not accepted.',
   ),
   site: nameSchema
     .optional()
-    .describe('The key may set A and AAAA records of steered names. They become endpoints at this site.'),
-  acme: switchSchema.optional().describe('The key may set the _acme-challenge records of the names under "acme".'),
+    .describe(
+      "Lets the key set A and AAAA records of steered names. The addresses join this site's pool in the service of the name, as the source `update:NAME`. An entry has either `site` or `acme`. Default: none.",
+    ),
+  acme: switchSchema
+    .optional()
+    .describe(
+      "Lets the key set the `_acme-challenge` TXT records of the names in the zone's `acme`. These records expire after an hour. Default: `off`.",
+    ),
   names: z
     .array(textSchema)
     .min(1)
     .optional()
     .describe(
-      'The names that the key may change, as in "steer" or "acme". By default all of them, or none if it has "templates".',
+      'The names that the key may change, written as in `steer` or `acme`. Names that are steered to the same service share their endpoints. Default: all names; none if the entry has `templates`.',
     ),
   templates: z
     .array(textSchema)
     .min(1)
     .optional()
-    .describe('Patterns under "templates" of the zone. The key may create, change and remove their hosts.'),
+    .describe(
+      'With `site`: patterns from the zone\'s `templates`, such as `["*.apps"]`. The key may create, change and remove their hosts, but not the hosts of a longer pattern. Default: none.',
+    ),
   networks: z
-    .array(textSchema)
+    .array(prefixSchema)
     .min(1)
     .optional()
-    .describe('Networks that the addresses of its endpoints must lie in. By default any address is accepted.'),
+    .describe(
+      'The networks that the addresses of the key must be in. Set it if a check has a secret, because every address that the key adds receives that secret. Default: any address.',
+    ),
 })
 
 export const zoneSchema = z.strictObject({
   records: z
-    .union([textSchema, primariesSchema], { error: 'expected a master file, or { primaries: [ADDRESS] }' })
+    .union([pathSchema, primariesSchema], { error: 'expected a master file, or { primaries: [ADDRESS] }' })
     .describe(
-      'The master file (RFC 1035) with the SOA, the NS and everything static, relative to this file; or the primaries that it is transferred from.',
+      'The zone file (RFC 1035) with the SOA, the NS and all static records. A mapping names the primaries to transfer these records from. See docs/configuration.md#zones-of-a-primary.',
     ),
   steer: z
     .record(textSchema, serviceReferenceSchema)
     .prefault({})
     .describe(
-      'Which names are steered, by which service: "@" is the apex, "www" and "*.app" are relative to it, a name with a final dot is absolute. SERVICE/SITE is the pool of a service at one site.',
+      'The service of each steered name. `"@"` is the apex, `www` and `"*.app"` are relative to it, and a name with a final dot is absolute.',
     ),
-  steer_file: textSchema
+  steer_file: pathSchema
     .optional()
-    .describe('A file with more steered names, for long lists: NAME SERVICE on each line. Relative to this file.'),
+    .describe(
+      'A file with more steered names, with `NAME SERVICE` on each line. See docs/configuration.md#long-lists-of-names. Default: none.',
+    ),
   templates: z
     .record(textSchema, nameSchema)
     .optional()
     .describe(
-      'Patterns of host names, such as "*.apps", each with a service. A host name that a source lists endpoints for gets a copy of that service.',
+      'A service for each pattern of host names, such as `"*.apps"`. When a source lists endpoints for a matching name, that name gets a copy of the service. See docs/configuration.md#templates. Default: none.',
     ),
   acme: z
     .array(textSchema)
     .prefault([])
     .describe(
-      'Names that get certificates: "windrose acme present" can set their _acme-challenge records. Relative to the zone, as in "steer".',
+      'The names that get certificates, written as in `steer`. `windrose acme present` can set their `_acme-challenge` records. See docs/how-to/get-certificates.md.',
     ),
   updates: z
     .array(updateSchema)
     .optional()
-    .describe('Keys that may change endpoints or challenges with DNS UPDATE (RFC 2136). By default there are none.'),
+    .describe(
+      'The keys that may change endpoints or challenges with DNS UPDATE (RFC 2136). See docs/configuration.md#dns-update. Default: none.',
+    ),
   dnssec: z
     .strictObject({
-      keys: textSchema.describe(
-        'The folder with the keys of the zone, from "windrose keys dnssec generate". Relative to this file.',
-      ),
+      keys: pathSchema.describe('The folder with the keys of the zone, which `windrose keys dnssec generate` writes.'),
     })
     .optional()
-    .describe('Signs the zone with DNSSEC. By default it is not signed.'),
+    .describe('Signs the zone with DNSSEC. See docs/how-to/sign-a-zone.md. Default: none, so the zone is not signed.'),
   secondaries: secondariesSchema
     .optional()
     .describe(
-      'Other name servers that may transfer the zone. There, steered names have all addresses of their service.',
+      'Lets other name servers transfer the zone. They answer steered names with all addresses of the service. See docs/configuration.md#secondaries. Default: none.',
     ),
 })
 
@@ -105,4 +129,4 @@ export type ZoneSettings = z.infer<typeof zoneSchema>
 export const zonesSchema = z
   .record(textSchema, zoneSchema)
   .prefault({})
-  .describe('The zones that are served, by their apex.')
+  .describe('The zones that the server answers for, by the name of their apex.')

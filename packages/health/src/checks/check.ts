@@ -43,6 +43,16 @@ export const DEFAULT_PORTS: Readonly<Partial<Record<Check['type'], number>>> = {
   mysql: 3306,
 }
 
+/** Defaults for dns checks. The port for TLS is that of RFC 7858 section 3.1. */
+export const DNS_DEFAULTS: {
+  readonly qtype: DnsCheck['qtype']
+  readonly expectRcodes: DnsCheck['expectRcodes']
+  readonly tlsPort: number
+} = { qtype: 'A', expectRcodes: ['NOERROR'], tlsPort: 853 }
+
+/** The user of postgres and mysql checks that name none. */
+export const DEFAULT_DATABASE_USER = 'windrose'
+
 /** Half the interval, as in gdnsd, but at most 3 s: users do not wait longer for a page. */
 export function defaultTimeoutMs(intervalMs: number): number {
   return Math.min(intervalMs / 2, 3000)

@@ -1,0 +1,165 @@
+import { PROBED } from '../checks/keys.ts'
+import { ownerOf } from '../revision/owners.ts'
+import { type JsonSchema, jsonSchemaOf } from '../schema/allowed-keys.ts'
+import { CHECK_TYPES } from '../schema/check.ts'
+import { configurationSchema } from '../schema/settings.ts'
+import { teamFileSchema } from '../teams/team-settings.ts'
+import { type ListedKey, listKeys } from './list-keys.ts'
+import { printType, TYPES } from './print-type.ts'
+
+/** Keys that need a restart, with all keys below them. The package `snapshot` decides that, and comes after this one. */
+export interface Restart {
+  readonly keys: readonly string[]
+  readonly condition?: string
+}
+
+const LINE_MAX = 140
+const TEAM = 'team file: '
+
+const OPENING = `# Configuration keys
+
+This page lists every key of \`windrose.yaml\` and of a team's file. [Configuration](configuration.md) and [Checks](checks.md) explain
+how the keys work together, with examples. In the name of a key, \`*\` is a name that you choose, and \`[]\` is an item of a list.
+
+The page is generated from the schema. To change it, edit the schema, build, and run \`packages/config/scripts/write-json-schema.mjs\`.`
+
+const CHANGES = `## How a change takes effect
+
+A *fleet setting* is the same on all servers. A *machine setting* comes from the local configuration of each server.
+
+| a change needs | what you do |
+|---|---|
+| apply | Run [\`windrose apply\`](how-to/apply-a-change.md) once. If you do not use \`apply\`, edit the file on each server and reload. |
+| reload | Edit the local configuration of the server, and run \`windrose reload\` there. |
+| restart | Edit the local configuration of the server, and run \`systemctl restart windrose\` there. |
+
+If a changed key needs a restart, \`windrose reload\` and \`windrose status\` report that.`
+
+/** What the mappings with a title are, since no key describes them. */
+const TITLED: Readonly<Record<string, string>> = {
+  step: 'One step of a [`policy`](#servicespolicy), with options. It has exactly one of `geo`, `failover`, `nearest` and `latency`.',
+  rule: 'A combination of checks, in the `checks` of [a service](#serviceschecks) or [an endpoint](#endpointchecks).',
+  endpoint: 'An endpoint with options, in [a pool](#servicespools). An endpoint without options is just its address.',
+}
+
+/** The text of docs/configuration-keys.md. Throws if a key has no default and is not required. */
+export function printReference(restarts: readonly Restart[]): string {
+  const root = jsonSchemaOf(configurationSchema)
+  const keys = listKeys(root)
+  const sections = [...new Set(keys.map(({ section }) => section))]
+  const blocks = [
+    OPENING,
+    wrap(`Sections: ${sections.map((name) => link(name)).join(', ')}, and [a team's file](#a-teams-file).`),
+    '## Types',
+    'A range such as "from 1 to 100" includes both ends. A word in `this font` is written exactly so.',
+    table(['type', 'how it is written'], Object.entries(TYPES)),
+    CHANGES,
+    ...sections.flatMap((section) => [
+      ...(section in root.properties! ? [] : [`## \`${section}\``, TITLED[section]!]),
+      ...keys
+        .filter((key) => key.section === section)
+        .flatMap((key) => [
+          `${key.path === section ? '##' : '###'} \`${key.path}\``,
+          ...printKey(key, root, printChange(key, restarts)),
+          ...(key.path === 'checks' ? printCheckTypes(keys) : []),
+        ]),
+    ]),
+    ...printTeamFile(keys),
+  ]
+  return `${blocks.join('\n\n')}\n`
+}
+
+function printKey(key: ListedKey, root: JsonSchema, change: string): readonly string[] {
+  const { path, node, meaning, defaultText, isRequired, checkTypes, neededBy } = key
+  if (!isRequired && defaultText === undefined)
+    throw new Error(`${path} is optional and has no default: end its description with "Default: none." or the default`)
+  const needed = neededBy.length === 0 ? '' : `. Required for ${printWords(neededBy)}`
+  const facts = [
+    `Type: ${printType(node, root)}`,
+    isRequired ? 'Required' : `Default: ${defaultText}${needed}`,
+    ...(checkTypes === undefined
+      ? []
+      : [`Types of check: ${isCommon(key) ? 'all but `push`' : printWords(checkTypes)}`]),
+    change,
+  ]
+  const linked = meaning.replace(/\bdocs\/([\w/-]+\.md(?:#[\w-]+)?)/g, '[$1]($1)')
+  return [wrap(linked), facts.map((fact) => wrap(`* ${fact}`, '  ')).join('\n')]
+}
+
+function printChange({ way }: ListedKey, restarts: readonly Restart[]): string {
+  const owner = ownerOf(way)
+  if (owner === 'both') return 'It has both fleet settings and machine settings: see each key'
+  const path = `${way.join('.')}.`
+  const restart = restarts.find(({ keys }) => keys.some((key) => path.startsWith(`${key}.`)))
+  const [setting, usual] = owner === 'fleet' ? ['Fleet setting', 'apply'] : ['Machine setting', 'reload']
+  if (restart === undefined) {
+    const hasRestarts = restarts.some(({ keys }) => keys.some((key) => key.startsWith(path)))
+    return `${setting}. A change needs: ${usual}${hasRestarts ? ' or restart, see each key' : ''}`
+  }
+  const needs = restart.condition === undefined ? '**restart**' : `${usual}, and a **restart** ${restart.condition}`
+  return `${setting}. A change needs: ${needs}`
+}
+
+/** Which keys each type of check takes. */
+function printCheckTypes(keys: readonly ListedKey[]): readonly string[] {
+  const ofChecks = keys.filter(({ checkTypes, way }) => checkTypes !== undefined && way.length === 2)
+  const links = (some: readonly ListedKey[]): string => some.map(({ path, way }) => link(path, way.at(-1))).join(', ')
+  const items = CHECK_TYPES.map((type) => {
+    const own = ofChecks.filter((key) => !isCommon(key) && key.checkTypes!.includes(type))
+    const needed = own.filter(({ neededBy }) => neededBy.includes(type))
+    const others = own.filter((key) => !needed.includes(key))
+    const parts = [needed.length > 0 && `needs ${links(needed)}`, others.length > 0 && `takes ${links(others)}`]
+    return wrap(`* \`${type}\` ${parts.filter(Boolean).join(', and ')}.`, '  ')
+  })
+  return [wrap(`All types but \`push\` take ${links(ofChecks.filter(isCommon))}. In addition:`), items.join('\n')]
+}
+
+function isCommon({ checkTypes }: ListedKey): boolean {
+  return PROBED.every((type) => checkTypes?.includes(type))
+}
+
+/** Sections that equal those of the platform's file link to them, and do not repeat their keys. */
+function printTeamFile(platform: readonly ListedKey[]): readonly string[] {
+  const root = jsonSchemaOf(teamFileSchema)
+  const keys = listKeys(root)
+  const isShared = ({ path, node }: ListedKey): boolean =>
+    JSON.stringify(platform.find((key) => key.path === path)?.node) === JSON.stringify(node)
+  const shared = keys.filter((key) => key.way.length === 1 && isShared(key))
+  const change = "Fleet setting that the team owns. A change needs: the team's apply"
+  return [
+    "## A team's file",
+    'A [team](how-to/teams.md) applies a file of its own, within its [grant](#teams) and the [limits of a team](limits.md#teams).',
+    ...keys
+      .filter((key) => shared.includes(key) || !shared.some(({ path }) => path === key.way[0]))
+      .flatMap((key) => {
+        const same = shared.includes(key) ? ` It has the same keys as ${link(key.path)} of the platform.` : ''
+        return [`### ${TEAM}\`${key.path}\``, ...printKey({ ...key, meaning: key.meaning + same }, root, change)]
+      }),
+  ]
+}
+
+/** Links to the heading of a key, by the anchor that GitHub gives it. */
+function link(path: string, text: string = path): string {
+  return `[\`${text}\`](#${path.replace(/\W/g, '')})`
+}
+
+function printWords(words: readonly string[]): string {
+  return words.map((word) => `\`${word}\``).join(', ')
+}
+
+function table(head: readonly string[], rows: readonly (readonly string[])[]): string {
+  const print = (cells: readonly string[]): string => `| ${cells.join(' | ')} |`
+  return [print(head), `|${'---|'.repeat(head.length)}`, ...rows.map(print)].join('\n')
+}
+
+/** Breaks lines between words, but not within `code`. */
+function wrap(text: string, indent: string = ''): string {
+  const lines: string[] = []
+  for (const word of text.match(/(?:`[^`]*`|\S)+/g) ?? []) {
+    const last = lines.at(-1)
+    if (last === undefined) lines.push(word)
+    else if (last.length + word.length < LINE_MAX) lines[lines.length - 1] = `${last} ${word}`
+    else lines.push(indent + word)
+  }
+  return lines.join('\n')
+}

@@ -1,0 +1,52 @@
+import { packetRoom } from '@windrose/answering'
+import type { Configuration } from '@windrose/config'
+
+/** Settings that a reload cannot change, because sockets, threads and files of the process depend on their old values. */
+export interface RestartRule {
+  /** The rule covers these keys and all keys below them. Messages name the first one. */
+  readonly keys: readonly [string, ...string[]]
+  /** For the reference of the keys, if only some changes need the restart. */
+  readonly condition?: string
+  readonly hasChanged: (started: Configuration, now: Configuration) => boolean
+}
+
+/** All settings that need a restart. docs/configuration-keys.md is generated from them. */
+export const RESTART_RULES: readonly RestartRule[] = [
+  onChange(['listen'], ({ listen }) => listen),
+  onChange(['control.listen'], ({ control }) => control.listen),
+  onChange(['control.metrics'], ({ control }) => control.metrics),
+  onChange(['control.cert_file', 'control.key_file'], ({ control }) => control.tls),
+  onChange(['server.udp_threads'], ({ server }) => server.udpThreads),
+  onChange(['server.xdp'], ({ server }) => server.xdp),
+  onChange(['server.proxy_protocol'], ({ proxyProtocol }) => proxyProtocol),
+  onChange(['server.tcp'], ({ server }) => server.tcp),
+  // The memory for packets is allocated at the start and cannot grow.
+  {
+    keys: ['server.edns_payload'],
+    condition: `if you raise it above ${packetRoom(0)}`,
+    hasChanged: (started, now) => roomFor(now) > roomFor(started),
+  },
+  onChange(['server.resolvers'], ({ server }) => server.resolvers),
+  onChange(['state_dir'], ({ stateDir }) => stateDir),
+  onChange(['health.stores'], ({ health }) => health.stores),
+  onChange(['health.name', 'health.namespace', 'health.vantage'], ({ health }) => [
+    health.namespace,
+    health.vantage,
+    health.name,
+  ]),
+  onChange(['health.keys', 'health.signing_key'], ({ health }) => [health.keysFile, health.signingKeyFile]),
+  onChange(['health.local_dir'], ({ health }) => health.localDir),
+]
+
+/** The keys that have changed since the process started, and need a restart. */
+export function changedAtStart(started: Configuration, now: Configuration): string[] {
+  return RESTART_RULES.filter(({ hasChanged }) => hasChanged(started, now)).map(({ keys }) => keys[0])
+}
+
+function onChange(keys: RestartRule['keys'], pick: (configuration: Configuration) => unknown): RestartRule {
+  return { keys, hasChanged: (started, now) => JSON.stringify(pick(started)) !== JSON.stringify(pick(now)) }
+}
+
+function roomFor({ server }: Configuration): number {
+  return packetRoom(server.settings.udpPayload)
+}
