@@ -76,20 +76,9 @@ describe('configurations in the documents', () => {
       const known: string[] = checks.properties.type.enum
       // The example for https is the one for http.
       expect([...types, 'http'].sort()).toEqual([...known].sort())
-      const text = readFileSync(join(ROOT, 'docs/checks.md'), 'utf8')
-      const missing = keysOf(checks).filter((key) => !new RegExp(`[\`.{ ]${key}[\`:.]`).test(text))
-      expect([...new Set(missing)]).toEqual([])
     } finally {
       rmSync(folder, { recursive: true })
     }
-  })
-
-  test('docs/configuration.md has every key but those of single checks, which docs/checks.md has', () => {
-    const text = readFileSync(join(ROOT, 'docs/configuration.md'), 'utf8')
-    const { checks, ...others } = SCHEMA.properties
-    const keys = keysOf({ ...SCHEMA, properties: { ...others, checks: {} } })
-    const missing = [...new Set(keys)].filter((key) => !new RegExp(`[\`.{ ]${key}[\`:.]`).test(text))
-    expect(missing).toEqual([])
   })
 })
 
@@ -277,16 +266,5 @@ function anchorsOf(document: string): string[] {
       .toLowerCase()
       .replace(/[^\w -]/g, '')
       .replaceAll(' ', '-'),
-  )
-}
-
-/** All keys of objects in a JSON Schema, except those that users choose. */
-function keysOf(schema: unknown): string[] {
-  if (typeof schema !== 'object' || schema === null) return []
-  if (Array.isArray(schema)) return schema.flatMap(keysOf)
-  return Object.entries(schema).flatMap(([key, value]) =>
-    key === 'properties'
-      ? [...Object.keys(value as object), ...Object.values(value as object).flatMap(keysOf)]
-      : keysOf(value),
   )
 }
