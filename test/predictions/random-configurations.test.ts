@@ -1,6 +1,7 @@
 import { Draw } from '@windrose/simulator/draw'
 import { KEYS, RandomConfigurations } from './random-configurations.ts'
 import { drawSkeleton } from './words.ts'
+import { ZONE } from './world.ts'
 
 const configurations = new RandomConfigurations()
 afterAll(() => configurations.remove())
@@ -18,10 +19,13 @@ function drawStart(key) {
     sites: { ...skeleton.sites, fra: { ...skeleton.sites.fra, capacity } },
     checks: { ...skeleton.checks, ...(key.startsWith('checks.') && CHECKS) },
     services: { ...skeleton.services, web },
+    ...(key.endsWith('updates.templates') && { zones: { [ZONE]: { ...skeleton.zones[ZONE], ...UPDATED } } }),
     health: { vantages: { fra: {} }, signing_key: 'fleet.key' },
     guarantees: [{ service: 'web', survives: 1 }],
   }
 }
+
+const UPDATED = { templates: { '*.apps': 'web' }, updates: [{ tsig: 'tsig.key', site: 'fra' }] }
 
 const CHECKS = {
   tcp: { type: 'tcp', port: 80 },

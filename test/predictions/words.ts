@@ -47,6 +47,7 @@ export const VALUES = [
   [/^geo\.databases$/, () => ['clients.mmdb', 'moved.mmdb']],
   [/\.records$/, () => ['records.zone', 'more.zone']],
   [/\.(acme|names)$/, () => ['www', 'shop']],
+  [/\.updates\.templates$/, () => ['*.apps']],
   [/\.tsig$/, () => ['tsig.key']],
   [/\.(primaries|notify|resolvers?)$/, () => ['127.0.0.1:5301']],
   [/^health\.stores(\.url)?$/, () => ['rediss://127.0.0.1:6379', 'redis+sentinel://127.0.0.1:26379/main']],

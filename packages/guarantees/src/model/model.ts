@@ -98,7 +98,7 @@ export const MODEL: readonly Row[] = [
     keys: {
       [ENDPOINT]: 'sources min_healthy',
       [`${ENDPOINT}.sources.*`]: 'file labels srv resolver',
-      'zones.*': 'templates updates updates.site updates.names updates.networks',
+      'zones.*': 'templates updates updates.site updates.names updates.networks updates.templates',
     },
     doubt: doubtSources,
     assumes: assumeSources,
