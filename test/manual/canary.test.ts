@@ -8,8 +8,6 @@ testHowTo('canary', async (lab, page) => {
   const operator = lab.on('operator')
   await lab.add('resolver', UNBOUND)
   await startUnbound(lab, [])
-  // A resolver asks once for each name, so every name is a new user.
-  operator.merge('gslb/gslb.yaml', { zones: { 'gslb.example.com': { steer: { '*.users': 'web' } } } })
 
   /** The share of users whose first address is the canary. */
   async function shareBehind(resolver: string, step: number): Promise<number> {
@@ -24,6 +22,9 @@ testHowTo('canary', async (lab, page) => {
   }
 
   for (const percent of [5, 25, 100]) {
+    await page.upTo(`canary ${percent} %`)
+    // A resolver asks once for each name, so every name is a new user.
+    operator.merge('gslb/gslb.yaml', { zones: { 'gslb.example.com': { steer: { '*.users': 'web' } } } })
     expect(await page.through(`canary ${percent} %`)).not.toContain('warning')
     const share = percent / 100
     // Chance exceeds six standard deviations once in hundreds of millions of runs.
@@ -32,5 +33,10 @@ testHowTo('canary', async (lab, page) => {
       const found = await shareBehind(resolver, percent)
       expect(Math.abs(found - share)).toBeLessThanOrEqual(tolerance)
     }
+    if (percent !== 25) continue
+    await page.through('windrose drain')
+    const asked =
+      'for i in {1..50}; do dig @192.0.2.53 +short www.gslb.example.com +subnet=81.2.69.0/24; done | sort -u'
+    expect(await operator.run(asked)).toBe('192.0.2.10')
   }
 })
