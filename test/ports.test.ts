@@ -55,7 +55,7 @@ test('init turns on no feature whose flows the first table of docs/ports.md lack
 
 test('docs/ports.md names the timer that the package enables, and the host of PagerDuty', () => {
   const [, timer] = /for unit in windrose\.service (\S+); do/.exec(read('deploy/debian/postinst'))!
-  const [, url] = /const PAGERDUTY_URL = '(.+)'/.exec(read('packages/config/src/process/compile-notify.ts'))!
+  const [, url] = /pagerDutyUrl: '(.+)'/.exec(read('packages/config/src/schema/notify.ts'))!
   expect(PAGE).toContain(`systemctl disable --now ${timer}`)
   expect(PAGE).toContain(`\`${new URL(url!).hostname}\``)
 })
