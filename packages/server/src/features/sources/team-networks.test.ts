@@ -108,7 +108,7 @@ describe('with an alias', () => {
       'capacity: { value: 3000, source: { check: load, header: X-Load } }',
     )
       .replace('checks:\n', 'checks:\n  load: { type: http }\n')
-      .replace('0/25] }', '0/25], checks: [load] }')
+      .replace('checks: [beat] }', 'checks: [beat, load] }')
       .replace('iad: [192.0.2.2]', 'iad: [{ address: 192.0.2.2, checks: [load] }]')
     await teams.apply({ platform, shop: withAlias(', checks: [load]') })
     expect(probed(teams.server.served.configured.configuration)).toContain('lb.example')
