@@ -1,4 +1,4 @@
-import { cpSync, mkdtempSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs'
+import { cpSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { dirname, join } from 'node:path'
 import { readConfiguration } from '@windrose/config'
@@ -54,8 +54,8 @@ test('a new server has the edits of the first one, and none of its private keys'
 })
 
 test.each([
-  ['ns3', '--server', 'gru=203.0.113.53', '--store'],
-  ['ns3', '--server', 'sin=203.0.113.53'],
+  ['ns3', '--server', 'ns3@gru=203.0.113.53', '--store'],
+  ['ns3', '--server', 'ns3@sin=203.0.113.53'],
   ['agent-syd', '--agent', 'syd'],
 ])('removing %s after adding it with %s %s leaves the other files as they were', async (name, ...args) => {
   await init()
@@ -81,6 +81,35 @@ test('the steps name what the command cannot do: a zone that is kept elsewhere, 
   const { output } = await fleet('add', '--server', 'sin=203.0.113.53')
   expect(output).toMatch(/login at redis:\S+redis.example.*addresses of ns3.gslb.example. to gslb.example yourself/s)
   expect(output).not.toContain('secret@')
+})
+
+test('a new server gets no key or password of the first one from another path, and the steps name its private address', async () => {
+  await init()
+  const secrets = { 'keys/fleet.key': 'private', 'other.password': 'password' }
+  mkdirSync(join(dir, 'ns1/windrose/keys'))
+  for (const [path, text] of Object.entries(secrets)) writeFileSync(join(dir, 'ns1/windrose', path), text)
+  edit('ns1/windrose/windrose.yaml', 'signing_key: fleet.key', 'signing_key: /etc/windrose/keys/fleet.key')
+  edit('ns1/windrose/windrose.yaml', 'password_file: redis', 'password_file: other')
+  edit('ns1/windrose/windrose.yaml', 'listen: [192.0.2.53:53]', 'listen: [10.0.0.5:53]')
+  edit('ns1/windrose/windrose.yaml', 'check_ds:', 'nsid: ns1\n  check_ds:')
+  const { output } = await fleet('add', '--server', 'sin=203.0.113.53')
+  expect(output).toMatch(/behind NAT.*--exclude=\S*keys\/fleet.key,other.password/s)
+  expect(Object.keys(secrets).filter((path) => `ns3/windrose/${path}` in readAll())).toEqual([])
+  expect(read('ns3/windrose/windrose.yaml')).not.toMatch(/ns1|other\.password/)
+})
+
+test('a removal warns of what remains, names every zone, keeps a vantage that may be in use, and frees no number', async () => {
+  await init()
+  writeFileSync(
+    join(dir, 'gslb/b.zone'),
+    '$TTL 60\n@ SOA a b 1 1 1 1 1\n@ NS ns1.gslb.example.\n@ NS ns2.gslb.example.\n',
+  )
+  edit('gslb/gslb.yaml', 'zones:\n', 'include: more.yaml\nzones:\n  b.example: { records: b.zone }\n')
+  expect((await fleet('remove', 'ns2')).output).toMatch(
+    /needs two servers, two stores and three vantages.*parent of b.example.*zones of included files.*FAILED/s,
+  )
+  expect([read('gslb/b.zone').includes('ns2'), read('gslb/gslb.yaml').includes('iad: {}')]).toEqual([false, true])
+  expect((await fleet('add', '--server', 'sin=203.0.113.53')).output).toContain('Wrote ns3/')
 })
 
 const none = () => undefined
@@ -116,7 +145,13 @@ test.each([
     ['add', '--server', 'sin=203.0.113.53'],
     () => edit('operator/ca.key', /.*/s, read('ns1/windrose/ns1.key')),
   ],
-  ['never overwrites', ['add', '--agent', 'syd'], () => writeFileSync(join(dir, 'agent-syd'), '')],
+  ['agent-syd exists: move it away', ['add', '--agent', 'syd'], () => writeFileSync(join(dir, 'agent-syd'), '')],
+  [
+    'has a server ns3.gslb.example already',
+    ['add', '--server', 'sin=203.0.113.53'],
+    () => edit('gslb/gslb.example.zone', /$/, 'ns3 A 203.0.113.9\n'),
+  ],
+  ['invalid machine', ['distrust', 'server:sin/N.3'], none],
   ['invalid member', ['distrust', 'ns3'], none],
   ['invalid store', ['distrust', 'server:sin/ns3', '--store', 'rediss://a"b'], none],
   ['cannot find .*fleet.yaml', ['distrust', 'server:sin/ns3'], none],
@@ -145,6 +180,10 @@ test('a machine keeps the key that it knows, and says when its store did not tak
   expect(await trust('server:fra/ns1', 'ns2')).toMatchObject({
     code: 1,
     output: expect.stringContaining('another key'),
+  })
+  expect(await windrose('fleet', 'distrust', 'server:iad/ns1', '--dir', join(dir, 'ns2'))).toMatchObject({
+    code: 1,
+    output: expect.stringContaining('has server:fra/ns1'),
   })
   expect(await trust('server:sin/ns3', 'ns2')).toMatchObject({
     code: 3,

@@ -15,7 +15,8 @@ export async function followSteps(lab: Lab, printed: string, skipped: readonly s
       for (const line of lines.filter((one) => !skipped.some((text) => one.includes(text)))) {
         // A person would confirm the plan.
         const command = line.startsWith('windrose apply') ? `${line} --yes` : line
-        await typeAsShown(lab.on('operator').shell, { command, shown: '...' })
+        const output = await typeAsShown(lab.on('operator').shell, { command, shown: '...' })
+        if (output.includes('FAILED: ')) throw new Error(`${command}\n${output}`)
         commands.push(line)
       }
     }

@@ -1,21 +1,31 @@
+import { existsSync, readdirSync } from 'node:fs'
 import { join } from 'node:path'
 import { isLoopback } from '@windrose/config'
-import { printList } from '@windrose/text'
 import { CommandFailure, ExitCode } from '../exit-code.ts'
 import { INIT_LIMITS, refuseReserved } from '../init/design.ts'
 import { agentAt, hashPassword, type Member, machineOf, makeSecrets, secretFiles } from '../init/member.ts'
 import { printSteps, type Step, trialAgentCommand } from '../init/next-steps.ts'
 import { apiOf, FLEET_FOLDER, parentRecords, STORE_PORT, storeUrl } from '../init/print-configuration.ts'
-import { invalid, readLabel, readServers } from '../init/read-answers.ts'
+import { invalid, readLabel, readServers, withPort } from '../init/read-answers.ts'
 import { STORE_FILE } from '../init/store-files.ts'
 import { writeNewFiles } from '../init/write-new-files.ts'
 import type { InputOf } from '../verbs/define-verb.ts'
 import type { FLEET_ADD } from '../verbs/fleet.ts'
 import { changeFolder, type FolderChange } from './change-folder.ts'
 import { type Change, OWN_FILE } from './change-machine.ts'
+import { parseSettings } from './edits.ts'
 import { agentFiles, ownFilesOf, serverFiles } from './new-folder.ts'
-import { type Fleet, type FolderServer, readFolder } from './read-folder.ts'
-import { applyCommand, nameServers, report, restartForStore, STEPS_FILE, tellOthers } from './steps.ts'
+import { type Fleet, type FolderServer, readFolder, storesOfInit } from './read-folder.ts'
+import {
+  applyCommand,
+  backUp,
+  editByHand,
+  exportServers,
+  report,
+  restartForStore,
+  STEPS_FILE,
+  tellOthers,
+} from './steps.ts'
 
 /** `windrose fleet add`. */
 export async function addMachine(input: InputOf<typeof FLEET_ADD>): Promise<void> {
@@ -38,14 +48,19 @@ export async function addMachine(input: InputOf<typeof FLEET_ADD>): Promise<void
     ...secretFiles(member, secrets),
     { path: `${name}/${STEPS_FILE}`, text: `${printSteps(steps)}\n` },
   ]
-  writeNewFiles(fleet.dir, files)
-  changed.edits.write()
+  const undo = writeNewFiles(fleet.dir, files)
+  try {
+    changed.edits.write()
+  } catch (error) {
+    undo()
+    throw error
+  }
   const written = files.map(({ path }) => join(fleet.dir, path))
   report(fleet, input.json, { headline: `Wrote ${name}/`, written, changed: changed.edits.files, steps })
 }
 
 /** `sin=203.0.113.53` or `ns7@sin=203.0.113.53`, and the same again for the other family. */
-function designServer({ servers, isTrial }: Fleet, texts: readonly string[], hasStore: boolean): FolderServer {
+function designServer({ dir, servers, isTrial }: Fleet, texts: readonly string[], hasStore: boolean): FolderServer {
   const given = readServers(texts.join())
   const { label, site } = given[0] ?? {}
   const addresses = given.map(({ address }) => address)
@@ -58,7 +73,8 @@ function designServer({ servers, isTrial }: Fleet, texts: readonly string[], has
       texts.join(),
       'expected SITE=ADDRESS or NAME@SITE=ADDRESS of one server, once for each family',
     )
-  const numbers = servers.map(({ name }) => Number(/^ns(\d{1,3})$/.exec(name)?.[1] ?? 0))
+  // The steps that retire a removed server may not be done yet, and would hit a new one with its name.
+  const numbers = readdirSync(dir).map((name) => Number(/^ns(\d{1,3})(\.removed|$)/.exec(name)?.[1] ?? 0))
   const name = site === undefined ? `ns${Math.max(...numbers) + 1}` : label
   refuseReserved(name)
   for (const one of addresses) {
@@ -76,31 +92,25 @@ function refuseSurplus(fleet: Fleet, member: Member): void {
   const [name, kind] = [machineOf(member), `${member.kind}s` as const]
   if (fleet[kind].some((other) => machineOf(other) === name))
     throw new CommandFailure(`the fleet has ${name} already. To replace it, first run: windrose fleet remove ${name}`)
+  if (existsSync(join(fleet.dir, name)))
+    throw new CommandFailure(`${join(fleet.dir, name)} exists: move it away, or choose another name`)
   if (fleet[kind].length >= INIT_LIMITS[kind])
     throw new CommandFailure(`the fleet has ${INIT_LIMITS[kind]} ${kind}, which is the limit: remove one first`)
 }
 
 /** Resolvers learn of the server last, when it has the revision in force. */
-function serverSteps(fleet: Fleet, change: Change, server: FolderServer, { zones, zonesByHand }: FolderChange): Step[] {
+function serverSteps(fleet: Fleet, change: Change, server: FolderServer, changed: FolderChange): Step[] {
   const { name } = server
   const [host, api] = [`${name}.${fleet.zone}.`, `--api ${fleet.isTrial ? 'http' : 'https'}://${apiOf(server)}`]
   const records = parentRecords({ zone: fleet.zone, servers: [server] })
-  const byHand: Step[] =
-    zonesByHand.length === 0
-      ? []
-      : [
-          [
-            `Add the NS record and the addresses of ${host} to ${printList(zonesByHand)} yourself: this command could not.`,
-          ],
-        ]
   return [
     ...(fleet.isTrial ? startOnTrial(fleet, change, server) : startServer(fleet, change, server)),
     ...restartForStore(fleet, change),
     ['Go on only when this shows no problem:', `windrose status --all --check ${api}`],
-    ...byHand,
+    ...editByHand(fleet, change, changed),
     [`Put ${name} into the zone, and commit ${FLEET_FOLDER}/:`, applyCommand(fleet, `add ${name}`)],
     [`Add these records to the parent of ${fleet.zone}:`, ...records],
-    ...zones
+    ...changed.zones
       .slice(1)
       .map(
         (zone): Step => [
@@ -108,10 +118,11 @@ function serverSteps(fleet: Fleet, change: Change, server: FolderServer, { zones
           `${zone}. 300 IN NS ${host}`,
         ],
       ),
-    ...nameServers(fleet, [...fleet.servers, server]),
+    ...exportServers(fleet, [...fleet.servers, server]),
     ...(fleet.isTrial
       ? []
       : [['Check the delegation, and what the server still lacks:', `windrose check --production ${api}`] as const]),
+    ...backUp(fleet),
   ]
 }
 
@@ -125,9 +136,17 @@ function startServer(fleet: Fleet, change: Change, { name, store }: FolderServer
     'install -o redis -g redis -m 600 redis/* /etc/redis/ && systemctl enable --now redis-server@windrose && '
   return [
     [
-      `Install windrose${store === undefined ? '' : ' and redis-server'} on ${name}. Open its ports as those of ${model}, and let it reach port ${STORE_PORT} of all stores.\n` +
+      `Install windrose${store === undefined ? '' : ' and redis-server'} on ${name}. Open the same ports as on ${model}, and let it reach port ${STORE_PORT} of all stores.\n` +
         `   It has the settings of ${model}/${OWN_FILE}. If you have changed them on ${model} itself, do the same in ${name}/${OWN_FILE}.`,
     ],
+    ...(listensElsewhere(fleet)
+      ? [
+          [
+            `${model} listens on other addresses than its public ones, as behind NAT or with anycast. ${name} has only the addresses that you gave.\n` +
+              `   If it needs the same, correct listen, control.listen and control.metrics in ${name}/${OWN_FILE}${store === undefined ? '' : `, and bind in ${name}/${STORE_FILE}`}.`,
+          ] as const,
+        ]
+      : []),
     ...tellOthers(fleet, change),
     [
       `Fetch the tokens and keys that all servers share, as ${model} has them now:`,
@@ -136,10 +155,16 @@ function startServer(fleet: Fleet, change: Change, { name, store }: FolderServer
     ],
     [
       `Start ${name}:`,
-      `scp -r ${name}/* root@${name}:`,
-      `ssh root@${name} '${store === undefined ? '' : installStore}cp -r windrose /etc/ && chown -R windrose: /etc/windrose && systemctl restart windrose'`,
+      `scp -r ${name} root@${name}:`,
+      `ssh root@${name} 'cd ${name} && ${store === undefined ? '' : installStore}cp -r windrose /etc/ && chown -R windrose: /etc/windrose && chmod -R go= /etc/windrose/* && systemctl restart windrose && rm -r ~/${name}'`,
     ],
   ]
+}
+
+function listensElsewhere({ dir, servers }: Fleet): boolean {
+  const { name, addresses } = servers[0]!
+  const own = addresses.map(({ address, port }) => withPort(address, port))
+  return [parseSettings(join(dir, name, OWN_FILE)).listen ?? []].flat().some((text) => !own.includes(text))
 }
 
 function startOnTrial(fleet: Fleet, change: Change, { name, store }: FolderServer): Step[] {
@@ -157,25 +182,27 @@ function agentSteps(fleet: Fleet, change: Change): Step[] {
     applyCommand(fleet, `add ${name}`),
   ]
   if (fleet.isTrial) {
-    const stores = fleet.servers.flatMap(({ store }) => store ?? [])
     return [
       ...tellOthers(fleet, change),
-      ['Start it in a terminal of its own:', trialAgentCommand(vantage, stores)],
+      ['Start it in a terminal of its own:', trialAgentCommand(vantage, storesOfInit(fleet))],
       apply,
     ]
   }
   const install =
     'install -o windrose -g windrose -m 600 windrose/* /etc/windrose/ && install -m 644 windrose-agent /etc/default/'
   return [
-    [`Install windrose on ${name}. Let it reach your endpoints, and port ${STORE_PORT} of all stores.`],
+    [
+      `Install windrose on ${name}. Let it reach your endpoints, and port ${STORE_PORT} of all stores. If your checks use files, copy them to its --local-dir.`,
+    ],
     ...tellOthers(fleet, change),
     [
       `Start ${name}, with the public keys that ${fleet.servers[0]!.name} has now:`,
-      `scp root@${fleet.servers[0]!.name}:/etc/windrose/fleet.yaml ${name}/windrose/`,
-      `scp -r ${name}/* root@${name}:`,
-      `ssh root@${name} '${install} && systemctl disable --now windrose && systemctl enable --now windrose-agent'`,
+      `scp root@${fleet.servers[0]!.name}:/etc/windrose/{fleet.yaml,ca.crt} ${name}/windrose/`,
+      `scp -r ${name} root@${name}:`,
+      `ssh root@${name} 'cd ${name} && ${install} && systemctl disable --now windrose && systemctl enable --now windrose-agent && rm -r ~/${name}'`,
     ],
     apply,
     ['See that it votes:', 'windrose status --all'],
+    ...backUp(fleet),
   ]
 }

@@ -1,12 +1,13 @@
 import { existsSync } from 'node:fs'
 import { join } from 'node:path'
 import { FLEET_FILE } from '../config/pulled-header.ts'
+import { CommandFailure } from '../exit-code.ts'
 import type { DesignedServer } from '../init/design.ts'
 import { type Member, machineOf } from '../init/member.ts'
 import { FLEET_FOLDER, scalar } from '../init/print-configuration.ts'
 import { type Change, changeMachine } from './change-machine.ts'
 import { addItem, removeItem } from './edit-yaml.ts'
-import { editZone } from './edit-zone.ts'
+import { editZone, hasServer } from './edit-zone.ts'
 import { Edits, parseSettings } from './edits.ts'
 import type { Fleet } from './read-folder.ts'
 
@@ -29,33 +30,45 @@ export function changeFolder(others: Fleet, change: Change, server: DesignedServ
 
   const hosts = { host: `${server.name}.${zone}`, model: `${others.servers[0]!.name}.${zone}` }
   const [edited, byHand] = [new Set<string>(), new Set<string>()]
-  for (const [key, settings] of Object.entries((existsSync(file) && parseSettings(file).zones) || {})) {
+  const { zones = {}, include } = existsSync(file) ? parseSettings(file) : {}
+  for (const [key, settings] of Object.entries(zones ?? {})) {
     const [apex, records] = [key.toLowerCase().replace(/\.$/, ''), settings?.records]
     if (typeof records !== 'string') {
       byHand.add(apex)
       continue
     }
     edits.change(join(dir, FLEET_FOLDER, records), (text) => {
+      if (change.joins !== undefined && hasServer(apex, text, hosts.host))
+        throw new CommandFailure(
+          `the zone ${apex} has a server ${hosts.host} already: give the new one another name, with NAME@SITE=ADDRESS`,
+        )
       const after = editZone(apex, text, { ...hosts, addresses: change.joins && server.addresses })
       if (after !== text) (after === undefined ? byHand : edited).add(apex)
       return after ?? text
     })
   }
   if (!edited.has(zone)) byHand.add(zone)
-  return { edits, zones: [...new Set([zone, ...edited, ...byHand])], zonesByHand: [...byHand] }
+  return {
+    edits,
+    zones: [...new Set([zone, ...edited, ...byHand])],
+    zonesByHand: [...byHand, ...(include === undefined ? [] : ['the zones of included files and their parents'])],
+  }
 }
 
-/** A vantage with settings of its own stays, because they may steer clients. */
+/** A vantage stays if it has settings of its own, or if an entry of `geo.networks` may name it. */
 function changeVantages(
   file: string,
   text: string,
   { member: { vantage }, joins }: Change,
   others: readonly Member[],
 ): string {
-  const vantages = parseSettings(file, text).health?.vantages ?? {}
+  const { health, geo, include } = parseSettings(file, text)
+  const vantages = health?.vantages ?? {}
   const path = ['health', 'vantages']
   if (joins !== undefined)
     return Object.hasOwn(vantages, vantage) ? text : addItem(text, path, `${scalar(vantage)}: {}`)
   const isNeeded = others.some((other) => other.vantage === vantage) || Object.keys(vantages[vantage] ?? {}).length > 0
-  return isNeeded ? text : removeItem(text, path, Object.keys(vantages).indexOf(vantage))
+  return isNeeded || (geo?.networks ?? include) !== undefined
+    ? text
+    : removeItem(text, path, Object.keys(vantages).indexOf(vantage))
 }

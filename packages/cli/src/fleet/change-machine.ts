@@ -1,6 +1,6 @@
 import type { KeyObject } from 'node:crypto'
 import { join } from 'node:path'
-import { readFleetKeys, writerKey } from '@windrose/system'
+import { readFleetKeys, readWriterKey, writerKey } from '@windrose/system'
 import { CommandFailure } from '../exit-code.ts'
 import { AGENT_FILE, printKeyFile } from '../init/machine-files.ts'
 import { type Member, machineOf, randomSecret } from '../init/member.ts'
@@ -48,6 +48,14 @@ export function changeKeys(file: string, text: string, { member, joins }: Change
   const read = readFleetKeys(text)
   if ('problem' in read) throw new CommandFailure(`${file}: ${read.problem}. Correct it first; nothing has changed`)
   const [keys, writer] = [new Map(read), writerKey(member)]
+  // The two would share a Redis user.
+  const namesake = [...keys.keys()].find(
+    (one) => one !== writer && machineOf(readWriterKey(one)!) === machineOf(member),
+  )
+  if (namesake !== undefined && !keys.has(writer))
+    throw new CommandFailure(
+      `${file} has ${namesake}, and not ${writer}: ${joins === undefined ? 'name that' : 'remove that first'}; nothing has changed`,
+    )
   if (joins === undefined) return keys.delete(writer) ? printKeyFile(keys) : text
   const known = keys.get(writer)
   if (known === undefined) return printKeyFile(keys.set(writer, [joins.publicKey]))

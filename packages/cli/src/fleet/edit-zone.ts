@@ -21,6 +21,10 @@ export function editZone(apex: string, text: string, change: ServerChange): stri
   return after?.sort().join() === [...new Set(expected)].sort().join() ? edited : undefined
 }
 
+export function hasServer(apex: string, text: string, host: string): boolean {
+  return readRecords(apex, text)?.some((record) => isDelegation(record, host) || isAddress(record, host)) ?? false
+}
+
 type Edited = readonly [text: string, records: readonly string[]]
 
 function addServer(text: string, records: readonly FileRr[], { host, addresses = [], model }: ServerChange): Edited {

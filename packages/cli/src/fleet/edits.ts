@@ -38,6 +38,9 @@ export class Edits {
 
 /** The keys of the files of `init` that the verbs of a fleet look at. `windrose check` judges their values. */
 export interface WrittenSettings {
+  readonly include?: unknown
+  readonly geo?: { readonly networks?: unknown }
+  readonly server?: { readonly nsid?: unknown }
   readonly listen?: readonly string[]
   readonly control?: { readonly cert_file?: string; readonly key_file?: string }
   readonly health?: {
@@ -45,7 +48,10 @@ export interface WrittenSettings {
     readonly vantage?: string
     readonly name?: string
     readonly vantages?: Readonly<Record<string, object | null>>
-    readonly stores?: readonly (string | { readonly url: string; readonly username?: string })[]
+    readonly stores?: readonly (
+      | string
+      | { readonly url: string; readonly username?: string; readonly password_file?: string }
+    )[]
   }
   readonly zones?: Readonly<Record<string, { readonly records?: unknown } | null>>
 }

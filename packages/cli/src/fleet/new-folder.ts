@@ -1,5 +1,5 @@
 import { existsSync, readdirSync, readFileSync, statSync } from 'node:fs'
-import { basename, join, resolve } from 'node:path'
+import { join, relative, resolve } from 'node:path'
 import { CommandFailure } from '../exit-code.ts'
 import { openPrivateAuthority, type PrivateAuthority } from '../init/authority.ts'
 import { AGENT_FILE, agentFile, certificateFiles } from '../init/machine-files.ts'
@@ -11,18 +11,21 @@ import { readTextFile } from '../read-text-file.ts'
 import { type Change, changeKeys, changeStores, changeUsers, KEY_FILE, OWN_FILE } from './change-machine.ts'
 import { replaceValue } from './edit-yaml.ts'
 import { parseSettings } from './edits.ts'
-import type { Fleet, FolderServer } from './read-folder.ts'
+import { type Fleet, type FolderServer, storesOfInit } from './read-folder.ts'
+
+const INSTALLED = '/etc/windrose'
 
 /** What the first server has in /etc/windrose for itself alone. All else there is the same on every server. */
 export function ownFilesOf({ dir, servers }: Fleet): readonly string[] {
   const { name } = servers[0]!
   const { control, health } = parseSettings(join(dir, name, OWN_FILE))
-  const renamed = [health?.signing_key, control?.cert_file, control?.key_file].map((path) =>
-    basename(String(path ?? '')),
+  const passwords = (health?.stores ?? []).map((store) => (typeof store === 'object' ? store.password_file : undefined))
+  const renamed = [health?.signing_key, control?.cert_file, control?.key_file, ...passwords].map((path) =>
+    relative(INSTALLED, resolve(INSTALLED, String(path ?? ''))),
   )
   const own = ['windrose.yaml', 'fleet.key', 'redis.password', `${name}.crt`, `${name}.key`, ...renamed]
   // They go into a command.
-  return [...new Set(own.filter((one) => one !== '').map((one) => one.replaceAll(/[^\w.-]/g, '?')))]
+  return [...new Set(own.filter((one) => one !== '').map((one) => one.replaceAll(/[^\w./-]/g, '?')))]
 }
 
 /** The folder of a new server, without its secrets: that of the first server, with what was edited there. */
@@ -48,7 +51,7 @@ export async function serverFiles(fleet: Fleet, server: FolderServer, change: Ch
   const files = [
     ...shared,
     keyFile(fleet, change),
-    { path: `${server.name}/${OWN_FILE}`, text: printOwnFile(fleet, server, change) },
+    { path: `${server.name}/${OWN_FILE}`, text: printOwnFile(fleet, server, change), isSecret: true },
     ...(isTrial ? [] : await certificateFiles(authority, zone, server, `windrose/${server.name}`)),
   ]
   if (server.store === undefined) return files
@@ -78,10 +81,7 @@ export function agentFiles(fleet: Fleet, agent: Member, change: Change): NewFile
     keyFile(fleet, change),
   ]
   if (fleet.isTrial) return files
-  const plain = agentFile(
-    agent.vantage,
-    servers.flatMap(({ store }) => store ?? []),
-  )
+  const plain = agentFile(agent.vantage, storesOfInit(fleet))
   const edited = model && join(dir, machineOf(model), AGENT_FILE)
   if (edited === undefined || !existsSync(edited)) return [...files, plain]
   const text = readTextFile(edited)
@@ -105,7 +105,10 @@ function printOwnFile({ dir, servers, isTrial }: Fleet, server: FolderServer, ch
     'control.key_file': `${server.name}.key`,
   }
   for (const [key, value] of Object.entries(values)) text = replaceValue(text, key.split('.'), value)
-  for (const [i, store] of (parseSettings(file, text).health?.stores ?? []).entries()) {
+  const settings = parseSettings(file, text)
+  if (settings.server?.nsid === servers[0]!.name) text = replaceValue(text, ['server', 'nsid'], server.name)
+  for (const [i, store] of (settings.health?.stores ?? []).entries()) {
+    text = replaceValue(text, ['health', 'stores', i, 'password_file'], 'redis.password')
     if (typeof store === 'object' && store.username === userOf(servers[0]!.name))
       text = replaceValue(text, ['health', 'stores', i, 'username'], userOf(server.name))
   }

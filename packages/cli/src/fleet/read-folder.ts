@@ -45,7 +45,7 @@ export function readFolder(dir: string): Fleet {
   const [first] = servers
   if (first === undefined || host === undefined) {
     throw new CommandFailure(
-      `${dir} is not a folder of "windrose init --servers", with operator/ and a folder for each server: name that with --dir`,
+      `${dir} is not a folder of "windrose init --servers", with operator/ and a folder for each server: run this in that folder, or pass --dir`,
     )
   }
   return {
@@ -63,6 +63,10 @@ export function readFolder(dir: string): Fleet {
     ),
     isTrial: first.addresses.every(isLoopback),
   }
+}
+
+export function storesOfInit({ servers }: Fleet): readonly string[] {
+  return servers.flatMap(({ store }) => store ?? [])
 }
 
 function readServer(dir: string, name: string): FolderServer {

@@ -7,6 +7,7 @@ import { machineOf } from '../init/member.ts'
 import { printSteps, type Step, TOKEN_FILE } from '../init/next-steps.ts'
 import { apiOf, FLEET_FOLDER } from '../init/print-configuration.ts'
 import { print, printJson } from '../output.ts'
+import type { FolderChange } from './change-folder.ts'
 import type { Change } from './change-machine.ts'
 import type { Fleet, FolderServer } from './read-folder.ts'
 
@@ -26,28 +27,46 @@ export function tellOthers(others: Fleet, { member, joins, store }: Change): Ste
   const machines = [...others.servers, ...others.agents].map(machineOf)
   const stores = others.servers.flatMap((one) => (one.store === undefined ? [] : one.name))
   const old = others.withoutAdministrator.filter((one) => stores.includes(one))
-  const tell: Step = [
-    joins === undefined
-      ? `Remove the key and the Redis user of ${name}:`
-      : `Give the others the key and the Redis user of ${name}:`,
-    others.isTrial
-      ? `for machine in ${stores.filter((one) => !old.includes(one)).join(' ')}; do ${command} --dir $machine; done`
-      : onEach(machines, store === undefined ? command : `"${command}"`),
-  ]
-  const restart: Step = others.isTrial
-    ? [`Restart the stores of ${printList(old)} in turn. They had no administrator, so they need it this once.`]
+  const running = stores.filter((one) => !old.includes(one))
+  const title = `${joins === undefined ? 'Remove' : 'Add'} the public key and the Redis user of ${name} on the other machines`
+  // One machine that is down must not keep a stolen key valid on the rest.
+  const tell: Step = others.isTrial
+    ? [`${title}:`, `for machine in ${running.join(' ')}; do ${command} --dir $machine; done`]
     : [
-        'These stores had no administrator. Restart them this once, in turn:',
+        `${title}.\n   Repeat it later where it fails, and run it also on machines that have no folder here:`,
+        onEach(machines, store === undefined ? command : `"${command}"`, 'echo "FAILED: $machine"'),
+      ]
+  const restart: Step = others.isTrial
+    ? [`The stores of ${printList(old)} need one restart to get an administrator. Restart them in turn.`]
+    : [
+        'These stores need one restart to get an administrator, and to take that change. Restart them in turn:',
         onEach(old, '"systemctl restart redis-server@windrose && sleep 10"'),
       ]
   const urls = printList(others.otherStores.map(withoutPassword))
-  const acl = `windrose store acl ${member.kind === 'agent' ? `--agent ${member.vantage}/${member.name} ` : ''}--password-file ${name}/windrose/redis.password`
   const foreign: Step = [
     joins === undefined
-      ? `Remove its password from ${urls}.`
-      : `Give it a login at ${urls}. "${acl}" prints the rules.`,
+      ? `At ${urls}, remove its password ("ACL SETUSER USER !HASH") and close its connections ("CLIENT KILL USER USER").`
+      : `Give it a login at ${urls}, with the password in ${name}/windrose/redis.password. The manual's page "Set up Redis" has the commands.`,
   ]
-  return [tell, ...(old.length > 0 ? [restart] : []), ...(others.otherStores.length > 0 ? [foreign] : [])]
+  return [
+    ...(others.isTrial && running.length === 0 ? [] : [tell]),
+    ...(old.length > 0 ? [restart] : []),
+    ...(others.otherStores.length > 0 ? [foreign] : []),
+  ]
+}
+
+/** Names the zones whose files the command could not change. */
+export function editByHand({ zone }: Fleet, { member, joins }: Change, { zonesByHand }: FolderChange): Step[] {
+  const [verb, where] = joins === undefined ? ['Remove', 'from'] : ['Add', 'to']
+  const records = `the NS record and the addresses of ${member.name}.${zone}.`
+  return zonesByHand.length === 0
+    ? []
+    : [[`${verb} ${records} ${where} ${printList(zonesByHand)} yourself: this command could not.`]]
+}
+
+/** An older backup would bring back the former keys and Redis users. */
+export function backUp({ isTrial }: Fleet): Step[] {
+  return isTrial ? [] : [['Make a new backup of each server, and of this folder.']]
 }
 
 /** Servers and agents read the list of stores only when they start. */
@@ -65,7 +84,7 @@ export function restartForStore({ servers, agents, isTrial }: Fleet, { store }: 
 }
 
 /** Lets the operator's commands use these servers. */
-export function nameServers({ isTrial }: Fleet, servers: readonly FolderServer[]): Step[] {
+export function exportServers({ isTrial }: Fleet, servers: readonly FolderServer[]): Step[] {
   const [first, ...rest] = servers.slice(0, 1 + FALLBACKS_MAX).map((server) => `https://${apiOf(server)}`)
   const line = `export WINDROSE_API="${first}" WINDROSE_API_FALLBACKS="${rest.join()}"`
   return isTrial ? [] : [['Name the servers for your commands, here and in your scripts:', line]]
@@ -76,9 +95,9 @@ export function applyCommand({ servers, isTrial }: Fleet, reason: string): strin
   return `windrose apply ${FLEET_FOLDER}/${FLEET_FILE} --reason "${reason}"${options}`
 }
 
-export function onEach(machines: readonly string[], command: string): string {
+export function onEach(machines: readonly string[], command: string, onFailure = 'break'): string {
   if (machines.length === 1) return `ssh root@${machines[0]} ${command}`
-  return `for machine in ${machines.join(' ')}; do ssh root@$machine ${command} || break; done`
+  return `for machine in ${machines.join(' ')}; do ssh root@$machine ${command} || ${onFailure}; done`
 }
 
 /** In the folder of the machine that was added or removed. */
@@ -101,7 +120,5 @@ export function report({ dir }: Fleet, isJson: boolean | undefined, { headline, 
     return
   }
   print(`${headline}, and changed:\n${changed.map((file) => `  ${file}`).join('\n')}`)
-  print(
-    `\nThe running fleet is still as it was. Next steps${resolve(dir) === process.cwd() ? '' : `, in ${dir}`}:\n\n${printSteps(steps)}`,
-  )
+  print(`\nNext steps${resolve(dir) === process.cwd() ? '' : `, in ${dir}`}:\n\n${printSteps(steps)}`)
 }
