@@ -23,7 +23,8 @@ export const TYPES: Readonly<Record<string, string>> = {
   policy:
     'one step or a list of steps. A step is `nearest`, `failover`, `latency`, `weighted`, `consistent`, `round_robin`, `all`, or a [mapping with options](#step)',
   list: '`[a, b]`, or one item on each line after `-`',
-  mapping: 'the keys that follow it on this page. In a "mapping from names", you choose the keys',
+  mapping:
+    'the keys that follow it on this page. "Mapping from names" means that the keys are names of your choice, such as `fra` under `sites`',
 }
 
 /** The type of a value, in Markdown. Throws if a title is not in the notation. */

@@ -61,7 +61,7 @@ const tlsSchema = z
         ca: localFileSchema
           .optional()
           .describe(
-            'A PEM file with the only certificates to trust: roots, intermediates, or that of the server itself. Default: the authorities of Node.js.',
+            'A PEM file with root, intermediate or endpoint certificates. The check trusts only these. Default: the authorities of Node.js.',
           ),
         cert: localFileSchema
           .optional()

@@ -64,7 +64,7 @@ export function geoStepSchema<Step>(
         error: 'expected areas with their sites\nfor example { "country:DE": [fra], default: [iad] }',
       })
       .describe(
-        'The sites for each area, most preferred first. The most specific area that matches a client applies. From most to least specific, an area is a prefix, `asn:64500`, `city:DE/Berlin`, `subdivision:US/CA`, `country:DE`, `continent:EU` or `default`, which is required. A name from `geo.areas` works too. With `nodata`, the clients get an empty answer.',
+        'The sites for each area, most preferred first. The most specific area that matches a client applies. The order is: a prefix, `asn:64500`, `city:DE/Berlin`, `subdivision:US/CA`, `country:DE`, `continent:EU`, `default`. You must list `default`. A name from `geo.areas` works too. With `nodata`, the clients get an empty answer.',
       ),
     fence: switchSchema
       .prefault(false)
