@@ -66,7 +66,7 @@ const capacitySchema = z
           .gt(0)
           .max(1)
           .prefault(MAX_UTILIZATION)
-          .describe('The share of `value` up to which the site is filled. Clients above it go to the next site.'),
+          .describe('The highest load, as a share of `value`. windrose sends further clients to the next site.'),
         unit: z
           .string()
           .regex(/^[!-~]([ -~]{0,38}[!-~])?$/, { error: 'a unit is up to 40 characters of printable ASCII' })
