@@ -78,7 +78,8 @@ test('a zone that BIND signed with RSA moves here and rolls to ECDSA, and unboun
     },
   ]
   const files = {
-    'windrose.yaml': configurationOf({ 'moved.test': dir }),
+    // A reload that retires a key asks the parent zone.
+    'windrose.yaml': `server: { resolvers: ["127.0.0.1:1"] }\n${configurationOf({ 'moved.test': dir })}`,
     'moved.test': readFileSync(join(folder, 'signed'), 'utf8'),
   }
   const server = await startServer(files)

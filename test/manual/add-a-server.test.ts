@@ -79,8 +79,12 @@ testHowTo('add-a-server', async (lab, page) => {
       `scp ns1:/etc/windrose/redis.password /etc/windrose/ && sed -i s/windrose-ns2/windrose-ns1/ /etc/windrose/windrose.yaml`,
     )
   await lab.on('ns2').run('systemctl start windrose')
-  await lab.untilShown('operator', 'curl -s 192.0.2.53:9153/metrics', /^windrose_store_entries_refused_total\S* [1-9]/m)
-  expect(await operator.run('windrose status --all')).not.toMatch(/iad\/ns2 +voting/)
+  await lab.untilShown('ns2', 'windrose status --all', /^rediss:\/\/192.0.2.53\S+ +up /m)
+  await lab.on('ns2').shell('windrose drain fra --reason stolen')
+  await lab.untilShown('ns2', 'windrose override list', /stolen/)
+  // This one reaches the same store later, so the first would have been read by now.
+  await operator.run('windrose drain iad --share 10% --reason later --api https://203.0.113.53:8053')
+  expect(await lab.untilShown('ns1', 'windrose status --all', /later/)).not.toMatch(/stolen|iad\/ns2 /)
 })
 
 describeAsRoot('a folder that bcc11872 made', () => {

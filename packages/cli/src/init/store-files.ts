@@ -11,7 +11,7 @@ export const STORE_FILE = 'redis/redis-windrose.conf'
 export const ADMINISTRATOR_FILE = 'redis/windrose-admin.password'
 
 /** The Redis user that `windrose fleet trust` logs in as. Its password never leaves the machine of its store. */
-export const ADMINISTRATOR = 'admin'
+export const ADMINISTRATOR = 'windrose_admin'
 
 /** The files of the store beside a server, except its certificate. `trialDir` has the folders of a fleet that runs from them. */
 export function storeFiles(server: DesignedServer, users: readonly string[], trialDir: string | undefined): NewFile[] {
