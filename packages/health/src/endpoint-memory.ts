@@ -17,6 +17,8 @@ export interface EndpointMemory {
   readonly staleAt: number
   /** The verdict is from before the start of this process, and nobody has voted since. */
   readonly isRecalled: boolean
+  /** A probe has failed while the verdict was recalled. This outlasts the probe's result, which a changed check discards. */
+  readonly isContradicted?: true
 }
 
 export const NO_MEMORY: EndpointMemory = {

@@ -36,6 +36,19 @@ describe('an endpoint on which nobody votes', () => {
     expect([answered(again), problems(again, 'endpoints_unconfirmed')]).toEqual([['fra'], []])
   })
 
+  test('stays unconfirmed after a restart and a failed probe, although a changed check discards that result', async () => {
+    const server = new TestServer('ns1', [])
+    server.see('up', 'up')
+    await server.fleet.save()
+    const again = new TestServer('ns1', [], { saved: server.saved })
+    again.see('none', 'up')
+    expect(again.verdicts()).toBe('unknown up')
+    again.sees.delete('192.0.2.1')
+    await again.pass(1)
+    again.fleet.step()
+    expect(again.verdicts()).toBe('unknown up')
+  })
+
   test('moves nobody if all lose their votes, even one after the other', async () => {
     const server = new TestServer('ns1', [])
     server.see('up', 'up')

@@ -87,7 +87,7 @@ export function writeEndpoint(
     const state = stateOn(endpoint, row)
     const { rampMs } = configuration.health
     // The disk may be old: one failed probe outweighs it.
-    const isContradicted = memory.isRecalled && !isCut && counting.some(hasFailed)
+    const isContradicted = memory.isRecalled && !isCut && (memory.isContradicted === true || counting.some(hasFailed))
     const isUnconfirmed = state === TargetState.none && (isContradicted || (isStale(memory, now) && !isKept))
     const isSeenUp = !isUpState(state) && isUpState(stateOn(probed, seenUp))
     const written = endpointCell({

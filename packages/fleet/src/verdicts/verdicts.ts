@@ -300,7 +300,7 @@ export class Verdicts {
   #learn(
     endpoint: IndexedEndpoint,
     endpointIndex: EndpointIndex,
-    { states, seenUp, isCut, isBlind, isStarting, now }: Situation,
+    { states, seenUp, hasFailed, isCut, isBlind, isStarting, now }: Situation,
   ): readonly EndpointMemory[] {
     const learn = (memory: EndpointMemory, view: number): EndpointMemory => {
       // A server that is cut off and sees nothing learns nothing, not even that votes are missing.
@@ -313,7 +313,9 @@ export class Verdicts {
         memory.verdict !== TargetState.none &&
         isUpState(state) !== isUpState(memory.verdict)
       if (isStarting && isChange && isUpState(stateOn(endpoint, seenUp))) return memory
-      return remember(memory, state, now, () => this.#unvoted.staleAt(endpoint, endpointIndex, this.#before, now))
+      const next = remember(memory, state, now, () => this.#unvoted.staleAt(endpoint, endpointIndex, this.#before, now))
+      const isContradicted = next.isRecalled && !next.isContradicted && !isCut && endpoint.counting.some(hasFailed)
+      return isContradicted ? { ...next, isContradicted } : next
     }
     return this.#recall(endpoint.id, endpointIndex).map((memory, view) => {
       const learnt = learn(memory, view)
