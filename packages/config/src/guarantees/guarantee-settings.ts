@@ -11,41 +11,43 @@ const guaranteeSchema = z.strictObject({
       error: 'expected areas\nfor example ["country:DE", "country:FR"], or all',
     })
     .prefault('all')
-    .describe('The clients that the guarantee is about: areas as in a geo step, names from `geo.areas`, or `all`.'),
+    .describe(
+      'The clients that the guarantee is about. Write areas such as `country:DE`, names from `geo.areas`, or `all`.',
+    ),
   service: serviceReferenceSchema
     .optional()
-    .describe('The service that the guarantee is about. Default: all steered services, and those of templates.'),
+    .describe(
+      'The service that the guarantee is about. Default: every service that a steered name or a template uses.',
+    ),
   served_by: z
     .array(nameSchema)
     .min(1)
     .optional()
     .describe(
-      'The clients get only addresses of these sites. A guarantee has exactly one of `served_by`, `within` and `survives`. Default: none.',
+      'Guarantees that the clients get only addresses of these sites. A guarantee has exactly one of `served_by`, `within` and `survives`. Default: none.',
     ),
   within: z
     .string({ error: DISTANCE })
     .regex(/^[1-9][0-9]{0,4} ?km$/, { error: DISTANCE })
     .transform((text) => Number.parseInt(text, 10))
     .optional()
-    .describe(
-      'The clients never get a site that is farther away than this distance, written as in `4000km`. Default: none.',
-    ),
+    .describe('Guarantees that the clients get only sites within this distance, such as `4000km`. Default: none.'),
   lost: integerBetween(0, LOST_MAX)
     .optional()
     .describe(
-      'With `served_by` or `within`: how many sites may be down while the guarantee holds. Default: any number.',
+      'Limits a guarantee with `served_by` or `within` to small outages. The guarantee must hold only while at most this many sites are down. Default: any number.',
     ),
   survives: integerBetween(0, LOST_MAX)
     .optional()
     .describe(
-      'The clients get healthy addresses, within capacity, while up to this many sites are down. Default: none.',
+      'Guarantees that the clients get healthy addresses while up to this many sites are down. If the sites have a `capacity`, the remaining sites must also be able to carry the load. Default: none.',
     ),
   load: z
     .number()
     .positive()
     .optional()
     .describe(
-      'With `survives`: the load that the remaining sites must hold, in the unit of their `capacity`. Default: none.',
+      'The load that the remaining sites must be able to carry, in a guarantee with `survives`. Use the same unit as in the `capacity` of the sites. Default: none.',
     ),
 })
 
@@ -55,7 +57,7 @@ export const guaranteesSchema = z
   .max(GUARANTEES_MAX)
   .optional()
   .describe(
-    'What must hold for every client and every loss of sites. A configuration that breaks a guarantee is refused. See docs/how-to/guarantees.md. Default: none.',
+    'Rules about where clients go, such as "German clients get only Frankfurt". windrose tries to prove each rule for every client and every loss of sites. It refuses a configuration that breaks a guarantee. See docs/how-to/guarantees.md. Default: none.',
   )
 
 export type GuaranteeSettings = z.infer<typeof guaranteeSchema>

@@ -39,7 +39,8 @@ If a changed key needs a restart, \`windrose reload\` and \`windrose status\` re
 const TITLED: Readonly<Record<string, string>> = {
   step: 'One step of a [`policy`](#servicespolicy), with options. It has exactly one of `geo`, `failover`, `nearest` and `latency`.',
   rule: 'A combination of checks, in the `checks` of [a service](#serviceschecks) or [an endpoint](#endpointchecks).',
-  endpoint: 'An endpoint with options, in [a pool](#servicespools). An endpoint without options is just its address.',
+  endpoint:
+    'An endpoint with options, in [a pool](#servicespools). For an endpoint without options, write only its address.',
 }
 
 /** The text of docs/configuration-keys.md. Throws if a key has no default and is not required. */
@@ -51,7 +52,7 @@ export function printReference(restarts: readonly Restart[]): string {
     OPENING,
     wrap(`Sections: ${sections.map((name) => link(name)).join(', ')}, and [a team's file](#a-teams-file).`),
     '## Types',
-    'A range such as "from 1 to 100" includes both ends. A word in `this font` is written exactly so.',
+    'A range such as "from 1 to 100" includes both ends. Type a word in `this font` exactly as it is shown.',
     table(['type', 'how it is written'], Object.entries(TYPES)),
     CHANGES,
     ...sections.flatMap((section) => [
@@ -88,7 +89,8 @@ function printKey(key: ListedKey, root: JsonSchema, change: string): readonly st
 
 function printChange({ way }: ListedKey, restarts: readonly Restart[]): string {
   const owner = ownerOf(way)
-  if (owner === 'both') return 'It has both fleet settings and machine settings: see each key'
+  if (owner === 'both')
+    return 'Some keys in this section are fleet settings, and others are machine settings: see each key'
   const path = `${way.join('.')}.`
   const restart = restarts.find(({ keys }) => keys.some((key) => path.startsWith(`${key}.`)))
   const [setting, usual] = owner === 'fleet' ? ['Fleet setting', 'apply'] : ['Machine setting', 'reload']

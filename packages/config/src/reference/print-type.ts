@@ -10,13 +10,14 @@ export const TYPES: Readonly<Record<string, string>> = {
   duration: 'a number with a unit, such as `500ms`, `5s`, `1h30m` or `1d`',
   time: 'a day such as `2026-12-24`, which means 00:00 UTC, or a time with its zone such as `2026-12-24T18:00Z`',
   name: 'up to 63 letters, digits, `_`, `-` and `.`, such as `fra`. It begins with a letter or digit',
-  service: 'the name of a service such as `web`, or `web/fra` for only its pool at one site',
+  service:
+    'the name of a service such as `web`, or a service and a site such as `web/fra`, which means only the pool at that site',
   'domain name': 'a name in the DNS, such as `cdn.example.net`',
   address: 'an IPv4 or IPv6 address, such as `192.0.2.10`',
   'address:port': '`192.0.2.1:53`, or in brackets and quotes for IPv6: `"[2001:db8::1]:53"`',
   'DNS server': 'an address, or an address:port if the port is not 53',
   prefix: 'an IPv4 or IPv6 network, such as `192.0.2.0/24`',
-  path: 'a file or folder. A relative path starts at the folder of the file that has the key',
+  path: 'a file or folder. A relative path starts at the folder of the configuration file in which you write the path',
   'local file': 'the name of a file in [`health.local_dir`](configuration.md#files-of-checks), without `/`',
   coordinates: '`[latitude, longitude]` in degrees, such as `[50.11, 8.68]`. South and west are negative',
   statuses: 'HTTP statuses: a range such as `"200-299"`, or a list such as `[200, "300-308"]`',
@@ -24,7 +25,7 @@ export const TYPES: Readonly<Record<string, string>> = {
     'one step or a list of steps. A step is `nearest`, `failover`, `latency`, `weighted`, `consistent`, `round_robin`, `all`, or a [mapping with options](#step)',
   list: '`[a, b]`, or one item on each line after `-`',
   mapping:
-    'the keys that follow it on this page. "Mapping from names" means that the keys are names of your choice, such as `fra` under `sites`',
+    'YAML keys with values. The entries that follow on this page describe the allowed keys. "Mapping from names" means that the keys are names of your choice, such as `fra` under `sites`',
 }
 
 /** The type of a value, in Markdown. Throws if a title is not in the notation. */

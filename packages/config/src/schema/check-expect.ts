@@ -27,11 +27,13 @@ export const expectSchema = z
     body_matches: textSchema
       .optional()
       .describe(
-        'A regular expression that the body must match. If matching takes over 100 ms, the probe is inconclusive. Default: none.',
+        'A regular expression that the body must match. If matching takes over 100 ms, the probe counts as neither a success nor a failure. Default: none.',
       ),
     body_limit: integerBetween(1, 1_048_576)
       .optional()
-      .describe(`How many bytes of the body are read. Default: \`${HTTP_DEFAULTS.bodyLimit}\`.`),
+      .describe(
+        `How many bytes the probe reads from the start of the body. \`body\` and \`body_matches\` search only those bytes. Default: \`${HTTP_DEFAULTS.bodyLimit}\`.`,
+      ),
     headers: z
       .record(
         headerNameSchema,
@@ -62,7 +64,9 @@ export const expectSchema = z
       .array(z.enum(DNS_CHECK_RCODES))
       .min(1)
       .optional()
-      .describe(`The response codes that count as a success. Default: \`[${DNS_DEFAULTS.expectRcodes.join(', ')}]\`.`),
+      .describe(
+        `The DNS response codes that count as a success. Default: \`[${DNS_DEFAULTS.expectRcodes.join(', ')}]\`.`,
+      ),
     answers: z
       .array(textSchema)
       .min(1)
@@ -71,4 +75,4 @@ export const expectSchema = z
         'Record data that the answer must contain, written as in a zone file, such as `[192.0.2.1]`. Default: none.',
       ),
   })
-  .describe('What a good response looks like. Default: the defaults of its keys.')
+  .describe('The conditions that a response must meet for the probe to succeed. Default: the defaults of its keys.')

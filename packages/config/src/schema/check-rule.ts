@@ -35,17 +35,21 @@ const optionsSchema: z.ZodType<CheckRuleOptions> = z
     critical: switchSchema
       .optional()
       .describe(
-        'With `check`: while this check is down, the endpoint is down, whatever the other checks report. Default: `off`.',
+        'Whether the check in `check` alone can take the endpoint down. With `on`, the endpoint is down while this check fails, even if the other checks pass. Default: `off`.',
       ),
     observe: switchSchema
       .optional()
       .describe(
-        'With `check`: the check does not count for the verdict. While it fails, the reason of the endpoint names it. Default: `off`.',
+        'Whether the check in `check` is only watched. With `on`, windrose shows a failure of this check, but the failure does not take the endpoint down. Default: `off`.',
       ),
-    all: listSchema.optional().describe('All of these checks must be up. Default: none.'),
-    any: listSchema.optional().describe('At least one of these checks must be up. Default: none.'),
-    at_least: integerBetween(1, 255).optional().describe('How many of the checks in `of` must be up. Default: none.'),
-    of: listSchema.optional().describe('The checks that `at_least` counts. Write both keys or neither. Default: none.'),
+    all: listSchema.optional().describe('The endpoint must pass all checks in this list. Default: none.'),
+    any: listSchema.optional().describe('The endpoint must pass at least one check in this list. Default: none.'),
+    at_least: integerBetween(1, 255)
+      .optional()
+      .describe('How many of the checks in `of` the endpoint must pass. Default: none.'),
+    of: listSchema
+      .optional()
+      .describe('The checks that `at_least` counts. Always write `of` and `at_least` together. Default: none.'),
   })
   .refine((rule) => WAYS.filter((key) => rule[key] !== undefined).length === 1, {
     error: 'has exactly one of "check", "all", "any" and "at_least"',

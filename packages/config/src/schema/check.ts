@@ -52,20 +52,26 @@ const tlsSchema = z
     [
       switchSchema,
       z.strictObject({
-        verify: switchSchema.optional().describe('Whether the certificate must be valid for the name. Default: `on`.'),
+        verify: switchSchema
+          .optional()
+          .describe(
+            'Whether the probe verifies the certificate of the endpoint, including the host name in the certificate. Default: `on`.',
+          ),
         server_name: textSchema
           .optional()
           .describe(
-            'The name that the probe sends (SNI), and that the certificate must have. Default: `host`, or else the endpoint.',
+            'The host name that the probe sends in the TLS handshake (SNI). The certificate must have this name. Default: the value of `host`; without `host`, the address or name of the endpoint.',
           ),
         ca: localFileSchema
           .optional()
           .describe(
-            'A PEM file with root, intermediate or endpoint certificates. The check trusts only these. Default: the authorities of Node.js.',
+            'A PEM file with root, intermediate or endpoint certificates. The check trusts only the certificates in this file. Default: the certificate authorities that Node.js trusts.',
           ),
         cert: localFileSchema
           .optional()
-          .describe('A PEM file with the client certificate and its intermediates. It needs `key`. Default: none.'),
+          .describe(
+            'A PEM file with the client certificate and its intermediates. You must also set `key`. Default: none.',
+          ),
         key: localFileSchema.optional().describe('A PEM file with the private key of `cert`. Default: none.'),
         min_version: numeralSchema(['1.2', '1.3'])
           .optional()
@@ -76,14 +82,14 @@ const tlsSchema = z
         min_days_left: integerBetween(0, 3650)
           .optional()
           .describe(
-            `If a certificate of the chain has fewer days left than this, the endpoint is degraded. 0 turns the warning off. Default: \`${EXPIRY_CONCERN_DAYS}\`, but at most a third of the lifetime of each certificate; \`0\` with \`verify: off\`.`,
+            `Warns this many days before a certificate of the chain expires. The endpoint is then marked as degraded, but stays up. 0 turns the warning off. Default: \`${EXPIRY_CONCERN_DAYS}\`, or a third of the certificate's lifetime if that is shorter. With \`verify: off\`, the default is \`0\`.`,
           ),
       }),
     ],
     { error: 'expected on, off, or a mapping of its options' },
   )
   .describe(
-    'Whether the probe uses TLS. A mapping turns TLS on and sets its options. See docs/checks.md#tls. Default: `on` for `https` and `tls`, which cannot turn it off; `off` for the other types.',
+    'Whether the probe uses TLS. To turn TLS on with options, write a mapping such as `{ ca: internal-ca.pem }`. Checks of the types `https` and `tls` always use TLS. See docs/checks.md#tls. Default: `on` for `https` and `tls`; `off` for the other types.',
   )
 
 /** Octets as pairs of hexadecimal digits, blanks between them allowed; its value is the digits alone, in lower case. */
@@ -96,22 +102,24 @@ export const hexSchema: z.ZodType<string> = z
 
 /** What is probed and how; durations in milliseconds. Which keys go with which type is checked later. */
 const checkSchema = z.strictObject({
-  type: z.enum(CHECK_TYPES).describe('The kind of probe. See docs/checks.md, which has an example of each.'),
+  type: z.enum(CHECK_TYPES).describe('The type of the check. The page docs/checks.md has an example of each type.'),
   port: integerBetween(1, 65_535)
     .optional()
     .describe(
-      `The port that the probe connects to. A command gets it as \`WINDROSE_PORT\`. Default: ${PORTS}; \`${DNS_DEFAULTS.tlsPort}\` for \`dns\` with TLS; none for \`command\`.`,
+      `The port that the probe connects to. A \`command\` check passes the port to its program, in the variable \`WINDROSE_PORT\`. Default: ${PORTS}; \`${DNS_DEFAULTS.tlsPort}\` for \`dns\` with TLS; none for \`command\`.`,
     ),
   version: numeralSchema(['1.1', '2']).optional().describe('The version of HTTP. Default: `1.1`.'),
   path: z
     .string()
     .regex(/^\/[\x21-\x7e]*$/, { error: 'a path starts with "/" and holds no spaces' })
     .optional()
-    .describe(`The path of the request, with its query. It starts with \`/\`. Default: \`${HTTP_DEFAULTS.path}\`.`),
+    .describe(
+      `The path of the request, including any query string. The path starts with \`/\`. Default: \`${HTTP_DEFAULTS.path}\`.`,
+    ),
   host: textSchema
     .optional()
     .describe(
-      'The Host header, which is also the name for TLS. The probe still connects to the endpoint. Default: the endpoint.',
+      'The host name that the probe sends in the Host header and in the TLS handshake. The probe still connects to the address of the endpoint. Default: the address or name of the endpoint.',
     ),
   method: z
     .string()
@@ -122,11 +130,15 @@ const checkSchema = z.strictObject({
     .describe(`The method of the request, in capitals. CONNECT is not allowed. Default: \`${HTTP_DEFAULTS.method}\`.`),
   headers: headersSchema
     .optional()
-    .describe('More headers of the request, by name. With `grpc`, they are the metadata of the call. Default: none.'),
+    .describe(
+      'Extra headers of the request, such as `{ Accept: text/plain }`. A `grpc` check sends them as the metadata of the call. Default: none.',
+    ),
   body: textSchema.optional().describe('The body of the request. Default: none.'),
   auth: z
     .strictObject({
-      user: textSchema.optional().describe('The user for basic authentication. It needs `password`. Default: none.'),
+      user: textSchema
+        .optional()
+        .describe('The user for basic authentication. You must also set `password`. Default: none.'),
       password: localFileSchema.optional().describe('The file that holds the password of `user`. Default: none.'),
       token: localFileSchema.optional().describe('The file that holds a bearer token. Default: none.'),
     })
@@ -135,7 +147,7 @@ const checkSchema = z.strictObject({
   redirects: integerBetween(0, 10)
     .optional()
     .describe(
-      'How many redirects the probe follows. It follows them only at the same address, scheme and port. Default: `0`.',
+      'How many redirects the probe follows. The probe follows a redirect only if the address, the scheme and the port stay the same. Default: `0`.',
     ),
   expect: expectSchema.optional(),
   tls: tlsSchema.optional(),
@@ -146,7 +158,7 @@ const checkSchema = z.strictObject({
   expect_text: textSchema
     .optional()
     .describe(
-      'Text that the endpoint must send. Write at most one of `expect_text`, `expect_hex` and `expect_matches`. Without any, a connection is enough. Default: none.',
+      'Text that the endpoint must send. Write at most one of `expect_text`, `expect_hex` and `expect_matches`. If you write none of these three keys, the probe succeeds as soon as it has connected. Default: none.',
     ),
   expect_hex: hexSchema
     .optional()
@@ -158,7 +170,7 @@ const checkSchema = z.strictObject({
     .enum(['v1', 'v2'])
     .optional()
     .describe(
-      'Sends a header of the PROXY protocol first. `v1` has the addresses of the connection as the prober sees them, and `v2` has the command LOCAL. The check must use TCP. Default: none.',
+      "Makes the probe begin each connection with a PROXY protocol header of this version. A `v1` header has the source and destination addresses of the probe's connection. A `v2` header has the command LOCAL. This key works only for checks over TCP. Default: none.",
     ),
   transport: z.enum(['udp', 'tcp']).optional().describe('How the query is sent. Default: `udp`; `tcp` with TLS.'),
   qname: qnameSchema.optional().describe('The name to query.'),
@@ -168,36 +180,42 @@ const checkSchema = z.strictObject({
     .describe(`The type of record to query. Default: \`${DNS_DEFAULTS.qtype}\`.`),
   recursion_desired: switchSchema
     .optional()
-    .describe('Whether the query asks for recursion (the RD flag). Turn it on to check a resolver. Default: `off`.'),
+    .describe(
+      'Whether the query asks for recursion (the RD flag). Set this key to `on` to check a resolver. Default: `off`.',
+    ),
   service: textSchema
     .optional()
-    .describe('The gRPC service whose health is asked for. Default: the server as a whole.'),
+    .describe(
+      'The name of the gRPC service that the probe asks about. Default: none, so the probe asks about the whole gRPC server.',
+    ),
   user: textSchema
     .optional()
     .describe(
-      `The user that the probe names. With \`redis\`, it needs \`password\`. Default: \`${DEFAULT_DATABASE_USER}\` for \`postgres\` and \`mysql\`; none for \`redis\`.`,
+      `The user name that the probe sends to the database. In a \`redis\` check, you must then also set \`password\`. Default: \`${DEFAULT_DATABASE_USER}\` for \`postgres\` and \`mysql\`; none for \`redis\`.`,
     ),
   password: localFileSchema.optional().describe('The file that holds the password. Default: none.'),
   must_not_exist: textSchema
     .optional()
-    .describe('A Redis key that marks maintenance. While it exists, probes fail. Default: none.'),
+    .describe('A Redis key that marks maintenance. Probes fail while this key exists in Redis. Default: none.'),
   database: textSchema
     .optional()
-    .describe('The database that the probe names. Default: the database with the name of `user`.'),
+    .describe('The name of the database that the probe asks to connect to. Default: the value of `user`.'),
   command: z
     .tuple([localFileSchema], textSchema)
     .optional()
     .describe(
-      'A program in `health.local_dir` and its arguments, such as `[check_x, -w, "5"]`. It runs without a shell. See docs/checks.md#command.',
+      'A program in `health.local_dir` and its arguments, such as `[check_x, -w, "5"]`. The program runs without a shell. See docs/checks.md#command.',
     ),
   env: z
     .array(z.string().regex(/^[A-Za-z_][A-Za-z0-9_]*$/, { error: 'not the name of an environment variable' }))
     .optional()
-    .describe('The environment variables of the server or agent that are passed on to the program. Default: none.'),
+    .describe(
+      'The names of environment variables, such as `[HOME]`. The server or agent passes its own values of these variables to the program. Default: none.',
+    ),
   ttl: durationBetween(1_000, 7 * 86_400_000)
     .optional()
     .describe(
-      'How long a report of the endpoint is valid. If no new report arrives in this time, the endpoint goes down.',
+      'How long a report that the endpoint has pushed is valid. If no new report arrives in this time, the endpoint goes down.',
     ),
   interval: durationBetween(100, 86_400_000)
     .optional()
@@ -207,14 +225,16 @@ const checkSchema = z.strictObject({
   timeout: durationBetween(10, 3_600_000)
     .optional()
     .describe(
-      `How long a whole probe may take. It must be shorter than \`interval\`. Default: half of \`interval\`, but at most \`${printDuration(defaultTimeoutMs(Infinity))}\`.`,
+      `How long a whole probe may take. The timeout must be shorter than \`interval\`. Default: half of \`interval\`, but at most \`${printDuration(defaultTimeoutMs(Infinity))}\`.`,
     ),
   jitter: z
     .number()
     .min(0)
     .max(1)
     .optional()
-    .describe(`A random delay of each probe, as a share of \`interval\`. Default: \`${CHECK_DEFAULTS.jitter}\`.`),
+    .describe(
+      `Delays each probe by a random time. The value is a share of \`interval\`, so \`0.1\` means a tenth of the interval. Default: \`${CHECK_DEFAULTS.jitter}\`.`,
+    ),
   rise: integerBetween(1, 100)
     .optional()
     .describe(
@@ -226,31 +246,31 @@ const checkSchema = z.strictObject({
   down_after: durationBetween(100, 3_600_000)
     .optional()
     .describe(
-      'Finds a dead site within seconds, because a failed or slow probe is repeated at once. An endpoint is down when `fall` probes in a row have failed and none has succeeded for this long. See docs/checks.md#down_after. Default: none.',
+      'How long an endpoint must keep failing before it counts as down. In addition, `fall` probes in a row must have failed. If you set this key, windrose repeats a failed or slow probe at once, and so finds a dead site within seconds. See docs/checks.md#down_after. Default: none.',
     ),
   keep_connection: durationBetween(1000, 3_600_000)
     .optional()
     .describe(
-      'How long later probes may reuse a connection, which saves TLS handshakes. It must be longer than `interval`, and cannot be used with `redirects`. See docs/checks.md#keep_connection. Default: none, so each probe connects.',
+      'How long probes may reuse one connection. Reuse saves TLS handshakes. The time must be longer than `interval`. You cannot combine this key with `redirects`. See docs/checks.md#keep_connection. Default: none, so each probe opens a new connection.',
     ),
   tolerant: integerBetween(1, 100)
     .optional()
     .describe(
-      'How many probes in a row must succeed to clear earlier failures. With 10, an endpoint that fails every second probe goes down. A value above 1 cannot be used with `down_after`. Default: `1`.',
+      'How many probes in a row must succeed before windrose forgets the earlier failures of an endpoint. Until then, each failure counts towards `fall`. For example, with `tolerant: 10`, an endpoint goes down even if only half of its probes fail. A value above 1 cannot be used with `down_after`. Default: `1`.',
     ),
   without_data: z
     .enum(['unknown', 'keep'])
     .optional()
     .describe(
-      'How an endpoint that was up ranks while no server or agent can check it. With `unknown` it ranks behind confirmed endpoints, and with `keep` it keeps its rank. `windrose status` reports it either way. Default: `unknown`.',
+      'What happens to a healthy endpoint when no server or agent can check it any more. With `unknown`, the servers prefer other endpoints that are known to be up. With `keep`, the servers still treat the endpoint as up. In both cases, `windrose status` reports that the endpoint is not being checked. Default: `unknown`.',
     ),
   initial_delay: durationBetween(0, 3_600_000)
     .optional()
-    .describe('How long the first probe is delayed. Default: none.'),
+    .describe('How long a server or agent waits before its first probe of an endpoint. Default: none.'),
   fast_interval: durationBetween(100, 86_400_000)
     .optional()
     .describe(
-      'The interval while a verdict is about to change. It must be shorter than `interval`. Default: the value of `interval`.',
+      'The time between probes while an endpoint seems to be going down or coming back. This interval applies after a healthy endpoint has failed a probe. It also applies after an endpoint that is down has passed a probe. `fast_interval` must be shorter than `interval`. Default: the value of `interval`.',
     ),
   max_concurrent: integerBetween(1, 100_000)
     .optional()
@@ -277,7 +297,7 @@ const checkSchema = z.strictObject({
     })
     .optional()
     .describe(
-      'When a successful probe marks the endpoint as degraded. Such an endpoint stays up, with a warning. Default: none.',
+      'The conditions under which a successful probe marks the endpoint as degraded. A degraded endpoint stays up, with a warning. Default: none.',
     ),
 })
 

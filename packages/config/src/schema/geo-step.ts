@@ -40,12 +40,12 @@ export function geoStepSchema<Step>(
           fence: switchSchema
             .optional()
             .describe(
-              'Whether these clients stay at the listed sites, even when all of them are down. Default: the `fence` of the step.',
+              'Whether the clients of this area get only the listed sites, even when all those sites are down. Default: the value of `step.geo.fence`.',
             ),
           policy: policy
             .optional()
             .describe(
-              'The next steps for the clients of this area only. Default: the steps that follow in the policy of the service.',
+              'A policy for the clients of this area only. For these clients, it replaces the steps that follow the `geo` step. Default: the steps that follow the `geo` step.',
             ),
         }),
       ],
@@ -64,10 +64,12 @@ export function geoStepSchema<Step>(
         error: 'expected areas with their sites\nfor example { "country:DE": [fra], default: [iad] }',
       })
       .describe(
-        'The sites for each area, most preferred first. The most specific area that matches a client applies. The order is: a prefix, `asn:64500`, `city:DE/Berlin`, `subdivision:US/CA`, `country:DE`, `continent:EU`, `default`. You must list `default`. A name from `geo.areas` works too. With `nodata`, the clients get an empty answer.',
+        'The sites for each area, most preferred first. If a client is in several areas, the most specific area applies. From most to least specific, the kinds of area are: a network such as `10.20.0.0/16`, `asn:64500`, `city:DE/Berlin`, `subdivision:US/CA`, `country:DE`, `continent:EU`, `default`. You must list `default`. You can also use a name from `geo.areas` as an area. If you write `nodata` in place of the sites, the clients of that area get an empty answer.',
       ),
     fence: switchSchema
       .prefault(false)
-      .describe('Whether all areas of this step are fenced. An area can set its own `fence`.'),
+      .describe(
+        'Whether every area of this step has a fence. With a fence, clients get only the sites of their area, even when all those sites are down. An area can override this key with its own `fence`.',
+      ),
   })
 }

@@ -9,14 +9,23 @@ const networkSchema = z.strictObject({
   sites: z
     .array(nameSchema)
     .min(1)
-    .describe('The sites for these clients, most preferred first. Only a fence overrides them.'),
+    .describe(
+      'The sites for these clients, most preferred first. The policy steps `nearest` and `geo` use this list in place of their own order of sites. But a client with a fence still gets only the sites inside that fence.',
+    ),
   vantage: nameSchema
     .optional()
-    .describe('The vantage whose checks decide for these clients. See docs/configuration.md#views. Default: none.'),
+    .describe(
+      'The vantage whose checks decide which endpoints are up for the clients in this network. See docs/configuration.md#views. Default: none.',
+    ),
   until: timeSchema
     .optional()
-    .describe('When the entry expires. After that, the databases locate these clients again. Default: never.'),
-  comment: z.string().optional().describe('Why the entry exists. `windrose explain` shows it. Default: none.'),
+    .describe(
+      'When the entry expires. After that time, windrose locates the clients of this network with the geo databases again. Default: never.',
+    ),
+  comment: z
+    .string()
+    .optional()
+    .describe('Why the entry exists. `windrose explain` shows this comment. Default: none.'),
 })
 
 export type NetworkSettings = z.infer<typeof networkSchema>
@@ -36,7 +45,7 @@ export const geoSchema = z
       .min(1)
       .optional()
       .describe(
-        'The MMDB files and geofeeds that locate clients. The first one that knows a client decides. The word `included` means the database that comes with windrose. See docs/configuration.md#geo. Default: `[included]`.',
+        "The MMDB files and geofeeds that locate clients. windrose uses the first file in the list that has the client's address. The word `included` means the database that comes with windrose. See docs/configuration.md#geo. Default: `[included]`.",
       ),
     networks: z
       .array(
@@ -47,29 +56,29 @@ export const geoSchema = z
       )
       .prefault([])
       .describe(
-        'Networks whose sites you set yourself, such as offices. They win over the databases. A path names a file of networks: such a list in YAML, a CSV file or a geofeed.',
+        'Client networks for which you choose the sites yourself, such as the networks of your offices. These entries win over the geo databases. In place of an entry, you can write the path of a file with many entries. That file is a YAML list, a CSV file or a geofeed.',
       ),
     areas: z
       .record(nameSchema, z.array(textSchema).min(1))
       .prefault({})
       .describe(
-        'Your own names for groups of areas, such as `{ benelux: [country:BE, country:NL, country:LU] }`. Policies, vantages and guarantees can use them. See docs/how-to/steer-by-area.md#give-several-areas-a-name.',
+        'Your own names for groups of areas, such as `{ benelux: [country:BE, country:NL, country:LU] }`. Policies, vantages and guarantees can use these names. See docs/how-to/steer-by-area.md#give-several-areas-a-name.',
       ),
     distance: distanceSchema
       .optional()
       .describe(
-        'How the distance to a site or vantage is measured. `cables` follows the main sea cables between continents, by an estimate of this project. `great_circle` takes the shortest line on the globe. Default: `cables`.',
+        'How the distance to a site or vantage is measured. `cables` estimates the length of the route along the main sea cables between continents. `great_circle` takes the shortest line on the globe. Default: `cables`.',
       ),
     learnt: pathSchema
       .optional()
       .describe(
-        'The map that `windrose learn` writes. It corrects the distances by the round trips of real users. See docs/how-to/learn-from-users.md. Default: none.',
+        'The file that `windrose learn` writes from the round-trip times of real users. windrose uses this file to find clients for which the nearest site is not the fastest. See docs/how-to/learn-from-users.md. Default: none.',
       ),
     preferred_sites: integerBetween(1, 16)
       .prefault(3)
       .describe(
-        'How many of the nearest sites are ranked for each client. The other sites follow in one order for all clients.',
+        'How many sites windrose sorts by their distance from each client. For example, with 3, a client gets its three nearest sites first. The remaining sites follow in the order of the configuration.',
       ),
   })
   .prefault({})
-  .describe('How clients are located.')
+  .describe('How windrose finds the location of a client.')

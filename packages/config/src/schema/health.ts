@@ -5,12 +5,16 @@ import { coordinatesSchema } from './site.ts'
 import { storeSchema } from './store.ts'
 
 const vantageSchema = z.strictObject({
-  at: coordinatesSchema.optional().describe('Where the vantage is, for `views: nearest`. Default: none.'),
+  at: coordinatesSchema
+    .optional()
+    .describe(
+      'The location of the vantage. With `views: nearest`, windrose uses it to find the vantage that is nearest to a client. Default: none.',
+    ),
   areas: z
     .array(textSchema)
     .prefault([])
     .describe(
-      'The areas whose clients get the view of this vantage: countries such as `US`, continents such as `north-america`, or names from `geo.areas`.',
+      'The areas that this vantage is responsible for. For clients in these areas, the checks of this vantage decide which endpoints are up. An area is a country such as `US`, a continent such as `north-america`, or a name from `geo.areas`.',
     ),
 })
 
@@ -20,33 +24,33 @@ export const healthSchema = z
       .array(storeSchema)
       .prefault([])
       .describe(
-        'The Redis or Valkey servers through which servers and agents share health and overrides. Each is a URL or a mapping. The stores are independent, and any one is enough. Run one at each of two or three sites.',
+        'The Redis or Valkey servers through which servers and agents share check results and overrides. Write each store as a URL or as a mapping. The stores are independent of each other, and one working store is enough. Run one store at each of two or three sites.',
       ),
     namespace: nameSchema
       .prefault('default')
       .describe(
-        'Separates installations that use the same stores. All servers and agents of a fleet need the same value.',
+        'A name that keeps the data of this fleet apart from other fleets that use the same stores. All servers and agents of a fleet need the same value.',
       ),
     vantage: nameSchema
       .optional()
       .describe(
-        'The vantage from which this server checks: the name of its site, or of another location. All servers and agents of a vantage have one vote together. Without this key, `windrose status` cannot tell which sites you could lose. Default: the value of `health.name`.',
+        'The vantage from which this server checks: the name of its site, or of another location. All servers and agents of a vantage share one vote. `windrose status` needs this key to predict whether the fleet survives the loss of a site. Default: the value of `health.name`.',
       ),
     name: nameSchema
       .optional()
       .describe(
-        'The name of this server. It must be unique at its vantage. Default: a name that is derived from the host name, and kept in `state_dir`.',
+        'The name of this server. The name must be unique among the servers of the same vantage. Default: a name that is derived from the host name, and kept in `state_dir`.',
       ),
     control: z
       .array(socketSchema)
       .optional()
       .describe(
-        'The test servers of the connectivity test: DNS servers outside your network. If none of them answers, this server is cut off and does not vote. `[]` turns the test off. Default: the root name servers; `[]` if `listen` has only loopback addresses and `server.proxy_protocol` is not set.',
+        'DNS servers outside your network, which this server queries to test its own connectivity. If none of them answers, this server counts as cut off, and stops voting on the health of endpoints. `[]` turns the test off. Default: the root name servers. But a server that listens only on loopback addresses runs no test, unless it has `server.proxy_protocol`.',
       ),
     keys: pathSchema
       .optional()
       .describe(
-        'The file `fleet.yaml` with the public keys of all servers and agents, which `windrose keys fleet` writes. With this key, only signed entries of the stores count. It needs `signing_key`. Default: none.',
+        'The file `fleet.yaml` with the public keys of all servers and agents, which `windrose keys fleet` writes. If you set `keys`, the server ignores data in the stores that lacks a valid signature. You must then also set `signing_key`. Default: none.',
       ),
     signing_key: pathSchema
       .optional()
@@ -54,7 +58,7 @@ export const healthSchema = z
     local_dir: pathSchema
       .optional()
       .describe(
-        'The folder with the secrets, certificates and programs that checks name. See docs/configuration.md#files-of-checks. Default: none.',
+        'The folder that holds the secrets, certificates and programs that checks use. See docs/configuration.md#files-of-checks. Default: none.',
       ),
     ramp: z
       .union([z.literal(['off', false]), durationBetween(1000, 86_400_000)], {
@@ -63,17 +67,19 @@ export const healthSchema = z
       .prefault('off')
       .transform((ramp) => (typeof ramp === 'number' ? ramp : 0))
       .describe(
-        'How long an endpoint takes to get all its clients, after it has recovered or a source has added it. See docs/configuration.md#slow-start.',
+        'The length of the slow start, in which an endpoint gets more clients step by step. A slow start begins when an endpoint recovers, or when a source adds the endpoint. See docs/configuration.md#slow-start.',
       ),
     vantages: z
       .record(nameSchema, vantageSchema)
       .prefault({})
-      .describe('The vantages that `views` can choose from, by name.'),
+      .describe(
+        'The locations and areas of the vantages, by the name of the vantage. `views` uses them to choose a vantage for each client.',
+      ),
     views: z
       .enum(['off', 'areas', 'nearest'])
       .optional()
       .describe(
-        'Whose checks decide for a client. With `off`, the votes of all vantages decide together. With `areas`, the vantage that lists the country or continent of the client decides. `nearest` does the same, and gives every other client the nearest vantage. Default: `areas` if a vantage has `areas` or an entry of `geo.networks` has a `vantage`; otherwise `off`.',
+        'Which vantages decide whether an endpoint is up for a client. With `off`, the votes of all vantages decide together. With `areas`, one vantage decides: the one whose `areas` contain the client. `nearest` works like `areas`, but if the client is in none of the areas, the nearest vantage decides. Default: `areas` if a vantage has `areas` or an entry of `geo.networks` has a `vantage`; otherwise `off`.',
       ),
   })
   .prefault({})

@@ -18,28 +18,28 @@ export const notifySchema = z
       url_file: pathSchema
         .optional()
         .describe(
-          'A file with the URL, for a URL that is a secret. It is read again for each notification. Default: none.',
+          'A file that holds the URL. Use this key in place of `url` if the URL is a secret. The server reads the file again for each notification. Default: none.',
         ),
       command: textSchema
         .optional()
         .describe(
-          'A program that is run for each notification, without arguments. It gets the notification as JSON on standard input. Default: none.',
+          'A program that the server runs for each notification, without arguments. The program gets the notification as JSON on standard input. Default: none.',
         ),
       format: z
         .enum(['json', 'slack', 'alertmanager', 'pagerduty', 'teams'])
         .optional()
         .describe(
-          `The format of what is posted to the URL. \`slack\` also suits Mattermost, and \`teams\` is Microsoft Teams. Default: \`${NOTIFY_DEFAULTS.format}\`.`,
+          `The format of the notifications that are posted to the URL. \`slack\` also suits Mattermost, and \`teams\` is Microsoft Teams. Default: \`${NOTIFY_DEFAULTS.format}\`.`,
         ),
       routing_key_file: pathSchema
         .optional()
         .describe(
-          'A file with the integration key, which `format: pagerduty` needs. It is read again for each notification. Default: none.',
+          'A file with your PagerDuty integration key. `format: pagerduty` needs this file. The server reads the file again for each notification. Default: none.',
         ),
       ca_file: pathSchema
         .optional()
         .describe(
-          'A PEM file with the only authorities to trust for this receiver. Default: the authorities of Node.js, and the bundle of the machine or `SSL_CERT_FILE`.',
+          "A PEM file with CA certificates. For this receiver, the server trusts only these certificate authorities. Default: the authorities that Node.js trusts, and those in the machine's CA bundle or in the file that `SSL_CERT_FILE` names.",
         ),
       services: z
         .array(textSchema.max(255, { error: 'a pattern has at most 255 characters' }))
@@ -47,22 +47,22 @@ export const notifySchema = z
         .max(100, { error: 'expected at most 100 services\nuse patterns such as "shop-*"' })
         .optional()
         .describe(
-          'The receiver gets `site_down` only for these services, such as `[web, "shop-*"]`. `*` matches any characters. Default: all services.',
+          'Limits the receiver to some services, such as `[web, "shop-*"]`. The receiver gets notifications of outages (`site_down`) only for these services. `*` matches any characters. Default: all services.',
         ),
       team: nameSchema
         .optional()
         .describe(
-          'The receiver gets `site_down` only for the services of this team and the hosts of its templates. With `services`, a service must fit both keys. Default: all services.',
+          "Limits the receiver to one team. The receiver gets notifications of outages (`site_down`) only for the team's services, including the services that are made from the team's templates. If you also set `services`, a service must match both keys. Default: all services.",
         ),
       labels: z
         .record(z.string(), textSchema)
         .optional()
         .describe(
-          'More labels for every alert, with `format: alertmanager`. They may replace `severity` and `namespace`. Default: none.',
+          'Extra labels that the server adds to every alert for Alertmanager. You can also use this key to replace the values of the labels `severity` and `namespace`. Default: none.',
         ),
     }),
   )
   .prefault([])
   .describe(
-    'The receivers that are notified when a site goes down or cannot be checked, and when it recovers. See docs/configuration.md#notify.',
+    'The receivers of notifications. The servers notify them when a site goes down, cannot be checked, or recovers. See docs/configuration.md#notify.',
   )

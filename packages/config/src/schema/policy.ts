@@ -45,7 +45,7 @@ const failoverSchema = z
           .enum(['auto', 'manual'])
           .prefault('auto')
           .describe(
-            'With `auto`, a failed pool gets its clients back when it recovers. With `manual`, it stays drained until you run `windrose failback SERVICE/SITE`.',
+            'With `auto`, a failed pool gets its clients back when it recovers. With `manual`, the pool stays drained until you run `windrose failback SERVICE/SITE`.',
           ),
         trickle: z
           .number()
@@ -53,7 +53,7 @@ const failoverSchema = z
           .max(0.5)
           .prefault(0)
           .describe(
-            'The share of answers that go to the next tier while the first one is healthy, so that you know that the next tier works.',
+            'The share of answers that send clients to the second tier, even while the first tier is healthy. For example, `0.05` is 5 %. This traffic shows you that the second tier works before you need it.',
           ),
       }),
     ],
@@ -69,13 +69,17 @@ const failoverSchema = z
 const latencySchema = z.strictObject({
   tolerance: durationBetween(0, 10_000)
     .prefault('10ms')
-    .describe('A site that is slower than the best site by less than this time counts as equally good.'),
+    .describe(
+      'Differences in round-trip time below this value do not count. For example, with `10ms`, a site at 25 ms is as good as the fastest site at 20 ms.',
+    ),
   tolerance_percent: z
     .number()
     .min(0)
     .max(1000)
     .prefault(10)
-    .describe('The same tolerance, in percent of the best round trip. The larger of the two tolerances applies.'),
+    .describe(
+      'Works like `tolerance`, but is a percentage of the round-trip time of the fastest site. windrose uses `tolerance` or `tolerance_percent`, whichever allows the larger difference.',
+    ),
 })
 
 /** An area may have steps of its own. */
@@ -91,7 +95,7 @@ const stepOptionsSchema = z
     failover: failoverSchema
       .optional()
       .describe(
-        'Prefers sites in a fixed order. A list is short for `{ tiers: LIST }`. See docs/configuration.md#failover. Default: none.',
+        'Prefers sites in a fixed order. `failover: [fra, iad]` is short for `failover: { tiers: [fra, iad] }`. See docs/configuration.md#failover. Default: none.',
       ),
     nearest: z
       .strictObject({
@@ -102,14 +106,16 @@ const stepOptionsSchema = z
           .record(nameSchema, integerBetween(-99, 99))
           .prefault({})
           .describe(
-            'Makes a site seem nearer or farther, by the name of the site. With 50 it seems half as far away, and with -50 twice as far.',
+            'Makes sites seem nearer or farther away than they are. With `{ fra: 50 }`, the site `fra` seems half as far away. With `{ fra: -50 }`, it seems twice as far away.',
           ),
       })
       .optional()
       .describe('Prefers the site that is nearest to the client. Default: none.'),
     latency: latencySchema
       .optional()
-      .describe('Prefers the site with the shortest round trip from the vantage of the client. Default: none.'),
+      .describe(
+        'Prefers the site with the shortest round-trip time, as measured by the probes of the vantage that is responsible for the client. See docs/configuration.md#views. Default: none.',
+      ),
   })
   .refine((step) => Object.values(step).filter((options) => options !== undefined).length === 1, {
     error: 'a step has exactly one key\ngeo, failover, nearest or latency; several steps are a list',

@@ -48,24 +48,24 @@ export const serverSchema = z
           .min(1)
           .max(16)
           .describe(
-            'More addresses for UDP and TCP, on which every query needs the header. The addresses of the top-level `listen` take no header.',
+            'Extra addresses on which the server receives queries from the proxy, over UDP and TCP. Every query to these addresses needs a PROXY protocol header. The addresses in the top-level `listen` still take ordinary queries, without that header.',
           ),
         from: z
           .array(prefixSchema)
           .min(1)
           .max(1000)
           .describe(
-            'The addresses of the proxies. Queries of other senders are dropped on these listeners. A proxy can claim any client address, so use loopback or a network that others cannot send from.',
+            'The addresses of the proxies. If another sender queries an address in `proxy_protocol.listen`, the server drops the query. The server believes any client address that a proxy reports. So list only loopback addresses, or a network that others cannot send from.',
           ),
       })
       .optional()
       .describe(
-        'Listeners for a proxy such as dnsdist, which names its client in a header of the PROXY protocol, version 2. See docs/configuration.md#proxy-protocol. Default: none.',
+        'Lets the server run behind a proxy such as dnsdist. The proxy passes on the address of its client in a header of the PROXY protocol, version 2. See docs/configuration.md#proxy-protocol. Default: none.',
       ),
     stop_delay: durationBetween(0, 3_600_000)
       .prefault('0s')
       .describe(
-        'How long the server still answers queries after SIGTERM, while `/readyz` returns 503. This gives a load balancer or container platform time to stop sending queries.',
+        'How long the server still answers queries after SIGTERM. During this time, `/readyz` returns 503. The delay gives a load balancer or container platform time to stop sending queries.',
       ),
     edns_payload: integerBetween(512, 4096)
       .prefault(1232)
@@ -89,35 +89,43 @@ export const serverSchema = z
       .describe('How the server identifies itself to TXT queries of the class CH.'),
     nsid: nsidSchema
       .optional()
-      .describe('The name of this server in NSID options (RFC 5001), for clients that ask for it. Default: none.'),
+      .describe(
+        'The name that this server returns when a client asks for its NSID (RFC 5001), as `dig +nsid` does. Default: none.',
+      ),
     rate_limit: z
       .strictObject({
         mode: z
           .enum(['on', 'report', 'off'])
           .prefault('on')
           .describe(
-            '`report` limits nothing, but counts the queries that `on` would have limited. `off` turns the limit off.',
+            'With `on`, the server enforces the rate limit. With `report`, it only counts the queries that are over the limit, and answers them normally. `off` turns the limit off.',
           ),
         octets: integerBetween(1000, 100_000_000)
           .prefault(1_000_000)
-          .describe('How many bytes per second one address may receive beyond what it sends.'),
+          .describe(
+            'The limit for one client address, in bytes per second. It applies to the size of the responses minus the size of the queries.',
+          ),
         exempt: z.array(prefixSchema).prefault([]).describe('Clients that are never limited.'),
       })
       .prefault({})
       .describe(
-        'Limits amplification over UDP. A client above the limit gets truncated responses, and asks again over TCP. See docs/configuration.md#rate-limit.',
+        'Keeps attackers from using the server for amplification attacks over UDP. A client above the limit gets truncated responses, and asks again over TCP. See docs/configuration.md#rate-limit.',
       ),
     cookie_secrets: z
       .array(pathSchema)
       .max(2)
       .prefault([])
       .describe(
-        'Files with the secrets for DNS cookies, of 32 hexadecimal digits each. The first secret makes new cookies, and both verify them. Only servers that share an address need the same secrets. Default: a new secret at each start.',
+        'One or two files, each with a secret for DNS cookies. A secret has 32 hexadecimal digits. The server makes new cookies with the first secret, and accepts cookies that were made with either secret. Servers need the same secrets only if they share an address, as with anycast. Default: a new secret at each start.',
       ),
     query_log: z
       .strictObject({
-        file: pathSchema.describe('The file to write. It has JSON lines, which `windrose replay` reads.'),
-        one_in: integerBetween(1, 1_000_000).prefault(100).describe('Logs one query out of this many.'),
+        file: pathSchema.describe(
+          'The file of the query log. The server writes one JSON object on each line, and `windrose replay` can read the file.',
+        ),
+        one_in: integerBetween(1, 1_000_000)
+          .prefault(100)
+          .describe('How large the sample is. For example, with 100, the server logs one query in 100.'),
       })
       .optional()
       .describe('Logs a sample of the queries and their answers. See docs/configuration.md#query-log. Default: none.'),
@@ -128,23 +136,23 @@ export const serverSchema = z
       })
       .prefault(true)
       .describe(
-        'Whether the server uses the client subnets that resolvers send (RFC 7871). With a list such as `[192.0.2.0/24]`, it uses only the subnets that these resolvers send.',
+        'Whether the server uses the client subnets that resolvers send (RFC 7871). To accept client subnets only from some resolvers, list the networks of those resolvers, such as `[192.0.2.0/24]`.',
       ),
     resolvers: z
       .array(dnsServerSchema)
       .prefault([])
       .describe(
-        'The resolvers that look up aliases, the host names that checks probe, and the parents of zones. Default: the resolvers of the machine.',
+        'The resolvers that this server uses for its own lookups. The server looks up aliases, the host names of endpoints that it probes, and the parent zones of your zones. Default: the resolvers of the machine.',
       ),
     check_delegation: durationBetween(300_000, 604_800_000)
       .optional()
       .describe(
-        'How often the server repeats `windrose check --live` for all zones, without comparing steered answers. `windrose status` shows what is wrong. A server that cannot reach its own public address reports itself as unreachable. Default: never.',
+        'How often the server tests the delegation of each zone. The test is that of `windrose check --live`, but does not compare the answers for steered names. `windrose status` shows any fault that the test finds. The server must be able to reach its own public address, or the test reports this server as unreachable. Default: never.',
       ),
     check_ds: durationBetween(60_000, 604_800_000)
       .optional()
       .describe(
-        'How often the server compares the DS records of each parent with the keys of the zone. A broken chain of trust is an error in `windrose status`. `windrose init` writes `5m`. If you set `check_delegation`, that includes the comparison and replaces this key. Default: never.',
+        'How often the server compares the DNSSEC keys of each zone with the DS records in the parent zone. `windrose status` shows a broken chain of trust as an error. `windrose init` sets this key to `5m`. If you set `check_delegation`, the server ignores `check_ds`, because the test of the delegation also compares the DS records. Default: never.',
       ),
   })
   .prefault({})

@@ -23,7 +23,7 @@ const proxyGrantsSchema = z
         .enum(USER_ROLES)
         .optional()
         .describe(
-          'The role that this entry grants. An entry needs `role`, `team` or both. Default: `administer` with `team`; otherwise none.',
+          'The role that the user or group gets. An entry needs `role`, `team` or both. Default: `administer` with `team`; otherwise none.',
         ),
       team: nameSchema
         .optional()
@@ -59,7 +59,7 @@ export const configurationSchema = z.strictObject({
       grace: durationBetween(0, 86_400_000)
         .prefault('5m')
         .describe(
-          'How long healthy endpoints stay after their source suddenly lists none, or less than half as many. See docs/what-happens-when.md#sources.',
+          'Protects a pool from a broken source. If a source suddenly drops more than half of its list, the dropped endpoints that are healthy stay in the answers for this time. See docs/what-happens-when.md#sources.',
         ),
     })
     .prefault({})
@@ -76,11 +76,13 @@ export const configurationSchema = z.strictObject({
         })
         .prefault('127.0.0.1:8053')
         .transform((listen) => (typeof listen === 'string' ? [listen] : listen))
-        .describe('The addresses of the control API. Addresses other than loopback need TLS and tokens.'),
+        .describe(
+          'The addresses of the control API. For any address that is not a loopback address, you must set up TLS and tokens.',
+        ),
       cert_file: pathSchema
         .optional()
         .describe(
-          'A PEM file with the TLS certificate for the addresses that other machines reach. It needs `key_file`. If the content of the file is renewed, no reload is needed. Default: none.',
+          'A PEM file with the TLS certificate of the control API, for requests from other machines. You must also set `key_file`. The server uses a renewed certificate without a reload. Default: none.',
         ),
       key_file: pathSchema.optional().describe('A PEM file with the key of `cert_file`. Default: none.'),
       metrics: socketSchema
@@ -91,62 +93,64 @@ export const configurationSchema = z.strictObject({
       url: textSchema
         .optional()
         .describe(
-          'The URL at which people open the dashboard, such as `https://ns1.example.com:8053`. Notifications link to it. Default: the last address of `control.listen`.',
+          'The URL at which people open the dashboard, such as `https://ns1.example.com:8053`. Notifications link to this URL. Default: the last address of `control.listen`.',
         ),
       tokens: pathSchema
         .optional()
         .describe(
-          'A file of tokens with roles, which `windrose keys token` writes. Each server reads its own copy. If the content of the file changes, no reload is needed. Default: none.',
+          'A file of tokens with roles, which `windrose keys token` writes. Each server needs its own copy of the file. The server notices changes of the file without a reload. Default: none.',
         ),
       readers: z
         .array(prefixSchema)
         .prefault([])
-        .describe('The networks of other machines that may read without a token.'),
+        .describe('Machines in these networks may read from the control API without a token.'),
       proxy: z
         .strictObject({
           addresses: z
             .array(prefixSchema)
             .min(1)
-            .describe('The addresses of the proxies. The headers of all other senders are ignored.'),
+            .describe(
+              'The addresses of the proxies. The server trusts the user and group headers only in requests from these addresses.',
+            ),
           header: textSchema.prefault('X-Remote-User').describe('The header with the name of the user.'),
           role: z
             .enum([...USER_ROLES, 'none'])
             .prefault('read')
             .describe(
-              'The role of a signed-in user whom neither `groups` nor `users` matches. `none` gives no access.',
+              'The default role of a signed-in user. A user gets this role if no entry in `groups` or `users` applies. `none` gives no access.',
             ),
           groups_header: textSchema
             .optional()
             .describe(
-              'The header with the groups of the user, separated by commas. `groups` needs it. The proxy must remove this header from what clients send. Default: none.',
+              'The header with the groups of the user, separated by commas. You must set this key if you use `groups`. If a client sends this header itself, the proxy must remove it. Default: none.',
             ),
           groups: proxyGrantsSchema.describe(
-            `The role and the team of the members of each group, by the name of the group. It may have ${PROXY_GRANTS_MAX} entries. See docs/how-to/sign-in.md. Default: none.`,
+            `Gives the members of a group a role or a team, as in \`{ sre: { role: operate } }\`. You may list ${PROXY_GRANTS_MAX} groups. See docs/how-to/sign-in.md. Default: none.`,
           ),
           users: proxyGrantsSchema.describe(
-            `The role and the team of each user, by name. It may have ${PROXY_GRANTS_MAX} entries. Default: none.`,
+            `Gives single users a role or a team, as in \`{ alice: { role: operate } }\`. You may list ${PROXY_GRANTS_MAX} users. Default: none.`,
           ),
         })
         .optional()
         .describe(
-          'A proxy that signs users in and names them in a header. See docs/dashboard.md#behind-a-proxy-that-signs-users-in. Default: none.',
+          'Lets a reverse proxy sign users in. The proxy passes the name of the user to the server in a header. See docs/dashboard.md#behind-a-proxy-that-signs-users-in. Default: none.',
         ),
     })
     .prefault({})
     .describe(
-      'The control API, which the command and the dashboard use. The token in `state_dir` has full access. See docs/control-api.md.',
+      'The control API, which the `windrose` command and the dashboard use. The file `token` in `state_dir` has a token with full access. See docs/control-api.md.',
     ),
   notify: notifySchema,
   server: serverSchema,
   revisions: switchSchema
     .prefault(false)
     .describe(
-      'Whether `windrose apply` may replace the fleet settings of this file. With stores, it needs `health.keys` and `health.signing_key`. See docs/how-to/apply-a-change.md.',
+      'Whether this server accepts revisions from `windrose apply`. An applied revision replaces the fleet settings of the local configuration. If the server uses stores, you must also set `health.keys` and `health.signing_key`. See docs/how-to/apply-a-change.md.',
     ),
   state_dir: pathSchema
     .optional()
     .describe(
-      'The folder for what must survive a restart: drains, verdicts, the token, a copy of the program, and up to 128 MB for a week of history. Default: the state directory of the systemd unit; otherwise `/var/lib/windrose` for root, and `windrose` in `$XDG_STATE_HOME` or `~/.local/state` for other users.',
+      'The folder in which the server keeps data across restarts. The folder holds drains, verdicts, the API token, a copy of the program, and a week of history. The history takes up to 128 MB. Default: under systemd, the state directory of the unit. Otherwise root gets `/var/lib/windrose`, and other users get the folder `windrose` in `$XDG_STATE_HOME` or `~/.local/state`.',
     ),
   log: z
     .strictObject({

@@ -16,9 +16,11 @@ const capacityValue = integerBetween(1, 1_000_000_000)
 
 const sourceSchema = z.strictObject({
   check: nameSchema.describe(
-    'The `http` or `https` check whose responses contain the load. Write one of `header`, `json` and `metric` to say where.',
+    'The `http` or `https` check whose responses contain the load. To say where in the response the load is, also set one of `header`, `json` and `metric`.',
   ),
-  header: headerNameSchema.optional().describe('The header of the response whose value is the load. Default: none.'),
+  header: headerNameSchema
+    .optional()
+    .describe('The name of the response header that contains the load. Default: none.'),
   json: z
     .string()
     .regex(/^(\/([^~/]|~[01])*)+$/, {
@@ -33,12 +35,14 @@ const sourceSchema = z.strictObject({
     })
     .optional()
     .describe(
-      'The metric whose samples add up to the load, if the body is in the text format of Prometheus. Default: none.',
+      'The name of the metric that contains the load. The body of the response must be in the text format of Prometheus. If the metric has several samples, windrose adds them up. Default: none.',
     ),
   labels: z
     .record(z.string().regex(/^[a-zA-Z_][a-zA-Z0-9_]*$/, { error: 'not the name of a label' }), z.string())
     .optional()
-    .describe('With `metric`: the labels that a sample must have to count. Default: all samples count.'),
+    .describe(
+      'Filters the samples of `metric`. windrose counts only the samples that have these labels. Default: all samples count.',
+    ),
   combine: z
     .enum(['sum', 'mean', 'max'])
     .prefault('sum')
@@ -59,20 +63,22 @@ const capacitySchema = z
           .gt(0)
           .max(1_000_000_000)
           .describe(
-            'The load at which the site is full. With `source: queries`, it is in answers a second, over all services and servers.',
+            'The load at which the site is full. With `source: queries`, the load is the number of DNS answers per second that send clients to the site. The answers of all services and all servers are added up.',
           ),
         max_utilization: z
           .number()
           .gt(0)
           .max(1)
           .prefault(MAX_UTILIZATION)
-          .describe('The highest load, as a share of `value`. windrose sends further clients to the next site.'),
+          .describe(
+            'The load limit of the site, as a share of `value`. For example, with `0.8`, windrose begins to send clients to the next site when the load exceeds 80 % of `value`.',
+          ),
         unit: z
           .string()
           .regex(/^[!-~]([ -~]{0,38}[!-~])?$/, { error: 'a unit is up to 40 characters of printable ASCII' })
           .optional()
           .describe(
-            'The unit of `value`, for display, in up to 40 characters. Default: `queries`, or the value of `header`, `json` or `metric`.',
+            'The name of the unit of `value`, such as `requests/s`. windrose only displays this text, which may have up to 40 characters. Default: `queries`, or the value of `header`, `json` or `metric`.',
           ),
         source: z
           .union([z.literal('queries'), sourceSchema], {
@@ -80,7 +86,7 @@ const capacitySchema = z
           })
           .prefault('queries')
           .describe(
-            'The load metric of the site. With `queries`, the servers count their answers. With a mapping, a check reads the load from the endpoints.',
+            'How windrose measures the load of the site. With `queries`, the servers count the answers that send clients to the site. With a mapping, a check reads the load from the endpoints.',
           ),
       }),
     ],
@@ -101,27 +107,29 @@ export const siteSchema = z.strictObject({
     .describe(
       'What the dashboard and notifications call the site, such as `Frankfurt`. Default: the name of the site.',
     ),
-  at: coordinatesSchema.optional().describe('Where the site is. Default: the middle of `country`.'),
+  at: coordinatesSchema
+    .optional()
+    .describe('The location of the site. Default: the centre of the country in `country`.'),
   country: z
     .string()
     .regex(/^[A-Z]{2}$/, { error: 'not a country code\ntwo capital letters, as in ISO 3166-1: DE, US, SG' })
     .optional()
-    .describe('The country of the site, as two capitals of ISO 3166-1 such as `DE`. Default: none.'),
+    .describe('The country of the site, as a two-letter code in capitals (ISO 3166-1), such as `DE`. Default: none.'),
   capacity: capacitySchema
     .optional()
     .describe(
-      'How much load the site can take. A number is in answers a second. See docs/how-to/capacity.md. Default: no limit.',
+      'How much load the site can take. A plain number means DNS answers per second that send clients to this site. See docs/how-to/capacity.md. Default: no limit.',
     ),
   client_subnet: prefixSchema
     .optional()
     .describe(
-      'A network of typical clients of the site, such as `84.160.0.0/24`. Aliases in the pools of the site are resolved for this network. See docs/configuration.md#aliases. Default: none.',
+      'A network of typical clients of the site, such as `84.160.0.0/24`. When the server looks up an alias in a pool of this site, it sends this network as the client subnet (ECS). See docs/configuration.md#aliases. Default: none.',
     ),
   risk_groups: z
     .array(textSchema)
     .prefault([])
     .describe(
-      'Names of things that the site shares with other sites, such as a provider or a power feed. `distinct_by` of a service uses them.',
+      'Names of things that the site shares with other sites, such as a provider or a power feed. If a service has `distinct_by: risk_group`, its answers never combine two sites that share such a name.',
     ),
 })
 

@@ -8,7 +8,7 @@ export const storeSchema = z
       textSchema,
       z.strictObject({
         url: textSchema.describe(
-          '`redis://HOST:PORT`, or `rediss://HOST:PORT` for TLS. For Sentinels, write `redis+sentinel://HOST:PORT,HOST:PORT/MASTER`; their default port is 26379. For Redis Cluster, write `redis+cluster://HOST:PORT,HOST:PORT`.',
+          'The URL of the store: `redis://HOST:PORT`, or `rediss://HOST:PORT` for TLS. For Redis Sentinel, write `redis+sentinel://HOST:PORT,HOST:PORT/MASTER`. The default port of a Sentinel is 26379. For Redis Cluster, write `redis+cluster://HOST:PORT,HOST:PORT`.',
         ),
         username: textSchema.optional().describe('The ACL user that logs in to the store. Default: none.'),
         password_file: pathSchema
@@ -16,17 +16,21 @@ export const storeSchema = z
           .describe('A file that holds the password and nothing else. Default: none.'),
         ca_file: pathSchema
           .optional()
-          .describe('A PEM file with the only certificate authorities to trust. Default: the authorities of Node.js.'),
+          .describe(
+            'A PEM file with CA certificates. For this store, the server trusts only these certificate authorities. Default: the authorities that Node.js trusts.',
+          ),
         cert_file: pathSchema
           .optional()
-          .describe('A PEM file with the client certificate. It needs `key_file`. Default: none.'),
+          .describe('A PEM file with the client certificate. You must also set `key_file`. Default: none.'),
         key_file: pathSchema.optional().describe('A PEM file with the key of `cert_file`. Default: none.'),
         server_name: textSchema
           .optional()
           .describe('The name that the certificate of the store must have. Default: the host of the URL.'),
         sentinel_username: textSchema
           .optional()
-          .describe('The ACL user that logs in to the Sentinels. It needs `sentinel_password_file`. Default: none.'),
+          .describe(
+            'The ACL user that logs in to the Sentinels. You must also set `sentinel_password_file`. Default: none.',
+          ),
         sentinel_password_file: pathSchema
           .optional()
           .describe('A file that holds the password of the Sentinels. Default: none.'),

@@ -17,7 +17,7 @@ const primariesSchema = z.strictObject({
   tsig: pathSchema
     .optional()
     .describe(
-      'A file with the TSIG key (RFC 8945) that signs the transfer, as `tsig-keygen NAME` prints it. Default: none.',
+      'A file with the TSIG key (RFC 8945) that signs the transfer. Use the output of `tsig-keygen NAME` as the file. Default: none.',
     ),
 })
 
@@ -25,13 +25,13 @@ const secondariesSchema = z.strictObject({
   tsig: pathSchema
     .optional()
     .describe(
-      'A file with the TSIG key (RFC 8945) that transfers must be signed with, as `tsig-keygen NAME` prints it. NOTIFY is signed with it too. Default: none.',
+      'A file with a TSIG key (RFC 8945), as printed by `tsig-keygen NAME`. Secondaries must sign their transfer requests with this key. The server also signs its NOTIFY messages with this key. Default: none.',
     ),
   allow: z
     .array(prefixSchema)
     .prefault([])
     .describe(
-      'The networks that may transfer the zone. With `tsig`, a transfer needs both the address and the key. Default: every client that has the key.',
+      'The networks that may transfer the zone. If you also set `tsig`, a secondary must be in one of these networks and have the TSIG key. Default: every client that has the TSIG key.',
     ),
   notify: z
     .array(dnsServerSchema)
@@ -41,38 +41,38 @@ const secondariesSchema = z.strictObject({
 
 const updateSchema = z.strictObject({
   tsig: pathSchema.describe(
-    'A file with the TSIG key (RFC 8945) that updates must be signed with, as `tsig-keygen NAME` prints it. HMAC-MD5 is not accepted.',
+    'A file with a TSIG key (RFC 8945), as printed by `tsig-keygen NAME`. Updates must be signed with this key. HMAC-MD5 is not accepted.',
   ),
   site: nameSchema
     .optional()
     .describe(
-      "Lets the key set A and AAAA records of steered names. The addresses join this site's pool in the service of the name, as the source `update:NAME`. An entry has either `site` or `acme`. Default: none.",
+      "Lets this TSIG key set the A and AAAA records of steered names. Each address becomes an endpoint of the name's service, in the pool of this site. windrose shows the source of these endpoints as `update:NAME`. An entry of `updates` has either `site` or `acme`. Default: none.",
     ),
   acme: switchSchema
     .optional()
     .describe(
-      "Lets the key set the `_acme-challenge` TXT records of the names in the zone's `acme`. These records expire after an hour. Default: `off`.",
+      'Lets this TSIG key set `_acme-challenge` TXT records. The key may do so for the names that the zone lists under `acme`. These records expire after an hour. Default: `off`.',
     ),
   names: z
     .array(textSchema)
     .min(1)
     .optional()
     .describe(
-      'The names that the key may change, written as in `steer` or `acme`. Names that are steered to the same service share their endpoints. Default: all names; none if the entry has `templates`.',
+      'The names that this TSIG key may change, written as in `steer` or `acme`. If two names are steered to the same service, an update of one name changes the answers of both. Default: all names. But an entry that has `templates` may by default change only the hosts of those templates.',
     ),
   templates: z
     .array(textSchema)
     .min(1)
     .optional()
     .describe(
-      'With `site`: patterns from the zone\'s `templates`, such as `["*.apps"]`. The key may create, change and remove their hosts, but not the hosts of a longer pattern. Default: none.',
+      'Patterns from the zone\'s `templates`, such as `["*.apps"]`. This TSIG key may create, change and remove the hosts that match these patterns. A host that also matches a longer pattern of the zone, such as `*.eu.apps`, is not included. You must also set `site`. Default: none.',
     ),
   networks: z
     .array(prefixSchema)
     .min(1)
     .optional()
     .describe(
-      'The networks that the addresses of the key must be in. Set it if a check has a secret, because every address that the key adds receives that secret. Default: any address.',
+      'This TSIG key may add only addresses in these networks. Set `networks` if a check sends a secret, because windrose probes every added address, and each probe sends the secret. Default: any address.',
     ),
 })
 
@@ -80,47 +80,49 @@ export const zoneSchema = z.strictObject({
   records: z
     .union([pathSchema, primariesSchema], { error: 'expected a master file, or { primaries: [ADDRESS] }' })
     .describe(
-      'The zone file (RFC 1035) with the SOA, the NS and all static records. A mapping names the primaries to transfer these records from. See docs/configuration.md#zones-of-a-primary.',
+      'The zone file (RFC 1035) with the SOA, the NS and all static records. To transfer these records from a primary name server instead, write `{ primaries: [ADDRESS] }`. See docs/configuration.md#zones-of-a-primary.',
     ),
   steer: z
     .record(textSchema, serviceReferenceSchema)
     .prefault({})
     .describe(
-      'The service of each steered name. `"@"` is the apex, `www` and `"*.app"` are relative to it, and a name with a final dot is absolute.',
+      'The service of each steered name, as in `{ www: web }`. `"@"` is the apex of the zone. Names such as `www` and `"*.app"` are relative to the apex, and a name with a final dot is absolute.',
     ),
   steer_file: pathSchema
     .optional()
     .describe(
-      'A file with more steered names, with `NAME SERVICE` on each line. See docs/configuration.md#long-lists-of-names. Default: none.',
+      'A file with more steered names. Each line has a name and its service, such as `www web`. See docs/configuration.md#long-lists-of-names. Default: none.',
     ),
   templates: z
     .record(textSchema, nameSchema)
     .optional()
     .describe(
-      'A service for each pattern of host names, such as `"*.apps"`. When a source lists endpoints for a matching name, that name gets a copy of the service. See docs/configuration.md#templates. Default: none.',
+      'Lets sources create host names. Each entry has a pattern and a service, as in `{ "*.apps": app }`. When a source lists endpoints for a name such as `shop.apps`, windrose steers that name with a copy of the service `app`. See docs/configuration.md#templates. Default: none.',
     ),
   acme: z
     .array(textSchema)
     .prefault([])
     .describe(
-      'The names that get certificates, written as in `steer`. `windrose acme present` can set their `_acme-challenge` records. See docs/how-to/get-certificates.md.',
+      'The names for which you want to get certificates with ACME. Write the names as in `steer`. `windrose acme present` can set their `_acme-challenge` records. See docs/how-to/get-certificates.md.',
     ),
   updates: z
     .array(updateSchema)
     .optional()
     .describe(
-      'The keys that may change endpoints or challenges with DNS UPDATE (RFC 2136). See docs/configuration.md#dns-update. Default: none.',
+      'The TSIG keys that may change endpoints or ACME challenges with DNS UPDATE (RFC 2136). See docs/configuration.md#dns-update. Default: none.',
     ),
   dnssec: z
     .strictObject({
-      keys: pathSchema.describe('The folder with the keys of the zone, which `windrose keys dnssec generate` writes.'),
+      keys: pathSchema.describe(
+        'The folder with the DNSSEC keys of the zone. `windrose keys dnssec generate` creates these keys.',
+      ),
     })
     .optional()
     .describe('Signs the zone with DNSSEC. See docs/how-to/sign-a-zone.md. Default: none, so the zone is not signed.'),
   secondaries: secondariesSchema
     .optional()
     .describe(
-      'Lets other name servers transfer the zone. They answer steered names with all addresses of the service. See docs/configuration.md#secondaries. Default: none.',
+      "Lets other name servers transfer the zone. A secondary cannot steer, so it answers a steered name with all addresses of the name's service. See docs/configuration.md#secondaries. Default: none.",
     ),
 })
 

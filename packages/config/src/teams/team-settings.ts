@@ -14,19 +14,21 @@ const grantSchema = z.strictObject({
     .min(1)
     .max(ENTRIES_MAX)
     .describe(
-      'The full names that the team owns. `*.shop.example.com` means every name below `shop.example.com`. Two teams cannot own the same name.',
+      'The fully qualified DNS names that the team owns. `*.shop.example.com` means every name below `shop.example.com`. Two teams cannot own the same name.',
     ),
   networks: z
     .array(prefixSchema)
     .max(ENTRIES_MAX)
     .prefault([])
-    .describe("The networks that the team's checks may probe, and that its sources may list."),
+    .describe(
+      "The networks that the team may use. The team's checks may probe only addresses in these networks, and the team's sources may list only such addresses.",
+    ),
   checks: z
     .array(nameSchema)
     .max(ENTRIES_MAX)
     .prefault([])
     .describe(
-      'Checks of the platform that the team may use, although they have a secret, run a command, take pushes or report load.',
+      'Sensitive checks of the platform that the team may use. A check is sensitive if it has a secret, runs a command, takes pushed reports, or reads the load of a site.',
     ),
 })
 
@@ -36,14 +38,14 @@ export const teamsSchema = z
   .refine((teams) => Object.keys(teams).length <= TEAMS_MAX, { error: `more than ${TEAMS_MAX} teams` })
   .optional()
   .describe(
-    'The teams that apply files of their own, by name, each with its grant. See docs/how-to/teams.md. Default: none.',
+    'The teams that apply files of their own. Under the name of each team, write its grant: the names, networks and checks that the team may use. See docs/how-to/teams.md. Default: none.',
   )
 
 const teamZoneSchema = zoneSchema.pick({ steer: true, templates: true, acme: true }).extend({
   records: pathSchema
     .optional()
     .describe(
-      "A zone file with the team's static records. They may be of any type but SOA, NS, DNAME, CSYNC, ZONEMD and those of DNSSEC. Default: none.",
+      "A zone file with the team's static records. The file must not have DNSSEC records, or records of the types SOA, NS, DNAME, CSYNC and ZONEMD. Default: none.",
     ),
 })
 
@@ -54,7 +56,9 @@ export const teamFileSchema = z.strictObject({
   zones: z
     .record(textSchema, teamZoneSchema)
     .prefault({})
-    .describe("The team's names in the platform's zones, by apex."),
+    .describe(
+      "The names and records that the team adds to the platform's zones. Each key is the name of a zone, such as `gslb.example.com`.",
+    ),
   guarantees: guaranteesSchema,
 })
 
