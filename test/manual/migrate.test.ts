@@ -19,11 +19,16 @@ testHowTo('migrate', async (lab, page) => {
   old.write('/etc/gdnsd/zones/shop.example.com', `${ZONE}www 60 DYNA simplefo!shop\n`)
   await old.run('gdnsd start > log 2>&1 &')
   await lab.untilShown('old-ns', 'cat log', /DNS listeners started/)
+  const operator = lab.on('operator')
+  await page.through('import gdnsd')
+  const imported = operator.read('gslb/shop/windrose.yaml')
+  await page.through('policy: failover')
+  // The finished file of the page is what the import wrote, without its comment and `listen`.
+  expect(operator.read('gslb/shop/windrose.yaml')).toBe(imported.replace(/^#.*\n\nlisten: .*\n\n/, ''))
   await page.upTo('import route53')
   await lab.untilShown('operator', 'dig +short www.shop.example.com', /^192\.0\.2\.20$/m)
   await lab.untilAnswered('applied.gslb.example.com TXT', 'once')
 
-  const operator = lab.on('operator')
   operator.write('sets.json', JSON.stringify({ ResourceRecordSets: ROUTE53 }))
   operator.write('checks.json', '{ "HealthChecks": [] }')
   operator.write('config/production.yaml', OCTODNS)

@@ -1,3 +1,4 @@
+import { PARENT } from './lab/internet.ts'
 import { SERVERS } from './lab/lab.ts'
 import { testHowTo } from './lab/page.ts'
 
@@ -10,6 +11,11 @@ testHowTo('set-up-redis', async (lab, page) => {
   await internet.run('redis-server ./redis.conf > redis.log &')
   await lab.untilShown('internet', 'cat redis.log', /Ready to accept/)
   lab.on('agent-sin').write('redis-ca.crt', internet.read('web.crt'))
+
+  // The finished file of the page lacks the lab's server for the connectivity test.
+  await page.through('OPTIONS=')
+  const [agent, options] = [lab.on('agent-sin'), '/etc/default/windrose-agent']
+  agent.write(options, agent.read(options).replace('OPTIONS="', `OPTIONS="--control ${PARENT}:53 `))
 
   await page.through('status --all')
   await lab.untilShown('ns2', 'windrose status --all', /(^rediss:\S+ +up .*\n){3}/m)

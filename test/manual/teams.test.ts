@@ -19,7 +19,7 @@ testHowTo('teams', async (lab, page) => {
   await page.through('-X PUT')
   await lab.untilAnswered('verify.shop.gslb.example.com TXT', 'abc')
 
-  await page.upTo('sed -i')
+  await page.upTo("now in the team's file")
   await operator.run('windrose drain web/fra --for 10m --reason test')
   expect(await page.through('web goes to shop')).toContain('no clients move between sites')
   await lab.untilAnswered(`www.gslb.example.com ${LONDON}`, '198.51.100.10')
