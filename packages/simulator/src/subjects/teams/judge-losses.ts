@@ -35,7 +35,11 @@ export class LossJudge {
         if (isNamed) world.breach('T4', `${what}; that is still a problem after its owner's next rollout`)
         continue
       }
-      if (this.#owners.dismissed.has(id) || others.some((one) => this.#mayReplace(one, lost))) continue
+      // A rollback that overlaps the rollout ends it, also if another server has just called it done.
+      const isUndone = this.#owners.attempts.some(
+        (one) => one.isRollback && one.response?.body.id === id && one !== lost.attempt,
+      )
+      if (isUndone || this.#owners.dismissed.has(id) || others.some((one) => this.#mayReplace(one, lost))) continue
       const keepers = response!.body.servers.flatMap(({ server: one, state }) => {
         const name = one.split('/')[1]!
         const hasLostDisk = LOSE_DISK.some((kind) => hasHad(world, kind, name, Number.POSITIVE_INFINITY))
