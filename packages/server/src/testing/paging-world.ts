@@ -16,6 +16,8 @@ export function failed(service, at, isDown = true) {
 
 /** Servers that share what they have sent, and a receiver that may be unreachable. */
 export class World {
+  /** By server: the open topics that it takes for its own. */
+  readonly ownTopics = new Map()
   /** The headline about a team. */
   teamHeadline = {}
   /** The monotonic clock, and the time of the receiver. */
@@ -64,17 +66,20 @@ export class World {
       all: () => [...this.sent].flatMap(([other, body]) => (other === name ? [] : [{ body }])),
     }
     const clock = { now: () => this.time, timeMs: () => this.time + this.aheadMs }
-    const poll = (incidents) => ({
-      alerts: incidents.map((incident) => ({
-        kind: 'site_down',
-        subject: incident.site,
-        incident,
-        canConfirm: () => [],
-      })),
-      rank: this.alive.indexOf(name),
-      isSettled: true,
-      hasOldServer: this.hasOldServer,
-    })
+    const poll = (incidents, _, ownTopics) => {
+      this.ownTopics.set(name, ownTopics)
+      return {
+        alerts: incidents.map((incident) => ({
+          kind: 'site_down',
+          subject: incident.site,
+          incident,
+          canConfirm: () => [],
+        })),
+        rank: this.alive.indexOf(name),
+        isSettled: true,
+        hasOldServer: this.hasOldServer,
+      }
+    }
     const sendNotice = async (_, body) => {
       if (!this.online.has(name)) throw this.failure
       if (Array.isArray(body)) this.posted.push({ ...body[0], from: name, at: this.time })
@@ -87,7 +92,7 @@ export class World {
     }
     const log = { info: line, warn: line, error: line }
     const fleet = { clock, parts: { share: () => part } }
-    const server = { host: { sendNotice }, served, fleet, log }
+    const server = { id: name, host: { sendNotice }, served, fleet, log }
     return new Notifier(
       server,
       { poll },

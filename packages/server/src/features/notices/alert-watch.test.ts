@@ -22,3 +22,16 @@ test('a server does not end a problem that another one has just found', async ()
   await server.pass(150)
   expect(watch.poll([], ['endpoints_unconfirmed:fra']).alerts).toEqual([])
 })
+
+test('while an endpoint of the site has never had a vote, only the server that has reported a problem ends it', async () => {
+  const server = new TestServer('ns1', [])
+  const watch = new AlertWatch(server.fleet, 'ns1/ns1')
+  const topics = ['endpoints_unconfirmed:fra']
+  server.see('none', 'up')
+  watch.poll([], topics)
+  await server.pass(150)
+  expect(watch.poll([], topics).alerts).toEqual([])
+  expect(watch.poll([], topics, topics).alerts).toMatchObject([
+    { subject: 'fra', incident: { upAt: expect.any(Number) } },
+  ])
+})

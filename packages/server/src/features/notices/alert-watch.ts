@@ -67,15 +67,19 @@ export class AlertWatch {
     this.#startedAt = fleet.clock.timeMs()
   }
 
-  /** `incidents` are newest first; `openTopics` are those that some receiver takes for open. */
-  poll(incidents: readonly Incident[], openTopics: readonly string[]): ServerKnowledge {
+  /** `incidents` are newest first. Some receiver takes the `openTopics` for open; this server has sent the `ownTopics` among them. */
+  poll(
+    incidents: readonly Incident[],
+    openTopics: readonly string[],
+    ownTopics: readonly string[] = [],
+  ): ServerKnowledge {
     const fleet = this.#fleet
     const { peers, prober, replicator, clock } = fleet
     const { hasStarted, wasCut, hasJoined } = this.#repairs.poll()
     this.#recalled ??= new Set(incidents.flatMap(({ id, downAt }) => (downAt < this.#startedAt ? [id] : [])))
     this.#followProblems()
     this.#openSince = new Map(openTopics.map((topic) => [topic, this.#openSince.get(topic) ?? clock.now()]))
-    if (!hasStarted && !wasCut) this.#endForgotten()
+    if (!hasStarted && !wasCut) this.#endForgotten(ownTopics)
     const others = peers.filter(({ kind }) => kind === 'server')
     // Until the beats of the others arrive, this server knows neither its rank nor what they have sent.
     const awaitsPeers =
@@ -148,17 +152,19 @@ export class AlertWatch {
   }
 
   /** A restart is a common repair, and problems do not outlive it. Receivers must still be notified of the end. */
-  #endForgotten(): void {
+  #endForgotten(ownTopics: readonly string[]): void {
     const { endpointIndex, verdicts, clock } = this.#fleet
     for (const [topic, since] of this.#openSince) {
       const kind = NOTIFIED.find((one) => topic.startsWith(`${one}:`))
-      if (kind === undefined || this.#problems.has(topic) || clock.now() - since < AGREE_MS) continue
+      const isOwn = ownTopics.includes(topic)
+      if (kind === undefined || this.#problems.has(topic) || (!isOwn && clock.now() - since < AGREE_MS)) continue
       const subject = topic.slice(kind.length + 1)
       const { sites, endpoints } = endpointIndex.configuration
+      // An endpoint that has never worked is stale too, and is no such problem. But it may have worked for another sender.
       const isOver =
         kind === 'cut_off'
           ? subject === this.#server
-          : !verdicts.stale(endpointIndex).some(({ index }) => sites[endpoints[index]!.site]!.name === subject)
+          : isOwn || !verdicts.stale(endpointIndex).some(({ index }) => sites[endpoints[index]!.site]!.name === subject)
       if (!isOver) continue
       const at = clock.timeMs()
       const incident = { ...asIncident(topic, { message: '', since: at }), upAt: at }

@@ -275,3 +275,12 @@ describe('with Alertmanager', () => {
     expect(world.posted.at(-1)!.labels).toHaveProperty('namespace')
   })
 })
+
+test('a server that starts again knows which of the open topics it has sent itself', async () => {
+  const world = new World()
+  world.down()
+  await world.pass(60)
+  world.notifiers.set('ns1', world.start('ns1'))
+  await world.pass(10)
+  expect(Object.fromEntries(world.ownTopics)).toEqual({ ns1: ['fra'], ns2: [], ns3: [] })
+})

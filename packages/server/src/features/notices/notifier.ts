@@ -51,7 +51,7 @@ export class Notifier {
   /** The last notice of each topic at each receiver, from any server. */
   readonly sent: Value<SentNotices> = new Value({})
   readonly counts: { sent: number; failed: number } = { sent: 0, failed: 0 }
-  readonly #server: Pick<Server, 'host' | 'served' | 'fleet' | 'log'>
+  readonly #server: Pick<Server, 'id' | 'host' | 'served' | 'fleet' | 'log'>
   readonly #alerts: Pick<AlertWatch, 'poll'>
   readonly #reporting: Reporting
   readonly #part: SharedPart<SentNotices>
@@ -64,7 +64,7 @@ export class Notifier {
   #isRecalling = false
 
   constructor(
-    server: Pick<Server, 'host' | 'served' | 'fleet' | 'log'>,
+    server: Pick<Server, 'id' | 'host' | 'served' | 'fleet' | 'log'>,
     alerts: Pick<AlertWatch, 'poll'>,
     reporting: Reporting,
     receivers: Pick<Receivers, 'send'>,
@@ -100,8 +100,11 @@ export class Notifier {
     const { notify: targets } = configuration
     if (targets.length === 0 || this.#isRecalling) return
     const open = Object.entries(this.sent.current).filter(([, { status }]) => status === 'down')
-    const openTopics = [...new Set(open.map(([key]) => key.slice(NAME_LENGTH + 1)))]
-    const { alerts, rank, isSettled, hasOldServer } = this.#alerts.poll(incidents, openTopics)
+    const topicsOf = (notices: typeof open): string[] => [
+      ...new Set(notices.map(([key]) => key.slice(NAME_LENGTH + 1))),
+    ]
+    const [openTopics, ownTopics] = [topicsOf(open), topicsOf(open.filter(([, { by }]) => by === this.#server.id))]
+    const { alerts, rank, isSettled, hasOldServer } = this.#alerts.poll(incidents, openTopics, ownTopics)
     for (const { body } of this.#part.all()) this.learn(body)
     const byTopic = new Map(alerts.map((alert) => [topicOf(alert), alert]))
     const now = clock.now()
@@ -199,6 +202,7 @@ export class Notifier {
           harms,
           ...(flapping !== '' && { flapping }),
           update,
+          by: this.#server.id,
           services: incident.services.length,
           ...(hasOldLabels ? {} : { id: incident.id }),
         },
