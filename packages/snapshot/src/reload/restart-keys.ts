@@ -29,12 +29,11 @@ export const RESTART_RULES: readonly RestartRule[] = [
   onChange(['server.resolvers'], ({ server }) => server.resolvers),
   onChange(['state_dir'], ({ stateDir }) => stateDir),
   onChange(['health.stores'], ({ health }) => health.stores),
-  onChange(['health.name', 'health.namespace', 'health.vantage'], ({ health }) => [
-    health.namespace,
-    health.vantage,
-    health.name,
-  ]),
-  onChange(['health.keys', 'health.signing_key'], ({ health }) => [health.keysFile, health.signingKeyFile]),
+  onChange(['health.name'], ({ health }) => health.name),
+  onChange(['health.namespace'], ({ health }) => health.namespace),
+  onChange(['health.vantage'], ({ health }) => health.vantage),
+  onChange(['health.keys'], ({ health }) => health.keysFile),
+  onChange(['health.signing_key'], ({ health }) => health.signingKeyFile),
   onChange(['health.local_dir'], ({ health }) => health.localDir),
 ]
 

@@ -157,7 +157,9 @@ describe('a reload', () => {
 
   test.each([
     ['stores: ["redis://127.0.0.1:1"]', 'health.stores'],
-    ['vantage: ams', 'health.name'],
+    ['name: other', 'health.name'],
+    ['namespace: other', 'health.namespace'],
+    ['vantage: ams', 'health.vantage'],
   ])('a change to health: { %s } needs a restart', async (health, key) => {
     server.writeConfig(`${CONFIG}\nhealth: { ${health} }\n`)
     await server.reloader.reload('SIGHUP')
