@@ -27,6 +27,14 @@ test('a request that may take minutes gives up after 10 s if it gets no connecti
   expect(asked).toEqual([10_000])
 })
 
+test.each([
+  ['http://localhost:8053', 'start one with "windrose serve"'],
+  ['http://ns2.invalid:8053', 'check that it runs and that its port is open'],
+])('if nothing answers at %s, the advice is: %s', async (api, advice) => {
+  shortenIdleTime({ lookup: () => undefined })
+  await expect(askPatiently(api)).rejects.toThrow(advice)
+})
+
 test('a request that has its connection waits for the response beyond that time', async () => {
   const spy = jest.spyOn(http, 'request')
   const server = http.createServer((_, response) => {

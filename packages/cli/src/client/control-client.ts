@@ -237,7 +237,7 @@ function readJson(text: string): unknown {
 
 const TIMEOUT_MS = 10_000
 
-function explainFailure(error: Error, { protocol, host }: URL): string {
+function explainFailure(error: Error, { protocol, host, hostname }: URL): string {
   const reason = (error as NodeJS.ErrnoException).code ?? error.message
   if (reason === 'ERR_TLS_CERT_ALTNAME_INVALID') {
     const names = (error as { cert?: PeerCertificate }).cert?.subjectaltname
@@ -252,5 +252,7 @@ function explainFailure(error: Error, { protocol, host }: URL): string {
   if (protocol === 'https:' && /^EPROTO$|^ERR_SSL_/.test(reason)) {
     return `${host} does not answer in HTTPS (${reason}): name it with --api http://${host}`
   }
-  return `no server at ${host} (${reason}): start one with "windrose serve", or name another with --api URL`
+  const isHere = hostname === 'localhost' || isLoopback({ address: hostname.replace(/^\[|\]$/g, '') })
+  const advice = isHere ? 'start one with "windrose serve"' : 'check that it runs and that its port is open'
+  return `no server at ${host} (${reason}): ${advice}, or name another with --api URL`
 }

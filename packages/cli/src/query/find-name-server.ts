@@ -1,5 +1,5 @@
 import { lookup } from 'node:dns/promises'
-import { readServerAddress } from '@windrose/config'
+import { isLoopback, readServerAddress } from '@windrose/config'
 import type { ServerAddress } from '@windrose/dns-client'
 import { type ApiOptions, clientOf } from '../client/api-options.ts'
 import { CommandFailure, ExitCode } from '../exit-code.ts'
@@ -36,17 +36,13 @@ const DEMO: ServerAddress = { address: '127.0.0.1', port: 5300 }
 
 /** The first of the server's addresses that can be reached from here. `host` is the address of its control API. */
 export function chooseListener(listeners: readonly ServerAddress[], host: string): ServerAddress | undefined {
-  const isLocal = isLoopback(host)
+  const isLocal = isLoopback({ address: host })
   const [first] = listeners.flatMap(({ address, port }) => {
-    if (address !== '0.0.0.0' && address !== '::') return isLocal || !isLoopback(address) ? [{ address, port }] : []
+    if (address !== '0.0.0.0' && address !== '::') return isLocal || !isLoopback({ address }) ? [{ address, port }] : []
     if (host.includes(':') === (address === '::')) return [{ address: host, port }]
     return isLocal ? [{ address: address === '::' ? '::1' : '127.0.0.1', port }] : []
   })
   return first
-}
-
-function isLoopback(address: string): boolean {
-  return address === '::1' || address.startsWith('127.')
 }
 
 /** Reads `ADDRESS:PORT`, or an address for port 53. Throws a CommandFailure if it is neither. */
