@@ -10,7 +10,7 @@ testHowTo('apply-a-change', async (lab, page) => {
   await lab.untilAnswered(LONDON, '192.0.2.10')
 
   await page.upTo('scp')
-  await expect(operator.run('windrose apply gslb/gslb.yaml --yes')).rejects.toThrow('own file')
+  await expect(operator.run('windrose apply gslb/gslb.yaml --yes')).rejects.toThrow('local configuration')
   expect(await page.through('config show')).toContain('/usr/bin/test')
 
   await page.upTo('api()')

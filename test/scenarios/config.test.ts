@@ -26,7 +26,9 @@ test("what is in force is pulled, changed elsewhere, and not undone by the serve
   const addToCopy = (address) =>
     server.write('gslb.yaml', server.read('gslb.yaml').replace('fra: [', `fra: [${address}, `))
   try {
-    expect(await server.verb('config', 'pull', path('laptop'))).toMatchObject(says(0, /in force: the own files/))
+    expect(await server.verb('config', 'pull', path('laptop'))).toMatchObject(
+      says(0, /in force: the local configuration/),
+    )
     expect(await apply('laptop/gslb.yaml')).toMatchObject(says(0, /nothing to apply/))
 
     server.write('laptop/gslb.yaml', server.read('laptop/gslb.yaml').replace('192.0.2.10', '192.0.2.11'))

@@ -220,7 +220,7 @@ function chooseRevision(
 ): RevisionFiles | undefined {
   if (settings.revisions) return revision ?? revisionIn(contents, file)
   if (revision === undefined) return undefined
-  const hint = 'write "revisions: on" in its own file, and reload it'
+  const hint = 'write "revisions: on" in its local configuration, and reload it'
   const finding = { severity: 'error', path: ['revisions'], message: 'this server takes no revisions', hint } as const
   const { sourceLine: _, ...problem } = problemAt(document, finding)
   problems.push(problem)

@@ -71,7 +71,7 @@ const witness = () =>
     name: z.string(),
     state: z
       .enum(['voting', 'cut off', 'silent'])
-      .describe('"cut off": isolated from all control servers, so not voting; "silent": no heartbeat'),
+      .describe('"cut off": fails the connectivity test, so not voting; "silent": no heartbeat'),
     version: z.string(),
     commit: z.string().optional().describe('version 0.1.0 does not report it'),
     heardSecondsAgo: z

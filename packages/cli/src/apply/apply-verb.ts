@@ -37,7 +37,7 @@ export async function apply(input: InputOf<typeof APPLY>): Promise<ExitCode> {
   if (notApplied.length > 0) {
     const which = compared === undefined ? 'could not be compared with' : 'differ from'
     printNote(`warning: these machine settings ${which} the server's, and are not applied: ${notApplied.join(', ')}`)
-    printNote('  write them into the own file of each server, and run "windrose reload" there')
+    printNote('  write them into the local configuration of each server, and run "windrose reload" there')
   }
 
   const pulled = pulledContentOf(readTextFile(fleetFile))
@@ -51,7 +51,7 @@ export async function apply(input: InputOf<typeof APPLY>): Promise<ExitCode> {
     if (input.json) printJson({ plan, notApplied, rollout: null })
     else
       print(
-        `nothing to apply: ${isApplied ? 'the servers have this revision' : 'the server has these settings in its own files'}`,
+        `nothing to apply: ${isApplied ? 'the servers have this revision' : 'the server has these settings in its local configuration'}`,
       )
     return ExitCode.done
   }

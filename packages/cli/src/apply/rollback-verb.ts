@@ -34,7 +34,7 @@ export async function rollback(input: InputOf<typeof ROLLBACK>): Promise<ExitCod
   const isEarlierRelease = lost === undefined
   const rereads =
     isEarlierRelease || (to === 'files' && rollouts.some((one) => one.id === head && one.content !== null))
-  const files = `each server's own files, as ${rereads ? 'they are now' : 'it last served them'}`
+  const files = `each server's local configuration, as ${rereads ? 'it is now' : 'that server last served it'}`
   const before = team === undefined ? files : `the files that team ${team} had before`
   const back = earlier === undefined ? before : rolloutTitle(earlier)
   const isJoined = running?.kind === 'rollback' && to === undefined

@@ -195,7 +195,7 @@ function warnOfServers({ servers, settled }: RolloutsBody): void {
 const WARNINGS = {
   behind: 'does not serve the revision in force yet',
   lost: 'is unreachable, and catches up when it is back',
-  not_taking_part: 'takes no revisions, and keeps its own file',
+  not_taking_part: 'takes no revisions, and keeps its local configuration',
 } as const
 
 const ANSWER_MS = 3000

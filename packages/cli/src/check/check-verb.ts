@@ -16,7 +16,7 @@ import { findOutageTime, printOutageTime } from './outage-time.ts'
 import { reportProblems } from './report-problems.ts'
 
 const OFF_SERVER =
-  "this was checked as a server's own file; away from the servers, check a file that has only fleet settings, such as gslb.yaml"
+  "this was checked as a server's local configuration; away from the servers, check a file that has only fleet settings, such as gslb.yaml"
 
 /**
  * `windrose check FILE`: reports exactly what a reload would refuse, with the same code. A file of fleet settings may lack what only

@@ -105,7 +105,7 @@ function describeSource(
 ): string {
   if (asked.rollout !== undefined && rollout !== null) return `the files of ${rolloutTitle(rollout)}`
   if (asked.team !== undefined && content === null) return `team ${asked.team} has applied no files`
-  const own = `the own files of server ${server}`
+  const own = `the local configuration of server ${server}`
   if (rollout === null) return `in force: ${content === null ? own : `the revision that server ${server} has saved`}`
   const from = rollout.origin === undefined ? '' : `, from ${rollout.origin}`
   return `in force since ${rollout.endedAt ?? rollout.startedAt}: ${content === null ? `${own}, after ` : ''}${rolloutTitle(rollout)}${from}`

@@ -9,7 +9,7 @@ const HEADER = /^# Pulled from .*, content ([0-9a-f]{12}|none)\. .*\r?\n/m
 export function withPulledHeader(text: string, { head, content }: Pick<ConfigBody, 'head' | 'content'>): string {
   const from =
     content === null
-      ? "a server's own files"
+      ? "a server's local configuration"
       : head === null
         ? 'a saved revision'
         : `rollout ${head.replace(/\W/g, '-')}`

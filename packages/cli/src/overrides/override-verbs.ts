@@ -103,9 +103,8 @@ function printEffect(
   print(`${dryRun ? 'would set' : 'set'}: ${actionWords(override)} ${override.target}${from} ${until}`)
   for (const one of replaced) print(`${dryRun ? 'would replace' : 'replaced'}: ${describe(one)}`)
   const [endpoints, services] = [affected.endpoints.length, affected.services.length]
-  print(
-    `${printPlainCount(endpoints, 'endpoint')} of ${printPlainCount(services, 'service')}: ${affected.endpoints.join(', ')}`,
-  )
+  const list = endpoints === 0 ? '' : `: ${affected.endpoints.join(', ')}`
+  print(`${printPlainCount(endpoints, 'endpoint')} of ${printPlainCount(services, 'service')}${list}`)
   if (dryRun) return
   printServers(isPlanned ? 'planned' : 'in force', servers)
   print(`cached answers expire within ${ttlSeconds} s${isPlanned ? ' after it starts' : ''}`)

@@ -158,7 +158,7 @@ export const APPLY = defineVerb({
     ...ALLOW_BROKEN_CHAIN,
     ...TEAM_OPTION,
     ...OVERRULE_OPTION,
-    '--force': "apply a pulled folder or a server's own file even if that undoes revisions from elsewhere",
+    '--force': "apply a pulled folder or a server's local configuration even if that undoes revisions from elsewhere",
     ...JSON_AND_FLEET,
   },
   examples: ['gslb.yaml --reason "add sin"', 'gslb.yaml --yes --json', 'shop.yaml --team shop'],
@@ -169,7 +169,7 @@ export const ROLLBACK = defineVerb({
   summary: 'end a rollout, or return to an earlier revision',
   description: 'end a running rollout, or show the plan and return all servers to an earlier revision',
   options: {
-    '--to <id>': 'a rollout in "windrose history", or "files" for the own files (default: the one before)',
+    '--to <id>': 'a rollout in "windrose history", or "files" for the local configuration (default: the one before)',
     ...ROLLOUT_OPTIONS,
     ...ALLOW_BROKEN_CHAIN,
     ...TEAM_OPTION,

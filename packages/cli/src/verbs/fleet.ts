@@ -11,7 +11,7 @@ export const FLEET_ADD = defineVerb({
   options: {
     '--server <site=address...>': 'a name server: sin=203.0.113.53 or NAME@SITE=ADDRESS, once for each address family',
     '--store': { help: 'with --server: run a store beside it', conflicts: ['agent'] },
-    '--agent <place>': { help: 'an agent at this place', conflicts: ['server'] },
+    '--agent <vantage>': { help: 'an agent at this vantage', conflicts: ['server'] },
     ...FOLDER_OPTION,
     ...JSON_OPTION,
   },

@@ -51,7 +51,7 @@ export const INIT = defineVerb({
     '--check <check>': 'health check: a URL, tcp:PORT or none (default: tcp:443)',
     '--servers <site=address...>':
       'name servers: fra=192.0.2.53,iad=198.51.100.53. Each gets a folder with its keys, Redis configuration and tokens',
-    '--agent <place...>': 'with --servers: also write a folder for an agent at this place',
+    '--agent <vantage...>': 'with --servers: also write a folder for an agent at this vantage',
     '--notify <format=url>': 'with --servers: where pages go: alertmanager=URL, slack=URL or json=URL',
     '--dir <dir>': { help: 'where to write; no file is ever overwritten', default: '.' },
     ...JSON_OPTION,

@@ -46,7 +46,7 @@ export function joinRevision(
       .filter((thing) => !allowed.has(keyOf(thing)))
       .map((thing) => ({
         path: thing.path,
-        message: `the server's own file does not name the ${keyOf(thing)}`,
+        message: `the server's local configuration does not name the ${keyOf(thing)}`,
         hint: `add it to ${own.fleetFile ?? file} on each server first`,
       })),
   ]

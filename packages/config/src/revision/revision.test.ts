@@ -271,7 +271,7 @@ test.each([
   ['certificate file a', check('type: https, tls: { ca: a }')],
   ['source address 127.0.0.2', check('type: http, source_address: 127.0.0.2')],
 ])("a revision names the %s only if the server's own file does", async (thing, text) => {
-  expect(await errorsOf(text)).toContain(`the server's own file does not name the ${thing}`)
+  expect(await errorsOf(text)).toContain(`the server's local configuration does not name the ${thing}`)
   expect(await errorsOf(text, MACHINE + text)).not.toContain('does not name')
 })
 

@@ -170,7 +170,7 @@ function WitnessCells({ state, heardSecondsAgo, disagreesOn, disagreesOnMore }: 
 
 function describeState(state: Witness['state'], heardSecondsAgo: number | null): string {
   if (state === 'voting') return 'voting'
-  if (state === 'cut off') return 'isolated, not voting'
+  if (state === 'cut off') return 'cut off, not voting'
   return heardSecondsAgo === null ? 'unreachable' : `last heartbeat ${printRoughDuration(heardSecondsAgo * 1000)} ago`
 }
 

@@ -25,7 +25,7 @@ export interface FleetSituation {
 export function findFleetProblems(situation: FleetSituation): ReadonlyMap<ProblemKind, readonly FoundProblem[]> {
   const { isCut, isDisplaced, peers, namespace } = situation
   const cut =
-    'this server is cut off: no control server answers; not voting, using the results of other servers and agents'
+    'this server is cut off: the connectivity test fails; not voting, using the results of other servers and agents'
   const displaced = 'another server with this name started earlier, so others ignore this one: set health.name'
   return new Map<ProblemKind, readonly FoundProblem[]>([
     ['stores_lost', lostStores(situation)],
@@ -72,7 +72,7 @@ function lostPeers({ peers }: FleetSituation): readonly FoundProblem[] {
     }
     if (isAlive && body.cut) {
       return [
-        { level: 'warn', subject, message: `${kind} ${subject} is cut off: it reaches no control server; not voting` },
+        { level: 'warn', subject, message: `${kind} ${subject} is cut off: its connectivity test fails; not voting` },
       ]
     }
     return []

@@ -23,7 +23,7 @@ export function findAgentProblems(situation: AgentSituation): ReadonlyMap<Proble
   const left = `${stores.length - lost.length} of ${stores.length} stores left`
   const idle = `nothing to probe: no server of namespace ${namespace} has published checks; compare --namespace with health.namespace of the servers`
   return new Map<ProblemKind, readonly FoundProblem[]>([
-    ['cut_off', isCut ? [warn('', 'cut off: no control server answers; not voting')] : []],
+    ['cut_off', isCut ? [warn('', 'cut off: the connectivity test fails; not voting')] : []],
     ['checks_not_running', blindProblem('this agent', '', situation.blind)],
     ['prober_behind', behindProblem('this agent', '', situation.behind)],
     ['stores_lost', lost.map(({ label, link }) => warn(label, `store ${label} lost, ${left}: ${link.reason}`))],

@@ -114,7 +114,7 @@ export function startAgent(setup: AgentSetup): Agent {
       return [
         ...(stores.some(({ link }) => link.up) ? [] : [`a store: ${reasons.join('; ')}`]),
         ...(loop.lists === undefined ? ['checks: no server has published any'] : []),
-        ...(prober.stats().isCut ? ['cut off: no control server answers'] : []),
+        ...(prober.stats().isCut ? ['cut off: the connectivity test fails'] : []),
         ...(replicator.isDisplaced ? ['name: in use by another process, choose another --name'] : []),
       ]
     },

@@ -212,7 +212,8 @@ export class Reloader {
     const { contents, configuration: served } = prepared.compiled
     if ((trigger !== 'SIGHUP' && trigger !== 'api') || revisionIn(contents, this.#file) === undefined) return prepared
     const own = await this.#prepareOwnFile()
-    if ('refusal' in own) return { ...own, refusal: `the server cannot start again with its own file: ${own.refusal}` }
+    if ('refusal' in own)
+      return { ...own, refusal: `the server cannot start again with its local configuration: ${own.refusal}` }
     const { configuration } = own.compiled
     if (
       editHashOf(configuration) === this.#editHash ||
@@ -221,7 +222,7 @@ export class Reloader {
       this.#editHash = editHashOf(configuration)
       return prepared
     }
-    const refusal = 'fleet settings of the own file were edited, and the applied revision hides them'
+    const refusal = 'fleet settings of the local configuration were edited, and the applied revision hides them'
     const undo = `"windrose config pull ${dirname(this.#file)}" restores an included copy`
     const hint = `run "windrose apply ${this.#file}", which says whether to pull first; or undo the edit: ${undo}`
     const position = { file: this.#file, line: 1, column: 1 }

@@ -42,7 +42,7 @@ export const CONFIG_ROUTES = {
     output: () =>
       z.object({
         differing: z.array(z.string()).describe('keys, such as notify or server.query_log'),
-        file: z.string().describe("the absolute path of the server's own file"),
+        file: z.string().describe("the absolute path of the server's local configuration"),
         stateDir: z.string(),
       }),
   },

@@ -7,7 +7,8 @@ import { allowBrokenChain, PlannedChainBody } from './chain-fields.ts'
 
 const server = () => z.string().describe('as vantage/name')
 const ORIGIN = 'the file that was applied, as HOST:PATH'
-const content = () => z.string().nullable().describe("the hash of a revision's files; null for each server's own files")
+const content = () =>
+  z.string().nullable().describe("the hash of a revision's files; null for each server's local configuration")
 
 export type RolloutBody = BodyOf<typeof RolloutBody>
 export const RolloutBody = () =>
@@ -90,7 +91,7 @@ export const rollbackTarget = z
   .max(64)
   .optional()
   .describe(
-    'the id of a rollout that was done, or "files" for the own files, which are read again if a revision is in force (default: what was before the running rollout, or else before the head)',
+    'the id of a rollout that was done, or "files" for the local configuration, which is read again if a revision is in force (default: what was before the running rollout, or else before the head)',
   )
 
 export const teamName = z.string().regex(/^[A-Za-z0-9][\w.-]{0,62}$/)

@@ -43,7 +43,7 @@ export const AGENT_METRICS: readonly Metric<ProberStats>[] = [
   {
     name: 'windrose_agent_cut_off',
     type: 'gauge',
-    help: '1 while this process is cut off: no control server answers, and it does not vote.',
+    help: '1 while this process is cut off: its connectivity test fails, and it does not vote.',
     collect: ({ isCut }) => [{ value: isCut ? 1 : 0 }],
   },
 ]

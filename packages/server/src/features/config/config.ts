@@ -68,7 +68,7 @@ export function startConfig(server: Server, rollouts: RolloutDriver): void {
     const tried = ledger.find((one) => one.content === hashOf(applied))
     // After the loss of the ledger, the saved revision stays in force.
     if (tried === undefined) return { ...about, ...partOf(applied) }
-    const why = `the own files are in force, but this server serves the revision of rollout ${tried.id} for now`
+    const why = `the local configuration is in force, but this server serves the revision of rollout ${tried.id} for now`
     throw new ApiError(409, `${why}: try again when the rollout has ended`)
   }
 

@@ -103,7 +103,7 @@ test('a rollback that stops signing has a plan of its own, and needs the option'
   })
   expect(refusal(await post('rollbacks', {}))).toMatch(NEEDS_OPTION)
   const done = await finish(post('rollbacks', { allowBrokenChain: true, plan: 'Plan: x' }))
-  expect([done.json().plan, isSigned()]).toEqual(["Back to each server's own files.\nPlan: x", false])
+  expect([done.json().plan, isSigned()]).toEqual(["Back to each server's local configuration.\nPlan: x", false])
 })
 
 test.each([

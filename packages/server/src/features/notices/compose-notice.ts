@@ -106,7 +106,8 @@ const TEXTS: Readonly<Record<AlertKind, Readonly<Record<Notice['status'], Text>>
     up: ({ subject, titleOf }) => `site ${titleOf(subject)} has health data again`,
   },
   cut_off: {
-    down: ({ subject }) => `server ${subject} is cut off: no control server answers, so its health checks do not count`,
+    down: ({ subject }) =>
+      `server ${subject} is cut off: the connectivity test fails, so its health checks do not count`,
     up: ({ subject }) => `server ${subject} is no longer cut off`,
   },
 }

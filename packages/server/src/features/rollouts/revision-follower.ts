@@ -133,7 +133,7 @@ export class RevisionFollower {
       if (outcome.reloaded) return undefined
       this.#refusals.set(id, { why: printRefusal(outcome), at: fleet.clock.now() })
     }
-    return `refuses ${content === null ? 'its own files' : `the revision of rollout ${id}`}: ${this.#refusals.get(id)!.why}`
+    return `refuses ${content === null ? 'its local configuration' : `the revision of rollout ${id}`}: ${this.#refusals.get(id)!.why}`
   }
 
   async #switchTo(ledger: RolloutLedger, rollout?: Rollout, packed?: PackedRevision): Promise<ReloadOutcome> {

@@ -113,7 +113,7 @@ export class RolloutDriver {
   /** Why this server takes no revisions, if it does not. */
   get unavailable(): string | undefined {
     if (!this.#server.served.current.compiled.configuration.takesRevisions) {
-      return 'this server takes no revisions: set "revisions: on" in its own file, and reload'
+      return 'this server takes no revisions: set "revisions: on" in its local configuration, and reload'
     }
     if (!this.#isUnsigned) return undefined
     return 'revisions travel only signed: run "windrose keys fleet", set health.keys and health.signing_key, and restart'

@@ -75,7 +75,7 @@ function describeKept(state: ListState, now: number): { text: string; afterMs?: 
   const { listed, held } = state
   if (listed.length > 0 && now - overdueAt(state) > GAP_MS) {
     return {
-      text: `has not renewed its lease; keeping ${printPlainCount(listed.length, 'endpoint')} for a day at most, because not all servers were heard`,
+      text: `has not renewed its lease; keeping ${printPlainCount(listed.length, 'endpoint')} for a day at most, because this server has not had contact with all others`,
     }
   }
   const healthy = held.filter(({ failedAt }) => failedAt === undefined)

@@ -21,5 +21,9 @@ export async function packOwn(
   if ('unavailable' in packed) throw new ApiError(503, packed.unavailable)
   // A team may not read these files.
   const problems = 'problems' in packed && request.caller?.team === undefined ? packed.problems.map(flattenProblem) : []
-  throw new ApiError(422, `the own files of this server cannot be a revision: read ${file} on its machine`, problems)
+  throw new ApiError(
+    422,
+    `the local configuration of this server cannot be a revision: read ${file} on its machine`,
+    problems,
+  )
 }

@@ -66,7 +66,7 @@ function planWayBack(
   asksForFiles: boolean,
 ): WayBack | Refusal {
   const isOwn = earlier === undefined || earlier.content === null
-  const what = isOwn ? "each server's own files" : `the revision of rollout ${earlier.id}`
+  const what = isOwn ? "each server's local configuration" : `the revision of rollout ${earlier.id}`
   // After a split, going back to what is in force says that it shall stay.
   if (isInForce(own, earlier) && own.lost.length === 0) {
     if (isOwn && (headOf(ledger)?.content ?? null) !== null)
