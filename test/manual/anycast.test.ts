@@ -1,6 +1,7 @@
 import { SERVERS } from './lab/lab.ts'
 import { testHowTo } from './lab/page.ts'
 
+const BIRD = '/etc/bird/bird.conf'
 const ASK = 'dig @203.0.113.99 www.gslb.example.com +nsid +tries=1'
 
 /** It prefers ns1, so ns2 answers only while ns1 announces nothing. */
@@ -13,11 +14,13 @@ protocol bgp ns2 from server { neighbor 198.51.100.53 as 64500; ipv4 { import al
 `
 
 testHowTo('anycast', async (lab, page) => {
-  const [router, operator, ns1] = ['internet', 'operator', 'ns1'].map((name) => lab.on(name))
+  const [router, operator, ns1, ns2] = ['internet', 'operator', 'ns1', 'ns2'].map((name) => lab.on(name))
   const untilAnsweredBy = (name: string) => lab.untilShown('operator', ASK, new RegExp(`NOERROR.*"${name}"`, 's'))
   const signal = (name: string) => ns1.run(`kill -${name} -- -$(cat /run/lab/windrose.pid)`)
-  router.write('/etc/bird/bird.conf', ROUTER)
+  router.write(BIRD, ROUTER)
   await router.run('systemctl start bird')
+  await page.through('router id')
+  ns2.write(BIRD, ns2.read(BIRD).replace(/^router id .*/, 'router id 198.51.100.53;'))
   await page.through('check --live')
   await lab.untilShown('operator', `${ASK} +tcp`, /"ns1"/)
 
