@@ -16,7 +16,7 @@ test('the table has the share of judged samples, also during faults, and the exc
 })
 
 test('docs/promises.md defines each promise and exception that a judge names, exactly once', () => {
-  const defined = readFileSync('docs/promises.md', 'utf8').match(/(?<=^\| )[A-Z]+\d+(?= \|)/gm)
+  const defined = readFileSync('docs/promises.md', 'utf8').match(/(?<=^\* \*\*)[A-Z]+\d+(?=\.\*\*)/gm)
   const named = readdirSync(join(__dirname, 'subjects'), { recursive: true })
     .filter((file) => file.endsWith('.ts'))
     .flatMap((file) => readFileSync(join(__dirname, 'subjects', file), 'utf8').match(/\bE?[HCSRAT]\d+\b/g) ?? [])
