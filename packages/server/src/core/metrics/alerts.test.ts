@@ -91,7 +91,7 @@ const FAULTS: Readonly<Record<string, readonly [alert: string, metrics: Series]>
     'WindroseProblem',
     problem('fleet_not_heard'),
   ],
-  'a server starts with an empty disk, and reaches only stores without its fleet': [
+  'a server starts with an empty disk, and the stores that it reaches have no data from other servers': [
     'WindroseProblem',
     problem('stores_lost'),
   ],
@@ -126,7 +126,10 @@ const FAULTS: Readonly<Record<string, readonly [alert: string, metrics: Series]>
   'both sides of a network split finish a rollout': ['WindroseProblem', problem('revision_lost')],
   'a server that was away refuses the revision': ['WindroseProblem', problem('revision_not_served')],
   'all stores are gone': ['WindroseProblem', problem('stores_lost')],
-  'a revision or a reload removes what an override, a list or a token names': ['WindroseProblem', problem('orphaned')],
+  'a revision or a reload removes something that an override, a list or a token refers to': [
+    'WindroseProblem',
+    problem('orphaned'),
+  ],
   'the server that gave out the greatest serial is lost': ['WindroseProblem', problem('witness_lost')],
   'a server has given out serials that it no longer knows: its disk was full, lost or restored': [
     'WindroseRestarted',
