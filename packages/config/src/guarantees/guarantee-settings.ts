@@ -24,7 +24,7 @@ const guaranteeSchema = z.strictObject({
     .min(1)
     .optional()
     .describe(
-      'Guarantees that the clients get only addresses of these sites. A guarantee has exactly one of `served_by`, `within` and `survives`. Default: none.',
+      'Guarantees that the clients get only addresses of these sites. In each guarantee, set exactly one of the keys `served_by`, `within` and `survives`. Default: none.',
     ),
   within: z
     .string({ error: DISTANCE })
@@ -35,7 +35,7 @@ const guaranteeSchema = z.strictObject({
   lost: integerBetween(0, LOST_MAX)
     .optional()
     .describe(
-      'Limits a guarantee with `served_by` or `within` to small outages. The guarantee must hold only while at most this many sites are down. Default: any number.',
+      'The largest number of failed sites that the guarantee covers. For example, with `lost: 1`, the guarantee must hold while one site is down, but need not hold while two are down. Use this key together with `served_by` or `within`. Default: any number.',
     ),
   survives: integerBetween(0, LOST_MAX)
     .optional()
@@ -47,7 +47,7 @@ const guaranteeSchema = z.strictObject({
     .positive()
     .optional()
     .describe(
-      'The load that the remaining sites must be able to carry, in a guarantee with `survives`. Use the same unit as in the `capacity` of the sites. Default: none.',
+      'The load that you expect, for a guarantee that sets `survives`. When sites fail, the remaining sites must be able to carry this load. Use the same unit as in the `capacity` of the sites. Default: none.',
     ),
 })
 
@@ -57,7 +57,7 @@ export const guaranteesSchema = z
   .max(GUARANTEES_MAX)
   .optional()
   .describe(
-    'Rules about where clients go, such as "German clients get only Frankfurt". windrose tries to prove each rule for every client and every loss of sites. It refuses a configuration that breaks a guarantee. See docs/how-to/guarantees.md. Default: none.',
+    'Rules about where clients go, such as "German clients get only Frankfurt". windrose tries to prove that each rule holds for every client, whichever sites fail. windrose refuses a configuration that breaks a guarantee. See docs/how-to/guarantees.md. Default: none.',
   )
 
 export type GuaranteeSettings = z.infer<typeof guaranteeSchema>

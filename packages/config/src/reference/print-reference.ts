@@ -19,7 +19,10 @@ const TEAM = 'team file: '
 const OPENING = `# Configuration keys
 
 This page lists every key of \`windrose.yaml\` and of a team's file. [Configuration](configuration.md) and [Checks](checks.md) explain
-how the keys work together, with examples. In the name of a key, \`*\` is a name that you choose, and \`[]\` is an item of a list.
+how the keys work together, with examples.
+
+In the headings below, \`*\` stands for a name that you choose. For example, \`sites.*.at\` is the key \`at\` of any site. \`[]\` stands for
+an item of a list, so \`notify[].url\` is the key \`url\` of any item in the list \`notify\`.
 
 The page is generated from the schema. To change it, edit the schema, build, and run \`packages/config/scripts/write-json-schema.mjs\`.`
 
@@ -37,8 +40,8 @@ If a changed key needs a restart, \`windrose reload\` and \`windrose status\` re
 
 /** What the mappings with a title are, since no key describes them. */
 const TITLED: Readonly<Record<string, string>> = {
-  step: 'One step of a [`policy`](#servicespolicy), with options. It has exactly one of `geo`, `failover`, `nearest` and `latency`.',
-  rule: 'A combination of checks, in the `checks` of [a service](#serviceschecks) or [an endpoint](#endpointchecks).',
+  step: 'One step of a [`policy`](#servicespolicy), with options. Set exactly one of the keys `geo`, `failover`, `nearest` and `latency`.',
+  rule: 'A rule combines checks, as in `{ any: [a, b] }`. Write it under `checks` in [a service](#serviceschecks) or [an endpoint](#endpointchecks).',
   endpoint:
     'An endpoint with options, in [a pool](#servicespools). For an endpoint without options, write only its address.',
 }
@@ -52,7 +55,7 @@ export function printReference(restarts: readonly Restart[]): string {
     OPENING,
     wrap(`Sections: ${sections.map((name) => link(name)).join(', ')}, and [a team's file](#a-teams-file).`),
     '## Types',
-    'A range such as "from 1 to 100" includes both ends. Type a word in `this font` exactly as it is shown.',
+    'A range such as "from 1 to 100" includes both ends. If a type lists words such as `udp` or `tcp`, write one of those words.',
     table(['type', 'how it is written'], Object.entries(TYPES)),
     CHANGES,
     ...sections.flatMap((section) => [
@@ -110,10 +113,15 @@ function printCheckTypes(keys: readonly ListedKey[]): readonly string[] {
     const own = ofChecks.filter((key) => !isCommon(key) && key.checkTypes!.includes(type))
     const needed = own.filter(({ neededBy }) => neededBy.includes(type))
     const others = own.filter((key) => !needed.includes(key))
-    const parts = [needed.length > 0 && `needs ${links(needed)}`, others.length > 0 && `takes ${links(others)}`]
+    const parts = [needed.length > 0 && `requires ${links(needed)}`, others.length > 0 && `accepts ${links(others)}`]
     return wrap(`* \`${type}\` ${parts.filter(Boolean).join(', and ')}.`, '  ')
   })
-  return [wrap(`All types but \`push\` take ${links(ofChecks.filter(isCommon))}. In addition:`), items.join('\n')]
+  return [
+    wrap(
+      `Every type of check except \`push\` accepts these keys: ${links(ofChecks.filter(isCommon))}. The other keys depend on the type:`,
+    ),
+    items.join('\n'),
+  ]
 }
 
 function isCommon({ checkTypes }: ListedKey): boolean {
@@ -127,14 +135,16 @@ function printTeamFile(platform: readonly ListedKey[]): readonly string[] {
   const isShared = ({ path, node }: ListedKey): boolean =>
     JSON.stringify(platform.find((key) => key.path === path)?.node) === JSON.stringify(node)
   const shared = keys.filter((key) => key.way.length === 1 && isShared(key))
-  const change = "Fleet setting that the team owns. A change needs: the team's apply"
+  const change = 'Fleet setting that the team owns. A change needs: apply with `--team`'
   return [
     "## A team's file",
-    'A [team](how-to/teams.md) applies a file of its own, within its [grant](#teams) and the [limits of a team](limits.md#teams).',
+    "A [team](how-to/teams.md) applies a file of its own. The file may use only what the team's [grant](#teams) allows, and must stay\nwithin the [limits of a team](limits.md#teams).",
     ...keys
       .filter((key) => shared.includes(key) || !shared.some(({ path }) => path === key.way[0]))
       .flatMap((key) => {
-        const same = shared.includes(key) ? ` It has the same keys as ${link(key.path)} of the platform.` : ''
+        const same = shared.includes(key)
+          ? ` A team writes this section with the same keys as the platform: see ${link(key.path)}.`
+          : ''
         return [`### ${TEAM}\`${key.path}\``, ...printKey({ ...key, meaning: key.meaning + same }, root, change)]
       }),
   ]

@@ -8,24 +8,24 @@ export const TYPES: Readonly<Record<string, string>> = {
   number: 'a number that may have a fraction, such as `0.5`',
   switch: '`on` or `off`. `true` and `false` work too',
   duration: 'a number with a unit, such as `500ms`, `5s`, `1h30m` or `1d`',
-  time: 'a day such as `2026-12-24`, which means 00:00 UTC, or a time with its zone such as `2026-12-24T18:00Z`',
+  time: 'a date and time with a time zone, such as `2026-12-24T18:00Z`. A date alone, such as `2026-12-24`, means 00:00 UTC on that day',
   name: 'up to 63 letters, digits, `_`, `-` and `.`, such as `fra`. It begins with a letter or digit',
-  service:
-    'the name of a service such as `web`, or a service and a site such as `web/fra`, which means only the pool at that site',
+  service: 'the name of a service, such as `web`. To use only the pool at one site, add the site, as in `web/fra`',
   'domain name': 'a name in the DNS, such as `cdn.example.net`',
   address: 'an IPv4 or IPv6 address, such as `192.0.2.10`',
   'address:port': '`192.0.2.1:53`, or in brackets and quotes for IPv6: `"[2001:db8::1]:53"`',
   'DNS server': 'an address, or an address:port if the port is not 53',
   prefix: 'an IPv4 or IPv6 network, such as `192.0.2.0/24`',
   path: 'a file or folder. A relative path starts at the folder of the configuration file in which you write the path',
-  'local file': 'the name of a file in [`health.local_dir`](configuration.md#files-of-checks), without `/`',
+  'local file':
+    'a file name without a folder, such as `internal-ca.pem`. The file must be in the folder [`health.local_dir`](configuration.md#files-of-checks)',
   coordinates: '`[latitude, longitude]` in degrees, such as `[50.11, 8.68]`. South and west are negative',
   statuses: 'HTTP statuses: a range such as `"200-299"`, or a list such as `[200, "300-308"]`',
   policy:
     'one step or a list of steps. A step is `nearest`, `failover`, `latency`, `weighted`, `consistent`, `round_robin`, `all`, or a [mapping with options](#step)',
   list: '`[a, b]`, or one item on each line after `-`',
   mapping:
-    'YAML keys with values. The entries that follow on this page describe the allowed keys. "Mapping from names" means that the keys are names of your choice, such as `fra` under `sites`',
+    'YAML keys with values. The entries that follow on this page describe the allowed keys. In a "mapping from names to X", you choose the keys, and each value has the type X. For example, `fra` under `sites` is such a key',
 }
 
 /** The type of a value, in Markdown. Throws if a title is not in the notation. */
@@ -67,8 +67,9 @@ function printPlain(node: JsonSchema, root: JsonSchema): string {
     case 'object':
       return typeof named === 'object' ? `mapping from names to ${inner(named)}` : 'mapping'
     case 'array': {
-      if (prefixItems.length > 0) return `list of ${[...prefixItems, items!].map(inner).join(', then ')}`
-      const most = maxItems === undefined ? '' : ` (at most ${printNumber(maxItems)})`
+      if (prefixItems.length > 0)
+        return `list of one ${prefixItems.map(inner).join(', one ')}, followed by any number of ${inner(items!)} items`
+      const most = maxItems === undefined ? '' : ` (at most ${printNumber(maxItems)} items)`
       return `${minItems ? 'non-empty ' : ''}list of ${inner(items!)}${most}`
     }
     default:

@@ -58,7 +58,7 @@ export const expectSchema = z
       )
       .optional()
       .describe(
-        'Headers that the response must have, by name. Each value is the exact text, `{ matches: PATTERN }` or `{ present: on }`. Default: none.',
+        'Conditions on the headers of the response. For example, `{ X-State: ready }` requires the header `X-State` with exactly the text `ready`. In place of the text, you can write `{ matches: PATTERN }` or `{ present: on }`. Default: none.',
       ),
     rcodes: z
       .array(z.enum(DNS_CHECK_RCODES))

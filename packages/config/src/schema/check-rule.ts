@@ -30,17 +30,17 @@ const optionsSchema: z.ZodType<CheckRuleOptions> = z
     check: nameSchema
       .optional()
       .describe(
-        'The name of one check. A rule has exactly one of `check`, `all`, `any` and `at_least`. Default: none.',
+        'The name of one check. In each rule, set exactly one of the keys `check`, `all`, `any` and `at_least`. Default: none.',
       ),
     critical: switchSchema
       .optional()
       .describe(
-        'Whether the check in `check` alone can take the endpoint down. With `on`, the endpoint is down while this check fails, even if the other checks pass. Default: `off`.',
+        'Marks one check as essential, as in `{ check: a, critical: on }`. With `on`, the endpoint is down while this check fails, even if the other checks pass. Default: `off`.',
       ),
     observe: switchSchema
       .optional()
       .describe(
-        'Whether the check in `check` is only watched. With `on`, windrose shows a failure of this check, but the failure does not take the endpoint down. Default: `off`.',
+        'Runs one check only for your information, as in `{ check: a, observe: on }`. With `on`, windrose shows a failure of this check, but the failure does not take the endpoint down. Default: `off`.',
       ),
     all: listSchema.optional().describe('The endpoint must pass all checks in this list. Default: none.'),
     any: listSchema.optional().describe('The endpoint must pass at least one check in this list. Default: none.'),

@@ -60,7 +60,7 @@ const tlsSchema = z
         server_name: textSchema
           .optional()
           .describe(
-            'The host name that the probe sends in the TLS handshake (SNI). The certificate must have this name. Default: the value of `host`; without `host`, the address or name of the endpoint.',
+            'The host name that the probe sends in the TLS handshake (SNI). The certificate of the endpoint must be valid for this name. Default: the value of `host`; without `host`, the address or name of the endpoint.',
           ),
         ca: localFileSchema
           .optional()
@@ -82,7 +82,7 @@ const tlsSchema = z
         min_days_left: integerBetween(0, 3650)
           .optional()
           .describe(
-            `Warns this many days before a certificate of the chain expires. The endpoint is then marked as degraded, but stays up. 0 turns the warning off. Default: \`${EXPIRY_CONCERN_DAYS}\`, or a third of the certificate's lifetime if that is shorter. With \`verify: off\`, the default is \`0\`.`,
+            `windrose warns if a certificate in the endpoint's chain expires in fewer than this many days. The endpoint is then marked as degraded, but stays up. 0 turns the warning off. Default: \`0\` with \`verify: off\`. Otherwise ${EXPIRY_CONCERN_DAYS} days or a third of the certificate's lifetime, whichever is shorter.`,
           ),
       }),
     ],
@@ -170,7 +170,7 @@ const checkSchema = z.strictObject({
     .enum(['v1', 'v2'])
     .optional()
     .describe(
-      "Makes the probe begin each connection with a PROXY protocol header of this version. A `v1` header has the source and destination addresses of the probe's connection. A `v2` header has the command LOCAL. This key works only for checks over TCP. Default: none.",
+      "Makes the probe begin each connection with a PROXY protocol header of this version. A `v1` header contains the source and destination addresses of the probe's connection. A `v2` header contains no addresses: it uses the protocol's LOCAL command, which is meant for health checks. The PROXY protocol needs TCP, so a `dns` check can use this key only with the transport `tcp`. Default: none.",
     ),
   transport: z.enum(['udp', 'tcp']).optional().describe('How the query is sent. Default: `udp`; `tcp` with TLS.'),
   qname: qnameSchema.optional().describe('The name to query.'),
@@ -191,7 +191,7 @@ const checkSchema = z.strictObject({
   user: textSchema
     .optional()
     .describe(
-      `The user name that the probe sends to the database. In a \`redis\` check, you must then also set \`password\`. Default: \`${DEFAULT_DATABASE_USER}\` for \`postgres\` and \`mysql\`; none for \`redis\`.`,
+      `The user name that the probe sends to the database. If you set \`user\` in a \`redis\` check, you must also set \`password\`. Default: \`${DEFAULT_DATABASE_USER}\` for \`postgres\` and \`mysql\`; none for \`redis\`.`,
     ),
   password: localFileSchema.optional().describe('The file that holds the password. Default: none.'),
   must_not_exist: textSchema
@@ -215,7 +215,7 @@ const checkSchema = z.strictObject({
   ttl: durationBetween(1_000, 7 * 86_400_000)
     .optional()
     .describe(
-      'How long a report that the endpoint has pushed is valid. If no new report arrives in this time, the endpoint goes down.',
+      'How long each report stays valid. With a `push` check, the endpoint reports its own state to a server. If no new report arrives in this time, the endpoint goes down.',
     ),
   interval: durationBetween(100, 86_400_000)
     .optional()
@@ -233,7 +233,7 @@ const checkSchema = z.strictObject({
     .max(1)
     .optional()
     .describe(
-      `Delays each probe by a random time. The value is a share of \`interval\`, so \`0.1\` means a tenth of the interval. Default: \`${CHECK_DEFAULTS.jitter}\`.`,
+      `Delays each probe by a random time. The value sets the longest delay, as a share of \`interval\`. For example, with \`0.1\` and an interval of 10 s, a probe starts up to 1 s late. Default: \`${CHECK_DEFAULTS.jitter}\`.`,
     ),
   rise: integerBetween(1, 100)
     .optional()
@@ -251,12 +251,12 @@ const checkSchema = z.strictObject({
   keep_connection: durationBetween(1000, 3_600_000)
     .optional()
     .describe(
-      'How long probes may reuse one connection. Reuse saves TLS handshakes. The time must be longer than `interval`. You cannot combine this key with `redirects`. See docs/checks.md#keep_connection. Default: none, so each probe opens a new connection.',
+      'How long probes may reuse one connection. Reuse saves TLS handshakes. `keep_connection` must be longer than `interval`. You cannot combine this key with `redirects`. See docs/checks.md#keep_connection. Default: none, so each probe opens a new connection.',
     ),
   tolerant: integerBetween(1, 100)
     .optional()
     .describe(
-      'How many probes in a row must succeed before windrose forgets the earlier failures of an endpoint. Until then, each failure counts towards `fall`. For example, with `tolerant: 10`, an endpoint goes down even if only half of its probes fail. A value above 1 cannot be used with `down_after`. Default: `1`.',
+      'Lets a check take down an endpoint that fails only some of its probes. windrose counts the failed probes, and the endpoint goes down when the count reaches `fall`. `tolerant` says how many probes in a row must succeed to reset the count to 0. For example, suppose that `fall` is 3, and that every other probe fails. With `tolerant: 1`, each success resets the count, so the endpoint stays up. With `tolerant: 10`, the failures add up, and the endpoint goes down. A value above 1 cannot be used with `down_after`. Default: `1`.',
     ),
   without_data: z
     .enum(['unknown', 'keep'])

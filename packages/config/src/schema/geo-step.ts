@@ -35,7 +35,7 @@ export function geoStepSchema<Step>(
         sites,
         z.strictObject({
           sites: sites.describe(
-            'The sites of the area, most preferred first. Sites in an inner list are equally preferred.',
+            'The sites of the area, most preferred first. To prefer several sites equally, put them into an inner list, as in `[[fra, iad], sin]`.',
           ),
           fence: switchSchema
             .optional()
@@ -64,7 +64,7 @@ export function geoStepSchema<Step>(
         error: 'expected areas with their sites\nfor example { "country:DE": [fra], default: [iad] }',
       })
       .describe(
-        'The sites for each area, most preferred first. If a client is in several areas, the most specific area applies. From most to least specific, the kinds of area are: a network such as `10.20.0.0/16`, `asn:64500`, `city:DE/Berlin`, `subdivision:US/CA`, `country:DE`, `continent:EU`, `default`. You must list `default`. You can also use a name from `geo.areas` as an area. If you write `nodata` in place of the sites, the clients of that area get an empty answer.',
+        'The sites for each area, most preferred first. If a client is in several areas, the most specific area applies. These are the kinds of area, from most to least specific: a network (`10.20.0.0/16`), an AS (`asn:64500`), a city (`city:DE/Berlin`), a state or province (`subdivision:US/CA`), a country (`country:DE`), a continent (`continent:EU`), and all other clients (`default`). You must list `default`. You can also use a name from `geo.areas` as an area. If you write `nodata` in place of the sites, the clients of that area get an empty answer.',
       ),
     fence: switchSchema
       .prefault(false)

@@ -10,7 +10,7 @@ const networkSchema = z.strictObject({
     .array(nameSchema)
     .min(1)
     .describe(
-      'The sites for these clients, most preferred first. The policy steps `nearest` and `geo` use this list in place of their own order of sites. But a client with a fence still gets only the sites inside that fence.',
+      'The sites for these clients, most preferred first. For these clients, the policy steps `nearest`, `latency` and `geo` do not rank the sites themselves, but follow this list. If a fence applies to a client, the client still gets only the sites that the fence allows.',
     ),
   vantage: nameSchema
     .optional()
@@ -45,7 +45,7 @@ export const geoSchema = z
       .min(1)
       .optional()
       .describe(
-        "The MMDB files and geofeeds that locate clients. windrose uses the first file in the list that has the client's address. The word `included` means the database that comes with windrose. See docs/configuration.md#geo. Default: `[included]`.",
+        "The MMDB files and geofeeds that locate clients. windrose searches the files in this order, and uses the first one that contains the client's address. The word `included` means the database that comes with windrose. See docs/configuration.md#geo. Default: `[included]`.",
       ),
     networks: z
       .array(
@@ -77,7 +77,7 @@ export const geoSchema = z
     preferred_sites: integerBetween(1, 16)
       .prefault(3)
       .describe(
-        'How many sites windrose sorts by their distance from each client. For example, with 3, a client gets its three nearest sites first. The remaining sites follow in the order of the configuration.',
+        "How many of a client's nearest sites windrose ranks by distance. For example, with 3, the nearest site is the first choice, followed by the second and third nearest. The remaining sites follow in the order of the configuration.",
       ),
   })
   .prefault({})

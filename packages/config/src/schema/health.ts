@@ -34,7 +34,7 @@ export const healthSchema = z
     vantage: nameSchema
       .optional()
       .describe(
-        'The vantage from which this server checks: the name of its site, or of another location. All servers and agents of a vantage share one vote. `windrose status` needs this key to predict whether the fleet survives the loss of a site. Default: the value of `health.name`.',
+        'The name of the location from which this server checks. If the server is at one of your sites, use the name of that site. All servers and agents of a vantage share one vote. `windrose status` needs this key to predict whether the fleet survives the loss of a site. Default: the value of `health.name`.',
       ),
     name: nameSchema
       .optional()
@@ -45,16 +45,18 @@ export const healthSchema = z
       .array(socketSchema)
       .optional()
       .describe(
-        'DNS servers outside your network, which this server queries to test its own connectivity. If none of them answers, this server counts as cut off, and stops voting on the health of endpoints. `[]` turns the test off. Default: the root name servers. But a server that listens only on loopback addresses runs no test, unless it has `server.proxy_protocol`.',
+        'DNS servers outside your network, which this server queries to test its own connectivity. If none of them answers, this server counts as cut off, and stops voting on the health of endpoints. `[]` turns the test off. Default: if the server listens only on loopback addresses and does not set `server.proxy_protocol`, no test runs. Every other server queries the root name servers.',
       ),
     keys: pathSchema
       .optional()
       .describe(
-        'The file `fleet.yaml` with the public keys of all servers and agents, which `windrose keys fleet` writes. If you set `keys`, the server ignores data in the stores that lacks a valid signature. You must then also set `signing_key`. Default: none.',
+        'The path of `fleet.yaml`, which contains the public keys of all servers and agents. `windrose keys fleet` writes this file. If you set `keys`, the server ignores data in the stores that lacks a valid signature. You must then also set `signing_key`. Default: none.',
       ),
     signing_key: pathSchema
       .optional()
-      .describe('A PEM file with the private key of this server, which `windrose keys fleet` writes. Default: none.'),
+      .describe(
+        'A PEM file with the private key of this server. `windrose keys fleet` writes this file. Default: none.',
+      ),
     local_dir: pathSchema
       .optional()
       .describe(
@@ -73,13 +75,13 @@ export const healthSchema = z
       .record(nameSchema, vantageSchema)
       .prefault({})
       .describe(
-        'The locations and areas of the vantages, by the name of the vantage. `views` uses them to choose a vantage for each client.',
+        'Where each vantage is, and which clients it is responsible for. Each key is the name of a vantage. windrose uses these entries to assign each client to a vantage: see `health.views`.',
       ),
     views: z
       .enum(['off', 'areas', 'nearest'])
       .optional()
       .describe(
-        'Which vantages decide whether an endpoint is up for a client. With `off`, the votes of all vantages decide together. With `areas`, one vantage decides: the one whose `areas` contain the client. `nearest` works like `areas`, but if the client is in none of the areas, the nearest vantage decides. Default: `areas` if a vantage has `areas` or an entry of `geo.networks` has a `vantage`; otherwise `off`.',
+        'Which vantages decide whether an endpoint is up for a client. With `off`, the votes of all vantages decide together. With `areas`, one vantage decides: the one whose `areas` contain the client. `nearest` works like `areas`, but if the client is in none of the areas, the nearest vantage decides. Default: if you set `health.vantages.*.areas` or `geo.networks[].vantage` anywhere, the default is `areas`. Otherwise it is `off`.',
       ),
   })
   .prefault({})

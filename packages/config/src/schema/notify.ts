@@ -13,7 +13,7 @@ export const notifySchema = z
       url: textSchema
         .optional()
         .describe(
-          `The URL that notifications are posted to. A receiver has one of \`url\`, \`url_file\` and \`command\`. Default: \`${NOTIFY_DEFAULTS.pagerDutyUrl}\` with \`format: pagerduty\`; otherwise none.`,
+          `The URL that notifications are posted to. In each receiver, set one of the keys \`url\`, \`url_file\` and \`command\`. Default: \`${NOTIFY_DEFAULTS.pagerDutyUrl}\` with \`format: pagerduty\`; otherwise none.`,
         ),
       url_file: pathSchema
         .optional()
@@ -39,7 +39,7 @@ export const notifySchema = z
       ca_file: pathSchema
         .optional()
         .describe(
-          "A PEM file with CA certificates. For this receiver, the server trusts only these certificate authorities. Default: the authorities that Node.js trusts, and those in the machine's CA bundle or in the file that `SSL_CERT_FILE` names.",
+          "A PEM file with CA certificates. For this receiver, the server trusts only these certificate authorities. Default: the authorities that Node.js trusts, plus those in the machine's CA bundle. The variable `SSL_CERT_FILE` can name another bundle.",
         ),
       services: z
         .array(textSchema.max(255, { error: 'a pattern has at most 255 characters' }))
@@ -52,7 +52,7 @@ export const notifySchema = z
       team: nameSchema
         .optional()
         .describe(
-          "Limits the receiver to one team. The receiver gets notifications of outages (`site_down`) only for the team's services, including the services that are made from the team's templates. If you also set `services`, a service must match both keys. Default: all services.",
+          "Limits the receiver to one team. The receiver gets notifications of outages (`site_down`) only for the team's services, including the services that are made from the team's templates. If you set both `team` and `services`, a service must belong to the team and also match `services`. Default: all services.",
         ),
       labels: z
         .record(z.string(), textSchema)

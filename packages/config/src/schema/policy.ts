@@ -78,7 +78,7 @@ const latencySchema = z.strictObject({
     .max(1000)
     .prefault(10)
     .describe(
-      'Works like `tolerance`, but is a percentage of the round-trip time of the fastest site. windrose uses `tolerance` or `tolerance_percent`, whichever allows the larger difference.',
+      "A second tolerance, in percent of the fastest site's round-trip time. For example, with `10` and a fastest site at 200 ms, a site at 215 ms is equally good. windrose uses `tolerance` or `tolerance_percent`, whichever allows the larger difference.",
     ),
 })
 
@@ -114,7 +114,7 @@ const stepOptionsSchema = z
     latency: latencySchema
       .optional()
       .describe(
-        'Prefers the site with the shortest round-trip time, as measured by the probes of the vantage that is responsible for the client. See docs/configuration.md#views. Default: none.',
+        'Prefers the site with the shortest round-trip time. The times are not measured from the client itself. Each client is assigned to a vantage, and the probes of that vantage measure the times. See docs/configuration.md#views. Default: none.',
       ),
   })
   .refine((step) => Object.values(step).filter((options) => options !== undefined).length === 1, {

@@ -70,7 +70,7 @@ export const serverSchema = z
     edns_payload: integerBetween(512, 4096)
       .prefault(1232)
       .describe(
-        'The largest UDP response in bytes, even if the client accepts more. The default avoids fragmentation.',
+        'The maximum size of a UDP response, in bytes. The server keeps to this size even if the client accepts more. The default avoids fragmentation.',
       ),
     chaos: z
       .strictObject({
@@ -86,7 +86,9 @@ export const serverSchema = z
           ),
       })
       .prefault({})
-      .describe('How the server identifies itself to TXT queries of the class CH.'),
+      .describe(
+        'The answers to queries that ask for the version or name of the server, such as `dig CH TXT version.bind`.',
+      ),
     nsid: nsidSchema
       .optional()
       .describe(
@@ -103,7 +105,7 @@ export const serverSchema = z
         octets: integerBetween(1000, 100_000_000)
           .prefault(1_000_000)
           .describe(
-            'The limit for one client address, in bytes per second. It applies to the size of the responses minus the size of the queries.',
+            'The limit for one client address, in bytes per second. The server counts the bytes of its responses to that address, minus the bytes of the queries from that address.',
           ),
         exempt: z.array(prefixSchema).prefault([]).describe('Clients that are never limited.'),
       })
@@ -142,12 +144,12 @@ export const serverSchema = z
       .array(dnsServerSchema)
       .prefault([])
       .describe(
-        'The resolvers that this server uses for its own lookups. The server looks up aliases, the host names of endpoints that it probes, and the parent zones of your zones. Default: the resolvers of the machine.',
+        'The resolvers that this server uses for its own lookups. The server looks up the addresses of an `alias`, the host name of an endpoint before a probe, and the parent zone of each of your zones. Default: the resolvers of the machine.',
       ),
     check_delegation: durationBetween(300_000, 604_800_000)
       .optional()
       .describe(
-        'How often the server tests the delegation of each zone. The test is that of `windrose check --live`, but does not compare the answers for steered names. `windrose status` shows any fault that the test finds. The server must be able to reach its own public address, or the test reports this server as unreachable. Default: never.',
+        'How often the server tests the delegation of each zone. The server runs the same test as `windrose check --live`, except that it does not compare the answers for steered names. `windrose status` shows any fault that the test finds. The server must be able to reach its own public address, or the test reports this server as unreachable. Default: never.',
       ),
     check_ds: durationBetween(60_000, 604_800_000)
       .optional()

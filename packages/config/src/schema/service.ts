@@ -17,7 +17,7 @@ const endpointOptionsSchema = z
     address: addressSchema
       .optional()
       .describe(
-        'The IP address that clients get for this endpoint. An endpoint has exactly one of `address`, `cname` and `alias`. Default: none.',
+        'The IP address that clients get for this endpoint. In each endpoint, set exactly one of the keys `address`, `cname` and `alias`. Default: none.',
       ),
     cname: domainSchema
       .optional()
@@ -30,7 +30,7 @@ const endpointOptionsSchema = z
     weight: integerBetween(0, 65_535)
       .prefault(1)
       .describe(
-        "The endpoint's share of the clients, relative to the weights of the other endpoints. Weights split the clients only if the policy has `weighted` or `consistent`. An endpoint with weight 0 is never in an answer.",
+        "The endpoint's share of the clients, relative to the weights of the other endpoints. Weights split the clients only if the policy contains the step `weighted` or `consistent`. An endpoint with weight 0 is never in an answer.",
       ),
     standby: switchSchema
       .optional()
@@ -45,7 +45,7 @@ const endpointOptionsSchema = z
     check_address: addressSchema
       .optional()
       .describe(
-        "The address that probes connect to in place of the endpoint, such as the endpoint's private address behind NAT. For the Host header and to verify the certificate, probes still use the endpoint's own address or name. Default: the address or name of the endpoint.",
+        "Makes probes connect to this address instead of the endpoint's own address. For example, write the private address of an endpoint that is behind NAT. The Host header still contains the endpoint's own address or name, and the certificate is still verified against that address or name. Default: the address or name of the endpoint.",
       ),
   })
   .refine(({ address, cname, alias }) => [address, cname, alias].filter((one) => one !== undefined).length === 1, {
@@ -63,12 +63,12 @@ export type EndpointSettings = z.infer<typeof endpointSchema>
 
 const nestedSchema = z.strictObject({
   service: serviceReferenceSchema.describe(
-    'Makes another service act as this pool. That service chooses the addresses, with its own policy and checks. The only other key that such a pool may have is `weight`. See docs/configuration.md#services-in-services. Default: none.',
+    'Uses another service in place of a list of endpoints, as in `fra: { service: web-fra }`. That service chooses the addresses, with its own policy and checks. Besides `service`, you may set only `weight` in this pool. See docs/configuration.md#services-in-services. Default: none.',
   ),
   weight: integerBetween(0, 65_535)
     .prefault(1)
     .describe(
-      "The weight of a pool that has the key `service`. If the policy prefers several pools equally, the weights set each pool's share of the answers. A pool with weight 0 is never in an answer.",
+      "The weight of the pool. You can set it only in a pool that sets `service`. If the policy prefers several pools equally, the weights set each pool's share of the answers. A pool with weight 0 is never in an answer.",
     ),
 })
 
@@ -103,7 +103,7 @@ export type PoolSettings = z.infer<typeof poolSchema>
 
 const serviceSchema = z.strictObject({
   policy: policySchema.describe(
-    'How the service chooses among its pools and endpoints, such as `nearest` or `[{ failover: [[fra, iad], sin] }, nearest, weighted]`. See docs/configuration.md#policy.',
+    'How the service chooses among its pools and endpoints. A policy is one step, such as `nearest`, or a list of steps. For example, `[{ failover: [[fra, iad], sin] }, nearest, weighted]` has three steps. The first prefers `fra` and `iad` to `sin`. The second takes the nearer of `fra` and `iad`. The third picks an endpoint at that site by weight. See docs/configuration.md#policy.',
   ),
   checks: checkRulesSchema
     .prefault([])
@@ -114,7 +114,7 @@ const serviceSchema = z.strictObject({
     .union([integerBetween(1, 64), z.literal('all')], { error: 'expected a number of answers\n1 to 64, or all' })
     .optional()
     .describe(
-      'How many addresses an answer has. `all` means as many addresses as fit into the response. If you write a number that is too large for a UDP response, resolvers ask again over TCP. Default: the value of `min_answers` if the policy has `weighted`, `consistent` or `round_robin`; otherwise `all`.',
+      'How many addresses an answer contains. `all` means as many addresses as fit into the response. If you write a number that is too large for a UDP response, resolvers ask again over TCP. Default: if the policy contains the step `weighted`, `consistent` or `round_robin`, the value of `min_answers`. Otherwise `all`.',
     ),
   min_answers: integerBetween(1, 64)
     .prefault(1)
@@ -125,13 +125,13 @@ const serviceSchema = z.strictObject({
     .enum(['site', 'risk_group'])
     .optional()
     .describe(
-      'Spreads the addresses of an answer over sites, so that they are unlikely to fail together. With `site`, an answer has at most one address from each site. With `risk_group`, sites that share a name in their `risk_groups` count as one site. Default: none.',
+      'Takes the addresses in an answer from different sites, so that the addresses are unlikely to fail together. With `site`, an answer contains at most one address from each site. `risk_group` works like `site`, but two sites count as one if they list the same name under `risk_groups`. Default: none.',
     ),
   missing_family: z
     .enum(['next_site', 'same_site'])
     .prefault('same_site')
     .describe(
-      'What clients get if their site lacks IPv4 or IPv6 endpoints. With `same_site`, a client gets the same site for AAAA as for A. If that site has no IPv6 endpoint, the AAAA answer is empty. With `next_site`, windrose chooses the site separately for A and for AAAA, so the two sites can differ. See docs/decisions/one-site-for-both-families.md.',
+      'What clients get if their site has only IPv4 endpoints, or only IPv6 endpoints. With `same_site`, a client gets the same site for AAAA as for A. If that site has no IPv6 endpoint, the AAAA answer is empty. With `next_site`, windrose chooses the site separately for A and for AAAA, so the two sites can differ. See docs/decisions/one-site-for-both-families.md.',
     ),
   ttl: z
     .union(
@@ -151,7 +151,7 @@ const serviceSchema = z.strictObject({
     .prefault('30s')
     .transform((ttl) => (typeof ttl === 'number' ? { max: ttl } : ttl))
     .describe(
-      'How long resolvers may cache an answer, in whole seconds. `ttl: 30s` is short for `ttl: { max: 30s }`. If the checks can find a failure in less time than `max`, windrose uses a shorter TTL. See docs/what-happens-when.md#how-long-a-failover-takes.',
+      'How long resolvers may cache an answer, in whole seconds. `ttl: 30s` is short for `ttl: { max: 30s }`. The actual TTL can be shorter than `max`, because windrose derives the TTL from the time that the checks need to find a failure. The TTL always stays between `min` and `max`. See docs/what-happens-when.md#how-long-a-failover-takes.',
     ),
   ecs: switchSchema
     .prefault(true)
@@ -169,7 +169,7 @@ const serviceSchema = z.strictObject({
     .max(1)
     .prefault(0.5)
     .describe(
-      'The share of a pool that must be up, counted by the weights of the endpoints. For example, `0.5` means half of the pool. If less is up, clients go to another pool that has enough endpoints up. If there is no such pool, the clients stay. 0 turns this rule off.',
+      'The share of a pool that must be up for the pool to keep its clients. Each endpoint counts with its weight. For example, with `0.5` and four endpoints of equal weight, two endpoints must be up. If a pool falls below this share, its clients go to another pool that has enough endpoints up. If there is no such pool, the clients stay. 0 turns this rule off.',
     ),
   on_all_down: z
     .union([z.enum(['serve_all', 'nodata', 'servfail']), serviceReferenceSchema], {
@@ -177,12 +177,12 @@ const serviceSchema = z.strictObject({
     })
     .prefault('serve_all')
     .describe(
-      'What clients get when every endpoint is down. With `serve_all`, the server answers as if all endpoints were up. It leaves out only the addresses that have never worked, or were already unreachable before this outage. `nodata` gives an empty answer, and `servfail` gives SERVFAIL. If you name another service, such as `sorry` or `web/fra`, that service answers instead. Even then, a client with a fence gets only the sites inside its fence. See docs/decisions/when-everything-is-down.md.',
+      'What clients get when every endpoint is down. With `serve_all`, the server answers as if the failed endpoints were up. Two kinds of address are still left out: those that have never worked, and those that were already unreachable before this outage. `nodata` gives an empty answer, and `servfail` gives SERVFAIL. If you name another service, such as `sorry` or `web/fra`, that service answers instead. If a fence applies to a client, that other service also gives the client only the sites that the fence allows. See docs/decisions/when-everything-is-down.md.',
     ),
   pools: z
     .record(nameSchema, poolSchema)
     .describe(
-      'The pool of each site, by the name of the site. A pool is a list of endpoints, or a mapping with the keys below.',
+      'The pools of the service. Each key is the name of a site, as in `{ fra: [192.0.2.10] }`. A pool is a list of endpoints, or a mapping with the keys below.',
     ),
 })
 
@@ -192,5 +192,5 @@ export const servicesSchema = z
   .record(nameSchema, serviceSchema)
   .prefault({})
   .describe(
-    'The services that steered names point at, by name. The built-in service `whoami` shows clients how the server sees them.',
+    'The services that steered names point at, by name. The service `whoami` is built in. It tells a client which address and location the server sees for that client.',
   )

@@ -23,7 +23,7 @@ const proxyGrantsSchema = z
         .enum(USER_ROLES)
         .optional()
         .describe(
-          'The role that the user or group gets. An entry needs `role`, `team` or both. Default: `administer` with `team`; otherwise none.',
+          'The role that the user or group gets. An entry needs `role`, `team` or both. Default: `administer` if the entry sets `team`; otherwise none.',
         ),
       team: nameSchema
         .optional()
@@ -98,7 +98,7 @@ export const configurationSchema = z.strictObject({
       tokens: pathSchema
         .optional()
         .describe(
-          'A file of tokens with roles, which `windrose keys token` writes. Each server needs its own copy of the file. The server notices changes of the file without a reload. Default: none.',
+          'The file that lists the tokens for the control API, and the role of each token. `windrose keys token` writes this file. Each server needs its own copy of the file. The server notices changes of the file without a reload. Default: none.',
         ),
       readers: z
         .array(prefixSchema)
@@ -125,10 +125,10 @@ export const configurationSchema = z.strictObject({
               'The header with the groups of the user, separated by commas. You must set this key if you use `groups`. If a client sends this header itself, the proxy must remove it. Default: none.',
             ),
           groups: proxyGrantsSchema.describe(
-            `Gives the members of a group a role or a team, as in \`{ sre: { role: operate } }\`. You may list ${PROXY_GRANTS_MAX} groups. See docs/how-to/sign-in.md. Default: none.`,
+            `Gives the members of a group a role or a team, as in \`{ sre: { role: operate } }\`. You may list up to ${PROXY_GRANTS_MAX} groups. See docs/how-to/sign-in.md. Default: none.`,
           ),
           users: proxyGrantsSchema.describe(
-            `Gives single users a role or a team, as in \`{ alice: { role: operate } }\`. You may list ${PROXY_GRANTS_MAX} users. Default: none.`,
+            `Gives single users a role or a team, as in \`{ alice: { role: operate } }\`. You may list up to ${PROXY_GRANTS_MAX} users. Default: none.`,
           ),
         })
         .optional()
@@ -138,19 +138,19 @@ export const configurationSchema = z.strictObject({
     })
     .prefault({})
     .describe(
-      'The control API, which the `windrose` command and the dashboard use. The file `token` in `state_dir` has a token with full access. See docs/control-api.md.',
+      'The control API, which the `windrose` command and the dashboard use. The file `token` in `state_dir` contains a token with full access. See docs/control-api.md.',
     ),
   notify: notifySchema,
   server: serverSchema,
   revisions: switchSchema
     .prefault(false)
     .describe(
-      'Whether this server accepts revisions from `windrose apply`. An applied revision replaces the fleet settings of the local configuration. If the server uses stores, you must also set `health.keys` and `health.signing_key`. See docs/how-to/apply-a-change.md.',
+      'Whether this server accepts revisions from `windrose apply`. An applied revision replaces the fleet settings of the local configuration. If `revisions` is `on` and the server uses stores, you must also set `health.keys` and `health.signing_key`. See docs/how-to/apply-a-change.md.',
     ),
   state_dir: pathSchema
     .optional()
     .describe(
-      'The folder in which the server keeps data across restarts. The folder holds drains, verdicts, the API token, a copy of the program, and a week of history. The history takes up to 128 MB. Default: under systemd, the state directory of the unit. Otherwise root gets `/var/lib/windrose`, and other users get the folder `windrose` in `$XDG_STATE_HOME` or `~/.local/state`.',
+      'The folder in which the server keeps data across restarts. The folder holds drains, verdicts, the API token, a copy of the program, and a week of history. The history takes up to 128 MB. Default: under systemd, the state directory of the unit. Otherwise `/var/lib/windrose` if the server runs as root. For other users, `$XDG_STATE_HOME/windrose`, or `~/.local/state/windrose` if that variable is not set.',
     ),
   log: z
     .strictObject({

@@ -71,14 +71,14 @@ const capacitySchema = z
           .max(1)
           .prefault(MAX_UTILIZATION)
           .describe(
-            'The load limit of the site, as a share of `value`. For example, with `0.8`, windrose begins to send clients to the next site when the load exceeds 80 % of `value`.',
+            'How full the site may get, as a share of `value`. For example, with `0.8`, windrose begins to send clients to the next site when the load exceeds 80 % of `value`.',
           ),
         unit: z
           .string()
           .regex(/^[!-~]([ -~]{0,38}[!-~])?$/, { error: 'a unit is up to 40 characters of printable ASCII' })
           .optional()
           .describe(
-            'The name of the unit of `value`, such as `requests/s`. windrose only displays this text, which may have up to 40 characters. Default: `queries`, or the value of `header`, `json` or `metric`.',
+            'The name of the unit of `value`, such as `requests/s`. windrose only displays this text, which may have up to 40 characters. Default: `queries` if the servers count the answers. If a check reads the load, the default is the text that you wrote in `source.header`, `source.json` or `source.metric`.',
           ),
         source: z
           .union([z.literal('queries'), sourceSchema], {
@@ -86,7 +86,7 @@ const capacitySchema = z
           })
           .prefault('queries')
           .describe(
-            'How windrose measures the load of the site. With `queries`, the servers count the answers that send clients to the site. With a mapping, a check reads the load from the endpoints.',
+            'How windrose measures the load of the site. With `queries`, the servers count the answers that send clients to the site. To let a check read the load from the endpoints instead, write a mapping such as `{ check: https, header: X-Load }`.',
           ),
       }),
     ],
@@ -118,12 +118,12 @@ export const siteSchema = z.strictObject({
   capacity: capacitySchema
     .optional()
     .describe(
-      'How much load the site can take. A plain number means DNS answers per second that send clients to this site. See docs/how-to/capacity.md. Default: no limit.',
+      'How much load the site can take. If you write only a number, the load is measured in DNS answers. For example, `4000` means that the site can take the clients of 4,000 answers per second. See docs/how-to/capacity.md. Default: no limit.',
     ),
   client_subnet: prefixSchema
     .optional()
     .describe(
-      'A network of typical clients of the site, such as `84.160.0.0/24`. When the server looks up an alias in a pool of this site, it sends this network as the client subnet (ECS). See docs/configuration.md#aliases. Default: none.',
+      'A network that contains typical clients of this site, such as `84.160.0.0/24`. This key matters for endpoints with `alias`, whose addresses the server looks up in the DNS. For an alias at this site, the server sends this network as the client subnet (ECS). A CDN can then return addresses that suit those clients. See docs/configuration.md#aliases. Default: none.',
     ),
   risk_groups: z
     .array(textSchema)

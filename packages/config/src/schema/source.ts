@@ -6,13 +6,13 @@ const sourceSchema = z
     file: pathSchema
       .optional()
       .describe(
-        "A file that lists the endpoints. The file has one address on each line, or is in Prometheus's format `file_sd`, as JSON or YAML. A source has either `file` or `srv`. See docs/configuration.md#files-of-endpoints. Default: none.",
+        "A file that lists the endpoints. Write one address on each line, or use Prometheus's `file_sd` format, in JSON or YAML. In each source, set either `file` or `srv`. See docs/configuration.md#files-of-endpoints. Default: none.",
       ),
     labels: z
       .record(textSchema, z.string({ error: 'expected a text\nput it in quotes' }))
       .optional()
       .describe(
-        'Filters a file in the format `file_sd`. windrose uses a group of targets only if the group has all these labels. Default: all groups.',
+        'Selects a part of a `file_sd` file, as in `{ job: web }`. Such a file lists addresses in groups, and each group has labels. windrose uses only the groups that have all the labels that you write here. Default: all groups.',
       ),
     srv: domainSchema
       .optional()
@@ -38,5 +38,5 @@ export const poolSourcesSchema = z
   .record(nameSchema, sourceSchema)
   .optional()
   .describe(
-    'Files and SRV names that add endpoints to the pool. Give each of these sources a name of your choice. When a file or the SRV records change, the pool follows without a reload. Default: none.',
+    'Files and SRV names that add endpoints to the pool. Give each of these sources a name of your choice. When a file or the SRV records change, windrose updates the pool without a reload. Default: none.',
   )

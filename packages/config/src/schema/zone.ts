@@ -17,7 +17,7 @@ const primariesSchema = z.strictObject({
   tsig: pathSchema
     .optional()
     .describe(
-      'A file with the TSIG key (RFC 8945) that signs the transfer. Use the output of `tsig-keygen NAME` as the file. Default: none.',
+      'A file with the TSIG key (RFC 8945) that signs the transfer. To create the file, save the output of `tsig-keygen NAME`. Default: none.',
     ),
 })
 
@@ -46,7 +46,7 @@ const updateSchema = z.strictObject({
   site: nameSchema
     .optional()
     .describe(
-      "Lets this TSIG key set the A and AAAA records of steered names. Each address becomes an endpoint of the name's service, in the pool of this site. windrose shows the source of these endpoints as `update:NAME`. An entry of `updates` has either `site` or `acme`. Default: none.",
+      'Lets this TSIG key set the A and AAAA records of steered names. Each address becomes an endpoint at this site. For example, with `site: fra`, an address for `www` goes into the `fra` pool of the service that answers for `www`. The source of these endpoints is called `update:NAME`, where NAME is the name of the TSIG key. In each entry of `updates`, set either `site` or `acme`. Default: none.',
     ),
   acme: switchSchema
     .optional()
@@ -58,21 +58,21 @@ const updateSchema = z.strictObject({
     .min(1)
     .optional()
     .describe(
-      'The names that this TSIG key may change, written as in `steer` or `acme`. If two names are steered to the same service, an update of one name changes the answers of both. Default: all names. But an entry that has `templates` may by default change only the hosts of those templates.',
+      'The names that this TSIG key may change, such as `[www]`. If this entry sets `site`, choose from the names under `steer` of the zone. If this entry sets `acme`, choose from the names under `acme` of the zone. If two names are steered to the same service, an update of one name changes the answers of both. Default: if this entry sets `templates`, only the hosts that match those templates. Otherwise all names.',
     ),
   templates: z
     .array(textSchema)
     .min(1)
     .optional()
     .describe(
-      'Patterns from the zone\'s `templates`, such as `["*.apps"]`. This TSIG key may create, change and remove the hosts that match these patterns. A host that also matches a longer pattern of the zone, such as `*.eu.apps`, is not included. You must also set `site`. Default: none.',
+      'Patterns from the zone\'s `templates`, such as `["*.apps"]`. This TSIG key may create, change and remove the hosts that match these patterns. If several patterns of the zone match a host, only the longest pattern counts. For example, if the zone also has the template `*.eu.apps`, then `["*.apps"]` does not let the key change `shop.eu.apps`. You must also set `site`. Default: none.',
     ),
   networks: z
     .array(prefixSchema)
     .min(1)
     .optional()
     .describe(
-      'This TSIG key may add only addresses in these networks. Set `networks` if a check sends a secret, because windrose probes every added address, and each probe sends the secret. Default: any address.',
+      'This TSIG key may add only addresses in these networks. Set `networks` if a check sends a secret, such as a password. Otherwise anyone with the TSIG key could add an address of their own, and the probes would send the secret there. Default: any address.',
     ),
 })
 
@@ -86,7 +86,7 @@ export const zoneSchema = z.strictObject({
     .record(textSchema, serviceReferenceSchema)
     .prefault({})
     .describe(
-      'The service of each steered name, as in `{ www: web }`. `"@"` is the apex of the zone. Names such as `www` and `"*.app"` are relative to the apex, and a name with a final dot is absolute.',
+      'The steered names of the zone. For example, with `{ www: web }`, the service `web` answers for the name `www`. `"@"` is the apex of the zone. Names such as `www` and `"*.app"` are relative to the apex, and a name with a final dot is absolute.',
     ),
   steer_file: pathSchema
     .optional()
@@ -97,13 +97,13 @@ export const zoneSchema = z.strictObject({
     .record(textSchema, nameSchema)
     .optional()
     .describe(
-      'Lets sources create host names. Each entry has a pattern and a service, as in `{ "*.apps": app }`. When a source lists endpoints for a name such as `shop.apps`, windrose steers that name with a copy of the service `app`. See docs/configuration.md#templates. Default: none.',
+      'Lets sources create host names. Each entry maps a pattern to a service, as in `{ "*.apps": app }`. When a source lists endpoints for a name such as `shop.apps`, windrose steers that name with a copy of the service `app`. See docs/configuration.md#templates. Default: none.',
     ),
   acme: z
     .array(textSchema)
     .prefault([])
     .describe(
-      'The names for which you want to get certificates with ACME. Write the names as in `steer`. `windrose acme present` can set their `_acme-challenge` records. See docs/how-to/get-certificates.md.',
+      'The names for which you want to get certificates with ACME. For example, `["@", www]` means the apex of the zone and the name `www` in the zone. A name with a final dot is absolute. The names need not be steered. `windrose acme present` can set the `_acme-challenge` records of these names. See docs/how-to/get-certificates.md.',
     ),
   updates: z
     .array(updateSchema)
@@ -122,7 +122,7 @@ export const zoneSchema = z.strictObject({
   secondaries: secondariesSchema
     .optional()
     .describe(
-      "Lets other name servers transfer the zone. A secondary cannot steer, so it answers a steered name with all addresses of the name's service. See docs/configuration.md#secondaries. Default: none.",
+      'Lets other name servers transfer the zone. A secondary cannot steer. For a steered name, it answers with all addresses of the service. See docs/configuration.md#secondaries. Default: none.',
     ),
 })
 
@@ -131,4 +131,4 @@ export type ZoneSettings = z.infer<typeof zoneSchema>
 export const zonesSchema = z
   .record(textSchema, zoneSchema)
   .prefault({})
-  .describe('The zones that the server answers for, by the name of their apex.')
+  .describe('The zones that the server answers for. Each key is the name of a zone, such as `gslb.example.com`.')

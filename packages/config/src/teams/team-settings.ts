@@ -28,7 +28,7 @@ const grantSchema = z.strictObject({
     .max(ENTRIES_MAX)
     .prefault([])
     .describe(
-      'Sensitive checks of the platform that the team may use. A check is sensitive if it has a secret, runs a command, takes pushed reports, or reads the load of a site.',
+      'Permits the team to use these sensitive checks, which the platform defines. A check is sensitive if it uses a secret, runs a command, has the type `push`, or reads the load of a site.',
     ),
 })
 
@@ -45,7 +45,7 @@ const teamZoneSchema = zoneSchema.pick({ steer: true, templates: true, acme: tru
   records: pathSchema
     .optional()
     .describe(
-      "A zone file with the team's static records. The file must not have DNSSEC records, or records of the types SOA, NS, DNAME, CSYNC and ZONEMD. Default: none.",
+      "A zone file with the team's static records. The file must not contain DNSSEC records, or records of the types SOA, NS, DNAME, CSYNC and ZONEMD. Default: none.",
     ),
 })
 
