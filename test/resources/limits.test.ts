@@ -21,7 +21,7 @@ const INPUTS = {
   'all files of a configuration together': (n) => ({ ...zone(''), zone: padded(n) }),
   '`windrose.yaml`, or an included file': (n) => yaml('#'.repeat(n)),
   'levels of nesting in YAML': (n) => yaml(`x-a: ${'['.repeat(n)}${']'.repeat(n)}`),
-  'values that YAML anchors repeat': (n) =>
+  'YAML values that are repeated by references to anchors (`*name`)': (n) =>
     yaml(`x-a: &a [${list(999, () => 1, ',')}]\nx-b: [${list(Math.ceil(n / 1000), () => '*a', ',')}]`),
   'a CSV file of networks, or a geofeed': (n) => networks(padded(n, `prefix,site\n${'#\n'.repeat(40_000)}`)),
   'networks in such a file': (n) => networks(`prefix,site\n${'10.0.0.0/8,p\n'.repeat(n)}`),
@@ -36,7 +36,7 @@ const INPUTS = {
     'Kz.test.+013+00001.key': padded(n),
     'Kz.test.+013+00001.private': '',
   }),
-  'a file of a password, token or certificate that a command reads': (n) => ({
+  'a password file, token file or certificate file that a command reads': (n) => ({
     args: ['drain', 'p', '--reason', 'x', '--api', 'http://127.0.0.1:1', '--token-file', 'token'],
     token: padded(n),
   }),
@@ -46,14 +46,14 @@ const INPUTS = {
   'octets of the data of a record': (n) => zone(`a TXT ${list(n / 256, () => `"${'a'.repeat(255)}"`, ' ')}`),
   'addresses in an answer': (n) => yaml(SERVICE.replace('policy', `answers: ${n}, policy`)),
   'weight of an endpoint': (n) => yaml(SERVICE.replace('192.0.2.1', `{ address: 192.0.2.1, weight: ${n} }`)),
-  'services within one service': (n) =>
+  'services that are nested in one service': (n) =>
     yaml(`${SERVICE}  all: { policy: failover, pools: { ${list(n, (i) => `p${i}: { service: web }`, ', ')} } }`),
   "characters of a site's title": (n) => yaml(`sites: { p: { title: ${'a'.repeat(n)} } }`),
   'labels for an Alertmanager': (n) =>
     yaml(
       `notify: [{ url: "http://127.0.0.1:1", format: alertmanager, labels: { ${list(n, (i) => `l${i}: a`, ', ')} } }]`,
     ),
-  'files and SRV names of all pools': (n) =>
+  'sources that are a file or an SRV name, in all pools together': (n) =>
     yaml(SERVICE.replace('[192.0.2.1]', `{ sources: { ${list(n, (i) => `s${i}: { file: a }`, ', ')} } }`)),
   '`geo.preferred_sites`': (n) => yaml(`geo: { preferred_sites: ${n} }`),
 }
