@@ -114,7 +114,7 @@ const stepOptionsSchema = z
     latency: latencySchema
       .optional()
       .describe(
-        'Prefers the site with the shortest round-trip time. The times are not measured from the client itself. Each client is assigned to a vantage, and the probes of that vantage measure the times. See docs/configuration.md#views. Default: none.',
+        'Prefers the site with the shortest round-trip time. The times are measured by probes, not from the client itself. With `health.views`, each client is assigned to a vantage, and the step uses the times that this vantage measures. See docs/configuration.md#views. Default: none.',
       ),
   })
   .refine((step) => Object.values(step).filter((options) => options !== undefined).length === 1, {
