@@ -51,12 +51,22 @@ export class OutcomeJudge {
     if (response === undefined) return 'has no response'
     const { status, body } = response
     const states = heads.map((id) => this.#ledger.holdingsOf(id))
+    // The end of a split has undone the files on which the platform has planned.
+    const hasLostBase =
+      attempt.owner === PLATFORM &&
+      heads.some((id) =>
+        this.#ledger.lineOf(heads[0]!).some((one) => this.#isOfPlatform(one) && !this.#ledger.lineOf(id).includes(one)),
+      )
     const isRight =
       (status < 300 && body.phase === 'done') ||
       (status === 400 && states.some((one) => attempt.overrule.some((team) => one[team].previous === undefined))) ||
       (status === 422 && (attempt.edition?.change === SLOW || states.some((one) => !fits(one, attempt)))) ||
-      (status === 409 && states.some((one) => hasNoWayBack(one, attempt)))
+      (status === 409 && (hasLostBase || states.some((one) => hasNoWayBack(one, attempt))))
     return !isRight && `gets ${status}: ${JSON.stringify(body.aborted ?? body)}`
+  }
+
+  #isOfPlatform(id: string): boolean {
+    return this.#ledger.listed.get(id)!.attempt.owner === PLATFORM
   }
 
   /** Whether its own owner has sent another request whose end it had not seen, and one of the two may end or refuse the other. */
