@@ -231,7 +231,7 @@ describe('the scheduler', () => {
   describe('with a fast interval', () => {
     const fast = { fastIntervalMs: 1000 }
 
-    test('uses the fast interval while results contradict the verdict, then waits a whole interval for its old schedule', async () => {
+    test('uses the fast interval while results contradict the verdict, then takes the next turn of its old schedule', async () => {
       let inTransition = false
       const { scheduler, starts } = start(100, { isInTransition: () => inTransition })
       const [target] = targetsOf(1, fast)
@@ -247,9 +247,7 @@ describe('the scheduler', () => {
       const quick = gaps.filter((gap) => gap === 1000)
       expect(quick.length).toBeGreaterThan(2)
       expect(gaps.slice(0, quick.length)).toEqual(quick)
-      const settled = gaps[quick.length]!
-      expect(settled).toBeGreaterThanOrEqual(INTERVAL_MS)
-      expect(settled).toBeLessThan(2 * INTERVAL_MS)
+      expect(gaps[quick.length]).toBeLessThanOrEqual(INTERVAL_MS)
       expect(Math.abs((startsOf(starts, target).at(-1)! % INTERVAL_MS) - phase)).toBeLessThanOrEqual(2)
     })
 

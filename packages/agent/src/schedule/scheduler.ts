@@ -217,19 +217,16 @@ export class Scheduler {
     this.#enqueue(entry)
   }
 
-  /**
-   * Switches a target to its fast interval and back. The normal interval then starts from the probe that settled the verdict, but a
-   * target with `down_after` misses no turn.
-   */
+  /** Switches a target to its fast interval and back. It misses no turn, or the next change would take longer than its check says. */
   #pace(entry: Entry): void {
     const { startedAt } = entry
-    const { intervalMs, fastIntervalMs, downAfterMs } = entry.target.check
+    const { fastIntervalMs } = entry.target.check
     const hurried = fastIntervalMs !== undefined && this.#options.isInTransition(entry.target)
     if (!hurried && !entry.hurried) return
     entry.hurried = hurried
     entry.cancel?.()
     if (hurried) this.#fireAt(entry, startedAt + fastIntervalMs)
-    else this.#fireInSlot(entry, slotFrom(entry, startedAt + (downAfterMs === undefined ? intervalMs : 1)))
+    else this.#fireInSlot(entry, slotFrom(entry, startedAt + 1))
   }
 }
 
