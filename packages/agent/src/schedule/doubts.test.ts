@@ -1,6 +1,7 @@
 import { CHECK_DEFAULTS, makeProbeTarget, TargetState, toPublishedTarget } from '@windrose/health'
 import { realClock } from '@windrose/system'
 import { startProber } from '../prober.ts'
+import { Doubts } from './doubts.ts'
 
 const TIMING = { intervalMs: 5000, timeoutMs: 2500, fastIntervalMs: 1000, downAfterMs: 2000, jitter: 0 }
 const SILENT = { outcome: 'failure', afterMs: 2500 }
@@ -271,4 +272,78 @@ test('a check without down_after follows up nothing, and ignores the doubts of o
   world.prober.hearDoubts([world.targets[0].id])
   expect(await world.msUntil(TargetState.down)).toBe(7510)
   expect([world.starts.length, world.prober.takeDoubts()]).toEqual([3, []])
+})
+
+describe('the doubts about one target', () => {
+  /** Its probes have taken so long. Extra ones find no room, so the test begins all. */
+  function open(...durationsMs) {
+    const world = { mayFall: true, asked: 0, told: 0 }
+    const doubts = new Doubts({
+      clock: { ...realClock, monotonicMs: Date.now },
+      turns: { add: () => undefined, remove: () => undefined },
+      isCongested: () => false,
+      mayFall: () => world.mayFall,
+      probeNow: () => ++world.asked < 0,
+      onDoubt: () => world.told++,
+    })
+    const target = makeProbeTarget('10.0.0.1', 'ipv4', { ...CHECK_DEFAULTS, type: 'tcp', port: 80, ...TIMING })
+    doubts.add(target)
+    const begin = () => doubts.watch(target.id, false)
+    for (const durationMs of durationsMs) begin().onEnd({ outcome: 'success', durationMs })
+    /** Begins a probe that gets no connection. Returns the time until a follow-up is asked for, to the next 100 ms. */
+    const lateAfterMs = async () => {
+      const from = Date.now()
+      begin()
+      for (world.asked = 0; world.asked === 0 && Date.now() - from < 5000; ) await pass(100)
+      return Date.now() - from
+    }
+    return Object.assign(world, { begin, lateAfterMs, doubts, id: target.id })
+  }
+
+  test.each([
+    ['one probe', [420], 900],
+    ['the third slowest, in any order', [900, 220, 420, 220, 220, 800, 220, 220], 900],
+    ['the last eight', [900, 900, 900, ...Array(6).fill(220)], 500],
+  ])('a probe is late after twice the time of %s', async (_, durationsMs, ms) => {
+    expect(await open(...durationsMs).lateAfterMs()).toBe(ms)
+  })
+
+  test('follow-ups that succeed together count as one duration', async () => {
+    const world = open(...Array(8).fill(220))
+    for (const probe of Array.from({ length: 8 }, world.begin)) probe.onEnd({ outcome: 'success', durationMs: 900 })
+    expect(await world.lateAfterMs()).toBe(500)
+  })
+
+  test.each([
+    ['may fall is told to the others at its second miss, and only then', true, [0, 1, 1]],
+    ['is down already is told to nobody', false, [0, 0, 0]],
+  ])('a target that %s', (_, mayFall, told) => {
+    const world = Object.assign(open(10), { mayFall })
+    const miss = () => {
+      world.begin().onEnd({ outcome: 'failure' })
+      return world.told
+    }
+    expect([miss(), miss(), miss()]).toEqual(told)
+  })
+
+  test('a probe that is late and then fails is one miss, and one that is dropped is none', async () => {
+    const world = open(10)
+    const late = world.begin()
+    await pass(2500)
+    late.onEnd({ outcome: 'failure' })
+    world.begin().onEnd(undefined)
+    expect(world.told).toBe(0)
+  })
+
+  test.each([
+    ['that is well is probed', [10], () => undefined, 1],
+    ['that has never passed is not probed', [], () => undefined, 0],
+    ['whose probe is under way is not probed', [10], (world) => world.begin(), 0],
+    ['that is down is not probed', [10], (world) => Object.assign(world, { mayFall: false }), 0],
+  ])('when another place doubts it, a target %s', (_, durationsMs, prepare, asked) => {
+    const world = open(...durationsMs)
+    prepare(world)
+    world.doubts.hear(world.id)
+    expect(world.asked).toBe(asked)
+  })
 })

@@ -41,3 +41,22 @@ test('an agent takes its turn by the first server that is heard and names places
   exchange.followTurns(servers, 100_000)
   expect(prober.takeTurn.mock.calls).toEqual([[{ index: 1, of: 3 }]])
 })
+
+test('a beat has only the latest 32 doubts', () => {
+  const { prober, exchange } = open()
+  const many = Array.from({ length: 40 }, (_, i) => `t${i}`)
+  prober.own.push(...many)
+  expect(exchange.tell(0).fields.doubts).toEqual(many.slice(8))
+})
+
+test('an agent keeps its turn while it hears no server', () => {
+  const { prober, exchange } = open()
+  exchange.followTurns([{ key: 'server:a', receivedAt: 0, body: { places: ['ams'] } }], 90_000)
+  expect(prober.takeTurn).not.toHaveBeenCalled()
+})
+
+test('a server names each place once, in order, and at most a hundred', () => {
+  const { exchange } = open()
+  expect(exchange.takeTurn(['iad', 'fra', 'ams'])).toEqual(['ams', 'fra', 'iad'])
+  expect(exchange.takeTurn(Array.from({ length: 200 }, (_, i) => `p${i}`))).toHaveLength(100)
+})
