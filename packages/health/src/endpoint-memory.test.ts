@@ -3,11 +3,13 @@ import { BEAT_MS, LivedClock } from './beat.ts'
 import {
   type EndpointMemory,
   isFlapping,
+  isStale,
   loadMemory,
   NO_MEMORY,
   remember,
   returnedAt,
   saveMemory,
+  withoutDoubts,
 } from './endpoint-memory.ts'
 import { TargetState } from './target-state.ts'
 
@@ -78,4 +80,31 @@ test('a pause of the process adds at most one beat to its clock', () => {
   expect(clock.now()).toBe(500)
   time = 60_000
   expect(clock.now()).toBe(500 + BEAT_MS)
+})
+
+test('a verdict without a vote becomes stale at the time that was first given, also across a restart, until a vote comes', () => {
+  const unvoted = [1000, 9000].reduce(
+    (memory, ms) => remember(memory, TargetState.none, START, () => START + ms),
+    history('U0'),
+  )
+  expect([999, 1000].map((ms) => isStale(unvoted, START + ms))).toEqual([false, true])
+  expect([999, 1000].map((ms) => isStale(loadMemory(saveMemory(unvoted, START + ms), 0), 0))).toEqual([false, true])
+  expect(remember(unvoted, TargetState.up, START + 2000)).toEqual(history('U0'))
+})
+
+test('a server that finds itself cut off forgets that votes were missing, unless the verdict is stale already', () => {
+  const voted = history('U0')
+  const unvoted = { ...voted, staleAt: START + 1000 }
+  expect([withoutDoubts(unvoted, START), withoutDoubts({ ...voted, isRecalled: true }, START)]).toEqual([voted, voted])
+  expect(withoutDoubts(unvoted, START + 1000)).toBe(unvoted)
+})
+
+test('a saved memory keeps its times, and is recalled until the first vote', () => {
+  for (const memory of [history('U0'), history('U0 D10 U20 D30')]) {
+    const loaded = loadMemory(saveMemory(memory, START + 31_000), START + 31_000)
+    expect([loaded, remember(loaded, memory.verdict, START + 32_000)]).toEqual([
+      { ...memory, isRecalled: true },
+      memory,
+    ])
+  }
 })

@@ -1,5 +1,6 @@
-import { listTargets, SILENCE_MS, TargetState } from '@windrose/health'
+import { listTargets, makeProbeTarget, packDetails, SILENCE_MS, TargetState } from '@windrose/health'
 import type { PeerEntry } from '@windrose/store'
+import { TCP } from '../testing/fleet.ts'
 import { Peers, packedStates } from './peers.ts'
 
 test('a process that falls silent is reported as lost, but not one that was stopped', () => {
@@ -42,5 +43,46 @@ describe('a peer whose beat names a list of targets that has not arrived', () =>
 
   test('does not keep the votes of its previous process', () => {
     expect(hear(1000, unknown, 2)).toEqual([none, none])
+  })
+})
+
+describe('a server with other targets', () => {
+  const { none, up, down } = TargetState
+  const targetsOf = (...hosts) => hosts.map((host) => makeProbeTarget(`192.0.2.${host}`, 'ipv4', TCP))
+  const listOf = (...hosts) => listTargets(targetsOf(...hosts).map(({ id }) => id))
+
+  /** It has written the results and reasons for one list. This server has had the `own` lists, one after the other. */
+  function hear(list, ...own) {
+    const words = packedStates(list, Uint8Array.of(down, up))
+    const details = packDetails(list.ids.map((id) => ({ isUp: id !== list.ids[0], reason: `about ${id}` })))
+    const parts = new Map([['detail', { body: { [list.hash]: details } }]])
+    const entry = {
+      key: 'server:ams/ns1',
+      kind: 'server',
+      vantage: 'ams',
+      name: 'ns1',
+      start: 1,
+      receivedAt: 0,
+      body: { words },
+      parts,
+      versions: new Map(),
+    }
+    const peers = new Peers(() => new Map([[entry.key, entry]]))
+    for (const one of own) peers.setList(one, one)
+    const states = [...peers.all(0)[0].states]
+    return { states, isUp: states.map((_, position) => peers.details(entry.key)(position)?.isUp) }
+  }
+
+  test('has its results and reasons read for the targets that both have', () => {
+    const [old, present] = [listOf(2, 3), listOf(1, 2, 3)]
+    const inOrder = (...values) => present.ids.map((id) => values[old.ids.indexOf(id) + 1])
+    expect(hear(old, old, present)).toEqual({ states: inOrder(none, down, up), isUp: inOrder(undefined, false, true) })
+  })
+
+  test('is understood while its list is one of the last four that this server had before', () => {
+    const old = listOf(1, 2)
+    const isHeardAfter = (length) =>
+      hear(old, old, ...Array.from({ length }, (_, i) => listOf(1, 2, 10 + i))).states.includes(down)
+    expect([isHeardAfter(4), isHeardAfter(5)]).toEqual([true, false])
   })
 })

@@ -46,3 +46,94 @@ test('a failure of a returning peer that this server has seen too still counts w
   const counts = openFleet()
   expect([counts(60_000, 60_000, DOWN, TargetState.down), counts(68_000, 68_000)]).toEqual([true, true])
 })
+
+/** Each step is a time, the result of a peer, and what else is true of it. Returns whether its last result counts. */
+function countsAfter(steps, index = INDEX) {
+  const returning = new ReturningPeers()
+  const counts = steps.map(([now, state, more]) => {
+    const peer = {
+      key: 'a',
+      start: 1,
+      ageMs: 0,
+      isAlive: true,
+      body: {},
+      states: Uint8Array.of(TargetState[state]),
+      ...more,
+    }
+    returning.see([peer], index, now)
+    return returning.withhold([peer, { states: Uint8Array.of(TargetState.up) }], index)[0].states[0] === peer.states[0]
+  })
+  return counts.at(-1)
+}
+
+const AWAY = { isAlive: false }
+
+test.each([
+  ['is heard within two beats of the start', [[4000, 'down']], true],
+  ['is first heard later', [[4001, 'down']], false],
+  [
+    'had reported it before a pause',
+    [
+      [0, 'down'],
+      [20_000, 'down', AWAY],
+      [30_000, 'down'],
+    ],
+    true,
+  ],
+  [
+    'had not',
+    [
+      [0, 'up'],
+      [20_000, 'up', AWAY],
+      [30_000, 'down'],
+    ],
+    false,
+  ],
+  [
+    'has restarted',
+    [
+      [0, 'up'],
+      [30_000, 'down', { start: 2 }],
+    ],
+    false,
+  ],
+  [
+    'has seen the target up since its return',
+    [
+      [30_000, 'down'],
+      [31_000, 'up'],
+      [32_000, 'down'],
+    ],
+    true,
+  ],
+  [
+    'returned with only its beat',
+    [
+      [30_000, 'none', { isBehind: true }],
+      [31_000, 'down'],
+    ],
+    false,
+  ],
+])('the failure of a peer that %s counts as shown', (_, steps, counts) => {
+  expect(countsAfter(steps)).toBe(counts)
+})
+
+test.each([
+  [{}, 10_500],
+  [{ fastIntervalMs: 1000 }, 7500],
+  [{ fastIntervalMs: 100 }, 6000],
+  [{ timeoutMs: 3000 }, 13_000],
+])('with %j an old failure of a returning peer counts after %i ms', (timing, ms) => {
+  const index = { ...INDEX, targets: [{ id: 'a', check: { ...INDEX.targets[0].check, ...timing } }] }
+  expect(
+    [ms - 1, ms].map((late) =>
+      countsAfter(
+        [
+          [30_000, 'down'],
+          [30_000 + late, 'down'],
+        ],
+        index,
+      ),
+    ),
+  ).toEqual([false, true])
+})

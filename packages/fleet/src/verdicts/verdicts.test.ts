@@ -1,7 +1,7 @@
 import type { Override } from '@windrose/health'
-import { decide, FORCED, UNPLACED } from '@windrose/steering'
+import { decide, FORCED, UNPLACED, Verdict } from '@windrose/steering'
 import { SharedMemory } from '../../../store/src/testing/memory-store.ts'
-import { EPOCH, TestServer } from '../testing/fleet.ts'
+import { EPOCH, TCP, TestServer } from '../testing/fleet.ts'
 
 const force = (action: Override['action'], site: string, expiresAt?: number): Override => ({
   id: `${action} ${site}`,
@@ -172,4 +172,57 @@ test('a site whose thousands of endpoints fail one after the other, or whose poo
   server.see(...sites.map((_, i) => (i === 0 ? ('up' as const) : ('down' as const))))
   expect(server.fleet.overrides.inForce).toHaveLength(599)
   expect(step).toHaveBeenCalledTimes(1)
+})
+
+test('an endpoint keeps its verdict when its site is renamed, and a reload reports no change', () => {
+  const server = new TestServer('ns1', [])
+  server.see('down', 'up')
+  server.sees.clear()
+  server.changes.length = 0
+  server.reload({ sites: ['muc', 'iad'] })
+  expect([server.verdicts(), server.changes]).toEqual(['down up', []])
+})
+
+test('each change of a verdict is reported, but neither a failed probe before it nor a turn of an endpoint that flaps', () => {
+  const server = new TestServer('ns1', [])
+  server.see('up', 'up')
+  server.changes.length = 0
+  for (const state of ['failing', 'down', 'up', 'down', 'up'] as const) server.see(state, 'up')
+  const { up, down, flapping } = Verdict
+  expect(server.changes.map(({ from, to }) => [from, to])).toEqual([
+    [up, down],
+    [down, up],
+    [up, flapping],
+  ])
+})
+
+test('a held endpoint follows its changed check as soon as it is released, alone or with all others', () => {
+  const server = new TestServer('ns1', [])
+  const { fleet } = server
+  server.see('up', 'up')
+  fleet.verdicts.holdChanged()
+  server.reload({ check: { ...TCP, port: 81 } })
+  server.see('down', 'down')
+  const afterRelease = (only) => {
+    fleet.verdicts.release(fleet.endpointIndex, only)
+    fleet.step()
+    return server.verdicts()
+  }
+  expect([[], fleet.endpointIndex.endpoints.slice(1), undefined].map(afterRelease)).toEqual([
+    'up up',
+    'up down',
+    'down down',
+  ])
+})
+
+test('the endpoints on which nobody votes are listed once they are stale, until a vote comes', async () => {
+  const server = new TestServer('ns1', [])
+  const stale = () => server.fleet.verdicts.stale(server.fleet.endpointIndex).map(({ id }) => id)
+  server.see('up', 'up')
+  server.see('none', 'up')
+  expect(stale()).toEqual([])
+  await server.pass(10)
+  expect([stale(), server.verdicts()]).toEqual([['web/fra/192.0.2.1'], 'unknown up'])
+  server.see('up', 'up')
+  expect(stale()).toEqual([])
 })

@@ -1,0 +1,112 @@
+import { BEAT_MS, detectionMs, markUnready, TargetState } from '@windrose/health'
+import { healthCell, Verdict } from '@windrose/steering'
+import { createTable } from '../table/table.ts'
+import { configurationFor, TCP } from '../testing/fleet.ts'
+import { AbsentEndpoints } from './absent-endpoints.ts'
+import { indexEndpoints } from './endpoint-index.ts'
+
+const SILENT = { isUp: false, reason: 'no connection within 500 ms' }
+const REFUSED = { isUp: false, reason: 'connection refused' }
+const MARGIN = BEAT_MS + detectionMs(TCP)
+
+/** Each step is a time and what is seen of the endpoint at fra, while iad is up. Returns whether fra is then absent. */
+function isAbsentAfter(steps, check = TCP) {
+  const configuration = configurationFor({ check })
+  const index = indexEndpoints(configuration, createTable(configuration))
+  const absent = new AbsentEndpoints([])
+  const [fra, iad] = index.endpoints
+  const rowOf = (state) => new Uint8Array(2).fill(TargetState[state])
+  for (const [
+    now,
+    { verdict = 'down', vote = verdict, failure, seen = 'none', other = 'up', isCut, isUnready },
+  ] of steps) {
+    index.table.health.cells[1] = healthCell(Verdict[other], 0, 0)
+    const endpoints = [isUnready ? { ...fra, rule: markUnready(fra.rule, 'not ready') } : fra, iad]
+    absent.note(fra, TargetState[verdict], now)
+    absent.look(
+      { ...index, endpoints },
+      { now, isCut, states: [rowOf(vote)], seenUp: rowOf(seen), failureOf: () => failure },
+    )
+  }
+  return absent.has(fra.id)
+}
+
+const silent = (more = {}) => ({ failure: SILENT, ...more })
+const BURNT = [
+  [1000, silent()],
+  [1000 + MARGIN, silent()],
+]
+
+test.each([
+  ['has given no packet back for a check time', BURNT, true],
+  [
+    'has done so for less',
+    [
+      [1000, silent()],
+      [999 + MARGIN, silent()],
+    ],
+    false,
+  ],
+  [
+    'has done so while nothing else was up',
+    [
+      [0, silent()],
+      [MARGIN, silent({ other: 'down' })],
+    ],
+    false,
+  ],
+  [
+    'has refused a connection in between',
+    [
+      [0, silent()],
+      [1, { failure: REFUSED }],
+      [MARGIN, silent()],
+    ],
+    false,
+  ],
+  [
+    'was silent while this server was cut off',
+    [
+      [0, silent({ isCut: true })],
+      [MARGIN, silent()],
+    ],
+    false,
+  ],
+  [
+    'is down for no known reason',
+    [
+      [0, {}],
+      [MARGIN, {}],
+    ],
+    false,
+  ],
+  ['was absent, and has no reason now', [...BURNT, [90_000, {}]], true],
+  ['was absent, and is seen up somewhere', [...BURNT, [90_000, silent({ seen: 'up' })]], false],
+  ['was absent, and is up', [...BURNT, [90_000, { verdict: 'up' }]], false],
+  ['has failed every probe', [[0, { verdict: 'none', failure: REFUSED }]], true],
+  ['has not been probed', [[0, { verdict: 'none' }]], false],
+  ['has failed every probe, and is not ready', [[0, { vote: 'none', failure: REFUSED, isUnready: true }]], true],
+  ['refuses connections, and is not ready', [[0, { failure: REFUSED, isUnready: true }]], false],
+  ['was up once, and has lost its votes', [[0, { vote: 'none', failure: REFUSED }]], false],
+])('an endpoint that %s is absent, as shown', (_, steps, isAbsent) => {
+  expect(isAbsentAfter(steps)).toBe(isAbsent)
+})
+
+test('an endpoint that has never pushed is absent after its ttl', () => {
+  const isAbsentAt = (now) =>
+    isAbsentAfter(
+      [
+        [1000, { verdict: 'none' }],
+        [now, { verdict: 'none' }],
+      ],
+      { ...TCP, type: 'push', ttlMs: 60_000 },
+    )
+  expect([isAbsentAt(60_999), isAbsentAt(61_000)]).toEqual([false, true])
+})
+
+test('an absent endpoint is forgotten when it is no longer in the configuration', () => {
+  const absent = new AbsentEndpoints(['saved', 'watched'])
+  absent.note({ id: 'watched', index: 0 }, TargetState.down, 0)
+  absent.look({ endpoints: [] }, { now: 0 })
+  expect(absent.saved).toEqual([])
+})

@@ -1,0 +1,95 @@
+import { NO_MEMORY, TargetState } from '@windrose/health'
+import {
+  ABSENT,
+  cellResult,
+  DISPUTED,
+  FLAPPING,
+  FULL_RAMP,
+  healthCell,
+  RAMP_SHIFT,
+  REJOINED,
+  STALE,
+  Verdict,
+  WARMING,
+} from '@windrose/steering'
+import { endpointCell } from './endpoint-cell.ts'
+
+const NOW = 500_000
+const NEVER = Number.POSITIVE_INFINITY
+const UP = { ...NO_MEMORY, verdict: TargetState.up, turnedAt: 0 }
+const DOWN = { ...UP, verdict: TargetState.down, fellAt: 0 }
+const FLAPS = { ...UP, fellAt: 0, flapsUntil: NOW + 9000 }
+const recovered = (agoMs) => ({ ...UP, fellAt: 0, turnedAt: NOW - agoMs })
+const step = (number) => number << RAMP_SHIFT
+const FULL = step(FULL_RAMP)
+
+const cellOf = (memory, more = {}) =>
+  endpointCell({
+    state: memory.verdict,
+    memory,
+    stability: 0,
+    rampMs: 40_000,
+    now: NOW,
+    poolSettlesAt: () => NEVER,
+    ...more,
+  })
+
+test.each([
+  ['is up', UP, { isSeenUp: true, isAbsent: true }, 'up', FULL, NEVER],
+  ['flaps', FLAPS, {}, 'up', FLAPPING | FULL, 9000],
+  ['flaps in a pool that settles soon', FLAPS, { poolSettlesAt: () => NOW + 4000 }, 'up', FLAPPING | FULL, 4000],
+  ['flaps in a pool that has settled', FLAPS, { poolSettlesAt: () => NOW }, 'up', FLAPPING | REJOINED | FULL, 9000],
+  ['flaps, but is not ready,', { ...FLAPS, ...DOWN, flapsUntil: NOW + 1 }, { isUnready: true }, 'down', FULL, NEVER],
+  ['has just recovered', recovered(0), {}, 'up', step(1), 10_000],
+  [
+    'recovered 25 s ago in a settled pool',
+    recovered(25_000),
+    { poolSettlesAt: () => 0 },
+    'up',
+    REJOINED | step(3),
+    5000,
+  ],
+  ['recovered three quarters of a ramp ago', recovered(30_000), { poolSettlesAt: () => 0 }, 'up', FULL, NEVER],
+  ['has recovered without a ramp', recovered(0), { rampMs: 0 }, 'up', FULL, NEVER],
+  [
+    'is new',
+    { ...UP, turnedAt: NOW - 10_000 },
+    { isNewcomer: true, poolSettlesAt: () => 0 },
+    'up',
+    WARMING | step(2),
+    10_000,
+  ],
+  ['is new and warm', UP, { isNewcomer: true }, 'up', FULL, NEVER],
+  ['is new and has recovered', recovered(0), { isNewcomer: true }, 'up', step(1), 10_000],
+  ['is up, but unconfirmed,', UP, { isUnconfirmed: true }, 'unknown', STALE | FULL, NEVER],
+  ['is down and unconfirmed', DOWN, { isUnconfirmed: true }, 'down', FULL, NEVER],
+  ['is down, but seen up somewhere,', DOWN, { isSeenUp: true }, 'down', DISPUTED | FULL, NEVER],
+  ['is down without a sign of life', DOWN, { isAbsent: true }, 'down', ABSENT | FULL, NEVER],
+])('an endpoint that %s has this cell, for this long', (_, memory, more, verdict, flags, changesInMs) => {
+  expect(cellOf(memory, more)).toMatchObject({ cell: healthCell(Verdict[verdict], flags, 0), changesInMs })
+})
+
+test('without a ramp, an endpoint that flaps has all its clients on a server that is cut off', () => {
+  expect(cellOf(FLAPS, { isCut: true, rampMs: 0 })).toEqual(cellOf(UP))
+})
+
+test('a server that is cut off goes by its memory only while it has no result', () => {
+  const resultOf = (state) => cellResult(cellOf(UP, { isCut: true, state }).cell)
+  expect([TargetState.down, TargetState.none].map(resultOf)).toEqual([Verdict.down, Verdict.up])
+})
+
+test.each([
+  ['never, if nothing is planned', UP, NEVER],
+  ['each second until a planned change', FLAPS, NOW + 1000],
+  ['at a planned change', recovered(9700), NOW + 300],
+  ['when it becomes stale', { ...UP, staleAt: NOW + 5000 }, NOW + 5000],
+  ['never, once it is stale', { ...UP, staleAt: NOW }, NEVER],
+  ['at each step, if it is up by the disk alone', { ...UP, staleAt: NOW + 5000, isRecalled: true }, NOW],
+  [
+    'only when it becomes stale, if it is down by the disk',
+    { ...DOWN, staleAt: NOW + 5000, isRecalled: true },
+    NOW + 5000,
+  ],
+])('without new results, a cell is computed again %s', (_, memory, dueAt) => {
+  expect(cellOf(memory).dueAt).toBe(dueAt)
+})

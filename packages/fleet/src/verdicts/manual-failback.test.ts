@@ -1,0 +1,128 @@
+import { DISPUTED, healthCell, Verdict } from '@windrose/steering'
+import { createTable } from '../table/table.ts'
+import { configurationFor, EPOCH } from '../testing/fleet.ts'
+import { indexEndpoints } from './endpoint-index.ts'
+import { ManualFailback } from './manual-failback.ts'
+
+const [UP, DOWN] = [Verdict.up, Verdict.down].map((verdict) => healthCell(verdict, 0, 0))
+const peer = (key, more = {}) => ({
+  key,
+  kind: 'server',
+  vantage: key,
+  name: key,
+  isAlive: true,
+  ageMs: 0,
+  votingMs: 60_000,
+  body: {},
+  drains: [],
+  ...more,
+})
+const lost = (key, more = {}) => peer(key, { isAlive: false, votingMs: 0, ...more })
+const byId = (drains) => new Map(drains.map((drain) => [drain.id, drain]))
+
+/** A server that has started at 0 s, beside peers that the test may change. */
+function open(...peers) {
+  const configuration = configurationFor({ manualFailback: true })
+  const endpointIndex = indexEndpoints(configuration, createTable(configuration))
+  const world = { peers, tentative: [], events: [] }
+  const set = { made: new Map(), cleared: new Map() }
+  const peerOf = (key) => world.peers.find((one) => one.key === key)
+  const overrides = {
+    set,
+    at: () => set,
+    tentative: (key) => byId(key === undefined ? world.tentative : peerOf(key).drains),
+    setTentative: (tentative) => Object.assign(world, { tentative }),
+    merge: ({ made }) => made.every((drain) => set.made.set(drain.id, drain)),
+  }
+  const write = ({ event }) => world.events.push(event)
+  const failback = new ManualFailback(overrides, { info: write, warn: write })
+  /** Gives fra this cell, and returns what has become of its drain. */
+  const step = (seconds, cell, more = {}) => {
+    endpointIndex.table.health.cells.set([cell, UP])
+    const time = { now: seconds * 1000, timeMs: EPOCH + seconds * 1000 }
+    const votingMs = (key) => peerOf(key).votingMs
+    failback.step({ endpointIndex, vantage: 'own', peers: world.peers, votingMs, hasChanged: true, ...time, ...more })
+    return set.made.size > 0 ? 'shared' : world.tentative.length > 0 ? 'tentative' : 'none'
+  }
+  step(0, UP)
+  return Object.assign(world, { step, failback })
+}
+
+test.each([
+  ['most places vote', [peer('b'), lost('c')], DOWN, 'shared'],
+  ['half of the places vote', [lost('b')], DOWN, 'tentative'],
+  ['only processes of its own place vote', [peer('b', { vantage: 'own' }), lost('c')], DOWN, 'tentative'],
+  ['some place sees the pool up, and one is lost', [peer('b'), lost('c')], DOWN | DISPUTED, 'tentative'],
+  ['some place sees the pool up, and nobody objects', [peer('b', { votingMs: 8000 })], DOWN | DISPUTED, 'shared'],
+])('if %s, the drain of a pool that falls is as shown', (_, peers, cell, state) => {
+  const world = open(...peers)
+  expect([world.step(2, cell), world.events]).toEqual([state, ['failback_waits']])
+})
+
+test.each([
+  ['has run since before the fall', { body: { steady: 8000 } }, UP, 'none'],
+  ['has run since before the fall, while the pool is still down', { body: { steady: 8000 } }, DOWN, 'tentative'],
+  ['has run only since the fall', { body: { steady: 7999 } }, UP, 'shared'],
+  ['has only just returned', { body: { steady: 8000 }, votingMs: 3999 }, UP, 'tentative'],
+  ['is an agent', { body: { steady: 8000 }, kind: 'agent' }, UP, 'shared'],
+])('when a lost process returns that %s, a tentative drain is as shown', (_, returned, cell, state) => {
+  const world = open(lost('b'))
+  world.step(2, DOWN)
+  world.peers = [peer('b', returned)]
+  expect(world.step(8, cell)).toBe(state)
+  expect(world.events.includes('failback_withdrawn')).toBe(state === 'none')
+})
+
+test('a server does not object to a drain that it has made too', () => {
+  const world = open(lost('b'))
+  world.step(2, DOWN)
+  world.peers = [peer('b', { body: { steady: 60_000 }, drains: world.tentative })]
+  expect(world.step(8, UP)).toBe('shared')
+})
+
+const drainAt = (seconds) => ({
+  id: 'x',
+  target: { kind: 'pool', service: 'web', site: 'fra' },
+  createdAt: EPOCH + seconds * 1000,
+})
+
+test.each([
+  ['from before its own start', { drains: [drainAt(-1)] }, 'tentative'],
+  ['from a time that it has watched', { drains: [drainAt(0)] }, 'none'],
+  [
+    'from before its start, by a clock that is an hour ahead',
+    { drains: [drainAt(3599)], ageMs: 2000, body: { time: EPOCH + 3_600_000 } },
+    'tentative',
+  ],
+  [
+    'from a time that it has watched, by a clock that is an hour behind',
+    { drains: [drainAt(-3600)], ageMs: 2000, body: { time: EPOCH - 3_600_000 } },
+    'none',
+  ],
+  ['of an agent', { drains: [drainAt(-1)], kind: 'agent' }, 'none'],
+])("a server adopts another's tentative drain %s, as shown", (_, other, state) => {
+  const world = open(lost('c'))
+  world.peers.push(peer('b', other))
+  expect(world.step(2, UP)).toBe(state)
+})
+
+test('the drain in an old entry is adopted at once at the start, and later only after a silence', () => {
+  const old = lost('b', { drains: [drainAt(-3600)], body: { time: EPOCH - 3_600_000 } })
+  expect(open(old).tentative).toHaveLength(1)
+  const world = open()
+  world.step(6, UP)
+  world.peers = [old]
+  expect([10, 17, 18].map((seconds) => world.step(seconds, UP))).toEqual(['none', 'none', 'tentative'])
+})
+
+test('a pause of more than a silence, or a cut, ends the time for which a server has been steady', () => {
+  const { step, failback } = open()
+  const steadyAt = (seconds, more?) => step(seconds, UP, more) && failback.steadyMs
+  expect([steadyAt(8), steadyAt(17), steadyAt(19), steadyAt(21, { isCut: true })]).toEqual([8000, 0, 2000, 0])
+})
+
+test('a pool that is down in a new configuration has not fallen', () => {
+  const { step, failback } = open()
+  failback.reset()
+  expect(step(2, DOWN)).toBe('none')
+})

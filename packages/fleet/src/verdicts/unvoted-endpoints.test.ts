@@ -1,0 +1,48 @@
+import { detectionMs, SILENCE_MS, TargetState } from '@windrose/health'
+import { TCP } from '../testing/fleet.ts'
+import { UnvotedEndpoints } from './unvoted-endpoints.ts'
+
+const SLOW = { ...TCP, intervalMs: 60_000 }
+const VOTED = { states: [Uint8Array.of(TargetState.up)] }
+
+function staleAt(checks, before, now = 0, unvoted = new UnvotedEndpoints()) {
+  const endpoint = {
+    rule: { kind: 'check', target: 'a' },
+    positions: new Map([['a', 0]]),
+    counting: [...checks.keys()],
+  }
+  return unvoted.staleAt(endpoint, { targets: checks.map((check) => ({ check })) }, before, now)
+}
+
+test.each([
+  ['a start', undefined],
+  ['a cut', { ...VOTED, isCut: true, isBlind: true }],
+  ['a change of its checks', { states: [Uint8Array.of(TargetState.none)] }],
+])('after %s a verdict waits for a vote as long as its slowest check takes', (_, before) => {
+  expect(staleAt([TCP, { ...SLOW, initialDelayMs: 700 }], before, 100)).toBe(800 + SILENCE_MS + detectionMs(SLOW))
+})
+
+test.each([
+  ['its quickest check', [SLOW, TCP], detectionMs(TCP)],
+  ['a timeout and a silence, if its check is slow', [SLOW], 500 + SILENCE_MS],
+  ['a silence, if it pushes', [{ type: 'push' }], SILENCE_MS],
+  ['no time, if it has no checks', [], Number.POSITIVE_INFINITY],
+])('a verdict whose vote has just ended is stale after %s', (_, checks, ms) => {
+  for (const state of [{}, { isCut: true }, { isBlind: true }]) expect(staleAt(checks, { ...VOTED, ...state })).toBe(ms)
+})
+
+test('endpoints that lose their votes one after the other become stale together, but none later than alone', () => {
+  const [unvoted, ms] = [new UnvotedEndpoints(), detectionMs(TCP)]
+  const losses = [
+    [SLOW, 0],
+    [TCP, 100],
+    [TCP, 200],
+    [TCP, 100 + ms],
+  ]
+  expect(losses.map(([check, now]) => staleAt([check], VOTED, now, unvoted))).toEqual([
+    500 + SILENCE_MS,
+    100 + ms,
+    100 + ms,
+    100 + 2 * ms,
+  ])
+})
