@@ -1,4 +1,4 @@
-import { followPeriods } from './periods.ts'
+import { endUnseen, followPeriods, isVague } from './periods.ts'
 
 /** Each step is a time, and what the pool then suffers. */
 function play(...steps) {
@@ -44,4 +44,50 @@ test('families that lose their addresses together are one period, and those that
   const clientsOf = (at) =>
     play(lose(10, 'web over IPv6', ['6']), lose(at, 'web', ['4', '6'])).unserved.map(({ clients }) => clients)
   expect([clientsOf(12), clientsOf(60)]).toEqual([['web'], ['web over IPv6', 'web']])
+})
+
+test('only the periods of clients that make room count as left out, and one that lasts never does', () => {
+  const steps = Array.from({ length: 23 }, (_, i) => [lose(1000 * i, 'web', ['4']), [1000 * i + 10 + i, {}]]).flat()
+  expect(play(...steps.slice(0, 4)).periodsLeftOut).toBe(0)
+  const { unserved, periodsLeftOut } = play(...steps.slice(0, -1))
+  expect([unserved.length, periodsLeftOut, unserved[0].seenAt, unserved.at(-1).ended]).toEqual([21, 2, 2000, undefined])
+})
+
+test('an outage is partial only while the pool has always had endpoints up', () => {
+  const outageOf = (...failures) => play(...failures.map((failure) => [10, { failure }])).outages[0]
+  expect([outageOf('partial'), outageOf('partial', 'down'), outageOf('down', 'partial')]).toMatchObject([
+    { isPartial: true, isDown: false },
+    { isPartial: false, isDown: true },
+    { isPartial: false, isDown: false },
+  ])
+})
+
+test('clients that never got a site have not left it', () => {
+  const leftAt = (reach) => play([10, { reach, usualReach: 0.5 }]).outages[0].leftAt
+  expect([leftAt(0.5), leftAt(0.25)]).toEqual([undefined, 10])
+})
+
+test('an outage ends with the recovery, but not before it began, and not while the pool is unknown', () => {
+  expect(play([10, {}], [30]).outages[0].ended).toEqual({ earliest: 25, latest: 30 })
+  expect(play([10, {}], [8]).outages[0].ended).toEqual({ earliest: 10, latest: 10 })
+  expect(followPeriods(play([10, {}]), { at: 30, isUnknown: true }).outages[0].ended).toBeUndefined()
+})
+
+test('an end that this server has not seen cuts the period of that time, and drops later ones', () => {
+  const known = play([10, {}], [20], [30, {}], [90], [100, {}])
+  expect(endUnseen(known, 50).outages.map(({ ended }) => ended)).toEqual([
+    { earliest: 15, latest: 20 },
+    { earliest: 30, latest: 50 },
+  ])
+  expect(endUnseen(play(lose(10, 'web', ['4'])), 50).unserved).toMatchObject([{ ended: { latest: 50 } }])
+})
+
+test.each([
+  ['', true],
+  ['seen by iad/ns2', true],
+  ['http: seen by iad/ns2', true],
+  ['not seen by anybody', false],
+  ['seen by a proxy', false],
+])('the reason "%s" waits for a better one: %s', (reason, waits) => {
+  expect(isVague(reason)).toBe(waits)
 })

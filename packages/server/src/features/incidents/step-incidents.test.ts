@@ -209,3 +209,120 @@ test('a server that returns during a later outage ends the first when another se
     [after(300), { earliest: T, latest: after(300) }],
   ])
 })
+
+const WEB_AND_API = { avoided: [pool('fra'), pool('fra', 'api')] }
+
+test('only a service that fails over a minute after the first has a time at which it joined', () => {
+  const joinedAfter = (seconds) =>
+    play([
+      [0, FRA],
+      [seconds, WEB_AND_API],
+    ])[0].services.map(({ joinedAt }) => joinedAt)
+  expect([joinedAfter(60), joinedAfter(61)]).toEqual([
+    [undefined, undefined],
+    [undefined, after(61)],
+  ])
+})
+
+test.each([
+  ['up', undefined],
+  ['removed', 'removed'],
+  ['forced', 'forced'],
+  ['emptied', 'emptied'],
+])('a service whose pool is %s is over while the incident lasts for another, and may fail again', (state, overAs) => {
+  const steps: Step[] = [
+    [0, WEB_AND_API],
+    [10, { ...FRA, stateOf: (service) => (service === 'api' ? state : 'up') }],
+  ]
+  const statesOf = (...more) => play([...steps, ...more])[0].services.map((one) => [one.now, one.overAs])
+  expect(statesOf()).toEqual([
+    [undefined, undefined],
+    ['over', overAs],
+  ])
+  expect(statesOf([20, WEB_AND_API])[1]).toEqual([undefined, undefined])
+})
+
+test('a pool that has stayed empty does not keep an incident open when it gets endpoints without a verdict', () => {
+  const [incident] = play([
+    [0, WEB_AND_API],
+    [10, { ...FRA, stateOf: () => 'emptied' }],
+    [20, { stateOf: (service) => (service === 'api' ? 'unknown' : 'up') }],
+  ])
+  expect([incident.upAt, incident.services.map(({ endedAs }) => endedAs)]).toEqual([after(20), [undefined, 'emptied']])
+})
+
+test('a site counts as removed only if all its failed services have lost it', () => {
+  const endWith = (stateOf) =>
+    play([
+      [0, WEB_AND_API],
+      [10, { stateOf }],
+    ])[0].isRemoved
+  expect([endWith(() => 'removed'), endWith((service) => (service === 'api' ? 'removed' : 'up'))]).toEqual([
+    true,
+    false,
+  ])
+})
+
+test('an incident has the reason and the time of the pool that failed first', () => {
+  const avoided = [
+    pool('fra'),
+    pool('fra', 'api', { firstFailureAt: after(-30), reason: 'refused' }),
+    pool('fra', 'db'),
+  ]
+  expect(play([[0, { avoided }]])).toMatchObject([{ reason: 'refused', firstFailureAt: after(-30) }])
+})
+
+test('an incident takes the reason of another place when that arrives, and keeps it', () => {
+  const steps = ['seen by iad/ns2', 'status 503', 'timeout'].map((reason, i) => [
+    i,
+    { avoided: [pool('fra', 'web', { failure: 'down', reason })] },
+  ])
+  expect(play(steps)[0].reason).toBe('status 503')
+})
+
+test('a site that fails twice in one second has two ids', () => {
+  const ids = play([
+    [0, FRA],
+    [0.1, {}],
+    [0.2, FRA],
+  ]).map(({ id }) => id)
+  expect(ids).toEqual(['fra-20261217T111215Z', 'fra-20261217T111214Z'])
+})
+
+test('a pool that was down and has some endpoints up again is better, until it loses them', () => {
+  const stepsOf = (...partials) => partials.map((isPartial, i) => [i, { avoided: [pool('fra', 'web', { isPartial })] }])
+  const nowAfter = (...partials) => play(stepsOf(...partials))[0].services[0].now
+  expect([nowAfter(false, true), nowAfter(false, true, false), nowAfter(true, true)]).toEqual([
+    'partial',
+    undefined,
+    undefined,
+  ])
+})
+
+test('a server that changes its answers long before this one counts as ten seconds earlier', () => {
+  const servers = [{ server: 'iad/ns2', answersChangedAt: after(-3600) }]
+  expect(play([[0, { ...FRA, servers }]])[0].servers).toEqual([{ server: 'iad/ns2', answersChangedAt: after(-10) }])
+})
+
+test('a site that is full twice during an incident is listed twice, and one that stays full once', () => {
+  const full = (...sites) => ({ ...FRA, full: sites.map(([site, seconds]) => ({ site, since: after(seconds) })) })
+  const [incident] = play([
+    [0, full(['iad', 0], ['ams', 0])],
+    [10, full(['ams', 0])],
+    [20, full(['ams', 0], ['iad', 18])],
+  ])
+  expect(incident.full).toEqual([
+    { site: 'iad', since: T, until: after(10) },
+    { site: 'ams', since: T, until: undefined },
+    { site: 'iad', since: after(18), until: undefined },
+  ])
+})
+
+test('an incident whose end was missed loses the services that joined it after that end', () => {
+  const incidents = play([
+    [0, FRA],
+    [9000, WEB_AND_API],
+    [9002, { findMissedEnd: () => after(300) }],
+  ])
+  expect(incidents).toMatchObject([{ upAt: after(300), services: [{ service: 'web' }] }])
+})

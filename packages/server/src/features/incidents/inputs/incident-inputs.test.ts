@@ -1,7 +1,8 @@
 import { incidentText } from '@windrose/api'
 import { createTable, indexEndpoints } from '@windrose/fleet'
 import type { Override } from '@windrose/health'
-import { configurationFor, EPOCH, TestServer } from '../../../../../fleet/src/testing/fleet.ts'
+import { configurationFor, EPOCH, passTogether, TestServer } from '../../../../../fleet/src/testing/fleet.ts'
+import { SharedMemory } from '../../../../../store/src/testing/memory-store.ts'
 import { type Incident, printIncident } from '../incident.ts'
 import { stepIncidents } from '../step-incidents.ts'
 import { IncidentInputsReader } from './incident-inputs.ts'
@@ -126,4 +127,108 @@ test.each([
   await server.pass(10)
   await lose(server)
   expect(poll().map(({ site, services: [{ unserved }] }) => `${site} ${unserved[0].isCause}`)).toEqual(causes)
+})
+
+/** A reader of a server at which all sites are up. */
+async function openReader(settings = {}) {
+  const server = new TestServer('ns1', [], settings)
+  const inputs = new IncidentInputsReader(server.fleet, 'ns1/ns1')
+  server.see('up', 'up', 'up')
+  await server.pass(10)
+  inputs.poll()
+  return { server, inputs }
+}
+
+test('a failed pool has its reason, its TTL, and the time of its first failed probe', async () => {
+  const { server, inputs } = await openReader()
+  server.see('failing', 'up')
+  await server.pass(4)
+  server.see('down', 'up')
+  expect(inputs.poll().avoided).toMatchObject([
+    {
+      site: 'fra',
+      failure: 'down',
+      isPartial: false,
+      reason: 'connection refused',
+      ttlMs: 30_000,
+      firstFailureAt: EPOCH + 10_000,
+      reach: 0,
+      usualReach: 1,
+      unserved: [],
+    },
+  ])
+})
+
+test('a pool that flaps is avoided, but has not failed', async () => {
+  const { server, inputs } = await openReader()
+  for (const state of ['down', 'up', 'down', 'up']) server.see(state, 'up')
+  expect(inputs.poll().avoided).toMatchObject([
+    { failure: undefined, isPartial: false, reason: 'its endpoints are flapping' },
+  ])
+})
+
+test('there is news when a verdict has changed since the last poll', async () => {
+  const { server, inputs } = await openReader()
+  expect(inputs.hasNews).toBe(false)
+  server.see('down', 'up')
+  expect(inputs.hasNews).toBe(true)
+})
+
+test.each([
+  ['nothing else', undefined, false],
+  ["an operator's drain", {}, true],
+  ['a drain of some clients', { percent: 50 }, false],
+])(
+  'a failed pool that waits for manual failback under %s counts as kept out, as shown',
+  async (_, drain, isKeptOut) => {
+    const { server, inputs } = await openReader({ manualFailback: true })
+    server.see('down', 'up')
+    inputs.poll()
+    if (drain) await server.fleet.override({ ...FORCED, action: 'drain', ...drain })
+    expect(inputs.poll().avoided).toMatchObject([{ site: 'fra', isKeptOut }])
+  },
+)
+
+test.each([
+  ['together, the first in the configuration', 2, ['fra']],
+  ['one after the other, the last', 4, ['iad']],
+])('of sites that fail %s is the cause that clients have no address', async (_, seconds, causes) => {
+  const { server, inputs } = await openReader()
+  server.see('down', 'up')
+  inputs.poll()
+  await server.pass(seconds)
+  server.see('down', 'down')
+  expect(inputs.poll().avoided.flatMap(({ site, unserved }) => (unserved[0].isCause ? site : []))).toEqual(causes)
+})
+
+test('a site that was drained before it failed is not the cause that clients have no address', async () => {
+  const { server, inputs } = await openReader()
+  await server.fleet.override({ ...FORCED, action: 'drain' })
+  server.see('up', 'down')
+  inputs.poll()
+  await server.pass(10)
+  server.see('down', 'down')
+  expect(inputs.poll().avoided.map(({ unserved }) => unserved[0].isCause)).toEqual([false, false])
+})
+
+test('a server that is cut off and has no other votes is blind, and has missed something', async () => {
+  const { server, inputs } = await openReader()
+  expect(inputs.poll()).toMatchObject({ isBlind: false, hasMissed: false })
+  server.isCut = true
+  server.see()
+  expect(inputs.poll()).toMatchObject({ isBlind: true, hasMissed: true })
+})
+
+test('another server has changed its answers only if it has the same verdicts and settings, and is heard', async () => {
+  const memory = new SharedMemory()
+  const servers = [{}, {}, { revision: 'r2' }].map((settings, i) => new TestServer(`ns${i}`, [memory], settings))
+  const inputs = new IncidentInputsReader(servers[0].fleet, 'ns0/ns0')
+  const changed = () => inputs.poll().servers.map(({ answersChangedAt }) => answersChangedAt !== undefined)
+  for (const server of servers) server.see('up', 'up')
+  await passTogether(14, ...servers)
+  expect(changed()).toEqual([true, true, false])
+  await servers[0].fleet.override(FORCED)
+  expect(changed()).toEqual([true, false, false])
+  await servers[0].pass(12)
+  expect(changed()).toEqual([true])
 })

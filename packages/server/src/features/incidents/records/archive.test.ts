@@ -110,3 +110,47 @@ test('a server gets no record that is too old for it, too large, malformed or of
   exchange(old, other)
   expect(idsOf(other)).toEqual(['fra-2'])
 })
+
+test('a server knows whose records it cannot get, and which records are still written', async () => {
+  const peer = (name, more = {}) => ({ key: name, kind: 'server', vantage: 'iad', name, isAlive: true, ...more })
+  const peers = [peer('ns2'), peer('lost', { isAlive: false }), peer('old'), peer('probe', { kind: 'agent' })]
+  const of = (key) => (['ns2', 'lost'].includes(key) ? { open: ['fra-4'] } : undefined)
+  const exchange = new RecordExchange({ peers, parts: { share: () => ({ of }) } }, (await open()).archive)
+  expect(exchange.unheard).toEqual(['iad/lost', 'iad/old'])
+  const isWritten = (name, id = 'fra-4') => exchange.isWritten({ server: `iad/${name}`, id })
+  expect([isWritten('ns2'), isWritten('ns2', 'fra-5'), isWritten('lost'), isWritten('old')]).toEqual([
+    true,
+    false,
+    false,
+    false,
+  ])
+})
+
+test('what another server says of its archive is read as empty where it is malformed', async () => {
+  const share = jest.fn()
+  new RecordExchange({ parts: { share } }, (await open()).archive)
+  const [[, { read }]] = share.mock.calls
+  const empty = { has: new Set(), open: [], horizon: 0, offered: [] }
+  expect(read({ has: 1, open: 'a', horizon: '1', offered: 'a' })).toEqual(empty)
+  const body = { has: 'aaaaaaaabbbbbbbb', open: ['fra-4'], horizon: 7, offered: [1, '{}'] }
+  expect(read(body)).toEqual({ ...body, has: new Set(['aaaaaaaa', 'bbbbbbbb']), offered: ['{}'] })
+})
+
+test('a disk that fails is logged once, and again after it has worked', async () => {
+  const { archive, disk, warnings } = await open()
+  const replace = jest.spyOn(disk, 'replace')
+  for (const [saved, fails] of [true, true, false, true].entries()) {
+    if (fails) replace.mockRejectedValueOnce(new Error('no space'))
+    archive.put(recordAt('ns1', { saved }))
+    await archive.flush()
+  }
+  expect(warnings).toHaveLength(2)
+})
+
+test('a record that changes while it is written is written again', async () => {
+  const { archive, files, disk } = await open()
+  jest.spyOn(disk, 'replace').mockImplementationOnce(async () => archive.put(recordAt('ns1', { saved: 30 })))
+  archive.put(recordAt('ns1'))
+  await archive.flush()
+  expect([...files.values()].map((json) => JSON.parse(json).savedAt)).toEqual([at(30)])
+})

@@ -87,3 +87,116 @@ test('a record with any one value replaced is refused, or makes a report', () =>
     undefined,
   ])
 })
+
+const withServices = (record, services, traffic = []) => ({
+  ...record,
+  incident: { ...record.incident, services },
+  traffic,
+})
+const [OUTAGE] = WITNESS.incident.services[0].outages
+const unserved = (clients, from, to?) => ({
+  clients,
+  seenAt: at(from),
+  began: { earliest: at(from - 1), latest: at(from) },
+  ...(to && { ended: { earliest: at(to - 1), latest: at(to) } }),
+})
+
+test('outages are in the order of their beginnings, whichever server has seen them', () => {
+  const late = recordAt('ns3', { began: [200, 203], left: 205, ended: [300, 304] })
+  expect(timesOf(reportOf(late, WITNESS)).map(([began]) => began)).toEqual([
+    [0, 3],
+    [200, 203],
+  ])
+})
+
+test('services come by their time without an address, then by their answers, then by name', () => {
+  const services = [
+    { service: 'b' },
+    { service: 'short', unserved: [unserved('short', 5000, 5010)] },
+    { service: 'c' },
+    { service: 'a' },
+    { service: 'twice', unserved: [unserved('twice', 10, 18), unserved('twice', 50, 58)] },
+    { service: 'busy' },
+    { service: 'still', unserved: [unserved('still', 9000)] },
+  ]
+  const report = reportOf(withServices(WITNESS, services, [{ service: 'busy', answers: 1 }]))
+  expect(report.services.map(({ service }) => service)).toEqual(['still', 'twice', 'short', 'busy', 'a', 'b', 'c'])
+  expect(report.services.at(-1)).toEqual({
+    service: 'c',
+    reason: 'timeout',
+    outages: [],
+    unserved: [],
+    periodsLeftOut: 0,
+    moved: null,
+    answers: null,
+  })
+})
+
+test('a service has its last three reasons, its largest move, and its clients in the order of their loss', () => {
+  const move = (share) => ({ moved: [{ to: 'iad', share }] })
+  const outages = ['a', 'b', 'c', 'd', 'd'].map((reason) => ({ ...OUTAGE, reason }))
+  const first = {
+    service: 'web',
+    outages,
+    endedAs: 'forced',
+    weighted: move(0.2),
+    unserved: [unserved('in EU', 50, 60)],
+  }
+  const second = { service: 'web', periodsLeftOut: 4, weighted: move(0.1), unserved: [unserved('in US', 10, 20)] }
+  const { services } = reportOf(
+    withServices(WITNESS, [first]),
+    withServices(recordAt('ns3'), [second], [{ service: 'web', answers: 0, moved: move(0.5) }]),
+  )
+  expect(services).toMatchObject([
+    {
+      reason: 'b; c; d',
+      moved: move(0.5),
+      endedAs: 'forced',
+      periodsLeftOut: 4,
+      unserved: [{ clients: 'in US' }, { clients: 'in EU' }],
+    },
+  ])
+})
+
+test('an outage is partial only if all servers have seen it so', () => {
+  const seen = (server, isPartial) =>
+    withServices({ ...WITNESS, server }, [{ service: 'web', outages: [{ ...OUTAGE, isPartial }] }])
+  const isPartial = (other) => reportOf(seen('ns2', true), seen('ns3', other)).services[0].outages[0].isPartial
+  expect([isPartial(true), isPartial(false)]).toEqual([true, false])
+})
+
+test('the pages of all servers are listed by time', () => {
+  const paged = (record, second) => ({ ...record, pages: [{ at: at(second), receiver: 'slack' }] })
+  const { pages } = reportOf(paged(WITNESS, 20), paged(recordAt('ns3'), 10))
+  expect(pages.map((page) => [page.server, seconds(page.at)])).toEqual([
+    ['ns3', 10],
+    ['ns2', 20],
+  ])
+})
+
+test('an incident has no end while one server still writes its record', () => {
+  const group = [
+    { ...keep(WITNESS), isLive: false },
+    { ...keep(recordAt('ns3')), isLive: true },
+  ]
+  expect(buildReport(group, 'fra', at(9999))).toMatchObject({
+    upAt: null,
+    notes: [],
+    services: [{ outages: [{ ended: null }] }],
+    servers: [{ record: 'none' }, { record: 'whole' }, { record: 'whole' }],
+  })
+})
+
+const events = (length) => Array.from({ length }, (_, i) => ({ at: at(i), by: '', text: `${i}` }))
+
+test.each([
+  ['all servers saw it from few places', { seenFrom: ['iad'] }, { seenFrom: ['ams'] }, ['from ams and iad only']],
+  ['only one saw it from few places', { seenFrom: ['iad'] }, {}, []],
+  ['a clock was wrong', { isClockWrong: true }, {}, ['clock']],
+  ['a record is full of pages', { pages: events(200) }, {}, ['too many']],
+  ['a record is full of actions', { actions: events(100) }, {}, ['too many']],
+  ['a record has room left', { pages: events(199), actions: events(99) }, {}, []],
+])('a report has these notes if %s', (_, one, other, notes) => {
+  const report = reportOf({ ...WITNESS, ...one }, { ...WITNESS, server: 'ns3', ...other })
+  expect(report.notes).toEqual(notes.map((note) => expect.stringContaining(note)))
+})

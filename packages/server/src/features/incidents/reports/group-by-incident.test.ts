@@ -26,3 +26,13 @@ test.each([
   const next = recordAt('ns2', { began: [left - 1, left], left, ended: [100, 104] })
   expect(serversOf(next, recordAt('ns1', times))).toEqual([['ns1'], ['ns2']])
 })
+
+test('records of other sites, and those of a wrong clock, are other incidents', () => {
+  const others = [recordAt('ns1', { site: 'iad', left: 7 }), { ...recordAt('ns3', { left: 8 }), isClockWrong: true }]
+  expect(serversOf(WITNESS, ...others)).toEqual([['ns2'], ['ns1'], ['ns3']])
+})
+
+test('records that begin together are in the same order on every server', () => {
+  const records = ['ns1', 'ns2', 'ns3'].map((server) => recordAt(server))
+  expect(serversOf(...records)).toEqual(serversOf(...records.toReversed()))
+})
