@@ -10,6 +10,9 @@ const CHANGES = {
   forgiving: { downAfterMs: 90_000 },
   patient: { path: 'a1', downAfterMs: 30_000 },
   hasty: { path: 'a1', timeoutMs: 1 },
+  quick: { intervalMs: 100, timeoutMs: 100 },
+  rare: { intervalMs: 3_600_000 },
+  pushed: { type: 'push' },
 }
 
 /** A fleet with one service, whose endpoints are given as `{ id: target }`, and results that the test sets. */
@@ -25,11 +28,12 @@ function openWorld(endpoints, results, isRollback = false, overruled = []) {
   const fleet = {
     endpointIndex: indexOf(endpoints),
     prober: world,
-    verdicts: { release: () => undefined },
+    verdicts: { release: (_index, fallen) => Object.assign(world, { released: fallen.map(({ id }) => id) }) },
     clock: { now: () => world.now },
     pushes: { overlay: (_index, states) => states },
     get votes() {
-      return { global: Uint8Array.from(fleet.endpointIndex.targets, (_, i) => resultAt(i)?.state ?? TargetState.none) }
+      const global = Uint8Array.from(fleet.endpointIndex.targets, (_, i) => resultAt(i)?.state ?? TargetState.none)
+      return { global, basis: world.basis }
     },
     details: () => resultAt,
   }
@@ -167,4 +171,73 @@ test('a mistyped address aborts a rollout without waiting for down_after', () =>
   const world = openWorld({ a: 'a1' }, { a1: UP, forgiving: NEVER_UP })
   world.serve({ typo: 'forgiving' })
   expect([world.pollAt(0), world.pollAt(6000)]).toEqual(['pending', { fault: expect.stringContaining('no healthy') }])
+})
+
+test('a fault says how many others there are', () => {
+  const world = openWorld({ a: 'a1', b: 'b1', c: 'c1' }, { a1: UP, b1: UP, c1: UP, a2: DOWN, b2: DOWN })
+  world.serve({ a: 'a2', b: 'b2', c: 'c1' })
+  world.pollAt(0)
+  expect(world.pollAt(6000)).toEqual({ fault: 'a was healthy, and fails its changed check: refused (and 1 more)' })
+})
+
+test.each([
+  ['the changed check passes once', { results: { a2: UP } }],
+  ['this server sees nothing for a moment', { isCut: true, basis: 'nobody' }],
+])('the time of a fault begins again if %s', (_, between) => {
+  const world = openWorld({ a: 'a1' }, { a1: UP, a2: DOWN })
+  world.serve({ a: 'a2' })
+  world.pollAt(0)
+  Object.assign(world, between).pollAt(1000)
+  Object.assign(world, { results: { a2: DOWN }, isCut: false })
+  expect([2000, 7999, 8000].map(world.pollAt)).toEqual(['pending', 'pending', { fault: expect.any(String) }])
+})
+
+test('a server agrees to nothing while it is cut off and has no other votes', () => {
+  const world = openWorld({ a: 'a1' }, { a1: UP })
+  const findingOf = (isCut, basis) => Object.assign(world, { isCut, basis }).pollAt(0)
+  expect([findingOf(true, 'nobody'), findingOf(true, 'witnesses'), findingOf(false, 'nobody')]).toEqual([
+    'pending',
+    'agrees',
+    'agrees',
+  ])
+})
+
+test.each([
+  ['an unchanged check', 'a1', UP, ['a']],
+  ['a more patient check', 'patient', UP, ['a']],
+  ['another check', 'a2', UP, []],
+  ['an unchanged check, as it did before,', 'a1', DOWN, []],
+])('an endpoint that fails %s no longer keeps its verdict, as shown', (_, target, before, released) => {
+  const world = openWorld({ a: 'a1', b: 'b1' }, { a1: before, b1: UP })
+  world.serve({ a: target, b: 'b1' })
+  world.results[target] = DOWN
+  world.pollAt(0)
+  expect(world.released).toEqual(released)
+})
+
+test('a check that becomes more patient is recognised among targets that have changed during the trial', () => {
+  const world = openWorld({ a: 'a1', b: 'b1' }, { a1: UP, b1: UP, b2: UP, patient: DOWN })
+  world.serve({ a: 'a1', b: 'b2' })
+  world.pollAt(0)
+  world.serve({ a: 'patient', b: 'b2' })
+  expect(world.pollAt(1000)).toBe('agrees')
+})
+
+test.each([
+  ['a very short interval', 1500, 'quick'],
+  ['a very long interval', 61_000, 'rare'],
+  ['pushes', 3000, 'pushed'],
+])('the wait for a check with %s is %i ms', (_, ms, target) => {
+  const world = openWorld({ a: 'a1' }, { a1: UP, [target]: DOWN })
+  world.serve({ a: target })
+  expect([0, ms - 1, ms].map(world.pollAt)).toEqual(['pending', 'pending', { fault: expect.any(String) }])
+})
+
+test.each([
+  ['b1', 'pending'],
+  ['pushed', 'agrees'],
+])('a new endpoint with the check %s and no result leaves the finding "%s"', (target, finding) => {
+  const world = openWorld({ a: 'a1' }, { a1: UP })
+  world.serve({ a: 'a1', b: target })
+  expect(world.pollAt(0)).toBe(finding)
 })

@@ -166,3 +166,84 @@ test('after any crashes, partitions, refusals and concurrent applies, all end on
   fc.assert(fc.property(fc.array(event, { minLength: 30, maxLength: 120, size: 'max' }), play), { numRuns: 200 })
   expect([...seen].sort()).toEqual(['aborted', 'done', 'lost'])
 })
+
+const ending = (at, by = 'a', why = 'no') => ({ at, by, why })
+
+test.each([
+  ['the earlier end', 'doneAt', 1, 2],
+  ['the earlier fault', 'aborted', ending(1, 'b'), ending(2)],
+  ['at one time, the fault of the first server by name', 'aborted', ending(1, 'a', 'z'), ending(1, 'b')],
+  ['of one server, the first reason by name', 'dropped', ending(1), ending(1, 'a', 'z')],
+  ['the first name of those who dismissed it', 'dismissedBy', 'ann', 'bob'],
+])('of two copies of a rollout, all servers keep %s', (_, key, kept, other) => {
+  const [one, two, none] = [kept, other, undefined].map((value) => [{ ...begin([], 'x', 'a')[0], [key]: value }])
+  const pairs = [
+    [one, two],
+    [two, one],
+    [one, none],
+    [none, one],
+  ]
+  expect(pairs.map(([own, theirs]) => mergeLedgers(own, theirs)[0][key])).toEqual(Array(4).fill(kept))
+})
+
+test('a rollout that somebody has ended or dismissed is not lost, although it was done', () => {
+  const [done] = alone([], 'x', 'a', 1)
+  expect(lost([{ ...done, aborted: { ...ending(2), isAsked: true } }])).toEqual([])
+  expect(lost([{ ...done, aborted: ending(2), dismissedBy: 'ann' }])).toEqual([])
+})
+
+test('rollouts that begin in the same millisecond have the same winner on every server', () => {
+  const [x, y] = [begin([], 'x', 'a'), begin([], 'y', 'b')]
+  expect([mergeLedgers(x, y), mergeLedgers(y, x)].map((ledger) => runningOf(ledger).id)).toEqual(['x', 'x'])
+  expect(headOf(mergeLedgers(alone([], 'y', 'b', 0), alone([], 'x', 'a', 0))).id).toBe('x')
+})
+
+test("a team's rollout is given up after a minute", () => {
+  const begun = [{ ...begin([], 'x', 'a')[0], team: 'shop' }]
+  expect([59_999, 60_000].map((knownMs) => phases(step(begun, 'a', { ...PENDING, knownMs })).x)).toEqual([
+    'first',
+    'aborted',
+  ])
+})
+
+test('a rollout that has passed goes on without its first server, and names at most five that it waits for', () => {
+  const [passed, members] = [step(begin([], 'x', 'a'), 'a'), [...'bcdefg']]
+  expect(phases(step(passed, 'b', { members, knownMs: SILENCE_MS })).x).toBe('rest')
+  const [{ dropped }] = step(passed, 'b', { ...PENDING, members, knownMs: ROLLOUT_DEADLINE_MS })
+  expect(dropped.why).toMatch('from b, c, d, e, f within')
+})
+
+test('a ledger keeps the last ten rollouts that are done, however many have failed since', () => {
+  let ledger = []
+  for (let i = 0; i < 12; i++) ledger = alone(ledger, `good${i}`, 'a', i)
+  for (let i = 0; i < 45; i++) ledger = step(begin(ledger, `bad${i}`, 'a', 100 + i), 'a', { finding: { fault: 'no' } })
+  expect(ledger.slice(LEDGER_LIMITS.newest).map(({ id }) => id)).toEqual(
+    [11, 10, 9, 8, 7, 6, 5, 4, 3, 2].map((i) => `good${i}`),
+  )
+})
+
+test.each([
+  { id: 'x/' },
+  { id: '/x' },
+  { content: `../${'a'.repeat(64)}` },
+  { content: `${'a'.repeat(64)}/..` },
+  { generation: 0 },
+  { forgot: -1 },
+  { kind: 'other' },
+  { aborted: {} },
+])('a rollout with %j is not read', (damage) => {
+  expect(readLedger([{ ...begin([], 'x', 'a')[0], ...damage }])).toEqual([])
+})
+
+test('a rollout with all its fields is read as it was written', () => {
+  const more = {
+    kind: 'rollback',
+    content: 'a'.repeat(64),
+    knew: ['v', 'w'],
+    forgot: 3,
+    agreed: ['a', 'b'],
+    aborted: ending(1),
+  }
+  const ledger = [{ ...begin([], 'x', 'a')[0], ...more }]
+  expect(readLedger(ledger)).toEqual(ledger)
+})

@@ -1,4 +1,4 @@
-import { Turns } from './turns.ts'
+import { Turns, WAITING_MAX } from './turns.ts'
 
 const done = (team, generation) => ({
   id: `r${generation}`,
@@ -36,4 +36,49 @@ test('a team whose request came to nothing goes last for a while', () => {
   const [mail, shop] = [turns.join('mail', 1000), turns.join('shop', 1000)]
   expect([mail, shop].map((waiter) => turns.isDue(waiter, view([])))).toEqual([false, true])
   expect(turns.join('mail', 31_000).isLast).toBeUndefined()
+})
+
+test('of teams that have never applied, the first by name goes first, and of one team, the first server by name', () => {
+  const isDue = (team, other, self = 'fra/ns1') => {
+    const turns = new Turns()
+    return turns.isDue(turns.join(team, 0), { ...view([{ team: other }]), self })
+  }
+  expect([isDue('a', 'b', 'sin/ns3'), isDue('b', 'a'), isDue('a', 'a', 'sin/ns3')]).toEqual([true, false, false])
+})
+
+test('nobody is due while a rollout runs', () => {
+  const turns = new Turns()
+  const running = { ...done('shop', 3), doneAt: undefined }
+  expect(turns.isDue(turns.join(undefined, 0), { ...view([]), ledger: [running, ...ledger] })).toBe(false)
+})
+
+test('a rollout that lost at once was no turn', () => {
+  const turns = new Turns()
+  const lost = { ...done('mail', 3), doneAt: undefined, dropped: { lostTo: 'r2' } }
+  expect(turns.isDue(turns.join('mail', 0), { ...view([{ team: 'shop' }]), ledger: [lost, ...ledger] })).toBe(true)
+})
+
+test('the wait for another server begins again after each rollout, and after nobody was ahead', () => {
+  const turns = new Turns()
+  const [waiter, next] = [turns.join('shop', 0), [done('mail', 3), ...ledger]]
+  const isDueAt = (now, waiting = [{}]) => turns.isDue(waiter, { ...view(waiting, now), ledger: next })
+  turns.isDue(waiter, view([{}], 0))
+  expect([isDueAt(30_000), isDueAt(50_000, []), isDueAt(79_999), isDueAt(80_000)]).toEqual([false, true, false, true])
+})
+
+test('a rollout ends the penalty of a team, and the platform never has one', () => {
+  const turns = new Turns()
+  for (const [team, hasBegun] of [
+    ['mail', false],
+    ['mail', true],
+    [undefined, false],
+  ])
+    turns.leave(turns.join(team, 0), hasBegun, 0)
+  expect([turns.join('mail', 1), turns.join(undefined, 1)]).toEqual([{ team: 'mail' }, {}])
+})
+
+test('the limit of waiting requests is for each owner', () => {
+  const turns = new Turns()
+  for (let i = 0; i < WAITING_MAX; i++) turns.join('shop', 0)
+  expect([turns.join('shop', 0), turns.join('mail', 0)]).toEqual([undefined, { team: 'mail' }])
 })

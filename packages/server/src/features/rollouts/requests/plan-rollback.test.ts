@@ -32,3 +32,24 @@ test.each([
 ])('a rollback %s', (_, ledger, request, plan) => {
   expect(planRollback(ledger, request)).toMatchObject(plan)
 })
+
+const SHOP = add(ONE, 's', { doneAt: 2, team: 'shop', previous: null, heads: { '': 'a' } })
+const SHOP_APPLYING = add(SHOP, 't', { team: 'shop', previous: 's', heads: { '': 'a' } })
+
+test.each([
+  ['goes to its previous files', SHOP, {}, { action: 'begin', parent: 's', earlier: undefined, rereads: false }],
+  ['ends its running apply', SHOP_APPLYING, {}, { action: 'abort', rollout: { id: 't' } }],
+  ['is refused before it has applied', ONE, {}, { action: 'refuse', status: 409 }],
+  ["cannot go to the servers' own files", SHOP, { to: 'files' }, { status: 404 }],
+  ["cannot go to the platform's rollout", SHOP, { to: 'a' }, { status: 404 }],
+])('the rollback of a team %s', (_, ledger, request, plan) => {
+  expect(planRollback(ledger, { team: 'shop', ...request })).toMatchObject(plan)
+})
+
+test.each([
+  [[], {}, `nothing to roll back: the fleet is at each server's own files; "windrose reload" reads them again`],
+  [add([], 'f', { doneAt: 1, content: null }), { to: 'f' }, expect.stringContaining("each server's own files")],
+  [TWO, { to: 'b' }, 'nothing to roll back: the fleet is at the revision of rollout b'],
+])('a rollback to what is in force says what that is (%#)', (ledger, request, message) => {
+  expect(planRollback(ledger, request).message).toEqual(message)
+})

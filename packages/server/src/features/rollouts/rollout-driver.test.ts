@@ -1,0 +1,133 @@
+import { setTimeout as sleep } from 'node:timers/promises'
+import { Verdict } from '@windrose/steering'
+import { TestClock } from '../../../../system/src/testing/test-clock.ts'
+import { realCompression } from '../../host/real-host.ts'
+import { CONFIG, openFixture, ZONE } from '../../testing/server.ts'
+import { compressRevision, RevisionCache } from './revision-cache.ts'
+import { RolloutPeers } from './rollout-peers.ts'
+import { nextRollout } from './step-rollouts.ts'
+
+const FLEET = CONFIG.replace(/^(listen|state_dir|geo):.*\n/gm, '')
+const pack = (text = FLEET) =>
+  compressRevision(realCompression, { files: { 'windrose.yaml': text, 'gslb.zone': ZONE } })
+const ASKED = { kind: 'apply', author: 'ann', reason: '', plan: '' }
+let [server, clock, peers] = []
+
+beforeEach(async () => {
+  clock = new TestClock()
+  server = await openFixture(`${CONFIG}revisions: on\n`, { clock })
+  for (const address of ['192.0.2.1', '2001:db8::1', '192.0.2.2']) await server.report(address, Verdict.up)
+  peers = []
+  jest.spyOn(RolloutPeers.prototype, 'all', 'get').mockImplementation(() => peers)
+  server.lifecycle.run()
+})
+
+afterEach(async () => {
+  jest.restoreAllMocks()
+  await server.close()
+})
+
+/** The short real pause is for the disk. */
+async function until(isSo) {
+  while (!isSo()) await Promise.all([clock.advance(100), sleep(2)])
+}
+
+const peer = (reported, more = {}) => ({
+  server: 'iad/ns2',
+  takesPart: true,
+  isLost: false,
+  reported: { ledger: [], serving: null, ...reported },
+  ...more,
+})
+const own = () => server.rollouts.list().servers[0]
+const problems = (kind) => server.fleet.problems.all.filter((one) => one.kind === kind)
+
+/** Another server tells of a rollout that it has passed. */
+function hear(content, facts = {}) {
+  const rollout = nextRollout([], { ...ASKED, id: 'x', content, first: 'iad/ns2', at: 0 })
+  peers = [peer({ ledger: [{ ...rollout, agreed: ['iad/ns2'], ...facts }], serving: content })]
+}
+
+test('only a living server that takes part holds up the turn of a team, or keeps teams out by its release', () => {
+  const { rollouts } = server
+  const waiter = rollouts.turns.join('shop', server.fleet.clock.now())
+  const seen = [{}, { isLost: true }, { takesPart: false }, { reported: undefined }].map((state) => {
+    peers = [peer({ waiting: [{}] }, state), peer({}, { server: 'ams/old', ...state })]
+    return [rollouts.isDue(waiter), rollouts.serversWithoutTeams]
+  })
+  expect(seen).toEqual([
+    [false, ['ams/old']],
+    [true, []],
+    [true, []],
+    [true, []],
+  ])
+})
+
+test('a rollout waits for no server that is lost or takes no part', async () => {
+  peers = [peer({}, { isLost: true }), peer({}, { server: 'ams/ns3', takesPart: false })]
+  const packed = await pack()
+  await server.rollouts.begin({ ...ASKED, content: packed.hash }, packed)
+  await until(() => server.rollouts.ledger[0].agreed.length > 0)
+  expect(server.rollouts.list().rollouts[0].phase).toBe('done')
+})
+
+test.each([
+  ['runs', {}],
+  ['is done', { doneAt: 1 }],
+])('a server says that it lacks the revision of a rollout that %s, until another offers it', async (_, facts) => {
+  const packed = await pack()
+  hear(packed.hash, facts)
+  await until(() => own().problem !== undefined)
+  expect(own().problem).toBe('lacks the revision of rollout x: no server offers it')
+  jest.spyOn(RolloutPeers.prototype, 'fetch').mockResolvedValue(packed)
+  await until(() => server.rollouts.list().settled)
+  expect(server.reloader.applied).toEqual(packed.revision)
+})
+
+test('a server aborts a rollout whose revision it refuses, and names the first error', async () => {
+  const packed = await pack(`${FLEET}nonsense: 1\n`)
+  jest.spyOn(RolloutPeers.prototype, 'fetch').mockResolvedValue(packed)
+  hear(packed.hash)
+  await until(() => server.rollouts.ledger[0]?.aborted !== undefined)
+  expect(server.rollouts.ledger[0].aborted).toMatchObject({
+    by: server.id,
+    why: expect.stringMatching(/^refused: .*: .*nonsense/),
+  })
+})
+
+test('a server that refuses the revision in force tries it again after five minutes, or after a reload', async () => {
+  const packed = await pack(`${FLEET}nonsense: 1\n`)
+  jest.spyOn(RolloutPeers.prototype, 'fetch').mockResolvedValue(packed)
+  const apply = jest.spyOn(server.reloader, 'apply')
+  hear(packed.hash, { doneAt: 1 })
+  await until(() => own().problem !== undefined)
+  expect(own().problem).toMatch(/^refuses the revision of rollout x: /)
+  const triesAfter = async (ms) => {
+    await clock.advance(ms)
+    await server.rollouts.untilBack()
+    return apply.mock.calls.length
+  }
+  expect([await triesAfter(290_000), await triesAfter(10_000)]).toEqual([1, 2])
+  await server.reloader.reload('api')
+  expect(await triesAfter(0)).toBe(3)
+})
+
+test('a living server that does not serve what it should is a problem after ten seconds', async () => {
+  peers = [peer({ problem: 'lacks it' }), peer({ problem: 'lacks it' }, { server: 'ams/ns3', isLost: true })]
+  await clock.advance(6000)
+  expect(problems('revision_not_served')).toEqual([])
+  await clock.advance(8000)
+  expect(problems('revision_not_served')).toMatchObject([
+    { level: 'error', subject: 'iad/ns2', message: 'server iad/ns2 lacks it' },
+  ])
+})
+
+test('rollouts that cannot be saved are a problem, and are saved ten seconds later', async () => {
+  const keep = jest.spyOn(RevisionCache.prototype, 'keep').mockRejectedValueOnce(new Error('no space'))
+  hear(null, { doneAt: 1 })
+  await until(() => keep.mock.calls.length > 0)
+  await clock.advance(8000)
+  expect(problems('revision_not_saved')).toMatchObject([{ level: 'warn', message: expect.stringMatching(/no space$/) }])
+  await until(() => problems('revision_not_saved').length === 0)
+  expect(keep).toHaveBeenCalledTimes(2)
+})
