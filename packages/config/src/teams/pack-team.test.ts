@@ -1,7 +1,7 @@
 import { mkdirSync, mkdtempSync, rmSync, symlinkSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import { packTeam } from './pack-team.ts'
+import { packTeam, storeTeamTexts } from './pack-team.ts'
 
 test.each([
   ['team.yaml', "the name of a team's main file"],
@@ -21,4 +21,41 @@ test.each([
   } finally {
     rmSync(folder, { recursive: true })
   }
+})
+
+test("a team's file is packed as its main file, with the records that it names", () => {
+  const folder = mkdtempSync(join(tmpdir(), 'windrose-team-'))
+  try {
+    const [file, main] = [join(folder, 'shop.yaml'), 'zones: { example.org: { records: ./a.zone }, example.net: {} }']
+    expect(packTeam(file)).toMatchObject({ problems: [{ severity: 'error', position: { file } }] })
+    writeFileSync(file, 'sites: {}')
+    expect(packTeam(file)).toMatchObject({ problems: [{ message: expect.stringContaining('sites') }] })
+    writeFileSync(file, main)
+    writeFileSync(join(folder, 'a.zone'), 'shop 60 TXT x\n')
+    expect(packTeam(file)).toEqual({ files: { 'team.yaml': main, 'a.zone': 'shop 60 TXT x\n' } })
+  } finally {
+    rmSync(folder, { recursive: true })
+  }
+})
+
+test("a server stores a team's texts without comments, and without files that the main one does not name", () => {
+  const main = 'zones: { example.org: { records: a.zone }, example.net: {} } # COMMENT'
+  const stored = storeTeamTexts('shop', { 'team.yaml': main, 'a.zone': 'shop 60 TXT x ; COMMENT\n', other: '' }, [])
+  expect(stored).toEqual({ 'team.yaml': expect.stringContaining('a.zone'), 'a.zone': expect.stringContaining('TXT x') })
+  expect(JSON.stringify(stored)).not.toContain('COMMENT')
+})
+
+test.each([
+  [
+    'a secret',
+    'checks: { a: { type: http, path: "/?token=x" }, b: { type: http, path: "/?code=1" } }',
+    false,
+    ['error', 'warning'],
+  ],
+  ['what may be a secret', 'checks: { a: { type: http, path: "/?code=1" } }', true, ['warning']],
+  ['a wrong shape', 'sites: {}', false, ['error']],
+])("a team's text with %s is stored or not, with these problems", (_, text, isStored, severities) => {
+  const problems = []
+  expect(storeTeamTexts('shop', { 'team.yaml': text }, problems) !== undefined).toBe(isStored)
+  expect(problems.map(({ severity }) => severity)).toEqual(severities)
 })

@@ -1,7 +1,7 @@
 import { type AddressInfo, createServer } from 'node:net'
 import { nameKey, readName } from '@windrose/dns'
 import { readAddress } from '@windrose/ip'
-import { createGeneration, withAliases } from '@windrose/snapshot'
+import { createGeneration, findOutsideNetworks, withAliases } from '@windrose/snapshot'
 import { ZONE } from '../../testing/server.ts'
 import { openTeams, PLATFORM, SHOP, type TeamsFixture } from '../../testing/teams.ts'
 import { findNetworkProblems } from './source-problems.ts'
@@ -29,6 +29,11 @@ test("an address outside a team's networks is not probed, whoever lists it, and 
   expect(probed(present())).toContain('198.51.100.7')
   expect(probed(present())).not.toContain('203.0.113.1')
   expect(findNetworkProblems(teams.server.served)).toMatchObject([{ subject: 'shop' }])
+})
+
+test('only a well-formed address is said to be outside the networks of a team', () => {
+  const isOutside = (address) => findOutsideNetworks(present().teams[0], address) !== undefined
+  expect(['203.0.113.1', '198.51.100.7', '203.0.113'].map(isOutside)).toEqual([true, false, false])
 })
 
 test('a listed address is no longer probed after the grant shrinks, and the team can remove it', async () => {
@@ -102,16 +107,22 @@ describe('with an alias', () => {
     ])
   })
 
-  test("a team's alias is not asked by name for the load of a site", async () => {
+  test("a team's alias is not asked by name for the load of a site, unlike addresses and the platform's aliases", async () => {
     const platform = PLATFORM.replace(
       'capacity: 3000',
       'capacity: { value: 3000, source: { check: load, header: X-Load } }',
     )
       .replace('checks:\n', 'checks:\n  load: { type: http }\n')
       .replace('checks: [beat] }', 'checks: [beat, load] }')
-      .replace('iad: [192.0.2.2]', 'iad: [{ address: 192.0.2.2, checks: [load] }]')
+      .replace(
+        'iad: [192.0.2.2]',
+        'iad: [{ address: 192.0.2.2, checks: [load] }, { alias: own.example, checks: [load] }]',
+      )
     await teams.apply({ platform, shop: withAlias(', checks: [load]') })
     expect(probed(teams.server.served.configured.configuration)).toContain('lb.example')
     expect(probed(present())).not.toContain('lb.example')
+    const { targets } = present().sites.find(({ name }) => name === 'iad').capacity.reported
+    const asked = present().probeTargets.filter((one) => targets.some(({ id }) => id === one.id))
+    expect([targets.length, asked.map(({ address }) => address).sort()]).toEqual([2, ['192.0.2.2', 'own.example']])
   })
 })

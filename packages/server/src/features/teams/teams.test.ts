@@ -326,3 +326,14 @@ test('a change that a split has lost can be fetched, and is a problem until its 
   expect((await post(`rollouts/${lost.id}/dismissal`, { author: 'ann' })).json().dismissedBy).toBe('ann')
   expect(fleet().lost).toEqual([])
 })
+
+test('the same files end the mark of an overruled team, and its way back stays', async () => {
+  for (const text of ['old', 'new']) await put('mail', textOf('mail', text))
+  await post('rollouts', platform(PLATFORM, { overrule: ['mail'] }))
+  await put('mail', textOf('mail', 'new'))
+  expect(server.reloader.applied.teams.mail).toEqual({ files: textOf('mail', 'new'), previous: textOf('mail', 'old') })
+  expect((await api.get('/api/v1/teams')).json().teams[0]).toEqual({
+    ...{ name: 'shop', names: ['shop.gslb.example.com.'], networks: ['192.0.2.0/24'] },
+    ...{ services: [], leftOut: [], overruled: false },
+  })
+})
