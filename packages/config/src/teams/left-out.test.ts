@@ -52,3 +52,12 @@ test("the hosts of a team's template are the team's, also before they have a ser
     undefined,
   ])
 })
+
+test("a fence that an overruled team has lost is a warning at the service's policy", async () => {
+  const policy = 'policy: { geo: { areas: { 10.0.0.0/8: { sites: [gone], fence: on }, default: [fra] } } }'
+  const text = `services:\n  shop:\n    pools: { fra: [10.0.0.1], gone: [10.0.0.2] }\n    ${policy}\n`
+  const { problems } = await readWithTeams({ teams: { shop: { files: { 'team.yaml': text }, isOverruled: true } } })
+  expect(problems.filter(({ message }) => message.includes('has lost its last site'))).toMatchObject([
+    { severity: 'warning', position: { line: 4, column: 5 } },
+  ])
+})

@@ -337,3 +337,35 @@ test('the same files end the mark of an overruled team, and its way back stays',
     ...{ services: [], leftOut: [], overruled: false },
   })
 })
+
+test("a team's request is answered only when the other servers have agreed", async () => {
+  const peer = {
+    server: 'iad/ns2',
+    takesPart: true,
+    isLost: false,
+    reported: { ledger: [], serving: null, waiting: [] },
+  }
+  const peers = jest.spyOn(RolloutPeers.prototype, 'all', 'get').mockReturnValue([peer])
+  const waiting = start('mail', textOf('mail', 'm'))
+  await until(() => fleet().rollouts[0]?.phase === 'rest')
+  await clock.advance(1000)
+  const ledger = [{ ...server.rollouts.ledger[0], agreed: [peer.server] }]
+  peers.mockReturnValue([{ ...peer, reported: { ...peer.reported, ledger } }])
+  expect((await reply(waiting)).json().phase).toBe('done')
+})
+
+test.each([
+  ['aborts the rollout', [], 'aborted'],
+  ['is applied if the team is overruled', ['shop'], 'done'],
+])("a change of the platform's check that a team's endpoint fails %s", async (_, overrule, phase) => {
+  const withCheck = (port) => PLATFORM.replace('checks:\n', `checks:\n  shared: { type: tcp, port: ${port} }\n`)
+  await post('rollouts', platform(withCheck(81)))
+  await server.report('192.0.2.7', Verdict.up)
+  await put('shop', shopAt('fra: [192.0.2.7, { address: 192.0.2.8, checks: [] }]', 'checks: [shared],'))
+  const hash = served().revision
+  const waiting = send('POST', 'rollouts', platform(withCheck(82).replace('192.0.2.2', '192.0.2.99'), { overrule }))
+  await until(() => served().revision !== hash)
+  await server.report('192.0.2.7', Verdict.down)
+  await server.report('192.0.2.99', Verdict.up)
+  expect((await reply(waiting)).json().phase).toBe(phase)
+})

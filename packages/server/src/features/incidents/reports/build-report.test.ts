@@ -200,3 +200,29 @@ test.each([
   const report = reportOf({ ...WITNESS, ...one }, { ...WITNESS, server: 'ns3', ...other })
   expect(report.notes).toEqual(notes.map((note) => expect.stringContaining(note)))
 })
+
+test.each([
+  ['after the end that another saw leaves the end open', [105], [105, null]],
+  ['at that end does not', [104], [100, 104]],
+  ['between the ends that two others saw does not', [105, [102, 106]], [102, 104]],
+])('a record that breaks off %s', (_, [saved, ended], bounds) => {
+  const lost = recordAt('ns1', { began: [0, 3], left: 5, saved })
+  const others = ended === undefined ? [] : [recordAt('ns3', { began: [0, 3], left: 5, ended })]
+  expect(timesOf(reportOf(WITNESS, lost, ...others))[0][2]).toEqual(bounds)
+})
+
+test('a server that has seen two outages where another has seen one gives the start of the first and the end of the last', () => {
+  const parts = [
+    { began: [1, 2], left: 4, ended: [40, 42] },
+    { began: [50, 52], left: 54, ended: [101, 103] },
+  ]
+  const outages = parts.map((times) => recordAt('ns3', times).incident.services[0].outages[0])
+  const twice = withServices(recordAt('ns3', parts[1]), [{ service: 'web', outages }])
+  expect(timesOf(reportOf(WITNESS, twice))).toEqual([
+    [
+      [1, 2],
+      [4, 5],
+      [101, 103],
+    ],
+  ])
+})
