@@ -99,3 +99,17 @@ test("an error in the platform's records that names nothing of a team stays the 
   const errors = await errorsOf(SHOP, { zone: `${PLATFORM_ZONE}www CNAME example.net.\n` })
   expect(errors.map(({ position }) => position.file.startsWith('team:'))).toEqual([false])
 })
+
+describe("with the platform's steer_file", () => {
+  const platform = PLATFORM.replace('steer: {', 'steer_file: names, steer: {')
+
+  test("a name in it cannot lead to a team's service", async () => {
+    const errors = await errorsOf(SHOP, { platform, files: { names: 'pay shop/fra\n' } })
+    expect(errors).toMatchObject([{ message: expect.stringMatching(/steer_file: "shop" belongs to team shop/) }])
+  })
+
+  test('a team cannot steer a name in it to another service', async () => {
+    const errors = await errorsOf(SHOP, { platform, files: { names: 'shop web\n' } })
+    expect(errors).toMatchObject([{ message: expect.stringContaining('steers this to web') }])
+  })
+})

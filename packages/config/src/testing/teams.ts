@@ -33,6 +33,8 @@ zones:
 interface WrittenTeams {
   readonly platform?: string
   readonly zone?: string
+  /** Further files of the platform, by path. */
+  readonly files?: Readonly<Record<string, string>>
   readonly teams: TeamsFiles
   /** The team whose files are new. */
   readonly sentBy?: string
@@ -43,6 +45,7 @@ interface WrittenTeams {
 export async function readWithTeams({
   platform = PLATFORM,
   zone = PLATFORM_ZONE,
+  files,
   teams,
   sentBy,
   cache = new BuildCache(),
@@ -59,7 +62,7 @@ export async function readWithTeams({
       mode: 0o600,
     })
     writeFileSync(join(folder, 'token'), 'secret', { mode: 0o600 })
-    const revision = { files: { 'windrose.yaml': platform, 'org.zone': zone }, teams }
+    const revision = { files: { 'windrose.yaml': platform, 'org.zone': zone, ...files }, teams }
     return await readConfiguration(file, {
       revision,
       cache,

@@ -241,3 +241,11 @@ test.each([
   world.serve({ a: 'a1', b: target })
   expect(world.pollAt(0)).toBe(finding)
 })
+
+test('a name that now depends on a push alone is awaited until that comes', () => {
+  const world = openWorld({ a: 'a1' }, { a1: UP })
+  world.serve({ b: 'pushed' })
+  expect([0, 60_000].map(world.pollAt)).toEqual(['pending', 'pending'])
+  world.results.pushed = UP
+  expect(world.pollAt(61_000)).toBe('agrees')
+})

@@ -247,3 +247,9 @@ test('a rollout with all its fields is read as it was written', () => {
   const ledger = [{ ...begin([], 'x', 'a')[0], ...more }]
   expect(readLedger(ledger)).toEqual(ledger)
 })
+
+test('a parent that is not of an earlier generation counts as unknown, so that no ledger leads in a circle', () => {
+  const [head, old] = alone(alone([], 'old', 'a', 1), 'head', 'a', 2)
+  const twin = { ...head, id: 'twin', parent: null, doneAt: undefined, dropped: ending(3) }
+  expect(phases([{ ...head, parent: 'twin' }, twin, old]).old).toBe('done')
+})

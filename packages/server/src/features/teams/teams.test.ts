@@ -135,7 +135,8 @@ test("a team ends its own running rollout, and no other owner's rollback does", 
   await until(isRunning)
   expect(refusal(await post('teams/mail/rollbacks'))).toMatch(/^409 nothing to roll back/)
   expect(refusal(await post('rollbacks'))).toMatch(/^409 nothing to roll back/)
-  expect((await post('teams/shop/rollbacks')).statusCode).toBe(200)
+  const ended = await post('teams/shop/rollbacks', { author: 'ann' })
+  expect([ended.statusCode, ended.json().aborted?.why]).toEqual([200, 'ann has ended it'])
   expect(refusal(await reply(waiting))).toMatch(/^422 rollout \w+: aborted/)
 })
 
@@ -368,4 +369,14 @@ test.each([
   await server.report('192.0.2.7', Verdict.down)
   await server.report('192.0.2.99', Verdict.up)
   expect((await reply(waiting)).json().phase).toBe(phase)
+})
+
+test("a team's rollback to earlier files ends its running rollout first", async () => {
+  const { id } = (await put('shop', textOf('shop', 'old'))).json()
+  await put('shop', textOf('shop', 'new'))
+  const waiting = start('shop', WAITING)
+  await until(isRunning)
+  const back = await post('teams/shop/rollbacks', { to: id, author: 'ann' })
+  expect([back.statusCode, (await filesOf('shop')).files]).toEqual([201, textOf('shop', 'old')])
+  expect(refusal(await reply(waiting))).toContain('ann has ended it')
 })
