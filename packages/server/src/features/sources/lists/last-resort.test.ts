@@ -125,6 +125,7 @@ test('a dropped endpoint leaves at once if the one that stays is flapping, but u
 
 test('a dropped endpoint is not replaced by one of the other address family', async () => {
   await start(EMPTY_FRA, [OLD, '2001:db8::9'])
+  await report([IAD], Verdict.up)
   await list(['2001:db8::9'])
   expect(served()).toEqual([OLD, '2001:db8::9'])
 })
