@@ -103,7 +103,8 @@ test('a server that refuses the revision in force tries it again after five minu
   await until(() => own().problem !== undefined)
   expect(own().problem).toMatch(/^refuses the revision of rollout x: /)
   const triesAfter = async (ms) => {
-    await clock.advance(ms)
+    const now = server.fleet.clock.now() + ms
+    jest.spyOn(server.fleet.clock, 'now').mockReturnValue(now)
     await server.rollouts.untilBack()
     return apply.mock.calls.length
   }
