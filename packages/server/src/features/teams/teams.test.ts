@@ -135,7 +135,8 @@ test("a team ends its own running rollout, and no other owner's rollback does", 
   await until(isRunning)
   expect(refusal(await post('teams/mail/rollbacks'))).toMatch(/^409 nothing to roll back/)
   expect(refusal(await post('rollbacks'))).toMatch(/^409 nothing to roll back/)
-  expect((await post('teams/shop/rollbacks')).statusCode).toBe(200)
+  const ended = await post('teams/shop/rollbacks', { author: 'ann' })
+  expect([ended.statusCode, ended.json().aborted?.why]).toEqual([200, 'ann has ended it'])
   expect(refusal(await reply(waiting))).toMatch(/^422 rollout \w+: aborted/)
 })
 
@@ -325,4 +326,57 @@ test('a change that a split has lost can be fetched, and is a problem until its 
   expect((await post('rollouts/won/dismissal')).statusCode).toBe(404)
   expect((await post(`rollouts/${lost.id}/dismissal`, { author: 'ann' })).json().dismissedBy).toBe('ann')
   expect(fleet().lost).toEqual([])
+})
+
+test('the same files end the mark of an overruled team, and its way back stays', async () => {
+  for (const text of ['old', 'new']) await put('mail', textOf('mail', text))
+  await post('rollouts', platform(PLATFORM, { overrule: ['mail'] }))
+  await put('mail', textOf('mail', 'new'))
+  expect(server.reloader.applied.teams.mail).toEqual({ files: textOf('mail', 'new'), previous: textOf('mail', 'old') })
+  expect((await api.get('/api/v1/teams')).json().teams[0]).toEqual({
+    ...{ name: 'shop', names: ['shop.gslb.example.com.'], networks: ['192.0.2.0/24'] },
+    ...{ services: [], leftOut: [], overruled: false },
+  })
+})
+
+test("a team's request is answered only when the other servers have agreed", async () => {
+  const peer = {
+    server: 'iad/ns2',
+    takesPart: true,
+    isLost: false,
+    reported: { ledger: [], serving: null, waiting: [] },
+  }
+  const peers = jest.spyOn(RolloutPeers.prototype, 'all', 'get').mockReturnValue([peer])
+  const waiting = start('mail', textOf('mail', 'm'))
+  await until(() => fleet().rollouts[0]?.phase === 'rest')
+  await clock.advance(1000)
+  const ledger = [{ ...server.rollouts.ledger[0], agreed: [peer.server] }]
+  peers.mockReturnValue([{ ...peer, reported: { ...peer.reported, ledger } }])
+  expect((await reply(waiting)).json().phase).toBe('done')
+})
+
+test.each([
+  ['aborts the rollout', [], 'aborted'],
+  ['is applied if the team is overruled', ['shop'], 'done'],
+])("a change of the platform's check that a team's endpoint fails %s", async (_, overrule, phase) => {
+  const withCheck = (port) => PLATFORM.replace('checks:\n', `checks:\n  shared: { type: tcp, port: ${port} }\n`)
+  await post('rollouts', platform(withCheck(81)))
+  await server.report('192.0.2.7', Verdict.up)
+  await put('shop', shopAt('fra: [192.0.2.7, { address: 192.0.2.8, checks: [] }]', 'checks: [shared],'))
+  const hash = served().revision
+  const waiting = send('POST', 'rollouts', platform(withCheck(82).replace('192.0.2.2', '192.0.2.99'), { overrule }))
+  await until(() => served().revision !== hash)
+  await server.report('192.0.2.7', Verdict.down)
+  await server.report('192.0.2.99', Verdict.up)
+  expect((await reply(waiting)).json().phase).toBe(phase)
+})
+
+test("a team's rollback to earlier files ends its running rollout first", async () => {
+  const { id } = (await put('shop', textOf('shop', 'old'))).json()
+  await put('shop', textOf('shop', 'new'))
+  const waiting = start('shop', WAITING)
+  await until(isRunning)
+  const back = await post('teams/shop/rollbacks', { to: id, author: 'ann' })
+  expect([back.statusCode, (await filesOf('shop')).files]).toEqual([201, textOf('shop', 'old')])
+  expect(refusal(await reply(waiting))).toContain('ann has ended it')
 })
