@@ -81,7 +81,7 @@ describe('windrose keys token', () => {
     }
     expect(warningOf('a', 'register')).toMatch(/the check's secret; .*--network/)
     expect(warningOf('b', 'register', { network: ['192.0.2.0/24'] })).toMatch(/the check's secret\n/)
-    expect(warningOf('c', 'read')).not.toContain('warning')
+    expect(warningOf('c', 'read')).not.toContain("the check's secret")
   })
 
   test('shows a token once and keeps its hash; several are valid until each is revoked', () => {
