@@ -92,7 +92,7 @@ export class World {
     }
     const log = { info: line, warn: line, error: line }
     const fleet = { clock, parts: { share: () => part } }
-    const server = { id: name, host: { sendNotice }, served, fleet, log }
+    const server = { host: { sendNotice }, served, fleet, log }
     return new Notifier(
       server,
       { poll },

@@ -1,4 +1,5 @@
 import { ALERTMANAGER, failed, HOOK, HOUR, SECOND, World } from '../../testing/paging-world.ts'
+import { readSentNotices } from './sent-notices.ts'
 
 test('the first server sends one message when an incident begins and one when it is over', async () => {
   const world = new World()
@@ -276,11 +277,16 @@ describe('with Alertmanager', () => {
   })
 })
 
-test('a server that starts again knows which of the open topics it has sent itself', async () => {
+test('a server takes a topic that it has sent for its own after a restart, but not after the loss of its disk', async () => {
   const world = new World()
   world.down()
   await world.pass(60)
+  const saved = readSentNotices(JSON.parse(JSON.stringify(world.sent.get('ns1'))))
   world.notifiers.set('ns1', world.start('ns1'))
+  await world.notifiers.get('ns1').recall(Promise.resolve(saved))
   await world.pass(10)
   expect(Object.fromEntries(world.ownTopics)).toEqual({ ns1: ['fra'], ns2: [], ns3: [] })
+  world.notifiers.set('ns1', world.start('ns1'))
+  await world.pass(10)
+  expect(world.ownTopics.get('ns1')).toEqual([])
 })

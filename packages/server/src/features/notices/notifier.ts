@@ -51,7 +51,7 @@ export class Notifier {
   /** The last notice of each topic at each receiver, from any server. */
   readonly sent: Value<SentNotices> = new Value({})
   readonly counts: { sent: number; failed: number } = { sent: 0, failed: 0 }
-  readonly #server: Pick<Server, 'id' | 'host' | 'served' | 'fleet' | 'log'>
+  readonly #server: Pick<Server, 'host' | 'served' | 'fleet' | 'log'>
   readonly #alerts: Pick<AlertWatch, 'poll'>
   readonly #reporting: Reporting
   readonly #part: SharedPart<SentNotices>
@@ -64,7 +64,7 @@ export class Notifier {
   #isRecalling = false
 
   constructor(
-    server: Pick<Server, 'id' | 'host' | 'served' | 'fleet' | 'log'>,
+    server: Pick<Server, 'host' | 'served' | 'fleet' | 'log'>,
     alerts: Pick<AlertWatch, 'poll'>,
     reporting: Reporting,
     receivers: Pick<Receivers, 'send'>,
@@ -85,11 +85,12 @@ export class Notifier {
   }
 
   /** Adds notices that were sent, also before a restart or by another server, and passes the list on to the other servers. */
-  learn(sent: SentNotices): void {
+  learn(sent: SentNotices, isFromPeer = false): void {
     const known = this.sent.current
     const newer = Object.entries(sent).filter(([key, { at }]) => at > (known[key]?.at ?? 0))
     if (newer.length === 0) return
-    this.sent.set({ ...known, ...Object.fromEntries(newer) })
+    const taken = isFromPeer ? newer.map(([key, { isOwn: _, ...notice }]) => [key, notice] as const) : newer
+    this.sent.set({ ...known, ...Object.fromEntries(taken) })
     this.#part.publish(this.sent.current, true)
   }
 
@@ -103,9 +104,9 @@ export class Notifier {
     const topicsOf = (notices: typeof open): string[] => [
       ...new Set(notices.map(([key]) => key.slice(NAME_LENGTH + 1))),
     ]
-    const [openTopics, ownTopics] = [topicsOf(open), topicsOf(open.filter(([, { by }]) => by === this.#server.id))]
+    const [openTopics, ownTopics] = [topicsOf(open), topicsOf(open.filter(([, { isOwn }]) => isOwn))]
     const { alerts, rank, isSettled, hasOldServer } = this.#alerts.poll(incidents, openTopics, ownTopics)
-    for (const { body } of this.#part.all()) this.learn(body)
+    for (const { body } of this.#part.all()) this.learn(body, true)
     const byTopic = new Map(alerts.map((alert) => [topicOf(alert), alert]))
     const now = clock.now()
     for (const target of targets) {
@@ -202,7 +203,7 @@ export class Notifier {
           harms,
           ...(flapping !== '' && { flapping }),
           update,
-          by: this.#server.id,
+          isOwn: true,
           services: incident.services.length,
           ...(hasOldLabels ? {} : { id: incident.id }),
         },

@@ -19,8 +19,8 @@ export interface SentNotice {
   readonly harms?: string
   readonly flapping?: string
   readonly update?: number
-  /** The server that sent it, as `vantage/name`. Version 0.3.0 does not write this. */
-  readonly by?: string
+  /** This server has sent it, and still has the disk with the verdicts of that time. It does not count in the entries of others. */
+  readonly isOwn?: boolean
 }
 
 const ID_LENGTH_MAX = 512
@@ -37,7 +37,7 @@ const isSentNotice = guardOf<SentNotice>(
     harms: z.string().optional(),
     flapping: z.string().optional(),
     update: z.int().min(0).optional(),
-    by: z.string().optional(),
+    isOwn: z.boolean().optional(),
   }),
 )
 
