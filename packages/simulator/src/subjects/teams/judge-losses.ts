@@ -37,7 +37,11 @@ export class LossJudge {
       }
       // A rollback that overlaps the rollout ends it, also if another server has just called it done.
       const isUndone = this.#owners.attempts.some(
-        (one) => one.isRollback && one.response?.body.id === id && one !== lost.attempt,
+        (one) =>
+          one.isRollback &&
+          one.owner === owner &&
+          one.response?.body.id === id &&
+          one.response.body.phase === 'aborted',
       )
       if (isUndone || this.#owners.dismissed.has(id) || others.some((one) => this.#mayReplace(one, lost))) continue
       const keepers = response!.body.servers.flatMap(({ server: one, state }) => {

@@ -54,6 +54,7 @@ export class OutcomeJudge {
     // The end of a split has undone the files on which the platform has planned.
     const hasLostBase =
       attempt.owner === PLATFORM &&
+      JSON.stringify(body).includes('has changed since the plan was made') &&
       heads.some((id) =>
         this.#ledger.lineOf(heads[0]!).some((one) => this.#isOfPlatform(one) && !this.#ledger.lineOf(id).includes(one)),
       )
