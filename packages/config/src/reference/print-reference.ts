@@ -7,9 +7,9 @@ import { teamFileSchema } from '../teams/team-settings.ts'
 import { type ListedKey, listKeys } from './list-keys.ts'
 import { printType, TYPES } from './print-type.ts'
 
-/** Keys that need a restart, with all keys below them. The package `snapshot` decides that, and comes after this one. */
+/** A key that needs a restart, with all keys below it. The package `snapshot` decides that, and comes after this one. */
 export interface Restart {
-  readonly keys: readonly string[]
+  readonly key: string
   readonly condition?: string
 }
 
@@ -95,10 +95,10 @@ function printChange({ way }: ListedKey, restarts: readonly Restart[]): string {
   if (owner === 'both')
     return 'Some keys in this section are fleet settings, and others are machine settings: see each key'
   const path = `${way.join('.')}.`
-  const restart = restarts.find(({ keys }) => keys.some((key) => path.startsWith(`${key}.`)))
+  const restart = restarts.find(({ key }) => path.startsWith(`${key}.`))
   const [setting, usual] = owner === 'fleet' ? ['Fleet setting', 'apply'] : ['Machine setting', 'reload']
   if (restart === undefined) {
-    const hasRestarts = restarts.some(({ keys }) => keys.some((key) => key.startsWith(path)))
+    const hasRestarts = restarts.some(({ key }) => key.startsWith(path))
     return `${setting}. A change needs: ${usual}${hasRestarts ? ' or restart, see each key' : ''}`
   }
   const needs = restart.condition === undefined ? '**restart**' : `${usual}, and a **restart** ${restart.condition}`

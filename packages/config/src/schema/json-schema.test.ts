@@ -91,7 +91,7 @@ describe('the reference of the keys', () => {
   })
 
   test('every key that needs a restart is a key of the schema', () => {
-    expect(RESTART_RULES.flatMap((rule) => rule.keys).filter((path) => entryOf(path) === undefined)).toEqual([])
+    expect(RESTART_RULES.map((rule) => rule.key).filter((path) => entryOf(path) === undefined)).toEqual([])
   })
 
   test.each([
