@@ -30,7 +30,7 @@ import {
 /** `windrose fleet add`. */
 export async function addMachine(input: InputOf<typeof FLEET_ADD>): Promise<void> {
   if (input.server === undefined && input.agent === undefined)
-    throw new CommandFailure('name the machine: --server SITE=ADDRESS or --agent PLACE', ExitCode.usage)
+    throw new CommandFailure('name the machine: --server SITE=ADDRESS or --agent VANTAGE', ExitCode.usage)
   const fleet = readFolder(input.dir)
   const server = input.server === undefined ? undefined : designServer(fleet, input.server, input.store ?? false)
   const member = server ?? agentAt(readLabel('agent', input.agent!))

@@ -53,7 +53,7 @@ const failoverSchema = z
           .max(0.5)
           .prefault(0)
           .describe(
-            'The share of answers that send clients to the second tier, even while the first tier is healthy. For example, `0.05` is 5 %. This traffic shows you that the second tier works before you need it.',
+            'The share of answers that send clients to the next healthy tier, although the tier in use is healthy too. For example, `0.05` is 5 %. This traffic shows you that the next tier works before you need it.',
           ),
       }),
     ],
