@@ -240,3 +240,38 @@ test('a short loss of its server does not extend a push', async () => {
   await passTogether(20, fra, iad)
   expect(iad.verdicts()).toBe('down down')
 })
+
+describe('a server that is cut off for longer than a push lasts', () => {
+  async function cutIad() {
+    const servers = await pushedToFra()
+    servers.iad.isCut = true
+    await servers.iad.pass(50)
+    expect(servers.iad.verdicts()).toBe('up up')
+    servers.iad.isCut = false
+    return servers
+  }
+
+  test('counts no failure if it gets its network back before its stores', async () => {
+    const { fra, iad } = await cutIad()
+    await iad.pass(6)
+    for (const target of fra.fleet.endpointIndex.targets) fra.fleet.push(target, { status: 'ok', reason: '' })
+    await passTogether(20, fra, iad)
+    expect(iad.verdicts()).toBe('up up')
+    expect(iad.fleet.endpointIndex.endpoints.map(({ id }) => iad.fleet.verdicts.memoryOf(id).falls)).toEqual([0, 0])
+  })
+
+  test('takes the endpoint at the site of a lost server down 16 s after the cut', async () => {
+    const { iad } = await cutIad()
+    await iad.pass(14)
+    expect(iad.verdicts()).toMatch(/^up/)
+    await iad.pass(2)
+    expect(iad.verdicts()).toMatch(/^down/)
+  })
+
+  test('follows a push of a failure at once after the cut', async () => {
+    const { iad } = await cutIad()
+    iad.fleet.push(iad.fleet.endpointIndex.targets[0], { status: 'critical', reason: '' })
+    await iad.pass(2)
+    expect(iad.verdicts()).toMatch(/^down/)
+  })
+})

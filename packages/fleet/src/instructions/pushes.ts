@@ -4,6 +4,7 @@ import {
   PUSH_STATUSES,
   type Push,
   type PushStatus,
+  SILENCE_MS,
   stateOfPush,
   TargetState,
 } from '@windrose/health'
@@ -58,6 +59,8 @@ export class Pushes {
   readonly #awaitedSince = new Map<string, number>()
   /** By target: its server. */
   readonly #stranded = new Map<string, string>()
+  /** When this server was last cut off from everybody, in milliseconds of LivedClock. */
+  #aloneAt = Number.NEGATIVE_INFINITY
 
   /** Records a push that this server received at the time of day `timeMs`, in epoch milliseconds. */
   push(target: string, push: Push, timeMs: number, server?: string): void {
@@ -121,9 +124,10 @@ export class Pushes {
   }
 
   /** Finds out which pushes have ended only because their server is lost. Call it at every step, before `overlay`. */
-  hear({ pushing, usersOf, configuration }: EndpointIndex, peers: readonly Peer[], now: number): void {
+  hear({ pushing, usersOf, configuration }: EndpointIndex, peers: readonly Peer[], now: number, isCut: boolean): void {
     this.#stranded.clear()
     if (pushing.length === 0) return
+    if (isCut && peers.length > 0 && !peers.some(isVoting)) this.#aloneAt = now
     const servers = new Map(peers.flatMap((peer) => (peer.kind === 'server' ? [[nameOf(peer), peer]] : [])))
     for (const { position, id, ttlMs } of pushing) {
       const push = this.#last.get(id)
@@ -166,7 +170,16 @@ export class Pushes {
         if (isKnown) this.#awaitedSince.set(id, now)
       }
       const isLate = push === undefined && now - (this.#awaitedSince.get(id) ?? now) >= ttlMs
-      laid[position] = isLate ? TargetState.down : stateOfPush(this.#stranded.has(id) ? undefined : push, ttlMs, now)
+      // A push that this server has missed while it was cut off is no failure, and must not make its endpoint flap.
+      const isMissed =
+        now - this.#aloneAt < CATCH_UP_MS &&
+        push !== undefined &&
+        push.status !== 'critical' &&
+        now - push.takenAt >= ttlMs &&
+        endpointsOf[position]!.some((endpoint) => verdicts.memoryOf(endpoint.id).verdict === TargetState.up)
+      laid[position] = isLate
+        ? TargetState.down
+        : stateOfPush(isMissed || this.#stranded.has(id) ? undefined : push, ttlMs, now)
     }
     return laid
   }
@@ -193,6 +206,9 @@ function isLater(push: CountedPush, known: CountedPush, epochMs: number): boolea
   const timeOf = ({ count, takenAt }: CountedPush): number => Math.min(count, epochMs + takenAt)
   return isAhead(push) === isAhead(known) ? push.count > known.count : timeOf(push) > timeOf(known)
 }
+
+/** This long after a cut, a server has read its stores again. */
+const CATCH_UP_MS = 2 * SILENCE_MS
 
 /** Slightly slower than the time, so that the time catches up with a count that is ahead. */
 const COUNT_PACE = 0.9

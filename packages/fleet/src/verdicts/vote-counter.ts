@@ -73,7 +73,7 @@ export class VoteCounter {
     const voters = this.voters(endpointIndex)
     const votes = countVotes(this.#returning.withhold(voters, endpointIndex), this.#prober.states(list))
     this.#votes = votes
-    pushes.hear(endpointIndex, this.#peers, now)
+    pushes.hear(endpointIndex, this.#peers, now, this.#prober.isCut)
     const global = pushes.overlay(endpointIndex, votes.global, now, verdicts)
     const detailOf = (position: number) => this.#prober.detail(list.ids[position]!)
     if (!this.#hasSeenHealth) {
