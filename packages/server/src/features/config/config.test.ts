@@ -1,7 +1,6 @@
-import { setTimeout as sleep } from 'node:timers/promises'
 import { Verdict } from '@windrose/steering'
-import { TestClock } from '../../../../system/src/testing/test-clock.ts'
 import { AUTHORIZED, openApi } from '../../testing/control-api.ts'
+import { PatientClock } from '../../testing/patient-clock.ts'
 import { CONFIG, openFixture, ZONE } from '../../testing/server.ts'
 
 const OWN = `${CONFIG}revisions: on\n# a remark\nnotify: [{ url: "http://127.0.0.1:9/secret" }]\n`
@@ -9,8 +8,8 @@ const FLEET = CONFIG.replace(/^(listen|state_dir):.*\n/gm, '')
 let [server, api, clock] = []
 
 async function open(config = OWN) {
-  clock = new TestClock()
-  server = await openFixture(config, { clock })
+  clock = new PatientClock()
+  server = await openFixture(config, { clock, host: { compression: clock.compression } })
   api = await openApi(server)
   for (const address of ['192.0.2.1', '2001:db8::1', '192.0.2.2']) await server.report(address, Verdict.up)
 }
@@ -19,10 +18,6 @@ afterEach(async () => {
   await api.close()
   await server.close()
 })
-
-async function until(isSo) {
-  while (!isSo()) await Promise.all([clock.advance(100), sleep(5)])
-}
 
 const get = (headers = AUTHORIZED) => api.call('GET', '/api/v1/config', headers)
 
@@ -54,7 +49,7 @@ test('after a rollback, the own files are handed out as they were kept', async (
   server.writeConfig(OWN.replace('port: 80', 'port: 81'))
   await begin(81, null)
   await api.post('/api/v1/rollbacks', {})
-  await until(() => server.reloader.applied?.isOwn)
+  await clock.until(() => server.reloader.applied?.isOwn)
   expect((await get()).json()).toMatchObject({ content: null, files: before })
 })
 
@@ -69,7 +64,7 @@ test('a revision on trial is never handed out', async () => {
   server.lifecycle.run()
   const first = await begin(81, null)
   expect((await get()).statusCode).toBe(409)
-  await until(() => server.rollouts.list().settled)
+  await clock.until(() => server.rollouts.list().settled)
   await begin(82, first)
   const body = (await get()).json()
   expect(body).toMatchObject({ head: first, rollout: { id: first, reason: 'why', origin: 'pc:/gslb.yaml' } })

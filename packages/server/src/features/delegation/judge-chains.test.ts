@@ -1,11 +1,10 @@
 import { mkdirSync, rmSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { setTimeout as sleep } from 'node:timers/promises'
 import { ALGORITHMS, dsRdata, makeZoneKey, printZoneKey } from '@windrose/config'
 import { printName, printRdata, queryMessage, Rcode, ROOT, Rtype, readMasterFile, readName } from '@windrose/dns'
 import { Verdict } from '@windrose/steering'
-import { TestClock } from '../../../../system/src/testing/test-clock.ts'
 import { openApi } from '../../testing/control-api.ts'
+import { PatientClock } from '../../testing/patient-clock.ts'
 import { CONFIG, openFixture, ZONE } from '../../testing/server.ts'
 
 const apex = readName('gslb.example.com.')
@@ -51,8 +50,8 @@ function writeKeys(...keys) {
 
 /** A server that has started unsigned, and whose own file names the keys by now. */
 beforeEach(async () => {
-  ;[clock, parent, asked] = [new TestClock(), dsOf(KEY), 0]
-  server = await openFixture(OWN, { clock, host: { dns: { ask } } })
+  ;[clock, parent, asked] = [new PatientClock(), dsOf(KEY), 0]
+  server = await openFixture(OWN, { clock, host: { compression: clock.compression, dns: { ask } } })
   api = await openApi(server)
   for (const address of ['192.0.2.1', '2001:db8::1', '192.0.2.2']) await server.report(address, Verdict.up)
   server.lifecycle.run()
@@ -64,17 +63,12 @@ afterEach(async () => {
   await server.close()
 })
 
-/** The short real pause is for the disk. */
-async function until(isSo) {
-  while (!isSo()) await Promise.all([clock.advance(100), sleep(5)])
-}
-
 const post = (path, body) => api.post(`/api/v1/${path}`, body)
 const start = (text, more = {}) =>
   post('rollouts', { files: filesOf(text), parent: server.rollouts.list().head, ...more })
 async function finish(request) {
   const reply = await request
-  await until(() => server.rollouts.list().settled)
+  await clock.until(() => server.rollouts.list().settled)
   return reply
 }
 const isSigned = () => server.served.current.compiled.keys !== undefined
@@ -119,7 +113,7 @@ test.each([
   void start(FLEET).then((one) => {
     reply = one
   })
-  await until(() => reply !== undefined)
+  await clock.until(() => reply !== undefined)
   expect([reply.statusCode, reply.json().chains]).toMatchObject([201, [{ outcome }]])
 })
 
@@ -135,7 +129,7 @@ const waiting = (text) => text.replace('192.0.2.2', '192.0.2.9')
 
 test('a running rollout that has signed the zone is ended without the option', async () => {
   await start(waiting(signed(FLEET)))
-  await until(isSigned)
+  await clock.until(isSigned)
   expect(refusal(await post('rollbacks/plan', {}))).toMatch(/^409 a rollback would only end rollout/)
   expect((await finish(post('rollbacks', {}))).statusCode).toBe(200)
   expect(isSigned()).toBe(false)

@@ -1,7 +1,6 @@
-import { setTimeout as sleep } from 'node:timers/promises'
 import { Verdict } from '@windrose/steering'
-import { TestClock } from '../../../../system/src/testing/test-clock.ts'
 import { realCompression } from '../../host/real-host.ts'
+import { PatientClock } from '../../testing/patient-clock.ts'
 import { CONFIG, openFixture, ZONE } from '../../testing/server.ts'
 import { compressRevision, RevisionCache } from './revision-cache.ts'
 import { RolloutPeers } from './rollout-peers.ts'
@@ -14,8 +13,8 @@ const ASKED = { kind: 'apply', author: 'ann', reason: '', plan: '' }
 let [server, clock, peers] = []
 
 beforeEach(async () => {
-  clock = new TestClock()
-  server = await openFixture(`${CONFIG}revisions: on\n`, { clock })
+  clock = new PatientClock()
+  server = await openFixture(`${CONFIG}revisions: on\n`, { clock, host: { compression: clock.compression } })
   for (const address of ['192.0.2.1', '2001:db8::1', '192.0.2.2']) await server.report(address, Verdict.up)
   peers = []
   jest.spyOn(RolloutPeers.prototype, 'all', 'get').mockImplementation(() => peers)
@@ -26,11 +25,6 @@ afterEach(async () => {
   jest.restoreAllMocks()
   await server.close()
 })
-
-/** The short real pause is for the disk. */
-async function until(isSo) {
-  while (!isSo()) await Promise.all([clock.advance(100), sleep(2)])
-}
 
 const peer = (reported, more = {}) => ({
   server: 'iad/ns2',
@@ -67,7 +61,7 @@ test('a rollout waits for no server that is lost or takes no part', async () => 
   peers = [peer({}, { isLost: true }), peer({}, { server: 'ams/ns3', takesPart: false })]
   const packed = await pack()
   await server.rollouts.begin({ ...ASKED, content: packed.hash }, packed)
-  await until(() => server.rollouts.ledger[0].agreed.length > 0)
+  await clock.until(() => server.rollouts.ledger[0].agreed.length > 0)
   expect(server.rollouts.list().rollouts[0].phase).toBe('done')
 })
 
@@ -77,10 +71,10 @@ test.each([
 ])('a server says that it lacks the revision of a rollout that %s, until another offers it', async (_, facts) => {
   const packed = await pack()
   hear(packed.hash, facts)
-  await until(() => own().problem !== undefined)
+  await clock.until(() => own().problem !== undefined)
   expect(own().problem).toBe('lacks the revision of rollout x: no server offers it')
   jest.spyOn(RolloutPeers.prototype, 'fetch').mockResolvedValue(packed)
-  await until(() => server.rollouts.list().settled)
+  await clock.until(() => server.rollouts.list().settled)
   expect(server.reloader.applied).toEqual(packed.revision)
 })
 
@@ -88,7 +82,7 @@ test('a server aborts a rollout whose revision it refuses, and names the first e
   const packed = await pack(`${FLEET}nonsense: 1\n`)
   jest.spyOn(RolloutPeers.prototype, 'fetch').mockResolvedValue(packed)
   hear(packed.hash)
-  await until(() => server.rollouts.ledger[0]?.aborted !== undefined)
+  await clock.until(() => server.rollouts.ledger[0]?.aborted !== undefined)
   expect(server.rollouts.ledger[0].aborted).toMatchObject({
     by: server.id,
     why: expect.stringMatching(/^refused: .*: .*nonsense/),
@@ -100,7 +94,7 @@ test('a server that refuses the revision in force tries it again after five minu
   jest.spyOn(RolloutPeers.prototype, 'fetch').mockResolvedValue(packed)
   const apply = jest.spyOn(server.reloader, 'apply')
   hear(packed.hash, { doneAt: 1 })
-  await until(() => own().problem !== undefined)
+  await clock.until(() => own().problem !== undefined)
   expect(own().problem).toMatch(/^refuses the revision of rollout x: /)
   const triesAfter = async (ms) => {
     const now = server.fleet.clock.now() + ms
@@ -126,9 +120,12 @@ test('a living server that does not serve what it should is a problem after ten 
 test('rollouts that cannot be saved are a problem, and are saved ten seconds later', async () => {
   const keep = jest.spyOn(RevisionCache.prototype, 'keep').mockRejectedValueOnce(new Error('no space'))
   hear(null, { doneAt: 1 })
-  await until(() => keep.mock.calls.length > 0)
-  await clock.advance(8000)
+  await clock.until(() => keep.mock.calls.length > 0)
+  await clock.advance(9900)
+  expect(keep).toHaveBeenCalledTimes(1)
   expect(problems('revision_not_saved')).toMatchObject([{ level: 'warn', message: expect.stringMatching(/no space$/) }])
-  await until(() => problems('revision_not_saved').length === 0)
+  await clock.advance(100)
+  await server.rollouts.settled()
   expect(keep).toHaveBeenCalledTimes(2)
+  expect(problems('revision_not_saved')).toEqual([])
 })

@@ -1,14 +1,13 @@
 import { generateKeyPairSync, randomBytes } from 'node:crypto'
 import { existsSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { setTimeout as sleep } from 'node:timers/promises'
 import { gzipSync } from 'node:zlib'
 import { Verdict } from '@windrose/steering'
 import fc from 'fast-check'
 import { SharedParts } from '../../../../fleet/src/entries/part-sharing.ts'
-import { TestClock } from '../../../../system/src/testing/test-clock.ts'
 import { realCompression } from '../../host/real-host.ts'
 import { AUTHORIZED, openApi } from '../../testing/control-api.ts'
+import { PatientClock } from '../../testing/patient-clock.ts'
 import { CONFIG, openFixture, ZONE } from '../../testing/server.ts'
 import { compressRevision, unpackRevision } from './revision-cache.ts'
 import { RolloutPeers } from './rollout-peers.ts'
@@ -20,8 +19,8 @@ const filesOf = (ttl) => ({ 'windrose.yaml': FLEET.replace('ttl: 60s', `ttl: ${t
 let [server, api, clock] = []
 
 async function open(config = `${CONFIG}revisions: on\n`, isStarted = true) {
-  clock = new TestClock()
-  server = await openFixture(config, { clock })
+  clock = new PatientClock()
+  server = await openFixture(config, { clock, host: { compression: clock.compression } })
   api = await openApi(server)
   for (const address of ['192.0.2.1', '2001:db8::1', '192.0.2.2']) await server.report(address, Verdict.up)
   if (isStarted) server.lifecycle.run()
@@ -34,14 +33,9 @@ afterEach(async () => {
   ;[server, api] = []
 })
 
-/** Lets the steps of the rollout run. The short real pause is for the disk. */
-async function until(isSo) {
-  while (!isSo()) await Promise.all([clock.advance(100), sleep(5)])
-}
-
 async function ended(reply) {
   expect(reply.statusCode).toBe(201)
-  await until(() => server.rollouts.list().settled)
+  await clock.until(() => server.rollouts.list().settled)
   return (await api.get('/api/v1/rollouts')).json().rollouts.find(({ id }) => id === reply.json().id)
 }
 
@@ -77,7 +71,7 @@ test.each([
   const { id } = await ended(await apply(withCheck('port: 81')))
   jest.spyOn(RolloutPeers.prototype, 'all', 'get').mockReturnValue([{ server: 'b/b', takesPart: true, isLost: false }])
   await begin(id)
-  await until(() => server.rollouts.list().rollouts[0].phase === 'rest')
+  await clock.until(() => server.rollouts.list().rollouts[0].phase === 'rest')
   await clock.advance(500)
   await server.report('192.0.2.2', Verdict.down)
   await clock.advance(3000)
@@ -91,9 +85,9 @@ test('the audit has the reason of each apply, and names the one that was undone'
   const { id } = await ended(await apply(filesOf(61), null, { reason: 'longer TTL' }))
   const good = servedHash()
   await apply(WAITING, id, { reason: 'new rack' })
-  await until(() => servedHash() !== good)
+  await clock.until(() => servedHash() !== good)
   await rollBack()
-  await until(() => server.rollouts.list().settled)
+  await clock.until(() => server.rollouts.list().settled)
   const { actions } = (await api.get('/api/v1/audit')).json()
   expect(actions.flatMap(({ reason }) => reason ?? [])).toEqual(['undo of new rack', 'new rack', 'longer TTL'])
 })
@@ -115,7 +109,7 @@ test('calls are refused that are invalid, too large, stale, or come while a roll
   expect(saved()).toBeUndefined()
   const reply = await rollBack({ author: 'ann' })
   expect([reply.statusCode, reply.json().phase, reply.json().aborted.why]).toEqual([200, 'aborted', 'ann has ended it'])
-  await until(() => server.rollouts.list().settled)
+  await clock.until(() => server.rollouts.list().settled)
 })
 
 test('the way back leads to the own files as they were served, and --to files to what they are now', async () => {
@@ -139,9 +133,9 @@ test('--to files reads the files once: an edit that is rolled back later does no
   const before = servedHash()
   server.writeConfig(`${CONFIG.replace('192.0.2.2', '192.0.2.9')}revisions: on\n`)
   await apply(WAITING, id)
-  await until(() => servedHash() !== before)
+  await clock.until(() => servedHash() !== before)
   await rollBack()
-  await until(() => server.rollouts.list().settled)
+  await clock.until(() => server.rollouts.list().settled)
   expect(servedHash()).toBe(before)
   expect(refusal(await rollBack({ to: 'files' }))).toMatch(/^409 .*"windrose reload" reads them again/)
 })
@@ -153,9 +147,9 @@ test('own files that were on trial and did not pass are not the way back', async
   server.writeConfig(`${CONFIG.replace('192.0.2.2', '192.0.2.9')}revisions: on\n`)
   const head = (await api.get('/api/v1/rollouts')).json().head
   await rollBack({ to: 'files' })
-  await until(() => server.reloader.applied === undefined)
+  await clock.until(() => server.reloader.applied === undefined)
   expect((await rollBack({ to: head })).json().phase).toBe('aborted')
-  await until(() => server.rollouts.list().settled)
+  await clock.until(() => server.rollouts.list().settled)
   await ended(await rollBack())
   expect(servedHash()).toBe(before)
 })
@@ -183,12 +177,12 @@ test('the fleet is not settled while a server compiles an aborted revision, or h
     return realApply(...asked)
   })
   await apply(WAITING)
-  await until(() => spy.mock.calls.length > 0)
+  await clock.until(() => spy.mock.calls.length > 0)
   const reported = { ledger: server.rollouts.ledger, serving: null }
   await rollBack()
   expect(server.rollouts.list().settled).toBe(false)
   compile()
-  await until(() => server.rollouts.list().settled)
+  await clock.until(() => server.rollouts.list().settled)
   expect(server.reloader.applied.isOwn).toBe(true)
   jest.spyOn(RolloutPeers.prototype, 'all', 'get').mockReturnValue([{ server: 'a/b', takesPart: true, reported }])
   expect(server.rollouts.list().settled).toBe(false)
@@ -218,7 +212,9 @@ test('a caller that leaves while its revision is compiled begins no rollout', as
   const headers = { ...AUTHORIZED, 'content-type': 'application/json' }
   await expect(api.call('POST', '/api/v1/rollouts', headers, body, leave.signal)).rejects.toThrow('aborted')
   // The compiler of the fixture ignores the signal, so the request reaches its last check.
-  await until(() => begin.mock.calls.length > 0 || throwIfAborted.mock.results.some(({ type }) => type === 'throw'))
+  await clock.until(
+    () => begin.mock.calls.length > 0 || throwIfAborted.mock.results.some(({ type }) => type === 'throw'),
+  )
   expect(compile.mock.calls.map(([, signal]) => signal.aborted)).toEqual([true])
   expect(server.rollouts.ledger).toEqual([])
 })
@@ -272,7 +268,7 @@ test('the server refuses a secret, warns of a possible one, and stores the revis
   const [planned, reply] = [await plan(files), await apply(files)]
   for (const one of [planned, reply]) expect(one.json().warnings[0].message).toContain('may hold a secret')
   await ended(reply)
-  await until(() => saved() !== undefined)
+  await clock.until(() => saved() !== undefined)
   expect(JSON.stringify(saved())).not.toContain('COMMENT')
   expect(server.served.current.compiled.configuration.revision).toBe(planned.json().after.revision)
 })
@@ -282,7 +278,7 @@ test('a revision that an earlier release stored with a secret is served, and can
   const old = await compressRevision(realCompression, { files: withPath('/?token=SECRET') })
   const asked = { kind: 'apply', content: old.hash, author: '', reason: '', plan: '' } as const
   const id = await server.rollouts.begin(asked, old)
-  await until(() => saved()?.files['windrose.yaml'].includes('SECRET'))
+  await clock.until(() => saved()?.files['windrose.yaml'].includes('SECRET'))
   await ended(await apply(filesOf(61), id))
   expect(await ended(await rollBack())).toMatchObject({ phase: 'done', content: old.hash })
   expect(server.reloader.applied).toEqual(old.revision)

@@ -1,8 +1,7 @@
 import { createHash } from 'node:crypto'
-import { setTimeout as sleep } from 'node:timers/promises'
 import { Verdict } from '@windrose/steering'
-import { TestClock } from '../../../../system/src/testing/test-clock.ts'
 import { AUTHORIZED, openApi } from '../../testing/control-api.ts'
+import { PatientClock } from '../../testing/patient-clock.ts'
 import { CONFIG, inlineCompiler, openFixture, ZONE } from '../../testing/server.ts'
 import { RolloutPeers } from '../rollouts/rollout-peers.ts'
 import { readSavedRevision } from '../rollouts/saved-revision.ts'
@@ -24,8 +23,8 @@ const WAITING = shopAt('fra: [192.0.2.99]', 'checks: [tcp],')
 
 let [server, api, clock] = []
 beforeEach(async () => {
-  clock = new TestClock()
-  server = await openFixture(`${CONFIG}${TEAMS}revisions: on\n`, { clock })
+  clock = new PatientClock()
+  server = await openFixture(`${CONFIG}${TEAMS}revisions: on\n`, { clock, host: { compression: clock.compression } })
   api = await openApi(server)
   for (const address of ['192.0.2.1', '2001:db8::1', '192.0.2.2']) await server.report(address, Verdict.up)
   server.lifecycle.run()
@@ -36,11 +35,6 @@ afterEach(async () => {
   await server.close()
 })
 
-/** The short real pause is for the disk. */
-async function until(isSo) {
-  while (!isSo()) await Promise.all([clock.advance(100), sleep(2)])
-}
-
 /** Lets time pass until the response has come. */
 async function reply(request) {
   let found: unknown
@@ -48,7 +42,7 @@ async function reply(request) {
     found = one
   }
   request.then(settle, settle)
-  await until(() => found !== undefined)
+  await clock.until(() => found !== undefined)
   return request
 }
 
@@ -91,7 +85,7 @@ test('the same files again begin no rollout, and the first server compiles once'
 test('owners who apply at once all succeed, the platform first, and none undoes another', async () => {
   await post('rollouts', platform(PLATFORM))
   const blocking = start('shop', WAITING, { failIfAborted: false })
-  await until(isRunning)
+  await clock.until(isRunning)
   const requests = [
     start('shop', textOf('shop', 's')),
     start('mail', textOf('mail', 'm')),
@@ -132,7 +126,7 @@ test('a rollback to the own files keeps the files of teams', async () => {
 
 test("a team ends its own running rollout, and no other owner's rollback does", async () => {
   const waiting = start('shop', WAITING)
-  await until(isRunning)
+  await clock.until(isRunning)
   expect(refusal(await post('teams/mail/rollbacks'))).toMatch(/^409 nothing to roll back/)
   expect(refusal(await post('rollbacks'))).toMatch(/^409 nothing to roll back/)
   const ended = await post('teams/shop/rollbacks', { author: 'ann' })
@@ -174,7 +168,7 @@ test("a team cannot name another owner's rollout", async () => {
 
 test('the ninth waiting request of a team is refused', async () => {
   const blocking = start('shop', WAITING)
-  await until(isRunning)
+  await clock.until(isRunning)
   const waiting = Array.from({ length: 9 }, () => start('mail', textOf('mail', 'm')))
   const replies = await reply(Promise.all([blocking, ...waiting]))
   expect(
@@ -279,7 +273,7 @@ test('a rollback whose files are refused does not end the running rollout', asyn
   await server.report('203.0.113.1', Verdict.up)
   await put('shop', shopAt('fra: [203.0.113.1]', 'checks: [tcp],'))
   const waiting = send('POST', 'rollouts', platform(wider.replace('192.0.2.2', '192.0.2.99')))
-  await until(isRunning)
+  await clock.until(isRunning)
   expect(refusal(await post('rollbacks', { to: first.id }))).toContain('--overrule shop')
   expect(isRunning()).toBe(true)
   await post('rollbacks')
@@ -302,7 +296,7 @@ test('a rollout of an earlier release, which has no files of teams, is aborted',
   const earlier = { ...rest, id: 'old', parent: id, knew: [id], generation: 2, first: 'iad/ns2', agreed: [] }
   const peer = { server: 'iad/ns2', takesPart: true, isLost: false, reported: { ledger: [earlier], serving: null } }
   jest.spyOn(RolloutPeers.prototype, 'all', 'get').mockReturnValue([peer])
-  await until(() => fleet().rollouts[0].phase === 'aborted')
+  await clock.until(() => fleet().rollouts[0].phase === 'aborted')
   expect(fleet().rollouts[0].aborted.why).toContain('has left out the files of all teams')
 })
 
@@ -317,7 +311,7 @@ test('a change that a split has lost can be fetched, and is a problem until its 
     reported: { ledger: [winner], serving: null, waiting: [] },
   }
   jest.spyOn(RolloutPeers.prototype, 'all', 'get').mockReturnValue([peer])
-  await until(() => fleet().head === 'won')
+  await clock.until(() => fleet().head === 'won')
   await put('shop', textOf('shop', 'later'))
   expect(server.fleet.problems.all.find(({ kind }) => kind === 'revision_lost').message).toContain(
     `--team mail --to ${lost.id}`,
@@ -348,7 +342,7 @@ test("a team's request is answered only when the other servers have agreed", asy
   }
   const peers = jest.spyOn(RolloutPeers.prototype, 'all', 'get').mockReturnValue([peer])
   const waiting = start('mail', textOf('mail', 'm'))
-  await until(() => fleet().rollouts[0]?.phase === 'rest')
+  await clock.until(() => fleet().rollouts[0]?.phase === 'rest')
   await clock.advance(1000)
   const ledger = [{ ...server.rollouts.ledger[0], agreed: [peer.server] }]
   peers.mockReturnValue([{ ...peer, reported: { ...peer.reported, ledger } }])
@@ -365,7 +359,7 @@ test.each([
   await put('shop', shopAt('fra: [192.0.2.7, { address: 192.0.2.8, checks: [] }]', 'checks: [shared],'))
   const hash = served().revision
   const waiting = send('POST', 'rollouts', platform(withCheck(82).replace('192.0.2.2', '192.0.2.99'), { overrule }))
-  await until(() => served().revision !== hash)
+  await clock.until(() => served().revision !== hash)
   await server.report('192.0.2.7', Verdict.down)
   await server.report('192.0.2.99', Verdict.up)
   expect((await reply(waiting)).json().phase).toBe(phase)
@@ -375,7 +369,7 @@ test("a team's rollback to earlier files ends its running rollout first", async 
   const { id } = (await put('shop', textOf('shop', 'old'))).json()
   await put('shop', textOf('shop', 'new'))
   const waiting = start('shop', WAITING)
-  await until(isRunning)
+  await clock.until(isRunning)
   const back = await post('teams/shop/rollbacks', { to: id, author: 'ann' })
   expect([back.statusCode, (await filesOf('shop')).files]).toEqual([201, textOf('shop', 'old')])
   expect(refusal(await reply(waiting))).toContain('ann has ended it')
