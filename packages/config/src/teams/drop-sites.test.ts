@@ -26,12 +26,12 @@ test.each([
 })
 
 test.each([
-  ['its own fence', geo({ sites: ['iad'], fence: true }), true],
-  ['the fence of its step', geo({ sites: ['iad'] }, { fence: true }), true],
-  ['an exception from that fence', geo({ sites: ['iad'], fence: false }, { fence: true }), undefined],
-  ['a fence with another site', geo({ sites: ['iad', 'fra'], fence: true }), undefined],
-  ['a fence that never had a site', geo({ sites: [], fence: true }), undefined],
-])("an overruled team's area with %s is closed, as shown", (_, step, isClosed) => {
+  ['its own fence', 'is closed', geo({ sites: ['iad'], fence: true }), true],
+  ['the fence of its step', 'is closed', geo({ sites: ['iad'] }, { fence: true }), true],
+  ['an exception from that fence', 'stays open', geo({ sites: ['iad'], fence: false }, { fence: true }), undefined],
+  ['a fence with another site', 'stays open', geo({ sites: ['iad', 'fra'], fence: true }), undefined],
+  ['a fence that never had a site', 'stays open', geo({ sites: [], fence: true }), undefined],
+])("an overruled team's area with %s %s", (_, __, step, isClosed) => {
   const area = stepOf(step, true).geo.areas.eu
   expect([area.isClosed, area.isRefused]).toEqual([isClosed, isClosed])
 })

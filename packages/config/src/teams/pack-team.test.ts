@@ -47,14 +47,21 @@ test("a server stores a team's texts without comments, and without files that th
 
 test.each([
   [
-    'a secret',
+    'a secret and what may be another',
+    'is refused with an error and a warning',
     'checks: { a: { type: http, path: "/?token=x" }, b: { type: http, path: "/?code=1" } }',
     false,
     ['error', 'warning'],
   ],
-  ['what may be a secret', 'checks: { a: { type: http, path: "/?code=1" } }', true, ['warning']],
-  ['a wrong shape', 'sites: {}', false, ['error']],
-])("a team's text with %s is stored or not, with these problems", (_, text, isStored, severities) => {
+  [
+    'what may be a secret',
+    'is stored with a warning',
+    'checks: { a: { type: http, path: "/?code=1" } }',
+    true,
+    ['warning'],
+  ],
+  ['a wrong shape', 'is refused with an error', 'sites: {}', false, ['error']],
+])("a team's text with %s %s", (_, __, text, isStored, severities) => {
   const problems = []
   expect(storeTeamTexts('shop', { 'team.yaml': text }, problems) !== undefined).toBe(isStored)
   expect(problems.map(({ severity }) => severity)).toEqual(severities)

@@ -38,9 +38,10 @@ const BURNT = [
 ]
 
 test.each([
-  ['has given no packet back for a check time', BURNT, true],
+  ['has given no packet back for a check time', 'is absent', BURNT, true],
   [
-    'has done so for less',
+    'has given no packet back for less than a check time',
+    'is not absent',
     [
       [1000, silent()],
       [999 + MARGIN, silent()],
@@ -48,7 +49,8 @@ test.each([
     false,
   ],
   [
-    'has done so while nothing else was up',
+    'has given no packet back while nothing else was up',
+    'is not absent',
     [
       [0, silent()],
       [MARGIN, silent({ other: 'down' })],
@@ -56,7 +58,8 @@ test.each([
     false,
   ],
   [
-    'has refused a connection in between',
+    'has refused a connection between two silences',
+    'is not absent',
     [
       [0, silent()],
       [1, { failure: REFUSED }],
@@ -66,6 +69,7 @@ test.each([
   ],
   [
     'was silent while this server was cut off',
+    'is not absent',
     [
       [0, silent({ isCut: true })],
       [MARGIN, silent()],
@@ -74,21 +78,27 @@ test.each([
   ],
   [
     'is down for no known reason',
+    'is not absent',
     [
       [0, {}],
       [MARGIN, {}],
     ],
     false,
   ],
-  ['was absent, and has no reason now', [...BURNT, [90_000, {}]], true],
-  ['was absent, and is seen up somewhere', [...BURNT, [90_000, silent({ seen: 'up' })]], false],
-  ['was absent, and is up', [...BURNT, [90_000, { verdict: 'up' }]], false],
-  ['has failed every probe', [[0, { verdict: 'none', failure: REFUSED }]], true],
-  ['has not been probed', [[0, { verdict: 'none' }]], false],
-  ['has failed every probe, and is not ready', [[0, { vote: 'none', failure: REFUSED, isUnready: true }]], true],
-  ['refuses connections, and is not ready', [[0, { failure: REFUSED, isUnready: true }]], false],
-  ['was up once, and has lost its votes', [[0, { vote: 'none', failure: REFUSED }]], false],
-])('an endpoint that %s is absent, as shown', (_, steps, isAbsent) => {
+  ['was absent, and has no reason now', 'stays absent', [...BURNT, [90_000, {}]], true],
+  ['was absent, and is seen up somewhere', 'is no longer absent', [...BURNT, [90_000, silent({ seen: 'up' })]], false],
+  ['was absent, and is up', 'is no longer absent', [...BURNT, [90_000, { verdict: 'up' }]], false],
+  ['has failed every probe', 'is absent', [[0, { verdict: 'none', failure: REFUSED }]], true],
+  ['has not been probed', 'is not absent', [[0, { verdict: 'none' }]], false],
+  [
+    'has failed every probe, and is not ready',
+    'is absent',
+    [[0, { vote: 'none', failure: REFUSED, isUnready: true }]],
+    true,
+  ],
+  ['refuses connections, and is not ready', 'is not absent', [[0, { failure: REFUSED, isUnready: true }]], false],
+  ['was up once, and has lost its votes', 'is not absent', [[0, { vote: 'none', failure: REFUSED }]], false],
+])('an endpoint that %s %s', (_, __, steps, isAbsent) => {
   expect(isAbsentAfter(steps)).toBe(isAbsent)
 })
 

@@ -49,23 +49,47 @@ function open(...peers) {
 }
 
 test.each([
-  ['most places vote', [peer('b'), lost('c')], DOWN, 'shared'],
-  ['half of the places vote', [lost('b')], DOWN, 'tentative'],
-  ['only processes of its own place vote', [peer('b', { vantage: 'own' }), lost('c')], DOWN, 'tentative'],
-  ['some place sees the pool up, and one is lost', [peer('b'), lost('c')], DOWN | DISPUTED, 'tentative'],
-  ['some place sees the pool up, and nobody objects', [peer('b', { votingMs: 8000 })], DOWN | DISPUTED, 'shared'],
-])('if %s, the drain of a pool that falls is as shown', (_, peers, cell, state) => {
+  ['most places vote', 'is shared', [peer('b'), lost('c')], DOWN, 'shared'],
+  ['half of the places vote', 'is tentative', [lost('b')], DOWN, 'tentative'],
+  [
+    'only processes of its own place vote',
+    'is tentative',
+    [peer('b', { vantage: 'own' }), lost('c')],
+    DOWN,
+    'tentative',
+  ],
+  [
+    'some place sees the pool up, and one is lost',
+    'is tentative',
+    [peer('b'), lost('c')],
+    DOWN | DISPUTED,
+    'tentative',
+  ],
+  [
+    'some place sees the pool up, and nobody objects',
+    'is shared',
+    [peer('b', { votingMs: 8000 })],
+    DOWN | DISPUTED,
+    'shared',
+  ],
+])('if %s, the drain of a pool that falls %s', (_, __, peers, cell, state) => {
   const world = open(...peers)
   expect([world.step(2, cell), world.events]).toEqual([state, ['failback_waits']])
 })
 
 test.each([
-  ['has run since before the fall', { body: { steady: 8000 } }, UP, 'none'],
-  ['has run since before the fall, while the pool is still down', { body: { steady: 8000 } }, DOWN, 'tentative'],
-  ['has run only since the fall', { body: { steady: 7999 } }, UP, 'shared'],
-  ['has only just returned', { body: { steady: 8000 }, votingMs: 3999 }, UP, 'tentative'],
-  ['is an agent', { body: { steady: 8000 }, kind: 'agent' }, UP, 'shared'],
-])('when a lost process returns that %s, a tentative drain is as shown', (_, returned, cell, state) => {
+  ['has run since before the fall', 'is withdrawn', { body: { steady: 8000 } }, UP, 'none'],
+  [
+    'has run since before the fall, while the pool is still down',
+    'stays tentative',
+    { body: { steady: 8000 } },
+    DOWN,
+    'tentative',
+  ],
+  ['has run only since the fall', 'becomes shared', { body: { steady: 7999 } }, UP, 'shared'],
+  ['has only just returned', 'stays tentative', { body: { steady: 8000 }, votingMs: 3999 }, UP, 'tentative'],
+  ['is an agent', 'becomes shared', { body: { steady: 8000 }, kind: 'agent' }, UP, 'shared'],
+])('when a lost process returns that %s, a tentative drain %s', (_, __, returned, cell, state) => {
   const world = open(lost('b'))
   world.step(2, DOWN)
   world.peers = [peer('b', returned)]
@@ -87,20 +111,22 @@ const drainAt = (seconds) => ({
 })
 
 test.each([
-  ['from before its own start', { drains: [drainAt(-1)] }, 'tentative'],
-  ['from a time that it has watched', { drains: [drainAt(0)] }, 'none'],
+  ['from before its own start', 'adopts it', { drains: [drainAt(-1)] }, 'tentative'],
+  ['from a time that it has watched', 'does not adopt it', { drains: [drainAt(0)] }, 'none'],
   [
     'from before its start, by a clock that is an hour ahead',
+    'adopts it',
     { drains: [drainAt(3599)], ageMs: 2000, body: { time: EPOCH + 3_600_000 } },
     'tentative',
   ],
   [
     'from a time that it has watched, by a clock that is an hour behind',
+    'does not adopt it',
     { drains: [drainAt(-3600)], ageMs: 2000, body: { time: EPOCH - 3_600_000 } },
     'none',
   ],
-  ['of an agent', { drains: [drainAt(-1)], kind: 'agent' }, 'none'],
-])("a server adopts another's tentative drain %s, as shown", (_, other, state) => {
+  ['of an agent', 'does not adopt it', { drains: [drainAt(-1)], kind: 'agent' }, 'none'],
+])('a server that hears of a tentative drain %s %s', (_, __, other, state) => {
   const world = open(lost('c'))
   world.peers.push(peer('b', other))
   expect(world.step(2, UP)).toBe(state)

@@ -69,10 +69,11 @@ function countsAfter(steps, index = INDEX) {
 const AWAY = { isAlive: false }
 
 test.each([
-  ['is heard within two beats of the start', [[4000, 'down']], true],
-  ['is first heard later', [[4001, 'down']], false],
+  ['is heard within two beats of the start', 'counts', [[4000, 'down']], true],
+  ['is first heard later', 'does not count yet', [[4001, 'down']], false],
   [
     'had reported it before a pause',
+    'counts',
     [
       [0, 'down'],
       [20_000, 'down', AWAY],
@@ -81,7 +82,8 @@ test.each([
     true,
   ],
   [
-    'had not',
+    'had not reported it before a pause',
+    'does not count yet',
     [
       [0, 'up'],
       [20_000, 'up', AWAY],
@@ -91,6 +93,7 @@ test.each([
   ],
   [
     'has restarted',
+    'does not count yet',
     [
       [0, 'up'],
       [30_000, 'down', { start: 2 }],
@@ -99,6 +102,7 @@ test.each([
   ],
   [
     'has seen the target up since its return',
+    'counts',
     [
       [30_000, 'down'],
       [31_000, 'up'],
@@ -108,13 +112,14 @@ test.each([
   ],
   [
     'returned with only its beat',
+    'does not count yet',
     [
       [30_000, 'none', { isBehind: true }],
       [31_000, 'down'],
     ],
     false,
   ],
-])('the failure of a peer that %s counts as shown', (_, steps, counts) => {
+])('the failure of a peer that %s %s', (_, __, steps, counts) => {
   expect(countsAfter(steps)).toBe(counts)
 })
 

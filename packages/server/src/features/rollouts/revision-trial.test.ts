@@ -126,9 +126,9 @@ test('a steered name must keep a healthy endpoint', () => {
 })
 
 test.each([
-  ['the revision', 'serve', { fault: 'www.example. has no healthy endpoint left' }],
-  ['a source', 'list', 'agrees'],
-])('if %s takes all endpoints away, the finding is as shown', (_, change, finding) => {
+  ['the revision', 'finds the revision at fault', 'serve', { fault: 'www.example. has no healthy endpoint left' }],
+  ['a source', 'agrees to the revision', 'list', 'agrees'],
+])('if %s takes all endpoints away, the trial %s', (_, __, change, finding) => {
   const world = openWorld({ a: 'a1' }, { a1: UP })
   world.pollAt(0)
   world[change]({})
@@ -203,11 +203,11 @@ test('a server agrees to nothing while it is cut off and has no other votes', ()
 })
 
 test.each([
-  ['an unchanged check', 'a1', UP, ['a']],
-  ['a more patient check', 'patient', UP, ['a']],
-  ['another check', 'a2', UP, []],
-  ['an unchanged check, as it did before,', 'a1', DOWN, []],
-])('an endpoint that fails %s no longer keeps its verdict, as shown', (_, target, before, released) => {
+  ['an unchanged check', 'is released from its verdict', 'a1', UP, ['a']],
+  ['a more patient check', 'is released from its verdict', 'patient', UP, ['a']],
+  ['another check', 'is not released from its verdict', 'a2', UP, []],
+  ['an unchanged check, as it did before,', 'is not released from its verdict', 'a1', DOWN, []],
+])('an endpoint that fails %s %s', (_, __, target, before, released) => {
   const world = openWorld({ a: 'a1', b: 'b1' }, { a1: before, b1: UP })
   world.serve({ a: target, b: 'b1' })
   world.results[target] = DOWN

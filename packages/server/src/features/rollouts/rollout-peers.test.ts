@@ -21,12 +21,18 @@ function open({ peer = {}, reported = {}, versions = ['rollouts'], offers = [] }
 }
 
 test.each([
-  ['is heard', {}, true, false],
-  ['is silent', { peer: { isAlive: false } }, true, true],
-  ['has had no time to beat', { peer: { isAlive: false, knownMs: SILENCE_MS - 1 } }, true, false],
-  ['has turned revisions off', { reported: { isOff: true } }, false, false],
-  ['has never taken revisions', { versions: [] }, false, false],
-])('a server that %s takes part, or is lost, as shown', (_, state, takesPart, isLost) => {
+  ['is heard', 'takes part and is not lost', {}, true, false],
+  ['is silent', 'takes part and is lost', { peer: { isAlive: false } }, true, true],
+  [
+    'has had no time to beat',
+    'takes part and is not lost',
+    { peer: { isAlive: false, knownMs: SILENCE_MS - 1 } },
+    true,
+    false,
+  ],
+  ['has turned revisions off', 'takes no part and is not lost', { reported: { isOff: true } }, false, false],
+  ['has never taken revisions', 'takes no part and is not lost', { versions: [] }, false, false],
+])('a server that %s %s', (_, __, state, takesPart, isLost) => {
   expect(open(state).peers.all).toMatchObject([{ server: 'iad/ns2', takesPart, isLost }])
 })
 

@@ -175,19 +175,16 @@ test('there is news when a verdict has changed since the last poll', async () =>
 })
 
 test.each([
-  ['nothing else', undefined, false],
-  ["an operator's drain", {}, true],
-  ['a drain of some clients', { percent: 50 }, false],
-])(
-  'a failed pool that waits for manual failback under %s counts as kept out, as shown',
-  async (_, drain, isKeptOut) => {
-    const { server, inputs } = await openReader({ manualFailback: true })
-    server.see('down', 'up')
-    inputs.poll()
-    if (drain) await server.fleet.override({ ...FORCED, action: 'drain', ...drain })
-    expect(inputs.poll().avoided).toMatchObject([{ site: 'fra', isKeptOut }])
-  },
-)
+  ['nothing else', 'does not count as kept out', undefined, false],
+  ["an operator's drain", 'counts as kept out', {}, true],
+  ['a drain of some clients', 'does not count as kept out', { percent: 50 }, false],
+])('a failed pool that waits for manual failback under %s %s', async (_, __, drain, isKeptOut) => {
+  const { server, inputs } = await openReader({ manualFailback: true })
+  server.see('down', 'up')
+  inputs.poll()
+  if (drain) await server.fleet.override({ ...FORCED, action: 'drain', ...drain })
+  expect(inputs.poll().avoided).toMatchObject([{ site: 'fra', isKeptOut }])
+})
 
 test.each([
   ['together, the first in the configuration', 2, ['fra']],
