@@ -5,6 +5,7 @@ import type { FleetSet } from '../instructions/fleet-set.ts'
 import { EQUAL_MS } from '../instructions/peer-uptimes.ts'
 import type { EndpointIndex } from './endpoint-index.ts'
 import { isVoting, type Peer } from './peers.ts'
+import { StartingPools } from './starting-pools.ts'
 
 export interface FailedPool {
   /** False if it is only below its `min_healthy`. */
@@ -48,6 +49,7 @@ export class ManualFailback {
   readonly #overrides: FleetSet<Override>
   /** When the drains of servers that are not heard were first seen, in milliseconds of LivedClock. */
   readonly #seenAt = new WeakMap<Override, number>()
+  readonly #starting = new StartingPools()
   #failed: ReadonlyMap<string, FailedPool> | undefined
   /** Verdicts have changed since `#failed` was found. */
   #hasChanged = false
@@ -108,7 +110,7 @@ export class ManualFailback {
     isCut,
     timeMs,
   }: FailbackSituation): readonly { drain: Override; isDisputed: boolean }[] {
-    const failed = findFailedPools(endpointIndex)
+    const failed = findFailedPools(endpointIndex, this.#starting)
     const before = this.#failed
     // A pool that was only too small has served on, and can still fall.
     const fallen = [...failed].filter(
@@ -165,14 +167,17 @@ function hearsMost({ vantage, peers }: FailbackSituation): boolean {
  * Finds the pools with `failback: manual` that have failed, by `service/site`. A drain of a whole pool is ignored: a pool that
  * is still down when its drain is cleared has not failed again.
  */
-function findFailedPools({ configuration, table }: EndpointIndex): ReadonlyMap<string, FailedPool> {
+function findFailedPools(
+  { configuration, table }: EndpointIndex,
+  starting: StartingPools,
+): ReadonlyMap<string, FailedPool> {
   // A service may have lost all its endpoints.
   const rules = configuration.joinRules ?? configuration.endpoints
-  const services = new Set(rules.filter((one) => one.manualFailback).map(({ service }) => service))
+  const indexes = new Set(rules.filter((one) => one.manualFailback).map(({ service }) => service))
+  const services = [...indexes].map((index) => configuration.services[index]!)
   const { health } = table
-  return new Map(
-    [...services].flatMap((index) => {
-      const service = configuration.services[index]!
+  const failed = new Map(
+    services.flatMap((service) => {
       return [...failedPools(service, health)].map(([position, failure]): [string, FailedPool] => {
         const { siteName: site, endpoints } = service.pools[position]!
         const isDisputed = endpoints.some(
@@ -182,4 +187,6 @@ function findFailedPools({ configuration, table }: EndpointIndex): ReadonlyMap<s
       })
     }),
   )
+  for (const name of starting.see(services, health)) failed.delete(name)
+  return failed
 }

@@ -107,6 +107,19 @@ describe('health.ramp', () => {
   })
 })
 
+test('with manual failback, a pool whose first endpoint is not ready has not failed, but fails once it has been up', async () => {
+  await open(configOf('[]', { failback: 'manual' }))
+  await pass(10)
+  await list([], { lists: new Map([['app', [{ address: address(1), ready: false }]]]) })
+  await pass(10)
+  expect([answered(), server.fleet.overrides.inForce]).toEqual([[99], []])
+  await list([1])
+  await report(Verdict.up, 1)
+  expect(answered()).toEqual([1])
+  await report(Verdict.down, 1)
+  expect(server.fleet.overrides.inForce).toHaveLength(1)
+})
+
 describe('min_healthy', () => {
   const drains = () => server.fleet.overrides.inForce.length
 
