@@ -3,6 +3,7 @@ import { WARM_MS } from '../../history.ts'
 import type { Machine } from '../../host/machine.ts'
 import type { SimulatedProcess } from '../../host/process.ts'
 import type { ServerMachine } from '../../host/server-machine.ts'
+import { OUTSIDE } from '../../world/layout.ts'
 import type { Family } from '../../world/user.ts'
 import type { World } from '../../world/world.ts'
 import type { Moment } from '../sources/hearing.ts'
@@ -74,6 +75,8 @@ export class Truth {
   /** By process and address: since when the process has surely had the endpoint. */
   readonly #listedSince = new Map<SimulatedProcess | undefined, Map<string, number>>()
   readonly #facts = new Map<ServerMachine, ReadonlyMap<string, Fact>>()
+  /** When a server last reached nothing outside. */
+  readonly #cutAt = new Map<ServerMachine, number>()
 
   constructor(service: Service, callers: Callers, contacts: Contacts) {
     this.#contacts = contacts
@@ -88,7 +91,10 @@ export class Truth {
     const { world } = moment
     for (const owner of this.#callers.owners.values()) owner.observe(moment)
     this.votes.observe(world, (machine, address) => this.#isProbed(world, machine, address))
-    for (const server of world.servers) this.#facts.set(server, this.#findFacts(world, server))
+    for (const server of world.servers) {
+      if (!world.network.reaches(server.member, OUTSIDE)) this.#cutAt.set(server, world.timeline.now)
+      this.#facts.set(server, this.#findFacts(world, server))
+    }
   }
 
   factsAt(server: ServerMachine): Facts {
@@ -132,6 +138,9 @@ export class Truth {
     const result = pusher
       ? pusher.resultAt(world, server, this.#contacts, listedMs)
       : this.votes.resultAt(server, address)
+    // EC1: a server that was cut off may only have missed the next push.
+    const wasCut = world.timeline.now - (this.#cutAt.get(server) ?? Number.NEGATIVE_INFINITY) < AFTER_CUT_MS
+    if (pusher && wasCut && result !== 'up' && result !== 'never') return undefined
     // EH3: a server that starts keeps the verdicts of its disk.
     const isStarting = world.timeline.now - server.process!.startedAt < SILENCE_MS + 2 * BEAT_MS
     const isNew = isStarting || listedMs < CHECKS[this.#service.check].intervalMs + HEARD_MS
@@ -141,3 +150,6 @@ export class Truth {
     return isWell(before) && isWell(result) ? 'sound' : undefined
   }
 }
+
+/** A server notices the end of a cut within a few beats, and then waits two silences for pushes. */
+const AFTER_CUT_MS = 2 * SILENCE_MS + 3 * BEAT_MS
