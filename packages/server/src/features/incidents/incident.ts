@@ -28,6 +28,8 @@ export interface Incident {
   readonly isRemoved: boolean
   /** This server was stopped, paused or cut off for a part of it, until this time. */
   readonly resumedAt?: number
+  /** Since when this server had run and seen without a break, when it opened the incident. Absent in older records. */
+  readonly watchingSince?: number
 }
 
 export interface HurtService extends Periods {
@@ -74,7 +76,7 @@ export interface FullSite {
 }
 
 /** An incident as the control API and notices show it. */
-export function printIncident({ worseAt: _, resumedAt: __, ...incident }: Incident): IncidentBody {
+export function printIncident({ worseAt: _, resumedAt: __, watchingSince: ___, ...incident }: Incident): IncidentBody {
   return {
     ...incident,
     services: incident.services.map(printService),

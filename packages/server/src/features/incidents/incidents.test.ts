@@ -288,6 +288,18 @@ test('a report has who lost their last address and who did what, and the list fi
   expect((await api.get('/api/v1/incidents/fra-1')).json()).toMatchObject({ status: 404 })
 })
 
+test('an incident notes since when its server has been watching', async () => {
+  const server = await loseTwoServices(0)
+  const { incidents, fleet } = await restart(server, 3_600_000)
+  const startedAt = fleet.clock.timeMs()
+  while (!incidents.hasStarted) await setImmediate()
+  await clock.advance(2000)
+  await server.report('192.0.2.2', Verdict.down)
+  fleet.step()
+  incidents.poll()
+  expect(incidents.open[0]).toMatchObject({ site: 'iad', watchingSince: startedAt })
+})
+
 test('a server knows when it was not running', async () => {
   const server = await open('ns1', new SharedMemory())
   const from = clock.wallMs()

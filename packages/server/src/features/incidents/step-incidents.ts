@@ -25,6 +25,8 @@ export interface IncidentInputs {
   readonly isBlind: boolean
   /** It was blind or paused since the last step. */
   readonly hasMissed: boolean
+  /** Since when it has run and seen without a break. */
+  readonly watchingSince: number
   /** When another server saw the end of an incident, if this one was away then. */
   readonly findMissedEnd?: (incident: Incident) => number | undefined
   /** When a pool has recovered; without a site, any pool of the service. */
@@ -62,7 +64,7 @@ export function stepIncidents(before: readonly Incident[], inputs: IncidentInput
   const open = new Set(known.flatMap(({ site, upAt }) => (upAt === undefined ? [site] : [])))
   const begun = [...bySite].flatMap(([site, pools]) => {
     const first = pools.filter(({ isKeptOut }) => !isKeptOut)
-    return open.has(site) || first.length === 0 ? [] : [goOn(begin(site, first, inputs.at, known), first, inputs)]
+    return open.has(site) || first.length === 0 ? [] : [goOn(begin(site, first, inputs, known), first, inputs)]
   })
   const next = known.map((incident) => {
     if (incident.upAt !== undefined) return incident
@@ -74,11 +76,17 @@ export function stepIncidents(before: readonly Incident[], inputs: IncidentInput
   return begun.length === 0 && next.every((incident, i) => incident === known[i]) ? known : [...begun, ...next]
 }
 
-function begin(site: string, pools: readonly AvoidedPool[], at: number, known: readonly Incident[]): Incident {
+function begin(
+  site: string,
+  pools: readonly AvoidedPool[],
+  inputs: IncidentInputs,
+  known: readonly Incident[],
+): Incident {
+  const { at, watchingSince } = inputs
   const [first] = [...pools].sort((a, b) => a.firstFailureAt - b.firstFailureAt)
   const { firstFailureAt, reason } = first!
   const nothing = { services: [], servers: [], full: [], upAt: undefined, isRemoved: false }
-  const times = { firstFailureAt, downAt: at, worseAt: at, cachesExpireAt: at }
+  const times = { firstFailureAt, downAt: at, worseAt: at, cachesExpireAt: at, watchingSince }
   // Records are kept by their id, and a site can fail twice in one second.
   let idAt = at
   while (known.some(({ id }) => id === incidentId(site, idAt))) idAt += 1000

@@ -79,6 +79,7 @@ export class IncidentInputsReader {
       recoveryOf: (service, site) => this.#turns.recoveryOf(this.#endpointsOf(service, site) ?? []),
       isBlind,
       hasMissed,
+      watchingSince: this.#turns.watchingSince,
       full: fleet.problems.all.flatMap(({ kind, subject, since }) =>
         kind === 'site_full' ? { site: subject, since } : [],
       ),

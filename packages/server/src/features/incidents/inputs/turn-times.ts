@@ -20,6 +20,10 @@ export class TurnTimes {
     this.#watchingSince = this.#at
   }
 
+  get watchingSince(): number {
+    return this.#watchingSince
+  }
+
   /** Call it at every beat. Returns whether this server has missed something since the last call. */
   watch(at: number, isBlind: boolean): boolean {
     const hasMissed = isBlind || Math.abs(at - this.#at) > SILENCE_MS

@@ -19,6 +19,8 @@ export interface KeptRecord extends Pick<IncidentRecord, 'server' | 'savedAt' | 
   readonly sureUntil: number
   /** Its server has watched from before the first failure, without a break. */
   readonly isWhole: boolean
+  /** As in the incident; 0 if the record does not say. */
+  readonly watchingSince: number
   readonly json: string
 }
 
@@ -150,7 +152,7 @@ export class Archive {
 
 export function keep(record: IncidentRecord): KeptRecord {
   const { server, savedAt, isClockWrong, incident } = record
-  const { id, site, downAt, upAt } = incident
+  const { id, site, downAt, upAt, watchingSince = 0 } = incident
   const isInterrupted = incident.resumedAt !== undefined
   const json = JSON.stringify(record)
   const outages = incident.services.flatMap((one) => one.outages ?? [])
@@ -168,6 +170,7 @@ export function keep(record: IncidentRecord): KeptRecord {
     upAt,
     sureUntil: upAt !== undefined && isInterrupted ? lastSeenAt : (upAt ?? savedAt),
     isWhole: !isInterrupted && outages.some(({ seenAt, began }) => seenAt === downAt && began.earliest !== null),
+    watchingSince,
     json,
   }
 }

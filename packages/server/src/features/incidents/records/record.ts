@@ -94,6 +94,7 @@ const incident = z.object({
   full: z.array(z.object({ site: text, since: time, until: time.optional() })),
   upAt: time.optional(),
   resumedAt: time.optional(),
+  watchingSince: time.optional(),
   isRemoved: z.boolean(),
 })
 

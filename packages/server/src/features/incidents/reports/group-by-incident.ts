@@ -8,8 +8,13 @@ export function groupByIncident(all: readonly Testimony[]): readonly (readonly T
   return [...groupBy(sorted, ({ site, isClockWrong }) => `${site} ${isClockWrong}`).values()].flatMap((ofSite) => {
     // An id finds only one report, so all records with that id must be in it.
     const byId = groupBy(ofSite, ({ id }) => id)
-    return groupOverlapping(ofSite, (one) => [byId.get(one.id)![0]!.downAt, lastTimeOf(one)])
+    return groupOverlapping(ofSite, (one) => [byId.get(one.id)![0]!.downAt, lastTimeOf(one)]).map(markLate)
   })
+}
+
+/** A server that returns during an incident may take the rest for an incident of its own. Only the other records show that. */
+function markLate(group: readonly Testimony[]): readonly Testimony[] {
+  return group.map((one) => (one.watchingSince > group[0]!.downAt ? { ...one, isWhole: false } : one))
 }
 
 /** The record of a lost server may break off before the others have their verdict, but the incident did not end there. */

@@ -101,3 +101,36 @@ test('a report is found by the id of any server, and has the title of its site',
     { title: 'ams' },
   ])
 })
+
+describe('a server that returns while a slow check is still down', () => {
+  const fire = (times) => {
+    const record = recordAt('ns2', times)
+    const [web] = record.incident.services
+    return { ...record, incident: { ...record.incident, services: [{ ...web, service: 'api' }, web] } }
+  }
+  const rest = (times) => recordAt('ns1', { began: [85, 90], left: 90, watchingSince: at(70), ...times })
+
+  test.each([
+    ['after its end', ENDED, ENDED, [], at(104), undefined],
+    ['while it lasts', {}, {}, ['ns1', 'ns2'], null, undefined],
+    ['while only its own record is open', ENDED, {}, ['ns1'], null, 'over'],
+    ['whose witness was paused in it', { ended: [100, 104], resumedAt: at(30) }, ENDED, [], at(104), undefined],
+  ])('a server that came late lists the whole incident %s', async (_, other, own, writing, upAt, now) => {
+    const { incidents } = await routesOf([fire(other), rest(own)], { writing }).list()
+    const leftAt = new Date(at(4)).toISOString()
+    expect(incidents).toMatchObject([
+      {
+        id: 'fra-4',
+        downAt: leftAt,
+        upAt: upAt && new Date(upAt).toISOString(),
+        services: [{ service: 'api' }, { service: 'web', leftAt }],
+      },
+    ])
+    expect(incidents[0].services.map((one) => one.now)).toEqual([now, undefined])
+  })
+
+  test('the report calls the record of a server that came late incomplete', async () => {
+    const { servers } = await routesOf([fire(ENDED), rest(ENDED)]).report('fra-90')
+    expect(servers.map(({ record }) => record)).toEqual(['partial', 'whole', 'none'])
+  })
+})

@@ -8,6 +8,7 @@ import { chooseServices } from '../../../core/choose-services.ts'
 import type { Server } from '../../../core/server.ts'
 import type { History } from '../../history/recorder.ts'
 import { printIncident } from '../incident.ts'
+import { joinIncidents } from '../join-incidents.ts'
 import { type Archive, recordOf } from '../records/archive.ts'
 import type { IncidentRecorder } from '../records/incident-recorder.ts'
 import type { RecordExchange } from '../records/record-exchange.ts'
@@ -73,15 +74,24 @@ async function groupRecords({
 }
 
 /** The records of one server stand for an incident in the list: those of this one, unless another has seen more of it. */
-function chooseRecords(group: readonly Testimony[], self: string): readonly Testimony[] {
+function chooseRecords(group: readonly Testimony[], self: string): readonly Listed[] {
   const rank = ({ server, isWhole, isLive, upAt }: Testimony): number =>
     (upAt !== undefined || isLive ? 4 : 0) + (isWhole ? 2 : 0) + (server === self ? (isLive ? 8 : 1) : 0)
   const [best] = [...group].sort((a, b) => rank(b) - rank(a))
-  return group.filter(({ server }) => server === best!.server)
+  return group
+    .filter(({ server }) => server === best!.server)
+    .map((one, i) => {
+      const missed = i > 0 ? [] : group.filter(({ downAt }) => downAt < Math.min(one.watchingSince, one.downAt))
+      return { ...one, downAt: (missed[0] ?? one).downAt, missed }
+    })
 }
 
-function printListed(kept: Testimony, self: string): IncidentBody {
-  const { server, incident, seenFrom, savedAt } = recordOf(kept)
+/** `missed` are the records that other servers began while the server of this one was away. */
+type Listed = Testimony & { readonly missed: readonly Testimony[] }
+
+function printListed(kept: Listed, self: string): IncidentBody {
+  const { server, incident: own, seenFrom, savedAt } = recordOf(kept)
+  const incident = kept.missed.reduceRight((later, one) => joinIncidents(recordOf(one).incident, later), own)
   const doubt = server !== self && seenFrom.length > 0 ? ` (seen from ${seenFrom.join(', ')} only)` : ''
   const isEndUnknown = !kept.isLive && incident.upAt === undefined
   return {
