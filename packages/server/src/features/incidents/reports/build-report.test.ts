@@ -40,6 +40,16 @@ test.each([
   expect([seconds(report.upAt), report.servers[0].record]).toEqual([104, 'partial'])
 })
 
+test.each(['watchingSince', 'resumedAt'])(
+  'the downtime of a server is not counted as time in which it answered with the failed site (%s)',
+  (field) => {
+    const late = (second) => recordAt('ns1', { began: [85, 90], left: 90, ended: [90, 104], [field]: at(second) })
+    expect(timesOf(reportOf(WITNESS, late(70)))).toEqual(timesOf(reportOf(WITNESS)))
+    // This one was running at the time of the other's verdict, and did answer.
+    expect(timesOf(reportOf(WITNESS, late(4)))[0][1]).toEqual([5, 90])
+  },
+)
+
 test('a time that no server has watched has an open bound', () => {
   const report = reportOf(recordAt('ns1', { began: [null, 90], left: 90, saved: 120 }))
   expect(timesOf(report)).toEqual([

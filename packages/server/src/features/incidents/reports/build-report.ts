@@ -8,7 +8,7 @@ import { type KeptRecord, recordOf } from '../records/archive.ts'
 import { shareOf } from '../records/count-traffic.ts'
 import { joinActions } from '../records/recent-actions.ts'
 import { EVENTS_MAX, type IncidentRecord, type ServiceTraffic } from '../records/record.ts'
-import { type JoinedPeriod, joinPeriods, leftOf } from './join-periods.ts'
+import { type JoinedPeriod, joinPeriods, leftOf, type Witness } from './join-periods.ts'
 
 /** A record, and whether its server still writes it. An open one of a lost server says nothing about the time since. */
 export type Testimony = KeptRecord & { readonly isLive: boolean }
@@ -19,11 +19,12 @@ export function buildReport(group: readonly Testimony[], title: string, now: num
   const { id, site, reason, downAt } = records[0]!.incident
   const accounts = records.flatMap(({ server, savedAt, incident, traffic }, i): Account[] => {
     const recordedUntil = group[i]!.isLive ? Number.POSITIVE_INFINITY : savedAt
+    const awayUntil = [incident.watchingSince ?? 0, incident.resumedAt ?? 0]
     const counted = new Map(traffic.map((one) => [one.service, one]))
     return incident.services.map((hurt) => ({
       hurt,
       traffic: counted.get(hurt.service),
-      witness: { server, recordedUntil },
+      witness: { server, recordedUntil, awayUntil },
     }))
   })
   const services = [...groupBy(accounts, ({ hurt }) => hurt.service).values()].map((own) => joinService(own, reason))
@@ -63,7 +64,7 @@ function endOf(group: readonly Testimony[]): number | undefined {
 interface Account {
   readonly hurt: HurtService
   readonly traffic: ServiceTraffic | undefined
-  readonly witness: { readonly server: string; readonly recordedUntil: number }
+  readonly witness: Witness
 }
 
 type ServiceReport = IncidentReportBody['services'][number]

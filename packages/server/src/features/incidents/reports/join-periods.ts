@@ -2,12 +2,17 @@ import { groupBy, maxOf, minOf } from '@windrose/system'
 import type { Bounds, Outage, Period } from '../periods.ts'
 import { groupOverlapping } from './overlapping.ts'
 
-/** A period in the record of one server. */
-export type Witnessed<One extends Period> = One & {
+/** The server of one record. */
+export interface Witness {
   readonly server: string
   /** The record reaches until this time; Infinity while its server still writes it. */
   readonly recordedUntil: number
+  /** When it came back from a stop, a pause or a cut. */
+  readonly awayUntil: readonly number[]
 }
+
+/** A period in the record of one server. */
+export type Witnessed<One extends Period> = One & Witness
 
 /** One period as all servers have seen it. */
 export interface JoinedPeriod<One extends Period> {
@@ -26,7 +31,8 @@ export function joinPeriods<One extends Period>(periods: readonly Witnessed<One>
     // A server that returns after hours knows only that the end was some time before.
     return [from, Math.max(seenAt, ended.earliest === began.latest ? seenAt : ended.latest!)]
   }
-  return groupOverlapping(periods, spanOf).map((seen) => {
+  return groupOverlapping(periods, spanOf).map((group) => {
+    const seen = widenLate(group)
     const byServer = [...groupBy(seen, ({ server }) => server).values()]
     return {
       seen,
@@ -37,6 +43,16 @@ export function joinPeriods<One extends Period>(periods: readonly Witnessed<One>
 }
 
 const APART_MS = 5000
+
+/** A server that came back after the verdict of another has not watched the beginning, however late it noticed the failure. */
+function widenLate<One extends Period>(group: readonly Witnessed<One>[]): readonly Witnessed<One>[] {
+  const firstAt = minOf(group.map(({ seenAt }) => seenAt))
+  return group.map((one) =>
+    one.awayUntil.some((time) => time > firstAt && time <= one.seenAt)
+      ? { ...one, began: { ...one.began, earliest: null } }
+      : one,
+  )
+}
 
 function endOf(periods: readonly Witnessed<Period>[]): Bounds | null {
   const ends = periods.flatMap(({ ended }) => ended ?? [])
