@@ -32,6 +32,8 @@ export class World {
   incidents: readonly Incident[] = []
   /** The incidents of servers that see something else. */
   readonly own = new Map<string, readonly Incident[]>()
+  /** The incidents in the archive. */
+  recorded: readonly Incident[] = []
   readonly received: string[] = []
   readonly notices: Notice[] = []
   readonly posted: { labels: object; startsAt?: string; endsAt?: string; from: string; at: number }[] = []
@@ -96,7 +98,11 @@ export class World {
     return new Notifier(
       server,
       { poll },
-      { headline: (team) => (team === undefined ? {} : this.teamHeadline), onPage: (_, page) => this.pages.push(page) },
+      {
+        headline: (team) => (team === undefined ? {} : this.teamHeadline),
+        findIncident: (id) => this.recorded.find((one) => one.id === id),
+        onPage: (_, page) => this.pages.push(page),
+      },
       new Receivers(server),
     )
   }

@@ -2,7 +2,7 @@ import type { Headline, IncidentBody } from '@windrose/api'
 import { incidentText } from '@windrose/api'
 import { groupBy } from '@windrose/system'
 import { printFirst } from '@windrose/text'
-import { printIncident } from '../incidents/incident.ts'
+import { type Incident, printIncident } from '../incidents/incident.ts'
 import type { Alert, AlertKind } from './alert-watch.ts'
 import { HARM_KINDS, type Harm } from './harms.ts'
 
@@ -35,24 +35,37 @@ export interface NoticeContext extends Pick<Notice, 'seenFrom' | 'link' | 'updat
   /** The present answer of the dashboard to whether users are affected. */
   readonly headline: () => Headline
   readonly titleOf: (site: string) => string
+  /** Present if the notice ends several incidents in a row. Its own incident joins these two. */
+  readonly series?: { readonly first: Incident; readonly last: Incident }
 }
 
 /** The headline says how things stand, and the rest what has changed since the last message. */
 export function composeNotice(alert: Omit<Alert, 'canConfirm'>, context: NoticeContext): Notice {
-  const { seenFrom, link, update, titleOf } = context
+  const { seenFrom, link, update, titleOf, series } = context
   const { kind, subject } = alert
   const incident = printIncident(alert.incident)
   const status = incident.upAt === null ? 'down' : 'up'
   const harms = worstFirst(context.harms)
   const news = harms.filter(({ isNew }) => isNew)
   const told = news.length > 0 ? news : harms
-  const what = TEXTS[kind][status]({ incident: alert.incident, subject, titleOf, harms: told })
+  const describe = (one: Incident): string => TEXTS[kind][status]({ incident: one, subject, titleOf, harms: told })
+  const what = series ? describeSeries(alert.incident, series, describe) : describe(alert.incident)
   const label = status === 'up' ? 'Resolved' : news.length > 0 ? 'New' : 'Ongoing'
   const doubt = seenFrom.length > 0 ? `, seen from ${seenFrom.join(', ')} only` : ''
   const text = [...withHeading(`${label}${doubt}: ${what}.`, kind, status, context), ...describeFlapping(told)].join(
     ' ',
   )
   return { status, kind, subject, seenFrom, update, text, link, harms: kind === 'site_down' ? harms : [], incident }
+}
+
+/** A service that was in both incidents is described by its last end, so "up again" still holds. */
+function describeSeries(
+  joined: Incident,
+  { first, last }: NonNullable<NoticeContext['series']>,
+  describe: (incident: Incident) => string,
+): string {
+  const services = joined.services.slice(0, first.services.length)
+  return `${describe({ ...joined, services, upAt: first.upAt })}. It failed again later (${last.id}): ${describe(last)}`
 }
 
 /** Good news must not begin a page, nor bad news an end. A minority of the places cannot give good news for all users. */

@@ -38,6 +38,7 @@ export function startNotices(
       const { teams } = server.served.current.compiled.configuration
       return statusHeadline(status.summary('', teams?.find(({ name }) => name === team)?.name))
     },
+    findIncident: (id) => recorder.find(id),
     onPage: (id, page) => recorder.addPage(id, page),
   }
   const notifier = new Notifier(server, new AlertWatch(server.fleet, server.id), reporting, receivers)

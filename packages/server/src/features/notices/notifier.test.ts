@@ -164,6 +164,50 @@ test('a server that returns late in an outage sends no second message, and its e
   expect(world.notices[1]!.incident.id).toBe(world.notices[0]!.incident.id)
 })
 
+test('the end of an incident describes that incident, although the site failed again before it was sent', async () => {
+  const world = new World()
+  world.online.delete('ns1')
+  world.down()
+  world.worsen('api')
+  await world.pass(240)
+  world.up()
+  world.recorded = world.incidents
+  await world.pass(2)
+  world.down()
+  await world.pass(26)
+  world.up()
+  await world.pass(120)
+  const [[fire], [deploy]] = [world.recorded, world.incidents]
+  expect(world.received).toEqual(['ns2: fra down', 'ns2: fra up'])
+  expect(world.notices[1]).toMatchObject({
+    incident: { id: fire.id, downAt: new Date(fire.downAt).toISOString(), upAt: new Date(deploy.upAt).toISOString() },
+    text: expect.stringContaining(
+      `site fra is up again for web, api, after 4 min. It failed again later (${deploy.id}): site fra is up again for web, after 26 s.`,
+    ),
+  })
+})
+
+test.each([
+  ['all services', undefined, 'api, web'],
+  ['the services of its receiver', ['web', 'tax'], 'web'],
+])('a server that returns late ends the whole outage, and names %s that were seen up', async (_, services, named) => {
+  const world = new World()
+  world.target = { ...HOOK, services }
+  world.alive.shift()
+  world.down()
+  for (const service of ['api', 'tax']) world.worsen(service)
+  await world.pass(210)
+  world.up('api')
+  world.recorded = world.incidents
+  world.alive.unshift('ns1')
+  world.down()
+  await world.pass(30)
+  world.up()
+  await world.pass(120)
+  expect(world.received).toEqual(['ns2: fra down', 'ns1: fra up'])
+  expect(world.notices[1].text).toMatch(new RegExp(`site fra is up again for ${named}, after 4 min\\.$`))
+})
+
 test('a server that starts does not end an outage with an incident of last week', async () => {
   const world = new World()
   world.down()

@@ -4,6 +4,7 @@ import { Value } from '@windrose/system'
 import { NoticeRefused } from '../../core/host.ts'
 import type { Server } from '../../core/server.ts'
 import type { Incident } from '../incidents/incident.ts'
+import { joinIncidents } from '../incidents/join-incidents.ts'
 import type { Page } from '../incidents/records/record.ts'
 import { dashboardUrl } from '../status/dashboard-url.ts'
 import { type Alert, type AlertWatch, topicOf } from './alert-watch.ts'
@@ -18,7 +19,7 @@ import {
   printTarget,
   type Receivers,
 } from './receivers/receivers.ts'
-import { readSentNotices, type SentNotices } from './sent-notices.ts'
+import { readSentNotices, type SentNotice, type SentNotices } from './sent-notices.ts'
 import { statusOf, Topic } from './topic.ts'
 
 /** A notice on its way to one receiver. */
@@ -37,6 +38,8 @@ interface Delivery {
 export interface Reporting {
   /** With a team, it speaks only of that team's services. */
   readonly headline: (team: string | undefined) => ReturnType<NoticeContext['headline']>
+  /** The record of an incident, by the id that any server gave it. */
+  readonly findIncident: (id: string) => Incident | undefined
   /** Gets each attempt to deliver news, with this server's id of the incident. */
   readonly onPage: (id: string, page: Page) => void
 }
@@ -151,6 +154,24 @@ export class Notifier {
     return now >= repeatsAt && (incident.upAt === undefined || now - endedAt < REPEAT_END_MS)
   }
 
+  /**
+   * An end must describe the incident whose id it has. That one may have begun before the incident that this server sees: the
+   * server was away, or the site failed again before the end was sent.
+   */
+  #findEarlier(target: NotifyTarget, alert: Alert, sent: SentNotice | undefined): Incident | undefined {
+    const { id, upAt, downAt } = alert.incident
+    const incident =
+      upAt === undefined || !sent?.id || sent.id === id ? undefined : this.#reporting.findIncident(sent.id)
+    const { configuration } = this.#server.served.current.compiled
+    const earlier = viewOf(target, incident && { ...alert, incident }, configuration, {
+      followed: undefined,
+      sent,
+    })?.incident
+    if (earlier === undefined || earlier.downAt >= downAt) return undefined
+    // A record without an end does not show that all its services are up again.
+    return { ...earlier, services: earlier.services.filter(({ now }) => earlier.upAt !== undefined || now === 'over') }
+  }
+
   async #deliver(delivery: Delivery): Promise<void> {
     const { target, key, topic, alert, seenFrom, hasOldServer, isPending } = delivery
     const { served, log } = this.#server
@@ -159,7 +180,11 @@ export class Notifier {
     // An incident keeps the id of its first notice, whichever server sends the next.
     const first =
       sent !== undefined && (!isPending || alert.incident.upAt !== undefined || topic.isOpen(sent)) ? sent : undefined
-    const incident = { ...alert.incident, id: first?.id ?? alert.incident.id }
+    const earlier = this.#findEarlier(target, alert, first)
+    const incident = earlier
+      ? joinIncidents(earlier, alert.incident)
+      : { ...alert.incident, id: first?.id ?? alert.incident.id }
+    const hasReturned = earlier?.upAt !== undefined && earlier.upAt <= alert.incident.downAt
     // Other labels would make a second alert of the same incident.
     const hasOldLabels =
       isAlertmanager(target) &&
@@ -175,6 +200,7 @@ export class Notifier {
         const { kind, service, clients } = harm
         return { kind, service, clients, isNew: news.has(harm.key), isFlapping: topic.harms.isFlapping(harm) }
       }),
+      ...(hasReturned && { series: { first: earlier, last: alert.incident } }),
       seenFrom,
       link: `${dashboardUrl(control)}/#now`,
       titleOf: (site: string) => sites.find(({ name }) => name === site)?.title ?? site,

@@ -140,3 +140,10 @@ test.each([
   const { findMissedEnd } = open(...records).recorder
   expect([findMissedEnd({ ...OUTAGE, resumedAt: at(100) }), findMissedEnd(OUTAGE)]).toEqual([upAt, undefined])
 })
+
+test('a server finds the last record of an incident by its id, unless its own clock is wrong', () => {
+  const { server, recorder } = open(recordAt('ns2'), recordAt('ns3', { ended: [100, 104] }))
+  expect([recorder.find('fra-4').upAt, recorder.find('fra-5')]).toEqual([at(104), undefined])
+  server.fleet.problems.all = [{ kind: 'clock_wrong', subject: '' }]
+  expect(recorder.find('fra-4')).toBeUndefined()
+})

@@ -82,6 +82,12 @@ export class IncidentRecorder {
     return ends.length === 0 ? undefined : minOf(ends)
   }
 
+  /** The incident with this id, as any server last saved it. Undefined if its times cannot be compared with those of this server. */
+  find(id: string): Incident | undefined {
+    const [latest] = this.#archive.all.filter((one) => one.id === id).sort((a, b) => b.savedAt - a.savedAt)
+    return latest === undefined || latest.isClockWrong || this.#isClockWrong ? undefined : recordOf(latest).incident
+  }
+
   /** The records of the open incidents as they are now. Those in the archive may be a minute old. */
   get open(): readonly KeptRecord[] {
     return this.#open.map((draft) => keep(this.#complete(draft)))
