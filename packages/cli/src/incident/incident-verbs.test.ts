@@ -51,6 +51,13 @@ test('the report of 1,000 services is short in a terminal, and whole as Markdown
   expect(JSON.parse((await incident('show fra-1 --json', report)).stdout)).toEqual(report)
 })
 
+test('a long action is shortened in a terminal, and whole as Markdown', async () => {
+  const text = 'x'.repeat(500)
+  const report = reportWith({ actions: [{ at: second(1), by: 'alice', text }] })
+  expect((await incident('show fra-1', report)).stdout).toMatch(/alice +x{119}\u2026$/m)
+  expect((await incident('show fra-1 --markdown', report)).stdout).toContain(text)
+})
+
 test.each([
   ['show fra-1', String.raw`<b>|[a](b)\n# c\u001b`],
   ['show fra-1 --markdown', String.raw`\<b\>\|\[a\](b)\n# c\u001b`],

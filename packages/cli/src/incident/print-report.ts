@@ -1,16 +1,19 @@
 import { type IncidentReportBody, reportSummary, reportTables } from '@windrose/api'
-import { printCount } from '@windrose/text'
+import { printableText, printCount } from '@windrose/text'
 import { grid, list, plain } from '../markdown.ts'
 import { paint, table } from '../output.ts'
 
 /** More rows of one table would push the summary out of a terminal's sight. */
 const ROWS_SHOWN = 60
+/** The action that loads a configuration lists each of its changes. */
+const ACTION_LENGTH = 120
 
 /** The report of an incident for a terminal. */
 export function reportText(report: IncidentReportBody): string {
   const { heading, effects, gaps } = reportSummary(report)
   const summary = [paint('bold', heading), ...effects, ...gaps.map((gap) => paint('yellow', gap))]
-  const parts = reportTables(report).map(({ title, headings, rows, notes }) => {
+  const actions = report.actions.map((one) => ({ ...one, text: shorten(one.text) }))
+  const parts = reportTables({ ...report, actions }).map(({ title, headings, rows, notes }) => {
     const more = rows.length - ROWS_SHOWN
     const capitals = headings.map((text) => text.toUpperCase())
     return [
@@ -21,6 +24,10 @@ export function reportText(report: IncidentReportBody): string {
     ]
   })
   return [summary, ...parts].map((lines) => lines.join('\n')).join('\n\n')
+}
+
+function shorten(text: string): string {
+  return text.length > ACTION_LENGTH ? printableText(text, ACTION_LENGTH) : text
 }
 
 /** The whole report of an incident, for a post-mortem. */
