@@ -225,9 +225,18 @@ test('following outlasts a restart of the server, and gives up with exit code 3'
   const { signal } = new AbortController()
   const pause = async () => {}
   const get = jest.fn().mockRejectedValue(new Error('no server'))
-  await expect(followRollout({ call: get }, NEW, signal, pause)).rejects.toMatchObject({ code: 3 })
+  await expect(followRollout({ call: get, forgetServer() {} }, NEW, signal, pause)).rejects.toMatchObject({ code: 3 })
   get.mockRejectedValueOnce(new Error('no server')).mockResolvedValue({ ...FLEET, settled: false, rollouts: [NEW] })
-  expect((await followRollout({ call: get }, NEW, signal, pause)).rollout.phase).toBe('done')
+  expect((await followRollout({ call: get, forgetServer() {} }, NEW, signal, pause)).rollout.phase).toBe('done')
   get.mockResolvedValue({ ...FLEET, rollouts: [{ ...NEW, phase: 'rest' }] })
-  await expect(followRollout({ call: get }, NEW, signal, pause)).rejects.toThrow('is still running')
+  await expect(followRollout({ call: get, forgetServer() {} }, NEW, signal, pause)).rejects.toThrow('is still running')
+})
+
+test('following gives up after a minute if each poll runs into its timeout', async () => {
+  const call = jest.fn().mockRejectedValue(new Error('no response'))
+  jest.spyOn(performance, 'now').mockImplementation(() => call.mock.calls.length * 3000)
+  const following = followRollout({ call, forgetServer() {} }, NEW, new AbortController().signal, async () => {})
+  await expect(following).rejects.toThrow('outcome of rollout r2 unknown')
+  expect(call).toHaveBeenCalledTimes(20)
+  expect(output).toBe('no response; still asking for the outcome of rollout r2\n')
 })

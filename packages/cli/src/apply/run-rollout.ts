@@ -3,7 +3,7 @@ import { setTimeout as sleep } from 'node:timers/promises'
 import { type Input, type PlanBody, type RolloutBody, type RolloutsBody, rolloutOutcome } from '@windrose/api'
 import { printCount, printList } from '@windrose/text'
 import { userName } from '../client/api-options.ts'
-import type { ControlClient } from '../client/control-client.ts'
+import { type ControlClient, ResponseLost } from '../client/control-client.ts'
 import { TURN_MS } from '../client/waits.ts'
 import { CommandFailure, ExitCode } from '../exit-code.ts'
 import { print, printJson, printNote } from '../output.ts'
@@ -124,20 +124,23 @@ export function runRollout<Key extends StartKey>(
         endProgress()
         printNote(hasBegun ? `stopped watching: ${GOES_ON}` : CANCELLED)
       }
-      throw error
+      if (!(error instanceof ResponseLost)) throw error
+      const advice = 'the rollout may have started: "windrose history" shows whether it has, and its outcome'
+      throw new CommandFailure(`outcome of the rollout unknown: ${error.summary}; ${advice}`, ExitCode.unreachable)
     }
   })
 }
 
-/** Polls until the rollout has ended and the servers have followed. The server may restart meanwhile. */
+/** Polls until the rollout has ended and the servers have followed. The server may restart meanwhile, and a fallback may take its place. */
 export async function followRollout(
-  client: Pick<ControlClient, 'call'>,
+  client: Pick<ControlClient, 'call' | 'forgetServer'>,
   { id, team }: Pick<RolloutBody, 'id' | 'team'>,
   signal: AbortSignal,
   pause: () => Promise<void> = () => sleep(POLL_MS),
 ): Promise<{ readonly rollout: RolloutBody; readonly fleet: RolloutsBody }> {
   const shown = new Map<string, string>()
   let missed = 0
+  let heardAt = performance.now()
   let afterEnd = 0
   for (let poll = 0; poll < POLLS_MAX; poll++, await pause()) {
     const fleet = await client
@@ -147,11 +150,17 @@ export async function followRollout(
     signal.throwIfAborted()
     const rollout = fleet instanceof Error ? undefined : fleet.rollouts.find((one) => one.id === id)
     if (fleet instanceof Error || rollout === undefined) {
-      if (++missed < MISSED_MAX) continue
-      const why = fleet instanceof Error ? fleet.message : 'the server no longer knows it'
+      const why = fleet instanceof Error ? fleet.message : 'the server does not know it'
+      if (missed === 0)
+        printNote(
+          `${fleet instanceof ResponseLost ? fleet.summary : why}; still asking for the outcome of rollout ${id}`,
+        )
+      client.forgetServer()
+      if (++missed < MISSED_MAX && performance.now() - heardAt < SILENCE_MAX_MS) continue
       throw new CommandFailure(`outcome of rollout ${id} unknown: ${why}; ${GOES_ON}`, ExitCode.unreachable)
     }
     missed = 0
+    heardAt = performance.now()
     for (const { server, state } of rollout.servers) {
       const text = STATES[state]
       if (text !== undefined && shown.get(server) !== state) printNote(`  ${server}: ${text}`)
@@ -204,6 +213,8 @@ const POLL_MS = 250
 const POLLS_MAX = 2400
 /** At least 15 s, enough for a restart. */
 const MISSED_MAX = 60
+/** A poll of a server that drops packets takes seconds, so the count alone would allow minutes. */
+const SILENCE_MAX_MS = 60_000
 const SETTLING_POLLS = 60
 
 /** Asks on the terminal, unless `yes` is given. Throws a CommandFailure if the answer is not yes, or nobody can be asked. */

@@ -38,6 +38,17 @@ export class Forbidden extends CommandFailure {}
 /** The server does not know the route, or what the request names. */
 export class NotFound extends CommandFailure {}
 
+/** The connection broke or stayed silent, so the server may have carried the request out. */
+export class ResponseLost extends CommandFailure {
+  /** The server and the cause, without advice. */
+  readonly summary: string
+
+  constructor(message: string, host: string, cause: string) {
+    super(message, ExitCode.unreachable)
+    this.summary = `lost contact with the server at ${host} (${cause})`
+  }
+}
+
 /** A configuration has errors, which have been printed. */
 export class FilesRefused extends CommandFailure {
   readonly problems: readonly ProblemBody[]
@@ -159,8 +170,12 @@ export class ControlClient {
     const timeout = AbortSignal.timeout(timeoutMs)
     let response: IncomingMessage
     let text: string
+    let hasConnected = false
     try {
-      response = await this.#open(url, method, headers, body, signal ? AbortSignal.any([signal, timeout]) : timeout)
+      const ending = signal ? AbortSignal.any([signal, timeout]) : timeout
+      response = await this.#open(url, { method, headers, signal: ending }, body, () => {
+        hasConnected = true
+      })
       text = await readBody(response)
     } catch (error) {
       if (error instanceof CommandFailure) throw error
@@ -169,7 +184,10 @@ export class ControlClient {
       const message = timeout.aborted
         ? `the server at ${url.host} did not answer within ${timeoutMs / 1000} s: it is busy or stuck; check its log`
         : explainFailure(error as Error, url)
-      throw new CommandFailure(message, ExitCode.unreachable)
+      const cause = timeout.aborted ? `no response within ${timeoutMs / 1000} s` : reasonOf(error as Error)
+      throw hasConnected
+        ? new ResponseLost(message, url.host, cause)
+        : new CommandFailure(message, ExitCode.unreachable)
     }
     const { statusCode: status = 0 } = response
     const answer = readJson(text) as Partial<ErrorBody>
@@ -189,22 +207,17 @@ export class ControlClient {
   }
 
   /** Does not use `fetch`, which cannot trust a private authority. */
-  #open(
-    url: URL,
-    method: string,
-    headers: Readonly<Record<string, string>>,
-    body: unknown,
-    signal: AbortSignal,
-  ): Promise<IncomingMessage> {
+  #open(url: URL, options: http.RequestOptions, body: unknown, onConnect: () => void): Promise<IncomingMessage> {
     const { caFile } = this.#options
     const trust = caFile === undefined ? {} : { ca: readAuthorities(caFile) }
     return new Promise((resolve, reject) => {
       const sent = (url.protocol === 'https:' ? https : http).request(
         url,
-        { method, headers, signal, timeout: TIMEOUT_MS, ...trust },
+        { ...options, timeout: TIMEOUT_MS, ...trust },
         resolve,
       )
       sent.once('error', reject)
+      sent.once('socket', (socket) => (socket.connecting ? socket.once('connect', onConnect) : onConnect()))
       // A request may take minutes, but a server that is there takes the connection at once.
       sent.once('timeout', () => sent.socket?.connecting && sent.destroy(new Error('ETIMEDOUT')))
       sent.end(body === undefined ? undefined : JSON.stringify(body))
@@ -237,8 +250,12 @@ function readJson(text: string): unknown {
 
 const TIMEOUT_MS = 10_000
 
+function reasonOf({ code, message }: NodeJS.ErrnoException): string {
+  return code ?? message
+}
+
 function explainFailure(error: Error, { protocol, host, hostname }: URL): string {
-  const reason = (error as NodeJS.ErrnoException).code ?? error.message
+  const reason = reasonOf(error)
   if (reason === 'ERR_TLS_CERT_ALTNAME_INVALID') {
     const names = (error as { cert?: PeerCertificate }).cert?.subjectaltname
     return `the certificate of ${host} is for ${names ?? 'another name'}: use a name of the certificate in --api`
