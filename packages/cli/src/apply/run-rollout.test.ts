@@ -3,7 +3,9 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { createServer, type Server } from 'node:http'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
+import { refuseUnlessReady } from '../../../server/src/features/rollouts/requests/roll-out.ts'
 import { ControlClient } from '../client/control-client.ts'
+import { askTeamPlan } from '../plan/ask-plan.ts'
 import { withSurroundings } from '../surroundings.ts'
 import { capture } from '../testing/capture.ts'
 import { runRollout } from './run-rollout.ts'
@@ -15,15 +17,25 @@ const tokenFile = join(folder, 'token')
 const servers: Server[] = []
 beforeAll(() => writeFileSync(tokenFile, 'secret', { mode: 0o600 }))
 afterEach(() => {
+  jest.restoreAllMocks()
   for (const server of servers.splice(0)) server.close().closeAllConnections()
 })
 afterAll(() => rmSync(folder, { recursive: true }))
 
 const PUT = 'PUT /api/v1/teams/shop/files'
 const DONE = { id: 'r1', team: 'shop', kind: 'apply', first: 'fra/ns1', phase: 'done', servers: [] }
-const BODY = { ...DONE, settled: true, rollouts: [DONE] }
+const BODY = { ...DONE, settled: true, rollouts: [DONE], warnings: [] }
 const answer = (response) => response.end(JSON.stringify(BODY))
 const drop = (response) => response.destroy()
+const refuse = (detail) => (response) => response.writeHead(503).end(JSON.stringify({ detail }))
+
+function notReady(response) {
+  try {
+    refuseUnlessReady({ isInformed: false })
+  } catch ({ message }) {
+    refuse(message)(response)
+  }
+}
 
 /** A server that treats its requests as `steps` say, and all later ones like the last. */
 async function listen(...steps) {
@@ -69,4 +81,34 @@ test('the outcome of a change that got no connection is not called unknown', asy
   const gone = await listen(answer)
   await once(gone.server.close(), 'close')
   expect((await rollOut(gone)).result.message).toMatch(/^no server at .*ECONNREFUSED/)
+})
+
+test('a change is sent again while its server is starting or stopping', async () => {
+  const first = await listen(notReady, notReady, answer)
+  const { result, stderr } = await rollOut(first)
+  expect([result, first.seen]).toEqual([0, [PUT, PUT, PUT, 'GET /api/v1/rollouts']])
+  expect(stderr.match(/starting or stopping: waiting/g)).toHaveLength(1)
+})
+
+test('the command waits 30 s at most for a server that is starting or stopping', async () => {
+  const first = await listen(notReady)
+  jest.spyOn(performance, 'now').mockImplementation(() => first.seen.length * 10_000)
+  expect((await rollOut(first)).result).toMatchObject({ code: 3, message: expect.stringContaining('try again') })
+  expect(first.seen).toHaveLength(4)
+})
+
+test.each([
+  ['is lost', drop],
+  ['is another 503', refuse('this server stops, and rollout r1 goes on: ask another one')],
+])('a change that has waited for its server is not sent again if the response %s', async (_, step) => {
+  const first = await listen(notReady, step, answer)
+  expect([(await rollOut(first)).result.code, first.seen]).toEqual([3, [PUT, PUT]])
+})
+
+test('a plan is asked for once more if the server closes the connection', async () => {
+  const { api, seen } = await listen(drop, answer, drop)
+  const plan = () => askTeamPlan(new ControlClient({ api, tokenFile }), 'shop.yaml', 'shop', {})
+  await plan()
+  await expect(plan()).rejects.toThrow('ECONNRESET')
+  expect(seen).toHaveLength(4)
 })

@@ -2,6 +2,7 @@ import { lookup } from 'node:dns/promises'
 import http, { type IncomingMessage } from 'node:http'
 import https from 'node:https'
 import { networkInterfaces } from 'node:os'
+import { setTimeout as sleep } from 'node:timers/promises'
 import type { PeerCertificate } from 'node:tls'
 import {
   type ApiClient,
@@ -42,12 +43,20 @@ export class NotFound extends CommandFailure {}
 export class ResponseLost extends CommandFailure {
   /** The server and the cause, without advice. */
   readonly summary: string
+  readonly isReset: boolean
 
   constructor(message: string, host: string, cause: string) {
     super(message, ExitCode.unreachable)
     this.summary = `lost contact with the server at ${host} (${cause})`
+    this.isReset = cause === 'ECONNRESET'
   }
 }
+
+/** The server is starting or stopping, and has not taken the request. */
+class NotReady extends CommandFailure {}
+
+/** The request has not left this machine. */
+class NotConnected extends CommandFailure {}
 
 /** A configuration has errors, which have been printed. */
 export class FilesRefused extends CommandFailure {
@@ -63,6 +72,8 @@ interface RequestOptions extends CallOptions {
   readonly timeoutMs?: number
   /** For a GET that needs more than the role `read`. */
   readonly needsToken?: boolean
+  /** For a POST that changes nothing. */
+  readonly isReadOnly?: boolean
   /** For a request that cleans up after Ctrl-C. Others are cancelled by the signal of the surroundings, if they have none. */
   readonly ignoresCtrlC?: boolean
   /** Gives the name by which the user knows a file that the server refuses. */
@@ -71,7 +82,7 @@ interface RequestOptions extends CallOptions {
 
 /**
  * A client for the control API of a running server. With fallbacks it first asks which server is alive, and then sends all requests
- * to that one. No request is sent twice, so no change is made twice.
+ * to that one. A change is sent again only if the server has not taken it, so no change is made twice.
  */
 export class ControlClient {
   /** Throws a CommandFailure, or the reason of the signal that has cancelled the request. */
@@ -132,7 +143,8 @@ export class ControlClient {
     const api = await this.server({ signal })
     const needsToken = request.method !== 'GET' || options.needsToken === true || this.#options.tokenFile !== undefined
     const token = needsToken ? await this.#token({ signal, ignoresCtrlC: signal === undefined }) : undefined
-    return this.#request(api, request, token, { ...options, signal })
+    const isReadOnly = options.isReadOnly ?? request.method === 'GET'
+    return outlastRestart(() => this.#request(api, request, token, { ...options, signal }), isReadOnly, signal)
   }
 
   async #token(options: RequestOptions): Promise<string> {
@@ -185,9 +197,7 @@ export class ControlClient {
         ? `the server at ${url.host} did not answer within ${timeoutMs / 1000} s: it is busy or stuck; check its log`
         : explainFailure(error as Error, url)
       const cause = timeout.aborted ? `no response within ${timeoutMs / 1000} s` : reasonOf(error as Error)
-      throw hasConnected
-        ? new ResponseLost(message, url.host, cause)
-        : new CommandFailure(message, ExitCode.unreachable)
+      throw hasConnected ? new ResponseLost(message, url.host, cause) : new NotConnected(message, ExitCode.unreachable)
     }
     const { statusCode: status = 0 } = response
     const answer = readJson(text) as Partial<ErrorBody>
@@ -201,6 +211,7 @@ export class ControlClient {
     }
     const code = status === 503 ? ExitCode.unreachable : ExitCode.refused
     const detail = answer.detail ?? `the server answered with status ${status}`
+    if (status === 503 && detail.startsWith(NOT_READY)) throw new NotReady(detail, code)
     if (status === 422) throw new FilesRefused(detail, problems)
     if (status === 404) throw new NotFound(detail)
     throw status === 403 ? new Forbidden(detail, code) : new CommandFailure(detail, code)
@@ -224,6 +235,36 @@ export class ControlClient {
     })
   }
 }
+
+/** Repeats a request that meets a restart or an upgrade of its server, as long as that cannot make a change twice. */
+async function outlastRestart(
+  send: () => Promise<unknown>,
+  isReadOnly: boolean,
+  signal: AbortSignal | undefined,
+): Promise<unknown> {
+  let endsAt: number | undefined
+  for (let isFirst = true; ; isFirst = false) {
+    try {
+      return await send()
+    } catch (error) {
+      if (error instanceof NotReady && endsAt === undefined) {
+        printNote(`the server is starting or stopping: waiting for up to ${RESTART_MS / 1000} s`)
+        endsAt = performance.now() + RESTART_MS
+      }
+      // An upgrade closes the connections of the old process, and the new one listens already.
+      const isCutShort = isReadOnly && error instanceof ResponseLost && error.isReset
+      if (isCutShort && isFirst) continue
+      const isSafe = isCutShort || error instanceof NotReady || error instanceof NotConnected
+      if (!isSafe || endsAt === undefined || performance.now() >= endsAt) throw error
+      await sleep(RETRY_MS, undefined, { signal }).catch(() => signal?.throwIfAborted())
+    }
+  }
+}
+
+/** Only the text distinguishes this 503 from those after which a change may go on, also in earlier releases. */
+const NOT_READY = 'this server is starting or stopping'
+const RESTART_MS = 30_000
+const RETRY_MS = 500
 
 function readAuthorities(file: string): string {
   try {

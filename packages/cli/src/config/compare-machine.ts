@@ -7,7 +7,7 @@ export async function compareMachine(
   machineSettings: Readonly<Record<string, string>>,
 ): Promise<Output<'POST /api/v1/config/compare'> | undefined> {
   try {
-    return await client.call('POST /api/v1/config/compare', { machineSettings })
+    return await client.call('POST /api/v1/config/compare', { machineSettings }, { isReadOnly: true })
   } catch (error) {
     if (error instanceof NotFound || error instanceof Forbidden) return undefined
     throw error

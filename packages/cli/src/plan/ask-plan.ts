@@ -31,7 +31,7 @@ export async function askPlan(
   const body = await client.call(
     'POST /api/v1/plan',
     { ...request, overrule },
-    { timeoutMs: WHAT_IF_TIMEOUT_MS, nameFile },
+    { timeoutMs: WHAT_IF_TIMEOUT_MS, nameFile, isReadOnly: true },
   )
   const leftOut = notesMachineSettings && 'revision' in request ? await findMachineChanges(client, file) : []
   const note = `a revision has no machine settings, so these were left out, and may differ from the server's: ${leftOut.join(', ')}`
@@ -72,7 +72,7 @@ export async function askTeamPlan(
   const body = await client.call(
     'POST /api/v1/teams/{team}/plan',
     { team, files },
-    { timeoutMs: WHAT_IF_TIMEOUT_MS, nameFile },
+    { timeoutMs: WHAT_IF_TIMEOUT_MS, nameFile, isReadOnly: true },
   )
   const warnings = body.warnings.map((warning) => ({ ...warning, file: nameFile(warning.file) }))
   return { ...body, warnings, before: { ...body.before, file: `team ${team}` }, after: { ...body.after, file } }

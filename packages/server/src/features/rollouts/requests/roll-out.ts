@@ -163,6 +163,7 @@ export function bodyOf(rollouts: RolloutDriver, id: string): BegunBody {
 /** Throws an ApiError unless this server can begin a rollout. */
 export function refuseUnlessReady({ unavailable, isInformed }: RolloutDriver): void {
   if (unavailable !== undefined) throw new ApiError(409, unavailable)
+  // The command recognises this text, and sends its request again.
   if (!isInformed) throw new ApiError(503, 'this server is starting or stopping: try again in a moment')
 }
 
