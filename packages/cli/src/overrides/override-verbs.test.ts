@@ -1,5 +1,9 @@
 import { ControlClient } from '../client/control-client.ts'
-import { undrain } from './override-verbs.ts'
+import { withSurroundings } from '../surroundings.ts'
+import { capture } from '../testing/capture.ts'
+import { drain, undrain } from './override-verbs.ts'
+
+afterEach(() => jest.restoreAllMocks())
 
 test('undrain ends nothing if a site and a service of that name are both drained', async () => {
   const overrides = ['site:edge', 'service:edge'].map((target) => ({ id: target, target, action: 'drain' }))
@@ -8,4 +12,23 @@ test('undrain ends nothing if a site and a service of that name are both drained
     '"edge" is ambiguous: write site:edge or service:edge',
   )
   expect(send.mock.calls.map(([{ method }]) => method)).toEqual(['GET'])
+})
+
+test.each([
+  [3, /: e0, e1, e2\n.*s2: [^\n]* would move\n$/s],
+  [
+    12,
+    /e9 and 2 more \(--json lists all\)\n.*\nand 9 more services: "windrose simulate --drain fra=25%" shows all\n$/s,
+  ],
+])('the dry run of a drain of %d services and endpoints says what it leaves out', async (length, pattern) => {
+  const [endpoints, services] = ['e', 's'].map((letter) => Array.from({ length }, (_, i) => letter + i))
+  jest.spyOn(ControlClient.prototype, 'send').mockResolvedValue({
+    override: { action: 'drain', kind: 'site', target: 'site:fra', share: 0.25, expiresAt: null },
+    affected: { endpoints, services },
+    warnings: [],
+    weighted: { by: 'queries', moved: 0, moves: [] },
+  })
+  const [given, captured] = capture()
+  await withSurroundings(given, () => drain({ api: 'http://127.0.0.1:1', target: 'fra', dryRun: true }))
+  expect(captured.stdout).toMatch(pattern)
 })

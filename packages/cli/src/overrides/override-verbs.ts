@@ -8,7 +8,7 @@ import type {
 } from '@windrose/api'
 import { actionWords, WEIGHT_WORDS } from '@windrose/api'
 import { heldPools } from '@windrose/compat'
-import { printPercent, printPlainCount, readPercent } from '@windrose/text'
+import { printFirst, printPercent, printPlainCount, readPercent } from '@windrose/text'
 import { clientOf, userName } from '../client/api-options.ts'
 import type { ControlClient } from '../client/control-client.ts'
 import { CommandFailure, ExitCode } from '../exit-code.ts'
@@ -67,9 +67,10 @@ export async function setOverride(input: InputOf<typeof OVERRIDE_SET> & InputOf<
 async function printMoves(client: ControlClient, { override, affected }: OverrideMadeBody): Promise<void> {
   if (override.action !== 'drain' || override.kind !== 'site') return
   const share = override.share === undefined ? '' : `=${Math.round(override.share * 100)}%`
+  const drain = override.target.slice('site:'.length) + share
   for (const service of affected.services.slice(0, SERVICES_PREVIEWED)) {
     progress('computing which clients would move')
-    const query = { service, drain: override.target.slice('site:'.length) + share }
+    const query = { service, drain }
     // A server of release b7b9a8c8 has no weights, and a busy one may refuse: the dry run is complete without them.
     // The response need not be partial once that release is no longer supported.
     const { weighted } = await client
@@ -84,9 +85,13 @@ async function printMoves(client: ControlClient, { override, affected }: Overrid
       `${service}: ${printPercent(weighted.moved)} of ${WEIGHT_WORDS[weighted.by]} would move${targets && `: ${targets}`}`,
     )
   }
+  const leftOut = affected.services.length - SERVICES_PREVIEWED
+  if (leftOut > 0)
+    print(`and ${printPlainCount(leftOut, 'more service')}: "windrose simulate --drain ${drain}" shows all`)
 }
 
 const SERVICES_PREVIEWED = 3
+const ENDPOINTS_SHOWN = 10
 
 /** The server goes through all client networks for it, in a thread that yields to answering. */
 const PREVIEW_TIMEOUT_MS = 120_000
@@ -103,8 +108,9 @@ function printEffect(
   print(`${dryRun ? 'would set' : 'set'}: ${actionWords(override)} ${override.target}${from} ${until}`)
   for (const one of replaced) print(`${dryRun ? 'would replace' : 'replaced'}: ${describe(one)}`)
   const [endpoints, services] = [affected.endpoints.length, affected.services.length]
-  const list = endpoints === 0 ? '' : `: ${affected.endpoints.join(', ')}`
-  print(`${printPlainCount(endpoints, 'endpoint')} of ${printPlainCount(services, 'service')}${list}`)
+  const list = endpoints === 0 ? '' : `: ${printFirst(affected.endpoints, ENDPOINTS_SHOWN)}`
+  const hint = endpoints > ENDPOINTS_SHOWN ? ' (--json lists all)' : ''
+  print(`${printPlainCount(endpoints, 'endpoint')} of ${printPlainCount(services, 'service')}${list}${hint}`)
   if (dryRun) return
   printServers(isPlanned ? 'planned' : 'in force', servers)
   print(`cached answers expire within ${ttlSeconds} s${isPlanned ? ' after it starts' : ''}`)
