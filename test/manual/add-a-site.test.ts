@@ -42,8 +42,8 @@ testHowTo('add-a-site', async (lab, page) => {
   operator.merge('gslb/gslb.yaml', GRANT)
   await expect(operator.run('windrose apply gslb/gslb.yaml --yes')).rejects.toThrow('team shop no longer fit')
   await applyTeam('fra: [192.0.2.30], nrt: [203.0.113.30]')
-  expect(await page.through('Tokyo is closed')).toContain(
-    'services.shop.pools.nrt: left out: the platform has no site "nrt" (remove the pool)',
+  expect(await page.through('Tokyo is closed')).toMatch(
+    /pools.nrt: left out: the platform has no site "nrt" \(remove the site from .*next apply fails: shop\n/s,
   )
   await page.through('undrain')
   await lab.untilAnswered(`shop.gslb.example.com ${TOKYO}`, '192.0.2.30')

@@ -111,3 +111,15 @@ test('a plan fails if a probe failed, or it is over a limit, but not at the limi
   expect(planFailures({ ...EMPTY, chains })).toEqual(['the chain of trust of test. would break'])
   expect(planFailures(EMPTY, { failIfChanged: true, failIfMoved: 0 })).toEqual([])
 })
+
+test('a plan names all teams whose files have a removed site, also those whose warnings it leaves out', () => {
+  const warningOf = (team, message = 'services.a.pools.sin: left out: the platform has no site "sin"') => ({
+    file: `team:${team}/team.yaml`,
+    line: 1,
+    column: 1,
+    message,
+  })
+  const warnings = [...[...'aaaaabcdef'].map((team) => warningOf(team)), warningOf('g', 'is not used')]
+  expect(planText({ ...EMPTY, warnings })).toContain('their next apply fails: a, b, c, d, e, f\n')
+  expect(planText({ ...EMPTY, warnings: warnings.slice(-1) })).not.toContain('teams')
+})

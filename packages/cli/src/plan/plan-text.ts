@@ -1,4 +1,5 @@
 import type { PlanBody, ProblemBody } from '@windrose/api'
+import { teamsWithRemovedSites } from '@windrose/config'
 import { paint, visible } from '../output.ts'
 import { planHeadline } from './plan-headline.ts'
 import { type PlanLine, planSections } from './plan-sections.ts'
@@ -28,9 +29,13 @@ export function sidesText({ before, after }: PlanBody): string {
 /** The warnings of the candidate, and what the plan does not show. */
 export function remarks({ warnings, notes }: PlanBody): readonly string[] {
   const more = warnings.length - WARNINGS_MAX
+  const teams = teamsWithRemovedSites(warnings).join(', ')
   return [
     ...warnings.slice(0, WARNINGS_MAX).map((warning) => `warning: ${problemText(warning)}`),
     ...(more > 0 ? [`and ${more} more warnings: --json lists all`] : []),
+    ...(teams === ''
+      ? []
+      : [`note: tell these teams to remove the site from their files, or their next apply fails: ${teams}`]),
     ...notes.map((note) => `note: ${note}`),
   ]
 }

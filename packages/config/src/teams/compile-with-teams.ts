@@ -8,7 +8,7 @@ import { problemAt } from '../yaml/source-document.ts'
 import { blameTeams, type ServedTeam } from './blame-teams.ts'
 import { checkCompiledTeam, refuseHidingWildcards } from './check-compiled.ts'
 import { compileGrants } from './compile-grants.ts'
-import { dropSites } from './drop-sites.ts'
+import { dropSites, NO_SITE } from './drop-sites.ts'
 import { JoinedSettings } from './join-team.ts'
 import { LeftOut } from './left-out.ts'
 import { Platform } from './platform.ts'
@@ -81,7 +81,8 @@ function readMember(
       problemAt(written.document, { severity: 'warning', path, message, hint, at: { path, part: 'key' } }),
     )
   for (const { service, site } of dropped) {
-    warn(['services', service, 'pools', site], `left out: the platform has no site "${site}"`, 'remove the pool')
+    const hint = 'remove the site from pools, policies and guarantees'
+    warn(['services', service, 'pools', site], `${NO_SITE} "${site}"`, hint)
   }
   const closedFences = closed.map(({ service, area }) => {
     const why = `the fence of ${area} has lost its last site, and its clients get no address`

@@ -1,6 +1,7 @@
 import type { GeoAreaSettings } from '../schema/geo-step.ts'
 import type { StepSettings, TierSettings } from '../schema/policy.ts'
 import type { ServiceSettings } from '../schema/service.ts'
+import { readTeamFileName } from './team-files.ts'
 import type { TeamSettings } from './team-settings.ts'
 
 /** A team's settings without the sites that the platform has removed. */
@@ -43,6 +44,17 @@ export function dropSites(
     return left.length === 0 ? one : { ...one, served_by: left }
   })
   return { settings: { ...settings, services: Object.fromEntries(services), guarantees }, dropped, closed }
+}
+
+/** The beginning of the warning of a dropped pool. */
+export const NO_SITE = 'left out: the platform has no site'
+
+/** The teams whose files still have a pool at a removed site, according to the warnings of a compilation. */
+export function teamsWithRemovedSites(
+  warnings: readonly { readonly file: string; readonly message: string }[],
+): readonly string[] {
+  const dropped = warnings.filter(({ message }) => message.includes(NO_SITE))
+  return [...new Set(dropped.flatMap(({ file }) => readTeamFileName(file)?.team ?? []))]
 }
 
 function stepsWithout(
