@@ -112,6 +112,13 @@ test('a removal warns of what remains, names every zone, keeps a vantage that ma
   expect((await fleet('add', '--server', 'sin=203.0.113.53')).output).toContain('Wrote ns3/')
 })
 
+test('a removal lists every kind of secret that the machine had', async () => {
+  await init()
+  expect((await fleet('remove', 'ns2')).output).toContain(
+    'cookie secrets, the files of checks, the URLs of receivers and all Redis passwords.',
+  )
+})
+
 const none = () => undefined
 test.each([
   ['name the machine', ['add'], none],

@@ -66,6 +66,7 @@ export function removeMachine({ machine: name, dir, json }: InputOf<typeof FLEET
 function serverSteps(others: Fleet, change: Change, server: FolderServer, changed: FolderChange): Step[] {
   const [{ name, store }, { zone }] = [server, others]
   const secrets = ['DNSSEC keys', 'TSIG keys', 'cookie secrets', 'the files of checks', 'the URLs of receivers']
+  if (store !== undefined) secrets.push('all Redis passwords')
   return [
     ...exportServers(others, others.servers),
     [`Remove these records from the parent of ${zone}:`, ...parentRecords({ zone, servers: [server] })],
@@ -82,9 +83,7 @@ function serverSteps(others: Fleet, change: Change, server: FolderServer, change
     ...tellOthers(others, change),
     ...restartForStore(others, change),
     ...(store === undefined ? [] : [stop(others, name, 'redis-server@windrose')]),
-    [
-      `Erase its disk. If you cannot, replace ${printList([...secrets, ...(store === undefined ? [] : ['all Redis passwords'])])}.`,
-    ],
+    [`Erase its disk. If you cannot, replace ${printList(secrets, Infinity)}.`],
     ...checkRest(others),
     ...backUp(others),
   ]

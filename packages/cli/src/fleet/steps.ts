@@ -37,12 +37,12 @@ export function tellOthers(others: Fleet, { member, joins, store }: Change): Ste
         onEach(machines, store === undefined ? command : `"${command}"`, 'echo "FAILED: $machine"'),
       ]
   const restart: Step = others.isTrial
-    ? [`The stores of ${printList(old)} need one restart to get an administrator. Restart them in turn.`]
+    ? [`The stores of ${printList(old, Infinity)} need one restart to get an administrator. Restart them in turn.`]
     : [
         'These stores need one restart to get an administrator, and to take that change. Restart them in turn:',
         onEach(old, '"systemctl restart redis-server@windrose && sleep 10"'),
       ]
-  const urls = printList(others.otherStores.map(withoutPassword))
+  const urls = printList(others.otherStores.map(withoutPassword), Infinity)
   const foreign: Step = [
     joins === undefined
       ? `At ${urls}, remove its password ("ACL SETUSER USER !HASH") and close its connections ("CLIENT KILL USER USER").`
@@ -61,7 +61,7 @@ export function editByHand({ zone }: Fleet, { member, joins }: Change, { zonesBy
   const records = `the NS record and the addresses of ${member.name}.${zone}.`
   return zonesByHand.length === 0
     ? []
-    : [[`${verb} ${records} ${where} ${printList(zonesByHand)} yourself: this command could not.`]]
+    : [[`${verb} ${records} ${where} ${printList(zonesByHand, Infinity)} yourself: this command could not.`]]
 }
 
 /** An older backup would bring back the former keys and Redis users. */
