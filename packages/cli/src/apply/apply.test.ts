@@ -178,6 +178,16 @@ test('rollback names what it returns to, and refuses what was never applied', as
   await expect(rollback({})).rejects.toThrow('nothing to roll back')
 })
 
+test("rollback refuses a team's token without --team before it describes anything", async () => {
+  const call = jest
+    .fn()
+    .mockResolvedValueOnce(FLEET)
+    .mockResolvedValue({ by: 'token', teams: ['shop'] })
+  jest.mocked(clientOf).mockReturnValue({ call })
+  await expect(rollback({ tokenFile: 'shop.token', yes: true })).rejects.toThrow('add --team shop')
+  expect(output).toBe('')
+})
+
 test('rollback shows and records its own plan, not that of the rollout that it undoes', async () => {
   const { plan, send } = useServer({ rollouts: [{ ...OLD, plan: 'now signed' }] })
   plan.mockResolvedValue(PLAN)

@@ -1,4 +1,5 @@
 import { clientOf } from '../client/api-options.ts'
+import type { ControlClient } from '../client/control-client.ts'
 import { CommandFailure, type ExitCode } from '../exit-code.ts'
 import { print, printNote } from '../output.ts'
 import { planText } from '../plan/plan-text.ts'
@@ -13,6 +14,7 @@ export async function rollback(input: InputOf<typeof ROLLBACK>): Promise<ExitCod
   const client = clientOf(input)
   const { to, team, overrule } = input
   const fleet = await checkFleet(client, { mayRun: true, team })
+  if (team === undefined && input.tokenFile !== undefined) await refuseTokenOfTeam(client)
   const { head, lost, rollouts } = fleet
   const running = rollouts.find(isRunning)
   const current = running ?? rollouts.find(({ id }) => id === head)
@@ -56,4 +58,13 @@ export async function rollback(input: InputOf<typeof ROLLBACK>): Promise<ExitCod
   if (team !== undefined)
     return runRollout(client, 'POST /api/v1/teams/{team}/rollbacks', { ...request, team }, options, more)
   return runRollout(client, 'POST /api/v1/rollbacks', { ...request, overrule }, options, more)
+}
+
+/** The server refuses such a token too, but only after the command has described how it would undo the platform's change. */
+async function refuseTokenOfTeam(client: ControlClient): Promise<void> {
+  // The way back must not depend on this response.
+  const session = await client.call('GET /api/v1/session').catch(() => undefined)
+  const team = session?.by === 'token' ? session.teams?.[0] : undefined
+  if (team !== undefined)
+    throw new CommandFailure(`this token is limited to the team ${team}: to roll back its files, add --team ${team}`)
 }
