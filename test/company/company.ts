@@ -120,7 +120,7 @@ export class Company {
     this.fleet.lost.add(name)
     this.#burnt.set(name, await Promise.all(networks.map((network) => this.#lab.cutOff(network))))
     // Somebody may have stopped one of them by hand.
-    await this.#lab.on(server).shell(`for unit in ${UNITS}; do kill -KILL -- -$(cat /run/lab/$unit.pid); done`)
+    await this.#lab.on(server).shell(`for unit in ${UNITS}; do systemctl kill --signal=KILL $unit; done`)
   }
 
   async rebuild(name: string): Promise<void> {

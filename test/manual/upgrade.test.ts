@@ -23,6 +23,9 @@ testHowTo(
     await lab.installCheckout('agent-sin')
     await page.through('restart windrose-agent')
     await lab.untilShown('operator', 'windrose status --all', /^sin\/agent +voting .*0\.4\.0/m)
+    // A fire in the company's lab relies on this.
+    await lab.on('ns1').run('systemctl kill --signal=KILL windrose')
+    await lab.untilShown('ns1', 'pgrep -f " [s]erve " || echo gone', /^gone/)
   },
   { hasFleet: false },
 )
