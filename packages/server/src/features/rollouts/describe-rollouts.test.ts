@@ -121,6 +121,19 @@ test.each([
   ])
 })
 
+test.each([{}, { aborted: FAULT }])(
+  'a rollout with %j is not lost if its team has the same files in force',
+  (facts) => {
+    const lostBeside = (team, ownContent) => {
+      const won = add(ONE, 'y', { ...DONE, agreed: ['ns2', 'ns3'], team, ownContent })
+      const later = add(won, 'z', { ...DONE, agreed: ['ns2', 'ns3'], heads: { [team]: 'y' } })
+      return findLost(mergeLedgers(add(ONE, 'x', { ...DONE, ...facts, team: 'shop', ownContent: 'same' }), later))
+    }
+    const found = [lostBeside('shop', 'same'), lostBeside('shop', 'other'), lostBeside('mail', 'same')]
+    expect(found.map(({ length }) => length)).toEqual([0, 1, 1])
+  },
+)
+
 test('each change of a phase is logged once, the older rollout first, and an end without success as a warning', () => {
   const lines = []
   const write =

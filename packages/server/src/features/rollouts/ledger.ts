@@ -148,13 +148,17 @@ function branchesOf(ledger: RolloutLedger): Branches {
   const tips = last.filter(({ aborted }) => aborted === undefined)
   // Between branches of release 3ca5e60c its rule holds, so that an upgrade changes no head.
   const head = (tips.every(({ knew }) => knew !== undefined) ? tips.sort(bySupport) : tips)[0] ?? done[0]
+  const isInForce = ({ id, team, ownContent }: Rollout): boolean => {
+    const own = headIdOf(head, team)
+    return id === own || (ownContent !== undefined && ownContent === ledger.find((one) => one.id === own)?.ownContent)
+  }
   const branches = {
     done: head === undefined ? [] : [head, ...done.filter((one) => one !== head)],
     lost: finished.filter(
       (one) =>
         !one.aborted?.isAsked &&
         one.dismissedBy === undefined &&
-        one.id !== headIdOf(head, one.team) &&
+        !isInForce(one) &&
         !done.some((other) => other.team === one.team && supersedes(other, one)),
     ),
   }
@@ -167,7 +171,7 @@ export function doneRollouts(ledger: RolloutLedger): readonly Rollout[] {
   return branchesOf(ledger).done
 }
 
-/** The rollouts that were done, are not in force, and that their owner has not seen before an apply or a rollback: what a split has cost. */
+/** The rollouts that were done, whose files are not in force, and that their owner has not seen before an apply or a rollback: what a split has cost. */
 export function lostRollouts(ledger: RolloutLedger): readonly Rollout[] {
   return branchesOf(ledger).lost
 }

@@ -44,6 +44,9 @@ export class LossJudge {
           one.response.body.phase === 'aborted',
       )
       if (isUndone || this.#owners.dismissed.has(id) || others.some((one) => this.#mayReplace(one, lost))) continue
+      const [was, is] = [id, fleet.head].map((one) => this.#ledger.holdingsOf(one)[owner].edition.number)
+      // Its files are in force through another rollout.
+      if (was === is) continue
       const keepers = response!.body.servers.flatMap(({ server: one, state }) => {
         const name = one.split('/')[1]!
         const hasLostDisk = LOSE_DISK.some((kind) => hasHad(world, kind, name, Number.POSITIVE_INFINITY))
