@@ -2,6 +2,7 @@ import { lookup } from 'node:dns/promises'
 import http, { type IncomingMessage } from 'node:http'
 import https from 'node:https'
 import { networkInterfaces } from 'node:os'
+import { setTimeout as sleep } from 'node:timers/promises'
 import type { PeerCertificate } from 'node:tls'
 import {
   type ApiClient,
@@ -38,6 +39,25 @@ export class Forbidden extends CommandFailure {}
 /** The server does not know the route, or what the request names. */
 export class NotFound extends CommandFailure {}
 
+/** The connection broke or stayed silent, so the server may have carried the request out. */
+export class ResponseLost extends CommandFailure {
+  /** The server and the cause, without advice. */
+  readonly summary: string
+  readonly isReset: boolean
+
+  constructor(message: string, host: string, cause: string) {
+    super(message, ExitCode.unreachable)
+    this.summary = `lost contact with the server at ${host} (${cause})`
+    this.isReset = cause === 'ECONNRESET'
+  }
+}
+
+/** The server is starting or stopping, and has not taken the request. */
+class NotReady extends CommandFailure {}
+
+/** The request has not left this machine. */
+class NotConnected extends CommandFailure {}
+
 /** A configuration has errors, which have been printed. */
 export class FilesRefused extends CommandFailure {
   readonly problems: readonly ProblemBody[]
@@ -52,6 +72,8 @@ interface RequestOptions extends CallOptions {
   readonly timeoutMs?: number
   /** For a GET that needs more than the role `read`. */
   readonly needsToken?: boolean
+  /** For a POST that changes nothing. */
+  readonly isReadOnly?: boolean
   /** For a request that cleans up after Ctrl-C. Others are cancelled by the signal of the surroundings, if they have none. */
   readonly ignoresCtrlC?: boolean
   /** Gives the name by which the user knows a file that the server refuses. */
@@ -60,7 +82,7 @@ interface RequestOptions extends CallOptions {
 
 /**
  * A client for the control API of a running server. With fallbacks it first asks which server is alive, and then sends all requests
- * to that one. No request is sent twice, so no change is made twice.
+ * to that one. A change is sent again only if the server has not taken it, so no change is made twice.
  */
 export class ControlClient {
   /** Throws a CommandFailure, or the reason of the signal that has cancelled the request. */
@@ -121,7 +143,8 @@ export class ControlClient {
     const api = await this.server({ signal })
     const needsToken = request.method !== 'GET' || options.needsToken === true || this.#options.tokenFile !== undefined
     const token = needsToken ? await this.#token({ signal, ignoresCtrlC: signal === undefined }) : undefined
-    return this.#request(api, request, token, { ...options, signal })
+    const isReadOnly = options.isReadOnly ?? request.method === 'GET'
+    return outlastRestart(() => this.#request(api, request, token, { ...options, signal }), isReadOnly, signal)
   }
 
   async #token(options: RequestOptions): Promise<string> {
@@ -159,8 +182,12 @@ export class ControlClient {
     const timeout = AbortSignal.timeout(timeoutMs)
     let response: IncomingMessage
     let text: string
+    let hasConnected = false
     try {
-      response = await this.#open(url, method, headers, body, signal ? AbortSignal.any([signal, timeout]) : timeout)
+      const ending = signal ? AbortSignal.any([signal, timeout]) : timeout
+      response = await this.#open(url, { method, headers, signal: ending }, body, () => {
+        hasConnected = true
+      })
       text = await readBody(response)
     } catch (error) {
       if (error instanceof CommandFailure) throw error
@@ -169,7 +196,8 @@ export class ControlClient {
       const message = timeout.aborted
         ? `the server at ${url.host} did not answer within ${timeoutMs / 1000} s: it is busy or stuck; check its log`
         : explainFailure(error as Error, url)
-      throw new CommandFailure(message, ExitCode.unreachable)
+      const cause = timeout.aborted ? `no response within ${timeoutMs / 1000} s` : reasonOf(error as Error)
+      throw hasConnected ? new ResponseLost(message, url.host, cause) : new NotConnected(message, ExitCode.unreachable)
     }
     const { statusCode: status = 0 } = response
     const answer = readJson(text) as Partial<ErrorBody>
@@ -183,34 +211,60 @@ export class ControlClient {
     }
     const code = status === 503 ? ExitCode.unreachable : ExitCode.refused
     const detail = answer.detail ?? `the server answered with status ${status}`
+    if (status === 503 && detail.startsWith(NOT_READY)) throw new NotReady(detail, code)
     if (status === 422) throw new FilesRefused(detail, problems)
     if (status === 404) throw new NotFound(detail)
     throw status === 403 ? new Forbidden(detail, code) : new CommandFailure(detail, code)
   }
 
   /** Does not use `fetch`, which cannot trust a private authority. */
-  #open(
-    url: URL,
-    method: string,
-    headers: Readonly<Record<string, string>>,
-    body: unknown,
-    signal: AbortSignal,
-  ): Promise<IncomingMessage> {
+  #open(url: URL, options: http.RequestOptions, body: unknown, onConnect: () => void): Promise<IncomingMessage> {
     const { caFile } = this.#options
     const trust = caFile === undefined ? {} : { ca: readAuthorities(caFile) }
     return new Promise((resolve, reject) => {
       const sent = (url.protocol === 'https:' ? https : http).request(
         url,
-        { method, headers, signal, timeout: TIMEOUT_MS, ...trust },
+        { ...options, timeout: TIMEOUT_MS, ...trust },
         resolve,
       )
       sent.once('error', reject)
+      sent.once('socket', (socket) => (socket.connecting ? socket.once('connect', onConnect) : onConnect()))
       // A request may take minutes, but a server that is there takes the connection at once.
       sent.once('timeout', () => sent.socket?.connecting && sent.destroy(new Error('ETIMEDOUT')))
       sent.end(body === undefined ? undefined : JSON.stringify(body))
     })
   }
 }
+
+/** Repeats a request that meets a restart or an upgrade of its server, as long as that cannot make a change twice. */
+async function outlastRestart(
+  send: () => Promise<unknown>,
+  isReadOnly: boolean,
+  signal: AbortSignal | undefined,
+): Promise<unknown> {
+  let endsAt: number | undefined
+  for (let isFirst = true; ; isFirst = false) {
+    try {
+      return await send()
+    } catch (error) {
+      if (error instanceof NotReady && endsAt === undefined) {
+        printNote(`the server is starting or stopping: waiting for up to ${RESTART_MS / 1000} s`)
+        endsAt = performance.now() + RESTART_MS
+      }
+      // An upgrade closes the connections of the old process, and the new one listens already.
+      const isCutShort = isReadOnly && error instanceof ResponseLost && error.isReset
+      if (isCutShort && isFirst) continue
+      const isSafe = isCutShort || error instanceof NotReady || error instanceof NotConnected
+      if (!isSafe || endsAt === undefined || performance.now() >= endsAt) throw error
+      await sleep(RETRY_MS, undefined, { signal }).catch(() => signal?.throwIfAborted())
+    }
+  }
+}
+
+/** Only the text distinguishes this 503 from those after which a change may go on, also in earlier releases. */
+const NOT_READY = 'this server is starting or stopping'
+const RESTART_MS = 30_000
+const RETRY_MS = 500
 
 function readAuthorities(file: string): string {
   try {
@@ -237,8 +291,12 @@ function readJson(text: string): unknown {
 
 const TIMEOUT_MS = 10_000
 
+function reasonOf({ code, message }: NodeJS.ErrnoException): string {
+  return code ?? message
+}
+
 function explainFailure(error: Error, { protocol, host, hostname }: URL): string {
-  const reason = (error as NodeJS.ErrnoException).code ?? error.message
+  const reason = reasonOf(error)
   if (reason === 'ERR_TLS_CERT_ALTNAME_INVALID') {
     const names = (error as { cert?: PeerCertificate }).cert?.subjectaltname
     return `the certificate of ${host} is for ${names ?? 'another name'}: use a name of the certificate in --api`
