@@ -93,3 +93,17 @@ test('a dead service names no site if its clients get different ones', () => {
   const dead = fixture({ fra: ['D'], iad: ['D'] }, { steps: [{ kind: 'nearest' }] })
   expect(messagesOf(indexOf(dead, classes))).toEqual(['error: service web has no healthy endpoints, answering anyway'])
 })
+
+test('the error about a family with only a spare address waits for first verdicts, but not after an outage', () => {
+  const waitsOf = (...states) => {
+    const [problems, endpointIndex] = [new ServiceProblems(), indexOf(fixture({ fra: states[0] }))]
+    for (const fra of states) {
+      endpointIndex.table.health.cells.set(fixture({ fra }).health.cells)
+      endpointIndex.table.epochs[0]++
+      problems.update(endpointIndex, false)
+    }
+    return problems.all.get('service_unhealthy').map(({ subject, afterMs }) => [subject, afterMs])
+  }
+  expect(waitsOf(['U', 'N v6'], ['U', 'N v6'])).toEqual([['web over IPv6', 5000]])
+  expect(waitsOf(['D', 'D v6'], ['U', 'N v6'])).toEqual([['web over IPv6', 0]])
+})

@@ -50,7 +50,7 @@ export class ServiceProblems {
     // A template is meant to be empty.
     const templates = new Set(configuration.templates?.map(({ service }) => service))
     for (const service of changed.filter(({ index }) => !templates.has(index))) {
-      const found = findProblems(service, endpointIndex, isCut)
+      const found = goOn(this.#found.get(service.index), findProblems(service, endpointIndex, isCut))
       if (KINDS.some((kind) => found[kind].length > 0)) this.#found.set(service.index, found)
       else this.#found.delete(service.index)
     }
@@ -65,6 +65,12 @@ export class ServiceProblems {
   get all(): ReadonlyMap<ProblemKind, readonly FoundProblem[]> {
     return new Map(KINDS.map((kind) => [kind, [...this.#found.values()].flatMap((found) => found[kind])]))
   }
+}
+
+/** If only some clients of an unhealthy service recover, the error about the others follows without a gap. */
+function goOn(before: Found | undefined, found: Found): Found {
+  if (before?.service_unhealthy.some(({ afterMs }) => afterMs === 0) !== true) return found
+  return { ...found, service_unhealthy: found.service_unhealthy.map((one) => ({ ...one, afterMs: 0 })) }
 }
 
 /**
