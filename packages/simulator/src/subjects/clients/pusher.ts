@@ -1,7 +1,7 @@
 import { BEAT_MS } from '@windrose/health'
 import type { History } from '../../history.ts'
 import type { ServerMachine } from '../../host/server-machine.ts'
-import { siteOf, somebodyAt } from '../../world/layout.ts'
+import { OUTSIDE, siteOf, somebodyAt } from '../../world/layout.ts'
 import { CALL_MS, call } from '../../world/user.ts'
 import type { World } from '../../world/world.ts'
 import type { Contacts } from './contacts.ts'
@@ -46,7 +46,8 @@ export class Pusher {
     // The server has surely got the last push.
     const sinceMs = now - this.#acknowledgedAt
     if (listedMs < sinceMs + CALL_MS) return otherwise
-    if (sureMs > Math.max(overMs, sinceMs)) return 'down'
+    // A receiver that is cut off does not vote, so the pushes that it lacks are no evidence.
+    if (sureMs > Math.max(overMs, sinceMs)) return network.reaches(receiver.member, OUTSIDE) ? 'down' : otherwise
     const { site } = receiver.member
     const isBurnt = isLost && network.has('burn', site) && Math.abs(sinceMs - unsureMs) < CALL_MS
     if (!isBurnt || run === undefined || run.to - run.from < PUSH_TTL_MS || network.episodes.length > 1)

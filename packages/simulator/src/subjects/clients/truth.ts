@@ -107,7 +107,10 @@ export class Truth {
     return servers.some((server) => {
       if (server !== machine && machine.member.role === 'server') return false
       const isHeard = this.#contacts.between(server, machine).unsureMs === 0
-      return isHeard && this.#listedSince.get(server.process)?.has(address) === true
+      // A server keeps an endpoint after its lease only while it sees it up.
+      const fact = this.#facts.get(server)?.get(address)
+      const mayBeDropped = fact?.listing === 'lapsed' && !isWell(fact.result)
+      return isHeard && !mayBeDropped && this.#listedSince.get(server.process)?.has(address) === true
     })
   }
 
