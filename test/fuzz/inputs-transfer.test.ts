@@ -12,6 +12,7 @@ import { hostilePacket, seededRandom } from '../support/mutations.ts'
 /** As in inputs.test.ts. */
 const INPUTS = Number(process.env['FUZZ_INPUTS'] ?? 100)
 const SEED = Number(process.env['FUZZ_SEED'] ?? 1)
+jest.setTimeout(180_000 + 1000 * INPUTS)
 
 const apex = readName('example.') as Name
 const key = readTsigKey('key "fleet" { algorithm hmac-sha256; secret "c2VjcmV0"; };') as TsigKey
