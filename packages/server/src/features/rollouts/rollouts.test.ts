@@ -137,7 +137,7 @@ test('--to files reads the files once: an edit that is rolled back later does no
   await rollBack()
   await clock.until(() => server.rollouts.list().settled)
   expect(servedHash()).toBe(before)
-  expect(refusal(await rollBack({ to: 'files' }))).toMatch(/^409 .*"windrose reload" reads them again/)
+  expect(refusal(await rollBack({ to: 'files' }))).toMatch(/^409 .*"windrose reload" reads it again/)
 })
 
 test('own files that were on trial and did not pass are not the way back', async () => {

@@ -47,8 +47,12 @@ test.each([
 })
 
 test.each([
-  [[], {}, `nothing to roll back: the fleet is at each server's local configuration; "windrose reload" reads them again`],
-  [add([], 'f', { doneAt: 1, content: null }), { to: 'f' }, expect.stringContaining("each server's local configuration")],
+  [[], {}, `nothing to roll back: the fleet is at each server's local configuration; "windrose reload" reads it again`],
+  [
+    add([], 'f', { doneAt: 1, content: null }),
+    { to: 'f' },
+    expect.stringContaining("each server's local configuration"),
+  ],
   [TWO, { to: 'b' }, 'nothing to roll back: the fleet is at the revision of rollout b'],
 ])('a rollback to what is in force says what that is (%#)', (ledger, request, message) => {
   expect(planRollback(ledger, request).message).toEqual(message)

@@ -74,7 +74,7 @@ function planWayBack(
         409,
         'nothing to roll back: only teams have applied. Change the platform\'s files with "windrose apply"',
       )
-    const remedy = isOwn ? '; "windrose reload" reads them again' : ''
+    const remedy = isOwn ? '; "windrose reload" reads it again' : ''
     return refuse(409, `nothing to roll back: the fleet is at ${what}${remedy}`)
   }
   const rereads = asksForFiles && !isInForce(own, earlier)
