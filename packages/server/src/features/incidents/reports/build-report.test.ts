@@ -72,6 +72,16 @@ test('a short outage is listed once, although one server has seen its end before
   expect(timesOf(reportOf(early, recordAt('ns3', { began: [1, 4], left: 4, ended: [5, 6] })))).toHaveLength(1)
 })
 
+test('a site that fails twice within one joined outage has left the answers only after the second failure', () => {
+  const twice = (server, earliest) => [
+    recordAt(server, { began: [0, 1], left: 3, ended: [6, 7] }),
+    recordAt(server, { began: [earliest, 9], left: 15, ended: [48, 49] }),
+  ]
+  // ns3 cannot probe the site itself, so its bounds reach back into the first failure.
+  const [{ outages }] = reportOf(...twice('ns2', 8), ...twice('ns3', 2)).services
+  expect(outages.map(({ left, cachesExpireAt }) => [pair(left), seconds(cachesExpireAt)])).toEqual([[[3, 15], 25]])
+})
+
 test('an action that several servers have seen is listed once', () => {
   const drain = (second) => ({ at: at(second), by: 'alice', text: 'drain' })
   const report = reportOf(
@@ -231,7 +241,7 @@ test('a server that has seen two outages where another has seen one gives the st
   expect(timesOf(reportOf(WITNESS, twice))).toEqual([
     [
       [1, 2],
-      [4, 5],
+      [4, 54],
       [101, 103],
     ],
   ])

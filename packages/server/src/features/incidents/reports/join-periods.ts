@@ -72,7 +72,8 @@ function narrow(all: readonly Bounds[]): Bounds {
 /** When the servers took a site out of the answers. One that has come late has never answered with it, unless it is alone. */
 export function leftOf(seen: readonly Witnessed<Outage>[]): Bounds | null {
   const firsts = [...groupBy(seen, ({ server }) => server).values()].map(([first]) => first!)
-  const watching = firsts.filter(({ began }) => began.earliest !== null)
+  // Failures in quick succession may be joined, and the site was back in the answers between them.
+  const watching = seen.filter(({ began }) => began.earliest !== null)
   const times = (watching.length > 0 ? watching : firsts).flatMap(({ leftAt }) => leftAt ?? [])
   return times.length === 0 ? null : { earliest: watching.length > 0 ? minOf(times) : null, latest: maxOf(times) }
 }
