@@ -1,5 +1,6 @@
 import type { IncidentReportBody, Output } from '@windrose/api'
 import { printTime } from '../../history.ts'
+import type { SimulatedProcess } from '../../host/process.ts'
 import type { ServerMachine } from '../../host/server-machine.ts'
 import { JUDGE_MS } from '../../play.ts'
 import type { FaultKind } from '../../world/faults.ts'
@@ -14,13 +15,26 @@ import type { Pool } from './services.ts'
 type Period = Pick<IncidentReportBody['services'][number]['outages'][number], 'began' | 'ended'> &
   Partial<Pick<IncidentReportBody['services'][number]['outages'][number], 'left'>>
 
+/** A client got a pool from `since`, and other pools `at` this time. */
+interface Departure {
+  readonly pool: Pool
+  readonly key: string
+  readonly since: number
+  readonly at: number
+}
+
+interface Answered {
+  readonly process: SimulatedProcess | undefined
+  /** By pool of the answer: since when this process has given it to the client without a break. */
+  readonly since: ReadonlyMap<Pool, number>
+}
+
 /** A4: at the end of a history, each server has each harm in a report, with true times. */
 export class ReportJudge {
   readonly #harms: Harms
-  /** By server and client: the pools of its last answer. */
-  readonly #answered = new Map<string, readonly Pool[]>()
-  /** When a client got other pools than this one. */
-  readonly #departures: { readonly pool: Pool; readonly key: string; readonly at: number }[] = []
+  /** By server and client: its last answer. */
+  readonly #answered = new Map<string, Answered>()
+  readonly #departures: Departure[] = []
 
   constructor(harms: Harms) {
     this.#harms = harms
@@ -29,10 +43,13 @@ export class ReportJudge {
   readonly record = ({ world, server, client, answer }: Sample): void => {
     const key = `${server.name} ${client.site} ${client.family}`
     const pools = client.pools.filter(({ addresses }) => addresses.some((one) => answer.includes(one)))
-    for (const pool of this.#answered.get(key) ?? [])
+    const [{ process }, at] = [server, world.timeline.now]
+    const last = this.#answered.get(key)
+    const before = last?.process === process ? last?.since : undefined
+    for (const [pool, since] of before ?? [])
       if (!pools.includes(pool) && answer.every((one) => world.network.isUp(one)) && answer.length > 0)
-        this.#departures.push({ pool, key, at: world.timeline.now })
-    this.#answered.set(key, pools)
+        this.#departures.push({ pool, key, since, at })
+    this.#answered.set(key, { process, since: new Map(pools.map((pool) => [pool, before?.get(pool) ?? at])) })
   }
 
   async judge(world: World, hearing: Hearing, server: ServerMachine): Promise<void> {
@@ -64,15 +81,23 @@ export class ReportJudge {
     if (period === undefined) return `it was down at ${printTime(seenAt)}`
     // EH4: under several faults, servers may disagree about when one outage ends and the next begins.
     if (deadAt === undefined || network.episodes.length > 1) return undefined
-    if (covering(deadAt, deadAt).length === 0) return `it has been dead since ${printTime(deadAt)}`
+    // A check that cannot run passes no probe, although the endpoint may work.
+    const isMissed = (at: number): boolean =>
+      covering(at, at).length === 0 && !(pool && network.statesSince(at, at)[0]!.has('unprobed', pool.site))
+    if (isMissed(deadAt)) return `it has been dead since ${printTime(deadAt)}`
     if (pool === undefined) return undefined
-    if (covering(lastDeadAt, lastDeadAt).length === 0) return `it was dead until ${printTime(lastDeadAt)}`
+    if (isMissed(lastDeadAt)) return `it was dead until ${printTime(lastDeadAt)}`
     const [from, to] = [read(period.began.latest, NEVER), read(period.ended?.earliest, -NEVER)]
     const wellAt = this.#harms.wellTimes.get(pool)!.find((at) => at > from + EXACT_MS && at < to - EXACT_MS)
     if (wellAt !== undefined) return `it was well at ${printTime(wellAt)}`
-    const own = this.#departures.filter((one) => one.pool === pool && one.at > harm.wellAt && one.at <= seenAt)
+    // A server that was cut off may add its own outage, whose wide bounds overlap that of the others.
+    const leftAt = Math.max(...covering(seenAt, seenAt).map(({ left }) => read(left?.latest, -NEVER)))
+    // `left` does not count a later return of the site: when all others are down too, or at a server that was down.
+    const own = this.#departures
+      .filter((one) => one.pool === pool && one.at > harm.wellAt && one.at <= seenAt)
+      .filter(({ since }) => leftAt === -NEVER || since <= leftAt + JUDGE_MS)
     const last = own.findLast((one) => one === own.find(({ key }) => key === one.key))
-    if (last !== undefined && last.at > read(period.left?.latest, -NEVER) + EXACT_MS + JUDGE_MS)
+    if (last !== undefined && last.at > leftAt + EXACT_MS + JUDGE_MS)
       return `${last.key} got it until ${printTime(last.at)}`
     return undefined
   }
