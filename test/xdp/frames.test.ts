@@ -97,6 +97,12 @@ describeAsRoot('AF_XDP on an interface with two queues', () => {
       await askWith(needed - 1, true)
       expect(await askWith(needed, false)).toBe(needed)
       await askWith(1500, true)
+      // The last try may still wait, and would count in the next test. A query of the same flow waits behind it.
+      client.send(composeFrame(queryDatagram(family)))
+      await eventually(
+        () => client.receive(),
+        (responses) => responses.some((one) => readResponse(one.payload).addresses === '192.0.2.80'),
+      )
     },
   )
 
