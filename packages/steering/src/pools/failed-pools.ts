@@ -17,11 +17,16 @@ export function presentState(question: Omit<PoolQuestion, 'ramped'>, position: n
   if (state === undefined || state.condition === 'ok') return state && 'ok'
   const { pool, healthy, inService, drained, forcedDown } = state
   const byShare = poolCondition(inService, question.service.panic)
-  if (byShare === 'down' || byShare === 'panic') return 'down'
+  if (byShare === 'down' || (byShare === 'panic' && !mayHaveShare(state, question.service))) return 'down'
   // An endpoint that has never been up may still be starting, but it does not make up for one that is down.
   const hasDead = inService.disputed.length + inService.down.length + inService.unreachable.length > 0
   const open = inService.unknown.length + (hasDead ? 0 : inService.neverUp.length)
   return isTooFew(pool, healthy + open + allOf(drained).length + forcedDown.length) ? 'small' : undefined
+}
+
+/** Whether a pool would have enough of its weight up if the endpoints without a verdict were up. */
+function mayHaveShare({ inService }: PoolState, { panic }: Service): boolean {
+  return poolCondition({ ...inService, up: [...inService.up, ...inService.unknown] }, panic) === 'ok'
 }
 
 /** The pools that have failed in the global view for at least one family, by position. Other services are left out. */
@@ -72,14 +77,33 @@ function emptyPools({ pools }: Service): readonly SmallPool[] {
  * have flapping endpoints and none up. Pools that stand for another service are left out.
  */
 export function troubledPools(service: Service, health: HealthTable): ReadonlySet<number> {
-  const pools = FAMILIES.flatMap((family) => readGlobal(service, family, health))
-  return new Set(pools.filter(isTroubled).map(({ position }) => position))
+  return findPools(service, health, (state) => isAvoided(state) && !isUndecided(state, service))
 }
 
-function isTroubled({ condition, inService, nested }: PoolState): boolean {
-  if (nested !== undefined) return false
-  const flaps = inService.flapping.length > 0
-  return condition === 'down' || condition === 'panic' || (condition === 'unsure' && flaps)
+/**
+ * Positions of the pools that have too few endpoints up, but may have enough when all have a verdict. Verdicts arrive one by one,
+ * so one dead endpoint can be half of what is known. Such a pool has neither failed nor recovered.
+ */
+export function undecidedPools(service: Service, health: HealthTable): ReadonlySet<number> {
+  return findPools(service, health, (state) => isUndecided(state, service))
+}
+
+function findPools(
+  service: Service,
+  health: HealthTable,
+  isWanted: (state: PoolState) => boolean,
+): ReadonlySet<number> {
+  const pools = FAMILIES.flatMap((family) => readGlobal(service, family, health))
+  return new Set(pools.filter((state) => state.nested === undefined && isWanted(state)).map(({ position }) => position))
+}
+
+function isAvoided({ condition, inService }: PoolState): boolean {
+  return condition === 'down' || condition === 'panic' || (condition === 'unsure' && inService.flapping.length > 0)
+}
+
+function isUndecided(state: PoolState, service: Service): boolean {
+  const { condition, pool, healthy, inService } = state
+  return condition === 'panic' && !isTooFew(pool, healthy + inService.unknown.length) && mayHaveShare(state, service)
 }
 
 function readGlobal(service: Service, family: Family, health: HealthTable): readonly PoolState[] {

@@ -19,7 +19,7 @@ export interface IncidentInputs {
   readonly avoided: readonly AvoidedPool[]
   /** All servers that answer, and when their verdicts last changed; undefined if they differ from those of this server. */
   readonly servers: readonly ChangedServer[]
-  /** The state of a pool of an open incident that is no longer avoided. `unknown`: none of its endpoints is seen up. */
+  /** The state of a pool of an open incident that is no longer avoided. `unknown`: too few of its endpoints have a verdict. */
   readonly stateOf: (service: string, site: string) => 'up' | 'unknown' | EndWithoutRecovery
   /** This server is cut off and has no other votes: its verdicts are no evidence about the sites. */
   readonly isBlind: boolean

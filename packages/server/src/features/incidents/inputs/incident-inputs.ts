@@ -12,6 +12,7 @@ import {
   healthCell,
   isHeldCell,
   type Service,
+  undecidedPools,
   Verdict,
 } from '@windrose/steering'
 import type { ChangedServer } from '../incident.ts'
@@ -65,7 +66,7 @@ export class IncidentInputsReader {
     const stateOf: IncidentInputs['stateOf'] = (service, site) => {
       const endpoints = this.#endpointsOf(service, site)
       if (endpoints === undefined) return 'removed'
-      if (endpoints.length > 0) return stateOfEndpoints(fleet, endpoints)
+      if (endpoints.length > 0) return this.#isUndecided(service, site) ? 'unknown' : stateOfEndpoints(fleet, endpoints)
       const [pool, now] = [`${service}/${site}`, fleet.clock.now()]
       const since = wereEmpty.get(pool) ?? now
       this.#emptySince.set(pool, since)
@@ -118,6 +119,12 @@ export class IncidentInputsReader {
   readonly #reasonOf = ({ index }: Endpoint): string => {
     this.#report ??= createReporter(this.#fleet)
     return this.#report(this.#fleet.endpointIndex.endpoints[index]!).reason
+  }
+
+  #isUndecided(name: string, site: string): boolean {
+    const { service } = this.#read.get(name)!
+    const undecided = undecidedPools(service, this.#fleet.endpointIndex.table.health)
+    return [...undecided].some((position) => service.pools[position]!.siteName === site)
   }
 
   #endpointsOf(name: string, site: string | undefined): readonly Endpoint[] | undefined {
