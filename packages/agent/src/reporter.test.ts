@@ -313,3 +313,15 @@ test('an endpoint that restarts beside a reporter that is cut off does not end t
   reporter.take(a, { outcome: 'success', durationMs: 1 }, place.now + 200)
   expect([reporter.isCut, reporter.beginRound(place.now + 200)]).toEqual([true, expect.arrayContaining([CONTROL[0]])])
 })
+
+test('an unreachable endpoint that answers again ends the cut, until the control servers fail to confirm that', () => {
+  const place = new Place()
+  const { reporter } = place
+  place.review()
+  place.isOnline = false
+  place.review(3)
+  reporter.take(a, { outcome: 'success', durationMs: 1 }, place.now + 200)
+  expect([reporter.isCut, reporter.beginRound(place.now + 200)]).toEqual([false, expect.arrayContaining([CONTROL[0]])])
+  reporter.endRound(undefined, place.now + 3200)
+  expect(reporter.isCut).toBe(true)
+})

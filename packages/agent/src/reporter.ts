@@ -39,7 +39,7 @@ export class Reporter {
   #doubtedAt = Number.NEGATIVE_INFINITY
   #healedAt = Number.NEGATIVE_INFINITY
   #isCut = false
-  /** While cut off: a target has recovered since the last round. */
+  /** A target has recovered during a cut, since the last round. */
   #hasRecovery = false
   #cutAt = Number.NEGATIVE_INFINITY
   /** While cut off: targets that were up, and have neither answered since nor gone down. */
@@ -173,18 +173,18 @@ export class Reporter {
   }
 
   /**
-   * A target answers again while this side is cut off. If it was unreachable, the network works again. One that was reached during
-   * the cut may only have restarted beside this agent, so the control servers are asked at once.
+   * A target answers again while this side is cut off. If it was unreachable, the network probably works again. One that was reached
+   * during the cut may only have restarted beside this agent. In both cases the control servers are asked at once.
    */
   #noteRecovery({ reachedAt = Number.NEGATIVE_INFINITY }: Tracked, now: number): void {
     if (reachedAt < this.#cutAt) this.#clear(now)
-    else this.#hasRecovery = true
+    this.#hasRecovery = true
   }
 
   /** Starts a round if one is due. Returns the control servers to query, one after another until one answers. */
   beginRound(now: number): readonly string[] {
     if (!this.#isCut && this.#doubtedAt > this.#clearedAt) return this.#controls.begin('verdict', now)
-    const hasChanged = this.#isCut ? this.#hasRecovery : this.#changedAt > this.#clearedAt
+    const hasChanged = this.#hasRecovery || (!this.#isCut && this.#changedAt > this.#clearedAt)
     const need: Need | undefined = hasChanged
       ? 'change'
       : this.#isCut

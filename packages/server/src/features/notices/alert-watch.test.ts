@@ -35,3 +35,18 @@ test('while an endpoint of the site has never had a vote, only the server that h
     { subject: 'fra', incident: { upAt: expect.any(Number) } },
   ])
 })
+
+test('a cut that seems to end for a moment is one alert, which ends when the control servers have had time to object', async () => {
+  const server = new TestServer('ns1', [])
+  const watch = new AlertWatch(server.fleet, 'ns1/ns1')
+  const after = async (seconds, isCut) => {
+    server.isCut = isCut
+    server.see('up', 'up')
+    await server.pass(seconds)
+    return watch.poll([], []).alerts.map(({ incident }) => [incident.id, incident.upAt])
+  }
+  const [[id]] = await after(4, true)
+  expect(await after(4, false)).toEqual([[id, undefined]])
+  expect(await after(4, true)).toEqual([[id, undefined]])
+  expect(await after(10, false)).toEqual([[id, expect.any(Number)]])
+})

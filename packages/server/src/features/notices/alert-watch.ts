@@ -75,9 +75,9 @@ export class AlertWatch {
   ): ServerKnowledge {
     const fleet = this.#fleet
     const { peers, prober, replicator, clock } = fleet
-    const { hasStarted, wasCut, hasJoined } = this.#repairs.poll()
+    const { hasStarted, wasCut, mayBeCut, hasJoined } = this.#repairs.poll()
     this.#recalled ??= new Set(incidents.flatMap(({ id, downAt }) => (downAt < this.#startedAt ? [id] : [])))
-    this.#followProblems()
+    this.#followProblems(mayBeCut)
     this.#openSince = new Map(openTopics.map((topic) => [topic, this.#openSince.get(topic) ?? clock.now()]))
     if (!hasStarted && !wasCut) this.#endForgotten(ownTopics)
     const others = peers.filter(({ kind }) => kind === 'server')
@@ -130,7 +130,7 @@ export class AlertWatch {
     return this.#evidence.get(incident.id) ?? { seenFrom: findIsolatedPlaces(fleet), isDisputed: true }
   }
 
-  #followProblems(): void {
+  #followProblems(mayBeCut: boolean): void {
     const present = new Set<string>()
     for (const problem of this.#fleet.problems.all) {
       const kind = NOTIFIED.find((one) => one === problem.kind)
@@ -145,7 +145,7 @@ export class AlertWatch {
       this.#problems.set(topic, { kind, subject, incident: asIncident(topic, { message, since }) })
     }
     for (const [topic, known] of this.#problems) {
-      if (present.has(topic) || known.incident.upAt !== undefined) continue
+      if (present.has(topic) || known.incident.upAt !== undefined || (known.kind === 'cut_off' && mayBeCut)) continue
       const upAt = Math.max(known.incident.downAt, this.#fleet.clock.timeMs())
       this.#problems.set(topic, { ...known, incident: { ...known.incident, upAt } })
     }

@@ -2,6 +2,14 @@ import { type Fleet, isVoting } from '@windrose/fleet'
 import { BEAT_MS, detectionMs, SILENCE_MS } from '@windrose/health'
 import { LastResult } from '@windrose/system'
 
+interface Repairs {
+  readonly hasStarted: boolean
+  readonly wasCut: boolean
+  /** One endpoint that answers again ends a cut, and the control servers may still contradict that. */
+  readonly mayBeCut: boolean
+  readonly hasJoined: boolean
+}
+
 /** Notices repairs. For a while after one, verdicts still describe the fault: endpoints have to rise first. */
 export class RepairWatch {
   readonly #fleet: Fleet
@@ -19,7 +27,7 @@ export class RepairWatch {
   }
 
   /** Call it at every beat. Returns what has happened so recently that checks may not have followed. */
-  poll(): { readonly hasStarted: boolean; readonly wasCut: boolean; readonly hasJoined: boolean } {
+  poll(): Repairs {
     const { peers, prober, clock } = this.#fleet
     const now = clock.now()
     const voting = peers.filter(isVoting).map(({ key }) => key)
@@ -27,7 +35,12 @@ export class RepairWatch {
     this.#voting = new Set(voting)
     if (prober.isCut) this.#cutAt = now
     const since = now - this.#recoveryMs()
-    return { hasStarted: this.#startedAt > since, wasCut: this.#cutAt > since, hasJoined: this.#joinedAt > since }
+    return {
+      hasStarted: this.#startedAt > since,
+      wasCut: this.#cutAt > since,
+      mayBeCut: this.#cutAt > now - SILENCE_MS,
+      hasJoined: this.#joinedAt > since,
+    }
   }
 
   /** How long the slowest check takes to change its result either way, and others to receive that. */
