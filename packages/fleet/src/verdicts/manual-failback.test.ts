@@ -4,7 +4,7 @@ import { configurationFor, EPOCH } from '../testing/fleet.ts'
 import { indexEndpoints } from './endpoint-index.ts'
 import { ManualFailback } from './manual-failback.ts'
 
-const [UP, DOWN] = [Verdict.up, Verdict.down].map((verdict) => healthCell(verdict, 0, 0))
+const [UP, DOWN, UNKNOWN] = [Verdict.up, Verdict.down, Verdict.unknown].map((verdict) => healthCell(verdict, 0, 0))
 const peer = (key, more = {}) => ({
   key,
   kind: 'server',
@@ -131,6 +131,21 @@ test.each([
   world.peers.push(peer('b', other))
   expect(world.step(2, UP)).toBe(state)
 })
+
+test.each([
+  ['still has', 'adopts it', [UP, UNKNOWN, UNKNOWN], 'tentative'],
+  ['has meanwhile had', 'adopts it', [UP, UNKNOWN, UP], 'tentative'],
+  ['has only before had', 'does not adopt it', [UNKNOWN, UP, UP], 'none'],
+])(
+  'a server that hears of a tentative drain, and %s no verdict on the pool, %s',
+  (_, __, [first, second, third], state) => {
+    const world = open(lost('c'))
+    world.step(2, first)
+    world.step(4, second)
+    world.peers.push(peer('b', { drains: [drainAt(5)] }))
+    expect(world.step(6, third)).toBe(state)
+  },
+)
 
 test('the drain in an old entry is adopted at once at the start, and later only after a silence', () => {
   const old = lost('b', { drains: [drainAt(-3600)], body: { time: EPOCH - 3_600_000 } })

@@ -1,20 +1,10 @@
 import { BEAT_MS, drainAfterFall, type Override, printOverrideTarget, SILENCE_MS } from '@windrose/health'
-import { cellResult, DISPUTED, failedPools, Verdict } from '@windrose/steering'
 import type { Log } from '@windrose/system'
 import type { FleetSet } from '../instructions/fleet-set.ts'
 import { EQUAL_MS } from '../instructions/peer-uptimes.ts'
 import type { EndpointIndex } from './endpoint-index.ts'
+import { FailbackPools, type FailedPool } from './failback-pools.ts'
 import { isVoting, type Peer } from './peers.ts'
-import { StartingPools } from './starting-pools.ts'
-
-export interface FailedPool {
-  /** False if it is only below its `min_healthy`. */
-  readonly isDown: boolean
-  readonly service: string
-  readonly site: string
-  /** Some place sees one of its dead endpoints up. */
-  readonly isDisputed: boolean
-}
 
 /** What this server knows of the others at one step. */
 export interface FailbackSituation {
@@ -41,7 +31,7 @@ export interface FailbackSituation {
  * is tentative:
  *
  *   withdrawn   when the pool is up, and another server has run all the time without seeing it fall
- *   adopted     by servers that cannot know, because they were stopped or cut off meanwhile
+ *   adopted     by servers that cannot know, because they were stopped, cut off, or without a verdict on the pool meanwhile
  *   shared      when all servers have been alive for a while, and nobody objects
  */
 export class ManualFailback {
@@ -49,7 +39,7 @@ export class ManualFailback {
   readonly #overrides: FleetSet<Override>
   /** When the drains of servers that are not heard were first seen, in milliseconds of LivedClock. */
   readonly #seenAt = new WeakMap<Override, number>()
-  readonly #starting = new StartingPools()
+  readonly #pools = new FailbackPools()
   #failed: ReadonlyMap<string, FailedPool> | undefined
   /** Verdicts have changed since `#failed` was found. */
   #hasChanged = false
@@ -110,7 +100,7 @@ export class ManualFailback {
     isCut,
     timeMs,
   }: FailbackSituation): readonly { drain: Override; isDisputed: boolean }[] {
-    const failed = findFailedPools(endpointIndex, this.#starting)
+    const failed = this.#pools.see(endpointIndex, timeMs)
     const before = this.#failed
     // A pool that was only too small has served on, and can still fall.
     const fallen = [...failed].filter(
@@ -130,7 +120,11 @@ export class ManualFailback {
   #adopted(situation: FailbackSituation): readonly Override[] {
     return situation.peers
       .flatMap((peer) => (peer.kind === 'server' ? this.#tentativeOf(peer, situation) : []))
-      .filter((drain) => this.steadyMs < situation.timeMs - drain.createdAt)
+      .filter(
+        ({ target, createdAt }) =>
+          this.steadyMs < situation.timeMs - createdAt ||
+          this.#pools.wasUnknownSince(printOverrideTarget(target), createdAt),
+      )
       .filter((drain) => this.#findObjector(drain, situation) === undefined)
   }
 
@@ -161,32 +155,4 @@ export class ManualFailback {
 function hearsMost({ vantage, peers }: FailbackSituation): boolean {
   const count = (some: readonly Peer[]): number => new Set([vantage, ...some.map((one) => one.vantage)]).size
   return 2 * count(peers.filter(isVoting)) > count(peers)
-}
-
-/**
- * Finds the pools with `failback: manual` that have failed, by `service/site`. A drain of a whole pool is ignored: a pool that
- * is still down when its drain is cleared has not failed again.
- */
-function findFailedPools(
-  { configuration, table }: EndpointIndex,
-  starting: StartingPools,
-): ReadonlyMap<string, FailedPool> {
-  // A service may have lost all its endpoints.
-  const rules = configuration.joinRules ?? configuration.endpoints
-  const indexes = new Set(rules.filter((one) => one.manualFailback).map(({ service }) => service))
-  const services = [...indexes].map((index) => configuration.services[index]!)
-  const { health } = table
-  const failed = new Map(
-    services.flatMap((service) => {
-      return [...failedPools(service, health)].map(([position, failure]): [string, FailedPool] => {
-        const { siteName: site, endpoints } = service.pools[position]!
-        const isDisputed = endpoints.some(
-          ({ index }) => cellResult(health.cells[index]!) === Verdict.down && (health.cells[index]! & DISPUTED) !== 0,
-        )
-        return [`${service.name}/${site}`, { service: service.name, site, isDisputed, isDown: failure === 'down' }]
-      })
-    }),
-  )
-  for (const name of starting.see(services, health)) failed.delete(name)
-  return failed
 }

@@ -1,0 +1,99 @@
+import { FAMILIES } from '@windrose/guarantees'
+import {
+  cellResult,
+  DISPUTED,
+  type Family,
+  failedPools,
+  type HealthTable,
+  type Pool,
+  presentState,
+  type Service,
+  Verdict,
+} from '@windrose/steering'
+import type { EndpointIndex } from './endpoint-index.ts'
+
+export interface FailedPool {
+  /** False if it is only below its `min_healthy`. */
+  readonly isDown: boolean
+  readonly service: string
+  readonly site: string
+  /** Some place sees one of its dead endpoints up. */
+  readonly isDisputed: boolean
+}
+
+/** Follows the pools with `failback: manual`, by `service/site`. */
+export class FailbackPools {
+  /**
+   * The pools that had no address of a family, and have had none up since, as `service/site family`. A source may list its first
+   * endpoints before they are ready. Such a pool is down, but it has not failed.
+   */
+  #starting: ReadonlySet<string> = new Set()
+  /** Until when a pool was neither up nor failed, in epoch milliseconds. Infinity while that lasts. */
+  #unknownUntil: ReadonlyMap<string, number> = new Map()
+
+  /**
+   * Call it whenever verdicts or endpoints have changed. Returns the pools that have failed. A drain of a whole pool is ignored: a
+   * pool that is still down when its drain is cleared has not failed again.
+   */
+  see(endpointIndex: EndpointIndex, timeMs: number): ReadonlyMap<string, FailedPool> {
+    const { health } = endpointIndex.table
+    const [starting, unknownUntil, failed] = [
+      new Set<string>(),
+      new Map<string, number>(),
+      new Map<string, FailedPool>(),
+    ]
+    for (const service of servicesOf(endpointIndex)) {
+      const failures = failedPools(service, health)
+      for (const [position, pool] of service.pools.entries()) {
+        const name = `${service.name}/${pool.siteName}`
+        const results = FAMILIES.map((family) => ({ key: `${name} ${family}`, result: resultOf(pool, family, health) }))
+        for (const { key, result } of results)
+          if (result === 'empty' || (result !== 'up' && this.#starting.has(key))) starting.add(key)
+
+        const failure = failures.get(position)
+        const until = this.#unknownUntil.get(name)
+        if (failure === undefined && results.every(({ result }) => result !== 'up'))
+          unknownUntil.set(name, Number.POSITIVE_INFINITY)
+        else if (until !== undefined) unknownUntil.set(name, Math.min(until, timeMs))
+
+        if (failure === undefined) continue
+        const failing = failingFamilies(service, position, health)
+        if (failing.length > 0 && failing.every((family) => starting.has(`${name} ${family}`))) continue
+        const isDisputed = hasDispute(pool, health)
+        failed.set(name, { service: service.name, site: pool.siteName, isDisputed, isDown: failure === 'down' })
+      }
+    }
+    this.#starting = starting
+    this.#unknownUntil = unknownUntil
+    return failed
+  }
+
+  /** Whether this server lacked a verdict on a pool at some time since then, and so may have missed its fall. */
+  wasUnknownSince(name: string, timeMs: number): boolean {
+    return (this.#unknownUntil.get(name) ?? Number.NEGATIVE_INFINITY) > timeMs
+  }
+}
+
+function servicesOf({ configuration }: EndpointIndex): readonly Service[] {
+  // A service may have lost all its endpoints.
+  const rules = configuration.joinRules ?? configuration.endpoints
+  const indexes = new Set(rules.filter((one) => one.manualFailback).map(({ service }) => service))
+  return [...indexes].map((index) => configuration.services[index]!)
+}
+
+function resultOf({ endpoints }: Pool, family: Family, { cells }: HealthTable): 'empty' | 'up' | 'none up' {
+  const own = endpoints.filter(({ kind }) => kind === family || kind === 'name')
+  if (own.length === 0) return 'empty'
+  return own.some(({ index }) => cellResult(cells[index]!) === Verdict.up) ? 'up' : 'none up'
+}
+
+function failingFamilies(service: Service, position: number, health: HealthTable): readonly Family[] {
+  return FAMILIES.filter((family) => {
+    const state = presentState({ service, family, view: 0, health }, position)
+    return state === 'down' || state === 'small'
+  })
+}
+
+function hasDispute({ endpoints }: Pool, { cells }: HealthTable): boolean {
+  return endpoints.some(({ index }) => cellResult(cells[index]!) === Verdict.down && (cells[index]! & DISPUTED) !== 0)
+}
