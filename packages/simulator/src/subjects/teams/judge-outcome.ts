@@ -51,12 +51,14 @@ export class OutcomeJudge {
     if (response === undefined) return 'has no response'
     const { status, body } = response
     const states = heads.map((id) => this.#ledger.holdingsOf(id))
-    // The end of a split has undone the files on which the platform has planned.
+    // The end of a split has undone the files on which the owner has planned. A team's new files replace any.
     const hasLostBase =
-      attempt.owner === PLATFORM &&
+      (attempt.owner === PLATFORM || attempt.isRollback) &&
       JSON.stringify(body).includes('has changed since the plan was made') &&
       heads.some((id) =>
-        this.#ledger.lineOf(heads[0]!).some((one) => this.#isOfPlatform(one) && !this.#ledger.lineOf(id).includes(one)),
+        this.#ledger
+          .lineOf(heads[0]!)
+          .some((one) => this.#ownerOf(one) === attempt.owner && !this.#ledger.lineOf(id).includes(one)),
       )
     const isRight =
       (status < 300 && body.phase === 'done') ||
@@ -66,8 +68,8 @@ export class OutcomeJudge {
     return !isRight && `gets ${status}: ${JSON.stringify(body.aborted ?? body)}`
   }
 
-  #isOfPlatform(id: string): boolean {
-    return this.#ledger.listed.get(id)!.attempt.owner === PLATFORM
+  #ownerOf(id: string): Attempt['owner'] {
+    return this.#ledger.listed.get(id)!.attempt.owner
   }
 
   /** Whether its own owner has sent another request whose end it had not seen, and one of the two may end or refuse the other. */
