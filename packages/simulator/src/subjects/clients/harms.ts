@@ -52,7 +52,9 @@ export class Harms {
       addresses.some((one) => machines.some(({ member }) => network.probe(member, one) === outcome))
     for (const watched of now < WARM_MS || views.length === 0 ? [] : this.#watched) {
       const { name, service, pool, addresses, wellAt, last } = watched
-      watched.deadAt = mayGive('success', addresses) ? undefined : (watched.deadAt ?? now)
+      // A check that cannot run passes no probe, although the endpoint may work.
+      const isDead = !mayGive('success', addresses) && mayGive('failure', addresses)
+      watched.deadAt = isDead ? (watched.deadAt ?? now) : undefined
       const { deadAt } = watched
       if (last !== undefined && deadAt === last.deadAt) last.lastDeadAt = now
       if (views.every(watched.isWell)) {

@@ -81,9 +81,7 @@ export class ReportJudge {
     if (period === undefined) return `it was down at ${printTime(seenAt)}`
     // EH4: under several faults, servers may disagree about when one outage ends and the next begins.
     if (deadAt === undefined || network.episodes.length > 1) return undefined
-    // A check that cannot run passes no probe, although the endpoint may work.
-    const isMissed = (at: number): boolean =>
-      covering(at, at).length === 0 && !(pool && network.statesSince(at, at)[0]!.has('unprobed', pool.site))
+    const isMissed = (at: number): boolean => covering(at, at).length === 0
     if (isMissed(deadAt)) return `it has been dead since ${printTime(deadAt)}`
     if (pool === undefined) return undefined
     if (isMissed(lastDeadAt)) return `it was dead until ${printTime(lastDeadAt)}`

@@ -48,7 +48,7 @@ export class NoticeJudge {
       const status = await statusOf(world, world.server(notice.from.name))
       const flaw =
         findNeedless(world, notice, before, status, this.#isTroubled(world, notice) || this.#emptied.has(topic)) ??
-        this.#findUntrue(world, notice, status)
+        this.#findUntrue(world, notice, status, await listReturned(world, notice))
       if (flaw !== undefined) world.breach('S8', `${notice.from.name} sends "${notice.text}", but ${flaw}`)
     }
     if (world.timeline.now % EVERY_MS === 0 && !world.outside.isMisconfigured) await this.#judgeMissing(world)
@@ -61,7 +61,12 @@ export class NoticeJudge {
   }
 
   /** `status` is that of the sender, if it still runs. */
-  #findUntrue(world: World, notice: Notice, status: StatusBody | undefined): string | undefined {
+  #findUntrue(
+    world: World,
+    notice: Notice,
+    status: StatusBody | undefined,
+    returned: readonly string[],
+  ): string | undefined {
     const { kind, subject, seenFrom, from, at, text, incident } = notice
     const states = world.network.statesSince(at - lagMs(world))
     const members = membersOf(world)
@@ -106,7 +111,9 @@ export class NoticeJudge {
       const { pools } = (this.#services[service] ?? {}) as { pools?: Record<string, { service?: string }> }
       const owner = pools?.[subject]?.service ?? service
       const listed = status?.endpoints.filter((one) => one.service === owner && one.site === subject)
-      const addresses = listed?.map(({ target }) => target)
+      const pool = `${owner}/${subject}/`
+      const former = returned.flatMap((id) => (id.startsWith(pool) ? id.slice(pool.length) : []))
+      const addresses = listed?.map(({ target }) => target).concat(former)
       // The addresses of an alias are not listed.
       if (addresses === undefined || addresses.some((address) => !this.#addresses.includes(address))) return false
       return claimed.includes(service) && !world.outside.reporting.has(owner) && !sees(members, addresses, 'success')
@@ -180,6 +187,14 @@ async function isRecent(world: World, site: string, ms: number): Promise<boolean
     if (incidents.some((one) => one.site === site && (one.upAt === null || Date.parse(one.upAt) > since))) return true
   }
   return false
+}
+
+/** The endpoints that the sender has last called up. They may have left their source before the notice was due. */
+async function listReturned(world: World, { from, status }: Notice): Promise<readonly string[]> {
+  if (status === 'down') return []
+  const response = await read(world, world.server(from.name), 'GET /api/v1/transitions', '?limit=1000')
+  const last = new Map([...(response?.body.transitions ?? [])].reverse().map(({ endpoint, to }) => [endpoint, to]))
+  return [...last].flatMap(([endpoint, to]) => (to === 'up' ? endpoint : []))
 }
 
 /** S1 and S2 judge whether the sender was right to remove endpoints. One may have joined since the notice. */
