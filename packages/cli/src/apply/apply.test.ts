@@ -2,7 +2,7 @@ import { mkdirSync, mkdtempSync, rmSync, utimesSync, writeFileSync } from 'node:
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { clientOf } from '../client/api-options.ts'
-import { NotFound } from '../client/control-client.ts'
+import { NotFound } from '../client/request-failures.ts'
 import { askPlan } from '../plan/ask-plan.ts'
 import { apply } from './apply-verb.ts'
 import { originOf } from './refuse-undoing.ts'

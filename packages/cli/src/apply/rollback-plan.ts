@@ -1,5 +1,6 @@
 import type { PlanBody } from '@windrose/api'
-import { type ControlClient, NotFound } from '../client/control-client.ts'
+import type { ControlClient } from '../client/control-client.ts'
+import { NotFound } from '../client/request-failures.ts'
 import { CommandFailure } from '../exit-code.ts'
 import { printNote } from '../output.ts'
 import { progress } from '../progress/progress.ts'

@@ -1,5 +1,6 @@
 import fc from 'fast-check'
-import { ControlClient, NotFound } from '../client/control-client.ts'
+import { ControlClient } from '../client/control-client.ts'
+import { NotFound } from '../client/request-failures.ts'
 import { GROUPS } from '../verbs/groups.ts'
 import { checkProduction } from './check-production.ts'
 import { applyAcceptances, error, readAcceptances } from './finding.ts'

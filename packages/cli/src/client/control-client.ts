@@ -2,16 +2,7 @@ import { lookup } from 'node:dns/promises'
 import http, { type IncomingMessage } from 'node:http'
 import https from 'node:https'
 import { networkInterfaces } from 'node:os'
-import { setTimeout as sleep } from 'node:timers/promises'
-import type { PeerCertificate } from 'node:tls'
-import {
-  type ApiClient,
-  type ApiRequest,
-  type CallOptions,
-  createClient,
-  type ErrorBody,
-  type ProblemBody,
-} from '@windrose/api'
+import { type ApiClient, type ApiRequest, type CallOptions, createClient, type ErrorBody } from '@windrose/api'
 import { findExposure, isLoopback } from '@windrose/config'
 import { readText } from '@windrose/system'
 import { CommandFailure, ExitCode } from '../exit-code.ts'
@@ -19,7 +10,18 @@ import { printNote, withForeignTexts } from '../output.ts'
 import { surroundings } from '../surroundings.ts'
 import { readApiAddress } from './api-addresses.ts'
 import { chooseServer } from './choose-server.ts'
+import { outlastRestart } from './outlast-restart.ts'
 import { readServerToken } from './read-server-token.ts'
+import {
+  explainFailure,
+  FilesRefused,
+  Forbidden,
+  NotConnected,
+  NotFound,
+  NotReady,
+  ResponseLost,
+  reasonOf,
+} from './request-failures.ts'
 
 /** How a command reaches the control API of a running server. */
 interface ControlOptions {
@@ -31,41 +33,6 @@ interface ControlOptions {
   readonly tokenFile?: string | undefined
   /** PEM: authorities to trust instead of the system's. */
   readonly caFile?: string | undefined
-}
-
-/** The token is known, and its role is not enough. */
-export class Forbidden extends CommandFailure {}
-
-/** The server does not know the route, or what the request names. */
-export class NotFound extends CommandFailure {}
-
-/** The connection broke or stayed silent, so the server may have carried the request out. */
-export class ResponseLost extends CommandFailure {
-  /** The server and the cause, without advice. */
-  readonly summary: string
-  readonly isReset: boolean
-
-  constructor(message: string, host: string, cause: string) {
-    super(message, ExitCode.unreachable)
-    this.summary = `lost contact with the server at ${host} (${cause})`
-    this.isReset = cause === 'ECONNRESET'
-  }
-}
-
-/** The server is starting or stopping, and has not taken the request. */
-class NotReady extends CommandFailure {}
-
-/** The request has not left this machine. */
-class NotConnected extends CommandFailure {}
-
-/** A configuration has errors, which have been printed. */
-export class FilesRefused extends CommandFailure {
-  readonly problems: readonly ProblemBody[]
-
-  constructor(message: string, problems: readonly ProblemBody[]) {
-    super(message)
-    this.problems = problems
-  }
 }
 
 interface RequestOptions extends CallOptions {
@@ -236,35 +203,8 @@ export class ControlClient {
   }
 }
 
-/** Repeats a request that meets a restart or an upgrade of its server, as long as that cannot make a change twice. */
-async function outlastRestart(
-  send: () => Promise<unknown>,
-  isReadOnly: boolean,
-  signal: AbortSignal | undefined,
-): Promise<unknown> {
-  let endsAt: number | undefined
-  for (let isFirst = true; ; isFirst = false) {
-    try {
-      return await send()
-    } catch (error) {
-      if (error instanceof NotReady && endsAt === undefined) {
-        printNote(`the server is starting or stopping: waiting for up to ${RESTART_MS / 1000} s`)
-        endsAt = performance.now() + RESTART_MS
-      }
-      // An upgrade closes the connections of the old process, and the new one listens already.
-      const isCutShort = isReadOnly && error instanceof ResponseLost && error.isReset
-      if (isCutShort && isFirst) continue
-      const isSafe = isCutShort || error instanceof NotReady || error instanceof NotConnected
-      if (!isSafe || endsAt === undefined || performance.now() >= endsAt) throw error
-      await sleep(RETRY_MS, undefined, { signal }).catch(() => signal?.throwIfAborted())
-    }
-  }
-}
-
 /** Only the text distinguishes this 503 from those after which a change may go on, also in earlier releases. */
 const NOT_READY = 'this server is starting or stopping'
-const RESTART_MS = 30_000
-const RETRY_MS = 500
 
 function readAuthorities(file: string): string {
   try {
@@ -290,27 +230,3 @@ function readJson(text: string): unknown {
 }
 
 const TIMEOUT_MS = 10_000
-
-function reasonOf({ code, message }: NodeJS.ErrnoException): string {
-  return code ?? message
-}
-
-function explainFailure(error: Error, { protocol, host, hostname }: URL): string {
-  const reason = reasonOf(error)
-  if (reason === 'ERR_TLS_CERT_ALTNAME_INVALID') {
-    const names = (error as { cert?: PeerCertificate }).cert?.subjectaltname
-    return `the certificate of ${host} is for ${names ?? 'another name'}: use a name of the certificate in --api`
-  }
-  if (/CERT|SELF_SIGNED|ISSUER|ALTNAME|VERIFY/.test(reason)) {
-    return `the certificate of ${host} is not trusted (${reason}): pass its CA certificate with --ca-file`
-  }
-  if (protocol === 'http:' && reason === 'ECONNRESET') {
-    return `${host} closed the connection (${reason}): if it uses HTTPS, name it with --api https://${host}`
-  }
-  if (protocol === 'https:' && /^EPROTO$|^ERR_SSL_/.test(reason)) {
-    return `${host} does not answer in HTTPS (${reason}): name it with --api http://${host}`
-  }
-  const isHere = hostname === 'localhost' || isLoopback({ address: hostname.replace(/^\[|\]$/g, '') })
-  const advice = isHere ? 'start one with "windrose serve"' : 'check that it runs and that its port is open'
-  return `no server at ${host} (${reason}): ${advice}, or name another with --api URL`
-}

@@ -1,5 +1,6 @@
 import type { Output } from '@windrose/api'
-import { type ControlClient, Forbidden, NotFound } from '../client/control-client.ts'
+import type { ControlClient } from '../client/control-client.ts'
+import { Forbidden, NotFound } from '../client/request-failures.ts'
 
 /** Asks which machine settings differ from the server's. Undefined for an earlier release, and for a token that may plan but not apply. */
 export async function compareMachine(

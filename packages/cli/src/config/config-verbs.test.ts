@@ -1,5 +1,5 @@
 import { clientOf } from '../client/api-options.ts'
-import { NotFound } from '../client/control-client.ts'
+import { NotFound } from '../client/request-failures.ts'
 import { showConfig } from './config-verbs.ts'
 
 jest.mock('../client/api-options.ts', () => ({ clientOf: jest.fn() }))

@@ -10,7 +10,7 @@ import {
 import { printCount } from '@windrose/text'
 import { rolloutTitle } from '../apply/rollout-lines.ts'
 import { clientOf, userName } from '../client/api-options.ts'
-import { NotFound } from '../client/control-client.ts'
+import { NotFound } from '../client/request-failures.ts'
 import { WHAT_IF_TIMEOUT_MS } from '../client/waits.ts'
 import { CommandFailure } from '../exit-code.ts'
 import { foreignLines, print, printJson, printNote } from '../output.ts'

@@ -1,4 +1,5 @@
-import { ControlClient, NotFound } from '../client/control-client.ts'
+import { ControlClient } from '../client/control-client.ts'
+import { NotFound } from '../client/request-failures.ts'
 import { testReceivers } from './notify-verb.ts'
 
 const INPUT = { api: 'http://127.0.0.1:1', hold: 0 }

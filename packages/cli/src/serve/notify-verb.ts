@@ -1,5 +1,5 @@
 import { clientOf } from '../client/api-options.ts'
-import { NotFound } from '../client/control-client.ts'
+import { NotFound } from '../client/request-failures.ts'
 import { CommandFailure, ExitCode } from '../exit-code.ts'
 import { print, printJson, printNote, table } from '../output.ts'
 import type { InputOf } from '../verbs/define-verb.ts'

@@ -1,0 +1,63 @@
+import type { PeerCertificate } from 'node:tls'
+import type { ProblemBody } from '@windrose/api'
+import { isLoopback } from '@windrose/config'
+import { CommandFailure, ExitCode } from '../exit-code.ts'
+
+/** The token is known, and its role is not enough. */
+export class Forbidden extends CommandFailure {}
+
+/** The server does not know the route, or what the request names. */
+export class NotFound extends CommandFailure {}
+
+/** The connection broke or stayed silent, so the server may have carried the request out. */
+export class ResponseLost extends CommandFailure {
+  /** The server and the cause, without advice. */
+  readonly summary: string
+  readonly isReset: boolean
+
+  constructor(message: string, host: string, cause: string) {
+    super(message, ExitCode.unreachable)
+    this.summary = `lost contact with the server at ${host} (${cause})`
+    this.isReset = cause === 'ECONNRESET'
+  }
+}
+
+/** The server is starting or stopping, and has not taken the request. */
+export class NotReady extends CommandFailure {}
+
+/** The request has not left this machine. */
+export class NotConnected extends CommandFailure {}
+
+/** A configuration has errors, which have been printed. */
+export class FilesRefused extends CommandFailure {
+  readonly problems: readonly ProblemBody[]
+
+  constructor(message: string, problems: readonly ProblemBody[]) {
+    super(message)
+    this.problems = problems
+  }
+}
+
+export function reasonOf({ code, message }: NodeJS.ErrnoException): string {
+  return code ?? message
+}
+
+export function explainFailure(error: Error, { protocol, host, hostname }: URL): string {
+  const reason = reasonOf(error)
+  if (reason === 'ERR_TLS_CERT_ALTNAME_INVALID') {
+    const names = (error as { cert?: PeerCertificate }).cert?.subjectaltname
+    return `the certificate of ${host} is for ${names ?? 'another name'}: use a name of the certificate in --api`
+  }
+  if (/CERT|SELF_SIGNED|ISSUER|ALTNAME|VERIFY/.test(reason)) {
+    return `the certificate of ${host} is not trusted (${reason}): pass its CA certificate with --ca-file`
+  }
+  if (protocol === 'http:' && reason === 'ECONNRESET') {
+    return `${host} closed the connection (${reason}): if it uses HTTPS, name it with --api https://${host}`
+  }
+  if (protocol === 'https:' && /^EPROTO$|^ERR_SSL_/.test(reason)) {
+    return `${host} does not answer in HTTPS (${reason}): name it with --api http://${host}`
+  }
+  const isHere = hostname === 'localhost' || isLoopback({ address: hostname.replace(/^\[|\]$/g, '') })
+  const advice = isHere ? 'start one with "windrose serve"' : 'check that it runs and that its port is open'
+  return `no server at ${host} (${reason}): ${advice}, or name another with --api URL`
+}
