@@ -275,3 +275,36 @@ describe('a server that is cut off for longer than a push lasts', () => {
     expect(iad.verdicts()).toMatch(/^down/)
   })
 })
+
+test.each([
+  ['still gets other pushes, takes it down', [0], 'up down'],
+  ['gets no push at all, keeps it up', [], 'up up'],
+])('a server that is cut off, misses the push of an endpoint at its own site, and %s', async (_, pushing, verdicts) => {
+  const { fra, iad } = await pushedToFra()
+  const push = (position) => iad.fleet.push(iad.fleet.endpointIndex.targets[position], { status: 'ok', reason: '' })
+  push(0)
+  push(1)
+  await passTogether(4, fra, iad)
+  iad.isCut = true
+  for (let round = 0; round < 6; round++) {
+    await iad.pass(10)
+    pushing.forEach(push)
+  }
+  expect(iad.verdicts()).toBe(verdicts)
+  // The first push after a repair says nothing about the others.
+  push(0)
+  await iad.pass(2)
+  expect(iad.verdicts()).toBe(verdicts)
+})
+
+test('a server that is cut off keeps up an endpoint of another site, although it gets the pushes of its own', async () => {
+  const { iad } = await pushedToFra()
+  const push = (position) => iad.fleet.push(iad.fleet.endpointIndex.targets[position], { status: 'ok', reason: '' })
+  push(0)
+  iad.isCut = true
+  for (let round = 0; round < 6; round++) {
+    push(1)
+    await iad.pass(10)
+  }
+  expect(iad.verdicts()).toBe('up up')
+})

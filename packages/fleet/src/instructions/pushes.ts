@@ -14,7 +14,7 @@ import { AMOUNT } from '../entries/foreign-data.ts'
 import type { SharedPart, Sharing } from '../entries/part-sharing.ts'
 import { readServerBody } from '../entries/server-body.ts'
 import type { ProblemClock } from '../problems/problems.ts'
-import type { EndpointIndex, IndexedEndpoint } from '../verdicts/endpoint-index.ts'
+import type { EndpointIndex } from '../verdicts/endpoint-index.ts'
 import { isVoting, type Peer } from '../verdicts/peers.ts'
 import type { Verdicts } from '../verdicts/verdicts.ts'
 import { EQUAL_MS } from './peer-uptimes.ts'
@@ -36,6 +36,8 @@ interface CountedPush extends Push {
   isOver?: boolean
   /** The next push may be late until then, because that server was lost. In milliseconds of LivedClock. */
   excusedUntil?: number
+  /** It has ended during a cut of this server, which may have hidden the next one. */
+  isHidden?: boolean
 }
 
 /** How the pushes of another server have arrived. */
@@ -60,7 +62,9 @@ export class Pushes {
   /** By target: its server. */
   readonly #stranded = new Map<string, string>()
   /** When this server was last cut off from everybody, in milliseconds of LivedClock. */
-  #aloneAt = Number.NEGATIVE_INFINITY
+  #alone = { from: Number.NEGATIVE_INFINITY, to: Number.NEGATIVE_INFINITY }
+  /** The last push that this server has received itself. */
+  #received: CountedPush | undefined
 
   /** Records a push that this server received at the time of day `timeMs`, in epoch milliseconds. */
   push(target: string, push: Push, timeMs: number, server?: string): void {
@@ -68,7 +72,8 @@ export class Pushes {
     // A count that is ahead of the time keeps running, so that it overtakes the pushes that this server has lost in a crash.
     const next = last === undefined ? 0 : last.count + Math.max(1, COUNT_PACE * (push.takenAt - last.takenAt))
     const count = Math.floor(Math.max(next, timeMs))
-    this.#last.set(target, { ...push, count, server })
+    this.#received = { ...push, count, server }
+    this.#last.set(target, this.#received)
   }
 
   /**
@@ -124,10 +129,12 @@ export class Pushes {
   }
 
   /** Finds out which pushes have ended only because their server is lost. Call it at every step, before `overlay`. */
-  hear({ pushing, usersOf, configuration }: EndpointIndex, peers: readonly Peer[], now: number, isCut: boolean): void {
+  hear(endpointIndex: EndpointIndex, peers: readonly Peer[], now: number, isCut: boolean): void {
+    const { pushing } = endpointIndex
     this.#stranded.clear()
     if (pushing.length === 0) return
-    if (isCut && peers.length > 0 && !peers.some(isVoting)) this.#aloneAt = now
+    if (isCut && peers.length > 0 && !peers.some(isVoting))
+      this.#alone = { from: now - this.#alone.to < CATCH_UP_MS ? this.#alone.from : now, to: now }
     const servers = new Map(peers.flatMap((peer) => (peer.kind === 'server' ? [[nameOf(peer), peer]] : [])))
     for (const { position, id, ttlMs } of pushing) {
       const push = this.#last.get(id)
@@ -136,10 +143,9 @@ export class Pushes {
       // A server that returns gives its targets as long to find it again as it was away, up to a ttl.
       if (!server.isAlive) push.excusedUntil = now + Math.min(ttlMs, server.ageMs, server.knownMs)
       if (now - push.takenAt < ttlMs) continue
-      const siteOf = ({ index }: IndexedEndpoint) => configuration.sites[configuration.endpoints[index]!.site]?.name
       const isHeard = isVoting(server) && now - server.ageMs >= Math.max(push.takenAt + ttlMs, push.excusedUntil ?? 0)
       // An endpoint at the site of a lost server is most likely lost with it.
-      push.isOver = isHeard || usersOf[position]!.some((endpoint) => siteOf(endpoint) === server.vantage)
+      push.isOver = isHeard || sitesOf(endpointIndex, position).includes(server.vantage)
       if (!push.isOver) this.#stranded.set(id, push.server!)
     }
   }
@@ -154,11 +160,12 @@ export class Pushes {
    * verdict without a push, the first push has to come within the ttl: otherwise the verdict could stay for ever.
    */
   overlay(
-    { pushing, endpointsOf }: EndpointIndex,
+    endpointIndex: EndpointIndex,
     states: Uint8Array,
     now: number,
     verdicts: Pick<Verdicts, 'memoryOf'>,
   ): Uint8Array {
+    const { pushing, endpointsOf } = endpointIndex
     if (pushing.length === 0) return states
     const laid = states.slice()
     for (const { position, id, ttlMs } of pushing) {
@@ -172,16 +179,28 @@ export class Pushes {
       const isLate = push === undefined && now - (this.#awaitedSince.get(id) ?? now) >= ttlMs
       // A push that this server has missed while it was cut off is no failure, and must not make its endpoint flap.
       const isMissed =
-        now - this.#aloneAt < CATCH_UP_MS &&
+        now - this.#alone.to < CATCH_UP_MS &&
         push !== undefined &&
         push.status !== 'critical' &&
         now - push.takenAt >= ttlMs &&
+        this.#isHidden(push, sitesOf(endpointIndex, position)) &&
         endpointsOf[position]!.some((endpoint) => verdicts.memoryOf(endpoint.id).verdict === TargetState.up)
       laid[position] = isLate
         ? TargetState.down
         : stateOfPush(isMissed || this.#stranded.has(id) ? undefined : push, ttlMs, now)
     }
     return laid
+  }
+
+  /**
+   * A cut hides nothing between an endpoint and the server at its own site, as long as other pushes arrive there. That is decided
+   * when the push ends: after a repair, the first push to arrive says nothing about the others.
+   */
+  #isHidden(push: CountedPush, sites: readonly string[]): boolean {
+    const { server, takenAt = Number.NEGATIVE_INFINITY } = this.#received ?? {}
+    const isLocal = push.server === server && sites.some((site) => server?.startsWith(`${site}/`))
+    push.isHidden ??= !(isLocal && takenAt > Math.max(this.#alone.from, push.takenAt))
+    return push.isHidden
   }
 
   save({ targets }: EndpointIndex, now: number): SavedPushes {
@@ -205,6 +224,10 @@ function isLater(push: CountedPush, known: CountedPush, epochMs: number): boolea
   const isAhead = ({ count, takenAt }: CountedPush): boolean => count > epochMs + takenAt + EQUAL_MS
   const timeOf = ({ count, takenAt }: CountedPush): number => Math.min(count, epochMs + takenAt)
   return isAhead(push) === isAhead(known) ? push.count > known.count : timeOf(push) > timeOf(known)
+}
+
+function sitesOf({ usersOf, configuration: { sites, endpoints } }: EndpointIndex, position: number): readonly string[] {
+  return usersOf[position]!.flatMap(({ index }) => sites[endpoints[index]!.site]?.name ?? [])
 }
 
 /** This long after a cut, a server has read its stores again. */
