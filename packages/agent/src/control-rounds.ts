@@ -1,10 +1,10 @@
 import { randomInt } from 'node:crypto'
 import { composeMessage, HEADER_OCTETS, queryMessage, ROOT, Rtype } from '@windrose/dns'
 import { exchangeUdp, splitServerAddress } from '@windrose/dns-client'
+
 /**
- * Why the control servers are queried: a target would be down but for their answer (verdict), one has just
- * failed or recovered (change), targets are still down (trouble), or this agent
- * is cut off (cut).
+ * Why the control servers are queried: a target would be down but for their answer, or a cut seems over (verdict); one has just
+ * failed or recovered (change); targets are still down (trouble); or this agent is cut off (cut).
  */
 export type Need = 'verdict' | 'change' | 'trouble' | 'cut'
 

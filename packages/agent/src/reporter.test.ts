@@ -1,5 +1,6 @@
 import { CHECK_DEFAULTS, type Check, makeProbeTarget, type ProbeTarget, TargetState } from '@windrose/health'
 import fc from 'fast-check'
+import { ControlRounds } from './control-rounds.ts'
 import { Reporter } from './reporter.ts'
 
 const INTERVAL_MS = 1000
@@ -320,8 +321,12 @@ test('an unreachable endpoint that answers again ends the cut, until the control
   place.review()
   place.isOnline = false
   place.review(3)
+  const begin = jest.spyOn(ControlRounds.prototype, 'begin')
   reporter.take(a, { outcome: 'success', durationMs: 1 }, place.now + 200)
   expect([reporter.isCut, reporter.beginRound(place.now + 200)]).toEqual([false, expect.arrayContaining([CONTROL[0]])])
+  // Only this need has a round when the budget is used up.
+  expect(begin).toHaveBeenLastCalledWith('verdict', place.now + 200)
+  begin.mockRestore()
   reporter.endRound(undefined, place.now + 3200)
   expect(reporter.isCut).toBe(true)
 })

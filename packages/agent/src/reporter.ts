@@ -183,8 +183,9 @@ export class Reporter {
 
   /** Starts a round if one is due. Returns the control servers to query, one after another until one answers. */
   beginRound(now: number): readonly string[] {
-    if (!this.#isCut && this.#doubtedAt > this.#clearedAt) return this.#controls.begin('verdict', now)
-    const hasChanged = this.#hasRecovery || (!this.#isCut && this.#changedAt > this.#clearedAt)
+    if (!this.#isCut && (this.#hasRecovery || this.#doubtedAt > this.#clearedAt))
+      return this.#controls.begin('verdict', now)
+    const hasChanged = this.#isCut ? this.#hasRecovery : this.#changedAt > this.#clearedAt
     const need: Need | undefined = hasChanged
       ? 'change'
       : this.#isCut
