@@ -189,10 +189,12 @@ async function isRecent(world: World, site: string, ms: number): Promise<boolean
   return false
 }
 
-/** The endpoints that the sender has last called up. They may have left their source before the notice was due. */
-async function listReturned(world: World, { from, status }: Notice): Promise<readonly string[]> {
+/** The endpoints that the sender has called up in the incident. They may have left their source before the notice was due. */
+async function listReturned(world: World, { from, status, incident }: Notice): Promise<readonly string[]> {
   if (status === 'down') return []
-  const response = await read(world, world.server(from.name), 'GET /api/v1/transitions', '?limit=1000')
+  const hasJumped = world.network.episodes.some(({ fault }) => fault.kind === 'clock' && fault.at === from.name)
+  const query = `?limit=1000${hasJumped ? '' : `&from=${incident.downAt}`}`
+  const response = await read(world, world.server(from.name), 'GET /api/v1/transitions', query)
   const last = new Map([...(response?.body.transitions ?? [])].reverse().map(({ endpoint, to }) => [endpoint, to]))
   return [...last].flatMap(([endpoint, to]) => (to === 'up' ? endpoint : []))
 }
