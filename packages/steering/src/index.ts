@@ -50,7 +50,14 @@ export {
   WARMING,
 } from './health-table.ts'
 export { reachPools } from './policies/fences.ts'
-export { failedPools, presentState, smallPools, troubledPools, undecidedPools } from './pools/failed-pools.ts'
+export {
+  failedPools,
+  poolFailure,
+  presentState,
+  smallPools,
+  troubledPools,
+  undecidedPools,
+} from './pools/failed-pools.ts'
 export { COHORT_SEED } from './pools/partial-drain.ts'
 export { isCandidate } from './pools/pool-state.ts'
 export { FULL_RAMP, type RampStep } from './pools/ramp.ts'

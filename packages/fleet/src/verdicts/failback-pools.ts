@@ -2,10 +2,10 @@ import { FAMILIES } from '@windrose/guarantees'
 import {
   cellResult,
   DISPUTED,
-  type Family,
-  failedPools,
   type HealthTable,
+  isCandidate,
   type Pool,
+  poolFailure,
   presentState,
   type Service,
   Verdict,
@@ -24,11 +24,11 @@ export interface FailedPool {
 /** Follows the pools with `failback: manual`, by `service/site`. */
 export class FailbackPools {
   /**
-   * The pools that had no address of a family, and have had none up since, as `service/site family`. A source may list its first
+   * The pools that had no address of a family, and have not had enough up since, as `service/site family`. A source may list its first
    * endpoints before they are ready. Such a pool is down, but it has not failed.
    */
   #starting: ReadonlySet<string> = new Set()
-  /** Until when a pool was neither up nor failed, in epoch milliseconds. Infinity while that lasts. */
+  /** Until when a family of a pool was neither up nor failed, in epoch milliseconds. Infinity while that lasts. */
   #unknownUntil: ReadonlyMap<string, number> = new Map()
 
   /**
@@ -43,22 +43,26 @@ export class FailbackPools {
       new Map<string, FailedPool>(),
     ]
     for (const service of servicesOf(endpointIndex)) {
-      const failures = failedPools(service, health)
       for (const [position, pool] of service.pools.entries()) {
         const name = `${service.name}/${pool.siteName}`
-        const results = FAMILIES.map((family) => ({ key: `${name} ${family}`, result: resultOf(pool, family, health) }))
-        for (const { key, result } of results)
-          if (result === 'empty' || (result !== 'up' && this.#starting.has(key))) starting.add(key)
+        const families = FAMILIES.map((family) => {
+          const state = presentState({ service, family, view: 0, health }, position)
+          const isEmpty = !pool.endpoints.some((endpoint) => isCandidate(endpoint, family))
+          const key = `${name} ${family}`
+          if (isEmpty || (state !== 'ok' && this.#starting.has(key))) starting.add(key)
+          return { state, isStarting: starting.has(key) }
+        })
 
-        const failure = failures.get(position)
         const until = this.#unknownUntil.get(name)
-        if (failure === undefined && results.every(({ result }) => result !== 'up'))
+        if (families.some(({ state, isStarting }) => state === undefined && !isStarting))
           unknownUntil.set(name, Number.POSITIVE_INFINITY)
         else if (until !== undefined) unknownUntil.set(name, Math.min(until, timeMs))
 
+        const failure = poolFailure(
+          pool,
+          families.map(({ state, isStarting }) => (isStarting ? undefined : state)),
+        )
         if (failure === undefined) continue
-        const failing = failingFamilies(service, position, health)
-        if (failing.length > 0 && failing.every((family) => starting.has(`${name} ${family}`))) continue
         const isDisputed = hasDispute(pool, health)
         failed.set(name, { service: service.name, site: pool.siteName, isDisputed, isDown: failure === 'down' })
       }
@@ -79,19 +83,6 @@ function servicesOf({ configuration }: EndpointIndex): readonly Service[] {
   const rules = configuration.joinRules ?? configuration.endpoints
   const indexes = new Set(rules.filter((one) => one.manualFailback).map(({ service }) => service))
   return [...indexes].map((index) => configuration.services[index]!)
-}
-
-function resultOf({ endpoints }: Pool, family: Family, { cells }: HealthTable): 'empty' | 'up' | 'none up' {
-  const own = endpoints.filter(({ kind }) => kind === family || kind === 'name')
-  if (own.length === 0) return 'empty'
-  return own.some(({ index }) => cellResult(cells[index]!) === Verdict.up) ? 'up' : 'none up'
-}
-
-function failingFamilies(service: Service, position: number, health: HealthTable): readonly Family[] {
-  return FAMILIES.filter((family) => {
-    const state = presentState({ service, family, view: 0, health }, position)
-    return state === 'down' || state === 'small'
-  })
 }
 
 function hasDispute({ endpoints }: Pool, { cells }: HealthTable): boolean {

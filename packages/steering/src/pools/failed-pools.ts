@@ -1,7 +1,7 @@
 import { UNPLACED } from '../client-map.ts'
 import { decide } from '../decide.ts'
 import type { HealthTable } from '../health-table.ts'
-import type { Family, Service } from '../service.ts'
+import type { Family, Pool, Service } from '../service.ts'
 import { isTooFew, type PoolQuestion, type PoolState, poolCondition, readPools, readPresent } from './pool-state.ts'
 import { allOf } from './sort-by-health.ts'
 
@@ -31,13 +31,19 @@ function mayHaveShare({ inService }: PoolState, { panic }: Service): boolean {
 
 /** The pools that have failed in the global view for at least one family, by position. Other services are left out. */
 export function failedPools(service: Service, health: HealthTable): ReadonlyMap<number, PoolFailure> {
-  const failed = new Map<number, PoolFailure>(emptyPools(service).map(({ position }) => [position, 'small']))
-  for (const position of service.pools.keys()) {
+  const failed = new Map<number, PoolFailure>()
+  for (const [position, pool] of service.pools.entries()) {
     const states = FAMILIES.map((family) => presentState({ service, family, view: 0, health }, position))
-    if (states.includes('down') || states.includes('small'))
-      failed.set(position, states.includes('down') ? 'down' : 'small')
+    const failure = poolFailure(pool, states)
+    if (failure !== undefined) failed.set(position, failure)
   }
   return failed
+}
+
+/** The worst failure of a pool, by the `presentState` of each family. */
+export function poolFailure(pool: Pool, states: readonly ReturnType<typeof presentState>[]): PoolFailure | undefined {
+  if (states.includes('down')) return 'down'
+  return states.includes('small') || lacksMinimum(pool) ? 'small' : undefined
 }
 
 function hasMinimum({ pools }: Service): boolean {
@@ -62,14 +68,13 @@ export function smallPools(service: Service, health: HealthTable): readonly Smal
         found.set(position, { position, healthy, family })
     }
   }
-  return [...found.values(), ...emptyPools(service)]
+  const empty = service.pools.flatMap((pool, position) => (lacksMinimum(pool) ? { position, healthy: 0 } : []))
+  return [...found.values(), ...empty]
 }
 
-/** Pools that name a minimum, and have no endpoint at all. */
-function emptyPools({ pools }: Service): readonly SmallPool[] {
-  return pools.flatMap((pool, position) =>
-    pool.endpoints.length === 0 && isTooFew(pool, 0) ? { position, healthy: 0 } : [],
-  )
+/** It names a minimum, and has no endpoint at all. */
+function lacksMinimum(pool: Pool): boolean {
+  return pool.endpoints.length === 0 && isTooFew(pool, 0)
 }
 
 /**

@@ -1,6 +1,6 @@
 import type { Fleet } from '@windrose/fleet'
 import { printUse } from '@windrose/guarantees'
-import { cellResult, DRAINED, troubledPools, Verdict } from '@windrose/steering'
+import { cellResult, DRAINED, troubledPools, undecidedPools, Verdict } from '@windrose/steering'
 import { printList } from '@windrose/text'
 
 /** Why a site cannot be spared now, in sentences: pools of other sites that are down or drained, and other sites that are full. */
@@ -12,7 +12,7 @@ export function findTroubles(
   const down: string[] = []
   const drained: string[] = []
   for (const service of endpointIndex.configuration.services) {
-    const troubled = troubledPools(service, health)
+    const troubled = new Set([...troubledPools(service, health), ...undecidedPools(service, health)])
     for (const [position, { siteName, endpoints, nested }] of service.pools.entries()) {
       if (siteName === site || nested !== undefined) continue
       const cells = endpoints.flatMap(({ index, weight }) => (weight > 0 ? health.cells[index]! : []))

@@ -3,6 +3,9 @@ import { printName, queryMessage, Rcode, ROOT, readMasterFile } from '@windrose/
 import { cellVerdict, decide, RAMP_SHIFT, UNPLACED, Verdict } from '@windrose/steering'
 import { TestClock } from '../../../../system/src/testing/test-clock.ts'
 import { CONFIG, openFixture, type ServerFixture } from '../../testing/server.ts'
+import { findTroubles } from '../drills/find-troubles.ts'
+import { IncidentInputsReader } from '../incidents/inputs/incident-inputs.ts'
+import { stepIncidents } from '../incidents/step-incidents.ts'
 
 let clock: TestClock
 let server: ServerFixture
@@ -118,6 +121,57 @@ test('with manual failback, a pool whose first endpoint is not ready has not fai
   expect(answered()).toEqual([1])
   await report(Verdict.down, 1)
   expect(server.fleet.overrides.inForce).toHaveLength(1)
+})
+
+test('with manual failback, a new pool whose endpoints become ready one by one has not failed', async () => {
+  await open(configOf('[]', { failback: 'manual' }))
+  for (const ready of [0, 1, 2, 3]) {
+    await pass(10)
+    const endpoints = [1, 2, 3].map((host) => ({ address: address(host), ready: host <= ready }))
+    await list([], { lists: new Map([['app', endpoints]]) })
+    if (ready > 0) await report(Verdict.up, ready)
+  }
+  expect([answered(), server.fleet.overrides.inForce]).toEqual([[1, 2, 3], []])
+})
+
+describe('a pool that has enough up only if its new endpoint is up', () => {
+  const OUTER = `outer: { policy: [{ failover: { tiers: [fra, iad] } }], pools: { fra: { service: app }, iad: [${address(98)}] } }`
+
+  test.each([
+    ['a plain service', configOf('[]')],
+    ['manual failback', configOf('[]', { failback: 'manual' })],
+    ['a service around it', configOf('[]').replace('services:\n', `services:\n  ${OUTER}\n`)],
+  ])('neither begins nor ends an incident, with %s', async (_, config) => {
+    await open(config)
+    const inputs = new IncidentInputsReader(server.fleet, 'fra/ns1')
+    let incidents = []
+    const look = async () => {
+      await pass(4)
+      incidents = stepIncidents(incidents, { ...inputs.poll(), moves: new Map() })
+      return incidents.map(({ upAt, services }) =>
+        upAt ? 'over' : services.some(({ now }) => now === 'over') ? 'partly over' : 'open',
+      )
+    }
+    await list([1, 2, 3, 4])
+    await report(Verdict.up, 1, 2, 3)
+    await report(Verdict.down, 2, 3)
+    expect(await look()).toEqual([])
+    await report(Verdict.up, 4)
+    await report(Verdict.down, 4)
+    expect(await look()).toEqual(['open'])
+    await list([1, 2, 3, 5])
+    expect(await look()).toEqual(['open'])
+    await report(Verdict.up, 5)
+    expect(await look()).toEqual(['over'])
+  })
+
+  test('forbids a drill of the site that has its clients', async () => {
+    await open(configOf('[]'))
+    await list([1, 2, 3, 4])
+    await report(Verdict.up, 1, 2, 3)
+    await report(Verdict.down, 2, 3)
+    expect([answered(), findTroubles(server.fleet, 'iad')]).toEqual([[99], ['app/fra is down']])
+  })
 })
 
 describe('min_healthy', () => {

@@ -8,6 +8,7 @@ import {
   type HealthTable,
   type Service,
   troubledPools,
+  undecidedPools,
   Verdict,
 } from '@windrose/steering'
 import type { AvoidedPool } from '../step-incidents.ts'
@@ -65,6 +66,13 @@ function findTroubles(service: Service, reading: Reading): ReadonlyMap<string, T
     ...inner.filter(([site]) => ownPoolAt(service, site) === undefined),
     ...findOwnTroubles(service, reading),
   ])
+}
+
+/** Whether the pool of `endpointsAt` waits for the verdicts that decide if it has enough up. */
+export function isUndecidedAt(service: Service, site: string, health: HealthTable): boolean {
+  const own = ownPoolAt(service, site)
+  if (own !== undefined) return undecidedPools(service, health).has(service.pools.indexOf(own))
+  return service.pools.some(({ nested }) => nested !== undefined && isUndecidedAt(nested.service, site, health))
 }
 
 function ownPoolAt({ pools }: Service, site: string): Service['pools'][number] | undefined {

@@ -71,29 +71,6 @@ test('an incident lists a site as full when that is reported, and since it began
   ])
 })
 
-test('while endpoints without a verdict decide whether a pool has enough up, an incident neither begins nor ends', async () => {
-  const settings = { sites: ['fra', 'b', 'c', 'd'] }
-  const server = new TestServer('ns1', [], settings)
-  const four = configurationFor(settings)
-  const [web] = four.services
-  const pools = [{ ...web.pools[0], endpoints: web.pools.flatMap(({ endpoints }) => endpoints) }]
-  const joined = { ...four, services: [{ ...web, panic: 0.5, pools }] }
-  server.fleet.adopt(indexEndpoints(joined, createTable(joined)))
-  const inputs = new IncidentInputsReader(server.fleet, 'ns1/ns1')
-  let incidents = []
-  const after = async (last) => {
-    server.see('up', 'down', 'down', last)
-    await server.pass(30)
-    incidents = stepIncidents(incidents, { ...inputs.poll(), moves: new Map() })
-    return incidents.map(({ upAt }) => (upAt === undefined ? 'open' : 'over')).join()
-  }
-  server.see('up', 'up', 'up', 'up')
-  await server.pass(10)
-  const seen = []
-  for (const last of ['none', 'down', 'none', 'up']) seen.push(await after(last))
-  expect(seen).toEqual(['', 'open', 'open', 'over'])
-})
-
 /** As when the endpoints of a source leave it. */
 function emptyFra({ fleet }: TestServer): void {
   const configuration = configurationFor({ sites: ['iad', 'fra'] })

@@ -12,12 +12,11 @@ import {
   healthCell,
   isHeldCell,
   type Service,
-  undecidedPools,
   Verdict,
 } from '@windrose/steering'
 import type { ChangedServer } from '../incident.ts'
 import type { AvoidedPool, IncidentInputs } from '../step-incidents.ts'
-import { endpointsAt, findAvoided, isIll, type Reading } from './avoided-pools.ts'
+import { endpointsAt, findAvoided, isIll, isUndecidedAt, type Reading } from './avoided-pools.ts'
 import { LastAddresses } from './last-addresses.ts'
 import { TurnTimes } from './turn-times.ts'
 
@@ -60,13 +59,19 @@ export class IncidentInputsReader {
     const isBlind = fleet.prober.isCut && fleet.votes.basis !== 'witnesses'
     const hasMissed = this.#turns.watch(at, isBlind)
     this.#report = undefined
-    this.#readServices(at)
+    const tables = tablesOf(fleet, at)
+    this.#readServices({ fleet, at, turns: this.#turns, ...tables, reasonOf: this.#reasonOf })
     const wereEmpty = this.#emptySince
     this.#emptySince = new Map()
     const stateOf: IncidentInputs['stateOf'] = (service, site) => {
       const endpoints = this.#endpointsOf(service, site)
       if (endpoints === undefined) return 'removed'
-      if (endpoints.length > 0) return this.#isUndecided(service, site) ? 'unknown' : stateOfEndpoints(fleet, endpoints)
+      if (endpoints.length > 0) {
+        const state = stateOfEndpoints(fleet, endpoints)
+        return state === 'up' && isUndecidedAt(this.#read.get(service)!.service, site, tables.unforced())
+          ? 'unknown'
+          : state
+      }
       const [pool, now] = [`${service}/${site}`, fleet.clock.now()]
       const since = wereEmpty.get(pool) ?? now
       this.#emptySince.set(pool, since)
@@ -87,10 +92,9 @@ export class IncidentInputsReader {
     }
   }
 
-  #readServices(at: number): void {
+  #readServices(reading: Reading): void {
     const fleet = this.#fleet
     const { configuration, table } = fleet.endpointIndex
-    const reading: Reading = { fleet, at, turns: this.#turns, ...tablesOf(fleet, at), reasonOf: this.#reasonOf }
     const read = (service: Service): ReadService => {
       const known = this.#read.get(service.name)
       if (known !== undefined && this.#isCurrent(known)) return known
@@ -119,12 +123,6 @@ export class IncidentInputsReader {
   readonly #reasonOf = ({ index }: Endpoint): string => {
     this.#report ??= createReporter(this.#fleet)
     return this.#report(this.#fleet.endpointIndex.endpoints[index]!).reason
-  }
-
-  #isUndecided(name: string, site: string): boolean {
-    const { service } = this.#read.get(name)!
-    const undecided = undecidedPools(service, this.#fleet.endpointIndex.table.health)
-    return [...undecided].some((position) => service.pools[position]!.siteName === site)
   }
 
   #endpointsOf(name: string, site: string | undefined): readonly Endpoint[] | undefined {
