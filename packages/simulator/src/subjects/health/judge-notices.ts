@@ -193,9 +193,9 @@ async function isRecent(world: World, site: string, ms: number): Promise<boolean
 async function listReturned(world: World, { from, status, incident }: Notice): Promise<readonly string[]> {
   if (status === 'down') return []
   const hasJumped = world.network.episodes.some(({ fault }) => fault.kind === 'clock' && fault.at === from.name)
-  const query = `?limit=1000${hasJumped ? '' : `&from=${incident.downAt}`}`
-  const response = await read(world, world.server(from.name), 'GET /api/v1/transitions', query)
-  const last = new Map([...(response?.body.transitions ?? [])].reverse().map(({ endpoint, to }) => [endpoint, to]))
+  const response = await read(world, world.server(from.name), 'GET /api/v1/transitions', '?limit=1000')
+  const during = response?.body.transitions.filter(({ at }) => hasJumped || at >= incident.downAt) ?? []
+  const last = new Map(during.reverse().map(({ endpoint, to }) => [endpoint, to]))
   return [...last].flatMap(([endpoint, to]) => (to === 'up' ? endpoint : []))
 }
 
