@@ -210,12 +210,12 @@ const checkSchema = z.strictObject({
     .array(z.string().regex(/^[A-Za-z_][A-Za-z0-9_]*$/, { error: 'not the name of an environment variable' }))
     .optional()
     .describe(
-      'The names of environment variables, such as `[HOME]`. The server or agent passes its own values of these variables to the program. Default: none.',
+      'The names of environment variables, such as `[HOME]`. The program inherits these variables from the server or agent that runs it. Default: none.',
     ),
   ttl: durationBetween(1_000, 7 * 86_400_000)
     .optional()
     .describe(
-      'How long each report stays valid. With a `push` check, the endpoint reports its own state to a server. If no new report arrives in this time, the endpoint goes down.',
+      'With a `push` check, the endpoint reports its own state to a server. `ttl` says how long each report stays valid. If no new report arrives in this time, the endpoint goes down.',
     ),
   interval: durationBetween(100, 86_400_000)
     .optional()
@@ -256,7 +256,7 @@ const checkSchema = z.strictObject({
   tolerant: integerBetween(1, 100)
     .optional()
     .describe(
-      'Lets a check take down an endpoint that fails only some of its probes. windrose counts the failed probes, and the endpoint goes down when the count reaches `fall`. `tolerant` says how many probes in a row must succeed to reset the count to 0. For example, suppose that `fall` is 3, and that every other probe fails. With `tolerant: 1`, each success resets the count, so the endpoint stays up. With `tolerant: 10`, the failures add up, and the endpoint goes down. A value above 1 cannot be used with `down_after`. Default: `1`.',
+      'Raise this value to take down an endpoint that fails only some of its probes. windrose counts the failed probes, and the endpoint goes down when the count reaches `fall`. `tolerant` says how many probes in a row must succeed to reset the count to 0. For example, suppose that `fall` is 3, and that every other probe fails. With `tolerant: 1`, each success resets the count, so the endpoint stays up. With `tolerant: 10`, the failures add up, and the endpoint goes down. A value above 1 cannot be used with `down_after`. Default: `1`.',
     ),
   without_data: z
     .enum(['unknown', 'keep'])

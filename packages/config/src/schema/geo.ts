@@ -10,7 +10,7 @@ const networkSchema = z.strictObject({
     .array(nameSchema)
     .min(1)
     .describe(
-      'The sites for these clients, most preferred first. For these clients, the policy steps `nearest`, `latency` and `geo` do not rank the sites themselves, but follow this list. If a fence applies to a client, the client still gets only the sites that the fence allows.',
+      'The sites for these clients, most preferred first. The policy steps `nearest`, `latency` and `geo` use this order instead of their own. If a fence applies to a client, the client still gets only the sites that the fence allows.',
     ),
   vantage: nameSchema
     .optional()
@@ -72,7 +72,7 @@ export const geoSchema = z
     learnt: pathSchema
       .optional()
       .describe(
-        'The file that `windrose learn` writes from the round-trip times of real users. windrose uses this file to find clients for which the nearest site is not the fastest. See docs/how-to/learn-from-users.md. Default: none.',
+        'The file that `windrose learn` writes from the round-trip times of real users. With this file, windrose can send clients to a site that is faster than their nearest site. See docs/how-to/learn-from-users.md. Default: none.',
       ),
     preferred_sites: integerBetween(1, 16)
       .prefault(3)

@@ -45,12 +45,12 @@ export const healthSchema = z
       .array(socketSchema)
       .optional()
       .describe(
-        'DNS servers outside your network, which this server queries to test its own connectivity. If none of them answers, this server counts as cut off, and stops voting on the health of endpoints. `[]` turns the test off. Default: if the server listens only on loopback addresses and does not set `server.proxy_protocol`, no test runs. Every other server queries the root name servers.',
+        'DNS servers outside your network, which this server queries to test its own connectivity. If none of them answers, this server counts as cut off, and stops voting on the health of endpoints. `[]` turns the test off. Default: the root name servers. A server that listens only on loopback addresses skips the test, unless it sets `server.proxy_protocol`.',
       ),
     keys: pathSchema
       .optional()
       .describe(
-        'The path of `fleet.yaml`, which contains the public keys of all servers and agents. `windrose keys fleet` writes this file. If you set `keys`, the server ignores data in the stores that lacks a valid signature. You must then also set `signing_key`. Default: none.',
+        'The path of `fleet.yaml`, which contains the public keys of all servers and agents. `windrose keys fleet` writes this file. If you set `keys`, the server accepts data from the stores only if the data has a valid signature. You must then also set `signing_key`. Default: none.',
       ),
     signing_key: pathSchema
       .optional()
@@ -81,7 +81,7 @@ export const healthSchema = z
       .enum(['off', 'areas', 'nearest'])
       .optional()
       .describe(
-        'Which vantages decide whether an endpoint is up for a client. With `off`, the votes of all vantages decide together. With `areas`, one vantage decides: the one whose `areas` contain the client. `nearest` works like `areas`, but if the client is in none of the areas, the nearest vantage decides. Default: if you set `health.vantages.*.areas` or `geo.networks[].vantage` anywhere, the default is `areas`. Otherwise it is `off`.',
+        'Which vantages decide whether an endpoint is up for a client. With `off`, the votes of all vantages decide together. With `areas`, one vantage decides: the one whose `areas` contain the client. `nearest` works like `areas`, and also assigns each client outside these areas to its nearest vantage. Default: if you set `health.vantages.*.areas` or `geo.networks[].vantage` anywhere, the default is `areas`. Otherwise it is `off`.',
       ),
   })
   .prefault({})

@@ -52,7 +52,7 @@ export const notifySchema = z
       team: nameSchema
         .optional()
         .describe(
-          "Limits the receiver to one team. The receiver gets notifications of outages (`site_down`) only for the team's services, including the services that are made from the team's templates. If you set both `team` and `services`, a service must belong to the team and also match `services`. Default: all services.",
+          "Limits the receiver to one team. The receiver gets notifications of outages (`site_down`) only for the team's services, including the services that are made from the team's templates. If you also set `services`, the receiver is notified only of services that match both keys. Default: all services.",
         ),
       labels: z
         .record(z.string(), textSchema)

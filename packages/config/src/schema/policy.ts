@@ -53,7 +53,7 @@ const failoverSchema = z
           .max(0.5)
           .prefault(0)
           .describe(
-            'The share of answers that send clients to the next healthy tier, although the tier in use is healthy too. For example, `0.05` is 5 %. This traffic shows you that the next tier works before you need it.',
+            'The share of answers that go to the next healthy tier (the next entry of `tiers`), even when nothing has failed. For example, `0.05` is 5 %. This traffic shows you that the next tier works before you need it.',
           ),
       }),
     ],
@@ -114,7 +114,7 @@ const stepOptionsSchema = z
     latency: latencySchema
       .optional()
       .describe(
-        'Prefers the site with the shortest round-trip time. The times are measured by probes, not from the client itself. With `health.views`, each client is assigned to a vantage, and the step uses the times that this vantage measures. See docs/configuration.md#views. Default: none.',
+        'Prefers the site with the shortest round-trip time. windrose uses the times of its own probes, not times measured at the client. `health.views` assigns each client to a vantage, and the step uses the probes from that vantage. See docs/configuration.md#views. Default: none.',
       ),
   })
   .refine((step) => Object.values(step).filter((options) => options !== undefined).length === 1, {

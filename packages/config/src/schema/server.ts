@@ -55,7 +55,7 @@ export const serverSchema = z
           .min(1)
           .max(1000)
           .describe(
-            'The addresses of the proxies. If another sender queries an address in `proxy_protocol.listen`, the server drops the query. The server believes any client address that a proxy reports. So list only loopback addresses, or a network that others cannot send from.',
+            'The addresses of the proxies. On the addresses in `proxy_protocol.listen`, the server drops queries from all other senders. The server believes any client address that a proxy reports. So list only loopback addresses, or a network that others cannot send from.',
           ),
       })
       .optional()
@@ -105,7 +105,7 @@ export const serverSchema = z
         octets: integerBetween(1000, 100_000_000)
           .prefault(1_000_000)
           .describe(
-            'The limit for one client address, in bytes per second. The server counts the bytes of its responses to that address, minus the bytes of the queries from that address.',
+            'The limit for one client address, in bytes per second. Only the amplification counts: the size of each response minus the size of its query.',
           ),
         exempt: z.array(prefixSchema).prefault([]).describe('Clients that are never limited.'),
       })
@@ -144,7 +144,7 @@ export const serverSchema = z
       .array(dnsServerSchema)
       .prefault([])
       .describe(
-        'The resolvers that this server uses for its own lookups. The server looks up the addresses of an `alias`, the host name of an endpoint before a probe, and the parent zone of each of your zones. Default: the resolvers of the machine.',
+        'The resolvers that this server uses for its own lookups. The server uses them to resolve each `alias`, to resolve the host names of endpoints that it probes, and to find the parent zones of your zones. Default: the resolvers of the machine.',
       ),
     check_delegation: durationBetween(300_000, 604_800_000)
       .optional()

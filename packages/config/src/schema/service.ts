@@ -85,7 +85,7 @@ const poolOptionsSchema = z.strictObject({
   all_while_any_up: switchSchema
     .optional()
     .describe(
-      'Whether endpoints that are down stay in the answers, as long as at least one endpoint of the pool is up. Default: `off`.',
+      'With `on`, the whole pool stays in the answers while at least one of its endpoints is up. Clients then also get endpoints that are down. Default: `off`.',
     ),
   min_healthy: integerBetween(1, 10_000)
     .optional()
@@ -177,7 +177,7 @@ const serviceSchema = z.strictObject({
     })
     .prefault('serve_all')
     .describe(
-      'What clients get when every endpoint is down. With `serve_all`, the server answers as if the failed endpoints were up. Two kinds of address are still left out: those that have never worked, and those that were already unreachable before this outage. `nodata` gives an empty answer, and `servfail` gives SERVFAIL. If you name another service, such as `sorry` or `web/fra`, that service answers instead. In every case, a client that has a fence gets only the sites that the fence allows. See docs/decisions/when-everything-is-down.md.',
+      'What clients get when every endpoint is down. With `serve_all`, the server answers as if the failed endpoints were up. It uses two kinds of address only if it has no others: addresses that have never worked, and addresses that were already unreachable before this outage. `nodata` gives an empty answer, and `servfail` gives SERVFAIL. If you name another service, such as `sorry` or `web/fra`, that service answers instead. In every case, a client that has a fence gets only the sites that the fence allows. See docs/decisions/when-everything-is-down.md.',
     ),
   pools: z
     .record(nameSchema, poolSchema)
@@ -192,5 +192,5 @@ export const servicesSchema = z
   .record(nameSchema, serviceSchema)
   .prefault({})
   .describe(
-    'The services that steered names point at, by name. The service `whoami` is built in. It tells a client which address and location the server sees for that client.',
+    'The services that steered names point at, by name. The service `whoami` is built in. Query `whoami` to find out which client address the server sees, and where the server locates that address.',
   )

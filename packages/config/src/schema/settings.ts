@@ -145,7 +145,7 @@ export const configurationSchema = z.strictObject({
   revisions: switchSchema
     .prefault(false)
     .describe(
-      'Whether this server accepts revisions from `windrose apply`. An applied revision replaces the fleet settings of the local configuration. If `revisions` is `on` and the server uses stores, you must also set `health.keys` and `health.signing_key`. See docs/how-to/apply-a-change.md.',
+      'Whether this server accepts revisions from `windrose apply`. An applied revision replaces the fleet settings of the local configuration. On a server with stores, `revisions: on` also requires `health.keys` and `health.signing_key`. See docs/how-to/apply-a-change.md.',
     ),
   state_dir: pathSchema
     .optional()

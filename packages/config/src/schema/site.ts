@@ -78,7 +78,7 @@ const capacitySchema = z
           .regex(/^[!-~]([ -~]{0,38}[!-~])?$/, { error: 'a unit is up to 40 characters of printable ASCII' })
           .optional()
           .describe(
-            'The name of the unit of `value`, such as `requests/s`. windrose only displays this text, which may have up to 40 characters. Default: `queries` if the servers count the answers. If a check reads the load, the default is the text that you wrote in `source.header`, `source.json` or `source.metric`.',
+            'The name of the unit of `value`, such as `requests/s`. windrose only displays this text, which may have up to 40 characters. Default: `queries` if the servers count the answers. If a check reads the load, the value of `source.header`, `source.json` or `source.metric`.',
           ),
         source: z
           .union([z.literal('queries'), sourceSchema], {
@@ -123,13 +123,13 @@ export const siteSchema = z.strictObject({
   client_subnet: prefixSchema
     .optional()
     .describe(
-      'A network that contains typical clients of this site, such as `84.160.0.0/24`. This key matters for endpoints with `alias`, whose addresses the server looks up in the DNS. For an alias at this site, the server sends this network as the client subnet (ECS). A CDN can then return addresses that suit those clients. See docs/configuration.md#aliases. Default: none.',
+      'A network that contains typical clients of this site, such as `84.160.0.0/24`. This key matters for endpoints with `alias`, whose addresses the server looks up in the DNS. When the server looks up an alias of this site, it sends this network as the client subnet (ECS). A CDN can then return addresses that suit those clients. See docs/configuration.md#aliases. Default: none.',
     ),
   risk_groups: z
     .array(textSchema)
     .prefault([])
     .describe(
-      'Names of things that the site shares with other sites, such as a provider or a power feed. If a service has `distinct_by: risk_group`, its answers never combine two sites that share such a name.',
+      'Names of things that the site shares with other sites, such as a provider or a power feed. If a service has `distinct_by: risk_group`, an answer never contains addresses of two sites in the same risk group.',
     ),
 })
 

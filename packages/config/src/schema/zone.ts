@@ -51,21 +51,21 @@ const updateSchema = z.strictObject({
   acme: switchSchema
     .optional()
     .describe(
-      'Lets this TSIG key set `_acme-challenge` TXT records. The key may do so for the names that the zone lists under `acme`. These records expire after an hour. Default: `off`.',
+      'Lets this TSIG key set `_acme-challenge` TXT records. The key may set them only for the names in `zones.*.acme`. These records expire after an hour. Default: `off`.',
     ),
   names: z
     .array(textSchema)
     .min(1)
     .optional()
     .describe(
-      'The names that this TSIG key may change, such as `[www]`. If this entry sets `site`, choose from the names under `steer` of the zone. If this entry sets `acme`, choose from the names under `acme` of the zone. If two names are steered to the same service, an update of one name changes the answers of both. Default: if this entry sets `templates`, only the hosts that match those templates. Otherwise all names.',
+      'The names that this TSIG key may change, such as `[www]`. In an entry with `site`, list steered names of the zone. In an entry with `acme`, list names from `zones.*.acme`. If two names are steered to the same service, an update of one name changes the answers of both. Default: if this entry sets `templates`, only the hosts that match those templates. Otherwise all names.',
     ),
   templates: z
     .array(textSchema)
     .min(1)
     .optional()
     .describe(
-      'Patterns from the zone\'s `templates`, such as `["*.apps"]`. This TSIG key may create, change and remove the hosts that match these patterns. If several patterns of the zone match a host, only the longest pattern counts. For example, if the zone also has the template `*.eu.apps`, then `["*.apps"]` does not let the key change `shop.eu.apps`. You must also set `site`. Default: none.',
+      'Patterns from the zone\'s `templates`, such as `["*.apps"]`. This TSIG key may create, change and remove the hosts that match these patterns. Each host belongs to the longest template that matches it. For example, suppose that the zone has the templates `*.apps` and `*.eu.apps`. To change `shop.eu.apps`, the key needs `*.eu.apps` in this list. You must also set `site`. Default: none.',
     ),
   networks: z
     .array(prefixSchema)

@@ -28,7 +28,7 @@ const grantSchema = z.strictObject({
     .max(ENTRIES_MAX)
     .prefault([])
     .describe(
-      'Permits the team to use these sensitive checks, which the platform defines. A check is sensitive if it uses a secret, runs a command, has the type `push`, or reads the load of a site.',
+      'The sensitive checks that the team may use. The administrators define these checks in the top-level `checks`. A check is sensitive if it uses a secret, runs a command, has the type `push`, or reads the load of a site.',
     ),
 })
 
