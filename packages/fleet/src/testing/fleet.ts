@@ -152,6 +152,8 @@ export class TestServer {
   readonly changes: VerdictChange[] = []
   saved: SavedFleet | undefined
   isCut = false
+  /** Each "down" is from before the start: no probe has failed since. */
+  isRecalling = false
   /** How far the time of day is ahead of the other clock. */
   skewMs = 0
   /** The load that sites report. */
@@ -294,6 +296,7 @@ export class TestServer {
         isUp: state === TargetState.up,
         reason: state === TargetState.up ? 'connected' : (this.failures[site.name] ?? 'connection refused'),
         ...(state === TargetState.none ? { hasFailed: true } : {}),
+        ...(state === TargetState.down && !this.isRecalling ? { failedAt: EPOCH } : {}),
         latencyMs: 5,
         ...(site.capacity?.reported === undefined ? {} : { load }),
       }

@@ -39,3 +39,20 @@ test('a server has seen health from its first result on', () => {
   server.see()
   expect(server.fleet.hasSeenHealth).toBe(true)
 })
+
+test.each([
+  ['only recalls', true, 'up up'],
+  ['has confirmed by a probe', false, 'down up'],
+])(
+  'a "down" that a starting server %s, against its saved verdict, gives the right verdict',
+  async (_, isRecalling, verdicts) => {
+    const before = new TestServer('ns1', [])
+    before.see('up', 'up')
+    await before.pass(10)
+    const server = Object.assign(new TestServer('ns1', [], { saved: before.fleet.state }), { isRecalling })
+    server.see('down', 'up')
+    expect(server.verdicts()).toBe(verdicts)
+    await server.pass(10)
+    expect(server.verdicts()).toBe('down up')
+  },
+)

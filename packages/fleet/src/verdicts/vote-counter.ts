@@ -2,6 +2,7 @@ import {
   BEAT_MS,
   countVotes,
   type DetailLookup,
+  type EndpointMemory,
   isUpState,
   SILENCE_MS,
   seenUpAnywhere,
@@ -70,7 +71,9 @@ export class VoteCounter {
     const { list, table } = endpointIndex
     this.#peers = this.#reader.all(now)
     this.#returning.see(this.#peers, endpointIndex, now)
-    const voters = this.voters(endpointIndex)
+    const heard = this.voters(endpointIndex)
+    const isFirstAlone = now < SILENCE_MS && heard.length === 1 && heard[0]!.key === undefined
+    const voters = isFirstAlone ? [this.#withoutOutvoted(heard[0]!, endpointIndex, verdicts)] : heard
     const votes = countVotes(this.#returning.withhold(voters, endpointIndex), this.#prober.states(list))
     this.#votes = votes
     pushes.hear(endpointIndex, this.#peers, now, this.#prober.isCut)
@@ -88,6 +91,21 @@ export class VoteCounter {
       isBlind: votes.basis === 'nobody',
       isStarting: now < SILENCE_MS && (!this.#replicator.hasReadStores || this.#peers.some(({ isAlive }) => !isAlive)),
     }
+  }
+
+  /**
+   * The prober recalls each "down" from before the start, also one that the others had outvoted. Until they are heard again or a probe
+   * fails, that is no reason to change the verdict.
+   */
+  #withoutOutvoted(own: Voter, { list, endpointsOf }: EndpointIndex, verdicts: Verdicts): Voter {
+    const wasUp = ({ isRecalled, verdict }: EndpointMemory): boolean => isRecalled && isUpState(verdict)
+    const isOutvoted = (position: number): boolean =>
+      this.#prober.detail(list.ids[position]!)?.failedAt === undefined &&
+      endpointsOf[position]!.some(({ id }) => wasUp(verdicts.memoryOf(id)))
+    const states = own.states.map((state, i) =>
+      state === TargetState.down && isOutvoted(i) ? TargetState.none : state,
+    )
+    return { ...own, states }
   }
 
   #findFailures(voters: readonly Voter[], global: Uint8Array, own: DetailLookup): DetailLookup {
