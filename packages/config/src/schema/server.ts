@@ -105,7 +105,7 @@ export const serverSchema = z
         octets: integerBetween(1000, 100_000_000)
           .prefault(1_000_000)
           .describe(
-            'The limit for one client address, in bytes per second. Only the amplification counts: the size of each response minus the size of its query.',
+            'The limit for one client address, in bytes per second. Only the amplification counts: the size of each response minus the size of its query. With IPv6, a whole /64 counts as one address. Each /24 or /56 has ten times this limit.',
           ),
         exempt: z.array(prefixSchema).prefault([]).describe('Clients that are never limited.'),
       })
