@@ -129,3 +129,30 @@ test('rollouts that cannot be saved are a problem, and are saved ten seconds lat
   expect(keep).toHaveBeenCalledTimes(2)
   expect(problems('revision_not_saved')).toEqual([])
 })
+
+describe('a change beside teams, on a server that has heard of the revision in force, and lacks it', () => {
+  async function ask() {
+    const packed = await pack()
+    hear(packed.hash, { doneAt: 1, heads: {} })
+    await clock.until(() => own().problem !== undefined)
+    const askedAt = clock.monotonicMs()
+    const asked = { packed, waitedMs: () => clock.monotonicMs() - askedAt }
+    const keep = (outcome) => Object.assign(asked, { outcome })
+    server.rollouts.obtainInForce().then(keep, keep)
+    return asked
+  }
+
+  test('goes on when another server offers the revision', async () => {
+    const asked = await ask()
+    await clock.until(() => asked.waitedMs() > 2000)
+    jest.spyOn(RolloutPeers.prototype, 'fetch').mockResolvedValue(asked.packed)
+    await clock.until(() => asked.outcome !== undefined)
+    expect(asked.outcome).toEqual(asked.packed.revision)
+  })
+
+  test('is refused if no server offers the revision in time', async () => {
+    const asked = await ask()
+    await clock.until(() => asked.outcome !== undefined)
+    expect(asked.outcome).toMatchObject({ status: 503, message: expect.stringContaining('ask another server') })
+  })
+})

@@ -2,6 +2,7 @@ import { join } from 'node:path'
 import type { RolloutsBody } from '@windrose/api'
 import type { RevisionFiles } from '@windrose/config'
 import type { FoundProblem } from '@windrose/fleet'
+import { SILENCE_MS } from '@windrose/health'
 import { ApiError } from '../../core/api-error.ts'
 import type { Server } from '../../core/server.ts'
 import { describeRollouts, findLost, logPhases } from './describe-rollouts.ts'
@@ -148,10 +149,14 @@ export class RolloutDriver {
 
   /** The revision in force; undefined for the own files. Throws an ApiError if this server lacks it. */
   async obtainInForce(): Promise<RevisionFiles | undefined> {
-    const good = this.#follower.goodIn(this.#ledger)
-    const packed = good === null ? undefined : await this.obtain(good)
-    // Only the files of teams must be carried over. Without them, a new apply is the way out of a revision that is lost.
-    if (packed !== undefined || headOf(this.#ledger)?.heads === undefined) return packed?.revision
+    // At the end of a split, the ledger of the other side arrives before its revision.
+    for (let waitedMs = 0; waitedMs <= SILENCE_MS; waitedMs += RETRY_MS) {
+      if (waitedMs > 0) await this.#server.host.clock.sleep(RETRY_MS)
+      const good = this.#follower.goodIn(this.#ledger)
+      const packed = good === null ? undefined : await this.obtain(good)
+      // Only the files of teams must be carried over. Without them, a new apply is the way out of a revision that is lost.
+      if (packed !== undefined || headOf(this.#ledger)?.heads === undefined) return packed?.revision
+    }
     throw new ApiError(503, 'this server does not have the revision in force yet: ask another server')
   }
 
@@ -321,3 +326,5 @@ const SWITCHING = 'switching'
 const STEP_MS = 100
 /** A revision may take some beats longer to arrive than its rollout. */
 const PROBLEM_MS = 10_000
+
+const RETRY_MS = 500
