@@ -68,7 +68,7 @@ export class NoticeJudge {
     returned: readonly string[],
   ): string | undefined {
     const { kind, subject, seenFrom, from, at, text, incident } = notice
-    const states = world.network.statesSince(at - lagMs(world))
+    const states = world.network.statesSince(at - lagMs(world) - emptiedMs(notice, status))
     const members = membersOf(world)
     const sees = (some: readonly Member[], addresses: readonly string[], outcome: string): boolean =>
       states.some((state) => some.some((one) => addresses.some((address) => state.probe(one, address) === outcome)))
@@ -172,6 +172,15 @@ const WANTED: Partial<Record<FaultKind, Notice['kind']>> = {
 /** The end of an incident is sent within this time after its repair, even by the last server. */
 export function endedMs({ servers }: Layout): number {
   return SETTLE_MS + RANK_MS * (servers.length - 1)
+}
+
+/** A pool whose dead endpoints have left it stays down, for the reason and by the places of the start of its incident. */
+function emptiedMs({ status, harms, subject, incident }: Notice, sender: StatusBody | undefined): number {
+  if (status === 'up' || sender === undefined || harms.length === 0) return 0
+  const isListed = sender.endpoints.some(
+    (one) => one.site === subject && harms.some((harm) => harm.service === one.service),
+  )
+  return isListed ? 0 : Math.max(0, Date.parse(sender.now) - Date.parse(incident.downAt))
 }
 
 /** A verdict describes this much of the past. */
