@@ -8,7 +8,7 @@ export interface PartOptions<Body> {
   /** Gets each new body of another server once, in `Fleet.step` before the verdicts are computed. */
   readonly onReceived?: (body: Body, server: PeerEntry) => void
   /** While this is false, `onReceived` waits with the body of that server. */
-  readonly isReady?: (server: PeerEntry) => boolean
+  readonly isReady?: (server: PeerEntry, part: PeerPart) => boolean
   /**
    * Gets the body that an earlier process of this server has left in a store, before the first write replaces it. The stores are
    * asked only for published parts: publish this one before the first beat.
@@ -63,7 +63,7 @@ export class SharedParts {
     if (onReceived !== undefined) {
       this.#receivers.push((server) => {
         const part = partAt(server)
-        if (part === undefined || delivered.has(part) || isReady?.(server) === false) return
+        if (part === undefined || delivered.has(part) || isReady?.(server, part) === false) return
         delivered.add(part)
         onReceived(bodyOf(part), server)
       })

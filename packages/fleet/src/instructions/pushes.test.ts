@@ -1,11 +1,12 @@
 import { type Check, NO_MEMORY, TargetState } from '@windrose/health'
 import fc from 'fast-check'
 import { SharedMemory } from '../../../store/src/testing/memory-store.ts'
+import { SharedParts } from '../entries/part-sharing.ts'
 import { createTable } from '../table/table.ts'
 import { configurationFor, passTogether, TestServer } from '../testing/fleet.ts'
 import { indexEndpoints } from '../verdicts/endpoint-index.ts'
 import { Verdicts } from '../verdicts/verdicts.ts'
-import { Pushes } from './pushes.ts'
+import { Pushes, PushSharing } from './pushes.ts'
 
 const TTL_MS = 30_000
 const PUSH = { name: 'push', type: 'push', ttlMs: TTL_MS, intervalMs: 0, timeoutMs: 0, rise: 1, fall: 1, jitter: 0 }
@@ -307,4 +308,23 @@ test('a server that is cut off keeps up an endpoint of another site, although it
     await iad.pass(10)
   }
   expect(iad.verdicts()).toBe('up up')
+})
+
+test.each([
+  ['the process that writes its beat', 2, 'ok'],
+  ['an earlier process, whose clock says nothing about their age', 1, undefined],
+])('the pushes of another server count only if they are from the right process: %s', (_, incarnation, status) => {
+  const body = { lived: 30_000, last: { target: ['ok', '', 1000, 1] } }
+  const parts = new Map([['pushes', { incarnation, part: 1, body }]])
+  const server = { kind: 'server', vantage: 'iad', name: 'ns2', incarnation: 2, receivedAt: 0, body: {}, parts }
+  const [pushes, shared] = [new Pushes(), new SharedParts({ received: new Map([['iad', server]]) })]
+  new PushSharing(
+    pushes,
+    shared,
+    { now: () => 0, timeMs: () => 1000 },
+    { vantage: 'fra', name: 'ns1' },
+    () => undefined,
+  )
+  shared.step()
+  expect(pushes.of('target')?.status).toBe(status)
 })

@@ -263,8 +263,8 @@ export class PushSharing {
     this.#self = nameOf(self)
     this.#part = parts.share('pushes', {
       read: (body) => body,
-      // The age of an entry is known only after its writer was seen to write again.
-      isReady: ({ receivedAt }) => Number.isFinite(receivedAt),
+      // The age of an entry is known only after its writer was seen to write again. A later process has another clock.
+      isReady: ({ receivedAt, incarnation }, part) => Number.isFinite(receivedAt) && part.incarnation === incarnation,
       onReceived: (published, sender) => {
         const delivery = { sender: nameOf(sender), epochMs: clock.timeMs() - clock.now() }
         if (pushes.receive(published, readServerBody(sender.body).lived, sender.receivedAt, delivery)) onReceived()
