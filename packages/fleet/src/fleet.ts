@@ -242,7 +242,7 @@ export class Fleet {
 
   #findServiceProblems(): void {
     const found = this.#serviceProblems
-    if (found.update(this.#endpointIndex, this.#prober.isCut)) this.problems.setAll(found.all)
+    if (found.update(this.#endpointIndex, this.#prober.isCut, this.clock.now())) this.problems.setAll(found.all)
   }
 
   override(made: Override): Promise<void> {

@@ -15,7 +15,7 @@ function indexOf({ service, health }, classes = [UNPLACED, GERMANY]) {
 
 function messagesOf(endpointIndex, isCut = false) {
   const problems = new ServiceProblems()
-  problems.update(endpointIndex, isCut)
+  problems.update(endpointIndex, isCut, 0)
   return [...problems.all.values()].flat().map(({ level, message }) => `${level}: ${message}`)
 }
 
@@ -97,13 +97,15 @@ test('a dead service names no site if its clients get different ones', () => {
 test('the error about a family with only a spare address waits for first verdicts, but not after an outage', () => {
   const waitsOf = (...states) => {
     const [problems, endpointIndex] = [new ServiceProblems(), indexOf(fixture({ fra: states[0] }))]
-    for (const fra of states) {
+    for (const [step, fra] of states.entries()) {
       endpointIndex.table.health.cells.set(fixture({ fra }).health.cells)
       endpointIndex.table.epochs[0]++
-      problems.update(endpointIndex, false)
+      problems.update(endpointIndex, false, step * 3000)
     }
     return problems.all.get('service_unhealthy').map(({ subject, afterMs }) => [subject, afterMs])
   }
   expect(waitsOf(['U', 'N v6'], ['U', 'N v6'])).toEqual([['web over IPv6', 5000]])
   expect(waitsOf(['D', 'D v6'], ['U', 'N v6'])).toEqual([['web over IPv6', 0]])
+  expect(waitsOf(['N', 'N v6'], ['N', 'N v6'], ['U', 'N v6'])).toEqual([['web over IPv6', 0]])
+  expect(waitsOf(['D', 'D v6'], ['U', 'U v6'], ['U', 'N v6'])).toEqual([['web over IPv6', 5000]])
 })

@@ -22,6 +22,11 @@ type Found = Readonly<Record<(typeof KINDS)[number], readonly FoundProblem[]>> &
   readonly unserved: readonly UnservedSubject[]
 }
 
+interface Followed extends Found {
+  /** When the first error of an unbroken run was due, in milliseconds of LivedClock. Infinity without an error. */
+  readonly errorAt: number
+}
+
 /** The clients of one problem `service_unhealthy`, unless they are only those of some views. */
 export interface UnservedSubject {
   readonly subject: string
@@ -34,10 +39,10 @@ const NOBODY: readonly UnservedSubject[] = []
 export class ServiceProblems {
   #before: { readonly endpointIndex: EndpointIndex; readonly epochs: Int32Array; readonly isCut: boolean } | undefined
   /** By the index of a service that has any. */
-  readonly #found = new Map<number, Found>()
+  readonly #found = new Map<number, Followed>()
 
   /** Call it after the epochs have moved. Returns whether `all` may have changed. */
-  update(endpointIndex: EndpointIndex, isCut: boolean): boolean {
+  update(endpointIndex: EndpointIndex, isCut: boolean, now: number): boolean {
     const { configuration, table, maps } = endpointIndex
     const known = this.#before
     const isSame =
@@ -50,7 +55,7 @@ export class ServiceProblems {
     // A template is meant to be empty.
     const templates = new Set(configuration.templates?.map(({ service }) => service))
     for (const service of changed.filter(({ index }) => !templates.has(index))) {
-      const found = goOn(this.#found.get(service.index), findProblems(service, endpointIndex, isCut))
+      const found = goOn(this.#found.get(service.index), findProblems(service, endpointIndex, isCut), now)
       if (KINDS.some((kind) => found[kind].length > 0)) this.#found.set(service.index, found)
       else this.#found.delete(service.index)
     }
@@ -68,9 +73,12 @@ export class ServiceProblems {
 }
 
 /** If only some clients of an unhealthy service recover, the error about the others follows without a gap. */
-function goOn(before: Found | undefined, found: Found): Found {
-  if (before?.service_unhealthy.some(({ afterMs }) => afterMs === 0) !== true) return found
-  return { ...found, service_unhealthy: found.service_unhealthy.map((one) => ({ ...one, afterMs: 0 })) }
+function goOn(before: Followed | undefined, found: Found, now: number): Followed {
+  const errors = found.service_unhealthy
+  const earlier = before === undefined || errors.length === 0 ? Number.POSITIVE_INFINITY : before.errorAt
+  if (earlier <= now)
+    return { ...found, errorAt: earlier, service_unhealthy: errors.map((one) => ({ ...one, afterMs: 0 })) }
+  return { ...found, errorAt: errors.reduce((first, { afterMs = 0 }) => Math.min(first, now + afterMs), earlier) }
 }
 
 /**
