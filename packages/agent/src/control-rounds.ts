@@ -29,6 +29,11 @@ export class ControlRounds {
     return this.#control.length === 0
   }
 
+  /** There are control servers, but none of them has ever answered, so their silence proves nothing. */
+  get isUntested(): boolean {
+    return !this.isEmpty && !this.#control.some((address) => this.answered.has(address))
+  }
+
   set(control: readonly string[]): void {
     if ([...control].sort().join() !== [...this.#control].sort().join()) this.#control = control
   }
@@ -37,8 +42,7 @@ export class ControlRounds {
   begin(need: Need | undefined, now: number): readonly string[] {
     // Until a control server has answered once, query them regularly. Otherwise a failure could mean that they never answer at
     // all.
-    const isLearning = !this.#control.some((address) => this.answered.has(address))
-    const everyMs = need === undefined ? (isLearning ? LEARN_MS : Number.POSITIVE_INFINITY) : EVERY_MS[need]
+    const everyMs = need === undefined ? (this.isUntested ? LEARN_MS : Number.POSITIVE_INFINITY) : EVERY_MS[need]
     const waitedMs = now - this.#askedAt
     const budget = Math.min(BUDGET, this.#budget + waitedMs / EARN_MS)
     if (this.isEmpty || waitedMs < everyMs || (budget < 1 && need !== 'verdict')) return []

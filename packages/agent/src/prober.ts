@@ -89,6 +89,8 @@ export interface ProberOptions {
 
 export interface ProberStats extends SchedulerStats {
   readonly isCut: boolean
+  /** No control server has ever answered, so it may be cut off without knowing. */
+  readonly isUntested?: boolean
   /** Durations of probes that succeeded or failed, by type of check. */
   readonly durations: readonly (DurationCounts & { readonly type: Check['type'] })[]
 }
@@ -253,6 +255,7 @@ export function startProber(
     stats: () => ({
       ...scheduler.stats,
       isCut: reporter.isCut,
+      isUntested: reporter.isUntested,
       durations: [...durations].map(([type, histogram]) => ({ type, ...histogram.counts })),
     }),
     stop: async () => {

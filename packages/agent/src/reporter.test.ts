@@ -330,3 +330,15 @@ test('an unreachable endpoint that answers again ends the cut, until the control
   reporter.endRound(undefined, place.now + 3200)
   expect(reporter.isCut).toBe(true)
 })
+
+test('the network is untested from when there are control servers until one has answered', () => {
+  const reporter = new Reporter()
+  const seen = [reporter.isUntested]
+  reporter.setTargets([a], CONTROL, 0)
+  for (const [round, answered] of [undefined, CONTROL[0]].entries()) {
+    reporter.beginRound(round * 600_000)
+    reporter.endRound(answered, round * 600_000)
+    seen.push(reporter.isUntested)
+  }
+  expect(seen).toEqual([false, true, false])
+})

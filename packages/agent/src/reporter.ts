@@ -56,6 +56,10 @@ export class Reporter {
     return this.#isCut
   }
 
+  get isUntested(): boolean {
+    return this.#controls.isUntested
+  }
+
   /** Grows whenever the states of many targets may have changed at once. */
   get sweeps(): number {
     return this.#sweeps

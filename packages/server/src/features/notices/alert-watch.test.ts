@@ -50,3 +50,16 @@ test('a cut that seems to end for a moment is one alert, which ends when the con
   expect(await after(4, true)).toEqual([[id, undefined]])
   expect(await after(10, false)).toEqual([[id, expect.any(Number)]])
 })
+
+test('a server that has lost its disk does not end its cut before a control server has answered', async () => {
+  const server = new TestServer('ns1', [])
+  const watch = new AlertWatch(server.fleet, 'ns1/ns1')
+  const poll = () => watch.poll([], ['cut_off:ns1/ns1']).alerts
+  const stats = jest.spyOn(server.fleet.prober, 'stats').mockReturnValue({ isUntested: true })
+  server.see('up', 'up')
+  poll()
+  await server.pass(150)
+  expect(poll()).toEqual([])
+  stats.mockRestore()
+  expect(poll()).toMatchObject([{ kind: 'cut_off', incident: { upAt: expect.any(Number) } }])
+})

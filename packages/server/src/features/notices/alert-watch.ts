@@ -153,7 +153,7 @@ export class AlertWatch {
 
   /** A restart is a common repair, and problems do not outlive it. Receivers must still be notified of the end. */
   #endForgotten(ownTopics: readonly string[]): void {
-    const { endpointIndex, verdicts, clock } = this.#fleet
+    const { endpointIndex, verdicts, clock, prober } = this.#fleet
     for (const [topic, since] of this.#openSince) {
       const kind = NOTIFIED.find((one) => topic.startsWith(`${one}:`))
       const isOwn = ownTopics.includes(topic)
@@ -163,7 +163,7 @@ export class AlertWatch {
       // An endpoint that has never worked is stale too, and is no such problem. But it may have worked for another sender.
       const isOver =
         kind === 'cut_off'
-          ? subject === this.#server
+          ? subject === this.#server && !prober.stats().isUntested
           : isOwn || !verdicts.stale(endpointIndex).some(({ index }) => sites[endpoints[index]!.site]!.name === subject)
       if (!isOver) continue
       const at = clock.timeMs()
