@@ -3,6 +3,7 @@ import type { Exception } from '../../coverage.ts'
 import type { History } from '../../history.ts'
 import type { World } from '../../world/world.ts'
 import { type Hearing, hearingOf } from '../sources/hearing.ts'
+import { GRACE_MS } from '../sources/pool.ts'
 import { Circumstances } from './circumstances.ts'
 import { type Edition, GOOD, isAmong, promiseOf, retriedAddresses, shopAddresses, victimsOf } from './editions.ts'
 import type { Ledger } from './ledger.ts'
@@ -124,11 +125,12 @@ export class OutcomeJudge {
 
   #isEmptiedMeanwhile({ sentAt, end }: Attempt, { aborted }: RolloutBody): boolean {
     const label = NAME_LOST.exec(aborted?.why ?? '')?.[1]
+    const isMeanwhile = (at: number): boolean => at > sentAt - RACE_MS && at < (end?.at ?? sentAt + ROLLOUT_MS)
+    // Healthy endpoints that a list drops may leave only at the end of the grace period.
     return (
       label !== undefined &&
       this.#history.steps.some(
-        ({ atMs, text }) =>
-          atMs > sentAt - RACE_MS && atMs < (end?.at ?? sentAt + ROLLOUT_MS) && ` ${text}`.includes(` ${label} `),
+        ({ atMs, text }) => [atMs, atMs + GRACE_MS].some(isMeanwhile) && ` ${text}`.includes(` ${label} `),
       )
     )
   }
