@@ -106,7 +106,10 @@ export class OutcomeJudge {
 
   /** Whether another attempt may have begun a rollout whose end this operator has not seen. */
   #hasRival(attempt: Attempt): boolean {
-    const ended = attempt.before.rollouts.flatMap((one) => (isRunning(one) ? [] : one.reason))
+    // The other side of a split may have finished a rollout that this side has aborted.
+    const isOpen = (one: RolloutBody): boolean =>
+      isRunning(one) || (one.phase === 'aborted' && this.#ledger.doneAt.has(one.id))
+    const ended = attempt.before.rollouts.flatMap((one) => (isOpen(one) ? [] : one.reason))
     return this.#attempts.some(
       (one) => one !== attempt && !ended.includes(one.reason) && (one.response?.status ?? 0) < 300,
     )
