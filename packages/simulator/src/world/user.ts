@@ -86,12 +86,9 @@ export async function read<Key extends RouteKey & `GET ${string}`>(
   world: World,
   server: ServerMachine,
   key: Key,
-  query = '',
 ): Promise<Response<Output<Key>> | undefined> {
   if (!server.process?.isRunning || server.http === undefined) return undefined
-  return (await inject(world, server, { method: 'GET', path: key.slice('GET '.length) + query })) as Response<
-    Output<Key>
-  >
+  return (await inject(world, server, { method: 'GET', path: key.slice('GET '.length) })) as Response<Output<Key>>
 }
 
 /** For callers: sends a request over the network. Undefined if no response arrives; the server may still have acted. */

@@ -36,6 +36,8 @@ export class World {
   /** The servers, then the agents. */
   readonly machines: readonly Machine[]
   readonly stores: readonly SimulatedStore[]
+  /** When a server last logged that an endpoint is up, by its id. */
+  readonly calledUpAt: Map<string, number> = new Map()
   readonly breaches: Breach[] = []
   /** Gets what happens, for a person who replays a history. */
   readonly trace: ((text: string) => void) | undefined
@@ -150,13 +152,15 @@ export class World {
   logOf(process: SimulatedProcess): Logger {
     const { name } = process.member
     const write = (line: string): void => {
-      if (!process.isAlive || (this.trace === undefined && !line.includes('"err":'))) return
-      const { msg, err, event } = JSON.parse(line) as {
+      if (!process.isAlive || (this.trace === undefined && !/"err":|"endpoint_up"/.test(line))) return
+      const { msg, err, event, endpoint } = JSON.parse(line) as {
         msg: string
         event?: string
+        endpoint?: string
         err?: { code?: string; stack: string }
       }
       this.trace?.(`${name} logs ${event}: ${msg}`)
+      if (event === 'endpoint_up') this.calledUpAt.set(endpoint!, this.timeline.now)
       if (err !== undefined && !DISK_ERRORS.includes(err.code))
         this.breach('no bug', `${name} logs ${msg}: ${err.stack}`)
     }

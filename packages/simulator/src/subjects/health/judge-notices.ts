@@ -48,7 +48,7 @@ export class NoticeJudge {
       const status = await statusOf(world, world.server(notice.from.name))
       const flaw =
         findNeedless(world, notice, before, status, this.#isTroubled(world, notice) || this.#emptied.has(topic)) ??
-        this.#findUntrue(world, notice, status, await listReturned(world, notice))
+        this.#findUntrue(world, notice, status, listReturned(world, before))
       if (flaw !== undefined) world.breach('S8', `${notice.from.name} sends "${notice.text}", but ${flaw}`)
     }
     if (world.timeline.now % EVERY_MS === 0 && !world.outside.isMisconfigured) await this.#judgeMissing(world)
@@ -198,14 +198,10 @@ async function isRecent(world: World, site: string, ms: number): Promise<boolean
   return false
 }
 
-/** The endpoints that the sender has called up in the incident. They may have left their source before the notice was due. */
-async function listReturned(world: World, { from, status, incident }: Notice): Promise<readonly string[]> {
-  if (status === 'down') return []
-  const hasJumped = world.network.episodes.some(({ fault }) => fault.kind === 'clock' && fault.at === from.name)
-  const response = await read(world, world.server(from.name), 'GET /api/v1/transitions', '?limit=1000')
-  const during = response?.body.transitions.filter(({ at }) => hasJumped || at >= incident.downAt) ?? []
-  const last = new Map(during.reverse().map(({ endpoint, to }) => [endpoint, to]))
-  return [...last].flatMap(([endpoint, to]) => (to === 'up' ? endpoint : []))
+/** The endpoints that were called up since a topic was opened. They may have left their source before its end is sent. */
+function listReturned({ calledUpAt }: World, before: readonly Notice[]): readonly string[] {
+  const opening = before.filter(({ status }, i) => status === 'down' && before[i - 1]?.status !== 'down').at(-1)
+  return [...calledUpAt].flatMap(([id, at]) => (opening !== undefined && at > opening.at - SETTLE_MS ? id : []))
 }
 
 /** S1 and S2 judge whether the sender was right to remove endpoints. One may have joined since the notice. */

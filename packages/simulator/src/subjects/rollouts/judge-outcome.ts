@@ -106,7 +106,7 @@ export class OutcomeJudge {
 
   /** Whether another attempt may have begun a rollout whose end this operator has not seen. */
   #hasRival(attempt: Attempt): boolean {
-    // The other side of a split may have finished a rollout that this side has aborted.
+    // The other side of a split may have finished a rollout that this side has dropped.
     const isOpen = (one: RolloutBody): boolean =>
       isRunning(one) || (one.phase === 'aborted' && this.#ledger.doneAt.has(one.id))
     const ended = attempt.before.rollouts.flatMap((one) => (isOpen(one) ? [] : one.reason))
