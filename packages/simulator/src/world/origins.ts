@@ -44,6 +44,13 @@ export class Origins {
     return condition !== undefined && condition !== 'slow' && condition !== 'patchy'
   }
 
+  /** Whether the origin was well for a moment between two conditions, since a time on the timeline. */
+  hadGap(address: string, since: number): boolean {
+    const spells = this.#spells.get(address) ?? []
+    const isCovered = (at: number): boolean => spells.some(({ from, to }) => from <= at && at < to)
+    return spells.some(({ to }) => to >= since && to <= this.#timeline.now && !isCovered(to))
+  }
+
   /** Whether the origin can have failed a probe since a time on the timeline. One that has always been off does not count. */
   mayHaveFailed(address: string, since: number): boolean {
     return (

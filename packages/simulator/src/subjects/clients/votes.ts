@@ -74,7 +74,9 @@ export class Votes {
         // The disk may have a "down" of any age.
         const mayFail = isNew ? Number.isFinite(known.failedAt) : network.origins.conditionOf(address) === 'patchy'
         if (outcome === 'success') this.#everPassed.add(address)
-        if (outcome === 'success') known.passedAt = now
+        // A probe may have passed between two looks.
+        if (outcome === 'success' || (Number.isFinite(known.passedAt) && network.origins.hadGap(address, this.#now)))
+          known.passedAt = now
         if (outcome === 'failure' || mayFail) known.failedAt = now
         if (outcome === 'inconclusive' || isUnsteady || !isProbed(machine, address))
           known.blindAt = Math.max(known.blindAt, now)
