@@ -328,3 +328,15 @@ test.each([
   shared.step()
   expect(pushes.of('target')?.status).toBe(status)
 })
+
+test('the next push to a server whose clock is behind beats an old push with a higher count everywhere', () => {
+  const [right, behind] = [new Pushes(), new Pushes()]
+  const [EPOCH_MS, BEHIND_MS] = [1_700_000_000_000, 1_600_000_000_000]
+  const old = { target: ['critical', '', 5000, EPOCH_MS - 60_000] }
+  behind.push('target', { status: 'ok', reason: '', takenAt: 0 }, BEHIND_MS)
+  behind.merge(old, 0, { epochMs: BEHIND_MS })
+  right.merge(old, 0, { epochMs: EPOCH_MS })
+  behind.push('target', { status: 'ok', reason: '', takenAt: 3000 }, BEHIND_MS + 3000)
+  right.merge(behind.save({ targets: [{ id: 'target' }] }, 3000), 3000, { epochMs: EPOCH_MS })
+  expect(right.of('target').status).toBe('ok')
+})

@@ -38,6 +38,8 @@ interface CountedPush extends Push {
   excusedUntil?: number
   /** It has ended during a cut of this server, which may have hidden the next one. */
   isHidden?: boolean
+  /** The highest count of the pushes that were older by their age. Servers with other clocks may take such a push for the latest. */
+  rivalCount?: number
 }
 
 /** How the pushes of another server have arrived. */
@@ -71,7 +73,7 @@ export class Pushes {
     const last = this.#last.get(target)
     // A count that is ahead of the time keeps running, so that it overtakes the pushes that this server has lost in a crash.
     const next = last === undefined ? 0 : last.count + Math.max(1, COUNT_PACE * (push.takenAt - last.takenAt))
-    const count = Math.floor(Math.max(next, timeMs))
+    const count = Math.floor(Math.max(next, timeMs, (last?.rivalCount ?? 0) + 1))
     this.#received = { ...push, count, server }
     this.#last.set(target, this.#received)
   }
@@ -95,7 +97,10 @@ export class Pushes {
         count,
         server: typeof named === 'string' ? named : sender,
       }
-      if (known !== undefined && !isLater(push, known, epochMs)) continue
+      if (known !== undefined && !isLater(push, known, epochMs)) {
+        if (count > (known.rivalCount ?? known.count)) known.rivalCount = count
+        continue
+      }
       this.#last.set(target, push)
       hasChanged = true
     }
