@@ -150,6 +150,18 @@ function hasSeenUp({ network, timeline }: World, voter: Member, address: string,
   return network.statesSince(since).some((state) => state.probe(voter, address) === 'success')
 }
 
+/** Whether an agent has seen an address up only before a crash that came before its first save. */
+function mayHaveForgotten({ network, machines }: World, voter: Member, address: string): boolean {
+  const crash = network.episodes.find(
+    ({ fault: { kind, at } }) => (kind === 'burn' && at === voter.site) || (kind === 'killed' && at === voter.name),
+  )
+  if (voter.role !== 'agent' || crash === undefined || crash.from > AGENT_SAVE_MS) return false
+  const { startedAt } = machines.find(({ member }) => member === voter)!.process!
+  return network.statesSince(startedAt).every((state) => state.probe(voter, address) !== 'success')
+}
+
+const AGENT_SAVE_MS = 60_000
+
 /**
  * Whether the votes that a server counts prefer one of the `living` addresses to a dead one. If not, EH4 applies.
  */
@@ -162,7 +174,11 @@ export function knowsBetter(
   const voters = votersIn(world, status)
   // It depends on the time of its probes whether a new server has seen an endpoint that was up only briefly.
   const isUnsure = (address: string): boolean =>
-    voters.some((voter) => hasSeenUp(world, voter, address) && !hasSeenUp(world, voter, address, FIRST_PROBES_MS))
+    voters.some(
+      (voter) =>
+        hasSeenUp(world, voter, address) &&
+        (!hasSeenUp(world, voter, address, FIRST_PROBES_MS) || mayHaveForgotten(world, voter, address)),
+    )
   if (dead.some(isUnsure)) return false
   const [bad, good] = [dead, living].map((addresses) => addresses.map((address) => tally(world, voters, address)))
   return (
