@@ -21,12 +21,15 @@ interface Departure {
   readonly key: string
   readonly since: number
   readonly at: number
+  readonly allDownAt: number
 }
 
 interface Answered {
   readonly process: SimulatedProcess | undefined
   /** By pool of the answer: since when this process has given it to the client without a break. */
   readonly since: ReadonlyMap<Pool, number>
+  /** When the client last had no working address at any site. */
+  readonly allDownAt: number
 }
 
 /** A4: at the end of a history, each server has each harm in a report, with true times. */
@@ -46,10 +49,15 @@ export class ReportJudge {
     const [{ process }, at] = [server, world.timeline.now]
     const last = this.#answered.get(key)
     const before = last?.process === process ? last?.since : undefined
+    const allDownAt = client.addresses.some((one) => world.network.isUp(one)) ? (last?.allDownAt ?? -NEVER) : at
     for (const [pool, since] of before ?? [])
       if (!pools.includes(pool) && answer.every((one) => world.network.isUp(one)) && answer.length > 0)
-        this.#departures.push({ pool, key, since, at })
-    this.#answered.set(key, { process, since: new Map(pools.map((pool) => [pool, before?.get(pool) ?? at])) })
+        this.#departures.push({ pool, key, since, at, allDownAt })
+    this.#answered.set(key, {
+      process,
+      allDownAt,
+      since: new Map(pools.map((pool) => [pool, before?.get(pool) ?? at])),
+    })
   }
 
   async judge(world: World, hearing: Hearing, server: ServerMachine): Promise<void> {
@@ -91,9 +99,10 @@ export class ReportJudge {
     // A server that was cut off may add its own outage, whose wide bounds overlap that of the others.
     const leftAt = Math.max(...covering(seenAt, seenAt).map(({ left }) => read(left?.latest, -NEVER)))
     // `left` does not count a later return of the site: when all others are down too, or at a server that was down.
+    // It may have left and returned between two samples.
     const own = this.#departures
       .filter((one) => one.pool === pool && one.at > harm.wellAt && one.at <= seenAt)
-      .filter(({ since }) => leftAt === -NEVER || since <= leftAt + JUDGE_MS)
+      .filter(({ since, allDownAt }) => leftAt === -NEVER || (since <= leftAt + JUDGE_MS && allDownAt < leftAt))
     const last = own.findLast((one) => one === own.find(({ key }) => key === one.key))
     if (last !== undefined && last.at > leftAt + EXACT_MS + JUDGE_MS)
       return `${last.key} got it until ${printTime(last.at)}`
