@@ -1,6 +1,6 @@
 import { OUTSIDE } from '../../world/layout.ts'
 import { findHealthy, type Sample, type SampleJudge } from './sample.ts'
-import { addressesOf, CHECKS, type Pool, preferenceOf } from './services.ts'
+import { addressesOf, CHECKS, familyOf, type Pool, preferenceOf } from './services.ts'
 import { hasEnough, isDead, isHealthy, isOut, isUnconfirmed } from './truth.ts'
 import type { Votes } from './votes.ts'
 
@@ -85,12 +85,12 @@ export function failbackJudge(): SampleJudge {
       if (!isWitness || own.some((one) => facts(one).listing !== 'listed')) served.delete(pool)
       else if (hasEnough(service, pool, family, facts)) served.add(pool)
       else if (served.has(pool) && isDown && !own.some((one) => world.network.isUp(one))) failed.add(pool)
-      // With `same_site`, a site whose IPv6 has failed is down for IPv4 too.
-      const lacksIpv6 = (one: Pool): boolean =>
-        service.missingFamily === 'same_site' &&
-        addressesOf(one, 'ipv6').length > 0 &&
-        !hasEnough(service, one, 'ipv6', facts)
-      const other = pools.slice(rank + 1).find((one) => hasEnough(service, one, family, facts) && !lacksIpv6(one))
+      // With `same_site`, a site at which one family has failed is down for the other too.
+      const families = (one: Pool) =>
+        service.missingFamily === 'same_site' ? [family, ...one.addresses.map(familyOf)] : [family]
+      const other = pools
+        .slice(rank + 1)
+        .find((one) => families(one).every((each) => hasEnough(service, one, each, facts)))
       if (!failed.has(pool) || other === undefined || !world.demands('C4', pool.owner !== service.name && 'EC4'))
         continue
       if (own.some((one) => answer.includes(one))) breaks('C4', `${pool.site} has failed, and ${other.site} is up`)
