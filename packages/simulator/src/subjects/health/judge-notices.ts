@@ -102,8 +102,10 @@ export class NoticeJudge {
       // A server that has never heard of a place cannot count it.
       const known =
         status === undefined ? 1 : new Set([...status.servers, ...status.agents].map((one) => one.vantage)).size
+      // An emptied pool is down for all places, so one is enough to bear out its reason.
+      const needed = emptiedMs(notice, status) > 0 ? 0 : known / 2
       const isTrue =
-        seenFrom.length === 0 ? 2 * failing.length > known : seenFrom.every((place) => failing.includes(place))
+        seenFrom.length === 0 ? failing.length > needed : seenFrom.every((place) => failing.includes(place))
       return isTrue ? undefined : `only [${failing.join(' ')}] of ${places.length} places saw a failure`
     }
     const claimed = /is up again for (.*?), (after|and) /.exec(text)?.[1]?.split(', ') ?? []
