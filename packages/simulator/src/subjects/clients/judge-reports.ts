@@ -50,6 +50,8 @@ export class ReportJudge {
     const last = this.#answered.get(key)
     const before = last?.process === process ? last?.since : undefined
     const allDownAt = client.addresses.some((one) => world.network.isUp(one)) ? (last?.allDownAt ?? -NEVER) : at
+    // EA4: a server that was cut off does not count for the time at which a site left.
+    if (!world.network.reaches(server.member, OUTSIDE)) return void this.#answered.delete(key)
     for (const [pool, since] of before ?? [])
       if (!pools.includes(pool) && answer.every((one) => world.network.isUp(one)) && answer.length > 0)
         this.#departures.push({ pool, key, since, at, allDownAt })

@@ -69,7 +69,7 @@ function narrow(all: readonly Bounds[]): Bounds {
   return { earliest: minOf(lower) <= latest ? minOf(lower) : null, latest: maxOf(upper) }
 }
 
-/** When the servers took a site out of the answers. One that has come late has never answered with it, unless it is alone. */
+/** When the servers took a site out of the answers. One that was stopped or cut off counts only if it is alone: few users reached it. */
 export function leftOf(seen: readonly Witnessed<Outage>[]): Bounds | null {
   const firsts = [...groupBy(seen, ({ server }) => server).values()].map(([first]) => first!)
   // Failures in quick succession may be joined, and the site was back in the answers between them.
