@@ -1,4 +1,5 @@
 import { type History, WARM_MS } from '../../history.ts'
+import type { ServerMachine } from '../../host/server-machine.ts'
 import { FLEET } from '../../world/faults.ts'
 import { ask, printAnswer } from '../../world/user.ts'
 import type { World } from '../../world/world.ts'
@@ -36,7 +37,9 @@ export function addLoss(history: History, asked: string, lost: string): void {
       // EH8: the prediction speaks only for the servers that this one hears.
       heard = status!.servers.flatMap(({ name, state }) => (state === 'silent' ? [] : name))
       // What a fault has taken before is not lost now. Answers may be drawn at random, so one good answer proves nothing.
-      served = clients.filter((client) => findUnserved(world, heard, Array(SAMPLES).fill(client)) === undefined)
+      served = clients
+        .filter((client) => findUnserved(world, heard, Array(SAMPLES).fill(client)) === undefined)
+        .filter((client) => !hasDeadUnchecked(history, world, server, client))
       world.begin(lost === ALL_STORES ? { kind: 'storeless', at: FLEET } : { kind: 'burn', at: lost })
     },
   })
@@ -54,6 +57,19 @@ const SAMPLES = 64
 interface Client {
   readonly label: string
   readonly site: string
+}
+
+/** EH8: an endpoint without a check counts as healthy, even if it is dead. */
+function hasDeadUnchecked(
+  { settings }: History,
+  world: World,
+  server: ServerMachine,
+  { label, site }: Client,
+): boolean {
+  const { checks = [] } = (settings.services[label] ?? {}) as { checks?: readonly string[] }
+  return (
+    checks.length === 0 && ask(world, server, label, site)?.addresses.some((one) => !world.network.isUp(one)) === true
+  )
 }
 
 /** Describes a client that gets no address or a dead one from some server. */
