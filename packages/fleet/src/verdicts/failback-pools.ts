@@ -25,9 +25,10 @@ export interface FailedPool {
 export class FailbackPools {
   /**
    * The pools that had no address of a family, and have not had enough up since, as `service/site family`. A source may list its first
-   * endpoints before they are ready. Such a pool is down, but it has not failed.
+   * endpoints before they are ready. Such a pool is down, but it has not failed, unless it loses all that were up. The value tells
+   * whether any is up.
    */
-  #starting: ReadonlySet<string> = new Set()
+  #starting: ReadonlyMap<string, boolean> = new Map()
   /** Until when a family of a pool was neither up nor failed, in epoch milliseconds. Infinity while that lasts. */
   #unknownUntil: ReadonlyMap<string, number> = new Map()
 
@@ -38,7 +39,7 @@ export class FailbackPools {
   see(endpointIndex: EndpointIndex, timeMs: number): ReadonlyMap<string, FailedPool> {
     const { health } = endpointIndex.table
     const [starting, unknownUntil, failed] = [
-      new Set<string>(),
+      new Map<string, boolean>(),
       new Map<string, number>(),
       new Map<string, FailedPool>(),
     ]
@@ -47,14 +48,17 @@ export class FailbackPools {
         const name = `${service.name}/${pool.siteName}`
         const families = FAMILIES.map((family) => {
           const state = presentState({ service, family, view: 0, health }, position)
-          const isEmpty = !pool.endpoints.some((endpoint) => isCandidate(endpoint, family))
+          const own = pool.endpoints.filter((endpoint) => isCandidate(endpoint, family))
           const key = `${name} ${family}`
-          if (isEmpty || (state !== 'ok' && this.#starting.has(key))) starting.add(key)
+          const hasUp = own.some(({ index }) => cellResult(health.cells[index]!) === Verdict.up)
+          const hadUp = this.#starting.get(key)
+          if (own.length === 0 || (state !== 'ok' && hadUp !== undefined && (hasUp || !hadUp))) starting.set(key, hasUp)
           return { state, isStarting: starting.has(key) }
         })
 
         const until = this.#unknownUntil.get(name)
-        if (families.some(({ state, isStarting }) => state === undefined && !isStarting))
+        const open = families.filter(({ state }) => state === undefined)
+        if (open.length === families.length || open.some(({ isStarting }) => !isStarting))
           unknownUntil.set(name, Number.POSITIVE_INFINITY)
         else if (until !== undefined) unknownUntil.set(name, Math.min(until, timeMs))
 
