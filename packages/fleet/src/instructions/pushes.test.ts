@@ -296,6 +296,8 @@ test.each([
   push(0)
   await iad.pass(2)
   expect(iad.verdicts()).toBe(verdicts)
+  await iad.pass(16)
+  expect(iad.verdicts()).toBe('up down')
 })
 
 test('a server that is cut off keeps up an endpoint of another site, although it gets the pushes of its own', async () => {

@@ -36,8 +36,8 @@ interface CountedPush extends Push {
   isOver?: boolean
   /** The next push may be late until then, because that server was lost. In milliseconds of LivedClock. */
   excusedUntil?: number
-  /** It has ended during a cut of this server, which may have hidden the next one. */
-  isHidden?: boolean
+  /** It has ended during a cut of this server, although another push arrived then. In milliseconds of LivedClock. */
+  outlivedAt?: number
   /** The highest count of the pushes that were older by their age. Servers with other clocks may take such a push for the latest. */
   rivalCount?: number
 }
@@ -198,14 +198,14 @@ export class Pushes {
   }
 
   /**
-   * A cut hides nothing between an endpoint and the server at its own site, as long as other pushes arrive there. That is decided
-   * when the push ends: after a repair, the first push to arrive says nothing about the others.
+   * A cut hides nothing between an endpoint and the server at its own site, as long as other pushes arrive there. But the first
+   * push to arrive may also be the first sign of a repair, so the cut must go on for a while after it.
    */
   #isHidden(push: CountedPush, sites: readonly string[]): boolean {
     const { server, takenAt = Number.NEGATIVE_INFINITY } = this.#received ?? {}
     const isLocal = push.server === server && sites.some((site) => server?.startsWith(`${site}/`))
-    push.isHidden ??= !(isLocal && takenAt > Math.max(this.#alone.from, push.takenAt))
-    return push.isHidden
+    if (isLocal && takenAt > Math.max(this.#alone.from, push.takenAt)) push.outlivedAt ??= takenAt
+    return push.outlivedAt === undefined || this.#alone.to - push.outlivedAt < CATCH_UP_MS
   }
 
   save({ targets }: EndpointIndex, now: number): SavedPushes {
