@@ -68,7 +68,8 @@ export class NoticeJudge {
     returned: readonly string[],
   ): string | undefined {
     const { kind, subject, seenFrom, from, at, text, incident } = notice
-    const states = world.network.statesSince(at - lagMs(world) - emptiedMs(notice, status))
+    const emptiedMs = this.#emptiedMs(notice, status)
+    const states = world.network.statesSince(at - lagMs(world) - emptiedMs)
     const members = membersOf(world)
     const sees = (some: readonly Member[], addresses: readonly string[], outcome: string): boolean =>
       states.some((state) => some.some((one) => addresses.some((address) => state.probe(one, address) === outcome)))
@@ -102,16 +103,15 @@ export class NoticeJudge {
       // A server that has never heard of a place cannot count it.
       const known =
         status === undefined ? 1 : new Set([...status.servers, ...status.agents].map((one) => one.vantage)).size
-      // An emptied pool is down for all places, so one is enough to bear out its reason.
-      const needed = emptiedMs(notice, status) > 0 ? 0 : known / 2
+      // An emptied pool is down for all places, and a sender that has restarted no longer knows which of them saw it fail.
+      const needed = emptiedMs > at - world.server(from.name).process!.startedAt ? 0 : known / 2
       const isTrue =
         seenFrom.length === 0 ? failing.length > needed : seenFrom.every((place) => failing.includes(place))
       return isTrue ? undefined : `only [${failing.join(' ')}] of ${places.length} places saw a failure`
     }
     const claimed = /is up again for (.*?), (after|and) /.exec(text)?.[1]?.split(', ') ?? []
     const unseen = incident.services.find(({ service }) => {
-      const { pools } = (this.#services[service] ?? {}) as { pools?: Record<string, { service?: string }> }
-      const owner = pools?.[subject]?.service ?? service
+      const owner = this.#ownerOf(service, subject)
       const listed = status?.endpoints.filter((one) => one.service === owner && one.site === subject)
       const pool = `${owner}/${subject}/`
       const former = returned.flatMap((id) => (id.startsWith(pool) ? id.slice(pool.length) : []))
@@ -121,6 +121,20 @@ export class NoticeJudge {
       return claimed.includes(service) && !world.outside.reporting.has(owner) && !sees(members, addresses, 'success')
     })
     return unseen && `nobody has seen an endpoint of ${unseen.service} up there`
+  }
+
+  /** The service that has the endpoints of a pool, which may be a nested one. */
+  #ownerOf(service: string, site: string): string {
+    const { pools } = (this.#services[service] ?? {}) as { pools?: Record<string, { service?: string }> }
+    return pools?.[site]?.service ?? service
+  }
+
+  /** A pool whose dead endpoints have left it stays down, for the reason and by the places of the start of its incident. */
+  #emptiedMs({ status, harms, subject, incident }: Notice, sender: StatusBody | undefined): number {
+    if (status === 'up' || sender === undefined || harms.length === 0) return 0
+    const owners = harms.map(({ service }) => this.#ownerOf(service, subject))
+    const isListed = sender.endpoints.some(({ site, service }) => site === subject && owners.includes(service))
+    return isListed ? 0 : Math.max(0, Date.parse(sender.now) - Date.parse(incident.downAt))
   }
 
   async #judgeMissing(world: World): Promise<void> {
@@ -174,15 +188,6 @@ const WANTED: Partial<Record<FaultKind, Notice['kind']>> = {
 /** The end of an incident is sent within this time after its repair, even by the last server. */
 export function endedMs({ servers }: Layout): number {
   return SETTLE_MS + RANK_MS * (servers.length - 1)
-}
-
-/** A pool whose dead endpoints have left it stays down, for the reason and by the places of the start of its incident. */
-function emptiedMs({ status, harms, subject, incident }: Notice, sender: StatusBody | undefined): number {
-  if (status === 'up' || sender === undefined || harms.length === 0) return 0
-  const isListed = sender.endpoints.some(
-    (one) => one.site === subject && harms.some((harm) => harm.service === one.service),
-  )
-  return isListed ? 0 : Math.max(0, Date.parse(sender.now) - Date.parse(incident.downAt))
 }
 
 /** A verdict describes this much of the past. */
