@@ -6,7 +6,7 @@
  */
 
 export type { SavedAgent } from './agent/start-agent.ts'
-export { startAgent } from './agent/start-agent.ts'
+export { AGENT_SAVE_MS, startAgent } from './agent/start-agent.ts'
 export { followGrants } from './control/access/follow-grants.ts'
 export { createControlServer } from './control/control-server.ts'
 export { followKeys } from './core/follow-keys.ts'

@@ -51,9 +51,9 @@ export class FailbackPools {
           const own = pool.endpoints.filter((endpoint) => isCandidate(endpoint, family))
           const key = `${name} ${family}`
           const hasUp = own.some(({ index }) => cellResult(health.cells[index]!) === Verdict.up)
-          const hadUp = this.#starting.get(key)
-          if (own.length === 0 || (state !== 'ok' && hadUp !== undefined && (hasUp || !hadUp))) starting.set(key, hasUp)
-          return { state, isStarting: starting.has(key) }
+          const isStarting = own.length === 0 || (state !== 'ok' && this.#isStillStarting(key, hasUp))
+          if (isStarting) starting.set(key, hasUp)
+          return { state, isStarting }
         })
 
         const until = this.#unknownUntil.get(name)
@@ -79,6 +79,12 @@ export class FailbackPools {
   /** Whether this server lacked a verdict on a pool at some time since then, and so may have missed its fall. */
   wasUnknownSince(name: string, timeMs: number): boolean {
     return (this.#unknownUntil.get(name) ?? Number.NEGATIVE_INFINITY) > timeMs
+  }
+
+  /** A pool that has lost all the endpoints that were up has failed, even if it never had enough of them. */
+  #isStillStarting(key: string, hasUp: boolean): boolean {
+    const hadUp = this.#starting.get(key)
+    return hadUp !== undefined && (hasUp || !hadUp)
   }
 }
 

@@ -129,8 +129,9 @@ export function startAgent(setup: AgentSetup): Agent {
   }
 }
 
-/** A minute. */
-const SAVE_BEATS = 30
+/** How often an agent saves what it remembers. */
+export const AGENT_SAVE_MS = 60_000
+const SAVE_BEATS = AGENT_SAVE_MS / BEAT_MS
 
 /** The source of the metrics of an agent that runs without a server. */
 interface StandaloneAgent {

@@ -1,4 +1,5 @@
 import type { StatusBody } from '@windrose/api'
+import { AGENT_SAVE_MS } from '@windrose/server'
 import type { ServerMachine } from '../../host/server-machine.ts'
 import type { FaultKind } from '../../world/faults.ts'
 import { type Member, OUTSIDE } from '../../world/layout.ts'
@@ -159,8 +160,6 @@ function mayHaveForgotten({ network, machines }: World, voter: Member, address: 
   const { startedAt } = machines.find(({ member }) => member === voter)!.process!
   return network.statesSince(startedAt).every((state) => state.probe(voter, address) !== 'success')
 }
-
-const AGENT_SAVE_MS = 60_000
 
 /**
  * Whether the votes that a server counts prefer one of the `living` addresses to a dead one. If not, EH4 applies.
