@@ -174,7 +174,7 @@ export class Fleet {
   /** Call it every BEAT_MS: writes what this server knows, reads the others, and decides. */
   async beat(): Promise<void> {
     this.capacity.measure(this.#endpointIndex, this.clock.now())
-    if (this.#pushSharing.hasUnsent) this.#pushSharing.publish(this.#endpointIndex, false)
+    if (this.pushes.hasUnsent) this.#pushSharing.publish(this.#endpointIndex, false)
     this.#announcer.sourceDigest.update(this.#endpointIndex, this.clock.now())
     this.step()
     // Some problems are reported only when they have lasted.

@@ -342,3 +342,30 @@ test('the next push to a server whose clock is behind beats an old push with a h
   right.merge(behind.save({ targets: [{ id: 'target' }] }, 3000), 3000, { epochMs: EPOCH_MS })
   expect(right.of('target').status).toBe('ok')
 })
+
+test('pushes to a server that has lost its disk count at the others, although its clock is behind', async () => {
+  const [memory, settings] = [new SharedMemory(), { sites: ['fra'], check: PUSH as Check }]
+  const [lost, other] = ['ams', 'ord'].map((name) => new TestServer(name, [memory], settings))
+  const [target] = lost.fleet.endpointIndex.targets
+  await passTogether(10, lost, other)
+  lost.fleet.push(target, { status: 'critical', reason: '' })
+  await passTogether(10, lost, other)
+  const restored = new TestServer('ams', [memory], { ...settings, startedAt: 20_000 })
+  restored.skewMs = -900_000
+  for (let i = 0; i < 4; i++) {
+    restored.fleet.push(target, { status: 'ok', reason: '' })
+    await passTogether(4, restored, other)
+  }
+  expect(other.fleet.pushes.of(id).status).toBe('ok')
+})
+
+test.each([
+  ['younger, with a count far behind', 0, 60_000, true],
+  ['younger, with a count slightly behind', 0, 3000, false],
+  ['older', 60_000, 60_000, false],
+])('whether a server sends its own push after it has refused one that is %s', (_, ageMs, behindMs, answers) => {
+  const pushes = new Pushes()
+  pushes.merge({ [id]: ['ok', '', 1000, 1e12] }, 0)
+  pushes.merge({ [id]: ['ok', '', ageMs, 1e12 - behindMs] }, 0)
+  expect(pushes.hasUnsent).toBe(answers)
+})

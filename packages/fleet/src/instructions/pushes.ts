@@ -67,6 +67,12 @@ export class Pushes {
   #alone = { from: Number.NEGATIVE_INFINITY, to: Number.NEGATIVE_INFINITY }
   /** The last push that this server has received itself. */
   #received: CountedPush | undefined
+  #hasUnsent = false
+
+  /** Whether there is something that the other servers need to know, since the last call of `published`. */
+  get hasUnsent(): boolean {
+    return this.#hasUnsent
+  }
 
   /** Records a push that this server received at the time of day `timeMs`, in epoch milliseconds. */
   push(target: string, push: Push, timeMs: number, server?: string): void {
@@ -76,6 +82,7 @@ export class Pushes {
     const count = Math.floor(Math.max(next, timeMs, (last?.rivalCount ?? 0) + 1))
     this.#received = { ...push, count, server }
     this.#last.set(target, this.#received)
+    this.#hasUnsent = true
   }
 
   /**
@@ -99,6 +106,8 @@ export class Pushes {
       }
       if (known !== undefined && !isLater(push, known, epochMs)) {
         if (count > (known.rivalCount ?? known.count)) known.rivalCount = count
+        // A server that has lost its disk, and whose clock is behind, must learn the count that its next push has to beat.
+        if (push.takenAt > known.takenAt && count < known.count - EQUAL_MS) this.#hasUnsent = true
         continue
       }
       this.#last.set(target, push)
@@ -109,6 +118,7 @@ export class Pushes {
 
   /** The pushes in the form for other servers, with the time of this server's LivedClock. */
   published(endpointIndex: EndpointIndex, now: number): object {
+    this.#hasUnsent = false
     return { lived: Math.round(now), last: this.save(endpointIndex, now) }
   }
 
@@ -259,7 +269,6 @@ export class PushSharing {
   readonly #part: SharedPart<unknown>
   readonly #clock: ProblemClock
   readonly #self: string
-  #hasUnsent = false
 
   /** `onReceived` is called when another server has sent a new push. */
   constructor(pushes: Pushes, parts: Sharing, clock: ProblemClock, self: Named, onReceived: () => void) {
@@ -277,22 +286,15 @@ export class PushSharing {
     })
   }
 
-  /** Whether a target has pushed since the last `publish`. */
-  get hasUnsent(): boolean {
-    return this.#hasUnsent
-  }
-
   /** Records a push to this server. False if it only repeats a state that still counts. */
   add({ id, check }: ProbeTarget, push: Omit<Push, 'takenAt'>): boolean {
     const now = this.#clock.now()
     const before = this.#pushes.of(id)
     this.#pushes.push(id, { ...push, takenAt: now }, this.#clock.timeMs(), this.#self)
-    this.#hasUnsent = true
     return !(before?.status === push.status && check.type === 'push' && now - before.takenAt < check.ttlMs)
   }
 
   publish(endpointIndex: EndpointIndex, isUrgent: boolean): void {
-    this.#hasUnsent = false
     this.#part.publish(this.#pushes.published(endpointIndex, this.#clock.now()), isUrgent)
   }
 }

@@ -175,10 +175,11 @@ export class TestServer {
     {
       saved,
       vantage = name,
+      startedAt = 1 + name.charCodeAt(0) / 1000,
       later,
       ...settings
     }: FixtureSettings &
-      Pick<Partial<FleetOptions>, 'saved'> & { vantage?: string; later?: (run: () => void) => void } = {},
+      Pick<Partial<FleetOptions>, 'saved' | 'startedAt'> & { vantage?: string; later?: (run: () => void) => void } = {},
   ) {
     this.#configuration = configurationFor(settings)
     const log = (level: string) => (_: object, message: string) => void this.lines.push(`${level}: ${message}`)
@@ -186,7 +187,7 @@ export class TestServer {
       {
         self: { vantage, name },
         version: '1',
-        startedAt: 1 + name.charCodeAt(0) / 1000,
+        startedAt,
         namespace: 'test',
         stores: memories.map((memory) => new MemoryStore(memory)),
         startProber: (_, onStateChange) => {
