@@ -379,6 +379,16 @@ describe('servers that share a store', () => {
     expect(lossOfStores(fleet).unknown).toContain('a source is failing')
   })
 
+  test('it is unknown whether the loss of all stores is survived if a service depends on pushes', async () => {
+    const [one, two] = await meet({ sites: ['ams', 'ord'], check: { ...TCP, type: 'push', ttlMs: 30_000 } })
+    for (const target of one.fleet.endpointIndex.targets) one.fleet.push(target, { status: 'ok', reason: '' })
+    await passTogether(4, one, two)
+    expect(lossOfStores(one.fleet)).toEqual({
+      missing: [],
+      unknown: 'without stores a push would reach only one server, and only pushes show the health of web',
+    })
+  })
+
   test('servers do not claim that their store could be lost while a service is answered only because one of them sees it up', async () => {
     const [one, two] = await meet({ sites: ['ams', 'ord'] })
     two.see('down', 'down')

@@ -161,8 +161,18 @@ export function predictLossOfStores(fleet: Fleet, predictor: LossPredictor): Omi
     ]
   })
   const hasOthers = fleet.peers.some(({ kind, isAlive }) => kind === 'server' && isAlive)
-  const isUnsure = hasOthers && missing.length === 0 && hasFailingSource(fleet)
-  return { missing, ...(isUnsure && { unknown: SOURCE_FAILS }) }
+  if (!hasOthers || missing.length > 0) return { missing }
+  const unknown = hasFailingSource(fleet) ? SOURCE_FAILS : describePushed(fleet, predictor)
+  return { missing, ...(unknown && { unknown }) }
+}
+
+/** A server knows only where the last push of an endpoint went, and not whether the others get pushes too. */
+function describePushed({ endpointIndex }: Fleet, predictor: LossPredictor): string | undefined {
+  const { pushing, endpointsOf } = endpointIndex
+  const rows = new Set(pushing.flatMap(({ position }) => endpointsOf[position]!.map(({ index }) => index)))
+  if (rows.size === 0) return undefined
+  const { unserved } = predictor.predict({ how: 'failure', sites: [], rows })
+  return describe('without stores a push would reach only one server, and only pushes show the health of', unserved)[0]
 }
 
 function hasFailingSource({ problems }: Fleet): boolean {
