@@ -16,7 +16,7 @@ import {
   type PoolOptions,
   printList,
 } from './pool.ts'
-import { hasJustFoundStore, type Reading, Readings, votersOf } from './readings.ts'
+import { hasJustFoundStore, type Reading, Readings, SETTLE_MS, votersOf } from './readings.ts'
 
 /** A file of endpoints, which some tool writes on all servers. */
 export class EndpointFile {
@@ -30,7 +30,8 @@ export class EndpointFile {
   readonly #listed = new Map<ServerMachine['process'], Set<string>>()
   /** What a server has when it is installed again, until the next change. Default: the present file. */
   #image: Reading
-  #hasUsedImage = false
+  /** The processes of each server since it was last installed with the image. */
+  readonly #installed = new Map<ServerMachine, Set<ServerMachine['process']>>()
   #changedAt = 0
 
   constructor(history: History, options: PoolOptions, count: number) {
@@ -85,13 +86,22 @@ export class EndpointFile {
     for (const server of world.servers) {
       if (this.#image !== undefined && world.network.has('wiped', server.name)) {
         this.#write(world, server, this.#image)
-        this.#hasUsedImage = true
+        this.#installed.set(server, new Set())
       }
+      if (server.process?.isRunning) this.#installed.get(server)?.add(server.process)
+      if (this.#hasRestartedAlone(moment, server)) this.#witnesses.clear()
       const hasMissed =
         now > READ_MS && now - this.#changedAt < READ_MS && this.#changedAt > 0 && !server.process?.isRunning
       if (hasMissed || hearing.forgetful.includes(server)) this.#witnesses.delete(server)
       this.#readings.note(moment, server, this.#contents.get(server))
     }
+  }
+
+  /** ES13: such a server cannot tell the file of its image from one that was changed while it was down, so the image may win. */
+  #hasRestartedAlone({ hearing, now }: Moment, server: ServerMachine): boolean {
+    if ((this.#installed.get(server)?.size ?? 0) < 2 || this.#contents.get(server) !== this.#image) return false
+    const isStarting = server.process!.isAlive && now - server.process!.startedAt < SETTLE_MS
+    return isStarting && [...this.#witnesses].every((one) => hearing.possibleAt(server, one) < now)
   }
 
   /**
@@ -101,7 +111,7 @@ export class EndpointFile {
   #claim(moment: Moment, server: ServerMachine, address: string): Claim | undefined {
     const { sure, possible } = votersOf(moment, server)
     const recent = (one: ServerMachine): readonly Reading[] => this.#readings.recent(one)
-    const witnesses = sure.filter((one) => !this.#hasUsedImage || this.#witnesses.has(one))
+    const witnesses = sure.filter((one) => this.#installed.size === 0 || this.#witnesses.has(one))
     const isRead = witnesses.some((one) => recent(one).every((reading) => reading?.includes(address)))
     const listed = this.#listed.get(server.process) ?? new Set()
     this.#listed.set(server.process, listed)
