@@ -385,7 +385,7 @@ describe('servers that share a store', () => {
     await passTogether(4, one, two)
     expect(lossOfStores(one.fleet)).toEqual({
       missing: [],
-      unknown: 'without stores a push would reach only one server, and only pushes show the health of web',
+      unknown: 'without stores a push may reach only one server, and only pushes show the health of web',
     })
   })
 

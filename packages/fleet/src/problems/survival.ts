@@ -172,7 +172,7 @@ function describePushed({ endpointIndex }: Fleet, predictor: LossPredictor): str
   const rows = new Set(pushing.flatMap(({ position }) => endpointsOf[position]!.map(({ index }) => index)))
   if (rows.size === 0) return undefined
   const { unserved } = predictor.predict({ how: 'failure', sites: [], rows })
-  return describe('without stores a push would reach only one server, and only pushes show the health of', unserved)[0]
+  return describe('without stores a push may reach only one server, and only pushes show the health of', unserved)[0]
 }
 
 function hasFailingSource({ problems }: Fleet): boolean {
