@@ -1,4 +1,5 @@
 import { join } from 'node:path'
+import { BEAT_MS } from '@windrose/health'
 import type { Draw } from '../../draw.ts'
 import type { History } from '../../history.ts'
 import type { ServerMachine } from '../../host/server-machine.ts'
@@ -16,7 +17,7 @@ import {
   type PoolOptions,
   printList,
 } from './pool.ts'
-import { hasJustFoundStore, type Reading, Readings, SETTLE_MS, votersOf } from './readings.ts'
+import { hasJustFoundStore, type Reading, Readings, votersOf } from './readings.ts'
 
 /** A file of endpoints, which some tool writes on all servers. */
 export class EndpointFile {
@@ -98,10 +99,15 @@ export class EndpointFile {
   }
 
   /** ES13: such a server cannot tell the file of its image from one that was changed while it was down, so the image may win. */
-  #hasRestartedAlone({ hearing, now }: Moment, server: ServerMachine): boolean {
+  #hasRestartedAlone({ world, hearing, now }: Moment, server: ServerMachine): boolean {
     if ((this.#installed.get(server)?.size ?? 0) < 2 || this.#contents.get(server) !== this.#image) return false
-    const isStarting = server.process!.isAlive && now - server.process!.startedAt < SETTLE_MS
-    return isStarting && [...this.#witnesses].every((one) => hearing.possibleAt(server, one) < now)
+    const comparedAt = server.process!.startedAt + COMPARE_MS
+    const others = world.servers.filter((one) => this.#contents.get(one) !== this.#image)
+    return (
+      server.process!.isAlive &&
+      now >= comparedAt &&
+      others.every((one) => hearing.possibleAt(server, one) < comparedAt)
+    )
   }
 
   /**
@@ -130,6 +136,8 @@ export class EndpointFile {
 
 /** A running server has read a changed file, and saved that. */
 const READ_MS = 2000
+/** A server that has started has seen the others beat, and has compared its file with theirs. */
+const COMPARE_MS = 3 * BEAT_MS
 
 export function drawFile(history: History, draw: Draw): void {
   const count = draw.between(2, 4)
