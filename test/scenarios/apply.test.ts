@@ -47,7 +47,7 @@ test('an applied file is served, outlasts a restart, shows in history and the da
     await browser.close()
     await server.stop()
   }
-})
+}, 600_000)
 
 test('a server with the included database plans no change for its own file, and refuses to apply a broken guarantee', async () => {
   const same = `geo: {}

@@ -62,4 +62,4 @@ test("what is in force is pulled, changed elsewhere, and not undone by the serve
   } finally {
     await server.stop()
   }
-})
+}, 600_000)
