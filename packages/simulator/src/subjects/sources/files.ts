@@ -1,5 +1,4 @@
 import { join } from 'node:path'
-import { BEAT_MS } from '@windrose/health'
 import type { Draw } from '../../draw.ts'
 import type { History } from '../../history.ts'
 import type { ServerMachine } from '../../host/server-machine.ts'
@@ -136,8 +135,8 @@ export class EndpointFile {
 
 /** A running server has read a changed file, and saved that. */
 const READ_MS = 2000
-/** A server that has started has seen the others beat, and has compared its file with theirs. */
-const COMPARE_MS = 3 * BEAT_MS
+/** A server that has started waits this long for the stores. Then it uses its file without comparing it. */
+const COMPARE_MS = 5000
 
 export function drawFile(history: History, draw: Draw): void {
   const count = draw.between(2, 4)
