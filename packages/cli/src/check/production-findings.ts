@@ -38,7 +38,7 @@ export function* judgeRedundancy(
 function lossError(of: string, text: string, isCertain: boolean, subject?: string): Finding {
   const hint =
     of === 'all stores'
-      ? 'let each server reach the endpoints and their sources by itself; if endpoints push, let them push to every server, and accept this'
+      ? 'let each server reach the endpoints and their sources by itself; if the finding is about pushes, let the endpoints push to every server, then use --accept'
       : 'keep a name server, and checked endpoints with enough capacity, in service at another site'
   return error(
     'loss_not_survived',
