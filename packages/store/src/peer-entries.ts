@@ -163,13 +163,17 @@ export class PeerEntries {
     return known
   }
 
-  /** Entries to copy to a store that their writers cannot reach, and the keys of writers that the store does not have yet. */
+  /**
+   * Entries to copy to a store that their writers cannot reach, and the keys of writers that the store does not have yet.
+   * `awaitsParts`: an entry is left out because its parts are still being read.
+   */
   lacking(
     cache: StoreCache,
     now: number,
-  ): { readonly entries: readonly StoreEntry[]; readonly unknown: readonly string[] } {
+  ): { readonly entries: readonly StoreEntry[]; readonly unknown: readonly string[]; readonly awaitsParts: boolean } {
     const entries: StoreEntry[] = []
     const unknown: string[] = []
+    let awaitsParts = false
     for (const [key, known] of this.#known) {
       const sight = cache.get(key)
       // Writers that reach the store write there within a beat.
@@ -181,8 +185,12 @@ export class PeerEntries {
         found !== undefined &&
         now - known.receivedAt < SILENCE_MS &&
         isNewer(known, { incarnation: found.incarnation, beat: found.beat + 1 })
+      if (!isMissing && !isBehind) continue
       // Write parts before the beat that names them.
-      if ((!isMissing && !isBehind) || this.#awaitsParts(known, now)) continue
+      if (this.#awaitsParts(known, now)) {
+        awaitsParts = true
+        continue
+      }
       for (const [name, part] of known.parts) {
         const isThere = found?.incarnation === part.incarnation && found.versions.get(name) === part.part
         if (!isThere) entries.push([`${key}:${name}`, part.octets])
@@ -191,7 +199,7 @@ export class PeerEntries {
       if (found === undefined) unknown.push(key)
       cache.set(key, { octets: known.octets, beat: known, polledAt: now, changedAt: now, missingUntil: new Map() })
     }
-    return { entries, unknown }
+    return { entries, unknown, awaitsParts }
   }
 
   /** Forgets writers that are in no store any more. */

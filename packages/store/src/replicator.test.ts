@@ -144,6 +144,21 @@ describe('a server copies entries to stores that their writers cannot reach', ()
     }
   })
 
+  test('even if each beat of the writer names a new part just as the server beats', async () => {
+    const [a, b, c] = [world.start(AMS), world.start(ORD), world.start(SIN)]
+    a.reach(0)
+    c.reach(1)
+    await world.beats(5, a, b, c)
+    for (let round = 0; round < 10; round++) {
+      await world.pass(BEAT_MS / 2)
+      a.replicator.publishPart('overrides', { round })
+      for (const { replicator } of [a, b, c]) await replicator.beat()
+      await world.pass(BEAT_MS / 2)
+      expect(isAlive(c, AMS)).toBe(true)
+    }
+    expect(part(c, AMS, 'overrides').round).toBeGreaterThanOrEqual(6)
+  })
+
   test('a server does not fill an emptied store that the writers reach: they fill it within a beat', async () => {
     const [a, b] = [world.start(AMS), world.start(ORD)]
     a.replicator.publishPart('checks', { list: 'one' })
