@@ -73,6 +73,11 @@ test('a server that is cut off does not report a service that it has never reach
   expect([messagesOf(endpointIndex).length, messagesOf(endpointIndex, true).length]).toEqual([1, 0])
 })
 
+test('a spare address does not end the error of a dead service when the server is cut off', () => {
+  const endpointIndex = indexOf(fixture({ fra: ['L', 'N'] }))
+  expect(messagesOf(endpointIndex, true)).toEqual(['error: service web has no healthy endpoints, answering fra anyway'])
+})
+
 test('a service is read again only when its epoch has moved', () => {
   const [problems, endpointIndex] = [new ServiceProblems(), indexOf(fixture({ fra: ['U'] }))]
   problems.update(endpointIndex, false)

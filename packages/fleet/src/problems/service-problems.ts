@@ -4,6 +4,7 @@ import {
   cellResult,
   DRAINED,
   decide,
+  type Endpoint,
   type Family,
   type HealthTable,
   healthCell,
@@ -83,10 +84,14 @@ function goOn(before: Followed | undefined, found: Found, now: number): Followed
 
 /**
  * An endpoint without a vote is not reported here: it is new, or `endpoints_unconfirmed` names it. Nor is one that has only failed
- * while this server is cut off. The service of `on_all_down` is no help, since it answers only during an outage.
+ * while this server is cut off, unless other endpoints of its service are known to be down. The service of `on_all_down` is no help,
+ * since it answers only during an outage.
  */
 function findProblems(service: Service, { table: { health }, maps }: EndpointIndex, isCut: boolean): Found {
-  const isUnvoted = (cell: number): boolean => cellResult(cell) === Verdict.unknown && (isCut || !isAbsentCell(cell))
+  const isDown = ({ index }: Endpoint): boolean => cellResult(health.cells[index]!) === Verdict.down
+  const blamesCut = isCut && !leafPools(service).some(({ endpoints }) => endpoints.some(isDown))
+  const isUnvoted = (cell: number): boolean =>
+    cellResult(cell) === Verdict.unknown && (blamesCut || !isAbsentCell(cell))
   const listWith = (drains: number): readonly UnservedGroup[] =>
     listUnserved(service, {
       health,
