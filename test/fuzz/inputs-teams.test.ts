@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { sign } from '@windrose/answering'
 import { storeTeamTexts } from '@windrose/config/teams/pack-team'
-import { composeMessage, parseMessage, printName, printRr, queryMessage, Rtype, readName } from '@windrose/dns'
+import { composeMessage, parseMessage, printName, printRr, queryMessage, Rcode, Rtype, readName } from '@windrose/dns'
 import { createTable } from '@windrose/fleet'
 import { containsAddress, readAddress, readPrefix } from '@windrose/ip'
 import { ambientFrom, Exchange, Runtime, respond } from '@windrose/nameserver'
@@ -116,7 +116,9 @@ function assertSameOutside(grant, before, after, isSender) {
     const isHidden = isBelowOwn || (!isSender && (isAbove(name) || (parent !== fullName('@') && isAbove(parent))))
     const hadNothing = was.answers.length === 0
     const isExcepted = isHidden ? hadNothing || was.answers[0].includes('wildcard') : isAbove(name) && hadNothing
-    if (isExcepted && is.answers.length === 0) continue
+    // A CNAME into the grant fails as a whole if the team's alias leads back to it.
+    const isCircle = was.rcode === 'any' && is.rcode === Rcode.SERVFAIL
+    if ((isExcepted || isCircle) && is.answers.length === 0) continue
     assert.deepEqual({ text, ...is }, { text, ...was })
   }
 }
