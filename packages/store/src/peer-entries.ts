@@ -165,16 +165,22 @@ export class PeerEntries {
 
   /**
    * Entries to copy to a store that their writers cannot reach, and the keys of writers that the store does not have yet.
-   * `awaitsParts`: an entry is left out because its parts are still being read.
+   * `awaited` are the writers that are left out because their parts are still being read.
    */
   lacking(
     cache: StoreCache,
     now: number,
-  ): { readonly entries: readonly StoreEntry[]; readonly unknown: readonly string[]; readonly awaitsParts: boolean } {
+    only?: readonly string[],
+  ): {
+    readonly entries: readonly StoreEntry[]
+    readonly unknown: readonly string[]
+    readonly awaited: readonly string[]
+  } {
     const entries: StoreEntry[] = []
     const unknown: string[] = []
-    let awaitsParts = false
+    const awaited: string[] = []
     for (const [key, known] of this.#known) {
+      if (only?.includes(key) === false) continue
       const sight = cache.get(key)
       // Writers that reach the store write there within a beat.
       if (sight === undefined || now - sight.changedAt < BEAT_MS / 2) continue
@@ -188,7 +194,7 @@ export class PeerEntries {
       if (!isMissing && !isBehind) continue
       // Write parts before the beat that names them.
       if (this.#awaitsParts(known, now)) {
-        awaitsParts = true
+        awaited.push(key)
         continue
       }
       for (const [name, part] of known.parts) {
@@ -197,9 +203,10 @@ export class PeerEntries {
       }
       entries.push([key, known.octets])
       if (found === undefined) unknown.push(key)
-      cache.set(key, { octets: known.octets, beat: known, polledAt: now, changedAt: now, missingUntil: new Map() })
+      // `changedAt` stays, because a copy is no sign that the writer reaches the store.
+      cache.set(key, { ...sight, octets: known.octets, beat: known, polledAt: now, missingUntil: new Map() })
     }
-    return { entries, unknown, awaitsParts }
+    return { entries, unknown, awaited }
   }
 
   /** Forgets writers that are in no store any more. */

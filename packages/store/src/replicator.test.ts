@@ -150,13 +150,14 @@ describe('a server copies entries to stores that their writers cannot reach', ()
     c.reach(1)
     await world.beats(5, a, b, c)
     for (let round = 0; round < 10; round++) {
-      await world.pass(BEAT_MS / 2)
-      a.replicator.publishPart('overrides', { round })
-      for (const { replicator } of [a, b, c]) await replicator.beat()
-      await world.pass(BEAT_MS / 2)
-      expect(isAlive(c, AMS)).toBe(true)
+      await world.pass(BEAT_MS / 2 - 10)
+      for (const { replicator } of [a, c]) replicator.publishPart('overrides', { round })
+      for (const { replicator } of [a, c, b]) await replicator.beat()
+      await world.pass(BEAT_MS / 2 + 10)
+      expect([isAlive(c, AMS), isAlive(a, SIN)]).toEqual([true, true])
     }
-    expect(part(c, AMS, 'overrides').round).toBeGreaterThanOrEqual(6)
+    for (const seen of [part(c, AMS, 'overrides'), part(a, SIN, 'overrides')])
+      expect(seen.round).toBeGreaterThanOrEqual(7)
   })
 
   test('a server does not fill an emptied store that the writers reach: they fill it within a beat', async () => {

@@ -169,18 +169,19 @@ export class StoreSession {
     await written.catch(() => this.#place.parts.clear())
   }
 
-  async #carry(mayReturn = true): Promise<void> {
+  async #carry(only?: readonly string[]): Promise<void> {
     const { entries, clock } = this.#context
-    const lacking = entries.lacking(this.cache, clock.monotonicMs())
-    if (mayReturn && lacking.awaitsParts) clock.after(BEAT_MS / 2, () => void this.#carryBetweenBeats())
+    const lacking = entries.lacking(this.cache, clock.monotonicMs(), only)
+    if (only === undefined && lacking.awaited.length > 0)
+      clock.after(BEAT_MS / 2, () => void this.#carryBetweenBeats(lacking.awaited))
     // If this fails, the next read finds out what is missing.
     if (lacking.entries.length > 0) await this.#store.write(lacking.entries).catch(() => undefined)
     for (const key of lacking.unknown) this.#store.hint(key)
   }
 
   /** A writer that beats just before this process may name a new part each time. Its entry is then complete only between beats. */
-  async #carryBetweenBeats(): Promise<void> {
-    if (await this.#poll([...this.cache.keys()])) await this.#carry(false)
+  async #carryBetweenBeats(writers: readonly string[]): Promise<void> {
+    if (await this.#poll(writers)) await this.#carry(writers)
   }
 
   /** Reads new parts, a few at a time to limit the memory that is needed. */
