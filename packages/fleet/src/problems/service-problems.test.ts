@@ -78,6 +78,19 @@ test('a spare address does not end the error of a dead service when the server i
   expect(messagesOf(endpointIndex, true)).toEqual(['error: service web has no healthy endpoints, answering fra anyway'])
 })
 
+test.each([
+  ['of another pool', ['N'], ['U', 'D']],
+  ['that is forced down', ['N', '!D'], ['U']],
+  ['of the other family', ['N', 'D v6'], ['U']],
+])(
+  'a server that is cut off does not take an endpoint that it has never reached for dead because of one %s',
+  (_, fra, iad) => {
+    expect(messagesOf(indexOf(fixture({ fra, iad }, FENCED)), true).join()).not.toMatch(
+      /web (over IPv4 )?in country:DE/,
+    )
+  },
+)
+
 test('a service is read again only when its epoch has moved', () => {
   const [problems, endpointIndex] = [new ServiceProblems(), indexOf(fixture({ fra: ['U'] }))]
   problems.update(endpointIndex, false)

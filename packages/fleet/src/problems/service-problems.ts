@@ -6,6 +6,7 @@ import {
   decide,
   type Endpoint,
   type Family,
+  FORCED,
   type HealthTable,
   healthCell,
   isAbsentCell,
@@ -84,21 +85,19 @@ function goOn(before: Followed | undefined, found: Found, now: number): Followed
 
 /**
  * An endpoint without a vote is not reported here: it is new, or `endpoints_unconfirmed` names it. Nor is one that has only failed
- * while this server is cut off, unless other endpoints of its service are known to be down. The service of `on_all_down` is no help,
- * since it answers only during an outage.
+ * while this server is cut off. The service of `on_all_down` is no help, since it answers only during an outage.
  */
 function findProblems(service: Service, { table: { health }, maps }: EndpointIndex, isCut: boolean): Found {
-  const isDown = ({ index }: Endpoint): boolean => cellResult(health.cells[index]!) === Verdict.down
-  const blamesCut = isCut && !leafPools(service).some(({ endpoints }) => endpoints.some(isDown))
-  const isUnvoted = (cell: number): boolean =>
-    cellResult(cell) === Verdict.unknown && (blamesCut || !isAbsentCell(cell))
+  const excused = new Set(isCut ? listExcusedByCut(service, health) : [])
+  const isUnvoted = (cell: number, index: number): boolean =>
+    cellResult(cell) === Verdict.unknown && (excused.has(index) || !isAbsentCell(cell))
   const listWith = (drains: number): readonly UnservedGroup[] =>
     listUnserved(service, {
       health,
       maps,
       familiesOf: neededBy,
-      assume: (cell, _, { isLastResort }) => {
-        const isUp = !isLastResort && (cellResult(cell) === Verdict.up || isUnvoted(cell))
+      assume: (cell, index, { isLastResort }) => {
+        const isUp = !isLastResort && (cellResult(cell) === Verdict.up || isUnvoted(cell, index))
         return healthCell(isUp ? Verdict.up : Verdict.down, cell & drains, 0)
       },
     }).filter((group, _, all) => !usesIpv4(group, all, health))
@@ -114,6 +113,16 @@ function findProblems(service: Service, { table: { health }, maps }: EndpointInd
     service_drained: describe(drained, health, 'warn', 'only drained endpoints').problems,
     pool_too_small: findSmallPools(service, health),
   }
+}
+
+/** The indexes of endpoints that may fail only because of the cut. Not those beside a dead one: a spare address must not end an error. */
+function listExcusedByCut(service: Service, { cells }: HealthTable): readonly number[] {
+  const hasFailed = ({ index }: Endpoint): boolean =>
+    cellResult(cells[index]!) === Verdict.down && (cells[index]! & FORCED) === 0
+  return leafPools(service).flatMap(({ endpoints }) => {
+    const failedKinds = new Set(endpoints.filter(hasFailed).map(({ kind }) => kind))
+    return endpoints.filter(({ kind }) => !failedKinds.has(kind)).map(({ index }) => index)
+  })
 }
 
 /** With `missing_family: same_site`, clients at a site without IPv6 use its IPv4. Predictions call them served, too. */
