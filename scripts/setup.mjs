@@ -1,18 +1,42 @@
-/** Installs the dependencies and builds: all that the `windrose` command needs. Quick when there is nothing to do. */
-import { rmSync, symlinkSync } from 'node:fs'
+// @ts-check
+/** Installs the dependencies and builds: all that the `windrose` command needs. Skips each step whose inputs are unchanged. */
+import { readFileSync, rmSync, symlinkSync } from 'node:fs'
+import { join } from 'node:path'
+import { CACHE, makeIfChanged } from './cache.mjs'
+import { listFiles } from './list-files.mjs'
+import { readCommit } from './release/read-commit.mjs'
 import { pinnedPnpm, ROOT, run } from './run.mjs'
 
-const [major, minor] = process.versions.node.split('.').map(Number)
+const [major = 0, minor = 0] = process.versions.node.split('.').map(Number)
 if (major < 20 || (major === 20 && minor < 19)) {
   console.error(`windrose needs Node.js 20.19 or later, this is ${process.version}`)
   process.exit(1)
 }
-// npx brings the pinned pnpm along: nothing has to be installed globally.
-run('npx', ['--yes', pinnedPnpm(), 'install', '--frozen-lockfile', '--prefer-offline', '--ignore-scripts'], {
-  CI: 'true',
-})
-// pnpm links only the commands of dependencies.
-rmSync(`${ROOT}node_modules/.bin/windrose`, { force: true })
-symlinkSync('../../bin/windrose.js', `${ROOT}node_modules/.bin/windrose`)
-// With what has just been installed.
-await import('./bundle.mjs')
+
+const sources = listFiles('packages', 'scripts/release', 'geo-data').filter((file) => !file.endsWith('.test.ts'))
+const manifests = ['package.json', 'bench/package.json', ...sources.filter((file) => file.endsWith('/package.json'))]
+const dependencies = [process.platform, process.arch, ...read(['pnpm-lock.yaml', 'pnpm-workspace.yaml', ...manifests])]
+await makeIfChanged(`${ROOT}node_modules/.pnpm`, dependencies, install)
+await makeIfChanged(
+  `${ROOT}packages/cli/dist/bundle`,
+  [...dependencies, readCommit(), ...read(['tsconfig.base.json', ...sources])],
+  // With what has just been installed.
+  () => import('./bundle.mjs'),
+)
+
+function install() {
+  // npx brings the pinned pnpm along: nothing has to be installed globally.
+  const pnpm = ['--yes', '--cache', join(CACHE, 'npm'), pinnedPnpm()]
+  const folders = ['store', 'cache', 'state'].map((kind) => `--config.${kind}-dir=${join(CACHE, 'pnpm', kind)}`)
+  run('npx', [...pnpm, 'install', '--frozen-lockfile', '--prefer-offline', '--ignore-scripts', ...folders], {
+    CI: 'true',
+  })
+  // pnpm links only the commands of dependencies.
+  rmSync(`${ROOT}node_modules/.bin/windrose`, { force: true })
+  symlinkSync('../../bin/windrose.js', `${ROOT}node_modules/.bin/windrose`)
+}
+
+/** @param {readonly string[]} files */
+function read(files) {
+  return files.flatMap((file) => [file, readFileSync(ROOT + file)])
+}
