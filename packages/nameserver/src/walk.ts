@@ -193,8 +193,9 @@ function visitRrset(exchange: Exchange, runtime: Runtime, owner?: Name): void {
   if (found.rrset >= 0 && !isHinted(runtime, qtype) && !hasSteeredHosts(exchange, runtime)) part.body = found.rrset
   else if (isSignedZone(found.image)) {
     // In a signed zone, hints would need a signature for each pair of variants, so there are none. ANY gets one of the name's
-    // RRsets (RFC 8482 4.1).
-    part.body = found.rrset < 0 ? nodeFirstRrset(found.image, found.node) : found.rrset
+    // RRsets (RFC 8482 4.1). The signer reads from `found` which one it is.
+    if (found.rrset < 0) found.rrset = nodeFirstRrset(found.image, found.node)
+    part.body = found.rrset
   } else {
     const name = owner ?? qnameOf(exchange)
     if (found.rrset < 0) part.answer = answered({ answers: [anyRecord(name)] })

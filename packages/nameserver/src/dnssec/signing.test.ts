@@ -67,6 +67,21 @@ test.each(['web', 'alias'])(
   },
 )
 
+test.each([
+  ['example.org.', 'NS'],
+  ['mx.example.org.', 'MX'],
+  ['_sip._tcp.example.org.', 'SRV'],
+])('ANY at %s gets the signed %s records, with the addresses of their hosts', (name, type) => {
+  const fixture = new Fixture({
+    zones: { 'example.org.': '@ NS host\nhost A 192.0.2.1\nmx MX 10 host\n_sip._tcp SRV 0 0 5060 host\n' },
+    signed: { 'example.org.': makeKey() },
+  })
+  const any = fixture.ask(`${name} ANY`, { dnssecOk: true, tcp: true })
+  const { answers, additionals } = fixture.ask(`${name} ${type}`, { dnssecOk: true, tcp: true })
+  expect(any).toMatchObject({ answers, additionals })
+  expect([answers.at(-1)?.rtype, additionals.at(-1)?.rtype]).toEqual([Rtype.RRSIG, Rtype.RRSIG])
+})
+
 test('all names below a steered wildcard share its signatures', () => {
   const fixture = fixtureOf()
   for (let i = 0; i < 50; i++) ask(fixture, `n${i}.app.example.org. A`)
