@@ -57,12 +57,13 @@ export function reportDetail(known: DetailState, state: TargetState, check: Chec
   if (state === TargetState.down && results.failure === undefined && latest.outcome === 'inconclusive') return known
   const isUp = isUpState(state)
   // The latest result that agrees with the state.
-  const { reason, degraded } =
+  const { reason, degraded, kind } =
     (state === TargetState.none ? undefined : results[isUp ? 'success' : 'failure']) ?? latest
   const load = loadOf(known, check, now)
   const detail: TargetDetail = {
     isUp,
     reason,
+    ...(kind === 'silent' ? { isSilent: true } : {}),
     ...(state === TargetState.none && latest.outcome === 'failure' ? { hasFailed: true } : {}),
     ...(state === TargetState.none && latest.outcome === 'inconclusive' ? { isBlind: true } : {}),
     ...(known.times.failedAt === undefined ? {} : known.times),

@@ -40,7 +40,7 @@ class Place {
       this.now += INTERVAL_MS
       for (const one of this.targets) {
         const outcome = this.isOnline && !this.dead.has(one.address) ? 'success' : 'failure'
-        this.reporter.take(one, { outcome, durationMs: 1 }, this.now)
+        this.reporter.take(one, { outcome, kind: 'silent', durationMs: 1 }, this.now)
         this.ask()
       }
       this.ask()
@@ -309,7 +309,7 @@ test('an endpoint that restarts beside a reporter that is cut off does not end t
   place.review()
   place.isOnline = false
   place.review(3)
-  reporter.take(a, { outcome: 'failure', reason: 'connection refused', durationMs: 1 }, place.now + 100)
+  reporter.take(a, { outcome: 'failure', kind: 'closed', durationMs: 1 }, place.now + 100)
   expect(reporter.beginRound(place.now + 100)).toEqual([])
   reporter.take(a, { outcome: 'success', durationMs: 1 }, place.now + 200)
   expect([reporter.isCut, reporter.beginRound(place.now + 200)]).toEqual([true, expect.arrayContaining([CONTROL[0]])])

@@ -2,7 +2,6 @@ import {
   applyResult,
   detectionMs,
   isInTransition,
-  isUnreachable,
   isUpState,
   listTargets,
   type ProbeResult,
@@ -135,7 +134,7 @@ export class Reporter {
   }
 
   /** Adds the result of a probe that has just ended. */
-  take({ id, check }: ProbeTarget, { outcome, durationMs, reason }: TakenResult, now: number): void {
+  take({ id, check }: ProbeTarget, { outcome, durationMs, kind }: TakenResult, now: number): void {
     const tracked = this.#tracked.get(id)
     if (tracked === undefined) return
     const { address } = tracked
@@ -151,8 +150,7 @@ export class Reporter {
       // "Down" was never reported, so one success is enough.
       if (this.#isDoubted(tracked)) tracked.riseFall = UNSEEN
     }
-    if (outcome === 'success' || (outcome === 'failure' && reason !== undefined && !isUnreachable({ reason })))
-      tracked.reachedAt = startedAt
+    if (outcome === 'success' || (outcome === 'failure' && kind !== 'silent')) tracked.reachedAt = startedAt
     if (outcome === 'failure') {
       // The probe started while the network was down, so its failure proves nothing.
       if (startedAt < this.#healedAt) return
@@ -309,7 +307,7 @@ export interface ReporterMemory {
   readonly down?: readonly string[] | undefined
 }
 
-export type TakenResult = Pick<ProbeResult, 'outcome' | 'durationMs'> & Partial<Pick<ProbeResult, 'reason'>>
+export type TakenResult = Pick<ProbeResult, 'outcome' | 'durationMs' | 'kind'>
 
 interface Tracked {
   readonly address: string

@@ -231,7 +231,10 @@ describe('servers that share a store', () => {
     one.see('down', 'up')
     await new Promise(setImmediate)
     const { endpoint, to } = two.changes.at(-1)!
-    expect([to, createReporter(two.fleet)(endpoint).reason]).toEqual([2, 'seen by ams/ams'])
+    expect([to, createReporter(two.fleet)(endpoint)]).toMatchObject([
+      2,
+      { reason: 'seen by ams/ams', awaitsReason: true },
+    ])
   })
 
   test('servers that share a store use the view of the vantage of a client if views are on', async () => {

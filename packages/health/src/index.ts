@@ -101,13 +101,12 @@ export { explainPush, PUSH_STATUSES, type Push, type PushStatus, stateOfPush } f
 export { applyResult, isInTransition, type RiseFall, UNSEEN } from './rise-fall.ts'
 export { isUpState, packStates, TargetState, unpackStates } from './target-state.ts'
 export { findPredecessors } from './targets/patience.ts'
-export type { ProbeResult } from './targets/probe-result.ts'
+export type { FailureKind, ProbeResult } from './targets/probe-result.ts'
 export { makeProbeTarget, type ProbeTarget } from './targets/probe-target.ts'
 export { fromPublishedTarget, toPublishedTarget } from './targets/published-check.ts'
 export { StateRow } from './targets/state-row.ts'
 export {
   type DetailLookup,
-  isUnreachable,
   packDetails,
   readDetails,
   type TargetDetail,

@@ -1,5 +1,5 @@
 import type { Socket } from 'node:net'
-import type { LoadFigure, ProbeResult } from '@windrose/health'
+import type { FailureKind, LoadFigure, ProbeResult } from '@windrose/health'
 import type { ProbeSignal } from './probe-signal.ts'
 
 /**
@@ -17,6 +17,7 @@ export class Attempt {
   readonly timeoutMs: number
   #settle: (result: ProbeResult) => void = () => undefined
   #over = false
+  #awaitsPacket = false
   readonly #startedAt = performance.now()
   readonly #lostMs: () => number
   readonly #lostBefore: number
@@ -55,11 +56,11 @@ export class Attempt {
   }
 
   succeed(reason: string, degraded = false, load?: LoadFigure): void {
-    this.#end('success', reason, degraded, load)
+    this.#end('success', reason, degraded, load && { load })
   }
 
-  fail(reason: string): void {
-    this.#end('failure', reason, false)
+  fail(reason: string, kind?: FailureKind): void {
+    this.#end('failure', reason, false, kind && { kind })
   }
 
   /** Ends the probe as inconclusive: a problem of the agent itself reveals nothing about the target. */
@@ -78,13 +79,20 @@ export class Attempt {
     this.#sparesSockets = true
   }
 
+  /** The probe waits for the first packet of its target. If the deadline passes, the target is silent. */
+  awaitPacket(waitingFor: string): void {
+    this.waitingFor = waitingFor
+    this.#awaitsPacket = true
+  }
+
   /** The kernel connects without this thread, so short delays do not extend that wait. A large site that fails causes many. */
   beginConnect(): void {
-    this.waitingFor = 'no connection'
+    this.awaitPacket('no connection')
     this.#busyBefore = this.#busyMs()
   }
 
   endConnect(): void {
+    this.#awaitsPacket = false
     this.#busyBefore = undefined
   }
 
@@ -122,16 +130,22 @@ export class Attempt {
     const expire = () => {
       if (this.#over) return
       const leftMs = this.timeoutMs - this.#ranMs
-      const outcome = this.isResolving ? 'inconclusive' : 'failure'
+      const reason = `${this.waitingFor} within ${this.timeoutMs} ms`
       if (leftMs > 0) this.#deadline = this.#expireIn(Math.ceil(leftMs))
-      else this.#end(outcome, `${this.waitingFor} within ${this.timeoutMs} ms`, false)
+      else if (this.isResolving) this.giveUp(reason)
+      else this.fail(reason, this.#awaitsPacket ? 'silent' : undefined)
     }
     // After a busy turn of the event loop, timers run first. Read an answer that has already arrived before giving up.
     // The probe's sockets keep the process alive, so the timer does not need to.
     return setTimeout(() => setImmediate(expire), waitMs).unref()
   }
 
-  #end(outcome: ProbeResult['outcome'], reason: string, degraded: boolean, load?: LoadFigure): void {
+  #end(
+    outcome: ProbeResult['outcome'],
+    reason: string,
+    degraded: boolean,
+    more?: Pick<ProbeResult, 'load' | 'kind'>,
+  ): void {
     if (this.#over) return
     this.#over = true
     clearTimeout(this.#deadline)
@@ -140,7 +154,7 @@ export class Attempt {
     for (const release of this.#onEnd.splice(0)) release()
     const exchange = this.#exchangeFrom !== undefined && { exchangeMs: durationMs - this.#exchangeFrom }
     const wait = outcome === 'failure' && waitedMs > 0 && { waitedMs }
-    this.#settle({ outcome, reason, degraded, durationMs, ...exchange, ...wait, ...(load !== undefined && { load }) })
+    this.#settle({ outcome, reason, degraded, durationMs, ...exchange, ...wait, ...more })
   }
 }
 

@@ -28,7 +28,7 @@ export function probeDns(probing: Probing, check: DnsCheck): void {
 function askOverUdp(probing: Probing, check: DnsCheck, question: Buffer, id: number): void {
   const { attempt, address } = probing
   if (!hasUsableSource(probing, check)) return
-  attempt.waitingFor = 'no answer over UDP'
+  attempt.awaitPacket('no answer over UDP')
   const ended = new AbortController()
   attempt.onEnd(() => ended.abort())
   exchangeUdp(
@@ -63,5 +63,5 @@ function readMessages(attempt: Attempt, socket: Socket, onMessage: (message: Buf
   socket.on('data', (octets: Buffer) => {
     for (const message of frames.read(octets)) onMessage(message)
   })
-  socket.once('close', () => attempt.fail('connection closed before an answer'))
+  socket.once('close', () => attempt.fail('connection closed before an answer', 'closed'))
 }

@@ -1,3 +1,4 @@
+import type { FailureKind } from '@windrose/health'
 import type { Attempt } from './attempt.ts'
 
 /** Ends a probe with a readable reason for an error: as failed, or as inconclusive if the error is on the agent's side. */
@@ -5,7 +6,7 @@ export function endWithError(attempt: Attempt, error: unknown): void {
   const { code = '', message = '' } = error as { code?: string; message?: string }
   const own = OWN_TROUBLE.get(code)
   if (own !== undefined) attempt.giveUp(own)
-  else attempt.fail(TARGET_TROUBLE.get(code) ?? explainFamily(code, message))
+  else attempt.fail(...(TARGET_TROUBLE.get(code) ?? [explainFamily(code, message)]))
 }
 
 /** Whether the other side closed the connection. Node reports this with the code of a reset, but without a system call. */
@@ -26,15 +27,15 @@ const OWN_TROUBLE: ReadonlyMap<string, string> = new Map([
   ['EPERM', 'the prober\u2019s machine forbids the connection'],
 ])
 
-const TARGET_TROUBLE: ReadonlyMap<string, string> = new Map([
-  ['ECONNREFUSED', 'connection refused'],
-  ['ECONNRESET', 'connection reset'],
-  ['EPIPE', 'connection closed while sending'],
-  ['ETIMEDOUT', 'connection timed out'],
-  ['EHOSTUNREACH', 'host unreachable'],
-  ['ENETUNREACH', 'network unreachable'],
-  ['HPE_HEADER_OVERFLOW', 'response headers too large'],
-  ['HPE_INVALID_CONSTANT', 'not an HTTP response'],
+const TARGET_TROUBLE: ReadonlyMap<string, readonly [reason: string, kind?: FailureKind]> = new Map([
+  ['ECONNREFUSED', ['connection refused', 'closed']],
+  ['ECONNRESET', ['connection reset', 'closed']],
+  ['EPIPE', ['connection closed while sending', 'closed']],
+  ['ETIMEDOUT', ['connection timed out', 'silent']],
+  ['EHOSTUNREACH', ['host unreachable', 'silent']],
+  ['ENETUNREACH', ['network unreachable', 'silent']],
+  ['HPE_HEADER_OVERFLOW', ['response headers too large']],
+  ['HPE_INVALID_CONSTANT', ['not an HTTP response']],
 ])
 
 function explainFamily(code: string, message: string): string {

@@ -15,7 +15,7 @@ import { runProgram } from './run-program.ts'
 export async function probeIcmp(probing: Probing, check: IcmpCheck): Promise<void> {
   const { attempt, address } = probing
   if (!hasUsableSource(probing, check)) return
-  attempt.waitingFor = 'no echo reply'
+  attempt.awaitPacket('no echo reply')
   const family = isIP(address) === 6 ? 6 : 4
   const source = check.sourceAddress === undefined ? undefined : readAddress(check.sourceAddress)
   const opened = await openIcmpSocket(family, source)
@@ -82,7 +82,7 @@ function pingWithProgram({ attempt, address }: Probing, check: IcmpCheck, why: s
   runProgram(attempt, argv, { PATH: process.env['PATH'], LC_ALL: 'C' }, (end) => {
     if ('problem' in end) attempt.giveUp(`${why}, and ${end.problem}`)
     else if (end.code === 0) attempt.succeed('echo reply')
-    else if (end.code === 1) attempt.fail('no echo reply')
+    else if (end.code === 1) attempt.fail('no echo reply', 'silent')
     else attempt.giveUp(`${why}, and ping failed: ${printableText(end.stderr) || `exit code ${end.code}`}`)
   })
 }

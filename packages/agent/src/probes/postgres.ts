@@ -23,7 +23,7 @@ export function probePostgres(probing: Probing, check: PostgresCheck): void {
 
 function requestTls(attempt: Attempt, socket: Socket, onGranted: () => void): void {
   attempt.waitingFor = 'no answer'
-  const onClose = () => attempt.fail('connection closed before an answer')
+  const onClose = () => attempt.fail('connection closed before an answer', 'closed')
   socket.once('close', onClose)
   socket.once('data', (octets: Buffer) => {
     socket.off('close', onClose)

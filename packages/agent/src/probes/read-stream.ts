@@ -16,7 +16,7 @@ export function readStream(attempt: Attempt, socket: Socket, onOctets: (received
     onOctets(received)
     if (received.length > STREAM_LIMIT) attempt.fail('the answer is too long')
   }
-  const onClose = () => attempt.fail('connection closed before an answer')
+  const onClose = () => attempt.fail('connection closed before an answer', 'closed')
   socket.on('data', onData).once('close', onClose)
   return () => void socket.off('data', onData).off('close', onClose)
 }

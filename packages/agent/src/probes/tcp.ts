@@ -36,7 +36,7 @@ function awaitAnswer({ attempt }: Probing, connection: Connection, isExpected: (
     else if (answer.length > ANSWER_LIMIT) attempt.fail(`the expected text is not in the first ${ANSWER_LIMIT} bytes`)
   })
   socket.once('close', () =>
-    attempt.fail(`connection closed before ${answer.length === 0 ? 'an answer' : 'the expected text'}`),
+    attempt.fail(`connection closed before ${answer.length === 0 ? 'an answer' : 'the expected text'}`, 'closed'),
   )
 }
 

@@ -1,19 +1,23 @@
-import { isUnreachable } from '@windrose/health'
+import { readDetails } from '@windrose/health'
 import { Attempt } from './attempt.ts'
 import { endWithError } from './error-reason.ts'
 
 test.each([
-  ['gets no connection in time', () => undefined, true],
-  ['finds no host', (attempt) => endWithError(attempt, { code: 'EHOSTUNREACH' }), true],
-  ['finds no network', (attempt) => endWithError(attempt, { code: 'ENETUNREACH' }), true],
-  ['is given up by the kernel', (attempt) => endWithError(attempt, { code: 'ETIMEDOUT' }), true],
-  ['is refused', (attempt) => endWithError(attempt, { code: 'ECONNREFUSED' }), false],
-  ['connects, and gets no answer', (attempt) => Object.assign(attempt, { waitingFor: 'no answer' }), false],
-])(
-  'servers can tell from the reason of a probe that %s whether its target is unreachable',
-  async (_, end, expected) => {
-    const attempt = new Attempt(1, new AbortController().signal)
-    end(attempt)
-    expect(isUnreachable(await attempt.result)).toBe(expected)
-  },
-)
+  ['gets no connection in time', 'silent', () => undefined],
+  ['finds no host', 'silent', (attempt) => endWithError(attempt, { code: 'EHOSTUNREACH' })],
+  ['finds no network', 'silent', (attempt) => endWithError(attempt, { code: 'ENETUNREACH' })],
+  ['is given up by the kernel', 'silent', (attempt) => endWithError(attempt, { code: 'ETIMEDOUT' })],
+  ['is refused', 'closed', (attempt) => endWithError(attempt, { code: 'ECONNREFUSED' })],
+  [
+    'connects, and gets no answer',
+    undefined,
+    (attempt) => Object.assign(attempt, { waitingFor: 'no answer' }).endConnect(),
+  ],
+])('a probe that %s has the kind %s, and a reason that older servers understand', async (_, expected, end) => {
+  const attempt = new Attempt(1, new AbortController().signal)
+  attempt.beginConnect()
+  end(attempt)
+  const { kind, reason } = await attempt.result
+  expect(kind).toBe(expected)
+  expect(readDetails({ reasons: [[reason, 0, [0]]] }, 1)(0).isSilent === true).toBe(kind === 'silent')
+})

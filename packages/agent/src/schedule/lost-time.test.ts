@@ -18,7 +18,7 @@ test.each([
   ['status 503, expected 200', 20, 'failure'],
   ['no answer within 1000 ms', 1000, 'failure'],
 ])('after short delays or a wait for its handshake, "%s" after %i ms counts as %s', (reason, durationMs, outcome) => {
-  const failure = { ...result('failure', durationMs), reason }
+  const failure = { ...result('failure', durationMs), reason, kind: { 'connection reset': 'closed' }[reason] }
   const count = (given, lostMs, busyMs) => discountPause(given, lostMs, { timeoutMs: 1000 }, result('success'), busyMs)
   expect([count(failure, 900, 700).outcome, count({ waitedMs: 900, ...failure }, 0, 0).outcome]).toEqual([
     outcome,

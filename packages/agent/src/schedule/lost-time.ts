@@ -56,9 +56,10 @@ export function discountPause(
 ): ProbeResult {
   if (result.outcome !== 'failure') return result
   const isTimeout = result.durationMs >= timeoutMs
-  const isHangUp = !isTimeout && result.reason.startsWith('connection ')
+  const isHangUp = !isTimeout && result.kind === 'closed'
   const stalledMs = isHangUp ? lostMs + (result.waitedMs ?? 0) : lostMs - busyMs
   if (stalledMs <= timeoutMs / 4) return result
   if (isTimeout && previous !== undefined && previous.outcome !== 'success') return result
-  return { ...result, outcome: 'inconclusive', reason: 'the prober was paused or starved of CPU' }
+  const { kind: _, ...rest } = result
+  return { ...rest, outcome: 'inconclusive', reason: 'the prober was paused or starved of CPU' }
 }

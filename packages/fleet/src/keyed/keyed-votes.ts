@@ -16,7 +16,7 @@ type Results = Pick<Prober, 'states' | 'detail' | 'revision'>
 
 /**
  * Publishes the results of targets that only endpoints of sources have. The id of a target has `[state]`, or
- * `[state, reason, state of the reason, latency, load?]`.
+ * `[state, reason, state of the reason, latency, load?, isSilent?]`. Only a target that is not up has the last field.
  */
 export class VotesWriter {
   readonly #writer: KeyedWriter
@@ -72,7 +72,9 @@ export class VotesWriter {
     this.#details.set(id, detail)
     const { reasons, latency, loads } = packDetails([detail])
     const fields = reasons.flatMap(([reason, upState]) => [reason, upState, latency[0]])
-    this.#writer.set(id, [state, ...fields, ...loads.map(([, load]) => load)])
+    const load = loads.map(([, one]) => one)
+    const rest = detail?.isUp === false ? [load[0] ?? null, detail.isSilent === true] : load
+    this.#writer.set(id, [state, ...fields, ...rest])
   }
 
   #withdraw(id: string): void {
@@ -115,8 +117,8 @@ export class VotesReader {
   detail(id: string): TargetDetail | undefined {
     const vote = this.#reader.get(id)
     if (!Array.isArray(vote)) return undefined
-    const [, reason, upState, latency, load] = vote
-    return readDetails({ reasons: [[reason, upState, [0]]], latency: [latency], loads: [[0, load]] }, 1)(0)
+    const [, reason, upState, latency, load, isSilent] = vote
+    return readDetails({ reasons: [[reason, upState, [0], isSilent]], latency: [latency], loads: [[0, load]] }, 1)(0)
   }
 }
 

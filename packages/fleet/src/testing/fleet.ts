@@ -158,8 +158,8 @@ export class TestServer {
   skewMs = 0
   /** The load that sites report. */
   loads: Readonly<Record<string, number>> = {}
-  /** Why the probes of sites fail, if not by a refused connection. */
-  failures: Readonly<Record<string, string>> = {}
+  /** The sites whose failing probes get no packet back. The others refuse the connection. */
+  silent: readonly string[] = []
   /** Notifies the fleet that a result of its own checks has changed. */
   onStateChange: () => void = () => undefined
   /** Check results by address; an address that is missing here was never probed. */
@@ -295,7 +295,9 @@ export class TestServer {
       const load = figure === undefined ? { problem: 'no header X-Load' } : { figure }
       return {
         isUp: state === TargetState.up,
-        reason: state === TargetState.up ? 'connected' : (this.failures[site.name] ?? 'connection refused'),
+        reason: state === TargetState.up ? 'connected' : 'connection refused',
+        ...(state !== TargetState.up &&
+          this.silent.includes(site.name) && { reason: 'host unreachable', isSilent: true }),
         ...(state === TargetState.none ? { hasFailed: true } : {}),
         ...(state === TargetState.down && !this.isRecalling ? { failedAt: EPOCH } : {}),
         latencyMs: 5,

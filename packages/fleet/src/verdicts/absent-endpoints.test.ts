@@ -5,7 +5,7 @@ import { configurationFor, TCP } from '../testing/fleet.ts'
 import { AbsentEndpoints } from './absent-endpoints.ts'
 import { indexEndpoints } from './endpoint-index.ts'
 
-const SILENT = { isUp: false, reason: 'no connection within 500 ms' }
+const SILENT = { isUp: false, reason: 'no connection within 500 ms', isSilent: true }
 const REFUSED = { isUp: false, reason: 'connection refused' }
 const MARGIN = BEAT_MS + detectionMs(TCP)
 

@@ -1,14 +1,5 @@
 import { leafPools } from '@windrose/guarantees'
-import {
-  BEAT_MS,
-  detectionMs,
-  evaluateRule,
-  isUnreachable,
-  isUnready,
-  isUpState,
-  TargetState,
-  unmarked,
-} from '@windrose/health'
+import { BEAT_MS, detectionMs, evaluateRule, isUnready, isUpState, TargetState, unmarked } from '@windrose/health'
 import { cellResult, type Family, isCandidate, Verdict } from '@windrose/steering'
 import { maxOf } from '@windrose/system'
 import type { Situation } from '../table/write-table.ts'
@@ -89,7 +80,8 @@ export class AbsentEndpoints {
     // The report of a source makes an endpoint down that has never been up, and without votes it stays so.
     if ((wasAbsent || isUnready(endpoint.rule)) && failsUnvoted(endpoint, watched, look)) return true
     const failures = endpoint.counting.flatMap((position) => failureOf(position) ?? [])
-    const isAlive = endpoint.counting.some((position) => isUpState(seenUp[position]!)) || !failures.every(isUnreachable)
+    const isAlive =
+      endpoint.counting.some((position) => isUpState(seenUp[position]!)) || !failures.every(({ isSilent }) => isSilent)
     if (isAlive || isCut) watched.unreachableSince = undefined
     if (isAlive || isCut || failures.length === 0) return wasAbsent && !isAlive
     watched.unreachableSince ??= now

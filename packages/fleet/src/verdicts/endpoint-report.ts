@@ -24,6 +24,8 @@ export interface EndpointReport {
   /** When the verdict of the checks last changed, in epoch milliseconds; undefined if unknown. */
   readonly since: number | undefined
   readonly reason: string
+  /** The `reason` only names who has voted so. The reason of another place arrives later than its vote. */
+  readonly awaitsReason: boolean
   readonly isDrained: boolean
   readonly isDegraded: boolean
   readonly override: Override | undefined
@@ -112,7 +114,7 @@ export function createReporter(fleet: Fleet): (endpoint: IndexedEndpoint) => End
     const override = overrideOf(endpoint.id)
     const isForced = override !== undefined && override.action !== 'drain'
     /** The detail of a target, from a peer that agrees with the common verdict, or from the target itself if it pushes. */
-    const detailAt = (position: number): TargetDetail | undefined => {
+    const detailAt = (position: number): (TargetDetail & { readonly awaitsReason?: true }) | undefined => {
       const { id, check } = endpointIndex.targets[position]!
       const isUp = isUpState(states[position]!)
       if (check.type === 'push') {
@@ -128,13 +130,15 @@ export function createReporter(fleet: Fleet): (endpoint: IndexedEndpoint) => End
         if (detail !== undefined) return detail
       }
       const [first] = states[position] === TargetState.none ? [] : agreeing
-      return first && { isUp, reason: `seen by ${first.vantage}/${first.name}` }
+      return first && { isUp, reason: `seen by ${first.vantage}/${first.name}`, awaitsReason: true }
     }
     const published = verdictOfState(stateOn(endpoint, states))
     let hasResult = true
+    let awaitsReason = false
     const reasonAt = (position: number): string | undefined => {
       const detail = detailAt(position)
       hasResult = detail !== undefined
+      awaitsReason = detail?.awaitsReason === true
       return detail?.reason
     }
     const reason = explain(endpoint, reasonAt, states)
@@ -152,6 +156,7 @@ export function createReporter(fleet: Fleet): (endpoint: IndexedEndpoint) => End
       reason: isForced
         ? `forced ${override.action} by ${override.author}: ${override.reason}`
         : `${isKept ? explainKept(reason, hasResult, verdicts.noDataSince(endpoint.id), now) : reason}${observed.join('')}`,
+      awaitsReason,
       isDrained: (cell & DRAINED) !== 0,
       override,
       cell,

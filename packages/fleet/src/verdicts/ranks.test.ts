@@ -3,8 +3,6 @@ import { SharedMemory } from '../../../store/src/testing/memory-store.ts'
 import { readSavedFleet } from '../state/read-saved-fleet.ts'
 import { passTogether, TestServer } from '../testing/fleet.ts'
 
-const SILENCE = 'no connection within 500 ms'
-
 function siteOf({ fleet: { endpointIndex } }) {
   const { configuration, table } = endpointIndex
   return decide(configuration.services[0], 'ipv4', UNPLACED, table.health).variants[0].endpoints[0].id.split('/')[1]
@@ -44,7 +42,7 @@ test('a pool that has been up for 20 minutes takes no room in the state', async 
 
 async function withBurntSite() {
   const server = await play(new TestServer('ns1', []), 'up up')
-  server.failures = { fra: SILENCE }
+  server.silent = ['fra']
   return play(server, 'down up', 'down up', 'down up', 'down up', 'down down')
 }
 
@@ -55,17 +53,17 @@ test('clients of an overloaded site are not sent to one that burnt before, also 
 
 test('during an outage a site that gives a sign of life returns for good', async () => {
   const server = await withBurntSite()
-  server.failures = {}
+  server.silent = []
   await server.pass(2)
   expect(siteOf(server)).toBe('fra')
-  server.failures = { fra: SILENCE }
+  server.silent = ['fra']
   await server.pass(60)
   expect(siteOf(server)).toBe('fra')
 })
 
 test('clients stay at their site when a firewall closes all health ports within one check time', async () => {
   const server = await play(new TestServer('ns1', []), 'up up')
-  server.failures = { fra: SILENCE, iad: SILENCE }
+  server.silent = ['fra', 'iad']
   await play(server, 'down up', 'down down')
   await server.pass(60)
   expect(siteOf(server)).toBe('fra')

@@ -1,5 +1,8 @@
 import type { LoadFigure } from '../checks/check.ts'
 
+/** `silent`: no packet came back from the target. `closed`: the connection was refused, reset or closed early. */
+export type FailureKind = 'silent' | 'closed'
+
 /** The result of one probe. */
 export interface ProbeResult {
   /**
@@ -9,6 +12,8 @@ export interface ProbeResult {
   readonly outcome: 'success' | 'failure' | 'inconclusive'
   /** For people: `status 200`, `connection refused`. Must not contain numbers that differ from probe to probe. */
   readonly reason: string
+  /** Present if a failure is of a kind that decisions depend on. They never read the `reason`. */
+  readonly kind?: FailureKind
   /** The target works but needs attention, for example because its certificate expires soon. */
   readonly degraded: boolean
   /** From the start of the probe to its end. */

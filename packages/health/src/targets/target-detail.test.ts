@@ -1,4 +1,4 @@
-import { isUnreachable } from './target-detail.ts'
+import { packDetails, readDetails } from './target-detail.ts'
 
 test.each([
   ['no connection within 2000 ms', true],
@@ -8,6 +8,15 @@ test.each([
   ['no answer within 2000 ms', false],
   ['connection refused', false],
   ['status 503', false],
-])('the reason "%s" shows whether the target sent no packet: %s', (reason, expected) => {
-  expect(isUnreachable({ reason })).toBe(expected)
+])('the reason "%s" of an older peer shows whether the target sent no packet: %s', (reason, expected) => {
+  expect(readDetails({ reasons: [[reason, 0, [0]]] }, 1)(0).isSilent === true).toBe(expected)
+})
+
+test('a peer says which targets are silent, whatever their reasons are', () => {
+  const details = [
+    { isUp: false, reason: 'host unreachable' },
+    { isUp: false, reason: 'host unreachable', isSilent: true },
+    { isUp: false, reason: 'other words', isSilent: true },
+  ]
+  expect([0, 1, 2].map(readDetails(JSON.parse(JSON.stringify(packDetails(details))), 3))).toEqual(details)
 })

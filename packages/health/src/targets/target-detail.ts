@@ -7,6 +7,8 @@ export interface TargetDetail {
   readonly isUp: boolean
   /** The reason of the latest result that agrees with the state: `status 200`. */
   readonly reason: string
+  /** The probe with that reason got no packet from the target. */
+  readonly isSilent?: true
   /** The state is unknown, and the latest probe failed; it was not just inconclusive. */
   readonly hasFailed?: true
   /** The state is unknown, because the check cannot run. This is not sent to other processes. */
@@ -25,20 +27,18 @@ export interface TargetDetail {
   readonly load?: LoadFigure
 }
 
-/** Whether a failed probe got no packet from its target. It goes by the reason, which the probers of all releases send. */
-export function isUnreachable({ reason }: Pick<TargetDetail, 'reason'>): boolean {
-  return /^(no connection within|no echo reply|no answer over UDP|connection timed out|(host|network) unreachable)/.test(
-    reason,
-  )
-}
-
 /**
  * The details of one target list as JSON. Most targets have the same reason, so each reason is stored once, with the positions of
  * its targets.
  */
 export interface PackedDetails {
-  /** The reason, the state it belongs to, and the positions of its targets in the list. */
-  readonly reasons: readonly (readonly [reason: string, state: UpState, positions: readonly number[]])[]
+  /** The reason, the state it belongs to, the positions of its targets in the list, and whether they are silent. */
+  readonly reasons: readonly (readonly [
+    reason: string,
+    state: UpState,
+    positions: readonly number[],
+    isSilent: boolean,
+  ])[]
   /** Milliseconds by position; 0 if unknown. */
   readonly latency: readonly number[]
   readonly loads: readonly (readonly [position: number, load: LoadFigure])[]
@@ -48,15 +48,15 @@ export interface PackedDetails {
 type UpState = 0 | 1 | 2 | 3
 
 export function packDetails(details: readonly (TargetDetail | undefined)[]): PackedDetails {
-  const reasons = new Map<string, [string, UpState, number[]]>()
+  const reasons = new Map<string, [string, UpState, number[], boolean]>()
   const loads: [number, LoadFigure][] = []
   const latency = details.map((detail, position) => {
     if (detail === undefined) return 0
-    const { isUp, reason, hasFailed, degraded = false, latencyMs = 0, load } = detail
+    const { isUp, reason, hasFailed, isSilent = false, degraded = false, latencyMs = 0, load } = detail
     const state = isUp ? (degraded ? 2 : 1) : hasFailed ? 3 : 0
-    const key = `${state} ${reason}`
+    const key = `${state} ${isSilent} ${reason}`
     const known = reasons.get(key)
-    if (known === undefined) reasons.set(key, [reason, state, [position]])
+    if (known === undefined) reasons.set(key, [reason, state, [position], isSilent])
     else known[2].push(position)
     if (load !== undefined) loads.push([position, load])
     return latencyMs < 10 ? Math.round(latencyMs * 10) / 10 : Math.round(latencyMs)
@@ -70,13 +70,14 @@ export function packDetails(details: readonly (TargetDetail | undefined)[]): Pac
  */
 export function readDetails(packed: unknown, count: number): DetailLookup {
   const { reasons, latency, loads } = (packed ?? {}) as Readonly<Record<string, unknown>>
-  const published: Pick<TargetDetail, 'isUp' | 'reason' | 'degraded' | 'hasFailed'>[] = []
+  const published: Pick<TargetDetail, 'isUp' | 'reason' | 'degraded' | 'hasFailed' | 'isSilent'>[] = []
   const reasonOf = new Uint32Array(count)
-  for (const [reason, state, positions] of listOf(reasons).map(listOf)) {
+  for (const [reason, state, positions, isSilent] of listOf(reasons).map(listOf)) {
     if (typeof reason !== 'string') continue
     const isUp = state === 1 || state === 2
     const flags = state === 2 ? { degraded: true } : state === 3 ? ({ hasFailed: true } as const) : {}
-    published.push({ isUp, reason: printableText(reason, REASON_MAX), ...flags })
+    const silence = (isSilent ?? (!isUp && SILENT_REASONS.test(reason))) === true && ({ isSilent: true } as const)
+    published.push({ isUp, reason: printableText(reason, REASON_MAX), ...flags, ...silence })
     for (const position of listOf(positions)) if (typeof position === 'number') reasonOf[position] = published.length
   }
   const latencies = listOf(latency)
@@ -110,5 +111,8 @@ function listOf(value: unknown): readonly unknown[] {
 }
 
 const REASON_MAX = 400
+/** Version 0.4.0 and earlier ones send only the reason, and read silence from these words. */
+const SILENT_REASONS =
+  /^(no connection within|no echo reply|no answer over UDP|connection timed out|(host|network) unreachable)/
 
 export type DetailLookup = (position: number) => TargetDetail | undefined

@@ -54,17 +54,17 @@ async function probe(
   const startedAt = clock.monotonicMs()
   network.probes++
   if (reuse?.idle !== undefined && process.chance.chance(RESET_SHARE)) return RESET
-  const { outcome, reason, connectMs = NEVER, endMs } = drawCourse(process, target)
+  const { connectMs = NEVER, endMs, ...ended } = drawCourse(process, target)
   if (reuse?.idle === undefined && onConnect !== undefined && connectMs < timeoutMs) clock.after(connectMs, onConnect)
   await clock.sleep(Math.min(endMs, timeoutMs))
   if (reuse !== undefined && Math.max(connectMs, endMs) < timeoutMs)
     reuse.left = { isOpen: true, close: () => undefined }
-  const result = endMs < timeoutMs ? { outcome, reason } : connectMs < timeoutMs ? NO_ANSWER : NO_CONNECTION
+  const result = endMs < timeoutMs ? ended : connectMs < timeoutMs ? NO_ANSWER : NO_CONNECTION
   return { ...result, degraded: false, durationMs: clock.monotonicMs() - startedAt }
 }
 
 /** How a probe would go without its timeout. The times count from its start. */
-interface Course extends Pick<ProbeResult, 'outcome' | 'reason'> {
+interface Course extends Pick<ProbeResult, 'outcome' | 'reason' | 'kind'> {
   /** Left out if it gets no connection. */
   readonly connectMs?: number
   readonly endMs: number
@@ -85,7 +85,7 @@ function drawCourse({ chance, network, member }: SimulatedProcess, target: Probe
   const usual = { ...PASSED, connectMs: Math.floor(endMs / 2), endMs }
   switch (network.has('flatterer', member.name) ? undefined : network.origins.conditionOf(host)) {
     case 'restarting':
-      return { outcome, reason: 'connection refused', endMs }
+      return { outcome, reason: 'connection refused', kind: 'closed', endMs }
     case 'erring':
       return { ...usual, outcome, reason: 'status 503' }
     case 'overloaded':
@@ -101,8 +101,14 @@ function drawCourse({ chance, network, member }: SimulatedProcess, target: Probe
 
 const NEVER = Number.POSITIVE_INFINITY
 /** The origin closes an idle connection just as the probe uses it. */
-const RESET: ProbeResult = { outcome: 'failure', reason: 'connection reset', degraded: false, durationMs: 0 }
+const RESET: ProbeResult = {
+  outcome: 'failure',
+  reason: 'connection reset',
+  kind: 'closed',
+  degraded: false,
+  durationMs: 0,
+}
 const RESET_SHARE = 0.1
 const PASSED = { outcome: 'success', reason: 'connected' } as const
 const NO_ANSWER = { outcome: 'failure', reason: 'no answer' } as const
-const NO_CONNECTION = { outcome: 'failure', reason: 'connection timed out' } as const
+const NO_CONNECTION = { outcome: 'failure', reason: 'connection timed out', kind: 'silent' } as const

@@ -38,7 +38,7 @@ export const exchangeHttp1: HttpExchange = (attempt, socket, request, listener) 
   }
   const onEnd = () => response.endsWithConnection && finish()
   const onClose = () =>
-    attempt.fail(`connection closed before ${isHeadReported ? 'the response was complete' : 'a response'}`)
+    attempt.fail(`connection closed before ${isHeadReported ? 'the response was complete' : 'a response'}`, 'closed')
   socket.on('data', onData).off('data', closeAtOnce).on('end', onEnd).on('close', onClose)
   socket.write(octets)
 }

@@ -45,7 +45,7 @@ export function openHttp2Stream(attempt: Attempt, socket: Socket, request: HttpR
     if (!over) endWithHttp2Error(attempt, error)
   }
   const session = SESSIONS.get(socket) ?? startSession(socket)
-  const onClose = () => attempt.fail(CUT_OFF)
+  const onClose = () => attempt.fail(CUT_OFF, 'closed')
   session.on('error', fail).on('close', onClose)
   const hangUp = (keep?: Keep) => {
     if (over) return
@@ -71,7 +71,7 @@ export function openHttp2Stream(attempt: Attempt, socket: Socket, request: HttpR
     if (request.body !== undefined) stream.end(request.body)
     const isCutOff = () => {
       const { rstCode = 0 } = stream
-      if (rstCode !== constants.NGHTTP2_NO_ERROR) attempt.fail(CUT_OFF)
+      if (rstCode !== constants.NGHTTP2_NO_ERROR) attempt.fail(CUT_OFF, 'closed')
       return rstCode !== constants.NGHTTP2_NO_ERROR
     }
     return { stream, isCutOff, hangUp }
@@ -95,7 +95,7 @@ function endWithHttp2Error(attempt: Attempt, error: Error): void {
   if (code === 'ERR_HTTP2_ERROR') attempt.fail('not an HTTP/2 answer')
   else if (code === 'ERR_HTTP2_STREAM_ERROR' || code === 'ERR_HTTP2_SESSION_ERROR')
     attempt.fail(`the server aborted the response (${/NGHTTP2_\w+/.exec(error.message)?.[0] ?? 'without a reason'})`)
-  else if (isHangUp(error) || code.startsWith('ERR_HTTP2_')) attempt.fail(CUT_OFF)
+  else if (isHangUp(error) || code.startsWith('ERR_HTTP2_')) attempt.fail(CUT_OFF, 'closed')
   else endWithError(attempt, error)
 }
 

@@ -53,7 +53,7 @@ export function startTls(
 ): void {
   const { attempt, surroundings } = probing
   const begin = (onDone?: () => void): void => {
-    if (!lower.writable) return void attempt.fail(HUNG_UP)
+    if (!lower.writable) return void attempt.fail(HUNG_UP, 'closed')
     shakeHands(probing, lower, request, (connection) => {
       onDone?.()
       onOpen(connection)
@@ -97,7 +97,7 @@ function shakeHands(
   attempt.hold(socket)
   let handshaken = false
   socket.on('error', (error) => {
-    if (!handshaken && isHangUp(error)) attempt.fail(HUNG_UP)
+    if (!handshaken && isHangUp(error)) attempt.fail(HUNG_UP, 'closed')
     else endWithError(attempt, error)
   })
   const open = (connection: Connection) => {

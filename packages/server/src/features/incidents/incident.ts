@@ -1,17 +1,15 @@
 import type { IncidentBody } from '@windrose/api'
 import { printTime, printTimeOrNull } from '../../control/print-values.ts'
-import type { Periods } from './periods.ts'
+import type { Cause, Periods } from './periods.ts'
 
 /**
- * An outage of a site: because of checks its clients got other sites, from the first failure until its return. Times are in epoch
- * milliseconds.
+ * An outage of a site: because of checks its clients got other sites, from the first failure until its return. Its cause is that
+ * of the endpoint that failed first. Times are in epoch milliseconds.
  */
-export interface Incident {
+export interface Incident extends Cause {
   readonly id: string
   readonly site: string
   readonly services: readonly HurtService[]
-  /** The reason of the endpoint that failed first. */
-  readonly reason: string
   readonly firstFailureAt: number
   /** When this server stopped answering with the site for the first service. */
   readonly downAt: number
@@ -76,7 +74,8 @@ export interface FullSite {
 }
 
 /** An incident as the control API and notices show it. */
-export function printIncident({ worseAt: _, resumedAt: __, watchingSince: ___, ...incident }: Incident): IncidentBody {
+export function printIncident(whole: Incident): IncidentBody {
+  const { worseAt: _worse, resumedAt: _resumed, watchingSince: _since, awaitsReason: _awaits, ...incident } = whole
   return {
     ...incident,
     services: incident.services.map(printService),

@@ -1,10 +1,17 @@
-import { endUnseen, followPeriods, isVague } from './periods.ts'
+import { endUnseen, followPeriods } from './periods.ts'
 
 /** Each step is a time, and what the pool then suffers. */
 function play(...steps) {
   return steps.reduce((known, [at, harm]) => {
     const bounds = { earliest: at - 5, latest: at }
-    const pool = harm && { failure: 'down', began: bounds, reason: 'timeout', reach: 0, unserved: [], ...harm }
+    const pool = harm && {
+      failure: 'down',
+      began: bounds,
+      cause: { reason: 'timeout' },
+      reach: 0,
+      unserved: [],
+      ...harm,
+    }
     return followPeriods(known, { at, pool, isUnknown: false, recoveryOf: () => bounds })
   }, {})
 }
@@ -15,7 +22,10 @@ test('a site has left the answers when its last kind of client has, even if some
 })
 
 test('an outage takes the reason of another place when that arrives, and keeps it', () => {
-  const reasons = ['seen by iad/ns2', 'status 503', 'timeout'].map((reason) => [10, { reason }])
+  const reasons = ['seen by iad/ns2', 'status 503', 'timeout'].map((reason, i) => [
+    10,
+    { cause: { reason, awaitsReason: i === 0 } },
+  ])
   expect(play(...reasons).outages[0].reason).toBe('status 503')
 })
 
@@ -82,12 +92,7 @@ test('an end that this server has not seen cuts the period of that time, and dro
   expect(endUnseen(play(lose(10, 'web', ['4'])), 50).unserved).toMatchObject([{ ended: { latest: 50 } }])
 })
 
-test.each([
-  ['', true],
-  ['seen by iad/ns2', true],
-  ['http: seen by iad/ns2', true],
-  ['not seen by anybody', false],
-  ['seen by a proxy', false],
-])('the reason "%s" waits for a better one: %s', (reason, waits) => {
-  expect(isVague(reason)).toBe(waits)
+test('an outage keeps a reason that only looks like that of a vote', () => {
+  const reasons = ['seen by iad/ns2', 'timeout'].map((reason) => [10, { cause: { reason, awaitsReason: false } }])
+  expect(play(...reasons).outages[0].reason).toBe('seen by iad/ns2')
 })

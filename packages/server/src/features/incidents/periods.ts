@@ -16,9 +16,15 @@ export interface Period {
   readonly ended?: Bounds
 }
 
-/** One failure of a pool. */
-export interface Outage extends Period {
+/** Why something has failed. */
+export interface Cause {
   readonly reason: string
+  /** The reason only names another place, whose own reason has not arrived yet. Absent in records of 0.4.0. */
+  readonly awaitsReason?: boolean | undefined
+}
+
+/** One failure of a pool. */
+export interface Outage extends Period, Cause {
   /** The pool has always had endpoints up, but too few. */
   readonly isPartial: boolean
   /** It has no endpoint up now. */
@@ -51,7 +57,7 @@ export interface PoolHarm {
   /** By the present results. Undefined if the pool works, and is avoided only because it flaps. */
   readonly failure: 'partial' | 'down' | undefined
   readonly began: Bounds
-  readonly reason: string
+  readonly cause: Cause
   /** The share of the kinds of client that can still get the site. */
   readonly reach: number
   /** The same if its endpoints were up. It is less than 1 if some clients prefer another site, or may not use this one. */
@@ -103,21 +109,16 @@ function followOutages(known: readonly Outage[], { at, pool, isUnknown, recovery
   const outage = open ?? {
     seenAt: at,
     began,
-    reason: '',
+    ...pool.cause,
     isPartial: true,
     isDown: false,
     reach: pool.usualReach || 1,
     ttlMs,
   }
   const isDown = pool.isKeptOut ? outage.isDown : pool.failure === 'down'
-  const reason = isVague(outage.reason) ? pool.reason : outage.reason
+  const cause = open?.awaitsReason && pool.cause
   const left = reach < outage.reach && { reach, leftAt: at }
-  return [...earlier, { ...outage, reason, isDown, isPartial: outage.isPartial && !isDown, ...left }]
-}
-
-/** The reason of another place arrives later than its vote. */
-export function isVague(reason: string): boolean {
-  return /^$|(^|: )seen by \S+$/.test(reason)
+  return [...earlier, { ...outage, ...cause, isDown, isPartial: outage.isPartial && !isDown, ...left }]
 }
 
 type Unserved = NonNullable<Periods['unserved']>

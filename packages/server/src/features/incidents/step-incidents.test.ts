@@ -5,7 +5,15 @@ const T = Date.parse('2026-12-17T11:12:14Z')
 const SELF = 'fra/ns1'
 
 const pool = (site: string, service = 'web', more: Partial<AvoidedPool> = {}): AvoidedPool => {
-  return { service, site, isKeptOut: false, firstFailureAt: T - 10_000, reason: 'timeout', ttlMs: 15_000, ...more }
+  return {
+    service,
+    site,
+    isKeptOut: false,
+    firstFailureAt: T - 10_000,
+    cause: { reason: 'timeout' },
+    ttlMs: 15_000,
+    ...more,
+  }
 }
 
 /** One step after this many seconds, with the given data. */
@@ -266,7 +274,7 @@ test('a site counts as removed only if all its failed services have lost it', ()
 test('an incident has the reason and the time of the pool that failed first', () => {
   const avoided = [
     pool('fra'),
-    pool('fra', 'api', { firstFailureAt: after(-30), reason: 'refused' }),
+    pool('fra', 'api', { firstFailureAt: after(-30), cause: { reason: 'refused' } }),
     pool('fra', 'db'),
   ]
   expect(play([[0, { avoided }]])).toMatchObject([{ reason: 'refused', firstFailureAt: after(-30) }])
@@ -275,7 +283,7 @@ test('an incident has the reason and the time of the pool that failed first', ()
 test('an incident takes the reason of another place when that arrives, and keeps it', () => {
   const steps = ['seen by iad/ns2', 'status 503', 'timeout'].map((reason, i) => [
     i,
-    { avoided: [pool('fra', 'web', { failure: 'down', reason })] },
+    { avoided: [pool('fra', 'web', { failure: 'down', cause: { reason, awaitsReason: i === 0 } })] },
   ])
   expect(play(steps)[0].reason).toBe('status 503')
 })

@@ -10,7 +10,7 @@ import type {
   MovedClients,
 } from './incident.ts'
 import { incidentId } from './incident.ts'
-import { type Bounds, endUnseen, followPeriods, isVague, type PoolHarm } from './periods.ts'
+import { type Bounds, endUnseen, followPeriods, type PoolHarm } from './periods.ts'
 
 /** What a server knows at one moment. Times are epoch milliseconds. */
 export interface IncidentInputs {
@@ -84,13 +84,13 @@ function begin(
 ): Incident {
   const { at, watchingSince } = inputs
   const [first] = [...pools].sort((a, b) => a.firstFailureAt - b.firstFailureAt)
-  const { firstFailureAt, reason } = first!
+  const { firstFailureAt, cause } = first!
   const nothing = { services: [], servers: [], full: [], upAt: undefined, isRemoved: false }
   const times = { firstFailureAt, downAt: at, worseAt: at, cachesExpireAt: at, watchingSince }
   // Records are kept by their id, and a site can fail twice in one second.
   let idAt = at
   while (known.some(({ id }) => id === incidentId(site, idAt))) idAt += 1000
-  return { id: incidentId(site, idAt), site, reason, ...times, ...nothing }
+  return { id: incidentId(site, idAt), site, ...cause, ...times, ...nothing }
 }
 
 function endIfOver(incident: Incident, inputs: IncidentInputs): Incident {
@@ -140,9 +140,10 @@ function goOn(incident: Incident, pools: readonly AvoidedPool[], inputs: Inciden
   }
   const services = [...incident.services, ...joined].map(follow)
   const outages = services.flatMap((hurt) => hurt.outages ?? [])
+  const [first] = outages
   const next: Incident = {
     ...incident,
-    reason: isVague(incident.reason) ? (outages[0]?.reason ?? incident.reason) : incident.reason,
+    ...(incident.awaitsReason && first && { reason: first.reason, awaitsReason: first.awaitsReason }),
     worseAt,
     services,
     servers,

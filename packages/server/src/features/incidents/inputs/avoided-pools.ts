@@ -11,6 +11,7 @@ import {
   undecidedPools,
   Verdict,
 } from '@windrose/steering'
+import type { Cause } from '../periods.ts'
 import type { AvoidedPool } from '../step-incidents.ts'
 import type { LastAddresses } from './last-addresses.ts'
 import { reachOf } from './reach.ts'
@@ -26,7 +27,7 @@ export interface Reading {
   readonly unforced: () => HealthTable
   /** The health table as it would be if no endpoint of a site had failed. */
   readonly repaired: (site: number) => HealthTable
-  readonly reasonOf: (endpoint: Endpoint) => string
+  readonly causeOf: (endpoint: Endpoint) => Cause
 }
 
 /** The sites at which a service has a pool in trouble, or on which its clients without a healthy address depend. */
@@ -126,7 +127,7 @@ function describePool(
   site: string,
   { hasFailed, isKeptOut }: Trouble,
   unserved: AvoidedPool['unserved'],
-  { fleet: { endpointIndex }, at, turns, repaired, reasonOf }: Reading,
+  { fleet: { endpointIndex }, at, turns, repaired, causeOf }: Reading,
 ): AvoidedPool {
   const endpoints = endpointsAt(service, site) ?? []
   const cellOf = ({ index }: Endpoint): number => endpointIndex.table.health.cells[index]!
@@ -148,10 +149,13 @@ function describePool(
     firstFailureAt: first?.at ?? at,
     began: turns.failureOf(endpoints),
     // Computed only when needed, at the start of an outage.
-    get reason() {
+    get cause() {
       const failed = first ?? failures.at(-1)
-      if (failed !== undefined) return reasonOf(failed.endpoint)
-      return hasFailed ? 'its healthy endpoints were removed' : 'its endpoints are flapping'
+      if (failed !== undefined) return causeOf(failed.endpoint)
+      return {
+        reason: hasFailed ? 'its healthy endpoints were removed' : 'its endpoints are flapping',
+        awaitsReason: false,
+      }
     },
     reach: reachOf(service, siteIndex, endpointIndex, endpointIndex.table.health),
     get usualReach() {

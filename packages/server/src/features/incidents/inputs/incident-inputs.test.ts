@@ -149,7 +149,7 @@ test('a failed pool has its reason, its TTL, and the time of its first failed pr
       site: 'fra',
       failure: 'down',
       isPartial: false,
-      reason: 'connection refused',
+      cause: { reason: 'connection refused' },
       ttlMs: 30_000,
       firstFailureAt: EPOCH + 10_000,
       reach: 0,
@@ -163,7 +163,7 @@ test('a pool that flaps is avoided, but has not failed', async () => {
   const { server, inputs } = await openReader()
   for (const state of ['down', 'up', 'down', 'up']) server.see(state, 'up')
   expect(inputs.poll().avoided).toMatchObject([
-    { failure: undefined, isPartial: false, reason: 'its endpoints are flapping' },
+    { failure: undefined, isPartial: false, cause: { reason: 'its endpoints are flapping' } },
   ])
 })
 

@@ -15,6 +15,7 @@ import {
   Verdict,
 } from '@windrose/steering'
 import type { ChangedServer } from '../incident.ts'
+import type { Cause } from '../periods.ts'
 import type { AvoidedPool, IncidentInputs } from '../step-incidents.ts'
 import { endpointsAt, findAvoided, isIll, isUndecidedAt, type Reading } from './avoided-pools.ts'
 import { LastAddresses } from './last-addresses.ts'
@@ -60,7 +61,7 @@ export class IncidentInputsReader {
     const hasMissed = this.#turns.watch(at, isBlind)
     this.#report = undefined
     const tables = tablesOf(fleet, at)
-    this.#readServices({ fleet, at, turns: this.#turns, ...tables, reasonOf: this.#reasonOf })
+    this.#readServices({ fleet, at, turns: this.#turns, ...tables, causeOf: this.#causeOf })
     const wereEmpty = this.#emptySince
     this.#emptySince = new Map()
     const stateOf: IncidentInputs['stateOf'] = (service, site) => {
@@ -120,9 +121,10 @@ export class IncidentInputsReader {
     return unserved === fleet.unservedOf(service) && (avoided.length === 0 || overrides === fleet.overrides.inForce)
   }
 
-  readonly #reasonOf = ({ index }: Endpoint): string => {
+  readonly #causeOf = ({ index }: Endpoint): Cause => {
     this.#report ??= createReporter(this.#fleet)
-    return this.#report(this.#fleet.endpointIndex.endpoints[index]!).reason
+    const { reason, awaitsReason } = this.#report(this.#fleet.endpointIndex.endpoints[index]!)
+    return { reason, awaitsReason }
   }
 
   #endpointsOf(name: string, site: string | undefined): readonly Endpoint[] | undefined {

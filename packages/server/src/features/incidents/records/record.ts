@@ -61,6 +61,7 @@ const moved = z.array(z.object({ to: text.nullable(), share: z.number() }))
 const weighted = z.object({ by: z.enum(['queries', 'population', 'networks']), units: z.number(), moved }).optional()
 const outage = period.extend({
   reason: text,
+  awaitsReason: z.boolean().optional(),
   isPartial: z.boolean(),
   isDown: z.boolean(),
   reach: z.number(),
@@ -86,6 +87,7 @@ const incident = z.object({
   site: text,
   services: z.array(service),
   reason: text,
+  awaitsReason: z.boolean().optional(),
   firstFailureAt: time,
   downAt: time,
   worseAt: time,
