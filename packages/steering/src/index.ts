@@ -50,15 +50,13 @@ export {
   WARMING,
 } from './health-table.ts'
 export { reachPools } from './policies/fences.ts'
-export {
-  failedPools,
-  poolFailure,
-  presentState,
-  smallPools,
-  troubledPools,
-  undecidedPools,
-} from './pools/failed-pools.ts'
 export { COHORT_SEED } from './pools/partial-drain.ts'
+export {
+  type PoolHealth,
+  poolFailure,
+  poolHealth,
+  presentState,
+} from './pools/pool-health.ts'
 export { isCandidate } from './pools/pool-state.ts'
 export { FULL_RAMP, type RampStep } from './pools/ramp.ts'
 export { createSiteShares, type SiteShares, WHOLE } from './pools/site-shares.ts'

@@ -11,8 +11,8 @@ import {
   healthCell,
   isAbsentCell,
   isCandidate,
+  poolHealth,
   type Service,
-  smallPools,
   Verdict,
 } from '@windrose/steering'
 import { printFirst, printPlainCount } from '@windrose/text'
@@ -204,7 +204,10 @@ function printAnswered(groups: readonly UnservedGroup[], health: HealthTable): s
 }
 
 function findSmallPools(service: Service, health: HealthTable): readonly FoundProblem[] {
-  return smallPools(service, health).map(({ position, healthy, family }): FoundProblem => {
+  if (service.pools.every(({ minHealthy }) => minHealthy === undefined)) return []
+  return poolHealth(service, health).flatMap(({ shortage }, position): FoundProblem | [] => {
+    if (shortage === undefined) return []
+    const { healthy, family } = shortage
     const { siteName, minHealthy } = service.pools[position]!
     const subject = `${service.name}/${siteName}`
     const has = printPlainCount(healthy, family === 'ipv6' ? 'healthy IPv6 endpoint' : 'healthy endpoint')

@@ -1,7 +1,7 @@
 import { decide } from '../decide.ts'
 import type { Pool } from '../service.ts'
 import { fixture, placedAt, served } from '../testing/fixtures.ts'
-import { failedPools, smallPools } from './failed-pools.ts'
+import { poolHealth } from './pool-health.ts'
 
 /** The pool `a` needs three endpoints. */
 function needingThree(a: string, b: string, more: Partial<Pool> = {}) {
@@ -29,8 +29,8 @@ test.each([
   'a pool of "%s" that needs three leaves its clients with %s; it has failed: %s',
   (a, expected, hasFailed, healthy) => {
     expect(served(ask(a, 'U')).join(' ')).toBe(expected)
-    expect(failedPools(...needingThree(a, 'U')).has(0)).toBe(hasFailed)
-    expect(smallPools(...needingThree(a, 'U'))[0]?.healthy).toBe(healthy)
+    const [{ state, shortage }] = poolHealth(...needingThree(a, 'U'))
+    expect([state === 'failed', shortage?.healthy]).toEqual([hasFailed, healthy])
   },
 )
 

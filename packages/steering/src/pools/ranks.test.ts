@@ -1,6 +1,6 @@
 import { decide } from '../decide.ts'
 import { fixture, placedAt, probabilities, served } from '../testing/fixtures.ts'
-import { failedPools } from './failed-pools.ts'
+import { poolFailure, presentState } from './pool-health.ts'
 
 function decided(pools, changes = {}) {
   const { service, health } = fixture(pools, changes)
@@ -52,7 +52,9 @@ test.each([
   ['has not failed while its machines start', ['U', 'N'], 2, undefined],
 ])('a pool %s', (_, p, minHealthy, failure) => {
   const { service, health } = fixture({ p })
-  expect(failedPools({ ...service, pools: [{ ...service.pools[0], minHealthy }] }, health).get(0)).toBe(failure)
+  const pool = { ...service.pools[0], minHealthy }
+  const state = presentState({ service: { ...service, pools: [pool] }, family: 'ipv4', view: 0, health }, 0)
+  expect(poolFailure(pool, [state])).toBe(failure)
 })
 
 test.each([

@@ -1,6 +1,6 @@
 import type { Fleet } from '@windrose/fleet'
 import { printUse } from '@windrose/guarantees'
-import { cellResult, DRAINED, troubledPools, undecidedPools, Verdict } from '@windrose/steering'
+import { cellResult, DRAINED, poolHealth, Verdict } from '@windrose/steering'
 import { printList } from '@windrose/text'
 
 /** Why a site cannot be spared now, in sentences: pools of other sites that are down or drained, and other sites that are full. */
@@ -12,13 +12,13 @@ export function findTroubles(
   const down: string[] = []
   const drained: string[] = []
   for (const service of endpointIndex.configuration.services) {
-    const troubled = new Set([...troubledPools(service, health), ...undecidedPools(service, health)])
+    const pools = poolHealth(service, health)
     for (const [position, { siteName, endpoints, nested }] of service.pools.entries()) {
       if (siteName === site || nested !== undefined) continue
       const cells = endpoints.flatMap(({ index, weight }) => (weight > 0 ? health.cells[index]! : []))
       if (cells.length === 0) continue
       // A pool that is forced down is out of service, not troubled.
-      const isDown = troubled.has(position) || cells.every((cell) => cellResult(cell) === Verdict.down)
+      const isDown = pools[position]!.state !== 'ok' || cells.every((cell) => cellResult(cell) === Verdict.down)
       if (isDown) down.push(`${service.name}/${siteName}`)
       else if (cells.every((cell) => (cell & DRAINED) !== 0)) drained.push(`${service.name}/${siteName}`)
     }

@@ -4,11 +4,10 @@ import {
   cellResult,
   cellVerdict,
   type Endpoint,
-  failedPools,
   type HealthTable,
+  type PoolHealth,
+  poolHealth,
   type Service,
-  troubledPools,
-  undecidedPools,
   Verdict,
 } from '@windrose/steering'
 import type { Cause } from '../periods.ts'
@@ -72,7 +71,7 @@ function findTroubles(service: Service, reading: Reading): ReadonlyMap<string, T
 /** Whether the pool of `endpointsAt` waits for the verdicts that decide if it has enough up. */
 export function isUndecidedAt(service: Service, site: string, health: HealthTable): boolean {
   const own = ownPoolAt(service, site)
-  if (own !== undefined) return undecidedPools(service, health).has(service.pools.indexOf(own))
+  if (own !== undefined) return poolHealth(service, health)[service.pools.indexOf(own)]!.state === 'undecided'
   return service.pools.some(({ nested }) => nested !== undefined && isUndecidedAt(nested.service, site, health))
 }
 
@@ -88,16 +87,21 @@ function findOwnTroubles(service: Service, { fleet, unheld, unforced }: Reading)
     pool.endpoints.some(({ index }) => isIll(cells[index]!)),
   )
   if (ill.length === 0) return troubles
-  const byChecks = troubledPools(service, unforced())
-  if (byChecks.size === 0) return troubles
-  const [inService, failed] = [troubledPools(service, unheld()), failedPools(service, unforced())]
+  const byChecks = poolHealth(service, unforced())
+  if (!byChecks.some(isTroubled)) return troubles
+  const inService = poolHealth(service, unheld())
   for (const [position, { siteName, endpoints }] of ill) {
-    const isKeptOut = !inService.has(position)
+    const pool = byChecks[position]!
+    const isKeptOut = !isTroubled(inService[position]!)
     // If an operator keeps only some endpoints of a pool out, the others still serve its clients.
     const isServing = isKeptOut && endpoints.some(({ index }) => isHealthy(unheld().cells[index]!))
-    if (byChecks.has(position) && !isServing) troubles.set(siteName, { hasFailed: failed.has(position), isKeptOut })
+    if (isTroubled(pool) && !isServing) troubles.set(siteName, { hasFailed: pool.state === 'failed', isKeptOut })
   }
   return troubles
+}
+
+function isTroubled({ state }: PoolHealth): boolean {
+  return state === 'failed' || state === 'avoided'
 }
 
 /** The `cause` is the site that served these clients last. There is none if an operator has done it, or nothing has ever served. */

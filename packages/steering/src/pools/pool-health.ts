@@ -5,6 +5,40 @@ import type { Family, Pool, Service } from '../service.ts'
 import { isTooFew, type PoolQuestion, type PoolState, poolCondition, readPools, readPresent } from './pool-state.ts'
 import { allOf } from './sort-by-health.ts'
 
+/** What the checks say about one pool in the global view. */
+export interface PoolHealth {
+  /**
+   * The first of these that is true for any family:
+   *
+   *   failed      too little of it is up by the present results
+   *   avoided     it works, but its clients are sent elsewhere if possible, mostly because it flaps
+   *   undecided   too little is up, but it may have enough when all endpoints have a verdict. It has neither failed nor recovered
+   *   ok          the checks keep no client away. This includes a pool that is drained, or that stands for another service
+   */
+  readonly state: 'failed' | 'avoided' | 'undecided' | 'ok'
+  /** Present if it is below its `minHealthy`, and not down or drained as a whole. An empty pool has no `family`. */
+  readonly shortage: { readonly healthy: number; readonly family?: Family } | undefined
+}
+
+/** The health of each pool of a service, by position. */
+export function poolHealth(service: Service, health: HealthTable): readonly PoolHealth[] {
+  const byPosition = service.pools.map((): (PoolState & { readonly family: Family })[] => [])
+  for (const family of FAMILIES)
+    for (const state of readGlobal(service, family, health))
+      if (state.nested === undefined) byPosition[state.position]!.push({ ...state, family })
+  return service.pools.map((pool, position): PoolHealth => {
+    if (lacksMinimum(pool)) return { state: 'failed', shortage: { healthy: 0 } }
+    const families = byPosition[position]!
+    const small = families.find(({ healthy }) => healthy > 0 && isTooFew(pool, healthy))
+    const shortage = small && { healthy: small.healthy, family: small.family }
+    const avoided = families.filter(isAvoided)
+    if (avoided.length === 0) return { state: 'ok', shortage }
+    if (avoided.every((state) => isUndecided(state, service))) return { state: 'undecided', shortage }
+    const present = FAMILIES.map((family) => presentState({ service, family, view: 0, health }, position))
+    return { state: poolFailure(pool, present) === undefined ? 'avoided' : 'failed', shortage }
+  })
+}
+
 /** `down`: too little of its weight is up. `small`: it is only below its `minHealthy`. */
 export type PoolFailure = 'down' | 'small'
 
@@ -29,47 +63,10 @@ function mayHaveShare({ inService }: PoolState, { panic }: Service): boolean {
   return poolCondition({ ...inService, up: [...inService.up, ...inService.unknown] }, panic) === 'ok'
 }
 
-/** The pools that have failed in the global view for at least one family, by position. Other services are left out. */
-export function failedPools(service: Service, health: HealthTable): ReadonlyMap<number, PoolFailure> {
-  const failed = new Map<number, PoolFailure>()
-  for (const [position, pool] of service.pools.entries()) {
-    const states = FAMILIES.map((family) => presentState({ service, family, view: 0, health }, position))
-    const failure = poolFailure(pool, states)
-    if (failure !== undefined) failed.set(position, failure)
-  }
-  return failed
-}
-
 /** The worst failure of a pool, by the `presentState` of each family. */
 export function poolFailure(pool: Pool, states: readonly ReturnType<typeof presentState>[]): PoolFailure | undefined {
   if (states.includes('down')) return 'down'
   return states.includes('small') || lacksMinimum(pool) ? 'small' : undefined
-}
-
-function hasMinimum({ pools }: Service): boolean {
-  return pools.some(({ minHealthy }) => minHealthy !== undefined)
-}
-
-/** A pool below its `minHealthy`. */
-export interface SmallPool {
-  readonly position: number
-  readonly healthy: number
-  /** Left out if the pool is empty. */
-  readonly family?: Family
-}
-
-/** The pools that have too few endpoints up in the global view, each once. Those that are down or drained as a whole are not. */
-export function smallPools(service: Service, health: HealthTable): readonly SmallPool[] {
-  if (!hasMinimum(service)) return []
-  const found = new Map<number, SmallPool>()
-  for (const family of FAMILIES) {
-    for (const { pool, position, healthy } of readGlobal(service, family, health)) {
-      if (healthy > 0 && isTooFew(pool, healthy) && !found.has(position))
-        found.set(position, { position, healthy, family })
-    }
-  }
-  const empty = service.pools.flatMap((pool, position) => (lacksMinimum(pool) ? { position, healthy: 0 } : []))
-  return [...found.values(), ...empty]
 }
 
 /** It names a minimum, and has no endpoint at all. */
@@ -77,35 +74,11 @@ function lacksMinimum(pool: Pool): boolean {
   return pool.endpoints.length === 0 && isTooFew(pool, 0)
 }
 
-/**
- * Positions of the pools whose clients are sent elsewhere, if possible, because of check results: failed pools, and pools that
- * have flapping endpoints and none up. Pools that stand for another service are left out.
- */
-export function troubledPools(service: Service, health: HealthTable): ReadonlySet<number> {
-  return findPools(service, health, (state) => isAvoided(state) && !isUndecided(state, service))
-}
-
-/**
- * Positions of the pools that have too few endpoints up, but may have enough when all have a verdict. Verdicts arrive one by one,
- * so one dead endpoint can be half of what is known. Such a pool has neither failed nor recovered.
- */
-export function undecidedPools(service: Service, health: HealthTable): ReadonlySet<number> {
-  return findPools(service, health, (state) => isUndecided(state, service))
-}
-
-function findPools(
-  service: Service,
-  health: HealthTable,
-  isWanted: (state: PoolState) => boolean,
-): ReadonlySet<number> {
-  const pools = FAMILIES.flatMap((family) => readGlobal(service, family, health))
-  return new Set(pools.filter((state) => state.nested === undefined && isWanted(state)).map(({ position }) => position))
-}
-
 function isAvoided({ condition, inService }: PoolState): boolean {
   return condition === 'down' || condition === 'panic' || (condition === 'unsure' && inService.flapping.length > 0)
 }
 
+/** Verdicts arrive one by one, so one dead endpoint can be half of what is known. */
 function isUndecided(state: PoolState, service: Service): boolean {
   const { condition, pool, healthy, inService } = state
   return condition === 'panic' && !isTooFew(pool, healthy + inService.unknown.length) && mayHaveShare(state, service)
