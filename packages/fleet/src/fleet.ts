@@ -17,6 +17,7 @@ import { Replicator } from '@windrose/store'
 import { Throttle } from '@windrose/system'
 import type { CountedAnswers } from './capacity/counted-answers.ts'
 import { LoadSharing } from './capacity/load-sharing.ts'
+import { type Contact, firstContact, nextContact } from './contact.ts'
 import { Announcer, digestOf } from './entries/announcer.ts'
 import { SharedParts, type Sharing } from './entries/part-sharing.ts'
 import { PARTS } from './entries/parts.ts'
@@ -70,6 +71,7 @@ export class Fleet {
   readonly problems: Problems
   readonly capacity: LoadSharing
   #endpointIndex: EndpointIndex
+  #contact: Contact
   #hasHeard: boolean
   #hasCaughtUp: boolean
   #beats = 0
@@ -82,6 +84,7 @@ export class Fleet {
     const timing = { monotonicMs: now, after: clock.after }
     this.clock = { now, timeMs }
     this.#options = options
+    this.#contact = firstContact({ now: now(), timeMs: timeMs() })
     this.#endpointIndex = endpointIndex
     this.#hasCaughtUp = stores.length === 0
     this.#hasHeard = this.#hasCaughtUp || (saved !== undefined && saved.unheard !== true)
@@ -218,7 +221,9 @@ export class Fleet {
     this.#uptimes.measure(this.#replicator.received)
     this.#parts.step()
     this.#instructions.passTime(timeMs, this.#options.log)
-    const situation = { ...this.#voteCounter.count(endpointIndex, this.pushes, this.verdicts, now), isCut, now, timeMs }
+    const peers = this.#peers.all(now)
+    const contact = this.#updateContact(peers, now, timeMs)
+    const situation = { ...this.#voteCounter.count(this, peers, now), contact, isCut, now, timeMs }
     const { changes, mustSave } = this.#table.update(this, situation)
     // Answers follow the new table from here on. The rest informs the disk, the operators and the other servers.
     if (mustSave) this.#saver.noteVerdictChange()
@@ -238,6 +243,13 @@ export class Fleet {
     const found = findProblems(this, this.#options, body)
     this.problems.setAll(found)
     this.#prober.doubtClock?.(found.get('clock_wrong')!.some(({ subject }) => subject === ''))
+  }
+
+  #updateContact(peers: readonly Peer[], now: number, timeMs: number): Contact {
+    const stores = { hasStores: this.#options.stores.length > 0, hasReadStores: this.#replicator.hasReadStores }
+    const own = { failsTest: this.#prober.isCut, ownStates: this.#prober.states(this.#endpointIndex.list) }
+    this.#contact = nextContact(this.#contact, { ...stores, ...own, peers, now, timeMs })
+    return this.#contact
   }
 
   #findServiceProblems(): void {
@@ -284,6 +296,9 @@ export class Fleet {
   }
   get endpointIndex(): EndpointIndex {
     return this.#endpointIndex
+  }
+  get contact(): Contact {
+    return this.#contact
   }
   get votes(): Votes {
     return this.#voteCounter.votes

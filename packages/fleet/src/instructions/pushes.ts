@@ -4,11 +4,11 @@ import {
   PUSH_STATUSES,
   type Push,
   type PushStatus,
-  SILENCE_MS,
   stateOfPush,
   TargetState,
 } from '@windrose/health'
 import * as z from 'zod'
+import { CATCH_UP_MS, type Contact } from '../contact.ts'
 import { fieldsOf } from '../entries/fields-of.ts'
 import { AMOUNT } from '../entries/foreign-data.ts'
 import type { SharedPart, Sharing } from '../entries/part-sharing.ts'
@@ -36,7 +36,7 @@ interface CountedPush extends Push {
   isOver?: boolean
   /** The next push may be late until then, because that server was lost. In milliseconds of LivedClock. */
   excusedUntil?: number
-  /** It has ended during a cut of this server, although another push arrived then. In milliseconds of LivedClock. */
+  /** When another push first arrived during this cut, which shows that pushes still reach this server. In milliseconds of LivedClock. */
   outlivedAt?: number
   /** The highest count of the pushes that were older by their age. Servers with other clocks may take such a push for the latest. */
   rivalCount?: number
@@ -63,8 +63,8 @@ export class Pushes {
   readonly #awaitedSince = new Map<string, number>()
   /** By target: its server. */
   readonly #stranded = new Map<string, string>()
-  /** When this server was last cut off from everybody, in milliseconds of LivedClock. */
-  #alone = { from: Number.NEGATIVE_INFINITY, to: Number.NEGATIVE_INFINITY }
+  /** The targets whose next push this server may have missed during its last cut. */
+  readonly #missed = new Set<string>()
   /** The last push that this server has received itself. */
   #received: CountedPush | undefined
   #hasUnsent = false
@@ -143,21 +143,24 @@ export class Pushes {
     }
   }
 
-  /** Finds out which pushes have ended only because their server is lost. Call it at every step, before `overlay`. */
-  hear(endpointIndex: EndpointIndex, peers: readonly Peer[], now: number, isCut: boolean): void {
+  /** Finds out which pushes have ended only because their server is lost, or this one was cut off. Call it at every step, before `overlay`. */
+  hear(endpointIndex: EndpointIndex, peers: readonly Peer[], now: number, { lastCut }: Contact): void {
     const { pushing } = endpointIndex
     this.#stranded.clear()
+    this.#missed.clear()
     if (pushing.length === 0) return
-    if (isCut && peers.length > 0 && !peers.some(isVoting))
-      this.#alone = { from: now - this.#alone.to < CATCH_UP_MS ? this.#alone.from : now, to: now }
+    const wasCut = peers.length > 0 && now - lastCut.to < CATCH_UP_MS
     const servers = new Map(peers.flatMap((peer) => (peer.kind === 'server' ? [[nameOf(peer), peer]] : [])))
     for (const { position, id, ttlMs } of pushing) {
       const push = this.#last.get(id)
-      const server = servers.get(push?.server ?? '')
-      if (push === undefined || server === undefined || push.isOver || push.status === 'critical') continue
+      if (push === undefined || push.status === 'critical') continue
+      const hasEnded = now - push.takenAt >= ttlMs
+      if (wasCut && hasEnded && this.#isHidden(push, sitesOf(endpointIndex, position), lastCut)) this.#missed.add(id)
+      const server = servers.get(push.server ?? '')
+      if (server === undefined || push.isOver) continue
       // A server that returns gives its targets as long to find it again as it was away, up to a ttl.
       if (!server.isAlive) push.excusedUntil = now + Math.min(ttlMs, server.ageMs, server.knownMs)
-      if (now - push.takenAt < ttlMs) continue
+      if (!hasEnded) continue
       const isHeard = isVoting(server) && now - server.ageMs >= Math.max(push.takenAt + ttlMs, push.excusedUntil ?? 0)
       // An endpoint at the site of a lost server is most likely lost with it.
       push.isOver = isHeard || sitesOf(endpointIndex, position).includes(server.vantage)
@@ -194,11 +197,7 @@ export class Pushes {
       const isLate = push === undefined && now - (this.#awaitedSince.get(id) ?? now) >= ttlMs
       // A push that this server has missed while it was cut off is no failure, and must not make its endpoint flap.
       const isMissed =
-        now - this.#alone.to < CATCH_UP_MS &&
-        push !== undefined &&
-        push.status !== 'critical' &&
-        now - push.takenAt >= ttlMs &&
-        this.#isHidden(push, sitesOf(endpointIndex, position)) &&
+        this.#missed.has(id) &&
         endpointsOf[position]!.some((endpoint) => verdicts.memoryOf(endpoint.id).verdict === TargetState.up)
       laid[position] = isLate
         ? TargetState.down
@@ -211,11 +210,11 @@ export class Pushes {
    * A cut hides nothing between an endpoint and the server at its own site, as long as other pushes arrive there. But the first
    * push to arrive may also be the first sign of a repair, so the cut must go on for a while after it.
    */
-  #isHidden(push: CountedPush, sites: readonly string[]): boolean {
+  #isHidden(push: CountedPush, sites: readonly string[], cut: Contact['lastCut']): boolean {
     const { server, takenAt = Number.NEGATIVE_INFINITY } = this.#received ?? {}
     const isLocal = push.server === server && sites.some((site) => server?.startsWith(`${site}/`))
-    if (isLocal && takenAt > Math.max(this.#alone.from, push.takenAt)) push.outlivedAt ??= takenAt
-    return push.outlivedAt === undefined || this.#alone.to - push.outlivedAt < CATCH_UP_MS
+    if (isLocal && takenAt > Math.max(cut.from, push.takenAt)) push.outlivedAt ??= takenAt
+    return push.outlivedAt === undefined || cut.to - push.outlivedAt < CATCH_UP_MS
   }
 
   save({ targets }: EndpointIndex, now: number): SavedPushes {
@@ -244,9 +243,6 @@ function isLater(push: CountedPush, known: CountedPush, epochMs: number): boolea
 function sitesOf({ usersOf, configuration: { sites, endpoints } }: EndpointIndex, position: number): readonly string[] {
   return usersOf[position]!.flatMap(({ index }) => sites[endpoints[index]!.site]?.name ?? [])
 }
-
-/** This long after a cut, a server has read its stores again. */
-const CATCH_UP_MS = 2 * SILENCE_MS
 
 /** Slightly slower than the time, so that the time catches up with a count that is ahead. */
 const COUNT_PACE = 0.9

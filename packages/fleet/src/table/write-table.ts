@@ -12,6 +12,7 @@ import {
 } from '@windrose/health'
 import { STABILITY_MAX } from '@windrose/steering'
 import { minOf } from '@windrose/system'
+import type { Contact } from '../contact.ts'
 import { endpointCell } from '../verdicts/endpoint-cell.ts'
 import { type EndpointIndex, type IndexedEndpoint, stateOn } from '../verdicts/endpoint-index.ts'
 import type { FirstFailures } from '../verdicts/first-failures.ts'
@@ -30,6 +31,7 @@ export interface Situation {
   readonly overrides: readonly Override[]
   /** Overrides that begin later. When they change, `overrides` is a new list, too. */
   readonly planned: readonly Override[]
+  readonly contact: Contact
   /** This server's own checks are cut off, so present results are not remembered. */
   readonly isCut: boolean
   /** Nobody has a vote on any target. */

@@ -12,6 +12,7 @@ import {
   vantageView,
 } from '@windrose/health'
 import type { Replicator } from '@windrose/store'
+import type { Contact } from '../contact.ts'
 import type { FleetOptions, FleetProber } from '../fleet-options.ts'
 import type { Pushes } from '../instructions/pushes.ts'
 import type { Situation } from '../table/write-table.ts'
@@ -24,6 +25,13 @@ import type { Verdicts } from './verdicts.ts'
 export interface Voter extends Vote {
   readonly key: string | undefined
   readonly name: string
+}
+
+interface FleetState {
+  readonly endpointIndex: EndpointIndex
+  readonly pushes: Pushes
+  readonly verdicts: Verdicts
+  readonly contact: Contact
 }
 
 /** Finds out who votes, and counts the votes on every target. */
@@ -63,20 +71,19 @@ export class VoteCounter {
 
   /** `now` is in milliseconds of LivedClock. */
   count(
-    endpointIndex: EndpointIndex,
-    pushes: Pushes,
-    verdicts: Verdicts,
+    { endpointIndex, pushes, verdicts, contact }: FleetState,
+    peers: readonly Peer[],
     now: number,
   ): Pick<Situation, 'states' | 'seenUp' | 'hasFailed' | 'failureOf' | 'isBlind' | 'isStarting'> {
     const { list, table } = endpointIndex
-    this.#peers = this.#reader.all(now)
+    this.#peers = peers
     this.#returning.see(this.#peers, endpointIndex, now)
     const heard = this.voters(endpointIndex)
     const isFirstAlone = now < SILENCE_MS && heard.length === 1 && heard[0]!.key === undefined
     const voters = isFirstAlone ? [this.#withoutOutvoted(heard[0]!, endpointIndex, verdicts)] : heard
     const votes = countVotes(this.#returning.withhold(voters, endpointIndex), this.#prober.states(list))
     this.#votes = votes
-    pushes.hear(endpointIndex, this.#peers, now, this.#prober.isCut)
+    pushes.hear(endpointIndex, peers, now, contact)
     const global = pushes.overlay(endpointIndex, votes.global, now, verdicts)
     const detailOf = (position: number) => this.#prober.detail(list.ids[position]!)
     if (!this.#hasSeenHealth) {

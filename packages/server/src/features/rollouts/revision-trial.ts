@@ -35,7 +35,7 @@ export class RevisionTrial {
 
   /** Whether health is known well enough to compare with. */
   static canBegin(fleet: Fleet): boolean {
-    return !isBlind(fleet) && !awaitsProbes(fleet)
+    return fleet.contact.phase !== 'blind' && !awaitsProbes(fleet)
   }
 
   /** A rollback may undo a check that is too lenient, so only a name without any healthy endpoint aborts it. */
@@ -66,7 +66,7 @@ export class RevisionTrial {
   /** Call it from time to time while the revision is served. */
   poll(): RevisionFinding {
     const fleet = this.#fleet
-    if (isBlind(fleet)) {
+    if (fleet.contact.phase === 'blind') {
       this.#faultsSince = new Map()
       return 'pending'
     }
@@ -173,10 +173,6 @@ interface Fault {
   readonly text: string
   /** The failing endpoints whose success would end the fault. */
   readonly endpoints: readonly IndexedEndpoint[]
-}
-
-function isBlind({ prober, votes }: Fleet): boolean {
-  return prober.isCut && votes.basis === 'nobody'
 }
 
 /** A server that is cut off goes by the results of the others. */

@@ -1,5 +1,5 @@
 import { hasSameSettings } from '@windrose/config'
-import { createReporter, type Fleet } from '@windrose/fleet'
+import { type Contact, createReporter, type Fleet, lacksVotes } from '@windrose/fleet'
 import { leafPools } from '@windrose/guarantees'
 import { isDrainAfterFall, isUpState, rankOverrides } from '@windrose/health'
 import {
@@ -35,7 +35,8 @@ interface ReadService {
 export class IncidentInputsReader {
   readonly #fleet: Fleet
   readonly #server: string
-  readonly #turns: TurnTimes
+  /** At the last `poll`. */
+  #contact: Contact
   /** By name. */
   #read: ReadonlyMap<string, ReadService> = new Map()
   #report: ReturnType<typeof createReporter> | undefined
@@ -46,7 +47,7 @@ export class IncidentInputsReader {
   constructor(fleet: Fleet, server: string) {
     this.#fleet = fleet
     this.#server = server
-    this.#turns = new TurnTimes(fleet)
+    this.#contact = fleet.contact
   }
 
   /** Whether the answers of some service may have changed since the last `poll`. */
@@ -57,11 +58,13 @@ export class IncidentInputsReader {
   poll(): Omit<IncidentInputs, 'moves'> {
     const fleet = this.#fleet
     const at = fleet.clock.timeMs()
-    const isBlind = fleet.prober.isCut && fleet.votes.basis !== 'witnesses'
-    const hasMissed = this.#turns.watch(at, isBlind)
+    const { contact } = fleet
+    const hasMissed = contact.steadySince !== this.#contact.steadySince
+    this.#contact = contact
+    const turns = new TurnTimes(fleet, at)
     this.#report = undefined
     const tables = tablesOf(fleet, at)
-    this.#readServices({ fleet, at, turns: this.#turns, ...tables, causeOf: this.#causeOf })
+    this.#readServices({ fleet, at, turns, ...tables, causeOf: this.#causeOf })
     const wereEmpty = this.#emptySince
     this.#emptySince = new Map()
     const stateOf: IncidentInputs['stateOf'] = (service, site) => {
@@ -83,10 +86,10 @@ export class IncidentInputsReader {
       avoided: [...this.#read.values()].flatMap(({ avoided }) => avoided),
       servers: [{ server: this.#server, answersChangedAt: at }, ...otherServers(fleet, fleet.digest, at)],
       stateOf,
-      recoveryOf: (service, site) => this.#turns.recoveryOf(this.#endpointsOf(service, site) ?? []),
-      isBlind,
+      recoveryOf: (service, site) => turns.recoveryOf(this.#endpointsOf(service, site) ?? []),
+      lacksVotes: lacksVotes(contact),
       hasMissed,
-      watchingSince: this.#turns.watchingSince,
+      watchingSince: contact.steadySince.timeMs,
       full: fleet.problems.all.flatMap(({ kind, subject, since }) =>
         kind === 'site_full' ? { site: subject, since } : [],
       ),

@@ -7,22 +7,25 @@ const TCP = { type: 'tcp', intervalMs: 5000, timeoutMs: 1000, rise: 3 }
 /** Endpoints that have just turned, with one check each. Their times and those of the results are relative to NOW. */
 function turnsOf(endpoints, watchedMs = NOW) {
   const at = (ms) => (ms === undefined ? undefined : NOW + ms)
-  const turns = new TurnTimes({
-    clock: { timeMs: () => NOW - watchedMs, now: () => NOW },
-    endpointIndex: {
-      endpoints: endpoints.map(({ check }, i) => ({ counting: check === null ? [] : [i] })),
-      targets: endpoints.map(({ check = TCP }, id) => ({ id, check })),
+  const turns = new TurnTimes(
+    {
+      clock: { now: () => NOW },
+      contact: { steadySince: { timeMs: NOW - watchedMs } },
+      endpointIndex: {
+        endpoints: endpoints.map(({ check }, i) => ({ counting: check === null ? [] : [i] })),
+        targets: endpoints.map(({ check = TCP }, id) => ({ id, check })),
+      },
+      verdicts: {
+        memoryOf: (i) => ({ verdict: TargetState[endpoints[i].verdict], turnedAt: at(endpoints[i].turned ?? 0) }),
+        failures: { of: (i) => at(endpoints[i].failing) },
+      },
+      details: () => (i) => ({ passedAt: at(endpoints[i].passed), failedAt: at(endpoints[i].failed) }),
     },
-    verdicts: {
-      memoryOf: (i) => ({ verdict: TargetState[endpoints[i].verdict], turnedAt: at(endpoints[i].turned ?? 0) }),
-      failures: { of: (i) => at(endpoints[i].failing) },
-    },
-    details: () => (i) => ({ passedAt: at(endpoints[i].passed), failedAt: at(endpoints[i].failed) }),
-  })
-  for (let time = NOW - watchedMs; time <= NOW; time += 2000) turns.watch(time, false)
+    NOW,
+  )
   const all = endpoints.map((_, index) => ({ id: index, index }))
   const relative = ({ earliest, latest }) => [earliest === null ? null : earliest - NOW, latest - NOW]
-  return { turns, failure: () => relative(turns.failureOf(all)), recovery: () => relative(turns.recoveryOf(all)) }
+  return { failure: () => relative(turns.failureOf(all)), recovery: () => relative(turns.recoveryOf(all)) }
 }
 
 const down = (times) => ({ verdict: 'down', ...times })
@@ -82,14 +85,4 @@ test.each([
 test('what a server learns just after its start may have happened at any time before', () => {
   expect(turnsOf([down({ failing: -2000 })], 8000 + SILENCE_MS + 2000).failure()).toEqual([null, -2000])
   expect(turnsOf([up()], 4000).recovery()).toEqual([null, 0])
-})
-
-test('a server has missed something if it is blind, or its clock has jumped by more than a silence', () => {
-  const hasMissed = (ms, isBlind = false) => turnsOf([]).turns.watch(NOW + ms, isBlind)
-  expect([hasMissed(SILENCE_MS), hasMissed(SILENCE_MS + 1), hasMissed(-SILENCE_MS - 1), hasMissed(0, true)]).toEqual([
-    false,
-    true,
-    true,
-    true,
-  ])
 })

@@ -10,26 +10,14 @@ import type { Bounds } from '../periods.ts'
  */
 export class TurnTimes {
   readonly #fleet: Fleet
-  /** Since when this server has run and seen without a break. */
-  #watchingSince: number
-  #at: number
+  readonly #at: number
+  readonly #watchingSince: number
 
-  constructor(fleet: Fleet) {
+  /** `at` is the present time. */
+  constructor(fleet: Fleet, at: number) {
     this.#fleet = fleet
-    this.#at = fleet.clock.timeMs()
-    this.#watchingSince = this.#at
-  }
-
-  get watchingSince(): number {
-    return this.#watchingSince
-  }
-
-  /** Call it at every beat. Returns whether this server has missed something since the last call. */
-  watch(at: number, isBlind: boolean): boolean {
-    const hasMissed = isBlind || Math.abs(at - this.#at) > SILENCE_MS
-    if (hasMissed) this.#watchingSince = at
     this.#at = at
-    return hasMissed
+    this.#watchingSince = fleet.contact.steadySince.timeMs
   }
 
   /** When the last one failed, of those endpoints that are down. */

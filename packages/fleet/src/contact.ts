@@ -1,0 +1,94 @@
+import { isUpState, SILENCE_MS, TargetState } from '@windrose/health'
+import { isVoting, type Peer } from './verdicts/peers.ts'
+
+/**
+ * How far a server can trust what it sees. `Fleet.step` computes it, and nothing else keeps track of starts and cuts. Its readers
+ * follow one rule: without evidence, nothing begins and nothing ends.
+ *
+ * Times are in milliseconds of LivedClock, so the process started at 0.
+ */
+export interface Contact {
+  /**
+   *   starting    it has stores, and has run for less than START_MS. The others may be starting too, so votes may be missing
+   *   connected   it has votes to go by: its own, or those of others
+   *   cut         it has no votes, but still sees something up. It answers by its present results, and remembers none of them
+   *   blind       it has no votes, and sees nothing up. It keeps its last verdicts
+   */
+  readonly phase: 'starting' | 'connected' | 'cut' | 'blind'
+  /** It is starting, and has not yet heard everybody whom the stores know. */
+  readonly awaitsPeers: boolean
+  /** The end of the last start, cut or pause. A jump of the time of day counts as a pause. */
+  readonly steadySince: Moment
+  /** The last time that it was cut or blind. Cuts that are less than CATCH_UP_MS apart are one. */
+  readonly lastCut: { readonly from: number; readonly to: number }
+  /** Since when each voting process has voted without a break, by its key. This server has the key SELF. */
+  readonly votingSince: ReadonlyMap<string, number>
+  readonly at: Moment
+}
+
+interface Moment {
+  readonly now: number
+  /** Epoch milliseconds. */
+  readonly timeMs: number
+}
+
+export interface ContactFacts extends Moment {
+  readonly hasStores: boolean
+  readonly hasReadStores: boolean
+  readonly peers: readonly Peer[]
+  /** This server fails its connectivity test. */
+  readonly failsTest: boolean
+  /** The results of its own probes. */
+  readonly ownStates: Uint8Array
+}
+
+export const SELF = ''
+/** Every living peer has been heard by then. */
+export const START_MS: number = SILENCE_MS
+/** This long after a repair, a server has read its stores again, and has repeated its connectivity test. */
+export const CATCH_UP_MS: number = 2 * SILENCE_MS
+
+/** The contact of a server before its first step. */
+export function firstContact(at: Moment): Contact {
+  const lastCut = { from: Number.NEGATIVE_INFINITY, to: Number.NEGATIVE_INFINITY }
+  return { phase: 'starting', awaitsPeers: true, steadySince: at, lastCut, votingSince: new Map(), at }
+}
+
+export function nextContact(before: Contact, facts: ContactFacts): Contact {
+  const { now, timeMs, peers, failsTest } = facts
+  const at = { now, timeMs }
+  const voting = peers.filter(isVoting)
+  const hasVotes = !failsTest || voting.some(({ states }) => states.some((state) => state !== TargetState.none))
+  const phase = phaseOf(facts, hasVotes)
+  const hasPaused = Math.abs(timeMs - before.at.timeMs) > SILENCE_MS
+  const { from, to } = before.lastCut
+  const keys = [...(failsTest ? [] : [SELF]), ...voting.map(({ key }) => key)]
+  return {
+    phase,
+    awaitsPeers: phase === 'starting' && (!facts.hasReadStores || peers.some(({ isAlive }) => !isAlive)),
+    steadySince: hasVotes && !hasPaused ? before.steadySince : at,
+    lastCut: hasVotes ? before.lastCut : { from: now - to < CATCH_UP_MS ? from : now, to: now },
+    votingSince: new Map(keys.map((key) => [key, before.votingSince.get(key) ?? now])),
+    at,
+  }
+}
+
+function phaseOf({ now, hasStores, ownStates }: ContactFacts, hasVotes: boolean): Contact['phase'] {
+  if (!hasVotes) return ownStates.some(isUpState) ? 'cut' : 'blind'
+  return hasStores && now < START_MS ? 'starting' : 'connected'
+}
+
+/** Whether a server has no votes to go by. Then its verdicts are no evidence about the sites. */
+export function lacksVotes({ phase }: Pick<Contact, 'phase'>): boolean {
+  return phase === 'cut' || phase === 'blind'
+}
+
+/** For how many milliseconds a server has run without a pause or a cut. */
+export function steadyMs({ at, steadySince }: Contact): number {
+  return Math.round(at.now - steadySince.now)
+}
+
+/** For how many milliseconds a process has voted without a break. */
+export function votingMs({ at, votingSince }: Contact, key: string): number {
+  return at.now - (votingSince.get(key) ?? at.now)
+}
