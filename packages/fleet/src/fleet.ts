@@ -17,7 +17,7 @@ import { Replicator } from '@windrose/store'
 import { Throttle } from '@windrose/system'
 import type { CountedAnswers } from './capacity/counted-answers.ts'
 import { LoadSharing } from './capacity/load-sharing.ts'
-import { type Contact, firstContact, nextContact } from './contact.ts'
+import { type Contact, firstContact, nextContact, steadyMs } from './contact.ts'
 import { Announcer, digestOf } from './entries/announcer.ts'
 import { SharedParts, type Sharing } from './entries/part-sharing.ts'
 import { PARTS } from './entries/parts.ts'
@@ -124,7 +124,7 @@ export class Fleet {
     this.#announcer = new Announcer(this.#replicator, this.#prober, options)
     this.#wants = new TargetPublisher(this.#replicator)
     this.#peers = new Peers(() => this.#replicator.received)
-    this.#voteCounter = new VoteCounter(self, this.#prober, this.#peers, this.#replicator)
+    this.#voteCounter = new VoteCounter(self, this.#prober, this.#peers)
     this.#parts = new SharedParts(this.#replicator)
     const onReceived = (): void => this.#saver.noteMinorChange()
     this.#uptimes = new PeerUptimes(clock)
@@ -236,7 +236,7 @@ export class Fleet {
       {
         ...this.capacity.published,
         uptime: Math.round(this.#options.clock.monotonicMs()),
-        steady: this.#table.steadyMs,
+        steady: steadyMs(contact),
       },
       situation,
     )
@@ -338,8 +338,8 @@ export class Fleet {
     return this.#voteCounter.hasSeenHealth
   }
   /** Whether the first answers should wait a moment: a peer whose beat has not arrived yet disagrees with this server's checks. */
-  get awaitsPeers(): boolean {
-    return this.#voteCounter.awaitsPeers(this.#endpointIndex)
+  get expectsDissent(): boolean {
+    return this.#contact.awaitsPeers && this.#voteCounter.expectsDissent(this.#endpointIndex)
   }
 
   /** Number of targets without any result, which this server has not probed yet either. Targets that push are not counted. */

@@ -39,11 +39,6 @@ export class TableUpdater {
     this.#failback = new ManualFailback(sources.overrides, sources.log)
   }
 
-  /** For how many milliseconds this server has run without a pause or a cut. */
-  get steadyMs(): number {
-    return this.#failback.steadyMs
-  }
-
   /** Switches to another configuration. The next update fills its table. */
   reset(endpointIndex: EndpointIndex, before: EndpointIndex): void {
     this.#sources.verdicts.reset(endpointIndex, before)
@@ -75,10 +70,8 @@ export class TableUpdater {
     const changes = writeVerdicts()
     const hasChanged = this.#moved.size > 0 || overrides.inForce !== this.#knownOverrides
     // A pool with manual failback is drained in the same update in which it fails.
-    const votingMs = (key: string): number => voteCounter.votingMs(key, now)
     const { vantage } = self
-    const others = { peers, votingMs, isNewInFleet: voteCounter.isNewInFleet(now) }
-    const drainsChanged = this.#failback.step({ ...situation, ...others, endpointIndex, vantage, hasChanged })
+    const drainsChanged = this.#failback.step({ ...situation, peers, endpointIndex, vantage, hasChanged })
     if (drainsChanged) writeVerdicts()
     const servers = peers.filter(({ kind, isAlive }) => kind === 'server' && isAlive)
     for (const service of capacity.step(fleet, self, servers, now)) this.#moved.add(service)

@@ -36,11 +36,6 @@ export interface Situation {
   readonly isCut: boolean
   /** Nobody has a vote on any target. */
   readonly isBlind: boolean
-  /**
-   * This server started too recently to have the beats of all others, so it keeps the verdicts from before its start, unless
-   * nobody sees the endpoint up.
-   */
-  readonly isStarting: boolean
   /** Milliseconds of LivedClock. */
   readonly now: number
   /** Epoch milliseconds. */

@@ -37,11 +37,12 @@ function open(...peers) {
   const write = ({ event }) => world.events.push(event)
   const failback = new ManualFailback(overrides, { info: write, warn: write })
   /** Gives fra this cell, and returns what has become of its drain. */
-  const step = (seconds, cell, more = {}) => {
+  const step = (seconds, cell) => {
     endpointIndex.table.health.cells.set([cell, UP])
     const time = { now: seconds * 1000, timeMs: EPOCH + seconds * 1000 }
-    const votingMs = (key) => peerOf(key).votingMs
-    failback.step({ endpointIndex, vantage: 'own', peers: world.peers, votingMs, hasChanged: true, ...time, ...more })
+    const votingSince = new Map(world.peers.map(({ key, votingMs }) => [key, time.now - votingMs]))
+    const contact = { phase: 'connected', at: time, steadySince: { now: 0 }, votingSince }
+    failback.step({ endpointIndex, vantage: 'own', peers: world.peers, contact, hasChanged: true, ...time })
     return set.made.size > 0 ? 'shared' : world.tentative.length > 0 ? 'tentative' : 'none'
   }
   step(0, UP)
@@ -154,12 +155,6 @@ test('the drain in an old entry is adopted at once at the start, and later only 
   world.step(6, UP)
   world.peers = [old]
   expect([10, 17, 18].map((seconds) => world.step(seconds, UP))).toEqual(['none', 'none', 'tentative'])
-})
-
-test('a pause of more than a silence, or a cut, ends the time for which a server has been steady', () => {
-  const { step, failback } = open()
-  const steadyAt = (seconds, more?) => step(seconds, UP, more) && failback.steadyMs
-  expect([steadyAt(8), steadyAt(17), steadyAt(19), steadyAt(21, { isCut: true })]).toEqual([8000, 0, 2000, 0])
 })
 
 test('a pool that is down in a new configuration has not fallen', () => {

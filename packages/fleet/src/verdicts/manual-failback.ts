@@ -1,5 +1,6 @@
 import { BEAT_MS, drainAfterFall, type Override, printOverrideTarget, SILENCE_MS } from '@windrose/health'
 import type { Log } from '@windrose/system'
+import { type Contact, lacksVotes, steadyMs, votingMs } from '../contact.ts'
 import type { FleetSet } from '../instructions/fleet-set.ts'
 import { EQUAL_MS } from '../instructions/peer-uptimes.ts'
 import type { EndpointIndex } from './endpoint-index.ts'
@@ -11,11 +12,7 @@ export interface FailbackSituation {
   readonly endpointIndex: EndpointIndex
   readonly vantage: string
   readonly peers: readonly Peer[]
-  /** For how many milliseconds a peer has voted without a break. */
-  readonly votingMs: (key: string) => number
-  readonly isCut: boolean
-  /** It has just started, so its own votes may still stand alone. */
-  readonly isNewInFleet: boolean
+  readonly contact: Contact
   /** Whether verdicts or overrides have changed. */
   readonly hasChanged: boolean
   /** Milliseconds of LivedClock. */
@@ -43,17 +40,10 @@ export class ManualFailback {
   #failed: ReadonlyMap<string, FailedPool> | undefined
   /** Verdicts have changed since `#failed` was found. */
   #hasChanged = false
-  #steadySince = 0
-  #lastStep = { now: 0, timeMs: Number.NaN }
 
   constructor(overrides: FleetSet<Override>, log: Log) {
     this.#overrides = overrides
     this.#log = log
-  }
-
-  /** For how many milliseconds this server has run without a pause or a cut. */
-  get steadyMs(): number {
-    return Math.round(this.#lastStep.now - this.#steadySince)
   }
 
   /** After a new configuration: a pool that is down in it has not fallen just now. */
@@ -63,19 +53,17 @@ export class ManualFailback {
 
   /** Returns whether overrides have changed. */
   step(situation: FailbackSituation): boolean {
-    const { now, timeMs, isCut, hasChanged } = situation
-    if (isCut || Math.abs(timeMs - this.#lastStep.timeMs) > SILENCE_MS) this.#steadySince = now
-    this.#lastStep = { now, timeMs }
+    const { timeMs, contact, hasChanged } = situation
     const overrides = this.#overrides
     const before = overrides.tentative()
     this.#hasChanged ||= hasChanged
     // A drain outlasts the verdict that causes it, so a fall at the start counts only if the others let it stand.
-    const waits = situation.isNewInFleet && this.#failed !== undefined
+    const waits = contact.phase === 'starting' && this.#failed !== undefined
     const fresh = this.#hasChanged && !waits ? this.#drainFallen(situation) : []
     const shared = fresh.flatMap(({ drain, isDisputed }) => (!isDisputed && hearsMost(situation) ? [drain] : []))
     const doubtful = fresh.flatMap(({ drain }) => (shared.includes(drain) ? [] : [drain]))
     const candidates = [...this.#adopted(situation), ...doubtful, ...before.values()]
-    const hearsAll = situation.peers.every(({ key }) => situation.votingMs(key) >= SILENCE_MS)
+    const hearsAll = situation.peers.every(({ key }) => votingMs(contact, key) >= SILENCE_MS)
     const tentative: Override[] = []
     for (const drain of new Map(candidates.map((one) => [one.id, one])).values()) {
       if (overrides.set.made.has(drain.id) || overrides.set.cleared.has(drain.id)) continue
@@ -97,7 +85,7 @@ export class ManualFailback {
 
   #drainFallen({
     endpointIndex,
-    isCut,
+    contact,
     timeMs,
   }: FailbackSituation): readonly { drain: Override; isDisputed: boolean }[] {
     const failed = this.#pools.see(endpointIndex, timeMs)
@@ -108,7 +96,7 @@ export class ManualFailback {
     )
     this.#failed = failed
     this.#hasChanged = false
-    if (isCut) return []
+    if (lacksVotes(contact)) return []
     return fallen.flatMap(([name, pool]) => {
       const drain = drainAfterFall(pool, this.#overrides.set, timeMs)
       if (drain === undefined) return []
@@ -122,14 +110,14 @@ export class ManualFailback {
       .flatMap((peer) => (peer.kind === 'server' ? this.#tentativeOf(peer, situation) : []))
       .filter(
         ({ target, createdAt }) =>
-          this.steadyMs < situation.timeMs - createdAt ||
+          steadyMs(situation.contact) < situation.timeMs - createdAt ||
           this.#pools.wasUnknownSince(printOverrideTarget(target), createdAt),
       )
       .filter((drain) => this.#findObjector(drain, situation) === undefined)
   }
 
   /** The tentative drains of another server, with their times on the clock of this one. */
-  #tentativeOf({ key, isAlive, ageMs, body }: Peer, { now, timeMs }: FailbackSituation): readonly Override[] {
+  #tentativeOf({ key, isAlive, ageMs, body }: Peer, { now, timeMs, contact }: FailbackSituation): readonly Override[] {
     const drains = [...this.#overrides.tentative(key).values()]
     const aheadMs = Math.round((body.time ?? timeMs) + (isAlive ? ageMs : 0) - timeMs)
     if (Math.abs(aheadMs) < EQUAL_MS) return drains
@@ -137,14 +125,14 @@ export class ManualFailback {
     // Its entry is old, or its clock is wrong: then it soon writes again. The first answers of a server cannot wait for that.
     return drains.filter((drain) => {
       if (!this.#seenAt.has(drain)) this.#seenAt.set(drain, now)
-      return this.steadyMs < SILENCE_MS || now - this.#seenAt.get(drain)! >= SILENCE_MS
+      return steadyMs(contact) < SILENCE_MS || now - this.#seenAt.get(drain)! >= SILENCE_MS
     })
   }
 
-  #findObjector({ id, createdAt }: Override, { peers, votingMs, timeMs }: FailbackSituation): Peer | undefined {
+  #findObjector({ id, createdAt }: Override, { peers, contact, timeMs }: FailbackSituation): Peer | undefined {
     return peers.find(({ kind, key, body }) => {
       // Its parts arrive after its beat, and it may see the fall a moment later than this server.
-      const isKnown = kind === 'server' && Math.min(votingMs(key), timeMs - createdAt) >= 2 * BEAT_MS
+      const isKnown = kind === 'server' && Math.min(votingMs(contact, key), timeMs - createdAt) >= 2 * BEAT_MS
       if (!isKnown || (body.steady ?? 0) < timeMs - createdAt + BEAT_MS) return false
       return !this.#overrides.tentative(key).has(id) && !this.#overrides.at(key).made.has(id)
     })

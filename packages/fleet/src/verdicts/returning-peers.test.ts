@@ -1,4 +1,5 @@
 import { listTargets, TargetState } from '@windrose/health'
+import { START_MS } from '../contact.ts'
 import { Peers, packedStates } from './peers.ts'
 import { ReturningPeers } from './returning-peers.ts'
 
@@ -6,6 +7,8 @@ const LIST = listTargets(['a'])
 /** A rise takes 10.5 s. */
 const INDEX = { list: LIST, targets: [{ id: 'a', check: { intervalMs: 2000, timeoutMs: 500, rise: 4 } }] }
 const DOWN = packedStates(LIST, Uint8Array.of(TargetState.down))
+
+const contactAt = (now) => ({ phase: now < START_MS ? 'starting' : 'connected' })
 
 /** Returns a function that takes the latest beat of a peer, and says whether its "down" counts. */
 function openFleet() {
@@ -16,7 +19,7 @@ function openFleet() {
     const writer = { key: 'server:ams/ns1', kind: 'server', vantage: 'ams', name: 'ns1', start: 1 }
     received.set(writer.key, { ...writer, receivedAt, body: { words }, parts: new Map(), versions: new Map() })
     const all = peers.all(now)
-    returning.see(all, INDEX, now)
+    returning.see(all, INDEX, now, contactAt(now))
     const [peer] = returning.withhold([...all, { states: Uint8Array.of(own) }], INDEX)
     return peer.states[0] === TargetState.down
   }
@@ -36,7 +39,7 @@ test('an old failure of a returning peer is withheld although its first beat was
 test('the votes of a returning peer stay the same row until a vote changes, so that they are not counted again', () => {
   const returning = new ReturningPeers()
   const peer = { key: 'agent:ams/a', isAlive: true, body: {}, states: Uint8Array.of(TargetState.down) }
-  returning.see([peer], INDEX, 60_000)
+  returning.see([peer], INDEX, 60_000, contactAt(60_000))
   const rowBeside = (own) => returning.withhold([peer, { states: Uint8Array.of(own) }], INDEX)[0].states
   expect(rowBeside(TargetState.up)).toBe(rowBeside(TargetState.up))
   expect([...rowBeside(TargetState.up), ...rowBeside(TargetState.down)]).toEqual([TargetState.none, TargetState.down])
@@ -60,7 +63,7 @@ function countsAfter(steps, index = INDEX) {
       states: Uint8Array.of(TargetState[state]),
       ...more,
     }
-    returning.see([peer], index, now)
+    returning.see([peer], index, now, contactAt(now))
     return returning.withhold([peer, { states: Uint8Array.of(TargetState.up) }], index)[0].states[0] === peer.states[0]
   })
   return counts.at(-1)
@@ -69,8 +72,8 @@ function countsAfter(steps, index = INDEX) {
 const AWAY = { isAlive: false }
 
 test.each([
-  ['is heard within two beats of the start', 'counts', [[4000, 'down']], true],
-  ['is first heard later', 'does not count yet', [[4001, 'down']], false],
+  ['is heard within two beats of the start', 'counts', [[START_MS - 1, 'down']], true],
+  ['is first heard later', 'does not count yet', [[START_MS, 'down']], false],
   [
     'had reported it before a pause',
     'counts',

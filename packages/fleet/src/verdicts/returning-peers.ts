@@ -1,14 +1,13 @@
-import { BEAT_MS, type Check, isUpState, positionsIn, type TargetIds, TargetState, type Vote } from '@windrose/health'
+import { type Check, isUpState, positionsIn, type TargetIds, TargetState, type Vote } from '@windrose/health'
 import { LastResult } from '@windrose/system'
+import type { Contact } from '../contact.ts'
 import type { EndpointIndex } from './endpoint-index.ts'
 import { isVoting, type Peer } from './peers.ts'
 
 const PARTS = ['isBehind', 'lacksList'] as const
 
 interface Presence {
-  /** Since when it votes, in milliseconds of LivedClock; undefined while it does not. */
-  readonly since: number | undefined
-  /** The `start` of the process that votes. */
+  /** The `start` of the process that votes; absent while it does not vote. */
   readonly start?: number
   /** The targets that it saw failing when it returned, by id, each with the time by which it must have seen them rise. */
   readonly outdated: Map<string, number>
@@ -27,14 +26,13 @@ export class ReturningPeers {
   #presences: ReadonlyMap<string, Presence> = new Map()
 
   /** Call it at every step. `now` is in milliseconds of LivedClock. */
-  see(peers: readonly Peer[], { targets }: EndpointIndex, now: number): void {
+  see(peers: readonly Peer[], { targets }: EndpointIndex, now: number, { phase }: Pick<Contact, 'phase'>): void {
     const presenceOf = (peer: Peer): Presence => {
       const known = this.#presences.get(peer.key)
-      if (!isVoting(peer)) return { since: undefined, outdated: new Map(), last: known?.last }
+      if (!isVoting(peer)) return { outdated: new Map(), last: known?.last }
       const awaited = PARTS.filter((part) => peer[part])
       const last = awaited.length > 0 ? known?.last : { states: peer.states, targets }
-      const hasRestarted = known?.start !== peer.start
-      if (known?.since !== undefined && !hasRestarted && known.awaited?.every((part) => peer[part])) {
+      if (known !== undefined && known.start === peer.start && known.awaited?.every((part) => peer[part])) {
         // The time of its latest beat counts: a peer that has died meanwhile could not report the rise.
         for (const [id, until] of known.outdated) if (now - peer.ageMs >= until) known.outdated.delete(id)
         return { ...known, last }
@@ -42,18 +40,15 @@ export class ReturningPeers {
       const reported = new Set(
         known?.last?.targets.flatMap(({ id }, i) => (known.last!.states[i] === TargetState.down ? id : [])),
       )
-      // A peer that was never away is heard within two beats of the start.
+      // At the start it is this server that returns, not the peer.
       const failed =
-        now <= 2 * BEAT_MS ? [] : targets.filter(({ id }, i) => peer.states[i]! & TargetState.down && !reported.has(id))
+        phase === 'starting'
+          ? []
+          : targets.filter(({ id }, i) => peer.states[i]! & TargetState.down && !reported.has(id))
       const rises = failed.map(({ id, check }) => [id, now + riseMs(check)] as const)
-      return { since: known?.since ?? now, start: peer.start, outdated: new Map(rises), awaited, last }
+      return { start: peer.start, outdated: new Map(rises), awaited, last }
     }
     this.#presences = new Map(peers.map((peer) => [peer.key, presenceOf(peer)]))
-  }
-
-  /** For how many milliseconds a peer has voted without a break. */
-  votingMs(key: string, now: number): number {
-    return now - (this.#presences.get(key)?.since ?? now)
   }
 
   /** The same voters, without the votes that do not count yet. */

@@ -279,7 +279,7 @@ export class Verdicts {
       before.isCut !== situation.isCut ||
       before.isBlind !== situation.isBlind ||
       before.overrides !== situation.overrides ||
-      before.isStarting !== situation.isStarting
+      before.contact.awaitsPeers !== situation.contact.awaitsPeers
     if (isOther) return endpoints
     const due = new Set<IndexedEndpoint>()
     for (let row = 0; row < endpoints.length; row++) if (this.#dueAt[row]! <= situation.now) due.add(endpoints[row]!)
@@ -300,7 +300,7 @@ export class Verdicts {
   #learn(
     endpoint: IndexedEndpoint,
     endpointIndex: EndpointIndex,
-    { states, seenUp, hasFailed, isCut, isBlind, isStarting, now }: Situation,
+    { states, seenUp, hasFailed, isCut, isBlind, contact, now }: Situation,
   ): readonly EndpointMemory[] {
     const learn = (memory: EndpointMemory, view: number): EndpointMemory => {
       // A server that is cut off and sees nothing learns nothing, not even that votes are missing.
@@ -312,7 +312,7 @@ export class Verdicts {
         state !== TargetState.none &&
         memory.verdict !== TargetState.none &&
         isUpState(state) !== isUpState(memory.verdict)
-      if (isStarting && isChange && isUpState(stateOn(endpoint, seenUp))) return memory
+      if (contact.awaitsPeers && isChange && isUpState(stateOn(endpoint, seenUp))) return memory
       const next = remember(memory, state, now, () => this.#unvoted.staleAt(endpoint, endpointIndex, this.#before, now))
       const isContradicted = next.isRecalled && !next.isContradicted && !isCut && endpoint.counting.some(hasFailed)
       return isContradicted ? { ...next, isContradicted } : next

@@ -18,16 +18,16 @@ test.each([
   ['up up', false],
   ['failing none', false],
 ])('a server that finds the entry "%s" of another waits for its next beat: %s', async (seen, waits) => {
-  expect((await startBeside(...seen.split(' '))).server.fleet.awaitsPeers).toBe(waits)
+  expect((await startBeside(...seen.split(' '))).server.fleet.expectsDissent).toBe(waits)
 })
 
 test('a server waits for one that disagrees until that writes again, or has missed a beat', async () => {
   const [heard, silent] = [await startBeside('down', 'up'), await startBeside('down', 'up')]
   await passTogether(2, heard.other, heard.server)
   await silent.server.pass(2)
-  expect([heard, silent].map(({ server }) => server.fleet.awaitsPeers)).toEqual([false, true])
+  expect([heard, silent].map(({ server }) => server.fleet.expectsDissent)).toEqual([false, true])
   silent.server.stepAfter(1000)
-  expect(silent.server.fleet.awaitsPeers).toBe(false)
+  expect(silent.server.fleet.expectsDissent).toBe(false)
 })
 
 test('a server has seen health from its first result on', () => {
@@ -49,7 +49,9 @@ test.each([
     const before = new TestServer('ns1', [])
     before.see('up', 'up')
     await before.pass(10)
-    const server = Object.assign(new TestServer('ns1', [], { saved: before.fleet.state }), { isRecalling })
+    const server = Object.assign(new TestServer('ns1', [new SharedMemory()], { saved: before.fleet.state }), {
+      isRecalling,
+    })
     server.see('down', 'up')
     expect(server.verdicts()).toBe(verdicts)
     await server.pass(10)

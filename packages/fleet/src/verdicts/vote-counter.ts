@@ -4,14 +4,12 @@ import {
   type DetailLookup,
   type EndpointMemory,
   isUpState,
-  SILENCE_MS,
   seenUpAnywhere,
   TargetState,
   type Vote,
   type Votes,
   vantageView,
 } from '@windrose/health'
-import type { Replicator } from '@windrose/store'
 import type { Contact } from '../contact.ts'
 import type { FleetOptions, FleetProber } from '../fleet-options.ts'
 import type { Pushes } from '../instructions/pushes.ts'
@@ -39,22 +37,15 @@ export class VoteCounter {
   readonly #self: FleetOptions['self']
   readonly #prober: FleetProber
   readonly #reader: Peers
-  readonly #replicator: Pick<Replicator, 'hasReadStores' | 'received'>
   readonly #returning = new ReturningPeers()
   #peers: readonly Peer[] = []
   #votes: Votes = countVotes([], new Uint8Array())
   #hasSeenHealth = false
 
-  constructor(
-    self: FleetOptions['self'],
-    prober: FleetProber,
-    reader: Peers,
-    replicator: Pick<Replicator, 'hasReadStores' | 'received'>,
-  ) {
+  constructor(self: FleetOptions['self'], prober: FleetProber, reader: Peers) {
     this.#self = self
     this.#prober = prober
     this.#reader = reader
-    this.#replicator = replicator
   }
 
   get peers(): readonly Peer[] {
@@ -74,12 +65,12 @@ export class VoteCounter {
     { endpointIndex, pushes, verdicts, contact }: FleetState,
     peers: readonly Peer[],
     now: number,
-  ): Pick<Situation, 'states' | 'seenUp' | 'hasFailed' | 'failureOf' | 'isBlind' | 'isStarting'> {
+  ): Pick<Situation, 'states' | 'seenUp' | 'hasFailed' | 'failureOf' | 'isBlind'> {
     const { list, table } = endpointIndex
     this.#peers = peers
-    this.#returning.see(this.#peers, endpointIndex, now)
+    this.#returning.see(peers, endpointIndex, now, contact)
     const heard = this.voters(endpointIndex)
-    const isFirstAlone = now < SILENCE_MS && heard.length === 1 && heard[0]!.key === undefined
+    const isFirstAlone = contact.phase === 'starting' && heard.length === 1 && heard[0]!.key === undefined
     const voters = isFirstAlone ? [this.#withoutOutvoted(heard[0]!, endpointIndex, verdicts)] : heard
     const votes = countVotes(this.#returning.withhold(voters, endpointIndex), this.#prober.states(list))
     this.#votes = votes
@@ -96,7 +87,6 @@ export class VoteCounter {
       hasFailed: (position) => detailOf(position)?.hasFailed === true,
       failureOf: this.#findFailures(voters, global, detailOf),
       isBlind: votes.basis === 'nobody',
-      isStarting: now < SILENCE_MS && (!this.#replicator.hasReadStores || this.#peers.some(({ isAlive }) => !isAlive)),
     }
   }
 
@@ -135,18 +125,8 @@ export class VoteCounter {
     return [...(this.#prober.isCut ? [] : [own]), ...this.#peers.filter(isVoting)]
   }
 
-  /** For how many milliseconds a peer has voted without a break. */
-  votingMs(key: string, now: number): number {
-    return this.#returning.votingMs(key, now)
-  }
-
-  /** Whether this server has just started beside others. These may be starting too, or may have been stopped together with it. */
-  isNewInFleet(now: number): boolean {
-    return now < SILENCE_MS && (!this.#replicator.hasReadStores || this.#replicator.received.size > 0)
-  }
-
   /** An entry counts when its writer is seen to write again, which a living one does within a beat. */
-  awaitsPeers({ list }: EndpointIndex): boolean {
+  expectsDissent({ list }: EndpointIndex): boolean {
     const own = this.#prober.states(list)
     const differs = (state: number, i: number): boolean =>
       state !== TargetState.none && isUpState(state) !== isUpState(own[i]!)

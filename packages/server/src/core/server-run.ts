@@ -108,9 +108,9 @@ async function firstVerdicts({ fleet, catchUp, host: { clock } }: Server, isOver
     if (catchUp.isServed) return false
     return fleet.hasCaughtUp || (clock.monotonicMs() < readingEnd && fleet.replicator.reachesStore)
   }
-  for (let i = 1; (isWaiting() || fleet.awaitsPeers) && !isOver(); i++) {
+  for (let i = 1; (isWaiting() || fleet.expectsDissent) && !isOver(); i++) {
     // The first beat came before the connections to the stores.
-    if (i % BEAT_POLLS === 0 && (!fleet.replicator.hasReadStores || !fleet.hasCaughtUp || fleet.awaitsPeers))
+    if (i % BEAT_POLLS === 0 && (!fleet.replicator.hasReadStores || !fleet.hasCaughtUp || fleet.expectsDissent))
       void fleet.beat()
     await clock.sleep(POLL_MS)
   }
