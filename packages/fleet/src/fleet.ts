@@ -17,7 +17,7 @@ import { Replicator } from '@windrose/store'
 import { Throttle } from '@windrose/system'
 import type { CountedAnswers } from './capacity/counted-answers.ts'
 import { LoadSharing } from './capacity/load-sharing.ts'
-import { type Contact, firstContact, nextContact, steadyMs } from './contact.ts'
+import { type Contact, firstContact, lacksVotes, nextContact, steadyMs } from './contact.ts'
 import { Announcer, digestOf } from './entries/announcer.ts'
 import { SharedParts, type Sharing } from './entries/part-sharing.ts'
 import { PARTS } from './entries/parts.ts'
@@ -217,13 +217,12 @@ export class Fleet {
   step(): void {
     const [now, timeMs] = [this.clock.now(), this.clock.timeMs()]
     const endpointIndex = this.#endpointIndex
-    const { isCut } = this.#prober
     this.#uptimes.measure(this.#replicator.received)
     this.#parts.step()
     this.#instructions.passTime(timeMs, this.#options.log)
     const peers = this.#peers.all(now)
     const contact = this.#updateContact(peers, now, timeMs)
-    const situation = { ...this.#voteCounter.count(this, peers, now), contact, isCut, now, timeMs }
+    const situation = { ...this.#voteCounter.count(this, peers, now), contact, now, timeMs }
     const { changes, mustSave } = this.#table.update(this, situation)
     // Answers follow the new table from here on. The rest informs the disk, the operators and the other servers.
     if (mustSave) this.#saver.noteVerdictChange()
@@ -254,7 +253,7 @@ export class Fleet {
 
   #findServiceProblems(): void {
     const found = this.#serviceProblems
-    if (found.update(this.#endpointIndex, this.#prober.isCut, this.clock.now())) this.problems.setAll(found.all)
+    if (found.update(this.#endpointIndex, lacksVotes(this.#contact), this.clock.now())) this.problems.setAll(found.all)
   }
 
   override(made: Override): Promise<void> {

@@ -73,9 +73,18 @@ test('a server that is cut off does not report a service that it has never reach
   expect([messagesOf(endpointIndex).length, messagesOf(endpointIndex, true).length]).toEqual([1, 0])
 })
 
-test('a spare address does not end the error of a dead service when the server is cut off', () => {
-  const endpointIndex = indexOf(fixture({ fra: ['L', 'N'] }))
-  expect(messagesOf(endpointIndex, true)).toEqual(['error: service web has no healthy endpoints, answering fra anyway'])
+test.each([
+  ['a spare address beside a dead one', ['L', 'N']],
+  ['only a spare address', ['N']],
+])('a server that is cut off keeps the error of a service with %s', (_, fra) => {
+  const [problems, endpointIndex] = [new ServiceProblems(), indexOf(fixture({ fra }))]
+  problems.update(endpointIndex, false, 0)
+  problems.update(endpointIndex, true, 10_000)
+  endpointIndex.table.epochs[0]++
+  problems.update(endpointIndex, true, 11_000)
+  expect(problems.all.get('service_unhealthy')).toMatchObject([
+    { message: 'service web has no healthy endpoints, answering fra anyway', afterMs: 0 },
+  ])
 })
 
 test.each([

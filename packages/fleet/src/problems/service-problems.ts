@@ -4,9 +4,7 @@ import {
   cellResult,
   DRAINED,
   decide,
-  type Endpoint,
   type Family,
-  FORCED,
   type HealthTable,
   healthCell,
   isAbsentCell,
@@ -47,17 +45,21 @@ export class ServiceProblems {
   update(endpointIndex: EndpointIndex, isCut: boolean, now: number): boolean {
     const { configuration, table, maps } = endpointIndex
     const known = this.#before
-    const isSame =
-      known?.isCut === isCut && known.endpointIndex.table.epochs === table.epochs && known.endpointIndex.maps === maps
+    const isSameTable = known?.endpointIndex.table.epochs === table.epochs && known.endpointIndex.maps === maps
+    const isSame = isSameTable && known.isCut === isCut
     const were = isSame ? known.endpointIndex.configuration.services : []
     const changed = configuration.services.filter((one, i) => were[i] !== one || known!.epochs[i] !== table.epochs[i])
     if (isSame && changed.length === 0) return false
     this.#before = { endpointIndex, epochs: table.epochs.slice(), isCut }
-    if (!isSame) this.#found.clear()
+    const erring = [...this.#found].filter(([, { errorAt }]) => errorAt <= now)
+    const hadError = new Set(erring.map(([index]) => known!.endpointIndex.configuration.services[index]?.name))
+    if (!isSameTable) this.#found.clear()
     // A template is meant to be empty.
     const templates = new Set(configuration.templates?.map(({ service }) => service))
     for (const service of changed.filter(({ index }) => !templates.has(index))) {
-      const found = goOn(this.#found.get(service.index), findProblems(service, endpointIndex, isCut), now)
+      // An address that has never passed may fail only because of the cut. So it begins no error then, and ends none.
+      const doubtsAbsent = isCut && !hadError.has(service.name)
+      const found = goOn(this.#found.get(service.index), findProblems(service, endpointIndex, doubtsAbsent), now)
       if (KINDS.some((kind) => found[kind].length > 0)) this.#found.set(service.index, found)
       else this.#found.delete(service.index)
     }
@@ -84,20 +86,19 @@ function goOn(before: Followed | undefined, found: Found, now: number): Followed
 }
 
 /**
- * An endpoint without a vote is not reported here: it is new, or `endpoints_unconfirmed` names it. Nor is one that has only failed
- * while this server is cut off. The service of `on_all_down` is no help, since it answers only during an outage.
+ * An endpoint without a vote is not reported here: it is new, or `endpoints_unconfirmed` names it. The service of `on_all_down` is no
+ * help, since it answers only during an outage.
  */
-function findProblems(service: Service, { table: { health }, maps }: EndpointIndex, isCut: boolean): Found {
-  const excused = new Set(isCut ? listExcusedByCut(service, health) : [])
-  const isUnvoted = (cell: number, index: number): boolean =>
-    cellResult(cell) === Verdict.unknown && (excused.has(index) || !isAbsentCell(cell))
+function findProblems(service: Service, { table: { health }, maps }: EndpointIndex, doubtsAbsent: boolean): Found {
+  const isUnvoted = (cell: number): boolean =>
+    cellResult(cell) === Verdict.unknown && (doubtsAbsent || !isAbsentCell(cell))
   const listWith = (drains: number): readonly UnservedGroup[] =>
     listUnserved(service, {
       health,
       maps,
       familiesOf: neededBy,
-      assume: (cell, index, { isLastResort }) => {
-        const isUp = !isLastResort && (cellResult(cell) === Verdict.up || isUnvoted(cell, index))
+      assume: (cell, _, { isLastResort }) => {
+        const isUp = !isLastResort && (cellResult(cell) === Verdict.up || isUnvoted(cell))
         return healthCell(isUp ? Verdict.up : Verdict.down, cell & drains, 0)
       },
     }).filter((group, _, all) => !usesIpv4(group, all, health))
@@ -113,16 +114,6 @@ function findProblems(service: Service, { table: { health }, maps }: EndpointInd
     service_drained: describe(drained, health, 'warn', 'only drained endpoints').problems,
     pool_too_small: findSmallPools(service, health),
   }
-}
-
-/** The indexes of endpoints that may fail only because of the cut. Not those beside a dead one: a spare address must not end an error. */
-function listExcusedByCut(service: Service, { cells }: HealthTable): readonly number[] {
-  const hasFailed = ({ index }: Endpoint): boolean =>
-    cellResult(cells[index]!) === Verdict.down && (cells[index]! & FORCED) === 0
-  return leafPools(service).flatMap(({ endpoints }) => {
-    const failedKinds = new Set(endpoints.filter(hasFailed).map(({ kind }) => kind))
-    return endpoints.filter(({ kind }) => !failedKinds.has(kind)).map(({ index }) => index)
-  })
 }
 
 /** With `missing_family: same_site`, clients at a site without IPv6 use its IPv4. Predictions call them served, too. */

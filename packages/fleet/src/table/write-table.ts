@@ -12,7 +12,7 @@ import {
 } from '@windrose/health'
 import { STABILITY_MAX } from '@windrose/steering'
 import { minOf } from '@windrose/system'
-import type { Contact } from '../contact.ts'
+import { type Contact, lacksVotes } from '../contact.ts'
 import { endpointCell } from '../verdicts/endpoint-cell.ts'
 import { type EndpointIndex, type IndexedEndpoint, stateOn } from '../verdicts/endpoint-index.ts'
 import type { FirstFailures } from '../verdicts/first-failures.ts'
@@ -24,7 +24,7 @@ export interface Situation {
   readonly states: readonly Uint8Array[]
   /** By position: "up" if any place sees the target up. */
   readonly seenUp: Uint8Array
-  /** Whether this server's latest probe of a target has failed, although it has no vote on it yet. */
+  /** Whether this server's latest probe of a target has failed, although it has no vote on it yet. False while it is cut off. */
   readonly hasFailed: (position: number) => boolean
   /** Why a target fails, from the first process that votes it down. Without a vote, from one whose latest probe has failed. */
   readonly failureOf: DetailLookup
@@ -32,10 +32,6 @@ export interface Situation {
   /** Overrides that begin later. When they change, `overrides` is a new list, too. */
   readonly planned: readonly Override[]
   readonly contact: Contact
-  /** This server's own checks are cut off, so present results are not remembered. */
-  readonly isCut: boolean
-  /** Nobody has a vote on any target. */
-  readonly isBlind: boolean
   /** Milliseconds of LivedClock. */
   readonly now: number
   /** Epoch milliseconds. */
@@ -59,12 +55,13 @@ export interface EndpointFacts {
 export function writeEndpoint(
   endpointIndex: EndpointIndex,
   endpoint: IndexedEndpoint,
-  { states, seenUp, hasFailed, isCut, now, timeMs }: Situation,
+  { states, seenUp, hasFailed, contact, now, timeMs }: Situation,
   { memories, override, planned, failures, isNewcomer, isAbsent, pools }: EndpointFacts,
 ): { readonly isNew: boolean; readonly dueAt: number } {
   const { configuration, targets } = endpointIndex
   const { health } = endpointIndex.table
   const { counting } = endpoint
+  const isCut = lacksVotes(contact)
   const isKept = counting.every((i) => states[0]![i] !== TargetState.none || targets[i]!.check.withoutData === 'keep')
   // Passing checks dispute the report of a source, which may be gone. So the endpoint is still preferred to a dead one.
   const probed =

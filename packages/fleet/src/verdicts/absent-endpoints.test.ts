@@ -18,14 +18,14 @@ function isAbsentAfter(steps, check = TCP) {
   const rowOf = (state) => new Uint8Array(2).fill(TargetState[state])
   for (const [
     now,
-    { verdict = 'down', vote = verdict, failure, seen = 'none', other = 'up', isCut, isUnready },
+    { verdict = 'down', vote = verdict, failure, seen = 'none', other = 'up', phase, isUnready },
   ] of steps) {
     index.table.health.cells[1] = healthCell(Verdict[other], 0, 0)
     const endpoints = [isUnready ? { ...fra, rule: markUnready(fra.rule, 'not ready') } : fra, iad]
     absent.note(fra, TargetState[verdict], now)
     absent.look(
       { ...index, endpoints },
-      { now, isCut, states: [rowOf(vote)], seenUp: rowOf(seen), failureOf: () => failure },
+      { now, contact: { phase }, states: [rowOf(vote)], seenUp: rowOf(seen), failureOf: () => failure },
     )
   }
   return absent.has(fra.id)
@@ -71,7 +71,7 @@ test.each([
     'was silent while this server was cut off',
     'is not absent',
     [
-      [0, silent({ isCut: true })],
+      [0, silent({ phase: 'cut' })],
       [MARGIN, silent()],
     ],
     false,

@@ -3,7 +3,7 @@ import { TCP } from '../testing/fleet.ts'
 import { UnvotedEndpoints } from './unvoted-endpoints.ts'
 
 const SLOW = { ...TCP, intervalMs: 60_000 }
-const VOTED = { states: [Uint8Array.of(TargetState.up)] }
+const VOTED = { contact: { phase: 'connected' }, states: [Uint8Array.of(TargetState.up)] }
 
 function staleAt(checks, before, now = 0, unvoted = new UnvotedEndpoints()) {
   const endpoint = {
@@ -16,8 +16,8 @@ function staleAt(checks, before, now = 0, unvoted = new UnvotedEndpoints()) {
 
 test.each([
   ['a start', undefined],
-  ['a cut', { ...VOTED, isCut: true, isBlind: true }],
-  ['a change of its checks', { states: [Uint8Array.of(TargetState.none)] }],
+  ['a cut', { ...VOTED, contact: { phase: 'blind' } }],
+  ['a change of its checks', { ...VOTED, states: [Uint8Array.of(TargetState.none)] }],
 ])('after %s a verdict waits for a vote as long as its slowest check takes', (_, before) => {
   expect(staleAt([TCP, { ...SLOW, initialDelayMs: 700 }], before, 100)).toBe(800 + SILENCE_MS + detectionMs(SLOW))
 })
@@ -28,7 +28,8 @@ test.each([
   ['a silence, if it pushes', [{ type: 'push' }], SILENCE_MS],
   ['no time, if it has no checks', [], Number.POSITIVE_INFINITY],
 ])('a verdict whose vote has just ended is stale after %s', (_, checks, ms) => {
-  for (const state of [{}, { isCut: true }, { isBlind: true }]) expect(staleAt(checks, { ...VOTED, ...state })).toBe(ms)
+  for (const phase of ['starting', 'connected', 'cut'])
+    expect(staleAt(checks, { ...VOTED, contact: { phase } })).toBe(ms)
 })
 
 test('endpoints that lose their votes one after the other become stale together, but none later than alone', () => {

@@ -30,7 +30,7 @@ export class UnvotedEndpoints {
     if (checks.length === 0) return Number.POSITIVE_INFINITY
     if (
       before === undefined ||
-      (before.isCut && before.isBlind) ||
+      before.contact.phase === 'blind' ||
       stateOn(endpoint, before.states[0]!) === TargetState.none
     ) {
       return now + SILENCE_MS + maxOf(checks.map((check) => (check.initialDelayMs ?? 0) + detectionMs(check)))

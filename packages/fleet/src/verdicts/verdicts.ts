@@ -16,6 +16,7 @@ import {
   withoutDoubts,
 } from '@windrose/health'
 import { cellResult, cellVerdict, type HealthTable, type Verdict } from '@windrose/steering'
+import { lacksVotes } from '../contact.ts'
 import { type EndpointFacts, type Situation, watchPlannedChanges, writeEndpoint } from '../table/write-table.ts'
 import { AbsentEndpoints } from './absent-endpoints.ts'
 import { type EndpointIndex, type IndexedEndpoint, stateOn } from './endpoint-index.ts'
@@ -102,7 +103,7 @@ export class Verdicts {
     for (const endpoint of this.#due(endpointIndex, situation)) write(endpoint)
     // These two depend on the new results of other endpoints. What a server sees while it is cut off is not remembered.
     for (const endpoint of this.absent.look(endpointIndex, situation)) write(endpoint)
-    for (const { index } of situation.isCut ? [] : this.pools.step(endpointIndex, situation.now)) {
+    for (const { index } of lacksVotes(situation.contact) ? [] : this.pools.step(endpointIndex, situation.now)) {
       if (this.#dueAt[index] !== NEVER) write(endpointIndex.endpoints[index]!)
     }
     watchPlannedChanges(endpointIndex, situation.timeMs, moved)
@@ -276,8 +277,7 @@ export class Verdicts {
     const before = this.#before
     const isOther =
       before === undefined ||
-      before.isCut !== situation.isCut ||
-      before.isBlind !== situation.isBlind ||
+      before.contact.phase !== situation.contact.phase ||
       before.overrides !== situation.overrides ||
       before.contact.awaitsPeers !== situation.contact.awaitsPeers
     if (isOther) return endpoints
@@ -300,13 +300,13 @@ export class Verdicts {
   #learn(
     endpoint: IndexedEndpoint,
     endpointIndex: EndpointIndex,
-    { states, seenUp, hasFailed, isCut, isBlind, contact, now }: Situation,
+    { states, seenUp, hasFailed, contact, now }: Situation,
   ): readonly EndpointMemory[] {
     const learn = (memory: EndpointMemory, view: number): EndpointMemory => {
       // A server that is cut off and sees nothing learns nothing, not even that votes are missing.
-      if (isCut && isBlind) return withoutDoubts(memory, now)
+      if (contact.phase === 'blind') return withoutDoubts(memory, now)
       const state = stateOn(endpoint, states[view]!)
-      if (isCut && state !== TargetState.none) return memory
+      if (contact.phase === 'cut' && state !== TargetState.none) return memory
       // Peers whose beats have not arrived yet may outvote the first ones.
       const isChange =
         state !== TargetState.none &&
@@ -314,7 +314,7 @@ export class Verdicts {
         isUpState(state) !== isUpState(memory.verdict)
       if (contact.awaitsPeers && isChange && isUpState(stateOn(endpoint, seenUp))) return memory
       const next = remember(memory, state, now, () => this.#unvoted.staleAt(endpoint, endpointIndex, this.#before, now))
-      const isContradicted = next.isRecalled && !next.isContradicted && !isCut && endpoint.counting.some(hasFailed)
+      const isContradicted = next.isRecalled && !next.isContradicted && endpoint.counting.some(hasFailed)
       return isContradicted ? { ...next, isContradicted } : next
     }
     return this.#recall(endpoint.id, endpointIndex).map((memory, view) => {

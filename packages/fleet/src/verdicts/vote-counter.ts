@@ -65,7 +65,7 @@ export class VoteCounter {
     { endpointIndex, pushes, verdicts, contact }: FleetState,
     peers: readonly Peer[],
     now: number,
-  ): Pick<Situation, 'states' | 'seenUp' | 'hasFailed' | 'failureOf' | 'isBlind'> {
+  ): Pick<Situation, 'states' | 'seenUp' | 'hasFailed' | 'failureOf'> {
     const { list, table } = endpointIndex
     this.#peers = peers
     this.#returning.see(peers, endpointIndex, now, contact)
@@ -84,9 +84,8 @@ export class VoteCounter {
     return {
       states: [global, ...table.health.vantages.map((vantage) => vantageView(votes, vantage, global))],
       seenUp: seenUpAnywhere([global, ...votes.vantages.values()], global.length),
-      hasFailed: (position) => detailOf(position)?.hasFailed === true,
+      hasFailed: (position) => !this.#prober.isCut && detailOf(position)?.hasFailed === true,
       failureOf: this.#findFailures(voters, global, detailOf),
-      isBlind: votes.basis === 'nobody',
     }
   }
 
