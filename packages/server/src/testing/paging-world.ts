@@ -28,6 +28,8 @@ export class World {
   otherTargets: readonly NotifyTarget[] = []
   teams: readonly { name: string; services: readonly string[] }[] | undefined
   hasOldServer = false
+  phase = 'connected'
+  grounds = { kind: 'agreed', seenFrom: [] }
   failure = new Error('no route')
   incidents: readonly Incident[] = []
   /** The incidents of servers that see something else. */
@@ -75,9 +77,8 @@ export class World {
           kind: 'site_down',
           subject: incident.site,
           incident,
-          canConfirm: () => [],
         })),
-        rank: this.alive.indexOf(name),
+        sender: { now: this.time, contact: { phase: this.phase }, vantage: name, rank: this.alive.indexOf(name) },
         isSettled: true,
         hasOldServer: this.hasOldServer,
       }
@@ -97,7 +98,7 @@ export class World {
     const server = { host: { sendNotice }, served, fleet, log }
     return new Notifier(
       server,
-      { poll },
+      { poll, seenFrom: () => [], groundsOf: () => this.grounds },
       {
         headline: (team) => (team === undefined ? {} : this.teamHeadline),
         findIncident: (id) => this.recorded.find((one) => one.id === id),

@@ -1,10 +1,11 @@
-import type { Fleet, FleetProblem } from '@windrose/fleet'
+import { type Fleet, type FleetProblem, SELF, votingMs } from '@windrose/fleet'
 import { SILENCE_MS, TargetState } from '@windrose/health'
 import { minOf } from '@windrose/system'
 import { type Evidence, endpointsOf, findEvidence, findIsolatedPlaces } from '../incidents/evidence.ts'
 import { type Incident, incidentId } from '../incidents/incident.ts'
 import type { Harm } from './harms.ts'
-import { RepairWatch } from './repair-watch.ts'
+import type { Grounds, Sender } from './send-now.ts'
+import { describeSender } from './sender.ts'
 
 const NOTIFIED = ['endpoints_unconfirmed', 'cut_off'] as const
 export type AlertKind = 'site_down' | (typeof NOTIFIED)[number]
@@ -18,19 +19,13 @@ export interface Alert {
   /** The site; for `cut_off` the server. */
   readonly subject: string
   readonly incident: Incident
-  /**
-   * Returns the places that the notice speaks for, none if it speaks for the fleet; undefined while this server cannot confirm
-   * the `news`. A repetition has none, and needs less evidence: without it, Alertmanager would call the alert resolved.
-   */
-  readonly canConfirm: (news: readonly Harm[] | undefined) => readonly string[] | undefined
 }
 
 /** What a server knows at one moment. */
 export interface ServerKnowledge {
   /** The latest of each topic. */
   readonly alerts: readonly Alert[]
-  /** Number of servers that try to send before this one. */
-  readonly rank: number
+  readonly sender: Sender
   /** Its checks have caught up with its start, and with the end of a cut. */
   readonly isSettled: boolean
   /** Whether a server of release b7b9a8c8 is known, whose alerts have fewer labels. It goes with the support of that release. */
@@ -42,15 +37,12 @@ export function topicOf({ kind, subject }: Pick<Alert, 'kind' | 'subject'>): str
   return kind === 'site_down' ? subject : `${kind}:${subject}`
 }
 
-type Followed = Omit<Alert, 'canConfirm'>
-
-/** Decides what this server knows well enough to notify people. */
+/** Collects the alerts of this server, and its evidence for them. */
 export class AlertWatch {
   readonly #fleet: Fleet
   readonly #server: string
-  readonly #repairs: RepairWatch
   /** The latest problem of each topic, open or ended. */
-  readonly #problems = new Map<string, Followed>()
+  readonly #problems = new Map<string, Alert>()
   /** Since when this server knows that a receiver takes a topic for open, in milliseconds of LivedClock. */
   #openSince: ReadonlyMap<string, number> = new Map()
   /** Ids of the incidents that the previous process left open. */
@@ -63,7 +55,6 @@ export class AlertWatch {
   constructor(fleet: Fleet, server: string) {
     this.#fleet = fleet
     this.#server = server
-    this.#repairs = new RepairWatch(fleet)
     this.#startedAt = fleet.clock.timeMs()
   }
 
@@ -74,63 +65,58 @@ export class AlertWatch {
     ownTopics: readonly string[] = [],
   ): ServerKnowledge {
     const fleet = this.#fleet
-    const { peers, prober, replicator, clock } = fleet
-    const { hasStarted, wasCut, mayBeCut, hasJoined } = this.#repairs.poll()
+    const { peers, contact, clock } = fleet
+    const sender = describeSender(fleet, this.#server)
+    const isSettled = sender.now >= Math.max(0, contact.lastCut.to) + sender.recoveryMs
     this.#recalled ??= new Set(incidents.flatMap(({ id, downAt }) => (downAt < this.#startedAt ? [id] : [])))
-    this.#followProblems(mayBeCut)
+    this.#followProblems()
     this.#openSince = new Map(openTopics.map((topic) => [topic, this.#openSince.get(topic) ?? clock.now()]))
-    if (!hasStarted && !wasCut) this.#endForgotten(ownTopics)
-    const others = peers.filter(({ kind }) => kind === 'server')
-    // Until the beats of the others arrive, this server knows neither its rank nor what they have sent.
-    const awaitsPeers =
-      clock.now() < SILENCE_MS && (!replicator.hasReadStores || others.some(({ isAlive }) => !isAlive))
-    const canConfirm = (
-      { kind, incident }: Followed,
-      news: readonly Harm[] | undefined,
-    ): readonly string[] | undefined => {
-      const isRepetition = news === undefined
-      if (kind === 'cut_off') return []
-      if (awaitsPeers || (prober.isCut && !(isRepetition && others.length === 0))) return undefined
-      if (incident.upAt !== undefined) return findIsolatedPlaces(fleet)
-      if (kind !== 'site_down') return wasCut && !isRepetition ? undefined : findIsolatedPlaces(fleet)
-      if (isRepetition) return findEvidence(fleet, incident)?.seenFrom ?? findIsolatedPlaces(fleet)
-      const evidence = this.#findEvidence(incident, news)
-      if (evidence === undefined || (hasStarted && this.#recalled!.has(incident.id))) return undefined
-      return evidence.isDisputed && (hasJoined || wasCut) ? undefined : evidence.seenFrom
-    }
-    const latest = new Map<string, Followed>()
+    if (isSettled) this.#endForgotten(ownTopics)
+    const latest = new Map<string, Alert>()
     for (const incident of incidents) {
       if (!latest.has(incident.site)) latest.set(incident.site, { kind: 'site_down', subject: incident.site, incident })
     }
     const open = incidents.filter(({ upAt }) => upAt === undefined)
     this.#evidence = new Map(open.map((one) => [one.id, this.#evidence.get(one.id) ?? findEvidence(fleet, one)]))
     return {
-      alerts: [...latest.values(), ...this.#problems.values()].map((one) => ({
-        ...one,
-        canConfirm: (news) => canConfirm(one, news),
-      })),
-      rank: others.filter((one) => one.isAlive && !one.body.cut && `${one.vantage}/${one.name}` < this.#server).length,
-      isSettled: !hasStarted && !wasCut,
-      hasOldServer: others.some(({ body }) => body.time === undefined),
+      alerts: [...latest.values(), ...this.#problems.values()],
+      sender,
+      isSettled,
+      hasOldServer: peers.some(({ kind, body }) => kind === 'server' && body.time === undefined),
     }
   }
 
-  /** Older harm is no evidence for the news. */
-  #findEvidence(incident: Incident, news: readonly Harm[]): Evidence | undefined {
-    const fleet = this.#fleet
+  /** The places that a notice about the whole alert speaks for; none if it speaks for the fleet. */
+  seenFrom({ kind, incident }: Alert): readonly string[] {
+    if (kind === 'cut_off') return []
+    const evidence = incident.upAt === undefined ? findEvidence(this.#fleet, incident) : undefined
+    return evidence?.seenFrom ?? findIsolatedPlaces(this.#fleet)
+  }
+
+  /** Older harm is no evidence for the `news`. */
+  groundsOf(alert: Alert, news: readonly Harm[]): Grounds {
+    if (alert.kind !== 'site_down') return { kind: 'problem', seenFrom: this.seenFrom(alert) }
+    const [fleet, { incident }] = [this.#fleet, alert]
+    const weigh = (evidence: Evidence | undefined): Grounds => ({
+      kind: evidence === undefined ? 'outdated' : evidence.isDisputed ? 'disputed' : 'agreed',
+      seenFrom: evidence?.seenFrom ?? [],
+      isRecalled: this.#recalled!.has(incident.id),
+    })
     const names = new Set(news.map(({ service }) => service))
     const part = { ...incident, services: incident.services.filter(({ service }) => names.has(service)) }
     const endpoints = endpointsOf(fleet, part)
     if (endpoints.some(({ id }) => fleet.verdicts.memoryOf(id).verdict === TargetState.down))
-      return findEvidence(fleet, part)
-    if (endpoints.length > 0 && news.every(({ kind }) => kind !== 'no_address')) return undefined
+      return weigh(findEvidence(fleet, part))
+    if (endpoints.length > 0 && news.every(({ kind }) => kind !== 'no_address')) return weigh(undefined)
     const seenAt = minOf(part.services.flatMap(({ outages }) => outages?.at(-1)?.seenAt ?? []))
-    if (Math.abs(fleet.clock.timeMs() - seenAt) < UNDO_MS) return undefined
     // Dead endpoints may leave their source before the notice is due. If healthy ones have left, another server may have a newer list.
-    return this.#evidence.get(incident.id) ?? { seenFrom: findIsolatedPlaces(fleet), isDisputed: true }
+    const evidence = this.#evidence.get(incident.id) ?? { seenFrom: findIsolatedPlaces(fleet), isDisputed: true }
+    return { ...weigh(evidence), removedAt: fleet.clock.now() - Math.abs(fleet.clock.timeMs() - seenAt) }
   }
 
-  #followProblems(mayBeCut: boolean): void {
+  #followProblems(): void {
+    // One endpoint that answers again ends a cut, and the control servers may still contradict that.
+    const mayBeCut = votingMs(this.#fleet.contact, SELF) < SILENCE_MS
     const present = new Set<string>()
     for (const problem of this.#fleet.problems.all) {
       const kind = NOTIFIED.find((one) => one === problem.kind)
@@ -173,8 +159,6 @@ export class AlertWatch {
   }
 }
 
-/** A rollout that has removed the last healthy endpoints is usually undone by then. */
-const UNDO_MS = 15_000
 /** Another server may find a problem before this one does. */
 const AGREE_MS = 30_000
 

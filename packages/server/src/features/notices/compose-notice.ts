@@ -40,7 +40,7 @@ export interface NoticeContext extends Pick<Notice, 'seenFrom' | 'link' | 'updat
 }
 
 /** The headline says how things stand, and the rest what has changed since the last message. */
-export function composeNotice(alert: Omit<Alert, 'canConfirm'>, context: NoticeContext): Notice {
+export function composeNotice(alert: Alert, context: NoticeContext): Notice {
   const { seenFrom, link, update, titleOf, series } = context
   const { kind, subject } = alert
   const incident = printIncident(alert.incident)

@@ -13,8 +13,8 @@ import { startReceivers } from './receivers/start-receivers.ts'
 import { readSentNotices } from './sent-notices.ts'
 
 /**
- * Pages people about incidents and some problems, at the targets under `notify`. `alert-watch.ts` decides what this server is sure
- * enough of. `notifier.ts` decides which server sends a notice and when, and sends it with `host.sendNotice`.
+ * Pages people about incidents and some problems, at the targets under `notify`. `alert-watch.ts` collects the alerts, and
+ * `topic.ts` compares them with what a receiver was told. `send-now.ts` decides whether this server sends, and `notifier.ts` does so.
  */
 export function startNotices(
   server: Server,

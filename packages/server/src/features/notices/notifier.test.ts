@@ -334,3 +334,19 @@ test('a server takes a topic that it has sent for its own after a restart, but n
   await world.pass(10)
   expect(world.ownTopics.get('ns1')).toEqual([])
 })
+
+test('harm that stays in doubt is paged once, at its deadline, which does not run during a cut', async () => {
+  const world = new World()
+  world.grounds = { kind: 'outdated', seenFrom: [] }
+  world.down()
+  await world.pass(60)
+  world.phase = 'blind'
+  await world.pass(600)
+  world.phase = 'connected'
+  await world.pass(70)
+  expect(world.received).toEqual([])
+  await world.pass(2)
+  expect(world.notices).toMatchObject([{ text: expect.stringMatching(/^New, seen from ns1 only: site fra is down/) }])
+  await world.pass(300)
+  expect(world.received).toEqual(['ns1: fra down'])
+})

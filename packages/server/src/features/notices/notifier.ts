@@ -1,5 +1,5 @@
 import type { NotifyTarget } from '@windrose/config'
-import type { Fleet, SharedPart } from '@windrose/fleet'
+import { type Fleet, lacksVotes, type SharedPart } from '@windrose/fleet'
 import { Value } from '@windrose/system'
 import { NoticeRefused } from '../../core/host.ts'
 import type { Server } from '../../core/server.ts'
@@ -19,6 +19,7 @@ import {
   printTarget,
   type Receivers,
 } from './receivers/receivers.ts'
+import { type Draft, sendNow } from './send-now.ts'
 import { readSentNotices, type SentNotice, type SentNotices } from './sent-notices.ts'
 import { statusOf, Topic } from './topic.ts'
 
@@ -31,7 +32,7 @@ interface Delivery {
   readonly seenFrom: readonly string[]
   readonly hasOldServer: boolean
   /** False for a repetition. */
-  readonly isPending: boolean
+  readonly isNews: boolean
 }
 
 /** What a notifier takes from other features, and gives to them. */
@@ -55,7 +56,7 @@ export class Notifier {
   readonly sent: Value<SentNotices> = new Value({})
   readonly counts: { sent: number; failed: number } = { sent: 0, failed: 0 }
   readonly #server: Pick<Server, 'host' | 'served' | 'fleet' | 'log'>
-  readonly #alerts: Pick<AlertWatch, 'poll'>
+  readonly #alerts: AlertWatch
   readonly #reporting: Reporting
   readonly #part: SharedPart<SentNotices>
   /** All waiting uses its `now`, which is monotonic. */
@@ -68,7 +69,7 @@ export class Notifier {
 
   constructor(
     server: Pick<Server, 'host' | 'served' | 'fleet' | 'log'>,
-    alerts: Pick<AlertWatch, 'poll'>,
+    alerts: AlertWatch,
     reporting: Reporting,
     receivers: Pick<Receivers, 'send'>,
   ) {
@@ -108,10 +109,11 @@ export class Notifier {
       ...new Set(notices.map(([key]) => key.slice(NAME_LENGTH + 1))),
     ]
     const [openTopics, ownTopics] = [topicsOf(open), topicsOf(open.filter(([, { isOwn }]) => isOwn))]
-    const { alerts, rank, isSettled, hasOldServer } = this.#alerts.poll(incidents, openTopics, ownTopics)
+    const { alerts, sender, isSettled, hasOldServer } = this.#alerts.poll(incidents, openTopics, ownTopics)
     for (const { body } of this.#part.all()) this.learn(body, true)
     const byTopic = new Map(alerts.map((alert) => [topicOf(alert), alert]))
-    const now = clock.now()
+    const { now } = sender
+    const moment = { now, isSettled, canSend: !lacksVotes(sender.contact) }
     for (const target of targets) {
       for (const name of new Set([...byTopic.keys(), ...openTopics])) {
         const key = `${nameOf(target)}/${name}`
@@ -121,18 +123,15 @@ export class Notifier {
         const sent = this.sent.current[key]
         const seen = viewOf(target, byTopic.get(name), configuration, { followed: topic.alert?.incident, sent })
         const upAt = seen?.incident.upAt
-        topic.see(seen, sent, { now, isSettled, isOld: upAt !== undefined && clock.timeMs() - upAt > RECENT_MS })
+        topic.see(seen, sent, { ...moment, isOld: upAt !== undefined && clock.timeMs() - upAt > RECENT_MS })
         if (topic.alert === undefined || now < topic.nextAt) continue
         const alert = topic.isHeldOpen
           ? { ...topic.alert, incident: { ...topic.alert.incident, upAt: undefined } }
           : topic.alert
-        const isNews = topic.isPending && hasWaitedEnough(target, topic, topic.isOpen(sent), now, rank)
-        const confirmed = isNews ? alert.canConfirm(topic.harms.news) : undefined
-        const seenFrom = confirmed ?? (this.#repeats(target, key, alert) ? alert.canConfirm(undefined) : undefined)
-        if (seenFrom !== undefined)
-          this.#track(
-            this.#deliver({ target, key, topic, alert, seenFrom, hasOldServer, isPending: confirmed !== undefined }),
-          )
+        const sending = sendNow(this.#draft(target, topic, alert, sent, now), sender)
+        if (sending === undefined) continue
+        const { isNews, seenFrom = this.#alerts.seenFrom(alert) } = sending
+        this.#track(this.#deliver({ target, key, topic, alert, seenFrom, hasOldServer, isNews }))
       }
     }
   }
@@ -147,11 +146,25 @@ export class Notifier {
     void sending.finally(() => this.#sending.delete(sending))
   }
 
-  /** A server repeats only what it agrees with: otherwise one would fire the alert that another has just ended. */
-  #repeats(target: NotifyTarget, key: string, { incident }: Alert): boolean {
-    if (!isAlertmanager(target) || this.sent.current[key]?.status !== statusOf(incident)) return false
-    const [{ repeatsAt, endedAt }, now] = [this.#topics.get(key)!, this.#clock.now()]
-    return now >= repeatsAt && (incident.upAt === undefined || now - endedAt < REPEAT_END_MS)
+  #draft(target: NotifyTarget, topic: Topic, alert: Alert, sent: SentNotice | undefined, now: number): Draft {
+    const { incident } = alert
+    const [isMerged, isOver] = [isAlertmanager(target), incident.upAt !== undefined]
+    // A server repeats only what it agrees with: otherwise one would fire the alert that another has just ended.
+    const repeats = isMerged && sent?.status === statusOf(incident) && (!isOver || now - topic.endedAt < REPEAT_END_MS)
+    const draft = {
+      isAboutSender: alert.kind === 'cut_off',
+      isMerged,
+      needsRepetition: repeats && now >= topic.repeatsAt,
+    }
+    if (!topic.isPending) return { ...draft, change: undefined }
+    if (isOver) return { ...draft, change: { kind: 'end', since: topic.endedAt } }
+    const harm = {
+      since: now - topic.harms.waitedMs,
+      toldAt: topic.isOpen(sent) ? topic.toldAt : Number.NEGATIVE_INFINITY,
+      hasMoves: incident.services.every((one) => one.moved !== undefined || one.now === 'over'),
+      grounds: this.#alerts.groundsOf(alert, topic.harms.news),
+    }
+    return { ...draft, change: { kind: 'harm', ...harm } }
   }
 
   /**
@@ -173,13 +186,13 @@ export class Notifier {
   }
 
   async #deliver(delivery: Delivery): Promise<void> {
-    const { target, key, topic, alert, seenFrom, hasOldServer, isPending } = delivery
+    const { target, key, topic, alert, seenFrom, hasOldServer, isNews } = delivery
     const { served, log } = this.#server
     const clock = this.#clock
     const sent = this.sent.current[key]
     // An incident keeps the id of its first notice, whichever server sends the next.
     const first =
-      sent !== undefined && (!isPending || alert.incident.upAt !== undefined || topic.isOpen(sent)) ? sent : undefined
+      sent !== undefined && (!isNews || alert.incident.upAt !== undefined || topic.isOpen(sent)) ? sent : undefined
     const earlier = this.#findEarlier(target, alert, first)
     const incident = earlier
       ? joinIncidents(earlier, alert.incident)
@@ -192,7 +205,7 @@ export class Notifier {
       (first === undefined ? hasOldServer : first.id === undefined)
     const { control, sites, notify } = served.current.compiled.configuration
     const present = harmsOf(alert.incident).filter(({ isOver }) => !isOver)
-    const news = new Set(isPending ? topic.harms.news.map((harm) => harm.key) : [])
+    const news = new Set(isNews ? topic.harms.news.map((harm) => harm.key) : [])
     const flapping = present.flatMap((harm) => (topic.harms.isFlapping(harm) ? harm.key : [])).join(' ')
     const context = {
       update: first === undefined ? 0 : (first.update ?? 0) + Number(news.size > 0),
@@ -217,7 +230,7 @@ export class Notifier {
       await this.#receivers.send(target, notice, hasOldLabels)
       topic.repeatsAt = clock.now() + REPEAT_MS
       topic.failures = 0
-      if (!isPending) return
+      if (!isNews) return
       record(null)
       // `at` is also the version of the entry: it must grow even if the clock of another server is ahead.
       const at = Math.max(clock.timeMs(), (this.sent.current[key]?.at ?? 0) + 1)
@@ -239,7 +252,7 @@ export class Notifier {
     } catch (error) {
       const delayMs = retryDelay(delivery)
       // Every reader gets the report, and the words of a receiver may have a secret.
-      if (isPending) record(error instanceof NoticeRefused ? error.summary : (error as Error).message)
+      if (isNews) record(error instanceof NoticeRefused ? error.summary : (error as Error).message)
       topic.failures++
       topic.nextAt = clock.now() + delayMs
       this.counts.failed++
@@ -256,32 +269,17 @@ export class Notifier {
   }
 }
 
-/** Each server waits for those that rank before it. */
-function hasWaitedEnough(target: NotifyTarget, topic: Topic, isUpdate: boolean, now: number, rank: number): boolean {
-  const { kind, incident } = topic.alert!
-  const aheadMs = isAlertmanager(target) || kind === 'cut_off' ? 0 : rank * RANK_MS
-  if (incident.upAt !== undefined) return now - topic.endedAt >= aheadMs
-  if (isUpdate && now - topic.toldAt < UPDATE_MS) return false
-  // Where the clients went is known a moment after a site goes down.
-  const isComputed = incident.services.every(({ moved, now: state }) => moved !== undefined || state === 'over')
-  return topic.harms.waitedMs >= aheadMs + (isComputed ? 0 : COMPUTING_MS)
-}
-
 /** Milliseconds until the next attempt; Infinity to give up. */
-function retryDelay({ target, topic, alert, isPending }: Delivery): number {
+function retryDelay({ target, topic, alert, isNews }: Delivery): number {
   // A later attempt would get through just when the network is repaired.
-  if (isPending && alert.kind === 'cut_off' && alert.incident.upAt === undefined) return Number.POSITIVE_INFINITY
+  if (isNews && alert.kind === 'cut_off' && alert.incident.upAt === undefined) return Number.POSITIVE_INFINITY
   const delayMs = FIRST_DELAY_MS * 2 ** topic.failures
-  if (isAlertmanager(target) && (!isPending || alert.incident.upAt === undefined)) return Math.min(delayMs, REPEAT_MS)
+  if (isAlertmanager(target) && (!isNews || alert.incident.upAt === undefined)) return Math.min(delayMs, REPEAT_MS)
   return Math.min(delayMs, LAST_DELAY_MS)
 }
 
 /** A server that was away reports an end that is older only if it has reported the start. */
 const RECENT_MS = 600_000
-const RANK_MS = 30_000
-/** The services of a site that dies fail one after the other. This much time lies between the messages about them. */
-const UPDATE_MS = 20_000
-const COMPUTING_MS = 5000
 const FIRST_DELAY_MS = 5000
 const LAST_DELAY_MS = 160_000
 /** From then on, a failure is logged as an error. */

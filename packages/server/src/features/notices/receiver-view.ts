@@ -28,14 +28,7 @@ export function viewOf(
   // A service may leave a team during its outage. The team's alert would then never end.
   const former = new Set(target.team === undefined ? [] : listOpen(alert.incident, told).filter((one) => !isOwn(one)))
   const incident = limitTo(former.size === 0 ? isOwn : (one) => isOwn(one) || former.has(one), alert.incident)
-  // Its end needs no evidence, although the incident of the site goes on.
-  return (
-    incident && {
-      ...alert,
-      incident,
-      canConfirm: (news) => alert.canConfirm(incident.upAt === undefined ? news : undefined),
-    }
-  )
+  return incident && { ...alert, incident }
 }
 
 /** `limitTo` keeps its result while it gets the same function. */

@@ -51,12 +51,12 @@ export class ToldHarms {
 
   /**
    * `isOpen`: the last notice was no end. `isSettled`: this server has not just started or been cut off, so it would see what
-   * another one has told.
+   * another one has told. Without `canSend`, news does not age: else a repair would send outdated harm at once, as overdue.
    */
   see(
     harms: readonly Harm[],
     now: number,
-    { isOpen, isSettled }: { readonly isOpen: boolean; readonly isSettled: boolean },
+    { isOpen, isSettled, canSend }: Readonly<Record<'isOpen' | 'isSettled' | 'canSend', boolean>>,
   ): void {
     if (isOpen) this.#openAt = now
     const present = harms.filter(({ isOver }) => !isOver)
@@ -64,7 +64,8 @@ export class ToldHarms {
     // The previous process may have seen the end of what it had told.
     for (const { key } of this.#seenAt === undefined && keys.size > 0 ? harms : present)
       this.#of(key, now).isPresent = true
-    for (const { key } of this.news) this.#of(key, now).waitedMs += this.#of(key, now).isKnown ? 0 : now - this.#seenAt!
+    for (const { key } of canSend ? this.news : [])
+      this.#of(key, now).waitedMs += this.#of(key, now).isKnown ? 0 : now - this.#seenAt!
     for (const [key, told] of this.#byKey) {
       if (keys.has(key)) {
         told.presentAt = now

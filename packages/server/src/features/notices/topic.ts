@@ -15,6 +15,7 @@ export interface TopicMoment {
   /** The incident ended long before this process saw it. Then its end is sent only if the receiver was told before that. */
   readonly isOld: boolean
   readonly isSettled: boolean
+  readonly canSend: boolean
 }
 
 /**
@@ -52,14 +53,14 @@ export class Topic {
     return this.#isEnding && this.harms.hasFlapping
   }
 
-  see(alert: Alert | undefined, sent: SentNotice | undefined, { now, isOld, isSettled }: TopicMoment): void {
+  see(alert: Alert | undefined, sent: SentNotice | undefined, { now, isOld, ...server }: TopicMoment): void {
     const [before, wasHeldOpen] = [this.alert?.incident, this.isHeldOpen]
     const wereNews = new Set(this.harms.news.map(({ key }) => key))
     this.alert = alert ?? this.alert
     const incident = this.alert?.incident
     this.#followUnended(incident, sent, now)
     this.#readSent(incident, sent, now)
-    this.harms.see(incident === undefined ? [] : harmsOf(incident), now, { isOpen: this.isOpen(sent), isSettled })
+    this.harms.see(incident === undefined ? [] : harmsOf(incident), now, { isOpen: this.isOpen(sent), ...server })
     const hasEnded = incident?.upAt !== undefined && (before?.id !== incident.id || before.upAt === undefined)
     if (hasEnded)
       this.#isEnding = before !== undefined || !isOld || sent?.id === incident.id || (sent?.at ?? 0) <= incident.upAt

@@ -1,0 +1,106 @@
+import { type Contact, lacksVotes } from '@windrose/fleet'
+import { maxOf } from '@windrose/system'
+
+/** What a server knows about itself. All times in this file are in milliseconds of LivedClock, so it started at 0. */
+export interface Sender {
+  readonly now: number
+  readonly contact: Pick<Contact, 'phase' | 'awaitsPeers' | 'lastCut' | 'votingSince'>
+  readonly vantage: string
+  /** The number of servers that try to send before this one. */
+  readonly rank: number
+  readonly isOnlyServer: boolean
+  /** For so long after a start or a repair, verdicts may still describe the time before. */
+  readonly recoveryMs: number
+}
+
+/** What one receiver lacks of one alert. */
+export interface Draft {
+  /** The alert says that this server fails its connectivity test. */
+  readonly isAboutSender: boolean
+  /** The receiver merges what it gets, as Alertmanager does. */
+  readonly isMerged: boolean
+  readonly change: NewHarm | { readonly kind: 'end'; readonly since: number } | undefined
+  /** The receiver is due to get the last notice again. Without that, Alertmanager would call the alert resolved. */
+  readonly needsRepetition: boolean
+}
+
+export interface NewHarm {
+  readonly kind: 'harm'
+  readonly since: number
+  /** When the last notice of the same incident was sent; -Infinity if there is none. */
+  readonly toldAt: number
+  /** It is known where the clients went. */
+  readonly hasMoves: boolean
+  readonly grounds: Grounds
+}
+
+/** Why a server believes in new harm. */
+export interface Grounds {
+  /**
+   *   agreed     most places see it, or no place contradicts it
+   *   disputed   another place sees the endpoints up, or may have a newer list of them
+   *   outdated   the verdict has outlasted its votes
+   *   problem    it is a problem that this server has found, on which nobody votes
+   */
+  readonly kind: 'agreed' | 'disputed' | 'outdated' | 'problem'
+  /** The places that see it, if they are half of all places or fewer. */
+  readonly seenFrom: readonly string[]
+  /** The previous process opened the incident. */
+  readonly isRecalled?: boolean
+  /** Present if the endpoints were removed, and none is down. */
+  readonly removedAt?: number
+}
+
+export interface Sending {
+  /** False for a repetition. */
+  readonly isNews: boolean
+  /** The places that a page of new harm speaks for. */
+  readonly seenFrom?: readonly string[]
+}
+
+/** Decides what a server sends to a receiver now. Undefined if it sends nothing. */
+export function sendNow(draft: Draft, sender: Sender): Sending | undefined {
+  const { change, isAboutSender } = draft
+  const { now, contact } = sender
+  const repetition = draft.needsRepetition ? { isNews: false } : undefined
+  // A server without contact speaks only of itself. It keeps open alerts alive if no other server can.
+  if (!isAboutSender && lacksVotes(contact)) return sender.isOnlyServer ? repetition : undefined
+  // Until the beats of the others arrive, it knows neither its rank nor what they have sent.
+  if (!isAboutSender && contact.awaitsPeers) return undefined
+  if (change === undefined) return repetition
+
+  const turnMs = draft.isMerged || isAboutSender ? 0 : sender.rank * RANK_MS
+  if (change.kind === 'end') return now >= change.since + turnMs ? { isNews: true } : repetition
+
+  const { since, toldAt, hasMoves, grounds } = change
+  const sureAt = isAboutSender ? since : whenSure(grounds, sender)
+  const readyAt = Math.max(sureAt, toldAt + UPDATE_MS, since + (hasMoves ? 0 : MOVES_MS))
+  if (now < Math.min(readyAt, since + DEADLINE_MS) + turnMs) return repetition
+  const speaksForItself = now < sureAt && grounds.seenFrom.length === 0
+  return { isNews: true, seenFrom: speaksForItself ? [sender.vantage] : grounds.seenFrom }
+}
+
+/** When the last doubt about new harm ends. Each doubt gives a time, and none can hold a page beyond its deadline. */
+function whenSure({ kind, isRecalled, removedAt }: Grounds, { contact, recoveryMs }: Sender): number {
+  const { lastCut, votingSince } = contact
+  return Math.max(
+    kind === 'outdated' ? Number.POSITIVE_INFINITY : 0,
+    // A process that has just begun to vote may still report the fault that kept it away.
+    kind === 'disputed' ? maxOf([lastCut.to, ...votingSince.values()]) + recoveryMs : 0,
+    kind === 'problem' ? lastCut.to + recoveryMs : 0,
+    // The harm may have ended while this server was stopped.
+    isRecalled ? recoveryMs : 0,
+    removedAt === undefined ? 0 : removedAt + UNDO_MS,
+  )
+}
+
+/** The first server sends a page at the latest so long after it has seen the harm (EA1). */
+export const DEADLINE_MS = 130_000
+/** Each server waits so long for each one that ranks before it. */
+const RANK_MS = 30_000
+/** The services of a site that dies fail one after the other. This much time lies between the messages about them. */
+const UPDATE_MS = 20_000
+/** Where the clients went is known a moment after a site goes down. */
+const MOVES_MS = 5000
+/** A rollout that has removed the last healthy endpoints is usually undone by then. */
+const UNDO_MS = 15_000

@@ -1,0 +1,35 @@
+import type { Fleet } from '@windrose/fleet'
+import { BEAT_MS, detectionMs, type ProbeTarget, SILENCE_MS } from '@windrose/health'
+import { LastResult } from '@windrose/system'
+import { DEADLINE_MS, type Sender } from './send-now.ts'
+
+/** `server` is the name of this one: `vantage/name`. */
+export function describeSender({ peers, prober, contact, clock, endpointIndex }: Fleet, server: string): Sender {
+  const others = peers.filter(({ kind }) => kind === 'server')
+  // A server that fails its connectivity test may not reach the receivers either, so it comes after all that pass.
+  const ahead = others.filter(
+    ({ isAlive, body, vantage, name }) =>
+      isAlive && (body.cut === prober.isCut ? `${vantage}/${name}` < server : prober.isCut),
+  )
+  const { targets } = endpointIndex
+  return {
+    now: clock.now(),
+    contact,
+    vantage: server.split('/')[0]!,
+    rank: ahead.length,
+    isOnlyServer: others.length === 0,
+    recoveryMs: RECOVERY.of(targets, [], () => recoveryMs(targets)),
+  }
+}
+
+const RECOVERY = new LastResult<number>()
+
+/** How long the slowest check takes to change its result either way, and others to receive that. */
+function recoveryMs(targets: readonly ProbeTarget[]): number {
+  const slowest = targets.reduce((most, { check }) => {
+    const changeMs = (Math.max(check.rise, check.fall) + 1) * check.intervalMs + check.timeoutMs
+    return check.type === 'push' ? most : Math.max(most, changeMs, detectionMs(check))
+  }, 0)
+  // One check that runs hourly must not hold back the notices of all others.
+  return Math.min(slowest + SILENCE_MS + BEAT_MS, DEADLINE_MS)
+}
