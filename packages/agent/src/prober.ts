@@ -11,6 +11,7 @@ import { type Clock, realClock } from '@windrose/system'
 import { askControl } from './control-rounds.ts'
 import { CounterRates } from './load/read-load-figure.ts'
 import { type Observation, Observations } from './observations.ts'
+import { OtherSites } from './other-sites.ts'
 import { openCheckFiles } from './probes/check-files.ts'
 import { probe } from './probes/probe.ts'
 import type { ProbeSurroundings } from './probes/probing.ts'
@@ -43,7 +44,7 @@ export interface Prober {
   takeDoubts(): readonly string[]
   /** Probes targets at once that another place doubts. */
   hearDoubts(ids: readonly string[]): void
-  /** Cut off: no control server answers, so this prober must not vote. */
+  /** Cut off: neither a control server nor another site responds, so this prober must not vote. */
   readonly isCut: boolean
   /** The `TargetState` for each position of the list, even while cut off. */
   states(list: TargetIds): Uint8Array
@@ -66,6 +67,8 @@ export interface ProberOptions {
    * time.
    */
   readonly name: string
+  /** If it is the name of a site, the process stands there. */
+  readonly vantage?: string | undefined
   /** The directory with the secrets, certificates and commands that checks name. Without it, such checks are inconclusive. */
   readonly localDir?: string | undefined
   /** The file descriptors that probes and kept connections may take. */
@@ -155,21 +158,32 @@ export function startProber(
     onStateChange()
   }
 
-  /** Runs a round of queries to the control servers, if one is due. */
+  const askOtherSites = (): OtherSites =>
+    new OtherSites({
+      vantage: options.vantage,
+      targets: [...targets.values()],
+      details,
+      probe: (target, signal, hooks) => host.probe(target, surroundings, signal, hooks),
+    })
+
+  /** Runs the connectivity test, if a round is due. */
   const askControls = async () => {
     const controls = isAsking ? [] : reporter.beginRound(clock.monotonicMs())
     if (controls.length === 0) return
     isAsking = true
     const lostBefore = lost.ms
     let answered: string | undefined
-    for (let i = 0; i < CONTROL_TRIES && answered === undefined && !isStopped; i++) {
+    let sites: OtherSites | undefined
+    for (let i = 0; i < CONTROL_TRIES && answered === undefined && !sites?.haveResponded && !isStopped; i++) {
+      if (i === 1 && !reporter.isUntested) sites = askOtherSites()
       const control = controls[i % controls.length]!
       if (await host.askControl(control, CONTROL_MS)) answered = control
     }
+    sites?.stop()
     isAsking = false
     // After a pause of this process, answers may have been missed. The next round decides.
     if (isStopped || (answered === undefined && lost.ms - lostBefore > CONTROL_MS)) return
-    reporter.endRound(answered, clock.monotonicMs())
+    reporter.endRound(answered, clock.monotonicMs(), sites?.haveResponded)
     showAll()
   }
 

@@ -17,7 +17,7 @@ import { ControlRounds, type Need } from './control-rounds.ts'
 /**
  * Decides what one agent reports about all targets, without sockets and timers. Times are milliseconds of one monotonic clock.
  *
- * It reports "down" only if a control server outside has answered since the failures began. If no control server answers, the
+ * It reports "down" only if a control server or another site has responded since the failures began. If neither does, the
  * agent is cut off: it does not vote, and when it is connected again, it forgets every "down" that it saw.
  *
  * What it sees while it is cut off matters to a server that hears nobody else. Its targets then fail one after the other, so it
@@ -198,10 +198,10 @@ export class Reporter {
     return this.#controls.begin(need, now)
   }
 
-  /** `answered` is the control server that answered; undefined if none did. */
-  endRound(answered: string | undefined, now: number): void {
+  /** `answered` is the control server that answered; undefined if none did. A response of another site is as good. */
+  endRound(answered: string | undefined, now: number, hasOtherSite = false): void {
     this.#hasRecovery = false
-    if (this.#controls.end(answered)) {
+    if (this.#controls.end(answered) || hasOtherSite) {
       this.#clear(now)
       return
     }

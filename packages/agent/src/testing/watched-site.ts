@@ -33,6 +33,7 @@ export async function watchSites(sizes, timing = {}, options = {}, nameOf = (_nu
     }
     return { outcome, reason: outcome, degraded: false, durationMs: afterMs }
   }
+  const silence = () => new Promise((resolve) => clock.after(1000, () => resolve(false)))
   const onObservation = (_id, { state }) => {
     world.falls += Number(state === TargetState.down)
   }
@@ -46,7 +47,12 @@ export async function watchSites(sizes, timing = {}, options = {}, nameOf = (_nu
       onObservation,
       ...options,
     },
-    { clock, probe, renewalsPerSecond: options.renewalsPerSecond, askControl: async () => ++world.rounds > 0 },
+    {
+      clock,
+      probe,
+      renewalsPerSecond: options.renewalsPerSecond,
+      askControl: async () => ++world.rounds > 0 && (!world.isControlBlocked || silence()),
+    },
   )
   prober.setTargets(targets, ['192.0.2.53:53'])
   await clock.advance(20_000)

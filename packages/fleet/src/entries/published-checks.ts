@@ -19,15 +19,15 @@ export function printPublished(list: TargetList, wanted: readonly ProbeTarget[])
   const short = targets.map((target) => {
     const text = JSON.stringify(target.check)
     if (!positions.has(text)) positions.set(text, positions.size)
-    octets += Buffer.byteLength(text) + target.address.length + TARGET_OCTETS
+    octets += Buffer.byteLength(text) + target.address.length + (target.site?.length ?? 0) + TARGET_OCTETS
     return { ...target, check: positions.get(text)! }
   })
   if (octets <= AGENT_PARTS.checks.maxOctets) return { list: list.hash, targets }
   return { list: list.hash, targets: short, checks: [...positions.keys()].map((text): unknown => JSON.parse(text)) }
 }
 
-/** The JSON of a target without its address and check. */
-const TARGET_OCTETS = 82
+/** The JSON of a target without its address, site and check. */
+const TARGET_OCTETS = 92
 
 /**
  * Reads the targets that a server has published. They are not validated, except that the list has only texts. Its hash is

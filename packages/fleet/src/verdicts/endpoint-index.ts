@@ -130,9 +130,9 @@ export function targetsToProbe(endpointIndex: EndpointIndex): readonly ProbeTarg
 
 function withSite({ targets, usersOf, configuration }: EndpointIndex, position: number): ProbeTarget {
   const [target, user] = [targets[position]!, usersOf[position]![0]]
-  if ((target.check.downAfterMs ?? target.check.keepConnectionMs) === undefined || user === undefined) return target
+  if (user === undefined) return target
   const site = configuration.sites[configuration.endpoints[user.index]!.site]?.name
-  return site === undefined ? target : { ...target, site }
+  return site === undefined ? target : { site, ...target }
 }
 
 /** The targets that have come and gone, as probers get them. */

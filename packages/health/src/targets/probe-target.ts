@@ -15,7 +15,7 @@ export interface ProbeTarget {
    * `address`.
    */
   readonly connectTo?: string
-  /** The site of an endpoint that uses it, if the check has `down_after` or `keep_connection`. The id does not cover it. */
+  /** The site of an endpoint that uses it. The id does not cover it. */
   readonly site?: string
 }
 

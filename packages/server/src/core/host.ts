@@ -57,6 +57,7 @@ export class NoticeRefused extends Error {
 
 export interface ProberOptions {
   readonly name: string
+  readonly vantage: string
   /** `ADDRESS:PORT` of the resolvers for host names; if empty, those of the machine. */
   readonly resolvers?: readonly string[] | undefined
   /** Directory with the secrets, certificates and commands that checks use. */

@@ -48,7 +48,7 @@ export function openFleet(
       stores,
       ...followKeys(host, health, log),
       startProber: (memory, onStateChange) =>
-        host.startProber({ name, resolvers, localDir: health.localDir, beside, memory, onStateChange, log }),
+        host.startProber({ ...self, resolvers, localDir: health.localDir, beside, memory, onStateChange, log }),
       clock: host.clock,
       notBefore: NOT_BEFORE_MS,
       saved: inherited ?? loadState(file, log) ?? earlierState(base, endpointIndex),

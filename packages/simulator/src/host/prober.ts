@@ -24,7 +24,15 @@ export function startSimulatedProber(
   // A server's prober runs in a thread, so it never calls back during a call.
   const notify = (): void => void clock.after(0, onStateChange)
   const prober = startProber(
-    { name, memory, descriptors: 10_000, random: chance.fraction, now: clock.wallMs, onStateChange: notify },
+    {
+      name,
+      vantage: member.site,
+      memory,
+      descriptors: 10_000,
+      random: chance.fraction,
+      now: clock.wallMs,
+      onStateChange: notify,
+    },
     host,
   )
   if (!member.isOld) return prober

@@ -4,6 +4,7 @@ import type { ProbeTarget } from '@windrose/health'
 /** The data that a prober thread starts with. */
 export interface ProberThreadData {
   readonly name: string
+  readonly vantage: string
   /** `ADDRESS:PORT` of the resolvers for host names; if empty, those of the machine. */
   readonly resolvers?: readonly string[] | undefined
   readonly localDir: string | undefined

@@ -155,6 +155,7 @@ class ProberThread implements Prober {
   #start(): Worker {
     const {
       name,
+      vantage,
       resolvers,
       localDir,
       maxRunning,
@@ -164,7 +165,7 @@ class ProberThread implements Prober {
     const descriptors = descriptorsForProbes(descriptorLimit(), beside.tcpConnections, beside.listeners)
     const memory = this.memory()
     const worker = new Worker(keptFile(entry), {
-      workerData: { name, resolvers, localDir, descriptors, maxRunning, memory } satisfies ProberThreadData,
+      workerData: { name, vantage, resolvers, localDir, descriptors, maxRunning, memory } satisfies ProberThreadData,
       name: 'prober',
     })
     let reason = 'it exited or hung without an error'

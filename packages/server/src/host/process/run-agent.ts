@@ -79,6 +79,7 @@ export async function runAgent(options: AgentOptions): Promise<RunningAgent> {
     startProber: (memory, onStateChange) =>
       startProber({
         name,
+        vantage,
         resolvers,
         localDir,
         descriptors: descriptorsForProbes(descriptorLimit(), 0, 1),

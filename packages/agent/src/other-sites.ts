@@ -1,0 +1,71 @@
+import type { ProbeResult, ProbeTarget } from '@windrose/health'
+import { isSpecialPurpose, readAddress } from '@windrose/ip'
+import { ProbeAbort, type ProbeSignal } from './probes/probe-signal.ts'
+import type { ProbeHooks } from './probes/probing.ts'
+import type { DetailState } from './reported-detail.ts'
+
+interface Surroundings {
+  readonly vantage: string | undefined
+  readonly targets: readonly ProbeTarget[]
+  readonly details: ReadonlyMap<string, Pick<DetailState, 'latest' | 'times'>>
+  readonly probe: (target: ProbeTarget, signal: ProbeSignal, hooks: ProbeHooks) => Promise<ProbeResult>
+}
+
+/**
+ * The second part of the connectivity test. A firewall may block only the control servers, so a process whose query gets no answer
+ * also probes a few endpoints. If another site responds, its network works.
+ *
+ * An endpoint responds if it accepts the connection or passes its check. A refusal may come from the firewall at this site.
+ */
+export class OtherSites {
+  readonly #signal = new ProbeAbort()
+  /** The sites that have responded, and that of this process if its vantage names one. */
+  readonly #reached = new Set<string>()
+
+  /** Begins to probe. */
+  constructor(surroundings: Surroundings) {
+    const { vantage, targets, probe } = surroundings
+    if (vantage !== undefined && targets.some(({ site }) => site === vantage)) this.#reached.add(vantage)
+    for (const [site, target] of chooseTargets(surroundings)) {
+      const onConnect = (): void => void this.#reached.add(site)
+      void probe(target, this.#signal, { onConnect }).then(({ outcome }) => outcome === 'success' && onConnect())
+    }
+  }
+
+  /** A process with any other vantage may stand at one of the sites, so it needs two. */
+  get haveResponded(): boolean {
+    return this.#reached.size >= 2
+  }
+
+  stop(): void {
+    this.#signal.abort()
+  }
+}
+
+/** The targets that have responded last, each at another site. */
+function chooseTargets({ vantage, targets, details }: Surroundings): ReadonlyMap<string, ProbeTarget> {
+  // A private link says nothing about the Internet.
+  const needsInternet = targets.some((target) => !isPrivate(target))
+  const responding = targets.flatMap((target) => {
+    const [{ site }, known] = [target, details.get(target.id)]
+    if (site === undefined || site === vantage || known === undefined || known.latest.kind !== undefined) return []
+    if (!isSuitable(target) || (needsInternet && isPrivate(target))) return []
+    return { site, target, at: Math.max(known.times.passedAt ?? 0, known.times.failedAt ?? 0) }
+  })
+  const chosen = new Map<string, ProbeTarget>()
+  for (const { site, target } of responding.sort((a, b) => b.at - a.at))
+    if (chosen.size < SITES_MAX && !chosen.has(site)) chosen.set(site, target)
+  return chosen
+}
+
+/** A command or a `check_address` may never leave this site, and a check with limits allows no extra probe. */
+function isSuitable({ check, connectTo }: ProbeTarget): boolean {
+  return check.type !== 'command' && (connectTo ?? check.maxRate ?? check.maxConcurrent) === undefined
+}
+
+function isPrivate({ address, connectTo = address }: ProbeTarget): boolean {
+  const parsed = readAddress(connectTo)
+  return parsed !== undefined && isSpecialPurpose(parsed)
+}
+
+const SITES_MAX = 3
