@@ -10,13 +10,17 @@ import { isVoting, type Peer } from './verdicts/peers.ts'
 export interface Contact {
   /**
    *   starting    it has stores, and has run for less than START_MS. The others may be starting too, so votes may be missing
-   *   connected   it has votes to go by: its own, or those of others
-   *   cut         it has no votes, but still sees something up. It answers by its present results, and remembers none of them
-   *   blind       it has no votes, and sees nothing up. It keeps its last verdicts
+   *   connected   it passes its connectivity test, or hears others
+   *   cut         it does neither, but still sees something up. It answers by its present results, and remembers none of them
+   *   blind       it does neither, and sees nothing up. It keeps its last verdicts
    */
   readonly phase: 'starting' | 'connected' | 'cut' | 'blind'
   /** It is starting, and has not yet heard everybody whom the stores know. */
   readonly awaitsPeers: boolean
+  /** Its own results count in its verdicts. */
+  readonly trustsOwnResults: boolean
+  /** Since when it hears another place, although everybody fails the connectivity test. Infinity otherwise. */
+  readonly allFailSince: number
   /** The end of the last start, cut or pause. A jump of the time of day counts as a pause. */
   readonly steadySince: Moment
   /** The last time that it was cut or blind. Cuts that are less than CATCH_UP_MS apart are one. */
@@ -33,6 +37,7 @@ interface Moment {
 }
 
 export interface ContactFacts extends Moment {
+  readonly vantage: string
   readonly hasStores: boolean
   readonly hasReadStores: boolean
   readonly peers: readonly Peer[]
@@ -51,35 +56,53 @@ export const CATCH_UP_MS: number = 2 * SILENCE_MS
 /** The contact of a server before its first step. */
 export function firstContact(at: Moment): Contact {
   const lastCut = { from: Number.NEGATIVE_INFINITY, to: Number.NEGATIVE_INFINITY }
-  return { phase: 'starting', awaitsPeers: true, steadySince: at, lastCut, votingSince: new Map(), at }
+  return {
+    phase: 'starting',
+    awaitsPeers: true,
+    trustsOwnResults: true,
+    allFailSince: Number.POSITIVE_INFINITY,
+    steadySince: at,
+    lastCut,
+    votingSince: new Map(),
+    at,
+  }
 }
 
 export function nextContact(before: Contact, facts: ContactFacts): Contact {
   const { now, timeMs, peers, failsTest } = facts
   const at = { now, timeMs }
   const voting = peers.filter(isVoting)
-  const hasVotes = !failsTest || voting.some(({ states }) => states.some((state) => state !== TargetState.none))
-  const phase = phaseOf(facts, hasVotes)
+  const allFail =
+    failsTest && voting.length === 0 && peers.some(({ isAlive, vantage }) => isAlive && vantage !== facts.vantage)
+  const allFailSince = allFail ? Math.min(before.allFailSince, now) : Number.POSITIVE_INFINITY
+  // The beginning and the end of a real cut can look the same for a moment. If it lasts, the test itself is blocked.
+  const isTestBlocked = now - allFailSince >= CATCH_UP_MS
+  const hasContact =
+    !failsTest || isTestBlocked || voting.some(({ states }) => states.some((state) => state !== TargetState.none))
+  const phase = phaseOf(facts, hasContact)
   const hasPaused = Math.abs(timeMs - before.at.timeMs) > SILENCE_MS
   const { from, to } = before.lastCut
   const keys = [...(failsTest ? [] : [SELF]), ...voting.map(({ key }) => key)]
   return {
     phase,
     awaitsPeers: phase === 'starting' && (!facts.hasReadStores || peers.some(({ isAlive }) => !isAlive)),
-    steadySince: hasVotes && !hasPaused ? before.steadySince : at,
-    lastCut: hasVotes ? before.lastCut : { from: now - to < CATCH_UP_MS ? from : now, to: now },
+    // If all its probes fail, they may be blocked too. Then its verdicts grow stale, which is paged, and moves no client.
+    trustsOwnResults: !failsTest || (isTestBlocked && facts.ownStates.some(isUpState)),
+    allFailSince,
+    steadySince: hasContact && !hasPaused ? before.steadySince : at,
+    lastCut: hasContact ? before.lastCut : { from: now - to < CATCH_UP_MS ? from : now, to: now },
     votingSince: new Map(keys.map((key) => [key, before.votingSince.get(key) ?? now])),
     at,
   }
 }
 
-function phaseOf({ now, hasStores, ownStates }: ContactFacts, hasVotes: boolean): Contact['phase'] {
-  if (!hasVotes) return ownStates.some(isUpState) ? 'cut' : 'blind'
+function phaseOf({ now, hasStores, ownStates }: ContactFacts, hasContact: boolean): Contact['phase'] {
+  if (!hasContact) return ownStates.some(isUpState) ? 'cut' : 'blind'
   return hasStores && now < START_MS ? 'starting' : 'connected'
 }
 
-/** Whether a server has no votes to go by. Then its verdicts are no evidence about the sites. */
-export function lacksVotes({ phase }: Pick<Contact, 'phase'>): boolean {
+/** Whether a server is cut off, and hears nobody. Then its verdicts are no evidence about the sites. */
+export function lacksContact({ phase }: Pick<Contact, 'phase'>): boolean {
   return phase === 'cut' || phase === 'blind'
 }
 

@@ -17,7 +17,7 @@ import { Replicator } from '@windrose/store'
 import { Throttle } from '@windrose/system'
 import type { CountedAnswers } from './capacity/counted-answers.ts'
 import { LoadSharing } from './capacity/load-sharing.ts'
-import { type Contact, firstContact, lacksVotes, nextContact, steadyMs } from './contact.ts'
+import { type Contact, firstContact, lacksContact, nextContact, steadyMs } from './contact.ts'
 import { Announcer, digestOf } from './entries/announcer.ts'
 import { SharedParts, type Sharing } from './entries/part-sharing.ts'
 import { PARTS } from './entries/parts.ts'
@@ -247,13 +247,21 @@ export class Fleet {
   #updateContact(peers: readonly Peer[], now: number, timeMs: number): Contact {
     const stores = { hasStores: this.#options.stores.length > 0, hasReadStores: this.#replicator.hasReadStores }
     const own = { failsTest: this.#prober.isCut, ownStates: this.#prober.states(this.#endpointIndex.list) }
-    this.#contact = nextContact(this.#contact, { ...stores, ...own, peers, now, timeMs })
+    this.#contact = nextContact(this.#contact, {
+      ...stores,
+      ...own,
+      vantage: this.#options.self.vantage,
+      peers,
+      now,
+      timeMs,
+    })
     return this.#contact
   }
 
   #findServiceProblems(): void {
     const found = this.#serviceProblems
-    if (found.update(this.#endpointIndex, lacksVotes(this.#contact), this.clock.now())) this.problems.setAll(found.all)
+    if (found.update(this.#endpointIndex, lacksContact(this.#contact), this.clock.now()))
+      this.problems.setAll(found.all)
   }
 
   override(made: Override): Promise<void> {
@@ -308,7 +316,7 @@ export class Fleet {
   }
   /** All processes that vote now, this server first. */
   voters(): readonly Voter[] {
-    return this.#voteCounter.voters(this.#endpointIndex)
+    return this.#voteCounter.voters(this.#endpointIndex, this.#contact)
   }
   /** The details of the targets that a peer has, by position; without a key those of this server. */
   details(key?: string): DetailLookup {

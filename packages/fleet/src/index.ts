@@ -14,7 +14,7 @@ export {
   type SiteFlow,
   stepCapacity,
 } from './capacity/step-capacity.ts'
-export { type Contact, lacksVotes, SELF, votingMs } from './contact.ts'
+export { type Contact, lacksContact, SELF, votingMs } from './contact.ts'
 export { DoubtExchange, type DoubtingProber } from './entries/doubt-exchange.ts'
 export { type ForeignFields, fieldsOf } from './entries/fields-of.ts'
 export { guardOf, TIME, type TypeGuard } from './entries/foreign-data.ts'

@@ -12,7 +12,7 @@ import {
 } from '@windrose/health'
 import { STABILITY_MAX } from '@windrose/steering'
 import { minOf } from '@windrose/system'
-import { type Contact, lacksVotes } from '../contact.ts'
+import { type Contact, lacksContact } from '../contact.ts'
 import { endpointCell } from '../verdicts/endpoint-cell.ts'
 import { type EndpointIndex, type IndexedEndpoint, stateOn } from '../verdicts/endpoint-index.ts'
 import type { FirstFailures } from '../verdicts/first-failures.ts'
@@ -61,7 +61,7 @@ export function writeEndpoint(
   const { configuration, targets } = endpointIndex
   const { health } = endpointIndex.table
   const { counting } = endpoint
-  const isCut = lacksVotes(contact)
+  const isCut = lacksContact(contact)
   const isKept = counting.every((i) => states[0]![i] !== TargetState.none || targets[i]!.check.withoutData === 'keep')
   // Passing checks dispute the report of a source, which may be gone. So the endpoint is still preferred to a dead one.
   const probed =

@@ -2,7 +2,7 @@ import { leafPools } from '@windrose/guarantees'
 import { BEAT_MS, detectionMs, evaluateRule, isUnready, isUpState, TargetState, unmarked } from '@windrose/health'
 import { cellResult, type Family, isCandidate, Verdict } from '@windrose/steering'
 import { maxOf } from '@windrose/system'
-import { lacksVotes } from '../contact.ts'
+import { lacksContact } from '../contact.ts'
 import type { Situation } from '../table/write-table.ts'
 import type { EndpointIndex, IndexedEndpoint } from './endpoint-index.ts'
 
@@ -76,7 +76,7 @@ export class AbsentEndpoints {
 
   #isAbsent(endpoint: IndexedEndpoint, watched: Watched, look: Look): boolean {
     const { seenUp, failureOf, contact, now } = look.situation
-    const isCut = lacksVotes(contact)
+    const isCut = lacksContact(contact)
     const wasAbsent = this.has(endpoint.id)
     if (watched.verdict === TargetState.none) return wasAbsent || failsUnvoted(endpoint, watched, look)
     // The report of a source makes an endpoint down that has never been up, and without votes it stays so.

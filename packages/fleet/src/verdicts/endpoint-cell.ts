@@ -30,7 +30,7 @@ import {
 export interface CellSource {
   readonly state: TargetState
   readonly memory: EndpointMemory
-  /** This server is cut off, and has no votes: the present result counts alone, and nothing is flapping. */
+  /** This server is cut off, and hears nobody: the present result counts alone, and nothing is flapping. */
   readonly isCut: boolean
   /** Its source reports that it cannot serve. That is certain, so it is not shown as flapping. */
   readonly isUnready: boolean

@@ -1,6 +1,6 @@
 import { BEAT_MS, drainAfterFall, type Override, printOverrideTarget, SILENCE_MS } from '@windrose/health'
 import type { Log } from '@windrose/system'
-import { type Contact, lacksVotes, steadyMs, votingMs } from '../contact.ts'
+import { type Contact, lacksContact, steadyMs, votingMs } from '../contact.ts'
 import type { FleetSet } from '../instructions/fleet-set.ts'
 import { EQUAL_MS } from '../instructions/peer-uptimes.ts'
 import type { EndpointIndex } from './endpoint-index.ts'
@@ -96,7 +96,7 @@ export class ManualFailback {
     )
     this.#failed = failed
     this.#hasChanged = false
-    if (lacksVotes(contact)) return []
+    if (lacksContact(contact)) return []
     return fallen.flatMap(([name, pool]) => {
       const drain = drainAfterFall(pool, this.#overrides.set, timeMs)
       if (drain === undefined) return []

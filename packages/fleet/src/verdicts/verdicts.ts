@@ -16,7 +16,7 @@ import {
   withoutDoubts,
 } from '@windrose/health'
 import { cellResult, cellVerdict, type HealthTable, type Verdict } from '@windrose/steering'
-import { lacksVotes } from '../contact.ts'
+import { lacksContact } from '../contact.ts'
 import { type EndpointFacts, type Situation, watchPlannedChanges, writeEndpoint } from '../table/write-table.ts'
 import { AbsentEndpoints } from './absent-endpoints.ts'
 import { type EndpointIndex, type IndexedEndpoint, stateOn } from './endpoint-index.ts'
@@ -103,7 +103,7 @@ export class Verdicts {
     for (const endpoint of this.#due(endpointIndex, situation)) write(endpoint)
     // These two depend on the new results of other endpoints. What a server sees while it is cut off is not remembered.
     for (const endpoint of this.absent.look(endpointIndex, situation)) write(endpoint)
-    for (const { index } of lacksVotes(situation.contact) ? [] : this.pools.step(endpointIndex, situation.now)) {
+    for (const { index } of lacksContact(situation.contact) ? [] : this.pools.step(endpointIndex, situation.now)) {
       if (this.#dueAt[index] !== NEVER) write(endpointIndex.endpoints[index]!)
     }
     watchPlannedChanges(endpointIndex, situation.timeMs, moved)

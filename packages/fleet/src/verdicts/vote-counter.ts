@@ -69,7 +69,7 @@ export class VoteCounter {
     const { list, table } = endpointIndex
     this.#peers = peers
     this.#returning.see(peers, endpointIndex, now, contact)
-    const heard = this.voters(endpointIndex)
+    const heard = this.voters(endpointIndex, contact)
     const isFirstAlone = contact.phase === 'starting' && heard.length === 1 && heard[0]!.key === undefined
     const voters = isFirstAlone ? [this.#withoutOutvoted(heard[0]!, endpointIndex, verdicts)] : heard
     const votes = countVotes(this.#returning.withhold(voters, endpointIndex), this.#prober.states(list))
@@ -84,7 +84,7 @@ export class VoteCounter {
     return {
       states: [global, ...table.health.vantages.map((vantage) => vantageView(votes, vantage, global))],
       seenUp: seenUpAnywhere([global, ...votes.vantages.values()], global.length),
-      hasFailed: (position) => !this.#prober.isCut && detailOf(position)?.hasFailed === true,
+      hasFailed: (position) => contact.trustsOwnResults && detailOf(position)?.hasFailed === true,
       failureOf: this.#findFailures(voters, global, detailOf),
     }
   }
@@ -119,9 +119,9 @@ export class VoteCounter {
   }
 
   /** All processes that vote now, this server first. */
-  voters({ list }: EndpointIndex): readonly Voter[] {
+  voters({ list }: EndpointIndex, { trustsOwnResults }: Contact): readonly Voter[] {
     const own = { ...this.#self, key: undefined, states: this.#prober.states(list) }
-    return [...(this.#prober.isCut ? [] : [own]), ...this.#peers.filter(isVoting)]
+    return [...(trustsOwnResults ? [own] : []), ...this.#peers.filter(isVoting)]
   }
 
   /** An entry counts when its writer is seen to write again, which a living one does within a beat. */

@@ -28,7 +28,7 @@ function play(steps: readonly Step[]): readonly Incident[] {
       full: [],
       moves: new Map(),
       stateOf: () => 'up',
-      lacksVotes: false,
+      lacksContact: false,
     }
     return stepIncidents(known, { at, servers, ...nothing, ...inputs })
   }, [])
@@ -61,7 +61,7 @@ test('a server that is cut off and has no other votes begins and ends no inciden
   expect(
     play([
       [0, FRA],
-      [10, { lacksVotes: true, avoided: [pool('iad')] }],
+      [10, { lacksContact: true, avoided: [pool('iad')] }],
     ]),
   ).toMatchObject([{ site: 'fra', upAt: undefined }])
 })

@@ -21,9 +21,9 @@ export interface IncidentInputs {
   readonly servers: readonly ChangedServer[]
   /** The state of a pool of an open incident that is no longer avoided. `unknown`: too few of its endpoints have a verdict. */
   readonly stateOf: (service: string, site: string) => 'up' | 'unknown' | EndWithoutRecovery
-  /** This server is cut off and has no other votes: its verdicts are no evidence about the sites. */
-  readonly lacksVotes: boolean
-  /** It has lacked votes, or was paused, since the last step. */
+  /** This server is cut off and hears nobody: its verdicts are no evidence about the sites. */
+  readonly lacksContact: boolean
+  /** It has lacked contact, or was paused, since the last step. */
   readonly hasMissed: boolean
   /** Since when it has run and seen without a break. */
   readonly watchingSince: number
@@ -59,7 +59,7 @@ export interface AvoidedPool extends PoolHarm {
  */
 export function stepIncidents(before: readonly Incident[], inputs: IncidentInputs): readonly Incident[] {
   const known = followGaps(before, inputs)
-  if (inputs.lacksVotes) return known
+  if (inputs.lacksContact) return known
   const bySite = groupBy(inputs.avoided, ({ site }) => site)
   const open = new Set(known.flatMap(({ site, upAt }) => (upAt === undefined ? [site] : [])))
   const begun = [...bySite].flatMap(([site, pools]) => {

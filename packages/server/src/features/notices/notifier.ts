@@ -1,5 +1,5 @@
 import type { NotifyTarget } from '@windrose/config'
-import { type Fleet, lacksVotes, type SharedPart } from '@windrose/fleet'
+import { type Fleet, lacksContact, type SharedPart } from '@windrose/fleet'
 import { Value } from '@windrose/system'
 import { NoticeRefused } from '../../core/host.ts'
 import type { Server } from '../../core/server.ts'
@@ -113,7 +113,7 @@ export class Notifier {
     for (const { body } of this.#part.all()) this.learn(body, true)
     const byTopic = new Map(alerts.map((alert) => [topicOf(alert), alert]))
     const { now } = sender
-    const moment = { now, isSettled, canSend: !lacksVotes(sender.contact) }
+    const moment = { now, isSettled, canSend: !lacksContact(sender.contact) }
     for (const target of targets) {
       for (const name of new Set([...byTopic.keys(), ...openTopics])) {
         const key = `${nameOf(target)}/${name}`

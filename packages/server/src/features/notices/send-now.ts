@@ -1,4 +1,4 @@
-import { type Contact, lacksVotes } from '@windrose/fleet'
+import { type Contact, lacksContact } from '@windrose/fleet'
 import { maxOf } from '@windrose/system'
 
 /** What a server knows about itself. All times in this file are in milliseconds of LivedClock, so it started at 0. */
@@ -64,7 +64,7 @@ export function sendNow(draft: Draft, sender: Sender): Sending | undefined {
   const { now, contact } = sender
   const repetition = draft.needsRepetition ? { isNews: false } : undefined
   // A server without contact speaks only of itself. It keeps open alerts alive if no other server can.
-  if (!isAboutSender && lacksVotes(contact)) return sender.isOnlyServer ? repetition : undefined
+  if (!isAboutSender && lacksContact(contact)) return sender.isOnlyServer ? repetition : undefined
   // Until the beats of the others arrive, it knows neither its rank nor what they have sent.
   if (!isAboutSender && contact.awaitsPeers) return undefined
   if (change === undefined) return repetition

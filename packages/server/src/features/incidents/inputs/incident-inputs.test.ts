@@ -210,10 +210,10 @@ test('a site that was drained before it failed is not the cause that clients hav
 
 test('a server that is cut off and has no other votes is blind, and has missed something', async () => {
   const { server, inputs } = await openReader()
-  expect(inputs.poll()).toMatchObject({ lacksVotes: false, hasMissed: false })
+  expect(inputs.poll()).toMatchObject({ lacksContact: false, hasMissed: false })
   server.isCut = true
   server.see()
-  expect(inputs.poll()).toMatchObject({ lacksVotes: true, hasMissed: true })
+  expect(inputs.poll()).toMatchObject({ lacksContact: true, hasMissed: true })
 })
 
 test('another server has changed its answers only if it has the same verdicts and settings, and is heard', async () => {

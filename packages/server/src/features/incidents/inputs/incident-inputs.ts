@@ -1,5 +1,5 @@
 import { hasSameSettings } from '@windrose/config'
-import { type Contact, createReporter, type Fleet, lacksVotes } from '@windrose/fleet'
+import { type Contact, createReporter, type Fleet, lacksContact } from '@windrose/fleet'
 import { leafPools } from '@windrose/guarantees'
 import { isDrainAfterFall, isUpState, rankOverrides } from '@windrose/health'
 import {
@@ -87,7 +87,7 @@ export class IncidentInputsReader {
       servers: [{ server: this.#server, answersChangedAt: at }, ...otherServers(fleet, fleet.digest, at)],
       stateOf,
       recoveryOf: (service, site) => turns.recoveryOf(this.#endpointsOf(service, site) ?? []),
-      lacksVotes: lacksVotes(contact),
+      lacksContact: lacksContact(contact),
       hasMissed,
       watchingSince: contact.steadySince.timeMs,
       full: fleet.problems.all.flatMap(({ kind, subject, since }) =>
