@@ -21,19 +21,18 @@ import { type Contact, firstContact, lacksContact, nextContact, steadyMs } from 
 import { Announcer, digestOf } from './entries/announcer.ts'
 import { SharedParts, type Sharing } from './entries/part-sharing.ts'
 import { PARTS } from './entries/parts.ts'
-import { printPublished } from './entries/published-checks.ts'
+import { TargetDistributor } from './entries/target-distributor.ts'
 import type { FleetOptions, FleetProber, SavedFleet } from './fleet-options.ts'
 import type { FleetSet, SetChange } from './instructions/fleet-set.ts'
 import { Instructions } from './instructions/instructions.ts'
 import { PeerUptimes } from './instructions/peer-uptimes.ts'
 import { Pushes, PushSharing } from './instructions/pushes.ts'
-import { TargetPublisher } from './keyed/wanted-targets.ts'
 import { findProblems } from './problems/find-problems.ts'
 import { type ProblemClock, Problems } from './problems/problems.ts'
 import { ServiceProblems, type UnservedSubject } from './problems/service-problems.ts'
 import { StateSaver } from './state/state-saver.ts'
 import { TableUpdater } from './table/table-updater.ts'
-import { type EndpointIndex, targetsBetween, targetsToProbe } from './verdicts/endpoint-index.ts'
+import type { EndpointIndex } from './verdicts/endpoint-index.ts'
 import { type Peer, Peers } from './verdicts/peers.ts'
 import { Verdicts } from './verdicts/verdicts.ts'
 import { countTargets, VoteCounter, type Voter } from './verdicts/vote-counter.ts'
@@ -53,7 +52,7 @@ export class Fleet {
   readonly #uptimes: PeerUptimes
   readonly #pushSharing: PushSharing
   readonly #parts: SharedParts
-  readonly #wants: TargetPublisher
+  readonly #targets: TargetDistributor
   readonly #peers: Peers
   readonly #voteCounter: VoteCounter
   readonly #table: TableUpdater
@@ -122,7 +121,7 @@ export class Fleet {
     })
     this.#prober = options.startProber(saved?.prober, stepSoon)
     this.#announcer = new Announcer(this.#replicator, this.#prober, options)
-    this.#wants = new TargetPublisher(this.#replicator)
+    this.#targets = new TargetDistributor(this.#replicator, this.#prober)
     this.#peers = new Peers(() => this.#replicator.received)
     this.#voteCounter = new VoteCounter(self, this.#prober, this.#peers)
     this.#parts = new SharedParts(this.#replicator)
@@ -158,19 +157,8 @@ export class Fleet {
     }
     this.pushes.forgetGone(before, endpointIndex)
     this.#peers.setList(endpointIndex.list, endpointIndex.common)
-    const { common, configuration } = endpointIndex
-    const control = configuration.health.control ?? []
-    if (changed !== undefined && common === before.common) {
-      const { added, gone } = targetsBetween(before, endpointIndex)
-      if (this.#prober.changeTargets === undefined) this.#prober.setTargets(targetsToProbe(endpointIndex), control)
-      else this.#prober.changeTargets(added, gone)
-      this.#wants.change(added, gone)
-    } else {
-      const targets = targetsToProbe(endpointIndex)
-      this.#prober.setTargets(targets, control)
-      this.#wants.set(targets.slice(common.ids.length))
-      this.#replicator.publishPart('checks', printPublished(common, targets.slice(0, common.ids.length)), true)
-    }
+    if (changed !== undefined && endpointIndex.common === before.common) this.#targets.change(before, endpointIndex)
+    else this.#targets.set(endpointIndex)
     this.step()
   }
 

@@ -1,0 +1,38 @@
+import type { Replicator } from '@windrose/store'
+import type { FleetProber } from '../fleet-options.ts'
+import { TargetPublisher } from '../keyed/wanted-targets.ts'
+import { type EndpointIndex, targetsBetween, targetsToProbe } from '../verdicts/endpoint-index.ts'
+import { printPublished } from './published-checks.ts'
+
+/** Gives the targets of a server to its own prober, and to the agents. */
+export class TargetDistributor {
+  readonly #replicator: Replicator
+  readonly #prober: FleetProber
+  readonly #wants: TargetPublisher
+
+  constructor(replicator: Replicator, prober: FleetProber) {
+    this.#replicator = replicator
+    this.#prober = prober
+    this.#wants = new TargetPublisher(replicator)
+  }
+
+  set(endpointIndex: EndpointIndex): void {
+    const { common } = endpointIndex
+    const targets = targetsToProbe(endpointIndex)
+    this.#prober.setTargets(targets, controlOf(endpointIndex))
+    this.#wants.set(targets.slice(common.ids.length))
+    this.#replicator.publishPart('checks', printPublished(common, targets.slice(0, common.ids.length)), true)
+  }
+
+  /** Sends only the difference. Both must have the same common list. */
+  change(before: EndpointIndex, after: EndpointIndex): void {
+    const { added, gone } = targetsBetween(before, after)
+    if (this.#prober.changeTargets === undefined) this.#prober.setTargets(targetsToProbe(after), controlOf(after))
+    else this.#prober.changeTargets(added, gone)
+    this.#wants.change(added, gone)
+  }
+}
+
+function controlOf({ configuration }: EndpointIndex): readonly string[] {
+  return configuration.health.control ?? []
+}
