@@ -4,7 +4,7 @@ import { BUCKETS } from '../answers/client-bucket.ts'
 import { UNPLACED } from '../client-map.ts'
 import { decide } from '../decide.ts'
 import type { Decision } from '../decision.ts'
-import { DRAINED, type HealthTable, partlyDrained } from '../health-table.ts'
+import { cellAt, DRAINED, type HealthTable, isHeldCell, partlyDrained } from '../health-table.ts'
 import type { Family } from '../service.ts'
 import { anyComposition } from '../testing/compositions.ts'
 import { anyClient, type Fixture, fixture, probabilities, SMALL_DECISION_MAX, served } from '../testing/fixtures.ts'
@@ -77,7 +77,9 @@ test('in every composition of policies, a cohort gets the decision of full drain
     anyClient,
     fc.constantFrom<Family>('ipv4', 'ipv6'),
     anyPercents,
-    ({ service, health, shares }, client, family, percents) => {
+    ({ service, health, shares }, client, family, drawn) => {
+      // The product never drains a cell partly while manual failback holds it: the two share their bits.
+      const percents = drawn.map((percent, index) => (isHeldCell(cellAt(health, client.view, index)) ? 0 : percent))
       const whole = decide(service, family, client, drain(health, percents), shares)
       const percentOf = (index: number) => percents[index % health.endpoints]!
       const { cohorts = [{ start: 0, end: BUCKETS, decision: whole }] } = whole
