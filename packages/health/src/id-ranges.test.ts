@@ -19,7 +19,6 @@ test('ranges have exactly the ids that were merged, in whatever order, also afte
       expect(readRanges(lists.flat().toReversed().map(printRange))).toEqual(merged)
       expect(mergeRanges(merged, lists.flat())).toBe(merged)
     }),
-    { seed: 1 },
   )
 })
 

@@ -58,5 +58,5 @@ test('an author names its team and fits into 200 characters, whatever the member
     const author = authorInTeam(member, team)
     return teamOfAuthor(author) === team && author.length <= 200
   })
-  fc.assert(property, { seed: 1 })
+  fc.assert(property)
 })

@@ -28,7 +28,6 @@ describe('a duration', () => {
       fc.property(fc.integer({ min: 0, max: 1e14 }), (durationMs) => {
         expect(readDuration(printDuration(durationMs))).toBe(durationMs)
       }),
-      { seed: 1 },
     )
   })
 })

@@ -13,7 +13,6 @@ test('reads octets as written, with any blanks and in any case', () => {
       const read = hexSchema.parse(before + digits.join(''))
       expect([...Buffer.from(read, 'hex')]).toEqual(pairs.map(([octet]) => octet))
     }),
-    { seed: 1 },
   )
 })
 

@@ -21,6 +21,5 @@ test('for any anchors and aliases, the result equals that of the library', () =>
       visit(yaml, (_, node) => void (isAlias(node) && aliases.push(node)))
       for (const alias of aliases) expect(targets.get(alias)).toBe(alias.resolve(yaml))
     }),
-    { seed: 1 },
   )
 })

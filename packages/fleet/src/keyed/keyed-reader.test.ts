@@ -38,7 +38,7 @@ test('whichever levels arrive when, a key never goes back, and the reader ends w
       reader.read(entry)
       expect([...truth.keys()].map((key) => reader.get(key))).toEqual([...truth.values()])
     }),
-    { seed: 1, numRuns: 30 },
+    { numRuns: 30 },
   )
 })
 
@@ -107,6 +107,6 @@ test('no part of another process makes a reader throw', () => {
       expect([0, 1, 2, 3]).toContain(votes.state('t'))
       expect(typeof (votes.detail('t')?.reason ?? '')).toBe('string')
     }),
-    { seed: 1, numRuns: 200 },
+    { numRuns: 200 },
   )
 })

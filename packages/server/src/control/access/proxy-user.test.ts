@@ -74,5 +74,5 @@ test('any list of groups gives the grants of exactly those groups, or else the u
     const { grants } = readProxyUser(sent, { ...PROXY, role: 'read' })!
     assert.deepEqual(grants, expected.length > 0 ? expected : [{ name: 'bob', role: 'read' }])
   })
-  fc.assert(property, { seed: 1 })
+  fc.assert(property)
 })

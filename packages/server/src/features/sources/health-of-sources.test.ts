@@ -275,7 +275,7 @@ test('after any changes, a server watches and serves the same as one that starts
       for (const list of lists) one.list(list)
       expect(describe(one)).toEqual(describe(openServer('two', lists.at(-1))))
     }),
-    { seed: 1, numRuns: 60 },
+    { numRuns: 60 },
   )
 })
 
