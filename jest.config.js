@@ -19,6 +19,7 @@ const exported = readdirSync('packages')
 /** Tests run on the sources: TypeScript is transformed file by file, nothing needs to be built first. */
 export default {
   testEnvironment: 'node',
+  cacheDirectory: '<rootDir>/node_modules/.cache/jest',
   // More than there are cores: what starts servers waits for half of its time.
   maxWorkers: availableParallelism() + 2,
   // By default a worker has half a second to end. On a busy machine it needs longer, and jest would report a leak.

@@ -2,27 +2,25 @@
  * The programs that the tests ask for a second opinion, resolvers, checkers and clients that others wrote, and those that
  * make their networks. They come from the packages of Debian and conda-forge, by name.
  */
-import { spawnSync } from 'node:child_process'
-import { existsSync, rmSync, writeFileSync } from 'node:fs'
-import { run } from './run.mjs'
+import { existsSync } from 'node:fs'
+import { join } from 'node:path'
+import { CACHE } from './cache.mjs'
+import { installPackages } from './debian/install-packages.mjs'
+import { unpackPackages } from './debian/unpack-packages.mjs'
 
 /** What `npm test` needs: program -> the Debian package that has it. */
 export const PEERS = {
-  chromium: 'chromium',
   curl: 'curl',
   dig: 'bind9-dnsutils',
   git: 'git',
   ip: 'iproute2',
-  jq: 'jq',
-  knsupdate: 'knot-dnsutils',
   mmdblookup: 'mmdb-bin',
   nft: 'nftables',
   openssl: 'openssl',
-  promtool: 'prometheus',
   'redis-server': 'redis-server',
 }
 
-/** Which of PEERS the quick tests of a package use; the other packages use none. test/test-suites.test.ts compares it with the tests. */
+/** Which programs the tests of a package use; the other packages use none. test/test-suites.test.ts compares it with the tests. */
 export const PEERS_OF_PACKAGES = {
   agent: ['ip', 'openssl', 'redis-server'],
   cli: ['git', 'openssl', 'redis-server'],
@@ -35,7 +33,7 @@ export const PEERS_OF_PACKAGES = {
 }
 
 /**
- * The part of PEERS that quick tests need. A file outside the packages may use all.
+ * The peers that these tests of modules need. A file outside the packages may use all of PEERS.
  * @param {readonly string[]} files Paths in the workspace.
  * @returns {Record<string, string>}
  */
@@ -44,7 +42,9 @@ export function peersOf(files) {
     const [top, name] = file.split('/')
     return top === 'packages' ? (PEERS_OF_PACKAGES[name] ?? []) : Object.keys(PEERS)
   })
-  return Object.fromEntries(Object.entries(PEERS).filter(([program]) => programs.includes(program)))
+  return Object.fromEntries(
+    Object.entries({ ...PEERS, ...HEAVY_PEERS }).filter(([program]) => programs.includes(program)),
+  )
 }
 
 /** What `npm run test:peers` needs beyond PEERS. */
@@ -54,13 +54,16 @@ export const HEAVY_PEERS = {
   busybox: 'busybox',
   // The plugin brings certbot with it.
   certbot: 'python3-certbot-dns-rfc2136',
+  chromium: 'chromium',
   dnsdist: 'dnsdist',
   dnsviz: 'dnsviz',
   ethtool: 'ethtool',
   fish: 'fish',
   gdnsd: 'gdnsd',
   haproxy: 'haproxy',
+  jq: 'jq',
   knotd: 'knot',
+  knsupdate: 'knot-dnsutils',
   'ldns-read-zone': 'ldnsutils',
   lego: 'lego',
   mariadb: 'mariadb-client-core',
@@ -73,6 +76,7 @@ export const HEAVY_PEERS = {
   pg_createcluster: 'postgresql',
   pgbouncer: 'pgbouncer',
   'prometheus-alertmanager': 'prometheus-alertmanager',
+  promtool: 'prometheus',
   unbound: 'unbound',
   zsh: 'zsh',
 }
@@ -92,32 +96,49 @@ export const CONDA_PEERS = {
 /** The commits that slow tests pass to `buildRelease`. They are built before the tests start. */
 export const EARLIER_RELEASES = ['b7b9a8c8', '3ca5e60c', 'bcc11872']
 
-/** Makes sure that these peers are there. Without root, or off Debian, says what is missing and ends with 1. */
+/**
+ * Installs the missing ones of these peers. Without root, or off Debian, says what is missing and ends with 1.
+ * @param {Record<string, string>} peers
+ */
 export function installPeers(peers) {
-  const missing = missingPeers(peers)
-  if (missing.length === 0) return
-  const packages = [...new Set(missing.map((program) => peers[program]))]
-  const command = `apt-get install -y --no-install-recommends ${packages.join(' ')}`
-  if (!canInstall()) {
-    console.error(`The tests need ${missing.join(', ')}. On Debian, as root: ${command}`)
-    process.exit(1)
-  }
-  withoutStartingServices(() => {
-    run('apt-get', ['update', '-q'])
-    run('apt-get', ['install', '-y', '-q', '--no-install-recommends', ...packages], {
-      DEBIAN_FRONTEND: 'noninteractive',
-    })
-  })
-  const still = missingPeers(peers)
-  if (still.length > 0) {
-    console.error(`${still.join(', ')} still missing after: ${command}`)
-    process.exit(1)
-  }
+  const packages = missingPackages(peers)
+  if (packages.length > 0 && process.getuid?.() === 0 && onPath('apt-get')) installPackages(packages)
+  demandPeers(peers)
 }
 
-/** @returns {boolean} */
-export function canInstall() {
-  return process.getuid?.() === 0 && onPath('apt-get')
+/**
+ * Unpacks the missing ones of these peers into the cache, and puts them on the PATH of this process. If that fails, says what is
+ * missing and ends with 1.
+ * @param {Record<string, string>} peers
+ * @param {Record<string, string>} [optional] These may stay missing.
+ */
+export function unpackPeers(peers, optional = {}) {
+  const folder = join(CACHE, 'programs')
+  process.env['PATH'] += `:${folder}/bin`
+  const packages = missingPackages({ ...peers, ...optional })
+  if (packages.length > 0 && onPath('apt-get')) {
+    console.error(`Unpacking ${packages.join(', ')} into ${folder}`)
+    try {
+      unpackPackages(packages, folder)
+    } catch (error) {
+      console.error(`Cannot unpack them: ${error.message}`)
+    }
+  }
+  demandPeers(peers)
+}
+
+/** @param {Record<string, string>} peers */
+function demandPeers(peers) {
+  const missing = missingPeers(peers)
+  if (missing.length === 0) return
+  const command = `apt-get install -y --no-install-recommends ${missingPackages(peers).join(' ')}`
+  console.error(`The tests need ${missing.join(', ')} on the PATH. On Debian, as root: ${command}`)
+  process.exit(1)
+}
+
+/** @param {Record<string, string>} peers */
+function missingPackages(peers) {
+  return [...new Set(missingPeers(peers).map((program) => peers[program]))]
 }
 
 function missingPeers(peers) {
@@ -125,20 +146,5 @@ function missingPeers(peers) {
 }
 
 function onPath(program) {
-  const path = `${process.env.PATH}:/usr/sbin:/sbin`
-  return spawnSync('sh', ['-c', `command -v ${program}`], { env: { ...process.env, PATH: path } }).status === 0
-}
-
-/** The tests start the peers themselves, on ports of their own: no package shall start one as a service. */
-function withoutStartingServices(install) {
-  const policy = '/usr/sbin/policy-rc.d'
-  const ours = !existsSync(policy)
-  if (!ours) {
-    install()
-    return
-  }
-  writeFileSync(policy, '#!/bin/sh\nexit 101\n', { mode: 0o755 })
-  // A failed command ends the process, so the policy goes with the process, not with this call.
-  process.on('exit', () => rmSync(policy, { force: true }))
-  install()
+  return `${process.env.PATH}:/usr/sbin:/sbin`.split(':').some((folder) => existsSync(join(folder, program)))
 }

@@ -1,5 +1,8 @@
 // @ts-check
-/** Runs `npm test` on the Node.js that the Debian package and the image bring, as conda-forge builds it. Arguments go to jest. */
+/**
+ * Runs the tests of modules and the scenarios on the Node.js that the Debian package and the image bring, as conda-forge builds it.
+ * With arguments, it runs only `npm test` with them.
+ */
 import './setup.mjs'
 import { execFileSync } from 'node:child_process'
 import { existsSync, mkdirSync, symlinkSync } from 'node:fs'
@@ -7,6 +10,7 @@ import { delimiter, dirname, join } from 'node:path'
 import { NODE } from './release/debian-package.mjs'
 import { installPrograms } from './release/verify/conda-programs.mjs'
 import { ROOT, run } from './run.mjs'
+import { HEAVY_FILES } from './test-suites.mjs'
 
 // conda-forge gets a version later than npm, and skips some.
 const wanted = `nodejs>=${NODE.version.split('.')[0]},<=${NODE.version}`
@@ -23,4 +27,7 @@ console.log(`Testing on Node.js ${version}. The packages bring ${NODE.version}.`
 const onlyNode = join(dirname(node), '../only-node')
 mkdirSync(onlyNode, { recursive: true })
 if (!existsSync(join(onlyNode, 'node'))) symlinkSync('../bin/node', join(onlyNode, 'node'))
-run(node, ['scripts/test.mjs', ...process.argv.slice(2)], { PATH: onlyNode + delimiter + process.env['PATH'] })
+const env = { PATH: onlyNode + delimiter + process.env['PATH'] }
+const args = process.argv.slice(2)
+run(node, ['scripts/test.mjs', ...args], env)
+if (args.length === 0) run(node, ['scripts/test-peers.mjs', 'test/scenarios/', ...HEAVY_FILES], env)

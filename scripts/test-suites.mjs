@@ -1,7 +1,9 @@
 // @ts-check
-/** Which command runs which test files. The folder decides: test/README.md says what each is for. */
+/** Which command runs which test files. test/README.md explains the rule. */
 import { execFileSync } from 'node:child_process'
-import { relative } from 'node:path'
+import { readFileSync } from 'node:fs'
+import { relative, resolve } from 'node:path'
+import { listFiles } from './list-files.mjs'
 import { JEST, ROOT } from './run.mjs'
 
 /**
@@ -14,15 +16,26 @@ import { JEST, ROOT } from './run.mjs'
  * @property {boolean} [needsRegistry] It runs in the network of the machine.
  */
 
+export const TEST_FILES = listFiles('packages', 'bench/src', 'test').filter((file) => file.endsWith('.test.ts'))
+
+/** The tests of modules, of the rules and of the main job. */
+const MODULES = 'packages/(?!simulator/)|bench/|test/[^/]+$'
+const IMPORTS_WHOLE_SERVER = /\/testing\/(server|control-api|teams)\.ts'/
+
+/** The part of MODULES that belongs to the slow suite. */
+export const HEAVY_FILES = [
+  ...TEST_FILES.filter((file) => file.startsWith('packages/server/') && IMPORTS_WHOLE_SERVER.test(read(file))),
+  ...read('test/heavy-files.txt').trim().split(/\s+/),
+]
+const HEAVY = HEAVY_FILES.map(escaped).join('|')
+/** These tests of test/peers depend on how quickly other processes respond. */
+const ALONE = 'company|kubernetes|learn-from-browser'
+
 /** @type {readonly Group[]} */
 export const GROUPS = [
-  { command: 'npm test', files: 'packages/(?!simulator/)|bench/|test/scenarios/|test/[^/]+$' },
-  {
-    command: 'npm run test:peers',
-    files:
-      'packages/simulator/|test/(browser|chaos|deploy|differential|fuzz|interop|predictions|process|releases|resources|xdp)/',
-  },
-  { command: 'npm run test:peers', files: 'test/manual/', needsCache: true },
+  { command: 'npm test', files: `(?!${HEAVY})(?:${MODULES})` },
+  { command: 'npm run test:peers', files: `${HEAVY}|packages/simulator/|test/(?!manual/|peers/)[^/]+/` },
+  { command: 'npm run test:peers', files: `test/manual/|test/peers/(?!(install|${ALONE})\\.)`, needsCache: true },
   // It tests that npm installs windrose. It runs what it has installed in a network of its own.
   {
     command: 'npm run test:peers',
@@ -31,26 +44,23 @@ export const GROUPS = [
     needsCache: true,
     needsRegistry: true,
   },
-  { command: 'npm run test:peers', files: 'test/peers/(?!install\\.)', isSerial: true, needsCache: true },
+  { command: 'npm run test:peers', files: `test/peers/(${ALONE})\\.`, isSerial: true, needsCache: true },
 ]
 
 /**
  * The groups of a command in which the arguments select a file. Says so if they also name files of the other command, and ends
- * with 1 if they select nothing here.
+ * with 1 if they select nothing here. `npm test` also runs the heavy files that it is given.
  * @param {Group['command']} command
  * @param {readonly string[]} args For jest.
  * @returns {Promise<(Group & { selected?: string[] })[]>} Each with its selected files, if the arguments name any.
  */
 export async function selectGroups(command, args) {
-  // With what has just been installed.
-  const { buildArgv } = await import('jest')
-  const { _: named, testPathPatterns = [], findRelatedTests } = await buildArgv([...args])
-  const patterns = [...named.map(String), ...testPathPatterns]
+  const { patterns, files } = await readSelection(args)
   if (patterns.length === 0) return GROUPS.filter((group) => group.command === command)
 
-  const files = listTestFiles(findRelatedTests ? ['--findRelatedTests', ...patterns] : patterns)
-  const groups = GROUPS.flatMap((group) => {
-    const selected = files.filter((file) => holds(group, file))
+  const candidates = command === 'npm test' ? [{ command, files: MODULES }, ...GROUPS] : GROUPS
+  const groups = candidates.flatMap((group) => {
+    const selected = files.filter((file) => candidates.find((one) => holds(one, file)) === group)
     return selected.length === 0 ? [] : { ...group, selected }
   })
   for (const other of groups.filter((group) => group.command !== command)) {
@@ -82,6 +92,21 @@ export function jestCommand({ files, isSerial }, args) {
 }
 
 /**
+ * The patterns of paths among the arguments, and the files that they select. Asking jest takes a second or two, so it is not asked
+ * about plain files.
+ * @param {readonly string[]} args For jest.
+ * @returns {Promise<{ patterns: readonly string[], files: string[] }>}
+ */
+async function readSelection(args) {
+  // With what has just been installed.
+  const parsed = args.some((arg) => arg.startsWith('-')) ? await (await import('jest')).buildArgv([...args]) : undefined
+  const patterns = parsed === undefined ? args : [...parsed._.map(String), ...(parsed.testPathPatterns ?? [])]
+  const files = patterns.map((pattern) => relative(ROOT, resolve(ROOT, pattern)))
+  if (files.every((file) => TEST_FILES.includes(file))) return { patterns, files }
+  return { patterns, files: listTestFiles(parsed?.findRelatedTests ? ['--findRelatedTests', ...patterns] : patterns) }
+}
+
+/**
  * @param {readonly string[]} args For jest.
  * @returns {string[]} Paths in the workspace.
  */
@@ -99,6 +124,11 @@ function listTestFiles(args) {
  */
 function holds({ files }, file) {
   return new RegExp(`^(?:${files})`).test(file)
+}
+
+/** @param {string} file */
+function read(file) {
+  return readFileSync(ROOT + file, 'utf8')
 }
 
 /** @param {string} text */

@@ -167,13 +167,11 @@ test('packages and images are always mentioned with the present version', () => 
   expect([...new Set(named)]).toEqual([version])
 })
 
-test('the README names every Debian package that npm test installs', () => {
+test('the README names every Debian package that npm test unpacks', () => {
   const script = readFileSync(join(ROOT, 'scripts/peers.mjs'), 'utf8')
   const packages = [.../const PEERS = \{([^}]*)\}/.exec(script)![1]!.matchAll(/: '([^']+)'/g)].map(([, name]) => name!)
   expect(packages).toContain('redis-server')
-  const listed = /of these packages\s+through apt, by name: ([^.]*)\./.exec(
-    readFileSync(join(ROOT, 'README.md'), 'utf8'),
-  )!
+  const listed = /these Debian\s+packages:\s+([^.]*)\./.exec(readFileSync(join(ROOT, 'README.md'), 'utf8'))!
   expect(packages.filter((name) => !listed[1]!.split(/,\s+/).includes(name))).toEqual([])
 })
 

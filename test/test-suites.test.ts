@@ -1,15 +1,10 @@
-import { execFileSync, spawnSync } from 'node:child_process'
+import { execFileSync } from 'node:child_process'
 import { existsSync, readdirSync, readFileSync } from 'node:fs'
 import { dirname, join, relative } from 'node:path'
 import { packagesInOrder, ROOT } from './source-files.ts'
+import { evaluate as evaluateWith } from './support/scripts.ts'
 
-/** Prints the value of an expression that uses the exports of the scripts. */
-function evaluate(expression: string) {
-  const code = `import { GROUPS, jestCommand, selectGroups } from './scripts/test-suites.mjs'
-    import { PEERS, peersOf } from './scripts/peers.mjs'
-    console.log(JSON.stringify(${expression}))`
-  return spawnSync(process.execPath, ['--input-type=module', '--eval', code], { cwd: ROOT, encoding: 'utf8' })
-}
+const evaluate = (expression: string) => evaluateWith(['test-suites', 'peers'], expression)
 
 const select = (command: string, ...args: string[]) =>
   evaluate(`(await selectGroups('${command}', ${JSON.stringify(args)})).map(({ command }) => command)`)
@@ -30,6 +25,15 @@ test('every test file is run exactly once by the two commands', () => {
     execFileSync(node, args, { cwd: ROOT, encoding: 'utf8' }).trim().split('\n'),
   )
   expect(listed.map((file) => relative(ROOT, file)).sort()).toEqual(testFilesIn('.').sort())
+})
+
+test('every heavy file exists, and is heavy for one reason', () => {
+  const heavy: string[] = JSON.parse(evaluate('HEAVY_FILES').stdout)
+  expect(heavy.filter((file, i) => !existsSync(join(ROOT, file)) || heavy.indexOf(file) < i)).toEqual([])
+})
+
+test.each(['npm test', 'npm run test:peers'])('%s runs a heavy file that it is given', (command) => {
+  expect(select(command, 'test/examples.test.ts')).toMatchObject({ stdout: `["${command}"]\n`, stderr: '' })
 })
 
 test('test/README.md names every folder with tests', () => {
@@ -55,7 +59,9 @@ test('a command that is given files of both suites runs its own, and names the o
 })
 
 describe('the programs that quick tests need', () => {
-  const programs: string[] = JSON.parse(evaluate('Object.keys(PEERS)').stdout)
+  const quick: string[] = JSON.parse(evaluate('Object.keys(PEERS)').stdout)
+  const slow = ['chromium', 'jq', 'knsupdate', 'promtool']
+  const programs = [...quick, ...slow]
   const demandedFor = (path: string) =>
     JSON.parse(evaluate(`Object.keys(peersOf((await selectGroups('npm test', ['${path}']))[0].selected))`).stdout)
   const read = (file: string) => readFileSync(join(ROOT, file), 'utf8')
@@ -97,9 +103,15 @@ describe('the programs that quick tests need', () => {
     expect(Object.fromEntries(JSON.parse(listed.stdout))).toEqual(Object.fromEntries(used))
   })
 
-  test('npm test demands the programs of the selected packages, and all for a scenario', () => {
+  test('no file of the quick suite starts a program that only the slow suite installs', () => {
+    const isQuick = new RegExp(`^${JSON.parse(evaluate('GROUPS[0].files').stdout)}`)
+    const started = withHelpers(testFilesIn('.').filter((file) => isQuick.test(file))).flatMap(programsIn)
+    expect(started.filter((program) => slow.includes(program))).toEqual([])
+  })
+
+  test('npm test demands the programs of the selected packages, and all for the main job', () => {
     expect(demandedFor('packages/steering')).toEqual([])
     expect(demandedFor('packages/(compat|geo)/')).toEqual(['mmdblookup', 'promtool'])
-    expect(demandedFor('test/scenarios/apply')).toEqual(programs)
+    expect(demandedFor('test/failover.test.ts')).toEqual(quick)
   })
 })

@@ -16,7 +16,7 @@ jobs:
     runs-on: ubuntu-latest
     timeout-minutes: 120
     container:
-      # The tests install Debian's packages, as root.
+      # The slow tests install Debian's packages, as root.
       image: node:20-bookworm
       # They make network namespaces and load XDP programs. The init process collects the processes that they orphan.
       options: --privileged --init
@@ -32,6 +32,8 @@ jobs:
       # The checkout belongs to the runner's user, so git would refuse it to root.
       - run: git config --system --add safe.directory "$GITHUB_WORKSPACE"
       - run: bash .ci/run
+      - if: github.event_name == 'schedule' || github.event_name == 'workflow_dispatch'
+        run: node scripts/test-shipped-node.mjs
 
   audit:
     runs-on: ubuntu-latest
@@ -51,12 +53,13 @@ jobs:
       matrix:
         command:
           - npm run simulate:fleet -- --minutes 60
-          - npm run fuzz
+          - npm run fuzz -- --minutes 60
     runs-on: ubuntu-latest
     timeout-minutes: 120
     container:
       image: node:20-bookworm
-      options: --init
+      # For the network namespace of the tests.
+      options: --privileged --init
     steps:
       - uses: actions/checkout@v4
         with:
