@@ -1,57 +1,105 @@
-/**
- * Asks random servers a million random questions and holds each answer against its trace; then plays histories of faults in
- * the simulator and holds them to the promises of health; mutates packets, transfers, master files, configurations, store entries,
- * HTTP responses and the files of teams; holds plans and proofs against the wire; and tries the laws of the other tests with new cases. The last two
- * run COUNT times as many cases as they state (the suites: a quarter):
- * `--queries COUNT --histories COUNT --inputs COUNT --predictions COUNT --laws COUNT --seed NUMBER`.
- */
-import { readdirSync, readFileSync } from 'node:fs'
+// @ts-check
+/** Runs the tests that draw random cases with new seeds: for a number of cases, or for a time. */
+import { setMaxListeners } from 'node:events'
+import { availableParallelism } from 'node:os'
 import { parseArgs } from 'node:util'
-import { installPeers, peersOf } from './peers.mjs'
-import { ROOT, runInstalled } from './run.mjs'
+import { playTurn } from './fuzz/play-turn.mjs'
+import { printSummary, shareTime } from './fuzz/share-time.mjs'
+import { KINDS, listTargets, variableOf } from './fuzz/targets.mjs'
+import { peersOf, unpackPeers } from './peers.mjs'
+import { JEST } from './run.mjs'
+import { useTemporaryFolder } from './temporary-folder.mjs'
+import { runInOwnNetwork } from './test-network.mjs'
 
-const { values } = parseArgs({
-  options: {
-    queries: { type: 'string', default: '1000000' },
-    histories: { type: 'string', default: '600' },
-    inputs: { type: 'string', default: '3000' },
-    predictions: { type: 'string', default: '4' },
-    laws: { type: 'string', default: '1' },
-    seed: { type: 'string', default: `${Date.now() % 2 ** 31}` },
-    help: { type: 'boolean', default: false },
-  },
-})
-const numbers = [values.queries, values.histories, values.inputs, values.predictions, values.laws, values.seed].map(
-  Number,
-)
-const [queries, histories, inputs, predictions, laws, seed] = numbers
-if (values.help || !numbers.every((number) => Number.isInteger(number) && number >= 0)) {
-  console.error(
-    'usage: npm run fuzz -- [--queries COUNT] [--histories COUNT] [--inputs COUNT] [--predictions COUNT] [--laws COUNT] [--seed NUMBER], all whole numbers; 0 for none',
-  )
-  process.exit(values.help ? 0 : 2)
+const MINUTES_MAX = 10_000
+const USAGE = `usage: npm run fuzz -- [OPTION...] [PATH...]
+
+  --minutes N          share N minutes among the test files, then stop; at most ${MINUTES_MAX}
+  --seed NUMBER        the first seed (default: from the clock)
+  --queries COUNT      random questions, each compared with its trace
+  --histories COUNT    histories of faults in the simulator
+  --inputs COUNT       mutated packets, transfers, files and store entries
+  --predictions COUNT  plans and proofs against the answers: COUNT times the cases that the tests state
+  --laws COUNT         all other tests with random cases: COUNT times the cases that they state
+  PATH                 only the test files whose path begins with this
+
+A COUNT of 0 leaves a kind out. With --minutes, a COUNT is the size of each file's first turn.`
+
+const { minutes, seed, counts, paths } = readArguments()
+const all = listTargets().map((target) => ({ ...target, count: counts[target.kind] ?? 0 }))
+for (const path of paths) {
+  if (!all.some(({ file }) => file.startsWith(path))) refuse(`no test with random cases in "${path}"`)
 }
-await import('./setup.mjs')
-console.log(
-  `again with: npm run fuzz -- --queries ${queries} --histories ${histories} --inputs ${inputs} --predictions ${predictions} --laws ${laws} --seed ${seed}`,
+const targets = all.filter(
+  ({ file, count }) => count > 0 && (paths.length === 0 || paths.some((path) => file.startsWith(path))),
 )
-const lawful = readdirSync(`${ROOT}packages`)
-  .map((name) => `packages/${name}/src/`)
-  .flatMap((source) => readdirSync(ROOT + source, { recursive: true }).map((file) => source + file))
-  .filter((file) => file.endsWith('.test.ts') && readFileSync(ROOT + file, 'utf8').includes(" from 'fast-check'"))
-if (laws > 0) installPeers(peersOf(lawful))
-const TESTS = [
-  [queries, 'test/fuzz/trace'],
-  [histories, 'test/fuzz/health-promises'],
-  [inputs, 'test/fuzz/inputs'],
-  [predictions, 'test/predictions'],
-  [laws, ...lawful],
-]
-runInstalled('jest/bin/jest.js', ['-i', ...TESTS.flatMap(([count, ...tests]) => (count > 0 ? tests : []))], {
-  FUZZ_QUERIES: `${queries}`,
-  FUZZ_HISTORIES: `${histories}`,
-  FUZZ_INPUTS: `${inputs}`,
-  FUZZ_PREDICTIONS: `${predictions}`,
-  FUZZ_LAWS: `${laws || 1}`,
-  FUZZ_SEED: `${seed}`,
-})
+if (targets.length === 0) refuse('nothing to run: every selected test has a count of 0')
+const files = targets.map(({ file }) => file)
+
+await import('./setup.mjs')
+unpackPeers(peersOf(files))
+useTemporaryFolder()
+process.exitCode = minutes === undefined ? runOnce() : await runFor(minutes)
+
+function runOnce() {
+  const settings = Object.entries({ ...counts, seed })
+  const flags = settings.map(([name, value]) => `--${name} ${value}`)
+  console.log(`again with: npm run fuzz -- ${[...flags, ...paths].join(' ')}`)
+  for (const [name, value] of settings) process.env[variableOf(name)] = `${value}`
+  // The other kinds use fast-check too.
+  process.env['FUZZ_LAWS'] = `${counts['laws'] || 1}`
+  return runInOwnNetwork([...JEST, '--runInBand', '--runTestsByPath', ...files])
+}
+
+/** @param {number} minutes Since the start of this process. */
+async function runFor(minutes) {
+  const timeUp = AbortSignal.timeout(Math.max(0, Math.round(minutes * 60_000 - performance.now())))
+  const lanes = availableParallelism()
+  // Each lane listens to both.
+  setMaxListeners(0, timeUp, process)
+  console.log(`Sharing ${minutes} min among ${files.length} test files, ${lanes} at a time, from seed ${seed}.`)
+  const played = await shareTime(targets, { seed, lanes, timeUp, play: (turn) => playTurn(turn, timeUp) })
+  console.log(`\n${printSummary(targets, played)}`)
+  return played.some(({ outcome }) => outcome === 'failed') ? 1 : 0
+}
+
+function readArguments() {
+  const { values, positionals: paths } = parseFlags()
+  if (values['help']) {
+    console.log(USAGE)
+    process.exit(0)
+  }
+  /** @type {(name: string, otherwise: number) => number} */
+  const wholeNumber = (name, otherwise) => {
+    const number = Number(values[name] ?? otherwise)
+    if (!Number.isSafeInteger(number) || number < 0) refuse(`--${name} ${values[name]}: expected a whole number from 0`)
+    return number
+  }
+  const minutes = values['minutes'] === undefined ? undefined : Number(values['minutes'])
+  if (minutes !== undefined && !(minutes > 0 && minutes <= MINUTES_MAX)) {
+    refuse(`--minutes ${values['minutes']}: expected a number above 0, and at most ${MINUTES_MAX}`)
+  }
+  const counts = Object.fromEntries(
+    Object.entries(KINDS).map(([kind, { whole, turn }]) => [kind, wholeNumber(kind, minutes ? turn : whole)]),
+  )
+  return { minutes, seed: wholeNumber('seed', Date.now() % 2 ** 31), counts, paths }
+}
+
+/** @returns {{ values: Record<string, unknown>, positionals: string[] }} */
+function parseFlags() {
+  const numbers = ['minutes', 'seed', ...Object.keys(KINDS)].map((name) => [name, { type: 'string' }])
+  try {
+    return parseArgs({ options: { ...Object.fromEntries(numbers), help: { type: 'boolean' } }, allowPositionals: true })
+  } catch (error) {
+    return refuse(/** @type {Error} */ (error).message)
+  }
+}
+
+/**
+ * @param {string} problem
+ * @returns {never}
+ */
+function refuse(problem) {
+  console.error(`${problem}\n\n${USAGE}`)
+  process.exit(2)
+}
