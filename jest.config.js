@@ -31,6 +31,7 @@ export default {
     'Array Atomics Buffer DataView Float64Array Int32Array JSON Map Math Number Object Set String ' +
     'Uint16Array Uint32Array Uint8Array'
   ).split(' '),
+  setupFiles: ['./test/support/release-async-storage.cjs'],
   testSequencer: './scripts/longest-first.cjs',
   testMatch: [
     '<rootDir>/packages/*/src/**/*.test.ts',
