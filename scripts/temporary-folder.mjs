@@ -13,6 +13,8 @@ export function useTemporaryFolder() {
   chmodSync(folder, 0o1777)
   process.env['TMPDIR'] = folder
   process.env['XDG_STATE_HOME'] = join(folder, 'state')
+  // swc would unpack its native code into a folder of its own in ~/.cache.
+  process.env['SWC_NATIVE_BINDING_CACHE'] = folder
   process.on('exit', () => rmSync(folder, { recursive: true, force: true, maxRetries: 5 }))
   for (const signal of /** @type {const} */ (['SIGINT', 'SIGTERM', 'SIGHUP'])) {
     process.on(signal, () => process.exit(128 + constants.signals[signal]))
