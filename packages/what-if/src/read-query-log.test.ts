@@ -96,7 +96,9 @@ test('any text is read without an error, and each line is a query, bad, or nothi
   fc.assert(
     fc.property(fc.array(anyLine, { maxLength: 8 }), (lines) => {
       const { queries, bad } = readQueryLog(lines.join('\n'))
-      const numbers = [...queries, ...bad].map(({ line }) => line)
+      // A JSON array may have several entries on a line, and may never end.
+      const arrayAt = lines.findIndex((line) => line.trimStart().startsWith('['))
+      const numbers = [...queries, ...bad].map(({ line }) => line).filter((line) => arrayAt < 0 || line <= arrayAt)
       expect(new Set(numbers).size).toBe(numbers.length)
     }),
   )
