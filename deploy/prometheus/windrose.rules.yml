@@ -78,6 +78,11 @@ groups:
         expr: increase(windrose_notifications_total{result="failed"}[15m]) > 2
         labels: { severity: ticket }
         annotations: { summary: "{{ $labels.instance }} failed to send notifications: see its log" }
+      - alert: WindroseQueriesMeetBug
+        expr: rate(windrose_dns_exceptions_total[15m]) > 0
+        labels: { severity: ticket }
+        annotations:
+          { summary: "{{ $labels.instance }} had an internal error while answering: report answer_failed from its log" }
       - alert: WindroseThreadsCrash
         expr: rate(windrose_thread_restarts_total[15m]) > 0
         labels: { severity: ticket }

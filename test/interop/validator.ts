@@ -13,6 +13,8 @@ export interface ValidatorOptions {
   readonly port: number
   /** Number of hours by which the clock of unbound is ahead of this machine's. */
   readonly hoursAhead?: number
+  /** More lines for the section `server` of unbound. */
+  readonly settings?: readonly string[]
 }
 
 /**
@@ -40,9 +42,14 @@ function base64(dnskey: Uint8Array): string {
   return Buffer.from(dnskey.subarray(4)).toString('base64')
 }
 
-function unboundConfig({ folder, anchors, host, port, hoursAhead = 0 }: ValidatorOptions, own: number): string {
+function unboundConfig(
+  { folder, anchors, host, port, hoursAhead = 0, settings = [] }: ValidatorOptions,
+  own: number,
+): string {
   const time = new Date(Date.now() + hoursAhead * 3_600_000).toISOString().replace(/\.\d+Z$|\D/g, '')
   const stubs = [
+    // Otherwise a name outside the zones would lead to the real root servers.
+    ['.', host],
     ...anchors.map(({ apex }) => [apex, host]),
     ...['safe', 'sub'].map((cut) => [`${cut}.example.org.`, CHILD_HOST]),
   ]
@@ -61,6 +68,7 @@ server:
   module-config: "validator iterator"
   ${hoursAhead === 0 ? '' : `val-override-date: "${time}"`}
   ${anchors.map(({ apex, dnskey }) => `trust-anchor: "${apex} DNSKEY 257 3 ${dnskey[3]} ${base64(dnskey)}"`).join('\n  ')}
+  ${settings.join('\n  ')}
 remote-control:
   control-enable: no
 ${stubs.map(([apex, address]) => `stub-zone:\n  name: "${apex}"\n  stub-addr: ${address}@${port}`).join('\n')}

@@ -2,14 +2,20 @@ import { createSocket } from 'node:dgram'
 import { join } from 'node:path'
 import { pathToFileURL } from 'node:url'
 import { ROOT } from '../source-files.ts'
+import { throwAnswerFailures } from '../support/answer-failures.ts'
 import { addresses, dig } from '../support/dig.ts'
-import { eventually } from '../support/processes.ts'
+import { eventually, Running } from '../support/processes.ts'
 import { startServer, type TestServer } from '../support/server.ts'
 import { metric, statusOf } from '../support/status.ts'
 import { composeQuery, UdpClient } from '../support/udp-client.ts'
 import { FILES, FRANKFURT, TESTBURG, THREE_SITES } from '../support/zone.ts'
 
 const preload = (name: string): string[] => ['--import', pathToFileURL(join(ROOT, 'test/support', name)).href]
+
+test('a test fails if one of its processes logs an exception while answering', async () => {
+  await new Running('sh', ['-c', `echo '{"event":"answer_failed"}' >&2`]).closed
+  expect(throwAnswerFailures).toThrow('a server threw while answering')
+})
 
 describe('if koffi cannot be loaded', () => {
   let server: TestServer

@@ -3,6 +3,8 @@ import { once } from 'node:events'
 import { existsSync, mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
+import { pathToFileURL } from 'node:url'
+import { Rcode } from '@windrose/dns'
 import { type Libc, loadLibc } from '@windrose/system'
 import { proxyHeader } from '../../packages/answering/src/testing/proxy-headers.ts'
 import { freePort } from '../../packages/store/src/testing/free-port.ts'
@@ -19,6 +21,7 @@ import { CLIENT, describeAsRoot, SERVER, type VethPair, vethPair } from '../supp
 import { AMERICA, ASHBURN, COUNTRIES, FRANKFURT, LONDON, THREE_SITES, ZONE } from '../support/zone.ts'
 
 const LOOPBACK = { 4: '127.0.0.1', 6: '::1' } as const
+const PLANTED_BUGS = ['--import', pathToFileURL(join(__dirname, '../support/fatal-name.mjs')).href]
 const keys = mkdtempSync(join(tmpdir(), 'windrose-keys-'))
 
 beforeAll(async () => {
@@ -47,6 +50,7 @@ function transportSuite(transport: 'mmsg' | 'dgram' | 'xdp'): void {
   const closers: { close(): void }[] = []
   const configuration = (more = ''): string =>
     `${THREE_SITES}    dnssec: { keys: ${keys} }
+  sent.example: { records: gslb.example.zone, secondaries: { allow: [${clientHost}] } }
   copy.example: { records: { primaries: ["${clientHost}:${primary.port}"] } }
 ${COUNTRIES}server: { udp_threads: 1, xdp: [${isXdp ? 'eth0' : ''}],
   proxy_protocol: { listen: ["${hosts[4]}:${proxyPort}"], from: [${clientHost}] }, ${more} }
@@ -59,7 +63,9 @@ ${COUNTRIES}server: { udp_threads: 1, xdp: [${isXdp ? 'eth0' : ''}],
     const zone = `${ZONE}long IN TXT ( ${`"${'a'.repeat(250)}" `.repeat(4)})\n`
     const listen = (port: number) => [`${hosts[4]}:${port}`, `[${hosts[6]}]:${port}`]
     const files = { 'windrose.yaml': configuration(), 'gslb.example.zone': zone }
-    server = await network.server.within(() => startServer(files, { transport: isXdp ? 'auto' : transport, listen }))
+    server = await network.server.within(() =>
+      startServer(files, { transport: isXdp ? 'auto' : transport, listen, node: PLANTED_BUGS }),
+    )
     leave = network.client.enter()
   })
 
@@ -178,6 +184,52 @@ ${COUNTRIES}server: { udp_threads: 1, xdp: [${isXdp ? 'eth0' : ''}],
     }
   })
 
+  test('ANY at a signed apex gets one RRset with its signature', async () => {
+    const { answer } = await ask('gslb.example', 'ANY', '+dnssec', '+tcp')
+    expect(answer).toEqual(['gslb.example. 3600 NS ns1.gslb.example.', expect.stringContaining('RRSIG NS ')])
+  })
+
+  test('an exception costs its query a SERVFAIL, is counted and logged, and leaves the other queries alone', async () => {
+    const client = new UdpClient(hosts[4], server.port)
+    closers.push(client)
+    const names = Array.from({ length: 40 }, (_, i) => (i % 2 === 0 ? 'buggy' : 'static'))
+    const answers = await client.askAll(names.map((name) => ({ name: `${name}.gslb.example` })))
+    expect(answers.map((answer) => [answer?.rcode, answer?.addresses])).toEqual(
+      names.map((name) => (name === 'buggy' ? [Rcode.SERVFAIL, ''] : [Rcode.NOERROR, '192.0.2.80'])),
+    )
+    const thread = isXdp ? 'xdp-eth0-0' : 'udp-0'
+    expect(await sample(`windrose_dns_exceptions_total{thread="${thread}"}`)).toBe(20)
+    const line = await eventually(() => /^.*"answer_failed".*\n/m.exec(server.running.output)?.[0], Boolean)
+    expect(JSON.parse(line!)).toMatchObject({
+      level: 'error',
+      thread,
+      packet: expect.stringContaining(Buffer.from('buggy').toString('hex')),
+      msg: expect.stringContaining('buggy.gslb.example. A'),
+    })
+  })
+
+  test('an exception costs only a SERVFAIL over TCP, in a transfer and behind a proxy', async () => {
+    const buggy = composeQuery({ name: 'buggy.gslb.example' })
+    for (const port of [server.port, proxyPort]) {
+      const client = await TcpClient.open(hosts[4], port)
+      closers.push(client)
+      if (port === proxyPort) client.socket.write(proxyHeader(clientHost, 'tcp'))
+      client.send(
+        buggy,
+        composeQuery({ name: 'buggy.gslb.example', type: 'AXFR' }),
+        composeQuery({ name: 'www.gslb.example' }),
+      )
+      const rcodes = (await client.received(3)).map((response) => readResponse(response).rcode)
+      expect(rcodes).toEqual([Rcode.SERVFAIL, Rcode.SERVFAIL, Rcode.NOERROR])
+    }
+    const socket = createSocket('udp4')
+    closers.push(socket)
+    socket.send([proxyHeader(clientHost, 'udp'), buggy], proxyPort, hosts[4])
+    expect(readResponse((await once(socket, 'message'))[0]).rcode).toBe(Rcode.SERVFAIL)
+    expect(await sample('windrose_dns_exceptions_total{thread="tcp"}')).toBe(4)
+    expect((await status()).threads.filter(({ restarts }) => restarts > 0)).toEqual([])
+  })
+
   test('a NOTIFY of the primary is answered, and the zone is transferred', async () => {
     primary.serial = 2
     expect(await ask('copy.example', 'SOA', '+opcode=notify')).toMatchObject({ status: 'NOERROR' })
@@ -199,6 +251,8 @@ ${COUNTRIES}server: { udp_threads: 1, xdp: [${isXdp ? 'eth0' : ''}],
       client: LONDON,
       answer: [FRANKFURT],
     })
+    // Logged queries take another path, which needs the exception barrier too.
+    expect((await ask('buggy.gslb.example')).status).toBe('SERVFAIL')
   })
 
   test('a client above the rate limit gets truncated answers, and its cookie is accepted', async () => {

@@ -6,6 +6,7 @@ import type { run } from '../../packages/cli/src/run.ts'
 import type { Surroundings } from '../../packages/cli/src/surroundings.ts'
 import { type Captured, capture } from '../../packages/cli/src/testing/capture.ts'
 import { ROOT } from '../source-files.ts'
+import { watchAnswerFailures } from './answer-failures.ts'
 
 /** A program that a test runs, with all of its output. It is ended by its pid after the test. */
 export class Running {
@@ -26,6 +27,7 @@ export class Running {
         this.output += text
       })
     }
+    if (this.process.stderr) watchAnswerFailures(this.process.stderr)
     this.closed = new Promise((resolve) => this.process.on('close', (code) => resolve(code)))
     this.exited = new Promise((resolve) => {
       this.process.on('exit', (code) => resolve(code))

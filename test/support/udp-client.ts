@@ -72,7 +72,12 @@ export class UdpClient {
 
   /** Undefined if no answer arrived in time, or before the client was closed. */
   ask(question: Question, withinMs = 30_000): Promise<Answered | undefined> {
-    const id = this.#nextId++ & 0xffff
+    return this.exchange(composeQuery({ ...question, id: this.#nextId++ & 0xffff }), withinMs)
+  }
+
+  /** Like `ask`, for a query that the caller has composed. */
+  exchange(query: Uint8Array, withinMs = 30_000): Promise<Answered | undefined> {
+    const id = (query[0]! << 8) | query[1]!
     return new Promise((resolve) => {
       const late = setTimeout(() => {
         this.#waiting.delete(id)
@@ -82,7 +87,7 @@ export class UdpClient {
         clearTimeout(late)
         resolve(packet && readResponse(packet))
       })
-      this.send(composeQuery({ ...question, id }))
+      this.send(query)
     })
   }
 

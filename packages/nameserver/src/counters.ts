@@ -20,6 +20,8 @@ export const Counter = {
   proxyUntrusted: 12,
   proxyMissing: 13,
   proxyInvalid: 14,
+  /** Exceptions while answering. Each is a bug. */
+  exceptions: 15,
   /** 16 cells, indexed by the low four bits of the rcode. */
   rcodes: 16,
   badvers: 32,

@@ -25,28 +25,53 @@ export const RELAYED = -1 as const
 /**
  * Answers a query: octets in, octets out. Returns the length of the response, SILENCE or RELAYED.
  *
- * Never throws, never waits, and allocates nothing for static or cached answers.
+ * Never waits, and allocates nothing for static or cached answers. Only a bug makes it throw: see `respondAfterException`.
  */
 export function respond(exchange: Exchange, runtime: Runtime): number {
-  const { query, reply } = exchange
+  const rcode = readQuery(exchange, runtime)
+  countTransport(exchange, runtime)
+  if (rcode === DROP) {
+    runtime.counters[Counter.dropped]!++
+    return SILENCE
+  }
+  const isSigned = exchange.query.isSigned && runtime.snapshot.settings.tsigKeys.length > 0
+  return isSigned ? answerSigned(exchange, runtime, rcode) : answerParsed(exchange, runtime, rcode)
+}
+
+/**
+ * Writes SERVFAIL for a query whose answer has thrown, and makes the runtime fit for the next one. Returns the length.
+ *
+ * It uses what `readQuery` has read, because a response that is made in place may have overwritten all but the id and the
+ * question. The caches stay: each makes an entry findable only when the entry is complete.
+ */
+export function respondAfterException(exchange: Exchange, runtime: Runtime): number {
+  runtime.aliasDepth = 0
+  // The rate limit has not charged this response, so it stays about as short as the query.
+  exchange.query.nsid = false
+  beginReply(exchange, runtime.snapshot.settings)
+  return writeEmpty(exchange, runtime, Rcode.SERVFAIL, 0)
+}
+
+/** Parses the packet and checks its cookie. Returns the result of `parseQuery`. */
+export function readQuery(exchange: Exchange, runtime: Runtime): number {
+  const { query } = exchange
   const { protection } = runtime
   const { settings } = runtime.snapshot
   const rcode = parseQuery(exchange, settings.clientSubnet && isTrusted(exchange, settings))
   if (protection === undefined) query.cookieLength = 0
   else if (query.cookieLength > 0) checkCookie(exchange, protection, settings)
+  beginReply(exchange, settings)
+  return rcode
+}
+
+function beginReply(exchange: Exchange, settings: ResponseSettings): void {
+  const { reply } = exchange
   reply.scope = 0
   reply.service = -1
   reply.isLimited = false
   reply.tsigLength = 0
   reply.infoCode = 0
   reply.optLength = measureOpt(exchange, settings)
-  countTransport(exchange, runtime)
-  if (rcode === DROP) {
-    runtime.counters[Counter.dropped]!++
-    return SILENCE
-  }
-  const isSigned = query.isSigned && settings.tsigKeys.length > 0
-  return isSigned ? answerSigned(exchange, runtime, rcode) : answerParsed(exchange, runtime, rcode)
 }
 
 /** Signs the answer with the key that signed the query; a query with a wrong signature gets NOTAUTH (RFC 8945 5.2). */

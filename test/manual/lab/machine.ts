@@ -1,9 +1,10 @@
 import { spawn } from 'node:child_process'
 import { once } from 'node:events'
-import { mkdirSync, readFileSync, writeFileSync } from 'node:fs'
+import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { dirname, join, resolve } from 'node:path'
 import { parseDocument } from 'yaml'
 import { ROOT } from '../../source-files.ts'
+import { noteAnswerFailure } from '../../support/answer-failures.ts'
 import { type Shell, shellOf } from '../../support/transcript.ts'
 
 /** A Debian machine with windrose installed: namespaces for its network, files and processes. Paths are relative to its home. */
@@ -25,6 +26,7 @@ export interface Machine {
 }
 
 const HOME = '/run/lab/home'
+const SERVER_LOG = '/run/lab/windrose.log'
 
 export async function bootMachine(name: string, folder: string): Promise<Machine> {
   const PATH = `/run/lab/bin:${process.env['PATH']}:/usr/sbin:/sbin`
@@ -65,6 +67,7 @@ export async function bootMachine(name: string, folder: string): Promise<Machine
       machine.write(file, document.toString({ lineWidth: 0 }))
     },
     destroy: async () => {
+      if (existsSync(pathOf(SERVER_LOG))) machine.read(SERVER_LOG).split('\n').forEach(noteAnswerFailure)
       first.stdin.destroy()
       await ended
     },

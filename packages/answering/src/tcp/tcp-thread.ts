@@ -5,6 +5,7 @@ import { gateOf } from '../proxy/proxy-gate.ts'
 import { QueryRecorder } from '../query-log/query-recorder.ts'
 import { QueryRing } from '../query-log/query-ring.ts'
 import { ThreadRelay } from '../relay/thread-relay.ts'
+import { ExceptionBarrier } from '../threads/exception-barrier.ts'
 import { followOrders } from '../threads/follow-orders.ts'
 import { listenAll } from '../threads/listen-all.ts'
 import { createRandom } from '../threads/random.ts'
@@ -39,8 +40,9 @@ const transfer = (exchange: Exchange): Iterator<Uint8Array, undefined> | undefin
   return sendZone(exchange.packet, exchange, options)
 }
 const sampler = new QuerySampler(new SampleRing(data.samples), data.cells, runtime.random())
-const answer = sampler.around((exchange) => recorder.answer(exchange))
-const connections = new TcpConnections(answer, data.tcp, takeUpdates, transfer, relay.listen())
+const barrier = new ExceptionBarrier(runtime, (event) => parentPort!.postMessage(event))
+const answer = barrier.around(sampler.around((exchange) => recorder.answer(exchange)))
+const connections = new TcpConnections(answer, data.tcp, takeUpdates, barrier.aroundTransfer(transfer), relay.listen())
 const listeners = data.listen.map((address) => new TcpListener(address, connections, gateOf(address, counters)))
 if (data.warmUp) {
   // Not counted.

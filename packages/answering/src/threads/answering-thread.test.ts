@@ -23,7 +23,7 @@ describe('answering threads', () => {
       file: pathToFileURL(file),
       own: {},
       protection,
-      events: { died, onTransfer: () => undefined },
+      events: { died, log: () => undefined },
     })
   }
 

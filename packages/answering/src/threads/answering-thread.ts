@@ -1,12 +1,12 @@
 import { MessageChannel, type MessagePort, Worker } from 'node:worker_threads'
 import { COUNTER_CELLS, type ProtectionMemory, type Snapshot } from '@windrose/nameserver'
 import { keptFile } from '@windrose/system'
+import type { ThreadEvent } from '../answering-event.ts'
 import { RING_OCTETS } from '../query-log/query-ring.ts'
 import type { RelayingThread } from '../relay/main-relay.ts'
 import type { Relayed } from '../relay/relayed.ts'
 import { QUESTION_LAYOUT } from '../traffic/counted-questions.ts'
 import { type QuerySample, ThreadSamples } from '../traffic/thread-samples.ts'
-import type { TransferEvent } from '../transfer/send-zone.ts'
 import type { SnapshotChanges } from './snapshot-changes.ts'
 import type { SpareThreads } from './spare-threads.ts'
 import { ThreadCells } from './thread-cells.ts'
@@ -19,7 +19,7 @@ export interface ThreadEvents {
   /** The thread has ended without an order to. `message` is its last error. */
   readonly died: (message: string) => void
   /** The thread reports something for the log. */
-  readonly onTransfer: (event: TransferEvent) => void
+  readonly log: (event: ThreadEvent) => void
   /** The thread passes on a NOTIFY or an UPDATE. */
   readonly relayed: (message: Relayed, from: RelayingThread) => void
 }
@@ -87,11 +87,11 @@ export class AnsweringThread {
     worker.postMessage(data, [port2])
     return new Promise((resolve, reject) => {
       // A thread answers on its first address before it has bound the last one, so the outcome may not be the first message.
-      worker.on('message', (message: ListenOutcome | Relayed | TransferEvent) => {
+      worker.on('message', (message: ListenOutcome | Relayed | ThreadEvent) => {
         if (message.kind === 'listening' || message.kind === 'refused') resolve(message)
         else if (message.kind === 'notify' || message.kind === 'update') {
           this.#events.relayed(message, { cells, post: (response) => worker.postMessage(response) })
-        } else this.#events.onTransfer(message)
+        } else this.#events.log(message)
       })
       worker.once('exit', () => reject(new Error(`thread ${name} did not start: ${this.#lastWord}`)))
     })

@@ -58,8 +58,8 @@ export class ThreadSupervisor {
       }, delayMs)
       delayMs = Math.min(RESTART_DELAY_MAX_MS, Math.max(100, delayMs * 2))
     }
-    const onTransfer: ThreadEvents['onTransfer'] = (event) => this.#onEvent({ ...event, thread: name })
-    const events = { died, onTransfer, relayed: this.#relayed }
+    const log: ThreadEvents['log'] = (event) => this.#onEvent({ ...event, thread: name })
+    const events = { died, log, relayed: this.#relayed }
     const thread = new AnsweringThread({ name, file: parts.file, own: parts.own, protection: this.#protection, events })
     this.#threads.push(thread)
     return thread

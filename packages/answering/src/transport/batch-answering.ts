@@ -1,4 +1,5 @@
 import { setFlagsFromString } from 'node:v8'
+import { parentPort } from 'node:worker_threads'
 import {
   type Ambient,
   COUNTER_CELLS,
@@ -12,6 +13,7 @@ import {
 } from '@windrose/nameserver'
 import { QueryRecorder } from '../query-log/query-recorder.ts'
 import { QueryRing } from '../query-log/query-ring.ts'
+import { ExceptionBarrier } from '../threads/exception-barrier.ts'
 import { createRandom } from '../threads/random.ts'
 import { sign } from '../threads/sign.ts'
 import { SnapshotIntake } from '../threads/snapshot-intake.ts'
@@ -61,19 +63,31 @@ export function answerInBatches(data: ThreadData, relay?: Relay): BatchAnswering
   const intake = new SnapshotIntake(runtime, data.port, cells)
   const sampler = new QuerySampler(new SampleRing(data.samples), cells, runtime.random())
   const recorder = new QueryRecorder(runtime, cells, new QueryRing(data.queries))
+  const barrier = new ExceptionBarrier(runtime, (event) => parentPort!.postMessage(event))
   // Not a variable: V8 takes a field for a constant until it changes, and compiles the runtime's addresses into the code.
-  const used = { runtime }
+  const used = { runtime, barrier }
   return {
     cells,
-    prefetch: (batch) => prefetch(batch, used.runtime),
-    // Not `sampler.around`: V8 inlines `respond` only where a call has a single target.
-    answer: (exchange) => {
-      const weight = sampler.begin()
-      const length = respond(exchange, used.runtime)
-      if (weight > 0 && used.runtime === runtime) sampler.end(exchange, length, weight)
-      return length
+    prefetch: (batch) => {
+      try {
+        prefetch(batch, used.runtime)
+      } catch (error) {
+        // The answers do not depend on it.
+        used.barrier.report(error)
+      }
     },
-    answerAndLog: sampler.around((exchange) => recorder.answer(exchange)),
+    // Not `around`: V8 inlines `respond` only where a call has a single target.
+    answer: (exchange) => {
+      try {
+        const weight = sampler.begin()
+        const length = respond(exchange, used.runtime)
+        if (weight > 0 && used.runtime === runtime) sampler.end(exchange, length, weight)
+        return length
+      } catch (error) {
+        return used.barrier.fail(exchange, error)
+      }
+    },
+    answerAndLog: barrier.around(sampler.around((exchange) => recorder.answer(exchange))),
     takeUpdates: () => intake.keepUp(),
     goesOn: () => {
       // Also while there are no queries: otherwise an old snapshot would stay in memory. `keepUp` alone would read the clock.
@@ -83,8 +97,10 @@ export function answerInBatches(data: ThreadData, relay?: Relay): BatchAnswering
     dryRun: (work) => {
       const apart = { counters: new Float64Array(COUNTER_CELLS), protection: { ...protection, gains: createGains(0) } }
       used.runtime = new Runtime({ ...ambient, ...apart }, snapshot)
+      used.barrier = new ExceptionBarrier(used.runtime, () => undefined)
       work(() => used.runtime.protection!.setTime(Date.now()))
       used.runtime = runtime
+      used.barrier = barrier
     },
   }
 }

@@ -172,6 +172,7 @@ export class AnswerCache {
       linkCohort(entries, entry, cohort, isCohort ? other : 0)
       entries[entry + Entry.flags]! |= EntryFlag.cohort
     }
+    // This comes last, so that an exception above leaves no half-written entry to be found.
     this.#slots[this.#slot(key.service, key.isIpv6, key.clientClass)] = entry
     return entry
   }

@@ -118,7 +118,7 @@ async function firstVerdicts({ fleet, catchUp, host: { clock } }: Server, isOver
   fleet.step()
 }
 
-function logEvent(log: Logger, { kind, thread, message }: AnsweringEvent): void {
-  const level = kind === 'thread_failed' ? 'error' : kind === 'zone_sent' ? 'info' : 'warn'
-  log[level]({ component: 'answering', thread, event: kind }, message)
+function logEvent(log: Logger, { kind, message, ...fields }: AnsweringEvent): void {
+  const level = kind === 'thread_failed' || kind === 'answer_failed' ? 'error' : kind === 'zone_sent' ? 'info' : 'warn'
+  log[level]({ component: 'answering', ...fields, event: kind }, message)
 }

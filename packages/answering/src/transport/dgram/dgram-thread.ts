@@ -4,6 +4,7 @@ import { gateOf } from '../../proxy/proxy-gate.ts'
 import { QueryRecorder } from '../../query-log/query-recorder.ts'
 import { QueryRing } from '../../query-log/query-ring.ts'
 import { ThreadRelay } from '../../relay/thread-relay.ts'
+import { ExceptionBarrier } from '../../threads/exception-barrier.ts'
 import { followOrders } from '../../threads/follow-orders.ts'
 import { listenAll } from '../../threads/listen-all.ts'
 import { createRandom } from '../../threads/random.ts'
@@ -29,7 +30,8 @@ const runtime = new Runtime(
 )
 const recorder = new QueryRecorder(runtime, data.cells, new QueryRing(data.queries))
 const sampler = new QuerySampler(new SampleRing(data.samples), data.cells, runtime.random())
-const answer = sampler.around((exchange) => recorder.answer(exchange))
+const barrier = new ExceptionBarrier(runtime, (event) => parentPort!.postMessage(event))
+const answer = barrier.around(sampler.around((exchange) => recorder.answer(exchange)))
 const intake = new SnapshotIntake(runtime, data.port, data.cells)
 const takeUpdates = (): void => intake.keepUp()
 const parts = { answer, relay: relay.listen(), cells: data.cells, takeUpdates }

@@ -92,6 +92,11 @@ export const ANSWERING_METRICS: readonly Metric<Server>[] = [
     },
   },
   perThread(
+    'windrose_dns_exceptions_total',
+    'Internal errors while answering a query. Each is a bug in windrose.',
+    ({ counters }) => counters[Counter.exceptions]!,
+  ),
+  perThread(
     'windrose_thread_restarts_total',
     'Restarts of answering threads after a crash.',
     ({ restarts }) => restarts,
