@@ -1,12 +1,12 @@
 import { createLogDestination } from './destination.ts'
 
 /** A descriptor that accepts this many octets, and then fails. */
-function openDisk(): { room: number; code: string; text: string; write: Parameters<typeof createLogDestination>[1] } {
+function openDisk(): { room: number; code: string; text: string; write: Parameters<typeof createLogDestination>[0] } {
   const disk = {
     room: Number.POSITIVE_INFINITY,
     code: 'ENOSPC',
     text: '',
-    write: (_: number, octets: Uint8Array, offset: number): number => {
+    write: (octets: Uint8Array, offset: number): number => {
       const taken = Math.min(disk.room, octets.length - offset)
       if (taken === 0) throw Object.assign(new Error('full'), { code: disk.code })
       disk.text += Buffer.from(octets.subarray(offset, offset + taken)).toString()
@@ -19,7 +19,7 @@ function openDisk(): { room: number; code: string; text: string; write: Paramete
 
 test('a full disk does not block logging, and the number of lost lines is logged when there is room again', () => {
   const disk = openDisk()
-  const destination = createLogDestination(2, disk.write)
+  const destination = createLogDestination(disk.write)
   destination.write('one\n')
   disk.room = 2
   destination.write('two\n')
@@ -33,7 +33,7 @@ test('a full disk does not block logging, and the number of lost lines is logged
 
 test('logging waits only once, and briefly, for a reader that hangs', () => {
   const disk = openDisk()
-  const destination = createLogDestination(2, disk.write)
+  const destination = createLogDestination(disk.write)
   Object.assign(disk, { room: 0, code: 'EAGAIN' })
   const wait = jest.spyOn(Atomics, 'wait').mockReturnValue('timed-out')
   for (let i = 0; i < 1000; i++) destination.write('one\n')

@@ -6,10 +6,10 @@ export interface LogDestination {
 }
 
 /**
- * Writes log lines to a descriptor, and never fails: a full disk or a closed pipe must not stop the server. When writing works
+ * Writes log lines to standard error, and never fails: a full disk or a stuck reader must not stop the server. When writing works
  * again, it first writes how many lines were lost.
  */
-export function createLogDestination(descriptor: number, write: WriteSync = writeSync): LogDestination {
+export function createLogDestination(write: WriteSync = writeStandardError): LogDestination {
   let lost = 0
   let reason = ''
   /** The last line was cut off, so the next one needs a new line. */
@@ -22,7 +22,7 @@ export function createLogDestination(descriptor: number, write: WriteSync = writ
     let waits = lost > 0 ? WAITS_MAX : 0
     while (written < octets.length) {
       try {
-        written += write(descriptor, octets, written)
+        written += write(octets, written)
       } catch (error) {
         if ((error as NodeJS.ErrnoException).code !== 'EAGAIN' || waits++ === WAITS_MAX) {
           isCut ||= written > 0
@@ -50,7 +50,18 @@ export function createLogDestination(descriptor: number, write: WriteSync = writ
   }
 }
 
-type WriteSync = (descriptor: number, octets: Uint8Array, offset: number) => number
+type WriteSync = (octets: Uint8Array, offset: number) => number
+
+/**
+ * Throws EAGAIN if a pipe or a socket is full. All processes that have inherited the stream share its O_NONBLOCK, and Node.js clears
+ * that flag when it exits, as the old server does after an upgrade. So the flag is set before each write.
+ */
+function writeStandardError(octets: Uint8Array, offset: number): number {
+  // Node.js has no public function for this. A file has no handle.
+  const { _handle: handle } = process.stderr as { _handle?: { setBlocking?: (isBlocking: boolean) => void } }
+  handle?.setBlocking?.(false)
+  return writeSync(2, octets, offset)
+}
 
 function describeLoss(lost: number, reason: string): string {
   const msg = `${lost} log lines lost: ${reason}`

@@ -25,8 +25,8 @@ export async function createLog(options: LogOptions = {}): Promise<Logger> {
         messageFormat: textForPeople,
       })
     : isJournal(2)
-      ? withPriority(createLogDestination(2))
-      : createLogDestination(2)
+      ? withPriority(createLogDestination())
+      : createLogDestination()
   return pino(
     {
       level,
