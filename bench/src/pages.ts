@@ -34,6 +34,7 @@ import { shares } from './suites/shares.ts'
 import { signed } from './suites/signed.ts'
 import { soak } from './suites/soak.ts'
 import { sources } from './suites/sources.ts'
+import { stall } from './suites/stall.ts'
 import { startUp } from './suites/start-up.ts'
 import { twoWorkers } from './suites/two-workers.ts'
 import { whatIf } from './suites/what-if.ts'
@@ -146,6 +147,7 @@ export const PAGES: readonly Page[] = [
       start: { run: startUp },
       memory: { run: memory, programs: GDNSD },
       loading: { run: loading, programs: [...GDNSD, knot.from!] },
+      stall: { run: stall, skipsDatabase },
       maps: { run: maps },
       changes: { run: changesUnderLoad },
       rollout: { run: rollout, programs: REDIS, skipsDatabase },

@@ -11,8 +11,11 @@ import { sharedOctets } from '../../packages/answering/src/sockets/udp-socket.ts
  * (sd_listen_fds(3)).
  */
 export class SupervisorSocket {
-  /** The received messages, except those about sockets. */
+  /** The received messages, except heartbeats and those about sockets. */
   readonly said: string[] = []
+  heartbeats = 0
+  /** The timeouts that were set for the watchdog, in microseconds and without repetitions. 0 turns it off. */
+  readonly timeouts: number[] = []
   readonly #folder = mkdtempSync(join(tmpdir(), 'windrose-notify-'))
   readonly path: string = join(this.#folder, 'notify')
   readonly #libc: Libc
@@ -34,7 +37,10 @@ export class SupervisorSocket {
       const received = receiveWithSockets(this.#libc, this.#fd, 4096)
       if (received === undefined) return this.#sockets.length
       const text = Buffer.from(received.text).toString()
-      if (text.startsWith('FDSTOREREMOVE=1')) this.#drop()
+      const timeout = /^WATCHDOG_USEC=(\d+)$/m.exec(text)?.[1]
+      if (timeout !== undefined && Number(timeout) !== this.timeouts.at(-1)) this.timeouts.push(Number(timeout))
+      if (text.startsWith('WATCHDOG=1')) this.heartbeats++
+      else if (text.startsWith('FDSTOREREMOVE=1')) this.#drop()
       else if (text.startsWith('FDSTORE=1')) this.#sockets = [...this.#sockets, ...received.fds]
       else this.said.push(text.split('\n')[0]!)
     }

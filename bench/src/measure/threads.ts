@@ -55,3 +55,8 @@ export function residentMegabytes(pid: number): { readonly now: number; readonly
   const field = (name: string): number => Number(new RegExp(`^${name}:\\s+(\\d+) kB`, 'm').exec(status)?.[1]) / 1024
   return { now: field('VmRSS'), peak: field('VmHWM') }
 }
+
+/** Processor time of the thread that has the number of the process. */
+export function mainThreadMs(pid: number): number {
+  return threadTimes(pid).get(pid)!.ns / 1e6
+}

@@ -34,7 +34,7 @@ export function windroseWith(extras: Extras): Peer {
     ...windrose,
     prepare: (world, place) => {
       const write = (name: string, text: string): void => writeFileSync(join(place.folder, name), text)
-      mkdirSync(join(place.folder, 'conf.d'))
+      mkdirSync(join(place.folder, 'conf.d'), { recursive: true })
       for (let i = 0; i < files; i++) write(`conf.d/${i}.yaml`, `services:\n${service(i)}\n`)
       write(SMALL_ZONE, smallZone(1))
       write('networks.csv', `prefix,sites\n${lines(networks, (i) => `${network(i)},${SITES[i % 2]}`)}`)
@@ -80,7 +80,7 @@ function network(i: number): string {
 }
 
 function service(i: number): string {
-  const host = `${i >> 8}.${i & 0xff}`
+  const host = `${(i >> 8) & 0xff}.${i & 0xff}`
   return `  s${i}: { policy: nearest, pools: { fra: [198.18.${host}], iad: [198.19.${host}] } }`
 }
 

@@ -1,6 +1,7 @@
 import { setTimeout as pause } from 'node:timers/promises'
+import { longestWait } from '../measure/longest-wait.ts'
 import { median } from '../measure/statistics.ts'
-import { threadTimes } from '../measure/threads.ts'
+import { mainThreadMs } from '../measure/threads.ts'
 import type { Peer } from '../peers/peer.ts'
 import { serveCommand, windrose, writeConfiguration } from '../peers/windrose.ts'
 import type { Goal } from '../report/section.ts'
@@ -77,26 +78,3 @@ that a request for \`/livez\` waited during another call. All endpoints are up, 
       goals,
     }
   })
-
-/** The thread that has the number of the process. */
-function mainThreadMs(pid: number): number {
-  return threadTimes(pid).get(pid)!.ns / 1e6
-}
-
-/** The longest time in milliseconds that `ask` took, again and again until `work` was done. */
-async function longestWait(work: Promise<unknown>, ask: () => Promise<unknown>): Promise<number> {
-  let isDone = false
-  let longest = 0
-  const askOften = async (): Promise<void> => {
-    while (!isDone) {
-      const start = performance.now()
-      await ask()
-      longest = Math.max(longest, performance.now() - start)
-    }
-  }
-  const working = work.finally(() => {
-    isDone = true
-  })
-  await Promise.all([working, askOften()])
-  return longest
-}

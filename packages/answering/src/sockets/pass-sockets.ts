@@ -11,21 +11,21 @@ export function sendWithSockets(libc: Libc, over: number, text: Uint8Array, fds:
   send(libc, over, text, fds, NOWHERE)
 }
 
-/** Sends one datagram to the UNIX socket at a path. Throws a SocketError. */
-export function sendToUnix(libc: Libc, path: string, text: Uint8Array, fds: readonly number[]): void {
+/** Sends one datagram to the UNIX socket at a path. Throws a SocketError, also if its queue is full and not `mayWait`. */
+export function sendToUnix(libc: Libc, path: string, text: Uint8Array, fds: readonly number[], mayWait = true): void {
   const over = libc.socket(linux.AF_UNIX, linux.SOCK_DGRAM | linux.SOCK_CLOEXEC, 0)
   try {
-    send(libc, over, text, fds, unixAddress(path))
+    send(libc, over, text, fds, unixAddress(path), mayWait ? 0 : linux.MSG_DONTWAIT)
   } finally {
     libc.close(over)
   }
 }
 
-function send(libc: Libc, over: number, text: Uint8Array, fds: readonly number[], to: Uint8Array): void {
+function send(libc: Libc, over: number, text: Uint8Array, fds: readonly number[], to: Uint8Array, flags = 0): void {
   const message = layOut(libc, text.length, fds.length, to)
   message.text.set(text)
   for (const [i, fd] of fds.entries()) message.view.setInt32(message.control + CMSG_HEAD + 4 * i, fd, true)
-  if (libc.sendmsg(over, message.header, 0) < 0) throw new SocketError('sendmsg', libc.errno())
+  if (libc.sendmsg(over, message.header, flags) < 0) throw new SocketError('sendmsg', libc.errno())
 }
 
 /**

@@ -2,7 +2,7 @@ import { once } from 'node:events'
 import { printBuild } from '@windrose/api'
 import { readServerAddress, readSocketAddress, SERVER_EXAMPLE, type SocketAddress } from '@windrose/config'
 import { Controller, loadKubeconfig, type Recipient, resolveWith } from '@windrose/kubernetes'
-import { BUILD, createLog, ListenRefused, notifySystemd, openMetricsEndpoint } from '@windrose/server'
+import { BUILD, createLog, ListenRefused, notifyReady, openMetricsEndpoint } from '@windrose/server'
 import { readText } from '@windrose/system'
 import { localApi } from '../client/api-options.ts'
 import { ControlClient } from '../client/control-client.ts'
@@ -34,7 +34,7 @@ export async function runController(input: InputOf<typeof KUBERNETES>): Promise<
       { event: 'started', ...BUILD, cluster },
       `windrose ${printBuild(BUILD)} watches ${cluster} for site ${site}`,
     )
-    await notifySystemd('READY=1')
+    await notifyReady()
     await signalled
     await endpoint?.close()
   } catch (error) {

@@ -1,6 +1,6 @@
 import { once } from 'node:events'
 import { findExposure } from '@windrose/config'
-import { createLog, ListenRefused, notifySystemd, type RunningAgent, runAgent } from '@windrose/server'
+import { createLog, ListenRefused, notifyReady, type RunningAgent, runAgent } from '@windrose/server'
 import { StartRefused } from '@windrose/snapshot'
 import { CommandFailure, ExitCode } from '../exit-code.ts'
 import { interruptible } from '../surroundings.ts'
@@ -33,7 +33,7 @@ export async function agent(input: InputOf<typeof AGENT>): Promise<void> {
     const code = error instanceof ListenRefused ? ExitCode.unreachable : ExitCode.refused
     throw new CommandFailure(`not started: ${error.message}`, code)
   }
-  await notifySystemd('READY=1')
+  await notifyReady()
   await interruptible((signal) => once(signal, 'abort'))
   await running.stop()
   log.info({ component: 'agent', event: 'stopped' }, 'stopped')

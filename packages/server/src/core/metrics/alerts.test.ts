@@ -99,7 +99,11 @@ const FAULTS: Readonly<Record<string, readonly [alert: string, metrics: Series]>
   'a reload has errors': ['WindroseReloadRefused', { windrose_config_last_reload_successful: ALWAYS(0) }],
   'two servers have different configurations': ['WindroseProblem', problem('servers_differ')],
   'two servers have the same name': ['WindroseProblem', problem('name_in_use')],
-  'a query meets a bug in windrose': ['WindroseQueriesMeetBug', { 'windrose_dns_exceptions_total{thread="tcp"}': RISING }],
+  'a query meets a bug in windrose': [
+    'WindroseQueriesMeetBug',
+    { 'windrose_dns_exceptions_total{thread="tcp"}': RISING },
+  ],
+  'the main thread is stuck': ['WindroseDown', { up: ALWAYS(0) }],
   'a thread crashes': ['WindroseThreadsCrash', { 'windrose_thread_restarts_total{thread="udp-0"}': RISING }],
   'an unexpected error in windrose': ['WindroseProblem', problem('unexpected_error')],
   '[AF_XDP](how-to/xdp.md) cannot be used on an interface': ['WindroseProblem', problem('xdp_unused')],

@@ -75,7 +75,9 @@ export function runProcess(run: ServerRun, options: StartOptions, claimed: Claim
   async function begin(): Promise<void> {
     const started = await run.answer()
     if (started === undefined) return
-    if (predecessor !== undefined) await replace(predecessor)
+    const { ready, feedWatchdog } = await supervisor
+    if (predecessor === undefined) feedWatchdog()
+    else await replace(predecessor)
     lifecycle.run()
     held.closeExcept([])
     const sockets = (): readonly number[] => {
@@ -83,7 +85,6 @@ export function runProcess(run: ServerRun, options: StartOptions, claimed: Claim
       return ofDns.length === 0 ? [] : [...ofDns, ...control.sockets()]
     }
     await offer(sockets)
-    const { ready } = await supervisor
     ready(sockets())
     const addresses = started.addresses.map(printListenAddress)
     const { name, reason } = started.transport
@@ -98,8 +99,10 @@ export function runProcess(run: ServerRun, options: StartOptions, claimed: Claim
 
   /** Both processes answer now. The old one ends, and this one adds its latest changes. */
   async function replace(before: Predecessor): Promise<void> {
+    const { feedWatchdog } = await supervisor
     await control.listen(held)
     const last = await before.end()
+    feedWatchdog()
     standBeside()
     lifecycle.onStop(takePassedLock(stateDir))
     await run.takeOver(last)

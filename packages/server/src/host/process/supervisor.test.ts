@@ -1,27 +1,74 @@
-import { readSync, rmSync } from 'node:fs'
+import { rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import { loadLibc } from '@windrose/system'
-import { notifySystemd } from './supervisor.ts'
+import { receiveWithSockets } from '@windrose/answering'
+import { type Libc, loadLibc } from '@windrose/system'
+import { findSupervisor, notifyReady } from './supervisor.ts'
+
+const PATH = join(tmpdir(), `windrose-notify-${process.pid}`)
+const HEARTBEAT = 'WATCHDOG=1\nWATCHDOG_USEC=60000000'
+const [AF_UNIX, SOCK_DGRAM, SOCK_NONBLOCK] = [1, 2, 0o4000]
+let libc: Libc
+let systemd: number
+
+beforeEach(async () => {
+  libc = (await loadLibc()) as Libc
+  systemd = libc.socket(AF_UNIX, SOCK_DGRAM | SOCK_NONBLOCK, 0)
+  jest.useFakeTimers()
+})
+
+afterEach(() => {
+  jest.useRealTimers().restoreAllMocks()
+  libc.close(systemd)
+  rmSync(PATH, { force: true })
+})
+
+function listen(env: NodeJS.ProcessEnv, path = PATH): void {
+  const address = new Uint8Array(new SharedArrayBuffer(2 + path.length))
+  address.set([AF_UNIX, 0, ...Buffer.from(path.replace('@', '\0'))])
+  expect(libc.bind(systemd, libc.addressOf(address), address.length)).toBe(0)
+  jest.replaceProperty(process, 'env', { ...env, NOTIFY_SOCKET: path })
+}
+
+/** The messages that have arrived when this time has passed. */
+function receivedAfter(ms: number): string[] {
+  jest.advanceTimersByTime(ms)
+  const texts: string[] = []
+  for (;;) {
+    const message = receiveWithSockets(libc, systemd, 100)
+    if (message === undefined) return texts
+    texts.push(Buffer.from(message.text).toString())
+  }
+}
 
 test.each([
-  ['a path', join(tmpdir(), `windrose-notify-${process.pid}`)],
+  ['a path', PATH],
   ['an abstract name', `@windrose-notify-${process.pid}`],
-])('systemd is notified that the server is ready at %s', async (_, socketPath) => {
-  const libc = await loadLibc()
-  if ('problem' in libc) throw new Error(libc.problem)
-  const address = new Uint8Array(new SharedArrayBuffer(2 + socketPath.length))
-  address.set([1, 0, ...Buffer.from(socketPath.replace('@', '\0'))])
-  const systemd = libc.socket(1, 2, 0)
-  expect(libc.bind(systemd, libc.addressOf(address), address.length)).toBe(0)
-  process.env['NOTIFY_SOCKET'] = socketPath
-  try {
-    await notifySystemd('READY=1')
-    const received = Buffer.alloc(100)
-    expect(received.toString('utf8', 0, readSync(systemd, received))).toBe('READY=1')
-  } finally {
-    delete process.env['NOTIFY_SOCKET']
-    libc.close(systemd)
-    rmSync(socketPath, { force: true })
-  }
+])('systemd is notified that the process is ready at %s', async (_, path) => {
+  listen({}, path)
+  await notifyReady()
+  expect(receivedAfter(60_000)).toEqual(['READY=1'])
+})
+
+test.each(['', '0', '-1', 'soon'])('no heartbeats are sent if WATCHDOG_USEC is "%s"', async (timeout) => {
+  listen({ WATCHDOG_USEC: timeout })
+  await notifyReady()
+  expect(receivedAfter(60_000)).toEqual(['READY=1'])
+})
+
+test('a server sends heartbeats until it is replaced, and then turns the watchdog off', async () => {
+  listen({ WATCHDOG_USEC: '60000000' })
+  const supervisor = await findSupervisor()
+  expect(receivedAfter(4000)).toEqual([])
+  supervisor.feedWatchdog()
+  expect(receivedAfter(4000)).toEqual([HEARTBEAT, HEARTBEAT, HEARTBEAT])
+  supervisor.replacedBy(4711)
+  expect(receivedAfter(4000)).toEqual(['MAINPID=4711\nWATCHDOG_USEC=0'])
+})
+
+test('heartbeats are dropped while systemd reads none, and arrive again afterwards', async () => {
+  listen({ WATCHDOG_USEC: '60000000' })
+  await notifyReady()
+  expect(receivedAfter(2000 * 2000).length).toBeLessThan(2000)
+  expect(receivedAfter(2000)).toEqual([HEARTBEAT])
 })
