@@ -82,6 +82,11 @@ test.each([
   expect([answers.at(-1)?.rtype, additionals.at(-1)?.rtype]).toEqual([Rtype.RRSIG, Rtype.RRSIG])
 })
 
+test('a question for KEY follows a signed CNAME, because validators refuse a denial at its owner', () => {
+  const { answers } = ask(fixtureOf(), 'alias.example.org. KEY')
+  expect(answers.map(({ rtype }) => rtype)).toEqual([Rtype.CNAME, Rtype.RRSIG])
+})
+
 test('all names below a steered wildcard share its signatures', () => {
   const fixture = fixtureOf()
   for (let i = 0; i < 50; i++) ask(fixture, `n${i}.app.example.org. A`)

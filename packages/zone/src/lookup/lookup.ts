@@ -6,7 +6,7 @@
  *     at or below a zone cut ............... referral    (but the parent answers for the DS of the cut itself)
  *     below a DNAME ........................ dname
  *     the name itself, type exists ......... rrset
- *     the name itself, with a CNAME ........ cname       (but not for RRSIG, NSEC and KEY: RFC 4035 section 2.5)
+ *     the name itself, with a CNAME ........ cname       (but not for RRSIG, NSEC and unsigned KEY: RFC 4035 section 2.5)
  *     the name itself, steered ............. steered     (likewise: the service may answer with a CNAME)
  *     the name itself, none of these ....... nodata      (empty non-terminals exist: RFC 4592 section 2.2.2)
  *     a name above with a wildcard ......... as for the name itself; the owner is the name in question
@@ -18,6 +18,7 @@ import { type Name, type Rr, Rtype } from '@windrose/dns'
 import { createBlock } from '../image/block.ts'
 import {
   apexLength,
+  isSignedZone,
   nodeCut,
   nodeDname,
   nodeLength,
@@ -204,7 +205,8 @@ function answerFrom(image: ZoneImage, node: number, qtype: number, found: Lookup
     return
   }
   const service = nodeService(image, node)
-  if (!standsBesideCname(qtype)) {
+  // A validator refuses a denial whose NSEC lists a CNAME (RFC 6840 section 4.3), so in a signed zone KEY follows the CNAME.
+  if (!standsBesideCname(qtype) || (qtype === Rtype.KEY && isSignedZone(image))) {
     if ((nodeWord(image, node, NODE_SHAPE) & HAS_CNAME) !== 0) {
       found.rrset = nodeRrset(image, node, Rtype.CNAME)
       found.kind = qtype === Rtype.ANY ? Found.rrset : Found.cname
