@@ -6,15 +6,14 @@ import { type Extras, windroseWith } from '../peers/windrose-large.ts'
 import { WORLD } from '../world/world.ts'
 import { type Bench, type Suite, withPeers } from './bench.ts'
 
-/** `names` have two records each. */
-const LARGEST: readonly { readonly what: string; readonly extras: Extras; readonly names: number }[] = [
-  { what: '1,000,000 records and 500,000 networks', extras: { networks: 500_000 }, names: 500_000 },
-  { what: '65,000 endpoints with two checks', extras: { endpoints: 65_000 }, names: 1 },
-  { what: '100,000 services, in a file of 10 MiB', extras: { services: 100_000 }, names: 1 },
+const LARGEST: readonly { readonly what: string; readonly extras: Extras }[] = [
+  { what: '500,000 networks', extras: { networks: 500_000 } },
+  { what: '65,000 endpoints with two checks', extras: { endpoints: 65_000 } },
+  { what: '30,000 services', extras: { services: 30_000 } },
 ]
 
-/** A third of `WatchdogSec` in the unit. */
-const STALL_MAX_S = 20
+/** A tenth of `WatchdogSec` in the unit, because a busy machine gives the thread only a part of a core. */
+const STALL_MAX_S = 12
 /** The first verdicts, and the first save of the state, follow a reload. */
 const AFTER_MS = 10_000
 const POLL_MS = 50
@@ -22,8 +21,8 @@ const POLL_MS = 50
 /** Measures how long the largest reloads hold the main thread, which must feed systemd's watchdog. */
 export const stall: Suite = async (bench) => {
   const stalls: { readonly what: string; readonly seconds: number }[] = []
-  for (const { what, extras, names } of LARGEST) {
-    const seconds = (await longestStallMs(bench, extras, names)) / 1000
+  for (const { what, extras } of LARGEST) {
+    const seconds = (await longestStallMs(bench, extras)) / 1000
     bench.say(`a reload to ${what}: ${seconds.toFixed(1)} s`)
     stalls.push({ what, seconds })
   }
@@ -42,11 +41,11 @@ request for \`/livez\` waited, during the reload and in the ${AFTER_MS / 1000} s
   }
 }
 
-function longestStallMs(bench: Bench, extras: Extras, names: number): Promise<number> {
+function longestStallMs(bench: Bench, extras: Extras): Promise<number> {
   const world = { ...WORLD, names: 1, only: 'a#' } as const
   return withPeers(bench, [{ peer: windroseWith({}), world }], ([server]) => {
     const { folder, target, pid } = server!
-    windroseWith(extras).prepare({ ...world, names }, { folder, port: target.port, database: bench.database })
+    windroseWith(extras).prepare(world, { folder, port: target.port, database: bench.database })
     const reload = controlCall(server!, 'POST', '/reload').then(() => pause(AFTER_MS))
     // After a long stall, the server would close a kept connection as idle.
     const ask = () => fetch(`http://${target.address}:${target.port + 1}/livez`, { headers: { connection: 'close' } })
