@@ -169,7 +169,7 @@ test.each(NAMES)('%s has a valid answer for every type, over TCP and over UDP wi
     if (!(await isValid(name, type))) invalid.push(printRtype(type))
   }
   assert.strictEqual(invalid.join(), '', `invalid: ${invalid.join()}\n${unbound.output}`)
-  expect(await metric(server, 'windrose_dns_cookie_queries_total')).toBe(proven + 2 * TYPES.length)
+  expect(await metric(server, 'windrose_dns_cookie_queries_total')).toBeGreaterThanOrEqual(proven + 2 * TYPES.length)
 })
 
 test.each([

@@ -851,7 +851,7 @@ scenes:
       - start: serve -c shop/alone.yaml
       - *ready
       - { call: GET /api/v1/sources, until: file:plain }
-      - run: plan next/windrose.yaml --json
+      - { run: plan next/windrose.yaml --json, until: verdicts }
       - run: plan next/windrose.yaml --fail-if-changed
       - run: apply next/windrose.yaml --yes --reason test --json
       - { run: *note, note: applied, keep: *answers }
@@ -995,6 +995,11 @@ scenes:
       - *teamRollouts
       - *teamDrain
       - *made
-      - { run: notify test --json, keep: &results { "receivers[]": [format, result] } }
-      - { run: notify test --commands --json, keep: *results }
+      # On a busy machine, a receiver may time out.
+      - {
+          run: notify test --json,
+          until: &noneFailed '^(?![^]*"failed")[^]*accepted',
+          keep: &results { "receivers[]": [format, result] },
+        }
+      - { run: notify test --commands --json, until: *noneFailed, keep: *results }
       - log: { event: notification_test }
