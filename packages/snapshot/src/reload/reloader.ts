@@ -32,6 +32,8 @@ export interface FinishedReload {
 interface ApplyOptions extends Pick<Inputs, 'isSent' | 'team' | 'signal'>, Pick<FinishedReload, 'reason' | 'ofTeam'> {
   /** The revision was in force before, or is on other servers: neither a guarantee nor an edit of the own file refuses it. */
   readonly isWayBack?: boolean
+  /** Runs when the revision has compiled, and must call `serve`. So a caller can compare the moments before and after the switch. */
+  readonly aroundSwitch?: (serve: () => ReloadOutcome) => Promise<ReloadOutcome>
 }
 
 /** Judges what a reload would serve by what no file tells. An error among the problems refuses it. */
@@ -115,7 +117,7 @@ export class Reloader {
   apply(
     revision: RevisionFiles | undefined,
     by: string,
-    { reason, ofTeam, ...options }: ApplyOptions = {},
+    { reason, ofTeam, aroundSwitch = async (serve) => serve(), ...options }: ApplyOptions = {},
   ): Promise<ReloadOutcome> {
     const { files, queue } = this.#context
     return queue.alone(async () => {
@@ -123,7 +125,7 @@ export class Reloader {
       const tried = revision && this.#tried.get(revision)
       if (revision !== undefined) this.#tried.delete(revision)
       const prepared = tried?.on === before ? tried.prepared : await this.#prepare(revision, options)
-      const outcome = 'refusal' in prepared ? this.#refuse(prepared, 'apply') : this.#serve(prepared, 'apply')
+      const outcome = 'refusal' in prepared ? this.#refuse(prepared, 'apply') : await aroundSwitch(() => this.#serve(prepared, 'apply'))
       for (const onReload of this.#followers)
         onReload({ by, reason, ofTeam, trigger: 'apply', outcome, before, after: files.current })
       if (!outcome.reloaded) return outcome

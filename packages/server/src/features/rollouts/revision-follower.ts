@@ -78,7 +78,7 @@ export class RevisionFollower {
 
   /** Takes the next step towards what the ledger wants. Call it once at a time. */
   async follow(ledger: RolloutLedger): Promise<void> {
-    const { fleet, served, id } = this.#server
+    const { fleet, id } = this.#server
     const running = runningOf(ledger)
     const isDue = running !== undefined && wantedBy(ledger, id) === running
     if (!isDue || this.#trial?.id !== running.id) {
@@ -94,10 +94,7 @@ export class RevisionFollower {
     }
     const isRollback = running.kind === 'rollback'
     if (this.#trial === undefined) {
-      const names = (): ReturnType<typeof steeredNames> => steeredNames(served.current.compiled.zones)
-      const isOverruled = (endpoint: string): boolean =>
-        teamOfService(served.current.compiled.configuration, endpoint)?.isOverruled === true
-      this.#trial = { id: running.id, trial: new RevisionTrial(fleet, names, running, isOverruled) }
+      this.#beginTrial(running)
       fleet.verdicts.holdChanged()
     }
     // No failure of an endpoint aborts a rollback, so its checks must count while it waits for other servers.
@@ -114,6 +111,27 @@ export class RevisionFollower {
     const finding = this.#trial.trial.poll()
     if (typeof finding === 'object') return { fault: printableText(finding.fault, WHY_MAX) }
     return agreed.includes(this.#server.id) ? 'agrees' : finding
+  }
+
+  #beginTrial(rollout: Rollout): void {
+    const { fleet, served } = this.#server
+    const names = (): ReturnType<typeof steeredNames> => steeredNames(served.current.compiled.zones)
+    const isOverruled = (endpoint: string): boolean =>
+      teamOfService(served.current.compiled.configuration, endpoint)?.isOverruled === true
+    this.#trial = { id: rollout.id, trial: new RevisionTrial(fleet, names, rollout, isOverruled) }
+  }
+
+  /** Sources change their lists while a revision compiles. The trial reads both sides at the switch, so it does not blame the revision. */
+  async #switchOnTrial(rollout: Rollout, serve: () => ReloadOutcome): Promise<ReloadOutcome> {
+    const { fleet, served } = this.#server
+    await served.joined()
+    // A server that has gone blind meanwhile compares with what it knew before the compilation.
+    if (RevisionTrial.canBegin(fleet)) this.#beginTrial(rollout)
+    const outcome = serve()
+    // The revision itself may remove a source.
+    await served.joined()
+    this.#trial?.trial.poll()
+    return outcome
   }
 
   /** Returns the problem, if there is one. */
@@ -149,6 +167,7 @@ export class RevisionFollower {
         team: rollout?.team,
         reason,
         ofTeam: (undone && isWayBack ? undone : rollout)?.team,
+        ...(rollout && rollout.id === this.#trial?.id && { aroundSwitch: (serve) => this.#switchOnTrial(rollout, serve) }),
       })
       if (!outcome.reloaded) return outcome
       this.#switchedTo = rollout?.id
