@@ -24,6 +24,8 @@ import type { SimulatedProcess } from './process.ts'
 export class ServerMachine extends Machine {
   /** When a request to reload last arrived. */
   reloadAskedAt: number = Number.NEGATIVE_INFINITY
+  /** When the latest process began to answer queries. Infinity while it starts. */
+  readyAt: number = Number.POSITIVE_INFINITY
   #ports: { readonly process: SimulatedProcess; http?: FastifyInstance; dns?: SimulatedAnswering } | undefined
 
   /** Undefined while no process listens. */
@@ -35,6 +37,11 @@ export class ServerMachine extends Machine {
     return this.#ports?.process.isAlive ? this.#ports.dns : undefined
   }
 
+  override start(): void {
+    this.readyAt = Number.POSITIVE_INFINITY
+    super.start()
+  }
+
   /** The steps of `startProcess`, without a takeover. */
   protected async boot(process: SimulatedProcess): Promise<void> {
     const { name, site: vantage } = this.member
@@ -42,6 +49,7 @@ export class ServerMachine extends Machine {
     const ports = this.#ports
     const host = this.#hostOf(process, async (options) => {
       ports.dns = new SimulatedAnswering(process, options)
+      if (process === this.process) this.readyAt = this.world.timeline.now
       return ports.dns
     })
     const configFile = join(this.world.folderOf(this.member), 'windrose.yaml')

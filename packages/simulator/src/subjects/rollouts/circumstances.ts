@@ -40,7 +40,10 @@ export class Circumstances {
         ({ fault, from, to }) =>
           fault.kind === 'slow' && from < runsSince + STARTING_MS && to > this.#sentAt - STARTING_MS,
       )
-    return runsSince < this.#sentAt - STARTING_MS && !isStillReading && (keepsStore || !stores.some(hasLost))
+    // It answers queries before it has given up on a store that it cannot reach.
+    const awaitsStore = stores.some((store) => earlier.some((state) => !state.reachesStore(first.member, store)))
+    const isReady = Math.max(first.readyAt, runsSince + (awaitsStore ? STARTING_MS : 0)) < this.#sentAt
+    return isReady && !isStillReading && (keepsStore || !stores.some(hasLost))
   }
 
   /** Whether a server that may be waited for has been held up in one of the ways of ER4. */

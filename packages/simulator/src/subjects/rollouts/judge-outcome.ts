@@ -3,7 +3,6 @@ import type { Exception } from '../../coverage.ts'
 import type { History } from '../../history.ts'
 import type { World } from '../../world/world.ts'
 import { type Hearing, hearingOf } from '../sources/hearing.ts'
-import { GRACE_MS } from '../sources/pool.ts'
 import { Circumstances } from './circumstances.ts'
 import { type Edition, GOOD, isAmong, promiseOf, retriedAddresses, shopAddresses, victimsOf } from './editions.ts'
 import type { Ledger } from './ledger.ts'
@@ -55,7 +54,7 @@ export class OutcomeJudge {
       // A rollback to the own files is as bad as an edit that a server has read from its file.
       const isHarmful = to === undefined && NAME_LOST.test(aborted?.why ?? '') && this.#ledger.mayOwnAnother(GOOD)
       const retried = retriedAddresses(this.#history, from, to)
-      const exception = isHarmful ? 'ER5' : this.#excuseGood(attempt, around, rollout, retried)
+      const exception = isHarmful ? 'ER5' : this.#excuseGood(around, retried)
       return {
         promise: promiseOf(to),
         exception,
@@ -82,16 +81,11 @@ export class OutcomeJudge {
     return { exception: !around.isFirstSteady && 'ER1', flaw: `is refused: ${JSON.stringify(response!.body)}` }
   }
 
-  #excuseGood(
-    attempt: Attempt,
-    around: Circumstances,
-    rollout: RolloutBody,
-    retried: readonly string[],
-  ): Exception | false {
+  #excuseGood(around: Circumstances, retried: readonly string[]): Exception | false {
     if (!around.isFirstSteady) return 'ER1'
     // A server that has read an edit of its own file may come from any check.
     const tried = this.#ledger.mayOwnAnother() ? shopAddresses(this.#history.layout) : []
-    if ([...retried, ...tried].some(around.mayBeginToFail) || this.#isEmptiedMeanwhile(attempt, rollout)) return 'ER3'
+    if ([...retried, ...tried].some(around.mayBeginToFail)) return 'ER3'
     return around.mayDelay && 'ER4'
   }
 
@@ -126,18 +120,6 @@ export class OutcomeJudge {
     return witnesses.some((one) => victimsOf(layout, edition).some((address) => around.isHealthyAt(one, address)))
   }
 
-  #isEmptiedMeanwhile({ sentAt, end }: Attempt, { aborted }: RolloutBody): boolean {
-    const label = NAME_LOST.exec(aborted?.why ?? '')?.[1]
-    const isMeanwhile = (at: number): boolean => at > sentAt - RACE_MS && at < (end?.at ?? sentAt + ROLLOUT_MS)
-    // Healthy endpoints that a list drops may leave only at the end of the grace period.
-    return (
-      label !== undefined &&
-      this.#history.steps.some(
-        ({ atMs, text }) => [atMs, atMs + GRACE_MS].some(isMeanwhile) && ` ${text}`.includes(` ${label} `),
-      )
-    )
-  }
-
   #isSameAsBefore({ before: { head, rollouts } }: Attempt): boolean {
     const parent = rollouts.find(({ id }) => id === head)?.parent ?? null
     return this.#ledger.editionOf(head) === this.#ledger.editionOf(parent)
@@ -151,6 +133,4 @@ interface Assessment {
   readonly flaw?: string | false
 }
 
-const NAME_LOST = /([^ .]+)\S* has no healthy endpoint left/
-/** A step may take so long to reach a server. */
-const RACE_MS = 3000
+const NAME_LOST = /has no healthy endpoint left/

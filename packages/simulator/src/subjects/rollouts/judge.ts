@@ -1,3 +1,4 @@
+import type { SimulatedProcess } from '../../host/process.ts'
 import type { RolloutBody } from '@windrose/api'
 import type { History } from '../../history.ts'
 import type { ServerMachine } from '../../host/server-machine.ts'
@@ -20,6 +21,7 @@ export class RolloutJudge {
   readonly #shop: Checks
   readonly #outcomes: OutcomeJudge
   readonly #judged = new Set<Attempt>()
+  readonly #started = new Set<SimulatedProcess>()
   /** The rollouts that all servers have had in force, with the time. */
   readonly #spreadAt = new Map<string, number>()
 
@@ -35,6 +37,7 @@ export class RolloutJudge {
     const { now } = world.timeline
     const [ledger, { attempts, edits }] = [this.#ledger, this.#operators]
     this.#shop.observe({ world, hearing: this.#hearing, now })
+    for (const server of world.servers) this.#judgeReadiness(world, server)
     await ledger.observe(world)
     if (attempts.length + edits.length === 0) return
     const { head } = ledger.shown[0]?.fleet ?? {}
@@ -47,6 +50,16 @@ export class RolloutJudge {
     }
     for (const attempt of attempts) if (!this.#judged.has(attempt)) this.#judgeAttempt(world, attempt)
     if (now % CALM_EVERY_MS === 0) await this.#judgeCalm(world)
+  }
+
+  /** ER1 excuses a server that is starting, so a start must end. */
+  #judgeReadiness(world: World, { name, process, readyAt }: ServerMachine): void {
+    if (!process?.isAlive || this.#started.has(process)) return
+    const isReady = Number.isFinite(readyAt)
+    if (!isReady && world.timeline.now < process.startedAt + READY_MS) return
+    this.#started.add(process)
+    const isSlow = world.network.faultsWithin(READY_MS).some(({ kind, at }) => kind === 'slow' || (at === name && (kind === 'starved' || kind === 'hung')))
+    if (world.demands('R2 start', isSlow && 'ER4') && !isReady) world.breach('R2', `${name} is still starting after ${READY_MS / 1000}s`)
   }
 
   /** R1: a server that calls the fleet settled answers with its head. */
@@ -183,6 +196,8 @@ export class RolloutJudge {
 }
 
 const CALM_EVERY_MS = 4000
+/** A server loads, reads its stores for 15 s at most, and waits for its first probes. */
+const READY_MS = 20_000
 const SPREAD_MS = 4000
 const RESTARTS: readonly FaultKind[] = ['wiped', 'restored', 'stopped', 'killed']
 

@@ -6,7 +6,7 @@ import { layoutOf } from '../../world/layout.ts'
 import { resolve } from '../../world/resolver.ts'
 import { read } from '../../world/user.ts'
 import { addFenced, editionAt, PATIENT } from './editions.ts'
-import { addBrownOut, addChurn, addRollouts } from './rollouts.ts'
+import { addBrownOut, addChurn, addRemovals, addRollouts } from './rollouts.ts'
 
 /** Plays a history under the judges. Returns the outcome of each attempt, and the editions that each server has answered with. */
 async function outcomeOf(endMs, write, hasBrokenGuarantee = false) {
@@ -77,4 +77,23 @@ test('a rebuilt server fails until it reaches a store, and never denies a name t
     })
   })
   expect(rcodes).toEqual(['NOERROR', 'SERVFAIL', 'NOERROR'])
+})
+
+test('names that lose their last machine while a revision compiles abort no rollout', async () => {
+  const { phases } = await outcomeOf(26_000, (operators, history) => {
+    addRemovals(history, 'ns1', 15_000)
+    operators.apply(15_000, 'ns1', 'only records')
+  })
+  expect(phases).toEqual(['done'])
+})
+
+test('a server that still awaits a first probe may refuse a rollout, and takes the next one', async () => {
+  const { phases } = await outcomeOf(45_000, (operators, { settings, steps }) => {
+    settings.checks.late = { type: 'tcp', port: 80, interval: '10s', timeout: '9s' }
+    settings.services.late = { policy: 'all', checks: ['late'], pools: { ams: ['10.0.0.1'] } }
+    steps.push(faultStep({ kind: 'wiped', at: 'ns1' }, 15_000, 1000))
+    operators.apply(23_500, 'ns1', 'only records')
+    operators.apply(32_000, 'ns1', 'only records')
+  })
+  expect(phases).toEqual([undefined, 'done'])
 })

@@ -1,3 +1,4 @@
+import { addressAt } from '../../world/layout.ts'
 import type { Draw } from '../../draw.ts'
 import { faultStep, type History, type Subject, WARM_MS } from '../../history.ts'
 import { call } from '../../world/user.ts'
@@ -68,6 +69,22 @@ export function addChurn({ steps }: History, at: string): void {
     world.timeline.after(BOOT_MS - 2000, () => join(world, host + 1))
   }
   steps.push({ atMs: WARM_MS, text: `machines keep registering at fed, at ${at}`, run: (world) => join(world, 1) })
+}
+
+/** From `atMs` on, for three seconds, one name after the other loses its only machine. So that happens at each stage of a rollout. */
+export function addRemovals({ layout, settings, steps }: History, at: string, atMs: number): void {
+  const site = layout.sites[0]!
+  for (let i = 0; i < 40; i++) {
+    const name = `job${i}`
+    settings.services[name] = { policy: 'all', pools: { [site]: [] } }
+    settings.zone.steer[name] = name
+    const path = `services/${name}/pools/${site}/endpoints/${addressAt(layout, site, 71, 100 + i)}`
+    const send = (method: 'PUT' | 'DELETE') => (world: World) => call(world, world.server(at), { method, path, body: {} })
+    steps.push(
+      { atMs: 5000 + 75 * i, text: `a machine registers at ${name}`, run: send('PUT') },
+      { atMs: atMs + 75 * i, text: `the machine of ${name} leaves`, run: send('DELETE') },
+    )
+  }
 }
 
 /** A third of the probes of `busy` time out. */
