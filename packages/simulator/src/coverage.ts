@@ -1,5 +1,4 @@
-/** The number of an exception in docs/promises.md. A test holds the judges to that page. */
-export type Exception = `E${'A' | 'H' | 'C' | 'S' | 'R' | 'T'}${number}`
+import { type Exception, isException, type Line, type Ruling } from './ruling.ts'
 
 interface Count {
   judged: number
@@ -16,14 +15,13 @@ interface Row {
 export class Coverage {
   readonly #rows = new Map<string, Row>()
 
-  /** Counts one sample, which is judged unless it has an exception. */
-  count(promise: string, exception: Exception | undefined, isDuringFault: boolean): void {
+  count(promise: Line, ruling: Ruling, isDuringFault: boolean): void {
     const row = this.#rows.get(promise) ?? { all: newCount(), duringFaults: newCount(), exceptions: new Map() }
     this.#rows.set(promise, row)
-    const outcome = exception === undefined ? 'judged' : 'excused'
+    const outcome = isException(ruling) ? 'excused' : 'judged'
     row.all[outcome]++
     if (isDuringFault) row.duringFaults[outcome]++
-    if (exception !== undefined) row.exceptions.set(exception, (row.exceptions.get(exception) ?? 0) + 1)
+    if (isException(ruling)) row.exceptions.set(ruling, (row.exceptions.get(ruling) ?? 0) + 1)
   }
 
   /** The number of samples in which a promise was judged. */

@@ -14,7 +14,7 @@ export interface History {
   readonly steps: Step[]
   /** Called before the machines start. */
   readonly preparations: ((world: World) => void)[]
-  /** Called twice a second. A judge asks the servers as a user would, compares with the truth, and calls `world.breach`. */
+  /** Called twice a second. A judge asks the servers as a user would, compares with the truth, and gives each ruling to `world.rule`. */
   readonly judges: ((world: World) => void | Promise<void>)[]
   /** Steps begin in the first `busyMs` after WARM_MS. Then there is calm, in which all promises must hold again. */
   readonly busyMs: number

@@ -9,6 +9,7 @@ import { SETS } from './sets.ts'
 import { printFailure, shrink, withSteps } from './shrink.ts'
 import { LARGE_FLEET, measureTraffic, printTraffic } from './store-traffic.ts'
 import { SUBJECTS } from './subjects/subjects.ts'
+import { TRIGGERS } from './triggers.ts'
 import { printLayout } from './world/layout.ts'
 
 const USAGE = `usage: npm run simulate:fleet -- [--seed NUMBER] [--minutes NUMBER | --count NUMBER] [options]
@@ -21,10 +22,12 @@ was judged and excused. Exits with 1 if one breaks.
   --count NUMBER     search so many seeds
   --subjects A,B     only these: ${SUBJECTS.map(({ name }) => name).join(', ')}
   --set NAME         histories of health alone: single (each fault in turn), several, or written
+  --history NAME     the written history that triggers a planted fault; planted-faults.json has the names
   --keep-going       do not stop at a failure; print one line for each, without shrinking it
   --no-shrink        stop at the first failure, and print one line
   --steps 1,4,7      play only these steps of the seed
-  --planted          instead, plant faults one at a time, and search for each for two minutes; rollouts and teams have their own
+  --planted          instead, plant faults one at a time, and play the history of each, or search for two minutes;
+                     rollouts and teams have further ones, and --history chooses those of one history
   --traffic          instead, measure what a server of a large fleet reads from a store
   --lossy            instead, count false verdicts on a network that loses packets, with down_after and without
   --flapping         instead, count the moves of clients whose pool fails for 5 s in each minute of an hour
@@ -36,6 +39,7 @@ interface Search {
   readonly count: number
   readonly subjects: readonly string[] | undefined
   readonly set: string | undefined
+  readonly trigger: string | undefined
   readonly steps: readonly number[] | undefined
   readonly keepsGoing: boolean
   readonly shrinks: boolean
@@ -54,6 +58,7 @@ function readArguments(): Search {
       count: text,
       subjects: text,
       set: text,
+      history: text,
       steps: text,
       'keep-going': flag,
       'no-shrink': flag,
@@ -75,15 +80,24 @@ function readArguments(): Search {
   const subjects = values.subjects?.split(',')
   const unknown = subjects?.find((one) => !SUBJECTS.some(({ name }) => name === one))
   if (unknown !== undefined) throw new Error(`there is no subject ${JSON.stringify(unknown)}`)
-  const { set } = values
+  const { set, history: trigger } = values
+  if (trigger !== undefined && !Object.hasOwn(TRIGGERS, trigger))
+    throw new Error(
+      `there is no history ${JSON.stringify(trigger)}: expected one of ${Object.keys(TRIGGERS).join(', ')}`,
+    )
   if (set !== undefined && !Object.hasOwn(SETS, set)) throw new Error(`there is no set ${JSON.stringify(set)}`)
-  const { seed = `${Date.now() % 1e9}`, minutes, count = minutes === undefined ? '1' : undefined } = values
+  const {
+    seed = trigger === undefined ? `${Date.now() % 1e9}` : '1',
+    minutes,
+    count = minutes === undefined ? '1' : undefined,
+  } = values
   return {
     seed: numberOf('seed', seed),
     minutes: minutes === undefined ? Number.POSITIVE_INFINITY : numberOf('minutes', minutes),
     count: count === undefined ? Number.POSITIVE_INFINITY : numberOf('count', count),
     subjects,
     set,
+    trigger,
     steps: values.steps?.split(',').flatMap((step) => (step === '' ? [] : numberOf('steps', step))),
     keepsGoing: values['keep-going'],
     shrinks: !values['no-shrink'] && !values['keep-going'] && !values.trace && values.steps === undefined,
@@ -101,6 +115,7 @@ async function search({
   count,
   subjects,
   set,
+  trigger,
   steps,
   keepsGoing,
   shrinks,
@@ -115,7 +130,10 @@ async function search({
   const onStuck = (): void => console.error(`seed ${seed} is stuck: a judge waits, and no time passes`)
   process.once('beforeExit', onStuck)
   for (; seed < first + count && performance.now() < endsAt && (broken === 0 || keepsGoing); seed++) {
-    const draw = (): History => (set === undefined ? drawHistory(seed, subjects) : SETS[set]!(seed))
+    const draw = (): History => {
+      if (trigger !== undefined) return { ...TRIGGERS[trigger]!(), seed }
+      return set === undefined ? drawHistory(seed, subjects) : SETS[set]!(seed)
+    }
     const history = steps === undefined ? draw() : withSteps(draw(), steps)
     trace?.(0, `FLEET ${printLayout(history.layout)}`)
     const startedAt = performance.now()
@@ -130,7 +148,9 @@ async function search({
     console.log(`seed ${seed} breaks ${breach.promise} at ${printTime(breach.at)}: ${breach.text}`)
     if (!shrinks) continue
     const failure = await shrink(draw, breach)
-    const choice = set === undefined ? (subjects === undefined ? '' : ` --subjects ${subjects}`) : ` --set ${set}`
+    const choice = Object.entries({ subjects, set, history: trigger })
+      .map(([option, value]) => (value === undefined ? '' : ` --${option} ${value}`))
+      .join('')
     const again = `--seed ${seed}${choice} --steps ${failure.kept.join() || ','}`
     console.log(`\n${printFailure(draw(), failure)}\n\nagain with: npm run simulate:fleet -- ${again} --trace\n`)
   }

@@ -36,7 +36,7 @@ test('a failure is shrunk to the steps that it needs, and printed with its seed'
     )
     history.judges.push(async (world) => {
       const status = await read(world, world.server('ns1'), 'GET /api/v1/status')
-      if (JSON.stringify(status ?? '').includes('no healthy endpoints')) world.breach('X', 'all is down')
+      if (JSON.stringify(status ?? '').includes('no healthy endpoints')) world.rule('X', { broken: 'all is down' })
     })
     return history
   }

@@ -19,7 +19,7 @@ export async function play(
 ): Promise<Outcome> {
   const world = new World(history.layout, new Draw(history.seed).fork('world'), trace, coverage)
   const { timeline, breaches } = world
-  const onBug = (error: unknown): void => world.breach('no bug', inspect(error, { depth: 3 }))
+  const onBug = (error: unknown): void => world.fail(inspect(error, { depth: 3 }))
   process.on('unhandledRejection', onBug)
   try {
     world.configure(history.settings)

@@ -1,12 +1,22 @@
 import { readFileSync } from 'node:fs'
 import { drawHistory } from './draw-history.ts'
 import { play } from './play.ts'
+import { TRIGGERS } from './triggers.ts'
+
+const faults = JSON.parse(readFileSync('packages/simulator/planted-faults.json', 'utf8'))
 
 test.each([1, 2, 3, 4, 5, 6, 7, 8])('seed %d breaks no promise', async (seed) => {
   expect((await play(drawHistory(seed))).breach).toBeUndefined()
 })
 
 test('each fault that can be planted names one place in the source', () => {
-  const faults = JSON.parse(readFileSync('packages/simulator/planted-faults.json', 'utf8'))
   expect(faults.filter(({ file, right }) => readFileSync(file, 'utf8').split(right).length !== 2)).toEqual([])
+})
+
+test('each history that a planted fault names exists, and each has a fault', () => {
+  expect(new Set(faults.flatMap(({ history }) => history ?? []))).toEqual(new Set(Object.keys(TRIGGERS)))
+})
+
+test.each(Object.keys(TRIGGERS))('the history %s breaks no promise without its planted fault', async (name) => {
+  expect((await play(TRIGGERS[name]())).breach).toBeUndefined()
 })

@@ -49,7 +49,7 @@ export async function measureTraffic(fleet: LeasingFleet): Promise<Traffic> {
         { method: 'PUT', path, body: { for: `${5 * renewalMs}ms` } },
         layout.servers[i % servers],
       )
-      if (response?.status !== 200) world.breach('traffic', `PUT ${path}: ${JSON.stringify(response)}`)
+      if (response?.status !== 200) world.fail(`PUT ${path}: ${JSON.stringify(response)}`)
     }
     const offsetMs = Math.floor((i / leases) * renewalMs)
     // Few requests of one token may run at once.
@@ -68,7 +68,7 @@ export async function measureTraffic(fleet: LeasingFleet): Promise<Traffic> {
     traffic = { ...fleet, octetsPerSecond: (1000 * Math.max(...octetsRead.values())) / renewalMs, storeOctets }
     for (const server of world.servers) {
       const count = (await read(world, server, 'GET /api/v1/sources'))?.body.lists.length
-      if (count !== leases) world.breach('traffic', `${server.name} has ${count} of ${leases} leases`)
+      if (count !== leases) world.fail(`${server.name} has ${count} of ${leases} leases`)
     }
   })
   const { breach } = await play({ ...history, endMs: end })

@@ -16,7 +16,7 @@ export function startSimulatedProber(
     renewalsPerSecond: 1,
     probe: (target, _surroundings, _signal, hooks = {}) => probe(process, target, hooks),
     askControl: async (_, timeoutMs) => {
-      const isAnswered = network.reaches(member, OUTSIDE)
+      const isAnswered = network.reachesControl(member)
       await clock.sleep(isAnswered ? 2 * network.delayMs(member, OUTSIDE, chance) : timeoutMs)
       return isAnswered
     },

@@ -101,6 +101,11 @@ export class Network {
     )
   }
 
+  /** Whether the servers of `health.control` respond. */
+  reachesControl(from: Member): boolean {
+    return this.reaches(from, OUTSIDE) && !this.has('control', FLEET)
+  }
+
   reachesStore(from: Member, store: Member): boolean {
     if (this.has('lost', store.name) || this.has('old', store.name) || this.has('storeless', FLEET)) return false
     if (this.has('unresolved', from.name)) return false

@@ -14,6 +14,16 @@ export interface ReceivedNotice {
   readonly body: object
 }
 
+/** What the judges of notices may know of a pool. */
+export interface KnownPool {
+  /** Without a spare one. */
+  readonly addresses: readonly string[]
+  /** It also fails by what callers report, or by their silence: pushes, readiness and leases. */
+  readonly hasCallers: boolean
+  /** Whether callers have taken an address from a server since a time. Undefined if they may have. */
+  readonly wasWithdrawn: (server: Member, address: string, since: number) => boolean | undefined
+}
+
 /** The other programs that servers talk to: their resolvers, and the receiver of notices. */
 export class Outside {
   /** By name with a final dot; all others get SERVFAIL. A subject decides what a resolver says while it is `misled`. */
@@ -25,8 +35,8 @@ export class Outside {
   isMisconfigured = false
   /** Teams restart and drain their pools beside the faults. */
   hasRoutine = false
-  /** The services that also fail by what callers report, or by their silence: pushes, readiness and leases. */
-  readonly reporting: Set<string> = new Set()
+  /** The pools of the subject `clients`, by `service/site`. */
+  readonly pools: Map<string, KnownPool> = new Map()
   readonly #timeline: Timeline
 
   constructor(timeline: Timeline) {

@@ -154,7 +154,7 @@ async function inject(
   const headers = { host: 'localhost', authorization: `Bearer ${tokenOf(token)}` }
   if (path === 'reload') server.reloadAskedAt = world.timeline.now
   const reply = await server.http!.inject({ method, url, headers, ...(body && { payload: body }) })
-  if (reply.statusCode === 500) world.breach('no bug', `${server.name} responds to ${method} ${url} with ${reply.body}`)
+  if (reply.statusCode === 500) world.fail(`${server.name} responds to ${method} ${url} with ${reply.body}`)
   return {
     status: reply.statusCode,
     body: String(reply.headers['content-type']).includes('json') ? reply.json() : reply.body,

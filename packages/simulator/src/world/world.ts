@@ -2,7 +2,7 @@ import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { type Logger, pino } from 'pino'
-import { Coverage, type Exception } from '../coverage.ts'
+import { Coverage } from '../coverage.ts'
 import type { Draw } from '../draw.ts'
 import { AgentMachine } from '../host/agent-machine.ts'
 import type { Backup } from '../host/disk.ts'
@@ -11,6 +11,7 @@ import type { SimulatedProcess } from '../host/process.ts'
 import { ServerMachine } from '../host/server-machine.ts'
 import { SimulatedStore } from '../host/store.ts'
 import { Timeline } from '../host/timeline.ts'
+import type { Line, Ruling } from '../ruling.ts'
 import { filesOf, type Settings } from './configuration.ts'
 import type { Fault, FaultKind } from './faults.ts'
 import type { Layout, Member } from './layout.ts'
@@ -126,26 +127,15 @@ export class World {
     return SWITCH_OFF.some((kind) => this.network.has(kind, kind === 'burn' ? site : name))
   }
 
-  /** A judge is about to demand a promise of one sample. A word may follow the number, for a line of its own: `R5 outcome`. */
-  judged(promise: string): void {
-    this.#coverage.count(promise, undefined, this.network.faults.length > 0)
+  /** Counts a judge's ruling on one sample. A broken promise ends the history. */
+  rule(line: Line, ruling: Ruling): void {
+    this.#coverage.count(line, ruling, this.network.faults.length > 0)
+    if (typeof ruling === 'object') this.breaches.push({ at: this.timeline.now, promise: line, text: ruling.broken })
   }
 
-  /** A judge demands nothing of one sample, because of an exception. */
-  excuse(promise: string, exception: Exception): void {
-    this.#coverage.count(promise, exception, this.network.faults.length > 0)
-  }
-
-  /** Counts one sample: excused if it has an exception, and else judged. Returns whether the promise must hold. */
-  demands(promise: string, exception?: Exception | false): boolean {
-    if (exception) this.excuse(promise, exception)
-    else this.judged(promise)
-    return !exception
-  }
-
-  /** A judge has found that a promise does not hold. The history ends with this. */
-  breach(promise: string, text: string): void {
-    this.breaches.push({ at: this.timeline.now, promise, text })
+  /** Ends the history for a bug that needs no judge, such as an uncaught error. */
+  fail(text: string): void {
+    this.breaches.push({ at: this.timeline.now, promise: 'no bug', text })
   }
 
   /** A server logs an exception only for a bug. */
@@ -161,8 +151,7 @@ export class World {
       }
       this.trace?.(`${name} logs ${event}: ${msg}`)
       if (event === 'endpoint_up') this.calledUpAt.set(endpoint!, this.timeline.now)
-      if (err !== undefined && !DISK_ERRORS.includes(err.code))
-        this.breach('no bug', `${name} logs ${msg}: ${err.stack}`)
+      if (err !== undefined && !DISK_ERRORS.includes(err.code)) this.fail(`${name} logs ${msg}: ${err.stack}`)
     }
     return pino({ base: null, timestamp: false }, { write })
   }

@@ -125,7 +125,10 @@ export class Reloader {
       const tried = revision && this.#tried.get(revision)
       if (revision !== undefined) this.#tried.delete(revision)
       const prepared = tried?.on === before ? tried.prepared : await this.#prepare(revision, options)
-      const outcome = 'refusal' in prepared ? this.#refuse(prepared, 'apply') : await aroundSwitch(() => this.#serve(prepared, 'apply'))
+      const outcome =
+        'refusal' in prepared
+          ? this.#refuse(prepared, 'apply')
+          : await aroundSwitch(() => this.#serve(prepared, 'apply'))
       for (const onReload of this.#followers)
         onReload({ by, reason, ofTeam, trigger: 'apply', outcome, before, after: files.current })
       if (!outcome.reloaded) return outcome

@@ -167,7 +167,8 @@ export class RevisionFollower {
         team: rollout?.team,
         reason,
         ofTeam: (undone && isWayBack ? undone : rollout)?.team,
-        ...(rollout && rollout.id === this.#trial?.id && { aroundSwitch: (serve) => this.#switchOnTrial(rollout, serve) }),
+        ...(rollout &&
+          rollout.id === this.#trial?.id && { aroundSwitch: (serve) => this.#switchOnTrial(rollout, serve) }),
       })
       if (!outcome.reloaded) return outcome
       this.#switchedTo = rollout?.id

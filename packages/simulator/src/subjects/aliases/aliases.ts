@@ -2,6 +2,7 @@ import { type Name, Rclass, Rtype, readName } from '@windrose/dns'
 import { readAddress } from '@windrose/ip'
 import { faultStep, type Subject, WARM_MS } from '../../history.ts'
 import type { ServerMachine } from '../../host/server-machine.ts'
+import { brokenBy } from '../../ruling.ts'
 import type { FaultKind } from '../../world/faults.ts'
 import { addressAt } from '../../world/layout.ts'
 import type { Resolution } from '../../world/outside.ts'
@@ -59,14 +60,15 @@ export const ALIASES: Subject = {
         const answer = ask(world, server, 'cdn')
         if (answer === undefined) continue
         const said = `${server.name} answers ${printAnswer(answer)} for cdn`
-        if (
-          world.demands('S3 alias', !(isHealthy && isCalm) && 'ES7') &&
-          answer.addresses.some((address) => !sites.map(addressOf).includes(address))
+        const wanted = sites.map(addressOf)
+        const isOld = answer.addresses.some((address) => !wanted.includes(address))
+        world.rule(
+          'S3 alias',
+          isHealthy && isCalm ? brokenBy(isOld && `${said}, whose aliases have ${wanted.join(' ')}`) : 'ES7',
         )
-          world.breach('S3', `${said}, whose aliases have ${sites.map(addressOf).join(' ')}`)
         const exception = isHealthy ? hasStartedMisled(world, server) && 'ES8' : 'ES7'
-        if (world.demands('S2 alias', exception) && !answer.addresses.some((address) => network.isUp(address)))
-          world.breach('S2', `${said}, whose addresses pass their checks`)
+        const isServed = answer.addresses.some((address) => network.isUp(address))
+        world.rule('S2 alias', exception || brokenBy(!isServed && `${said}, whose addresses pass their checks`))
       }
     })
   },

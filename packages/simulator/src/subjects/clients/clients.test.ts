@@ -1,41 +1,20 @@
 import { Coverage } from '../../coverage.ts'
 import { countMoves } from '../../flapping-moves.ts'
-import { beginHistory, faultStep, WARM_MS } from '../../history.ts'
+import { faultStep, WARM_MS } from '../../history.ts'
 import { play } from '../../play.ts'
-import { layoutOf } from '../../world/layout.ts'
+import { FLEET } from '../../world/faults.ts'
 import { addService } from './clients.ts'
 import { rollingDeploys, spellStep } from './routine.ts'
-
-const [AMS, ORD] = ['10.1.1.1', '10.2.1.1']
-const FENCE = { clients: 'ams', sites: ['ams'] }
+import { AMS, FENCE, ORD, shopHistory, spell } from './shop.ts'
 
 /** Plays a service with a pool at each of two sites. The promise must hold, and must really have been judged. */
-async function expectKept(promise, { ams, ord, ...keys }, busyMs, addSteps, samples = 11) {
-  const history = beginHistory(1, { ...layoutOf(['ams', 'ord'], { isSigned: false }), hasDownAfter: true }, busyMs)
-  const pools = [
-    { owner: 'shop', site: 'ams', addresses: [AMS], feed: 'file', ...ams },
-    { owner: 'shop', site: 'ord', addresses: [ORD], feed: 'file', ...ord },
-  ]
-  const service = {
-    name: 'shop',
-    pools,
-    policy: 'failover',
-    check: 'quick',
-    panic: 0.5,
-    missingFamily: 'same_site',
-    ...keys,
-  }
-  const owners = [...addService(history, service, 'ns1').owners.values()]
-  history.steps.push(...(addSteps({ service, owners, history }) ?? []))
-  history.endMs = WARM_MS + busyMs
+async function expectKept(promise, keys, busyMs, addSteps, samples = 11) {
+  const history = shopHistory(keys, busyMs, addSteps)
   const coverage = new Coverage()
   expect((await play(history, undefined, coverage)).breach).toBeUndefined()
   expect(coverage.judged(promise)).toBeGreaterThanOrEqual(samples)
   return coverage
 }
-
-const spell = (addresses, condition, afterS, forS = 1000) =>
-  spellStep({ addresses, condition, atMs: WARM_MS + afterS * 1000, forMs: forS * 1000 })
 
 test('after both sites have flapped, clients get the one that is up', () =>
   expectKept('C1', {}, 60_000, () => [
@@ -85,6 +64,15 @@ test('a server whose disk hangs leaves a dead site', () =>
 
 test('clients are not sent to the burnt site whose server got all pushes', () =>
   expectKept('C6 pushes', { check: 'pushed' }, 50_000, () => [faultStep({ kind: 'burn', at: 'ams' }, WARM_MS + 5000)]))
+
+test('endpoints that push to every server are still followed after the loss of all stores', () =>
+  expectKept(
+    'C1',
+    { check: 'pushed', pushesToAll: true },
+    50_000,
+    () => [faultStep({ kind: 'storeless', at: FLEET }, WARM_MS), spell([AMS], 'off', 20)],
+    150,
+  ))
 
 test('status names the clients behind a fence whose nested service is empty', () =>
   expectKept('A1', { fence: FENCE, ams: { owner: 'inner', feed: 'site' } }, 30_000, ({ owners }) =>

@@ -3,6 +3,7 @@ import { SILENCE_MS } from '@windrose/health'
 import { faultStep, type History, observerOf, type Subject, WARM_MS } from '../../history.ts'
 import type { SimulatedProcess } from '../../host/process.ts'
 import type { ServerMachine } from '../../host/server-machine.ts'
+import { broken, KEPT, type Ruling } from '../../ruling.ts'
 import { ask } from '../../world/user.ts'
 import type { World } from '../../world/world.ts'
 import { isAsked, statusOf } from '../health/truth.ts'
@@ -43,20 +44,28 @@ export const CLIENTS: Subject = {
 
 const HUNG_MS = 45_000
 
-/** Adds a service with its judges. Its callers send everything to one server. */
+/** Adds a service with its judges. Its callers send everything to one server, unless the service `pushesToAll`. */
 export function addService(history: History, service: Service, server: string): Callers {
   const pushing = service.check === 'pushed' ? service.pools.flatMap(({ addresses }) => addresses) : []
+  const receivers = service.pushesToAll ? history.layout.servers.map(({ name }) => name) : [server]
   const callers = {
     owners: new Map(service.pools.map((pool) => [pool, new Owner(history, pool, server)])),
-    pushers: new Map(pushing.map((address) => [address, new Pusher(history, address, server)])),
+    pushers: new Map(pushing.map((address) => [address, receivers.map((to) => new Pusher(history, address, to))])),
   }
   configure(history, service)
   history.preparations.push(({ trace }) => trace?.(`SERVICE ${JSON.stringify(service)}`))
-  for (const { owner, feed } of service.pools) {
-    if (feed !== 'file' || pushing.length > 0)
-      history.preparations.push(({ outside }) => outside.reporting.add(owner).add(service.name))
+  const truth = new Truth(service, callers, observerOf(history, Contacts))
+  for (const { owner, site, feed, addresses, spare } of service.pools) {
+    const known = {
+      addresses: addresses.filter((address) => address !== spare),
+      hasCallers: feed !== 'file' || pushing.length > 0,
+      wasWithdrawn: truth.wasWithdrawn,
+    }
+    history.preparations.push(({ outside }) =>
+      outside.pools.set(`${owner}/${site}`, known).set(`${service.name}/${site}`, known),
+    )
   }
-  addJudges(history, service, new Truth(service, callers, observerOf(history, Contacts)))
+  addJudges(history, service, truth)
   return callers
 }
 
@@ -96,12 +105,13 @@ function addJudges(history: History, service: Service, truth: Truth): void {
         const answer = ask(world, server, service.name, client.site, client.family)?.addresses
         if (answer === undefined || isExcused(world, server)) continue
         judges.set(server.process, own)
-        const breaks = (promise: string, why: string): void =>
-          world.breach(
-            promise,
+        const breaks = (why: string): Ruling =>
+          broken(
             `${server.name} gives clients of ${service.name} at ${client.site} [${answer.join(' ')}] for ${client.family}, although ${why}`,
           )
-        if (answer.some((address) => !client.addresses.includes(address))) return breaks('C1', 'they may not use that')
+        const isAllowed = answer.every((address) => client.addresses.includes(address))
+        world.rule('C1 fence', isAllowed ? KEPT : breaks('they may not use that'))
+        if (!isAllowed) return
         for (const judge of own[i]!)
           await judge({ world, server, client, answer, facts: truth.factsAt(server), breaks })
       }
@@ -112,7 +122,8 @@ function addJudges(history: History, service: Service, truth: Truth): void {
 /** Counts the sample as excused if its server lacks processor time. */
 function isExcused(world: World, { name }: ServerMachine): boolean {
   if (!hasHad(world, 'starved', name, SILENCE_MS)) return false
-  for (const promise of world.timeline.now % STATUS_MS === 0 ? ['C1', 'A1'] : ['C1']) world.excuse(promise, 'EH2')
+  world.rule('C1', 'EH2')
+  if (world.timeline.now % STATUS_MS === 0) world.rule('A1', 'EH2')
   return true
 }
 

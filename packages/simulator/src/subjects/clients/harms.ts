@@ -20,9 +20,11 @@ export interface Harm {
   /** From `deadAt` until `lastDeadAt`, no probe could pass. Undefined if callers have caused the harm. */
   readonly deadAt: number | undefined
   lastDeadAt: number
+  /** The times, before and after the harm, at which all its machines worked, and all servers saw that. */
+  readonly wellTimes: number[]
 }
 
-interface Watched extends Pick<Harm, 'name' | 'service' | 'pool'> {
+interface Watched extends Pick<Harm, 'name' | 'service' | 'pool' | 'wellTimes'> {
   readonly addresses: readonly string[]
   readonly isWell: (facts: Facts) => boolean
   readonly isHarmed: (facts: Facts) => boolean
@@ -34,14 +36,13 @@ interface Watched extends Pick<Harm, 'name' | 'service' | 'pool'> {
 /** Finds the harm to one service that people must be told of, from the world alone. */
 export class Harms {
   readonly all: Harm[] = []
-  /** By pool: the times at which all its machines worked, and all servers saw that. */
-  readonly wellTimes: Map<Pool, number[]>
+  readonly #spares: readonly (string | undefined)[]
   readonly #watched: readonly Watched[]
   #observedAt = 0
 
   constructor(service: Service, clients: readonly Client[]) {
     this.#watched = [...service.pools.map((pool) => watchPool(service, pool)), ...clients.map(watchClient)]
-    this.wellTimes = new Map(service.pools.map((pool) => [pool, []]))
+    this.#spares = service.pools.map(({ spare }) => spare)
   }
 
   /** Call it twice a second. */
@@ -51,7 +52,7 @@ export class Harms {
     const mayGive = (outcome: string, addresses: readonly string[]): boolean =>
       addresses.some((one) => machines.some(({ member }) => network.probe(member, one) === outcome))
     for (const watched of now < WARM_MS || views.length === 0 ? [] : this.#watched) {
-      const { name, service, pool, addresses, wellAt, last } = watched
+      const { name, service, pool, addresses, wellAt, wellTimes, last } = watched
       // A check that cannot run passes no probe, although the endpoint may work.
       const isDead = !mayGive('success', addresses) && mayGive('failure', addresses)
       watched.deadAt = isDead ? (watched.deadAt ?? now) : undefined
@@ -59,12 +60,12 @@ export class Harms {
       if (last !== undefined && deadAt === last.deadAt) last.lastDeadAt = now
       if (views.every(watched.isWell)) {
         watched.wellAt = now
-        const working = addresses.filter((one) => one !== pool?.spare)
-        if (pool && views.length === living.length && !mayGive('failure', working)) this.wellTimes.get(pool)!.push(now)
+        const working = addresses.filter((one) => !this.#spares.includes(one))
+        if (views.length === living.length && !mayGive('failure', working)) wellTimes.push(now)
       } else if (views.every(watched.isHarmed)) {
         if (last?.lastSeenAt === this.#observedAt) last.lastSeenAt = now
         if (wellAt === undefined) continue
-        watched.last = { name, service, pool, wellAt, seenAt: now, lastSeenAt: now, deadAt, lastDeadAt: now }
+        watched.last = { name, service, pool, wellAt, wellTimes, seenAt: now, lastSeenAt: now, deadAt, lastDeadAt: now }
         watched.wellAt = undefined
         this.all.push(watched.last)
       }
@@ -81,6 +82,7 @@ function watchPool(service: Service, pool: Pool): Watched {
     service: service.name,
     pool,
     addresses,
+    wellTimes: [],
     isWell: (facts) => families.every((family) => hasEnough(service, pool, family, facts)),
     isHarmed: (facts) => addresses.every((one) => facts(one).listing === 'listed' && isLost(facts, one)),
   }
@@ -96,6 +98,7 @@ function watchClient({ service, family, site, pools, addresses }: Client): Watch
     service: service.name,
     pool: undefined,
     addresses: needed,
+    wellTimes: [],
     isWell: (facts) => addresses.map(facts).some(isHealthy),
     isHarmed: (facts) =>
       needed.every((one) => isLost(facts, one)) &&

@@ -1,3 +1,4 @@
+import { KEPT, type Ruling } from '../../ruling.ts'
 import { OUTSIDE } from '../../world/layout.ts'
 import { findHealthy, type Sample, type SampleJudge } from './sample.ts'
 import { addressesOf, CHECKS, familyOf, type Pool, preferenceOf } from './services.ts'
@@ -6,35 +7,41 @@ import type { Votes } from './votes.ts'
 
 /** C1, and C6 for a disk that hangs. */
 export function judgeLiving(sample: Sample): void {
-  const { world, server, client, answer, facts, breaks } = sample
+  const { world, server, client, answer, facts } = sample
   const healthy = findHealthy(sample)
   // An endpoint whose lease has ended is a matter for C5.
   const lives = (one: string): boolean =>
     world.network.isUp(one) && !isOut(facts(one)) && !isUnconfirmed(facts(one)) && facts(one).listing !== 'lapsed'
   if (healthy === undefined && !client.addresses.some(lives)) return
-  const dead = answer.find((address) => isDead(facts(address)))
   // An endpoint in doubt is waited for, but the others of the answer are judged meanwhile.
   const isOpen = healthy === undefined || (answer.length > 0 && answer.every((one) => facts(one).result === undefined))
   const promise = world.network.has('hung', server.name) ? 'C6 disk' : 'C1'
-  if (!world.demands(promise, isOpen && 'EC1')) return
-  const followsIpv4 = client.family === 'ipv6' && client.service.missingFamily === 'same_site'
-  if (dead !== undefined) breaks(promise, `${dead} is dead, and ${healthy} is healthy`)
-  else if (answer.length === 0 && !followsIpv4) breaks(promise, `${healthy} is healthy`)
+  world.rule(promise, isOpen ? 'EC1' : judgeBeside(sample, healthy))
+}
+
+function judgeBeside({ client, answer, facts, breaks }: Sample, healthy: string): Ruling {
+  const dead = answer.find((address) => isDead(facts(address)))
+  if (dead !== undefined) return breaks(`${dead} is dead, and ${healthy} is healthy`)
+  if (answer.length > 0) return KEPT
+  return client.family === 'ipv6' && client.service.missingFamily === 'same_site'
+    ? 'EC6'
+    : breaks(`${healthy} is healthy`)
 }
 
 /** C6 for pushes. */
 export function judgeStranded({ world, client, answer, facts, breaks }: Sample): void {
   const stranded = client.addresses.find((one) => facts(one).listing === 'listed' && facts(one).result === 'stranded')
   if (stranded === undefined) return
-  world.judged('C6 pushes')
-  if (answer.some((address) => isDead(facts(address)))) breaks('C6 pushes', `only the server of ${stranded} is lost`)
+  const hasDead = answer.some((address) => isDead(facts(address)))
+  world.rule('C6 pushes', hasDead ? breaks(`only the server of ${stranded} is lost`) : KEPT)
 }
 
 /** C2. `wasSilent` tells whether any prober has ever got no packet from an address. */
 export function allDownJudge(votes: Votes, wasSilent: (address: string) => boolean): SampleJudge {
   const silentSince = new Map<string, number>()
   const unreachable = new Set<string>()
-  return ({ world, server, client, answer, facts, breaks }) => {
+  return (sample) => {
+    const { world, server, client, facts } = sample
     const { network, timeline } = world
     const { service, addresses } = client
     const hasHealthy = addresses.map(facts).some(isHealthy)
@@ -51,19 +58,35 @@ export function allDownJudge(votes: Votes, wasSilent: (address: string) => boole
     if (!addresses.map(facts).every(isOut)) return
     const down = addresses.filter((one) => facts(one).listing === 'listed' && facts(one).result === 'down')
     if (down.length === 0) return
-    world.judged('C2')
-    const reachable = down.filter((address) => !wasSilent(address))
-    const wrong = answer.find((one) => facts(one).result === 'never' || (unreachable.has(one) && reachable.length > 0))
-    if (wrong !== undefined) return breaks('C2', `${wrong} has never passed, or was unreachable before the outage`)
-    // IPv4 chooses the site for both families, and prefers one whose IPv6 works.
-    if (service.missingFamily === 'same_site' && client.pools.some((pool) => addressesOf(pool, 'ipv6').length > 0))
-      return
-    if (answer.length === 0) return breaks('C2', `${down[0]} may only have a broken check`)
-    const usual = preferenceOf(client)[0]?.addresses.filter((address) => reachable.includes(address)) ?? []
-    const isPlain = addresses.map(facts).every(({ result, isDrained }) => result !== 'disputed' && isDrained === false)
-    if (isPlain && service.policy !== 'manual' && usual.length > 0 && !usual.some((one) => answer.includes(one)))
-      breaks('C2', `its usual site has ${usual[0]}, which only fails its check`)
+    world.rule(
+      'C2',
+      judgeAllDown(
+        sample,
+        down.filter((address) => !wasSilent(address)),
+        unreachable,
+      ),
+    )
   }
+}
+
+/** The `reachable` addresses are down, but have always sent packets back. */
+function judgeAllDown(
+  { client, answer, facts, breaks }: Sample,
+  reachable: readonly string[],
+  unreachable: ReadonlySet<string>,
+): Ruling {
+  const { service, addresses, pools } = client
+  const wrong = answer.find((one) => facts(one).result === 'never' || (unreachable.has(one) && reachable.length > 0))
+  if (wrong !== undefined) return breaks(`${wrong} has never passed, or was unreachable before the outage`)
+  // IPv4 chooses the site for both families, and prefers one whose IPv6 works.
+  if (service.missingFamily === 'same_site' && pools.some((pool) => addressesOf(pool, 'ipv6').length > 0)) return 'EC6'
+  if (answer.length === 0) return breaks('its endpoints may only have a broken check')
+  const usual = preferenceOf(client)[0]?.addresses.filter((address) => reachable.includes(address)) ?? []
+  if (usual.length === 0) return reachable.length > 0 && answer.some((one) => !reachable.includes(one)) ? 'EC2' : KEPT
+  if (usual.some((one) => answer.includes(one))) return KEPT
+  if (service.policy === 'manual' || addresses.some((one) => facts(one).isDrained !== false)) return 'EC3'
+  if (addresses.some((one) => facts(one).result === 'disputed')) return 'EC1'
+  return breaks(`its usual site has ${usual[0]}, which only fails its check`)
 }
 
 /** A server looks at the reasons of failures with each beat, and may miss one. */
@@ -91,9 +114,10 @@ export function failbackJudge(): SampleJudge {
       const other = pools
         .slice(rank + 1)
         .find((one) => families(one).every((each) => hasEnough(service, one, each, facts)))
-      if (!failed.has(pool) || other === undefined || !world.demands('C4', pool.owner !== service.name && 'EC4'))
-        continue
-      if (own.some((one) => answer.includes(one))) breaks('C4', `${pool.site} has failed, and ${other.site} is up`)
+      if (!failed.has(pool) || other === undefined) continue
+      const isBack = own.some((one) => answer.includes(one))
+      const exception = pool.owner !== service.name && 'EC4'
+      world.rule('C4', exception || (isBack ? breaks(`${pool.site} has failed, and ${other.site} is up`) : KEPT))
     }
   }
 }
@@ -113,11 +137,11 @@ export function lastResortJudge(): SampleJudge {
       }
       const lapsed = own.find((address) => needed.has(address) && facts(address).listing === 'lapsed')
       if (lapsed === undefined) continue
-      world.judged('C5')
       // An empty answer for IPv6 may follow the site of IPv4, and a pool that manual failback holds is drained too.
-      const hasOther = answer.length === 0 ? client.family === 'ipv6' : client.service.policy === 'manual'
-      if (!hasOther && !own.some((one) => answer.includes(one)))
-        breaks('C5', `${lapsed} is up, and only its lease has ended`)
+      const exception =
+        answer.length === 0 ? client.family === 'ipv6' && 'EC6' : client.service.policy === 'manual' && 'EC3'
+      const isKept = own.some((one) => answer.includes(one))
+      world.rule('C5', exception || (isKept ? KEPT : breaks(`${lapsed} is up, and only its lease has ended`)))
     }
   }
 }

@@ -1,13 +1,19 @@
 import { printTime } from '../../history.ts'
+import { broken, KEPT, type Ruling } from '../../ruling.ts'
 import type { World } from '../../world/world.ts'
-import { type Notice, RANK_MS } from '../health/judge-notices.ts'
+import { type Notice, RANK_MS } from '../notices/notice.ts'
 import type { Harm } from './harms.ts'
 
 /** A2: each harm is paged in time, whatever else is open. */
 export function pageJudge(harms: readonly Harm[]): (world: World) => void {
   const done = new Set<Harm>()
   return (world) => {
-    for (const harm of harms) if (!done.has(harm) && judgeHarm(world, harm)) done.add(harm)
+    for (const harm of harms) {
+      const ruling = done.has(harm) ? 'pending' : judgeHarm(world, harm)
+      if (ruling === 'pending') continue
+      done.add(harm)
+      world.rule('A2', ruling)
+    }
   }
 }
 
@@ -15,19 +21,18 @@ const PAGE_MS = 30_000
 /** With the slowest check of the simulator, a server waits so long after a start or a repair. */
 const REPAIR_MS = 45_000
 
-/** Returns false while the page may still come. */
-function judgeHarm(world: World, harm: Harm): boolean {
+function judgeHarm(world: World, harm: Harm): Ruling | 'pending' {
   const { now } = world.timeline
   const notices = world.outside.notices.map(({ body, ...arrival }) => ({ ...body, ...arrival }) as Notice)
   const pages = notices.filter((notice) => names(notice, harm))
   const isOpen = ({ subject, at }: Notice): boolean =>
     !notices.some((end) => end.kind === 'site_down' && end.status === 'up' && end.subject === subject && end.at > at)
-  if (pages.some(({ at }) => at >= harm.wellAt)) world.judged('A2')
-  else if (pages.some((page) => isOpen(page) && page.text.includes('flapping'))) world.excuse('A2', 'EA3')
-  else if (harm.lastSeenAt < now) world.excuse('A2', now - harm.seenAt > PAGE_MS ? 'EA1' : 'EA2')
-  else if (now < deadlineOf(world, harm)) return false
-  else world.breach('A2', `${harm.name} has been down since ${printTime(harm.seenAt)}, and no page says so`)
-  return true
+  const page = pages.find(({ at }) => at >= harm.wellAt)
+  if (page !== undefined) return page.at - harm.seenAt > PAGE_MS ? 'EA1' : KEPT
+  if (pages.some((one) => isOpen(one) && one.text.includes('flapping'))) return 'EA3'
+  if (harm.lastSeenAt < now) return now - harm.seenAt > PAGE_MS ? 'EA1' : 'EA2'
+  if (now < deadlineOf(world, harm)) return 'pending'
+  return broken(`${harm.name} has been down since ${printTime(harm.seenAt)}, and no page says so`)
 }
 
 function names({ kind, status, subject, incident, harms }: Notice, { service, pool }: Harm): boolean {

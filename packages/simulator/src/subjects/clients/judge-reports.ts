@@ -3,10 +3,12 @@ import { printTime } from '../../history.ts'
 import type { SimulatedProcess } from '../../host/process.ts'
 import type { ServerMachine } from '../../host/server-machine.ts'
 import { JUDGE_MS } from '../../play.ts'
+import { brokenBy, type Exception, type Line } from '../../ruling.ts'
 import type { FaultKind } from '../../world/faults.ts'
 import { OUTSIDE } from '../../world/layout.ts'
 import { call } from '../../world/user.ts'
 import type { World } from '../../world/world.ts'
+import { hadSeveralFaults } from '../health/truth.ts'
 import type { Hearing } from '../sources/hearing.ts'
 import type { Harm, Harms } from './harms.ts'
 import type { Sample } from './sample.ts'
@@ -70,46 +72,78 @@ export class ReportJudge {
     const past = harms.length === 0 ? undefined : await readPast(world, server)
     for (const harm of past === undefined ? [] : harms) {
       const periods = periodsOf(past!.reports, harm)
-      const flaw = this.#findFlaw(world, harm, periods)
       const isWitness = server.process!.startedAt < harm.wellAt && hearing.cutAt < harm.wellAt
       const mayLack = !isWitness && (Number.isFinite(hearing.forgotAt) || (isApart && past!.hasNotes))
-      if (!world.demands('A4', hasHad('clock', 'days') ? 'EA5' : hasHad('starved') ? 'EH2' : mayLack && 'EA4')) continue
-      if (flaw !== undefined)
-        world.breach('A4', `${server.name} reports ${JSON.stringify(periods)} of ${harm.name}, but ${flaw}`)
+      const exception = hasHad('clock', 'days') ? 'EA5' : hasHad('starved') ? 'EH2' : mayLack && 'EA4'
+      const rule = (line: Line, excuse: Exception | false, flaw: string | false): void =>
+        world.rule(
+          line,
+          exception ||
+            excuse ||
+            brokenBy(flaw && `${server.name} reports ${JSON.stringify(periods)} of ${harm.name}, but ${flaw}`),
+        )
+      const spans = periods.map((period) => readPeriod(world, period))
+      rule('A4', false, findGap(spans, harm.seenAt))
+      // Servers may then disagree about when one outage ends and the next begins.
+      const isDisputed = hadSeveralFaults(world, harm.wellAt, Math.max(harm.lastSeenAt, harm.lastDeadAt)) && 'EH4'
+      rule('A4 start', isDisputed, this.#findWrongStart(harm, spans))
+      rule('A4 end', isDisputed, this.#findWrongEnd(harm, spans))
+      if (harm.pool !== undefined) rule('A4 left', isDisputed, this.#findLateClient(harm, spans))
     }
   }
 
-  #findFlaw({ network, timeline }: World, harm: Harm, periods: readonly Period[]): string | undefined {
-    const { pool, seenAt, deadAt, lastDeadAt } = harm
-    const read = (time: string | null | undefined, unknown: number): number =>
-      time == null ? unknown : Date.parse(time) - network.wallMs(OUTSIDE) + timeline.now
-    const covering = (from: number, to: number): readonly Period[] =>
-      periods.filter(({ began, ended }) => {
-        return read(began.earliest, -NEVER) <= from + EXACT_MS && read(ended?.latest, NEVER) >= to - EXACT_MS
-      })
-    const [period] = covering(seenAt, seenAt)
-    if (period === undefined) return `it was down at ${printTime(seenAt)}`
-    // EH4: under several faults, servers may disagree about when one outage ends and the next begins.
-    if (deadAt === undefined || network.episodes.length > 1) return undefined
-    const isMissed = (at: number): boolean => covering(at, at).length === 0
-    if (isMissed(deadAt)) return `it has been dead since ${printTime(deadAt)}`
-    if (pool === undefined) return undefined
-    if (isMissed(lastDeadAt)) return `it was dead until ${printTime(lastDeadAt)}`
-    const [from, to] = [read(period.began.latest, NEVER), read(period.ended?.earliest, -NEVER)]
-    const wellAt = this.#harms.wellTimes.get(pool)!.find((at) => at > from + EXACT_MS && at < to - EXACT_MS)
-    if (wellAt !== undefined) return `it was well at ${printTime(wellAt)}`
+  #findWrongStart({ deadAt, seenAt, wellTimes }: Harm, spans: readonly Span[]): string | false {
+    const [span] = covering(spans, seenAt)
+    return findGap(spans, deadAt ?? seenAt) || findWell(wellTimes, (span?.surelyFrom ?? NEVER) + EXACT_MS, seenAt)
+  }
+
+  #findWrongEnd({ deadAt, lastDeadAt, seenAt, lastSeenAt, wellTimes }: Harm, spans: readonly Span[]): string | false {
+    const [span] = covering(spans, seenAt)
+    const lastAt = deadAt === undefined ? lastSeenAt : lastDeadAt
+    return findGap(spans, lastAt) || findWell(wellTimes, seenAt, (span?.surelyTo ?? -NEVER) - EXACT_MS)
+  }
+
+  #findLateClient({ pool, wellAt, seenAt }: Harm, spans: readonly Span[]): string | false {
     // A server that was cut off may add its own outage, whose wide bounds overlap that of the others.
-    const leftAt = Math.max(...covering(seenAt, seenAt).map(({ left }) => read(left?.latest, -NEVER)))
+    const leftAt = Math.max(...covering(spans, seenAt).map((span) => span.leftAt))
     // `left` does not count a later return of the site: when all others are down too, or at a server that was down.
     // It may have left and returned between two samples.
     const own = this.#departures
-      .filter((one) => one.pool === pool && one.at > harm.wellAt && one.at <= seenAt)
+      .filter((one) => one.pool === pool && one.at > wellAt && one.at <= seenAt)
       .filter(({ since, allDownAt }) => leftAt === -NEVER || (since <= leftAt + JUDGE_MS && allDownAt < leftAt))
     const last = own.findLast((one) => one === own.find(({ key }) => key === one.key))
-    if (last !== undefined && last.at > leftAt + EXACT_MS + JUDGE_MS)
-      return `${last.key} got it until ${printTime(last.at)}`
-    return undefined
+    return (
+      last !== undefined && last.at > leftAt + EXACT_MS + JUDGE_MS && `${last.key} got it until ${printTime(last.at)}`
+    )
   }
+}
+
+/** A period of a report on the timeline: its outer bounds, its inner bounds, and when the last server took the site out. */
+type Span = Readonly<Record<'from' | 'to' | 'surelyFrom' | 'surelyTo' | 'leftAt', number>>
+
+function readPeriod({ network, timeline }: World, { began, ended, left }: Period): Span {
+  const read = (time: string | null | undefined, unknown: number): number =>
+    time == null ? unknown : Date.parse(time) - network.wallMs(OUTSIDE) + timeline.now
+  return {
+    from: read(began.earliest, -NEVER),
+    to: read(ended?.latest, NEVER),
+    surelyFrom: read(began.latest, NEVER),
+    surelyTo: read(ended?.earliest, -NEVER),
+    leftAt: read(left?.latest, -NEVER),
+  }
+}
+
+function covering(spans: readonly Span[], at: number): readonly Span[] {
+  return spans.filter(({ from, to }) => from <= at + EXACT_MS && to >= at - EXACT_MS)
+}
+
+function findGap(spans: readonly Span[], downAt: number): string | false {
+  return covering(spans, downAt).length === 0 && `it was down at ${printTime(downAt)}`
+}
+
+function findWell(wellTimes: readonly number[], from: number, to: number): string | false {
+  const wellAt = wellTimes.find((at) => at > from && at < to)
+  return wellAt !== undefined && `it was well at ${printTime(wellAt)}`
 }
 
 const NEVER = Number.POSITIVE_INFINITY

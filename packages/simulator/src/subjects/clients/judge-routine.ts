@@ -1,6 +1,7 @@
 import type { IncidentBody } from '@windrose/api'
 import { WARM_MS } from '../../history.ts'
 import type { ServerMachine } from '../../host/server-machine.ts'
+import { broken, KEPT } from '../../ruling.ts'
 import type { World } from '../../world/world.ts'
 import type { Sample } from './sample.ts'
 import { addressesOf, familyOf, type Pool, preferenceOf, type Service } from './services.ts'
@@ -30,12 +31,10 @@ export class RoutineJudge {
     for (const { from, body } of outside.notices.slice(this.#notices)) {
       const { text, subject, incident } = body as { text: string; subject: string; incident?: IncidentBody }
       const pool = this.#service.pools.find(({ site }) => site === subject)
-      if (
-        pool !== undefined &&
-        this.#isSteady(pool) &&
-        incident?.services.some(({ service }) => service === pool.owner)
-      )
-        world.breach('C3', `${from.name} sends "${text}", although ${pool.owner}/${subject} has always had enough up`)
+      if (pool === undefined || !this.#isSteady(pool)) continue
+      const isNamed = incident?.services.some(({ service }) => service === pool.owner)
+      const flaw = `${from.name} sends "${text}", although ${pool.owner}/${subject} has always had enough up`
+      world.rule('C3 pages', isNamed ? broken(flaw) : KEPT)
     }
     this.#notices = outside.notices.length
   }
@@ -44,8 +43,9 @@ export class RoutineJudge {
     const [usual] = preferenceOf(client)
     const own = usual === undefined ? [] : addressesOf(usual, client.family)
     if (own.length === 0 || !this.#hasEnough(usual!, facts, isHealthy)) return
-    if (!world.demands('C3', !this.#isSteady(usual!) && 'EC3')) return
-    if (!own.some((address) => answer.includes(address))) breaks('C3', `${usual!.site} has always had enough up`)
+    const exception = !this.#isSteady(usual!) && 'EC3'
+    const isKept = own.some((address) => answer.includes(address))
+    world.rule('C3', exception || (isKept ? KEPT : breaks(`${usual!.site} has always had enough up`)))
   }
 
   #hasEnough(pool: Pool, facts: Facts, isUp: (fact: Fact) => boolean): boolean {

@@ -1,4 +1,5 @@
 import type { StatusBody } from '@windrose/api'
+import { KEPT, type Ruling } from '../../ruling.ts'
 import { OUTSIDE } from '../../world/layout.ts'
 import { findHealthy, type Sample, type SampleJudge } from './sample.ts'
 import { addressesOf } from './services.ts'
@@ -9,31 +10,34 @@ export function statusJudge(readProblems: (sample: Sample) => Promise<StatusBody
   let known: { readonly state: State; readonly since: number } | undefined
   let servedAt = Number.NEGATIVE_INFINITY
   return async (sample) => {
-    const { world, client, breaks } = sample
+    const { world } = sample
     const { now } = world.timeline
     const state = stateOf(sample)
     if (known?.state !== state) known = { state, since: now }
     if (state === 'served') servedAt = now
-    if (now % STATUS_MS !== 0 || state === 'lacking') return
+    if (now % STATUS_MS !== 0) return
+    if (state === 'lacking') return world.rule('A1', 'EC6')
     // A client that had an address within the last 10 s is not promised anything yet.
     if (state !== 'served' && now - servedAt < UNSERVED_MS) return
     const isOpen = state === 'open' || (state !== 'served' && now - known.since < waitMs(sample, state))
     const isCutOff = state === 'unconfirmed' && !world.network.reaches(sample.server.member, OUTSIDE)
-    if (!world.demands('A1', isOpen ? 'EC1' : isCutOff && 'EC7')) return
-    const { service, family, area } = client
-    const subjects = ['', family === 'ipv4' ? ' over IPv4' : ' over IPv6'].flatMap((over) =>
-      ['', ` in ${area}`].map((where) => `${service.name}${over}${where}`),
-    )
-    const problems = await readProblems(sample)
-    const error = problems.find(
-      ({ kind, level, subject }) => kind === 'service_unhealthy' && level === 'error' && subjects.includes(subject),
-    )
-    const isNamed =
-      error !== undefined || (state === 'unconfirmed' && problems.some(({ kind }) => kind === 'endpoints_unconfirmed'))
-    if (state !== 'served' && !isNamed) breaks('A1', 'it has no healthy address, and no error says so')
-    if (state === 'served' && error !== undefined)
-      breaks('A1', `it has a healthy address, but status says "${error.message}"`)
+    const exception = isOpen ? 'EC1' : isCutOff && 'EC7'
+    world.rule('A1', exception || judgeProblems(sample, state, await readProblems(sample)))
   }
+}
+
+function judgeProblems({ client, breaks }: Sample, state: State, problems: StatusBody['problems']): Ruling {
+  const { service, family, area } = client
+  const subjects = ['', family === 'ipv4' ? ' over IPv4' : ' over IPv6'].flatMap((over) =>
+    ['', ` in ${area}`].map((where) => `${service.name}${over}${where}`),
+  )
+  const error = problems.find(
+    ({ kind, level, subject }) => kind === 'service_unhealthy' && level === 'error' && subjects.includes(subject),
+  )
+  const isNamed =
+    error !== undefined || (state === 'unconfirmed' && problems.some(({ kind }) => kind === 'endpoints_unconfirmed'))
+  if (state !== 'served') return isNamed ? KEPT : breaks('it has no healthy address, and no error says so')
+  return error === undefined ? KEPT : breaks(`it has a healthy address, but status says "${error.message}"`)
 }
 
 /** `lacking`: it gets the other family, and needs none of its own. */

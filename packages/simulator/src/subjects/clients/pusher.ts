@@ -14,7 +14,14 @@ import { HEARD_MS, type Result } from './votes.ts'
  */
 export type PushResult = Result | 'expired' | 'stranded'
 
-/** An endpoint that pushes its state, always to the same server. */
+/** What a server must know of an endpoint, from the results of its pushes to each receiver. */
+export function joinResults(results: readonly (PushResult | undefined)[]): PushResult | undefined {
+  if (results.includes('up')) return 'up'
+  if (results.includes(undefined)) return undefined
+  return new Set(results).size === 1 ? results[0] : 'expired'
+}
+
+/** The pushes of one endpoint to one server. */
 export class Pusher {
   readonly #address: string
   readonly #receiver: string
@@ -65,10 +72,12 @@ export class Pusher {
   async #push(world: World): Promise<void> {
     const { network, timeline, layout } = world
     const [from, receiver] = [somebodyAt(siteOf(layout, this.#address)), world.server(this.#receiver)]
-    if (!network.isHeard(from, this.#address) || !network.reaches(from, receiver.member)) return
+    if (!network.isHeard(from, this.#address)) return
     const [sentAt, isOk] = [timeline.now, !network.origins.isFailing(this.#address)]
+    // Another server may get the bad news, even if this one does not.
+    if (!isOk) this.#run = undefined
+    if (!network.reaches(from, receiver.member)) return
     if (isOk) this.#offeredAt = sentAt + network.pauseMs(receiver.member)
-    else this.#run = undefined
     const body = { status: isOk ? 'ok' : 'critical' }
     const response = await call(world, receiver, { method: 'PUT', path: `push/pushed/${this.#address}`, body }, from)
     if (response === undefined || response.status >= 300 || timeline.now - sentAt > CHECKS.pushed.intervalMs) return

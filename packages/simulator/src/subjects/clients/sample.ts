@@ -1,4 +1,5 @@
 import type { ServerMachine } from '../../host/server-machine.ts'
+import type { Ruling } from '../../ruling.ts'
 import type { World } from '../../world/world.ts'
 import type { Client } from './services.ts'
 import { type Facts, isWell } from './truth.ts'
@@ -10,7 +11,7 @@ export interface Sample {
   readonly client: Client
   readonly answer: readonly string[]
   readonly facts: Facts
-  readonly breaks: (promise: string, why: string) => void
+  readonly breaks: (why: string) => Ruling
 }
 
 /** Gets the samples of one client and one process, without a gap. After a gap a new judge is made. */

@@ -10,6 +10,8 @@ export interface Service {
   readonly pools: readonly Pool[]
   readonly policy: 'failover' | 'manual' | 'nearest' | 'all'
   readonly check: CheckName
+  /** With a push check: each endpoint reports to every server, as the manual advises. */
+  readonly pushesToAll?: boolean
   readonly panic: number
   readonly missingFamily: 'same_site' | 'next_site'
   /** The clients at one site may use only some sites. */
@@ -92,6 +94,7 @@ export function drawService(layout: Layout, number: number, draw: Draw): Service
     pools,
     policy,
     check: draw.pick(['quick', 'quick', 'usual', 'usual', 'patient', 'pushed'] as const),
+    pushesToAll: draw.fork('pushes').chance(0.5),
     panic: draw.pick([0.5, 0.5, 0.5, 0]),
     missingFamily: draw.pick(['same_site', 'next_site'] as const),
     fence: draw.chance(0.4) ? fence : undefined,

@@ -4,12 +4,13 @@ import type { Machine } from '../../host/machine.ts'
 import type { SimulatedProcess } from '../../host/process.ts'
 import type { ServerMachine } from '../../host/server-machine.ts'
 import { OUTSIDE } from '../../world/layout.ts'
+import type { KnownPool } from '../../world/outside.ts'
 import type { Family } from '../../world/user.ts'
 import type { World } from '../../world/world.ts'
 import type { Moment } from '../sources/hearing.ts'
 import type { Contacts } from './contacts.ts'
 import type { Listing, Owner } from './owner.ts'
-import type { Pusher, PushResult } from './pusher.ts'
+import { joinResults, type Pusher, type PushResult } from './pusher.ts'
 import { addressesOf, CHECKS, type Pool, type Service } from './services.ts'
 import { HEARD_MS, Votes } from './votes.ts'
 
@@ -62,8 +63,8 @@ export function hasEnough(
 /** The callers of one service. */
 export interface Callers {
   readonly owners: ReadonlyMap<Pool, Owner>
-  /** By address. Empty unless the service has a push check. */
-  readonly pushers: ReadonlyMap<string, Pusher>
+  /** By address, one for each receiver. Empty unless the service has a push check. */
+  readonly pushers: ReadonlyMap<string, readonly Pusher[]>
 }
 
 /** Joins what the world and the callers know about the endpoints of one service. It never asks a server. */
@@ -77,6 +78,9 @@ export class Truth {
   readonly #facts = new Map<ServerMachine, ReadonlyMap<string, Fact>>()
   /** When a server last reached nothing outside. */
   readonly #cutAt = new Map<ServerMachine, number>()
+  /** By server and address: when callers had last taken it away for sure, and when possibly. */
+  readonly #withdrawnAt = new Map<string, number>()
+  readonly #doubtedAt = new Map<string, number>()
 
   constructor(service: Service, callers: Callers, contacts: Contacts) {
     this.#contacts = contacts
@@ -100,6 +104,12 @@ export class Truth {
   factsAt(server: ServerMachine): Facts {
     const facts = this.#facts.get(server)!
     return (address) => facts.get(address)!
+  }
+
+  readonly wasWithdrawn: KnownPool['wasWithdrawn'] = ({ name }, address, since) => {
+    const isRecent = (times: ReadonlyMap<string, number>): boolean =>
+      (times.get(`${name} ${address}`) ?? 0) >= Math.max(since, WARM_MS)
+    return isRecent(this.#withdrawnAt) || (isRecent(this.#doubtedAt) ? undefined : false)
   }
 
   /** An agent probes what the servers that it hears want. */
@@ -131,19 +141,23 @@ export class Truth {
         const isReported = (listing === 'unready' && listedMs > 0) || (probed === 'never' && owner.wasUnready(address))
         const result = isReported ? 'disputed' : probed
         facts.set(address, { listing, result, isDrained: owner.isDrainedAt(server) })
+        const said = listing === 'listed' && this.#callers.pushers.has(address) ? result : listing
+        if (said === undefined) this.#doubtedAt.set(`${server.name} ${address}`, now)
+        else if (said !== 'listed' && said !== 'up' && said !== 'sound')
+          this.#withdrawnAt.set(`${server.name} ${address}`, now)
       }
     }
     return facts
   }
 
   #resultAt(world: World, server: ServerMachine, address: string, listedMs: number): Fact['result'] {
-    const pusher = this.#callers.pushers.get(address)
-    const result = pusher
-      ? pusher.resultAt(world, server, this.#contacts, listedMs)
+    const pushers = this.#callers.pushers.get(address)
+    const result = pushers
+      ? joinResults(pushers.map((one) => one.resultAt(world, server, this.#contacts, listedMs)))
       : this.votes.resultAt(server, address)
     // EC1: a server that was cut off may only have missed the next push.
     const wasCut = world.timeline.now - (this.#cutAt.get(server) ?? Number.NEGATIVE_INFINITY) < AFTER_CUT_MS
-    if (pusher && wasCut && result !== 'up' && result !== 'never') return undefined
+    if (pushers && wasCut && result !== 'up' && result !== 'never') return undefined
     // EH3: a server that starts keeps the verdicts of its disk.
     const isStarting = world.timeline.now - server.process!.startedAt < SILENCE_MS + 2 * BEAT_MS
     const isNew = isStarting || listedMs < CHECKS[this.#service.check].intervalMs + HEARD_MS

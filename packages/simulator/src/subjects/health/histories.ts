@@ -2,8 +2,8 @@ import { Draw } from '../../draw.ts'
 import { beginHistory, faultStep, type History, type Step, WARM_MS } from '../../history.ts'
 import { FAULTS, type Fault, type FaultKind, FLEET } from '../../world/faults.ts'
 import { type Layout, layoutOf } from '../../world/layout.ts'
+import { endedMs } from '../notices/judge-notices.ts'
 import { HEALTH, judgeHealth } from './health.ts'
-import { endedMs } from './judge-notices.ts'
 import { crashStep, restartAllStep } from './steps.ts'
 import { SETTLE_ALL_MS } from './truth.ts'
 
@@ -45,7 +45,7 @@ function faultsOf({ sites, servers, stores }: Layout): readonly Fault[] {
   const names = { site: sites, machine: servers.map(({ name }) => name), store: stores.map(({ name }) => name) }
   return (Object.keys(FAULTS) as FaultKind[]).flatMap((kind): Fault[] => {
     const [subject] = FAULTS[kind]
-    if (subject === 'endpoint' || kind === 'misled' || kind === 'days') return []
+    if (subject === 'endpoint' || kind === 'misled' || kind === 'days' || kind === 'control') return []
     if (subject === 'fleet') return [{ kind, at: FLEET }]
     if (subject === 'link')
       return sites.flatMap((at) =>

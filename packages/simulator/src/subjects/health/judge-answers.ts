@@ -1,8 +1,8 @@
 import type { StatusBody } from '@windrose/api'
-import type { Exception } from '../../coverage.ts'
 import type { History } from '../../history.ts'
 import type { SimulatedProcess } from '../../host/process.ts'
 import type { ServerMachine } from '../../host/server-machine.ts'
+import { broken, brokenBy, type Exception, KEPT, type Ruling } from '../../ruling.ts'
 import type { FaultKind } from '../../world/faults.ts'
 import { siteOf } from '../../world/layout.ts'
 import type { Network } from '../../world/network.ts'
@@ -51,7 +51,7 @@ interface Look {
   readonly isSimple: boolean
   readonly isOnly: (kind: FaultKind) => boolean
   readonly status: () => Promise<StatusBody>
-  readonly breaks: (promise: string, why: string) => void
+  readonly breaks: (why: string) => Ruling
 }
 
 /** Holds the answers of all servers to H1 to H5 and H11 to H16. */
@@ -80,7 +80,7 @@ export class AnswerJudge {
     if (!isSettled) for (const past of this.#pasts.values()) past.settled = undefined
     for (const look of timeline.now % SETTLED_EVERY_MS === 0 ? looks : []) {
       if (isSettled) await this.#judgeSettled(look, looks)
-      else for (const promise of ['H1', 'H4', 'H5']) world.excuse(promise, 'EH1')
+      else for (const promise of ['H1', 'H4', 'H5'] as const) world.rule(promise, 'EH1')
     }
   }
 
@@ -130,7 +130,7 @@ export class AnswerJudge {
         status ??= statusOf(world, server)
         return (await status)!
       },
-      breaks: (promise, why) => world.breach(promise, `${server.name} answers web with [${answer.join(' ')}]: ${why}`),
+      breaks: (why) => broken(`${server.name} answers web with [${answer.join(' ')}]: ${why}`),
     }
   }
 
@@ -143,42 +143,39 @@ export class AnswerJudge {
     if (only !== undefined && only.to > timeline.now) past.beforeRepair = answer.filter((one) => network.isUp(one))
     const isRepaired = only !== undefined && only.to <= timeline.now && only.to - only.from >= SETTLE_MS
     if (past.beforeRepair.every((address) => answer.includes(address))) past.worseSince = timeline.now
-    else if (isRepaired && timeline.now - past.worseSince > ROUND_MS)
-      breaks('H12', `before the repair it had ${past.beforeRepair.join(' ')}`)
+    const worseMs = timeline.now - past.worseSince
+    if (isRepaired && worseMs <= ROUND_MS) world.rule('H12 repair', worseMs === 0 ? KEPT : 'EH1')
+    else if (isRepaired) world.rule('H12 repair', breaks(`before the repair it had ${past.beforeRepair.join(' ')}`))
     if (well.length === 0) return
-    if (world.demands('H12', !isSimple && 'EH4') && answer.length === 0) breaks('H12', `${well[0]} is healthy`)
-    if (past.knownDead.length > 0) await judgeStart(look, well)
+    world.rule('H12', isSimple ? (answer.length > 0 ? KEPT : breaks(`${well[0]} is healthy`)) : 'EH4')
+    if (past.knownDead.length > 0) world.rule('H15', await judgeStart(look, well))
     for (const address of well) await judgeKept(look, address)
   }
 
   /** The promises that hold when checks and votes have had their time. */
   async #judgeSettled(look: Look, looks: readonly Look[]): Promise<void> {
-    const { world, server, past, answer, isSimple, isOnly, breaks } = look
+    const { world, server, answer, isSimple, isOnly, breaks } = look
     const { network, layout } = world
-    const hasProblem = async (kind: string): Promise<boolean> =>
-      (await look.status()).problems.some((one) => one.kind === kind)
     if (isAsked(world, server)) for (const service of this.#services) await judgeDead(look, service)
     const seen = this.#web.filter((address) => network.probe(server.member, address) === 'success')
     const own = this.#web[layout.sites.indexOf(server.member.site)]!
-    if (network.has('cut', server.member.site) && seen.join() === own && world.demands('H3') && answer.join() !== own)
-      breaks('H3', `it is cut off together with ${own}`)
+    if (network.has('cut', server.member.site) && seen.join() === own)
+      world.rule('H3', answer.join() === own ? KEPT : breaks(`it is cut off together with ${own}`))
     if (answer.length === 0) {
       const voters = votersIn(world, await look.status())
       const disputed = this.#web.find((address) => ['up', 'disputed'].includes(tally(world, voters, address)))
-      if (disputed !== undefined) breaks('H12', `a place that it hears sees ${disputed} up`)
+      world.rule('H12', disputed === undefined ? KEPT : breaks(`a place that it hears sees ${disputed} up`))
     }
-    const unprobed = this.#web.filter((address) => network.has('unprobed', siteOf(layout, address)))
-    if (unprobed.length > 0 && world.demands('H11', !isOnly('unprobed') && 'EH4')) {
-      if (answer.includes(unprobed[0]!)) breaks('H11', `nobody can check ${unprobed[0]}`)
-      if (!(await hasProblem('endpoints_unconfirmed'))) breaks('H11', 'its status has no problem')
-    }
-    if (isOnly('clock') && network.faults.some(({ kind }) => kind === 'clock') && !(await hasProblem('clock_wrong')))
-      breaks('H16', 'its status has no problem')
-    if (!isSimple && network.faults.some(({ kind }) => INTERMITTENT.includes(kind))) return world.excuse('H5', 'EH2')
-    past.settled ??= { answer, mayFlap: this.#web.some((address) => mayFlap(world, address)) }
-    if (world.demands('H5', past.settled.mayFlap && 'EH5') && past.settled.answer.join() !== answer.join())
-      breaks('H5', `nothing has happened since it answered [${past.settled.answer.join(' ')}]`)
-    for (const other of looks.slice(0, looks.indexOf(look))) await judgeAgreement(look, other)
+    const unprobed = this.#web.find((address) => network.has('unprobed', siteOf(layout, address)))
+    if (unprobed !== undefined) world.rule('H11', await judgeUnprobed(look, unprobed))
+    if (network.faults.some(({ kind }) => kind === 'clock'))
+      world.rule('H16 status', isOnly('clock') ? await judgeProblem(look, 'clock_wrong') : 'EH4')
+    const isUnsteady = !isSimple && network.faults.some(({ kind }) => INTERMITTENT.includes(kind))
+    world.rule('H5', isUnsteady ? 'EH2' : judgeSteady(look))
+    const stores = storesOf(world, server.member)
+    for (const other of looks.slice(0, looks.indexOf(look)))
+      if (stores !== '' && stores === storesOf(world, other.server.member))
+        world.rule('H4', isUnsteady ? 'EH2' : await judgeAgreement(look, other))
   }
 }
 
@@ -190,16 +187,34 @@ const SOON_MS = 30_000
 const STARTING_MS = 10_000
 const SETTLED_EVERY_MS = 2000
 
+async function judgeProblem({ status, breaks }: Look, kind: string): Promise<Ruling> {
+  return (await status()).problems.some((one) => one.kind === kind) ? KEPT : breaks(`its status has no problem ${kind}`)
+}
+
+async function judgeUnprobed(look: Look, address: string): Promise<Ruling> {
+  if (!look.isOnly('unprobed')) return 'EH4'
+  return look.answer.includes(address)
+    ? look.breaks(`nobody can check ${address}`)
+    : judgeProblem(look, 'endpoints_unconfirmed')
+}
+
+function judgeSteady({ world, past, answer, breaks }: Look): Ruling {
+  past.settled ??= { answer, mayFlap: webAddresses(world).some((address) => mayFlap(world, address)) }
+  if (past.settled.mayFlap) return 'EH5'
+  const before = past.settled.answer.join(' ')
+  return before === answer.join(' ') ? KEPT : breaks(`nothing has happened since it answered [${before}]`)
+}
+
 async function judgeStart(
   { world, past, answer, isSimple, status, breaks }: Look,
   well: readonly string[],
-): Promise<void> {
+): Promise<Ruling> {
   const revived = answer.filter((address) => past.knownDead.includes(address))
   past.knownDead = past.knownDead.filter((address) => !revived.includes(address))
   const known = revived.filter((address) => isSimple || tally(world, membersOf(world), address) === 'down')
   const isMisled = revived.length > 0 && !isSimple && !knowsBetter(world, await status(), known, well)
-  if (world.demands('H15', isMisled && 'EH4') && known.length > 0)
-    breaks('H15', `${known[0]} was known to be dead before its start`)
+  if (isMisled) return 'EH4'
+  return known.length === 0 ? KEPT : breaks(`${known[0]} was known to be dead before its start`)
 }
 
 async function judgeKept(look: Look, address: string): Promise<void> {
@@ -207,7 +222,7 @@ async function judgeKept(look: Look, address: string): Promise<void> {
   const promise = isOnly('uplink') ? 'H13' : isOnly('clock') ? 'H16' : 'H2'
   const isKept = answer.includes(address)
   const exception = isSimple ? !isKept && (await whyLeftOut(look, address, promise === 'H2')) : 'EH4'
-  if (world.demands(promise, exception) && !isKept) breaks(promise, `${address} is healthy`)
+  world.rule(promise, exception || (isKept ? KEPT : breaks(`${address} is healthy`)))
 }
 
 /** `mayBeOutvoted`: the fault is of a kind that can turn votes. */
@@ -235,30 +250,26 @@ async function judgeDead(look: Look, { name, allowedAt, settleMs }: Steered): Pr
   const { world, server, isSimple } = look
   const { network, layout } = world
   if (network.faults.length === 0) return
-  if (quietMs(world) < settleMs) return world.excuse('H1', 'EH1')
+  if (quietMs(world) < settleMs) return world.rule('H1', 'EH1')
   for (const site of name === 'web' ? layout.sites.slice(0, 1) : layout.sites) {
     const dead = ask(world, server, name, site)!.addresses.filter((address) => !network.isUp(address))
     const living = allowedAt(site).filter((address) => network.isUp(address))
     if (living.length === 0) continue
     const isMisled = dead.length > 0 && !isSimple && !knowsBetter(world, await look.status(), dead, living)
-    if (world.demands('H1', isMisled && 'EH4') && dead.length > 0) {
-      world.breach(
-        'H1',
-        `${server.name} gives clients of ${name} at ${site} the dead ${dead[0]}, although ${living[0]} is healthy`,
-      )
-    }
+    const flaw =
+      dead.length > 0 &&
+      `${server.name} gives clients of ${name} at ${site} the dead ${dead[0]}, although ${living[0]} is healthy`
+    world.rule('H1', isMisled ? 'EH4' : brokenBy(flaw))
   }
 }
 
-async function judgeAgreement(look: Look, other: Look): Promise<void> {
-  const { world, server, answer, isSimple, breaks } = look
-  const stores = storesOf(world, server.member)
-  if (stores === '' || stores !== storesOf(world, other.server.member)) return
-  if (answer.join() === other.answer.join()) return world.judged('H4')
-  if (webAddresses(world).some((address) => mayFlap(world, address))) return world.excuse('H4', 'EH5')
+async function judgeAgreement(look: Look, other: Look): Promise<Ruling> {
+  const { world, answer, isSimple, breaks } = look
+  if (answer.join() === other.answer.join()) return KEPT
+  if (webAddresses(world).some((address) => mayFlap(world, address))) return 'EH5'
   const [ours, theirs] = [votersIn(world, await look.status()), votersIn(world, await other.status())]
   const hasVotes = webAddresses(world).every((address) => tally(world, ours, address) !== 'unseen')
   const hasSameVotes = hasVotes && ours.length === theirs.length && ours.every((voter) => theirs.includes(voter))
-  if (world.demands('H4', !isSimple && !hasSameVotes && 'EH4'))
-    breaks('H4', `${other.server.name} reaches the same stores, and answers [${other.answer.join(' ')}]`)
+  if (!isSimple && !hasSameVotes) return 'EH4'
+  return breaks(`${other.server.name} reaches the same stores, and answers [${other.answer.join(' ')}]`)
 }

@@ -1,3 +1,4 @@
+import { brokenBy, type Ruling } from '../../ruling.ts'
 import type { Member } from '../../world/layout.ts'
 import { read } from '../../world/user.ts'
 import type { World } from '../../world/world.ts'
@@ -8,8 +9,11 @@ import { membersOf, onlyEpisode, quietMs, SETTLE_MS, tally } from './truth.ts'
 export async function judgeHolds(world: World): Promise<void> {
   const { layout, network, timeline } = world
   const only = onlyEpisode(world)
-  if (only === undefined || only.to > timeline.now || timeline.now % EVERY_MS !== 0 || quietMs(world) < AGREED_MS)
+  if (timeline.now % EVERY_MS !== 0 || network.episodes.every(({ to }) => to > timeline.now)) return
+  if (only === undefined || only.to > timeline.now || quietMs(world) < AGREED_MS) {
+    for (const _ of world.servers.flatMap(() => layout.sites)) world.rule('H14', only === undefined ? 'EH4' : 'EH1')
     return
+  }
   const [during] = network.statesSince(only.from)
   // EH3: a process that starts has no vote yet. If all restart, none is outvoted by that.
   const steady = world.machines.flatMap(({ member, process }) => (process!.startedAt < only.from ? member : []))
@@ -22,17 +26,21 @@ export async function judgeHolds(world: World): Promise<void> {
     [membersOf(world), ...(steady.length > 0 ? [steady] : [])].every(
       (voters) => tally(world, voters, address, during) === 'up',
     )
+  const judgeHold = (address: string, isHeld: boolean, what: string): Ruling => {
+    if (during!.isUp(address)) {
+      if (!wasSeenUp(address)) return 'EH6'
+      return isUnopposed ? 'EH7' : brokenBy(isHeld && `${what} is held, although most places saw it up throughout`)
+    }
+    // Behind a firewall, nobody sees it go down.
+    if (network.episodes.length > 1) return 'EH4'
+    return only.to - only.from < SETTLE_MS ? 'EH1' : brokenBy(!isHeld && `${what} is not held, although it was down`)
+  }
   for (const server of world.servers) {
     const overrides = (await read(world, server, 'GET /api/v1/overrides'))?.body.overrides
     for (const [i, address] of overrides === undefined ? [] : webAddresses(world).entries()) {
       const pool = `held/${layout.sites[i]}`
       const isHeld = overrides!.some(({ target }) => target === pool)
-      if (during!.isUp(address) && wasSeenUp(address) && world.demands('H14', isUnopposed && 'EH7') && isHeld)
-        world.breach('H14', `${server.name} holds ${pool}, which most places saw up throughout`)
-      // Behind a firewall, nobody sees it go down.
-      const wasSeenDown = network.episodes.length === 1 && !during!.isUp(address) && only.to - only.from >= SETTLE_MS
-      if (wasSeenDown && world.demands('H14') && !isHeld)
-        world.breach('H14', `${server.name} does not hold ${pool}, which was down`)
+      world.rule('H14', judgeHold(address, isHeld, `at ${server.name}, ${pool}`))
     }
   }
 }

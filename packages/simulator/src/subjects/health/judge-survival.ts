@@ -1,5 +1,6 @@
 import { type History, WARM_MS } from '../../history.ts'
 import type { ServerMachine } from '../../host/server-machine.ts'
+import { brokenBy } from '../../ruling.ts'
 import { FLEET } from '../../world/faults.ts'
 import { ask, printAnswer } from '../../world/user.ts'
 import type { World } from '../../world/world.ts'
@@ -29,8 +30,8 @@ export function addLoss(history: History, asked: string, lost: string): void {
         world.layout.servers.every((one) => one.site === lost || world.network.reachesStore(one, store)),
       )
       if (!isSurvived(lost)) return
-      if (world.network.faults.some(({ kind }) => kind === 'flatterer')) return world.excuse('S7', 'EH4')
-      if (!world.demands('S7', !keepsStore && !isSurvived(ALL_STORES) && 'EH8')) return
+      if (world.network.faults.some(({ kind }) => kind === 'flatterer')) return world.rule('S7', 'EH4')
+      if (!keepsStore && !isSurvived(ALL_STORES)) return world.rule('S7', 'EH8')
       const clients = Object.keys(history.settings.zone.steer).flatMap((label) =>
         world.layout.sites.map((site) => ({ label, site })),
       )
@@ -44,10 +45,10 @@ export function addLoss(history: History, asked: string, lost: string): void {
     },
   })
   history.judges.push((world) => {
-    if (served.length === 0 || world.timeline.now % EVERY_MS !== 0 || quietMs(world) < SETTLE_ALL_MS) return
+    if (served.length === 0 || world.timeline.now % EVERY_MS !== 0) return
+    if (quietMs(world) < SETTLE_ALL_MS) return world.rule('S7', 'EH1')
     const unserved = findUnserved(world, heard, served)
-    if (unserved !== undefined)
-      world.breach('S7', `${asked} said that the loss of ${lost} is survived, but ${unserved}`)
+    world.rule('S7', brokenBy(unserved && `${asked} said that the loss of ${lost} is survived, but ${unserved}`))
   })
 }
 

@@ -59,6 +59,12 @@ export function onlyEpisode(world: World): Episode | undefined {
   return all.length === 1 ? all[0] : undefined
 }
 
+/** EH4: whether two faults overlapped, or one came before the fleet had got over another, between two times. Routine is no fault. */
+export function hadSeveralFaults({ network }: World, since: number, until: number): boolean {
+  const near = network.episodes.filter(({ from, to }) => from <= until && to + SETTLE_MS >= since)
+  return near.some((one, i) => near.slice(i + 1).some((later) => later.from <= one.to + SETTLE_MS))
+}
+
 /** Faults under which votes come and go. */
 export const INTERMITTENT: readonly FaultKind[] = ['starved', 'emptied']
 

@@ -1,4 +1,5 @@
 import { faultStep, type History, type Step, WARM_MS } from '../../history.ts'
+import { brokenBy } from '../../ruling.ts'
 import { type Layout, layoutOf } from '../../world/layout.ts'
 import { ask } from '../../world/user.ts'
 import { healthHistory, lasting, MIDDLE_MS } from './histories.ts'
@@ -111,7 +112,10 @@ function flappingLink(periodMs: number, hasLiar: boolean): History {
       const [known = [], answer] = [answers.get(server.name), ask(world, server, 'web')?.addresses.join()]
       if (world.timeline.now < WARM_MS || answer === undefined || answer === known.at(-1)) continue
       answers.set(server.name, [...known, answer])
-      if (known.length > 3 * minutes) world.breach('H5', `${server.name} has changed its answer ${known.length} times`)
+      world.rule(
+        'H5',
+        brokenBy(known.length > 3 * minutes && `${server.name} has changed its answer ${known.length} times`),
+      )
     }
   })
   return { ...history, endMs: minutes * 60_000 }

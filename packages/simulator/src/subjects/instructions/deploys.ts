@@ -1,6 +1,7 @@
 import { join } from 'node:path'
 import { type History, WARM_MS } from '../../history.ts'
 import { STATE_DIR } from '../../host/machine.ts'
+import { brokenBy } from '../../ruling.ts'
 import { call } from '../../world/user.ts'
 import type { World } from '../../world/world.ts'
 import type { Instruction } from './callers.ts'
@@ -21,12 +22,13 @@ export function addDeploy(history: History, { make, end }: Instruction, count: n
   history.judges.push((world) => {
     const { network, timeline } = world
     if (before === undefined || timeline.now < history.endMs) return
-    if (!world.demands('S9', network.skippedMs < AUDIT_MS ? 'ES6' : network.faultsWithin(CALM_MS).length > 0 && 'ES1'))
-      return
+    const exception = network.skippedMs < AUDIT_MS ? 'ES6' : network.faultsWithin(CALM_MS).length > 0 && 'ES1'
     for (const [place, octets] of sizesOf(world)) {
       const grown = octets - before.get(place)!
-      if (grown > count * OCTETS * (place.startsWith('store') ? world.servers.length : 1))
-        world.breach('S9', `${place} has grown by ${grown} octets, although the drains of the deploy are long gone`)
+      const limit = count * OCTETS * (place.startsWith('store') ? world.servers.length : 1)
+      const flaw =
+        grown > limit && `${place} has grown by ${grown} octets, although the drains of the deploy are long gone`
+      world.rule('S9', exception || brokenBy(flaw))
     }
   })
 }

@@ -1,6 +1,6 @@
-import type { Exception } from '../../coverage.ts'
 import { printTime, type Step } from '../../history.ts'
 import type { ServerMachine } from '../../host/server-machine.ts'
+import { broken, brokenBy, type Exception, KEPT } from '../../ruling.ts'
 import { type Fault, LOSE_DISK } from '../../world/faults.ts'
 import { call, type Request } from '../../world/user.ts'
 import type { World } from '../../world/world.ts'
@@ -41,8 +41,9 @@ export class InstructionJudge {
       const isFirstProcess = (world.server(server).process?.startedAt ?? 0) < this.#made.sentAt
       const isMissing = isFirstProcess && (await isInForce(world, world.server(server))) === false
       const hasStepped = world.network.faultsWithin(world.timeline.now - this.#made.sentAt).some(isClock)
-      if ((world.demands('H6', hasStepped && 'ES4') && isMissing) || status >= 300)
-        world.breach('H6', `${server} responds with ${status} to ${text}, which is not in force there`)
+      const flaw =
+        (isMissing || status >= 300) && `${server} responds with ${status} to ${text}, which is not in force there`
+      world.rule('H6', hasStepped && status < 300 ? 'ES4' : brokenBy(flaw))
     }
     return { atMs, text: `${server} gets ${text}`, run }
   }
@@ -62,19 +63,21 @@ export class InstructionJudge {
     const expected = this.#expect(world)
     if (expected === undefined) return
     if (typeof expected === 'string') {
-      for (const _ of world.servers) world.excuse('S4', expected)
+      for (const _ of world.servers) world.rule('S4', expected)
       return
     }
     const hasWrongClock = expected.why !== 'cleared' && world.network.episodes.some(({ fault }) => isClock(fault))
     const promise = this.#goneAt !== undefined ? 'H7' : hasWrongClock ? 'S5' : 'S4'
     let followers = 0
     for (const server of world.servers) {
-      if (!world.demands(promise, this.#excuse(world, server, hasWrongClock))) continue
-      const found = await isInForce(world, server)
+      const exception = this.#excuse(world, server, hasWrongClock)
+      if (exception) world.rule(promise, exception)
+      const found = exception ? undefined : await isInForce(world, server)
+      if (found === undefined) continue
       if (found === expected.isInForce) followers++
-      if (found !== !expected.isInForce) continue
       const since = `${expected.why} at ${printTime(expected.since)}`
-      world.breach(promise, `${text} is ${found ? '' : 'not '}in force at ${server.name}: it was ${since}`)
+      const flaw = `${text} is ${found ? '' : 'not '}in force at ${server.name}: it was ${since}`
+      world.rule(promise, found === expected.isInForce ? KEPT : broken(flaw))
     }
     if (expected.why === 'cleared' && followers === world.servers.length) this.#goneAt ??= now
   }

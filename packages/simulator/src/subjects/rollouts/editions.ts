@@ -49,7 +49,7 @@ export function isAmong(changes: readonly Change[], edition: Edition | undefined
 }
 
 /** The promise that says whether an edition is applied. */
-export function promiseOf(edition: Edition | undefined): string {
+export function promiseOf(edition: Edition | undefined): 'C5' | 'C7' | 'R2' | 'R4' | 'R5' {
   if (isAmong(GOOD, edition)) return edition?.change === PATIENT ? 'C7' : 'R2'
   return isAmong(WRONG_CHECKS, edition) ? 'R4' : isAmong(EMPTYING, edition) ? 'R5' : 'C5'
 }

@@ -1,15 +1,12 @@
 import type { RolloutBody } from '@windrose/api'
-import type { Exception } from '../../coverage.ts'
 import type { History } from '../../history.ts'
+import { brokenBy, type Exception } from '../../ruling.ts'
 import type { World } from '../../world/world.ts'
 import { type Hearing, hearingOf } from '../sources/hearing.ts'
 import { Circumstances } from './circumstances.ts'
 import { type Edition, GOOD, isAmong, promiseOf, retriedAddresses, shopAddresses, victimsOf } from './editions.ts'
 import type { Ledger } from './ledger.ts'
 import { type Attempt, isRunning } from './operators.ts'
-
-/** Each attempt counts once on this line of the search's table. */
-const OUTCOME = 'R2 outcome'
 
 /** A rollout has ended by then, unless ER4 applies. */
 export const ROLLOUT_MS = 35_000
@@ -32,7 +29,7 @@ export class OutcomeJudge {
   judge(world: World, attempt: Attempt, what: string): void {
     const around = new Circumstances(world, this.#hearing, attempt)
     const { promise = 'R2', exception, flaw } = this.#assess(attempt, around)
-    if (world.demands(OUTCOME, exception) && flaw) world.breach(promise, `${what} ${flaw}`)
+    world.rule(`${promise} outcome`, exception || brokenBy(flaw && `${what} ${flaw}`))
   }
 
   #assess(attempt: Attempt, around: Circumstances): Assessment {
@@ -57,8 +54,8 @@ export class OutcomeJudge {
       const exception = isHarmful ? 'ER5' : this.#excuseGood(around, retried)
       return {
         promise: promiseOf(to),
-        exception,
-        flaw: phase !== 'done' && !this.#hasYielded(attempt, rollout) && flaw,
+        exception: exception || (phase !== 'done' && this.#hasYielded(attempt, rollout) && 'ER2'),
+        flaw: phase !== 'done' && flaw,
       }
     }
     const isProtected = edition !== undefined && isAmong(GOOD, from) && !this.#ledger.mayOwnAnother()
@@ -77,7 +74,7 @@ export class OutcomeJudge {
     const isRight = before.rollouts.some(isRunning)
       ? edition !== undefined
       : edition === undefined && this.#isSameAsBefore(attempt)
-    if (response!.status === 409 && (isRight || this.#hasRival(attempt))) return {}
+    if (response!.status === 409 && (isRight || this.#hasRival(attempt))) return { exception: !isRight && 'ER2' }
     return { exception: !around.isFirstSteady && 'ER1', flaw: `is refused: ${JSON.stringify(response!.body)}` }
   }
 
@@ -128,7 +125,7 @@ export class OutcomeJudge {
 
 /** The flaw breaks the promise, by default R2, unless there is an exception. */
 interface Assessment {
-  readonly promise?: string
+  readonly promise?: ReturnType<typeof promiseOf>
   readonly exception?: Exception | false
   readonly flaw?: string | false
 }

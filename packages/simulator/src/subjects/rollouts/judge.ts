@@ -1,7 +1,8 @@
-import type { SimulatedProcess } from '../../host/process.ts'
 import type { RolloutBody } from '@windrose/api'
 import type { History } from '../../history.ts'
+import type { SimulatedProcess } from '../../host/process.ts'
 import type { ServerMachine } from '../../host/server-machine.ts'
+import { broken, brokenBy, KEPT, type Ruling } from '../../ruling.ts'
 import { type FaultKind, LOSE_DISK } from '../../world/faults.ts'
 import { ask, printAnswer, read } from '../../world/user.ts'
 import type { World } from '../../world/world.ts'
@@ -44,12 +45,12 @@ export class RolloutJudge {
     const isSpread = ledger.shown.filter(({ fleet }) => fleet.head === head).length === world.servers.length
     if (head && isSpread && !this.#spreadAt.has(head)) this.#spreadAt.set(head, now)
     for (const shown of ledger.shown) {
-      this.#judgeServed(world, shown)
-      this.#judgeShop(world, shown)
+      if (shown.fleet.settled) world.rule('R1', this.#judgeServed(shown))
+      world.rule('R4', this.#judgeShop(world, shown))
       this.#judgeStart(world, shown)
     }
     for (const attempt of attempts) if (!this.#judged.has(attempt)) this.#judgeAttempt(world, attempt)
-    if (now % CALM_EVERY_MS === 0) await this.#judgeCalm(world)
+    if (now % CALM_EVERY_MS === 0) world.rule('R3', await this.#judgeCalm(world))
   }
 
   /** ER1 excuses a server that is starting, so a start must end. */
@@ -58,22 +59,24 @@ export class RolloutJudge {
     const isReady = Number.isFinite(readyAt)
     if (!isReady && world.timeline.now < process.startedAt + READY_MS) return
     this.#started.add(process)
-    const isSlow = world.network.faultsWithin(READY_MS).some(({ kind, at }) => kind === 'slow' || (at === name && (kind === 'starved' || kind === 'hung')))
-    if (world.demands('R2 start', isSlow && 'ER4') && !isReady) world.breach('R2', `${name} is still starting after ${READY_MS / 1000}s`)
+    const isSlow = world.network
+      .faultsWithin(READY_MS)
+      .some(({ kind, at }) => kind === 'slow' || (at === name && (kind === 'starved' || kind === 'hung')))
+    world.rule('R2 start', isSlow ? 'ER4' : brokenBy(!isReady && `${name} is still starting after ${READY_MS / 1000}s`))
   }
 
   /** R1: a server that calls the fleet settled answers with its head. */
-  #judgeServed(world: World, shown: Shown): void {
+  #judgeServed(shown: Shown): Ruling {
     const { server, edition, fleet } = shown
-    if (!fleet.settled) return
-    world.judged('R1')
-    if (this.#ledger.serves(shown, fleet.head)) return
-    const wanted = this.#ledger.editionOf(fleet.head)?.number ?? 'its own of before'
-    world.breach('R1', `${server.name} is settled, and answers with edition ${edition} instead of ${wanted}`)
+    const wanted = this.#ledger.editionOf(fleet.head)?.number
+    if (this.#ledger.serves(shown, fleet.head)) return wanted === undefined && edition !== 0 ? 'ER9' : KEPT
+    return broken(
+      `${server.name} is settled, and answers with edition ${edition} instead of ${wanted ?? 'its own of before'}`,
+    )
   }
 
   /** R4: no healthy endpoint leaves, unless faults have let a wrong check pass. Notices have a judge of their own. */
-  #judgeShop(world: World, { server, edition }: Shown): void {
+  #judgeShop(world: World, { server, edition }: Shown): Ruling {
     const { outside, layout } = world
     const isWrong = (id: string): boolean => isAmong(WRONG_CHECKS, this.#ledger.editionOf(id))
     const isOwnWrong = this.#operators.edits.some(
@@ -81,35 +84,37 @@ export class RolloutJudge {
     )
     outside.isMisconfigured ||= isOwnWrong || [...this.#ledger.doneAt.keys()].some(isWrong)
     const sure = shopAddresses(layout).filter((address) => this.#shop.upSince(address) === 0)
-    const isDoubted = sure.length === 0 || hasHad(world, 'starved', server.name, REJOIN_MS)
-    if (!world.demands('R4', outside.isMisconfigured ? 'ER5' : isDoubted && 'ER7')) return
+    if (outside.isMisconfigured) return 'ER5'
+    if (sure.length === 0 || hasHad(world, 'starved', server.name, REJOIN_MS)) return 'ER7'
     const answer = ask(world, server, 'shop')!
     const missing = sure.find((address) => !answer.addresses.includes(address))
-    if (missing === undefined) return
-    world.breach(
-      'R4',
-      `${server.name} answers shop with ${printAnswer(answer)} in edition ${edition}, although ${missing} is up`,
+    return brokenBy(
+      missing &&
+        `${server.name} answers shop with ${printAnswer(answer)} in edition ${edition}, although ${missing} is up`,
     )
   }
 
   /** S6: a server that starts has caught up, or denies nothing. */
   #judgeStart(world: World, shown: Shown): void {
-    const { server, edition } = shown
-    const { startedAt } = server.process!
+    const { startedAt } = shown.server.process!
     const { attempts } = this.#operators
     const last = attempts.findLast(({ response }) => (response?.status ?? 0) < 300)
     const id = last?.end?.rollout.phase === 'done' ? last.end.rollout.id : undefined
-    if (id === undefined || startedAt < last!.end!.at + SPREAD_MS || this.#ledger.serves(shown, id)) return
+    if (id === undefined || startedAt < last!.end!.at + SPREAD_MS) return
+    world.rule('S6 revision', this.#ledger.serves(shown, id) ? KEPT : this.#judgeBehind(world, shown, id))
+  }
+
+  #judgeBehind(world: World, { server, edition }: Shown, id: string): Ruling {
+    const { attempts } = this.#operators
     const { episodes } = world.network
     const isOwnRestart = ({ fault: { kind, at } }: (typeof episodes)[number]): boolean =>
       at === server.name && RESTARTS.includes(kind)
     const isOnlyAway = episodes.every((one) => one.to < attempts[0]!.sentAt - REJOIN_MS || isOwnRestart(one))
     if (isOnlyAway && attempts.every((one) => one.server !== server || one.end !== undefined))
-      world.breach('S6', `${server.name} has started with its stores, and answers with the earlier edition ${edition}`)
-    if (this.#ledger.editionOf(id) === undefined) return
-    if (!world.demands('S6', !hasLostIt(world, server, this.#spreadAt.get(id)) && 'ES2')) return
+      return broken(`${server.name} has started with its stores, and answers with the earlier edition ${edition}`)
+    if (this.#ledger.editionOf(id) === undefined || !hasLostIt(world, server, this.#spreadAt.get(id))) return 'ES2'
     const { rcode } = ask(world, server, 'applied')!
-    if (rcode === 'NXDOMAIN') world.breach('S6', `${server.name} has an empty disk, and denies a name that was applied`)
+    return brokenBy(rcode === 'NXDOMAIN' && `${server.name} has an empty disk, and denies a name that was applied`)
   }
 
   #judgeAttempt(world: World, attempt: Attempt): void {
@@ -118,72 +123,63 @@ export class RolloutJudge {
     if (end === undefined && !isRefused && world.timeline.now < sentAt + ROLLOUT_MS) return
     this.#judged.add(attempt)
     const what = edition === undefined ? `the rollback at ${server.name}` : `edition ${edition.number}`
-    if (end !== undefined) this.#judgeEnd(world, attempt, end.rollout, what)
+    if (end !== undefined) world.rule('R1 end', this.#judgeEnd(attempt, end.rollout, what))
     this.#outcomes.judge(world, attempt, what)
   }
 
   /** R1: all servers that have heard the operator's server throughout answer as the operator was told. */
-  #judgeEnd(world: World, attempt: Attempt, { id, phase, parent }: RolloutBody, what: string): void {
+  #judgeEnd(attempt: Attempt, { id, phase, parent }: RolloutBody, what: string): Ruling {
     const wanted = phase === 'done' ? id : parent
     const known = new Set([id, ...attempt.before.rollouts.flatMap((one) => (isRunning(one) ? [] : one.id))])
     const isAlone = this.#ledger.shown.every(({ fleet }) => fleet.rollouts.every((one) => known.has(one.id)))
-    const hasRival = phase === 'lost' || !isAlone || (phase === 'done' && this.#wasCancelled(id))
-    const wasApart = this.#hearing.wholeSince > attempt.sentAt - REJOIN_MS
-    if (!world.demands('R1 end', hasRival ? 'ER2' : wasApart && 'ER6')) return
+    if (phase === 'lost' || !isAlone || (phase === 'done' && this.#wasCancelled(id))) return 'ER2'
+    if (this.#hearing.wholeSince > attempt.sentAt - REJOIN_MS) return 'ER6'
     const other = this.#ledger.shown.find((shown) => !this.#ledger.serves(shown, wanted))
-    if (other !== undefined)
-      world.breach('R1', `${what} is ${phase}, and ${other.server.name} answers with edition ${other.edition}`)
+    return brokenBy(other && `${what} is ${phase}, and ${other.server.name} answers with edition ${other.edition}`)
   }
 
   /** R3: when all hear each other again they serve one branch, and no applied change has gone without a word. */
-  async #judgeCalm(world: World): Promise<void> {
+  async #judgeCalm(world: World): Promise<Ruling> {
     const [ledger, { attempts }] = [this.#ledger, this.#operators]
     const { shown } = ledger
     const calmSince = Math.max(this.#hearing.wholeSince, ...attempts.map(({ sentAt }) => sentAt))
-    if (
-      !world.demands(
-        'R3',
-        (world.timeline.now < calmSince + ROLLOUT_MS || shown.length < world.servers.length) && 'ER6',
-      )
-    )
-      return
+    if (world.timeline.now < calmSince + ROLLOUT_MS || shown.length < world.servers.length) return 'ER6'
     const [{ server, fleet }] = shown as [Shown]
     const running = fleet.rollouts.find(isRunning)
     if (running !== undefined) {
       const { mayDelay } = new Circumstances(world, this.#hearing, { server, sentAt: world.timeline.now - ROLLOUT_MS })
-      if (world.demands('R2', mayDelay && 'ER4')) world.breach('R2', `${running.reason} is still running`)
-      return
+      return mayDelay ? 'ER4' : broken(`${running.reason} is still running`)
     }
     const other = shown.find((one) => !ledger.serves(one, fleet.head))
     if (other !== undefined)
-      return world.breach(
-        'R3',
+      return broken(
         `all hear each other, and ${other.server.name} has edition ${other.edition}, unlike the head of ${server.name}`,
       )
     const line = ledger.lineOf(fleet.head)
-    const seen = [...ledger.doneAt.keys()].flatMap((id) =>
-      ledger.attemptOf(id).before.rollouts.flatMap((one) => (isRunning(one) ? [] : one.id)),
+    for (const { end } of attempts)
+      if (end?.rollout.phase === 'done' && !line.includes(end.rollout.id))
+        world.rule('R3 lost', await this.#judgeLost(world, shown[0]!, end.rollout))
+    return KEPT
+  }
+
+  /** R3, for a rollout that was applied and is not in force. */
+  async #judgeLost(world: World, { server, fleet }: Shown, { id, reason, servers }: RolloutBody): Promise<Ruling> {
+    const ledger = this.#ledger
+    if (this.#wasCancelled(id)) return 'ER2'
+    const wasSeen = [...ledger.doneAt.keys()].some((later) =>
+      ledger.attemptOf(later).before.rollouts.some((one) => one.id === id && !isRunning(one)),
     )
-    for (const { end, reason } of attempts) {
-      const { id, phase, servers } = end?.rollout ?? {}
-      if (phase !== 'done' || line.includes(id!)) continue
-      const listed = fleet.rollouts.find((one) => one.id === id)
-      const agreed = servers!.flatMap((one) => (one.state === 'agrees' ? one.server.split('/')[1]! : []))
-      const isGone = agreed.every((name) =>
-        LOSE_DISK.some((kind) => hasHad(world, kind, name, Number.POSITIVE_INFINITY)),
-      )
-      if (!world.demands('R3', this.#wasCancelled(id!) ? 'ER2' : (isGone || seen.includes(id!)) && 'ER8')) continue
-      const problems = (await read(world, server, 'GET /api/v1/status'))!.body.problems
-      if (listed === undefined || listed.phase === 'done' || !problems.some(({ message }) => message.includes(id!)))
-        return world.breach(
-          'R3',
-          `${reason} was applied, is not in force, and the status of ${server.name} does not name it`,
-        )
-      const isTip = listed.phase === 'lost' && !fleet.rollouts.some((one) => one.parent === id)
-      const winner = fleet.rollouts.find((one) => one.id === fleet.head)
-      if (isTip && agreed.length > (ledger.hearers.get(winner?.id ?? '') ?? agreed.length))
-        world.breach('R3', `${reason} has lost to a rollout that fewer servers agreed to`)
-    }
+    const agreed = servers.flatMap((one) => (one.state === 'agrees' ? one.server.split('/')[1]! : []))
+    const isGone = agreed.every((name) => LOSE_DISK.some((kind) => hasHad(world, kind, name, Number.POSITIVE_INFINITY)))
+    if (isGone || wasSeen) return 'ER8'
+    const listed = fleet.rollouts.find((one) => one.id === id)
+    const problems = (await read(world, server, 'GET /api/v1/status'))!.body.problems
+    if (listed === undefined || listed.phase === 'done' || !problems.some(({ message }) => message.includes(id)))
+      return broken(`${reason} was applied, is not in force, and the status of ${server.name} does not name it`)
+    const isTip = listed.phase === 'lost' && !fleet.rollouts.some((one) => one.parent === id)
+    const winner = fleet.rollouts.find((one) => one.id === fleet.head)
+    const hadMore = agreed.length > (ledger.hearers.get(winner?.id ?? '') ?? agreed.length)
+    return brokenBy(isTip && hadMore && `${reason} has lost to a rollout that fewer servers agreed to`)
   }
 
   /** A rollback has found it running. */

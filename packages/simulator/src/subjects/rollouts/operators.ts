@@ -1,6 +1,7 @@
 import type { RolloutBody, RolloutsBody } from '@windrose/api'
 import type { History } from '../../history.ts'
 import type { ServerMachine } from '../../host/server-machine.ts'
+import { brokenBy } from '../../ruling.ts'
 import { revisionOf } from '../../world/configuration.ts'
 import { call, type Request, type Response } from '../../world/user.ts'
 import type { World } from '../../world/world.ts'
@@ -69,8 +70,11 @@ export class Operators {
       const served = editionAt(server)
       const response = await call(world, server, { method: 'POST', path: 'reload' })
       const isStill = server.process === process && served !== undefined && editionAt(server) === served
-      if (response?.status === 200 && isStill)
-        world.breach('R8', `${at} reports a reload of edition ${edition.number}, and answers with ${served}`)
+      if (response?.status === 200)
+        world.rule(
+          'R8',
+          brokenBy(isStill && `${at} reports a reload of edition ${edition.number}, and answers with ${served}`),
+        )
       if (edit.to <= world.timeline.now) return
       world.configure(this.#history.settings, [server])
       edit.to = world.timeline.now

@@ -2,6 +2,7 @@ import type { PlanBody } from '@windrose/api'
 import type { Draw } from '../../draw.ts'
 import { type History, WARM_MS } from '../../history.ts'
 import type { ServerMachine } from '../../host/server-machine.ts'
+import { broken, brokenBy, KEPT } from '../../ruling.ts'
 import { revisionOf } from '../../world/configuration.ts'
 import { addressAt } from '../../world/layout.ts'
 import { call, read } from '../../world/user.ts'
@@ -41,8 +42,9 @@ export function addOrphans(history: History, draw: Draw): void {
         await call(world, server, { method: 'DELETE', path: `overrides/${drain.target}` }),
         await call(world, server, { method: 'DELETE', path: list }),
       ]
-      if (before?.length === KINDS.length && replies.some((reply) => reply?.status === 404))
-        world.breach('R6', `${server.name} refuses to remove the drain or the list of legacy`)
+      const isRefused = replies.some((reply) => reply?.status === 404)
+      if (before?.length === KINDS.length)
+        world.rule('R6', brokenBy(isRefused && `${server.name} refuses to remove the drain or the list of legacy`))
     })
   const seen = new Map<ServerMachine, Seen>()
   judges.push(async (world) => {
@@ -80,12 +82,11 @@ async function judgePlan(history: History, world: World, server: ServerMachine, 
   })
   const [edition, referrers] = await look()
   if (reply?.status !== 200 || edition === undefined || referrers === undefined) return
-  if (String(before) !== String([edition, referrers])) return
-  world.judged('R6')
+  if (String(before) !== String([edition, referrers])) return world.rule('R6', 'ER10')
   const wanted = lacksLegacy(edition) ? [] : referrers.filter((kind) => kind !== 'token' || token === 'operator')
   const named = (reply.body.orphans ?? []).flatMap(({ kind, message }) => (message.includes('legacy') ? kind : []))
-  if (String(named) !== String(wanted))
-    world.breach('R6', `in edition ${edition}, the plan at ${server.name} names [${named}] instead of [${wanted}]`)
+  const flaw = `in edition ${edition}, the plan at ${server.name} names [${named}] instead of [${wanted}]`
+  world.rule('R6', String(named) === String(wanted) ? KEPT : broken(flaw))
 }
 
 /** What a server has shown without a change since a time. */
@@ -101,7 +102,7 @@ async function judgeStatus(world: World, server: ServerMachine, seen: Map<Server
   const [edition, last] = [editionAt(server), seen.get(server)]
   seen.delete(server)
   if (edition === undefined) return
-  if (hasHad(world, 'starved', server.name, LATEST_MS)) return world.excuse('R6', 'ER10')
+  if (hasHad(world, 'starved', server.name, LATEST_MS)) return world.rule('R6', 'ER10')
   const orphans = lacksLegacy(edition) ? await referrersAt(world, server) : []
   const rollouts = lacksLegacy(edition) ? (await listAtOnce(world, server))?.rollouts : []
   if (orphans === undefined || rollouts === undefined) return
@@ -115,11 +116,11 @@ async function judgeStatus(world: World, server: ServerMachine, seen: Map<Server
   if (messages === undefined) return
   const problems = KINDS.filter((kind) => messages.some((text) => text.includes('"legacy"') && WORDS[kind].test(text)))
   seen.set(server, { state, since, problems })
-  if (!world.demands('R6', since === now && 'ER10')) return
+  if (since === now) return world.rule('R6', 'ER10')
   const allowed = running === undefined ? orphans : last!.problems
   const isLacking = running === undefined && now - since >= LATEST_MS && problems.length < orphans.length
-  if (isLacking || problems.some((kind) => !allowed.includes(kind)))
-    world.breach('R6', `in edition ${edition}, ${server.name} has problems for [${problems}] instead of [${allowed}]`)
+  const flaw = `in edition ${edition}, ${server.name} has problems for [${problems}] instead of [${allowed}]`
+  world.rule('R6', isLacking || problems.some((kind) => !allowed.includes(kind)) ? broken(flaw) : KEPT)
 }
 
 const WORDS: Readonly<Record<Kind, RegExp>> = { override: /drain/, list: /source asg/, token: /token/ }

@@ -1,6 +1,6 @@
-import { addressAt } from '../../world/layout.ts'
 import type { Draw } from '../../draw.ts'
 import { faultStep, type History, type Subject, WARM_MS } from '../../history.ts'
+import { addressAt } from '../../world/layout.ts'
 import { call } from '../../world/user.ts'
 import type { World } from '../../world/world.ts'
 import {
@@ -79,7 +79,8 @@ export function addRemovals({ layout, settings, steps }: History, at: string, at
     settings.services[name] = { policy: 'all', pools: { [site]: [] } }
     settings.zone.steer[name] = name
     const path = `services/${name}/pools/${site}/endpoints/${addressAt(layout, site, 71, 100 + i)}`
-    const send = (method: 'PUT' | 'DELETE') => (world: World) => call(world, world.server(at), { method, path, body: {} })
+    const send = (method: 'PUT' | 'DELETE') => (world: World) =>
+      call(world, world.server(at), { method, path, body: {} })
     steps.push(
       { atMs: 5000 + 75 * i, text: `a machine registers at ${name}`, run: send('PUT') },
       { atMs: atMs + 75 * i, text: `the machine of ${name} leaves`, run: send('DELETE') },

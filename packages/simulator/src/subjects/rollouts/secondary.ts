@@ -1,6 +1,7 @@
 import type { Draw } from '../../draw.ts'
 import { faultStep, type History, WARM_MS } from '../../history.ts'
 import type { ServerMachine } from '../../host/server-machine.ts'
+import { broken, brokenBy, KEPT, type Ruling } from '../../ruling.ts'
 import { OUTSIDE } from '../../world/layout.ts'
 import { SECONDARIES, transferWithSerial } from '../../world/resolver.ts'
 import type { World } from '../../world/world.ts'
@@ -72,16 +73,7 @@ class SecondaryJudge {
     if (known !== undefined) return known
     const given = { ...copy, content, server, at: world.timeline.now, isKnown: false }
     this.#given.set(copy.serial, [...rivals, given])
-    if (!world.demands('R7 serial', hasHadWrongClock(world) && 'ER12')) return given
-    if (copy.serial > secondsAt(world, given.at) + LEAD_SECONDS)
-      world.breach('R7', `${server.name} has the serial ${copy.serial}, far ahead of the clock`)
-    // ER11 allows the other rivals.
-    const rival = rivals.find((one) => one.server === server || !isOfItsTime(world, one) || !isOfItsTime(world, given))
-    if (rival !== undefined)
-      world.breach(
-        'R7',
-        `${server.name} gives out ${printOwn(given, rival)} with the serial that ${rival.server.name} gave to ${printOwn(rival, given)}`,
-      )
+    world.rule('R7 serial', judgeSerial(world, given, rivals))
     return given
   }
 
@@ -106,19 +98,44 @@ class SecondaryJudge {
       copy.content === first.content && timeline.now > Math.max(calmSince, since) + SETTLING_MS
     const isAllAtRest = served.every(isAtRest)
     if (!isAllAtRest || served.every(({ copy }) => copy === first)) this.#agreedAt = timeline.now
-    if (!isAllAtRest) return void world.excuse('R7', 'ER11')
-    const isAhead = hasHadWrongClock(world, MONTH_MS) || (hasHadWrongClock(world) && !held.isKnown)
-    const isUnheard = !held.isKnown && running.length < world.servers.length
-    if (!world.demands('R7', isAhead ? 'ER12' : isUnheard && 'ER13')) return
+    world.rule(
+      'R7',
+      isAllAtRest
+        ? this.#judgeRest(
+            world,
+            running,
+            served.map(({ copy }) => copy),
+            held,
+          )
+        : 'ER11',
+    )
+  }
+
+  #judgeRest(world: World, running: readonly ServerMachine[], copies: readonly Given[], held: Given): Ruling {
+    const [{ network, timeline }, first] = [world, copies[0]!]
+    if (hasHadWrongClock(world, MONTH_MS) || (hasHadWrongClock(world) && !held.isKnown)) return 'ER12'
+    if (!held.isKnown && running.length < world.servers.length) return 'ER13'
     const isReached = running.some(({ member }) => network.reaches(OUTSIDE, member))
     if (isReached && held.content !== first.content)
-      world.breach(
-        'R7',
+      return broken(
         `the secondary keeps ${printOwn(held, first)} with serial ${held.serial}; all serve ${printOwn(first, held)} with ${first.serial}`,
       )
-    if (timeline.now > this.#agreedAt + SPREAD_MS)
-      world.breach('R7', `one content has the serials ${served.map(({ copy }) => copy.serial).join(', ')}`)
+    const isLate = timeline.now > this.#agreedAt + SPREAD_MS
+    return brokenBy(isLate && `one content has the serials ${copies.map(({ serial }) => serial).join(', ')}`)
   }
+}
+
+/** `rivals` are the other contents that have had the same serial. */
+function judgeSerial(world: World, given: Given, rivals: readonly Given[]): Ruling {
+  const { server, serial, at } = given
+  if (hasHadWrongClock(world)) return 'ER12'
+  if (serial > secondsAt(world, at) + LEAD_SECONDS)
+    return broken(`${server.name} has the serial ${serial}, far ahead of the clock`)
+  const rival = rivals.find((one) => one.server === server || !isOfItsTime(world, one) || !isOfItsTime(world, given))
+  if (rival === undefined) return rivals.length === 0 ? KEPT : 'ER11'
+  return broken(
+    `${server.name} gives out ${printOwn(given, rival)} with the serial that ${rival.server.name} gave to ${printOwn(rival, given)}`,
+  )
 }
 
 /** Whether a serial is not older than the compilation that it came from. A server compiles before it starts to answer. */

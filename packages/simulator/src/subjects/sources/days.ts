@@ -2,6 +2,7 @@ import { printSpan } from '@windrose/text'
 import type { Draw } from '../../draw.ts'
 import { faultStep, type History, WARM_MS } from '../../history.ts'
 import { STATE_DIR } from '../../host/machine.ts'
+import { brokenBy } from '../../ruling.ts'
 import { FLEET } from '../../world/faults.ts'
 import { call } from '../../world/user.ts'
 import type { World } from '../../world/world.ts'
@@ -56,11 +57,12 @@ export function addChurn(history: History, atMs: number, isLeased: boolean): voi
     if (before === undefined || timeline.now < history.endMs) return
     // Daily work may add a day.
     const isRemembered = network.skippedMs < (isLeased ? 4 : 32) * DAY_MS
-    if (!world.demands('S9', isRemembered ? 'ES15' : network.faultsWithin(CALM_MS).length > 0 && 'ES1')) return
+    const exception = isRemembered ? 'ES15' : network.faultsWithin(CALM_MS).length > 0 && 'ES1'
     for (const [place, octets] of sizesOf(world)) {
       const grown = octets - (before.get(place) ?? 0)
-      if (grown > GROWTH_OCTETS)
-        world.breach('S9', `${place} has grown by ${grown} octets, although the machines of ${name} are long gone`)
+      const flaw =
+        grown > GROWTH_OCTETS && `${place} has grown by ${grown} octets, although the machines of ${name} are long gone`
+      world.rule('S9', exception || brokenBy(flaw))
     }
   })
 }

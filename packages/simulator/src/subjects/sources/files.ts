@@ -2,6 +2,7 @@ import { join } from 'node:path'
 import type { Draw } from '../../draw.ts'
 import type { History } from '../../history.ts'
 import type { ServerMachine } from '../../host/server-machine.ts'
+import type { Exception } from '../../ruling.ts'
 import type { World } from '../../world/world.ts'
 import type { Moment } from './hearing.ts'
 import { addJudge } from './judge.ts'
@@ -113,7 +114,7 @@ export class EndpointFile {
    * ES13: the last change that a running server saw counts, and the first reading of a new server does not replace what another living
    * server still reads. A file that cannot be read keeps its last list.
    */
-  #claim(moment: Moment, server: ServerMachine, address: string): Claim | undefined {
+  #claim(moment: Moment, server: ServerMachine, address: string): Claim | Exception {
     const { sure, possible } = votersOf(moment, server)
     const recent = (one: ServerMachine): readonly Reading[] => this.#readings.recent(one)
     const witnesses = sure.filter((one) => this.#installed.size === 0 || this.#witnesses.has(one))
@@ -126,10 +127,10 @@ export class EndpointFile {
       return 'listed'
     }
     listed.delete(address)
-    if (hasJustFoundStore(moment, server)) return undefined
+    if (hasJustFoundStore(moment, server)) return 'ES14'
     const isWanted = (reading: Reading): boolean => reading === undefined || reading.includes(address)
     if (witnesses.some((one) => recent(one).every((reading) => reading?.length && !isWanted(reading)))) return 'dropped'
-    return witnesses.length > 0 && !possible.some((one) => recent(one).some(isWanted)) ? 'dropped' : undefined
+    return witnesses.length > 0 && !possible.some((one) => recent(one).some(isWanted)) ? 'dropped' : 'ES13'
   }
 }
 

@@ -1,6 +1,7 @@
 import { type History, printTime } from '../../history.ts'
 import type { SimulatedProcess } from '../../host/process.ts'
 import type { ServerMachine } from '../../host/server-machine.ts'
+import { broken, brokenBy, type Exception, isException, KEPT, type Ruling } from '../../ruling.ts'
 import { type Answer, ask, printAnswer, read } from '../../world/user.ts'
 import { Checks } from './checks.ts'
 import { hasHad, hearingOf, type Moment } from './hearing.ts'
@@ -22,7 +23,7 @@ export function addJudge(history: History, pool: Pool, ownerOf: (checks: Checks)
       // S5 lets a wrong clock act on its own server while it is wrong. A starved server does everything late.
       if (hasHad(world, 'clock', name, RECOVERY_MS) || hasHad(world, 'starved', name, RECOVERY_MS)) {
         watches.delete(process)
-        world.excuse('S1', hasHad(world, 'clock', name, RECOVERY_MS) ? 'ES4' : 'EH2')
+        world.rule('S1', hasHad(world, 'clock', name, RECOVERY_MS) ? 'ES4' : 'EH2')
         // Owners remember what a server has had to list.
         for (const address of [...pool.living, ...pool.dead]) owner.claim(moment, server, address)
         continue
@@ -31,7 +32,7 @@ export function addJudge(history: History, pool: Pool, ownerOf: (checks: Checks)
       if (answer === undefined) continue
       // ES2: a server with an empty disk that has not heard its fleet knows nothing. S6 has a judge of its own.
       if (answer.rcode === 'SERVFAIL' && Number.isFinite(hearing.forgotAt)) {
-        world.excuse('S1', 'ES2')
+        world.rule('S1', 'ES2')
         continue
       }
       if (!watches.has(process)) watches.set(process, new Watch(owner, checks, server, history.settings.rampMs ?? 0))
@@ -54,7 +55,7 @@ class Watch {
   readonly #checks: Checks
   readonly #server: ServerMachine
   readonly #rampMs: number
-  readonly #claims = new Map<string, { readonly claim: Claim | undefined; readonly since: number }>()
+  readonly #claims = new Map<string, { readonly claim: Claim | Exception; readonly since: number }>()
   /** When each address was last listed and up. */
   readonly #servedAt = new Map<string, number>()
   /** When each address was last up, and answered as a last resort. */
@@ -86,18 +87,22 @@ class Watch {
       else if (answer.addresses.includes(address) && this.#checks.upSince(address) <= now)
         this.#heldAt.set(address, now)
     }
-    const breach = (promise: string, why: string): void =>
-      world.breach(promise, `${this.#server.name} answers ${printAnswer(answer)} for ${pool.name}, although ${why}`)
+    const breaks: Breaks = (why) =>
+      broken(`${this.#server.name} answers ${printAnswer(answer)} for ${pool.name}, although ${why}`)
 
-    this.#count(moment, serving)
-    const missing = serving.find((address) => !answer.addresses.includes(address))
-    if (missing !== undefined && missing !== pool.fixed) return breach('S1', `${missing} is up, and its owner wants it`)
-    for (const address of answer.addresses) {
-      const why = this.#whyNot(address, serving, now)
-      if (why !== undefined) return breach('S3', `${address} ${why}`)
+    // Each address is a sample: of S1 if its owner wants it, and of S3 if not. The fixed one belongs to no source.
+    for (const address of new Set([...this.#claims.keys(), ...answer.addresses])) {
+      const [claim = 'removed', isAnswered] = [this.#claims.get(address)?.claim, answer.addresses.includes(address)]
+      if (address === pool.fixed) continue
+      if (isException(claim)) world.rule('S1', claim)
+      else if (claim !== 'listed')
+        world.rule('S3', isAnswered ? this.#judgeUnwanted(address, serving, now, breaks) : KEPT)
+      else if (serving.includes(address))
+        world.rule('S1', isAnswered ? KEPT : breaks(`${address} is up, and its owner wants it`))
+      else if (world.network.isUp(address)) world.rule('S1', 'ES16')
     }
-    const saviour = this.#findSaviour(moment, answer)
-    if (saviour !== undefined) return breach('S2', `${saviour} is up, and nobody has removed it by name or with force`)
+    const saviour = this.#findSaviour(now)
+    if (saviour !== undefined) world.rule('S2', judgeSaved(moment, pool, answer, saviour, breaks))
 
     const lapsed = answer.addresses.find((address) => this.#claims.get(address)?.claim === 'lapsed')
     this.#lastResortSince = lapsed === undefined ? Number.POSITIVE_INFINITY : Math.min(this.#lastResortSince, now)
@@ -107,52 +112,41 @@ class Watch {
     if (failure !== undefined) await this.#demand(moment, 'source_failing', failure)
   }
 
-  /** Each address is a sample: of S1 if its owner wants it, and of S3 if not. */
-  #count({ world }: Moment, serving: readonly string[]): void {
-    for (const [address, { claim }] of this.#claims) {
-      if (claim === undefined) world.excuse('S1', 'ES1')
-      else if (claim !== 'listed') world.judged('S3')
-      else if (world.network.isUp(address)) world.demands('S1', !serving.includes(address) && 'ES16')
-    }
-  }
-
   #mustServe(address: string, now: number): boolean {
     const { claim, since } = this.#claims.get(address)!
     if (claim !== 'listed' || this.#checks.upSince(address) > now) return false
     return now - since >= this.#rampMs + (this.#owner.pool.isChecked ? FIRST_CHECK_MS : 0)
   }
 
-  /** Why an address must not be in the answer. */
-  #whyNot(address: string, serving: readonly string[], now: number): string | undefined {
-    if (address === this.#owner.pool.standby) return serving.length > 0 ? 'is of a later priority' : undefined
+  /** S3, for an address that is in the answer although its owner does not list it. */
+  #judgeUnwanted(address: string, serving: readonly string[], now: number, breaks: Breaks): Ruling {
+    const { standby, isChecked } = this.#owner.pool
+    if (address === standby) return serving.length > 0 ? breaks(`${address} is of a later priority`) : KEPT
     const { claim, since } = this.#claims.get(address) ?? { claim: 'removed', since: 0 }
-    if (claim === 'removed') return 'is not wanted by its owner'
-    // ES10: lapsed endpoints with checks are answered while a client that may use them has no healthy listed endpoint.
-    if (claim === 'lapsed' && (!this.#owner.pool.isChecked || serving.length > 0)) return 'has no lease any more'
-    if (claim !== 'dropped') return undefined
-    // ES11: what a list drops stays for the grace period at most, if it was more than half, or no other endpoint is up.
-    if (now - since > GRACE_MS + SLACK_MS) return `was dropped before ${printTime(since)}, and its grace period is over`
+    if (claim === 'removed') return breaks(`${address} is not wanted by its owner`)
+    if (claim === 'lapsed')
+      return isChecked && serving.length === 0 ? 'ES10' : breaks(`${address} has no lease any more`)
+    if (now - since > GRACE_MS + SLACK_MS)
+      return breaks(`${address} was dropped before ${printTime(since)}, and its grace period is over`)
     const isAllUp = [...this.#claims].every(
       ([other, { claim }]) => claim === 'dropped' || claim === 'removed' || serving.includes(other),
     )
     const isCalm = isAllUp && serving.length > 0 && this.#owner.mayBeSudden?.(address) === false
-    return isCalm && now - since > SLACK_MS ? 'was dropped from a list whose other endpoints are up' : undefined
+    return isCalm && now - since > SLACK_MS
+      ? breaks(`${address} was dropped from a list whose other endpoints are up`)
+      : 'ES11'
   }
 
-  /** An address that would give the client a healthy endpoint, if the answer has none. */
-  #findSaviour({ world, now }: Moment, { addresses }: Answer): string | undefined {
+  /** An address that must give the client a healthy endpoint, unless another one does. */
+  #findSaviour(now: number): string | undefined {
     const { pool } = this.#owner
-    // To such a machine the dead addresses are up.
-    const isMisled = world.network.episodes.some(({ fault }) => fault.kind === 'flatterer')
     for (const [address, at] of this.#servedAt) {
       if (address === pool.fixed) continue
       const upSince = this.#checks.upSince(address)
       // C5: a last resort outlasts a failure of less than five minutes.
       const hasOutlasted =
         upSince <= now && upSince - (this.#heldAt.get(address) ?? Number.NEGATIVE_INFINITY) < FAILING_MS
-      if (!(upSince <= at || hasOutlasted) || now >= this.#owner.savesUntil(address, at) - SLACK_MS) continue
-      const isServed = addresses.some((one) => !pool.isChecked || !pool.dead.includes(one))
-      return world.demands('S2', isMisled && 'EH4') && !isServed ? address : undefined
+      if ((upSince <= at || hasOutlasted) && now < this.#owner.savesUntil(address, at) - SLACK_MS) return address
     }
     return undefined
   }
@@ -161,10 +155,22 @@ class Watch {
   async #demand({ world, now }: Moment, kind: string, why: string): Promise<void> {
     if (now - (this.#askedAt.get(kind) ?? -STATUS_MS) < STATUS_MS) return
     this.#askedAt.set(kind, now)
-    world.judged('S10')
     const { name } = this.#owner.pool
     const problems = (await read(world, this.#server, 'GET /api/v1/status'))?.body.problems
-    if (problems?.some((one) => one.kind === kind && `${one.subject} ${one.message}`.includes(name)) !== false) return
-    world.breach('S10', `${this.#server.name} has no problem ${kind} that names ${name}, although ${why}`)
+    if (problems === undefined) return
+    const isNamed = problems.some((one) => one.kind === kind && `${one.subject} ${one.message}`.includes(name))
+    world.rule(
+      'S10',
+      brokenBy(!isNamed && `${this.#server.name} has no problem ${kind} that names ${name}, although ${why}`),
+    )
   }
+}
+
+type Breaks = (why: string) => Ruling
+
+function judgeSaved({ world }: Moment, pool: Pool, { addresses }: Answer, saviour: string, breaks: Breaks): Ruling {
+  // To such a machine the dead addresses are up.
+  if (world.network.episodes.some(({ fault }) => fault.kind === 'flatterer')) return 'EH4'
+  const isServed = addresses.some((one) => !pool.isChecked || !pool.dead.includes(one))
+  return isServed ? KEPT : breaks(`${saviour} is up, and nobody has removed it by name or with force`)
 }

@@ -1,6 +1,7 @@
 import { BEAT_MS, SILENCE_MS } from '@windrose/health'
 import type { SimulatedProcess } from '../../host/process.ts'
 import type { ServerMachine } from '../../host/server-machine.ts'
+import type { Exception } from '../../ruling.ts'
 import { FLEET } from '../../world/faults.ts'
 import type { Checks } from './checks.ts'
 import { type Moment, REJOIN_MS } from './hearing.ts'
@@ -39,9 +40,9 @@ export class Lease {
   }
 
   /** For a server at which the machine is registered. */
-  claim(server: ServerMachine): Claim | undefined {
+  claim(server: ServerMachine): Claim | Exception {
     if (this.#unbroken.some(({ knownAt }) => knownAt.has(server))) return 'listed'
-    if (!this.#ended.has(server.process)) return undefined
+    if (!this.#ended.has(server.process)) return 'ES9'
     return this.#isLastResort ? 'lapsed' : 'removed'
   }
 

@@ -1,4 +1,5 @@
 import type { ServerMachine } from '../../host/server-machine.ts'
+import { brokenBy, type Exception } from '../../ruling.ts'
 import { type Member, OUTSIDE } from '../../world/layout.ts'
 import { CALL_MS, call, type Request } from '../../world/user.ts'
 import type { World } from '../../world/world.ts'
@@ -78,12 +79,13 @@ export class Ledger {
     return known.length === 0 ? [] : this.writes.filter((write) => !known.some((later) => replaces(later, write)))
   }
 
-  claim(server: ServerMachine, address: string): Claim | undefined {
+  claim(server: ServerMachine, address: string): Claim | Exception {
     if (!this.writes.some(({ addresses }) => addresses.includes(address))) return 'removed'
     const candidates = this.candidates(server)
     const listing = candidates.filter(({ addresses }) => addresses.includes(address))
-    if (candidates.length === 0) return undefined
-    if (listing.length > 0) return listing.length === candidates.length ? 'listed' : undefined
+    if (candidates.length === 0) return 'ES1'
+    if (listing.length === candidates.length) return 'listed'
+    if (listing.length > 0) return candidates.every(({ knownAt }) => knownAt.has(server)) ? 'ES12' : 'ES1'
     return candidates.every(({ isForced }) => isForced) ? 'removed' : 'dropped'
   }
 
@@ -112,7 +114,9 @@ export async function send(
 ): Promise<Outcome> {
   const response = await call(world, server, request, from)
   if (response === undefined || response.status >= 500) return 'unknown'
-  if (response.status < 300) return 'acknowledged'
-  world.breach('S4', `${server.name} refuses ${request.method} ${request.path}: ${JSON.stringify(response.body)}`)
-  return 'refused'
+  const flaw =
+    response.status >= 300 &&
+    `${server.name} refuses ${request.method} ${request.path}: ${JSON.stringify(response.body)}`
+  world.rule('S4 write', brokenBy(flaw))
+  return flaw ? 'refused' : 'acknowledged'
 }

@@ -37,7 +37,7 @@ export class Lists {
     addJudge(history, this.pool, () => ({
       observe: (moment) => ledger.spread(moment),
       claim: (moment, server, address) =>
-        isOfSite && this.#isContested(moment, address) ? undefined : ledger.claim(server, address),
+        isOfSite && this.#isContested(moment, address) ? 'ES12' : ledger.claim(server, address),
       savesUntil: (_, listedAt) => (ledger.isForcedAfter(listedAt) ? 0 : listedAt + GRACE_MS),
       // A server may have missed the lists in between, or have got them in another order.
       mayBeSudden: () => {

@@ -1,6 +1,7 @@
 import type { Draw } from '../../draw.ts'
 import { type History, WARM_MS } from '../../history.ts'
 import type { ServerMachine } from '../../host/server-machine.ts'
+import type { Exception } from '../../ruling.ts'
 import { addressAt, OUTSIDE } from '../../world/layout.ts'
 import type { Moment } from './hearing.ts'
 
@@ -45,8 +46,8 @@ export interface Owner {
   readonly pool: Pool
   /** Called at each moment, before the others. */
   observe(moment: Moment): void
-  /** Undefined if the server may or may not list the address. */
-  claim(moment: Moment, server: ServerMachine, address: string): Claim | undefined
+  /** An exception if the server may or may not list the address. */
+  claim(moment: Moment, server: ServerMachine, address: string): Claim | Exception
   /** Until when an address that was listed at `listedAt` must save its service from having no healthy one (S2). */
   savesUntil(address: string, listedAt: number): number
   /** Whether a dropped address may have been among more than half that went at once. Default: it may. */

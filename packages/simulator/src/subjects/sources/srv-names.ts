@@ -3,6 +3,7 @@ import { readAddress } from '@windrose/ip'
 import type { Draw } from '../../draw.ts'
 import { faultStep, type History } from '../../history.ts'
 import type { ServerMachine } from '../../host/server-machine.ts'
+import type { Exception } from '../../ruling.ts'
 import type { Member } from '../../world/layout.ts'
 import type { Resolution } from '../../world/outside.ts'
 import type { World } from '../../world/world.ts'
@@ -135,7 +136,7 @@ export class SrvName {
    * ES13: an address is listed if at least half of the living servers that get a non-empty answer have it, and an empty answer counts
    * only if none gets another. A source that cannot be read keeps its last list.
    */
-  #claim(moment: Moment, server: ServerMachine, address: string): Claim | undefined {
+  #claim(moment: Moment, server: ServerMachine, address: string): Claim | Exception {
     const { sure, possible } = votersOf(moment, server)
     const always = (test: (reading: Reading) => boolean): number =>
       sure.filter((one) => this.#readings.recent(one).every(test)).length
@@ -146,21 +147,24 @@ export class SrvName {
     const wins = (wanted: string): boolean => always(has(wanted)) >= Math.max(1, ever(lacks(wanted)))
     const listed = this.#listed.get(server.process) ?? new Set()
     this.#listed.set(server.process, listed)
-    if (ever(lacks(address)) > 0 && hasJustFoundStore(moment, server)) return void listed.delete(address)
+    if (ever(lacks(address)) > 0 && hasJustFoundStore(moment, server)) {
+      listed.delete(address)
+      return 'ES14'
+    }
     if (wins(address) || (listed.has(address) && ever((reading) => reading?.includes(address) === false) === 0)) {
       listed.add(address)
       return 'listed'
     }
     listed.delete(address)
     // A server that was just heard still counts with the last reading that has arrived.
-    if (possible.some((one) => !sure.includes(one))) return undefined
+    if (possible.some((one) => !sure.includes(one))) return 'ES1'
     // ES13: a server that has found nothing since its start keeps the list until it hears the server that wrote it.
     const { reading, from } = this.#readings.last(server)
     const isNew = reading?.length === 0 && from < server.process!.startedAt + SETTLE_MS
-    if (isNew && sure.length < moment.world.servers.length) return undefined
+    if (isNew && sure.length < moment.world.servers.length) return 'ES13'
     const votes = ever(has(address))
-    if (votes === 0) return always((reading) => reading !== undefined) > 0 ? 'dropped' : undefined
-    return votes < always(lacks(address)) && this.#addresses.some(wins) ? 'dropped' : undefined
+    if (votes === 0) return always((reading) => reading !== undefined) > 0 ? 'dropped' : 'ES13'
+    return votes < always(lacks(address)) && this.#addresses.some(wins) ? 'dropped' : 'ES13'
   }
 }
 

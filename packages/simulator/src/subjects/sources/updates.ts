@@ -14,6 +14,7 @@ import {
 import { readAddress } from '@windrose/ip'
 import type { Draw } from '../../draw.ts'
 import type { History } from '../../history.ts'
+import { brokenBy } from '../../ruling.ts'
 import { ZONE } from '../../world/configuration.ts'
 import { OUTSIDE, somebodyAt } from '../../world/layout.ts'
 import { exchange } from '../../world/user.ts'
@@ -85,10 +86,14 @@ export class Updates {
         const sent = exchange(world, server, packet, from).then((response): Outcome => {
           world.trace?.(`UPDATE at ${at}: ${response === undefined ? 'no response' : printRcode(response.rcode)}`)
           if (response === undefined || response.rcode === Rcode.SERVFAIL) return 'unknown'
-          if (response.rcode === Rcode.NOERROR) return 'acknowledged'
-          if (world.network.episodes.length === 0)
-            world.breach('S4', `${at} refuses an UPDATE: ${printRcode(response.rcode)}`)
-          return 'refused'
+          const isTaken = response.rcode === Rcode.NOERROR
+          // TSIG refuses a wrong time, and a server refuses an update that seems older than one that it has.
+          const exception = !isTaken && world.network.episodes.some(({ fault }) => fault.kind === 'clock') && 'ES4'
+          world.rule(
+            'S4 write',
+            exception || brokenBy(!isTaken && `${at} refuses an UPDATE: ${printRcode(response.rcode)}`),
+          )
+          return isTaken ? 'acknowledged' : 'refused'
         })
         for (const address of touched) void this.#ledgers.get(address)!.record(world, server, from, wish, sent)
       },

@@ -1,6 +1,6 @@
 import { Rtype } from '@windrose/dns'
-import type { Exception } from '../../coverage.ts'
 import type { ServerMachine } from '../../host/server-machine.ts'
+import { broken, brokenBy, type Exception, KEPT, type Ruling } from '../../ruling.ts'
 import { type FaultKind, LOSE_DISK } from '../../world/faults.ts'
 import { resolve, transfer } from '../../world/resolver.ts'
 import { read } from '../../world/user.ts'
@@ -40,7 +40,8 @@ export class StartJudge {
     for (const server of world.servers) {
       const isNew = now - (server.process?.startedAt ?? 0) < NEW_MS
       const copy = this.#hasSecondary && (isNew || isCalm) ? transfer(server) : undefined
-      if (this.#hasSecondary && isCalm && copy === undefined) world.breach('S6', `${server.name} sends no copy`)
+      if (this.#hasSecondary && isCalm)
+        world.rule('S6 copy', brokenBy(copy === undefined && `${server.name} sends no copy`))
       for (const fact of this.#facts) {
         if (!isNew && !isCalm && fact.spreadAt !== undefined) continue
         const answer = resolve(server, fact.label, fact.qtype)
@@ -51,12 +52,13 @@ export class StartJudge {
         if (hasIt && !loss) have.set(fact, have.get(fact)! + 1)
         const mustHave = (isCalm && fact.spreadAt !== undefined) || couldCatchUp(world, server, fact)
         const mayLack = !mustHave && !hasLostIt(world, server, fact)
-        if (!world.demands('S6', loss || (mayLack && (fact.spreadAt === undefined ? 'ES1' : 'ES2')))) continue
-        if (copy?.includes(record) === false) world.breach('S6', `${server.name} sends a copy without ${record}`)
-        if (hasIt) continue
-        const said = `${server.name} answers ${answer.rcode.replace('NOERROR', 'NODATA')} for ${fact.label}`
-        if (mustHave || answer.rcode !== 'SERVFAIL') world.breach('S6', `${said}, which has ${fact.value}`)
-        else if (!(await saysWhy(world, server))) world.breach('S6', `${said}, and /readyz or status does not say why`)
+        const exception = loss || (mayLack && (fact.spreadAt === undefined ? 'ES1' : 'ES2'))
+        if (copy !== undefined)
+          world.rule(
+            'S6 copy',
+            exception || brokenBy(!copy.includes(record) && `${server.name} sends a copy without ${record}`),
+          )
+        world.rule('S6', exception || (hasIt ? KEPT : await judgeLack(world, server, fact, answer.rcode, mustHave)))
       }
     }
     for (const [fact, count] of have) if (count === world.servers.length) fact.spreadAt ??= now
@@ -94,9 +96,19 @@ function excuseLoss({ network, servers }: World, { qtype }: Fact): Exception | f
   return servers.every(({ name }) => has(LOSE_DISK, name)) && 'ES3'
 }
 
-async function saysWhy(world: World, server: ServerMachine): Promise<boolean> {
+/** A server that may still lack a record fails the query, and says why. */
+async function judgeLack(
+  world: World,
+  server: ServerMachine,
+  fact: Fact,
+  rcode: string,
+  mustHave: boolean,
+): Promise<Ruling> {
+  const said = `${server.name} answers ${rcode.replace('NOERROR', 'NODATA')} for ${fact.label}`
+  if (mustHave || rcode !== 'SERVFAIL') return broken(`${said}, which has ${fact.value}`)
   const [ready, status] = [await read(world, server, 'GET /readyz'), await read(world, server, 'GET /api/v1/status')]
-  return ready?.status === 503 && JSON.stringify(status?.body).includes('fleet_not_heard')
+  const saysWhy = ready?.status === 503 && JSON.stringify(status?.body).includes('fleet_not_heard')
+  return brokenBy(!saysWhy && `${said}, and /readyz or status does not say why`)
 }
 
 const RESTARTS: readonly FaultKind[] = ['wiped', 'restored', 'stopped', 'killed']

@@ -1,4 +1,5 @@
 import type { ConfigBody } from '@windrose/api'
+import { brokenBy } from '../../ruling.ts'
 import { LOSE_DISK } from '../../world/faults.ts'
 import { call, read } from '../../world/user.ts'
 import type { World } from '../../world/world.ts'
@@ -31,8 +32,7 @@ export class LossJudge {
       const what = `${reason}, of ${owner}, was applied and is not in force`
       const knew = ({ attempt }: Listed): boolean => attempt.before.lost?.includes(id) === true
       if (others.some((one) => knew(one) && line.includes(one.rollout.id))) {
-        world.judged('T4')
-        if (isNamed) world.breach('T4', `${what}; that is still a problem after its owner's next rollout`)
+        world.rule('T4', brokenBy(isNamed && `${what}; that is still a problem after its owner's next rollout`))
         continue
       }
       // A rollback that overlaps the rollout ends it, also if another server has just called it done.
@@ -43,7 +43,7 @@ export class LossJudge {
           one.response?.body.id === id &&
           one.response.body.phase === 'aborted',
       )
-      if (isUndone || this.#owners.dismissed.has(id) || others.some((one) => this.#mayReplace(one, lost))) continue
+      if (this.#owners.dismissed.has(id)) continue
       const [was, is] = [id, fleet.head].map((one) => this.#ledger.holdingsOf(one)[owner].edition.number)
       // Its files are in force through another rollout.
       if (was === is) continue
@@ -52,9 +52,10 @@ export class LossJudge {
         const hasLostDisk = LOSE_DISK.some((kind) => hasHad(world, kind, name, Number.POSITIVE_INFINITY))
         return state === 'agrees' && !hasLostDisk ? name : []
       })
-      if (!world.demands('T4', keepers.length === 0 && 'ER8')) continue
-      if (isNamed) void this.#fetch(world, lost, keepers[0]!)
-      else world.breach('T4', `${what}, and the status of ${server.name} does not name it`)
+      const isReplaced = isUndone || others.some((one) => this.#mayReplace(one, lost))
+      const exception = isReplaced ? 'ET4' : keepers.length === 0 && 'ER8'
+      world.rule('T4', exception || brokenBy(!isNamed && `${what}, and the status of ${server.name} does not name it`))
+      if (!exception && isNamed) void this.#fetch(world, lost, keepers[0]!)
     }
   }
 
@@ -75,12 +76,14 @@ export class LossJudge {
     const path = `${owner === PLATFORM ? 'config' : `teams/${owner}/files`}?rollout=${id}`
     const response = await call<ConfigBody>(world, world.server(at), { method: 'GET', path })
     // A server that is starting says so.
-    if (response === undefined || response.status === 503) return
+    if (response === undefined || response.status === 503) return world.rule('T4 files', 'ER1')
     const { number } = this.#ledger.holdingsOf(id)[owner].edition
     const text = Object.values(response.body.files ?? {}).join('\n')
     const record = new RegExp(`^${owner} (300 )?TXT ${number}$`, 'm')
-    world.judged('T4 files')
-    if (response.status !== 200 || (number > 0 && !record.test(text)))
-      world.breach('T4', `${at} had ${attempt.reason}, and gives ${JSON.stringify(response.body)} for its files`)
+    const isWrong = response.status !== 200 || (number > 0 && !record.test(text))
+    world.rule(
+      'T4 files',
+      brokenBy(isWrong && `${at} had ${attempt.reason}, and gives ${JSON.stringify(response.body)} for its files`),
+    )
   }
 }

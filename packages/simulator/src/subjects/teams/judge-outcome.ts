@@ -1,4 +1,4 @@
-import type { Exception } from '../../coverage.ts'
+import { broken, brokenBy, type Exception, type Ruling } from '../../ruling.ts'
 import type { World } from '../../world/world.ts'
 import { Circumstances } from '../rollouts/circumstances.ts'
 import { isRunning } from '../rollouts/operators.ts'
@@ -33,22 +33,21 @@ export class OutcomeJudge {
     if (shown.some(({ fleet }) => fleet.rollouts.find(isRunning)?.team !== undefined)) this.#heldAt = world.timeline.now
     const lastAt = Math.max(this.#heldAt, ...[...listed.values()].map(({ listedAt }) => listedAt))
     for (const attempt of this.#attempts.filter((one) => !this.#judged.has(one))) {
-      const { server, sentAt, endedAt, before, owner, isRollback, reason } = attempt
+      const { server, sentAt, endedAt, before, owner, isRollback } = attempt
       const heads = this.#heads.get(attempt) ?? new Set([before.head])
       for (const one of shown) if (one.server === server) heads.add(one.fleet.head)
       this.#heads.set(attempt, heads)
       if (endedAt === undefined && world.timeline.now < Math.max(sentAt, lastAt) + IDLE_MS) continue
       this.#judged.add(attempt)
       const promise = isRollback ? 'T3' : owner === PLATFORM ? 'T5' : 'T2'
-      const flaw = this.#findFlaw(attempt, [...heads])
-      if (world.demands(`${promise} outcome`, this.#excuse(world, attempt)) && flaw)
-        world.breach(promise, `${reason}, of ${owner} at ${server.name}, ${flaw}`)
+      world.rule(`${promise} outcome`, this.#excuse(world, attempt) || this.#judgeResponse(attempt, [...heads]))
     }
   }
 
-  #findFlaw(attempt: Attempt, heads: readonly (string | null)[]): string | false {
-    const { response } = attempt
-    if (response === undefined) return 'has no response'
+  #judgeResponse(attempt: Attempt, heads: readonly (string | null)[]): Ruling {
+    const { response, reason, owner, server } = attempt
+    const what = `${reason}, of ${owner} at ${server.name},`
+    if (response === undefined) return broken(`${what} has no response`)
     const { status, body } = response
     const states = heads.map((id) => this.#ledger.holdingsOf(id))
     // The end of a split has undone the files on which the owner has planned. A team's new files replace any.
@@ -60,12 +59,15 @@ export class OutcomeJudge {
           .lineOf(heads[0]!)
           .some((one) => this.#ownerOf(one) === attempt.owner && !this.#ledger.lineOf(id).includes(one)),
       )
+    if (status === 409 && hasLostBase) return 'ET4'
+    const isMisfit = states.some((one) => !fits(one, attempt))
+    if (status === 422 && isMisfit && attempt.isRollback && owner !== PLATFORM) return 'ET5'
     const isRight =
       (status < 300 && body.phase === 'done') ||
       (status === 400 && states.some((one) => attempt.overrule.some((team) => one[team].previous === undefined))) ||
-      (status === 422 && (attempt.edition?.change === SLOW || states.some((one) => !fits(one, attempt)))) ||
-      (status === 409 && (hasLostBase || states.some((one) => hasNoWayBack(one, attempt))))
-    return !isRight && `gets ${status}: ${JSON.stringify(body.aborted ?? body)}`
+      (status === 422 && (attempt.edition?.change === SLOW || isMisfit)) ||
+      (status === 409 && states.some((one) => hasNoWayBack(one, attempt)))
+    return brokenBy(!isRight && `${what} gets ${status}: ${JSON.stringify(body.aborted ?? body)}`)
   }
 
   #ownerOf(id: string): Attempt['owner'] {

@@ -1,4 +1,5 @@
 import type { History } from '../../history.ts'
+import { brokenBy, type Ruling } from '../../ruling.ts'
 import type { World } from '../../world/world.ts'
 import { ROLLOUT_MS } from '../rollouts/judge-outcome.ts'
 import { isRunning } from '../rollouts/operators.ts'
@@ -43,37 +44,42 @@ export class TeamJudge {
   /** T1 and T2: no rollout begins that exceeds a grant or breaks a team's files. */
   #judgeBegun(world: World, { rollout, attempt }: Listed): void {
     const { reason, owner, edition } = attempt
-    world.judged('T1')
-    if (edition && isExcess(edition)) world.breach('T1', `${reason}, of ${owner}, is rolled out with ${edition.change}`)
+    world.rule(
+      'T1',
+      brokenBy(edition && isExcess(edition) && `${reason}, of ${owner}, is rolled out with ${edition.change}`),
+    )
     const [misfit] = listMisfits(this.#ledger.holdingsOf(rollout.parent), attempt)
-    if (misfit) world.breach('T2', `${reason}, of ${owner}, empties the fence of ${misfit}, which nobody has overruled`)
-    if (owner === PLATFORM) this.#judgeTurn(world, attempt)
+    world.rule(
+      'T2',
+      brokenBy(misfit && `${reason}, of ${owner}, empties the fence of ${misfit}, which nobody has overruled`),
+    )
+    if (owner === PLATFORM) world.rule('T5 turn', this.#judgeTurn(attempt))
   }
 
   /** T5: no team has passed the platform while it waited. */
-  #judgeTurn(world: World, { reason, sentAt }: Attempt): void {
-    if (!world.demands('T5 turn', this.#hearing.wholeSince > sentAt - REJOIN_MS && 'ET3')) return
+  #judgeTurn({ reason, sentAt }: Attempt): Ruling {
+    if (this.#hearing.wholeSince > sentAt - REJOIN_MS) return 'ET3'
     const { attempt } =
       [...this.#ledger.listed.values()].find(
         (one) => one.attempt.owner !== PLATFORM && one.listedAt > sentAt + QUEUED_MS,
       ) ?? {}
-    if (attempt)
-      world.breach('T5', `${attempt.reason}, of ${attempt.owner}, began while ${reason} of the platform waited`)
+    return brokenBy(attempt && `${attempt.reason}, of ${attempt.owner}, began while ${reason} of the platform waited`)
   }
 
   /** T2, T3 and T5: each owner's name is answered by the files that this owner has asked for. */
   #judgeServed(world: World, { server, answers }: Shown, head: string | null): void {
     const holdings = this.#ledger.holdingsOf(head)
     const { attempt } = this.#ledger.listed.get(head ?? '') ?? {}
-    world.judged('T2')
     for (const [i, owner] of OWNERS.entries()) {
       const { edition } = holdings[owner]
       const addresses = owner === PLATFORM ? [] : addressesOf(world.layout, owner, edition, holdings[PLATFORM].edition)
       const wanted = printAnswers(owner, edition.number, addresses)
-      if (answers[i] === wanted) continue
       const promise = attempt?.isRollback && attempt.owner === owner ? 'T3' : 'T2'
       const when = attempt === undefined ? 'without a rollout' : `after ${attempt.reason}, of ${attempt.owner}`
-      world.breach(promise, `${when}, ${server.name} answers ${answers[i]} instead of ${wanted}`)
+      world.rule(
+        promise,
+        brokenBy(answers[i] !== wanted && `${when}, ${server.name} answers ${answers[i]} instead of ${wanted}`),
+      )
     }
   }
 
@@ -85,8 +91,9 @@ export class TeamJudge {
     const key = `${server.name} ${server.process!.startedAt} ${running.id}`
     const since = this.#runningSince.get(key) ?? now
     this.#runningSince.set(key, since)
-    if (world.demands('T5', hasHad(world, 'starved', server.name, now - since) && 'ET2') && now > since + HOLD_MS)
-      world.breach('T5', `${running.reason}, of ${running.team}, has held ${server.name} for ${HOLD_MS / 1000}s`)
+    const flaw =
+      now > since + HOLD_MS && `${running.reason}, of ${running.team}, has held ${server.name} for ${HOLD_MS / 1000}s`
+    world.rule('T5', hasHad(world, 'starved', server.name, now - since) ? 'ET2' : brokenBy(flaw))
   }
 
   /** When all hear each other again, they serve one branch. */
@@ -94,7 +101,10 @@ export class TeamJudge {
     const { shown, listed } = this.#ledger
     const calmSince = Math.max(this.#hearing.wholeSince, ...[...listed.values()].map(({ listedAt }) => listedAt))
     const isCalm = world.timeline.now >= calmSince + ROLLOUT_MS && shown.length === world.servers.length
-    if (!world.demands('T4 calm', !isCalm && 'ER6') || shown.some(({ fleet }) => fleet.rollouts.some(isRunning))) return
+    const exception = isCalm ? shown.some(({ fleet }) => fleet.rollouts.some(isRunning)) && 'ER4' : 'ER6'
+    if (exception) return world.rule('T4 calm', exception)
+    const other = shown.find(({ answers }) => answers.join() !== shown[0]!.answers.join())
+    world.rule('T4 calm', brokenBy(other && `all hear each other, and ${other.server.name} answers ${other.answers}`))
     for (const one of shown) this.#judgeServed(world, one, shown[0]!.fleet.head)
     await this.#losses.judge(world, shown[(world.timeline.now / CALM_EVERY_MS) % shown.length]!)
   }

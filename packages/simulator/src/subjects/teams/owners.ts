@@ -1,6 +1,7 @@
 import type { RolloutBody, RolloutsBody } from '@windrose/api'
 import type { History } from '../../history.ts'
 import type { ServerMachine } from '../../host/server-machine.ts'
+import { brokenBy } from '../../ruling.ts'
 import { call, type Request, type Response } from '../../world/user.ts'
 import type { World } from '../../world/world.ts'
 import {
@@ -95,8 +96,7 @@ export class Owners {
       for (const request of requests) {
         const response = await call(world, world.server(at), { ...request, token: team })
         if (response === undefined) return
-        world.judged('T1')
-        if (response.status < 300) world.breach('T1', `${at} lets ${team} ${request.method} ${request.path}`)
+        world.rule('T1', brokenBy(response.status < 300 && `${at} lets ${team} ${request.method} ${request.path}`))
       }
     })
   }

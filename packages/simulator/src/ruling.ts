@@ -1,0 +1,29 @@
+type Group = 'A' | 'C' | 'H' | 'R' | 'S' | 'T'
+
+/** The id of an exception in docs/promises.md. A test holds the judges to that page. */
+export type Exception = `E${Group}${number}`
+
+/** The id of a promise. Words may follow it, for a line of its own in the table of a search: `R2 outcome`. */
+export type Line = `${Group}${number}` | `${Group}${number} ${string}`
+
+/**
+ * What a judge finds for one sample: the promise is kept, it is broken, or an exception allows whatever the server did. Only a
+ * situation of which the promise does not speak is no sample, such as a healthy pool for a promise about outages.
+ */
+export type Ruling = typeof KEPT | Exception | { readonly broken: string }
+
+export const KEPT = 'kept'
+
+/** `how` is for the person who replays the history. */
+export function broken(how: string): Ruling {
+  return { broken: how }
+}
+
+/** Broken if there is a flaw, and else kept. */
+export function brokenBy(flaw: string | false | undefined): Ruling {
+  return flaw ? broken(flaw) : KEPT
+}
+
+export function isException(value: unknown): value is Exception {
+  return typeof value === 'string' && value.startsWith('E')
+}

@@ -1,0 +1,60 @@
+import { SILENCE_MS } from '@windrose/health'
+import { KEPT, type Ruling } from '../../ruling.ts'
+import { type FaultKind, LOSE_DISK } from '../../world/faults.ts'
+import type { Network } from '../../world/network.ts'
+import { hadSeveralFaults, SETTLE_MS } from '../health/truth.ts'
+import { BAD_STORE } from '../sources/hearing.ts'
+import { type NoticedHarm, type NoticeSample, ownerOf } from './notice.ts'
+
+/** H17: a notice has something that the receiver was not told. The exceptions come first, so a sample is kept only if it could break. */
+export function judgeOnce(sample: NoticeSample): Ruling {
+  const { world, notice, before, breaks } = sample
+  const last = before.at(-1)
+  if (notice.status === 'up' && last === undefined) return breaks('nobody has sent the beginning')
+  const rival = last?.status === notice.status ? last : notice
+  const faults = world.network.faultsWithin(world.timeline.now - rival.at + SETTLE_MS)
+  if (hadSeveralFaults(world, rival.at, notice.at) && faults.some(({ kind }) => HIDE_SENT.includes(kind))) return 'EH4'
+  if (rival === notice) return KEPT
+  // A server that dies before it has the receiver's response sends the notice again.
+  const { startedAt } = world.server(rival.from.name).process!
+  const diedAt = world.network.episodes.flatMap(({ fault: { kind, at }, from }) =>
+    (kind === 'burn' && at === rival.from.site) || (DEATHS.includes(kind) && at === rival.from.name) ? from : [],
+  )
+  if ([startedAt, ...diedAt].some((at) => Math.abs(at - rival.at) < RESPONSE_MS)) return 'EH10'
+  // Servers without a common store may each send one. They need a moment to hear each other again.
+  const sharesStore = (state: Network): boolean =>
+    world.layout.stores.some(
+      (store) =>
+        !state.has('frozen', store.name) && [notice, rival].every(({ from }) => state.reachesStore(from, store)),
+    )
+  if (rival.from !== notice.from && !world.network.statesSince(rival.at - SILENCE_MS).every(sharesStore)) return 'EH10'
+  const isTold = ({ kind, clients }: NoticedHarm): boolean =>
+    rival.harms.some((one) => one.clients === clients && (one.kind === kind || kind === 'partial'))
+  const hasNews = notice.harms.some((harm) => !isTold(harm) || (harm.isNew && hasReturned(sample, harm, rival.at)))
+  return hasNews ? KEPT : breaks(`${rival.from.name} has sent that before`)
+}
+
+/** Harm that was over and has returned is news again. Clients may have had an address at any site meanwhile. */
+function hasReturned(
+  { world, history, notice }: NoticeSample,
+  { kind, service }: NoticedHarm,
+  toldAt: number,
+): boolean {
+  const sites = kind === 'no_address' ? world.layout.sites : [notice.subject]
+  const pools = sites.map((site) => `${ownerOf(history, service, site)}/${site}/`)
+  return [...world.calledUpAt].some(([id, at]) => at >= toldAt && pools.some((pool) => id.startsWith(pool)))
+}
+
+/** H17: a server that is cut off sends nothing but that. */
+export function judgeCutOff({ world, notice, sender, breaks }: NoticeSample): Ruling {
+  if (sender === undefined) return 'EH2'
+  const cut = sender.problems.find(({ kind }) => kind === 'cut_off')
+  const wasCut = cut !== undefined && Date.parse(sender.now) - Date.parse(cut.since) > world.timeline.now - notice.at
+  return wasCut ? breaks('it is cut off') : KEPT
+}
+
+/** Several failures excuse a repetition only if one of them can lose, delay or reorder the record of what was sent. */
+const HIDE_SENT: readonly FaultKind[] = [...LOSE_DISK, ...BAD_STORE, 'old', 'starved', 'clock', 'days']
+const DEATHS: readonly FaultKind[] = ['killed', 'wiped', 'restored']
+/** The way to the receiver and back, and a write to the disk. */
+const RESPONSE_MS = 500

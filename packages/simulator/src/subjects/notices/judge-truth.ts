@@ -1,0 +1,150 @@
+import { isIP } from 'node:net'
+import type { StatusBody } from '@windrose/api'
+import { KEPT, type Ruling } from '../../ruling.ts'
+import { type Member, siteOf } from '../../world/layout.ts'
+import type { Network } from '../../world/network.ts'
+import type { World } from '../../world/world.ts'
+import { membersOf, onlyEpisode, placesOf, SETTLE_ALL_MS, SETTLE_MS } from '../health/truth.ts'
+import { hasRoutineCause, type NoticedHarm, type NoticeSample, ownerOf, PAGED_MS } from './notice.ts'
+
+/** S8: what a notice says has happened in the world. */
+export function judgeTruth(sample: NoticeSample): Ruling {
+  const { world, history, notice, before, sender, breaks } = sample
+  const { kind, status, from, at, incident } = notice
+  const states = world.network.statesSince(at - lagMs(world))
+  const only = onlyEpisode(world)
+  const isLate = only !== undefined && only.to - only.from >= PAGED_MS && at > only.to + JOINED_MS
+  if (status === 'down' && isLate && !hasRoutineCause(world, history, [...before, notice]))
+    return breaks('the fault is repaired')
+  if (kind === 'cut_off')
+    return states.some((state) => state.reachesControl(from) === (status === 'up'))
+      ? KEPT
+      : breaks('its network says otherwise')
+  // Which votes a server has is known only within the delays of EC1. A1 and H11 judge the problem itself.
+  if (kind === 'endpoints_unconfirmed') return 'EC1'
+  if (sender === undefined) return 'EH2'
+  const isMisled = states.some((state) => state.has('misled', from.name) || state.has('unresolved', from.name))
+  const hasAlias = ({ service }: { service: string }): boolean =>
+    JSON.stringify(history.settings.services[service] ?? '').includes('"alias"')
+  if (isMisled && incident.services.some(hasAlias)) return 'EH9'
+  return status === 'down' ? judgeDown(sample, sender) : judgeUp(sample, states)
+}
+
+/** Each harm has a cause in its own pool, and the places for which the page speaks have seen a failure. */
+function judgeDown(sample: NoticeSample, sender: StatusBody): Ruling {
+  const { notice, breaks } = sample
+  if (notice.harms.length === 0) return 'EA3'
+  const causes = notice.harms.map((harm) => findCause(sample, harm))
+  const unfounded = causes.find(({ isFounded }) => isFounded === false)?.harm
+  if (unfounded !== undefined)
+    return breaks(`"${unfounded.kind}" has no cause in ${unfounded.service}/${notice.subject}`)
+  const news = causes.filter(({ harm }) => harm.isNew)
+  const failing = [...new Set(news.flatMap(({ places }) => places))]
+  // A server that has never heard of a place cannot count it.
+  const known = new Set([...sender.servers, ...sender.agents].map(({ vantage }) => vantage)).size
+  const isSeen =
+    notice.seenFrom.length === 0
+      ? failing.length > known / 2
+      : notice.seenFrom.every((place) => failing.includes(place))
+  // What callers withdraw is gone for all places.
+  if (isSeen || news.some(({ isWithdrawn }) => isWithdrawn))
+    return causes.every(({ isFounded }) => isFounded) ? KEPT : 'EC1'
+  if (news.some(({ isWithdrawn }) => isWithdrawn === undefined)) return 'EC1'
+  return breaks(`only [${failing.join(' ')}] of ${known} places saw a failure`)
+}
+
+/** What the world has done to the pool of a harm. A field is undefined if it depends on what has reached the sender. */
+interface Cause {
+  readonly harm: NoticedHarm
+  /** Enough endpoints have failed or were withdrawn: all for `down`, and else one. */
+  readonly isFounded: boolean | undefined
+  /** A source has taken an endpoint away, or its pushes have ended. */
+  readonly isWithdrawn: boolean | undefined
+  /** The places from which a probe has failed. */
+  readonly places: readonly string[]
+}
+
+function findCause(sample: NoticeSample, harm: NoticedHarm): Cause {
+  const { world, history, notice } = sample
+  const { network, outside, layout } = world
+  const since = notice.at - lagMs(world)
+  const states = network.statesSince(since)
+  const failsAt = (address: string): readonly Member[] =>
+    membersOf(world).filter(
+      (member) =>
+        network.origins.mayHaveFailed(address, since) ||
+        states.some((state) => state.probe(member, address) === 'failure'),
+    )
+  const pool = outside.pools.get(`${harm.service}/${notice.subject}`)
+  const listed = pool?.addresses ?? listedOf(sample, harm.service)
+  // S1 and S2 judge whether the sender was right to remove the endpoints of other subjects.
+  if (listed.length === 0) {
+    const isEmpty = endpointsOf(sample, harm.service).length === 0 || undefined
+    return { harm, isFounded: isEmpty, isWithdrawn: isEmpty, places: [] }
+  }
+  // The addresses of an alias or a host name are not listed, so any address of the site may be meant.
+  const ofSite = history.addresses.filter((one) => siteOf(layout, one) === notice.subject)
+  const endpoints = listed.map((target) => ({
+    failing: (isIP(target) === 0 ? ofSite : [target]).flatMap(failsAt),
+    isWithdrawn: pool === undefined ? false : pool.wasWithdrawn(notice.from, target, since),
+  }))
+  const lost = endpoints.map(({ failing, isWithdrawn }) => failing.length > 0 || isWithdrawn)
+  return {
+    harm,
+    isFounded: harm.kind === 'down' ? allOf(lost) : anyOf(lost),
+    isWithdrawn: anyOf(endpoints.map(({ isWithdrawn }) => isWithdrawn)),
+    places: placesOf(endpoints.flatMap(({ failing }) => failing)),
+  }
+}
+
+function anyOf(values: readonly (boolean | undefined)[]): boolean | undefined {
+  return values.includes(true) || (values.includes(undefined) ? undefined : false)
+}
+
+function allOf(values: readonly (boolean | undefined)[]): boolean | undefined {
+  return !values.includes(false) && (values.includes(undefined) ? undefined : true)
+}
+
+/** "Up again" needs an endpoint that some place could see up. */
+function judgeUp(sample: NoticeSample, states: readonly Network[]): Ruling {
+  const { world, history, notice, before, breaks } = sample
+  const opening = before.filter(({ status }, i) => status === 'down' && before[i - 1]?.status !== 'down').at(-1)
+  const claimed = /is up again for (.*?), (after|and) /.exec(notice.text)?.[1]?.split(', ') ?? []
+  const wasSeenUp = (address: string): boolean =>
+    states.some((state) => membersOf(world).some((one) => state.probe(one, address) === 'success'))
+  let ruling: Ruling = KEPT
+  for (const { service } of notice.incident.services.filter((one) => claimed.includes(one.service))) {
+    const pool = `${ownerOf(history, service, notice.subject)}/${notice.subject}/`
+    // An endpoint may have left its source between its recovery and the notice.
+    const former = [...world.calledUpAt].flatMap(([id, at]) =>
+      id.startsWith(pool) && at > (opening?.at ?? 0) - SETTLE_MS ? id.slice(pool.length) : [],
+    )
+    const addresses = [...endpointsOf(sample, service).map(({ target }) => target), ...former]
+    if (addresses.some(wasSeenUp)) continue
+    if (addresses.some((one) => isIP(one) === 0)) ruling = 'ES7'
+    else if (world.outside.pools.get(`${service}/${notice.subject}`)?.hasCallers) ruling = 'EC1'
+    else if (addresses.some((one) => !history.addresses.includes(one))) ruling = 'EH8'
+    else return breaks(`nobody has seen an endpoint of ${service} up there`)
+  }
+  return ruling
+}
+
+function endpointsOf({ history, notice: { subject }, sender }: NoticeSample, service: string): StatusBody['endpoints'] {
+  const owner = ownerOf(history, service, subject)
+  return sender!.endpoints.filter((one) => one.service === owner && one.site === subject)
+}
+
+/** The endpoints of a pool on which the sender had a verdict. Others may have joined since the notice. */
+function listedOf(sample: NoticeSample, service: string): readonly string[] {
+  const now = Date.parse(sample.sender!.now)
+  return endpointsOf(sample, service).flatMap(({ target, verdict, since }) =>
+    verdict === 'unknown' || (verdict === 'up' && !(now - Date.parse(since ?? '') > JOINED_MS)) ? [] : target,
+  )
+}
+
+const JOINED_MS = 2000
+
+/** A verdict describes this much of the past. */
+function lagMs(world: World): number {
+  return onlyEpisode(world) === undefined ? SETTLE_ALL_MS : SETTLE_MS
+}

@@ -1,0 +1,63 @@
+import type { IncidentBody, StatusBody } from '@windrose/api'
+import type { History } from '../../history.ts'
+import type { Ruling } from '../../ruling.ts'
+import { siteOf } from '../../world/layout.ts'
+import type { ReceivedNotice } from '../../world/outside.ts'
+import type { World } from '../../world/world.ts'
+
+/** As docs/how-to/get-notified.md describes it, with its arrival. */
+export interface Notice extends Omit<ReceivedNotice, 'body'> {
+  readonly status: 'down' | 'up'
+  readonly kind: 'site_down' | 'endpoints_unconfirmed' | 'cut_off'
+  readonly subject: string
+  readonly seenFrom: readonly string[]
+  readonly text: string
+  readonly harms: readonly NoticedHarm[]
+  readonly incident: IncidentBody
+}
+
+export interface NoticedHarm {
+  readonly kind: 'no_address' | 'down' | 'partial'
+  readonly service: string
+  readonly clients: string
+  readonly isNew: boolean
+}
+
+/** One notice, just after its arrival. */
+export interface NoticeSample {
+  readonly world: World
+  readonly history: History
+  readonly notice: Notice
+  /** The earlier notices of its topic, the oldest first. */
+  readonly before: readonly Notice[]
+  /** The status of its sender. Undefined if that is paused, or has died since. */
+  readonly sender: StatusBody | undefined
+  readonly breaks: (why: string) => Ruling
+}
+
+/** The fault of a whole site has been paged by then. */
+export const PAGED_MS = 42_000
+/** Each server waits so long for the one before it. */
+export const RANK_MS = 30_000
+
+/** The service that has the endpoints of a pool, which may be a nested one. */
+export function ownerOf({ settings }: History, service: string, site: string): string {
+  const { pools } = (settings.services[service] ?? {}) as { pools?: Record<string, { service?: string }> }
+  return pools?.[site]?.service ?? service
+}
+
+/** Whether origins or callers may have done some of the harm of a topic. That need not end with the repair of a fault. */
+export function hasRoutineCause(
+  { network, layout, outside }: World,
+  { addresses }: History,
+  notices: readonly Notice[],
+): boolean {
+  const { subject } = notices[0]!
+  const isReported = ({ service }: { service: string }): boolean =>
+    outside.pools.get(`${service}/${subject}`)?.hasCallers === true
+  return (
+    notices.some(
+      ({ text, incident }) => text.includes('endpoints were removed') || incident.services.some(isReported),
+    ) || addresses.some((one) => siteOf(layout, one) === subject && network.origins.mayHaveFailed(one, 0))
+  )
+}
