@@ -1,9 +1,13 @@
-import { beginHistory, faultStep, type History, WARM_MS } from './history.ts'
-import { AMS, ORD, shopHistory, spell } from './subjects/clients/shop.ts'
+import { beginHistory, faultStep, type History, type Step, WARM_MS } from './history.ts'
+import { brokenBy } from './ruling.ts'
+import { AMS, FENCE, ORD, shopHistory, spell } from './subjects/clients/shop.ts'
+import { addWeb } from './subjects/health/services.ts'
 import { NoticeJudge } from './subjects/notices/judge-notices.ts'
+import { type Notice, PAGED_MS } from './subjects/notices/notice.ts'
 import { addRemovals, addRollouts } from './subjects/rollouts/rollouts.ts'
 import { FLEET } from './world/faults.ts'
 import { layoutOf } from './world/layout.ts'
+import { ask } from './world/user.ts'
 
 /** Written histories for the planted faults that a short search may never meet. Each breaks a promise only with its fault. */
 export const TRIGGERS: Readonly<Record<string, () => History>> = {
@@ -21,10 +25,11 @@ export const TRIGGERS: Readonly<Record<string, () => History>> = {
       spell([AMS], 'erring', 11),
     ]),
   'pushes-end-after-a-cut': () =>
-    shopHistory({ check: 'pushed' }, 90_000, () => [
-      faultStep({ kind: 'cut', at: 'ord' }, WARM_MS, 25_000),
-      spell([AMS, ORD], 'off', 60),
-    ]),
+    shopHistory({ check: 'pushed' }, 90_000, ({ history }) => {
+      // Only a server that probes finds out that it is cut off.
+      addWeb(history)
+      return [faultStep({ kind: 'cut', at: 'ord' }, WARM_MS, 25_000), spell([AMS, ORD], 'off', 60)]
+    }),
   'removals-during-a-rollout': () => {
     const history = beginHistory(1, layoutOf(['ams', 'ord']), 0)
     addRollouts(history).apply(WARM_MS, 'ns1', 'another check that passes')
@@ -38,6 +43,59 @@ export const TRIGGERS: Readonly<Record<string, () => History>> = {
         faultStep({ kind: 'dead', at: 'ams' }, WARM_MS + 12_000),
       ]),
     ),
+  'stalling-agents': () =>
+    withNotices(
+      shopHistory(
+        {
+          layout: layoutOf(['ams', 'ord'], { agents: ['nrt', 'jnb'] }),
+          check: 'patient',
+          fence: FENCE,
+          ams: { feed: 'site' },
+        },
+        170_000,
+        ({ owners }) => {
+          owners[0]!.list(WARM_MS + 15_000, [])
+          // The doubt ends while the agent that returned last is silent, so two of them stall in turn.
+          return Array.from({ length: 14 }, (_, i) =>
+            faultStep({ kind: 'starved', at: `agent${1 + (i % 2)}` }, (i + 1) * 12_000, 12_000),
+          )
+        },
+      ),
+    ),
+  'blocked-control': () =>
+    pagesOfWeb(['ams', 'ord', 'sin'], [BLOCKED, faultStep({ kind: 'dead', at: 'ord' }, WARM_MS + 5000)]),
+  'blocked-control-one-site': outageAtTheOnlySite,
+  'cut-off-server': () => pagesOfWeb(['ams', 'ord'], [faultStep({ kind: 'cut', at: 'ams' }, WARM_MS)]),
+}
+
+const BLOCKED = faultStep({ kind: 'control', at: FLEET }, WARM_MS)
+
+function pagesOfWeb(sites: readonly string[], steps: Step[]): History {
+  const history = beginHistory(1, layoutOf(sites, { isSigned: false }), 0)
+  addWeb(history)
+  history.preparations.push(({ outside }) => Object.assign(outside, { isReceiverLocal: true }))
+  return { ...withNotices(history), steps }
+}
+
+/** A6: no second site can respond, so both servers fail the connectivity test. They only hear each other. */
+function outageAtTheOnlySite(): History {
+  const history = beginHistory(1, layoutOf(['ams', 'ord'], { isSigned: false }), 0)
+  const { settings, steps, judges, endMs } = history
+  const living = '10.1.1.2'
+  settings.services['shop'] = { policy: 'all', checks: ['tcp'], pools: { ams: [AMS, living] } }
+  settings.services['tax'] = { policy: 'all', checks: ['tcp'], pools: { ams: [AMS] } }
+  Object.assign(settings.zone.steer, { shop: 'shop', tax: 'tax' })
+  steps.push(BLOCKED, faultStep({ kind: 'sick', at: AMS }, endMs - PAGED_MS))
+  judges.push((world) => {
+    if (world.timeline.now < endMs) return
+    const wrong = world.servers.find((server) => ask(world, server, 'shop')?.addresses.join() !== living)
+    world.rule('A6', brokenBy(wrong && `${wrong.name} does not answer with ${living} alone`))
+    const isPaged = world.outside.notices.some(({ body }) =>
+      (body as Notice).harms.some(({ service }) => service === 'tax'),
+    )
+    world.rule('A6', brokenBy(!isPaged && 'tax is down, and no page says so'))
+  })
+  return history
 }
 
 function withNotices(history: History): History {

@@ -51,6 +51,12 @@ export class Origins {
     return spells.some(({ to }) => to >= since && to <= this.#timeline.now && !isCovered(to))
   }
 
+  /** Whether the origin can have begun to pass probes again since a time on the timeline. */
+  mayHaveRecovered(address: string, since: number): boolean {
+    const spells = this.#spells.get(address) ?? []
+    return spells.some(({ condition, to }) => to >= since && (condition === 'patchy' || to <= this.#timeline.now))
+  }
+
   /** Whether the origin can have failed a probe since a time on the timeline. One that has always been off does not count. */
   mayHaveFailed(address: string, since: number): boolean {
     return (

@@ -1,5 +1,7 @@
+import { BEAT_MS } from '@windrose/health'
 import { printTime } from '../../history.ts'
 import { broken, KEPT, type Ruling } from '../../ruling.ts'
+import type { FaultKind } from '../../world/faults.ts'
 import type { World } from '../../world/world.ts'
 import { type Notice, RANK_MS } from '../notices/notice.ts'
 import type { Harm } from './harms.ts'
@@ -41,12 +43,28 @@ function names({ kind, status, subject, incident, harms }: Notice, { service, po
   return subject === pool.site && incident.services.some((one) => one.service === service && one.now === undefined)
 }
 
-/** EA1: a fault may keep the first senders from sending, and a start or a repair makes all wait. */
-function deadlineOf({ network, servers, timeline }: World, { seenAt }: Harm): number {
+/** EA1: a fault may keep the first senders from sending. A start or a repair makes all wait, but not beyond the deadline. */
+function deadlineOf({ network, layout, timeline }: World, { seenAt }: Harm): number {
   const faults = network.episodes.filter(
     ({ fault: { kind }, to }) => kind !== 'dead' && kind !== 'sick' && to > seenAt - REPAIR_MS,
   )
-  const waitsUntil = faults.reduce((last, { to }) => (to > timeline.now ? last : Math.max(last, to + REPAIR_MS)), 0)
-  const ahead = faults.length === 0 ? 0 : servers.length - 1
-  return Math.max(seenAt, waitsUntil) + PAGE_MS + ahead * RANK_MS
+  const ofServers = faults.filter(({ fault }) => !layout.agents.some(({ name }) => name === fault.at))
+  const lastEnd = (some: typeof faults): number => Math.max(...some.flatMap(({ to }) => (to > timeline.now ? [] : to)))
+  const watchedSince = Math.max(seenAt, lastEnd(ofServers.filter(({ fault }) => INTERRUPTIONS.includes(fault.kind))))
+  const dueAt = Math.min(Math.max(seenAt, lastEnd(faults) + REPAIR_MS) + PAGE_MS, watchedSince + DEADLINE_MS + BEAT_MS)
+  return dueAt + (ofServers.length === 0 ? 0 : (layout.servers.length - 1) * RANK_MS)
 }
+
+const DEADLINE_MS = 130_000
+/** The deadline does not run while a server is off, paused or cut off. */
+const INTERRUPTIONS: readonly FaultKind[] = [
+  'burn',
+  'killed',
+  'stopped',
+  'wiped',
+  'restored',
+  'starved',
+  'cut',
+  'filter',
+  'uplink',
+]

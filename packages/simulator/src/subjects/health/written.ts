@@ -1,5 +1,6 @@
 import { faultStep, type History, type Step, WARM_MS } from '../../history.ts'
 import { brokenBy } from '../../ruling.ts'
+import { FLEET } from '../../world/faults.ts'
 import { type Layout, layoutOf } from '../../world/layout.ts'
 import { ask } from '../../world/user.ts'
 import { healthHistory, lasting, MIDDLE_MS } from './histories.ts'
@@ -46,6 +47,11 @@ export const WRITTEN: Readonly<Record<string, () => History>> = {
     TWO,
     lasting({ kind: 'burn', at: 'ams' }, 30_000),
     lasting({ kind: 'dead', at: 'ams' }),
+  ),
+  'one of two sites fails while the control servers are blocked': written(
+    TWO,
+    lasting({ kind: 'control', at: FLEET }),
+    lasting({ kind: 'dead', at: 'ord' }),
   ),
   'a clock is ahead': written(THREE, lasting({ kind: 'clock', at: 'ns1', skewMs: 2 * 86_400_000 })),
   'only a starved server sees that a site is unreachable': () =>

@@ -1,6 +1,6 @@
 import type { History } from '../../history.ts'
 import { broken, brokenBy, type Exception, KEPT, type Ruling } from '../../ruling.ts'
-import type { FaultKind } from '../../world/faults.ts'
+import { type FaultKind, FLEET } from '../../world/faults.ts'
 import type { Layout } from '../../world/layout.ts'
 import { read } from '../../world/user.ts'
 import type { World } from '../../world/world.ts'
@@ -31,9 +31,9 @@ export class NoticeJudge {
       const sender = await statusOf(world, world.server(notice.from.name))
       const breaks = (why: string): Ruling => broken(`${notice.from.name} sends "${notice.text}", but ${why}`)
       const sample = { world, history: this.#history, notice, before, sender, breaks }
+      if (notice.kind !== 'cut_off') world.rule('H17 cut off', judgeCutOff(sample))
       world.rule(notice.kind === 'site_down' ? `S8 ${notice.status}` : 'S8 problem', exception || judgeTruth(sample))
       world.rule('H17', exception || judgeOnce(sample))
-      if (notice.kind !== 'cut_off') world.rule('H17 cut off', judgeCutOff(sample))
     }
     if (world.timeline.now % EVERY_MS !== 0) return
     this.#judgeMissing(world, exception)
@@ -42,14 +42,15 @@ export class NoticeJudge {
       world.rule('S8 end', exception || (await this.#judgeEnd(world, notices)))
   }
 
-  /** A2, for the fault of a whole site. */
+  /** A2, for the fault of a whole site. A6: blocked control servers excuse nothing. */
   #judgeMissing(world: World, exception: Exception | false): void {
-    const { episodes } = world.network
+    const episodes = world.network.episodes.filter(({ fault }) => fault.kind !== 'control')
+    const line = world.network.has('control', FLEET) ? 'A6' : 'A2 site'
     for (const { fault, from, to } of episodes) {
       const [wanted, overdueMs] = [WANTED[fault.kind], world.timeline.now - from - PAGED_MS]
       if (wanted === undefined || to - from < PAGED_MS || overdueMs < 0 || overdueMs >= EVERY_MS) continue
       const flaw = !this.#topics.has(`${wanted} ${fault.at}`) && `nobody has sent a notice of ${wanted} for ${fault.at}`
-      world.rule('A2 site', exception || (episodes.length > 1 ? 'EH4' : brokenBy(flaw)))
+      world.rule(line, exception || (episodes.length > 1 ? 'EH4' : brokenBy(flaw)))
     }
   }
 

@@ -1,8 +1,8 @@
-import { SILENCE_MS } from '@windrose/health'
+import { BEAT_MS, SILENCE_MS } from '@windrose/health'
 import { KEPT, type Ruling } from '../../ruling.ts'
 import { type FaultKind, LOSE_DISK } from '../../world/faults.ts'
 import type { Network } from '../../world/network.ts'
-import { hadSeveralFaults, SETTLE_MS } from '../health/truth.ts'
+import { hadSeveralFaults, membersOf, SETTLE_MS } from '../health/truth.ts'
 import { BAD_STORE } from '../sources/hearing.ts'
 import { type NoticedHarm, type NoticeSample, ownerOf } from './notice.ts'
 
@@ -28,6 +28,7 @@ export function judgeOnce(sample: NoticeSample): Ruling {
         !state.has('frozen', store.name) && [notice, rival].every(({ from }) => state.reachesStore(from, store)),
     )
   if (rival.from !== notice.from && !world.network.statesSince(rival.at - SILENCE_MS).every(sharesStore)) return 'EH10'
+  if (sample.sender === undefined) return 'EH2'
   const isTold = ({ kind, clients }: NoticedHarm): boolean =>
     rival.harms.some((one) => one.clients === clients && (one.kind === kind || kind === 'partial'))
   const hasNews = notice.harms.some((harm) => !isTold(harm) || (harm.isNew && hasReturned(sample, harm, rival.at)))
@@ -36,21 +37,36 @@ export function judgeOnce(sample: NoticeSample): Ruling {
 
 /** Harm that was over and has returned is news again. Clients may have had an address at any site meanwhile. */
 function hasReturned(
-  { world, history, notice }: NoticeSample,
+  { world, history, notice, sender }: NoticeSample,
   { kind, service }: NoticedHarm,
   toldAt: number,
 ): boolean {
   const sites = kind === 'no_address' ? world.layout.sites : [notice.subject]
   const pools = sites.map((site) => `${ownerOf(history, service, site)}/${site}/`)
-  return [...world.calledUpAt].some(([id, at]) => at >= toldAt && pools.some((pool) => id.startsWith(pool)))
+  const isOwn = (id: string): boolean => pools.some((pool) => id.startsWith(pool))
+  if ([...world.calledUpAt].some(([id, at]) => at >= toldAt && isOwn(id))) return true
+  // No server logs the turns of an endpoint that is flapping.
+  const since = toldAt - RISE_MS
+  const wasRepaired = world.network.episodes.some(({ to }) => to >= since && to <= notice.at)
+  const states = world.network.statesSince(toldAt - BEAT_MS)
+  const mayHaveRisen = (address: string): boolean =>
+    (wasRepaired || world.network.origins.mayHaveRecovered(address, since)) &&
+    states.some((state) => membersOf(world).some((one) => state.probe(one, address) === 'success'))
+  return sender!.endpoints.some(({ id, target }) => isOwn(id) && world.calledFlapping.has(id) && mayHaveRisen(target))
 }
 
-/** H17: a server that is cut off sends nothing but that. */
+/** H17: a server that is cut off sends nothing but that, unless it hears another site. */
 export function judgeCutOff({ world, notice, sender, breaks }: NoticeSample): Ruling {
   if (sender === undefined) return 'EH2'
   const cut = sender.problems.find(({ kind }) => kind === 'cut_off')
   const wasCut = cut !== undefined && Date.parse(sender.now) - Date.parse(cut.since) > world.timeline.now - notice.at
-  return wasCut ? breaks('it is cut off') : KEPT
+  const others = membersOf(world).filter(({ site }) => site !== notice.from.site)
+  const hears = (state: Network): boolean =>
+    others.some((other) =>
+      world.layout.stores.some((store) => [notice.from, other].every((one) => state.reachesStore(one, store))),
+    )
+  const mayHear = world.network.statesSince(notice.at - SILENCE_MS - BEAT_MS).some(hears)
+  return wasCut && !mayHear ? breaks('it is cut off') : KEPT
 }
 
 /** Several failures excuse a repetition only if one of them can lose, delay or reorder the record of what was sent. */
@@ -58,3 +74,5 @@ const HIDE_SENT: readonly FaultKind[] = [...LOSE_DISK, ...BAD_STORE, 'old', 'sta
 const DEATHS: readonly FaultKind[] = ['killed', 'wiped', 'restored']
 /** The way to the receiver and back, and a write to the disk. */
 const RESPONSE_MS = 500
+/** The slowest check of the simulator has followed a recovery by then. */
+const RISE_MS = 15_000

@@ -4,6 +4,7 @@ import { KEPT, type Ruling } from '../../ruling.ts'
 import { type Member, siteOf } from '../../world/layout.ts'
 import type { Network } from '../../world/network.ts'
 import type { World } from '../../world/world.ts'
+import { webAddresses } from '../health/services.ts'
 import { membersOf, onlyEpisode, placesOf, SETTLE_ALL_MS, SETTLE_MS } from '../health/truth.ts'
 import { hasRoutineCause, type NoticedHarm, type NoticeSample, ownerOf, PAGED_MS } from './notice.ts'
 
@@ -17,7 +18,7 @@ export function judgeTruth(sample: NoticeSample): Ruling {
   if (status === 'down' && isLate && !hasRoutineCause(world, history, [...before, notice]))
     return breaks('the fault is repaired')
   if (kind === 'cut_off')
-    return states.some((state) => state.reachesControl(from) === (status === 'up'))
+    return states.some((state) => passesTest(world, state, from) === (status === 'up'))
       ? KEPT
       : breaks('its network says otherwise')
   // Which votes a server has is known only within the delays of EC1. A1 and H11 judge the problem itself.
@@ -28,6 +29,13 @@ export function judgeTruth(sample: NoticeSample): Ruling {
     JSON.stringify(history.settings.services[service] ?? '').includes('"alias"')
   if (isMisled && incident.services.some(hasAlias)) return 'EH9'
   return status === 'down' ? judgeDown(sample, sender) : judgeUp(sample, states)
+}
+
+/** A6: the response of another site is as good as that of a control server. */
+function passesTest(world: World, state: Network, member: Member): boolean {
+  const responds = (address: string): boolean =>
+    siteOf(world.layout, address) !== member.site && state.probe(member, address) === 'success'
+  return state.reachesControl(member) || webAddresses(world).some(responds)
 }
 
 /** Each harm has a cause in its own pool, and the places for which the page speaks have seen a failure. */
