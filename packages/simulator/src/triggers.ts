@@ -65,7 +65,12 @@ export const TRIGGERS: Readonly<Record<string, () => History>> = {
   'blocked-control': () =>
     pagesOfWeb(['ams', 'ord', 'sin'], [BLOCKED, faultStep({ kind: 'dead', at: 'ord' }, WARM_MS + 5000)]),
   'blocked-control-one-site': outageAtTheOnlySite,
-  'cut-off-server': () => pagesOfWeb(['ams', 'ord'], [faultStep({ kind: 'cut', at: 'ams' }, WARM_MS)]),
+  'cut-off-server': () => {
+    const history = pagesOfWeb(['ams', 'ord'], [faultStep({ kind: 'cut', at: 'ams' }, WARM_MS)])
+    // The verdicts come when the server has long heard nobody.
+    history.settings.checks['tcp'] = { ...history.settings.checks['tcp'], fall: 8 }
+    return history
+  },
 }
 
 const BLOCKED = faultStep({ kind: 'control', at: FLEET }, WARM_MS)
