@@ -8,7 +8,7 @@ const LIST = listTargets(['a'])
 const INDEX = { list: LIST, targets: [{ id: 'a', check: { intervalMs: 2000, timeoutMs: 500, rise: 4 } }] }
 const DOWN = packedStates(LIST, Uint8Array.of(TargetState.down))
 
-const contactAt = (now) => ({ phase: now < START_MS ? 'starting' : 'connected' })
+const contactAt = (now) => ({ phase: now < START_MS ? 'starting' : 'connected', at: { now }, steadySince: { now: 0 } })
 
 /** Returns a function that takes the latest beat of a peer, and says whether its "down" counts. */
 function openFleet() {
@@ -72,8 +72,8 @@ function countsAfter(steps, index = INDEX) {
 const AWAY = { isAlive: false }
 
 test.each([
-  ['is heard within two beats of the start', 'counts', [[START_MS - 1, 'down']], true],
-  ['is first heard later', 'does not count yet', [[START_MS, 'down']], false],
+  ['is heard within two beats of the start', 'counts', [[4000, 'down']], true],
+  ['is first heard later', 'does not count yet', [[4001, 'down']], false],
   [
     'had reported it before a pause',
     'counts',

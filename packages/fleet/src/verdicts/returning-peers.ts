@@ -1,6 +1,6 @@
-import { type Check, isUpState, positionsIn, type TargetIds, TargetState, type Vote } from '@windrose/health'
+import { BEAT_MS, type Check, isUpState, positionsIn, type TargetIds, TargetState, type Vote } from '@windrose/health'
 import { LastResult } from '@windrose/system'
-import type { Contact } from '../contact.ts'
+import { type Contact, steadyMs } from '../contact.ts'
 import type { EndpointIndex } from './endpoint-index.ts'
 import { isVoting, type Peer } from './peers.ts'
 
@@ -26,7 +26,9 @@ export class ReturningPeers {
   #presences: ReadonlyMap<string, Presence> = new Map()
 
   /** Call it at every step. `now` is in milliseconds of LivedClock. */
-  see(peers: readonly Peer[], { targets }: EndpointIndex, now: number, { phase }: Pick<Contact, 'phase'>): void {
+  see(peers: readonly Peer[], { targets }: EndpointIndex, now: number, contact: Contact): void {
+    // A peer that was never away is heard within two beats of the start.
+    const isFirstHearing = contact.phase === 'starting' && steadyMs(contact) <= 2 * BEAT_MS
     const presenceOf = (peer: Peer): Presence => {
       const known = this.#presences.get(peer.key)
       if (!isVoting(peer)) return { outdated: new Map(), last: known?.last }
@@ -40,11 +42,9 @@ export class ReturningPeers {
       const reported = new Set(
         known?.last?.targets.flatMap(({ id }, i) => (known.last!.states[i] === TargetState.down ? id : [])),
       )
-      // At the start it is this server that returns, not the peer.
-      const failed =
-        phase === 'starting'
-          ? []
-          : targets.filter(({ id }, i) => peer.states[i]! & TargetState.down && !reported.has(id))
+      const failed = isFirstHearing
+        ? []
+        : targets.filter(({ id }, i) => peer.states[i]! & TargetState.down && !reported.has(id))
       const rises = failed.map(({ id, check }) => [id, now + riseMs(check)] as const)
       return { start: peer.start, outdated: new Map(rises), awaited, last }
     }
