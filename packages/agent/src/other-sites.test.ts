@@ -41,6 +41,7 @@ test.each([
   ['is at its own site', { site: 'fra' }],
   ['an older server has published without a site', { site: undefined }],
   ['was silent at its last probe', { kind: 'silent' }],
+  ['has a host name', { address: 'lb.internal', family: 'name' }],
   ['a command checks', { check: { type: 'command' } }],
   ['has a check_address', { connectTo: '10.0.0.2' }],
   ['has a check with max_rate', { check: { type: 'tcp', maxRate: 1 } }],
@@ -50,5 +51,5 @@ test.each([
 })
 
 test('a private address does not count in the connectivity test if other targets need the Internet', () => {
-  expect(probed({ address: 'origin.example' }, {})).toEqual([0])
+  expect(probed({ address: '81.2.69.1' }, {})).toEqual([0])
 })

@@ -45,27 +45,30 @@ export class OtherSites {
 /** The targets that have responded last, each at another site. */
 function chooseTargets({ vantage, targets, details }: Surroundings): ReadonlyMap<string, ProbeTarget> {
   // A private link says nothing about the Internet.
-  const needsInternet = targets.some((target) => !isPrivate(target))
-  const responding = targets.flatMap((target) => {
-    const [{ site }, known] = [target, details.get(target.id)]
-    if (site === undefined || site === vantage || known === undefined || known.latest.kind !== undefined) return []
-    if (!isSuitable(target) || (needsInternet && isPrivate(target))) return []
-    return { site, target, at: Math.max(known.times.passedAt ?? 0, known.times.failedAt ?? 0) }
-  })
-  const chosen = new Map<string, ProbeTarget>()
-  for (const { site, target } of responding.sort((a, b) => b.at - a.at))
-    if (chosen.size < SITES_MAX && !chosen.has(site)) chosen.set(site, target)
-  return chosen
+  const needsInternet = targets.some(isPublic)
+  const latest = new Map<string, { readonly target: ProbeTarget; readonly at: number }>()
+  for (const target of targets) {
+    const { site } = target
+    const known = details.get(target.id)
+    if (site === undefined || site === vantage || known === undefined || known.latest.kind !== undefined) continue
+    const at = Math.max(known.times.passedAt ?? 0, known.times.failedAt ?? 0)
+    if (at >= (latest.get(site)?.at ?? 0) && isSuitable(target) && (!needsInternet || isPublic(target)))
+      latest.set(site, { target, at })
+  }
+  const chosen = [...latest].sort(([, a], [, b]) => b.at - a.at).slice(0, SITES_MAX)
+  return new Map(chosen.map(([site, { target }]) => [site, target]))
 }
 
-/** A command or a `check_address` may never leave this site, and a check with limits allows no extra probe. */
-function isSuitable({ check, connectTo }: ProbeTarget): boolean {
-  return check.type !== 'command' && (connectTo ?? check.maxRate ?? check.maxConcurrent) === undefined
+/** A command, a host name or a `check_address` may never leave this site, and a check with limits allows no extra probe. */
+function isSuitable({ check, family, connectTo }: ProbeTarget): boolean {
+  return (
+    check.type !== 'command' && family !== 'name' && (connectTo ?? check.maxRate ?? check.maxConcurrent) === undefined
+  )
 }
 
-function isPrivate({ address, connectTo = address }: ProbeTarget): boolean {
+function isPublic({ address, connectTo = address }: ProbeTarget): boolean {
   const parsed = readAddress(connectTo)
-  return parsed !== undefined && isSpecialPurpose(parsed)
+  return parsed !== undefined && !isSpecialPurpose(parsed)
 }
 
 const SITES_MAX = 3

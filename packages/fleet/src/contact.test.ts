@@ -7,7 +7,15 @@ const [UP, DOWN, NONE] = ['up', 'down', 'none'].map((state) => Uint8Array.of(Tar
 const VOTER = { key: 'iad', vantage: 'iad', isAlive: true, body: {}, states: UP }
 const LOST = { ...VOTER, isAlive: false }
 const FAILING = { ...VOTER, body: { cut: true }, states: NONE }
-const WELL = { vantage: 'fra', hasStores: true, hasReadStores: true, peers: [VOTER], failsTest: false, ownStates: UP }
+const WELL = {
+  vantage: 'fra',
+  sites: [{ name: 'fra' }],
+  hasStores: true,
+  hasReadStores: true,
+  peers: [VOTER],
+  failsTest: false,
+  ownStates: UP,
+}
 const CUT = { failsTest: true, peers: [LOST] }
 
 /** Each spell is a number of seconds, and what differs from a well fleet during them. */
@@ -37,6 +45,15 @@ test.each([
   ['hears nobody, and sees nothing up,', 'blind', 60, { ownStates: DOWN }, false],
   ['hears votes', 'connected', 60, { peers: [VOTER] }, false],
   ['hears a peer that passes, but has no results,', 'cut', 60, { peers: [{ ...VOTER, states: NONE }] }, false],
+  ['hears only the votes of its own place', 'cut', 60, { peers: [{ ...VOTER, vantage: 'fra' }] }, false],
+  ['hears a machine fail that may stand beside it', 'cut', 60, { peers: [FAILING], sites: [] }, false],
+  [
+    'hears one place fail, and one without results,',
+    'connected',
+    60,
+    { peers: [FAILING, { ...VOTER, states: NONE }] },
+    true,
+  ],
   ['hears only its own place fail too', 'cut', 60, { peers: [{ ...FAILING, vantage: 'fra' }] }, false],
   ['has heard another place fail too for a moment', 'cut', 16, { peers: [FAILING] }, false],
   ['keeps hearing another place fail too', 'connected', 17, { peers: [FAILING] }, true],

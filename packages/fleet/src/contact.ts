@@ -2,15 +2,15 @@ import { isUpState, SILENCE_MS, TargetState } from '@windrose/health'
 import { isVoting, type Peer } from './verdicts/peers.ts'
 
 /**
- * How far a server can trust what it sees. `Fleet.step` computes it, and nothing else keeps track of starts and cuts. Its readers
+ * How far a server can trust what it sees. `Fleet.step` computes it for verdicts, pushes, incidents and pages. These readers
  * follow one rule: without evidence, nothing begins and nothing ends.
  *
- * Times are in milliseconds of LivedClock, so the process started at 0.
+ * Times are in milliseconds since the process started (LivedClock).
  */
 export interface Contact {
   /**
    *   starting    it has stores, and has run for less than START_MS. The others may be starting too, so votes may be missing
-   *   connected   it passes its connectivity test, or hears others
+   *   connected   it passes its connectivity test, or hears another place
    *   cut         it does neither, but still sees something up. It answers by its present results, and remembers none of them
    *   blind       it does neither, and sees nothing up. It keeps its last verdicts
    */
@@ -38,6 +38,7 @@ interface Moment {
 
 export interface ContactFacts extends Moment {
   readonly vantage: string
+  readonly sites: readonly { readonly name: string }[]
   readonly hasStores: boolean
   readonly hasReadStores: boolean
   readonly peers: readonly Peer[]
@@ -72,13 +73,15 @@ export function nextContact(before: Contact, facts: ContactFacts): Contact {
   const { now, timeMs, peers, failsTest } = facts
   const at = { now, timeMs }
   const voting = peers.filter(isVoting)
+  const hearsVotes = voting.some(
+    ({ vantage, states }) => vantage !== facts.vantage && states.some((state) => state !== TargetState.none),
+  )
   const allFail =
-    failsTest && voting.length === 0 && peers.some(({ isAlive, vantage }) => isAlive && vantage !== facts.vantage)
+    failsTest && !hearsVotes && peers.some((peer) => peer.isAlive && peer.body.cut && isElsewhere(peer, facts))
   const allFailSince = allFail ? Math.min(before.allFailSince, now) : Number.POSITIVE_INFINITY
   // The beginning and the end of a real cut can look the same for a moment. If it lasts, the test itself is blocked.
   const isTestBlocked = now - allFailSince >= CATCH_UP_MS
-  const hasContact =
-    !failsTest || isTestBlocked || voting.some(({ states }) => states.some((state) => state !== TargetState.none))
+  const hasContact = !failsTest || hearsVotes || isTestBlocked
   const phase = phaseOf(facts, hasContact)
   const hasPaused = Math.abs(timeMs - before.at.timeMs) > SILENCE_MS
   const { from, to } = before.lastCut
@@ -86,7 +89,7 @@ export function nextContact(before: Contact, facts: ContactFacts): Contact {
   return {
     phase,
     awaitsPeers: phase === 'starting' && (!facts.hasReadStores || peers.some(({ isAlive }) => !isAlive)),
-    // If all its probes fail, they may be blocked too. Then its verdicts grow stale, which is paged, and moves no client.
+    // If all its probes fail, they may be blocked too. Then its verdicts grow stale, which is paged.
     trustsOwnResults: !failsTest || (isTestBlocked && facts.ownStates.some(isUpState)),
     allFailSince,
     steadySince: hasContact && !hasPaused ? before.steadySince : at,
@@ -94,6 +97,11 @@ export function nextContact(before: Contact, facts: ContactFacts): Contact {
     votingSince: new Map(keys.map((key) => [key, before.votingSince.get(key) ?? now])),
     at,
   }
+}
+
+/** By default each machine is a vantage of its own, even in one building. A vantage that names a site was set on purpose. */
+function isElsewhere(peer: Peer, { vantage, sites }: ContactFacts): boolean {
+  return peer.vantage !== vantage && sites.some(({ name }) => name === vantage || name === peer.vantage)
 }
 
 function phaseOf({ now, hasStores, ownStates }: ContactFacts, hasContact: boolean): Contact['phase'] {

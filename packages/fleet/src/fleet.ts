@@ -235,10 +235,11 @@ export class Fleet {
   #updateContact(peers: readonly Peer[], now: number, timeMs: number): Contact {
     const stores = { hasStores: this.#options.stores.length > 0, hasReadStores: this.#replicator.hasReadStores }
     const own = { failsTest: this.#prober.isCut, ownStates: this.#prober.states(this.#endpointIndex.list) }
+    const place = { vantage: this.#options.self.vantage, sites: this.#endpointIndex.configuration.sites }
     this.#contact = nextContact(this.#contact, {
       ...stores,
       ...own,
-      vantage: this.#options.self.vantage,
+      ...place,
       peers,
       now,
       timeMs,

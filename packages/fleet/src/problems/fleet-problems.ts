@@ -25,7 +25,7 @@ export interface FleetSituation {
 export function findFleetProblems(situation: FleetSituation): ReadonlyMap<ProblemKind, readonly FoundProblem[]> {
   const { isCut, isDisplaced, peers, namespace } = situation
   const cut =
-    'this server is cut off: the connectivity test fails; not voting, using the results of other servers and agents'
+    'this server is cut off: the connectivity test fails; not voting, using the results of other servers and agents if it has any'
   const displaced = 'another server with this name started earlier, so others ignore this one: set health.name'
   return new Map<ProblemKind, readonly FoundProblem[]>([
     ['stores_lost', lostStores(situation)],

@@ -43,6 +43,6 @@ test('a server that hangs up on a probe that has waited long has not failed', as
   const attempt = new Attempt(500, new AbortController().signal)
   attempt.pause()
   await jest.advanceTimersByTimeAsync(2000)
-  attempt.fail('connection reset')
+  attempt.fail('connection reset', 'closed')
   expect(discountPause(await attempt.result, 0, attempt, undefined)).toMatchObject({ outcome: 'inconclusive' })
 })

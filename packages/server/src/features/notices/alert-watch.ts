@@ -99,7 +99,7 @@ export class AlertWatch {
     const [fleet, { incident }] = [this.#fleet, alert]
     const weigh = (evidence: Evidence | undefined): Grounds => ({
       kind: evidence === undefined ? 'outdated' : evidence.isDisputed ? 'disputed' : 'agreed',
-      seenFrom: evidence?.seenFrom ?? [],
+      seenFrom: (evidence ?? this.#evidence.get(incident.id))?.seenFrom ?? [],
       isRecalled: this.#recalled!.has(incident.id),
     })
     const names = new Set(news.map(({ service }) => service))

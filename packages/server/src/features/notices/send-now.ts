@@ -1,7 +1,7 @@
 import { type Contact, lacksContact } from '@windrose/fleet'
 import { maxOf } from '@windrose/system'
 
-/** What a server knows about itself. All times in this file are in milliseconds of LivedClock, so it started at 0. */
+/** What a server knows about itself. All times in this file are in milliseconds since it started (LivedClock). */
 export interface Sender {
   readonly now: number
   readonly contact: Pick<Contact, 'phase' | 'awaitsPeers' | 'lastCut' | 'votingSince'>
