@@ -21,6 +21,7 @@ function openWorld(endpoints, results, isRollback = false, overruled = []) {
     now: 0,
     results,
     isCut: false,
+    phase: 'connected',
     serve: (next) => Object.assign(fleet, { endpointIndex: indexOf(next) }),
     list: (next) => Object.assign(fleet, { endpointIndex: indexOf(next, fleet.endpointIndex.configuration.sites) }),
   }
@@ -33,8 +34,9 @@ function openWorld(endpoints, results, isRollback = false, overruled = []) {
     pushes: { overlay: (_index, states) => states },
     get votes() {
       const global = Uint8Array.from(fleet.endpointIndex.targets, (_, i) => resultAt(i)?.state ?? TargetState.none)
-      return { global, basis: world.basis }
+      return { global }
     },
+    contact: world,
     details: () => resultAt,
   }
   const trial = new RevisionTrial(
@@ -182,20 +184,20 @@ test('a fault says how many others there are', () => {
 
 test.each([
   ['the changed check passes once', { results: { a2: UP } }],
-  ['this server sees nothing for a moment', { isCut: true, basis: 'nobody' }],
+  ['this server sees nothing for a moment', { isCut: true, phase: 'blind' }],
 ])('the time of a fault begins again if %s', (_, between) => {
   const world = openWorld({ a: 'a1' }, { a1: UP, a2: DOWN })
   world.serve({ a: 'a2' })
   world.pollAt(0)
   Object.assign(world, between).pollAt(1000)
-  Object.assign(world, { results: { a2: DOWN }, isCut: false })
+  Object.assign(world, { results: { a2: DOWN }, isCut: false, phase: 'connected' })
   expect([2000, 7999, 8000].map(world.pollAt)).toEqual(['pending', 'pending', { fault: expect.any(String) }])
 })
 
 test('a server agrees to nothing while it is cut off and has no other votes', () => {
   const world = openWorld({ a: 'a1' }, { a1: UP })
-  const findingOf = (isCut, basis) => Object.assign(world, { isCut, basis }).pollAt(0)
-  expect([findingOf(true, 'nobody'), findingOf(true, 'witnesses'), findingOf(false, 'nobody')]).toEqual([
+  const findingOf = (isCut, phase) => Object.assign(world, { isCut, phase }).pollAt(0)
+  expect([findingOf(true, 'blind'), findingOf(true, 'connected'), findingOf(false, 'connected')]).toEqual([
     'pending',
     'agrees',
     'agrees',
