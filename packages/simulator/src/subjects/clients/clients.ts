@@ -93,7 +93,7 @@ function addJudges(history: History, service: Service, truth: Truth): void {
     truth.observe({ world, hearing, now: timeline.now })
     routine.observe(world, (server) => truth.factsAt(server))
     harms.observe(world, (server) => truth.factsAt(server))
-    judgePages(world)
+    judgePages(world, timeline.now >= history.endMs)
     if (timeline.now === history.endMs - readsAheadMs)
       for (const one of servers) void reports.judge(world, hearing, one)
     for (const address of service.pools.flatMap(({ addresses }) => addresses))

@@ -7,14 +7,16 @@ import { type Notice, RANK_MS } from '../notices/notice.ts'
 import type { Harm } from './harms.ts'
 
 /** A2: each harm is paged in time, whatever else is open. */
-export function pageJudge(harms: readonly Harm[]): (world: World) => void {
+export function pageJudge(harms: readonly Harm[]): (world: World, isOver: boolean) => void {
   const done = new Set<Harm>()
-  return (world) => {
+  return (world, isOver) => {
     for (const harm of harms) {
-      const ruling = done.has(harm) ? 'pending' : judgeHarm(world, harm)
-      if (ruling === 'pending') continue
+      if (done.has(harm)) continue
+      const ruling = judgeHarm(world, harm)
+      if (ruling === 'pending' && !isOver) continue
       done.add(harm)
-      world.rule('A2', ruling)
+      // The history may end before the page is due.
+      world.rule('A2', ruling === 'pending' ? 'EA1' : ruling)
     }
   }
 }

@@ -6,7 +6,7 @@ import { hadSeveralFaults, membersOf, SETTLE_MS } from '../health/truth.ts'
 import { BAD_STORE } from '../sources/hearing.ts'
 import { type NoticedHarm, type NoticeSample, ownerOf } from './notice.ts'
 
-/** H17: a notice has something that the receiver was not told. The exceptions come first, so a sample is kept only if it could break. */
+/** H17: a notice has something that the receiver was not told. Each notice is a sample, also the first of its topic. */
 export function judgeOnce(sample: NoticeSample): Ruling {
   const { world, notice, before, breaks } = sample
   const last = before.at(-1)

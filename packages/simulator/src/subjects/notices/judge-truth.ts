@@ -41,7 +41,7 @@ function passesTest(world: World, state: Network, member: Member): boolean {
 /** Each harm has a cause in its own pool, and the places for which the page speaks have seen a failure. */
 function judgeDown(sample: NoticeSample, sender: StatusBody): Ruling {
   const { notice, breaks } = sample
-  if (notice.harms.length === 0) return 'EA3'
+  if (notice.harms.length === 0) return notice.text.includes('flapping') ? 'EA3' : breaks('it names no harm')
   const causes = notice.harms.map((harm) => findCause(sample, harm))
   const unfounded = causes.find(({ isFounded }) => isFounded === false)?.harm
   if (unfounded !== undefined)
@@ -117,11 +117,10 @@ function allOf(values: readonly (boolean | undefined)[]): boolean | undefined {
 function judgeUp(sample: NoticeSample, states: readonly Network[]): Ruling {
   const { world, history, notice, before, breaks } = sample
   const opening = before.filter(({ status }, i) => status === 'down' && before[i - 1]?.status !== 'down').at(-1)
-  const claimed = /is up again for (.*?), (after|and) /.exec(notice.text)?.[1]?.split(', ') ?? []
   const wasSeenUp = (address: string): boolean =>
     states.some((state) => membersOf(world).some((one) => state.probe(one, address) === 'success'))
   let ruling: Ruling = KEPT
-  for (const { service } of notice.incident.services.filter((one) => claimed.includes(one.service))) {
+  for (const { service } of notice.incident.services.filter(({ endedAs }) => endedAs === undefined)) {
     const pool = `${ownerOf(history, service, notice.subject)}/${notice.subject}/`
     // An endpoint may have left its source between its recovery and the notice.
     const former = [...world.calledUpAt].flatMap(([id, at]) =>
