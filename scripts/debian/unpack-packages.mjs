@@ -62,9 +62,12 @@ function download(packages, work) {
 function writeLaunchers(tree, bin) {
   const libraries = pathsIn(tree, ['lib', 'usr/lib']).filter((path) => /-linux-\w+$/.test(path))
   const draft = join(tree, 'launcher')
+  // `openssl req` fails without its configuration, which is part of the same package.
+  const openssl = join(tree, 'etc/ssl/openssl.cnf')
+  const settings = existsSync(openssl) ? `OPENSSL_CONF=${quoted(openssl)} ` : ''
   // A link to an absolute path leads out of the tree, and usually to nothing.
   for (const program of pathsIn(tree, ['sbin', 'usr/sbin', 'bin', 'usr/bin']).filter(existsSync)) {
-    const command = `LD_LIBRARY_PATH=${quoted(libraries.join(':'))} exec ${quoted(program)} "$@"`
+    const command = `${settings}LD_LIBRARY_PATH=${quoted(libraries.join(':'))} exec ${quoted(program)} "$@"`
     writeFileSync(draft, `#!/bin/sh\n${command}\n`, { mode: 0o755 })
     renameSync(draft, join(bin, basename(program)))
   }

@@ -31,7 +31,7 @@ function withBugAt<Result>(nth: number, work: () => Result): Result {
   const writers = [
     [DataView.prototype, 'setInt32'],
     [DataView.prototype, 'setUint16'],
-    [Uint8Array.prototype, 'set'],
+    [Object.getPrototypeOf(Uint8Array.prototype), 'set'],
   ] as const
   const undo = writers.map(([prototype, name]) => {
     const write = prototype[name]
