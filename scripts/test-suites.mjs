@@ -29,7 +29,7 @@ export const HEAVY_FILES = [
 ]
 const HEAVY = HEAVY_FILES.map(escaped).join('|')
 /** These tests of test/peers depend on how quickly other processes respond. */
-const ALONE = 'company|kubernetes|learn-from-browser'
+const ALONE = 'company|kubernetes|kubernetes-clients|learn-from-browser|rollout|two-releases'
 
 /** @type {readonly Group[]} */
 export const GROUPS = [
