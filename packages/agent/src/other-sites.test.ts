@@ -24,6 +24,14 @@ test.each([
   }
 })
 
+test('a prober waits for the other sites if its own firewall refuses the queries at once', async () => {
+  const world = await watchSites([1, 1], {}, { vantage: 's0' })
+  Object.assign(world, { isControlBlocked: true, isControlRefused: true })
+  world.origin = (number) => [ERRING, { ...WELL, connects: false, afterMs: 300 }][number]
+  await world.pass(15_000)
+  expect([world.prober.isCut, ...world.prober.states(world.list)]).toEqual([false, TargetState.down, TargetState.up])
+})
+
 /** The positions of the targets that a process at fra probes. A later one has responded later. */
 function probed(...written) {
   const targets = written.map((one, id) => ({ id, site: 'iad', address: '10.0.0.1', check: { type: 'tcp' }, ...one }))

@@ -18,6 +18,8 @@ interface Surroundings {
  * An endpoint responds if it accepts the connection or passes its check. A refusal may come from the firewall at this site.
  */
 export class OtherSites {
+  /** Resolves when all probes have ended. */
+  readonly ended: Promise<unknown>
   readonly #signal = new ProbeAbort()
   /** The sites that have responded, and that of this process if its vantage names one. */
   readonly #reached = new Set<string>()
@@ -26,10 +28,12 @@ export class OtherSites {
   constructor(surroundings: Surroundings) {
     const { vantage, targets, probe } = surroundings
     if (vantage !== undefined && targets.some(({ site }) => site === vantage)) this.#reached.add(vantage)
-    for (const [site, target] of chooseTargets(surroundings)) {
+    const probes = [...chooseTargets(surroundings)].map(async ([site, target]) => {
       const onConnect = (): void => void this.#reached.add(site)
-      void probe(target, this.#signal, { onConnect }).then(({ outcome }) => outcome === 'success' && onConnect())
-    }
+      const { outcome } = await probe(target, this.#signal, { onConnect })
+      if (outcome === 'success') onConnect()
+    })
+    this.ended = Promise.all(probes)
   }
 
   /** A process with any other vantage may stand at one of the sites, so it needs two. */

@@ -7,7 +7,7 @@ import {
   type TargetDetail,
   type TargetIds,
 } from '@windrose/health'
-import { type Clock, realClock } from '@windrose/system'
+import { type Clock, realClock, within } from '@windrose/system'
 import { askControl } from './control-rounds.ts'
 import { CounterRates } from './load/read-load-figure.ts'
 import { type Observation, Observations } from './observations.ts'
@@ -174,11 +174,16 @@ export function startProber(
     const lostBefore = lost.ms
     let answered: string | undefined
     let sites: OtherSites | undefined
+    const endsAt = clock.monotonicMs() + CONTROL_TRIES * CONTROL_MS
     for (let i = 0; i < CONTROL_TRIES && answered === undefined && !sites?.haveResponded && !isStopped; i++) {
       if (i === 1 && !reporter.isUntested) sites = askOtherSites()
       const control = controls[i % controls.length]!
       if (await host.askControl(control, CONTROL_MS)) answered = control
     }
+    // A firewall can make the queries fail at once. The other sites still get the time of a round.
+    const leftMs = endsAt - clock.monotonicMs()
+    if (answered === undefined && sites?.haveResponded === false && leftMs > 0 && !isStopped)
+      await within(clock, leftMs, sites.ended)
     sites?.stop()
     isAsking = false
     // After a pause of this process, answers may have been missed. The next round decides.

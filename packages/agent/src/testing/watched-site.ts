@@ -33,7 +33,7 @@ export async function watchSites(sizes, timing = {}, options = {}, nameOf = (_nu
     }
     return { outcome, reason: outcome, degraded: false, durationMs: afterMs }
   }
-  const silence = () => new Promise((resolve) => clock.after(1000, () => resolve(false)))
+  const silence = () => !world.isControlRefused && new Promise((resolve) => clock.after(1000, () => resolve(false)))
   const onObservation = (_id, { state }) => {
     world.falls += Number(state === TargetState.down)
   }
