@@ -118,7 +118,7 @@ test('an agent probes the targets of all servers, and sends results for each dis
     skipped: 0,
   })
   expect(fleet.heardBy('one').detail).toHaveProperty(lists[0]!, {
-    reasons: [['word 1', 1, [0, 1]]],
+    reasons: [['word 1', 1, [0, 1], false]],
     latency: [0, 0],
     loads: [],
   })
