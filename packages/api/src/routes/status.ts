@@ -29,6 +29,14 @@ const problem = () =>
     })
     .describe('An ongoing problem.')
 
+const note = () =>
+  z.object({
+    kind: z.string().describe('such as receivers_differ'),
+    service: z.string().exactOptional().describe('the service that it is about, if any'),
+    team: z.string().exactOptional().describe('the team that it is about, if any'),
+    message: z.string(),
+  })
+
 export type CauseBody = BodyOf<typeof CauseBody>
 export const CauseBody = named('CauseBody', () =>
   problem()
@@ -265,6 +273,7 @@ export const StatusBody = named('StatusBody', () =>
     team: z.string().optional().describe('present if this status is limited to a team'),
     causes: z.array(CauseBody()),
     problems: z.array(problem()).describe('the worst first'),
+    notes: z.array(note()).optional().describe('remarks that are not problems; absent up to version 0.4.0'),
     incidents: z.array(IncidentBody()).describe('ongoing incidents, newest first'),
     losses: z.array(loss()).describe('the impact of losing each site, and of losing all stores'),
     views: views().optional().describe('absent without health.views, in events, and up to version 0.3.0'),

@@ -43,6 +43,13 @@ function problemLines({ causes = [], problems, incidents, sites, team, now }: St
   ]
 }
 
+export function noteLines({ notes = [] }: StatusBody): readonly string[] {
+  const lines = notes.slice(0, NOTES_SHOWN).map(({ message }) => `note: ${message}`)
+  return notes.length > NOTES_SHOWN ? [...lines, `and ${notes.length - NOTES_SHOWN} more (--json lists all)`] : lines
+}
+
+const NOTES_SHOWN = 10
+
 /** Which single failures users would notice. */
 export function lossLines(status: StatusBody): readonly string[] {
   const losses = nextLosses(status)

@@ -14,6 +14,7 @@ import { type Source, StateFile, Value } from '@windrose/system'
 import { CatchUp } from './catch-up.ts'
 import { addCoreMetrics } from './metrics/core-metrics.ts'
 import { Metrics } from './metrics/metric.ts'
+import { Notes } from './notes.ts'
 import { openFleet } from './open-fleet.ts'
 import { countedLoad, QueryRateMeter } from './query-rates.ts'
 import { Readiness } from './readiness.ts'
@@ -108,6 +109,7 @@ export function openCore(base: ServerBase, options: ServerOptions, restored: Res
     routes: new Routes(),
     tokens: new Value<readonly KeptToken[]>([]),
     metrics: new Metrics(),
+    notes: new Notes(),
   }
   const server: Server = { ...core, catchUp: new CatchUp(core, hearing) }
   // After a takeover the verdicts of the previous process are used, so there is no wait.

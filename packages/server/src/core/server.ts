@@ -9,6 +9,7 @@ import type { CatchUp } from './catch-up.ts'
 import type { Host } from './host.ts'
 import type { Lifecycle } from './lifecycle.ts'
 import type { Metrics } from './metrics/metric.ts'
+import type { Notes } from './notes.ts'
 import type { QueryRateMeter } from './query-rates.ts'
 import type { Readiness } from './readiness.ts'
 import type { Routes } from './routes.ts'
@@ -62,6 +63,7 @@ export interface Server extends ServerBase {
   /** The tokens of `control.tokens` that are not revoked. The control API sets them. */
   readonly tokens: Value<readonly KeptToken[]>
   readonly metrics: Metrics
+  readonly notes: Notes
 }
 
 export interface Loader extends Omit<OpenedSources, 'served' | 'stop'> {

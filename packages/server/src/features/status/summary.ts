@@ -48,6 +48,7 @@ export function buildSummary(
     ...(configuration.teams?.[0] && { teams: configuration.teams.map(({ name }) => name) }),
     causes: findCauses({ ...facts, problems }),
     problems: problems.map(({ notVoting: _, ...problem }) => problem),
+    notes: server.notes.all,
     ...facts,
     // This is the most expensive part, and the headline of a notification does not read it.
     get losses() {

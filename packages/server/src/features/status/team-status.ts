@@ -48,6 +48,7 @@ export function limitToTeam(server: Server, whole: Summary, open: readonly Incid
       used.has(cause.subject) ? limitCause(cause, whole, problems, incidents) : [],
     ),
     problems,
+    notes: whole.notes?.filter((note) => (note.service === undefined ? note.team === team : isOwn(note.service))),
     incidents: incidents.map(printIncident),
     sites,
     losses: listLosses(server, share),
