@@ -214,6 +214,10 @@ export type NotifyTarget = NotifyAddress & {
   readonly services?: readonly string[]
   /** The receiver gets only the incidents of this team's services. With `services`, a service must fit both. */
   readonly team?: string
+  /** With `ticket`, it also gets the problems that are not paged. */
+  readonly problems?: 'off' | 'ticket'
+  /** The severity of harm that leaves all clients a healthy address. Default: `page`. */
+  readonly failovers?: 'page' | 'ticket'
 }
 
 /** A file that is read for each notice: its absolute path, and its text when the configuration was read. */

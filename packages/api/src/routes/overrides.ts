@@ -17,6 +17,7 @@ export const OverrideBody = named('OverrideBody', () =>
       .optional()
       .describe('the share of the clients that a partial drain moves, 0.01 to 0.99; absent if it moves all'),
     drill: z.boolean().optional().describe('true if the drain is a drill; otherwise absent'),
+    outage: z.array(z.string()).optional().describe('the services whose outage it announces; absent if there are none'),
     reason: z.string(),
     author: z.string(),
     createdAt: time,
@@ -101,10 +102,22 @@ const OverrideRequest = z
       .optional()
       .describe('a duration such as 30m, 2h or 1d'),
     expires: moment,
+    outage: z
+      .array(z.string().max(255))
+      .min(1)
+      .max(100)
+      .optional()
+      .describe(
+        '1 to 100 affected services whose outage is planned, so that it pages nobody; needs "for" or "expires"',
+      ),
     dryRun: z.boolean().default(false).describe('true or false; true previews the effect and changes nothing'),
   })
   .refine((sent) => sent.for === undefined || sent.expires === undefined, 'send either "for" or "expires", not both')
   .refine((sent) => sent.share === undefined || sent.action === 'drain', 'only a drain can have a "share"')
+  .refine(
+    (sent) => sent.outage === undefined || (sent.for ?? sent.expires) !== undefined,
+    'an announced "outage" must end: send "for" or "expires"',
+  )
 
 /** Routes to force endpoints up or down, and to drain them. */
 export const OVERRIDE_ROUTES = {

@@ -20,7 +20,7 @@ type Known = Pick<Configuration, 'services' | 'templates' | 'hosts' | 'teams'>
 export function compileNotify(compilation: Compilation, known: Known): readonly NotifyTarget[] {
   return compilation.settings.notify.flatMap((entry, i): NotifyTarget[] => {
     const path = ['notify', i]
-    const { url, url_file: urlFile, command, format, labels, services, team } = entry
+    const { url, url_file: urlFile, command, format, labels, services, team, problems, failovers } = entry
     const addresses = [url, urlFile, command].filter((one) => one !== undefined).length
     if (addresses > 1 || (addresses === 0 && format !== 'pagerduty')) {
       reportError(compilation, path, 'expected either "url", "url_file" or "command"')
@@ -33,7 +33,8 @@ export function compileNotify(compilation: Compilation, known: Known): readonly 
       command === undefined
         ? compileUrl(compilation, path, entry)
         : { kind: 'command', command: findCommand(compilation, path, command) }
-    return [{ ...target, ...(services && { services }), ...(team !== undefined && { team }) }]
+    const scope = { ...(services && { services }), ...(team !== undefined && { team }) }
+    return [{ ...target, ...scope, ...(problems && { problems }), ...(failovers && { failovers }) }]
   })
 }
 

@@ -47,12 +47,24 @@ export const notifySchema = z
         .max(100, { error: 'expected at most 100 services\nuse patterns such as "shop-*"' })
         .optional()
         .describe(
-          'Limits the receiver to some services, such as `[web, "shop-*"]`. The receiver gets notifications of outages (`site_down`) only for these services. `*` matches any characters. Default: all services.',
+          'Limits the receiver to some services, such as `[web, "shop-*"]`. The receiver gets notifications of outages only for these services. `*` matches any characters. Default: all services.',
         ),
       team: nameSchema
         .optional()
         .describe(
-          "Limits the receiver to one team. The receiver gets notifications of outages (`site_down`) only for the team's services, including the services that are made from the team's templates. If you also set `services`, the receiver is notified only of services that match both keys. Default: all services.",
+          "Limits the receiver to one team. The receiver gets notifications of outages only for the team's services, including the services that are made from the team's templates. If you also set `services`, the receiver is notified only of services that match both keys. Default: all services.",
+        ),
+      problems: z
+        .enum(['off', 'ticket'])
+        .optional()
+        .describe(
+          'With `ticket`, the receiver also gets each problem of `windrose status` that is not paged, such as a lost store, once it has lasted for a minute. Default: `off`.',
+        ),
+      failovers: z
+        .enum(['page', 'ticket'])
+        .optional()
+        .describe(
+          'The severity of a `site_down` notification if the clients still have a healthy address. A client without one is always a page. Default: `page`.',
         ),
       labels: z
         .record(z.string(), textSchema)

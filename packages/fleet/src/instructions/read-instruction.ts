@@ -39,6 +39,7 @@ export const isOverride: TypeGuard<Override> = guardOf(
     action: z.enum(['drain', 'down', 'up']),
     percent: z.number().int().min(1).max(99).optional(),
     drill: z.boolean().optional(),
+    outage: z.array(z.string()).optional(),
     alerts: z.object({ version: z.int(), replaces: z.array(z.string()), firing: ALERTS, resolved: ALERTS }).optional(),
     reason: z.string(),
     author: z.string(),

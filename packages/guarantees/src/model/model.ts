@@ -215,10 +215,10 @@ export const MODEL: readonly Row[] = [
       'control.proxy': 'groups_header groups users',
       'control.proxy.groups.*': 'role team',
       'control.proxy.users.*': 'role team',
-      notify: 'url url_file ca_file routing_key_file services team command format labels',
+      notify: 'url url_file ca_file routing_key_file services team command format labels problems failovers',
       server: 'query_log query_log.file query_log.one_in check_delegation check_ds',
     },
-    state: { override: 'id drill alerts reason author createdAt' },
+    state: { override: 'id drill outage alerts reason author createdAt' },
   },
   {
     // Only for `distinct_by`: the sites of a group are lost one by one.

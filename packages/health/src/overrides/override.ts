@@ -9,6 +9,8 @@ export interface Override extends Instruction {
   readonly percent?: number
   /** The drain of a site is a drill: any server clears it when another site is in trouble. */
   readonly drill?: boolean
+  /** The services whose outage is announced: while the override is in force, their failing answers page nobody. */
+  readonly outage?: readonly string[]
   /**
    * Only of a drain that alerts hold. Release 3ca5e60c makes one drain for each alert, without this field: such drains must be
    * understood as long as that release can join a fleet.

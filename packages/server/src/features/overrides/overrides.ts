@@ -9,6 +9,7 @@ import {
   type Override,
   printOverrideTarget,
 } from '@windrose/health'
+import { printFirst } from '@windrose/text'
 import { knownNames, readKnownTarget } from '@windrose/what-if'
 import { authorOf } from '../../control/access/caller.ts'
 import { refuseExcess, touchedBy } from '../../control/access/token-limits.ts'
@@ -37,12 +38,17 @@ export function startOverrides(server: Server): void {
   routes.add('GET /api/v1/overrides/preview', async ({ target, action }) => preview(server, target, action).effect)
 
   routes.add('POST /api/v1/overrides', async (asked, { caller, signal, reply }) => {
-    const { action, reason, from, for: durationMs, share = 1, dryRun } = asked
+    const { action, reason, from, for: durationMs, share = 1, outage, dryRun } = asked
     const author = authorOf(caller, asked.author)
     const createdAt = host.clock.wallMs()
     // Compute the effect before the override is in force, to compare with the present state.
     const { target, effect } = preview(server, asked.target, action)
     refuseExcess(served.current.compiled.configuration, caller, touchedBy(target))
+    for (const service of outage ?? []) {
+      refuseUnaffected(service, effect)
+      // An announcement covers the service at all its sites.
+      refuseExcess(served.current.compiled.configuration, caller, touchedBy({ kind: 'service', service }))
+    }
     if (from !== undefined && from <= createdAt)
       throw new ApiError(400, 'from is in the past: leave it out to begin now')
     const startsAt = from ?? createdAt
@@ -59,6 +65,7 @@ export function startOverrides(server: Server): void {
       target,
       action,
       ...(percent < 100 && { percent }),
+      ...(outage && { outage }),
       reason,
       author,
       createdAt,
@@ -124,6 +131,12 @@ export function startOverrides(server: Server): void {
     const warnings = [...warnOfRemaining(server, affected.endpoints), ...warnOfDisk(server)]
     return { cleared: cleared.map(printOverride), affected, ttlSeconds, warnings, servers }
   })
+}
+
+function refuseUnaffected(service: string, { affected: { services } }: PreviewBody): void {
+  if (services.includes(service)) return
+  const expected = services.length === 0 ? 'it affects no service' : `name one of ${printFirst(services, 5)}`
+  throw new ApiError(400, `cannot announce an outage of "${service}", which this override does not affect: ${expected}`)
 }
 
 /**

@@ -13,6 +13,7 @@ export function printOverride(override: Override): OverrideBody {
     action,
     ...(override.percent !== undefined && { share: override.percent / 100 }),
     ...(override.drill === true && { drill: true }),
+    ...(override.outage && { outage: override.outage }),
     reason,
     author,
     createdAt: printTime(createdAt),
