@@ -66,6 +66,9 @@ export function reportDetail(known: DetailState, state: TargetState, check: Chec
     ...(kind === 'silent' ? { isSilent: true } : {}),
     ...(state === TargetState.none && latest.outcome === 'failure' ? { hasFailed: true } : {}),
     ...(state === TargetState.none && latest.outcome === 'inconclusive' ? { isBlind: true } : {}),
+    ...((state === TargetState.down || state === TargetState.failing) && latest.outcome === 'success'
+      ? { isRecovering: true }
+      : {}),
     ...(known.times.failedAt === undefined ? {} : known.times),
     ...(isUp && degraded ? { degraded } : {}),
     ...(latencyMs === undefined ? {} : { latencyMs }),
@@ -87,7 +90,7 @@ function isWorthReporting(reported: TargetDetail, detail: TargetDetail, agoMs: n
   if (reported.isUp !== detail.isUp || reported.reason !== detail.reason || reported.degraded !== detail.degraded)
     return true
   if (reported.hasFailed !== detail.hasFailed || reported.isBlind !== detail.isBlind) return true
-  if (isPassing(reported) !== isPassing(detail)) return true
+  if (reported.isRecovering !== detail.isRecovering || isPassing(reported) !== isPassing(detail)) return true
   if (agoMs >= LOAD_MS && isOtherLoad(reported.load, detail.load)) return true
   const { latencyMs: before = 0 } = reported
   return agoMs >= LATENCY_MS && Math.abs((detail.latencyMs ?? 0) - before) > Math.max(before / 4, 1)

@@ -16,7 +16,8 @@ type Results = Pick<Prober, 'states' | 'detail' | 'revision'>
 
 /**
  * Publishes the results of targets that only endpoints of sources have. The id of a target has `[state]`, or
- * `[state, reason, state of the reason, latency, load?, isSilent?]`. Only a target that is not up has the last field.
+ * `[state, reason, state of the reason, latency, load?, ...flags]`. The flags are those of `PackedDetails`, and a healthy target
+ * has none.
  */
 export class VotesWriter {
   readonly #writer: KeyedWriter
@@ -73,7 +74,8 @@ export class VotesWriter {
     const { reasons, latency, loads } = packDetails([detail])
     const fields = reasons.flatMap(([reason, upState]) => [reason, upState, latency[0]])
     const load = loads.map(([, one]) => one)
-    const rest = detail?.isUp === false ? [load[0] ?? null, detail.isSilent === true] : load
+    const flags = reasons.flatMap(([, , , ...all]) => all)
+    const rest = detail?.isUp === false || flags.includes(true) ? [load[0] ?? null, ...flags] : load
     this.#writer.set(id, [state, ...fields, ...rest])
   }
 
@@ -117,8 +119,8 @@ export class VotesReader {
   detail(id: string): TargetDetail | undefined {
     const vote = this.#reader.get(id)
     if (!Array.isArray(vote)) return undefined
-    const [, reason, upState, latency, load, isSilent] = vote
-    return readDetails({ reasons: [[reason, upState, [0], isSilent]], latency: [latency], loads: [[0, load]] }, 1)(0)
+    const [, reason, upState, latency, load, ...flags] = vote
+    return readDetails({ reasons: [[reason, upState, [0], ...flags]], latency: [latency], loads: [[0, load]] }, 1)(0)
   }
 }
 

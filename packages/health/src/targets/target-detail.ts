@@ -11,6 +11,8 @@ export interface TargetDetail {
   readonly isSilent?: true
   /** The state is unknown, and the latest probe failed; it was not just inconclusive. */
   readonly hasFailed?: true
+  /** The latest probe passed, although the state is still "down" or "failing". Version 0.4.0 does not send it. */
+  readonly isRecovering?: true
   /** The state is unknown, because the check cannot run. This is not sent to other processes. */
   readonly isBlind?: true
   /**
@@ -32,12 +34,13 @@ export interface TargetDetail {
  * its targets.
  */
 export interface PackedDetails {
-  /** The reason, the state it belongs to, the positions of its targets in the list, and whether they are silent. */
+  /** The reason, the state it belongs to, the positions of its targets in the list, and two flags of `TargetDetail`. */
   readonly reasons: readonly (readonly [
     reason: string,
     state: UpState,
     positions: readonly number[],
     isSilent: boolean,
+    isRecovering?: true,
   ])[]
   /** Milliseconds by position; 0 if unknown. */
   readonly latency: readonly number[]
@@ -48,15 +51,19 @@ export interface PackedDetails {
 type UpState = 0 | 1 | 2 | 3
 
 export function packDetails(details: readonly (TargetDetail | undefined)[]): PackedDetails {
-  const reasons = new Map<string, [string, UpState, number[], boolean]>()
+  const reasons = new Map<string, [string, UpState, number[], boolean, true?]>()
   const loads: [number, LoadFigure][] = []
   const latency = details.map((detail, position) => {
     if (detail === undefined) return 0
-    const { isUp, reason, hasFailed, isSilent = false, degraded = false, latencyMs = 0, load } = detail
+    const { isUp, reason, hasFailed, isRecovering, isSilent = false, degraded = false, latencyMs = 0, load } = detail
     const state = isUp ? (degraded ? 2 : 1) : hasFailed ? 3 : 0
-    const key = `${state} ${isSilent} ${reason}`
+    const key = `${state} ${isSilent} ${isRecovering} ${reason}`
     const known = reasons.get(key)
-    if (known === undefined) reasons.set(key, [reason, state, [position], isSilent])
+    if (known === undefined)
+      reasons.set(
+        key,
+        isRecovering ? [reason, state, [position], isSilent, true] : [reason, state, [position], isSilent],
+      )
     else known[2].push(position)
     if (load !== undefined) loads.push([position, load])
     return latencyMs < 10 ? Math.round(latencyMs * 10) / 10 : Math.round(latencyMs)
@@ -70,14 +77,20 @@ export function packDetails(details: readonly (TargetDetail | undefined)[]): Pac
  */
 export function readDetails(packed: unknown, count: number): DetailLookup {
   const { reasons, latency, loads } = (packed ?? {}) as Readonly<Record<string, unknown>>
-  const published: Pick<TargetDetail, 'isUp' | 'reason' | 'degraded' | 'hasFailed' | 'isSilent'>[] = []
+  const published: TargetDetail[] = []
   const reasonOf = new Uint32Array(count)
-  for (const [reason, state, positions, isSilent] of listOf(reasons).map(listOf)) {
+  for (const [reason, state, positions, isSilent, isRecovering] of listOf(reasons).map(listOf)) {
     if (typeof reason !== 'string') continue
     const isUp = state === 1 || state === 2
     const flags = state === 2 ? { degraded: true } : state === 3 ? ({ hasFailed: true } as const) : {}
     const silence = (isSilent ?? (!isUp && SILENT_REASONS.test(reason))) === true && ({ isSilent: true } as const)
-    published.push({ isUp, reason: printableText(reason, REASON_MAX), ...flags, ...silence })
+    published.push({
+      isUp,
+      reason: printableText(reason, REASON_MAX),
+      ...flags,
+      ...silence,
+      ...(isRecovering === true && { isRecovering }),
+    })
     for (const position of listOf(positions)) if (typeof position === 'number') reasonOf[position] = published.length
   }
   const latencies = listOf(latency)
