@@ -106,7 +106,7 @@ export type { ZoneBody, ZonesBody } from './routes/zones.ts'
 export { type Input, type Output, type ParsedInput, ROUTES, type RouteKey } from './routes.ts'
 export { clock, hourMinute } from './texts/clock.ts'
 export { departuresOf } from './texts/departures.ts'
-export { type Headline, statusHeadline, strandedBy } from './texts/headline.ts'
+export { findFailingNote, type Headline, statusHeadline, strandedBy } from './texts/headline.ts'
 export {
   extentWords,
   isDown,

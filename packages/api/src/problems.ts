@@ -1,12 +1,14 @@
 /** All kinds of problem, each with what to do about it. A kind is also a log event, and a label of `windrose_problems`. */
 export const PROBLEMS = {
   service_unhealthy: 'Restore an endpoint. If only the check is wrong: windrose override set SERVICE up --reason TEXT',
+  answers_failing: 'Restore the endpoints, or end the override that keeps clients on them: windrose override list',
   service_unresolved: 'Fix the resolver or the alias name, or add an endpoint to the service.',
   service_drained: 'Undrain the site or add endpoints elsewhere before you shut it down.',
   pool_too_small: 'Add or repair endpoints of the pool, or lower its min_healthy.',
   alias_failing: 'Fix the resolver or the alias name.',
   lapsed_endpoints_answered:
     'Let the machines renew their leases, or add endpoints. "windrose endpoint remove" takes one away at once.',
+  dropped_endpoints_answered: 'Let the source list healthy endpoints before the grace period ends.',
   source_failing: 'Fix the source. Its last list of endpoints is still in use.',
   outside_networks: "Use addresses in the team's networks, or ask the platform to grant more.",
   host_left_out: 'Remove the name from the zone, or from the source that lists it.',

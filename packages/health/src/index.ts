@@ -95,7 +95,7 @@ export {
   rankOverrides,
   splitEndpointId,
 } from './overrides/match.ts'
-export type { FiringAlert, Override, OverrideTarget } from './overrides/override.ts'
+export { announcedOutages, type FiringAlert, type Override, type OverrideTarget } from './overrides/override.ts'
 export { type OverridableNames, readOverrideTarget } from './overrides/target.ts'
 export { explainPush, PUSH_STATUSES, type Push, type PushStatus, stateOfPush } from './push.ts'
 export { applyResult, isInTransition, type RiseFall, UNSEEN } from './rise-fall.ts'

@@ -2,6 +2,7 @@ import { openBase, openCore } from './core/open-core.ts'
 import type { ServerOptions } from './core/server.ts'
 import type { ServerRun } from './core/server-run.ts'
 import { startAcme } from './features/acme/acme.ts'
+import { startAlarm } from './features/alarm/alarm.ts'
 import { startAlertDrains } from './features/alert-drains/alert-drains.ts'
 import { startAliases } from './features/aliases/aliases.ts'
 import { restoreAliases } from './features/aliases/saved-aliases.ts'
@@ -58,6 +59,7 @@ export function startFeatures(options: ServerOptions): { readonly run: ServerRun
   const { traffic, clientShares } = startTraffic(server) // query statistics, and where clients go
   const history = startHistory(server, sources.registry) // a week of verdicts, changes and loads
   const { incidents, recorder } = startIncidents(server, { history, clientShares }) // outages of sites, and their reports
+  startAlarm(server, (endpoint) => server.fleet.verdicts.isOnTrial(endpoint)) // answers that fail their probes
   const status = startStatus(server, incidents) // the status, and the views of the dashboard
   const notifier = startNotices(server, { incidents, recorder, history, status }) // pages and webhooks
 

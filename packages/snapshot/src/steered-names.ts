@@ -1,5 +1,5 @@
-import { printName } from '@windrose/dns'
-import { nodeCount, nodeOwner, nodeService, openZones, type ZoneImage, type ZoneSet } from '@windrose/zone'
+import { nameLength, printName } from '@windrose/dns'
+import { findName, nodeCount, nodeOwner, nodeService, openZones, type ZoneImage, type ZoneSet } from '@windrose/zone'
 
 /** The steered names of all zones, in the order of the zones. `service` is an index. */
 export function* steeredNames(zones: ZoneSet): Generator<{ readonly name: string; readonly service: number }> {
@@ -27,6 +27,26 @@ export function namesByService(
     }
   }
   return found
+}
+
+/** For each name of some `services` that was also steered `before`: its service then and now. All are indexes. */
+export function findMovedNames(
+  before: ZoneSet,
+  zones: ZoneSet,
+  services: ReadonlySet<number>,
+): readonly { readonly from: number; readonly to: number }[] {
+  const moves = []
+  for (const image of services.size === 0 ? [] : openZones(zones)) {
+    for (let node = 0; node < nodeCount(image); node++) {
+      const to = nodeService(image, node)
+      if (!services.has(to)) continue
+      const start = nodeOwner(image, node)
+      const former = findName(before, image.octets.subarray(start, start + nameLength(image.octets, start)))
+      const from = former === undefined || former.node < 0 ? -1 : nodeService(former.image, former.node)
+      if (from >= 0) moves.push({ from, to })
+    }
+  }
+  return moves
 }
 
 function nameAt(image: ZoneImage, node: number): string {

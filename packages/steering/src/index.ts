@@ -19,6 +19,7 @@ export {
   type Cohort,
   type Decision,
   FEW,
+  isAllDown,
   type Stage,
   type Variant,
 } from './decision.ts'

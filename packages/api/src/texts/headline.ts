@@ -56,6 +56,11 @@ export function statusHeadline(status: Summary): Headline {
     const isCaused = caused.size === subjects.size
     return afterOutage(status, effect, describeProblem(unhealthy[0]!), isCaused)
   }
+  const failing = ofKind('answers_failing')
+  if (failing.length > 0) {
+    const effect = `users of ${printList(failing.map(({ subject }) => subject))} get failing answers`
+    return afterOutage(status, effect, describeProblem(failing[0]!))
+  }
   const total = sumEndpoints(sites)
   if (status.team !== undefined && total.total === 0) return calmHeadline(status)
   if (status.prober.targets === 0 && total.up === total.total) {
@@ -109,7 +114,7 @@ export function strandedBy(
   )
 }
 
-function calmHeadline({ sites, problems, overrides, config, now, team }: Summary): Headline {
+function calmHeadline({ sites, problems, notes, overrides, config, now, team }: Summary): Headline {
   const total = sumEndpoints(sites)
   const used = sites.filter(({ endpoints }) => team === undefined || endpoints.total > 0)
   const others = [
@@ -126,6 +131,8 @@ function calmHeadline({ sites, problems, overrides, config, now, team }: Summary
         )}.`
   const drains = overrides.filter(({ action }) => action === 'drain').slice(0, 2)
   const lead = [state, ...drains.map((one) => describeDrain(one, titlesOf(sites), Date.parse(now)))].join(' ')
+  const failing = findFailingNote({ notes })
+  if (failing !== undefined) return calm('Some answers have a failing address.', `${describeProblem(failing)} ${lead}`)
   const doubt = problems.find(({ kind }) => kind in DOUBTS)
   if (doubt !== undefined) {
     return calm(`Users reach a healthy site, but ${DOUBTS[doubt.kind]}.`, `${describeProblem(doubt)} ${lead}`)
@@ -137,6 +144,11 @@ function calmHeadline({ sites, problems, overrides, config, now, team }: Summary
     ...calm(`All users${team === undefined ? '' : ` of team ${team}`} reach a healthy site.`, `${lead}${attention}`),
     isHealthy: open === 0 && total.up === total.total,
   }
+}
+
+/** While there is such a note, nothing says "all healthy" (A8). */
+export function findFailingNote({ notes }: Pick<StatusBody, 'notes'>): { readonly message: string } | undefined {
+  return notes?.find(({ kind }) => kind === 'failing_addresses')
 }
 
 /** Problems that affect no user yet, but belong in the heading. */
@@ -240,7 +252,7 @@ function describeDrain(
   return `${target.startsWith('site:') ? titleOf(target.slice(5)) : target} is ${drainedWords({ share })} by ${author}: ${reason}${until}.`
 }
 
-function describeProblem({ message }: StatusBody['problems'][number]): string {
+function describeProblem({ message }: { readonly message: string }): string {
   return `${capitalize(message)}.`
 }
 

@@ -70,6 +70,8 @@ function situationOf(
   else if (serving.length === 0 && missing.length > 0)
     harm = endpoints.up > 0 ? 'only drained endpoints' : 'no healthy endpoint'
   else if (unserved.length > 0) harm = `no healthy address for ${unserved.join(', ')}`
+  else if (problems.some(({ kind, subject }) => kind === 'answers_failing' && subject === name))
+    harm = 'failing answers'
   const state = [harm !== '', missing.length > 0, endpoints.up < endpoints.total, true].indexOf(true)
   return { state, serving, missing, isInOrder: policy.includes('failover'), harm }
 }

@@ -9,9 +9,9 @@ const ADVICE: Readonly<Record<string, string>> = {
   site_lost: 'Restore the site or its network. Drain it first to prevent automatic failback.',
 }
 
-/** Each cause with its consequences, then the other problems, worst first. All have advice. */
+/** Each cause with its consequences, then the other problems, worst first and with advice. Notes come last. */
 export function ProblemList({ status }: { readonly status: StatusBody }): JSX.Element {
-  const { causes, problems, config, now } = status
+  const { causes, problems, notes = [], config, now } = status
   const item = (problem: StatusBody['problems'][number], below?: JSX.Element): JSX.Element => {
     const { level, kind, subject, message, since } = problem
     return (
@@ -45,9 +45,19 @@ export function ProblemList({ status }: { readonly status: StatusBody }): JSX.El
           <small>The previous revision is still active. Fix the file, then run: windrose reload</small>
         </li>
       )}
+      {notes.slice(0, NOTES_SHOWN).map(({ message }) => (
+        <li key={message}>
+          <p>
+            <b>Note</b> {message}
+          </p>
+        </li>
+      ))}
+      {notes.length > NOTES_SHOWN && <li>and {printCount(notes.length - NOTES_SHOWN, 'more note')}</li>}
     </ul>
   )
 }
+
+const NOTES_SHOWN = 5
 
 /** What users would miss if one more thing failed. */
 export function NextLoss({ status }: { readonly status: StatusBody }): JSX.Element {

@@ -40,7 +40,8 @@ export function ServiceView({ status, asked }: ServiceViewProps): JSX.Element {
     <>
       <Answer
         isHurt={status.problems.some(
-          ({ kind, subject, service = subject }) => kind === 'service_unhealthy' && service === name,
+          ({ kind, subject, service = subject }) =>
+            ['service_unhealthy', 'answers_failing'].includes(kind) && service === name,
         )}
         isOld={isOld}
         {...headline}

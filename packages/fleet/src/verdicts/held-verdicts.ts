@@ -38,6 +38,10 @@ export class HeldVerdicts {
     return verdict === TargetState.none ? undefined : { ...endpoint, rule: verdict === TargetState.up ? UP : DOWN }
   }
 
+  has(id: string): boolean {
+    return this.#ids?.has(id) === true
+  }
+
   /** Returns whether the endpoint was held. */
   endOne({ id }: IndexedEndpoint): boolean {
     return this.#ids?.delete(id) === true

@@ -242,6 +242,11 @@ export class Verdicts {
     this.#held.begin()
   }
 
+  /** Whether an endpoint keeps its verdict because its checks are on trial. */
+  isOnTrial(id: string): boolean {
+    return this.#held.has(id)
+  }
+
   /** Lets the checks of all held endpoints count again, or `only` those of some. */
   release({ endpoints }: EndpointIndex, only?: readonly IndexedEndpoint[]): void {
     const held = only?.filter((one) => this.#held.endOne(one)) ?? this.#held.end(endpoints)

@@ -51,3 +51,8 @@ export type OverrideTarget =
   | { readonly kind: 'service'; readonly service: string }
   | { readonly kind: 'pool'; readonly service: string; readonly site: string }
   | { readonly kind: 'endpoint'; readonly service: string; readonly site: string; readonly endpoint: string }
+
+/** The services whose outage one of these overrides announces. */
+export function announcedOutages(overrides: readonly Override[]): ReadonlySet<string> {
+  return new Set(overrides.flatMap(({ outage = [] }) => outage))
+}

@@ -42,6 +42,7 @@ export function findCauses({ problems, incidents, sites, servers, agents }: Fact
         case 'endpoints_unconfirmed':
           return laterMs > -TOGETHER_MS && (subject === site || names.some((name) => notVoting.includes(name)))
         case 'service_unhealthy':
+        case 'answers_failing':
         case 'service_drained':
           return incident?.services.some((one) => one.service === service) === true
         case 'site_full':

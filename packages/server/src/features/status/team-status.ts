@@ -66,10 +66,12 @@ function concerns({ served }: Server, share: Share, problem: StatusBody['problem
   const { subject } = problem
   switch (problem.kind as ProblemKind) {
     case 'service_unhealthy':
+    case 'answers_failing':
     case 'service_unresolved':
     case 'service_drained':
     case 'pool_too_small':
     case 'lapsed_endpoints_answered':
+    case 'dropped_endpoints_answered':
     case 'outside_networks':
     case 'host_left_out':
       return isOwn(subject)

@@ -1,0 +1,100 @@
+import { guardOf } from '@windrose/fleet'
+import * as z from 'zod'
+import { type FailureTimer, recallTimer, stepTimer } from './failure-timer.ts'
+import type { GroupReading, ServiceReading } from './read-answers.ts'
+
+/** Clients whose answers fail, or have failed a moment ago. */
+export interface FailingGroup {
+  readonly service: string
+  readonly group: GroupReading
+  readonly timer: FailureTimer
+  /** They have had a passing address before. Otherwise nobody is paged (EA6). */
+  readonly wasServed: boolean
+}
+
+interface Saved {
+  /** The names of services, by family and view. */
+  readonly served: Readonly<Record<string, readonly string[]>>
+  /** `failedMs`, by service and group. */
+  readonly timers: Readonly<Record<string, number>>
+}
+
+const isSaved = guardOf<Saved>(
+  z.object({ served: z.record(z.string(), z.array(z.string())), timers: z.record(z.string(), z.number().min(0)) }),
+)
+
+/** Times the failures of all clients, and remembers which of them have ever had a passing address. */
+export class FailingClients {
+  all: readonly FailingGroup[] = []
+  /** Fences are left out, because the clients behind a new fence are no new clients. */
+  readonly #served: Map<string, Set<string>>
+  #timers: ReadonlyMap<string, FailureTimer>
+  #hasUnsaved = false
+
+  constructor(saved: unknown) {
+    const { served, timers }: Saved = isSaved(saved) ? saved : { served: {}, timers: {} }
+    this.#served = new Map(Object.entries(served).map(([key, names]) => [key, new Set(names)]))
+    this.#timers = new Map(Object.entries(timers).map(([key, failedMs]) => [key, recallTimer(failedMs)]))
+  }
+
+  /** `changed` are the services with a new reading, or without one any more. At the first step, they are all services. */
+  step(readings: ReadonlyMap<string, ServiceReading>, changed: Iterable<string>, elapsedMs: number): void {
+    const [all, timers] = [[] as FailingGroup[], new Map<string, FailureTimer>()]
+    for (const service of new Set([...this.all.map((one) => one.service), ...changed])) {
+      for (const group of readings.get(service)?.groups ?? []) {
+        const served = this.#servedLike(group)
+        if (group.state === 'passing' || group.failure?.wasReached) this.#add(served, service)
+        const key = `${service} ${group.family} ${group.viewer ?? ''} ${group.area ?? ''}`
+        const before = this.#timers.get(key)
+        const timer = stepTimer(before, group, elapsedMs)
+        this.#hasUnsaved ||= savedMs(timer) !== savedMs(before)
+        if (timer === undefined) continue
+        timers.set(key, timer)
+        all.push({ service, group, timer, wasServed: served.has(service) })
+      }
+    }
+    this.all = all
+    this.#timers = timers
+  }
+
+  hasServed(service: string): boolean {
+    return [...this.#served.values()].some((names) => names.has(service))
+  }
+
+  /** Call it for each new configuration. `moves` are the services that have taken over a name, with its clients. */
+  adopt(names: ReadonlySet<string>, moves: readonly { readonly from: string; readonly to: string }[]): void {
+    for (const served of this.#served.values()) {
+      for (const { from, to } of moves) if (served.has(from)) this.#add(served, to)
+      for (const name of served) if (!names.has(name)) this.#hasUnsaved = served.delete(name)
+    }
+  }
+
+  /** What the next process needs; undefined if it has not changed since the last call. */
+  takeUnsaved(): Saved | undefined {
+    if (!this.#hasUnsaved) return undefined
+    this.#hasUnsaved = false
+    const timers = [...this.#timers].map(([key, timer]) => [key, savedMs(timer)] as const)
+    return {
+      served: Object.fromEntries([...this.#served].map(([key, names]) => [key, [...names]])),
+      timers: Object.fromEntries(timers.filter(([, ms]) => ms > 0)),
+    }
+  }
+
+  #servedLike({ family, viewer = '' }: GroupReading): Set<string> {
+    const key = `${family} ${viewer}`
+    return this.#served.get(key) ?? this.#served.set(key, new Set()).get(key)!
+  }
+
+  #add(served: Set<string>, service: string): void {
+    this.#hasUnsaved ||= !served.has(service)
+    served.add(service)
+  }
+}
+
+/** Rounding spares the disk the short failures. A recalled timer is one step short, so it never fires on results from before the start. */
+function savedMs(timer: FailureTimer | undefined): number {
+  if (timer?.state === 'recalled') return timer.failedMs
+  return Math.max(0, Math.floor((timer?.failedMs ?? 0) / STEP_MS) - 1) * STEP_MS
+}
+
+const STEP_MS = 5000

@@ -1,0 +1,98 @@
+import type { EndpointIndex } from '@windrose/fleet'
+import { type Check, type DetailLookup, evaluateRule, TargetState, unmarked } from '@windrose/health'
+import { groupBy } from '@windrose/system'
+
+/** What one connected server or agent reports, by position of the target. */
+export interface Report {
+  readonly vantage: string
+  readonly states: Uint8Array
+  readonly details: DetailLookup
+}
+
+export interface Failure {
+  /** The check that finds this failure first. An alias without addresses has none. */
+  readonly check: Check | undefined
+  /** Some vantage has reached the address before. */
+  readonly wasReached: boolean
+}
+
+/** `unreached`: the probe fails, and no probe from there has ever passed. */
+type Result = 'passes' | 'fails' | 'unreached' | 'unknown'
+
+/** Tells from the latest probe of each vantage whether an address is failing (A5). It knows nothing of verdicts or overrides. */
+export class ProbeResults {
+  readonly #index: EndpointIndex
+  readonly #reports: readonly Report[]
+  readonly #byVantage: ReadonlyMap<string, readonly Report[]>
+  readonly #isOnTrial: (endpoint: string) => boolean
+
+  constructor(index: EndpointIndex, reports: readonly Report[], isOnTrial: (endpoint: string) => boolean) {
+    this.#index = index
+    this.#reports = reports
+    this.#byVantage = groupBy(reports, ({ vantage }) => vantage)
+    this.#isOnTrial = isOnTrial
+  }
+
+  /** Whether the states alone show that an endpoint passes in every view. That is cheap, and holds until a state changes. */
+  isSound(row: number): boolean {
+    const { rule, counting } = this.#index.endpoints[row]!
+    if (counting.length === 0) return evaluateRule(unmarked(rule), () => TargetState.up) === TargetState.up
+    const views = this.#index.table.health.vantages
+    return counting.every((position) => {
+      let isUp = false
+      for (const { vantage, states } of this.#reports) {
+        if (states[position] === TargetState.up) isUp = true
+        else if (states[position] !== TargetState.none || views.includes(vantage)) return false
+      }
+      return isUp
+    })
+  }
+
+  /** The result of an endpoint for the clients of a view; 0 is the global one. */
+  of(row: number, view: number): Failure | 'passes' | 'unknown' {
+    const { endpoints, targets, table } = this.#index
+    const { id, rule, positions, counting } = endpoints[row]!
+    const results = new Map(counting.map((i) => [i, this.#ofTarget(i, table.health.vantages[view - 1])]))
+    const stateUpTo = (slowestMs: number): TargetState =>
+      evaluateRule(unmarked(rule), ({ target }) => {
+        const position = positions.get(target)!
+        return targets[position]!.check.intervalMs > slowestMs ? TargetState.none : STATES[results.get(position)!]
+      })
+    const state = stateUpTo(Number.POSITIVE_INFINITY)
+    if (state === TargetState.up) return 'passes'
+    if (state === TargetState.none || this.#isOnTrial(id)) return 'unknown'
+    // An hourly check must not delay the alarm if a quick one shows the same failure.
+    const checks = counting.map((i) => targets[i]!.check).sort((a, b) => a.intervalMs - b.intervalMs)
+    const check = checks.find(({ intervalMs }) => stateUpTo(intervalMs) === TargetState.down)
+    return { check, wasReached: [...results.values()].includes('fails') }
+  }
+
+  #ofTarget(position: number, viewer: string | undefined): Result {
+    const at = (reports: readonly Report[] = []): Result => combine(reports.map((one) => resultOf(one, position)))
+    const own = viewer === undefined ? 'unknown' : at(this.#byVantage.get(viewer))
+    return own === 'unknown' ? combine([...this.#byVantage.values()].map(at)) : own
+  }
+}
+
+/** Version 0.4.0 does not send `isRecovering`, so it counts by its votes. */
+function resultOf({ states, details }: Report, position: number): Result {
+  if (states[position] === TargetState.up) return 'passes'
+  const detail = details(position)
+  if (states[position] === TargetState.none) return detail?.hasFailed ? 'unreached' : 'unknown'
+  return detail?.isRecovering ? 'passes' : 'fails'
+}
+
+/** Half of those that have ever reached an address are enough to fail it. The others count only if nobody has. */
+function combine(results: readonly Result[]): Result {
+  const count = (wanted: Result): number => results.filter((one) => one === wanted).length
+  if (count('passes') > count('fails')) return 'passes'
+  if (count('fails') > 0) return 'fails'
+  return count('unreached') > 0 ? 'unreached' : 'unknown'
+}
+
+const STATES: Readonly<Record<Result, TargetState>> = {
+  passes: TargetState.up,
+  fails: TargetState.down,
+  unreached: TargetState.down,
+  unknown: TargetState.none,
+}

@@ -1,0 +1,152 @@
+import type { EndpointIndex } from '@windrose/fleet'
+import { classesOf, type Dependants, listDependants } from '@windrose/guarantees'
+import {
+  type ClientClass,
+  type Decision,
+  decide,
+  type Endpoint,
+  type Family,
+  isAllDown,
+  type Service,
+} from '@windrose/steering'
+import { groupBy, LastResult } from '@windrose/system'
+import type { Failure, ProbeResults } from './probe-results.ts'
+
+/** What the clients of a service get that have one family, fence and view. */
+export interface GroupReading {
+  readonly family: Family
+  readonly area: string | undefined
+  /** The vantage of their view. */
+  readonly viewer: string | undefined
+  /**
+   * The first of these that is true for any of the clients:
+   *
+   *   failing    most of its answers are empty, or name only failing addresses
+   *   unknown    that depends on addresses without a result
+   *   passing    most of its answers name an address that passes
+   *   removed    its pools have no endpoint to answer with
+   *   withheld   its answer is empty on purpose: forced down, or by `missing_family`
+   */
+  readonly state: (typeof STATES)[number]
+  /** Of one failing address in those answers. */
+  readonly failure?: Failure | undefined
+}
+
+const STATES = ['failing', 'unknown', 'passing', 'removed', 'withheld'] as const
+
+export interface ServiceReading {
+  readonly groups: readonly GroupReading[]
+  /** The share of the answers that fail, as the mean over all classes of clients and families. */
+  readonly failingShare: number
+  /** The failing addresses that are in any answer. */
+  readonly failing: readonly Endpoint[]
+  /** It holds until the answers change, or the state of one of their targets. */
+  readonly isStable: boolean
+}
+
+/** Compares the answers in force with the results of the probes. This is the whole question of A5, apart from time. */
+export function readAnswers(service: Service, index: EndpointIndex, results: ProbeResults): ServiceReading {
+  const groups: GroupReading[] = []
+  const unsound = new Set<Endpoint>()
+  const failing = new Set<Endpoint>()
+  let [failed, total] = [0, 0]
+  for (const dependants of listDependants(service, classesOf(service, index.maps))) {
+    for (const family of dependants.families) {
+      const isSafe = cannotFail(dependants, family, results)
+      for (const [view, clients] of byView(dependants.clients)) {
+        const group = { family, area: dependants.area, viewer: index.table.health.vantages[view - 1] }
+        total += clients.length
+        if (isSafe) {
+          groups.push({ ...group, state: 'passing' })
+          continue
+        }
+        const known = new Map<Endpoint, ReturnType<ProbeResults['of']>>()
+        const resultOf: ResultOf = (endpoint) => {
+          if (results.isSound(endpoint.index)) return 'passes'
+          if (!known.has(endpoint)) known.set(endpoint, results.of(endpoint.index, view))
+          return known.get(endpoint)!
+        }
+        const judged = listDecisions(service, family, clients, index).map(({ decision, count }) => {
+          const { share, ...reading } = judge(decision, resultOf)
+          failed += share * count
+          return reading
+        })
+        groups.push({ ...group, ...judged.sort((a, b) => STATES.indexOf(a.state) - STATES.indexOf(b.state))[0]! })
+        for (const [endpoint, result] of known) (typeof result === 'object' ? failing : unsound).add(endpoint)
+      }
+    }
+  }
+  const isStable = unsound.size + failing.size === 0
+  return { groups, failingShare: failed / Math.max(1, total), failing: [...failing], isStable }
+}
+
+type ResultOf = (endpoint: Endpoint) => ReturnType<ProbeResults['of']>
+
+/** Most services need no decision: whatever they choose passes, and they never refuse to answer. */
+function cannotFail({ service, isNested, pools }: Dependants, family: Family, results: ProbeResults): boolean {
+  if (isNested || service.onAllDown !== 'serve_all' || pools.every((pool) => pool[family].length === 0)) return false
+  return pools.every((pool) => pool[family].every(({ index }) => results.isSound(index)))
+}
+
+function judge(
+  { variants, basis }: Decision,
+  resultOf: ResultOf,
+): Pick<GroupReading, 'state' | 'failure'> & { readonly share: number } {
+  if (variants.length === 0) {
+    if (isAllDown(basis)) return { state: 'failing', share: 1, failure: { check: undefined, wasReached: true } }
+    return { state: basis === 'none' ? 'removed' : 'withheld', share: 0 }
+  }
+  let [share, unknown] = [0, 0]
+  let failure: Failure | undefined
+  // Thousands of variants may be turns of one circle.
+  for (const [endpoints, same] of groupBy(variants, (one) => one.turn?.circle.endpoints ?? one.endpoints)) {
+    const results = endpoints.map(resultOf)
+    if (results.length === 0 || results.includes('passes')) continue
+    const part = same.reduce((sum, one) => sum + one.share, 0)
+    const failures = results.filter((one) => typeof one === 'object')
+    if (failures.length < results.length) unknown += part
+    else share += part
+    failure = failures.find(({ wasReached }) => wasReached) ?? failure ?? failures[0]
+  }
+  if (share > MOST) return { state: 'failing', share, failure }
+  return { state: share + unknown > MOST ? 'unknown' : 'passing', share }
+}
+
+/** Shares that add up to one half may exceed it by a rounding error. */
+const MOST = 0.5 + 1e-9
+
+/**
+ * The decisions of some classes of clients, each with the number of classes that get it. Twenty sites make thousands of classes. But
+ * classes with the same nearest sites get the same answer, as long as it names no other site.
+ */
+function listDecisions(
+  service: Service,
+  family: Family,
+  clients: readonly ClientClass[],
+  index: EndpointIndex,
+  nearest = 1,
+): readonly { readonly decision: Decision; readonly count: number }[] {
+  const { table, configuration } = index
+  return byNearest(clients, nearest).flatMap((alike) => {
+    const decision = decide(service, family, alike[0]!, table.health, table.shares)
+    const sites = alike[0]!.sites.slice(0, nearest)
+    const isNear = (one: Endpoint): boolean => sites.includes(configuration.endpoints[one.index]!.site)
+    const isSameForAll =
+      alike.length === 1 ||
+      sites.length < nearest ||
+      (service.missingFamily !== 'same_site' && decision.variants.every(({ endpoints }) => endpoints.every(isNear)))
+    return isSameForAll ? { decision, count: alike.length } : listDecisions(service, family, alike, index, nearest + 1)
+  })
+}
+
+function byView(clients: readonly ClientClass[]): ReadonlyMap<number, readonly ClientClass[]> {
+  return VIEWS.of(clients, [], () => groupBy(clients, ({ view }) => view))
+}
+
+function byNearest(clients: readonly ClientClass[], nearest: number): readonly (readonly ClientClass[])[] {
+  const keyOf = ({ rule, areas, sites }: ClientClass): string => `${rule >= 0} ${areas} ${sites.slice(0, nearest)}`
+  return NEAREST.of(clients, [nearest], () => [...groupBy(clients, keyOf).values()])
+}
+
+const VIEWS = new LastResult<ReadonlyMap<number, readonly ClientClass[]>>()
+const NEAREST = new LastResult<readonly (readonly ClientClass[])[]>()
