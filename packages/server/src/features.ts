@@ -59,9 +59,9 @@ export function startFeatures(options: ServerOptions): { readonly run: ServerRun
   const { traffic, clientShares } = startTraffic(server) // query statistics, and where clients go
   const history = startHistory(server, sources.registry) // a week of verdicts, changes and loads
   const { incidents, recorder } = startIncidents(server, { history, clientShares }) // outages of sites, and their reports
-  startAlarm(server, (endpoint) => server.fleet.verdicts.isOnTrial(endpoint)) // answers that fail their probes
+  const alarms = startAlarm(server, (endpoint) => server.fleet.verdicts.isOnTrial(endpoint)) // answers that fail their probes
   const status = startStatus(server, incidents) // the status, and the views of the dashboard
-  const notifier = startNotices(server, { incidents, recorder, history, status }) // pages and webhooks
+  const notifier = startNotices(server, { incidents, recorder, alarms, history, status }) // pages and webhooks
 
   // What operators try and change.
   const plan = startWhatIf(server, { history, traffic, added: sources.registry, referrers }) // explain, simulate, replay and plan

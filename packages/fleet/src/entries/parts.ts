@@ -10,6 +10,7 @@ export type PartName =
   | 'challenges'
   | 'pushes'
   | 'told'
+  | 'firing'
   | 'incidents'
   | 'page'
   | 'serials'
@@ -48,6 +49,8 @@ export const PARTS: Readonly<Record<PartName, PartKind>> = {
   pushes: { writers: 'servers', maxOctets: 4 * MIB },
   // The notices that were sent.
   told: { writers: 'servers', maxOctets: 4 * MIB },
+  // The alerts whose harm the server still sees, so that no other one resolves them.
+  firing: { writers: 'servers', maxOctets: 4 * MIB },
   // Which records of incidents the server has, and some that another one lacks.
   incidents: { writers: 'servers', maxOctets: 12 * MIB },
   // Where people open the dashboard of the server, and where it answers queries.

@@ -16,8 +16,16 @@ export function failed(service, at, isDown = true) {
 
 /** Servers that share what they have sent, and a receiver that may be unreachable. */
 export class World {
-  /** By server: the open topics that it takes for its own. */
-  readonly ownTopics = new Map()
+  /** By topic. Servers in `ownFindings` have others. */
+  findings = new Map()
+  readonly ownFindings = new Map()
+  isInMinority = false
+  /** Whether a server can tell that an alert is over whose end it has not seen. */
+  knowsEnd = false
+  /** The receiver gets the notices, but its responses are lost. */
+  losesResponses = false
+  /** The servers do not hear each other. */
+  isSplit = false
   /** The headline about a team. */
   teamHeadline = {}
   /** The monotonic clock, and the time of the receiver. */
@@ -45,6 +53,9 @@ export class World {
   readonly online = new Set(['ns1', 'ns2', 'ns3'])
   readonly alive = ['ns1', 'ns2', 'ns3']
   readonly sent = new Map<string, SentNotices>()
+  readonly firing = new Map()
+  /** What PagerDuty has got. */
+  readonly events = []
   readonly notifiers = new Map(this.alive.map((name) => [name, this.start(name)]))
 
   start(name: string): Notifier {
@@ -67,38 +78,52 @@ export class World {
     }
     const part = {
       publish: (sent) => void this.sent.set(name, sent),
-      all: () => [...this.sent].flatMap(([other, body]) => (other === name ? [] : [{ body }])),
+      all: () => [...this.sent].flatMap(([other, body]) => (other === name || this.isSplit ? [] : [{ body }])),
     }
     const clock = { now: () => this.time, timeMs: () => this.time + this.aheadMs }
-    const poll = (incidents, _, ownTopics) => {
-      this.ownTopics.set(name, ownTopics)
-      return {
-        alerts: incidents.map((incident) => ({
-          kind: 'site_down',
-          subject: incident.site,
-          incident,
-        })),
-        sender: { now: this.time, contact: { phase: this.phase }, vantage: name, rank: this.alive.indexOf(name) },
-        isSettled: true,
-        hasOldServer: this.hasOldServer,
-      }
+    const firing = { publish: (keys) => this.firing.set(name, new Set(keys)), of: (key) => this.firing.get(key) }
+    const poll = (incidents) =>
+      new Map(incidents.map((incident) => [incident.site, { kind: 'site_down', subject: incident.site, incident }]))
+    const contact = () => ({ phase: this.phase, lastCut: { to: 0 } })
+    const senderOf = () => {
+      const rank = this.isSplit ? 0 : this.alive.indexOf(name)
+      return { now: this.time, contact: contact(), vantage: name, rank, recoveryMs: 0, isInMinority: this.isInMinority }
     }
+    const peers = () =>
+      this.alive.map((key) => ({
+        key,
+        kind: 'server',
+        isAlive: key !== name && !this.isSplit,
+        body: this.hasOldServer ? {} : { time: 0 },
+      }))
     const sendNotice = async (_, body) => {
       if (!this.online.has(name)) throw this.failure
       if (Array.isArray(body)) this.posted.push({ ...body[0], from: name, at: this.time })
+      else if (body.event_action) this.events.push(body)
       else {
         const notice = body as Notice
         this.notices.push(notice)
-        this.received.push(`${name}: ${notice.incident.site} ${notice.status}`)
+        this.received.push(`${name}: ${notice.incident.site || notice.kind} ${notice.status}`)
       }
+      if (this.losesResponses) throw this.failure
       return this.time
     }
     const log = { info: line, warn: line, error: line }
-    const fleet = { clock, parts: { share: () => part } }
+    const fleet = {
+      clock,
+      prober: {},
+      parts: { share: (which) => (which === 'told' ? part : firing) },
+      get peers() {
+        return peers()
+      },
+      get contact() {
+        return contact()
+      },
+    }
     const server = { host: { sendNotice }, served, fleet, log }
     return new Notifier(
       server,
-      { poll, seenFrom: () => [], groundsOf: () => this.grounds },
+      { poll, senderOf, knowsEnd: () => this.knowsEnd, seenFrom: () => [], groundsOf: () => this.grounds },
       {
         headline: (team) => (team === undefined ? {} : this.teamHeadline),
         findIncident: (id) => this.recorded.find((one) => one.id === id),
@@ -149,6 +174,7 @@ export class World {
     for (const end = this.time + seconds * SECOND; this.time < end; this.time += 2 * SECOND) {
       for (const name of this.alive) {
         this.notifiers.get(name)!.poll(this.own.get(name) ?? this.incidents)
+        this.notifiers.get(name)!.pollFindings(this.ownFindings.get(name) ?? this.findings)
         await new Promise(setImmediate)
       }
     }

@@ -1,5 +1,5 @@
 import type { Fleet } from '@windrose/fleet'
-import { isUpState, TargetState } from '@windrose/health'
+import { BEAT_MS, isUpState, TargetState } from '@windrose/health'
 import type { Endpoint } from '@windrose/steering'
 import type { Incident } from './incident.ts'
 import { endpointsAt } from './inputs/avoided-pools.ts'
@@ -50,6 +50,17 @@ export function findIsolatedPlaces(fleet: Fleet): readonly string[] {
   const places = [...fleet.votes.vantages.keys()].sort()
   return 2 * places.length > countKnownPlaces(fleet) ? [] : places
 }
+
+/**
+ * Whether this server hears fewer than half of the known places (A6). Places that are lost together lose their votes up to a beat
+ * apart, so one that is late does not count.
+ */
+export function isInMinority({ peers }: Fleet, vantage: string): boolean {
+  const count = (some: Fleet['peers']): number => new Set([vantage, ...some.map((one) => one.vantage)]).size
+  return 2 * count(peers.filter(({ ageMs }) => ageMs < LATE_MS)) < count(peers)
+}
+
+const LATE_MS = 2.5 * BEAT_MS
 
 function countKnownPlaces({ votes, peers }: Fleet): number {
   return new Set([...votes.vantages.keys(), ...peers.map(({ vantage }) => vantage)]).size

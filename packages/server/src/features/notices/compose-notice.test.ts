@@ -50,7 +50,7 @@ test('a notice of missing health data calls the site by its title, and has its n
     titleOf: () => 'Frankfurt',
   }
   const [began, ended] = [INCIDENT, ENDED].map((incident) =>
-    composeNotice({ kind: 'endpoints_unconfirmed', subject: 'fra', incident }, context),
+    composeNotice({ kind: 'endpoints_unconfirmed', subject: 'fra', incident, findings: [{}] }, context),
   )
   expect(began).toMatchObject({ subject: 'fra', text: 'New: site Frankfurt lacks health data: status 500 <b>.' })
   expect(ended).toMatchObject({ subject: 'fra', text: `${WELL} Resolved: site Frankfurt has health data again.` })

@@ -3,15 +3,16 @@ import { incidentText } from '@windrose/api'
 import { groupBy } from '@windrose/system'
 import { printFirst } from '@windrose/text'
 import { type Incident, printIncident } from '../incidents/incident.ts'
-import type { Alert, AlertKind } from './alert-watch.ts'
+import type { Alert, AlertKind, Severity } from './alert.ts'
+import { describeFindings } from './describe-findings.ts'
 import { HARM_KINDS, type Harm } from './harms.ts'
 
 /** A message to people: an incident or a problem has begun, has got worse, or is over. Commands and URLs get it as JSON. */
 export interface Notice {
   readonly status: 'down' | 'up'
   readonly kind: AlertKind
-  /** The site; for `cut_off` the server. */
-  readonly subject: string
+  readonly subject: Alert['subject']
+  readonly severity: Severity
   /** The places that it speaks for, if they are half of all places or fewer; otherwise empty. */
   readonly seenFrom: readonly string[]
   /** 0 in the first message of an incident, and one more in each that reports new harm. Its end has the last number. */
@@ -20,7 +21,7 @@ export interface Notice {
   readonly text: string
   /** The link to the dashboard. */
   readonly link: string
-  /** What lasts of a `site_down`, the worst first. */
+  /** What lasts of a `site_down`, `isolated` or `answers_failing`, the worst first. */
   readonly harms: readonly NoticedHarm[]
   readonly incident: IncidentBody
 }
@@ -31,7 +32,7 @@ export interface NoticedHarm extends Pick<Harm, 'kind' | 'service' | 'clients'> 
   readonly isFlapping: boolean
 }
 
-export interface NoticeContext extends Pick<Notice, 'seenFrom' | 'link' | 'update' | 'harms'> {
+export interface NoticeContext extends Pick<Notice, 'seenFrom' | 'link' | 'update' | 'severity' | 'harms'> {
   /** The present answer of the dashboard to whether users are affected. */
   readonly headline: () => Headline
   readonly titleOf: (site: string) => string
@@ -41,21 +42,29 @@ export interface NoticeContext extends Pick<Notice, 'seenFrom' | 'link' | 'updat
 
 /** The headline says how things stand, and the rest what has changed since the last message. */
 export function composeNotice(alert: Alert, context: NoticeContext): Notice {
-  const { seenFrom, link, update, titleOf, series } = context
+  const { seenFrom, link, update, severity, titleOf, series } = context
   const { kind, subject } = alert
   const incident = printIncident(alert.incident)
   const status = incident.upAt === null ? 'down' : 'up'
   const harms = worstFirst(context.harms)
   const news = harms.filter(({ isNew }) => isNew)
   const told = news.length > 0 ? news : harms
-  const describe = (one: Incident): string => TEXTS[kind][status]({ incident: one, subject, titleOf, harms: told })
-  const what = series ? describeSeries(alert.incident, series, describe) : describe(alert.incident)
+  const describe = (one: Incident): string =>
+    status === 'up'
+      ? incidentText(printIncident(one), titleOf)
+      : describeHarms({ incident: one, subject, titleOf, harms: told })
+  // The harms of the context are in the order of the findings.
+  const findings = alert.findings?.filter((_, i) => news.length === 0 || context.harms[i]!.isNew)
+  const ofIncident = (): string =>
+    series ? describeSeries(alert.incident, series, describe) : describe(alert.incident)
+  const what = findings ? describeFindings({ ...alert, findings }, titleOf) : ofIncident()
   const label = status === 'up' ? 'Resolved' : news.length > 0 ? 'New' : 'Ongoing'
   const doubt = seenFrom.length > 0 ? `, seen from ${seenFrom.join(', ')} only` : ''
   const text = [...withHeading(`${label}${doubt}: ${what}.`, kind, status, context), ...describeFlapping(told)].join(
     ' ',
   )
-  return { status, kind, subject, seenFrom, update, text, link, harms: kind === 'site_down' ? harms : [], incident }
+  const listed = harms.filter((one) => kind === 'site_down' || one.kind === 'no_address')
+  return { status, kind, subject, severity, seenFrom, update, text, link, harms: listed, incident }
 }
 
 /** A service that was in both incidents is described by its last end, so "up again" still holds. */
@@ -75,7 +84,7 @@ function withHeading(
   status: Notice['status'],
   { headline, seenFrom }: NoticeContext,
 ): readonly string[] {
-  if (kind === 'cut_off') return [change]
+  if (kind !== 'site_down' && kind !== 'endpoints_unconfirmed') return [change]
   const { isHurt, heading } = headline()
   if (isHurt) return status === 'up' ? [change, heading] : [heading, change]
   return status === 'up' && seenFrom.length === 0 ? [heading, change] : [change]
@@ -98,9 +107,12 @@ function describeFlapping(harms: readonly NoticedHarm[]): readonly string[] {
   return [`It is flapping${which}, so this stays open until 15 minutes after the last failure.`]
 }
 
-type Text = (about: Pick<Alert, 'incident' | 'subject'> & Pick<NoticeContext, 'titleOf' | 'harms'>) => string
-
-const describeHarms: Text = ({ incident, subject, titleOf, harms }) => {
+function describeHarms({
+  incident,
+  subject,
+  titleOf,
+  harms,
+}: Pick<Alert, 'incident' | 'subject'> & Pick<NoticeContext, 'titleOf' | 'harms'>): string {
   if (harms.length === 0) return `site ${titleOf(subject)} is flapping, and is up at the moment`
   const byName = new Map(incident.services.map((one) => [one.service, one]))
   const services = [...new Set(harms.map(({ service }) => byName.get(service)!))]
@@ -111,16 +123,3 @@ const describeHarms: Text = ({ incident, subject, titleOf, harms }) => {
 }
 
 const NAMED = 10
-
-const TEXTS: Readonly<Record<AlertKind, Readonly<Record<Notice['status'], Text>>>> = {
-  site_down: { down: describeHarms, up: ({ incident, titleOf }) => incidentText(printIncident(incident), titleOf) },
-  endpoints_unconfirmed: {
-    down: ({ incident, subject, titleOf }) => `site ${titleOf(subject)} lacks health data: ${incident.reason}`,
-    up: ({ subject, titleOf }) => `site ${titleOf(subject)} has health data again`,
-  },
-  cut_off: {
-    down: ({ subject }) =>
-      `server ${subject} is cut off: the connectivity test fails, so its health checks do not count`,
-    up: ({ subject }) => `server ${subject} is no longer cut off`,
-  },
-}

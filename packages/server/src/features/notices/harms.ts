@@ -16,21 +16,22 @@ export interface Harm {
   readonly isOver: boolean
 }
 
-/** All harm that an incident has done. A problem has no services, and is one harm. */
-export function harmsOf(incident: Incident): readonly Harm[] {
-  const { services, upAt } = incident
-  if (services.length === 0)
-    return [{ key: 'problem', kind: 'down', service: '', clients: '', isOver: upAt !== undefined }]
+/** All harm that an incident has done. */
+export function harmsOf({ services }: Incident): readonly Harm[] {
   if (!KNOWN.has(services)) KNOWN.set(services, services.flatMap(harmsTo))
   return KNOWN.get(services)!
+}
+
+/** Saved notices have these keys, so they must not change. */
+export function harmKey(subject: string, kind: Harm['kind'], group = ''): string {
+  return createHash('sha256').update(`${subject} ${kind} ${group}`).digest('base64url').slice(0, 8)
 }
 
 const KNOWN = new WeakMap<Incident['services'], readonly Harm[]>()
 
 function harmsTo({ service, outages = [], unserved = [] }: HurtService): readonly Harm[] {
   const harm = (kind: Harm['kind'], period: Period, clients = service, group = ''): Harm => {
-    const key = createHash('sha256').update(`${service} ${kind} ${group}`).digest('base64url').slice(0, 8)
-    return { key, kind, service, clients, isOver: !isOngoing(period) }
+    return { key: harmKey(service, kind, group), kind, service, clients, isOver: !isOngoing(period) }
   }
   const last = outages.at(-1)
   return [

@@ -1,31 +1,38 @@
 import { statusHeadline } from '@windrose/api'
-import { within } from '@windrose/system'
+import { BEAT_MS } from '@windrose/health'
+import { type Source, within } from '@windrose/system'
 import type { Metric } from '../../core/metrics/metric.ts'
 import type { Server } from '../../core/server.ts'
+import type { Alarm } from '../alarm/alarm.ts'
 import type { HistoryLine } from '../history/history-files.ts'
 import type { History } from '../history/recorder.ts'
 import type { IncidentTracker } from '../incidents/incident-tracker.ts'
 import type { IncidentRecorder } from '../incidents/records/incident-recorder.ts'
 import type { Status } from '../status/status.ts'
 import { AlertWatch } from './alert-watch.ts'
-import { Notifier, type Reporting } from './notifier.ts'
+import type { Reporting } from './courier.ts'
+import { Findings } from './findings.ts'
+import { Notifier } from './notifier.ts'
 import { startReceivers } from './receivers/start-receivers.ts'
 import { readSentNotices } from './sent-notices.ts'
 
 /**
- * Pages people about incidents and some problems, at the targets under `notify`. `alert-watch.ts` collects the alerts, and
- * `topic.ts` compares them with what a receiver was told. `send-now.ts` decides whether this server sends, and `notifier.ts` does so.
+ * Notifies the receivers under `notify` of incidents, and of the alarms and problems in `findings.ts`. For each receiver, `notifier.ts`
+ * lets `topic.ts` compare an alert with what `ledger.ts` says was sent. `send-now.ts` decides whether this server sends the
+ * difference, and `courier.ts` does so.
  */
 export function startNotices(
   server: Server,
   {
     incidents,
     recorder,
+    alarms,
     history,
     status,
   }: {
     readonly incidents: IncidentTracker
     readonly recorder: IncidentRecorder
+    readonly alarms: Source<readonly Alarm[]>
     readonly history: History
     readonly status: Status
   },
@@ -44,6 +51,9 @@ export function startNotices(
   const notifier = new Notifier(server, new AlertWatch(server.fleet, server.id), reporting, receivers)
   keepSentNotices(server, history, notifier)
   incidents.follow((all) => notifier.poll(all))
+  // The alarm must get out even if the incidents are stuck, so it has a timer of its own.
+  const findings = new Findings(server.fleet, server.id)
+  server.host.clock.every(BEAT_MS, () => notifier.pollFindings(findings.list(alarms.current, incidents.open)))
   // The next process would send a notice again whose response this one has not seen.
   server.lifecycle.onStop(() => within(server.host.clock, RESPONSE_MS, notifier.settled()))
   server.metrics.add(NOTICE_METRICS, notifier)

@@ -64,7 +64,7 @@ test('a server that starts during an incident knows from the others, or from its
   const kept = world.sent.get('ns1')!
   for (const name of world.alive) world.notifiers.set(name, world.start(name))
   world.sent.clear()
-  world.notifiers.get('ns3')!.learn(JSON.parse(JSON.stringify(kept)))
+  world.notifiers.get('ns3')!.sent.learn(JSON.parse(JSON.stringify(kept)))
   await world.pass(60)
   world.up()
   await world.pass(60)
@@ -108,7 +108,7 @@ test('the pages of a report tell receivers on one host apart, without the secret
   ])
 })
 
-test('no message is sent for a site that is back before the first message', async () => {
+test('a site that is back before its page was accepted gets an end, because only the response may have been lost', async () => {
   const world = new World()
   world.online.clear()
   world.down()
@@ -116,7 +116,7 @@ test('no message is sent for a site that is back before the first message', asyn
   world.up()
   for (const name of world.alive) world.online.add(name)
   await world.pass(60)
-  expect(world.received).toEqual([])
+  expect(world.received).toEqual(['ns1: fra up'])
 })
 
 test('a message is sent although those for the previous incident, or for its end, could not be delivered', async () => {
@@ -136,7 +136,7 @@ test('a message is sent although those for the previous incident, or for its end
   await fail()
   world.down()
   await world.pass(60)
-  expect(world.received).toEqual(['ns1: fra down', 'ns1: fra down'])
+  expect(world.received).toEqual(['ns1: fra up', 'ns1: fra down', 'ns1: fra down'])
 })
 
 test('a message is not repeated because the clock of a server was an hour ahead', async () => {
@@ -144,7 +144,7 @@ test('a message is not repeated because the clock of a server was an hour ahead'
   world.down()
   await world.pass(60)
   const ahead = Object.keys(world.sent.get('ns1')!).map((key) => [key, { status: 'down', at: world.time + 3_600_000 }])
-  world.notifiers.get('ns1')!.learn(Object.fromEntries(ahead))
+  world.notifiers.get('ns1')!.sent.learn(Object.fromEntries(ahead))
   world.up()
   await world.pass(60)
   expect(world.received).toEqual(['ns1: fra down', 'ns1: fra up'])
@@ -227,9 +227,12 @@ test('a server that still sees harm after the end from another says so, but only
   world.down()
   await world.pass(60)
   world.own.set('ns2', world.incidents)
+  world.isSplit = true
   world.up()
+  await world.pass(4)
+  world.isSplit = false
   await world.pass(1200)
-  expect(world.received).toEqual(['ns1: fra down', 'ns1: fra up', 'ns2: fra down'])
+  expect(world.received).toEqual(['ns1: fra down', 'ns1: fra up', 'ns3: fra up', 'ns2: fra down'])
 })
 
 test('a clock that is set back delays no message', async () => {
@@ -289,9 +292,12 @@ describe('with Alertmanager', () => {
     world.down()
     await world.pass(60)
     world.own.set('ns2', world.incidents)
+    world.isSplit = true
     world.up()
+    await world.pass(2)
+    world.isSplit = false
     world.posted.splice(0)
-    await world.pass(28)
+    await world.pass(26)
     expect(new Set(world.posted.map(({ endsAt }) => typeof endsAt))).toEqual(new Set(['string']))
   })
 
@@ -329,10 +335,11 @@ test('a server takes a topic that it has sent for its own after a restart, but n
   world.notifiers.set('ns1', world.start('ns1'))
   await world.notifiers.get('ns1').recall(Promise.resolve(saved))
   await world.pass(10)
-  expect(Object.fromEntries(world.ownTopics)).toEqual({ ns1: ['fra'], ns2: [], ns3: [] })
+  const owners = () => world.alive.filter((name) => Object.values(world.sent.get(name))[0].isOwn)
+  expect(owners()).toEqual(['ns1'])
   world.notifiers.set('ns1', world.start('ns1'))
   await world.pass(10)
-  expect(world.ownTopics.get('ns1')).toEqual([])
+  expect(owners()).toEqual([])
 })
 
 test('harm that stays in doubt is paged once, at its deadline, which does not run during a cut', async () => {

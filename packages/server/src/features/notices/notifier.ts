@@ -1,48 +1,28 @@
-import type { NotifyTarget } from '@windrose/config'
-import { type Fleet, lacksContact, type SharedPart } from '@windrose/fleet'
-import { Value } from '@windrose/system'
-import { NoticeRefused } from '../../core/host.ts'
+import type { Configuration, NotifyTarget } from '@windrose/config'
+import { lacksContact } from '@windrose/fleet'
 import type { Server } from '../../core/server.ts'
 import type { Incident } from '../incidents/incident.ts'
-import { joinIncidents } from '../incidents/join-incidents.ts'
-import type { Page } from '../incidents/records/record.ts'
-import { dashboardUrl } from '../status/dashboard-url.ts'
-import { type Alert, type AlertWatch, topicOf } from './alert-watch.ts'
-import { composeNotice, type NoticeContext } from './compose-notice.ts'
-import { harmsOf } from './harms.ts'
-import { viewOf } from './receiver-view.ts'
-import {
-  isAlertmanager,
-  NAME_LENGTH,
-  nameOf,
-  printReceiver,
-  printTarget,
-  type Receivers,
-} from './receivers/receivers.ts'
-import { type Draft, sendNow } from './send-now.ts'
-import { readSentNotices, type SentNotice, type SentNotices } from './sent-notices.ts'
+import { type Alert, emptyIncident, type Finding, readTopic, SEVERITIES } from './alert.ts'
+import type { AlertWatch } from './alert-watch.ts'
+import { Courier, REPEAT_MS, type Reporting } from './courier.ts'
+import { Firing } from './firing.ts'
+import { Ledger, splitKey } from './ledger.ts'
+import { followFindings, receivesFinding, viewOf } from './receiver-view.ts'
+import { isAlertmanager, isPagerDuty, nameOf, type Receivers } from './receivers/receivers.ts'
+import { type Draft, type Sender, sendNow } from './send-now.ts'
+import type { SentNotice, SentNotices } from './sent-notices.ts'
 import { statusOf, Topic } from './topic.ts'
 
-/** A notice on its way to one receiver. */
-interface Delivery {
+/** One topic at one receiver, at one moment. */
+interface Line {
   readonly target: NotifyTarget
+  /** The name of the topic, and its key in the ledger. */
+  readonly name: string
   readonly key: string
+  readonly about: Pick<Alert, 'kind' | 'subject'>
   readonly topic: Topic
-  readonly alert: Alert
-  readonly seenFrom: readonly string[]
-  readonly hasOldServer: boolean
-  /** False for a repetition. */
-  readonly isNews: boolean
-}
-
-/** What a notifier takes from other features, and gives to them. */
-export interface Reporting {
-  /** With a team, it speaks only of that team's services. */
-  readonly headline: (team: string | undefined) => ReturnType<NoticeContext['headline']>
-  /** The record of an incident, by the id that any server gave it. */
-  readonly findIncident: (id: string) => Incident | undefined
-  /** Gets each attempt to deliver news, with this server's id of the incident. */
-  readonly onPage: (id: string, page: Page) => void
+  readonly sent: SentNotice | undefined
+  readonly sender: Sender
 }
 
 /**
@@ -52,88 +32,64 @@ export interface Reporting {
  * Alertmanager merges what it gets and forgets it at a restart, so every server sends to it at once, and repeats.
  */
 export class Notifier {
-  /** The last notice of each topic at each receiver, from any server. */
-  readonly sent: Value<SentNotices> = new Value({})
-  readonly counts: { sent: number; failed: number } = { sent: 0, failed: 0 }
-  readonly #server: Pick<Server, 'host' | 'served' | 'fleet' | 'log'>
+  readonly sent: Ledger
+  /** When `pollFindings` last ran to its end, in milliseconds of LivedClock. */
+  polledAt: number = Number.NEGATIVE_INFINITY
+  readonly #server: Pick<Server, 'id' | 'served' | 'fleet' | 'log'>
   readonly #alerts: AlertWatch
-  readonly #reporting: Reporting
-  readonly #part: SharedPart<SentNotices>
-  /** All waiting uses its `now`, which is monotonic. */
-  readonly #clock: Fleet['clock']
-  /** By the keys of `sent`. */
+  readonly #courier: Courier
+  readonly #firing: Firing
+  /** By the keys of the ledger. */
   readonly #topics = new Map<string, Topic>()
-  readonly #receivers: Pick<Receivers, 'send'>
   readonly #sending = new Set<Promise<void>>()
   #isRecalling = false
 
   constructor(
-    server: Pick<Server, 'host' | 'served' | 'fleet' | 'log'>,
+    server: Pick<Server, 'id' | 'served' | 'fleet' | 'log'>,
     alerts: AlertWatch,
     reporting: Reporting,
     receivers: Pick<Receivers, 'send'>,
   ) {
-    this.#receivers = receivers
     this.#server = server
     this.#alerts = alerts
-    this.#reporting = reporting
-    this.#part = server.fleet.parts.share('told', { read: readSentNotices })
-    this.#clock = server.fleet.clock
+    this.sent = new Ledger(server.fleet)
+    this.#courier = new Courier(server, this.sent, reporting, receivers)
+    this.#firing = new Firing(server.fleet)
+  }
+
+  get counts(): Courier['counts'] {
+    return this.#courier.counts
   }
 
   /** Sends nothing until the notices of the previous process are known. */
   async recall(sent: Promise<SentNotices>): Promise<void> {
     this.#isRecalling = true
-    this.learn(await sent)
+    this.sent.learn(await sent)
     this.#isRecalling = false
-  }
-
-  /** Adds notices that were sent, also before a restart or by another server, and passes the list on to the other servers. */
-  learn(sent: SentNotices, isFromPeer = false): void {
-    const known = this.sent.current
-    const newer = Object.entries(sent).filter(([key, { at }]) => at > (known[key]?.at ?? 0))
-    if (newer.length === 0) return
-    const taken = isFromPeer ? newer.map(([key, { isOwn: _, ...notice }]) => [key, notice] as const) : newer
-    this.sent.set({ ...known, ...Object.fromEntries(taken) })
-    this.#part.publish(this.sent.current, true)
   }
 
   /** Call it at every beat. The newest incident of each site must come first. */
   poll(incidents: readonly Incident[]): void {
-    const clock = this.#clock
-    const { configuration } = this.#server.served.current.compiled
-    const { notify: targets } = configuration
-    if (targets.length === 0 || this.#isRecalling) return
-    const open = Object.entries(this.sent.current).filter(([, { status }]) => status === 'down')
-    const topicsOf = (notices: typeof open): string[] => [
-      ...new Set(notices.map(([key]) => key.slice(NAME_LENGTH + 1))),
-    ]
-    const [openTopics, ownTopics] = [topicsOf(open), topicsOf(open.filter(([, { isOwn }]) => isOwn))]
-    const { alerts, sender, isSettled, hasOldServer } = this.#alerts.poll(incidents, openTopics, ownTopics)
-    for (const { body } of this.#part.all()) this.learn(body, true)
-    const byTopic = new Map(alerts.map((alert) => [topicOf(alert), alert]))
-    const { now } = sender
-    const moment = { now, isSettled, canSend: !lacksContact(sender.contact) }
-    for (const target of targets) {
-      for (const name of new Set([...byTopic.keys(), ...openTopics])) {
-        const key = `${nameOf(target)}/${name}`
-        const topic = this.#topics.get(key) ?? new Topic()
-        this.#topics.set(key, topic)
-        if (topic.isSending) continue
-        const sent = this.sent.current[key]
-        const seen = viewOf(target, byTopic.get(name), configuration, { followed: topic.alert?.incident, sent })
-        const upAt = seen?.incident.upAt
-        topic.see(seen, sent, { ...moment, isOld: upAt !== undefined && clock.timeMs() - upAt > RECENT_MS })
-        if (topic.alert === undefined || now < topic.nextAt) continue
-        const alert = topic.isHeldOpen
-          ? { ...topic.alert, incident: { ...topic.alert.incident, upAt: undefined } }
-          : topic.alert
-        const sending = sendNow(this.#draft(target, topic, alert, sent, now), sender)
-        if (sending === undefined) continue
-        const { isNews, seenFrom = this.#alerts.seenFrom(alert) } = sending
-        this.#track(this.#deliver({ target, key, topic, alert, seenFrom, hasOldServer, isNews }))
-      }
+    if (this.#isRecalling || this.#configuration.notify.length === 0) return
+    const alerts = this.#alerts.poll(incidents)
+    for (const line of this.#lines(alerts.keys(), true)) {
+      const told = { followed: line.topic.alert?.incident, sent: line.sent }
+      this.#step(line, viewOf(line.target, alerts.get(line.name), this.#configuration, told))
     }
+    this.#publishFiring()
+  }
+
+  /** Call it at every beat, with the findings by topic. It works even if `poll` is never called. */
+  pollFindings(findings: ReadonlyMap<string, readonly Finding[]>): void {
+    if (this.#isRecalling) return
+    const { clock } = this.#server.fleet
+    for (const line of this.#lines(findings.keys(), false)) {
+      const own = this.#choose(line, findings.get(line.name) ?? [])
+      this.#step(line, followFindings(line.about, line.topic.alert, own, clock.timeMs()))
+      if (line.topic.isSpent && this.sent.unresolved(line.key) === undefined) this.#topics.delete(line.key)
+    }
+    this.#publishFiring()
+    this.polledAt = clock.now()
   }
 
   /** Resolves when the notices that are on their way have been accepted or refused. */
@@ -141,149 +97,137 @@ export class Notifier {
     await Promise.all(this.#sending)
   }
 
-  #track(sending: Promise<void>): void {
-    this.#sending.add(sending)
-    void sending.finally(() => this.#sending.delete(sending))
+  get #configuration(): Configuration {
+    return this.#server.served.current.compiled.configuration
   }
 
-  #draft(target: NotifyTarget, topic: Topic, alert: Alert, sent: SentNotice | undefined, now: number): Draft {
-    const { incident } = alert
-    const [isMerged, isOver] = [isAlertmanager(target), incident.upAt !== undefined]
-    // A server repeats only what it agrees with: otherwise one would fire the alert that another has just ended.
-    const repeats = isMerged && sent?.status === statusOf(incident) && (!isOver || now - topic.endedAt < REPEAT_END_MS)
-    const draft = {
-      isAboutSender: alert.kind === 'cut_off',
-      isMerged,
-      needsRepetition: repeats && now >= topic.repeatsAt,
+  /** The topics about sites, or all others: the `present` ones, the open ones, and those that this server still follows. */
+  *#lines(present: Iterable<string>, isAboutSites: boolean): Generator<Line> {
+    this.sent.hear()
+    const receivers = new Map(this.#configuration.notify.map((target) => [nameOf(target), target]))
+    for (const key of this.#topics.keys()) if (!receivers.has(splitKey(key).receiver)) this.#topics.delete(key)
+    const followed = [...this.#topics.keys()].map((key) => splitKey(key).name)
+    for (const name of new Set([...present, ...this.sent.openTopics, ...followed])) {
+      const about = readTopic(name)
+      if (about === undefined || (about.kind === 'site_down') !== isAboutSites) continue
+      const sender = this.#alerts.senderOf(about.kind)
+      for (const [receiver, target] of receivers) {
+        const key = `${receiver}/${name}`
+        const topic = this.#topics.get(key) ?? new Topic()
+        this.#topics.set(key, topic)
+        if (!topic.isSending) yield { target, name, key, about, topic, sent: this.sent.current[key], sender }
+      }
     }
-    if (!topic.isPending) return { ...draft, change: undefined }
-    if (isOver) return { ...draft, change: { kind: 'end', since: topic.endedAt } }
+  }
+
+  /** The findings in a receiver's alert: those that it was told, and those that are due and in none of its open pages. */
+  #choose(
+    { target, key, about, topic, sent, sender: { now } }: Line,
+    findings: readonly Finding[],
+  ): readonly Finding[] {
+    topic.read(sent, now)
+    const { receiver } = splitKey(key)
+    const pages = [...this.#topics].flatMap(([other, one]) =>
+      other !== key && splitKey(other).receiver === receiver ? one : [],
+    )
+    const isCovered = ({ sameAs, site }: Finding): boolean =>
+      sameAs !== undefined &&
+      pages.some(
+        ({ alert, harms }) => (site === undefined || alert?.incident.site === site) && harms.covers(sameAs, now),
+      )
+    return findings.filter(
+      (one) =>
+        (topic.isOpen(sent) && topic.harms.isKnown(one.key)) ||
+        (one.isDue && receivesFinding(target, about.kind, one, this.#configuration) && !isCovered(one)),
+    )
+  }
+
+  #step(line: Line, seen: Alert | undefined): void {
+    const { target, key, about, topic, sent, sender } = line
+    const { now, contact, isInMinority } = sender
+    const upAt = seen?.incident.upAt
+    topic.see(seen, sent, {
+      now,
+      isSettled: isSettled(sender),
+      canSend: !lacksContact(contact) && !(isInMinority && about.kind === 'site_down'),
+      isOld: upAt !== undefined && this.#server.fleet.clock.timeMs() - upAt > RECENT_MS,
+      unresolved: this.sent.unresolved(key),
+      firesElsewhere: this.#firing.isElsewhere(key),
+    })
+    if (now < topic.nextAt) return
+    const { alert, change } = this.#findAbandoned(line) ?? this.#findChange(line) ?? {}
+    if (alert === undefined) return
+    const draft = {
+      change,
+      isAboutSender: about.kind === 'cut_off' && about.subject === this.#server.id,
+      isAboutSite: about.kind === 'site_down',
+      isMerged: isAlertmanager(target),
+      needsRepetition: this.#needsRepetition(line, alert),
+    }
+    const sending = sendNow(draft, sender)
+    if (sending === undefined) return
+    const { isNews, seenFrom = this.#alerts.seenFrom(alert) } = sending
+    const delivered = this.#courier.deliver({ target, key, topic, alert, seenFrom, isNews })
+    this.#sending.add(delivered)
+    void delivered.finally(() => this.#sending.delete(delivered))
+  }
+
+  #findChange({ topic, sent, sender }: Line): Changed | undefined {
+    if (topic.alert === undefined) return undefined
+    const incident = topic.isHeldOpen ? { ...topic.alert.incident, upAt: undefined } : topic.alert.incident
+    const alert = { ...topic.alert, incident }
+    if (!topic.isPending) return { alert, change: undefined }
+    if (incident.upAt !== undefined) return { alert, change: { kind: 'end', since: topic.endedAt } }
     const harm = {
-      since: now - topic.harms.waitedMs,
+      since: sender.now - topic.harms.waitedMs,
       toldAt: topic.isOpen(sent) ? topic.toldAt : Number.NEGATIVE_INFINITY,
       hasMoves: incident.services.every((one) => one.moved !== undefined || one.now === 'over'),
       grounds: this.#alerts.groundsOf(alert, topic.harms.news),
     }
-    return { ...draft, change: { kind: 'harm', ...harm } }
+    return { alert, change: { kind: 'harm', ...harm } }
   }
 
-  /**
-   * An end must describe the incident whose id it has. That one may have begun before the incident that this server sees: the
-   * server was away, or the site failed again before the end was sent.
-   */
-  #findEarlier(target: NotifyTarget, alert: Alert, sent: SentNotice | undefined): Incident | undefined {
-    const { id, upAt, downAt } = alert.incident
-    const incident =
-      upAt === undefined || !sent?.id || sent.id === id ? undefined : this.#reporting.findIncident(sent.id)
-    const { configuration } = this.#server.served.current.compiled
-    const earlier = viewOf(target, incident && { ...alert, incident }, configuration, {
-      followed: undefined,
-      sent,
-    })?.incident
-    if (earlier === undefined || earlier.downAt >= downAt) return undefined
-    // A record without an end does not show that all its services are up again.
-    return { ...earlier, services: earlier.services.filter(({ now }) => earlier.upAt !== undefined || now === 'over') }
+  /** The end of an alert that no server follows any more: a restart has repaired it, or its only witness is gone. */
+  #findAbandoned({ key, about, topic, sender }: Line): Changed | undefined {
+    const last = this.sent.unresolved(key)
+    if (last === undefined || !isSettled(sender) || (sender.isInMinority && !last.isOwn)) return undefined
+    const since = topic.abandonedAt + (last.isOwn ? 0 : ABANDONED_MS)
+    if (sender.now < since || topic.harms.hasFlapping || !this.#alerts.knowsEnd(about, last)) return undefined
+    const upAt = this.#server.fleet.clock.timeMs()
+    const incident = { ...emptyIncident(about, Math.min(last.at, upAt)), upAt }
+    return { alert: { ...about, incident, findings: [] }, change: { kind: 'end', since } }
   }
 
-  async #deliver(delivery: Delivery): Promise<void> {
-    const { target, key, topic, alert, seenFrom, hasOldServer, isNews } = delivery
-    const { served, log } = this.#server
-    const clock = this.#clock
-    const sent = this.sent.current[key]
-    // An incident keeps the id of its first notice, whichever server sends the next.
-    const first =
-      sent !== undefined && (!isNews || alert.incident.upAt !== undefined || topic.isOpen(sent)) ? sent : undefined
-    const earlier = this.#findEarlier(target, alert, first)
-    const incident = earlier
-      ? joinIncidents(earlier, alert.incident)
-      : { ...alert.incident, id: first?.id ?? alert.incident.id }
-    const hasReturned = earlier?.upAt !== undefined && earlier.upAt <= alert.incident.downAt
-    // Other labels would make a second alert of the same incident.
-    const hasOldLabels =
-      isAlertmanager(target) &&
-      alert.kind === 'site_down' &&
-      (first === undefined ? hasOldServer : first.id === undefined)
-    const { control, sites, notify } = served.current.compiled.configuration
-    const present = harmsOf(alert.incident).filter(({ isOver }) => !isOver)
-    const news = new Set(isNews ? topic.harms.news.map((harm) => harm.key) : [])
-    const flapping = present.flatMap((harm) => (topic.harms.isFlapping(harm) ? harm.key : [])).join(' ')
-    const context = {
-      update: first === undefined ? 0 : (first.update ?? 0) + Number(news.size > 0),
-      harms: present.map((harm) => {
-        const { kind, service, clients } = harm
-        return { kind, service, clients, isNew: news.has(harm.key), isFlapping: topic.harms.isFlapping(harm) }
-      }),
-      ...(hasReturned && { series: { first: earlier, last: alert.incident } }),
-      seenFrom,
-      link: `${dashboardUrl(control)}/#now`,
-      titleOf: (site: string) => sites.find(({ name }) => name === site)?.title ?? site,
-      headline: () => this.#reporting.headline(target.team),
-    }
-    const notice = composeNotice({ ...alert, incident }, context)
-    const { status, text, update } = notice
-    const fields = { target: printTarget(target), incident: incident.id, status }
-    const receiver = printReceiver(target, notify)
-    const record = (error: string | null): void =>
-      this.#reporting.onPage(alert.incident.id, { at: clock.timeMs(), receiver, status, text, error })
-    topic.isSending = true
-    try {
-      await this.#receivers.send(target, notice, hasOldLabels)
-      topic.repeatsAt = clock.now() + REPEAT_MS
-      topic.failures = 0
-      if (!isNews) return
-      record(null)
-      // `at` is also the version of the entry: it must grow even if the clock of another server is ahead.
-      const at = Math.max(clock.timeMs(), (this.sent.current[key]?.at ?? 0) + 1)
-      const harms = present.map((harm) => harm.key).join(' ')
-      this.learn({
-        [key]: {
-          status,
-          at,
-          harms,
-          ...(flapping !== '' && { flapping }),
-          update,
-          isOwn: true,
-          services: incident.services.length,
-          ...(hasOldLabels ? {} : { id: incident.id }),
-        },
-      })
-      this.counts.sent++
-      log.info({ event: 'notification_sent', ...fields }, `notification sent to ${fields.target}: ${text}`)
-    } catch (error) {
-      const delayMs = retryDelay(delivery)
-      // Every reader gets the report, and the words of a receiver may have a secret.
-      if (isNews) record(error instanceof NoticeRefused ? error.summary : (error as Error).message)
-      topic.failures++
-      topic.nextAt = clock.now() + delayMs
-      this.counts.failed++
-      const isLast = delayMs === Number.POSITIVE_INFINITY
-      const next = isLast ? 'giving up' : `retrying in ${delayMs / 1000} s`
-      const message = `notification to ${fields.target} failed, ${next}: ${(error as Error).message}`
-      log[isLast || topic.failures >= FAILURES_MAX ? 'error' : 'warn'](
-        { event: 'notification_failed', ...fields },
-        message,
-      )
-    } finally {
-      topic.isSending = false
-    }
+  /** A server repeats only what it agrees with: otherwise one would fire the alert that another has just ended. */
+  #needsRepetition({ target, key, topic, sent, sender: { now } }: Line, { kind, incident }: Alert): boolean {
+    if (sent?.status !== statusOf(incident)) return false
+    if (isAlertmanager(target))
+      return now >= topic.sentAt + REPEAT_MS && (sent.status === 'down' || now - topic.endedAt < REPEAT_END_MS)
+    // A server without contact to this one may have resolved the alert. One of version 0.4.0 has another key, and is left alone.
+    const isPage = SEVERITIES[kind] === 'page' && !sent.tickets?.includes(sent.update ?? 0)
+    const isTriggered = isPagerDuty(target) && this.sent.attemptsOf(key).includes(sent.update ?? 0)
+    return isPage && isTriggered && topic.isFiring && now >= Math.max(topic.sentAt, topic.toldAt) + TRIGGER_MS
+  }
+
+  #publishFiring(): void {
+    const isHeard = !lacksContact(this.#server.fleet.contact)
+    this.#firing.publish([...this.#topics].flatMap(([key, { isFiring }]) => (isFiring && isHeard ? key : [])))
   }
 }
 
-/** Milliseconds until the next attempt; Infinity to give up. */
-function retryDelay({ target, topic, alert, isNews }: Delivery): number {
-  // A later attempt would get through just when the network is repaired.
-  if (isNews && alert.kind === 'cut_off' && alert.incident.upAt === undefined) return Number.POSITIVE_INFINITY
-  const delayMs = FIRST_DELAY_MS * 2 ** topic.failures
-  if (isAlertmanager(target) && (!isNews || alert.incident.upAt === undefined)) return Math.min(delayMs, REPEAT_MS)
-  return Math.min(delayMs, LAST_DELAY_MS)
+interface Changed extends Pick<Draft, 'change'> {
+  readonly alert: Alert
+}
+
+/** Whether the checks of a server have caught up with its start, and with the end of a cut. */
+function isSettled({ now, contact, recoveryMs }: Sender): boolean {
+  return now >= Math.max(0, contact.lastCut.to) + recoveryMs
 }
 
 /** A server that was away reports an end that is older only if it has reported the start. */
 const RECENT_MS = 600_000
-const FIRST_DELAY_MS = 5000
-const LAST_DELAY_MS = 160_000
-/** From then on, a failure is logged as an error. */
-const FAILURES_MAX = 7
-const REPEAT_MS = 15_000
+/** The only witness of an alert has restarted by then. */
+const ABANDONED_MS = 60_000
 /** As Alertmanager asks of its clients. */
 const REPEAT_END_MS = 300_000
+const TRIGGER_MS = 300_000

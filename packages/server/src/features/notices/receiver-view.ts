@@ -1,9 +1,9 @@
 import { type Configuration, type NotifyTarget, receivesService } from '@windrose/config'
-import { LastResult } from '@windrose/system'
+import { groupBy, LastResult } from '@windrose/system'
 import type { ServiceChoice } from '../../core/choose-services.ts'
 import type { Incident } from '../incidents/incident.ts'
 import { limitTo } from '../incidents/limit-incident.ts'
-import type { Alert } from './alert-watch.ts'
+import { type Alert, emptyIncident, type Finding, SEVERITIES } from './alert.ts'
 import { harmsOf } from './harms.ts'
 import { hasScope } from './receivers/receivers.ts'
 import type { SentNotice } from './sent-notices.ts'
@@ -15,7 +15,7 @@ interface Told {
   readonly sent: SentNotice | undefined
 }
 
-/** What a receiver gets of an alert. A problem has no services. It goes to the receivers that are not limited, or to all if there is none. */
+/** What a receiver gets of the alert about a site. */
 export function viewOf(
   target: NotifyTarget,
   alert: Alert | undefined,
@@ -23,7 +23,6 @@ export function viewOf(
   told: Told,
 ): Alert | undefined {
   if (alert === undefined || !hasScope(target)) return alert
-  if (alert.kind !== 'site_down') return configuration.notify.every(hasScope) ? alert : undefined
   const isOwn = CHOICES.of(target, [configuration], () => (service) => receivesService(target, service, configuration))
   // A service may leave a team during its outage. The team's alert would then never end.
   const former = new Set(target.team === undefined ? [] : listOpen(alert.incident, told).filter((one) => !isOwn(one)))
@@ -43,4 +42,32 @@ function listOpen(incident: Incident, { followed, sent }: Told): readonly string
   if (sent?.status !== 'down') return []
   const keys = new Set(sent.harms?.split(' '))
   return harmsOf(incident).flatMap(({ key, service }) => (keys.has(key) ? service : []))
+}
+
+/** Whether a receiver is told of a finding. One without a service or team goes to those that are not limited, or to all if there is none. */
+export function receivesFinding(
+  target: NotifyTarget,
+  kind: Alert['kind'],
+  { service, team }: Finding,
+  configuration: Configuration,
+): boolean {
+  if (!(kind in SEVERITIES) && target.problems !== 'ticket') return false
+  if (!hasScope(target)) return true
+  if (service !== '') return receivesService(target, service, configuration)
+  return team === undefined ? configuration.notify.every(hasScope) : team === target.team
+}
+
+/** The alert of one receiver's findings. It ends when none is left. `at` is in epoch milliseconds. */
+export function followFindings(
+  about: Pick<Alert, 'kind' | 'subject'>,
+  before: Alert | undefined,
+  found: readonly Finding[],
+  at: number,
+): Alert | undefined {
+  const open = before?.incident.upAt === undefined ? before?.incident : undefined
+  const findings = [...groupBy(found, ({ key }) => key).values()].map(([first]) => first!)
+  const [first] = findings
+  if (first === undefined) return open && { ...about, findings, incident: { ...open, upAt: Math.max(open.downAt, at) } }
+  const incident = open ?? emptyIncident(about, first.since ?? at)
+  return { ...about, findings, incident: { ...incident, reason: first.message || incident.reason } }
 }

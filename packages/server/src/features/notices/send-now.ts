@@ -9,6 +9,8 @@ export interface Sender {
   /** The number of servers that try to send before this one. */
   readonly rank: number
   readonly isOnlyServer: boolean
+  /** It hears fewer than half of the vantages. */
+  readonly isInMinority: boolean
   /** For so long after a start or a repair, verdicts may still describe the time before. */
   readonly recoveryMs: number
 }
@@ -17,10 +19,12 @@ export interface Sender {
 export interface Draft {
   /** The alert says that this server fails its connectivity test. */
   readonly isAboutSender: boolean
+  /** The alert says that a site is down. */
+  readonly isAboutSite: boolean
   /** The receiver merges what it gets, as Alertmanager does. */
   readonly isMerged: boolean
   readonly change: NewHarm | { readonly kind: 'end'; readonly since: number } | undefined
-  /** The receiver is due to get the last notice again. Without that, Alertmanager would call the alert resolved. */
+  /** The receiver is due to get the last notice again. */
   readonly needsRepetition: boolean
 }
 
@@ -72,6 +76,8 @@ export function sendNow(draft: Draft, sender: Sender): Sending | undefined {
   const turnMs = draft.isMerged || isAboutSender ? 0 : sender.rank * RANK_MS
   if (change.kind === 'end') return now >= change.since + turnMs ? { isNews: true } : repetition
 
+  // A minority cannot tell a dead site from a broken link. It sends `isolated` instead.
+  if (draft.isAboutSite && sender.isInMinority) return repetition
   const { since, toldAt, hasMoves, grounds } = change
   const sureAt = isAboutSender ? since : whenSure(grounds, sender)
   const readyAt = Math.max(sureAt, toldAt + UPDATE_MS, since + (hasMoves ? 0 : MOVES_MS))

@@ -1,11 +1,14 @@
 import type { Fleet } from '@windrose/fleet'
 import { BEAT_MS, detectionMs, type ProbeTarget, SILENCE_MS } from '@windrose/health'
 import { LastResult } from '@windrose/system'
+import { isInMinority } from '../incidents/evidence.ts'
 import { DEADLINE_MS, type Sender } from './send-now.ts'
 
-/** `server` is the name of this one: `vantage/name`. */
-export function describeSender({ peers, prober, contact, clock, endpointIndex }: Fleet, server: string): Sender {
-  const others = peers.filter(({ kind }) => kind === 'server')
+/** `server` is the name of this one: `vantage/name`. `canSend` tells by its key whether another one would send the alert. */
+export function describeSender(fleet: Fleet, server: string, canSend: (key: string) => boolean = () => true): Sender {
+  const { peers, prober, contact, clock, endpointIndex } = fleet
+  const vantage = server.split('/')[0]!
+  const others = peers.filter(({ kind, key }) => kind === 'server' && canSend(key))
   // A server that fails its connectivity test may not reach the receivers either, so it comes after all that pass.
   const ahead = others.filter(
     ({ isAlive, body, vantage, name }) =>
@@ -15,7 +18,8 @@ export function describeSender({ peers, prober, contact, clock, endpointIndex }:
   return {
     now: clock.now(),
     contact,
-    vantage: server.split('/')[0]!,
+    vantage,
+    isInMinority: isInMinority(fleet, vantage),
     rank: ahead.length,
     isOnlyServer: others.length === 0,
     recoveryMs: RECOVERY.of(targets, [], () => recoveryMs(targets)),

@@ -19,6 +19,8 @@ export interface SentNotice {
   readonly harms?: string
   readonly flapping?: string
   readonly update?: number
+  /** The updates that were sent as tickets because of `failovers`. Alertmanager must get each with the same labels again. */
+  readonly tickets?: readonly number[]
   /** This server has sent it, and still has the disk with the verdicts of that time. It does not count in the entries of others. */
   readonly isOwn?: boolean
 }
@@ -37,6 +39,7 @@ const isSentNotice = guardOf<SentNotice>(
     harms: z.string().optional(),
     flapping: z.string().optional(),
     update: z.int().min(0).optional(),
+    tickets: z.array(z.int()).optional(),
     isOwn: z.boolean().optional(),
   }),
 )

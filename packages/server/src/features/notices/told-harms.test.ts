@@ -78,7 +78,7 @@ test('a flapping pool delays no page for another service', async () => {
 test('short failures add up until the second server sends, if the first cannot', async () => {
   world.online.delete('ns1')
   await flap(4)
-  expect(world.received[0]).toBe('ns2: fra down')
+  expect(world.received).toContain('ns2: fra down')
 })
 
 test('Alertmanager keeps the alert of a flapping pool firing while the pool is up', async () => {

@@ -8,6 +8,8 @@ interface Told {
   toldAt: number
   isPresent: boolean
   presentAt: number
+  /** When it was last present while the receiver knew it from an open alert. */
+  coveredAt?: number
   /** For how long it has been news. Short spells add up, so that the next server gets its turn for these too. */
   waitedMs: number
 }
@@ -30,6 +32,10 @@ export class ToldHarms {
     return this.news.reduce((most, { key }) => Math.max(most, this.#byKey.get(key)!.waitedMs), 0)
   }
 
+  get isEmpty(): boolean {
+    return this.#byKey.size === 0
+  }
+
   /** Whether the receiver was told that something flaps, and that has not calmed down yet. */
   get hasFlapping(): boolean {
     return [...this.#byKey.values()].some(({ times }) => times >= FLAPPING_TIMES)
@@ -39,6 +45,16 @@ export class ToldHarms {
   isFlapping({ key }: Harm): boolean {
     const told = this.#byKey.get(key)
     return told !== undefined && told.times + Number(!told.isKnown) >= FLAPPING_TIMES
+  }
+
+  /** Whether a notice has named a harm, which has not been over since. */
+  isKnown(key: string): boolean {
+    return this.#byKey.get(key)?.isKnown === true
+  }
+
+  /** Whether the open alert has a harm that this server sees, or saw a moment ago. Another alert need not repeat it. */
+  covers(key: string, now: number): boolean {
+    return now - (this.#byKey.get(key)?.coveredAt ?? Number.NEGATIVE_INFINITY) < COVERED_MS
   }
 
   /** Some server has sent a notice with these harms. */
@@ -69,6 +85,7 @@ export class ToldHarms {
     for (const [key, told] of this.#byKey) {
       if (keys.has(key)) {
         told.presentAt = now
+        if (isOpen && told.isKnown) told.coveredAt = now
         // Another server has sent the end, perhaps of an incident that lacked this harm.
         if (now - this.#openAt > AGREE_MS) told.isKnown = false
         continue
@@ -91,6 +108,8 @@ export class ToldHarms {
   }
 }
 
+/** The alarm may see a recovery this much later than the verdicts. */
+const COVERED_MS = 12_000
 const FLAPPING_TIMES = 3
 const FLAPPING_MS = 900_000
 /** Another server may see harm, or its end, this much earlier. */

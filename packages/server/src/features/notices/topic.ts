@@ -1,5 +1,5 @@
 import type { Incident } from '../incidents/incident.ts'
-import type { Alert } from './alert-watch.ts'
+import { type Alert, harmsIn } from './alert.ts'
 import type { Notice } from './compose-notice.ts'
 import { harmsOf } from './harms.ts'
 import type { SentNotice } from './sent-notices.ts'
@@ -16,6 +16,10 @@ export interface TopicMoment {
   readonly isOld: boolean
   readonly isSettled: boolean
   readonly canSend: boolean
+  /** The last "down" that the receiver may have got, unless an end has followed. */
+  readonly unresolved: SentNotice | undefined
+  /** Another server still sees harm. */
+  readonly firesElsewhere: boolean
 }
 
 /**
@@ -33,19 +37,22 @@ export class Topic {
   /** Failed attempts since the last change. */
   failures = 0
   nextAt = 0
-  /** When Alertmanager gets the last notice again. */
-  repeatsAt = 0
+  /** When this server last got a notice through that says how things stand. */
+  sentAt: number = Number.NEGATIVE_INFINITY
+  /** This server sees harm. */
+  isFiring = false
   isSending = false
   #isEnding = false
+  #firesElsewhere = false
   /** The entry whose harms were last read. */
   #version: number | undefined
-  /** Since when this server sees nothing wrong, although the entry of this version is a "down". */
+  /** Since when no server sees anything wrong, although the entry of this version is a "down". */
   #unended: { readonly version: number; readonly since: number } | undefined
   /** The version of a "down" whose end no server knows. It does not stand for the next incident. */
   #outdated: number | undefined
 
   get isPending(): boolean {
-    return this.harms.news.length > 0 || (this.#isEnding && !this.isHeldOpen)
+    return this.harms.news.length > 0 || (this.#isEnding && !this.isHeldOpen && !this.#firesElsewhere)
   }
 
   /** The incident is over, but something has flapped, and is likely to fail again. */
@@ -53,24 +60,38 @@ export class Topic {
     return this.#isEnding && this.harms.hasFlapping
   }
 
-  see(alert: Alert | undefined, sent: SentNotice | undefined, { now, isOld, ...server }: TopicMoment): void {
-    const [before, wasHeldOpen] = [this.alert?.incident, this.isHeldOpen]
+  /** It has had no harm for so long that a new topic would do the same. */
+  get isSpent(): boolean {
+    return !this.isSending && this.harms.isEmpty
+  }
+
+  /** Since when the alert is open at the receiver, although no server sees it or its end. Infinity otherwise. */
+  get abandonedAt(): number {
+    return this.#unended?.since ?? Number.POSITIVE_INFINITY
+  }
+
+  see(alert: Alert | undefined, sent: SentNotice | undefined, moment: TopicMoment): void {
+    const { now, isOld, unresolved, firesElsewhere } = moment
+    const [before, wasHeld] = [this.alert?.incident, this.isHeldOpen || this.#firesElsewhere]
     const wereNews = new Set(this.harms.news.map(({ key }) => key))
     this.alert = alert ?? this.alert
+    this.#firesElsewhere = firesElsewhere
     const incident = this.alert?.incident
-    this.#followUnended(incident, sent, now)
-    this.#readSent(incident, sent, now)
-    this.harms.see(incident === undefined ? [] : harmsOf(incident), now, { isOpen: this.isOpen(sent), ...server })
+    const harms = this.alert === undefined ? [] : harmsIn(this.alert)
+    this.isFiring = harms.some(({ isOver }) => !isOver)
+    this.read(sent, now)
+    this.harms.see(harms, now, { ...moment, isOpen: this.isOpen(sent) })
     const hasEnded = incident?.upAt !== undefined && (before?.id !== incident.id || before.upAt === undefined)
     if (hasEnded)
       this.#isEnding = before !== undefined || !isOld || sent?.id === incident.id || (sent?.at ?? 0) <= incident.upAt
-    if (incident?.upAt === undefined || sent?.status !== 'down') this.#isEnding = false
-    if (hasEnded || wasHeldOpen) this.endedAt = now
+    if (incident?.upAt === undefined || unresolved === undefined) this.#isEnding = false
+    this.#followUnended(incident, unresolved, now)
+    if (hasEnded || wasHeld) this.endedAt = now
     if (hasEnded || this.harms.news.some(({ key }) => !wereNews.has(key))) {
       this.failures = 0
       this.nextAt = 0
     }
-    if (hasEnded) this.repeatsAt = 0
+    if (hasEnded) this.sentAt = Number.NEGATIVE_INFINITY
   }
 
   /** Whether the entry is about the incident that this server follows. */
@@ -78,9 +99,10 @@ export class Topic {
     return sent?.status === 'down' && sent.at !== this.#outdated
   }
 
-  #readSent(incident: Incident | undefined, sent: SentNotice | undefined, now: number): void {
+  /** Takes note of what the last notice has told. */
+  read(sent: SentNotice | undefined, now: number): void {
     if (!this.isOpen(sent) || sent.at === this.#version) return
-    const keys = sent.harms?.split(' ') ?? guessHarms(incident, sent)
+    const keys = sent.harms?.split(' ') ?? guessHarms(this.alert, sent)
     if (keys.length === 0) return
     this.harms.tell(keys, sent.flapping?.split(' ') ?? [], now)
     this.#version = sent.at
@@ -88,17 +110,18 @@ export class Topic {
   }
 
   #followUnended(incident: Incident | undefined, sent: SentNotice | undefined, now: number): void {
-    const isLasting = this.#isEnding || (incident !== undefined && incident.upAt === undefined)
-    if (sent?.status !== 'down' || isLasting) this.#unended = undefined
+    const isLasting = this.#isEnding || this.#firesElsewhere || (incident !== undefined && incident.upAt === undefined)
+    if (sent === undefined || isLasting) this.#unended = undefined
     else if (this.#unended?.version !== sent.at) this.#unended = { version: sent.at, since: now }
     else if (now - this.#unended.since >= UNENDED_MS) this.#outdated = sent.at
   }
 }
 
 /** Version 0.3.0 records only how many services had failed, and earlier ones not even that. This can go with their support. */
-function guessHarms(incident: Incident | undefined, { services }: SentNotice): readonly string[] {
-  if (incident === undefined) return []
-  const harms = harmsOf({ ...incident, services: incident.services.slice(0, services) })
+function guessHarms(alert: Alert | undefined, { services }: SentNotice): readonly string[] {
+  if (alert === undefined) return []
+  const { findings, incident } = alert
+  const harms = findings ?? harmsOf({ ...incident, services: incident.services.slice(0, services) })
   return harms.flatMap(({ key, isOver }) => (isOver ? [] : key))
 }
 

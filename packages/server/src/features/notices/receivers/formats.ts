@@ -2,22 +2,32 @@ import { createHash } from 'node:crypto'
 import type { Notice } from '../compose-notice.ts'
 
 /** What the formats need of a notice. The message of `windrose notify test` has no more. */
-export type Message = Pick<Notice, 'status' | 'subject' | 'seenFrom' | 'update' | 'text' | 'link' | 'incident'> & {
+export type Message = Omit<Notice, 'kind' | 'harms'> & {
   readonly kind: Notice['kind'] | 'test'
 }
 
+/** The alerts of one incident at a receiver, by their updates. */
+export interface OpenAlerts {
+  /** Those that this release has attempted, and has not resolved. */
+  readonly attempts: readonly number[]
+  /** Those of a `site_down` that are tickets. */
+  readonly tickets: readonly number[]
+}
+
 /** https://api.slack.com/reference/surfaces/formatting#escaping */
-export function printForSlack({ status, text, link }: Message): object {
+export function printForSlack({ status, severity, text, link }: Message): object {
   const escaped = text.replace(/[&<>]/g, (sign) => ({ '&': '&amp;', '<': '&lt;', '>': '&gt;' })[sign]!)
-  return { text: `${status === 'up' ? ':white_check_mark:' : ':rotating_light:'} ${escaped} <${link}|windrose>` }
+  return {
+    text: `${status === 'up' ? ':white_check_mark:' : severity === 'ticket' ? ':warning:' : ':rotating_light:'} ${escaped} <${link}|windrose>`,
+  }
 }
 
 /**
  * Prints an Adaptive Card for a workflow of Teams, which takes 28 KB. Unlike a TextBlock, a TextRun is not read as Markdown.
  * https://learn.microsoft.com/microsoftteams/platform/webhooks-and-connectors/how-to/add-incoming-webhook
  */
-export function printForTeams({ status, text, link }: Message): object {
-  const marked = `${status === 'up' ? '✅' : '🚨'} ${shorten(text, TEXT_OCTETS_MAX)}`
+export function printForTeams({ status, severity, text, link }: Message): object {
+  const marked = `${status === 'up' ? '✅' : severity === 'ticket' ? '⚠️' : '🚨'} ${shorten(text, TEXT_OCTETS_MAX)}`
   const content = {
     $schema: 'http://adaptivecards.io/schemas/adaptive-card.json',
     type: 'AdaptiveCard',
@@ -35,21 +45,30 @@ export function printForTeams({ status, text, link }: Message): object {
  * Prints the events for PagerDuty, one for each request. The host adds the routing key. `scope` tells apart the fleets and
  * receivers that share one. https://github.com/PagerDuty/developer-docs/blob/main/docs/events-API-v2/02-Trigger-Events.md
  */
-export function printForPagerDuty(notice: Message, scope: readonly string[]): readonly object[] {
-  const { status, kind, subject, update, text, link, incident } = notice
-  // A key has at most 255 characters.
-  const hash = createHash('sha256')
-    .update(JSON.stringify([scope, kind, subject, incident.id]))
-    .digest('hex')
-  const keyOf = (number: number): string => `windrose-${hash.slice(0, 32)}-${number}`
-  const resolve = (number: number): object => ({ event_action: 'resolve', dedup_key: keyOf(number) })
+export function printForPagerDuty(
+  notice: Message,
+  scope: readonly string[],
+  attempts: readonly number[],
+): readonly object[] {
+  const { status, kind, subject, severity, update, text, link, incident } = notice
+  // Servers without contact give one outage different ids, so only the keys of version 0.4.0 have one. A key has at most 255 characters.
+  const keyOf = (number: number, ...id: readonly string[]): string => {
+    const hash = createHash('sha256').update(JSON.stringify([scope, kind, subject, ...id]))
+    return `windrose-${hash.digest('hex').slice(0, 32)}-${number}`
+  }
+  const isOld = (number: number): boolean => !attempts.includes(number)
+  const resolve = (number: number): object => ({
+    event_action: 'resolve',
+    dedup_key: isOld(number) ? keyOf(number, incident.id) : keyOf(number),
+  })
   const { open, displaced } = alertsAfter(update)
-  // The next update may have arrived although its response was lost. PagerDuty drops the end of an alert that it does not have.
-  if (status === 'up') return [...open, ...(kind === 'site_down' ? [update + 1] : [])].map(resolve)
+  // Version 0.4.0 records no attempts, and its next update may have arrived. PagerDuty drops the end of an alert that it does not have.
+  if (status === 'up')
+    return [...new Set([...open, ...attempts, ...(open.some(isOld) ? [update + 1] : [])])].map(resolve)
   const payload = {
     summary: shorten(text, SUMMARY_OCTETS_MAX),
-    source: subject,
-    severity: ALERT_LABELS[kind].severity === 'page' ? 'critical' : 'warning',
+    source: subject || 'windrose',
+    severity: severity === 'page' ? 'critical' : 'warning',
     class: kind,
     custom_details: { text: shorten(text, TEXT_OCTETS_MAX), incident: incident.id, update },
   }
@@ -73,7 +92,7 @@ function shorten(text: string, octetsMax: number): string {
  * A change of an open alert wakes nobody, so each update is an alert of its own. The first alert and the newest updates are open;
  * each further update ends the oldest one.
  */
-function alertsAfter(update: number): Readonly<Record<'open' | 'displaced', readonly number[]>> {
+export function alertsAfter(update: number): Readonly<Record<'open' | 'displaced', readonly number[]>> {
   const ended = Math.max(0, update - OPEN_UPDATES_MAX)
   return {
     open: [0, ...Array.from({ length: update - ended }, (_, i) => ended + 1 + i)],
@@ -83,7 +102,7 @@ function alertsAfter(update: number): Readonly<Record<'open' | 'displaced', read
 
 const OPEN_UPDATES_MAX = 9
 
-interface AlertmanagerContext {
+interface AlertmanagerContext extends Pick<OpenAlerts, 'tickets'> {
   /** `namespace` and the user's own; undefined for an alert with the labels of release b7b9a8c8, while that is supported. */
   readonly labels: Readonly<Record<string, string>> | undefined
   /** The present time in epoch milliseconds: here, and at the Alertmanager if it has replied before. */
@@ -97,16 +116,21 @@ interface AlertmanagerContext {
  *
  * It reads times by its own clock. It refuses an alert that starts in its future, and fires one that ends there.
  */
-export function printForAlertmanager(notice: Message, { labels, ourTime, theirTime }: AlertmanagerContext): object {
+export function printForAlertmanager(
+  notice: Message,
+  { labels, tickets, ourTime, theirTime }: AlertmanagerContext,
+): object {
   const { kind, subject, text, link, incident } = notice
-  const { alertname, about, severity } = ALERT_LABELS[kind]
+  const { alertname, about } = ALERT_LABELS[kind] ?? { alertname: alertnameOf(kind), about: 'subject' }
+  const severityOf = (update: number): string =>
+    kind !== 'site_down' ? notice.severity : tickets.includes(update) ? 'ticket' : 'page'
   const convert = (time: string): string =>
     new Date((theirTime ?? ourTime) - Math.max(0, ourTime - Date.parse(time))).toISOString()
   const print = (update: number, endsAt: string | null): object => ({
     labels: {
-      ...(labels === undefined ? {} : { severity, ...labels }),
+      ...(labels === undefined ? {} : { severity: severityOf(update), ...labels }),
       alertname,
-      [about]: subject,
+      ...(subject !== '' && { [about]: subject }),
       ...(update > 0 && { update: `${update}` }),
     },
     annotations: { summary: text },
@@ -121,10 +145,14 @@ export function printForAlertmanager(notice: Message, { labels, ourTime, theirTi
   ]
 }
 
-const ALERT_LABELS: Readonly<Record<Message['kind'], { alertname: string; about: string; severity: string }>> = {
-  site_down: { alertname: 'WindroseIncident', about: 'site', severity: 'page' },
-  endpoints_unconfirmed: { alertname: 'WindroseEndpointsUnconfirmed', about: 'site', severity: 'page' },
-  cut_off: { alertname: 'WindroseServerCutOff', about: 'server', severity: 'ticket' },
-  // A test takes the route of a real page.
-  test: { alertname: 'WindroseTest', about: 'server', severity: 'page' },
+/** `WindroseStoresLost` */
+function alertnameOf(kind: string): string {
+  return `Windrose_${kind}`.replace(/_(.)/g, (_, letter: string) => letter.toUpperCase())
+}
+
+const ALERT_LABELS: Readonly<Partial<Record<Message['kind'], { alertname: string; about: string }>>> = {
+  site_down: { alertname: 'WindroseIncident', about: 'site' },
+  endpoints_unconfirmed: { alertname: 'WindroseEndpointsUnconfirmed', about: 'site' },
+  cut_off: { alertname: 'WindroseServerCutOff', about: 'server' },
+  test: { alertname: 'WindroseTest', about: 'server' },
 }

@@ -1,7 +1,14 @@
 import { createHash } from 'node:crypto'
 import type { NotifyTarget } from '@windrose/config'
 import type { Server } from '../../../core/server.ts'
-import { type Message, printForAlertmanager, printForPagerDuty, printForSlack, printForTeams } from './formats.ts'
+import {
+  type Message,
+  type OpenAlerts,
+  printForAlertmanager,
+  printForPagerDuty,
+  printForSlack,
+  printForTeams,
+} from './formats.ts'
 
 /** Learns whether a receiver has accepted a notice. */
 export type OnResult = (target: NotifyTarget, failure: Error | undefined) => void
@@ -19,10 +26,10 @@ export class Receivers {
   }
 
   /** Rejects with the reason if the receiver does not accept the notice. */
-  async send(target: NotifyTarget, notice: Message, hasOldLabels: boolean): Promise<void> {
+  async send(target: NotifyTarget, notice: Message, hasOldLabels: boolean, open: OpenAlerts = FIRST): Promise<void> {
     const { host, fleet } = this.#server
     try {
-      for (const body of this.#print(target, notice, hasOldLabels)) {
+      for (const body of this.#print(target, notice, hasOldLabels, open)) {
         const theirTime = await host.sendNotice(target, body)
         if (theirTime !== undefined) this.#offsets.set(nameOf(target), theirTime - fleet.clock.now())
       }
@@ -34,7 +41,7 @@ export class Receivers {
   }
 
   /** One body for each request. */
-  #print(target: NotifyTarget, notice: Message, hasOldLabels: boolean): readonly object[] {
+  #print(target: NotifyTarget, notice: Message, hasOldLabels: boolean, open: OpenAlerts): readonly object[] {
     if (target.kind === 'command' || target.format === 'json') return [notice]
     if (target.format === 'slack') return [printForSlack(notice)]
     if (target.format === 'teams') return [printForTeams(notice)]
@@ -43,7 +50,7 @@ export class Receivers {
     // Receivers of different services may share an address, and the end of one alert must not end the other's.
     const { services, team } = target
     const scope = [namespace, ...(services ?? []), ...(team === undefined ? [] : [`team:${team}`])]
-    if (target.format === 'pagerduty') return printForPagerDuty(notice, scope)
+    if (target.format === 'pagerduty') return printForPagerDuty(notice, scope, open.attempts)
     const labels = {
       namespace,
       ...(services && { services: services.join(',') }),
@@ -53,11 +60,18 @@ export class Receivers {
     const offset = this.#offsets.get(nameOf(target))
     const alerts = printForAlertmanager(notice, {
       labels: hasOldLabels && !hasScope(target) ? undefined : labels,
+      tickets: open.tickets,
       ourTime: clock.timeMs(),
       theirTime: offset === undefined ? undefined : clock.now() + offset,
     })
     return [alerts]
   }
+}
+
+const FIRST: OpenAlerts = { attempts: [0], tickets: [] }
+
+export function isPagerDuty(target: NotifyTarget): boolean {
+  return target.kind === 'url' && target.format === 'pagerduty'
 }
 
 export function isAlertmanager(target: NotifyTarget): boolean {

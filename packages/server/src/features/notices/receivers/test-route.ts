@@ -81,6 +81,8 @@ function composeTest({ id, host, served }: Server, by: string): Message {
   return {
     status: 'down',
     kind: 'test',
+    // A test takes the route of a real page.
+    severity: 'page',
     subject: id,
     seenFrom: [],
     update: 0,

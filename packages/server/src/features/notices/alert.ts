@@ -1,0 +1,69 @@
+import { PROBLEM_KINDS, type ProblemKind } from '@windrose/api'
+import { type Incident, incidentId } from '../incidents/incident.ts'
+import { type Harm, harmsOf } from './harms.ts'
+
+export type AlertKind = 'site_down' | 'isolated' | ProblemKind
+export type Severity = 'page' | 'ticket'
+
+/**
+ * Something that people are notified of: an incident, or problems in the form of one. These alerts go out. The feature
+ * `alert-drains` is about those that come in from Alertmanager.
+ */
+export interface Alert {
+  readonly kind: AlertKind
+  /** A site, server, store or vantage. Empty if the alert has all problems of its kind. */
+  readonly subject: string
+  readonly incident: Incident
+  /** Absent if the incident is a real one, which has its harm. */
+  readonly findings?: readonly Finding[]
+}
+
+/** One problem in an alert. */
+export interface Finding extends Harm {
+  readonly message: string
+  /** It is a reason to send a notice. Otherwise it only keeps an alert open that has named it. */
+  readonly isDue: boolean
+  /** The key of a harm that says the same. A receiver whose open page has that harm is not told again. */
+  readonly sameAs?: string
+  /** When it began, in epoch milliseconds, if that is known. */
+  readonly since?: number
+  readonly site?: string
+  readonly team?: string | undefined
+}
+
+/** What every receiver gets. The problems of all other kinds are tickets for those that ask. */
+export const SEVERITIES: Readonly<Partial<Record<string, Severity>>> = {
+  site_down: 'page',
+  isolated: 'page',
+  answers_failing: 'page',
+  endpoints_unconfirmed: 'page',
+  dropped_endpoints_answered: 'page',
+  lapsed_endpoints_answered: 'page',
+  name_servers_unreachable: 'page',
+  cut_off: 'ticket',
+}
+
+export function harmsIn({ findings, incident }: Alert): readonly Harm[] {
+  return findings ?? harmsOf(incident)
+}
+
+/** The name of an alert among the sent notices. For an incident it is the bare site, as servers of release b7b9a8c8 expect. */
+export function topicOf({ kind, subject }: Pick<Alert, 'kind' | 'subject'>): string {
+  return kind === 'site_down' ? subject : `${kind}:${subject}`
+}
+
+/** Undefined for a kind of a later release. */
+export function readTopic(topic: string): Pick<Alert, 'kind' | 'subject'> | undefined {
+  const colon = topic.indexOf(':')
+  if (colon < 0) return { kind: 'site_down', subject: topic }
+  const kind = [...PROBLEM_KINDS, 'isolated' as const].find((one) => one === topic.slice(0, colon))
+  return kind && { kind, subject: topic.slice(colon + 1) }
+}
+
+/** Programs that read notices expect an incident. That of a problem has no site, so that none of them takes a site for down. */
+export function emptyIncident(about: Pick<Alert, 'kind' | 'subject'>, at: number): Incident {
+  const times = { firstFailureAt: at, downAt: at, worseAt: at, cachesExpireAt: at, upAt: undefined }
+  const id = incidentId(about.subject === '' ? about.kind : topicOf(about), at)
+  const site = about.kind === 'site_down' ? about.subject : ''
+  return { id, site, reason: '', services: [], servers: [], full: [], isRemoved: false, ...times }
+}

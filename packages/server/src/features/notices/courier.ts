@@ -1,0 +1,202 @@
+import type { NotifyTarget } from '@windrose/config'
+import { NoticeRefused } from '../../core/host.ts'
+import type { Server } from '../../core/server.ts'
+import type { Incident } from '../incidents/incident.ts'
+import { joinIncidents } from '../incidents/join-incidents.ts'
+import type { Page } from '../incidents/records/record.ts'
+import { dashboardUrl } from '../status/dashboard-url.ts'
+import { type Alert, harmsIn, SEVERITIES } from './alert.ts'
+import { composeNotice, type Notice, type NoticeContext } from './compose-notice.ts'
+import type { Ledger } from './ledger.ts'
+import { viewOf } from './receiver-view.ts'
+import { alertsAfter } from './receivers/formats.ts'
+import { isAlertmanager, isPagerDuty, printReceiver, printTarget, type Receivers } from './receivers/receivers.ts'
+import type { SentNotice } from './sent-notices.ts'
+import type { Topic } from './topic.ts'
+
+/** A notice on its way to one receiver. */
+export interface Delivery {
+  readonly target: NotifyTarget
+  readonly key: string
+  readonly topic: Topic
+  readonly alert: Alert
+  readonly seenFrom: readonly string[]
+  /** False for a repetition. */
+  readonly isNews: boolean
+}
+
+/** What a notifier takes from other features, and gives to them. */
+export interface Reporting {
+  /** With a team, it speaks only of that team's services. */
+  readonly headline: (team: string | undefined) => ReturnType<NoticeContext['headline']>
+  /** The record of an incident, by the id that any server gave it. */
+  readonly findIncident: (id: string) => Incident | undefined
+  /** Gets each attempt to deliver news, with this server's id of the incident. */
+  readonly onPage: (id: string, page: Page) => void
+}
+
+/** Composes the notices that are due, sends them, and records what came of that. */
+export class Courier {
+  readonly counts: { sent: number; failed: number } = { sent: 0, failed: 0 }
+  readonly #server: Pick<Server, 'served' | 'fleet' | 'log'>
+  readonly #ledger: Ledger
+  readonly #reporting: Reporting
+  readonly #receivers: Pick<Receivers, 'send'>
+
+  constructor(
+    server: Pick<Server, 'served' | 'fleet' | 'log'>,
+    ledger: Ledger,
+    reporting: Reporting,
+    receivers: Pick<Receivers, 'send'>,
+  ) {
+    this.#server = server
+    this.#ledger = ledger
+    this.#reporting = reporting
+    this.#receivers = receivers
+  }
+
+  async deliver(delivery: Delivery): Promise<void> {
+    const { target, key, topic, alert, isNews } = delivery
+    const [{ served, fleet, log }, ledger] = [this.#server, this.#ledger]
+    const { notice, entry } = this.#compose(delivery)
+    const { status, text, update, incident } = notice
+    const fields = { target: printTarget(target), incident: incident.id, status }
+    const receiver = printReceiver(target, served.current.compiled.configuration.notify)
+    const record = (error: string | null): void =>
+      this.#reporting.onPage(alert.incident.id, { at: fleet.clock.timeMs(), receiver, status, text, error })
+    // An alert of PagerDuty never ends by itself, so not even a crash may lose the attempt.
+    if (status === 'down' && isPagerDuty(target)) ledger.addAttempt(key, entry)
+    const attempts = ledger.attemptsOf(key)
+    topic.isSending = true
+    try {
+      await this.#receivers.send(target, notice, entry.id === undefined, { attempts, tickets: entry.tickets ?? [] })
+      topic.sentAt = fleet.clock.now()
+      topic.failures = 0
+      if (!isNews) return
+      record(null)
+      const { displaced } = alertsAfter(update)
+      ledger.addSent(
+        key,
+        entry,
+        attempts.filter((one) => status === 'up' || displaced.includes(one)),
+      )
+      this.counts.sent++
+      log.info({ event: 'notification_sent', ...fields }, `notification sent to ${fields.target}: ${text}`)
+    } catch (error) {
+      const isRefused = error instanceof NoticeRefused
+      // Only the response may have been lost, unless this server has no network.
+      if (isNews && status === 'down' && !attempts.includes(update) && (isRefused || !fleet.prober.isCut))
+        ledger.addAttempt(key, entry)
+      // Every reader gets the report, and the words of a receiver may have a secret.
+      if (isNews) record(isRefused ? error.summary : (error as Error).message)
+      const delayMs = retryDelay(delivery)
+      topic.failures++
+      topic.nextAt = fleet.clock.now() + delayMs
+      this.counts.failed++
+      const isLast = delayMs === Number.POSITIVE_INFINITY
+      const next = isLast ? 'giving up' : `retrying in ${delayMs / 1000} s`
+      const message = `notification to ${fields.target} failed, ${next}: ${(error as Error).message}`
+      log[isLast || topic.failures >= FAILURES_MAX ? 'error' : 'warn'](
+        { event: 'notification_failed', ...fields },
+        message,
+      )
+    } finally {
+      topic.isSending = false
+    }
+  }
+
+  #compose({ target, key, topic, alert, seenFrom, isNews }: Delivery): {
+    readonly notice: Notice
+    readonly entry: Omit<SentNotice, 'at'>
+  } {
+    const { served, fleet } = this.#server
+    const sent = this.#ledger.current[key]
+    // An incident keeps the id of its first notice, whichever server sends the next.
+    const isEnd = isNews && alert.incident.upAt !== undefined
+    const first = isEnd ? this.#ledger.unresolved(key) : !isNews || topic.isOpen(sent) ? sent : undefined
+    const earlier = alert.findings ? undefined : this.#findEarlier(target, alert, first)
+    const incident = earlier
+      ? joinIncidents(earlier, alert.incident)
+      : { ...alert.incident, id: first?.id ?? alert.incident.id }
+    const hasReturned = earlier?.upAt !== undefined && earlier.upAt <= alert.incident.downAt
+    // Other labels would make a second alert of the same incident. This goes with the support of release b7b9a8c8.
+    const hasOldServer = fleet.peers.some(({ kind, body }) => kind === 'server' && body.time === undefined)
+    const hasOldLabels =
+      isAlertmanager(target) &&
+      alert.kind === 'site_down' &&
+      (first === undefined ? hasOldServer : first.id === undefined)
+    const { control, sites } = served.current.compiled.configuration
+    const present = harmsIn(alert).filter(({ isOver }) => !isOver)
+    const news = isNews ? topic.harms.news : []
+    const newKeys = new Set(news.map((harm) => harm.key))
+    const update = first === undefined ? 0 : (first.update ?? 0) + Number(news.length > 0)
+    const isFailover = alert.kind === 'site_down' && news.length > 0 && news.every(({ kind }) => kind !== 'no_address')
+    const { open, displaced } = alertsAfter(update)
+    const tickets = [...open, ...displaced].filter(
+      (one) => first?.tickets?.includes(one) || (one === update && isFailover && target.failovers === 'ticket'),
+    )
+    // An end takes the route of the worst alert that it ends.
+    const isTicket = (isEnd ? open : [update]).every((one) => tickets.includes(one))
+    const notice = composeNotice(
+      { ...alert, incident },
+      {
+        update,
+        severity: isTicket ? 'ticket' : (SEVERITIES[alert.kind] ?? 'ticket'),
+        harms: present.map((harm) => {
+          const { kind, service, clients } = harm
+          return { kind, service, clients, isNew: newKeys.has(harm.key), isFlapping: topic.harms.isFlapping(harm) }
+        }),
+        ...(hasReturned && { series: { first: earlier, last: alert.incident } }),
+        seenFrom,
+        link: `${dashboardUrl(control)}/#now`,
+        titleOf: (site) => sites.find(({ name }) => name === site)?.title ?? site,
+        headline: () => this.#reporting.headline(target.team),
+      },
+    )
+    const flapping = present.flatMap((harm) => (topic.harms.isFlapping(harm) ? harm.key : [])).join(' ')
+    const entry = {
+      status: notice.status,
+      harms: present.map((harm) => harm.key).join(' '),
+      ...(flapping !== '' && { flapping }),
+      ...(tickets.length > 0 && { tickets }),
+      update,
+      services: incident.services.length,
+      ...(!hasOldLabels && { id: incident.id }),
+    }
+    return { notice, entry }
+  }
+
+  /**
+   * An end must describe the incident whose id it has. That one may have begun before the incident that this server sees: the
+   * server was away, or the site failed again before the end was sent.
+   */
+  #findEarlier(target: NotifyTarget, alert: Alert, sent: SentNotice | undefined): Incident | undefined {
+    const { id, upAt, downAt } = alert.incident
+    const incident =
+      upAt === undefined || !sent?.id || sent.id === id ? undefined : this.#reporting.findIncident(sent.id)
+    const { configuration } = this.#server.served.current.compiled
+    const earlier = viewOf(target, incident && { ...alert, incident }, configuration, {
+      followed: undefined,
+      sent,
+    })?.incident
+    if (earlier === undefined || earlier.downAt >= downAt) return undefined
+    // A record without an end does not show that all its services are up again.
+    return { ...earlier, services: earlier.services.filter(({ now }) => earlier.upAt !== undefined || now === 'over') }
+  }
+}
+
+/** Milliseconds until the next attempt; Infinity to give up. */
+function retryDelay({ target, topic, alert, isNews }: Delivery): number {
+  // A later attempt would get through just when the network is repaired.
+  if (isNews && alert.kind === 'cut_off' && alert.incident.upAt === undefined) return Number.POSITIVE_INFINITY
+  const delayMs = FIRST_DELAY_MS * 2 ** topic.failures
+  if (isAlertmanager(target) && (!isNews || alert.incident.upAt === undefined)) return Math.min(delayMs, REPEAT_MS)
+  return Math.min(delayMs, LAST_DELAY_MS)
+}
+
+const FIRST_DELAY_MS = 5000
+const LAST_DELAY_MS = 160_000
+/** From then on, a failure is logged as an error. */
+const FAILURES_MAX = 7
+/** Without a repetition, Alertmanager would call an alert resolved. */
+export const REPEAT_MS = 15_000

@@ -1,0 +1,44 @@
+import { printFirst, printList } from '@windrose/text'
+import type { Alert } from './alert.ts'
+
+/** What a notice says about an alert without a real incident. */
+export function describeFindings(alert: Required<Alert>, titleOf: (site: string) => string): string {
+  const { kind, subject, incident, findings } = alert
+  const [title, isOver] = [titleOf(subject), incident.upAt !== undefined]
+  const problem = `problem ${kind}${subject && ` of ${subject}`}`
+  if (!isOver && findings.length === 0) return `${problem} is flapping, and is absent at the moment`
+  const messages = distinct(findings.map(({ message }) => message))
+  const unserved = distinct(findings.flatMap((one) => (one.kind === 'no_address' ? one.clients : [])))
+  switch (kind) {
+    case 'site_down':
+      return `no server sees the failure at site ${title} any more`
+    case 'endpoints_unconfirmed':
+      return isOver ? `site ${title} has health data again` : `site ${title} lacks health data: ${incident.reason}`
+    case 'cut_off':
+      if (isOver) return `server ${subject} is no longer cut off`
+      return `server ${subject} is cut off: the connectivity test fails, so its health checks do not count`
+    case 'answers_failing':
+      if (isOver) return 'the reported clients no longer get failing answers'
+      return unserved.length === 1
+        ? messages[0]!
+        : `answers fail for ${printFirst(unserved, NAMED)}. For example, ${messages[0]}`
+    case 'isolated': {
+      if (isOver) return `${title} hears the other vantages again, or reaches the sites`
+      const sites = printList(distinct(findings.map(({ site = '' }) => titleOf(site))).sort(), NAMED)
+      const lacks = unserved.length === 0 ? '' : `, and has no healthy address for ${printFirst(unserved, NAMED)}`
+      return `${title} cannot reach ${sites}${lacks} (${messages[0]}). It hears fewer than half of the vantages, so the fault may be its own`
+    }
+    default: {
+      if (isOver) return `${problem} has ended`
+      const more = messages.length - MESSAGES
+      return [...messages.slice(0, MESSAGES), ...(more > 0 ? [`and ${more} more: see windrose status`] : [])].join('; ')
+    }
+  }
+}
+
+function distinct(texts: readonly string[]): string[] {
+  return [...new Set(texts)]
+}
+
+const NAMED = 10
+const MESSAGES = 5

@@ -1,0 +1,135 @@
+import { type Fleet, SELF, votingMs } from '@windrose/fleet'
+import { announcedOutages, SILENCE_MS } from '@windrose/health'
+import type { Alarm } from '../alarm/alarm.ts'
+import { isInMinority } from '../incidents/evidence.ts'
+import type { Incident } from '../incidents/incident.ts'
+import { type Finding, SEVERITIES, topicOf } from './alert.ts'
+import { harmKey, harmsOf } from './harms.ts'
+
+type Problem = Fleet['problems']['all'][number]
+
+/** Turns alarms and problems into the findings of alerts. */
+export class Findings {
+  readonly #fleet: Fleet
+  readonly #server: string
+  /** Since when something has lasted that must wait, in milliseconds of LivedClock. */
+  #since = new Map<string, number>()
+
+  /** `server` is the name of this one: `vantage/name`. */
+  constructor(fleet: Fleet, server: string) {
+    this.#fleet = fleet
+    this.#server = server
+  }
+
+  /** By topic. Call it at every beat. `incidents` are the open ones. */
+  list(alarms: readonly Alarm[], incidents: readonly Incident[]): ReadonlyMap<string, readonly Finding[]> {
+    const [fleet, server, before] = [this.#fleet, this.#server, this.#since]
+    const now = fleet.clock.now()
+    this.#since = new Map()
+    const hasLasted = (name: string, ms: number): boolean => {
+      this.#since.set(name, before.get(name) ?? now)
+      return now - this.#since.get(name)! >= ms
+    }
+    const vantage = server.split('/')[0]!
+    const isMinority = isInMinority(fleet, vantage)
+    const announced = announcedOutages(fleet.overrides.inForce)
+    const unreached = isMinority ? incidents.flatMap(ofIsolation) : []
+    const topics = new Map([[topicOf({ kind: 'answers_failing', subject: '' }), alarms.map(ofAlarm)]])
+    for (const problem of fleet.problems.all) {
+      const { kind } = problem
+      if (kind === 'answers_failing' || kind === 'service_unhealthy') continue
+      const finding = ofProblem(problem, server)
+      const topic = topicOf({ kind, subject: SEPARATE.includes(kind) ? finding.clients : '' })
+      const isUnreached = isMinority && kind === 'endpoints_unconfirmed'
+      if (isUnreached) unreached.push({ ...finding, key: harmKey(problem.subject, 'down'), site: problem.subject })
+      const isDue =
+        hasLasted(`${topic} ${finding.key}`, kind in SEVERITIES ? 0 : TICKET_MS) &&
+        !isUnreached &&
+        !announced.has(finding.service)
+      if (topics.get(topic)?.push({ ...finding, isDue }) === undefined) topics.set(topic, [{ ...finding, isDue }])
+    }
+    // One endpoint that answers again ends a cut, and the control servers may still contradict that.
+    const cut = topicOf({ kind: 'cut_off', subject: server })
+    if (!topics.has(cut) && votingMs(fleet.contact, SELF) < SILENCE_MS) topics.set(cut, [{ ...WHOLE, isDue: false }])
+    if (unreached.length > 0) {
+      const topic = topicOf({ kind: 'isolated', subject: vantage })
+      const isDue = hasLasted(topic, ISOLATED_MS)
+      topics.set(
+        topic,
+        unreached.map((one) => ({ ...one, isDue })),
+      )
+    }
+    return topics
+  }
+}
+
+/** A restart or a deploy is over by then, and is worth no ticket. */
+const TICKET_MS = 60_000
+/** The other sites fail one after the other, and one page should name them all. */
+const ISOLATED_MS = 10_000
+
+/** Each subject of these kinds has an alert of its own. Other kinds may have thousands of subjects, which share one. */
+const SEPARATE: readonly string[] = [
+  'endpoints_unconfirmed',
+  'cut_off',
+  'stores_lost',
+  'store_refuses',
+  'witness_lost',
+  'name_server_unreachable',
+]
+
+/** The subjects of these kinds begin with a service. */
+const OF_SERVICES: readonly string[] = [
+  'service_unresolved',
+  'service_drained',
+  'pool_too_small',
+  'alias_failing',
+  'certificate_expires',
+  'dropped_endpoints_answered',
+  'lapsed_endpoints_answered',
+  'source_failing',
+  'outside_networks',
+  'host_left_out',
+]
+
+/** The only finding of a separate alert. Version 0.4.0 gives it the same key. */
+const WHOLE: Finding = {
+  key: 'problem',
+  kind: 'down',
+  service: '',
+  clients: '',
+  message: '',
+  isOver: false,
+  isDue: true,
+}
+
+function ofProblem({ kind, subject, team, message, since }: Problem, server: string): Finding {
+  const clients = subject || server
+  return {
+    ...WHOLE,
+    ...(!SEPARATE.includes(kind) && { key: harmKey(clients, 'down') }),
+    service: OF_SERVICES.includes(kind) ? subject.split(/[ /]/)[0]! : '',
+    clients,
+    team,
+    since,
+    // A message has the word "here", and a receiver does not know where that is.
+    message: `${message} (from ${server})`,
+  }
+}
+
+function ofAlarm({ service, family, area = '', clients, message, isFiring, isFailing }: Alarm): Finding {
+  const key = harmKey(service, 'no_address', `${family} ${area}`)
+  return { ...WHOLE, key, sameAs: key, kind: 'no_address', service, clients, message, isDue: isFiring && isFailing }
+}
+
+/** A minority has one finding for each site that it cannot reach, and one for the clients that it cannot serve. */
+function ofIsolation(incident: Incident): readonly Finding[] {
+  const { site, reason } = incident
+  const ofSite = harmKey(site, 'down')
+  return harmsOf(incident).flatMap((harm) => {
+    const key = harm.kind === 'no_address' ? harm.key : ofSite
+    return harm.isOver
+      ? []
+      : { ...WHOLE, ...harm, key, sameAs: harm.key, site, message: `${harm.service}/${site}: ${reason}` }
+  })
+}

@@ -1,0 +1,102 @@
+import type { Fleet, SharedPart } from '@windrose/fleet'
+import { groupBy, LastResult, Value } from '@windrose/system'
+import { NAME_LENGTH } from './receivers/receivers.ts'
+import { readSentNotices, type SentNotice, type SentNotices } from './sent-notices.ts'
+
+/**
+ * What any server has sent to each receiver, or has tried to. A key is `RECEIVER/TOPIC`.
+ *
+ * An attempt has an entry of its own, `RECEIVER/attempt:UPDATE:TOPIC`, which only an end replaces. So it outlives a lost response, a
+ * later notice from the other side of a split, and an end from version 0.4.0, which has other keys at PagerDuty (A7).
+ */
+export class Ledger extends Value<SentNotices> {
+  readonly #fleet: Fleet
+  readonly #part: SharedPart<SentNotices>
+  readonly #heard = new WeakSet<SentNotices>()
+
+  constructor(fleet: Fleet) {
+    super({})
+    this.#fleet = fleet
+    this.#part = fleet.parts.share('told', { read: readSentNotices })
+  }
+
+  /** Adds the entries of the other servers. */
+  hear(): void {
+    for (const { body } of this.#part.all()) {
+      if (this.#heard.has(body)) continue
+      this.#heard.add(body)
+      this.learn(Object.fromEntries(Object.entries(body).map(([key, { isOwn: _, ...notice }]) => [key, notice])))
+    }
+  }
+
+  /** Adds the entries that are newer than the known ones, and passes all on to the other servers. */
+  learn(sent: SentNotices): void {
+    const known = this.current
+    const newer = Object.entries(sent).filter(([key, { at }]) => at > (known[key]?.at ?? 0))
+    const next = withoutOldEnds({ ...known, ...Object.fromEntries(newer) })
+    if (newer.every(([key]) => next[key] === known[key])) return
+    this.set(next)
+    this.#part.publish(next, true)
+  }
+
+  /** Records a notice that a receiver has accepted, and the attempts that it has `resolved`. */
+  addSent(key: string, notice: Omit<SentNotice, 'at'>, resolved: readonly number[]): void {
+    this.#add([[key, notice], ...resolved.map((update) => [attemptKey(key, update), { status: 'up' }] as const)])
+  }
+
+  /** Records a "down" that a receiver may have got. */
+  addAttempt(key: string, notice: Omit<SentNotice, 'at'>): void {
+    this.#add([[attemptKey(key, notice.update ?? 0), notice]])
+  }
+
+  /** The updates that were attempted, and are not resolved. */
+  attemptsOf(key: string): readonly number[] {
+    return this.#open.get(key)?.flatMap(([name, { update = 0 }]) => (name === key ? [] : update)) ?? []
+  }
+
+  /** The last "down" of a key, sent or attempted, unless an end has followed. */
+  unresolved(key: string): SentNotice | undefined {
+    const sent = this.current[key]
+    return sent?.status === 'down' ? sent : this.#open.get(key)?.[0]?.[1]
+  }
+
+  /** The topics that are unresolved at any receiver. */
+  get openTopics(): readonly string[] {
+    return [...this.#open.keys()].map((key) => splitKey(key).name)
+  }
+
+  get #open(): ReadonlyMap<string, readonly Entry[]> {
+    return OPEN.of(this, [this.current], () => {
+      const open = Object.entries(this.current).filter(([, { status }]) => status === 'down')
+      return groupBy(open, ([key]) => key.replace(/^(\w+\/)attempt:\d+:/, '$1'))
+    })
+  }
+
+  #add(entries: readonly (readonly [string, Omit<SentNotice, 'at'>])[]): void {
+    // `at` is also the version of an entry: it must grow even if the clock of another server is ahead.
+    const atOf = (key: string): number => Math.max(this.#fleet.clock.timeMs(), (this.current[key]?.at ?? 0) + 1)
+    this.learn(Object.fromEntries(entries.map(([key, notice]) => [key, { ...notice, at: atOf(key), isOwn: true }])))
+  }
+}
+
+type Entry = readonly [key: string, SentNotice]
+
+const OPEN = new LastResult<ReadonlyMap<string, readonly Entry[]>>()
+
+export function splitKey(key: string): Readonly<Record<'receiver' | 'name', string>> {
+  return { receiver: key.slice(0, NAME_LENGTH), name: key.slice(NAME_LENGTH + 1) }
+}
+
+function attemptKey(key: string, update: number): string {
+  return key.replace('/', `/attempt:${update}:`)
+}
+
+/** Machines come and go, and so do their topics. At worst, an end that was dropped is sent again. */
+function withoutOldEnds(all: SentNotices): SentNotices {
+  const ends = Object.entries(all).filter(([, { status }]) => status === 'up')
+  if (ends.length <= ENDS_MAX) return all
+  const oldest = ends.map(([, { at }]) => at).sort((a, b) => b - a)[ENDS_MAX - 1]!
+  return Object.fromEntries(Object.entries(all).filter(([, { status, at }]) => status === 'down' || at >= oldest))
+}
+
+export const ENDS_MAX = 2000
