@@ -39,11 +39,14 @@ export async function setOverride(input: InputOf<typeof OVERRIDE_SET> & InputOf<
   if (reason === undefined) {
     throw new CommandFailure('--reason is required: add --reason "TEXT", or preview with --dry-run', ExitCode.usage)
   }
+  if (input.outage !== undefined && !span)
+    throw new CommandFailure('--outage needs an end: add a duration, such as --for 2h', ExitCode.usage)
+  const outage = input.outage === undefined ? {} : { outage: input.outage.split(',').map((name) => name.trim()) }
   const times = { ...(from && { from: readMoment(from, new Date()) }), ...(span && { for: span }) }
   const share = input.share === undefined ? {} : { share: readShareOption(input.share) }
   const client = clientOf(input)
   if (span) readDurationOption('--for', span)
-  const request = { target, action, reason, author: input.author || userName(), ...times, ...share, dryRun }
+  const request = { target, action, reason, author: input.author || userName(), ...times, ...share, ...outage, dryRun }
   const effect = await client.call('POST /api/v1/overrides', request)
   const { override, ttlSeconds, warnings } = effect
   for (const warning of warnings) printNote(`warning: ${warning}`)
@@ -106,6 +109,7 @@ function printEffect(
   const from = isPlanned ? ` from ${printTimeHere(startsAt).replace(/^(\S+) (\S+) UTC/, '$1T$2Z')}` : ''
   const until = expiresAt === null ? 'until it is cleared' : `until ${printTimeHere(expiresAt)}`
   print(`${dryRun ? 'would set' : 'set'}: ${actionWords(override)} ${override.target}${from} ${until}`)
+  if (override.outage) print(`announced outage, which pages nobody: ${override.outage.join(', ')}`)
   for (const one of replaced) print(`${dryRun ? 'would replace' : 'replaced'}: ${describe(one)}`)
   const [endpoints, services] = [affected.endpoints.length, affected.services.length]
   const list = endpoints === 0 ? '' : `: ${printFirst(affected.endpoints, ENDPOINTS_SHOWN)}`

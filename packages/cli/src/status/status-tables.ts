@@ -111,14 +111,14 @@ function number(value: number): string {
 
 /** A table of overrides for `status` and `override list`; `heading` is the title of the first column. */
 export function overrideTable(heading: string, overrides: OverridesBody['overrides']): string {
-  const rows = overrides.map(({ id, target, author, startsAt, expiresAt, reason, ...what }) => [
+  const rows = overrides.map(({ id, target, author, startsAt, expiresAt, reason, outage, ...what }) => [
     id,
     target,
     actionWords(what),
     author,
     printTime(startsAt),
     expiresAt === null ? 'until cleared' : printTime(expiresAt),
-    reason,
+    outage === undefined ? reason : `${reason} (announced outage of ${outage.join(', ')})`,
   ])
   return table([heading, 'TARGET', 'ACTION', 'AUTHOR', 'START', 'END', 'REASON'], rows)
 }

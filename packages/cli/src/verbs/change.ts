@@ -15,6 +15,8 @@ const OVERRIDE_OPTIONS = {
   ...AUTHOR_OPTION,
   '--from <time>': 'start time: 22:30 or 2026-03-01T22:30 in local time, 22:30Z in UTC (default: now)',
   '--for <duration>': 'duration from the start, such as 2h (default: until cleared)',
+  '--outage <services>':
+    'announce that these services may fail, such as tax,wiki: no alarm pages for them; needs --for',
   '--dry-run': 'show the effect without changing anything',
 }
 
@@ -32,6 +34,7 @@ export const DRAIN = defineVerb({
   examples: [
     'fra --dry-run',
     'fra --reason "kernel update" --for 4h --wait',
+    'fra --reason "power work" --for 2h --outage tax',
     'fra --share 25% --reason "too much load"',
     'web/fra --reason "new release" --from 22:30Z',
   ],
