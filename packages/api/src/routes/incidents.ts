@@ -35,6 +35,7 @@ export const IncidentBody = named('IncidentBody', () =>
             .nullable()
             .exactOptional()
             .describe('when the site first left the answers of this service; null if no client had a better one'),
+          isIdle: z.literal(true).exactOptional().describe('present if its pool had no clients when it failed'),
           unserved: z
             .array(z.string())
             .exactOptional()

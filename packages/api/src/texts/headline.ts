@@ -171,7 +171,9 @@ function incidentHeadline(status: Summary, andFull: string): Headline {
   const { incidents } = status
   const now = Date.parse(status.now)
   const { what, began, moves } = describeOutage(status)
-  const expireAt = Math.max(...incidents.map(({ cachesExpireAt }) => Date.parse(cachesExpireAt)))
+  const felt = incidents.filter((incident) => ongoingServices(incident).some(({ isIdle }) => !isIdle))
+  if (felt.length === 0) return hurt(`${what}: no users were sent there${andFull}.`, began.trim())
+  const expireAt = Math.max(...felt.map(({ cachesExpireAt }) => Date.parse(cachesExpireAt)))
   if (now < expireAt) {
     return hurt(
       `${what}: users may get errors until ${clock(expireAt, now)} UTC.`,

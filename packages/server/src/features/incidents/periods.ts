@@ -32,6 +32,8 @@ export interface Outage extends Period, Cause {
   /** The lowest `reach` of the pool so far, and when it fell to that. `leftAt` is absent while all its usual clients get the site. */
   readonly reach: number
   readonly leftAt?: number
+  /** No client would get the pool even if it were up, as with a standby. */
+  readonly isIdle?: boolean
   readonly ttlMs: number
 }
 
@@ -62,8 +64,10 @@ export interface PoolHarm {
   readonly reach: number
   /** The same if its endpoints were up. It is less than 1 if some clients prefer another site, or may not use this one. */
   readonly usualReach: number
+  /** Some of its endpoints are down. Otherwise they were removed, and `usualReach` cannot tell who got them. */
+  readonly hasDead: boolean
   readonly unserved: readonly (UnservedClients & { readonly began: Bounds })[]
-  /** An operator has drained the pool or forced it down: that starts no incident or outage, and ends none. */
+  /** An operator keeps all clients off the pool, or has announced the outage: that starts no incident or outage, and ends none. */
   readonly isKeptOut: boolean
   /** The longest TTL of its service, in milliseconds. */
   readonly ttlMs: number
@@ -104,21 +108,18 @@ function followOutages(known: readonly Outage[], { at, pool, isUnknown, recovery
   const earlier = known.filter((one) => one !== open)
   if (pool?.failure === undefined) return open && !isUnknown ? [...earlier, end(open, recoveryOf('pool'))] : known
   if (open === undefined && pool.isKeptOut) return known
-  const { began, ttlMs, reach } = pool
-  // Clients that never got the site have not left it. A standby that nobody gets is out of the answers from the start.
-  const outage = open ?? {
-    seenAt: at,
-    began,
-    ...pool.cause,
-    isPartial: true,
-    isDown: false,
-    reach: pool.usualReach || 1,
-    ttlMs,
-  }
+  const { reach } = pool
+  const outage = open ?? beginOutage(pool, at)
   const isDown = pool.isKeptOut ? outage.isDown : pool.failure === 'down'
   const cause = open?.awaitsReason && pool.cause
   const left = reach < outage.reach && { reach, leftAt: at }
   return [...earlier, { ...outage, ...cause, isDown, isPartial: outage.isPartial && !isDown, ...left }]
+}
+
+function beginOutage({ began, cause, usualReach, hasDead, ttlMs }: PoolHarm, seenAt: number): Outage {
+  const idle = usualReach === 0 && hasDead && { isIdle: true }
+  // Clients that never got the site have not left it. A standby that nobody gets is out of the answers from the start.
+  return { seenAt, began, ...cause, isPartial: true, isDown: false, reach: usualReach || 1, ttlMs, ...idle }
 }
 
 type Unserved = NonNullable<Periods['unserved']>

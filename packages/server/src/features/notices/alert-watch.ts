@@ -1,10 +1,10 @@
 import type { Fleet } from '@windrose/fleet'
 import { isUpState, TargetState } from '@windrose/health'
-import { isAbsentCell } from '@windrose/steering'
 import { minOf } from '@windrose/system'
 import { type Evidence, endpointsOf, findEvidence, findIsolatedPlaces } from '../incidents/evidence.ts'
 import type { Incident } from '../incidents/incident.ts'
 import { endpointsAt } from '../incidents/inputs/avoided-pools.ts'
+import { isNeverUp } from '../incidents/inputs/last-addresses.ts'
 import { type Alert, type AlertKind, SEVERITIES } from './alert.ts'
 import { type Harm, harmKey } from './harms.ts'
 import type { Grounds, Sender } from './send-now.ts'
@@ -75,7 +75,7 @@ export class AlertWatch {
     const endpoints = endpointsOf(fleet, part)
     if (endpoints.some(({ id }) => fleet.verdicts.memoryOf(id).verdict === TargetState.down))
       return weigh(findEvidence(fleet, part))
-    const isReplaced = endpoints.some(({ index }) => isAbsentCell(fleet.endpointIndex.table.health.cells[index]!))
+    const isReplaced = endpoints.some(({ index }) => isNeverUp(fleet.endpointIndex.table.health.cells[index]!))
     if (endpoints.length > 0 && !isReplaced && news.every(({ kind }) => kind !== 'no_address')) return weigh(undefined)
     const seenAt = minOf(part.services.flatMap(({ outages }) => outages?.at(-1)?.seenAt ?? []))
     // Dead endpoints may leave their source before the notice is due. If healthy ones have left, another server may have a newer list.

@@ -3,6 +3,7 @@ import { isHealthy, leafPools } from '@windrose/guarantees'
 import {
   cellResult,
   cellVerdict,
+  DRAINED,
   type Endpoint,
   type HealthTable,
   type PoolHealth,
@@ -12,7 +13,7 @@ import {
 } from '@windrose/steering'
 import type { Cause } from '../periods.ts'
 import type { AvoidedPool } from '../step-incidents.ts'
-import type { LastAddresses } from './last-addresses.ts'
+import { isNeverUp, type LastAddresses } from './last-addresses.ts'
 import { reachOf } from './reach.ts'
 import type { TurnTimes } from './turn-times.ts'
 
@@ -21,6 +22,8 @@ export interface Reading {
   readonly fleet: Fleet
   readonly at: number
   readonly turns: TurnTimes
+  /** The services whose outage an operator has announced. */
+  readonly announced: ReadonlySet<string>
   /** The health table without the holds of manual failback, and without any drain. Each is made when it is first needed. */
   readonly unheld: () => HealthTable
   readonly unforced: () => HealthTable
@@ -31,7 +34,18 @@ export interface Reading {
 
 /** The sites at which a service has a pool in trouble, or on which its clients without a healthy address depend. */
 export function findAvoided(service: Service, addresses: LastAddresses, reading: Reading): readonly AvoidedPool[] {
-  const troubles = findTroubles(service, reading)
+  const { endpointIndex } = reading.fleet
+  const troubles = new Map(findTroubles(service, reading))
+  for (const site of addresses.replaced) {
+    const isKeptOut = endpointsAt(service, site)!.every(({ index }) => (reading.unheld().cells[index]! & DRAINED) !== 0)
+    troubles.set(site, { hasFailed: true, isKeptOut })
+  }
+  // A drain is an excuse only while no client gets the pool (A2).
+  for (const [site, { hasFailed, isKeptOut }] of troubles) {
+    if (isKeptOut && reachOf(service, indexOfSite(site, reading), endpointIndex, endpointIndex.table.health) > 0)
+      troubles.set(site, { hasFailed, isKeptOut: false })
+  }
+  const isAnnounced = reading.announced.has(service.name)
   const unserved = reading.fleet.unservedOf(service).map((one) => ({ ...one, ...findSites(one, addresses, troubles) }))
   const sites = new Set([...troubles.keys(), ...unserved.flatMap((one) => one.sites)])
   return [...sites].map((site) => {
@@ -40,15 +54,19 @@ export function findAvoided(service: Service, addresses: LastAddresses, reading:
       .map(({ subject, groups, cause }) => ({
         clients: subject,
         groups: groups.map(({ dependants, family }) => `${family} ${dependants.area ?? ''}`),
-        isCause: cause === site,
+        isCause: cause === site && !isAnnounced,
         began: reading.turns.failureOf(
           groups.flatMap(({ dependants, family }) => dependants.pools.flatMap((pool) => pool[family])),
         ),
       }))
     const { hasFailed, isKeptOut } = troubles.get(site) ?? { hasFailed: true, isKeptOut: true }
-    const trouble = { hasFailed, isKeptOut: isKeptOut && !clients.some(({ isCause }) => isCause) }
+    const trouble = { hasFailed, isKeptOut: isAnnounced || (isKeptOut && !clients.some(({ isCause }) => isCause)) }
     return describePool(service, site, trouble, clients, reading)
   })
+}
+
+function indexOfSite(site: string, { fleet }: Reading): number {
+  return fleet.endpointIndex.configuration.sites.findIndex(({ name }) => name === site)
 }
 
 interface Trouble {
@@ -131,8 +149,10 @@ function describePool(
   site: string,
   { hasFailed, isKeptOut }: Trouble,
   unserved: AvoidedPool['unserved'],
-  { fleet: { endpointIndex }, at, turns, repaired, causeOf }: Reading,
+  reading: Reading,
 ): AvoidedPool {
+  const { at, turns, repaired, causeOf } = reading
+  const { endpointIndex } = reading.fleet
   const endpoints = endpointsAt(service, site) ?? []
   const cellOf = ({ index }: Endpoint): number => endpointIndex.table.health.cells[index]!
   const cells = endpoints.filter(({ weight }) => weight > 0).map(cellOf)
@@ -143,7 +163,7 @@ function describePool(
   // An endpoint that was down for days is not the start of this incident.
   const first = failures.find((one) => at - one.at < TOGETHER_MS)
   const failure = cells.some((cell) => cellResult(cell) === Verdict.up) ? 'partial' : 'down'
-  const siteIndex = endpointIndex.configuration.sites.findIndex(({ name }) => name === site)
+  const siteIndex = indexOfSite(site, reading)
   return {
     service: service.name,
     site,
@@ -156,6 +176,12 @@ function describePool(
     get cause() {
       const failed = first ?? failures.at(-1)
       if (failed !== undefined) return causeOf(failed.endpoint)
+      const successor = hasFailed && endpoints.find((one) => isNeverUp(cellOf(one)))
+      if (successor)
+        return {
+          reason: `its remaining endpoints have never worked: ${causeOf(successor).reason}`,
+          awaitsReason: false,
+        }
       return {
         reason: hasFailed ? 'its healthy endpoints were removed' : 'its endpoints are flapping',
         awaitsReason: false,
@@ -165,6 +191,7 @@ function describePool(
     get usualReach() {
       return reachOf(service, siteIndex, endpointIndex, repaired(siteIndex))
     },
+    hasDead: failures.length > 0,
     unserved,
     ttlMs: service.ttl.max * 1000,
   }

@@ -1,7 +1,7 @@
 import { hasSameSettings } from '@windrose/config'
 import { type Contact, createReporter, type Fleet, lacksContact } from '@windrose/fleet'
 import { leafPools } from '@windrose/guarantees'
-import { isDrainAfterFall, isUpState, rankOverrides } from '@windrose/health'
+import { announcedOutages, isDrainAfterFall, isUpState, rankOverrides } from '@windrose/health'
 import {
   cellResult,
   DRAINED,
@@ -64,7 +64,8 @@ export class IncidentInputsReader {
     const turns = new TurnTimes(fleet, at)
     this.#report = undefined
     const tables = tablesOf(fleet, at)
-    this.#readServices({ fleet, at, turns, ...tables, causeOf: this.#causeOf })
+    const announced = announcedOutages(fleet.overrides.inForce)
+    this.#readServices({ fleet, at, turns, announced, ...tables, causeOf: this.#causeOf })
     const wereEmpty = this.#emptySince
     this.#emptySince = new Map()
     const stateOf: IncidentInputs['stateOf'] = (service, site) => {
