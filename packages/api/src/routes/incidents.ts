@@ -67,6 +67,10 @@ export const IncidentBody = named('IncidentBody', () =>
         .literal(true)
         .exactOptional()
         .describe('present if the record breaks off; `upAt` is then its last time'),
+      isContradicted: z
+        .literal(true)
+        .exactOptional()
+        .describe('present if only an isolated server saw it, while the others saw no failure'),
       isRemoved: z.boolean().describe('true if the incident ended because the site was removed from its services'),
     })
     .describe('A site outage: clients were rerouted because too few endpoints were up.'),

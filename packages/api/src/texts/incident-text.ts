@@ -9,7 +9,7 @@ import { WEIGHT_WORDS } from './traffic-words.ts'
  */
 export function incidentText(incident: IncidentBody, titleOf: (site: string) => string = (site) => site): string {
   const { reason, firstFailureAt, upAt } = incident
-  const site = titleOf(incident.site)
+  const site = `${titleOf(incident.site)}${incident.isContradicted ? ' (contradicted by the majority)' : ''}`
   if (upAt !== null) {
     return `site ${site} ${incidentEnd(incident)}, after ${printRoughDuration(Date.parse(upAt) - Date.parse(firstFailureAt))}`
   }

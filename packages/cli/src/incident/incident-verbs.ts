@@ -33,9 +33,18 @@ export async function listIncidents(input: InputOf<typeof INCIDENT_LIST>): Promi
 
 const HEADINGS = ['ID', 'SITE', 'FIRST FAILED CHECK', 'LASTED', 'SERVICES', 'NO HEALTHY ADDRESS']
 
-function incidentRow({ id, site, firstFailureAt, upAt, isEndUnknown, services }: IncidentBody): readonly string[] {
-  const lasted =
-    upAt === null
+function incidentRow({
+  id,
+  site,
+  firstFailureAt,
+  upAt,
+  isEndUnknown,
+  isContradicted,
+  services,
+}: IncidentBody): readonly string[] {
+  const lasted = isContradicted
+    ? 'contradicted'
+    : upAt === null
       ? 'ongoing'
       : `${isEndUnknown ? 'at least ' : '~'}${printSpan(Date.parse(upAt) - Date.parse(firstFailureAt))}`
   const names = services.map(({ service }) => service)

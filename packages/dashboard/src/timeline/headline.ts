@@ -29,7 +29,9 @@ export function timelineHeadline(
     b.at.localeCompare(a.at),
   )
   const lastFailure = (incident: IncidentBody): string => stagesOf(incident).at(-1)!.at
-  const newest = [...incidents].sort((a, b) => lastFailure(b).localeCompare(lastFailure(a)))
+  const newest = incidents
+    .filter(({ isContradicted }) => !isContradicted)
+    .sort((a, b) => lastFailure(b).localeCompare(lastFailure(a)))
   const together = newest.filter(({ upAt }) => upAt === null || upAt >= lastFailure(newest[0]!))
   const [last, ...others] = worstIncidentsFirst(together, status)
   if (last === undefined) {

@@ -21,6 +21,7 @@ export interface KeptRecord extends Pick<IncidentRecord, 'server' | 'savedAt' | 
   readonly isWhole: boolean
   /** As in the incident; 0 if the record does not say. */
   readonly watchingSince: number
+  readonly watchers: readonly string[]
   readonly json: string
 }
 
@@ -171,6 +172,7 @@ export function keep(record: IncidentRecord): KeptRecord {
     sureUntil: upAt !== undefined && isInterrupted ? lastSeenAt : (upAt ?? savedAt),
     isWhole: !isInterrupted && outages.some(({ seenAt, began }) => seenAt === downAt && began.earliest !== null),
     watchingSince,
+    watchers: record.watchers ?? [],
     json,
   }
 }

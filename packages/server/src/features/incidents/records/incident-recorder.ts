@@ -5,7 +5,7 @@ import { countedLoad } from '../../../core/query-rates.ts'
 import type { Server } from '../../../core/server.ts'
 import type { HistoryLine } from '../../history/history-files.ts'
 import type { History } from '../../history/recorder.ts'
-import { findEvidence } from '../evidence.ts'
+import { findEvidence, isInMinority } from '../evidence.ts'
 import type { Incident } from '../incident.ts'
 import { TRACKED } from '../incident-tracker.ts'
 import { type Archive, type KeptRecord, keep, recordOf } from './archive.ts'
@@ -39,6 +39,8 @@ export class IncidentRecorder {
   readonly #tracked: StateFile
   #savedIds: readonly string[] | undefined
   #beats = 0
+  /** The last beat at which this server was in the minority. */
+  #isolatedAt = 0
 
   constructor(server: Server, archive: Archive, history: History) {
     this.#server = server
@@ -100,7 +102,11 @@ export class IncidentRecorder {
     this.#drafts = new Map()
     for (const incident of all) {
       const draft = before.get(incident.id) ?? {
-        record: { ...newRecord(self, incident, 0), seenFrom: findEvidence(fleet, incident)?.seenFrom ?? [] },
+        record: {
+          ...newRecord(self, incident, 0),
+          seenFrom: findEvidence(fleet, incident)?.seenFrom ?? [],
+          ...(isInMinority(fleet, this.#vantage) && { wasIsolated: true }),
+        },
         saved: undefined,
         comparedAt: 0,
         countedTo: new Map(),
@@ -137,6 +143,7 @@ export class IncidentRecorder {
       const isOld = clock.timeMs() - record.savedAt > REFRESH_MS
       if (isOld || !isDeepStrictEqual(complete, saved)) this.#save(draft, complete)
     }
+    this.#addWatchers()
     // By then a server knows whether its clock agrees with the others.
     if (++this.#beats % PRUNE_BEATS === 0) this.#archive.prune(this.#isClockWrong ? undefined : clock.timeMs())
   }
@@ -149,6 +156,24 @@ export class IncidentRecorder {
 
   get #open(): readonly Draft[] {
     return [...this.#drafts.values()].filter(({ record }) => record.incident.upAt === undefined)
+  }
+
+  get #vantage(): string {
+    return this.#server.id.split('/')[0]!
+  }
+
+  /** If these servers have no record of an incident, they contradict it: see `isContradicted`. */
+  #addWatchers(): void {
+    const { fleet } = this.#server
+    if (isInMinority(fleet, this.#vantage)) this.#isolatedAt = this.#beats
+    if (this.#beats - this.#isolatedAt !== REJOIN_BEATS) return
+    const others = fleet.peers.filter((one) => one.kind === 'server' && one.isAlive && one.vantage !== this.#vantage)
+    for (const draft of this.#drafts.values()) {
+      const { wasIsolated, watchers, incident } = draft.record
+      if (!wasIsolated || watchers !== undefined) continue
+      const steady = others.filter(({ body }) => (body.steady ?? 0) > fleet.clock.timeMs() - incident.firstFailureAt)
+      this.#save(draft, { ...draft.record, watchers: steady.map(({ vantage, name }) => `${vantage}/${name}`) })
+    }
   }
 
   get #isClockWrong(): boolean {
@@ -205,4 +230,6 @@ const COUNTS_MS = 60_000
 const REFRESH_MS = 3_600_000
 /** A restart that takes less leaves no gap worth mentioning. */
 const RESTART_MS = 15_000
+/** After a repair, the other servers are heard one after the other. */
+const REJOIN_BEATS = 4
 const PRUNE_BEATS = 30

@@ -14,6 +14,10 @@ export interface IncidentRecord {
   readonly fleet: readonly string[]
   /** The places that saw the failure, if they were half of all places or fewer. */
   readonly seenFrom: readonly string[]
+  /** Its server heard fewer than half of the vantages when the incident began. */
+  readonly wasIsolated?: boolean
+  /** Of such a record, once contact is back: the servers at other vantages that have watched all the time. */
+  readonly watchers?: readonly string[]
   readonly isClockWrong: boolean
   readonly traffic: readonly ServiceTraffic[]
   readonly actions: readonly Action[]
@@ -109,6 +113,8 @@ const isRecord: TypeGuard<IncidentRecord> = guardOf(
     incident,
     fleet: texts,
     seenFrom: texts,
+    wasIsolated: z.boolean().optional(),
+    watchers: texts.optional(),
     isClockWrong: z.boolean(),
     traffic: z.array(z.object({ service: text, answers: z.number(), moved: weighted })),
     actions: z.array(z.object({ at: time, by: text, text })),

@@ -49,9 +49,20 @@ export function buildReport(group: readonly Testimony[], title: string, now: num
       2 * EVENTS_MAX,
     ).map(withPrintedTime),
     pages: pages.sort((a, b) => a.at - b.at).map(withPrintedTime),
-    notes: listNotes(records, upAt === undefined && !group.some(({ isLive }) => isLive)),
+    notes: [
+      ...(isContradicted(group) ? [CONTRADICTED] : []),
+      ...listNotes(records, upAt === undefined && !group.some(({ isLive }) => isLive)),
+    ],
   }
 }
+
+/** Whether only isolated servers have seen an incident, although others were watching (A6). */
+export function isContradicted(group: readonly Testimony[]): boolean {
+  const recorders = new Set(group.map(({ server }) => server))
+  return group.every(({ watchers }) => watchers.length > 0 && !watchers.some((one) => recorders.has(one)))
+}
+
+const CONTRADICTED = 'The majority contradicts this incident: only an isolated server saw a failure.'
 
 /** A server that was away sees the end too late. */
 function endOf(group: readonly Testimony[]): number | undefined {

@@ -12,7 +12,7 @@ import { joinIncidents } from '../join-incidents.ts'
 import { type Archive, recordOf } from '../records/archive.ts'
 import type { IncidentRecorder } from '../records/incident-recorder.ts'
 import type { RecordExchange } from '../records/record-exchange.ts'
-import { buildReport, type Testimony } from './build-report.ts'
+import { buildReport, isContradicted, type Testimony } from './build-report.ts'
 import { groupByIncident } from './group-by-incident.ts'
 
 interface Records {
@@ -82,12 +82,12 @@ function chooseRecords(group: readonly Testimony[], self: string): readonly List
     .filter(({ server }) => server === best!.server)
     .map((one, i) => {
       const missed = i > 0 ? [] : group.filter(({ downAt }) => downAt < Math.min(one.watchingSince, one.downAt))
-      return { ...one, downAt: (missed[0] ?? one).downAt, missed }
+      return { ...one, downAt: (missed[0] ?? one).downAt, missed, isContradicted: isContradicted(group) }
     })
 }
 
 /** `missed` are the records that other servers began while the server of this one was away. */
-type Listed = Testimony & { readonly missed: readonly Testimony[] }
+type Listed = Testimony & { readonly missed: readonly Testimony[]; readonly isContradicted: boolean }
 
 function printListed(kept: Listed, self: string): IncidentBody {
   const { server, incident: own, seenFrom, savedAt } = recordOf(kept)
@@ -97,6 +97,7 @@ function printListed(kept: Listed, self: string): IncidentBody {
   return {
     ...printIncident({ ...incident, reason: `${incident.reason}${doubt}` }),
     ...(server !== self && { recordedBy: server }),
+    ...(kept.isContradicted && { isContradicted: true }),
     ...(isEndUnknown && { isEndUnknown, upAt: printTime(savedAt) }),
   }
 }
