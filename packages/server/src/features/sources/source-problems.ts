@@ -1,10 +1,12 @@
 import type { ProblemKind } from '@windrose/api'
+import { templateOf } from '@windrose/config'
 import type { FoundProblem } from '@windrose/fleet'
 import type { Served } from '@windrose/snapshot'
 import { findOverflow } from '@windrose/system'
 import { printFirst, printPlainCount, printSpan } from '@windrose/text'
+import type { HealthView } from './lists/health-view.ts'
 import { overdueAt } from './lists/leases.ts'
-import { answeredOf, type ListState, staleAtOf } from './lists/list-state.ts'
+import { answeredOf, isGrace, type ListState, staleAtOf } from './lists/list-state.ts'
 import { GAP_MS } from './lists/peer-sync.ts'
 import { listKey, WHOLE_SITE } from './lists/source-list.ts'
 import { knowsSources } from './lists/source-sharing.ts'
@@ -50,10 +52,8 @@ export function findSourceProblems(server: WithSources): ReadonlyMap<ProblemKind
   })
   return new Map([
     ['source_failing', failing],
-    [
-      'lapsed_endpoints_answered',
-      [...lapsed].slice(0, LISTED_MAX).map(([service, states]) => describeLastResort(service, states)),
-    ],
+    ['lapsed_endpoints_answered', [...lapsed].map(([service, states]) => describeLastResort(service, states))],
+    ['dropped_endpoints_answered', findEndingGrace(server, now)],
     ['server_lacks_endpoints', findLacking(server)],
   ])
 }
@@ -85,6 +85,26 @@ function describeKept(state: ListState, now: number): { text: string; afterMs?: 
   if (first.hold === 'sudden') return { text: `suddenly lists less than half as many endpoints; ${keeping}` }
   // New endpoints need a moment for their first check.
   return { text: `has dropped its endpoints, and none in their place is up; ${keeping}`, afterMs: 5000 }
+}
+
+/** The services whose clients lose their last healthy address when a grace period ends, once half of it has passed (C10). */
+function findEndingGrace({ sources: { registry }, served }: WithSources, now: number): readonly FoundProblem[] {
+  const { sources, templates } = served.current.compiled.configuration
+  const found = new Map<string, FoundProblem>()
+  let health: HealthView | undefined
+  for (const { list, listed, held } of registry.inForce) {
+    const ending = held.filter(
+      (one) => isGrace(one.hold) && one.failedAt === undefined && one.until - now <= sources.graceMs / 2,
+    )
+    // An empty list is how the owner of a host deletes it.
+    if (ending.length === 0 || (listed.length === 0 && templateOf(templates, list.service))) continue
+    health ??= registry.viewHealth()
+    const last = ending.find(({ address }) => health!.isNeeded(list, address))
+    if (last === undefined) continue
+    const message = `clients of ${list.service} lose their last healthy address in ${printSpan(Math.max(0, last.until - now))}: ${printSource(listKey(list))} has dropped it, and lists no healthy replacement`
+    found.set(list.service, { level: 'error', subject: list.service, message })
+  }
+  return [...found.values()]
 }
 
 function describeLastResort(service: string, states: readonly ListState[]): FoundProblem {
