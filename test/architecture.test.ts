@@ -181,6 +181,16 @@ describe('the features', () => {
     expect(below.filter(({ imports }) => imports.some(featureOf)).map(({ path }) => path)).toEqual([])
   })
 
+  test('the alarm uses neither verdicts nor incidents, so that their faults cannot silence it', () => {
+    const alarm = SOURCES.filter(({ path }) => featureOf(path) === 'alarm')
+    expect([...new Set(alarm.flatMap(({ imports }) => imports.flatMap((one) => featureOf(one) ?? [])))]).toEqual([
+      'alarm',
+    ])
+    const conclusions =
+      /verdict|incident|unserved|transitions|\bvotes\b|\bcell|poolHealth|createReporter|problems\.all/i
+    expect(linesWith(conclusions, alarm)).toEqual([])
+  })
+
   test('features do not import each other in a circle', () => {
     const folders = names.map((name) => {
       const imported = SOURCES.filter(({ path }) => featureOf(path) === name).flatMap(({ imports }) =>

@@ -92,7 +92,6 @@ export type {
 export { SimulationRequest, type StateChange, type WhatIf } from './routes/simulation.ts'
 export type { ListingBody, SourceListBody, SourcesBody } from './routes/sources.ts'
 export type {
-  CauseBody,
   EndpointBody,
   KnownAgentBody,
   KnownServerBody,
@@ -101,6 +100,7 @@ export type {
   SiteBody,
   StatusBody,
 } from './routes/status.ts'
+export type { CauseBody } from './routes/status-problems.ts'
 export type { TrafficBody } from './routes/traffic.ts'
 export type { ZoneBody, ZonesBody } from './routes/zones.ts'
 export { type Input, type Output, type ParsedInput, ROUTES, type RouteKey } from './routes.ts'

@@ -7,6 +7,7 @@ import { count, time } from './fields.ts'
 import { VerdictBody } from './history.ts'
 import { IncidentBody } from './incidents.ts'
 import { OverrideBody } from './overrides.ts'
+import { CauseBody, note, problem } from './status-problems.ts'
 
 export type ReadyBody = BodyOf<typeof ReadyBody>
 export const ReadyBody = named('ReadyBody', () =>
@@ -14,40 +15,6 @@ export const ReadyBody = named('ReadyBody', () =>
     ready: z.boolean(),
     waitingFor: z.array(z.string()).describe('what the server is waiting for; empty when ready'),
   }),
-)
-
-const problem = () =>
-  z
-    .object({
-      level: z.enum(['error', 'warn']).describe('error: users are affected or about to be; warn: needs attention soon'),
-      kind: z.string().describe('as in the log and in the metric windrose_problems, such as service_unhealthy'),
-      subject: z.string().describe('the service, store, server or agent; empty for this server'),
-      service: z.string().exactOptional().describe('the service, if the subject is one of its fenced areas'),
-      team: z.string().exactOptional().describe('the team, if the subject is one of its rollouts or receivers'),
-      message: z.string(),
-      since: time,
-    })
-    .describe('An ongoing problem.')
-
-const note = () =>
-  z.object({
-    kind: z.string().describe('such as receivers_differ'),
-    service: z.string().exactOptional().describe('the service that it is about, if any'),
-    team: z.string().exactOptional().describe('the team that it is about, if any'),
-    message: z.string(),
-  })
-
-export type CauseBody = BodyOf<typeof CauseBody>
-export const CauseBody = named('CauseBody', () =>
-  problem()
-    .omit({ service: true, team: true })
-    .extend({
-      kind: z.string().describe('site_lost: no endpoint of the site is up, and its servers and agents are unreachable'),
-      subject: z.string().describe('the site'),
-      problems: z.array(count).describe('its consequences, as indexes into "problems" of the status'),
-      incident: z.string().nullable().describe('the id of its incident; null if the site cannot be checked'),
-    })
-    .describe('One cause of several problems.'),
 )
 
 const loss = () =>

@@ -56,11 +56,6 @@ export function statusHeadline(status: Summary): Headline {
     const isCaused = caused.size === subjects.size
     return afterOutage(status, effect, describeProblem(unhealthy[0]!), isCaused)
   }
-  const failing = ofKind('answers_failing')
-  if (failing.length > 0) {
-    const effect = `users of ${printList(failing.map(({ subject }) => subject))} get failing answers`
-    return afterOutage(status, effect, describeProblem(failing[0]!))
-  }
   const total = sumEndpoints(sites)
   if (status.team !== undefined && total.total === 0) return calmHeadline(status)
   if (status.prober.targets === 0 && total.up === total.total) {
@@ -78,6 +73,11 @@ export function statusHeadline(status: Summary): Headline {
         ? `Status unknown: endpoints at ${places} cannot be checked.`
         : `${titleOf(cause.subject)} is unreachable: endpoints at ${places} cannot be checked.`
     return hurt(heading, [...causes, unconfirmed[0]!].map(describeProblem).join(' '))
+  }
+  const failing = ofKind('answers_failing')
+  if (failing.length > 0) {
+    const effect = `users of ${printList(failing.map(({ subject }) => subject))} get failing answers`
+    return afterOutage(status, effect, describeProblem(failing[0]!))
   }
   if (status.basis === 'nobody' || total.up + total.flapping === 0) {
     return hurt(

@@ -32,3 +32,11 @@ test.each([
   await withSurroundings(given, () => drain({ api: 'http://127.0.0.1:1', target: 'fra', dryRun: true }))
   expect(captured.stdout).toMatch(pattern)
 })
+
+test('an announced outage needs an end, and is sent as a list', async () => {
+  const input = { api: 'http://127.0.0.1:1', target: 'fra', reason: 'power', outage: 'tax, wiki' }
+  const send = jest.spyOn(ControlClient.prototype, 'send').mockRejectedValue(new Error('sent'))
+  await expect(drain(input)).rejects.toThrow('--outage needs an end')
+  await expect(drain({ ...input, for: '2h' })).rejects.toThrow('sent')
+  expect(send.mock.calls[0][0]).toMatchObject({ body: { outage: ['tax', 'wiki'] } })
+})

@@ -72,6 +72,13 @@ test('status begins with "all healthy" where nothing is wrong, and with the loss
 })
 
 test.each([
+  ['receivers_differ', ['all healthy', 'note: text']],
+  ['failing_addresses', ['note: text']],
+])('with the note %s, status begins with %j', (kind, lines) => {
+  expect(firstLines({ ...HEALTHY, notes: [{ kind, message: 'text' }] }).slice(0, -1)).toEqual(lines)
+})
+
+test.each([
   [undefined, 'web, shop'],
   ['shop', 'shop'],
   ['mail', undefined],

@@ -34,7 +34,7 @@ export interface ServerFixture extends Server, Loader {
   readonly lines: Record<string, unknown>[]
   /** Replaces windrose.yaml; the next reload uses it. */
   writeConfig(text: string): void
-  /** Sets the check result of an address from now on. */
+  /** Sets the check result of an address from now on. With `unknown`, it fails and has never passed. */
   report(address: string, verdict: Verdict): Promise<void>
   close(): Promise<void>
 }
@@ -126,7 +126,9 @@ class ScriptedProber {
   }
   detail(id: string): TargetDetail | undefined {
     const verdict = this.seen.get(this.#addresses.get(id) ?? '')
-    return verdict === undefined ? undefined : { isUp: verdict === Verdict.up, reason: 'as told' }
+    return verdict === undefined
+      ? undefined
+      : { isUp: verdict === Verdict.up, reason: 'as told', ...(verdict === Verdict.unknown && { hasFailed: true }) }
   }
   memory(): ReturnType<FleetProber['memory']> {
     return { seenUp: [], control: [], list: '', words: '' }

@@ -247,3 +247,18 @@ test('the session names the team of a token', async () => {
     by: 'token',
   })
 })
+
+test.each([
+  ['shop-oncall', 'shop', 200],
+  ['fra-oncall', 'web', 403],
+])('an announcement needs the rights to the whole service: %s for %s gets %i', async (as, service, status) => {
+  const request = {
+    target: `${service}/fra`,
+    action: 'drain',
+    reason: 'test',
+    for: '1h',
+    outage: [service],
+    dryRun: true,
+  }
+  expect(await statusOf(as, 'POST /overrides', request)).toBe(status)
+})

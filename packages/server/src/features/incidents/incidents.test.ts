@@ -91,7 +91,7 @@ test('an outage of more than a week is the same incident after a restart and a h
   while (incidents.open.length === 0) await setImmediate()
   const outage = incidents.open[0]!
   const sent = { 'slack/fra': { status: 'down', at: clock.wallMs() } } as const
-  notifier.learn(sent)
+  notifier.sent.learn(sent)
   for (let day = 0; day < 8; day++) {
     clock.setWall(clock.wallMs() + 86_400_000)
     await clock.advance(10_000)

@@ -198,14 +198,14 @@ test.each([
   expect(inputs.poll().avoided.flatMap(({ site, unserved }) => (unserved[0].isCause ? site : []))).toEqual(causes)
 })
 
-test('a site that was drained before it failed is not the cause that clients have no address', async () => {
+test('a drained site that served last is the cause that clients have no address', async () => {
   const { server, inputs } = await openReader()
   await server.fleet.override({ ...FORCED, action: 'drain' })
   server.see('up', 'down')
   inputs.poll()
   await server.pass(10)
   server.see('down', 'down')
-  expect(inputs.poll().avoided.map(({ unserved }) => unserved[0].isCause)).toEqual([false, false])
+  expect(inputs.poll().avoided.map(({ unserved }) => unserved[0].isCause)).toEqual([true, false])
 })
 
 test('a server that is cut off and has no other votes is blind, and has missed something', async () => {

@@ -147,3 +147,22 @@ test('a server finds the last record of an incident by its id, unless its own cl
   server.fleet.problems.all = [{ kind: 'clock_wrong', subject: '' }]
   expect(recorder.find('fra-4')).toBeUndefined()
 })
+
+test('the record of an isolated server gets the servers that have watched all the time, when contact is back', () => {
+  const { server, recorder, beatAt, saved } = open()
+  const peer = (vantage, ageMs, steady) => ({
+    kind: 'server',
+    vantage,
+    name: 'ns',
+    ageMs,
+    isAlive: ageMs === 0,
+    body: { steady },
+  })
+  server.fleet.peers = [peer('ams', 9000, 1e6), peer('ord', 9000, 1e6)]
+  recorder.follow([OUTAGE])
+  for (let second = 12; second < 40; second += 2) beatAt(second)
+  expect(saved().watchers).toBeUndefined()
+  server.fleet.peers = [peer('ams', 0, 1e6), peer('ord', 0, 5000)]
+  for (let second = 40; second < 50; second += 2) beatAt(second)
+  expect(saved().watchers).toEqual(['ams/ns'])
+})

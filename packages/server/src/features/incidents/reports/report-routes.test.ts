@@ -134,3 +134,17 @@ describe('a server that returns while a slow check is still down', () => {
     expect(servers.map(({ record }) => record)).toEqual(['partial', 'whole', 'none'])
   })
 })
+
+test.each([
+  ['no watching server has a record', ['ns1', 'ns2'], [], true],
+  ['no other server was watching', [], [], undefined],
+  ['a watching server has a record too', ['ns1', 'ns2'], [{ ...recordAt('ns2', ENDED), watchers: ['ns1'] }], undefined],
+  ['a server with contact has a record too', ['ns1'], [recordAt('ns2', ENDED)], undefined],
+])(
+  'the incident of an isolated server is contradicted only if the others saw none: %s',
+  async (_, watchers, others, is) => {
+    const { list, report } = routesOf([{ ...recordAt('ns3', ENDED), watchers }, ...others])
+    expect((await list()).incidents[0].isContradicted).toBe(is)
+    expect((await report('fra-4')).notes.some((note) => note.includes('contradicts'))).toBe(is === true)
+  },
+)

@@ -52,11 +52,24 @@ async function configure(...entries: string[]): Promise<void> {
   expect(targets()).toHaveLength(entries.length)
 }
 
-function send(status: string, update: number, { text = 'fra is down', target = targets()[0] } = {}): Promise<void> {
+function send(
+  status: string,
+  update: number,
+  { text = 'fra is down', target = targets()[0], last = update } = {},
+): Promise<void> {
   const at = '2020-01-01T00:00:00Z'
   const incident = { id: 'fra-1', downAt: at, upAt: status === 'up' ? at : null }
-  const notice = { status, kind: 'site_down', subject: 'fra', update, text, link: 'https://ns1.example.com/', incident }
-  return new Receivers(server).send(target, notice, false)
+  const notice = {
+    status,
+    kind: 'site_down',
+    subject: 'fra',
+    severity: 'page',
+    update,
+    text,
+    link: 'https://ns1.example.com/',
+    incident,
+  }
+  return new Receivers(server).send(target, notice, false, { attempts: [...Array(last + 1).keys()], tickets: [] })
 }
 
 describe('formats', () => {
@@ -69,7 +82,7 @@ describe('formats', () => {
       expect([seen.size, standIn.open.size]).toEqual([update + 1, Math.min(update + 1, 10)])
     }
     // The sender has not learnt that the last update arrived.
-    await send('up', 11)
+    await send('up', 11, { last: 12 })
     expect(standIn.open.size).toBe(0)
   })
 

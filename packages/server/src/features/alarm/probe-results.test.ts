@@ -1,0 +1,69 @@
+import { allOf, markUnready, TargetState } from '@windrose/health'
+import { ProbeResults } from './probe-results.ts'
+
+const REPORTED = {
+  up: [TargetState.up],
+  down: [TargetState.down],
+  failing: [TargetState.failing],
+  recovering: [TargetState.down, { isRecovering: true }],
+  never: [TargetState.none, { hasFailed: true }],
+  blind: [TargetState.none, {}],
+}
+const CHECKS = [{ intervalMs: 3_600_000 }, { intervalMs: 5000 }]
+
+/** `a:up,down b:up,up`: each report has a vantage, and a result for each check of the only endpoint. */
+function resultsOf(text, { change = (rule) => rule, isOnTrial = false, vantages = [] } = {}) {
+  const reports = text.split(' ').map((one) => {
+    const [vantage, ...words] = one.split(/[:,]/)
+    const states = Uint8Array.from(words, (word) => REPORTED[word][0])
+    return { vantage, states, details: (i) => REPORTED[words[i]][1] }
+  })
+  const counting = [...reports[0].states.keys()]
+  const rule = change(allOf(counting.map((target) => ({ target }))))
+  const endpoints = [{ rule, counting, positions: new Map(counting.entries()) }]
+  const index = { endpoints, targets: CHECKS.map((check) => ({ check })), table: { health: { vantages } } }
+  return new ProbeResults(index, reports, () => isOnTrial)
+}
+
+const FAILS = { check: CHECKS[0], wasReached: true }
+const UNREACHED = { ...FAILS, wasReached: false }
+
+test.each([
+  ['a:up b:up', 'passes', true],
+  ['a:up b:up c:down', 'passes', false],
+  ['a:up b:down', FAILS, false],
+  ['a:up b:failing', FAILS, false],
+  ['a:up b:recovering', 'passes', false],
+  ['a:up b:never c:never', 'passes', true],
+  ['a:down b:never c:never', FAILS, false],
+  ['a:never b:blind', UNREACHED, false],
+  ['a:blind', 'unknown', false],
+  ['a:up a:up a:up b:down', FAILS, false],
+  ['a:down a:down b:up c:up', 'passes', false],
+])('the reports %s give the result %j', (text, result, isSound) => {
+  expect([resultsOf(text).of(0, 0), resultsOf(text).isSound(0)]).toEqual([result, isSound])
+})
+
+test.each([
+  ['a:down b:up c:up', FAILS],
+  ['a:never b:up c:up', UNREACHED],
+  ['a:up b:down c:down', 'passes'],
+  ['a:blind b:down', FAILS],
+  ['b:down', FAILS],
+])('the clients of a view go by its vantage, if that has a result: %s', (text, result) => {
+  const results = resultsOf(text, { vantages: ['a'] })
+  expect([results.of(0, 1), results.isSound(0)]).toEqual([result, false])
+})
+
+test('a failure is timed by the quickest checks that are enough to show it', () => {
+  expect(resultsOf('a:down,down').of(0, 0).check).toBe(CHECKS[1])
+  expect(resultsOf('a:down,up').of(0, 0).check).toBe(CHECKS[0])
+  const change = (rule) => ({ ...rule, word: 'any', least: 1 })
+  expect(resultsOf('a:down,down', { change }).of(0, 0).check).toBe(CHECKS[0])
+  expect(resultsOf('a:down,up', { change }).of(0, 0)).toBe('passes')
+})
+
+test('neither a check on trial nor the report of a source makes an address fail', () => {
+  expect(resultsOf('a:down', { isOnTrial: true }).of(0, 0)).toBe('unknown')
+  expect(resultsOf('a:up', { change: (rule) => markUnready(rule, 'not ready') }).of(0, 0)).toBe('passes')
+})
