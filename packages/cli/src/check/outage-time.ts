@@ -1,5 +1,5 @@
 import type { Configuration } from '@windrose/config'
-import { type Check, type CheckRule, FOLLOW_UP_MS, leavesOf, OVERDUE_MIN_MS, upForMs } from '@windrose/health'
+import { type Check, type CheckRule, leavesOf, upForMs, verdictMs } from '@windrose/health'
 import { printSpan } from '@windrose/text'
 import { findSizeDoubt } from './probe-load.ts'
 
@@ -49,23 +49,6 @@ function findDeciding(rule: CheckRule, checks: ReadonlyMap<string, Check>): Chec
   const last = all[rule.word === 'all' ? 0 : Math.max(0, all.length - rule.least)]
   const [critical] = inOrder(leavesOf(rule).filter((leaf) => leaf.critical))
   return last && critical && verdictMs(critical)[1] < verdictMs(last)[1] ? critical : last
-}
-
-/** For one place. Several take turns, but the site may have had one of them, and their messages take time too. */
-function verdictMs(check: Check): readonly [min: number, max: number] {
-  if (check.type === 'push') return [0, check.ttlMs]
-  const { intervalMs, fastIntervalMs, timeoutMs, fall, jitter, downAfterMs } = check
-  if (downAfterMs === undefined) {
-    const stepMs = fastIntervalMs === undefined ? intervalMs : Math.max(fastIntervalMs, timeoutMs)
-    const failingMs = (fall - 1) * stepMs + timeoutMs
-    // The silence of a kept connection is no failure.
-    return [failingMs, failingMs + intervalMs * (1 + jitter + Number(check.keepConnectionMs !== undefined))]
-  }
-  const followedMs = (fall - 1) * FOLLOW_UP_MS + timeoutMs
-  // The verdict comes with a result, and follow-ups are a quarter of `down_after` apart.
-  const lateMs = 2 * OVERDUE_MIN_MS + (followedMs < downAfterMs ? Math.min(downAfterMs / 4, intervalMs) : 0)
-  const failingMs = Math.max(followedMs, downAfterMs)
-  return [failingMs, failingMs + lateMs + intervalMs * (1 + jitter)]
 }
 
 export function printOutageTime(time: OutageTime | undefined, { endpoints, services, checks }: Configuration): string {

@@ -1,0 +1,21 @@
+import { type Check, FOLLOW_UP_MS, OVERDUE_MIN_MS } from './check.ts'
+
+/**
+ * The check time, if an endpoint dies just before a probe, and just after one. It is for one place. Several take turns, but the site
+ * may have had one of them, and their messages take time too.
+ */
+export function verdictMs(check: Check): readonly [min: number, max: number] {
+  if (check.type === 'push') return [0, check.ttlMs]
+  const { intervalMs, fastIntervalMs, timeoutMs, fall, jitter, downAfterMs } = check
+  if (downAfterMs === undefined) {
+    const stepMs = fastIntervalMs === undefined ? intervalMs : Math.max(fastIntervalMs, timeoutMs)
+    const failingMs = (fall - 1) * stepMs + timeoutMs
+    // The silence of a kept connection is no failure.
+    return [failingMs, failingMs + intervalMs * (1 + jitter + Number(check.keepConnectionMs !== undefined))]
+  }
+  const followedMs = (fall - 1) * FOLLOW_UP_MS + timeoutMs
+  // The verdict comes with a result, and follow-ups are a quarter of `down_after` apart.
+  const lateMs = 2 * OVERDUE_MIN_MS + (followedMs < downAfterMs ? Math.min(downAfterMs / 4, intervalMs) : 0)
+  const failingMs = Math.max(followedMs, downAfterMs)
+  return [failingMs, failingMs + lateMs + intervalMs * (1 + jitter)]
+}
