@@ -16,7 +16,7 @@ const OVERRIDE_OPTIONS = {
   '--from <time>': 'start time: 22:30 or 2026-03-01T22:30 in local time, 22:30Z in UTC (default: now)',
   '--for <duration>': 'duration from the start, such as 2h (default: until cleared)',
   '--outage <services>':
-    'announce that these services may fail, such as tax,wiki: no alarm pages for them; needs --for',
+    'announce that these services may fail, such as tax,wiki, so that they page nobody; needs --for',
   '--dry-run': 'show the effect without changing anything',
 }
 

@@ -40,6 +40,7 @@ const FAULTS: Readonly<Record<string, readonly [alert: string, metrics: Series]>
   ],
   'all endpoints of a service': ['WindroseUsersAffected', problem('service_unhealthy')],
   'all endpoints inside a fence, or of one address family': ['WindroseUsersAffected', problem('service_unhealthy')],
+  'an endpoint that you have forced up': ['WindroseUsersAffected', problem('answers_failing')],
   'the server that endpoints push to': ['WindroseCannotCheck', problem('endpoints_unconfirmed')],
   'a pool, repeatedly': [
     'WindroseEndpointFlapping',
