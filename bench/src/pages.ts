@@ -3,6 +3,7 @@ import { agentCapacity } from './health/agent-capacity.ts'
 import { fleetSize } from './health/fleet-size.ts'
 import { watching } from './health/watching.ts'
 import { largeSites } from './large-site/large-sites.ts'
+import { mainThread } from './large-site/main-thread.ts'
 import { gdnsd } from './peers/gdnsd.ts'
 import { knot } from './peers/knot.ts'
 import { powerdns } from './peers/powerdns.ts'
@@ -65,6 +66,7 @@ interface Page {
 }
 
 const debian = (program: string, name: string = program): Needed => ({ program, package: name })
+const ESTATE = [debian('nginx', 'nginx-light'), debian('nft', 'nftables'), debian('openssl')]
 const GDNSD = [gdnsd.from!]
 const REDIS = [debian('redis-server')]
 const VETH = { programs: [...GDNSD, debian('ethtool')], needsRoot: true } as const
@@ -100,11 +102,16 @@ export const PAGES: readonly Page[] = [
     suites: {
       large: {
         run: largeSites,
-        programs: [debian('haproxy'), debian('nginx', 'nginx-light'), debian('nft', 'nftables'), debian('openssl')],
+        programs: [debian('haproxy'), ...ESTATE],
         needsRoot: true,
         skipsDatabase,
       },
     },
+  },
+  {
+    file: 'MAIN-THREAD.md',
+    title: 'The main thread',
+    suites: { main: { run: mainThread, programs: ESTATE, needsRoot: true, skipsDatabase } },
   },
   {
     file: 'FLEET.md',

@@ -18,7 +18,7 @@ export const largeSites: Suite = async (bench) => {
   }
   const own = (size: Size): Watcher => startWindrose(bench, estate, size, COMMAND)
   const connecting = (size: Size): Watcher =>
-    startWindrose(bench, estate, size, COMMAND, (check) => check.replace(/, keep_connection: \w+/, ''))
+    startWindrose(bench, estate, size, COMMAND, { edit: (check) => check.replace(/, keep_connection: \w+/, '') })
   const other = (size: Size): Watcher =>
     startWindrose(bench, estate, size, join(bench.against!, 'packages/cli/bin/windrose.js'))
   const haproxy = (size: Size): Promise<Figures> => {

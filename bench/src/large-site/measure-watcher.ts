@@ -74,7 +74,7 @@ export const LONGEST_S = 60
 const START_MAX_S = 240
 
 /** NaN if that takes too long. The other figures still count. */
-async function untilAllUp(api: string, size: Size): Promise<number> {
+export async function untilAllUp(api: string, size: Size): Promise<number> {
   const from = performance.now()
   for (; secondsSince(from) < START_MAX_S; await pause(2000)) {
     const text = await fetch(`${api}/metrics`).then(

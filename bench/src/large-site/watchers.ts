@@ -23,13 +23,13 @@ export interface Watcher {
   readonly stop: () => Promise<void>
 }
 
-/** One server with the check that its own `init` writes. */
+/** One server with the check that its own `init` writes. `more` are further settings. */
 export function startWindrose(
   bench: Bench,
   estate: Estate,
   { services, scheme }: Size,
   command: string,
-  edit: (check: string) => string = String,
+  { edit = String, more = '' }: { readonly edit?: (check: string) => string; readonly more?: string } = {},
 ): Watcher {
   const [folder, port] = [mkdtempSync(join(bench.folder, 'large-')), takePort()]
   const written = edit(checkOfInit(join(folder, 'init'), `${scheme}://${ZONE}/healthz`, command))
@@ -39,7 +39,8 @@ export function startWindrose(
 checks: { web: ${scheme === 'https' ? written.replace('{', '{ tls: { ca: origin.crt },') : written} }
 services:
 ${names.map((name, n) => `  ${name}: { policy: failover, checks: [web], pools: { ${poolsOf(n)} } }`).join('\n')}
-zones: { ${ZONE}: { records: zone, steer: { ${names.map((name) => `${name}: ${name}`).join(', ')} } } }\n`
+zones: { ${ZONE}: { records: zone, steer: { ${names.map((name) => `${name}: ${name}`).join(', ')} } } }
+${more}\n`
   const zone = '$TTL 30\n@ SOA ns1 hostmaster 1 3600 900 604800 30\n@ NS ns1\nns1 A 127.0.0.1\n'
   writeConfiguration(yaml, zone, {
     world: WORLD,

@@ -1,0 +1,47 @@
+import { join } from 'node:path'
+import { setTimeout as pause } from 'node:timers/promises'
+import { mainThreadMs } from '../measure/threads.ts'
+import { COMMAND, commandIn } from '../peers/windrose.ts'
+import type { Suite } from '../suites/bench.ts'
+import { Estate, type Size } from './estate.ts'
+import { untilAllUp } from './measure-watcher.ts'
+import { startWindrose } from './watchers.ts'
+
+/** What verdicts, incidents, the alarm and pages cost. Both versions run at the same time, so the noise of the machine hits both. */
+export const mainThread: Suite = async (bench) => {
+  const estate = new Estate(join(bench.folder, 'main-thread'), '1')
+  const commands = [COMMAND, ...(bench.against === undefined ? [] : [commandIn(bench.against)])]
+  const servers = commands.map((command) => startWindrose(bench, estate, SIZE, command, { more: RECEIVER }))
+  const measure = async (): Promise<readonly number[]> => {
+    const before = servers.map(({ pid }) => mainThreadMs(pid))
+    await pause(SPAN_MS)
+    return servers.map(({ pid }, i) => mainThreadMs(pid) - before[i]!)
+  }
+  try {
+    const starts = await Promise.all(servers.map(({ api }) => untilAllUp(api!, SIZE)))
+    if (starts.some(Number.isNaN)) throw new Error('not all endpoints came up: run this suite on an idle machine')
+    await pause(SETTLE_MS)
+    const spans = Object.entries({ quiet: await measure(), 'in a fire': await estate.fail('silent', measure) })
+    return {
+      title: 'The main thread with 10,000 endpoints',
+      text: TEXT,
+      columns: ['minute', 'ms', 'the other version'].slice(0, 1 + servers.length),
+      rows: spans.map(([what, costs]) => [what, ...costs.map((ms) => ms.toFixed(0))]),
+      goals: spans.flatMap(([what, [own, other]]) =>
+        other === undefined
+          ? []
+          : { what: `main thread, ${what} / the other version`, value: own! / other, max: 1.1, unit: '' },
+      ),
+    }
+  } finally {
+    await Promise.all([...servers, estate].map((one) => one.stop()))
+  }
+}
+
+const SIZE: Size = { services: 334, scheme: 'http' }
+const RECEIVER = 'notify: [{ command: "true" }]'
+const SETTLE_MS = 20_000
+const SPAN_MS = 60_000
+
+const TEXT = `CPU time of the main thread in one minute, with 334 services at three sites, the check that \`init\` writes, and one receiver. In the
+fire, the site that all clients prefer goes silent.`
