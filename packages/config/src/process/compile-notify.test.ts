@@ -2,7 +2,7 @@ import { dirname, join } from 'node:path'
 import { rootCertificates } from 'node:tls'
 import fc from 'fast-check'
 import { readWritten } from '../testing/written-configuration.ts'
-import { readAuthorities, readReceiverUrl, readRoutingKey } from './receiver-values.ts'
+import { readAuthorities, readReceiverUrl, readRoutingKey, readUrlFile } from './receiver-values.ts'
 
 test('messages go to a URL, to the URL in a file, or to a command', async () => {
   const { configuration, problems } = await readWritten(`notify:
@@ -50,6 +50,8 @@ test.each([
   ['{ url: "http://a.example", routing_key_file: key }', 'is for PagerDuty'],
   ['{ url: "http://a.example", ca_file: ca }', 'is for https://'],
   ['{ command: page, ca_file: ca }', 'is for https://'],
+  ['{ command: page, problems: page }', 'ticket'],
+  ['{ command: page, failovers: off }', 'ticket'],
   ['{ command: page, services: [] }', 'at least one service'],
   [`{ command: page, services: [${'a,'.repeat(101)}] }`, 'at most 100'],
   [`{ command: page, services: [${'a'.repeat(256)}] }`, 'at most 255'],
@@ -75,6 +77,7 @@ test('PagerDuty needs no URL, and an invalid key or a pattern that matches no se
 
 test.each([
   ['URL', readReceiverUrl, 'https://hooks.example.com/secret?sig=a%2Fb'],
+  ['file with a URL', readUrlFile, 'https://hooks.example.com/secret?sig=a%2Fb'],
   ['routing key', readRoutingKey, '0123456789abcdef'.repeat(2)],
   ['certificate', readAuthorities, rootCertificates[0]],
 ])('a %s is read despite white space, and a damaged one is never quoted', (_, read, valid) => {
@@ -84,7 +87,10 @@ test.each([
     fc.property(space, fc.nat(valid.length), fc.string({ unit: 'binary' }), (around, at, noise) => {
       expect(read(`${around}${valid.replaceAll('\n', `\n${around}`)}${around}`)).toEqual(read(valid))
       const damaged = read(valid.slice(0, at) + noise + valid.slice(at + 1))
-      expect(damaged).toEqual(read(damaged.value ?? ''))
+      // Apart from its line, a problem is the same for all texts.
+      const problem = damaged.problem?.replace(/line \d+/, 'line 1')
+      if (problem === undefined) expect(damaged).toEqual(read(damaged.value))
+      else expect([read('').problem, read('a b').problem]).toContain(problem)
     }),
   )
 })
@@ -95,4 +101,37 @@ test('a receiver of a team that does not exist is a warning, because a revision 
   expect(problems).toContainEqual(
     expect.objectContaining({ severity: 'warning', message: 'notify[0].team: there is no team "shop"' }),
   )
+})
+
+test.each([
+  ['VALUE\nVALUE\n', 2],
+  ['\r\nVALUE\r\n\r\nVALUE', 4],
+  ['VALUE\rVALUE', 2],
+  ['VALUE # the old one', 1],
+  ['\nVALUE\u00a0x', 2],
+])('the file %j is refused with line %d', (text, line) => {
+  const problem = expect.stringContaining(`white space in line ${line};`)
+  expect(readUrlFile(text.replaceAll('VALUE', 'https://hooks.example.com/secret'))).toEqual({ problem })
+  expect(readRoutingKey(text.replaceAll('VALUE', 'a'.repeat(32)))).toEqual({ problem })
+})
+
+test('white space in a URL or in its file does not keep a server from starting', async () => {
+  const { configuration, problems } = await readWritten(
+    'notify: [{ url_file: windrose.yaml }, { url: "http://a.example/on call" }]',
+  )
+  expect(configuration?.notify).toHaveLength(2)
+  expect(problems.filter(({ message }) => message.includes('white space'))).toMatchObject([{ severity: 'warning' }])
+})
+
+test('a receiver asks for tickets, and one without these keys has none of them', async () => {
+  const { configuration } = await readWritten(`notify:
+  - { command: page, problems: ticket, failovers: ticket }
+  - { url: "http://a.example", problems: off, failovers: page }
+  - { command: page }
+`)
+  expect(configuration?.notify.map(({ problems, failovers }) => [problems, failovers])).toEqual([
+    ['ticket', 'ticket'],
+    ['off', 'page'],
+    [undefined, undefined],
+  ])
 })

@@ -11,7 +11,7 @@ import { NOTIFY_DEFAULTS } from '../schema/notify.ts'
 import { teamOfService } from '../teams/team-of-service.ts'
 import type { DocumentPath } from '../yaml/document-path.ts'
 import { sourceOf } from '../yaml/source-document.ts'
-import { type ReceiverValue, readAuthorities, readReceiverUrl, readRoutingKey } from './receiver-values.ts'
+import { type ReceiverValue, readAuthorities, readReceiverUrl, readRoutingKey, readUrlFile } from './receiver-values.ts'
 
 type Entry = Compilation['settings']['notify'][number]
 type Known = Pick<Configuration, 'services' | 'templates' | 'hosts' | 'teams'>
@@ -56,7 +56,7 @@ function compileUrl(compilation: Compilation, path: DocumentPath, entry: Entry):
   const read = readReceiverUrl(url)
   if ('problem' in read)
     reportError(compilation, [...path, 'url'], read.problem, 'for example https://hooks.example.com/oncall')
-  const inFile = load('url_file', readReceiverUrl)
+  const inFile = load('url_file', readUrlFile)
   const routingKey = load('routing_key_file', readRoutingKey)
   const ca = load('ca_file', readAuthorities)
   return {

@@ -11,12 +11,29 @@ export function readReceiverUrl(text: string): ReceiverValue {
     : { problem: 'invalid URL: expected http:// or https://' }
 }
 
+/** Reads a file with a URL. The parser of URLs would join two lines, and take a comment as a part of the path. */
+export function readUrlFile(text: string): ReceiverValue {
+  return findInnerSpace(text, 'URL') ?? readReceiverUrl(text)
+}
+
+function findInnerSpace(text: string, what: string): ReceiverValue | undefined {
+  const [before] = /^\s*\S+\s+(?=\S)/.exec(text) ?? []
+  if (before === undefined) return undefined
+  const line = before.split(/\r\n?|\n/).length
+  return {
+    problem: `invalid ${what}: more text follows white space in line ${line}; keep only one ${what} in the file, without comments`,
+  }
+}
+
 /** Reads the `routing_key` of PagerDuty's Events API v2. */
 export function readRoutingKey(text: string): ReceiverValue {
   const value = text.trim()
-  return /^[!-~]{32}$/.test(value)
-    ? { value }
-    : { problem: 'invalid routing key: expected only the 32 characters of an integration key for Events API v2' }
+  if (/^[!-~]{32}$/.test(value)) return { value }
+  return (
+    findInnerSpace(text, 'routing key') ?? {
+      problem: 'invalid routing key: expected only the 32 characters of an integration key for Events API v2',
+    }
+  )
 }
 
 /** Reads certificates in PEM (RFC 7468). Node.js would take any text, and then trust nobody. */

@@ -5,8 +5,8 @@ import {
   type ReceiverFile,
   type ReceiverValue,
   readAuthorities,
-  readReceiverUrl,
   readRoutingKey,
+  readUrlFile,
 } from '@windrose/config'
 import { type Disk, isDiskHang, LastResult, loadText, reasonOf } from '@windrose/system'
 
@@ -23,7 +23,7 @@ export async function loadAccess(
   disk: Disk,
 ): Promise<ReceiverAccess> {
   return {
-    url: url?.trim() ?? (await loadValue(disk, { file: urlFile!, text: loadedUrl }, readReceiverUrl)),
+    url: url?.trim() ?? (await loadValue(disk, { file: urlFile!, text: loadedUrl }, readUrlFile)),
     routingKey: routingKey && (await loadValue(disk, routingKey, readRoutingKey)),
     ca: ca && (await loadValue(disk, ca, (text) => AUTHORITIES.of(ca, [text], () => readAuthorities(text)))),
   }

@@ -187,6 +187,7 @@ describe('problems', () => {
     ['{ url_file: missing }', 'no such file'],
     ['{ url_file: empty }', 'the file is empty'],
     ['{ url_file: key }', 'invalid URL'],
+    ['{ url_file: two }', 'white space in line 2'],
     ['{ url: "https://127.0.0.1:1", ca_file: . }', 'cannot read'],
     ['{ url: "https://127.0.0.1:2", ca_file: key }', 'no valid certificate'],
     [PAGERDUTY.replace(': key', ': gslb.zone'), 'invalid routing key'],
@@ -197,6 +198,7 @@ describe('problems', () => {
 
   test('each file or command that cannot be used is a problem before any notice is sent', async () => {
     write('empty', '\n')
+    write('two', `${standIn.url}/old\n${standIn.url}/new\n`)
     await configure('{ command: sh }', ...UNUSABLE.map(([entry]) => entry))
     await until(() => problems().length > 0)
     expect(problems()).toEqual(UNUSABLE.map(([, reason]) => expect.stringContaining(reason)))
