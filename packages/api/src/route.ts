@@ -8,7 +8,7 @@ export interface Route {
   readonly role: Role | undefined
   /**
    * What a POST, PUT or DELETE changes. Without it, the route is closed to callers that are limited to a team, sites or services.
-   * `team` is the files of the team in the path. For `services` and `names`, the handler passes them to `refuseExcess` before it
+   * `team` is the files or receivers of the team in the path. For `services` and `names`, the handler passes them to `refuseExcess` before it
    * changes anything.
    */
   readonly touches?: 'nothing' | 'team' | 'services' | 'names'

@@ -22,7 +22,14 @@ test.each([
 })
 
 test('notify test refuses a long hold, and a server that lacks the route', async () => {
-  jest.spyOn(ControlClient.prototype, 'send').mockRejectedValue(new NotFound('no route'))
+  jest.spyOn(ControlClient.prototype, 'send').mockRejectedValue(new NotFound('no such path'))
   await expect(testReceivers({ ...INPUT, hold: 301 })).rejects.toThrow('at most 300')
   await expect(testReceivers(INPUT)).rejects.toThrow('upgrade it first')
+})
+
+test('notify test asks for the chosen team and receiver, and shows why the server does not know them', async () => {
+  const send = jest.spyOn(ControlClient.prototype, 'send').mockRejectedValue(new NotFound('there is no receiver'))
+  const choice = { team: 'shop', receiver: 'chat' }
+  await expect(testReceivers({ ...INPUT, ...choice })).rejects.toThrow('there is no receiver')
+  expect(send.mock.lastCall[0]).toMatchObject({ path: '/api/v1/teams/shop/notify/test', body: { receiver: 'chat' } })
 })

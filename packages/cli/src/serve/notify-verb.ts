@@ -7,20 +7,27 @@ import type { NOTIFY_TEST } from '../verbs/start.ts'
 
 /** `windrose notify test`: succeeds if a receiver has accepted the test, and none has failed. */
 export async function testReceivers(input: InputOf<typeof NOTIFY_TEST>): Promise<ExitCode> {
-  const { commands, hold, json } = input
+  const { commands, hold, json, receiver, team } = input
   if (hold > HOLD_SECONDS_MAX)
     throw new CommandFailure(`--hold ${hold}: expected at most ${HOLD_SECONDS_MAX} seconds`, ExitCode.usage)
-  const { server, receivers } = await clientOf(input)
-    .call('POST /api/v1/notify/test', { commands, holdSeconds: hold }, { timeoutMs: hold * 1000 + SENDING_MS })
-    .catch((error: Error) => {
-      throw error instanceof NotFound
-        ? new CommandFailure('this server cannot test its receivers: upgrade it first')
-        : error
-    })
+  const client = clientOf(input)
+  const fields = { commands, holdSeconds: hold, receiver }
+  const options = { timeoutMs: hold * 1000 + SENDING_MS }
+  const response =
+    team === undefined
+      ? client.call('POST /api/v1/notify/test', fields, options)
+      : client.call('POST /api/v1/teams/{team}/notify/test', { team, ...fields }, options)
+  const ofTeam = team === undefined ? '' : ` of team ${team}`
+  const { server, receivers } = await response.catch((error: Error) => {
+    throw error instanceof NotFound && error.message.startsWith('no such path')
+      ? new CommandFailure(`this server cannot test its receivers${ofTeam}: upgrade it first`)
+      : error
+  })
   const accepted = receivers.filter(({ result }) => result === 'accepted')
   const ok = accepted.length > 0 && receivers.every(({ result }) => result !== 'failed')
   if (json) printJson({ ok, server, receivers })
-  else if (receivers.length === 0) print(`${server} has no receivers: add "notify" to its windrose.yaml, and reload`)
+  else if (receivers.length === 0)
+    print(`${server} has no receivers${ofTeam}: add "notify" to its windrose.yaml, and reload`)
   else {
     const rows = receivers.map(({ receiver, format, result, reason }) => [
       receiver,

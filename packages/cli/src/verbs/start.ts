@@ -209,9 +209,11 @@ export const NOTIFY_TEST = defineVerb({
   summary: 'send a test message to the receivers',
   description: 'make one server send a marked message and its end to each receiver, and show the results',
   options: {
+    '--receiver <name>': 'test only this receiver: its host, file or command, as the results name it',
+    '--team <name>': "test only this team's receivers",
     '--commands': 'also run the receivers that are commands',
     '--hold <seconds>': { help: 'keep the test alert open this long, at most 300', parse: wholeNumber, default: 0 },
     ...JSON_AND_API,
   },
-  examples: ['', '--commands --hold 60'],
+  examples: ['', '--commands --hold 60', '--team shop'],
 })

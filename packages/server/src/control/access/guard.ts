@@ -103,7 +103,7 @@ function findRefusal(grant: Grant, { method, check, touches, team }: GuardedRequ
   if (grant.team !== undefined && team !== grant.team && (team !== undefined || needs === 'administer')) {
     const needed =
       team === undefined
-        ? `administer for the whole fleet. For the team's files, add --team ${grant.team}`
+        ? `administer for the whole fleet. For the team's files or receivers, add --team ${grant.team}`
         : `the team ${team.slice(0, 100)}`
     return `"${name}" is limited to the team ${grant.team}; this needs ${needed}`
   }

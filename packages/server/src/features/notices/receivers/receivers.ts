@@ -107,3 +107,8 @@ export function printReceiver(target: NotifyTarget, all: readonly NotifyTarget[]
   const isShared = all.some((other) => other !== target && printTarget(other) === printed)
   return isShared ? `${printed} #${all.indexOf(target) + 1}` : printed
 }
+
+/** The format of a receiver, or `command`. */
+export function formatOf(target: NotifyTarget): string {
+  return target.kind === 'command' ? 'command' : target.format
+}

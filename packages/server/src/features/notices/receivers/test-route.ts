@@ -1,23 +1,35 @@
 import { once } from 'node:events'
 import type { Output } from '@windrose/api'
-import type { NotifyTarget } from '@windrose/config'
+import type { Configuration, NotifyTarget } from '@windrose/config'
 import { within } from '@windrose/system'
+import { printableText, printList } from '@windrose/text'
 import { authorOf } from '../../../control/access/caller.ts'
 import { printTime } from '../../../control/print-values.ts'
 import { ApiError } from '../../../core/api-error.ts'
+import { requireTeam } from '../../../core/choose-services.ts'
+import type { Caller } from '../../../core/routes.ts'
 import type { Server } from '../../../core/server.ts'
 import { dashboardUrl } from '../../status/dashboard-url.ts'
 import type { Message } from './formats.ts'
-import { type OnResult, printReceiver, Receivers } from './receivers.ts'
+import { formatOf, type OnResult, printReceiver, Receivers } from './receivers.ts'
 
-type Tested = Output<'POST /api/v1/notify/test'>['receivers'][number]
+type Results = Output<'POST /api/v1/notify/test'>
+type Tested = Results['receivers'][number]
 type Outcome = Pick<Tested, 'result' | 'reason'>
 
-/** `windrose notify test`: sends each receiver of this server a marked message, and then its end. */
+interface TestRequest {
+  readonly team?: string
+  readonly receiver?: string | undefined
+  readonly commands: boolean
+  readonly holdSeconds: number
+}
+
+/** `windrose notify test`: sends the chosen receivers of this server a marked message, and then its end. */
 export function addTestRoute(server: Server, onResult: OnResult): void {
   const { routes, served, lifecycle, host, log } = server
   const receivers = new Receivers(server)
-  let running: Promise<readonly Tested[]> | undefined
+  /** By team, so that the held test of one blocks no other. */
+  const running = new Map<string | undefined, Promise<readonly Tested[]>>()
 
   async function test(target: NotifyTarget, start: Message, hold: () => Promise<unknown>): Promise<Outcome> {
     const send = (message: Message): Promise<Error | undefined> =>
@@ -42,9 +54,14 @@ export function addTestRoute(server: Server, onResult: OnResult): void {
     return { result: reason === undefined ? 'skipped' : 'failed', reason: reason ?? null }
   }
 
-  lifecycle.onStop(() => running)
-  routes.add('POST /api/v1/notify/test', async ({ commands, holdSeconds }, { caller, signal }) => {
-    if (running !== undefined) throw new ApiError(409, 'another test of the receivers is running: wait for its end')
+  async function run(
+    request: TestRequest,
+    { caller, signal }: { readonly caller: Caller | undefined; readonly signal: AbortSignal },
+  ): Promise<Results> {
+    const { team, commands, holdSeconds } = request
+    const { configuration } = served.current.compiled
+    const chosen = chooseReceivers(configuration, request)
+    if (running.has(team)) throw new ApiError(409, 'another test of the receivers is running: wait for its end')
     const by = authorOf(caller, undefined)
     log.info({ event: 'notification_test', by }, `test of the receivers requested by ${by}`)
     const start = composeTest(server, by)
@@ -53,25 +70,42 @@ export function addTestRoute(server: Server, onResult: OnResult): void {
     const aborted = once(early, 'abort')
     const hold = async (): Promise<unknown> =>
       holdSeconds > 0 && !early.aborted && within(host.clock, holdSeconds * 1000, aborted)
-    const { notify } = served.current.compiled.configuration
-    running = Promise.all(
-      notify.map(async (target) => ({
-        receiver: printReceiver(target, notify),
+    const results = Promise.all(
+      chosen.map(async (target) => ({
+        receiver: printReceiver(target, configuration.notify),
         format: formatOf(target),
         ...(await (target.kind === 'command' && !commands ? skip(target) : test(target, start, hold))),
       })),
     )
+    running.set(team, results)
     try {
-      return { server: server.id, receivers: await running }
+      return { server: server.id, receivers: await results }
     } finally {
-      running = undefined
+      running.delete(team)
     }
-  })
+  }
+
+  lifecycle.onStop(() => Promise.all(running.values()))
+  routes.add('POST /api/v1/notify/test', run)
+  routes.add('POST /api/v1/teams/{team}/notify/test', run)
 }
 
-function formatOf(target: NotifyTarget): string {
-  return target.kind === 'command' ? 'command' : target.format
+/** Throws an ApiError for an unknown team or receiver. */
+function chooseReceivers(configuration: Configuration, { team, receiver }: TestRequest): readonly NotifyTarget[] {
+  if (team !== undefined) requireTeam(configuration, team)
+  const allowed = configuration.notify.filter((one) => team === undefined || one.team === team)
+  if (receiver === undefined || allowed.length === 0) return allowed
+  const names = allowed.map((one) => printReceiver(one, configuration.notify))
+  if (names.includes(receiver)) return [allowed[names.indexOf(receiver)]!]
+  const known = printList(
+    names.map((name) => `"${name}"`),
+    NAMES_MAX,
+  )
+  const owner = team === undefined ? 'this server' : `team ${team}`
+  throw new ApiError(404, `there is no receiver "${printableText(receiver, 200)}": ${owner} has ${known}`)
 }
+
+const NAMES_MAX = 20
 
 /** It has an incident without a site, so that programs which read other notices find their fields. */
 function composeTest({ id, host, served }: Server, by: string): Message {
