@@ -57,7 +57,7 @@ export const PARTS: Readonly<Record<PartName, PartKind>> = {
   page: { writers: 'servers', maxOctets: 4096 },
   // The serials of zones that have secondaries.
   serials: { writers: 'servers', maxOctets: 4 * MIB },
-  // Why the server cannot notify some of its receivers.
+  // Which receivers the server has, and why it cannot notify some of them.
   receivers: { writers: 'servers', maxOctets: MIB },
   // The statistics of the server's queries.
   traffic: { writers: 'servers', maxOctets: 8 * MIB },

@@ -3,37 +3,52 @@ import { fieldsOf } from '@windrose/fleet'
 import { printableText } from '@windrose/text'
 import { NoticeRefused } from '../../../core/host.ts'
 import type { Server } from '../../../core/server.ts'
+import { compareReceivers, type Outline, outlineReceivers, readOutlines } from './compare-receivers.ts'
 import { NAME_LENGTH, nameOf, type OnResult, printReceiver } from './receivers.ts'
 
 /** What is wrong, by the name of the receiver. */
 type Faults = Map<string, string>
 
+/** What a server shares about its receivers. */
+interface Published {
+  readonly faults: Faults
+  readonly outlines: readonly Outline[] | undefined
+}
+
 /**
  * Reports `receiver_unusable`: while a file or the program of a receiver cannot be used or it names an unknown service or team, and from a
  * failed notice until this server gets one through. Mostly one server sends all notices, so each also reports what the others have
- * found.
+ * found. Receivers that only some servers have are the note `receivers_differ`.
  */
 export function watchReceivers(server: Server): OnResult {
   const { host, served, fleet, lifecycle, log } = server
   const file = server.stateFile('receivers.json', 1)
-  const part = fleet.parts.share('receivers', { read: readFaults })
+  const part = fleet.parts.share('receivers', {
+    read: (body) => ({ faults: readFaults(body), outlines: readOutlines(fieldsOf(body)['outlines']) }),
+  })
   const refusals = readFaults(file.load(log)?.['refusals'])
   const unusable: Faults = new Map()
-  let own: Faults = new Map()
+  let own: Published = { faults: new Map(), outlines: undefined }
   const targets = (): readonly NotifyTarget[] => served.current.compiled.configuration.notify
 
-  function report(): void {
+  function listServers(): readonly (Published & { readonly id: string })[] {
     const others = fleet.peers.filter(({ kind, isAlive }) => kind === 'server' && isAlive)
-    const all = [
-      { id: server.id, faults: own },
-      ...others.map(({ vantage, name, key }) => ({ id: `${vantage}/${name}`, faults: part.of(key) ?? [] })),
+    return [
+      { id: server.id, ...own },
+      ...others.flatMap(({ vantage, name, key }) => {
+        const published = part.of(key)
+        return published === undefined ? [] : { id: `${vantage}/${name}`, ...published }
+      }),
     ]
+  }
+
+  function report(): void {
     const teams = new Map(
       targets().flatMap((one) => (one.team === undefined ? [] : [[nameOf(one), { team: one.team }]])),
     )
     fleet.problems.set(
       'receiver_unusable',
-      all.flatMap(({ id, faults }) =>
+      listServers().flatMap(({ id, faults }) =>
         [...faults].map(([name, fault]) => ({
           level: 'warn',
           subject: `${id}/${name}`,
@@ -51,8 +66,9 @@ export function watchReceivers(server: Server): OnResult {
         unusable.get(name) ?? refusals.get(name) ?? findServicesProblem(target, served.current.compiled.configuration)
       return reason === undefined ? [] : [[name, `${printReceiver(target, targets())}: ${reason}`] as const]
     })
-    own = faultsOf(faults)
-    part.publish(Object.fromEntries(own))
+    own = { faults: faultsOf(faults), outlines: outlineReceivers(targets()) }
+    // Version 0.4.0 reads the faults at the top level, and skips other keys.
+    part.publish({ ...Object.fromEntries(own.faults), outlines: own.outlines })
     report()
   }
 
@@ -73,6 +89,7 @@ export function watchReceivers(server: Server): OnResult {
   }
 
   fleet.parts.beforeBeat(report)
+  server.notes.add(() => compareReceivers(listServers()))
   served.followFiles(() => void checkFiles())
   host.clock.every(CHECK_MS, () => void checkFiles())
   update()

@@ -1,0 +1,55 @@
+import { createHash } from 'node:crypto'
+import type { NotifyTarget } from '@windrose/config'
+import { printableText, printList } from '@windrose/text'
+import * as z from 'zod'
+import type { Note } from '../../../core/notes.ts'
+import { formatOf } from './receivers.ts'
+
+/** The scope and format of a receiver. Its address is left out: it may be a secret, and each site may have its own. */
+export interface Outline {
+  /** It also covers what `text` is too short for. */
+  readonly id: string
+  readonly text: string
+  readonly team?: string
+}
+
+const TEXT_LENGTH = 120
+const OUTLINES_MAX = 1000
+const OUTLINE = z.object({
+  id: z.string(),
+  text: z.string().transform((text) => printableText(text, TEXT_LENGTH)),
+  team: z.string().exactOptional(),
+})
+const OUTLINES = z.array(OUTLINE).max(OUTLINES_MAX)
+
+/** What a server publishes of its receivers. */
+export function outlineReceivers(targets: readonly NotifyTarget[]): readonly Outline[] {
+  return targets.slice(0, OUTLINES_MAX).map((target) => {
+    const { team, services = ['all services'] } = target
+    const owner = team === undefined ? '' : ` of team ${team}`
+    const text = `${formatOf(target)} receiver for ${[...new Set(services)].sort().join(', ')}${owner}`
+    const id = createHash('sha256').update(text).digest('hex').slice(0, 16)
+    return { id, text: printableText(text, TEXT_LENGTH), ...(team !== undefined && { team }) }
+  })
+}
+
+/** Undefined if they are malformed, or if the server publishes none, like version 0.4.0. */
+export function readOutlines(published: unknown): readonly Outline[] | undefined {
+  return OUTLINES.safeParse(published).data
+}
+
+/** Makes a note of each receiver that some servers lack: it gets no pages once the other servers are lost. */
+export function compareReceivers(
+  servers: readonly { readonly id: string; readonly outlines: readonly Outline[] | undefined }[],
+): readonly Note[] {
+  const known = servers.flatMap(({ id, outlines }) =>
+    outlines === undefined ? [] : { id, has: new Set(outlines.map((one) => one.id)) },
+  )
+  const all = new Map(servers.flatMap(({ outlines = [] }) => outlines).map((one) => [one.id, one]))
+  return [...all.values()].flatMap(({ id, text, team }) => {
+    const lacking = known.flatMap((server) => (server.has.has(id) ? [] : server.id))
+    if (lacking.length === 0) return []
+    const message = `the ${text} is missing on ${printList(lacking.sort(), 5)}: add it to "notify" there`
+    return { kind: 'receivers_differ', ...(team !== undefined && { team }), message }
+  })
+}
