@@ -57,7 +57,7 @@ export function reportDetail(known: DetailState, state: TargetState, check: Chec
   if (state === TargetState.down && results.failure === undefined && latest.outcome === 'inconclusive') return known
   const isUp = isUpState(state)
   // The latest result that agrees with the state.
-  const { reason, degraded, kind } =
+  const { reason, degraded, isExpiring, kind } =
     (state === TargetState.none ? undefined : results[isUp ? 'success' : 'failure']) ?? latest
   const load = loadOf(known, check, now)
   const detail: TargetDetail = {
@@ -71,6 +71,7 @@ export function reportDetail(known: DetailState, state: TargetState, check: Chec
       : {}),
     ...(known.times.failedAt === undefined ? {} : known.times),
     ...(isUp && degraded ? { degraded } : {}),
+    ...(isUp && isExpiring ? { isExpiring } : {}),
     ...(latencyMs === undefined ? {} : { latencyMs }),
     ...(load === undefined ? {} : { load }),
   }

@@ -37,6 +37,7 @@ export const PROBLEMS = {
   tokens_unusable: 'Fix the token file. The token in the state directory still works.',
   receiver_unusable: 'Repair the receiver or its files, then test it on that server: windrose notify test',
   migration_failed: 'Recreate the missing overrides, then restart this server.',
+  certificate_expires: 'Renew the certificate of these endpoints. Details: windrose status SERVICE',
   key_ends: 'Create the next key: windrose keys dnssec rollover',
   zone_not_refreshed: 'Check the primary and the network to it. The last copy is still served.',
   primary_failing: 'Fix this primary, or remove it from the zone. The others keep the zone current.',

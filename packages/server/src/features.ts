@@ -6,6 +6,7 @@ import { startAlarm } from './features/alarm/alarm.ts'
 import { startAlertDrains } from './features/alert-drains/alert-drains.ts'
 import { startAliases } from './features/aliases/aliases.ts'
 import { restoreAliases } from './features/aliases/saved-aliases.ts'
+import { startCertificates } from './features/certificates/certificates.ts'
 import { startConfig } from './features/config/config.ts'
 import { startDelegation } from './features/delegation/delegation.ts'
 import { startDrills } from './features/drills/drills.ts'
@@ -54,6 +55,7 @@ export function startFeatures(options: ServerOptions): { readonly run: ServerRun
   startAlertDrains(server) // drains by Alertmanager
 
   // What is watched and remembered.
+  startCertificates(server) // certificates of endpoints that expire soon
   startDelegation(server) // compares the NS and DS records of the parent zone
   startGuarantees(server) // proves the guarantees again after each change
   const { traffic, clientShares } = startTraffic(server) // query statistics, and where clients go

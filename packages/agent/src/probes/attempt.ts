@@ -1,5 +1,5 @@
 import type { Socket } from 'node:net'
-import type { FailureKind, LoadFigure, ProbeResult } from '@windrose/health'
+import type { FailureKind, ProbeResult } from '@windrose/health'
 import type { ProbeSignal } from './probe-signal.ts'
 
 /**
@@ -55,8 +55,8 @@ export class Attempt {
     return this.#over
   }
 
-  succeed(reason: string, degraded = false, load?: LoadFigure): void {
-    this.#end('success', reason, degraded, load && { load })
+  succeed(reason: string, degraded = false, more?: Pick<ProbeResult, 'load' | 'isExpiring'>): void {
+    this.#end('success', reason, degraded, more)
   }
 
   fail(reason: string, kind?: FailureKind): void {
@@ -144,7 +144,7 @@ export class Attempt {
     outcome: ProbeResult['outcome'],
     reason: string,
     degraded: boolean,
-    more?: Pick<ProbeResult, 'load' | 'kind'>,
+    more?: Pick<ProbeResult, 'load' | 'kind' | 'isExpiring'>,
   ): void {
     if (this.#over) return
     this.#over = true

@@ -53,6 +53,7 @@ describe('a tls check', () => {
     expect(await runProbe(tlsCheck({ port, minDaysLeft: 120 }))).toMatchObject({
       outcome: 'success',
       degraded: true,
+      isExpiring: true,
       reason: expect.stringMatching(/^TLS handshake completed; certificate expires on \d{4}-\d\d-\d\d$/),
     })
     const short = await listen(createTlsServer(authority.issue('IP:127.0.0.1', 3)))

@@ -1,5 +1,5 @@
 import { connect, isIP, type Socket } from 'node:net'
-import type { CheckCommon, PortCheck } from '@windrose/health'
+import type { CheckCommon, PortCheck, ProbeResult } from '@windrose/health'
 import type { Attempt } from './attempt.ts'
 import { endWithError } from './error-reason.ts'
 import type { Probing } from './probing.ts'
@@ -61,7 +61,12 @@ export function hasUsableSource({ attempt, address }: Probing, { sourceAddress }
 }
 
 /** Ends a probe successfully, but as degraded if there is a warning about its connection. */
-export function succeedWith(attempt: Attempt, reason: string, { concern }: Pick<Connection, 'concern'>): void {
-  if (concern === undefined) attempt.succeed(reason)
-  else attempt.succeed(`${reason}; ${concern}`, true)
+export function succeedWith(
+  attempt: Attempt,
+  reason: string,
+  { concern }: Pick<Connection, 'concern'>,
+  { degraded = false, ...more }: Partial<Pick<ProbeResult, 'degraded' | 'load'>> = {},
+): void {
+  if (concern === undefined) attempt.succeed(reason, degraded, more)
+  else attempt.succeed(`${reason}; ${concern.text}`, true, concern.isExpiring ? { isExpiring: true, ...more } : more)
 }

@@ -109,6 +109,7 @@ describe('a postgres check', () => {
     })
     expect(await runProbe({ ...check, tls: { ...tls, minDaysLeft: 100 } })).toMatchObject({
       degraded: true,
+      isExpiring: true,
       reason: expect.stringMatching(/^accepts connections; certificate expires on/),
     })
     await untilNoSockets()

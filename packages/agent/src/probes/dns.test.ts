@@ -109,6 +109,7 @@ describe('a dns check', () => {
       outcome: 'success',
       reason: expect.stringMatching(/^NOERROR; certificate expires on /),
       degraded: true,
+      isExpiring: true,
     })
     await untilNoSockets()
     authority.remove()

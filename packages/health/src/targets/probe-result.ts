@@ -16,6 +16,8 @@ export interface ProbeResult {
   readonly kind?: FailureKind
   /** The target works but needs attention, for example because its certificate expires soon. */
   readonly degraded: boolean
+  /** It is degraded because a certificate of its chain expires soon. */
+  readonly isExpiring?: true
   /** From the start of the probe to its end. */
   readonly durationMs: number
   /** Of a failure: how long its open connection waited for the turn of its handshake. `durationMs` leaves this out. */

@@ -23,6 +23,8 @@ export interface TargetDetail {
   readonly failedAt?: number
   /** The target is up but needs attention, for example because its certificate expires soon. */
   readonly degraded?: boolean
+  /** It is degraded because a certificate of its chain expires soon. Version 0.4.0 does not send it. */
+  readonly isExpiring?: true
   /** Smoothed duration of successful probes. */
   readonly latencyMs?: number
   /** The target's load, if the check reads it. */
@@ -34,41 +36,45 @@ export interface TargetDetail {
  * its targets.
  */
 export interface PackedDetails {
-  /** The reason, the state it belongs to, the positions of its targets in the list, and two flags of `TargetDetail`. */
+  /** The reason, the state it belongs to, the positions of its targets in the list, and flags of `TargetDetail`. */
   readonly reasons: readonly (readonly [
     reason: string,
     state: UpState,
     positions: readonly number[],
-    isSilent: boolean,
-    isRecovering?: true,
+    ...flags: Flags,
   ])[]
   /** Milliseconds by position; 0 if unknown. */
   readonly latency: readonly number[]
   readonly loads: readonly (readonly [position: number, load: LoadFigure])[]
 }
 
+type Flags = [isSilent: boolean, isRecovering?: boolean, isExpiring?: boolean]
+
 /** 0: not up, 1: up, 2: degraded, 3: `hasFailed`, which version 0.3.0 reads as 0. */
 type UpState = 0 | 1 | 2 | 3
 
 export function packDetails(details: readonly (TargetDetail | undefined)[]): PackedDetails {
-  const reasons = new Map<string, [string, UpState, number[], boolean, true?]>()
+  const reasons = new Map<string, [string, UpState, number[], ...Flags]>()
   const loads: [number, LoadFigure][] = []
   const latency = details.map((detail, position) => {
     if (detail === undefined) return 0
-    const { isUp, reason, hasFailed, isRecovering, isSilent = false, degraded = false, latencyMs = 0, load } = detail
+    const { isUp, reason, hasFailed, degraded = false, latencyMs = 0, load } = detail
     const state = isUp ? (degraded ? 2 : 1) : hasFailed ? 3 : 0
-    const key = `${state} ${isSilent} ${isRecovering} ${reason}`
+    const key = `${state} ${detail.isSilent} ${detail.isRecovering} ${detail.isExpiring} ${reason}`
     const known = reasons.get(key)
-    if (known === undefined)
-      reasons.set(
-        key,
-        isRecovering ? [reason, state, [position], isSilent, true] : [reason, state, [position], isSilent],
-      )
+    if (known === undefined) reasons.set(key, [reason, state, [position], ...flagsOf(detail)])
     else known[2].push(position)
     if (load !== undefined) loads.push([position, load])
     return latencyMs < 10 ? Math.round(latencyMs * 10) / 10 : Math.round(latencyMs)
   })
   return { reasons: [...reasons.values()], latency, loads }
+}
+
+/** The later flags are left out if they are not set. */
+function flagsOf(detail: TargetDetail): Flags {
+  const { isSilent = false, isRecovering = false, isExpiring } = detail
+  if (isExpiring) return [isSilent, isRecovering, true]
+  return isRecovering ? [isSilent, true] : [isSilent]
 }
 
 /**
@@ -79,7 +85,7 @@ export function readDetails(packed: unknown, count: number): DetailLookup {
   const { reasons, latency, loads } = (packed ?? {}) as Readonly<Record<string, unknown>>
   const published: TargetDetail[] = []
   const reasonOf = new Uint32Array(count)
-  for (const [reason, state, positions, isSilent, isRecovering] of listOf(reasons).map(listOf)) {
+  for (const [reason, state, positions, isSilent, isRecovering, isExpiring] of listOf(reasons).map(listOf)) {
     if (typeof reason !== 'string') continue
     const isUp = state === 1 || state === 2
     const flags = state === 2 ? { degraded: true } : state === 3 ? ({ hasFailed: true } as const) : {}
@@ -90,6 +96,7 @@ export function readDetails(packed: unknown, count: number): DetailLookup {
       ...flags,
       ...silence,
       ...(isRecovering === true && { isRecovering }),
+      ...(isExpiring === true && { isExpiring }),
     })
     for (const position of listOf(positions)) if (typeof position === 'number') reasonOf[position] = published.length
   }

@@ -97,6 +97,7 @@ describe('a grpc check', () => {
     expect(await runProbe({ ...check, tls })).toMatchObject({ outcome: 'success', degraded: false })
     expect(await runProbe({ ...check, tls: { ...tls, minDaysLeft: 100 } })).toMatchObject({
       degraded: true,
+      isExpiring: true,
       reason: expect.stringMatching(/^SERVING; certificate expires on/),
     })
     expect(await runProbe({ ...check, host: 'x.test', tls })).toMatchObject({

@@ -8,10 +8,11 @@ import {
 import { printableText } from '@windrose/text'
 import { readLoadFigure } from '../../load/read-load-figure.ts'
 import type { Attempt } from '../attempt.ts'
+import { succeedWith } from '../connection.ts'
 import { matchPattern } from '../match-pattern.ts'
 import type { Probing } from '../probing.ts'
 import { reuseConnection } from '../reusable-connection.ts'
-import { acceptDates, tlsRequestOf } from '../tls/connection.ts'
+import { acceptDates, type Connection, tlsRequestOf } from '../tls/connection.ts'
 import { type HttpHead, type HttpRequest, hostOf } from './exchange.ts'
 import { exchangeHttp1 } from './http1-exchange.ts'
 import { exchangeHttp2 } from './http2.ts'
@@ -40,7 +41,7 @@ function ask(probing: Probing, check: HttpCheck | HttpsCheck, request: HttpReque
         if (dates !== undefined) {
           const checked = dates.checkAgainst(Date.parse(headerText(head, 'date') ?? ''))
           if (!acceptDates(attempt, checked)) return false
-          concern = checked.reason
+          concern = { text: checked.reason }
         }
         // A connection can be kept only after the whole response, also a failing one.
         if (keep !== undefined || isIn(head.status, wantedStatuses(check))) return true
@@ -87,7 +88,7 @@ function redirectNote(
 interface WantedAnswer {
   readonly head: HttpHead
   readonly body: Buffer
-  readonly concern: string | undefined
+  readonly concern: Connection['concern']
 }
 
 function checkResponse(
@@ -105,7 +106,7 @@ function checkResponse(
   const isDegraded = check.degradedStatus !== undefined && isIn(head.status, check.degradedStatus)
   const isCut = body.length >= check.bodyLimit
   const load = check.load === undefined ? undefined : readLoadFigure(check.load, { header, body, isCut })
-  attempt.succeed(concern === undefined ? status : `${status}; ${concern}`, isDegraded || concern !== undefined, load)
+  succeedWith(attempt, status, { concern }, { degraded: isDegraded, ...(load && { load }) })
 }
 
 function firstRequest(probing: Probing, check: HttpCheck | HttpsCheck): HttpRequest {

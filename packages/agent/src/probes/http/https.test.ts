@@ -138,6 +138,7 @@ describe('an https check', () => {
     expect(await run(port, { host }, {}, Date.now() + 77 * DAY_MS)).toMatchObject({
       outcome: 'success',
       degraded: true,
+      isExpiring: true,
       reason: expect.stringMatching(/^status 200; certificate expires on \d{4}-\d\d-\d\d$/),
     })
   })

@@ -12,7 +12,7 @@ import { checkDates, type DatesResult, isClockWrong, type ProberClock, UNKNOWN_D
 export interface Connection {
   readonly socket: Socket
   /** A warning about the certificate, for example that it expires soon. It follows the clock while the connection is kept. */
-  readonly concern: string | undefined
+  readonly concern: { readonly text: string; readonly isExpiring?: true } | undefined
   /** Set if the certificate is valid only if the `Date` of the reply confirms it. */
   readonly dates?: DoubtedDates
 }
@@ -119,7 +119,7 @@ function shakeHands(
     else if (request.readsDate && result.isExcusable) open({ socket, concern: undefined, dates: result })
     else {
       const dates = result.checkAgainst(Number.NaN)
-      if (acceptDates(attempt, dates)) open({ socket, concern: dates.reason })
+      if (acceptDates(attempt, dates)) open({ socket, concern: { text: dates.reason } })
     }
   }
   socket.once('secureConnect', () => {
@@ -145,7 +145,8 @@ function withExpiry(
   return {
     socket,
     get concern() {
-      return findExpiry(terms, minDaysLeft, surroundings.now())
+      const text = findExpiry(terms, minDaysLeft, surroundings.now())
+      return text === undefined ? undefined : { text, isExpiring: true as const }
     },
   }
 }

@@ -72,7 +72,9 @@ test.each([
 test('a tls check accepts a certificate that is not yet valid only if the clock is doubted', async () => {
   const check = { type: 'tls', ...(await serveFuture()).check } as const
   expect(await runProbe(check)).toMatchObject({ outcome: 'failure' })
-  expect(await probeDoubted(check)).toMatchObject({ outcome: 'success', degraded: true })
+  const doubted = await probeDoubted(check)
+  expect(doubted).toMatchObject({ outcome: 'success', degraded: true })
+  expect(doubted).not.toHaveProperty('isExpiring')
 })
 
 test('a wrong clock does not excuse a wrong name or an unknown authority, and such a server gets no request', async () => {

@@ -74,6 +74,7 @@ function concerns({ served }: Server, share: Share, problem: StatusBody['problem
     case 'dropped_endpoints_answered':
     case 'outside_networks':
     case 'host_left_out':
+    case 'certificate_expires':
       return isOwn(subject)
     case 'source_failing':
       return subject.startsWith(`${WHOLE_SITE}/`) ? sites.has(subject.split('/')[1]!) : isOwn(subject)
