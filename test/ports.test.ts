@@ -38,6 +38,7 @@ test('docs/ports.md has exactly the flows of the files of init, and of the defau
     `Prometheus -> servers: ${portsOf([control.metrics])} TCP`,
     `servers, agents -> stores: ${portsOf([...health.stores.map(({ url }) => url), ...agentStores])} TCP`,
     `servers, agents -> endpoints: ${parse(written('gslb/gslb.yaml')).checks.web.port} TCP`,
+    `servers, agents -> your name servers: ${portsOf(listen)} UDP`,
     `servers, agents -> the root name servers: ${portsOf(ROOT_SERVERS)} UDP`,
     "servers, agents -> the machine's resolvers: 53 UDP, TCP",
     'servers -> the name servers of the parent zone: 53 UDP, TCP',
@@ -47,7 +48,7 @@ test('docs/ports.md has exactly the flows of the files of init, and of the defau
 
 test('init turns on no feature whose flows the first table of docs/ports.md lacks', () => {
   const { server, ...others } = parse(written('ns1/windrose/windrose.yaml'))
-  expect(Object.keys(server)).toEqual(['check_ds'])
+  expect(Object.keys(server)).toEqual(['check_ds', 'check_name_servers'])
   expect(Object.keys(others).sort()).toEqual(['control', 'health', 'include', 'listen', 'revisions', 'state_dir'])
   expect(written('agent-sin/windrose-agent')).not.toMatch(/--(metrics|control|no-control|resolver)\b/)
   expect(written('ns1/redis/redis-windrose.conf').match(/^(?:tls-)?port .*/gm)).toEqual(['port 0', 'tls-port 6380'])

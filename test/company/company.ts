@@ -54,9 +54,9 @@ export class Company {
     await bootMachines(lab)
     for (const [server, tree] of Object.entries(releases)) await lab.installRelease(server, tree)
     await writeFleetFiles(lab, hasTeams)
-    // Earlier releases do not know this key.
+    // Earlier releases do not know these keys.
     for (const server of Object.keys(releases))
-      await lab.on('operator').run(`sed -i /check_ds:/d ${server}/windrose/windrose.yaml`)
+      await lab.on('operator').run(`sed -i -e /check_ds:/d -e /check_name_servers:/d ${server}/windrose/windrose.yaml`)
     await this.#enterNetwork()
     this.#fleet = new FleetApi(lab.on('operator'))
     const certificate = { key: lab.on('internet').read('web.key'), cert: lab.on('internet').read('web.crt') }

@@ -102,7 +102,10 @@ test('each server opens its metrics, and has the URL for pages in a private file
   for (const [name, address] of Object.entries({ ns1: '192.0.2.53', ns2: '2001:db8::53' })) {
     const urlFile = join(dir, name, 'windrose/notify.url')
     expect(await readConfiguration(join(dir, name, 'windrose/windrose.yaml'))).toMatchObject({
-      configuration: { control: { metrics: { address, port: 9153 } }, notify: [{ format: 'slack', urlFile }] },
+      configuration: {
+        control: { metrics: { address, port: 9153 } },
+        notify: [{ format: 'slack', urlFile, problems: 'ticket' }],
+      },
     })
     expect([readFileSync(urlFile, 'utf8'), statSync(urlFile).mode & 0o777]).toEqual([`${url}\n`, 0o600])
   }
@@ -183,3 +186,11 @@ test('the next steps of a trial start two servers and an agent that share both s
     await added.close()
   }
 })
+
+test.each(['fra=127.1.0.53,iad=127.2.0.53', 'fra=192.0.2.53:5300,iad=198.51.100.53'])(
+  'the servers %s, which are a trial or on another port, do not check the name servers',
+  async (servers) => {
+    await init(...SITES, '--servers', servers)
+    expect(read('ns2/windrose/windrose.yaml')).not.toContain('check_name_servers')
+  },
+)

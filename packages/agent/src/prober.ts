@@ -6,6 +6,7 @@ import {
   type ProbeTarget,
   type TargetDetail,
   type TargetIds,
+  TargetState,
 } from '@windrose/health'
 import { type Clock, realClock, within } from '@windrose/system'
 import { askControl } from './control-rounds.ts'
@@ -139,8 +140,8 @@ export function startProber(
 
   const show = ({ id, check }: ProbeTarget) => {
     const before = observations.get(id)
-    const state = reporter.stateOf(id)
     const known = details.get(id)
+    const state = check.isAuxiliary ? STATE_AFTER[known?.latest.outcome ?? 'inconclusive'] : reporter.stateOf(id)
     const updated = known && reportDetail(known, state, check, clock.monotonicMs())
     if (updated !== undefined) details.set(id, updated)
     if (before === undefined || (before.state === state && before.detail === updated?.reported)) return
@@ -161,7 +162,7 @@ export function startProber(
   const askOtherSites = (): OtherSites =>
     new OtherSites({
       vantage: options.vantage,
-      targets: [...targets.values()],
+      targets: [...targets.values()].filter(isOfEndpoint),
       details,
       probe: (target, signal, hooks) => host.probe(target, surroundings, signal, hooks),
     })
@@ -229,13 +230,14 @@ export function startProber(
   return {
     setTargets: (all, control) => {
       const probed = all.filter(({ check }) => check.type !== 'push').map(fromPublishedTarget)
-      for (const [id, earlier] of findPredecessors([...targets.values()], probed)) {
+      const ofEndpoints = probed.filter(isOfEndpoint)
+      for (const [id, earlier] of findPredecessors([...targets.values()], ofEndpoints)) {
         reporter.inherit(id, earlier)
         if (details.has(earlier)) details.set(id, structuredClone(details.get(earlier)!))
       }
       targets = new Map(probed.map((target) => [target.id, target]))
       for (const id of details.keys()) if (!targets.has(id)) details.delete(id)
-      reporter.setTargets(probed, control, clock.monotonicMs())
+      reporter.setTargets(ofEndpoints, control, clock.monotonicMs())
       observations.retain(targets)
       counters.retain(targets)
       showAll()
@@ -251,7 +253,7 @@ export function startProber(
       }
       for (const target of added) targets.set(target.id, target)
       const { sweeps } = reporter
-      reporter.changeTargets(added, gone, clock.monotonicMs())
+      reporter.changeTargets(added.filter(isOfEndpoint), gone, clock.monotonicMs())
       observations.change(added, gone)
       if (reporter.sweeps !== sweeps) showAll()
       scheduler.changeTargets(added, gone)
@@ -289,6 +291,11 @@ export function startProber(
 const CONTROL_TRIES = 3
 const CONTROL_MS = 1000
 const POLL_MS = 1000
+const STATE_AFTER = { success: TargetState.up, failure: TargetState.down, inconclusive: TargetState.none }
+
+function isOfEndpoint({ check }: ProbeTarget): boolean {
+  return !check.isAuxiliary
+}
 
 function observe(durations: Map<Check['type'], DurationHistogram>, type: Check['type'], durationMs: number): void {
   const histogram = durations.get(type) ?? new DurationHistogram()

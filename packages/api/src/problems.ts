@@ -42,6 +42,8 @@ export const PROBLEMS = {
   zone_not_refreshed: 'Check the primary and the network to it. The last copy is still served.',
   primary_failing: 'Fix this primary, or remove it from the zone. The others keep the zone current.',
   delegation: 'Fix the records in the parent zone, or the name server. Details: windrose check',
+  name_server_unreachable: 'Check that server, its address in the zone, and the firewalls for UDP port 53.',
+  name_servers_unreachable: 'Check the firewalls and routes for UDP port 53. Details: windrose check --live',
   guarantee_broken: 'End the drain, restore the endpoints, or change the policy. Details: windrose check',
   guarantee_unproven: 'It may hold or not. Narrow the guarantee, or add a fence. Details: windrose check',
   xdp_unused: 'Queries are left to the sockets, or their answers may be lost. Do what the message says.',

@@ -259,6 +259,8 @@ export interface ServerConfiguration {
   readonly checkDelegationMs: number | undefined
   /** The same for the DS records alone. */
   readonly checkDsMs: number | undefined
+  /** Whether the vantages query the name servers of the zones. */
+  readonly checksNameServers: boolean | undefined
   /** The settings of the name server package. */
   readonly settings: NameServerSettings
 }

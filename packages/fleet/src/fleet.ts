@@ -15,7 +15,7 @@ import {
 } from '@windrose/health'
 import { Replicator } from '@windrose/store'
 import { Throttle } from '@windrose/system'
-import type { CountedAnswers } from './capacity/counted-answers.ts'
+import { AuxiliaryTargets } from './auxiliary-targets.ts'
 import { LoadSharing } from './capacity/load-sharing.ts'
 import { type Contact, firstContact, lacksContact, nextContact, steadyMs } from './contact.ts'
 import { Announcer, digestOf } from './entries/announcer.ts'
@@ -69,6 +69,7 @@ export class Fleet {
   readonly verdicts: Verdicts
   readonly problems: Problems
   readonly capacity: LoadSharing
+  readonly auxiliary: AuxiliaryTargets
   #endpointIndex: EndpointIndex
   #contact: Contact
   #hasHeard: boolean
@@ -88,7 +89,7 @@ export class Fleet {
     this.#hasCaughtUp = stores.length === 0
     this.#hasHeard = this.#hasCaughtUp || (saved !== undefined && saved.unheard !== true)
     this.problems = new Problems(log, this.clock)
-    this.capacity = new LoadSharing(options.counted ?? (() => NOTHING_COUNTED), saved?.shares)
+    this.capacity = new LoadSharing(options.counted ?? (() => ({ pools: [], moved: [] })), saved?.shares)
     this.#saver = new StateSaver({ ...options, now, problems: this.problems, state: () => this.#saveInSteps() })
     this.verdicts = new Verdicts(saved?.verdicts ?? {}, now(), saved)
     // When a site with thousands of endpoints fails, its results arrive one after the other, and a step reads all of them.
@@ -125,6 +126,7 @@ export class Fleet {
     this.#peers = new Peers(() => this.#replicator.received)
     this.#voteCounter = new VoteCounter(self, this.#prober, this.#peers)
     this.#parts = new SharedParts(this.#replicator)
+    this.auxiliary = new AuxiliaryTargets(this, this.#targets, this.#prober, this.#peers)
     const onReceived = (): void => this.#saver.noteMinorChange()
     this.#uptimes = new PeerUptimes(clock)
     const timers = { start: options.startedAt, monotonicMs: clock.monotonicMs, uptimes: this.#uptimes }
@@ -236,14 +238,7 @@ export class Fleet {
     const stores = { hasStores: this.#options.stores.length > 0, hasReadStores: this.#replicator.hasReadStores }
     const own = { failsTest: this.#prober.isCut, ownStates: this.#prober.states(this.#endpointIndex.list) }
     const place = { vantage: this.#options.self.vantage, sites: this.#endpointIndex.configuration.sites }
-    this.#contact = nextContact(this.#contact, {
-      ...stores,
-      ...own,
-      ...place,
-      peers,
-      now,
-      timeMs,
-    })
+    this.#contact = nextContact(this.#contact, { ...stores, ...own, ...place, peers, now, timeMs })
     return this.#contact
   }
 
@@ -396,4 +391,3 @@ export class Fleet {
 
 const STEP_MS = 50
 const MANY_TARGETS = 500
-const NOTHING_COUNTED: CountedAnswers = { pools: [], moved: [] }

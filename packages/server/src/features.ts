@@ -14,6 +14,7 @@ import { startGuarantees } from './features/guarantees/guarantees.ts'
 import { startHistory } from './features/history/history.ts'
 import { startIncidents } from './features/incidents/incidents.ts'
 import { startMigration } from './features/migration/migration.ts'
+import { startNameServers } from './features/name-servers/name-servers.ts'
 import { startNotices } from './features/notices/notices.ts'
 import { startOrphans } from './features/orphans/orphans.ts'
 import { followReferrers } from './features/orphans/referrers.ts'
@@ -63,6 +64,7 @@ export function startFeatures(options: ServerOptions): { readonly run: ServerRun
   const { incidents, recorder } = startIncidents(server, { history, clientShares }) // outages of sites, and their reports
   const alarms = startAlarm(server, (endpoint) => server.fleet.verdicts.isOnTrial(endpoint)) // answers that fail their probes
   const status = startStatus(server, incidents) // the status, and the views of the dashboard
+  startNameServers(server, status.dashboards) // queries the name servers from all vantages
   const notifier = startNotices(server, { incidents, recorder, alarms, history, status }) // pages and webhooks
 
   // What operators try and change.

@@ -68,11 +68,20 @@ server:
   check_ds: 5m
 `
 
+const CHECK_NAME_SERVERS = `  # All servers and agents query the zone's name servers. One that is unreachable is a ticket, and all are a page.
+  check_name_servers: on
+`
+
 /** A server's own file, with its machine settings. */
-export function printOwnFile({ stores, receiver, isTrial }: Design, server: DesignedServer): string {
+export function printOwnFile({ servers, stores, receiver, isTrial }: Design, server: DesignedServer): string {
   const tls = isTrial ? '' : `\n  cert_file: ${server.name}.crt\n  key_file: ${server.name}.key`
   const notify =
-    receiver === undefined ? '' : `\nnotify:\n  - { url_file: ${RECEIVER_FILE}, format: ${receiver.format} }\n`
+    receiver === undefined
+      ? ''
+      : `\nnotify:\n  - { url_file: ${RECEIVER_FILE}, format: ${receiver.format}, problems: ticket }\n`
+  // NS records have no port, so the check would not find servers on another one.
+  const isOnPort53 = servers.every(({ addresses }) => addresses.every(({ port }) => port === 53))
+  const checks = isOnPort53 ? CHECK_DS + CHECK_NAME_SERVERS : CHECK_DS
   const own = ownValues(server, isTrial)
   return `# Made by "windrose init". The settings of this machine. After a change: windrose check, then windrose reload.
 # For sites, checks, services and zones, edit and apply ${FLEET_FOLDER}/${FLEET_FILE}. This is a copy of it for the first start:
@@ -82,7 +91,7 @@ listen: ${own.listen}
 state_dir: ${isTrial ? 'state' : '/var/lib/windrose'}
 # "windrose apply FILE" changes all servers at once. Turn it off if other tools deploy these files.
 revisions: on
-${isTrial ? '' : CHECK_DS}
+${isTrial ? '' : checks}
 control:
   listen: ${own['control.listen']}${tls}
   tokens: tokens.yaml

@@ -29,6 +29,7 @@ export function compileServer(
     resolvers: compileResolvers(compilation, server.resolvers),
     checkDelegationMs: server.check_delegation,
     checkDsMs: server.check_ds,
+    checksNameServers: server.check_name_servers,
     tcp: { maxConnections: server.tcp.max_connections, idleTimeoutMs },
     ...(server.query_log !== undefined && {
       queryLog: {

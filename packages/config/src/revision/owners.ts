@@ -33,6 +33,7 @@ const OWNERS: Owners<Omit<Settings, Split>> & { readonly [Key in Split]: Owners<
     resolvers: 'machine',
     check_delegation: 'machine',
     check_ds: 'machine',
+    check_name_servers: 'machine',
   },
   health: {
     // A revision that changed it would cut the server off from the next one.

@@ -151,6 +151,11 @@ export const serverSchema = z
       .describe(
         'How often the server tests the delegation of each zone. The server runs the same test as `windrose check --live`, except that it does not compare the answers for steered names. `windrose status` shows any fault that the test finds. The server must be able to reach its own public address, or the test reports this server as unreachable. Default: never.',
       ),
+    check_name_servers: switchSchema
+      .optional()
+      .describe(
+        'Whether this server and all agents query the name servers in the NS records of each zone. `windrose status` warns of a name server that most vantages cannot reach. If that is true of all name servers of a zone, the receivers are paged. `windrose init` turns this key on. See docs/how-to/get-notified.md#watch-the-name-servers. Default: `off`.',
+      ),
     check_ds: durationBetween(60_000, 604_800_000)
       .optional()
       .describe(

@@ -15,6 +15,7 @@ export type PartName =
   | 'page'
   | 'serials'
   | 'receivers'
+  | 'auxiliary'
   | 'traffic'
   | 'revoked'
   | 'resolved'
@@ -59,6 +60,8 @@ export const PARTS: Readonly<Record<PartName, PartKind>> = {
   serials: { writers: 'servers', maxOctets: 4 * MIB },
   // Which receivers the server has, and why it cannot notify some of them.
   receivers: { writers: 'servers', maxOctets: MIB },
+  // The server's results of targets that no endpoint has.
+  auxiliary: { writers: 'servers', maxOctets: MIB },
   // The statistics of the server's queries.
   traffic: { writers: 'servers', maxOctets: 8 * MIB },
   // Revoked tokens of the control API.

@@ -1,4 +1,5 @@
 import type { Prober } from '@windrose/agent'
+import type { ProbeTarget } from '@windrose/health'
 import type { ServerBody } from './server-body.ts'
 
 /** What servers and agents report about themselves in each beat, so that others notice a wrong clock and checks that cannot run. */
@@ -11,14 +12,10 @@ export class SelfReport {
   }
 
   /** `targets` are those of the prober that may lack a state. `now` is in milliseconds of LivedClock, `timeMs` in epoch milliseconds. */
-  make(
-    targets: Iterable<{ readonly id: string }>,
-    now: number,
-    timeMs: number,
-  ): Pick<ServerBody, 'time' | 'blind' | 'behind'> {
+  make(targets: Iterable<ProbeTarget>, now: number, timeMs: number): Pick<ServerBody, 'time' | 'blind' | 'behind'> {
     const { revision } = this.#prober
     if (this.#counted === undefined || (this.#counted.revision !== revision && now >= this.#counted.nextAt)) {
-      const details = Array.from(targets, ({ id }) => this.#prober.detail(id))
+      const details = Array.from(targets, ({ id, check }) => (check.isAuxiliary ? undefined : this.#prober.detail(id)))
       const blind = details.filter((detail) => detail?.isBlind)
       const nextAt = now + Math.max(COUNT_MS, details.length * REST_MS)
       this.#counted = { revision, nextAt, blind: blind[0] && { count: blind.length, reason: blind[0].reason } }

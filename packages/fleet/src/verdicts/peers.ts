@@ -130,6 +130,12 @@ export class Peers {
     return (position) => (position < length ? common(position) : undefined) ?? keyed?.detail(ids[position]!)
   }
 
+  /** What a process has published by the ids of targets, if that is as recent as its beats. */
+  keyedVotes(key: string): Pick<VotesReader, 'state' | 'detail'> | undefined {
+    const keyed = this.#votes.get(key)?.keyed
+    return keyed?.isCurrent ? keyed : undefined
+  }
+
   #readVotes(writer: PeerEntry, latest: Declared, isVoting: boolean, now: number): Votes {
     const known = this.#votes.get(writer.key)
     const votes = known?.start === writer.start ? known : openVotes(writer.start, latest)

@@ -216,7 +216,7 @@ export const MODEL: readonly Row[] = [
       'control.proxy.groups.*': 'role team',
       'control.proxy.users.*': 'role team',
       notify: 'url url_file ca_file routing_key_file services team command format labels problems failovers',
-      server: 'query_log query_log.file query_log.one_in check_delegation check_ds',
+      server: 'query_log query_log.file query_log.one_in check_delegation check_ds check_name_servers',
     },
     state: { override: 'id drill outage alerts reason author createdAt' },
   },

@@ -127,6 +127,8 @@ export interface CheckCommon {
   readonly maxConcurrent?: number
   /** Maximum number of probes of this check that one agent starts per second. Default: no limit. */
   readonly maxRate?: number
+  /** Its targets are not endpoints. Their state is their latest result, and they have no part in the connectivity test. */
+  readonly isAuxiliary?: true
 }
 
 /** A check that connects to a port. */

@@ -1,15 +1,17 @@
-import { startProber } from '@windrose/agent'
+import { type Prober, startProber } from '@windrose/agent'
 import type { ProbeResult, ProbeTarget } from '@windrose/health'
-import { SharedMemory } from '../../../store/src/testing/memory-store.ts'
+import { pino } from 'pino'
+import { MemoryStore, SharedMemory } from '../../../store/src/testing/memory-store.ts'
 import { TestClock } from '../../../system/src/testing/test-clock.ts'
+import { startAgent } from '../agent/start-agent.ts'
 import type { Host } from '../core/host.ts'
 import { openFixture, type ServerFixture } from './server.ts'
 
-/** Servers with one store and real probers, in the time of a test. Only the results of the probes are made up. */
+/** Servers and agents with one store and real probers, in the time of a test. Only the results of the probes are made up. */
 export class ProbingFleet {
   readonly clock: TestClock = new TestClock()
   readonly #memory = new SharedMemory()
-  readonly #servers: ServerFixture[] = []
+  readonly #closers: (() => Promise<void>)[] = []
   /** How the result of a server's probe differs from a success. */
   resultOf: (server: string, target: ProbeTarget) => Partial<ProbeResult> = () => ({})
   controlAnswers: boolean = true
@@ -17,27 +19,54 @@ export class ProbingFleet {
   /** `ns1` is at the vantage `fra`, and all others are at `iad`. */
   async start(name: string, config: string, more: Partial<Host> = {}): Promise<ServerFixture> {
     const { clock } = this
-    const network = {
-      clock,
-      probe: async (target: ProbeTarget) => ({ ...PASSED, ...this.resultOf(name, target) }),
-      askControl: async () => this.controlAnswers,
-    }
-    const host: Partial<Host> = {
-      startProber: ({ onStateChange }) =>
-        startProber(
-          { name, random: () => 0.5, now: clock.wallMs, onStateChange: () => clock.after(1, onStateChange) },
-          network,
-        ),
-      ...more,
-    }
+    const host: Partial<Host> = { startProber: ({ onStateChange }) => this.#startProber(name, onStateChange), ...more }
     const server = await openFixture(config, { name, clock, memory: this.#memory, host })
-    this.#servers.push(server)
+    this.#closers.push(server.close)
     server.lifecycle.run()
     return server
   }
 
+  /** Its name is its vantage. `read` stands for what an earlier release makes of a target. */
+  startAgent(name: string, read: (target: ProbeTarget) => ProbeTarget = (target) => target): void {
+    const agent = startAgent({
+      host: {
+        clock: this.clock,
+        process: { version: '1.2.3', commit: 'unknown', pid: 1, startedAt: this.clock.wallMs() },
+      },
+      self: { vantage: name, name },
+      namespace: 'default',
+      stores: [new MemoryStore(this.#memory, 'store')],
+      keys: {},
+      control: [],
+      startProber: (_, onStateChange) => {
+        const prober = this.#startProber(name, onStateChange)
+        const { setTargets, changeTargets } = prober
+        prober.setTargets = (targets, control) => setTargets(targets.map(read), control)
+        prober.changeTargets = (added, gone) => changeTargets(added.map(read), gone)
+        return prober
+      },
+      saved: {},
+      save: async () => undefined,
+      log: pino({ enabled: false }),
+    })
+    this.#closers.push(agent.stop)
+    agent.run()
+  }
+
+  #startProber(name: string, onStateChange: () => void): Prober {
+    const { clock } = this
+    return startProber(
+      { name, random: () => 0.5, now: clock.wallMs, onStateChange: () => clock.after(1, onStateChange) },
+      {
+        clock,
+        probe: async (target) => ({ ...PASSED, ...this.resultOf(name, target) }),
+        askControl: async () => this.controlAnswers,
+      },
+    )
+  }
+
   async close(): Promise<void> {
-    for (const server of this.#servers) await server.close()
+    for (const close of this.#closers) await close()
   }
 }
 

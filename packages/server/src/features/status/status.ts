@@ -5,7 +5,7 @@ import { ApiError } from '../../core/api-error.ts'
 import { chooseServices } from '../../core/choose-services.ts'
 import type { Server } from '../../core/server.ts'
 import type { IncidentTracker } from '../incidents/incident-tracker.ts'
-import { shareDashboardUrl } from './dashboard-url.ts'
+import { type Dashboards, shareDashboardUrl } from './dashboard-url.ts'
 import { type EndpointChoice, listEndpoints } from './endpoints.ts'
 import { addEventsRoute } from './events-route.ts'
 import { MovedClients } from './moved-clients.ts'
@@ -17,6 +17,7 @@ import { limitToTeam } from './team-status.ts'
 export interface Status {
   /** `control` is the address that a request came to. */
   readonly summary: (control: string, team?: string) => Summary
+  readonly dashboards: Dashboards
 }
 
 /**
@@ -48,7 +49,7 @@ export function startStatus(server: Server, incidents: IncidentTracker): Status 
     const head = (): Summary => ({ ...summary(control, team), views })
     return Readable.from(streamStatus(server, head, { service, isChosen, verdict, limit: LIMITS[endpoints] }))
   })
-  return { summary }
+  return { summary, dashboards }
 }
 
 /** The maximum number of listed endpoints. A hundred thousand take a second of the main thread. */
