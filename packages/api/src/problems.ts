@@ -36,6 +36,7 @@ export const PROBLEMS = {
   sources_not_saved: 'Free disk space in the state directory, or repair its disk.',
   tokens_unusable: 'Fix the token file. The token in the state directory still works.',
   receiver_unusable: 'Repair the receiver or its files, then test it on that server: windrose notify test',
+  heartbeat_failing: "Repair what the message names. Until then the dead man's switch gets no calls.",
   migration_failed: 'Recreate the missing overrides, then restart this server.',
   certificate_expires: 'Renew the certificate of these endpoints. Details: windrose status SERVICE',
   key_ends: 'Create the next key: windrose keys dnssec rollover',

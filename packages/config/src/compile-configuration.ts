@@ -117,7 +117,7 @@ export function compileConfiguration(
       isAlongCables: settings.geo.distance !== 'great_circle',
     },
     control,
-    notify: compileNotify(compilation, {
+    ...compileNotify(compilation, {
       services,
       templates,
       hosts: [],

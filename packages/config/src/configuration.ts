@@ -76,6 +76,8 @@ export interface Configuration {
   readonly geo: GeoConfiguration
   readonly control: ControlConfiguration
   readonly notify: readonly NotifyTarget[]
+  /** The entries of `notify` with `format: heartbeat`. Left out if there are none. */
+  readonly heartbeats?: readonly ReceiverUrl[]
   readonly server: ServerConfiguration
   /** Absolute. */
   readonly stateDir: string
@@ -226,22 +228,26 @@ export interface ReceiverFile {
   readonly text: string | undefined
 }
 
+/** How a receiver is reached over HTTP. */
+export interface ReceiverUrl {
+  /** Left out if the file `urlFile` (absolute path) has the URL. */
+  readonly url?: string
+  readonly urlFile?: string
+  /** What that file had when the configuration was read. A notice must get out even if the disk hangs. */
+  readonly loadedUrl?: string | undefined
+  /** The only authorities that may have signed the receiver's certificate. */
+  readonly ca?: ReceiverFile
+}
+
 type NotifyAddress =
-  | {
+  | (ReceiverUrl & {
       readonly kind: 'url'
-      /** Left out if the file `urlFile` (absolute path) has the URL. */
-      readonly url?: string
-      readonly urlFile?: string
-      /** What that file had when the configuration was read. A notice must get out even if the disk hangs. */
-      readonly loadedUrl?: string | undefined
       readonly format: 'json' | 'slack' | 'alertmanager' | 'pagerduty' | 'teams'
       /** The routing key of PagerDuty. */
       readonly routingKey?: ReceiverFile
-      /** The only authorities that may have signed the receiver's certificate. */
-      readonly ca?: ReceiverFile
       /** Added to every alert of the format `alertmanager`. */
       readonly labels?: Readonly<Record<string, string>>
-    }
+    })
   | { readonly kind: 'command'; readonly command: string }
 
 export interface ServerConfiguration {

@@ -12,6 +12,7 @@ export type {
   GeoConfiguration,
   NotifyTarget,
   ReceiverFile,
+  ReceiverUrl,
   Site,
   ZoneSummary,
 } from './configuration.ts'

@@ -11,6 +11,7 @@ import { startConfig } from './features/config/config.ts'
 import { startDelegation } from './features/delegation/delegation.ts'
 import { startDrills } from './features/drills/drills.ts'
 import { startGuarantees } from './features/guarantees/guarantees.ts'
+import { startHeartbeats } from './features/heartbeats/heartbeats.ts'
 import { startHistory } from './features/history/history.ts'
 import { startIncidents } from './features/incidents/incidents.ts'
 import { startMigration } from './features/migration/migration.ts'
@@ -66,6 +67,7 @@ export function startFeatures(options: ServerOptions): { readonly run: ServerRun
   const status = startStatus(server, incidents) // the status, and the views of the dashboard
   startNameServers(server, status.dashboards) // queries the name servers from all vantages
   const notifier = startNotices(server, { incidents, recorder, alarms, history, status }) // pages and webhooks
+  startHeartbeats(server, notifier) // calls dead man's switches
 
   // What operators try and change.
   const plan = startWhatIf(server, { history, traffic, added: sources.registry, referrers }) // explain, simulate, replay and plan

@@ -52,6 +52,12 @@ test.each([
   ['{ command: page, ca_file: ca }', 'is for https://'],
   ['{ command: page, problems: page }', 'ticket'],
   ['{ command: page, failovers: off }', 'ticket'],
+  ['{ format: heartbeat }', 'expected either'],
+  ['{ command: page, format: heartbeat }', '"format" is for URLs'],
+  ...['services: [web]', 'team: shop', 'problems: ticket', 'failovers: page'].map((key) => [
+    `{ url: "http://a.example", format: heartbeat, ${key} }`,
+    'a heartbeat gets no notifications',
+  ]),
   ['{ command: page, services: [] }', 'at least one service'],
   [`{ command: page, services: [${'a,'.repeat(101)}] }`, 'at most 100'],
   [`{ command: page, services: [${'a'.repeat(256)}] }`, 'at most 255'],
@@ -134,4 +140,16 @@ test('a receiver asks for tickets, and one without these keys has none of them',
     ['off', 'page'],
     [undefined, undefined],
   ])
+})
+
+test('a heartbeat is not among the receivers of notifications, and is a warning without one of them', async () => {
+  const heartbeat = '{ url: "http://a.example", format: heartbeat }'
+  const warning = expect.objectContaining({
+    severity: 'warning',
+    message: expect.stringContaining('no heartbeat is sent'),
+  })
+  const { configuration, problems } = await readWritten(`notify: [${heartbeat}, { command: page }]`)
+  expect(configuration).toMatchObject({ notify: [{ command: 'page' }], heartbeats: [{ url: 'http://a.example' }] })
+  expect(problems).not.toContainEqual(warning)
+  expect((await readWritten(`notify: [${heartbeat}]`)).problems).toContainEqual(warning)
 })

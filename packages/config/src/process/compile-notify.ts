@@ -4,7 +4,7 @@ import { matchGlob } from '@windrose/health'
 import { reasonOf } from '@windrose/system'
 import { printFirst } from '@windrose/text'
 import { type Compilation, report, reportAtKey, reportError } from '../compilation.ts'
-import type { Configuration, NotifyTarget, ReceiverFile } from '../configuration.ts'
+import type { Configuration, NotifyTarget, ReceiverFile, ReceiverUrl } from '../configuration.ts'
 import { readOwnFile, readSecretFile } from '../files/own-file.ts'
 import { relativeFile } from '../files/relative-file.ts'
 import { NOTIFY_DEFAULTS } from '../schema/notify.ts'
@@ -16,9 +16,10 @@ import { type ReceiverValue, readAuthorities, readReceiverUrl, readRoutingKey, r
 type Entry = Compilation['settings']['notify'][number]
 type Known = Pick<Configuration, 'services' | 'templates' | 'hosts' | 'teams'>
 
-/** Where messages about incidents are sent. */
-export function compileNotify(compilation: Compilation, known: Known): readonly NotifyTarget[] {
-  return compilation.settings.notify.flatMap((entry, i): NotifyTarget[] => {
+/** Where messages about incidents and heartbeats are sent. */
+export function compileNotify(compilation: Compilation, known: Known): Pick<Configuration, 'notify' | 'heartbeats'> {
+  const heartbeats: ReceiverUrl[] = []
+  const notify = compilation.settings.notify.flatMap((entry, i): NotifyTarget[] => {
     const path = ['notify', i]
     const { url, url_file: urlFile, command, format, labels, services, team, problems, failovers } = entry
     const addresses = [url, urlFile, command].filter((one) => one !== undefined).length
@@ -28,17 +29,41 @@ export function compileNotify(compilation: Compilation, known: Known): readonly 
     }
     if (labels !== undefined) checkLabels(compilation, [...path, 'labels'], labels, format)
     checkKeys(compilation, path, entry)
+    if (format === 'heartbeat') {
+      heartbeats.push(compileUrl(compilation, path, entry))
+      return []
+    }
     warnOfUnmatched(compilation, path, entry, known)
     const target: NotifyTarget =
       command === undefined
-        ? compileUrl(compilation, path, entry)
+        ? {
+            kind: 'url',
+            format: format ?? NOTIFY_DEFAULTS.format,
+            ...compileUrl(compilation, path, entry),
+            ...(labels && { labels }),
+          }
         : { kind: 'command', command: findCommand(compilation, path, command) }
     const scope = { ...(services && { services }), ...(team !== undefined && { team }) }
     return [{ ...target, ...scope, ...(problems && { problems }), ...(failovers && { failovers }) }]
   })
+  if (heartbeats.length === 0) return { notify }
+  if (notify.length === 0) {
+    const message = 'no heartbeat is sent, because this server can page nobody'
+    reportAtKey(compilation, {
+      severity: 'warning',
+      path: ['notify'],
+      message,
+      hint: 'add a receiver of another format',
+    })
+  }
+  return { notify, heartbeats }
 }
 
-function compileUrl(compilation: Compilation, path: DocumentPath, entry: Entry): NotifyTarget {
+function compileUrl(
+  compilation: Compilation,
+  path: DocumentPath,
+  entry: Entry,
+): ReceiverUrl & { readonly routingKey?: ReceiverFile } {
   const load = (
     key: keyof Entry & `${string}_file`,
     read: (text: string) => ReceiverValue,
@@ -52,7 +77,7 @@ function compileUrl(compilation: Compilation, path: DocumentPath, entry: Entry):
       report(compilation, { severity: 'warning', path: [...path, key], message: `${loaded.file}: ${found.problem}` })
     return loaded
   }
-  const { url = NOTIFY_DEFAULTS.pagerDutyUrl, format = NOTIFY_DEFAULTS.format, labels } = entry
+  const { url = NOTIFY_DEFAULTS.pagerDutyUrl } = entry
   const read = readReceiverUrl(url)
   if ('problem' in read)
     reportError(compilation, [...path, 'url'], read.problem, 'for example https://hooks.example.com/oncall')
@@ -60,10 +85,7 @@ function compileUrl(compilation: Compilation, path: DocumentPath, entry: Entry):
   const routingKey = load('routing_key_file', readRoutingKey)
   const ca = load('ca_file', readAuthorities)
   return {
-    kind: 'url',
-    format,
     ...(inFile === undefined ? { url } : { urlFile: inFile.file, loadedUrl: inFile.text }),
-    ...(labels && { labels }),
     ...(routingKey && { routingKey }),
     ...(ca && { ca }),
   }
@@ -78,6 +100,10 @@ function checkKeys(compilation: Compilation, path: DocumentPath, entry: Entry): 
   if (isCommand) refuse('format', '"format" is for URLs: a command gets JSON')
   if (isCommand || /^http:/i.test(entry.url ?? ''))
     refuse('ca_file', '"ca_file" is for https:// URLs: use one, or remove it')
+  if (entry.format === 'heartbeat') {
+    for (const key of ['services', 'team', 'problems', 'failovers'] as const)
+      refuse(key, `a heartbeat gets no notifications: remove "${key}"`)
+  }
   if (entry.format !== 'pagerduty')
     refuse('routing_key_file', '"routing_key_file" is for PagerDuty: add "format: pagerduty", or remove it')
   else if (entry.routing_key_file === undefined)

@@ -26,10 +26,10 @@ export const notifySchema = z
           'A program that the server runs for each notification, without arguments. The program gets the notification as JSON on standard input. Default: none.',
         ),
       format: z
-        .enum(['json', 'slack', 'alertmanager', 'pagerduty', 'teams'])
+        .enum(['json', 'slack', 'alertmanager', 'pagerduty', 'teams', 'heartbeat'])
         .optional()
         .describe(
-          `The format of the notifications that are posted to the URL. \`slack\` also suits Mattermost, and \`teams\` is Microsoft Teams. Default: \`${NOTIFY_DEFAULTS.format}\`.`,
+          `The format of the notifications that are posted to the URL. \`slack\` also suits Mattermost, and \`teams\` is Microsoft Teams. \`heartbeat\` is for a dead man's switch: its URL gets no notifications, but a GET request every minute while the server works. Default: \`${NOTIFY_DEFAULTS.format}\`.`,
         ),
       routing_key_file: pathSchema
         .optional()

@@ -8,7 +8,7 @@ import type { Compression, Host } from '../core/host.ts'
 import { startProberThread } from './prober/prober-thread.ts'
 import { THIS_PROCESS } from './process/process-identity.ts'
 import { checkReceiver } from './receiver-files.ts'
-import { sendNotice } from './send-notice.ts'
+import { sendHeartbeat, sendNotice } from './send-notice.ts'
 
 /** The machine that this process runs on. The threads that compile and answer depend on how the process was started. */
 export function realHost(machine: Machine, threads: Pick<Host, 'compiler' | 'whatIf' | 'startAnswering'>): Host {
@@ -23,6 +23,7 @@ export function realHost(machine: Machine, threads: Pick<Host, 'compiler' | 'wha
     sendNotify,
     startProber: startProberThread,
     compression: realCompression,
+    sendHeartbeat: (target) => sendHeartbeat(target, machine.disk),
     sendNotice: (target, notice) => sendNotice(target, notice, machine.disk),
     checkReceiver: (target) => checkReceiver(target, machine.disk),
     ...threads,

@@ -3,6 +3,7 @@ import { delimiter, resolve } from 'node:path'
 import {
   type NotifyTarget,
   type ReceiverFile,
+  type ReceiverUrl,
   type ReceiverValue,
   readAuthorities,
   readRoutingKey,
@@ -19,7 +20,7 @@ export interface ReceiverAccess {
 
 /** Reads the files of a receiver. Rejects with a reason that names the file, but nothing in it. */
 export async function loadAccess(
-  { url, urlFile, loadedUrl, routingKey, ca }: Extract<NotifyTarget, { kind: 'url' }>,
+  { url, urlFile, loadedUrl, routingKey, ca }: ReceiverUrl & { readonly routingKey?: ReceiverFile },
   disk: Disk,
 ): Promise<ReceiverAccess> {
   return {

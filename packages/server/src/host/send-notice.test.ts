@@ -6,7 +6,7 @@ import type { AddressInfo } from 'node:net'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { createAuthority } from '../../../agent/src/testing/certificates.ts'
-import { sendNotice } from './send-notice.ts'
+import { sendHeartbeat, sendNotice } from './send-notice.ts'
 
 // Node must load this library itself: it declares a global that the sandbox of the tests has too.
 jest.mock('../../../config/node_modules/undici', () => {
@@ -28,7 +28,8 @@ beforeAll(async () => {
     for await (const chunk of request) chunks.push(chunk as Buffer)
     const { authorization } = request.headers
     const user = authorization === undefined ? {} : { user: authorization }
-    received.push({ path: request.url!, ...user, body: JSON.parse(Buffer.concat(chunks).toString()) })
+    const body = request.method === 'GET' ? 'GET' : JSON.parse(Buffer.concat(chunks).toString())
+    received.push({ path: request.url!, ...user, body })
     response.writeHead(request.url === '/prefix' ? 404 : status, location).end('no such channel')
   })
   await new Promise<void>((resolve) => receiver.listen(0, '127.0.0.1', resolve))
@@ -168,4 +169,15 @@ test("a company's certificate is trusted by ca_file, or else by the authorities 
     other.remove()
     secure.close().closeAllConnections()
   }
+})
+
+test('a heartbeat is a GET request, which fails if it is refused or sent on to a sign-in page', async () => {
+  const target = { url: `${url().replace('//', '//a:b@')}/ping?status=up` }
+  await sendHeartbeat(target)
+  expect(received).toEqual([{ path: '/ping?status=up', user: 'Basic YTpi', body: 'GET' }])
+  status = 404
+  await expect(sendHeartbeat(target)).rejects.toThrow('status 404')
+  status = 302
+  location = { location: '/sign-in' }
+  await expect(sendHeartbeat(target)).rejects.toThrow('status 302')
 })

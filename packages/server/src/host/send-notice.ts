@@ -1,6 +1,6 @@
 import { spawn } from 'node:child_process'
 import querystring from 'node:querystring'
-import { fetchByProxy, type NotifyTarget, proxiesOf, splitLogin } from '@windrose/config'
+import { fetchByProxy, type NotifyTarget, proxiesOf, type ReceiverUrl, splitLogin } from '@windrose/config'
 import { type Disk, realDisk } from '@windrose/system'
 import { printableText } from '@windrose/text'
 import { NoticeRefused } from '../core/host.ts'
@@ -31,11 +31,35 @@ export async function sendNotice(
     url.pathname = `${url.pathname.replace(/\/$/, '')}${ALERTS_PATH}`
     response = await post(url)
   }
+  response = await requireSuccess(response, url, access, post)
+  return Date.parse(response.headers.get('date') ?? '') || undefined
+}
+
+/**
+ * Calls the URL of a dead man's switch. Rejects like `sendNotice`. It uses GET, because Uptime Kuma 1 takes no other method, and
+ * Healthchecks takes it too: https://healthchecks.io/docs/http_api
+ */
+export async function sendHeartbeat(target: ReceiverUrl, disk: Disk = realDisk): Promise<void> {
+  const access = await loadAccess(target, disk)
+  const { url, headers } = splitLogin(new URL(access.url))
+  const signal = AbortSignal.timeout(TIMEOUT_MS)
+  const get = (to: URL): Promise<Response> => request(to, { headers, signal, redirect: 'manual' }, access.ca, disk)
+  await requireSuccess(await get(url), url, access, get)
+}
+
+/** Follows one safe redirection with `repeat`, and returns the last response. Rejects unless that is a success. */
+async function requireSuccess(
+  first: Response,
+  url: URL,
+  access: ReceiverAccess,
+  repeat: (to: URL) => Promise<Response>,
+): Promise<Response> {
+  let response = first
   const location = response.status >= 300 && response.status < 400 ? response.headers.get('location') : null
   const next = location === null ? undefined : new URL(location, url)
   const isSafe = next?.origin === url.origin || (next?.hostname === url.hostname && next.protocol === 'https:')
   // As from http to https. Other redirections ask for a GET, which would lose the notice (RFC 9110 15.4).
-  if (next !== undefined && isSafe && [307, 308].includes(response.status)) response = await post(next)
+  if (next !== undefined && isSafe && [307, 308].includes(response.status)) response = await repeat(next)
   const text = await readStart(response).catch(() => '')
   if (response.status >= 300 && response.status < 400 && next !== undefined) {
     // The path may be a secret.
@@ -43,7 +67,7 @@ export async function sendNotice(
   }
   if (!response.ok)
     throw new NoticeRefused(`status ${response.status}`, printableText(withoutSecrets(text, access), 200))
-  return Date.parse(response.headers.get('date') ?? '') || undefined
+  return response
 }
 
 /** Without `ca`, a certificate that Node.js does not trust gets a second try with the authorities of the machine. */

@@ -21,7 +21,7 @@ import { KERNEL_METRICS } from '../host/metrics/kernel-metrics.ts'
 import { PROCESS_METRICS } from '../host/metrics/process-metrics.ts'
 import { realCompression } from '../host/real-host.ts'
 import { checkReceiver } from '../host/receiver-files.ts'
-import { sendNotice } from '../host/send-notice.ts'
+import { sendHeartbeat, sendNotice } from '../host/send-notice.ts'
 
 /**
  * A server with all its features and real files, but without threads and sockets. It also has the fields of its loader, and what
@@ -170,6 +170,7 @@ export async function openFixture(config: string = CONFIG, options: FixtureOptio
     startAnswering: () => Promise.reject(new Error('this server has no sockets')),
     compression: realCompression,
     sendNotice,
+    sendHeartbeat,
     checkReceiver: (target) => checkReceiver(target, realMachine.disk),
     ...options.host,
   }

@@ -95,6 +95,7 @@ export class ServerMachine extends Machine {
       whatIf: {
         run: <Task extends WhatIfTask>(task: Task) => inThread(() => whatIf(task)),
       },
+      sendHeartbeat: () => Promise.reject(new Error('the simulated world has no receiver of heartbeats')),
       compression: {
         gzip: async (content) => gzipSync(content),
         gunzip: async (gzipped, maxOutputLength) => gunzipSync(gzipped, { maxOutputLength }),
