@@ -15,7 +15,7 @@ groups:
         labels: { severity: page }
         annotations: { summary: "{{ $labels.instance }} is not ready: see windrose status" }
       - alert: WindroseUsersAffected
-        expr: windrose_problems{kind=~"service_unhealthy|answers_failing|service_unresolved|site_full"} > 0
+        expr: windrose_problems{kind=~"service_unhealthy|answers_failing|service_unresolved|site_full|name_servers_unreachable"} > 0
         for: 1m
         labels: { severity: page }
         annotations:
@@ -26,7 +26,7 @@ groups:
         labels: { severity: page }
         annotations: { summary: "Endpoints have no health data, so a failure would go unnoticed: see windrose status" }
       - alert: WindroseProblem
-        expr: windrose_problems{kind!~"service_unhealthy|answers_failing|service_unresolved|site_full|endpoints_unconfirmed"} > 0
+        expr: windrose_problems{kind!~"service_unhealthy|answers_failing|service_unresolved|site_full|name_servers_unreachable|endpoints_unconfirmed"} > 0
         for: 10m
         labels: { severity: ticket }
         annotations: { summary: "{{ $labels.instance }} reports {{ $labels.kind }}: see windrose status" }
