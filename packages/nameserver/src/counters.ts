@@ -1,3 +1,5 @@
+import { Rcode } from '@windrose/dns'
+
 /**
  * Positions of a thread's counters in a Float64Array (exact to 2^53; one writer, any number of readers). The order is the layout:
  * threads share it.
@@ -40,6 +42,11 @@ export const Counter = {
   /** TYPE_CELLS cells, indexed by the type of the question. Higher types count as type 0. */
   types: 40,
 } as const
+
+/** Position of the counter of responses with this rcode. */
+export function counterOfRcode(rcode: number): number {
+  return rcode <= 0xf ? Counter.rcodes + rcode : rcode === Rcode.BADVERS ? Counter.badvers : Counter.badcookie
+}
 
 /** Up to CAA. */
 export const TYPE_CELLS = 258

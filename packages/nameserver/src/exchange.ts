@@ -94,8 +94,8 @@ class Reply {
   tsigLength = 0
   /** Info code of the extended error (see `addExtendedError`), or 0. */
   infoCode = 0
-  /** The upper bits of the rcode, which only an OPT can hold (RFC 6891 6.1.3). */
-  extendedRcode = 0
+  /** The rcode that has been written and counted; -1 before that. Only an OPT can hold its upper bits (RFC 6891 6.1.3). */
+  rcode = -1
   /** Index of the first service that answers; -1 if none does. */
   service = -1
   /** The client's class in the client map of `service`. */

@@ -1,7 +1,7 @@
 import { HEADER_OCTETS, type Name, Opcode, Rclass, Rcode, Rtype } from '@windrose/dns'
 import { isListed } from '@windrose/ip'
 import { countType } from './count-question.ts'
-import { Counter } from './counters.ts'
+import { Counter, counterOfRcode } from './counters.ts'
 import { type Exchange, isAtItsAddress } from './exchange.ts'
 import { checkCookie } from './protection/cookie.ts'
 import type { Protection } from './protection/protection.ts'
@@ -46,6 +46,8 @@ export function respond(exchange: Exchange, runtime: Runtime): number {
  */
 export function respondAfterException(exchange: Exchange, runtime: Runtime): number {
   runtime.aliasDepth = 0
+  // A response is counted when its header is written, but this one is never sent.
+  if (exchange.reply.rcode >= 0) runtime.counters[counterOfRcode(exchange.reply.rcode)]!--
   // The rate limit has not charged this response, so it stays about as short as the query.
   exchange.query.nsid = false
   beginReply(exchange, runtime.snapshot.settings)
@@ -57,6 +59,8 @@ export function readQuery(exchange: Exchange, runtime: Runtime): number {
   const { query } = exchange
   const { protection } = runtime
   const { settings } = runtime.snapshot
+  // Not in `beginReply`: if the parser throws, the response to the query before must stay counted.
+  exchange.reply.rcode = -1
   const rcode = parseQuery(exchange, settings.clientSubnet && isTrusted(exchange, settings))
   if (protection === undefined) query.cookieLength = 0
   else if (query.cookieLength > 0) checkCookie(exchange, protection, settings)

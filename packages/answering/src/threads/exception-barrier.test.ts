@@ -1,6 +1,6 @@
 import assert from 'node:assert'
 import { EdnsOption, type Message, parseMessage, Rcode } from '@windrose/dns'
-import { respond, viewOf } from '@windrose/nameserver'
+import { Counter, respond, viewOf } from '@windrose/nameserver'
 import { composeQuery, exchangeOf, Fixture, makeKey } from '../../../nameserver/src/testing/fixture.ts'
 import type { ThreadEvent } from '../answering-event.ts'
 import { ExceptionBarrier } from './exception-barrier.ts'
@@ -19,6 +19,12 @@ function setUp() {
   fixture.now = 1_800_000_000
   const events: ThreadEvent[] = []
   return { fixture, events, barrier: new ExceptionBarrier(fixture.runtime, (event) => events.push(event)) }
+}
+
+/** The rcode of each response that has been counted, in ascending order. */
+function countedRcodes({ runtime }: Fixture): number[] {
+  const counts = [...runtime.counters.subarray(Counter.rcodes, Counter.badvers)]
+  return counts.flatMap((count, rcode) => Array(count).fill(rcode))
 }
 
 function bug(): never {
@@ -66,12 +72,23 @@ test.each(['web', 'www', 'flat', 'missing'])(
       if (fixture.count('exceptions') === 0) break
       const failure = { id, questions, rcode: Rcode.SERVFAIL, answers: [], authorities: [], edns: { dnssecOk: true } }
       expect(parseMessage(slot.slice(0, length))).toMatchObject(failure)
+      expect(countedRcodes(fixture)).toEqual([Rcode.SERVFAIL])
       assert.deepStrictEqual(fixture.send(query), right, `after write ${nth}`)
       assert.strictEqual(fixture.runtime.aliasDepth, 0)
     }
     expect(nth).toBeGreaterThan(30)
   },
 )
+
+test('an exception in the parser leaves the response before it counted', () => {
+  const { fixture, barrier } = setUp()
+  const exchange = exchangeOf(composeQuery('web.example.org. A'), {})
+  const answer = barrier.around(() => respond(exchange, fixture.runtime))
+  answer(exchange)
+  jest.spyOn(exchange.packetView, 'getUint16').mockImplementationOnce(bug)
+  answer(exchange)
+  expect(countedRcodes(fixture)).toEqual([Rcode.NOERROR, Rcode.SERVFAIL])
+})
 
 test('every exception is counted, and one in ten seconds is logged with its query', () => {
   const { fixture, barrier, events } = setUp()

@@ -26,7 +26,7 @@ export function writeOpt(exchange: Exchange, runtime: Runtime, end: number): num
   out.setUint8(end, 0)
   out.setInt32(end + 1, (Rtype.OPT << 16) | settings.udpPayload)
   // Extended rcode and version, then the flags.
-  out.setInt32(end + 5, (reply.extendedRcode << 24) | (query.dnssecOk ? DO : 0))
+  out.setInt32(end + 5, ((reply.rcode >> 4) << 24) | (query.dnssecOk ? DO : 0))
   out.setUint16(end + 9, reply.optLength - OPT_FIXED)
   let at = end + OPT_FIXED
   if (query.subnetLength > 0) at = writeSubnet(exchange, at)

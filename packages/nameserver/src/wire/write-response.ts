@@ -1,6 +1,6 @@
 import { MESSAGE_OCTETS_MAX, Rcode, Rtype, TTL_MAX, Writer } from '@windrose/dns'
 import type { Answer } from '../answer.ts'
-import { Counter } from '../counters.ts'
+import { Counter, counterOfRcode } from '../counters.ts'
 import { writeProof } from '../dnssec/write-proof.ts'
 import { type Exchange, isAtItsAddress } from '../exchange.ts'
 import type { Runtime } from '../runtime.ts'
@@ -170,10 +170,8 @@ function writeStart(exchange: Exchange, runtime: Runtime, rcode: number, flags: 
   // Two counts per word: questions and answers, then authorities and additionals.
   out.setInt32(4, query.questionLength > 0 ? 0x10000 : 0)
   out.setInt32(8, 0)
-  exchange.reply.extendedRcode = rcode >> 4
-  runtime.counters[
-    rcode <= 0xf ? Counter.rcodes + rcode : rcode === Rcode.BADVERS ? Counter.badvers : Counter.badcookie
-  ]!++
+  exchange.reply.rcode = rcode
+  runtime.counters[counterOfRcode(rcode)]!++
   const end = HEADER_LENGTH + query.questionLength
   if (out === packet) return end
   out.setUint16(0, packet.getUint16(0))
