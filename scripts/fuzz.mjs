@@ -2,19 +2,22 @@
 /** Runs the tests that draw random cases with new seeds: for a number of cases, or for a time. */
 import { setMaxListeners } from 'node:events'
 import { availableParallelism } from 'node:os'
+import { relative, resolve } from 'node:path'
 import { parseArgs } from 'node:util'
 import { playTurn } from './fuzz/play-turn.mjs'
 import { printSummary, shareTime } from './fuzz/share-time.mjs'
 import { KINDS, listTargets, variableOf } from './fuzz/targets.mjs'
 import { peersOf, unpackPeers } from './peers.mjs'
-import { JEST } from './run.mjs'
+import { JEST, ROOT } from './run.mjs'
 import { useTemporaryFolder } from './temporary-folder.mjs'
 import { runInOwnNetwork } from './test-network.mjs'
 
 const MINUTES_MAX = 10_000
+/** The longest turn of the default size takes some four minutes. */
+const OVERTIME_MINUTES = 15
 const USAGE = `usage: npm run fuzz -- [OPTION...] [PATH...]
 
-  --minutes N          share N minutes among the test files, then stop; at most ${MINUTES_MAX}
+  --minutes N          share N minutes among the test files, then let the running ones finish; at most ${MINUTES_MAX}
   --seed NUMBER        the first seed (default: from the clock)
   --queries COUNT      random questions, each compared with its trace
   --histories COUNT    histories of faults in the simulator
@@ -53,26 +56,30 @@ function runOnce() {
 
 /** @param {number} minutes Since the start of this process. */
 async function runFor(minutes) {
-  const timeUp = AbortSignal.timeout(Math.max(0, Math.round(minutes * 60_000 - performance.now())))
+  const endMs = Math.max(0, Math.round(minutes * 60_000 - performance.now()))
+  const [timeUp, overdue] = [AbortSignal.timeout(endMs), AbortSignal.timeout(endMs + OVERTIME_MINUTES * 60_000)]
+  timeUp.onabort = () => console.log(`The time is up. The running turns have ${OVERTIME_MINUTES} min to finish.`)
   const lanes = availableParallelism()
   // Each lane listens to both.
-  setMaxListeners(0, timeUp, process)
+  setMaxListeners(0, overdue, process)
   console.log(`Sharing ${minutes} min among ${files.length} test files, ${lanes} at a time, from seed ${seed}.`)
-  const played = await shareTime(targets, { seed, lanes, timeUp, play: (turn) => playTurn(turn, timeUp) })
+  const played = await shareTime(targets, { seed, lanes, timeUp, play: (turn) => playTurn(turn, overdue) })
   console.log(`\n${printSummary(targets, played)}`)
-  return played.some(({ outcome }) => outcome === 'failed') ? 1 : 0
+  return played.every(({ outcome }) => outcome === 'passed') ? 0 : 1
 }
 
 function readArguments() {
-  const { values, positionals: paths } = parseFlags()
+  const { values, positionals } = parseFlags()
   if (values['help']) {
     console.log(USAGE)
     process.exit(0)
   }
   /** @type {(name: string, otherwise: number) => number} */
   const wholeNumber = (name, otherwise) => {
-    const number = Number(values[name] ?? otherwise)
-    if (!Number.isSafeInteger(number) || number < 0) refuse(`--${name} ${values[name]}: expected a whole number from 0`)
+    const text = `${values[name] ?? otherwise}`
+    if (text.trim() === '') refuse(`--${name} is empty: expected a whole number from 0`)
+    const number = Number(text)
+    if (!Number.isSafeInteger(number) || number < 0) refuse(`--${name} ${text}: expected a whole number from 0`)
     return number
   }
   const minutes = values['minutes'] === undefined ? undefined : Number(values['minutes'])
@@ -82,6 +89,8 @@ function readArguments() {
   const counts = Object.fromEntries(
     Object.entries(KINDS).map(([kind, { whole, turn }]) => [kind, wholeNumber(kind, minutes ? turn : whole)]),
   )
+  // A final slash keeps packages/dns/ apart from packages/dns-client.
+  const paths = positionals.map((path) => relative(ROOT, resolve(ROOT, path)) + (/\w\/$/.test(path) ? '/' : ''))
   return { minutes, seed: wholeNumber('seed', Date.now() % 2 ** 31), counts, paths }
 }
 

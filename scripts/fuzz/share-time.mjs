@@ -3,7 +3,7 @@
 /**
  * @typedef {{ file: string, kind: string, count: number }} Target
  * @typedef {Target & { seed: number }} Turn One run of a test file.
- * @typedef {Turn & { outcome: 'passed' | 'failed' | 'stopped', ms: number }} PlayedTurn
+ * @typedef {Turn & { outcome: 'passed' | 'failed' | 'hung', ms: number }} PlayedTurn
  */
 
 /** A shorter turn is mostly the start of jest, so the next one gets more cases. */
@@ -13,7 +13,7 @@ const GROWTH = 4
 const SEED_STEP = 10_007
 
 /**
- * Plays turns until the time is up. The next turn always goes to the file that has had the least time, so every file gets one
+ * Begins turns until the time is up. The next turn always goes to the file that has had the least time, so every file gets one
  * before any gets a second. A file that fails gets no more.
  * @param {readonly Target[]} targets
  * @param {{ seed: number, lanes: number, timeUp: AbortSignal, play: (turn: Turn) => Promise<PlayedTurn> }} options
@@ -47,15 +47,15 @@ export async function shareTime(targets, { seed, lanes, timeUp, play }) {
  * @returns {string}
  */
 export function printSummary(targets, played) {
-  const finished = played.filter(({ outcome }) => outcome !== 'stopped')
-  const stopped = played.filter(({ outcome }) => outcome === 'stopped')
-  const failed = played.filter(({ outcome }) => outcome === 'failed')
-  const untried = targets.filter(({ file }) => !finished.some((turn) => turn.file === file))
+  const failed = played.filter(({ outcome }) => outcome !== 'passed')
+  const untried = targets.filter(({ file }) => !played.some((turn) => turn.file === file))
   return [
     ...untried.map(({ file }) => `NOT TRIED ${file}`),
-    ...stopped.map((turn) => `STOPPED after ${Math.round(turn.ms / 1000)} s: ${printReplay(turn)}`),
-    ...failed.map((turn) => `FAIL ${printReplay(turn)}`),
-    `${failed.length} of ${finished.length} turns failed. ${targets.length - untried.length} of ${targets.length} files finished a turn.`,
+    ...failed.map((turn) => {
+      const label = turn.outcome === 'hung' ? `HUNG for ${Math.round(turn.ms / 1000)} s:` : 'FAIL'
+      return `${label} ${printReplay(turn)}`
+    }),
+    `${failed.length} of ${played.length} turns failed. ${targets.length - untried.length} of ${targets.length} files had a turn.`,
     ...(untried.length > 0 ? ['Give more minutes to try the others.'] : []),
   ].join('\n')
 }

@@ -7,7 +7,7 @@ import { evaluate } from '../support/scripts.ts'
 const fuzz = (...args: string[]) =>
   spawnSync(process.execPath, ['scripts/fuzz.mjs', ...args], { cwd: ROOT, encoding: 'utf8' })
 
-/** Shares seconds among files whose turns take the given seconds. The file `broken` fails. */
+/** Shares seconds among files whose turns take the given seconds. The file `broken` fails, and `stuck` hangs. */
 function share(seconds: number, costs: Record<string, number>, seed = 0) {
   const expression = `await (async () => {
     const [costs, time] = [${JSON.stringify(costs)}, new AbortController()]
@@ -16,7 +16,7 @@ function share(seconds: number, costs: Record<string, number>, seed = 0) {
     const play = async (turn) => {
       left -= costs[turn.file]
       if (left <= 0) time.abort()
-      const outcome = left < 0 ? 'stopped' : turn.file === 'broken' ? 'failed' : 'passed'
+      const outcome = { broken: 'failed', stuck: 'hung' }[turn.file] ?? 'passed'
       return { ...turn, outcome, ms: 1000 * costs[turn.file] }
     }
     const played = await shareTime(targets, { seed: ${seed}, lanes: 1, timeUp: time.signal, play })
@@ -37,13 +37,12 @@ test('a file that fails gets no second turn, and the others go on', () => {
   expect(share(11, { broken: 1, sound: 5 }).played.map(({ file }) => file)).toEqual(['broken', 'sound', 'sound'])
 })
 
-test('the summary has the command for each failure, and names the files that finished no turn', () => {
-  expect(share(5, { last: 1, broken: 1, long: 9 }, 7).summary.split('\n')).toEqual([
+test('the summary has the command for each turn that failed or hung, and names the files that had no turn', () => {
+  expect(share(5, { last: 1, broken: 1, stuck: 9 }, 7).summary.split('\n')).toEqual([
     'NOT TRIED last',
-    'NOT TRIED long',
-    'STOPPED after 9 s: npm run fuzz -- --laws 1 --seed 7 long',
     'FAIL npm run fuzz -- --laws 1 --seed 7 broken',
-    '1 of 1 turns failed. 1 of 3 files finished a turn.',
+    'HUNG for 9 s: npm run fuzz -- --laws 1 --seed 7 stuck',
+    '2 of 2 turns failed. 2 of 3 files had a turn.',
     'Give more minutes to try the others.',
   ])
 })
@@ -51,12 +50,12 @@ test('the summary has the command for each failure, and names the files that fin
 test.each([
   ['passed', 'packages/text/src/durations.test.ts', 1, 'new AbortController().signal'],
   ['failed', 'packages/text/src/missing.test.ts', 1, 'new AbortController().signal'],
-  ['stopped', 'packages/text/src/durations.test.ts', 1e6, 'AbortSignal.timeout(1000)'],
-])('a real turn ends as %s', (outcome, file, count, timeUp) => {
+  ['hung', 'packages/text/src/durations.test.ts', 1e6, 'AbortSignal.timeout(1000)'],
+])('a real turn ends as %s', (outcome, file, count, overdue) => {
   const turn = JSON.stringify({ file, kind: 'laws', count, seed: 5 })
-  const { stdout } = evaluate(['fuzz/play-turn'], `await playTurn(${turn}, ${timeUp})`)
+  const { stdout } = evaluate(['fuzz/play-turn'], `await playTurn(${turn}, ${overdue})`)
   expect(stdout).toContain(`"outcome":"${outcome}"`)
-  expect(stdout.includes(`again with: npm run fuzz -- --laws 1 --seed 5 ${file}`)).toBe(outcome === 'failed')
+  expect(stdout.includes(`again with: npm run fuzz -- --laws 1 --seed 5 ${file}`)).toBe(outcome !== 'passed')
 })
 
 test('the search has every kind of test, and every file that uses fast-check or reads the seed', () => {
@@ -72,9 +71,13 @@ test.each([
   ['--minutes 0', '--minutes 0: expected a number above 0'],
   ['--minutes 10001', 'at most 10000'],
   ['--laws 1.5', '--laws 1.5: expected a whole number'],
+  ['--laws=', '--laws is empty'],
+  ['--seed=', '--seed is empty'],
   ['--hours 1', "Unknown option '--hours'"],
   ['docs', 'no test with random cases in "docs"'],
   ['--laws 0 packages/text', 'nothing to run'],
+  ['--laws 0 ./packages/text/', 'nothing to run'],
+  ['packages/tex/', 'no test with random cases in "packages/tex/"'],
 ])('npm run fuzz refuses %s', (args, problem) => {
   expect(fuzz(...args.split(' '))).toMatchObject({ status: 2, stderr: expect.stringContaining(problem) })
 })
