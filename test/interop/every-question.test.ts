@@ -1,5 +1,4 @@
 import assert from 'node:assert'
-import { once } from 'node:events'
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
@@ -53,7 +52,7 @@ zones:
     steer: { "@": web, www: web, "*.app": web, six: six, cdn: cdn, flat: flat }
     acme: [www]
     dnssec: { keys: ${keys} }
-server: { udp_threads: 1, resolvers: ["127.0.0.1:1"] }
+server: { udp_threads: 1, tcp: { idle_timeout: 1h }, resolvers: ["127.0.0.1:1"] }
 `
 
 /** The names of each zone, and names that wildcards, a DNAME or nothing answers. */
@@ -127,13 +126,7 @@ afterAll(async () => {
 async function ask(name: string, type: number): Promise<Message> {
   const question = `${name} ${printRtype(type)}`
   const query = composeQuery(question, { dnssecOk: true, options: [{ code: EdnsOption.COOKIE, data: cookie }] })
-  if (tcp.closed) {
-    tcp.close()
-    tcp = await TcpClient.open('127.0.0.1', server.port)
-  }
-  tcp.send(query)
-  while (tcp.responses.length === 0) await once(tcp.socket, 'data')
-  const { message } = readResponse(tcp.responses.pop()!)
+  const { message } = readResponse(await tcp.exchange(query))
   const print = ({ rcode, answers, authorities, additionals }: Message): string =>
     [question, rcode, ...[...answers, ...authorities, ...additionals].map(printRecord)].join('\n')
   assert.strictEqual(print((await udp.exchange(query))!.message), print(message))

@@ -1,3 +1,4 @@
+import { EventEmitter, once } from 'node:events'
 import { connect, type Socket } from 'node:net'
 import { FrameReader, frameMessage } from '@windrose/dns-client'
 import { eventually } from './processes.ts'
@@ -8,6 +9,7 @@ export class TcpClient {
   /** Response packets, without their length fields. */
   readonly responses: Uint8Array[] = []
   closed = false
+  readonly #events = new EventEmitter()
 
   private constructor(socket: Socket) {
     this.socket = socket
@@ -20,6 +22,7 @@ export class TcpClient {
     socket.on('close', () => {
       this.closed = true
     })
+    for (const event of ['data', 'end', 'close']) socket.on(event, () => this.#events.emit('change'))
   }
 
   static open(address: string, port: number): Promise<TcpClient> {
@@ -32,6 +35,16 @@ export class TcpClient {
   /** Sends queries with their length fields, in one segment. */
   send(...queries: Uint8Array[]): void {
     this.socket.write(Buffer.concat(queries.map(frameMessage)))
+  }
+
+  /** Sends a query, and takes the next response out of `responses`. Throws if the connection closes first. */
+  async exchange(query: Uint8Array): Promise<Uint8Array> {
+    this.send(query)
+    while (this.responses.length === 0) {
+      if (this.closed) throw new Error('the connection was closed before the response')
+      await once(this.#events, 'change')
+    }
+    return this.responses.shift()!
   }
 
   /** Waits for this total number of responses. */
