@@ -55,7 +55,7 @@ test.each([
   const turn = JSON.stringify({ file, kind: 'laws', count, seed: 5 })
   const { stdout } = evaluate(['fuzz/play-turn'], `await playTurn(${turn}, ${overdue})`)
   expect(stdout).toContain(`"outcome":"${outcome}"`)
-  expect(stdout.includes(`again with: npm run fuzz -- --laws 1 --seed 5 ${file}`)).toBe(outcome !== 'passed')
+  expect(stdout.includes(`again with: npm run fuzz -- --laws ${count} --seed 5 ${file}`)).toBe(outcome !== 'passed')
 })
 
 test('the search has every kind of test, and every file that uses fast-check or reads the seed', () => {
