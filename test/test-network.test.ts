@@ -12,11 +12,11 @@ afterAll(() => rmSync(folder, { recursive: true, force: true }))
 const AROUND = ['--map-root-user', '--net', '--mount']
 const canMakeNetworks = spawnSync('unshare', [...AROUND, 'true']).status === 0
 
-function runInOwnNetwork(code, { resolver = '192.0.2.53', path = process.env['PATH'] } = {}) {
+function runInOwnNetwork(code, { resolver = '192.0.2.53', path = process.env['PATH'], env = [] } = {}) {
   const file = join(folder, 'resolv.conf')
   writeFileSync(file, `nameserver ${resolver}\n`)
   const script = 'mount --bind "$0" /etc/resolv.conf && exec env "$@"'
-  const command = [`PATH=${path}`, process.execPath, SCRIPT, process.execPath, '-e', code]
+  const command = [`PATH=${path}`, ...env, process.execPath, SCRIPT, process.execPath, '-e', code]
   return spawnSync('unshare', [...AROUND, 'sh', '-c', script, file, ...command], { encoding: 'utf8' })
 }
 
@@ -28,6 +28,11 @@ const destinations = (report) => report.split('\n').filter((line) => line.starts
   test.each([0, 3])('passes on the exit code %i of a command that stays on loopback', (status) => {
     const code = `${send('127.0.0.2', 53)} ${send('::1', 5300)} process.exitCode = ${status}`
     expect(runInOwnNetwork(code)).toMatchObject({ status, stderr: '' })
+  })
+
+  test('keeps the extra certificate authorities of the machine from a command', () => {
+    const env = ['NODE_EXTRA_CA_CERTS=/dev/null']
+    expect(runInOwnNetwork('console.log(process.env.NODE_EXTRA_CA_CERTS ?? "none")', { env }).stdout).toBe('none\n')
   })
 
   test('fails a command that sends packets to outside addresses, and lists them', () => {
