@@ -16,6 +16,9 @@ const exported = readdirSync('packages')
   .filter((index) => existsSync(index))
   .flatMap((index) => [...readFileSync(index, 'utf8').matchAll(/ from '(.+)'/g)].map(([, file]) => file))
 
+/** Tests in the background never wait, and may get only a tenth of a core. */
+const IN_BACKGROUND = { maxWorkers: availableParallelism(), testTimeout: 1_800_000 }
+
 /** Tests run on the sources: TypeScript is transformed file by file, nothing needs to be built first. */
 export default {
   testEnvironment: 'node',
@@ -26,6 +29,7 @@ export default {
   workerGracefulExitTimeout: 10_000,
   // Only what hangs takes so long, however busy the machine is.
   testTimeout: 180_000,
+  ...(process.env['TESTS_IN_BACKGROUND'] && IN_BACKGROUND),
   // In a test's own context each use of a global costs some 100 ns, unless it is passed to the modules.
   sandboxInjectedGlobals: (
     'Array Atomics Buffer DataView Float64Array Int32Array JSON Map Math Number Object Set String ' +

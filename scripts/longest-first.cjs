@@ -1,8 +1,17 @@
 const { readFileSync, statSync } = require('node:fs')
 const { relative } = require('node:path')
 
-/** Files that take a minute or more, and then the other whole servers, as most of their time is spent waiting. */
-const FIRST = [/^test\/chaos\//, /^(packages\/simulator|test\/(fuzz|predictions|releases|xdp))\//, /^test\//]
+/**
+ * The longest files of each kind come first. The labs of the manual stay together: Linux may share the cores by session, and each of
+ * their services has one, so they would starve other tests.
+ */
+const FIRST = [
+  /^test\/(manual\/add-a-|fuzz\/health-promises|predictions\/losses)|\/seeds\.test/,
+  /^test\/(manual|peers|predictions)\//,
+  /^test\/(releases|xdp)\//,
+  /^test\/(browser|chaos)\//,
+  /^(packages\/simulator|test)\//,
+]
 
 /** The order of test files: `FIRST`, then those with random cases, then the largest. What would run alone at the end is short. */
 module.exports = class {

@@ -4,19 +4,32 @@ import './setup.mjs'
 import { delimiter, dirname, join } from 'node:path'
 import { CONDA_PEERS, EARLIER_RELEASES, HEAVY_PEERS, installPeers, PEERS } from './peers.mjs'
 import { findPrograms } from './release/verify/conda-programs.mjs'
-import { exitCodeOf, ROOT } from './run.mjs'
-import { runInOwnNetwork } from './test-network.mjs'
-import { jestCommand, selectGroups } from './test-suites.mjs'
+import { ROOT } from './run.mjs'
+import { runGroup, startStopwatch } from './run-group.mjs'
+import { needsCache, selectGroups, TEST_FILES } from './test-suites.mjs'
 
 const args = process.argv.slice(2)
 const groups = await selectGroups('npm run test:peers', args)
+const printTime = startStopwatch()
 installPeers({ ...PEERS, ...HEAVY_PEERS })
-if (groups.some(({ needsCache }) => needsCache)) {
+if (groups.some(({ selected = TEST_FILES }) => selected.some(needsCache))) {
   installCondaPeers()
   await buildEarlierReleases()
 }
-const codes = groups.map((group) => (group.needsRegistry ? exitCodeOf : runInOwnNetwork)(jestCommand(group, args)))
-process.exitCode = Math.max(...codes)
+const summaries = [`programs and earlier releases: ${printTime()}`]
+// The serial groups mostly wait. The parallel one keeps all cores busy, so it would starve the background.
+await Promise.all([runInTurn(({ isSerial }) => isSerial), runInTurn(({ isBackground }) => isBackground)])
+await runInTurn(({ isSerial, isBackground }) => !isSerial && !isBackground)
+console.log(['', ...summaries, `total: ${printTime()}`].join('\n'))
+
+/** @param {(group: import('./test-suites.mjs').Group) => boolean | undefined} isWanted */
+async function runInTurn(isWanted) {
+  for (const group of groups.filter(isWanted)) {
+    const { code, summary } = await runGroup(group, args)
+    summaries.push(summary)
+    process.exitCode ||= code
+  }
+}
 
 /** A build installs packages, which the tests cannot do. They find the result in the cache. */
 async function buildEarlierReleases() {

@@ -9,10 +9,11 @@ import { JEST, ROOT } from './run.mjs'
 /**
  * Test files that one call of jest runs.
  * @typedef {object} Group
+ * @property {string} name
  * @property {'npm test' | 'npm run test:peers'} command
  * @property {string} files A regular expression for the start of their paths in the workspace.
- * @property {boolean} [isSerial] One file at a time: each needs the whole machine.
- * @property {boolean} [needsCache] It runs programs from conda-forge or earlier releases, which node_modules/.cache keeps.
+ * @property {boolean} [isSerial] One file at a time: each needs the processor at once when it asks for it.
+ * @property {boolean} [isBackground] It runs at a low priority, in the processor time that the serial groups leave.
  * @property {boolean} [needsRegistry] It runs in the network of the machine.
  */
 
@@ -30,22 +31,36 @@ export const HEAVY_FILES = [
 const HEAVY = HEAVY_FILES.map(escaped).join('|')
 /** These tests of test/peers depend on how quickly other processes respond. */
 const ALONE = 'company|kubernetes|kubernetes-clients|learn-from-browser|rollout|two-releases'
+/** These tests only compute, so they pass however slowly they run. */
+const SIMULATED = 'packages/simulator/|test/predictions/|test/fuzz/(health-promises|trace)\\.'
 
 /** @type {readonly Group[]} */
 export const GROUPS = [
-  { command: 'npm test', files: `(?!${HEAVY})(?:${MODULES})` },
-  { command: 'npm run test:peers', files: `${HEAVY}|packages/simulator/|test/(?!manual/|peers/)[^/]+/` },
-  { command: 'npm run test:peers', files: `test/manual/|test/peers/(?!(install|${ALONE})\\.)`, needsCache: true },
+  { name: 'quick', command: 'npm test', files: `(?!${HEAVY})(?:${MODULES})` },
+  { name: 'simulated', command: 'npm run test:peers', files: SIMULATED, isBackground: true },
   // It tests that npm installs windrose. It runs what it has installed in a network of its own.
   {
+    name: 'install',
     command: 'npm run test:peers',
     files: 'test/peers/install\\.',
     isSerial: true,
-    needsCache: true,
     needsRegistry: true,
   },
-  { command: 'npm run test:peers', files: `test/peers/(${ALONE})\\.`, isSerial: true, needsCache: true },
+  { name: 'serial', command: 'npm run test:peers', files: `test/peers/(${ALONE})\\.`, isSerial: true },
+  {
+    name: 'parallel',
+    command: 'npm run test:peers',
+    files: `(?!${SIMULATED}|test/peers/(install|${ALONE})\\.)(?:${HEAVY}|test/[^/]+/)`,
+  },
 ]
+
+/**
+ * Whether a test may run programs from conda-forge or earlier releases, which node_modules/.cache keeps.
+ * @param {string} file
+ */
+export function needsCache(file) {
+  return /^test\/(manual|peers)\//.test(file)
+}
 
 /**
  * The groups of a command in which the arguments select a file. Says so if they also name files of the other command, and ends
@@ -58,7 +73,7 @@ export async function selectGroups(command, args) {
   const { patterns, files } = await readSelection(args)
   if (patterns.length === 0) return GROUPS.filter((group) => group.command === command)
 
-  const candidates = command === 'npm test' ? [{ command, files: MODULES }, ...GROUPS] : GROUPS
+  const candidates = command === 'npm test' ? [{ name: 'modules', command, files: MODULES }, ...GROUPS] : GROUPS
   const groups = candidates.flatMap((group) => {
     const selected = files.filter((file) => candidates.find((one) => holds(one, file)) === group)
     return selected.length === 0 ? [] : { ...group, selected }

@@ -9,7 +9,8 @@ import { WRITTEN } from '../../packages/simulator/src/subjects/health/written.ts
  */
 const COUNT = Number(process.env['FUZZ_HISTORIES'] ?? 45)
 const SEED = Number(process.env['FUZZ_SEED'] ?? 1)
-const LIMIT_MS = 180_000 + COUNT * 10_000
+/** The slow suite runs this file at a low priority. */
+const LIMIT_MS = 1_800_000 + COUNT * 10_000
 
 /** In a process of its own, where the simulator is several times as fast as in a test. */
 async function expectNoBreach(set: string, seed: number, count: number): Promise<void> {
