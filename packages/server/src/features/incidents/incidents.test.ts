@@ -90,7 +90,7 @@ test('an outage of more than a week is the same incident after a restart and a h
   await server.report('192.0.2.1', Verdict.down)
   while (incidents.open.length === 0) await setImmediate()
   const outage = incidents.open[0]!
-  const sent = { 'slack/fra': { status: 'down', at: clock.wallMs() } } as const
+  const sent = { '0123abcd/fra': { status: 'down', at: clock.wallMs() } } as const
   notifier.sent.learn(sent)
   for (let day = 0; day < 8; day++) {
     clock.setWall(clock.wallMs() + 86_400_000)

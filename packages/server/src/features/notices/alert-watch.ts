@@ -5,7 +5,7 @@ import { type Evidence, endpointsOf, findEvidence, findIsolatedPlaces } from '..
 import type { Incident } from '../incidents/incident.ts'
 import { endpointsAt } from '../incidents/inputs/avoided-pools.ts'
 import { isNeverUp } from '../incidents/inputs/last-addresses.ts'
-import { type Alert, type AlertKind, SEVERITIES } from './alert.ts'
+import { type Alert, type AlertKind, isOldKind, SEVERITIES } from './alert.ts'
 import { type Harm, harmKey } from './harms.ts'
 import type { Grounds, Sender } from './send-now.ts'
 import { describeSender } from './sender.ts'
@@ -43,11 +43,10 @@ export class AlertWatch {
   /** Version 0.4.0 sends only three kinds, so nobody waits for it with the others. Its servers lack the part `firing`. */
   senderOf(kind: AlertKind): Sender {
     const { received } = this.#fleet.replicator
-    const isOld = kind === 'site_down' || kind === 'endpoints_unconfirmed' || kind === 'cut_off'
     return describeSender(
       this.#fleet,
       this.#server,
-      (key) => isOld || received.get(key)?.versions.has('firing') === true,
+      (key) => isOldKind(kind) || received.get(key)?.versions.has('firing') === true,
     )
   }
 

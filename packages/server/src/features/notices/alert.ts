@@ -43,6 +43,11 @@ export const SEVERITIES: Readonly<Partial<Record<string, Severity>>> = {
   cut_off: 'ticket',
 }
 
+/** Whether version 0.4.0 sends this kind too. */
+export function isOldKind(kind: AlertKind | undefined): boolean {
+  return kind === 'site_down' || kind === 'endpoints_unconfirmed' || kind === 'cut_off'
+}
+
 export function harmsIn({ findings, incident }: Alert): readonly Harm[] {
   return findings ?? harmsOf(incident)
 }

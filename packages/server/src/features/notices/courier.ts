@@ -69,7 +69,11 @@ export class Courier {
     const attempts = ledger.attemptsOf(key)
     topic.isSending = true
     try {
-      await this.#receivers.send(target, notice, entry.id === undefined, { attempts, tickets: entry.tickets ?? [] })
+      await this.#receivers.send(target, notice, entry.id === undefined, {
+        attempts,
+        tickets: entry.tickets ?? [],
+        hasOldKeys: !entry.hasNewKeys,
+      })
       topic.sentAt = fleet.clock.now()
       topic.failures = 0
       if (!isNews) return
@@ -160,6 +164,7 @@ export class Courier {
       ...(flapping !== '' && { flapping }),
       ...(tickets.length > 0 && { tickets }),
       update,
+      hasNewKeys: first === undefined || first.hasNewKeys === true,
       services: incident.services.length,
       ...(!hasOldLabels && { id: incident.id }),
     }

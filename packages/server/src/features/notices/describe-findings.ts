@@ -18,12 +18,12 @@ export function describeFindings(alert: Required<Alert>, titleOf: (site: string)
       if (isOver) return `server ${subject} is no longer cut off`
       return `server ${subject} is cut off: the connectivity test fails, so its health checks do not count`
     case 'answers_failing':
-      if (isOver) return 'the reported clients no longer get failing answers'
+      if (isOver) return 'the reported clients no longer get failing answers, or an operator has accepted their outage'
       return unserved.length === 1
         ? messages[0]!
         : `answers fail for ${printFirst(unserved, NAMED)}. For example, ${messages[0]}`
     case 'isolated': {
-      if (isOver) return `${title} hears the other vantages again, or reaches the sites`
+      if (isOver) return `${title} no longer reports that it is isolated`
       const sites = printList(distinct(findings.map(({ site = '' }) => titleOf(site))).sort(), NAMED)
       const lacks = unserved.length === 0 ? '' : `, and has no healthy address for ${printFirst(unserved, NAMED)}`
       return `${title} cannot reach ${sites}${lacks} (${messages[0]}). It hears fewer than half of the vantages, so the fault may be its own`

@@ -100,6 +100,9 @@ test('a server that has lost both other vantages sends one page about itself, an
       text: expect.stringMatching(/^New: sin cannot reach ams and ord /),
     },
   ])
+  world.worsen('shop', { joinedAt: world.time })
+  await pass(10, [server])
+  expect(world.notices[1].text).toContain('cannot reach ams and ord (shop/ams: timeout)')
   await pass(10)
   expect(world.received.at(-1)).toBe('ns1: isolated up')
 })

@@ -122,12 +122,13 @@ function ofAlarm({ service, family, area = '', clients, message, isFiring, isFai
   return { ...WHOLE, key, sameAs: key, kind: 'no_address', service, clients, message, isDue: isFiring && isFailing }
 }
 
-/** A minority has one finding for each site that it cannot reach, and one for the clients that it cannot serve. */
+/** The pools of a site that fail together are one finding of a minority. Later ones, and clients without an address, are more. */
 function ofIsolation(incident: Incident): readonly Finding[] {
   const { site, reason } = incident
-  const ofSite = harmKey(site, 'down')
+  const late = new Set(incident.services.flatMap(({ service, joinedAt }) => (joinedAt === undefined ? [] : service)))
   return harmsOf(incident).flatMap((harm) => {
-    const key = harm.kind === 'no_address' ? harm.key : ofSite
+    const key =
+      harm.kind === 'no_address' ? harm.key : harmKey(site, 'down', late.has(harm.service) ? harm.service : '')
     return harm.isOver
       ? []
       : { ...WHOLE, ...harm, key, sameAs: harm.key, site, message: `${harm.service}/${site}: ${reason}` }

@@ -79,10 +79,42 @@ test.each([true, false])(
   },
 )
 
-test('an alert of version 0.4.0 is resolved with its old key, and is not triggered with the new one', async () => {
+function triggerAsOld() {
   const hash = createHash('sha256').update('[["prod"],"site_down","fra","fra-old"]').digest('hex')
   world.events.push({ event_action: 'trigger', dedup_key: `windrose-${hash.slice(0, 32)}-0` })
   world.sent.set('old', { [KEY]: { status: 'down', at: world.time, id: 'fra-old', update: 0 } })
+}
+
+test('both alerts are resolved if a server of version 0.4.0 takes over after a lost response', async () => {
+  world.losesResponses = true
+  world.down()
+  await world.pass(10)
+  triggerAsOld()
+  world.losesResponses = false
+  world.up()
+  await world.pass(10)
+  expect(openAlerts()).toBe(0)
+})
+
+test('a finding that has ended beside another is news again, also just after a restart', async () => {
+  Object.assign(world, { target: HOOK, alive: ['ns1'] })
+  const find = (...keys) => {
+    world.findings.set(
+      'answers_failing:',
+      keys.map((key) => ({ key, kind: 'no_address', service: key, clients: key, isDue: true })),
+    )
+    return world.pass(30)
+  }
+  await find('a', 'b')
+  await find('a')
+  world.notifiers.set('ns1', world.start('ns1'))
+  await world.notifiers.get('ns1').recall(Promise.resolve(world.sent.get('ns1')))
+  await find('a', 'b')
+  expect(world.notices.map(({ harms }) => harms.filter(({ isNew }) => isNew).length)).toEqual([2, 1])
+})
+
+test('an alert of version 0.4.0 is resolved with its old key, and is not triggered with the new one', async () => {
+  triggerAsOld()
   world.down()
   await world.pass(900)
   expect(world.events).toHaveLength(1)

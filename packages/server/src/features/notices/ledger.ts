@@ -1,5 +1,6 @@
 import type { Fleet, SharedPart } from '@windrose/fleet'
 import { groupBy, LastResult, Value } from '@windrose/system'
+import { isOldKind, readTopic } from './alert.ts'
 import { NAME_LENGTH } from './receivers/receivers.ts'
 import { readSentNotices, type SentNotice, type SentNotices } from './sent-notices.ts'
 
@@ -44,9 +45,9 @@ export class Ledger extends Value<SentNotices> {
     this.#add([[key, notice], ...resolved.map((update) => [attemptKey(key, update), { status: 'up' }] as const)])
   }
 
-  /** Records a "down" that a receiver may have got. */
-  addAttempt(key: string, notice: Omit<SentNotice, 'at'>): void {
-    this.#add([[attemptKey(key, notice.update ?? 0), notice]])
+  /** Records a "down" that a receiver may have got. A few of its harms are enough to tell when it is over. */
+  addAttempt(key: string, { harms = '', flapping: _, ...notice }: Omit<SentNotice, 'at'>): void {
+    this.#add([[attemptKey(key, notice.update ?? 0), { ...notice, harms: harms.split(' ', HARMS_MAX).join(' ') }]])
   }
 
   /** The updates that were attempted, and are not resolved. */
@@ -60,9 +61,15 @@ export class Ledger extends Value<SentNotices> {
     return sent?.status === 'down' ? sent : this.#open.get(key)?.[0]?.[1]
   }
 
-  /** The topics that are unresolved at any receiver. */
-  get openTopics(): readonly string[] {
-    return [...this.#open.keys()].map((key) => splitKey(key).name)
+  /** The topics that are unresolved, by receiver. */
+  get openTopics(): ReadonlyMap<string, readonly string[]> {
+    const byReceiver = groupBy(this.#open.keys(), (key) => key.slice(0, NAME_LENGTH))
+    return new Map([...byReceiver].map(([receiver, keys]) => [receiver, keys.map(topicIn)]))
+  }
+
+  /** The entries that version 0.4.0 can use. */
+  get oldEntries(): SentNotices {
+    return Object.fromEntries(Object.entries(this.current).filter(([key]) => isOldKind(readTopic(topicIn(key))?.kind)))
   }
 
   get #open(): ReadonlyMap<string, readonly Entry[]> {
@@ -83,8 +90,8 @@ type Entry = readonly [key: string, SentNotice]
 
 const OPEN = new LastResult<ReadonlyMap<string, readonly Entry[]>>()
 
-export function splitKey(key: string): Readonly<Record<'receiver' | 'name', string>> {
-  return { receiver: key.slice(0, NAME_LENGTH), name: key.slice(NAME_LENGTH + 1) }
+function topicIn(key: string): string {
+  return key.slice(NAME_LENGTH + 1)
 }
 
 function attemptKey(key: string, update: number): string {
@@ -99,4 +106,5 @@ function withoutOldEnds(all: SentNotices): SentNotices {
   return Object.fromEntries(Object.entries(all).filter(([, { status, at }]) => status === 'down' || at >= oldest))
 }
 
+const HARMS_MAX = 20
 export const ENDS_MAX = 2000

@@ -4,7 +4,6 @@ import { type Source, within } from '@windrose/system'
 import type { Metric } from '../../core/metrics/metric.ts'
 import type { Server } from '../../core/server.ts'
 import type { Alarm } from '../alarm/alarm.ts'
-import type { HistoryLine } from '../history/history-files.ts'
 import type { History } from '../history/recorder.ts'
 import type { IncidentTracker } from '../incidents/incident-tracker.ts'
 import type { IncidentRecorder } from '../incidents/records/incident-recorder.ts'
@@ -12,9 +11,9 @@ import type { Status } from '../status/status.ts'
 import { AlertWatch } from './alert-watch.ts'
 import type { Reporting } from './courier.ts'
 import { Findings } from './findings.ts'
+import { keepLedger } from './keep-ledger.ts'
 import { Notifier } from './notifier.ts'
 import { startReceivers } from './receivers/start-receivers.ts'
-import { readSentNotices } from './sent-notices.ts'
 
 /**
  * Notifies the receivers under `notify` of incidents, and of the alarms and problems in `findings.ts`. For each receiver, `notifier.ts`
@@ -49,7 +48,7 @@ export function startNotices(
     onPage: (id, page) => recorder.addPage(id, page),
   }
   const notifier = new Notifier(server, new AlertWatch(server.fleet, server.id), reporting, receivers)
-  keepSentNotices(server, history, notifier)
+  void notifier.recall(keepLedger(server, history, notifier.sent))
   incidents.follow((all) => notifier.poll(all))
   // The alarm must get out even if the incidents are stuck, so it has a timer of its own.
   const findings = new Findings(server.fleet, server.id)
@@ -61,22 +60,6 @@ export function startNotices(
 }
 
 const RESPONSE_MS = 1000
-
-type SentLine = HistoryLine & { readonly kind: 'told'; readonly told: unknown }
-
-/** The history carries the sent notices over a restart. */
-function keepSentNotices({ host }: Server, history: History, notifier: Notifier): void {
-  const { files } = history
-  const record = (): void => {
-    const sent = notifier.sent.current
-    if (Object.keys(sent).length > 0)
-      files.add({ kind: 'told', at: host.clock.wallMs(), told: sent } satisfies SentLine)
-  }
-  notifier.sent.follow(record)
-  // Receivers of a "down" must be notified of the end, even if the outage lasts for more than a week.
-  history.onNewDay(record)
-  void notifier.recall(files.newest<SentLine>('told', history.week, 1).then(([line]) => readSentNotices(line?.told)))
-}
 
 const NOTICE_METRICS: readonly Metric<Notifier>[] = [
   {

@@ -6,7 +6,7 @@ import { type Alert, emptyIncident, type Finding, readTopic, SEVERITIES } from '
 import type { AlertWatch } from './alert-watch.ts'
 import { Courier, REPEAT_MS, type Reporting } from './courier.ts'
 import { Firing } from './firing.ts'
-import { Ledger, splitKey } from './ledger.ts'
+import { Ledger } from './ledger.ts'
 import { followFindings, receivesFinding, viewOf } from './receiver-view.ts'
 import { isAlertmanager, isPagerDuty, nameOf, type Receivers } from './receivers/receivers.ts'
 import { type Draft, type Sender, sendNow } from './send-now.ts'
@@ -14,13 +14,15 @@ import type { SentNotice, SentNotices } from './sent-notices.ts'
 import { statusOf, Topic } from './topic.ts'
 
 /** One topic at one receiver, at one moment. */
-interface Line {
+interface Channel {
   readonly target: NotifyTarget
   /** The name of the topic, and its key in the ledger. */
   readonly name: string
   readonly key: string
   readonly about: Pick<Alert, 'kind' | 'subject'>
   readonly topic: Topic
+  /** All topics of the receiver. */
+  readonly siblings: Map<string, Topic>
   readonly sent: SentNotice | undefined
   readonly sender: Sender
 }
@@ -39,8 +41,8 @@ export class Notifier {
   readonly #alerts: AlertWatch
   readonly #courier: Courier
   readonly #firing: Firing
-  /** By the keys of the ledger. */
-  readonly #topics = new Map<string, Topic>()
+  /** By the names of the receiver and the topic. */
+  #topics: ReadonlyMap<string, Map<string, Topic>> = new Map()
   readonly #sending = new Set<Promise<void>>()
   #isRecalling = false
 
@@ -72,9 +74,9 @@ export class Notifier {
   poll(incidents: readonly Incident[]): void {
     if (this.#isRecalling || this.#configuration.notify.length === 0) return
     const alerts = this.#alerts.poll(incidents)
-    for (const line of this.#lines(alerts.keys(), true)) {
-      const told = { followed: line.topic.alert?.incident, sent: line.sent }
-      this.#step(line, viewOf(line.target, alerts.get(line.name), this.#configuration, told))
+    for (const channel of this.#channels(() => alerts.keys(), true)) {
+      const told = { followed: channel.topic.alert?.incident, sent: channel.sent }
+      this.#step(channel, viewOf(channel.target, alerts.get(channel.name), this.#configuration, told))
     }
     this.#publishFiring()
   }
@@ -83,10 +85,14 @@ export class Notifier {
   pollFindings(findings: ReadonlyMap<string, readonly Finding[]>): void {
     if (this.#isRecalling) return
     const { clock } = this.#server.fleet
-    for (const line of this.#lines(findings.keys(), false)) {
-      const own = this.#choose(line, findings.get(line.name) ?? [])
-      this.#step(line, followFindings(line.about, line.topic.alert, own, clock.timeMs()))
-      if (line.topic.isSpent && this.sent.unresolved(line.key) === undefined) this.#topics.delete(line.key)
+    const due = [...findings].flatMap(([name, all]) => (all.some(({ isDue }) => isDue) ? name : []))
+    const paged = due.filter((name) => readTopic(name)!.kind in SEVERITIES)
+    for (const channel of this.#channels(({ problems }) => (problems === 'ticket' ? due : paged), false)) {
+      const own = this.#choose(channel, findings.get(channel.name) ?? [])
+      this.#step(channel, followFindings(channel.about, channel.topic.alert, own, clock.timeMs()))
+      this.#dropEnded(channel)
+      if (channel.topic.isSpent && this.sent.unresolved(channel.key) === undefined)
+        channel.siblings.delete(channel.name)
     }
     this.#publishFiring()
     this.polledAt = clock.now()
@@ -102,48 +108,51 @@ export class Notifier {
   }
 
   /** The topics about sites, or all others: the `present` ones, the open ones, and those that this server still follows. */
-  *#lines(present: Iterable<string>, isAboutSites: boolean): Generator<Line> {
+  *#channels(present: (target: NotifyTarget) => Iterable<string>, isAboutSites: boolean): Generator<Channel> {
     this.sent.hear()
     const receivers = new Map(this.#configuration.notify.map((target) => [nameOf(target), target]))
-    for (const key of this.#topics.keys()) if (!receivers.has(splitKey(key).receiver)) this.#topics.delete(key)
-    const followed = [...this.#topics.keys()].map((key) => splitKey(key).name)
-    for (const name of new Set([...present, ...this.sent.openTopics, ...followed])) {
-      const about = readTopic(name)
-      if (about === undefined || (about.kind === 'site_down') !== isAboutSites) continue
-      const sender = this.#alerts.senderOf(about.kind)
-      for (const [receiver, target] of receivers) {
-        const key = `${receiver}/${name}`
-        const topic = this.#topics.get(key) ?? new Topic()
-        this.#topics.set(key, topic)
-        if (!topic.isSending) yield { target, name, key, about, topic, sent: this.sent.current[key], sender }
+    this.#topics = new Map([...receivers.keys()].map((receiver) => [receiver, this.#topics.get(receiver) ?? new Map()]))
+    const { openTopics } = this.sent
+    const senders = new Map<Alert['kind'], Sender>()
+    for (const [receiver, target] of receivers) {
+      const siblings = this.#topics.get(receiver)!
+      for (const name of new Set([...present(target), ...(openTopics.get(receiver) ?? []), ...siblings.keys()])) {
+        const about = readTopic(name)
+        if (about === undefined || (about.kind === 'site_down') !== isAboutSites) continue
+        if (!senders.has(about.kind)) senders.set(about.kind, this.#alerts.senderOf(about.kind))
+        if (!siblings.has(name)) siblings.set(name, new Topic())
+        const [key, topic, sender] = [`${receiver}/${name}`, siblings.get(name)!, senders.get(about.kind)!]
+        if (!topic.isSending) yield { target, name, key, about, topic, siblings, sent: this.sent.current[key], sender }
       }
     }
   }
 
   /** The findings in a receiver's alert: those that it was told, and those that are due and in none of its open pages. */
-  #choose(
-    { target, key, about, topic, sent, sender: { now } }: Line,
-    findings: readonly Finding[],
-  ): readonly Finding[] {
-    topic.read(sent, now)
-    const { receiver } = splitKey(key)
-    const pages = [...this.#topics].flatMap(([other, one]) =>
-      other !== key && splitKey(other).receiver === receiver ? one : [],
-    )
+  #choose(channel: Channel, findings: readonly Finding[]): readonly Finding[] {
+    const { target, about, topic, siblings, sent, sender } = channel
+    topic.read(sent, sender.now)
     const isCovered = ({ sameAs, site }: Finding): boolean =>
       sameAs !== undefined &&
-      pages.some(
-        ({ alert, harms }) => (site === undefined || alert?.incident.site === site) && harms.covers(sameAs, now),
+      (site === undefined ? [...siblings.values()] : [siblings.get(site)]).some(
+        (other) => other !== topic && other?.harms.covers(sameAs, sender.now),
       )
-    return findings.filter(
-      (one) =>
-        (topic.isOpen(sent) && topic.harms.isKnown(one.key)) ||
-        (one.isDue && receivesFinding(target, about.kind, one, this.#configuration) && !isCovered(one)),
-    )
+    return findings
+      .filter((one) => receivesFinding(target, about.kind, one, this.#configuration))
+      .filter((one) => (topic.isOpen(sent) && topic.harms.isKnown(one.key)) || (one.isDue && !isCovered(one)))
   }
 
-  #step(line: Line, seen: Alert | undefined): void {
-    const { target, key, about, topic, sent, sender } = line
+  /** No notice reports that one of several findings has ended. The next process would take its return for old news. */
+  #dropEnded({ key, topic, sent }: Channel): void {
+    if (!topic.isOpen(sent) || !sent.isOwn || topic.isSending) return
+    const harms = sent.harms
+      ?.split(' ')
+      .filter((one) => topic.harms.isKnown(one))
+      .join(' ')
+    if (harms && harms !== sent.harms) this.sent.learn({ [key]: { ...sent, harms, at: sent.at + 1 } })
+  }
+
+  #step(channel: Channel, seen: Alert | undefined): void {
+    const { target, key, about, topic, sent, sender } = channel
     const { now, contact, isInMinority } = sender
     const upAt = seen?.incident.upAt
     topic.see(seen, sent, {
@@ -155,14 +164,14 @@ export class Notifier {
       firesElsewhere: this.#firing.isElsewhere(key),
     })
     if (now < topic.nextAt) return
-    const { alert, change } = this.#findAbandoned(line) ?? this.#findChange(line) ?? {}
+    const { alert, change } = this.#findAbandoned(channel) ?? this.#findChange(channel) ?? {}
     if (alert === undefined) return
     const draft = {
       change,
       isAboutSender: about.kind === 'cut_off' && about.subject === this.#server.id,
       isAboutSite: about.kind === 'site_down',
       isMerged: isAlertmanager(target),
-      needsRepetition: this.#needsRepetition(line, alert),
+      needsRepetition: this.#needsRepetition(channel, alert),
     }
     const sending = sendNow(draft, sender)
     if (sending === undefined) return
@@ -172,7 +181,7 @@ export class Notifier {
     void delivered.finally(() => this.#sending.delete(delivered))
   }
 
-  #findChange({ topic, sent, sender }: Line): Changed | undefined {
+  #findChange({ topic, sent, sender }: Channel): Changed | undefined {
     if (topic.alert === undefined) return undefined
     const incident = topic.isHeldOpen ? { ...topic.alert.incident, upAt: undefined } : topic.alert.incident
     const alert = { ...topic.alert, incident }
@@ -188,7 +197,7 @@ export class Notifier {
   }
 
   /** The end of an alert that no server follows any more: a restart has repaired it, or its only witness is gone. */
-  #findAbandoned({ key, about, topic, sender }: Line): Changed | undefined {
+  #findAbandoned({ key, about, topic, sender }: Channel): Changed | undefined {
     const last = this.sent.unresolved(key)
     if (last === undefined || !isSettled(sender) || (sender.isInMinority && !last.isOwn)) return undefined
     const since = topic.abandonedAt + (last.isOwn ? 0 : ABANDONED_MS)
@@ -199,19 +208,21 @@ export class Notifier {
   }
 
   /** A server repeats only what it agrees with: otherwise one would fire the alert that another has just ended. */
-  #needsRepetition({ target, key, topic, sent, sender: { now } }: Line, { kind, incident }: Alert): boolean {
+  #needsRepetition({ target, key, topic, sent, sender: { now } }: Channel, { kind, incident }: Alert): boolean {
     if (sent?.status !== statusOf(incident)) return false
     if (isAlertmanager(target))
       return now >= topic.sentAt + REPEAT_MS && (sent.status === 'down' || now - topic.endedAt < REPEAT_END_MS)
     // A server without contact to this one may have resolved the alert. One of version 0.4.0 has another key, and is left alone.
     const isPage = SEVERITIES[kind] === 'page' && !sent.tickets?.includes(sent.update ?? 0)
     const isTriggered = isPagerDuty(target) && this.sent.attemptsOf(key).includes(sent.update ?? 0)
-    return isPage && isTriggered && topic.isFiring && now >= Math.max(topic.sentAt, topic.toldAt) + TRIGGER_MS
+    return isPage && isTriggered && topic.seesHarm && now >= Math.max(topic.sentAt, topic.toldAt) + TRIGGER_MS
   }
 
   #publishFiring(): void {
-    const isHeard = !lacksContact(this.#server.fleet.contact)
-    this.#firing.publish([...this.#topics].flatMap(([key, { isFiring }]) => (isFiring && isHeard ? key : [])))
+    const keys = [...this.#topics].flatMap(([receiver, topics]) =>
+      [...topics].flatMap(([name, { seesHarm }]) => (seesHarm ? `${receiver}/${name}` : [])),
+    )
+    this.#firing.publish(lacksContact(this.#server.fleet.contact) ? [] : keys)
   }
 }
 

@@ -21,6 +21,8 @@ export interface SentNotice {
   readonly update?: number
   /** The updates that were sent as tickets because of `failovers`. Alertmanager must get each with the same labels again. */
   readonly tickets?: readonly number[]
+  /** No notice of this incident came from version 0.4.0, which has other keys at PagerDuty. */
+  readonly hasNewKeys?: boolean
   /** This server has sent it, and still has the disk with the verdicts of that time. It does not count in the entries of others. */
   readonly isOwn?: boolean
 }
@@ -40,6 +42,7 @@ const isSentNotice = guardOf<SentNotice>(
     flapping: z.string().optional(),
     update: z.int().min(0).optional(),
     tickets: z.array(z.int()).optional(),
+    hasNewKeys: z.boolean().optional(),
     isOwn: z.boolean().optional(),
   }),
 )

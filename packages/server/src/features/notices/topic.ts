@@ -39,13 +39,12 @@ export class Topic {
   nextAt = 0
   /** When this server last got a notice through that says how things stand. */
   sentAt: number = Number.NEGATIVE_INFINITY
-  /** This server sees harm. */
-  isFiring = false
+  seesHarm = false
   isSending = false
   #isEnding = false
   #firesElsewhere = false
   /** The entry whose harms were last read. */
-  #version: number | undefined
+  #read: SentNotice | undefined
   /** Since when no server sees anything wrong, although the entry of this version is a "down". */
   #unended: { readonly version: number; readonly since: number } | undefined
   /** The version of a "down" whose end no server knows. It does not stand for the next incident. */
@@ -78,7 +77,7 @@ export class Topic {
     this.#firesElsewhere = firesElsewhere
     const incident = this.alert?.incident
     const harms = this.alert === undefined ? [] : harmsIn(this.alert)
-    this.isFiring = harms.some(({ isOver }) => !isOver)
+    this.seesHarm = harms.some(({ isOver }) => !isOver)
     this.read(sent, now)
     this.harms.see(harms, now, { ...moment, isOpen: this.isOpen(sent) })
     const hasEnded = incident?.upAt !== undefined && (before?.id !== incident.id || before.upAt === undefined)
@@ -101,12 +100,13 @@ export class Topic {
 
   /** Takes note of what the last notice has told. */
   read(sent: SentNotice | undefined, now: number): void {
-    if (!this.isOpen(sent) || sent.at === this.#version) return
+    if (!this.isOpen(sent) || sent.at === this.#read?.at) return
     const keys = sent.harms?.split(' ') ?? guessHarms(this.alert, sent)
     if (keys.length === 0) return
     this.harms.tell(keys, sent.flapping?.split(' ') ?? [], now)
-    this.#version = sent.at
-    this.toldAt = now
+    // An entry that has only dropped some findings is no new notice.
+    if (sent.at - 1 !== this.#read?.at || sent.update !== this.#read.update) this.toldAt = now
+    this.#read = sent
   }
 
   #followUnended(incident: Incident | undefined, sent: SentNotice | undefined, now: number): void {

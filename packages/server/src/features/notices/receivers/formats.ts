@@ -12,6 +12,8 @@ export interface OpenAlerts {
   readonly attempts: readonly number[]
   /** Those of a `site_down` that are tickets. */
   readonly tickets: readonly number[]
+  /** Version 0.4.0 has sent some of them. */
+  readonly hasOldKeys: boolean
 }
 
 /** https://api.slack.com/reference/surfaces/formatting#escaping */
@@ -48,7 +50,7 @@ export function printForTeams({ status, severity, text, link }: Message): object
 export function printForPagerDuty(
   notice: Message,
   scope: readonly string[],
-  attempts: readonly number[],
+  { attempts, hasOldKeys }: OpenAlerts,
 ): readonly object[] {
   const { status, kind, subject, severity, update, text, link, incident } = notice
   // Servers without contact give one outage different ids, so only the keys of version 0.4.0 have one. A key has at most 255 characters.
@@ -56,15 +58,15 @@ export function printForPagerDuty(
     const hash = createHash('sha256').update(JSON.stringify([scope, kind, subject, ...id]))
     return `windrose-${hash.digest('hex').slice(0, 32)}-${number}`
   }
-  const isOld = (number: number): boolean => !attempts.includes(number)
-  const resolve = (number: number): object => ({
-    event_action: 'resolve',
-    dedup_key: isOld(number) ? keyOf(number, incident.id) : keyOf(number),
-  })
+  // PagerDuty drops the end of an alert that it does not have.
+  const resolve = (number: number): readonly object[] =>
+    [keyOf(number), ...(hasOldKeys ? [keyOf(number, incident.id)] : [])].map((key) => ({
+      event_action: 'resolve',
+      dedup_key: key,
+    }))
   const { open, displaced } = alertsAfter(update)
-  // Version 0.4.0 records no attempts, and its next update may have arrived. PagerDuty drops the end of an alert that it does not have.
-  if (status === 'up')
-    return [...new Set([...open, ...attempts, ...(open.some(isOld) ? [update + 1] : [])])].map(resolve)
+  // Version 0.4.0 records no attempts, so its next update may have arrived too.
+  if (status === 'up') return [...new Set([...open, ...attempts, ...(hasOldKeys ? [update + 1] : [])])].flatMap(resolve)
   const payload = {
     summary: shorten(text, SUMMARY_OCTETS_MAX),
     source: subject || 'windrose',
@@ -74,7 +76,7 @@ export function printForPagerDuty(
   }
   return [
     { event_action: 'trigger', dedup_key: keyOf(update), payload, client: 'windrose', client_url: link },
-    ...displaced.map(resolve),
+    ...displaced.flatMap(resolve),
   ]
 }
 

@@ -50,7 +50,7 @@ export class Receivers {
     // Receivers of different services may share an address, and the end of one alert must not end the other's.
     const { services, team } = target
     const scope = [namespace, ...(services ?? []), ...(team === undefined ? [] : [`team:${team}`])]
-    if (target.format === 'pagerduty') return printForPagerDuty(notice, scope, open.attempts)
+    if (target.format === 'pagerduty') return printForPagerDuty(notice, scope, open)
     const labels = {
       namespace,
       ...(services && { services: services.join(',') }),
@@ -68,7 +68,7 @@ export class Receivers {
   }
 }
 
-const FIRST: OpenAlerts = { attempts: [0], tickets: [] }
+const FIRST: OpenAlerts = { attempts: [0], tickets: [], hasOldKeys: false }
 
 export function isPagerDuty(target: NotifyTarget): boolean {
   return target.kind === 'url' && target.format === 'pagerduty'
