@@ -119,9 +119,9 @@ describe('a drained pool that dies', () => {
     await server.report(FRA, Verdict.down)
     await pass(170)
     expect([errors(), told()]).toEqual([[], []])
-    await pass(20)
+    await pass(60)
     expect(errors()).toHaveLength(1)
-    expect(told()).toContain('site_down down')
+    expect(told()).toEqual(['site_down down'])
   })
 
   test.each([
@@ -178,6 +178,29 @@ test.each([
   expect(told()).toEqual([])
   await pass(30)
   expect(told()).toEqual(expected)
+})
+
+test('an announcement ends the alarm of a check that is wrong', async () => {
+  await open()
+  await override('web', 'up')
+  await server.report(FRA, Verdict.down)
+  await pass(60)
+  await override('web', 'up', { for: '2h', outage: ['web'] })
+  await pass(10)
+  expect(told()).toEqual(['answers_failing down', 'answers_failing up'])
+})
+
+test('the error about dead endpoints outlasts their removal, until the service is forced down', async () => {
+  await open(FED.replace(`iad: [${IAD}]`, 'iad: []'))
+  await list([FRA])
+  await server.report(FRA, Verdict.down)
+  await pass(10)
+  await list([])
+  await pass(60)
+  expect(errors()).toMatchObject([{ message: 'clients of web get no address' }])
+  await override('web', 'down')
+  await pass(4)
+  expect(errors()).toEqual([])
 })
 
 test('the page about an idle standby does not say that users may get errors', async () => {

@@ -1,5 +1,5 @@
 import { type FoundProblem, lacksContact } from '@windrose/fleet'
-import { announcedOutages, BEAT_MS } from '@windrose/health'
+import { announcedOutages, BEAT_MS, type Override } from '@windrose/health'
 import { findMovedNames } from '@windrose/snapshot'
 import { groupBy, type Source, Value } from '@windrose/system'
 import { printFirst } from '@windrose/text'
@@ -40,12 +40,11 @@ export function startAlarm(server: Server, isOnTrial: (endpoint: string) => bool
     const elapsedMs = fleet.clock.now() - steppedAt
     steppedAt += elapsedMs
     if (!readings.isWhole || lacksContact(fleet.contact) || lifecycle.stopping.aborted) return
-    clients.step(readings.all, readings.takeChanged(), elapsedMs)
-    const announced = announcedOutages(fleet.overrides.inForce)
+    clients.step(readings.all, readings.takeChanged(), elapsedMs, listExcused(fleet.overrides.inForce, readings))
     const lasting = clients.all.filter(({ timer }) => timer.isFiring || timer.state !== 'passing')
     alarms.set(
       [...groupBy(lasting, ({ service }) => service)].flatMap(([service, groups]) =>
-        describe(groups, readings.all.get(service)!, announced.has(service)),
+        describe(groups, readings.all.get(service)!),
       ),
     )
     fleet.problems.set('answers_failing', listProblems(alarms.current))
@@ -69,6 +68,15 @@ export function startAlarm(server: Server, isOnTrial: (endpoint: string) => bool
 
 const SAVE_MS = 5000
 
+/** The services with an announced outage (EA8), and those that are forced down but have no endpoint to show it (EA7). */
+function listExcused(overrides: readonly Override[], readings: Readings): ReadonlySet<string> {
+  const forced = overrides.flatMap(({ action, target }) =>
+    action === 'down' && target.kind === 'service' ? target.service : [],
+  )
+  const empty = forced.filter((service) => readings.all.get(service)?.groups.every(({ state }) => state === 'removed'))
+  return new Set([...announcedOutages(overrides), ...empty])
+}
+
 /** The clients of a name stay the same when the name is steered to another service. */
 function followNames({ served }: Server, clients: FailingClients): void {
   let before = served.configured
@@ -85,7 +93,7 @@ function followNames({ served }: Server, clients: FailingClients): void {
 }
 
 /** The groups are those of one service. Their names say only what sets them apart from its other clients. */
-function describe(groups: readonly FailingGroup[], reading: ServiceReading, isAnnounced: boolean): readonly Alarm[] {
+function describe(groups: readonly FailingGroup[], reading: ServiceReading): readonly Alarm[] {
   const served = reading.groups.filter((one) => !groups.some(({ group }) => group === one))
   return groups.map(({ service, group: { family, area, viewer, state }, timer, wasServed }): Alarm => {
     const clients = [
@@ -102,7 +110,7 @@ function describe(groups: readonly FailingGroup[], reading: ServiceReading, isAn
       area,
       clients,
       message: `clients of ${clients} ${describeAnswers(state, reading)}`,
-      isFiring: timer.isFiring && wasServed && !isAnnounced,
+      isFiring: timer.isFiring && wasServed,
       isFailing: timer.state === 'failing',
     }
   })

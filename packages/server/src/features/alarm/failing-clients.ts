@@ -29,6 +29,7 @@ export class FailingClients {
   /** Fences are left out, because the clients behind a new fence are no new clients. */
   readonly #served: Map<string, Set<string>>
   #timers: ReadonlyMap<string, FailureTimer>
+  #excused: ReadonlySet<string> = new Set()
   #hasUnsaved = false
 
   constructor(saved: unknown) {
@@ -37,16 +38,24 @@ export class FailingClients {
     this.#timers = new Map(Object.entries(timers).map(([key, failedMs]) => [key, recallTimer(failedMs)]))
   }
 
-  /** `changed` are the services with a new reading, or without one any more. At the first step, they are all services. */
-  step(readings: ReadonlyMap<string, ServiceReading>, changed: Iterable<string>, elapsedMs: number): void {
+  /**
+   * `changed` are the services with a new reading, or without one any more. At the first step, they are all services.
+   * The `excused` ones are not timed.
+   */
+  step(
+    readings: ReadonlyMap<string, ServiceReading>,
+    changed: Iterable<string>,
+    elapsedMs: number,
+    excused: ReadonlySet<string> = new Set(),
+  ): void {
     const [all, timers] = [[] as FailingGroup[], new Map<string, FailureTimer>()]
-    for (const service of new Set([...this.all.map((one) => one.service), ...changed])) {
+    for (const service of new Set([...this.all.map((one) => one.service), ...changed, ...this.#excused])) {
       for (const group of readings.get(service)?.groups ?? []) {
         const served = this.#servedLike(group)
         if (group.state === 'passing' || group.failure?.wasReached) this.#add(served, service)
         const key = `${service} ${group.family} ${group.viewer ?? ''} ${group.area ?? ''}`
         const before = this.#timers.get(key)
-        const timer = stepTimer(before, group, elapsedMs)
+        const timer = excused.has(service) ? undefined : stepTimer(before, group, elapsedMs)
         this.#hasUnsaved ||= savedMs(timer) !== savedMs(before)
         if (timer === undefined) continue
         timers.set(key, timer)
@@ -55,6 +64,7 @@ export class FailingClients {
     }
     this.all = all
     this.#timers = timers
+    this.#excused = excused
   }
 
   hasServed(service: string): boolean {
