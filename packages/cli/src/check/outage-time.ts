@@ -1,5 +1,5 @@
 import type { Configuration } from '@windrose/config'
-import { type Check, type CheckRule, leavesOf, upForMs, verdictMs } from '@windrose/health'
+import { type Check, type CheckRule, checkTimeMs, leavesOf, upForMs } from '@windrose/health'
 import { printSpan } from '@windrose/text'
 import { findSizeDoubt } from './probe-load.ts'
 
@@ -26,7 +26,7 @@ export function findOutageTime(configuration: Configuration): OutageTime | undef
     const check = findDeciding(rule, byName)
     if (check === undefined) continue
     const { name: service, ttl } = services[index]!
-    const [minMs, maxMs] = verdictMs(check)
+    const [minMs, maxMs] = checkTimeMs(check)
     const time = {
       service,
       check: check.name,
@@ -44,11 +44,11 @@ export function findOutageTime(configuration: Configuration): OutageTime | undef
 function findDeciding(rule: CheckRule, checks: ReadonlyMap<string, Check>): Check | undefined {
   if (rule.kind === 'check') return rule.observe ? undefined : checks.get(rule.check)
   const inOrder = (rules: readonly CheckRule[]): Check[] =>
-    rules.flatMap((one) => findDeciding(one, checks) ?? []).sort((a, b) => verdictMs(a)[1] - verdictMs(b)[1])
+    rules.flatMap((one) => findDeciding(one, checks) ?? []).sort((a, b) => checkTimeMs(a)[1] - checkTimeMs(b)[1])
   const all = inOrder(rule.of)
   const last = all[rule.word === 'all' ? 0 : Math.max(0, all.length - rule.least)]
   const [critical] = inOrder(leavesOf(rule).filter((leaf) => leaf.critical))
-  return last && critical && verdictMs(critical)[1] < verdictMs(last)[1] ? critical : last
+  return last && critical && checkTimeMs(critical)[1] < checkTimeMs(last)[1] ? critical : last
 }
 
 export function printOutageTime(time: OutageTime | undefined, { endpoints, services, checks }: Configuration): string {

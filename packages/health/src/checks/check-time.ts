@@ -4,7 +4,7 @@ import { type Check, FOLLOW_UP_MS, OVERDUE_MIN_MS } from './check.ts'
  * The check time, if an endpoint dies just before a probe, and just after one. It is for one place. Several take turns, but the site
  * may have had one of them, and their messages take time too.
  */
-export function verdictMs(check: Check): readonly [min: number, max: number] {
+export function checkTimeMs(check: Check): readonly [min: number, max: number] {
   if (check.type === 'push') return [0, check.ttlMs]
   const { intervalMs, fastIntervalMs, timeoutMs, fall, jitter, downAfterMs } = check
   if (downAfterMs === undefined) {

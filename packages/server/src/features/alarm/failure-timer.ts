@@ -1,4 +1,4 @@
-import { verdictMs } from '@windrose/health'
+import { checkTimeMs } from '@windrose/health'
 import type { Failure } from './probe-results.ts'
 import type { GroupReading } from './read-answers.ts'
 
@@ -53,7 +53,7 @@ function stateOf(read: GroupReading['state'], before: FailureTimer | undefined):
 function remainingCheckMs({ check, wasReached }: Failure): number {
   if (check === undefined) return 0
   if (check.type === 'push') return wasReached ? 0 : check.ttlMs
-  return verdictMs(check)[0] + check.intervalMs * check.jitter
+  return checkTimeMs(check)[0] + check.intervalMs * check.jitter
 }
 
 /** A failover that works is over this long after the check time, at the latest. */
