@@ -53,6 +53,7 @@ test('a server without checks or a general receiver sends heartbeats', async () 
 const STUCK = {
   threads: () => [{ name: 'udp-0', heartbeat: 1, counters: new Float64Array(256) }],
   addresses: [],
+  transport: {},
   takeSamples: () => [],
   questions: () => ({ rcodes: new Map() }),
   takeNotified: () => new Set(),
