@@ -106,3 +106,19 @@ test('a server that has lost both other vantages sends one page about itself, an
   await pass(10)
   expect(world.received.at(-1)).toBe('ns1: isolated up')
 })
+
+test.each([
+  ['is neither resolved nor sent again if it is found again', ['zone'], []],
+  ['is resolved if the restart has repaired it', [], ['ns1: delegation up']],
+])('after a restart, a problem %s', async (_, subjects, received) => {
+  const before = open(TICKETS)
+  before.report('delegation', 'zone')
+  await before.pass(100)
+  const { world, pass, report } = open(TICKETS)
+  Object.assign(world, { time: 0, alive: ['ns1'], knowsEnd: true })
+  await world.notifiers.get('ns1').recall(Promise.resolve(before.world.sent.get('ns1')))
+  await pass(100)
+  report('delegation', ...subjects)
+  await pass(200)
+  expect(world.received).toEqual(received)
+})

@@ -2,7 +2,7 @@ import type { Configuration, NotifyTarget } from '@windrose/config'
 import { lacksContact } from '@windrose/fleet'
 import type { Server } from '../../core/server.ts'
 import type { Incident } from '../incidents/incident.ts'
-import { type Alert, emptyIncident, type Finding, readTopic, SEVERITIES } from './alert.ts'
+import { type Alert, emptyIncident, type Finding, isOldKind, readTopic, SEVERITIES } from './alert.ts'
 import type { AlertWatch } from './alert-watch.ts'
 import { Courier, REPEAT_MS, type Reporting } from './courier.ts'
 import { Firing } from './firing.ts'
@@ -157,7 +157,7 @@ export class Notifier {
     const upAt = seen?.incident.upAt
     topic.see(seen, sent, {
       now,
-      isSettled: isSettled(sender),
+      isSettled: isSettled(sender, about.kind),
       canSend: !lacksContact(contact) && !(isInMinority && about.kind === 'site_down'),
       isOld: upAt !== undefined && this.#server.fleet.clock.timeMs() - upAt > RECENT_MS,
       unresolved: this.sent.unresolved(key),
@@ -199,7 +199,7 @@ export class Notifier {
   /** The end of an alert that no server follows any more: a restart has repaired it, or its only witness is gone. */
   #findAbandoned({ key, about, topic, sender }: Channel): Changed | undefined {
     const last = this.sent.unresolved(key)
-    if (last === undefined || !isSettled(sender) || (sender.isInMinority && !last.isOwn)) return undefined
+    if (last === undefined || !isSettled(sender, about.kind) || (sender.isInMinority && !last.isOwn)) return undefined
     const since = topic.abandonedAt + (last.isOwn ? 0 : ABANDONED_MS)
     if (sender.now < since || topic.harms.hasFlapping || !this.#alerts.knowsEnd(about, last)) return undefined
     const upAt = this.#server.fleet.clock.timeMs()
@@ -231,12 +231,15 @@ interface Changed extends Pick<Draft, 'change'> {
 }
 
 /** Whether the checks of a server have caught up with its start, and with the end of a cut. */
-function isSettled({ now, contact, recoveryMs }: Sender): boolean {
-  return now >= Math.max(0, contact.lastCut.to) + recoveryMs
+function isSettled({ now, contact, recoveryMs }: Sender, kind: Alert['kind']): boolean {
+  const isFoundAtOnce = isOldKind(kind) || kind === 'answers_failing'
+  return (isFoundAtOnce || now >= FOUND_MS) && now >= Math.max(0, contact.lastCut.to) + recoveryMs
 }
 
 /** A server that was away reports an end that is older only if it has reported the start. */
 const RECENT_MS = 600_000
+/** Some problems are reported only after three minutes. Until then, a server that has started cannot say that they are over. */
+const FOUND_MS = 200_000
 /** The only witness of an alert has restarted by then. */
 const ABANDONED_MS = 60_000
 /** As Alertmanager asks of its clients. */
