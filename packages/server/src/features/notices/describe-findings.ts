@@ -28,12 +28,16 @@ export function describeFindings(alert: Required<Alert>, titleOf: (site: string)
       const lacks = unserved.length === 0 ? '' : `, and has no healthy address for ${printFirst(unserved, NAMED)}`
       return `${title} cannot reach ${sites}${lacks} (${messages[0]}). It hears fewer than half of the vantages, so the fault may be its own`
     }
-    default: {
-      if (isOver) return `${problem} has ended`
-      const more = messages.length - MESSAGES
-      return [...messages.slice(0, MESSAGES), ...(more > 0 ? [`and ${more} more: see windrose status`] : [])].join('; ')
-    }
+    case 'name_servers_unreachable':
+      return isOver ? 'each zone has a reachable name server again' : joinMessages(messages)
+    default:
+      return isOver ? `${problem} has ended` : joinMessages(messages)
   }
+}
+
+function joinMessages(messages: readonly string[]): string {
+  const more = messages.length - MESSAGES
+  return [...messages.slice(0, MESSAGES), ...(more > 0 ? [`and ${more} more: see windrose status`] : [])].join('; ')
 }
 
 function distinct(texts: readonly string[]): string[] {
