@@ -85,6 +85,13 @@ test.each<[string, Headline, boolean, string, string]>([
     'Use another server',
   ],
   [
+    'no name server is reachable',
+    answer({ sites, problems: problem('name_servers_unreachable', 'example.com.') }),
+    true,
+    'The name servers cannot be reached.',
+    '.',
+  ],
+  [
     'a site is drained',
     answer({ sites, overrides: [drain] as unknown as StatusBody['overrides'] }),
     false,

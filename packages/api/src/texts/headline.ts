@@ -41,6 +41,8 @@ export function statusHeadline(status: Summary): Headline {
       'It cannot reach any other server or agent. Use another server, and check the network of this one.',
     )
   }
+  const [hidden] = ofKind('name_servers_unreachable')
+  if (hidden !== undefined) return afterOutage(status, 'the name servers cannot be reached', describeProblem(hidden))
   /** Perhaps only the checks are wrong, or the network of this server. */
   const neverUp = status.services.filter(({ endpoints: { unknown, total } }) => total > 0 && unknown === total)
   const neverUpNames = new Set(neverUp.map(({ name }) => name))

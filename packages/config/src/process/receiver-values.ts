@@ -13,7 +13,9 @@ export function readReceiverUrl(text: string): ReceiverValue {
 
 /** Reads a file with a URL. The parser of URLs would join two lines, and take a comment as a part of the path. */
 export function readUrlFile(text: string): ReceiverValue {
-  return findInnerSpace(text, 'URL') ?? readReceiverUrl(text)
+  // Lines of comments below the URL worked in version 0.4.0, as its fragment.
+  const bare = text.replace(/(?<=[\r\n])#.*/g, '')
+  return findInnerSpace(bare, 'URL') ?? readReceiverUrl(bare)
 }
 
 function findInnerSpace(text: string, what: string): ReceiverValue | undefined {

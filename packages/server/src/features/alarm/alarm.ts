@@ -1,5 +1,5 @@
 import { type FoundProblem, lacksContact } from '@windrose/fleet'
-import { announcedOutages, BEAT_MS, type Override } from '@windrose/health'
+import { announcedOutages, BEAT_MS, matchGlob, type Override } from '@windrose/health'
 import { findMovedNames } from '@windrose/snapshot'
 import { groupBy, type Source, Value } from '@windrose/system'
 import { printFirst } from '@windrose/text'
@@ -73,7 +73,11 @@ function listExcused(overrides: readonly Override[], readings: Readings): Readon
   const forced = overrides.flatMap(({ action, target }) =>
     action === 'down' && target.kind === 'service' ? target.service : [],
   )
-  const empty = forced.filter((service) => readings.all.get(service)?.groups.every(({ state }) => state === 'removed'))
+  const empty = (forced.length === 0 ? [] : [...readings.all]).flatMap(([service, { groups }]) =>
+    groups.every(({ state }) => state === 'removed') && forced.some((pattern) => matchGlob(pattern, service))
+      ? service
+      : [],
+  )
   return new Set([...announcedOutages(overrides), ...empty])
 }
 

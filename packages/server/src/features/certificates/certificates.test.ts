@@ -22,6 +22,8 @@ test('certificates that expire soon are one problem of their service, until they
   const server = await fleet.start('ns1', TLS)
   const message = expect.stringMatching(/^web needs a new certificate at 2 endpoints \(web\/fra\/.* on 2030-01-01\)$/)
   expect(await problemsSoon(server)).toMatchObject([{ level: 'warn', subject: 'web', message }])
+  fleet.resultOf = () => NO_ANSWER
+  expect(await problemsSoon(server)).toHaveLength(1)
   fleet.resultOf = () => ({})
   expect(await problemsSoon(server)).toEqual([])
 })

@@ -5,7 +5,11 @@ import type { Server } from '../../core/server.ts'
 
 /** Reports `certificate_expires` for each service with an endpoint whose check warns that a certificate expires soon. */
 export function startCertificates({ fleet, host, lifecycle }: Server): void {
-  const report = (): void => fleet.problems.set('certificate_expires', findExpiring(fleet))
+  let warnings: Warnings = new Map()
+  const report = (): void => {
+    warnings = readWarnings(fleet, warnings)
+    fleet.problems.set('certificate_expires', listProblems(fleet, warnings))
+  }
   lifecycle.onRunning(report)
   host.clock.every(SCAN_MS, report)
 }
@@ -13,18 +17,34 @@ export function startCertificates({ fleet, host, lifecycle }: Server): void {
 /** A scan reads every target, and the warning comes days ahead. */
 const SCAN_MS = 30_000
 
-function findExpiring(fleet: Fleet): readonly FoundProblem[] {
-  const { targets, endpointsOf, configuration } = fleet.endpointIndex
+/** By the id of the target. */
+type Warnings = ReadonlyMap<string, { readonly position: number; readonly reason: string }>
+
+/** A target that is down keeps its warning: its certificate may have expired. */
+function readWarnings(fleet: Fleet, before: Warnings): Warnings {
+  const { targets } = fleet.endpointIndex
   const voters = fleet.voters().map(({ key, states }) => ({ states, detailAt: fleet.details(key) }))
-  const byService = new Map<number, { readonly example: string; readonly endpoints: Set<number> }>()
+  const warnings = new Map<string, { position: number; reason: string }>()
   for (let position = 0; position < targets.length; position++) {
-    if (!usesTls(targets[position]!.check)) continue
+    const { id, check } = targets[position]!
+    if (!usesTls(check)) continue
     // All vantages get the same certificate, so the first one that reaches the target is enough.
     const detail = voters.find(({ states }) => isUpState(states[position]!))?.detailAt(position)
-    if (!detail?.isExpiring) continue
+    const reason = detail?.isUp ? detail.isExpiring && detail.reason : before.get(id)?.reason
+    if (reason) warnings.set(id, { position, reason })
+  }
+  return warnings
+}
+
+function listProblems(
+  { endpointIndex: { endpointsOf, configuration } }: Fleet,
+  warnings: Warnings,
+): readonly FoundProblem[] {
+  const byService = new Map<number, { readonly example: string; readonly endpoints: Set<number> }>()
+  for (const { position, reason } of warnings.values()) {
     for (const { index, id } of endpointsOf[position]!) {
       const { service } = configuration.endpoints[index]!
-      if (!byService.has(service)) byService.set(service, { example: `${id}: ${detail.reason}`, endpoints: new Set() })
+      if (!byService.has(service)) byService.set(service, { example: `${id}: ${reason}`, endpoints: new Set() })
       byService.get(service)!.endpoints.add(index)
     }
   }

@@ -3,7 +3,7 @@ import { NO_ANSWER, ProbingFleet } from '../../testing/probing-fleet.ts'
 import { CONFIG, type ServerFixture } from '../../testing/server.ts'
 
 const HEARTBEAT = '{ url: "http://127.0.0.1:1/ping/secret", format: heartbeat }'
-const RECEIVERS = '{ command: pager }, { command: chat }, { command: web-team, services: [web] }'
+const RECEIVERS = '{ command: pager, problems: ticket }, { command: chat }, { command: web-team, services: [web] }'
 
 let fleet: ProbingFleet
 let server: ServerFixture
@@ -67,6 +67,8 @@ test.each([
   ['is cut off', () => Object.assign(fleet, { resultOf: () => NO_ANSWER, controlAnswers: false })],
   ['the notifier does not run', () => jest.spyOn(server.notifier, 'pollFindings').mockReturnValue()],
   ['no receiver can be paged', () => broken.push('pager', 'chat')],
+  ['no receiver can be paged', () => jest.spyOn(server.notifier, 'isRetrying').mockReturnValue(true)],
+  ['no other one gets tickets', () => broken.push('pager')],
 ])('the calls stop, and the problem says "%s"', async (reason, cause) => {
   await start()
   expect(await callsIn(10)).toBe(1)

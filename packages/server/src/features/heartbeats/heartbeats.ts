@@ -1,12 +1,13 @@
-import type { ReceiverUrl } from '@windrose/config'
+import type { NotifyTarget, ReceiverUrl } from '@windrose/config'
 import { type FoundProblem, lacksContact } from '@windrose/fleet'
 import { NoticeRefused } from '../../core/host.ts'
 import type { Server } from '../../core/server.ts'
-import { hasScope, nameOf } from '../notices/receivers/receivers.ts'
+import { hasScope } from '../notices/receivers/receivers.ts'
 
 interface Paging {
   /** When the notifier last completed a poll, in milliseconds of LivedClock. */
   readonly polledAt: number
+  isRetrying(target: NotifyTarget): boolean
 }
 
 /**
@@ -40,7 +41,7 @@ export function startHeartbeats(server: Server, notifier: Paging): void {
   async function poll(): Promise<void> {
     const { heartbeats } = served.current.compiled.configuration
     if (heartbeats === undefined) return report([])
-    const fault = findAnsweringFault() ?? findProbingFault(server) ?? findPagingFault(server, notifier)
+    const fault = findAnsweringFault() ?? findProbingFault(server) ?? (await findPagingFault(server, notifier))
     if (fault !== undefined) return report([fault])
     // A timer may fire a moment early.
     if (fleet.clock.now() - sentAt > PERIOD_MS - POLL_MS / 2) {
@@ -81,11 +82,14 @@ function findProbingFault({ fleet }: Server): string | undefined {
   return hasResult || targets.length === pushing.length ? undefined : 'no check runs'
 }
 
-/** One working receiver is enough, because it can be told about the others. That of a team counts only without general ones. */
-function findPagingFault({ fleet, served, id }: Server, { polledAt }: Paging): string | undefined {
-  if (fleet.clock.now() - polledAt > POLL_MS) return 'the notifier does not run'
+/** A receiver that gets tickets is told if another one is broken. That of a team counts only without general ones. */
+async function findPagingFault({ fleet, served, host }: Server, notifier: Paging): Promise<string | undefined> {
+  if (fleet.clock.now() - notifier.polledAt > POLL_MS) return 'the notifier does not run'
   const { notify } = served.current.compiled.configuration
   const receivers = notify.every(hasScope) ? notify : notify.filter((one) => !hasScope(one))
-  const unusable = fleet.problems.all.filter(({ kind }) => kind === 'receiver_unusable').map(({ subject }) => subject)
-  return receivers.every((one) => unusable.includes(`${id}/${nameOf(one)}`)) ? 'no receiver can be paged' : undefined
+  const faults = await Promise.all(receivers.map((one) => host.checkReceiver(one)))
+  const working = receivers.filter((one, i) => faults[i] === undefined && !notifier.isRetrying(one))
+  if (working.length === 0) return 'no receiver can be paged'
+  const isKnown = working.length === receivers.length || working.some(({ problems }) => problems === 'ticket')
+  return isKnown ? undefined : 'a receiver cannot be paged, and no other one gets tickets'
 }

@@ -51,16 +51,20 @@ export function startNameServers(server: Server, dashboards: Dashboards): void {
   lifecycle.onRunning(() => {
     followNameServers(server, (changed) => {
       sets = changed
-      queried = listQueried(sets)
+      queried = listQueried(sets, queried)
       fleet.auxiliary.set(queried.map(({ target }) => target))
     })
     host.clock.every(INTERVAL_MS, report)
   })
 }
 
-function listQueried(sets: readonly NameServerSet[]): readonly Queried[] {
+/** An address keeps its zone, because secondaries may not have a new one yet. */
+function listQueried(sets: readonly NameServerSet[], before: readonly Queried[]): readonly Queried[] {
   const byAddress = new Map<string, Queried>()
-  const all = sets.flatMap(({ zones, hosts }) => hosts.map((one) => ({ zone: zones[0]!, ...one })))
+  const used = new Set(before.map(({ zone }) => zone))
+  const all = sets.flatMap(({ zones, hosts }) =>
+    hosts.map((one) => ({ zone: zones.find((zone) => used.has(zone)) ?? zones[0]!, ...one })),
+  )
   for (const { zone, name, addresses } of all) {
     for (const address of addresses) {
       if (byAddress.has(address) || byAddress.size >= ADDRESSES_MAX) continue

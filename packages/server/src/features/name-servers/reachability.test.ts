@@ -30,6 +30,7 @@ test.each([
   ['the only vantage is its own, and loses it', false, 'a', '+ -'],
   ['it is an anycast address of all vantages', true, 'ab', '++ +-'],
   ['the results end during its outage', false, 'a', '+- ..'],
+  ['only its own vantage is left during its outage', false, 'a', '++ +- +.'],
   ['it answers again', true, 'a', '+- ++'],
 ])('if %s, an address counts as reachable: %s', (_, expected, homes, phases) => {
   expect(

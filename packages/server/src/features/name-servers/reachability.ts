@@ -42,7 +42,7 @@ export class Reachability {
       // A vantage must prove that it has IPv6. It is assumed to have IPv4, unless only IPv6 has worked.
       const hasFamily = (vantage: string): boolean =>
         isIpv6(one.address) ? withIpv6.has(vantage) : withIpv4.has(vantage) || !withIpv6.has(vantage)
-      const isReachable = vote(one, watched.reachedBy, hasFamily)
+      const isReachable = vote(one, watched, hasFamily)
       if (watched.trend === undefined || watched.trend.isReachable !== isReachable)
         watched.trend = { isReachable, since: now }
       if (isReachable !== undefined && now - watched.trend.since >= SETTLE_MS) watched.isReachable = isReachable
@@ -52,7 +52,7 @@ export class Reachability {
 
 function vote(
   { results, homes }: AddressResults,
-  reachedBy: ReadonlySet<string>,
+  { reachedBy, isReachable: wasReachable = true }: Watched,
   hasFamily: (vantage: string) => boolean,
 ): boolean | undefined {
   // A server reaches itself even if its firewall blocks everybody else.
@@ -61,6 +61,8 @@ function vote(
   const voters = (all.some(isAway) ? all.filter(isAway) : all).filter(hasFamily)
   if (voters.length === 0) return undefined
   const failing = voters.filter((vantage) => !results.get(vantage))
+  // Its own answer is no sign of a repair when the other vantages go silent.
+  if (failing.length === 0 && !voters.some(isAway) && [...reachedBy].some(isAway)) return wasReachable
   if (failing.length === 1) {
     const hasLostIt = reachedBy.has(failing[0]!)
     // Behind NAT, a server may never reach its own address. That is no news when the other vantages go silent.

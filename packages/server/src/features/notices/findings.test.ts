@@ -118,6 +118,7 @@ test.each([
   Object.assign(world, { time: 0, alive: ['ns1'], knowsEnd: true })
   await world.notifiers.get('ns1').recall(Promise.resolve(before.world.sent.get('ns1')))
   await pass(100)
+  expect(world.firing.get('ns1').size).toBe(1)
   report('delegation', ...subjects)
   await pass(200)
   expect(world.received).toEqual(received)

@@ -39,6 +39,7 @@ export class Findings {
       const { kind } = problem
       if (kind === 'answers_failing' || kind === 'service_unhealthy') continue
       const finding = ofProblem(problem, server)
+      if (announced.has(finding.service) && kind in SEVERITIES) continue
       const topic = topicOf({ kind, subject: SEPARATE.includes(kind) ? finding.clients : '' })
       const isUnreached = isMinority && kind === 'endpoints_unconfirmed'
       if (isUnreached) unreached.push({ ...finding, key: harmKey(problem.subject, 'down'), site: problem.subject })

@@ -160,3 +160,12 @@ test('only the newest ends are kept, and an older one from another server change
   sent.learn(Object.fromEntries(ends))
   expect(sent.current).toBe(current)
 })
+
+test('a server is retrying only until another one has delivered the notice', async () => {
+  world.online.delete('ns1')
+  world.down()
+  for (const isRetrying of [true, false]) {
+    await world.pass(20)
+    expect(world.notifiers.get('ns1').isRetrying(PAGERDUTY)).toBe(isRetrying)
+  }
+})

@@ -98,6 +98,12 @@ export class Notifier {
     this.polledAt = clock.now()
   }
 
+  /** Whether a receiver has refused a notice of this server, which no other server has delivered since. */
+  isRetrying(target: NotifyTarget): boolean {
+    const topics = [...(this.#topics.get(nameOf(target))?.values() ?? [])]
+    return topics.some(({ failures, isPending, nextAt }) => failures > 0 && isPending && Number.isFinite(nextAt))
+  }
+
   /** Resolves when the notices that are on their way have been accepted or refused. */
   async settled(): Promise<void> {
     await Promise.all(this.#sending)
@@ -219,8 +225,13 @@ export class Notifier {
   }
 
   #publishFiring(): void {
+    const isSearching = (name: string, key: string): boolean =>
+      isNotFoundYet(readTopic(name)!.kind, this.#server.fleet.clock.now()) && this.sent.unresolved(key)?.isOwn === true
     const keys = [...this.#topics].flatMap(([receiver, topics]) =>
-      [...topics].flatMap(([name, { seesHarm }]) => (seesHarm ? `${receiver}/${name}` : [])),
+      [...topics].flatMap(([name, { seesHarm }]) => {
+        const key = `${receiver}/${name}`
+        return seesHarm || isSearching(name, key) ? key : []
+      }),
     )
     this.#firing.publish(lacksContact(this.#server.fleet.contact) ? [] : keys)
   }
@@ -232,13 +243,16 @@ interface Changed extends Pick<Draft, 'change'> {
 
 /** Whether the checks of a server have caught up with its start, and with the end of a cut. */
 function isSettled({ now, contact, recoveryMs }: Sender, kind: Alert['kind']): boolean {
-  const isFoundAtOnce = isOldKind(kind) || kind === 'answers_failing'
-  return (isFoundAtOnce || now >= FOUND_MS) && now >= Math.max(0, contact.lastCut.to) + recoveryMs
+  return !isNotFoundYet(kind, now) && now >= Math.max(0, contact.lastCut.to) + recoveryMs
+}
+
+/** Some problems are reported only after three minutes. Until then, a server that has started cannot say that they are over. */
+function isNotFoundYet(kind: Alert['kind'], now: number): boolean {
+  return now < FOUND_MS && !isOldKind(kind) && kind !== 'answers_failing'
 }
 
 /** A server that was away reports an end that is older only if it has reported the start. */
 const RECENT_MS = 600_000
-/** Some problems are reported only after three minutes. Until then, a server that has started cannot say that they are over. */
 const FOUND_MS = 200_000
 /** The only witness of an alert has restarted by then. */
 const ABANDONED_MS = 60_000
