@@ -655,6 +655,9 @@ importers:
       pino:
         specifier: 10.4.0
         version: 10.4.0
+      yaml:
+        specifier: 2.9.1
+        version: 2.9.1
 
   packages/snapshot:
     dependencies:

@@ -5,8 +5,31 @@ import { readFileSync } from 'node:fs'
 import { bundleProgram } from './bundle-program.mjs'
 import { ROOT } from './run.mjs'
 
-/** @type {readonly { fault: string, subject?: string, history?: string, file: string, right: string, wrong: string }[]} */
+/** @typedef {{ file: string, right: string, wrong: string }} Change */
+
+/** @type {readonly (Change & { fault: string, subject?: string, history?: string })[]} */
 const FAULTS = JSON.parse(readFileSync(`${ROOT}packages/simulator/planted-faults.json`, 'utf8'))
+
+/** @type {Readonly<Record<string, Change>>} */
+const PARTS = JSON.parse(readFileSync(`${ROOT}packages/simulator/broken-parts.json`, 'utf8'))
+
+/** @param {Change} change */
+function bundleWith({ file, right, wrong }) {
+  const source = readFileSync(ROOT + file, 'utf8')
+  if (!source.includes(right)) throw new Error(`cannot plant a fault: ${file} does not contain "${right}"`)
+  const contents = source.replace(right, () => wrong)
+  return bundleProgram('packages/simulator', 'src/main.ts', { path: ROOT + file, contents })
+}
+
+/**
+ * Bundles the simulator with one part of the server broken, and returns the path of the program.
+ * @param {string} [part]
+ */
+export function bundleWithout(part = '') {
+  if (Object.hasOwn(PARTS, part)) return bundleWith(PARTS[part])
+  console.error(`--without ${JSON.stringify(part)}: expected ${Object.keys(PARTS).join(' or ')}`)
+  process.exit(2)
+}
 
 /**
  * Prints the first broken promise for each fault. `args` go to each search, and their `--subjects` or `--history` chooses the faults.
@@ -19,9 +42,8 @@ export async function searchPlanted(args) {
   )
   const faults = FAULTS.filter((one) => (only === undefined ? one.subject === subject : one.history === only))
   const missed = []
-  for (const { fault, history, file, right, wrong } of faults) {
-    const contents = readFileSync(ROOT + file, 'utf8').replace(right, () => wrong)
-    const program = await bundleProgram('packages/simulator', 'src/main.ts', { path: ROOT + file, contents })
+  for (const { fault, history, ...change } of faults) {
+    const program = await bundleWith(change)
     const startedAt = performance.now()
     const search = [
       program,

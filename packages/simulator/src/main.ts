@@ -21,7 +21,9 @@ was judged and excused. Exits with 1 if one breaks.
   --minutes NUMBER   search for so long
   --count NUMBER     search so many seeds
   --subjects A,B     only these: ${SUBJECTS.map(({ name }) => name).join(', ')}
-  --set NAME         histories of health alone: single (each fault in turn), several, or written
+  --set NAME         histories of health alone: single (each fault in turn), several, or written;
+                     of the alarm alone: outages, or company (each seed is an hour without an outage)
+  --without PART     plant a fault that the alarm must survive: incidents (switched off), or verdicts (frozen)
   --history NAME     the written history that triggers a planted fault; planted-faults.json has the names
   --keep-going       do not stop at a failure; print one line for each, without shrinking it
   --no-shrink        stop at the first failure, and print one line

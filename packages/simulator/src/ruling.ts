@@ -7,8 +7,8 @@ export type Exception = `E${Group}${number}`
 export type Line = `${Group}${number}` | `${Group}${number} ${string}`
 
 /**
- * What a judge finds for one sample: the promise is kept, it is broken, or an exception allows whatever the server did. Only a
- * situation of which the promise does not speak is no sample, such as a healthy pool for a promise about outages.
+ * What a judge finds for one sample: the promise is kept, it is broken, or an exception allows whatever the server did. A judge
+ * gives no ruling only if the promise does not apply: a promise about outages says nothing about a healthy pool.
  */
 export type Ruling = typeof KEPT | Exception | { readonly broken: string }
 

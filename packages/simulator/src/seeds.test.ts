@@ -4,13 +4,16 @@ import { play } from './play.ts'
 import { TRIGGERS } from './triggers.ts'
 
 const faults = JSON.parse(readFileSync('packages/simulator/planted-faults.json', 'utf8'))
+const parts = Object.values(JSON.parse(readFileSync('packages/simulator/broken-parts.json', 'utf8')))
 
 test.each([1, 2, 3, 4, 5, 6, 7, 8])('seed %d breaks no promise', async (seed) => {
   expect((await play(drawHistory(seed))).breach).toBeUndefined()
 })
 
 test('each fault that can be planted names one place in the source', () => {
-  expect(faults.filter(({ file, right }) => readFileSync(file, 'utf8').split(right).length !== 2)).toEqual([])
+  expect(
+    [...faults, ...parts].filter(({ file, right }) => readFileSync(file, 'utf8').split(right).length !== 2),
+  ).toEqual([])
 })
 
 test('each history that a planted fault names exists, and each has a fault', () => {

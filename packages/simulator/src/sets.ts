@@ -1,4 +1,6 @@
 import type { History } from './history.ts'
+import { outageAlone } from './subjects/alarm/alarm.ts'
+import { companyHour } from './subjects/alarm/company.ts'
 import { severalFaults, singleFault } from './subjects/health/histories.ts'
 import { WRITTEN } from './subjects/health/written.ts'
 
@@ -6,5 +8,7 @@ import { WRITTEN } from './subjects/health/written.ts'
 export const SETS: Readonly<Record<string, (seed: number) => History>> = {
   single: singleFault,
   several: severalFaults,
+  outages: outageAlone,
+  company: companyHour,
   written: (seed) => ({ ...Object.values(WRITTEN)[seed % Object.keys(WRITTEN).length]!(), seed }),
 }

@@ -1,5 +1,6 @@
 import { beginHistory, faultStep, type History, type Step, WARM_MS } from './history.ts'
 import { brokenBy } from './ruling.ts'
+import { addOutage } from './subjects/alarm/mistakes.ts'
 import { AMS, FENCE, ORD, shopHistory, spell } from './subjects/clients/shop.ts'
 import { addWeb } from './subjects/health/services.ts'
 import { NoticeJudge } from './subjects/notices/judge-notices.ts'
@@ -62,6 +63,23 @@ export const TRIGGERS: Readonly<Record<string, () => History>> = {
         },
       ),
     ),
+  'broken-link': () => pagesOfWeb(['ams', 'ord'], [faultStep({ kind: 'link', at: 'ams', to: 'ord' }, WARM_MS)]),
+  'forced-up': () => forcedUp(55_000, 80_000, []),
+  'forced-up-briefly': () => forcedUp(12_000, 45_000, []),
+  'lost-response': () => forcedUp(42_000, 130_000, [faultStep({ kind: 'unanswered', at: FLEET }, WARM_MS, 55_000)]),
+  'restart-after-a-page': () => {
+    const steps = [
+      faultStep({ kind: 'dead', at: 'ord' }, WARM_MS),
+      faultStep({ kind: 'killed', at: 'ns1' }, 35_000, 2000),
+    ]
+    return pagesOfWeb(['ams', 'ord'], [...steps, faultStep({ kind: 'stopped', at: 'ns2' }, WARM_MS)])
+  },
+  'rollout-after-a-restart': () => {
+    const history = beginHistory(1, layoutOf(['ams', 'ord']), 0)
+    history.steps.push(faultStep({ kind: 'stopped', at: 'ns1' }, 6000, 2000))
+    addRollouts(history).apply(25_000, 'ns1', 'another check that passes')
+    return { ...history, endMs: 35_000 }
+  },
   'blocked-control': () =>
     pagesOfWeb(['ams', 'ord', 'sin'], [BLOCKED, faultStep({ kind: 'dead', at: 'ord' }, WARM_MS + 5000)]),
   'blocked-control-one-site': outageAtTheOnlySite,
@@ -101,6 +119,15 @@ function outageAtTheOnlySite(): History {
     world.rule('A6', brokenBy(!isPaged && 'tax is down, and no page says so'))
   })
   return history
+}
+
+/** The only address of a service is forced up, and fails for a time. */
+function forcedUp(forMs: number, endMs: number, faults: readonly Step[]): History {
+  const history = beginHistory(1, layoutOf(['ams', 'ord'], { stores: ['cloud'], isSigned: false }), 0)
+  const pools = [{ owner: 'shop', site: 'ams', addresses: [AMS], feed: 'file' }] as const
+  const service = { name: 'shop', pools, policy: 'all', check: 'usual', panic: 0, missingFamily: 'next_site' } as const
+  addOutage(history, { mistake: 'forced up', service, server: 'ns1', condition: 'erring', atMs: 20_000, forMs })
+  return { ...withNotices(history), steps: [...history.steps, ...faults], endMs }
 }
 
 function withNotices(history: History): History {

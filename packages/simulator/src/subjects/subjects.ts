@@ -1,4 +1,5 @@
 import type { Subject } from '../history.ts'
+import { ALARM } from './alarm/alarm.ts'
 import { ALIASES } from './aliases/aliases.ts'
 import { CLIENTS } from './clients/clients.ts'
 import { HEALTH } from './health/health.ts'
@@ -21,4 +22,5 @@ export const SUBJECTS: readonly Subject[] = [
   ALIASES,
   ROLLOUTS,
   TEAM_FILES,
+  ALARM,
 ]

@@ -49,14 +49,15 @@ export const FAULTS = {
   old: ['store', 'fails, and returns with the entries of its last dump'],
   storeless: ['fleet', 'loses all its stores'],
   control: ['fleet', 'gets no response from its control servers'],
+  unanswered: ['fleet', 'gets no response to its notices, although they arrive'],
   days: ['fleet', 'is off while the true time jumps'],
 } as const
 
 export type FaultKind = keyof typeof FAULTS
 
-/** The kinds that any history may have. Days pass, disks hang and control servers are blocked only where a history says so. */
+/** The kinds that any history may have. The others happen only where a history says so. */
 export const COMMON_FAULTS: readonly FaultKind[] = (Object.keys(FAULTS) as FaultKind[]).filter(
-  (kind) => kind !== 'days' && kind !== 'hung' && kind !== 'control',
+  (kind) => !['days', 'hung', 'control', 'unanswered'].includes(kind),
 )
 
 /** The faults after which a server may lack what it has written. */

@@ -2,6 +2,7 @@ import { type Message, printName, queryMessage, Rcode, type Rr } from '@windrose
 import { type DnsClient, NoResponse } from '@windrose/dns-client'
 import type { SimulatedProcess } from '../host/process.ts'
 import type { Timeline } from '../host/timeline.ts'
+import { FLEET } from './faults.ts'
 import { type Member, OUTSIDE } from './layout.ts'
 
 /** What a resolver says about a name. `silent`: nothing. */
@@ -12,6 +13,8 @@ export interface ReceivedNotice {
   readonly at: number
   readonly from: Member
   readonly body: object
+  /** False if its sender gets no response. */
+  readonly isAnswered: boolean
 }
 
 /** What the judges of notices may know of a pool. */
@@ -29,6 +32,10 @@ export class Outside {
   /** By name with a final dot; all others get SERVFAIL. A subject decides what a resolver says while it is `misled`. */
   readonly names: Map<string, (question: { from: Member; qtype: number; isTcp: boolean }) => Resolution> = new Map()
   readonly notices: ReceivedNotice[] = []
+  /** The notices that did not arrive. Their senders cannot know that. */
+  readonly lostNotices: ReceivedNotice[] = []
+  /** Called when a notice arrives. */
+  onNotice: ((notice: ReceivedNotice) => void) | undefined
   /** Whether the receiver runs beside each server, so that it also gets the notices of one that is cut off. */
   isReceiverLocal = false
   /** A wrong check is in force, so notices no longer follow from the faults. */
@@ -67,9 +74,12 @@ export class Outside {
   async receiveNotice(process: SimulatedProcess, body: object): Promise<number | undefined> {
     const { member: from, network, clock, chance } = process
     const isReached = this.isReceiverLocal || network.reaches(from, OUTSIDE)
-    if (isReached && process.isAlive) this.notices.push({ at: this.#timeline.now, from, body })
-    await clock.sleep(isReached ? 2 * network.delayMs(from, OUTSIDE, chance) : NOTICE_TIMEOUT_MS)
-    if (!isReached) throw new Error('no route')
+    const isAnswered = isReached && !network.has('unanswered', FLEET)
+    const list = isReached ? this.notices : this.lostNotices
+    if (process.isAlive) list.push({ at: this.#timeline.now, from, body, isAnswered })
+    if (process.isAlive && isReached) this.onNotice?.(list.at(-1)!)
+    await clock.sleep(isAnswered ? 2 * network.delayMs(from, OUTSIDE, chance) : NOTICE_TIMEOUT_MS)
+    if (!isAnswered) throw new Error('no response')
     return this.isReceiverLocal ? undefined : network.wallMs(OUTSIDE)
   }
 }

@@ -85,6 +85,18 @@ test.each([
   ['in a nested service behind a fence', { fence: FENCE, ams: { owner: 'inner' } }],
 ])('a pool %s is paged when it fails', (_, keys) => expectKept('A2', keys, 50_000, () => [spell([AMS], 'off', 1)], 1))
 
+test('clients whose last pool was drained are paged when it fails', () =>
+  expectKept(
+    'A2',
+    { fence: FENCE },
+    40_000,
+    ({ owners }) => {
+      owners[0].drain(WARM_MS)
+      return [spell([AMS], 'off', 8)]
+    },
+    1,
+  ))
+
 test('clients whose last pool is emptied are paged', () =>
   expectKept(
     'A2',

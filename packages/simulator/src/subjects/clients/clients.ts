@@ -6,6 +6,7 @@ import type { ServerMachine } from '../../host/server-machine.ts'
 import { broken, KEPT, type Ruling } from '../../ruling.ts'
 import { ask } from '../../world/user.ts'
 import type { World } from '../../world/world.ts'
+import { judgeAlarm, watchedOf } from '../alarm/judge-alarm.ts'
 import { isAsked, statusOf } from '../health/truth.ts'
 import { hasHad, hearingOf } from '../sources/hearing.ts'
 import { Contacts } from './contacts.ts'
@@ -66,6 +67,7 @@ export function addService(history: History, service: Service, server: string): 
     )
   }
   addJudges(history, service, truth)
+  if (service.check !== 'pushed') judgeAlarm(history, watchedOf(service))
   return callers
 }
 

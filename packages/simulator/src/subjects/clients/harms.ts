@@ -84,7 +84,9 @@ function watchPool(service: Service, pool: Pool): Watched {
     addresses,
     wellTimes: [],
     isWell: (facts) => families.every((family) => hasEnough(service, pool, family, facts)),
-    isHarmed: (facts) => addresses.every((one) => facts(one).listing === 'listed' && isLost(facts, one)),
+    // A drained pool serves only clients that have nothing else, and `watchClient` finds their harm.
+    isHarmed: (facts) =>
+      addresses.every((one) => facts(one).listing === 'listed' && facts(one).isDrained === false && isLost(facts, one)),
   }
 }
 
@@ -106,9 +108,8 @@ function watchClient({ service, family, site, pools, addresses }: Client): Watch
   }
 }
 
-/** An operator's drain excuses a page. */
 function isLost(facts: Facts, address: string): boolean {
-  const { listing, result, isDrained } = facts(address)
+  const { listing, result } = facts(address)
   const isOut = listing === 'removed' || (listing === 'unready' && result === 'disputed')
-  return isDrained === false && (isOut || result === 'down' || result === 'never')
+  return isOut || result === 'down' || result === 'never'
 }

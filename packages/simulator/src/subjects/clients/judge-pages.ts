@@ -3,7 +3,7 @@ import { printTime } from '../../history.ts'
 import { broken, KEPT, type Ruling } from '../../ruling.ts'
 import type { FaultKind } from '../../world/faults.ts'
 import type { World } from '../../world/world.ts'
-import { type Notice, RANK_MS } from '../notices/notice.ts'
+import { type Notice, noticesOf, openPages, RANK_MS, unreachedIn } from '../notices/notice.ts'
 import type { Harm } from './harms.ts'
 
 /** A2: each harm is paged in time, whatever else is open. */
@@ -27,21 +27,24 @@ const REPAIR_MS = 45_000
 
 function judgeHarm(world: World, harm: Harm): Ruling | 'pending' {
   const { now } = world.timeline
-  const notices = world.outside.notices.map(({ body, ...arrival }) => ({ ...body, ...arrival }) as Notice)
+  const notices = noticesOf(world)
   const pages = notices.filter((notice) => names(notice, harm))
-  const isOpen = ({ subject, at }: Notice): boolean =>
-    !notices.some((end) => end.kind === 'site_down' && end.status === 'up' && end.subject === subject && end.at > at)
   const page = pages.find(({ at }) => at >= harm.wellAt)
   if (page !== undefined) return page.at - harm.seenAt > PAGE_MS ? 'EA1' : KEPT
-  if (pages.some((one) => isOpen(one) && one.text.includes('flapping'))) return 'EA3'
+  const open = openPages(world).filter((notice) => names(notice, harm))
+  if (open.some(({ text }) => text.includes('flapping'))) return 'EA3'
+  // A6: a minority sends one page for a site, whatever else fails there.
+  if (open.some(({ kind }) => kind === 'isolated')) return KEPT
   if (harm.lastSeenAt < now) return now - harm.seenAt > PAGE_MS ? 'EA1' : 'EA2'
   if (now < deadlineOf(world, harm)) return 'pending'
   return broken(`${harm.name} has been down since ${printTime(harm.seenAt)}, and no page says so`)
 }
 
-function names({ kind, status, subject, incident, harms }: Notice, { service, pool }: Harm): boolean {
-  if (kind !== 'site_down' || status !== 'down') return false
+function names(notice: Notice, { service, pool }: Harm): boolean {
+  const { kind, status, subject, incident, harms } = notice
+  if ((kind !== 'site_down' && kind !== 'isolated') || status !== 'down') return false
   if (pool === undefined) return harms.some((one) => one.service === service && one.kind === 'no_address')
+  if (kind === 'isolated') return unreachedIn(notice).includes(pool.site)
   return subject === pool.site && incident.services.some((one) => one.service === service && one.now === undefined)
 }
 

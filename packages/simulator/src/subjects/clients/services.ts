@@ -66,13 +66,18 @@ function probed(intervalMs: number, keys: object, times: Omit<Timing, 'intervalM
 }
 
 /** Each feature is drawn by itself, so that any two of them meet in some service. */
-export function drawService(layout: Layout, number: number, draw: Draw): Service {
+export function drawService(
+  layout: Layout,
+  number: number,
+  draw: Draw,
+  sizes: readonly number[] = POOL_SIZES,
+): Service {
   const name = `team${number}`
   const sites = draw.some(layout.sites, draw.pick([1, 2, 2, 2, 2, 3, 3]))
   const policy = draw.pick(['failover', 'failover', 'manual', 'manual', 'nearest', 'all'] as const)
   const hasIpv6 = draw.chance(0.35)
   const pools = sites.map((site): Pool => {
-    const count = draw.pick([1, 1, 1, 2, 2, 3, 3, 3, 4, 6])
+    const count = draw.pick(sizes)
     const hosts = Array.from({ length: count }, (_, i) => i + 1)
     const ipv4 = (host: number): string => addressAt(layout, site, FIRST_SUBNET + number, host)
     const ipv6 = (host: number): string =>
@@ -101,6 +106,7 @@ export function drawService(layout: Layout, number: number, draw: Draw): Service
   }
 }
 
+const POOL_SIZES = [1, 1, 1, 2, 2, 3, 3, 3, 4, 6]
 const FIRST_SUBNET = 200
 
 /** Writes a service into the configuration. */

@@ -139,6 +139,6 @@ function weigh(vote: Vote): number {
 }
 
 /** A prober that is cut off finds out within this time that it no longer is. */
-const CONTROL_MS = 13_000
+export const CONTROL_MS = 13_000
 /** The reasons of results travel more slowly than votes. */
 const DETAILS_MS = 10_000 + SILENCE_MS

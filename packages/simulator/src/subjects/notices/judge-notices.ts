@@ -1,45 +1,63 @@
-import type { History } from '../../history.ts'
+import type { StatusBody } from '@windrose/api'
+import { type History, observerOf } from '../../history.ts'
 import { broken, brokenBy, type Exception, KEPT, type Ruling } from '../../ruling.ts'
 import { type FaultKind, FLEET } from '../../world/faults.ts'
 import type { Layout } from '../../world/layout.ts'
 import { read } from '../../world/user.ts'
 import type { World } from '../../world/world.ts'
+import { Contacts } from '../clients/contacts.ts'
 import { onlyEpisode, quietMs, SETTLE_MS, statusOf } from '../health/truth.ts'
-import { judgeCutOff, judgeOnce } from './judge-once.ts'
+import { judgeMinority } from './judge-minority.ts'
+import { judgeCutOff, judgeOnce, mayBeCutOff } from './judge-once.ts'
 import { judgeTruth } from './judge-truth.ts'
-import { hasRoutineCause, type Notice, PAGED_MS, RANK_MS } from './notice.ts'
+import { hasRoutineCause, type Notice, noticesOf, OF_ANSWERS, PAGED_MS, RANK_MS, topicOf } from './notice.ts'
 
-/** S8 and H17, for the notices about the services of all subjects: each is true, is sent once, and gets its end. */
+/** S8, H17 and A7, for the notices about the services of all subjects: each is true, is sent once, and gets its end. */
 export class NoticeJudge {
   readonly #history: History
+  readonly #contacts: Contacts
   /** By kind and subject, the oldest first. */
   readonly #topics = new Map<string, readonly Notice[]>()
+  /** By topic: when its problem last lasted. */
+  readonly #lastedAt = new Map<string, number>()
+  /** The status of the sender of each notice. */
+  readonly #senders: Promise<StatusBody | undefined>[] = []
   #judged = 0
 
   constructor(history: History) {
     this.#history = history
+    this.#contacts = observerOf(history, Contacts)
+    history.preparations.push((world) => {
+      world.outside.onNotice = ({ from }) =>
+        this.#senders.push(world.timeline.hold(statusOf(world, world.server(from.name))))
+    })
   }
 
   readonly judge = async (world: World): Promise<void> => {
     const exception = world.outside.isMisconfigured && 'EH9'
-    for (const { body, ...arrival } of world.outside.notices.slice(this.#judged)) {
-      this.#judged++
-      const notice = { ...body, ...arrival } as Notice
-      const topic = `${notice.kind} ${notice.subject}`
+    for (const notice of noticesOf(world).slice(this.#judged)) {
+      const topic = topicOf(notice)
       const before = this.#topics.get(topic) ?? []
       this.#topics.set(topic, [...before, notice])
-      const sender = await statusOf(world, world.server(notice.from.name))
+      const sender = (await this.#senders[this.#judged++])!
       const breaks = (why: string): Ruling => broken(`${notice.from.name} sends "${notice.text}", but ${why}`)
       const sample = { world, history: this.#history, notice, before, sender, breaks }
-      if (notice.kind !== 'cut_off') world.rule('H17 cut off', judgeCutOff(sample))
-      world.rule(notice.kind === 'site_down' ? `S8 ${notice.status}` : 'S8 problem', exception || judgeTruth(sample))
+      if (notice.kind !== 'cut_off' && mayBeCutOff(sample)) world.rule('H17 cut off', judgeCutOff(sample))
+      if (notice.status === 'down' && (notice.kind === 'isolated' || notice.kind === 'site_down'))
+        world.rule('A6 minority', exception || judgeMinority(sample, this.#contacts))
+      // The judges of the alarm know the answers, and test its messages.
+      if (notice.kind !== 'answers_failing' && notice.kind !== 'isolated')
+        world.rule(notice.kind === 'site_down' ? `S8 ${notice.status}` : 'S8 problem', exception || judgeTruth(sample))
       world.rule('H17', exception || judgeOnce(sample))
     }
     if (world.timeline.now % EVERY_MS !== 0) return
     this.#judgeMissing(world, exception)
-    if (world.network.faults.length > 0 || quietMs(world) < endedMs(world.layout)) return
-    for (const notices of this.#topics.values())
-      world.rule('S8 end', exception || (await this.#judgeEnd(world, notices)))
+    const isRepaired = world.network.faults.length === 0 && quietMs(world) >= endedMs(world.layout)
+    for (const [topic, notices] of this.#topics) {
+      if (await hasProblem(world, notices.at(-1)!)) this.#lastedAt.set(topic, world.timeline.now)
+      if (isRepaired && world.timeline.now - (this.#lastedAt.get(topic) ?? 0) >= endedMs(world.layout))
+        world.rule('A7', exception || (await this.#judgeEnd(world, notices)))
+    }
   }
 
   /** A2, for the fault of a whole site. A6: blocked control servers excuse nothing. */
@@ -93,5 +111,12 @@ async function isRecent(world: World, site: string, ms: number): Promise<boolean
     const since = world.network.wallMs(server.member) - ms
     if (incidents.some((one) => one.site === site && (one.upAt === null || Date.parse(one.upAt) > since))) return true
   }
+  return false
+}
+
+/** Whether a server still has the problem of an open notice. Other judges test whether `status` is right about it. */
+async function hasProblem(world: World, { kind, status }: Notice): Promise<boolean> {
+  for (const server of status === 'down' && OF_ANSWERS.includes(kind) ? world.servers : [])
+    if ((await statusOf(world, server))?.problems.some((one) => one.kind === kind)) return true
   return false
 }

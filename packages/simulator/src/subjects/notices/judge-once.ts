@@ -4,17 +4,23 @@ import { type FaultKind, LOSE_DISK } from '../../world/faults.ts'
 import type { Network } from '../../world/network.ts'
 import { hadSeveralFaults, membersOf, SETTLE_MS } from '../health/truth.ts'
 import { BAD_STORE } from '../sources/hearing.ts'
-import { type NoticedHarm, type NoticeSample, ownerOf } from './notice.ts'
+import { type Notice, type NoticedHarm, type NoticeSample, ownerOf, topicOf, unreachedIn } from './notice.ts'
 
 /** H17: a notice has something that the receiver was not told. Each notice is a sample, also the first of its topic. */
 export function judgeOnce(sample: NoticeSample): Ruling {
   const { world, notice, before, breaks } = sample
   const last = before.at(-1)
+  // A7: an attempt needs its end too, since its sender cannot know that it was lost.
+  const endsAttempt = world.outside.lostNotices.some(
+    ({ body }) => topicOf(body as Notice) === topicOf(notice) && (body as Notice).status === 'down',
+  )
+  if (notice.status === 'up' && endsAttempt && before.at(-2)?.status !== 'up') return KEPT
   if (notice.status === 'up' && last === undefined) return breaks('nobody has sent the beginning')
   const rival = last?.status === notice.status ? last : notice
   const faults = world.network.faultsWithin(world.timeline.now - rival.at + SETTLE_MS)
   if (hadSeveralFaults(world, rival.at, notice.at) && faults.some(({ kind }) => HIDE_SENT.includes(kind))) return 'EH4'
   if (rival === notice) return KEPT
+  if (!rival.isAnswered) return 'EH10'
   // A server that dies before it has the receiver's response sends the notice again.
   const { startedAt } = world.server(rival.from.name).process!
   const diedAt = world.network.episodes.flatMap(({ fault: { kind, at }, from }) =>
@@ -28,16 +34,25 @@ export function judgeOnce(sample: NoticeSample): Ruling {
         !state.has('frozen', store.name) && [notice, rival].every(({ from }) => state.reachesStore(from, store)),
     )
   if (rival.from !== notice.from && !world.network.statesSince(rival.at - SILENCE_MS).every(sharesStore)) return 'EH10'
-  if (sample.sender === undefined) return 'EH2'
   const isTold = ({ kind, clients }: NoticedHarm): boolean =>
     rival.harms.some((one) => one.clients === clients && (one.kind === kind || kind === 'partial'))
   const hasNews = notice.harms.some((harm) => !isTold(harm) || (harm.isNew && hasReturned(sample, harm, rival.at)))
-  return hasNews ? KEPT : breaks(`${rival.from.name} has sent that before`)
+  return hasNews || hasNewsInText(sample, rival) ? KEPT : breaks(`${rival.from.name} has sent that before`)
+}
+
+/** Some kinds name their sites or endpoints only in the text. */
+function hasNewsInText({ world, notice, before }: NoticeSample, rival: Notice): boolean {
+  if (notice.kind.endsWith('_endpoints_answered')) return notice.text !== rival.text
+  const open = before.slice(before.findLastIndex(({ status }) => status === 'up') + 1)
+  return unreachedIn(notice).some((site) => {
+    const told = open.findLast((one) => unreachedIn(one).includes(site))
+    return told === undefined || [...world.calledUpAt].some(([id, at]) => at >= told.at && id.includes(`/${site}/`))
+  })
 }
 
 /** Harm that was over and has returned is news again. Clients may have had an address at any site meanwhile. */
 function hasReturned(
-  { world, history, notice, sender }: NoticeSample,
+  { world, history, notice }: NoticeSample,
   { kind, service }: NoticedHarm,
   toldAt: number,
 ): boolean {
@@ -52,12 +67,16 @@ function hasReturned(
   const mayHaveRisen = (address: string): boolean =>
     (wasRepaired || world.network.origins.mayHaveRecovered(address, since)) &&
     states.some((state) => membersOf(world).some((one) => state.probe(one, address) === 'success'))
-  return sender!.endpoints.some(({ id, target }) => isOwn(id) && world.calledFlapping.has(id) && mayHaveRisen(target))
+  return [...world.calledFlapping].some((id) => isOwn(id) && mayHaveRisen(id.split('/').at(-1)!))
+}
+
+/** Whether the sender may have failed its connectivity test lately. */
+export function mayBeCutOff({ world, notice }: NoticeSample): boolean {
+  return world.network.statesSince(notice.at - SETTLE_MS).some((state) => !state.reachesControl(notice.from))
 }
 
 /** H17: a server that is cut off sends nothing but that, unless it hears another site. */
 export function judgeCutOff({ world, notice, sender, breaks }: NoticeSample): Ruling {
-  if (sender === undefined) return 'EH2'
   const cut = sender.problems.find(({ kind }) => kind === 'cut_off')
   const wasCut = cut !== undefined && Date.parse(sender.now) - Date.parse(cut.since) > world.timeline.now - notice.at
   const others = membersOf(world).filter(({ site }) => site !== notice.from.site)

@@ -6,7 +6,7 @@ import type { Network } from '../../world/network.ts'
 import type { World } from '../../world/world.ts'
 import { webAddresses } from '../health/services.ts'
 import { membersOf, onlyEpisode, placesOf, SETTLE_ALL_MS, SETTLE_MS } from '../health/truth.ts'
-import { hasRoutineCause, type NoticedHarm, type NoticeSample, ownerOf, PAGED_MS } from './notice.ts'
+import { hasRoutineCause, type NoticedHarm, type NoticeSample, OF_ANSWERS, ownerOf, PAGED_MS } from './notice.ts'
 
 /** S8: what a notice says has happened in the world. */
 export function judgeTruth(sample: NoticeSample): Ruling {
@@ -15,15 +15,19 @@ export function judgeTruth(sample: NoticeSample): Ruling {
   const states = world.network.statesSince(at - lagMs(world))
   const only = onlyEpisode(world)
   const isLate = only !== undefined && only.to - only.from >= PAGED_MS && at > only.to + JOINED_MS
-  if (status === 'down' && isLate && !hasRoutineCause(world, history, [...before, notice]))
+  if (
+    status === 'down' &&
+    !OF_ANSWERS.includes(kind) &&
+    isLate &&
+    !hasRoutineCause(world, history, [...before, notice])
+  )
     return breaks('the fault is repaired')
   if (kind === 'cut_off')
     return states.some((state) => passesTest(world, state, from) === (status === 'up'))
       ? KEPT
       : breaks('its network says otherwise')
   // Which votes a server has is known only within the delays of EC1. A1 and H11 judge the problem itself.
-  if (kind === 'endpoints_unconfirmed') return 'EC1'
-  if (sender === undefined) return 'EH2'
+  if (kind !== 'site_down') return 'EC1'
   const isMisled = states.some((state) => state.has('misled', from.name) || state.has('unresolved', from.name))
   const hasAlias = ({ service }: { service: string }): boolean =>
     JSON.stringify(history.settings.services[service] ?? '').includes('"alias"')
@@ -138,12 +142,12 @@ function judgeUp(sample: NoticeSample, states: readonly Network[]): Ruling {
 
 function endpointsOf({ history, notice: { subject }, sender }: NoticeSample, service: string): StatusBody['endpoints'] {
   const owner = ownerOf(history, service, subject)
-  return sender!.endpoints.filter((one) => one.service === owner && one.site === subject)
+  return sender.endpoints.filter((one) => one.service === owner && one.site === subject)
 }
 
 /** The endpoints of a pool on which the sender had a verdict. Others may have joined since the notice. */
 function listedOf(sample: NoticeSample, service: string): readonly string[] {
-  const now = Date.parse(sample.sender!.now)
+  const now = Date.parse(sample.sender.now)
   return endpointsOf(sample, service).flatMap(({ target, verdict, since }) =>
     verdict === 'unknown' || (verdict === 'up' && !(now - Date.parse(since ?? '') > JOINED_MS)) ? [] : target,
   )

@@ -8,7 +8,14 @@ import type { World } from '../../world/world.ts'
 /** As docs/how-to/get-notified.md describes it, with its arrival. */
 export interface Notice extends Omit<ReceivedNotice, 'body'> {
   readonly status: 'down' | 'up'
-  readonly kind: 'site_down' | 'endpoints_unconfirmed' | 'cut_off'
+  readonly kind:
+    | 'site_down'
+    | 'endpoints_unconfirmed'
+    | 'cut_off'
+    | 'isolated'
+    | 'answers_failing'
+    | 'dropped_endpoints_answered'
+    | 'lapsed_endpoints_answered'
   readonly subject: string
   readonly seenFrom: readonly string[]
   readonly text: string
@@ -30,9 +37,37 @@ export interface NoticeSample {
   readonly notice: Notice
   /** The earlier notices of its topic, the oldest first. */
   readonly before: readonly Notice[]
-  /** The status of its sender. Undefined if that is paused, or has died since. */
-  readonly sender: StatusBody | undefined
+  /** The status of its sender. It is read as the notice leaves, since the sender may be paused or dead a moment later. */
+  readonly sender: StatusBody
   readonly breaks: (why: string) => Ruling
+}
+
+/** Origins and callers cause these problems, so they can outlast all faults. */
+export const OF_ANSWERS: readonly Notice['kind'][] = [
+  'answers_failing',
+  'dropped_endpoints_answered',
+  'lapsed_endpoints_answered',
+]
+
+/** All that the receiver has got, the oldest first. */
+export function noticesOf({ outside }: World): readonly Notice[] {
+  return outside.notices.map(({ body, ...arrival }) => ({ ...body, ...arrival }) as Notice)
+}
+
+/** The sites that a notice of `isolated` names. */
+export function unreachedIn({ text }: Notice): readonly string[] {
+  return /cannot reach (.+?)(, and has| \()/.exec(text)?.[1]?.split(/, | and /) ?? []
+}
+
+export function topicOf({ kind, subject }: Notice): string {
+  return `${kind} ${subject}`
+}
+
+/** The notices that no end of their topic has followed. */
+export function openPages(world: World): readonly Notice[] {
+  const notices = noticesOf(world)
+  const ends = new Map(notices.flatMap((one, i) => (one.status === 'up' ? [[topicOf(one), i]] : [])))
+  return notices.filter((one, i) => i > (ends.get(topicOf(one)) ?? -1))
 }
 
 /** The fault of a whole site has been paged by then. */

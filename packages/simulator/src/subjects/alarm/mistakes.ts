@@ -1,0 +1,119 @@
+import type { History } from '../../history.ts'
+import type { ServerMachine } from '../../host/server-machine.ts'
+import { OUTSIDE } from '../../world/layout.ts'
+import type { Condition } from '../../world/origins.ts'
+import type { World } from '../../world/world.ts'
+import { Owner } from '../clients/owner.ts'
+import { spellStep } from '../clients/routine.ts'
+import { configure, type Pool, type Service } from '../clients/services.ts'
+import { hearingOf } from '../sources/hearing.ts'
+import { Ledger, SPREAD_MS, send } from '../sources/ledger.ts'
+import { judgeAlarm, watchedOf } from './judge-alarm.ts'
+import type { Watched } from './watched.ts'
+
+/** An outage of one service, and what its operators have done before. They send everything to `server`. */
+export interface Outage {
+  readonly mistake: Mistake
+  readonly service: Service
+  readonly server: string
+  readonly condition: Condition
+  readonly atMs: number
+  readonly forMs: number
+}
+
+/** Adds a service, its outage, and the judges of the alarm. Returns what `judgeAlarm` does. */
+export function addOutage(history: History, outage: Outage): () => boolean {
+  const feed: Pool['feed'] = outage.mistake === 'broken image' ? 'site' : 'file'
+  const service = { ...outage.service, pools: outage.service.pools.map((pool) => ({ ...pool, feed })) }
+  configure(history, service)
+  history.preparations.push(({ trace }) => trace?.(`SERVICE with ${outage.mistake} ${JSON.stringify(service)}`))
+  return judgeAlarm(history, { ...watchedOf(service), ...MISTAKES[outage.mistake](history, { ...outage, service }) })
+}
+
+export type Mistake =
+  | 'no last resort'
+  | 'drained'
+  | 'announced'
+  | 'overrun'
+  | 'forced up'
+  | 'forced down'
+  | 'broken image'
+  | 'never installed'
+
+/** Each adds its steps, and returns what the judges must know of them. */
+const MISTAKES: Readonly<Record<Mistake, (history: History, outage: Outage) => Partial<Watched>>> = {
+  'no last resort': (history, outage) => {
+    Object.assign(history.settings.services[outage.service.name]!, { on_all_down: 'servfail' })
+    fail(history, outage)
+    return {}
+  },
+  drained: (history, outage) => {
+    override(history, outage, { action: 'drain' })
+    fail(history, outage)
+    return {}
+  },
+  announced: (history, outage) => announce(history, outage, 3_600_000),
+  overrun: (history, outage) => announce(history, outage, 20_000),
+  'forced up': (history, outage) => {
+    const first = { ...outage, service: { ...outage.service, pools: outage.service.pools.slice(0, 1) } }
+    override(history, first, { action: 'up' })
+    fail(history, first)
+    return {}
+  },
+  'forced down': (history, outage) => {
+    override(history, outage, { action: 'down', for: `${outage.forMs}ms` })
+    return { mayBeEmpty: () => true }
+  },
+  'broken image': (history, { service, server, condition, atMs, forMs }) => {
+    const addresses = service.pools.flatMap((pool) => {
+      const fresh = pool.addresses.map((one) => one.replace(/\d+$/, (host) => `${100 + Number(host)}`))
+      const owner = new Owner(history, pool, server)
+      owner.list(atMs, fresh)
+      for (const address of fresh) history.addresses.push(address)
+      history.steps.push(spellStep({ addresses: fresh, condition, atMs: 1, forMs: atMs + forMs }))
+      return [...pool.addresses, ...fresh]
+    })
+    return { addresses }
+  },
+  'never installed': (history, outage) => {
+    fail(history, { ...outage, atMs: 0, forMs: outage.atMs + outage.forMs })
+    return {}
+  },
+}
+
+function fail({ steps }: History, { service, condition, atMs, forMs }: Outage): void {
+  steps.push(spellStep({ addresses: service.pools.flatMap(({ addresses }) => addresses), condition, atMs, forMs }))
+}
+
+/** Overrides each pool shortly before the outage. */
+function override({ steps }: History, { service, server, atMs }: Outage, keys: object): Ledger {
+  const ledger = new Ledger()
+  for (const { owner, site } of service.pools) {
+    const body = { target: `${owner}/${site}`, reason: 'work', author: 'team', ...keys }
+    steps.push({
+      atMs: atMs - AHEAD_MS,
+      text: `${body.target} gets the override ${JSON.stringify(keys)}, at ${server}`,
+      run: (world) => {
+        const sent = send(world, world.server(server), { method: 'POST', path: 'overrides', body })
+        return ledger.record(world, world.server(server), OUTSIDE, { addresses: [] }, sent)
+      },
+    })
+  }
+  return ledger
+}
+
+function announce(history: History, outage: Outage, forMs: number): Partial<Watched> {
+  const ledger = override(history, outage, { action: 'drain', outage: [outage.service.name], for: `${forMs}ms` })
+  const hearing = hearingOf(history)
+  history.judges.push((world) => ledger.spread({ world, hearing, now: world.timeline.now }))
+  fail(history, outage)
+  const isAnnounced = ({ timeline: { now }, network }: World, server: ServerMachine): boolean | undefined => {
+    // A wrong clock moves the end of an override.
+    if (ledger.writes.length > 0 && network.episodes.some(({ fault }) => fault.kind === 'clock')) return undefined
+    if (ledger.writes.every(({ doneAt }) => now > doneAt + forMs + SPREAD_MS)) return false
+    return ledger.writes.some(({ knownAt, sentAt }) => knownAt.has(server) && now < sentAt + forMs) || undefined
+  }
+  return { isAnnounced }
+}
+
+const AHEAD_MS = 4000

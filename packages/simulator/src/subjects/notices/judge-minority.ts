@@ -1,0 +1,18 @@
+import { KEPT, type Ruling } from '../../ruling.ts'
+import type { Contact, Contacts } from '../clients/contacts.ts'
+import { placesOf } from '../health/truth.ts'
+import type { NoticeSample } from './notice.ts'
+
+/** A6: a server that hears fewer than half of the vantages calls no site down, and only such a server calls itself isolated. */
+export function judgeMinority({ world, notice, sender, breaks }: NoticeSample, contacts: Contacts): Ruling {
+  const server = world.server(notice.from.name)
+  const count = (isHeard: (contact: Contact) => boolean): number =>
+    placesOf(world.machines.flatMap((one) => (isHeard(contacts.between(server, one)) ? one.member : []))).length
+  if (notice.kind === 'isolated') {
+    if (notice.subject !== notice.from.site) return breaks('that is another vantage')
+    return 2 * count(({ sureMs }) => sureMs > 0) < count(() => true) ? KEPT : breaks('it hears half of the vantages')
+  }
+  // A server that has never heard of a place cannot count it.
+  const known = new Set([...sender.servers, ...sender.agents].map(({ vantage }) => vantage)).size
+  return 2 * count(({ isLost }) => !isLost) < known ? breaks('it hears fewer than half of the vantages') : KEPT
+}
