@@ -16,6 +16,8 @@ export const TRIGGERS: Readonly<Record<string, () => History>> = {
     withNotices(
       shopHistory({ layout: layoutOf(['ams', 'ord', 'sin']) }, 40_000, () => [
         faultStep({ kind: 'isolated', at: 'ams' }, WARM_MS + 10_000),
+        // By then the server has long heard nobody.
+        spell([AMS], 'erring', 28),
       ]),
     ),
   'listed-pool-fails': () =>
@@ -64,15 +66,18 @@ export const TRIGGERS: Readonly<Record<string, () => History>> = {
       ),
     ),
   'broken-link': () => pagesOfWeb(['ams', 'ord'], [faultStep({ kind: 'link', at: 'ams', to: 'ord' }, WARM_MS)]),
-  'forced-up': () => forcedUp(55_000, 80_000, []),
+  'forced-up': () => forcedUp(70_000, 85_000, []),
   'forced-up-briefly': () => forcedUp(12_000, 45_000, []),
   'lost-response': () => forcedUp(42_000, 130_000, [faultStep({ kind: 'unanswered', at: FLEET }, WARM_MS, 55_000)]),
   'restart-after-a-page': () => {
     const steps = [
       faultStep({ kind: 'dead', at: 'ord' }, WARM_MS),
       faultStep({ kind: 'killed', at: 'ns1' }, 35_000, 2000),
+      // Only its disk can tell it what it has sent.
+      faultStep({ kind: 'stopped', at: 'ns2' }, WARM_MS),
+      faultStep({ kind: 'storeless', at: FLEET }, WARM_MS),
     ]
-    return pagesOfWeb(['ams', 'ord'], [...steps, faultStep({ kind: 'stopped', at: 'ns2' }, WARM_MS)])
+    return pagesOfWeb(['ams', 'ord'], steps)
   },
   'rollout-after-a-restart': () => {
     const history = beginHistory(1, layoutOf(['ams', 'ord']), 0)
