@@ -106,7 +106,7 @@ export type { ZoneBody, ZonesBody } from './routes/zones.ts'
 export { type Input, type Output, type ParsedInput, ROUTES, type RouteKey } from './routes.ts'
 export { clock, hourMinute } from './texts/clock.ts'
 export { departuresOf } from './texts/departures.ts'
-export { findFailingNote, type Headline, statusHeadline, strandedBy } from './texts/headline.ts'
+export { type Headline, statusHeadline, strandedBy } from './texts/headline.ts'
 export {
   extentWords,
   isDown,
@@ -124,9 +124,11 @@ export { type ReportTable, reportTables } from './texts/report-tables.ts'
 export {
   actionWords,
   drainedWords,
+  failingNotes,
   listLosses,
   nextLosses,
   rolloutOutcome,
+  shownNotes,
   targetName,
   titlesOf,
 } from './texts/status-words.ts'

@@ -6,7 +6,7 @@ import type { SiteBody, StatusBody } from '../routes/status.ts'
 import { clock } from './clock.ts'
 import { extentWords, isLost, presentExtent, stagesOf, stageWords, worstIncidentsFirst } from './incident-extent.ts'
 import { largestMove, ongoingServices } from './incident-text.ts'
-import { drainedWords, titlesOf } from './status-words.ts'
+import { drainedWords, failingNotes, titlesOf } from './status-words.ts'
 import { WEIGHT_WORDS } from './traffic-words.ts'
 
 /** The answer to "are users affected?". */
@@ -76,7 +76,9 @@ export function statusHeadline(status: Summary): Headline {
         : `${titleOf(cause.subject)} is unreachable: endpoints at ${places} cannot be checked.`
     return hurt(heading, [...causes, unconfirmed[0]!].map(describeProblem).join(' '))
   }
-  const failing = ofKind('answers_failing')
+  // The error outlasts a repair by two probes, and the note does not.
+  const noted = new Set(failingNotes(status).map(({ service }) => service))
+  const failing = ofKind('answers_failing').filter(({ subject }) => noted.has(subject))
   if (failing.length > 0) {
     const effect = `users of ${printList(failing.map(({ subject }) => subject))} get failing answers`
     return afterOutage(status, effect, describeProblem(failing[0]!))
@@ -133,7 +135,7 @@ function calmHeadline({ sites, problems, notes, overrides, config, now, team }: 
         )}.`
   const drains = overrides.filter(({ action }) => action === 'drain').slice(0, 2)
   const lead = [state, ...drains.map((one) => describeDrain(one, titlesOf(sites), Date.parse(now)))].join(' ')
-  const failing = findFailingNote({ notes })
+  const [failing] = failingNotes({ notes })
   if (failing !== undefined) return calm('Some answers have a failing address.', `${describeProblem(failing)} ${lead}`)
   const doubt = problems.find(({ kind }) => kind in DOUBTS)
   if (doubt !== undefined) {
@@ -146,11 +148,6 @@ function calmHeadline({ sites, problems, notes, overrides, config, now, team }: 
     ...calm(`All users${team === undefined ? '' : ` of team ${team}`} reach a healthy site.`, `${lead}${attention}`),
     isHealthy: open === 0 && total.up === total.total,
   }
-}
-
-/** While there is such a note, nothing says "all healthy" (A8). */
-export function findFailingNote({ notes }: Pick<StatusBody, 'notes'>): { readonly message: string } | undefined {
-  return notes?.find(({ kind }) => kind === 'failing_addresses')
 }
 
 /** Problems that affect no user yet, but belong in the heading. */

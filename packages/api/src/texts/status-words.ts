@@ -46,3 +46,18 @@ export function nextLosses({ losses, sites, causes = [] }: StatusBody): StatusBo
   const lost = new Set([...causes.map(({ subject }) => subject), ...sites.filter(isDown).map(({ name }) => name)])
   return losses.filter(({ of }) => !lost.has(of))
 }
+
+type Notes = NonNullable<StatusBody['notes']>
+
+/** One for each service that answers with a failing address. While there is any, nothing says "all healthy" (A8). */
+export function failingNotes({ notes = [] }: Pick<StatusBody, 'notes'>): Notes {
+  return notes.filter(({ kind }) => kind === 'failing_addresses')
+}
+
+/** The notes that people see. An error about the same service says more. */
+export function shownNotes({ notes = [], problems }: Pick<StatusBody, 'notes' | 'problems'>): Notes {
+  const erring = new Set(
+    problems.flatMap(({ level, subject, service = subject }) => (level === 'error' ? service : [])),
+  )
+  return notes.filter(({ service }) => service === undefined || !erring.has(service))
+}

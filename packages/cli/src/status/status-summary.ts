@@ -1,5 +1,5 @@
 import type { CauseBody, StatusBody } from '@windrose/api'
-import { listLosses, nextLosses, worstIncidentsFirst } from '@windrose/api'
+import { listLosses, nextLosses, shownNotes, worstIncidentsFirst } from '@windrose/api'
 import { age, paint } from '../output.ts'
 import { incidentLine } from './incident-rows.ts'
 
@@ -43,7 +43,8 @@ function problemLines({ causes = [], problems, incidents, sites, team, now }: St
   ]
 }
 
-export function noteLines({ notes = [] }: StatusBody): readonly string[] {
+export function noteLines(status: StatusBody): readonly string[] {
+  const notes = shownNotes(status)
   const lines = notes.slice(0, NOTES_SHOWN).map(({ message }) => `note: ${message}`)
   return notes.length > NOTES_SHOWN ? [...lines, `and ${notes.length - NOTES_SHOWN} more (--json lists all)`] : lines
 }

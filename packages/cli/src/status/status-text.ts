@@ -1,5 +1,5 @@
 import type { EndpointBody, StatusBody } from '@windrose/api'
-import { findFailingNote, printBuild } from '@windrose/api'
+import { failingNotes, printBuild } from '@windrose/api'
 import { printPlainCount } from '@windrose/text'
 import { age, paint } from '../output.ts'
 import { printTime } from '../times.ts'
@@ -54,7 +54,7 @@ function urgencyOf({ verdict }: EndpointBody): number {
 function summaryText(status: StatusBody): string {
   const wrong = wrongLines(status)
   return [
-    ...(wrong.length > 0 || findFailingNote(status) ? wrong : [paint('green', 'all healthy')]),
+    ...(wrong.length > 0 || failingNotes(status).length > 0 ? wrong : [paint('green', 'all healthy')]),
     ...noteLines(status),
     ...movedLines(status),
     ...lossLines(status),

@@ -28,3 +28,14 @@ test('services in the same situation share a row, and one with a dead fence come
 test('a few services have a row each', () => {
   expect(rowsOf([2, 2])).toEqual(['Healthy: s0 3/3', 'Healthy: s1 3/3'])
 })
+
+test('a service that answers with a failing address is not listed as healthy', () => {
+  const services = [{ name: 'web', policy: [], endpoints: { up: 1, down: 0, total: 1 } }]
+  const notes = [{ kind: 'failing_addresses', service: 'web' }]
+  const [{ state }] = groupServices([{ service: 'web', sites: [{ site: 'fra', up: 1 }] }], {
+    services,
+    problems: [],
+    notes,
+  })
+  expect(STATES[state]).toBe('Users may get errors')
+})

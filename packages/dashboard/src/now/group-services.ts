@@ -1,4 +1,4 @@
-import type { ServicesBody, StatusBody } from '@windrose/api'
+import { failingNotes, type ServicesBody, type StatusBody } from '@windrose/api'
 import { serviceOfSubject } from '@windrose/compat'
 
 type Listed = ServicesBody['services'][number]
@@ -36,15 +36,16 @@ export const FEW_SERVICES = 8
 /** The rows of the table of services, the worst first. */
 export function groupServices(
   listed: readonly Listed[],
-  { services, problems }: Pick<StatusBody, 'services' | 'problems'>,
+  { services, problems, notes }: Pick<StatusBody, 'services' | 'problems' | 'notes'>,
 ): readonly ServiceGroup[] {
   const known = new Map(services.map((service) => [service.name, service]))
+  const failing = new Set(failingNotes({ notes }).map(({ service }) => service))
   const groups = new Map<string, ServiceGroup>()
   for (const one of listed) {
     // After a reload, the list may be older than the status.
     const service = known.get(one.service)
     if (service === undefined) continue
-    const situation = situationOf(one, service, problems)
+    const situation = situationOf(one, service, problems, failing.has(one.service))
     const key = listed.length <= FEW_SERVICES ? one.service : JSON.stringify(situation)
     const group = groups.get(key) ?? { ...situation, members: [], endpoints: { up: 0, down: 0, total: 0 } }
     groups.set(key, group)
@@ -59,6 +60,7 @@ function situationOf(
   { sites }: Listed,
   { name, policy, endpoints }: StatusBody['services'][number],
   problems: StatusBody['problems'],
+  hasFailing: boolean,
 ): Situation {
   const serving = sites.flatMap(({ site, up }) => (up > 0 ? site : []))
   const missing = sites.flatMap(({ site, up }) => (up > 0 ? [] : site))
@@ -70,8 +72,7 @@ function situationOf(
   else if (serving.length === 0 && missing.length > 0)
     harm = endpoints.up > 0 ? 'only drained endpoints' : 'no healthy endpoint'
   else if (unserved.length > 0) harm = `no healthy address for ${unserved.join(', ')}`
-  else if (problems.some(({ kind, subject }) => kind === 'answers_failing' && subject === name))
-    harm = 'failing answers'
+  else if (hasFailing) harm = 'answers with a failing address'
   const state = [harm !== '', missing.length > 0, endpoints.up < endpoints.total, true].indexOf(true)
   return { state, serving, missing, isInOrder: policy.includes('failover'), harm }
 }

@@ -1,5 +1,5 @@
 import type { StatusBody } from '@windrose/api'
-import { clock, listLosses, nextLosses, PROBLEMS } from '@windrose/api'
+import { clock, listLosses, nextLosses, PROBLEMS, shownNotes } from '@windrose/api'
 import { printCount } from '@windrose/text'
 import type { JSX } from 'preact'
 
@@ -11,7 +11,8 @@ const ADVICE: Readonly<Record<string, string>> = {
 
 /** Each cause with its consequences, then the other problems, worst first and with advice. Notes come last. */
 export function ProblemList({ status }: { readonly status: StatusBody }): JSX.Element {
-  const { causes, problems, notes = [], config, now } = status
+  const { causes, problems, config, now } = status
+  const notes = shownNotes(status)
   const item = (problem: StatusBody['problems'][number], below?: JSX.Element): JSX.Element => {
     const { level, kind, subject, message, since } = problem
     return (

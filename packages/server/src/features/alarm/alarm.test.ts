@@ -37,7 +37,7 @@ async function pass(seconds) {
 const told = () => notices.map(({ kind, status }) => `${kind} ${status}`)
 const errors = () => server.fleet.problems.all.filter(({ kind }) => kind === 'answers_failing')
 const override = (target, action, more = {}) =>
-  api.post('/api/v1/overrides', { target, action, reason: 'test', ...more })
+  api.post('/api/v1/overrides', { target, action, reason: 'test', author: 'alice', ...more })
 const share = () =>
   server.metrics.collect().find(({ name }) => name === 'windrose_service_failing_answers_ratio').samples[0].value
 
@@ -59,12 +59,15 @@ test('a forced-up endpoint that dies is a note at once, and then an error and a 
   expect(notices).toMatchObject([
     {
       severity: 'page',
-      text: `New: clients of web get addresses that fail their probes: web/fra/${FRA}.`,
+      text: `New: clients of web get addresses that fail their probes: web/fra/${FRA} (forced up by alice).`,
       harms: [{ kind: 'no_address', service: 'web', clients: 'web', isNew: true }],
     },
   ])
   await server.report(FRA, Verdict.up)
+  await pass(2)
+  expect(statusHeadline(server.status.summary('')).isHurt).toBe(false)
   await pass(20)
+  expect(notices[1].text).toMatch(/^Resolved: clients of web no longer/)
   expect([errors(), told(), share()]).toEqual([[], ['answers_failing down', 'answers_failing up'], 0])
 })
 
@@ -178,6 +181,26 @@ test.each([
   expect(told()).toEqual([])
   await pass(30)
   expect(told()).toEqual(expected)
+})
+
+test('clients that always get one dead address are paged for, but not if each address is dead only for a while', async () => {
+  const addresses = [FRA, NEW, '198.51.100.2', '198.51.100.3']
+  await open(BASE.replace('[fra, iad] }]', '[fra, iad] }, consistent]').replace(`[${FRA}]`, `[${addresses}]`))
+  for (const address of addresses) await server.report(address, Verdict.up)
+  await override('web', 'up')
+  const fail = async (address, seconds) => {
+    await server.report(address, Verdict.down)
+    await pass(seconds)
+    await server.report(address, Verdict.up)
+  }
+  for (const address of addresses) await fail(address, 30)
+  expect(told()).toEqual([])
+  await fail(FRA, 30)
+  await pass(4)
+  await fail(FRA, 30)
+  await pass(20)
+  expect(told()).toEqual(['answers_failing down', 'answers_failing up'])
+  expect(notices[0].text).toMatch(/^New: some clients of web get addresses/)
 })
 
 test('an announcement ends the alarm of a check that is wrong', async () => {

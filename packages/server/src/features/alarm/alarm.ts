@@ -1,12 +1,12 @@
 import { type FoundProblem, lacksContact } from '@windrose/fleet'
-import { announcedOutages, BEAT_MS, matchGlob, type Override } from '@windrose/health'
+import { announcedOutages, BEAT_MS, matchGlob, type Override, rankOverrides } from '@windrose/health'
 import { findMovedNames } from '@windrose/snapshot'
 import { groupBy, type Source, Value } from '@windrose/system'
 import { printFirst } from '@windrose/text'
 import type { Metric } from '../../core/metrics/metric.ts'
 import type { Note } from '../../core/notes.ts'
 import type { Server } from '../../core/server.ts'
-import { FailingClients, type FailingGroup } from './failing-clients.ts'
+import { clientsOf, FailingClients, type FailingGroup } from './failing-clients.ts'
 import type { GroupReading, ServiceReading } from './read-answers.ts'
 import { Readings } from './readings.ts'
 
@@ -41,10 +41,11 @@ export function startAlarm(server: Server, isOnTrial: (endpoint: string) => bool
     steppedAt += elapsedMs
     if (!readings.isWhole || lacksContact(fleet.contact) || lifecycle.stopping.aborted) return
     clients.step(readings.all, readings.takeChanged(), elapsedMs, listExcused(fleet.overrides.inForce, readings))
+    const overrideOf = rankOverrides(clients.all.length === 0 ? [] : fleet.overrides.inForce, fleet.clock.timeMs())
     const lasting = clients.all.filter(({ timer }) => timer.isFiring || timer.state !== 'passing')
     alarms.set(
       [...groupBy(lasting, ({ service }) => service)].flatMap(([service, groups]) =>
-        describe(groups, readings.all.get(service)!),
+        describe(groups, readings.all.get(service)!, overrideOf),
       ),
     )
     fleet.problems.set('answers_failing', listProblems(alarms.current))
@@ -97,9 +98,11 @@ function followNames({ served }: Server, clients: FailingClients): void {
 }
 
 /** The groups are those of one service. Their names say only what sets them apart from its other clients. */
-function describe(groups: readonly FailingGroup[], reading: ServiceReading): readonly Alarm[] {
-  const served = reading.groups.filter((one) => !groups.some(({ group }) => group === one))
-  return groups.map(({ service, group: { family, area, viewer, state }, timer, wasServed }): Alarm => {
+function describe(groups: readonly FailingGroup[], reading: ServiceReading, overrideOf: OverrideOf): readonly Alarm[] {
+  const failing = printFailing(reading, overrideOf)
+  const hurt = new Set(groups.map(({ group }) => clientsOf(group)))
+  const served = reading.groups.filter((one) => !hurt.has(clientsOf(one)))
+  return groups.map(({ service, group: { family, area, viewer, state, pinnedTo }, timer, wasServed }): Alarm => {
     const clients = [
       service,
       served.some((one) => one.area === area && one.viewer === viewer) && `over ${family === 'ipv4' ? 'IPv4' : 'IPv6'}`,
@@ -113,30 +116,40 @@ function describe(groups: readonly FailingGroup[], reading: ServiceReading): rea
       family,
       area,
       clients,
-      message: `clients of ${clients} ${describeAnswers(state, reading)}`,
+      message: `${pinnedTo === undefined ? '' : 'some '}clients of ${clients} ${describeAnswers(state, failing)}`,
       isFiring: timer.isFiring && wasServed,
       isFailing: timer.state === 'failing',
     }
   })
 }
 
-function describeAnswers(state: GroupReading['state'], reading: ServiceReading): string {
+function describeAnswers(state: GroupReading['state'], failing: string): string {
   if (state === 'passing' || state === 'unknown') return 'got failing answers, and their recovery is not confirmed yet'
-  if (state === 'removed' || reading.failing.length === 0) return 'get no address'
-  return `get addresses that fail their probes: ${printFailing(reading)}`
+  if (state === 'removed' || failing === '') return 'get no address'
+  return `get addresses that fail their probes: ${failing}`
 }
 
-function printFailing({ failing }: ServiceReading): string {
-  return printFirst(
-    failing.map(({ id }) => id),
-    3,
-  )
+type OverrideOf = ReturnType<typeof rankOverrides>
+
+/** A forgotten override is the usual cause, so it is named. */
+function printFailing({ failing }: ServiceReading, overrideOf?: OverrideOf): string {
+  const names = failing.map(({ id }, i) => {
+    const override = i < NAMED ? overrideOf?.(id) : undefined
+    return override?.action === 'up' ? `${id} (forced up by ${override.author})` : id
+  })
+  return printFirst(names, NAMED)
 }
+
+const NAMED = 3
 
 function listProblems(alarms: readonly Alarm[]): readonly FoundProblem[] {
   const firing = alarms.filter(({ isFiring }) => isFiring)
   return [...groupBy(firing, ({ service }) => service)].map(([subject, own]) => {
-    return { level: 'error', subject, message: [...new Set(own.map(({ message }) => message))].slice(0, 3).join('; ') }
+    return {
+      level: 'error',
+      subject,
+      message: [...new Set(own.map(({ message }) => message))].slice(0, NAMED).join('; '),
+    }
   })
 }
 

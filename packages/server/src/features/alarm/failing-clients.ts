@@ -1,4 +1,5 @@
 import { guardOf } from '@windrose/fleet'
+import { groupBy } from '@windrose/system'
 import * as z from 'zod'
 import { type FailureTimer, recallTimer, stepTimer } from './failure-timer.ts'
 import type { GroupReading, ServiceReading } from './read-answers.ts'
@@ -49,11 +50,12 @@ export class FailingClients {
     excused: ReadonlySet<string> = new Set(),
   ): void {
     const [all, timers] = [[] as FailingGroup[], new Map<string, FailureTimer>()]
-    for (const service of new Set([...this.all.map((one) => one.service), ...changed, ...this.#excused])) {
-      for (const group of readings.get(service)?.groups ?? []) {
+    const timed = groupBy(this.all, ({ service }) => service)
+    for (const service of new Set([...timed.keys(), ...changed, ...this.#excused])) {
+      for (const [name, group] of listGroups(readings.get(service), timed.get(service))) {
         const served = this.#servedLike(group)
         if (group.state === 'passing' || group.failure?.wasReached) this.#add(served, service)
-        const key = `${service} ${group.family} ${group.viewer ?? ''} ${group.area ?? ''}`
+        const key = `${service} ${name}`
         const before = this.#timers.get(key)
         const timer = excused.has(service) ? undefined : stepTimer(before, group, elapsedMs)
         this.#hasUnsaved ||= savedMs(timer) !== savedMs(before)
@@ -99,6 +101,25 @@ export class FailingClients {
     this.#hasUnsaved ||= !served.has(service)
     served.add(service)
   }
+}
+
+/** By name. A reading has pinned clients only while they fail, so those with a timer take the state of their whole group. */
+function listGroups(
+  reading: ServiceReading | undefined,
+  timed: readonly FailingGroup[] = [],
+): ReadonlyMap<string, GroupReading> {
+  const groups = new Map(reading?.groups.map((group) => [`${clientsOf(group)} ${group.pinnedTo ?? ''}`, group]))
+  for (const { group } of timed) {
+    const [{ pinnedTo = '' }, whole] = [group, groups.get(`${clientsOf(group)} `)]
+    const name = `${clientsOf(group)} ${pinnedTo}`
+    if (whole !== undefined && !groups.has(name)) groups.set(name, { ...whole, pinnedTo })
+  }
+  return groups
+}
+
+/** Equal for a group and its pinned parts. */
+export function clientsOf({ family, viewer = '', area = '' }: GroupReading): string {
+  return `${family} ${viewer} ${area}`
 }
 
 /** Rounding spares the disk the short failures. A recalled timer is one step short, so it never fires on results from before the start. */

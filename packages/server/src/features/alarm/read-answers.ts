@@ -18,6 +18,8 @@ export interface GroupReading {
   readonly area: string | undefined
   /** The vantage of their view. */
   readonly viewer: string | undefined
+  /** Present for the part of these clients that always gets one failing answer, as with `consistent`: its first endpoint. */
+  readonly pinnedTo?: string
   /**
    * The first of these that is true for any of the clients:
    *
@@ -66,12 +68,17 @@ export function readAnswers(service: Service, index: EndpointIndex, results: Pro
           if (!known.has(endpoint)) known.set(endpoint, results.of(endpoint.index, view))
           return known.get(endpoint)!
         }
-        const judged = listDecisions(service, family, clients, index).map(({ decision, count }) => {
-          const { share, ...reading } = judge(decision, resultOf)
-          failed += share * count
-          return reading
-        })
+        const pinned = new Map<string, Failure>()
+        const judged = listDecisions(service, family, clients, index)
+          .flatMap(splitCohorts)
+          .map(({ decision, count }) => {
+            const { share, ...reading } = judge(decision, resultOf, pinned)
+            failed += share * count
+            return reading
+          })
         groups.push({ ...group, ...judged.sort((a, b) => STATES.indexOf(a.state) - STATES.indexOf(b.state))[0]! })
+        // Each has a timer of its own, or the failures of a rolling deploy would add up.
+        for (const [pinnedTo, failure] of pinned) groups.push({ ...group, state: 'failing', pinnedTo, failure })
         for (const [endpoint, result] of known) (typeof result === 'object' ? failing : unsound).add(endpoint)
       }
     }
@@ -88,16 +95,18 @@ function cannotFail({ service, isNested, pools }: Dependants, family: Family, re
   return pools.every((pool) => pool[family].every(({ index }) => results.isSound(index)))
 }
 
+/** Adds to `pinned` the failing answers that some clients always get, unless most answers fail. */
 function judge(
-  { variants, basis }: Decision,
+  { variants, basis, pick }: Decision,
   resultOf: ResultOf,
+  pinned: Map<string, Failure>,
 ): Pick<GroupReading, 'state' | 'failure'> & { readonly share: number } {
   if (variants.length === 0) {
     if (isAllDown(basis)) return { state: 'failing', share: 1, failure: { check: undefined, wasReached: true } }
     return { state: basis === 'none' ? 'removed' : 'withheld', share: 0 }
   }
   let [share, unknown] = [0, 0]
-  let failure: Failure | undefined
+  const failed = new Map<string, Failure>()
   // Thousands of variants may be turns of one circle.
   for (const [endpoints, same] of groupBy(variants, (one) => one.turn?.circle.endpoints ?? one.endpoints)) {
     const results = endpoints.map(resultOf)
@@ -105,15 +114,38 @@ function judge(
     const part = same.reduce((sum, one) => sum + one.share, 0)
     const failures = results.filter((one) => typeof one === 'object')
     if (failures.length < results.length) unknown += part
-    else share += part
-    failure = failures.find(({ wasReached }) => wasReached) ?? failure ?? failures[0]
+    else {
+      share += part
+      failed.set(endpoints[0]!.id, chooseFailure(failures))
+    }
   }
-  if (share > MOST) return { state: 'failing', share, failure }
+  if (share > MOST) return { state: 'failing', share, failure: chooseFailure([...failed.values()]) }
+  for (const [id, failure] of pick === 'client' ? failed : []) pinned.set(id, failure)
   return { state: share + unknown > MOST ? 'unknown' : 'passing', share }
+}
+
+function chooseFailure(failures: readonly Failure[]): Failure {
+  return failures.find(({ wasReached }) => wasReached) ?? failures[0]!
 }
 
 /** Shares that add up to one half may exceed it by a rounding error. */
 const MOST = 0.5 + 1e-9
+
+interface Counted {
+  readonly decision: Decision
+  readonly count: number
+}
+
+/** A partial drain always moves the same clients. */
+function splitCohorts(whole: Counted): readonly Counted[] {
+  const { cohorts } = whole.decision
+  return (
+    cohorts?.map(({ decision, start, end }) => ({
+      decision,
+      count: (whole.count * (end - start)) / cohorts.at(-1)!.end,
+    })) ?? [whole]
+  )
+}
 
 /**
  * The decisions of some classes of clients, each with the number of classes that get it. Twenty sites make thousands of classes. But
@@ -125,7 +157,7 @@ function listDecisions(
   clients: readonly ClientClass[],
   index: EndpointIndex,
   nearest = 1,
-): readonly { readonly decision: Decision; readonly count: number }[] {
+): readonly Counted[] {
   const { table, configuration } = index
   return byNearest(clients, nearest).flatMap((alike) => {
     const decision = decide(service, family, alike[0]!, table.health, table.shares)

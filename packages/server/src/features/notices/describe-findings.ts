@@ -6,7 +6,7 @@ export function describeFindings(alert: Required<Alert>, titleOf: (site: string)
   const { kind, subject, incident, findings } = alert
   const [title, isOver] = [titleOf(subject), incident.upAt !== undefined]
   const problem = `problem ${kind}${subject && ` of ${subject}`}`
-  if (!isOver && findings.length === 0) return `${problem} is flapping, and is absent at the moment`
+  if (!isOver && findings.every((one) => one.isOver)) return `${problem} is flapping, and is absent at the moment`
   const messages = distinct(findings.map(({ message }) => message))
   const unserved = distinct(findings.flatMap((one) => (one.kind === 'no_address' ? one.clients : [])))
   switch (kind) {
@@ -18,7 +18,8 @@ export function describeFindings(alert: Required<Alert>, titleOf: (site: string)
       if (isOver) return `server ${subject} is no longer cut off`
       return `server ${subject} is cut off: the connectivity test fails, so its health checks do not count`
     case 'answers_failing':
-      if (isOver) return 'the reported clients no longer get failing answers, or an operator has accepted their outage'
+      if (isOver)
+        return `clients of ${printFirst(unserved, NAMED) || 'the reported services'} no longer get failing answers, unless an operator has announced that`
       return unserved.length === 1
         ? messages[0]!
         : `answers fail for ${printFirst(unserved, NAMED)}. For example, ${messages[0]}`
@@ -31,7 +32,9 @@ export function describeFindings(alert: Required<Alert>, titleOf: (site: string)
     case 'name_servers_unreachable':
       return isOver ? 'each zone has a reachable name server again' : joinMessages(messages)
     default:
-      return isOver ? `${problem} has ended` : joinMessages(messages)
+      return isOver
+        ? `${problem} has ended${incident.reason && `. It was: ${incident.reason}`}`
+        : joinMessages(messages)
   }
 }
 

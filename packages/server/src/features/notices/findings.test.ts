@@ -40,7 +40,7 @@ test('a problem is a ticket after a minute, once, and is then resolved', async (
   expect(world.notices.map(({ kind, severity, text }) => `${kind} ${severity} ${text}`)).toEqual([
     'delegation ticket New: a.example is broken (from sin/sin).',
     'delegation ticket New: b.example is broken (from sin/sin).',
-    'delegation ticket Resolved: problem delegation has ended.',
+    'delegation ticket Resolved: problem delegation has ended. It was: a.example is broken (from sin/sin).',
   ])
 })
 

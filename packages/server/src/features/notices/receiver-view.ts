@@ -67,7 +67,10 @@ export function followFindings(
   const open = before?.incident.upAt === undefined ? before?.incident : undefined
   const findings = [...groupBy(found, ({ key }) => key).values()].map(([first]) => first!)
   const [first] = findings
-  if (first === undefined) return open && { ...about, findings, incident: { ...open, upAt: Math.max(open.downAt, at) } }
+  if (first === undefined) {
+    const over = (before?.findings ?? []).map((one) => ({ ...one, isOver: true }))
+    return open && { ...about, findings: over, incident: { ...open, upAt: Math.max(open.downAt, at) } }
+  }
   const incident = open ?? emptyIncident(about, first.since ?? at)
   return { ...about, findings, incident: { ...incident, reason: first.message || incident.reason } }
 }
