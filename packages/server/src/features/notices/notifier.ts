@@ -2,7 +2,7 @@ import type { Configuration, NotifyTarget } from '@windrose/config'
 import { lacksContact } from '@windrose/fleet'
 import type { Server } from '../../core/server.ts'
 import type { Incident } from '../incidents/incident.ts'
-import { type Alert, emptyIncident, type Finding, isOldKind, readTopic, SEVERITIES } from './alert.ts'
+import { type Alert, emptyIncident, type Finding, readTopic, SEVERITIES } from './alert.ts'
 import type { AlertWatch } from './alert-watch.ts'
 import { Courier, REPEAT_MS, type Reporting } from './courier.ts'
 import { Firing } from './firing.ts'
@@ -228,9 +228,9 @@ export class Notifier {
     const isSearching = (name: string, key: string): boolean =>
       isNotFoundYet(readTopic(name)!.kind, this.#server.fleet.clock.now()) && this.sent.unresolved(key)?.isOwn === true
     const keys = [...this.#topics].flatMap(([receiver, topics]) =>
-      [...topics].flatMap(([name, { seesHarm }]) => {
+      [...topics].flatMap(([name, { seesHarm, alert }]) => {
         const key = `${receiver}/${name}`
-        return seesHarm || isSearching(name, key) ? key : []
+        return seesHarm || (alert === undefined && isSearching(name, key)) ? key : []
       }),
     )
     this.#firing.publish(lacksContact(this.#server.fleet.contact) ? [] : keys)
@@ -248,7 +248,7 @@ function isSettled({ now, contact, recoveryMs }: Sender, kind: Alert['kind']): b
 
 /** Some problems are reported only after three minutes. Until then, a server that has started cannot say that they are over. */
 function isNotFoundYet(kind: Alert['kind'], now: number): boolean {
-  return now < FOUND_MS && !isOldKind(kind) && kind !== 'answers_failing'
+  return now < FOUND_MS && (!(kind in SEVERITIES) || kind === 'name_servers_unreachable')
 }
 
 /** A server that was away reports an end that is older only if it has reported the start. */
