@@ -26,7 +26,8 @@ function bundleWith({ file, right, wrong }) {
  * @param {string} [part]
  */
 export function bundleWithout(part = '') {
-  if (Object.hasOwn(PARTS, part)) return bundleWith(PARTS[part])
+  const change = new Map(Object.entries(PARTS)).get(part)
+  if (change !== undefined) return bundleWith(change)
   console.error(`--without ${JSON.stringify(part)}: expected ${Object.keys(PARTS).join(' or ')}`)
   process.exit(2)
 }
