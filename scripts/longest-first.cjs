@@ -9,7 +9,7 @@ const FIRST = [
   /^test\/(manual\/add-a-|fuzz\/health-promises|predictions\/losses)|\/seeds\.test/,
   /^test\/(manual|peers|predictions)\//,
   /^test\/(releases|xdp)\//,
-  /^test\/(browser|chaos)\//,
+  /^test\/chaos\//,
   /^(packages\/simulator|test)\//,
 ]
 

@@ -29,8 +29,9 @@ export const HEAVY_FILES = [
   ...read('test/heavy-files.txt').trim().split(/\s+/),
 ]
 const HEAVY = HEAVY_FILES.map(escaped).join('|')
-/** These tests of test/peers depend on how quickly other processes respond. */
-const ALONE = 'company|kubernetes|kubernetes-clients|learn-from-browser|rollout|two-releases'
+/** These tests depend on how quickly other processes respond. */
+const ALONE =
+  'browser/dashboard-outage|peers/(company|kubernetes|kubernetes-clients|learn-from-browser|rollout|two-releases)'
 /** These tests only compute, so they pass however slowly they run. */
 const SIMULATED = 'packages/simulator/|test/predictions/|test/fuzz/(health-promises|trace)\\.'
 
@@ -46,11 +47,11 @@ export const GROUPS = [
     isSerial: true,
     needsRegistry: true,
   },
-  { name: 'serial', command: 'npm run test:peers', files: `test/peers/(${ALONE})\\.`, isSerial: true },
+  { name: 'serial', command: 'npm run test:peers', files: `test/(${ALONE})\\.`, isSerial: true },
   {
     name: 'parallel',
     command: 'npm run test:peers',
-    files: `(?!${SIMULATED}|test/peers/(install|${ALONE})\\.)(?:${HEAVY}|test/[^/]+/)`,
+    files: `(?!${SIMULATED}|test/(peers/install|${ALONE})\\.)(?:${HEAVY}|test/[^/]+/)`,
   },
 ]
 
