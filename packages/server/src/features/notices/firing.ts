@@ -1,10 +1,11 @@
+import { isDeepStrictEqual } from 'node:util'
 import type { Fleet, SharedPart } from '@windrose/fleet'
 
 /** Tells the other servers for which alerts this one still sees harm. No server resolves an alert that fires at another (A7). */
 export class Firing {
   readonly #fleet: Fleet
   readonly #part: SharedPart<ReadonlySet<unknown>>
-  #published: string | undefined
+  #published: readonly string[] | undefined
 
   constructor(fleet: Fleet) {
     this.#fleet = fleet
@@ -14,9 +15,8 @@ export class Firing {
 
   /** `keys` are those of the ledger. */
   publish(keys: readonly string[]): void {
-    const text = JSON.stringify(keys)
-    if (text !== this.#published) this.#part.publish(keys, this.#published !== undefined)
-    this.#published = text
+    if (!isDeepStrictEqual(keys, this.#published)) this.#part.publish(keys, this.#published !== undefined)
+    this.#published = keys
   }
 
   isElsewhere(key: string): boolean {
