@@ -44,7 +44,8 @@ function printSteering({ zone, sites, check }: Design): string {
       : [
           `checks:
   # An endpoint is down when it has failed for 2 s. A failed or slow probe is followed up at once, from all places.
-  web: { ${keys.join(', ')}, interval: 5s, fast_interval: 1s, down_after: 2s${check.type.startsWith('http') ? ', keep_connection: 10m' : ''} }`,
+  # Clients also leave a pool that stays up, but fails a steady share of its probes.
+  web: { ${keys.join(', ')}, interval: 5s, fast_interval: 1s, down_after: 2s${check.type.startsWith('http') ? ', keep_connection: 10m' : ''}, when_unreliable: avoid }`,
         ]),
     `services:
   web:

@@ -75,6 +75,7 @@ function compileCommon(compilation: Compilation, name: string, check: CheckSetti
     keepConnectionMs: check.keep_connection,
     tolerant: check.tolerant,
     initialDelayMs: check.initial_delay,
+    whenUnreliable: check.when_unreliable === 'avoid' ? check.when_unreliable : undefined,
     withoutData: check.without_data === 'keep' ? check.without_data : undefined,
     fastIntervalMs: fast_interval,
     sourceAddress: source_address,

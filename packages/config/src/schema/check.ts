@@ -258,6 +258,12 @@ const checkSchema = z.strictObject({
     .describe(
       'Raise this value to take down an endpoint that fails only some of its probes. windrose counts the failed probes, and the endpoint goes down when the count reaches `fall`. `tolerant` says how many probes in a row must succeed to reset the count to 0. For example, suppose that `fall` is 3, and that every other probe fails. With `tolerant: 1`, each success resets the count, so the endpoint stays up. With `tolerant: 10`, the failures add up, and the endpoint goes down. A value above 1 cannot be used with `down_after`. Default: `1`.',
     ),
+  when_unreliable: z
+    .enum(['note', 'avoid'])
+    .optional()
+    .describe(
+      'What happens when a pool stays up, but a steady share of its probes fails. With `note`, `windrose status` has a note. With `avoid`, somebody is paged, and the clients move to a pool whose probes pass. See docs/checks.md#when_unreliable. Default: `note`.',
+    ),
   without_data: z
     .enum(['unknown', 'keep'])
     .optional()

@@ -174,7 +174,7 @@ export const MODEL: readonly Row[] = [
         'type port version path host method headers body auth redirects expect tls send send_hex expect_text expect_hex ' +
         'expect_matches proxy_protocol transport qname qtype recursion_desired service user password must_not_exist ' +
         'database command env ttl interval timeout jitter rise fall down_after keep_connection tolerant initial_delay fast_interval ' +
-        'max_concurrent max_rate source_address degraded_when degraded_when.slower_than degraded_when.status',
+        'when_unreliable max_concurrent max_rate source_address degraded_when degraded_when.slower_than degraded_when.status',
       'checks.*.auth': 'user password token',
       'checks.*.expect':
         'status body body_matches body_limit headers headers.*.matches headers.*.present rcodes answers',

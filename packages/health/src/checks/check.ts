@@ -113,6 +113,8 @@ export interface CheckCommon {
    * probe goes down in the end (an idea from gdnsd). 1 is the default.
    */
   readonly tolerant?: number
+  /** A pool that this check finds unreliable is paged, and loses its clients. Default: a note. Does not affect the probe. */
+  readonly whenUnreliable?: 'avoid'
   /** While nobody can run the check, its last "up" keeps its rank. Default: it ranks as unknown. Does not affect the probe. */
   readonly withoutData?: 'keep'
   /** Delay of the first probe after the agent has started or the check was added. Default: none. */

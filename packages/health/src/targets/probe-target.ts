@@ -20,9 +20,9 @@ export interface ProbeTarget {
 }
 
 /**
- * Makes a target and its id: the first 16 octets of the SHA-256 of address and check. The id does not cover the check's name, its
- * `withoutData`, `keepConnectionMs` or its limits on the agent's resources, so that a check keeps its verdicts when these change. A
- * push check is known by its name alone: endpoints push to that name, whatever its `ttl`.
+ * Makes a target and its id: the first 16 octets of the SHA-256 of address and check. The id does not cover the check's name, what
+ * servers make of its results, `keepConnectionMs` or its limits on the agent's resources, so that a check keeps its verdicts when
+ * these change. A push check is known by its name alone: endpoints push to that name, whatever its `ttl`.
  */
 export function makeProbeTarget(
   address: string,
@@ -50,6 +50,7 @@ export function definitionText(check: Check, via: Pick<ProbeTarget, 'connectTo'>
     maxConcurrent: _concurrent,
     maxRate: _rate,
     withoutData: _rank,
+    whenUnreliable: _reaction,
     keepConnectionMs: _kept,
     ...definition
   } = check
