@@ -38,3 +38,12 @@ export const SPECIAL_PURPOSE: readonly Prefix[] = [
 export function isSpecialPurpose(address: Address): boolean {
   return SPECIAL_PURPOSE.some((prefix) => containsAddress(prefix, address))
 }
+
+const PRIVATE = '127.0.0.0/8 ::1/128 10.0.0.0/8 172.16.0.0/12 192.168.0.0/16 100.64.0.0/10 fc00::/7'
+  .split(' ')
+  .map((text) => readPrefix(text)!.prefix)
+
+/** True for loopback, and for the networks of RFC 1918, RFC 6598 and RFC 4193. */
+export function isPrivateAddress(address: Address): boolean {
+  return PRIVATE.some((prefix) => containsAddress(prefix, address))
+}

@@ -1,5 +1,5 @@
 import type { SetupBody, StatusBody } from '@windrose/api'
-import { containsAddress, isWildcard, printAddress, readAddress, readPrefix } from '@windrose/ip'
+import { isPrivateAddress, isWildcard, printAddress, readAddress } from '@windrose/ip'
 import { printFirst } from '@windrose/text'
 import type { Report } from './check-live.ts'
 import { error, type Finding } from './finding.ts'
@@ -65,7 +65,7 @@ function listensOn({ addresses }: NameServer, address: string): boolean {
 function mayHaveOtherAddress({ addresses, isProxied }: NameServer): boolean {
   const isPrivate = (text: string): boolean => {
     const address = readAddress(text)
-    return address === undefined || PRIVATE.some((prefix) => containsAddress(prefix, address))
+    return address === undefined || isPrivateAddress(address)
   }
   const ipv4 = addresses.filter((text) => !text.includes(':'))
   return isProxied === true || addresses.some(isWildcard) || (ipv4.length > 0 ? ipv4 : addresses).every(isPrivate)
@@ -81,7 +81,3 @@ function isOneMachine(delegated: NonNullable<Report['delegated']>): boolean {
 }
 
 const NAMED = 10
-/** Loopback, and the networks of RFC 1918, RFC 6598 and RFC 4193. */
-const PRIVATE = '127.0.0.0/8 ::1/128 10.0.0.0/8 172.16.0.0/12 192.168.0.0/16 100.64.0.0/10 fc00::/7'
-  .split(' ')
-  .map((text) => readPrefix(text)!.prefix)

@@ -1,3 +1,4 @@
+import { isPrivateAddress, readAddress } from '@windrose/ip'
 import { FLEET_FILE } from '../config/pulled-header.ts'
 import type { Design, DesignedServer, DesignedSite } from './design.ts'
 import { printPoint } from './place-site.ts'
@@ -37,6 +38,8 @@ export function printFleetFile(design: Design, isCopy: boolean): string {
 
 function printSteering({ zone, sites, check }: Design): string {
   const keys = Object.entries(check ?? {}).map(([key, value]) => `${key}: ${scalar(value)}`)
+  // A private address may be reachable only from its own site.
+  const isPrivate = sites.some(({ addresses }) => addresses.some((one) => isPrivateAddress(readAddress(one)!)))
   return [
     `sites:\n${sites.map(printSite).join('\n')}`,
     ...(check === undefined
@@ -45,7 +48,7 @@ function printSteering({ zone, sites, check }: Design): string {
           `checks:
   # An endpoint is down when it has failed for 2 s. A failed or slow probe is followed up at once, from all places.
   # Clients also leave a pool that stays up, but fails a steady share of its probes.
-  web: { ${keys.join(', ')}, interval: 5s, fast_interval: 1s, down_after: 2s${check.type.startsWith('http') ? ', keep_connection: 10m' : ''}, when_unreliable: avoid }`,
+  web: { ${keys.join(', ')}, interval: 5s, fast_interval: 1s, down_after: 2s${check.type.startsWith('http') ? ', keep_connection: 10m' : ''}, when_unreliable: avoid${isPrivate ? '' : ', vantages: all'} }`,
         ]),
     `services:
   web:

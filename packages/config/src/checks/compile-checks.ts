@@ -16,6 +16,7 @@ import { readAddress } from '@windrose/ip'
 import { printDuration } from '@windrose/text'
 import { type Compilation, reportAtKey, reportError } from '../compilation.ts'
 import { localFile } from '../files/local-file.ts'
+import { didYouMean } from '../problems/did-you-mean.ts'
 import type { CheckSettings } from '../schema/check.ts'
 import { asciiHost } from '../values/ascii-host.ts'
 import { withoutUndefined } from '../values/without-undefined.ts'
@@ -75,6 +76,7 @@ function compileCommon(compilation: Compilation, name: string, check: CheckSetti
     keepConnectionMs: check.keep_connection,
     tolerant: check.tolerant,
     initialDelayMs: check.initial_delay,
+    vantages: compileVoters(compilation, name, check),
     whenUnreliable: check.when_unreliable === 'avoid' ? check.when_unreliable : undefined,
     withoutData: check.without_data === 'keep' ? check.without_data : undefined,
     fastIntervalMs: fast_interval,
@@ -83,6 +85,21 @@ function compileCommon(compilation: Compilation, name: string, check: CheckSetti
     maxConcurrent: check.max_concurrent,
     maxRate: check.max_rate,
   })
+}
+
+/** Nobody would vote for a misspelt name. Only `health.vantages` is the same on all servers, so the names must stand there. */
+function compileVoters(compilation: Compilation, name: string, { vantages }: CheckSettings): CheckCommon['vantages'] {
+  if (!Array.isArray(vantages)) return vantages
+  const known = Object.keys(compilation.settings.health.vantages)
+  for (const [i, vantage] of vantages.entries()) {
+    if (known.includes(vantage) || compilation.leftOut.has('health')) continue
+    const hint =
+      vantage === 'all'
+        ? 'write "vantages: all", without brackets'
+        : (didYouMean(vantage, known) ?? 'give it an entry in "health.vantages"')
+    reportError(compilation, ['checks', name, 'vantages', i], `there is no vantage "${vantage}"`, hint)
+  }
+  return [...new Set(vantages)].sort()
 }
 
 function compileCheck(compilation: Compilation, timing: CheckCommon, check: CheckSettings): Check {

@@ -81,6 +81,7 @@ export const KEY_TYPES: Readonly<Record<string, readonly CheckType[]>> = {
   keep_connection: [...HTTP, 'grpc'],
   tolerant: PROBED,
   initial_delay: PROBED,
+  vantages: PROBED,
   when_unreliable: PROBED,
   without_data: PROBED,
   fast_interval: PROBED,

@@ -258,6 +258,14 @@ const checkSchema = z.strictObject({
     .describe(
       'Raise this value to take down an endpoint that fails only some of its probes. windrose counts the failed probes, and the endpoint goes down when the count reaches `fall`. `tolerant` says how many probes in a row must succeed to reset the count to 0. For example, suppose that `fall` is 3, and that every other probe fails. With `tolerant: 1`, each success resets the count, so the endpoint stays up. With `tolerant: 10`, the failures add up, and the endpoint goes down. A value above 1 cannot be used with `down_after`. Default: `1`.',
     ),
+  vantages: z
+    .union([z.literal('all'), z.array(nameSchema).min(1).max(100)], {
+      error: 'expected "all" or a list of vantages\nfor example [fra, iad]',
+    })
+    .optional()
+    .describe(
+      'The vantages that vote on this check: `all`, or up to 100 names from `health.vantages`. They also vote against an address that they have never reached, so an address that only a minority reaches is down. See docs/checks.md#vantages. Default: each vantage votes on the addresses that it has reached before.',
+    ),
   when_unreliable: z
     .enum(['note', 'avoid'])
     .optional()

@@ -107,7 +107,7 @@ export const MODEL: readonly Row[] = [
     treatment: 'not proven',
     keys: {
       '': 'checks',
-      'checks.*': 'without_data',
+      'checks.*': 'without_data vantages',
       'services.*': 'checks',
       'services.*.checks': 'check critical observe all any at_least of',
       [ENDPOINT]: 'checks check_address',

@@ -113,6 +113,11 @@ export interface CheckCommon {
    * probe goes down in the end (an idea from gdnsd). 1 is the default.
    */
   readonly tolerant?: number
+  /**
+   * The vantages that vote, also on an address that they have never reached. Names are sorted. Default: those that have reached the
+   * address. It does not affect the probe, but the id of a target covers it, because votes are counted by target.
+   */
+  readonly vantages?: 'all' | readonly string[]
   /** A pool that this check finds unreliable is paged, and loses its clients. Default: a note. Does not affect the probe. */
   readonly whenUnreliable?: 'avoid'
   /** While nobody can run the check, its last "up" keeps its rank. Default: it ranks as unknown. Does not affect the probe. */
