@@ -1,5 +1,7 @@
 import {
+  addToScore,
   type Check,
+  type FailureScore,
   findPredecessors,
   fromPublishedTarget,
   type ProbeResult,
@@ -60,7 +62,10 @@ export interface Prober {
   stop(): Promise<void>
 }
 
-export type ProberMemory = ReporterMemory
+export interface ProberMemory extends ReporterMemory {
+  /** By the id of the target. Clean targets have none. */
+  readonly scores?: Readonly<Record<string, FailureScore>> | undefined
+}
 
 export interface ProberOptions {
   /**
@@ -120,6 +125,7 @@ export function startProber(
   const counters = new CounterRates()
   const handshakes = new HandshakeGate()
   const details = new Map<string, DetailState>()
+  const scores = new Map(Object.entries(options.memory?.scores ?? {}))
   const durations = new Map<Check['type'], DurationHistogram>()
   const localFiles = openCheckFiles(localDir)
   const surroundings: ProbeSurroundings = {
@@ -142,7 +148,7 @@ export function startProber(
     const before = observations.get(id)
     const known = details.get(id)
     const state = check.isAuxiliary ? STATE_AFTER[known?.latest.outcome ?? 'inconclusive'] : reporter.stateOf(id)
-    const updated = known && reportDetail(known, state, check, clock.monotonicMs())
+    const updated = known && reportDetail(known, state, check, clock.monotonicMs(), scores.get(id))
     if (updated !== undefined) details.set(id, updated)
     if (before === undefined || (before.state === state && before.detail === updated?.reported)) return
     const observation = { state, detail: updated?.reported }
@@ -157,6 +163,11 @@ export function startProber(
     if (observations.isCut === reporter.isCut) return
     observations.isCut = reporter.isCut
     onStateChange()
+  }
+
+  const forget = (id: string): void => {
+    details.delete(id)
+    scores.delete(id)
   }
 
   const askOtherSites = (): OtherSites =>
@@ -214,6 +225,14 @@ export function startProber(
       const { downAfterMs, intervalMs } = target.check
       return counters.convert(target.id, counted, clock.monotonicMs(), downAfterMs === undefined ? 0 : intervalMs / 2)
     },
+    onSample: (target, hasFailed) => {
+      const before = scores.get(target.id)
+      const score = addToScore(before, hasFailed)
+      if (score === before) return
+      if (score === undefined) scores.delete(target.id)
+      else scores.set(target.id, score)
+      show(target)
+    },
     onResult: (target, result) => {
       if (result.outcome !== 'inconclusive') observe(durations, target.check.type, result.durationMs)
       const { sweeps } = reporter
@@ -236,7 +255,7 @@ export function startProber(
         if (details.has(earlier)) details.set(id, structuredClone(details.get(earlier)!))
       }
       targets = new Map(probed.map((target) => [target.id, target]))
-      for (const id of details.keys()) if (!targets.has(id)) details.delete(id)
+      for (const id of details.keys()) if (!targets.has(id)) forget(id)
       reporter.setTargets(ofEndpoints, control, clock.monotonicMs())
       observations.retain(targets)
       counters.retain(targets)
@@ -248,7 +267,7 @@ export function startProber(
       const added = all.filter(({ check }) => check.type !== 'push').map(fromPublishedTarget)
       for (const id of gone) {
         targets.delete(id)
-        details.delete(id)
+        forget(id)
         counters.forget(id)
       }
       for (const target of added) targets.set(target.id, target)
@@ -272,7 +291,10 @@ export function startProber(
     },
     states: (list) => observations.states(list),
     detail: (id) => observations.get(id)?.detail,
-    memory: () => reporter.memory(),
+    memory: () => {
+      const scored = [...scores].filter(([id]) => targets.has(id))
+      return { ...reporter.memory(), ...(scored.length > 0 && { scores: Object.fromEntries(scored) }) }
+    },
     stats: () => ({
       ...scheduler.stats,
       isCut: reporter.isCut,

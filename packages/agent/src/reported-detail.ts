@@ -1,5 +1,6 @@
 import {
   type Check,
+  type FailureScore,
   isUpState,
   type LoadFigure,
   type ProbeResult,
@@ -51,7 +52,13 @@ export function addResult(
  * Updates the reported details if the change is worth reporting: a new reason at once, a latency that differs by a quarter after
  * 30 s, a load that differs by 2 % after 5 s.
  */
-export function reportDetail(known: DetailState, state: TargetState, check: Check, now: number): DetailState {
+export function reportDetail(
+  known: DetailState,
+  state: TargetState,
+  check: Check,
+  now: number,
+  score?: FailureScore,
+): DetailState {
   const { results, latest, latencyMs, reported, reportedAt } = known
   // A "down" from before a start has no reason yet. Servers would take that of an inconclusive probe for a sign of life.
   if (state === TargetState.down && results.failure === undefined && latest.outcome === 'inconclusive') return known
@@ -72,6 +79,7 @@ export function reportDetail(known: DetailState, state: TargetState, check: Chec
     ...(known.times.failedAt === undefined ? {} : known.times),
     ...(isUp && degraded ? { degraded } : {}),
     ...(isUp && isExpiring ? { isExpiring } : {}),
+    ...(score === undefined ? {} : { failedPercent: score.isUnreliable ? score.percent : 0 }),
     ...(latencyMs === undefined ? {} : { latencyMs }),
     ...(load === undefined ? {} : { load }),
   }
@@ -92,6 +100,7 @@ function isWorthReporting(reported: TargetDetail, detail: TargetDetail, agoMs: n
     return true
   if (reported.hasFailed !== detail.hasFailed || reported.isBlind !== detail.isBlind) return true
   if (reported.isRecovering !== detail.isRecovering || isPassing(reported) !== isPassing(detail)) return true
+  if (reported.failedPercent !== detail.failedPercent) return true
   if (agoMs >= LOAD_MS && isOtherLoad(reported.load, detail.load)) return true
   const { latencyMs: before = 0 } = reported
   return agoMs >= LATENCY_MS && Math.abs((detail.latencyMs ?? 0) - before) > Math.max(before / 4, 1)

@@ -8,6 +8,7 @@ import type { QueryRates } from './entries/server-body.ts'
 import type { SavedInstructions } from './instructions/instructions.ts'
 import type { SavedPushes } from './instructions/pushes.ts'
 import type { RestoredFleet } from './state/read-saved-fleet.ts'
+import type { SavedUnreliable } from './unreliable/unreliable-pools.ts'
 import type { SavedNewcomers } from './verdicts/newcomers.ts'
 import type { SavedPools } from './verdicts/pool-history.ts'
 import type { SavedVerdicts, VerdictChange } from './verdicts/verdicts.ts'
@@ -22,6 +23,7 @@ export interface SavedFleet extends SavedInstructions {
   readonly pushes: SavedPushes
   /** The shares of clients that full sites keep and take. */
   readonly shares: unknown
+  readonly unreliable: SavedUnreliable
   readonly prober: ProberMemory | undefined
   readonly exchange: ReplicatorMemory | undefined
   /** Only until the server has heard its fleet, so that the files of earlier releases count as heard. */

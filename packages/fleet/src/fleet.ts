@@ -360,6 +360,7 @@ export class Fleet {
       verdicts,
       newcomers: this.verdicts.newcomers.saved,
       pools: this.verdicts.pools.save(now, this.#endpointIndex.configuration.health.rampMs),
+      unreliable: this.verdicts.unreliable.save(now),
       absent: this.verdicts.absent.saved,
       ...this.#instructions.saved,
       pushes: this.pushes.save(this.#endpointIndex, now),

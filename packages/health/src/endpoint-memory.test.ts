@@ -2,7 +2,6 @@ import fc from 'fast-check'
 import { BEAT_MS, LivedClock } from './beat.ts'
 import {
   type EndpointMemory,
-  isFlapping,
   isStale,
   loadMemory,
   NO_MEMORY,
@@ -26,7 +25,7 @@ function history(text: string): EndpointMemory {
 }
 const flapsFor = (memory: EndpointMemory, seconds: number): number => {
   const at = START + seconds * 1000
-  return isFlapping(memory, at) ? (memory.flapsUntil - at) / 1000 : 0
+  return Math.max(0, memory.flapsUntil - at) / 1000
 }
 
 test('one failure is not flapping', () => {

@@ -69,10 +69,6 @@ export function isStale({ staleAt }: EndpointMemory, now: number): boolean {
   return now >= staleAt
 }
 
-export function isFlapping({ flapsUntil }: EndpointMemory, now: number): boolean {
-  return now < flapsUntil
-}
-
 /** Whether it has been up for so long that its next fall counts as the first. */
 export function isForgotten({ verdict, turnedAt }: EndpointMemory, now: number): boolean {
   return verdict === TargetState.up && now - turnedAt > WINDOW_MS

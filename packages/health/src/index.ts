@@ -58,7 +58,6 @@ export {
 export { checkTimeMs } from './checks/check-time.ts'
 export {
   type EndpointMemory,
-  isFlapping,
   isForgotten,
   isStale,
   loadMemory,
@@ -69,6 +68,7 @@ export {
   saveMemory,
   withoutDoubts,
 } from './endpoint-memory.ts'
+export { addToScore, type FailureScore, PROBES_TO_CLEAN } from './failure-score.ts'
 export {
   type Clearing,
   EMPTY_SET,
@@ -108,6 +108,7 @@ export { fromPublishedTarget, toPublishedTarget } from './targets/published-chec
 export { StateRow } from './targets/state-row.ts'
 export {
   type DetailLookup,
+  findUnreliable,
   packDetails,
   readDetails,
   type TargetDetail,

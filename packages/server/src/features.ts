@@ -28,6 +28,7 @@ import { restoreSources, startSources } from './features/sources/sources.ts'
 import { startStatus } from './features/status/status.ts'
 import { startTeams } from './features/teams/teams.ts'
 import { startTraffic } from './features/traffic/traffic.ts'
+import { startUnreliable } from './features/unreliable/unreliable.ts'
 import { startUpdates } from './features/updates/updates.ts'
 import { startWhatIf } from './features/what-if/what-if.ts'
 import { startZones } from './features/zones/zones.ts'
@@ -57,6 +58,7 @@ export function startFeatures(options: ServerOptions): { readonly run: ServerRun
   startAlertDrains(server) // drains by Alertmanager
 
   // What is watched and remembered.
+  startUnreliable(server) // pools that are up, but fail a steady share of their probes
   startCertificates(server) // certificates of endpoints that expire soon
   startDelegation(server) // compares the NS and DS records of the parent zone
   startGuarantees(server) // proves the guarantees again after each change

@@ -51,7 +51,7 @@ export const FLAPPING: number = 1 << 4
 export const DISPUTED: number = 1 << 5
 export const STALE: number = DISPUTED
 export const WARMING: number = DISPUTED
-/** No machine seems to be there. Unknown: it has failed every probe. Down: it was unreachable while others were still up. */
+/** No machine seems to be there. Unknown: it has failed every probe. Down: it is silent, and others responded. */
 export const ABSENT: number = 1 << 6
 
 export const RAMP_SHIFT = 6
@@ -103,6 +103,11 @@ export function isAbsentCell(cell: number): boolean {
 
 export function isHeldCell(cell: number): boolean {
   return (cell & HELD) === HELD
+}
+
+/** Whether an operator keeps all clients off the endpoint, by a drain or by forcing it down. */
+export function isKeptOutCell(cell: number): boolean {
+  return (cell & DRAINED) !== 0 ? !isHeldCell(cell) : (cell & FORCED) !== 0 && cellResult(cell) === Verdict.down
 }
 
 /** The percentage of clients for which the endpoint is drained; 0 without a partial drain. */

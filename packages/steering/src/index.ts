@@ -40,6 +40,7 @@ export {
   healthCell,
   isAbsentCell,
   isHeldCell,
+  isKeptOutCell,
   isSameState,
   partlyDrained,
   RAMP_SHIFT,
@@ -58,7 +59,7 @@ export {
   poolHealth,
   presentState,
 } from './pools/pool-health.ts'
-export { isCandidate } from './pools/pool-state.ts'
+export { isCandidate, sumWeights } from './pools/pool-state.ts'
 export { FULL_RAMP, type RampStep } from './pools/ramp.ts'
 export { createSiteShares, type SiteShares, WHOLE } from './pools/site-shares.ts'
 export {

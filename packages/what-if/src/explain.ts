@@ -65,6 +65,8 @@ export interface ExplainedState {
   readonly snapshot: Snapshot
   readonly configuration: Pick<Configuration, 'sites' | 'geo'>
   readonly geography: Geography
+  /** What a server knows about the health of a service, beyond the verdicts that steering reads. */
+  readonly remarksOn?: ((service: Service) => readonly string[]) | undefined
 }
 
 /**
@@ -98,7 +100,9 @@ export function explainQuestion(
       additionals: response.additionals.map(printRr),
       scope: scopeOf(response),
     },
-    names: names.map((name) => explainedName(name, question, { ...state.configuration, databases, nowMs })),
+    names: names.map((name) =>
+      explainedName(name, question, { ...state.configuration, databases, nowMs, remarksOn: state.remarksOn }),
+    ),
   }
 }
 
@@ -148,7 +152,7 @@ function scopeOf({ edns }: Message): number | null {
   return option === undefined ? null : (parseClientSubnet(option.data)?.scopeLength ?? null)
 }
 
-interface ExplainedWith extends Pick<Configuration, 'sites' | 'geo'> {
+interface ExplainedWith extends Pick<ExplainedState, 'remarksOn'>, Pick<Configuration, 'sites' | 'geo'> {
   readonly databases: readonly Database[]
   readonly nowMs: number
 }
@@ -185,11 +189,12 @@ function explainedDecision(
       ? undefined
       : { number: clientClass, ...explainClass({ classOf, service }, question, known) }
   const network = explained?.rule ? [traceNetwork(explained.rule)] : []
+  const remarks = known.remarksOn?.(service).map((text) => ({ stage: 'health', text })) ?? []
   return {
     service: service.name,
     ...(explained && { clientClass: explained }),
     ...(scope === undefined ? {} : { scope }),
-    decision: { ...printDecision(decision), trace: [...network, ...decision.trace] },
+    decision: { ...printDecision(decision), trace: [...remarks, ...network, ...decision.trace] },
     ...(variant === undefined ? {} : { variant }),
     ...(picked === undefined ? {} : { picked: printPick(picked, decision) }),
   }

@@ -1,6 +1,7 @@
 import type { ProbeTarget } from '@windrose/health'
 import type { Cancel } from '@windrose/system'
 import type { ProbeAbort } from '../probes/probe-signal.ts'
+import type { Sampler } from './sampler.ts'
 
 /** What the scheduler knows of one target. */
 export interface Entry {
@@ -22,6 +23,9 @@ export interface Entry {
   /** The number of its running probes, and what ends them all. */
   running: number
   abort: ProbeAbort | undefined
+  /** A sample runs to its end, unless the target is removed. */
+  readonly sampler: Sampler
+  readonly removed: ProbeAbort
   /** What stands for it in the `StartQueue`, and since when `start` waits there. */
   readonly start: () => void
   startExtra: (() => void) | undefined

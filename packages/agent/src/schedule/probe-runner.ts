@@ -13,6 +13,8 @@ export interface RunnerOptions {
   /** Never rejects, and ends soon after the signal aborts. */
   readonly probe: (target: ProbeTarget, signal: ProbeSignal, hooks: ProbeHooks) => Promise<ProbeResult>
   readonly onResult: (target: ProbeTarget, result: ProbeResult) => void
+  /** Called for the probes that a `Sampler` picks, also if another probe has overtaken them. */
+  readonly onSample?: (target: ProbeTarget, hasFailed: boolean) => void
   /** Whether handshakes wait for this thread. */
   readonly isCongested: () => boolean
   /** The file descriptors that probes and kept connections may take. */
@@ -103,9 +105,12 @@ export class ProbeRunner {
     const signal = entry.abort
     const load = this.loadOf(target.check)
     const watch = this.#doubts.watch(target.id, this.#connections.hasIdle(target))
-    const run = (reuse?: Reuse): Promise<ProbeResult> =>
-      this.#options.probe(target, signal, { onConnect: watch?.onConnect, reuse })
     entry.startedAt = this.#options.clock.monotonicMs()
+    const isSample = !isExtra && entry.sampler.isDue(target.check, entry.startedAt)
+    const run = (reuse?: Reuse): Promise<ProbeResult> => {
+      const hooks = { onConnect: watch?.onConnect, reuse }
+      return isSample ? this.#sample(entry, signal, hooks) : this.#options.probe(target, signal, hooks)
+    }
     if (!isExtra) {
       entry.isRunning = true
       entry.started = true
@@ -126,6 +131,7 @@ export class ProbeRunner {
     // One pause of this process spoils all probes that overlap, and must count as one inconclusive result.
     if (result !== undefined && !(isExtra && result.outcome === 'inconclusive'))
       this.#options.onResult(entry.target, result)
+    if (result !== undefined) entry.sampler.see(result)
     watch?.onEnd(result)
     // The others could only repeat this result, each with a handshake.
     if (result?.outcome === 'success') this.#abort(entry)
@@ -133,9 +139,21 @@ export class ProbeRunner {
     this.#queue.admit()
   }
 
+  /** A sample that a follow-up overtakes may be about to time out. So it goes on, but only its score counts. */
+  async #sample(entry: Entry, overtaken: ProbeSignal, hooks: ProbeHooks): Promise<ProbeResult> {
+    const { clock, probe, onSample } = this.#options
+    const result = await probe(entry.target, entry.removed, hooks)
+    const { idle, left } = hooks.reuse ?? {}
+    const kept = idle === undefined ? 'none' : left === undefined ? 'lost' : 'open'
+    if (!entry.removed.aborted && entry.sampler.take(result, kept, clock.monotonicMs()))
+      onSample?.(entry.target, result.outcome === 'failure')
+    return overtaken.aborted ? { ...result, outcome: 'inconclusive' } : result
+  }
+
   /** Ends all probes of a target, and its connection. */
   remove(entry: Entry): void {
     this.#queue.delete(entry.start)
+    entry.removed.abort()
     this.#abort(entry)
     this.#connections.remove(entry.target.id)
   }

@@ -1,10 +1,12 @@
 import type { ProbeTarget } from '@windrose/health'
 import type { Clock, Timing } from '@windrose/system'
+import { ProbeAbort } from '../probes/probe-signal.ts'
 import { type CheckStats, type ProbeCounts, type SkipReason, sumCounts } from './check-load.ts'
 import { Doubts, type DoubtsOptions } from './doubts.ts'
 import { type Entry, slotFrom } from './entry.ts'
 import { ProbeRunner, type RunnerOptions } from './probe-runner.ts'
 import { type Behind, RealIntervals } from './real-intervals.ts'
+import { Sampler } from './sampler.ts'
 import { fractionOf, type Turn, Turns } from './turns.ts'
 
 /**
@@ -114,6 +116,8 @@ export class Scheduler {
       routineAt: undefined,
       running: 0,
       abort: undefined,
+      sampler: new Sampler(),
+      removed: new ProbeAbort(),
       start: () => this.#fire(entry),
       startExtra: undefined,
       queuedAt: undefined,

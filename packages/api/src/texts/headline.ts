@@ -93,6 +93,11 @@ export function statusHeadline(status: Summary): Headline {
     const effect = `users of ${printList(neverUp.map(({ name }) => name))} may get errors: no endpoint has ever been up`
     return afterOutage(status, effect, 'DNS answers with all of them. Make sure that the health checks are right.')
   }
+  const unreliable = ofKind('pool_unreliable').filter(({ level }) => level === 'error')
+  if (unreliable.length > 0) {
+    const services = new Set(unreliable.map(({ subject, service = subject }) => service))
+    return afterOutage(status, `users of ${printList([...services])} may get errors`, describeProblem(unreliable[0]!))
+  }
   const [lostZone] = ofKind('zone_not_refreshed').filter(({ level }) => level === 'error')
   if (lostZone !== undefined) {
     return afterOutage(status, `zone ${lostZone.subject} is missing or has expired`, describeProblem(lostZone))
@@ -136,7 +141,11 @@ function calmHeadline({ sites, problems, notes, overrides, config, now, team }: 
   const drains = overrides.filter(({ action }) => action === 'drain').slice(0, 2)
   const lead = [state, ...drains.map((one) => describeDrain(one, titlesOf(sites), Date.parse(now)))].join(' ')
   const [failing] = failingNotes({ notes })
-  if (failing !== undefined) return calm('Some answers have a failing address.', `${describeProblem(failing)} ${lead}`)
+  if (failing !== undefined) {
+    const heading =
+      failing.kind === 'unreliable' ? 'Some endpoints are unreliable.' : 'Some answers have a failing address.'
+    return calm(heading, `${describeProblem(failing)} ${lead}`)
+  }
   const doubt = problems.find(({ kind }) => kind in DOUBTS)
   if (doubt !== undefined) {
     return calm(`Users reach a healthy site, but ${DOUBTS[doubt.kind]}.`, `${describeProblem(doubt)} ${lead}`)

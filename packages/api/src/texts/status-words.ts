@@ -49,9 +49,9 @@ export function nextLosses({ losses, sites, causes = [] }: StatusBody): StatusBo
 
 type Notes = NonNullable<StatusBody['notes']>
 
-/** One for each service that answers with a failing address. While there is any, nothing says "all healthy" (A8). */
+/** The notes on failing or unreliable addresses in the answers. While there is any, nothing says "all healthy" (A8). */
 export function failingNotes({ notes = [] }: Pick<StatusBody, 'notes'>): Notes {
-  return notes.filter(({ kind }) => kind === 'failing_addresses')
+  return notes.filter(({ kind }) => kind === 'failing_addresses' || kind === 'unreliable')
 }
 
 /** The notes that people see. An error about the same service says more. */

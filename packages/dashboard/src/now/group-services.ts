@@ -39,13 +39,13 @@ export function groupServices(
   { services, problems, notes }: Pick<StatusBody, 'services' | 'problems' | 'notes'>,
 ): readonly ServiceGroup[] {
   const known = new Map(services.map((service) => [service.name, service]))
-  const failing = new Set(failingNotes({ notes }).map(({ service }) => service))
+  const failing = new Map(failingNotes({ notes }).map(({ service, kind }) => [service, kind]))
   const groups = new Map<string, ServiceGroup>()
   for (const one of listed) {
     // After a reload, the list may be older than the status.
     const service = known.get(one.service)
     if (service === undefined) continue
-    const situation = situationOf(one, service, problems, failing.has(one.service))
+    const situation = situationOf(one, service, problems, failing.get(one.service))
     const key = listed.length <= FEW_SERVICES ? one.service : JSON.stringify(situation)
     const group = groups.get(key) ?? { ...situation, members: [], endpoints: { up: 0, down: 0, total: 0 } }
     groups.set(key, group)
@@ -60,7 +60,7 @@ function situationOf(
   { sites }: Listed,
   { name, policy, endpoints }: StatusBody['services'][number],
   problems: StatusBody['problems'],
-  hasFailing: boolean,
+  noted: string | undefined,
 ): Situation {
   const serving = sites.flatMap(({ site, up }) => (up > 0 ? site : []))
   const missing = sites.flatMap(({ site, up }) => (up > 0 ? [] : site))
@@ -72,7 +72,8 @@ function situationOf(
   else if (serving.length === 0 && missing.length > 0)
     harm = endpoints.up > 0 ? 'only drained endpoints' : 'no healthy endpoint'
   else if (unserved.length > 0) harm = `no healthy address for ${unserved.join(', ')}`
-  else if (hasFailing) harm = 'answers with a failing address'
+  else if (noted === 'unreliable') harm = 'has unreliable endpoints'
+  else if (noted !== undefined) harm = 'answers with a failing address'
   const state = [harm !== '', missing.length > 0, endpoints.up < endpoints.total, true].indexOf(true)
   return { state, serving, missing, isInOrder: policy.includes('failover'), harm }
 }

@@ -17,11 +17,13 @@ export function serviceHeadline(
   const down = sites.reduce((sum, site) => sum + site.down, 0)
   const places = sites.flatMap((site) => (site.down > 0 ? titleOf(site.site) : []))
   const doubted = endpoints.filter(({ verdict, disagreeing }) => verdict === 'up' && disagreeing.length > 0)
+  const degraded = endpoints.filter(({ flags }) => flags.includes('degraded'))
   const isDrained = endpoints.some(({ verdict, flags }) => verdict === 'up' && flags.includes('drained'))
   const sentences = [
     down === 0
       ? 'No endpoint is down.'
       : `${printCount(down, 'endpoint')} at ${printList(places)} ${down === 1 ? 'is' : 'are'} down.`,
+    ...degraded.slice(0, 2).map(({ site, target, reason }) => `${titleOf(site)} ${target} is degraded (${reason}).`),
     ...doubted.slice(0, 2).map(({ site, target, disagreeing }) => {
       const vantages = printList([...new Set(disagreeing.map(({ vantage }) => vantage))])
       return `${titleOf(site)} ${target} cannot be reached from ${vantages}, but still counts as up.`

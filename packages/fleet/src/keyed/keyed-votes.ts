@@ -75,7 +75,7 @@ export class VotesWriter {
     const fields = reasons.flatMap(([reason, upState]) => [reason, upState, latency[0]])
     const load = loads.map(([, one]) => one)
     const flags = reasons.flatMap(([, , , ...all]) => all)
-    const rest = detail?.isUp === false || flags.includes(true) ? [load[0] ?? null, ...flags] : load
+    const rest = detail?.isUp === false || flags.some((flag) => flag !== false) ? [load[0] ?? null, ...flags] : load
     this.#writer.set(id, [state, ...fields, ...rest])
   }
 
@@ -91,6 +91,8 @@ export class VotesReader {
   /** The versions of the levels that a beat has named, and that have not arrived yet. */
   #awaited: { readonly versions: KeyedEntries['versions']; readonly since: number } | undefined
   #isCurrent = false
+  /** The targets that the writer finds unreliable. */
+  readonly unreliable: Set<string> = new Set()
 
   /**
    * Whether the votes are as recent as the beats. Beats come first, and release b7b9a8c8 carries them to other stores without
@@ -108,7 +110,13 @@ export class VotesReader {
     this.#isCurrent = isVoting && (hasArrived || (this.#isCurrent && now - awaited.since < SILENCE_MS))
     if (!isVoting || this.#reader.has(versions, writer)) this.#awaited = undefined
     else this.#awaited = hasArrived ? { versions, since: now } : awaited
-    return this.#reader.read(writer)
+    const changed = this.#reader.read(writer)
+    for (const id of changed) {
+      const vote = this.#reader.get(id)
+      if (Array.isArray(vote) && vote[FAILED_PERCENT] > 0) this.unreliable.add(id)
+      else this.unreliable.delete(id)
+    }
+    return changed
   }
 
   state(id: string): TargetState {
@@ -125,4 +133,6 @@ export class VotesReader {
 }
 
 const STATES: readonly unknown[] = Object.values(TargetState)
+/** The position of that flag in a vote. */
+const FAILED_PERCENT = 8
 const DETAIL_MS = 5000

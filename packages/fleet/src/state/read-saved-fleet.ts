@@ -1,8 +1,10 @@
 import type { ProberMemory } from '@windrose/agent'
+import type { SavedMemory } from '@windrose/health'
 import type { ReplicatorMemory } from '@windrose/store'
 import * as z from 'zod'
 import { fieldsOf } from '../entries/fields-of.ts'
 import { goodFields } from '../entries/foreign-data.ts'
+import { REACTIONS, type SavedUnreliable } from '../unreliable/unreliable-pools.ts'
 import type { SavedNewcomers } from '../verdicts/newcomers.ts'
 import type { SavedPools } from '../verdicts/pool-history.ts'
 import type { SavedVerdicts } from '../verdicts/verdicts.ts'
@@ -12,6 +14,7 @@ export interface RestoredFleet {
   readonly verdicts?: SavedVerdicts
   readonly newcomers?: SavedNewcomers | undefined
   readonly pools?: SavedPools | undefined
+  readonly unreliable?: SavedUnreliable | undefined
   readonly absent?: readonly string[] | undefined
   readonly prober?: ProberMemory | undefined
   readonly exchange?: ReplicatorMemory | undefined
@@ -35,10 +38,27 @@ const VIEW = z
       fieldsOf(view) === view && Object.values(fieldsOf(view)).every(Array.isArray),
   )
 
+const EPISODE = z.object({
+  memory: z.custom<SavedMemory>(Array.isArray),
+  reaction: z.enum(REACTIONS),
+  percent: z.number(),
+})
+const SCORE = z.object({
+  points: z.number(),
+  isUnreliable: z.boolean(),
+  probes: z.number(),
+  failures: z.number(),
+  percent: z.number(),
+})
+
 const SAVED_FLEET = z.object({
   verdicts: goodFields(VIEW),
   newcomers: goodFields(z.number()).optional(),
   pools: goodFields(VIEW).optional(),
+  unreliable: z
+    .object({ pools: goodFields(EPISODE), excused: goodFields(z.number()) })
+    .optional()
+    .catch(undefined),
   absent: TEXTS.optional(),
   prober: z
     .object({
@@ -47,6 +67,7 @@ const SAVED_FLEET = z.object({
       list: z.string().catch(''),
       words: z.string().catch(''),
       down: TEXTS.optional(),
+      scores: goodFields(SCORE).optional(),
     })
     .optional()
     .catch(undefined),

@@ -13,6 +13,8 @@ import {
 import { STABILITY_MAX } from '@windrose/steering'
 import { minOf } from '@windrose/system'
 import { type Contact, lacksContact } from '../contact.ts'
+import type { ScoreReport } from '../unreliable/score-votes.ts'
+import type { UnreliablePools } from '../unreliable/unreliable-pools.ts'
 import { endpointCell } from '../verdicts/endpoint-cell.ts'
 import { type EndpointIndex, type IndexedEndpoint, stateOn } from '../verdicts/endpoint-index.ts'
 import type { FirstFailures } from '../verdicts/first-failures.ts'
@@ -28,6 +30,8 @@ export interface Situation {
   readonly hasFailed: (position: number) => boolean
   /** Why a target fails, from the first process that votes it down. Without a vote, from one whose latest probe has failed. */
   readonly failureOf: DetailLookup
+  /** The failure scores of all who vote; empty if they are no evidence. Undefined between two counts of the votes. */
+  readonly scores?: (() => readonly ScoreReport[]) | undefined
   readonly overrides: readonly Override[]
   /** Overrides that begin later. When they change, `overrides` is a new list, too. */
   readonly planned: readonly Override[]
@@ -49,6 +53,7 @@ export interface EndpointFacts {
   readonly isNewcomer: boolean
   readonly isAbsent: boolean
   readonly pools: PoolHistory
+  readonly unreliable: UnreliablePools
 }
 
 /** Writes all views of an endpoint. From `dueAt` on, in milliseconds of LivedClock, time alone may have changed them. */
@@ -56,7 +61,7 @@ export function writeEndpoint(
   endpointIndex: EndpointIndex,
   endpoint: IndexedEndpoint,
   { states, seenUp, hasFailed, contact, now, timeMs }: Situation,
-  { memories, override, planned, failures, isNewcomer, isAbsent, pools }: EndpointFacts,
+  { memories, override, planned, failures, isNewcomer, isAbsent, pools, unreliable }: EndpointFacts,
 ): { readonly isNew: boolean; readonly dueAt: number } {
   const { configuration, targets } = endpointIndex
   const { health } = endpointIndex.table
@@ -66,6 +71,7 @@ export function writeEndpoint(
   // Passing checks dispute the report of a source, which may be gone. So the endpoint is still preferred to a dead one.
   const probed =
     isUnready(endpoint.rule) && counting.length > 0 ? { ...endpoint, rule: unmarked(endpoint.rule) } : endpoint
+  const avoidedUntil = unreliable.avoidedUntil(configuration.endpoints[endpoint.index]!.endpoint)
   let isNew = false
   let dueAt = Number.POSITIVE_INFINITY
   let changesInMs = Number.POSITIVE_INFINITY
@@ -93,6 +99,7 @@ export function writeEndpoint(
       isUnconfirmed,
       isAbsent,
       poolSettlesAt: () => pools.settlesAt(endpointIndex, endpoint.index, view),
+      avoidedUntil,
       stability,
       override,
       rampMs,

@@ -1,7 +1,6 @@
 import {
   type EndpointMemory,
   isDrainAfterFall,
-  isFlapping,
   isUpState,
   type Override,
   returnedAt,
@@ -42,6 +41,8 @@ export interface CellSource {
   readonly isAbsent: boolean
   /** When its pool is over its last failure, in milliseconds of LivedClock. */
   readonly poolSettlesAt: () => number
+  /** Until when its pool is avoided as unreliable, in milliseconds of LivedClock. That ranks and ends as flapping does. */
+  readonly avoidedUntil?: number
   /** Seconds before checks can change the result. */
   readonly stability: number
   readonly override: Override | undefined
@@ -63,15 +64,20 @@ export interface EndpointCell {
 /** Computes the verdict that steering uses, with its flags. */
 export function endpointCell(source: CellSource): EndpointCell {
   const { state, memory, isCut, isSeenUp, isUnconfirmed, stability, override, rampMs, isNewcomer, now } = source
-  const flaps = !isCut && !source.isUnready && isFlapping(memory, now)
+  const { avoidedUntil = LONG_AGO } = source
   const known = verdictOfState(isCut && state !== TargetState.none ? state : memory.verdict)
   const isStale = known === Verdict.up && isUnconfirmed
   const result = isStale ? Verdict.unknown : known
   const isUp = result === Verdict.up
-  const isFirstUp = isNewcomer && memory.verdict === TargetState.up && !Number.isFinite(returnedAt(memory))
-  const ramp = isUp && !flaps ? rampAt(now - (isFirstUp ? memory.turnedAt : returnedAt(memory)), rampMs) : NO_RAMP
+  const flapsUntil = Math.max(isCut || source.isUnready ? LONG_AGO : memory.flapsUntil, isUp ? avoidedUntil : LONG_AGO)
+  const flaps = now < flapsUntil
+  const returnsAt = Math.max(returnedAt(memory), avoidedUntil)
+  const isFirstUp = isNewcomer && memory.verdict === TargetState.up && returnsAt === LONG_AGO
+  const ramp = isUp && !flaps ? rampAt(now - (isFirstUp ? memory.turnedAt : returnsAt), rampMs) : NO_RAMP
   const isAvoided = isUp && (flaps || (ramp !== NO_RAMP && !isFirstUp))
-  const rejoinsInMs = isAvoided ? source.poolSettlesAt() - now : Number.POSITIVE_INFINITY
+  const rejoinsInMs = isAvoided
+    ? Math.max(source.poolSettlesAt(), avoidedUntil + rampLengthMs(rampMs)) - now
+    : Number.POSITIVE_INFINITY
   const flags =
     (flaps ? FLAPPING : 0) |
     (rejoinsInMs <= 0 ? REJOINED : 0) |
@@ -80,7 +86,7 @@ export function endpointCell(source: CellSource): EndpointCell {
     (!isUp && source.isAbsent ? ABSENT : 0) |
     (isFirstUp && ramp !== NO_RAMP ? WARMING : 0) |
     (ramp.step << RAMP_SHIFT)
-  const endsInMs = flaps ? memory.flapsUntil - now : ramp.endsInMs
+  const endsInMs = flaps ? flapsUntil - now : ramp.endsInMs
   const changesInMs = rejoinsInMs > 0 ? Math.min(endsInMs, rejoinsInMs) : endsInMs
   const plannedAt = now + (Number.isFinite(changesInMs) ? Math.min(changesInMs, PLANNED_MS) : changesInMs)
   return {
@@ -90,6 +96,7 @@ export function endpointCell(source: CellSource): EndpointCell {
   }
 }
 
+const LONG_AGO = Number.NEGATIVE_INFINITY
 /** The table has the time of day of a planned change, and somebody may set that clock. So it is renewed this often. */
 const PLANNED_MS = 1000
 

@@ -20,7 +20,7 @@ export type IndexedConfiguration = Pick<
   Configuration,
   'endpoints' | 'services' | 'sites' | 'probeTargets' | 'joinRules' | 'health' | 'revision' | 'bareRevision'
 > &
-  Partial<Pick<Configuration, 'templates' | 'unsteered'>>
+  Partial<Pick<Configuration, 'checks' | 'templates' | 'unsteered'>>
 
 /** The endpoints of one configuration, with the table that holds their verdicts. */
 export interface EndpointIndex {

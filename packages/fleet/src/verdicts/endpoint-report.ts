@@ -141,7 +141,8 @@ export function createReporter(fleet: Fleet): (endpoint: IndexedEndpoint) => End
       awaitsReason = detail?.awaitsReason === true
       return detail?.reason
     }
-    const reason = explain(endpoint, reasonAt, states)
+    const unreliable = published === Verdict.up ? explainUnreliable(fleet, endpoint) : undefined
+    const reason = unreliable ?? explain(endpoint, reasonAt, states)
     const observed = leavesOf(endpoint.rule).flatMap(({ check, target, observe }) => {
       const position = endpoint.positions.get(target)!
       if (!observe || verdictOfState(states[position] as TargetState) !== Verdict.down) return []
@@ -162,7 +163,7 @@ export function createReporter(fleet: Fleet): (endpoint: IndexedEndpoint) => End
       cell,
       // Computed when needed: when a site fails, only the reasons of its endpoints are.
       get isDegraded() {
-        return endpoint.counting.some((position) => detailAt(position)?.degraded === true)
+        return unreliable !== undefined || endpoint.counting.some((position) => detailAt(position)?.degraded === true)
       },
       get latencyMs() {
         return latencyOf(endpoint, detailAt)
@@ -173,6 +174,13 @@ export function createReporter(fleet: Fleet): (endpoint: IndexedEndpoint) => End
       seen: () => seeAll(endpoint),
     }
   }
+}
+
+function explainUnreliable({ verdicts, endpointIndex }: Fleet, { id, index }: IndexedEndpoint): string | undefined {
+  const own = verdicts.unreliable.endpoints.get(id)
+  if (own !== undefined) return describeUnreliable(own)
+  const ofPool = verdicts.unreliable.avoidedFor(endpointIndex.configuration.endpoints[index]!.endpoint)
+  return ofPool === undefined ? undefined : `its pool is ${describeUnreliable(ofPool)}`
 }
 
 const NO_RESULT = 'no result yet'
@@ -189,4 +197,9 @@ function latencyOf(
   detailOf: (position: number) => TargetDetail | undefined,
 ): number | undefined {
   return counting.map((position) => detailOf(position)?.latencyMs).find((ms) => ms !== undefined)
+}
+
+/** The share comes from a few dozen probes, so it is rounded. */
+export function describeUnreliable(percent: number): string {
+  return `unreliable: about ${Math.max(5, 5 * Math.round(percent / 5))} % of its probes fail`
 }

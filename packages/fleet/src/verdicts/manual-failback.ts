@@ -5,7 +5,7 @@ import type { FleetSet } from '../instructions/fleet-set.ts'
 import { EQUAL_MS } from '../instructions/peer-uptimes.ts'
 import type { EndpointIndex } from './endpoint-index.ts'
 import { FailbackPools, type FailedPool } from './failback-pools.ts'
-import { isVoting, type Peer } from './peers.ts'
+import { hearsMost, type Peer } from './peers.ts'
 
 /** What this server knows of the others at one step. */
 export interface FailbackSituation {
@@ -137,10 +137,4 @@ export class ManualFailback {
       return !this.#overrides.tentative(key).has(id) && !this.#overrides.at(key).made.has(id)
     })
   }
-}
-
-/** Whether more than half of all known places vote. */
-function hearsMost({ vantage, peers }: FailbackSituation): boolean {
-  const count = (some: readonly Peer[]): number => new Set([vantage, ...some.map((one) => one.vantage)]).size
-  return 2 * count(peers.filter(isVoting)) > count(peers)
 }

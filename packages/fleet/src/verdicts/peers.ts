@@ -1,5 +1,6 @@
 import {
   type DetailLookup,
+  findUnreliable,
   listTargets,
   packStates,
   positionsIn,
@@ -130,6 +131,13 @@ export class Peers {
     return (position) => (position < length ? common(position) : undefined) ?? keyed?.detail(ids[position]!)
   }
 
+  /** The ids of the targets that a process finds unreliable. */
+  unreliable(key: string): readonly string[] {
+    const { list, packed } = this.#findDetails(this.#detailPart(key)) ?? {}
+    const common = findUnreliable(packed).flatMap((position) => list?.ids[position] ?? [])
+    return [...common, ...(this.#votes.get(key)?.keyed.unreliable ?? [])]
+  }
+
   /** What a process has published by the ids of targets, if that is as recent as its beats. */
   keyedVotes(key: string): Pick<VotesReader, 'state' | 'detail'> | undefined {
     const keyed = this.#votes.get(key)?.keyed
@@ -152,7 +160,7 @@ export class Peers {
   }
 
   #commonDetails(key: string): DetailLookup {
-    const body = this.#received().get(key)?.parts.get('detail')?.body
+    const body = this.#detailPart(key)
     const known = this.#details.get(key)
     if (known !== undefined && known.from === body) return known.lookup
     const lookup = this.#readDetails(body)
@@ -160,12 +168,21 @@ export class Peers {
     return lookup
   }
 
-  #readDetails(body: unknown): DetailLookup {
+  #detailPart(key: string): unknown {
+    return this.#received().get(key)?.parts.get('detail')?.body
+  }
+
+  #findDetails(body: unknown): { readonly list: TargetList; readonly packed: unknown } | undefined {
     const details = fieldsOf(body)
     // An agent has details for the lists of all servers: prefer this server's own.
     const list = [...this.#lists, ...this.#published.values()].find(({ hash }) => details[hash] !== undefined)
+    return list && { list, packed: details[list.hash] }
+  }
+
+  #readDetails(body: unknown): DetailLookup {
+    const { list, packed } = this.#findDetails(body) ?? {}
     if (list === undefined) return () => undefined
-    const lookup = readDetails(details[list.hash], list.ids.length)
+    const lookup = readDetails(packed, list.ids.length)
     if (list === this.#lists[0]) return lookup
     const placed = this.#place(list, (position) => position)
     return (position) => (placed[position] === undefined ? undefined : lookup(placed[position]))
@@ -252,4 +269,10 @@ const OLD_LISTS = 4
 /** A process votes while its beats arrive and it is not cut off. */
 export function isVoting({ isAlive, body }: Peer): boolean {
   return isAlive && !body.cut
+}
+
+/** Whether more than half of all known vantages vote. `vantage` is that of this server. */
+export function hearsMost({ vantage, peers }: { readonly vantage: string; readonly peers: readonly Peer[] }): boolean {
+  const count = (some: readonly Peer[]): number => new Set([vantage, ...some.map((one) => one.vantage)]).size
+  return 2 * count(peers.filter(isVoting)) > count(peers)
 }

@@ -110,9 +110,10 @@ export function poolsOfVerdicts(verdicts: Readonly<Record<string, SavedMemory>>)
   return Object.fromEntries(flapping.map(([pool, memory]) => [pool, { ipv4: memory, ipv6: memory }]))
 }
 
-const STEADY: EndpointMemory = { ...NO_MEMORY, verdict: TargetState.up }
+export const STEADY: EndpointMemory = { ...NO_MEMORY, verdict: TargetState.up }
 
-function poolOf(id: string): string {
+/** `service/site` of the id of an endpoint. */
+export function poolOf(id: string): string {
   return id.slice(0, id.indexOf('/', id.indexOf('/') + 1))
 }
 

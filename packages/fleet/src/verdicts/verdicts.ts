@@ -18,6 +18,7 @@ import {
 import { cellResult, cellVerdict, type HealthTable, type Verdict } from '@windrose/steering'
 import { lacksContact } from '../contact.ts'
 import { type EndpointFacts, type Situation, watchPlannedChanges, writeEndpoint } from '../table/write-table.ts'
+import { type SavedUnreliable, UnreliablePools } from '../unreliable/unreliable-pools.ts'
 import { AbsentEndpoints } from './absent-endpoints.ts'
 import { type EndpointIndex, type IndexedEndpoint, stateOn } from './endpoint-index.ts'
 import { FirstFailures } from './first-failures.ts'
@@ -40,6 +41,7 @@ export type SavedVerdicts = Readonly<Record<string, Readonly<Record<string, Save
 interface SavedBeside {
   readonly newcomers?: SavedNewcomers | undefined
   readonly pools?: SavedPools | undefined
+  readonly unreliable?: SavedUnreliable | undefined
   readonly absent?: readonly string[] | undefined
 }
 
@@ -51,6 +53,7 @@ export class Verdicts {
   readonly failures: FirstFailures = new FirstFailures()
   readonly newcomers: Newcomers
   readonly pools: PoolHistory
+  readonly unreliable: UnreliablePools
   readonly absent: AbsentEndpoints
   readonly #memories = new Map<string, Map<string, EndpointMemory>>()
   readonly #held = new HeldVerdicts()
@@ -59,9 +62,10 @@ export class Verdicts {
   readonly #dueAt: number[] = []
   readonly #unvoted = new UnvotedEndpoints()
 
-  constructor(saved: SavedVerdicts, now: number, { newcomers = {}, pools, absent = [] }: SavedBeside = {}) {
+  constructor(saved: SavedVerdicts, now: number, { newcomers = {}, pools, unreliable, absent = [] }: SavedBeside = {}) {
     this.newcomers = new Newcomers(newcomers)
     this.pools = new PoolHistory(pools ?? poolsOfVerdicts(saved[GLOBAL] ?? {}), now)
+    this.unreliable = new UnreliablePools(unreliable, now)
     this.absent = new AbsentEndpoints(absent)
     for (const [view, endpoints] of Object.entries(saved)) {
       const memories = Object.entries(endpoints).map(([id, one]) => [id, loadMemory(one, now)] as const)
@@ -101,13 +105,15 @@ export class Verdicts {
       if (from !== to || cellResult(was) !== cellResult(cells[index]!)) changes.push({ endpoint, from, to })
     }
     for (const endpoint of this.#due(endpointIndex, situation)) write(endpoint)
-    // These two depend on the new results of other endpoints. What a server sees while it is cut off is not remembered.
+    // These three depend on the new results of other endpoints. What a server sees while it is cut off is not remembered.
     for (const endpoint of this.absent.look(endpointIndex, situation)) write(endpoint)
     for (const { index } of lacksContact(situation.contact) ? [] : this.pools.step(endpointIndex, situation.now)) {
       if (this.#dueAt[index] !== NEVER) write(endpointIndex.endpoints[index]!)
     }
+    for (const { index } of this.unreliable.look(endpointIndex, situation, (id) => this.#held.has(id)))
+      write(endpointIndex.endpoints[index]!)
     watchPlannedChanges(endpointIndex, situation.timeMs, moved)
-    this.#before = situation
+    this.#before = { ...situation, scores: undefined }
     return isFirst ? [] : changes
   }
 
@@ -117,13 +123,14 @@ export class Verdicts {
     override: Override | undefined,
     planned: readonly Override[],
   ): EndpointFacts {
-    const { failures, pools, newcomers, absent } = this
+    const { failures, pools, unreliable, newcomers, absent } = this
     return {
       memories,
       override,
       planned,
       failures,
       pools,
+      unreliable,
       isNewcomer: newcomers.isRamping(id),
       isAbsent: absent.has(id),
     }
@@ -145,6 +152,7 @@ export class Verdicts {
     this.newcomers.forgetGone(endpointIndex)
     this.#before = undefined
     this.#unvoted.stale.clear()
+    this.unreliable.reset()
     this.#followRenamed(endpointIndex, before.endpoints)
     this.#forgetGone(endpoints)
     this.#forgetUnlisted(endpointIndex, before, [...before.endpoints.keys()], [...endpoints.keys()])

@@ -14,8 +14,9 @@ import type { Contact } from '../contact.ts'
 import type { FleetOptions, FleetProber } from '../fleet-options.ts'
 import type { Pushes } from '../instructions/pushes.ts'
 import type { Situation } from '../table/write-table.ts'
+import type { ScoreReport } from '../unreliable/score-votes.ts'
 import type { EndpointIndex } from './endpoint-index.ts'
-import { isVoting, type Peer, type Peers } from './peers.ts'
+import { hearsMost, isVoting, type Peer, type Peers } from './peers.ts'
 import { ReturningPeers } from './returning-peers.ts'
 import type { Verdicts } from './verdicts.ts'
 
@@ -65,7 +66,7 @@ export class VoteCounter {
     { endpointIndex, pushes, verdicts, contact }: FleetState,
     peers: readonly Peer[],
     now: number,
-  ): Pick<Situation, 'states' | 'seenUp' | 'hasFailed' | 'failureOf'> {
+  ): Pick<Situation, 'states' | 'seenUp' | 'hasFailed' | 'failureOf' | 'scores'> {
     const { list, table } = endpointIndex
     this.#peers = peers
     this.#returning.see(peers, endpointIndex, now, contact)
@@ -86,7 +87,18 @@ export class VoteCounter {
       seenUp: seenUpAnywhere([global, ...votes.vantages.values()], global.length),
       hasFailed: (position) => contact.trustsOwnResults && detailOf(position)?.hasFailed === true,
       failureOf: this.#findFailures(voters, global, detailOf),
+      scores: () => {
+        // A server behind a bad link loses its peers, and finds all other sites unreliable.
+        const hasEvidence = contact.phase === 'connected' && hearsMost({ ...this.#self, peers })
+        return hasEvidence ? voters.map((voter) => this.#scoresOf(voter, list.ids, detailOf)) : []
+      },
     }
+  }
+
+  #scoresOf({ key, vantage, states }: Voter, ids: readonly string[], own: DetailLookup): ScoreReport {
+    if (key === undefined)
+      return { vantage, states, details: () => own, unreliable: ids.filter((_, i) => own(i)?.failedPercent) }
+    return { vantage, states, details: () => this.#reader.details(key), unreliable: this.#reader.unreliable(key) }
   }
 
   /**

@@ -25,6 +25,11 @@ export interface TargetDetail {
   readonly degraded?: boolean
   /** It is degraded because a certificate of its chain expires soon. Version 0.4.0 does not send it. */
   readonly isExpiring?: true
+  /**
+   * Present while the target has a `FailureScore`: its percentage if it is unreliable, and otherwise 0. Version 0.4.0 does not send
+   * it.
+   */
+  readonly failedPercent?: number
   /** Smoothed duration of successful probes. */
   readonly latencyMs?: number
   /** The target's load, if the check reads it. */
@@ -48,7 +53,7 @@ export interface PackedDetails {
   readonly loads: readonly (readonly [position: number, load: LoadFigure])[]
 }
 
-type Flags = [isSilent: boolean, isRecovering?: boolean, isExpiring?: boolean]
+type Flags = [isSilent: boolean, isRecovering?: boolean, isExpiring?: boolean, failedPercent?: number]
 
 /** 0: not up, 1: up, 2: degraded, 3: `hasFailed`, which version 0.3.0 reads as 0. */
 type UpState = 0 | 1 | 2 | 3
@@ -60,7 +65,7 @@ export function packDetails(details: readonly (TargetDetail | undefined)[]): Pac
     if (detail === undefined) return 0
     const { isUp, reason, hasFailed, degraded = false, latencyMs = 0, load } = detail
     const state = isUp ? (degraded ? 2 : 1) : hasFailed ? 3 : 0
-    const key = `${state} ${detail.isSilent} ${detail.isRecovering} ${detail.isExpiring} ${reason}`
+    const key = `${state} ${detail.isSilent} ${detail.isRecovering} ${detail.isExpiring} ${detail.failedPercent} ${reason}`
     const known = reasons.get(key)
     if (known === undefined) reasons.set(key, [reason, state, [position], ...flagsOf(detail)])
     else known[2].push(position)
@@ -72,7 +77,8 @@ export function packDetails(details: readonly (TargetDetail | undefined)[]): Pac
 
 /** The later flags are left out if they are not set. */
 function flagsOf(detail: TargetDetail): Flags {
-  const { isSilent = false, isRecovering = false, isExpiring } = detail
+  const { isSilent = false, isRecovering = false, isExpiring = false, failedPercent } = detail
+  if (failedPercent !== undefined) return [isSilent, isRecovering, isExpiring, failedPercent]
   if (isExpiring) return [isSilent, isRecovering, true]
   return isRecovering ? [isSilent, true] : [isSilent]
 }
@@ -85,7 +91,8 @@ export function readDetails(packed: unknown, count: number): DetailLookup {
   const { reasons, latency, loads } = (packed ?? {}) as Readonly<Record<string, unknown>>
   const published: TargetDetail[] = []
   const reasonOf = new Uint32Array(count)
-  for (const [reason, state, positions, isSilent, isRecovering, isExpiring] of listOf(reasons).map(listOf)) {
+  for (const [reason, state, positions, ...more] of listOf(reasons).map(listOf)) {
+    const [isSilent, isRecovering, isExpiring, failedPercent] = more
     if (typeof reason !== 'string') continue
     const isUp = state === 1 || state === 2
     const flags = state === 2 ? { degraded: true } : state === 3 ? ({ hasFailed: true } as const) : {}
@@ -97,6 +104,7 @@ export function readDetails(packed: unknown, count: number): DetailLookup {
       ...silence,
       ...(isRecovering === true && { isRecovering }),
       ...(isExpiring === true && { isExpiring }),
+      ...(isFigure(failedPercent) && { failedPercent: Math.min(100, failedPercent) }),
     })
     for (const position of listOf(positions)) if (typeof position === 'number') reasonOf[position] = published.length
   }
@@ -113,6 +121,14 @@ export function readDetails(packed: unknown, count: number): DetailLookup {
       ...(load === undefined ? {} : { load }),
     }
   }
+}
+
+/** The positions of the unreliable targets in packed details from another process. They are few among thousands. */
+export function findUnreliable(packed: unknown): readonly number[] {
+  const { reasons } = (packed ?? {}) as Readonly<Record<string, unknown>>
+  return listOf(reasons)
+    .map(listOf)
+    .flatMap(([, , positions, , , , failedPercent]) => (failedPercent ? listOf(positions).filter(isFigure) : []))
 }
 
 function readLoad(value: unknown): LoadFigure | undefined {

@@ -29,6 +29,8 @@ export interface Outage extends Period, Cause {
   readonly isPartial: boolean
   /** It has no endpoint up now. */
   readonly isDown: boolean
+  /** It has enough endpoints up now, but is avoided as unreliable. */
+  readonly isUnreliable?: boolean
   /** The lowest `reach` of the pool so far, and when it fell to that. `leftAt` is absent while all its usual clients get the site. */
   readonly reach: number
   readonly leftAt?: number
@@ -58,13 +60,15 @@ export interface Periods {
 export interface PoolHarm {
   /** By the present results. Undefined if the pool works, and is avoided only because it flaps. */
   readonly failure: 'partial' | 'down' | undefined
+  /** Its `failure` is only that it is avoided as unreliable. */
+  readonly isUnreliable?: boolean
   readonly began: Bounds
   readonly cause: Cause
   /** The share of the kinds of client that can still get the site. */
   readonly reach: number
   /** The same if its endpoints were up. It is less than 1 if some clients prefer another site, or may not use this one. */
   readonly usualReach: number
-  /** Some of its endpoints are down. Otherwise they were removed, and `usualReach` cannot tell who got them. */
+  /** Some of its endpoints are down or unreliable. Otherwise they were removed, and `usualReach` cannot tell who got them. */
   readonly hasDead: boolean
   readonly unserved: readonly (UnservedClients & { readonly began: Bounds })[]
   /** An operator keeps all clients off the pool, or has announced the outage: that starts no incident or outage, and ends none. */
@@ -106,14 +110,28 @@ export function isOngoing({ ended }: Period): boolean {
 function followOutages(known: readonly Outage[], { at, pool, isUnknown, recoveryOf }: PeriodInputs): readonly Outage[] {
   const open = known.find(isOngoing)
   const earlier = known.filter((one) => one !== open)
-  if (pool?.failure === undefined) return open && !isUnknown ? [...earlier, end(open, recoveryOf('pool'))] : known
+  if (pool?.failure === undefined) {
+    if (open === undefined || isUnknown) return known
+    // A score shows a repair only minutes later.
+    return [...earlier, end(open, open.isUnreliable ? { earliest: null, latest: at } : recoveryOf('pool'))]
+  }
   if (open === undefined && pool.isKeptOut) return known
   const { reach } = pool
-  const outage = open ?? beginOutage(pool, at)
+  const { isUnreliable: _, ...outage } = open ?? beginOutage(pool, at)
   const isDown = pool.isKeptOut ? outage.isDown : pool.failure === 'down'
   const cause = open?.awaitsReason && pool.cause
   const left = reach < outage.reach && { reach, leftAt: at }
-  return [...earlier, { ...outage, ...cause, isDown, isPartial: outage.isPartial && !isDown, ...left }]
+  return [
+    ...earlier,
+    {
+      ...outage,
+      ...cause,
+      isDown,
+      isPartial: outage.isPartial && !isDown,
+      ...left,
+      ...(pool.isUnreliable && { isUnreliable: true }),
+    },
+  ]
 }
 
 function beginOutage({ began, cause, usualReach, hasDead, ttlMs }: PoolHarm, seenAt: number): Outage {

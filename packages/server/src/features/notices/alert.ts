@@ -36,6 +36,7 @@ export const SEVERITIES: Readonly<Partial<Record<string, Severity>>> = {
   site_down: 'page',
   isolated: 'page',
   answers_failing: 'page',
+  pool_unreliable: 'page',
   endpoints_unconfirmed: 'page',
   dropped_endpoints_answered: 'page',
   lapsed_endpoints_answered: 'page',

@@ -1,10 +1,11 @@
 import { type Fleet, SELF, votingMs } from '@windrose/fleet'
 import { announcedOutages, SILENCE_MS } from '@windrose/health'
+import { groupBy, minOf } from '@windrose/system'
 import type { Alarm } from '../alarm/alarm.ts'
 import { isInMinority } from '../incidents/evidence.ts'
 import type { Incident } from '../incidents/incident.ts'
 import { type Finding, SEVERITIES, topicOf } from './alert.ts'
-import { harmKey, harmsOf } from './harms.ts'
+import { harmKey, harmsOf, unreliableKey } from './harms.ts'
 
 type Problem = Fleet['problems']['all'][number]
 
@@ -35,18 +36,18 @@ export class Findings {
     const announced = announcedOutages(fleet.overrides.inForce)
     const unreached = isMinority ? incidents.flatMap(ofIsolation) : []
     const topics = new Map([[topicOf({ kind: 'answers_failing', subject: '' }), alarms.map(ofAlarm)]])
+    const keyOfPool = keysOfUnreliable(fleet.problems.all)
     for (const problem of fleet.problems.all) {
       const { kind } = problem
       if (kind === 'answers_failing' || kind === 'service_unhealthy') continue
-      const finding = ofProblem(problem, server)
+      const finding = { ...ofProblem(problem, server), ...(kind === 'pool_unreliable' && { key: keyOfPool(problem) }) }
       if (announced.has(finding.service) && kind in SEVERITIES) continue
       const topic = topicOf({ kind, subject: SEPARATE.includes(kind) ? finding.clients : '' })
       const isUnreached = isMinority && kind === 'endpoints_unconfirmed'
       if (isUnreached) unreached.push({ ...finding, key: harmKey(problem.subject, 'down'), site: problem.subject })
+      const delayMs = delayOf(problem)
       const isDue =
-        hasLasted(`${topic} ${finding.key}`, kind in SEVERITIES ? 0 : TICKET_MS) &&
-        !isUnreached &&
-        !announced.has(finding.service)
+        hasLasted(`${topic} ${problem.subject} ${delayMs}`, delayMs) && !isUnreached && !announced.has(finding.service)
       if (topics.get(topic)?.push({ ...finding, isDue }) === undefined) topics.set(topic, [{ ...finding, isDue }])
     }
     // One endpoint that answers again ends a cut, and the control servers may still contradict that.
@@ -64,6 +65,15 @@ export class Findings {
   }
 }
 
+/** For how long a problem must last before people are told. */
+function delayOf({ kind, level }: Problem): number {
+  if (kind !== 'pool_unreliable') return kind in SEVERITIES ? 0 : TICKET_MS
+  // It is a warning once the clients have left. Then the incident pages.
+  return level === 'error' ? UNRELIABLE_MS : Number.POSITIVE_INFINITY
+}
+
+/** The clients of an unreliable pool often leave a moment later, when the scores of the other pools have arrived. */
+const UNRELIABLE_MS = 15_000
 /** A restart or a deploy is over by then, and is worth no ticket. */
 const TICKET_MS = 60_000
 /** The other sites fail one after the other, and one page should name them all. */
@@ -84,6 +94,7 @@ const OF_SERVICES: readonly string[] = [
   'service_unresolved',
   'service_drained',
   'pool_too_small',
+  'pool_unreliable',
   'alias_failing',
   'certificate_expires',
   'dropped_endpoints_answered',
@@ -116,6 +127,16 @@ function ofProblem({ kind, subject, team, message, since }: Problem, server: str
     // A message has the word "here", and a receiver does not know where that is.
     message: `${message} (from ${server})`,
   }
+}
+
+function keysOfUnreliable(problems: readonly Problem[]): (problem: Problem) => string {
+  const siteOf = ({ subject }: Problem): string => subject.slice(subject.indexOf('/') + 1)
+  const bySite = groupBy(
+    problems.filter(({ kind }) => kind === 'pool_unreliable'),
+    siteOf,
+  )
+  const firstAt = new Map([...bySite].map(([site, all]) => [site, minOf(all.map(({ since }) => since))]))
+  return (one) => unreliableKey(one.subject, siteOf(one), one.since - firstAt.get(siteOf(one))!)
 }
 
 function ofAlarm({ service, family, area = '', clients, message, isFiring, isFailing }: Alarm): Finding {

@@ -1,4 +1,5 @@
 import { createHash } from 'node:crypto'
+import { minOf } from '@windrose/system'
 import type { HurtService, Incident } from '../incidents/incident.ts'
 import { isOngoing, type Period } from '../incidents/periods.ts'
 
@@ -18,7 +19,16 @@ export interface Harm {
 
 /** All harm that an incident has done. */
 export function harmsOf({ services }: Incident): readonly Harm[] {
-  if (!KNOWN.has(services)) KNOWN.set(services, services.flatMap(harmsTo))
+  if (!KNOWN.has(services)) {
+    const unreliable = services.flatMap(({ outages = [] }) =>
+      outages.filter((one) => one.isUnreliable && isOngoing(one)),
+    )
+    const firstAt = minOf(unreliable.map(({ seenAt }) => seenAt))
+    KNOWN.set(
+      services,
+      services.flatMap((hurt) => harmsTo(hurt, firstAt)),
+    )
+  }
   return KNOWN.get(services)!
 }
 
@@ -27,19 +37,32 @@ export function harmKey(subject: string, kind: Harm['kind'], group = ''): string
   return createHash('sha256').update(`${subject} ${kind} ${group}`).digest('base64url').slice(0, 8)
 }
 
+/**
+ * The pools of a sick site become unreliable one by one, over minutes. They share a key, so that a receiver is paged once. A pool
+ * that comes much later than the first has a cause of its own.
+ */
+export function unreliableKey(service: string, site: string, afterFirstMs: number): string {
+  return harmKey(afterFirstMs < TOGETHER_MS ? '' : service, 'partial', `unreliable ${site}`)
+}
+
+const TOGETHER_MS = 600_000
 const KNOWN = new WeakMap<Incident['services'], readonly Harm[]>()
 
-function harmsTo({ service, outages = [], unserved = [] }: HurtService): readonly Harm[] {
+function harmsTo({ service, outages = [], unserved = [] }: HurtService, firstUnreliableAt: number): readonly Harm[] {
   const harm = (kind: Harm['kind'], period: Period, clients = service, group = ''): Harm => {
     return { key: harmKey(service, kind, group), kind, service, clients, isOver: !isOngoing(period) }
   }
   const last = outages.at(-1)
+  const shared = last?.isUnreliable && { key: unreliableKey(service, '', last.seenAt - firstUnreliableAt) }
   return [
     ...unserved.flatMap((one) =>
       one.isCause ? one.groups.map((group) => harm('no_address', one, one.clients, group)) : [],
     ),
     ...(last === undefined
       ? []
-      : [{ ...harm('down', last), ...(!last.isDown && { isOver: true }) }, harm('partial', last)]),
+      : [
+          { ...harm('down', last), ...(!last.isDown && { isOver: true }) },
+          { ...harm('partial', last), ...shared },
+        ]),
   ]
 }

@@ -70,6 +70,7 @@ function concerns({ served }: Server, share: Share, problem: StatusBody['problem
     case 'service_unresolved':
     case 'service_drained':
     case 'pool_too_small':
+    case 'pool_unreliable':
     case 'lapsed_endpoints_answered':
     case 'dropped_endpoints_answered':
     case 'outside_networks':

@@ -19,6 +19,7 @@ import { recallState } from '../history/recall-state.ts'
 import type { History } from '../history/recorder.ts'
 import { recentQueries, servicesBySize } from '../traffic/client-shares.ts'
 import type { Traffic } from '../traffic/traffic-meter.ts'
+import { explainUnreliable } from '../unreliable/unreliable.ts'
 import { admitCandidate, orThrowConcealed } from './candidate.ts'
 import { addPlanRoute, type Planner } from './plan-route.ts'
 
@@ -52,7 +53,11 @@ export function startWhatIf(server: Server, { history, traffic, added, referrers
       return orThrow(await run({ kind: 'past', past, question }, call))
     }
     const { snapshot, compiled } = served.current
-    const explanation = explainQuestion(question, { snapshot, ...compiled }, readers)
+    const explanation = explainQuestion(
+      question,
+      { snapshot, ...compiled, remarksOn: (service) => explainUnreliable(fleet, service) },
+      readers,
+    )
     if (explanation === undefined) throw new ApiError(400, 'this question does not fit into a DNS message')
     return explanation
   })

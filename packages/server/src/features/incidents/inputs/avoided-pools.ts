@@ -1,4 +1,4 @@
-import type { Fleet, UnservedSubject } from '@windrose/fleet'
+import { describeUnreliable, type Fleet, type UnservedSubject } from '@windrose/fleet'
 import { isHealthy, leafPools } from '@windrose/guarantees'
 import {
   cellResult,
@@ -61,8 +61,18 @@ export function findAvoided(service: Service, addresses: LastAddresses, reading:
       }))
     const { hasFailed, isKeptOut } = troubles.get(site) ?? { hasFailed: true, isKeptOut: true }
     const trouble = { hasFailed, isKeptOut: isAnnounced || (isKeptOut && !clients.some(({ isCause }) => isCause)) }
-    return describePool(service, site, trouble, clients, reading)
+    const pool = describePool(service, site, trouble, clients, reading)
+    return hasFailed ? pool : withUnreliable(pool, endpointsAt(service, site) ?? [], reading)
   })
+}
+
+/** A pool that is avoided as unreliable has failed in part. Its score does not tell when the failures began. */
+function withUnreliable(pool: AvoidedPool, endpoints: readonly Endpoint[], { fleet, at }: Reading): AvoidedPool {
+  const percent = endpoints.map((one) => fleet.verdicts.unreliable.avoidedFor(one)).find((one) => one !== undefined)
+  if (percent === undefined) return pool
+  const cause = { reason: describeUnreliable(percent), awaitsReason: false }
+  const began = { earliest: null, latest: at }
+  return { ...pool, failure: 'partial', isPartial: true, isUnreliable: true, hasDead: true, cause, began }
 }
 
 function indexOfSite(site: string, { fleet }: Reading): number {

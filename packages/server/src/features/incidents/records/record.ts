@@ -70,6 +70,7 @@ const outage = period.extend({
   isDown: z.boolean(),
   reach: z.number(),
   leftAt: time.optional(),
+  isUnreliable: z.boolean().optional(),
   isIdle: z.boolean().optional(),
   ttlMs: z.number().min(0).max(1e13),
 })

@@ -1,0 +1,46 @@
+import { PROBES_TO_CLEAN } from '@windrose/health'
+import { isKeptOutCell } from '@windrose/steering'
+import type { EndpointIndex, IndexedEndpoint } from '../verdicts/endpoint-index.ts'
+
+/** By the id of the endpoint: the milliseconds that are left. */
+export type SavedExcuses = Readonly<Record<string, number>>
+
+/**
+ * Probers know nothing of drains, so an endpoint may collect failures while an operator works on it. Such a score is excused until
+ * it has had the time to decay. Times are in milliseconds of LivedClock.
+ */
+export class DrainExcuses {
+  readonly #keptOutAt = new Map<string, number>()
+  readonly #until: Map<string, number>
+
+  constructor(saved: SavedExcuses, now: number) {
+    this.#until = new Map(Object.entries(saved).map(([id, leftMs]) => [id, now + leftMs]))
+  }
+
+  has(id: string): boolean {
+    return this.#until.has(id)
+  }
+
+  /** `suspects` are the endpoints that some process finds unreliable. */
+  step({ endpoints, targets, table }: EndpointIndex, suspects: Iterable<IndexedEndpoint>, now: number): void {
+    for (const [id, until] of this.#until) if (now >= until) this.#until.delete(id)
+    for (const [id, at] of this.#keptOutAt) if (now - at > TRAVEL_MS) this.#keptOutAt.delete(id)
+    for (const { id, index } of endpoints) if (isKeptOutCell(table.health.cells[index]!)) this.#keptOutAt.set(id, now)
+    for (const { id, counting } of suspects) {
+      if (!this.#keptOutAt.has(id)) continue
+      const intervalMs = Math.max(...counting.map((position) => targets[position]!.check.intervalMs))
+      this.#until.set(id, now + Math.min(EXCUSE_MAX_MS, SLACK * PROBES_TO_CLEAN * intervalMs))
+    }
+  }
+
+  save(now: number): SavedExcuses {
+    return Object.fromEntries([...this.#until].map(([id, until]) => [id, Math.round(until - now)]))
+  }
+}
+
+/** The scores of other processes arrive within this time. */
+const TRAVEL_MS = 15_000
+/** A stray failure delays the decay by a dozen probes. */
+const SLACK = 1.3
+/** An hourly check must not excuse a quick one for days. */
+const EXCUSE_MAX_MS = 3_600_000

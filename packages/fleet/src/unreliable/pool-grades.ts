@@ -1,0 +1,104 @@
+import { classesOf, listDependants, takesLoad } from '@windrose/guarantees'
+import {
+  cellResult,
+  type Endpoint,
+  type Family,
+  isCandidate,
+  isKeptOutCell,
+  presentState,
+  sumWeights,
+  Verdict,
+} from '@windrose/steering'
+import type { EndpointIndex } from '../verdicts/endpoint-index.ts'
+import { poolOf } from '../verdicts/pool-history.ts'
+import type { Grade, ScoreVotes } from './score-votes.ts'
+
+/** The endpoints of one pool and family. There is at least one. */
+export type Members = readonly Endpoint[]
+
+/** `service/site family`. A name counts with the IPv4 addresses, as in `PoolHistory`. */
+export function keyOf(endpoint: Endpoint): string {
+  return `${poolOf(endpoint.id)} ${familyOf(endpoint)}`
+}
+
+export function familyOf({ kind }: Endpoint): Family {
+  return kind === 'ipv6' ? 'ipv6' : 'ipv4'
+}
+
+/** Reads pools from the health table and the scores of one moment. */
+export class PoolGrades {
+  readonly #index: EndpointIndex
+  readonly #votes: ScoreVotes
+
+  constructor(index: EndpointIndex, votes: ScoreVotes) {
+    this.#index = index
+    this.#votes = votes
+  }
+
+  /** The pools that have these keys. */
+  find(keys: ReadonlySet<string>): ReadonlyMap<string, Members> {
+    const names = new Set([...keys].map((key) => key.slice(0, key.indexOf('/'))))
+    const found = new Map<string, Endpoint[]>()
+    for (const { pools } of this.#index.configuration.services.filter(({ name }) => names.has(name))) {
+      for (const endpoint of pools.flatMap(({ endpoints }) => endpoints)) {
+        const key = keyOf(endpoint)
+        if (!keys.has(key) || !isCandidate(endpoint, familyOf(endpoint))) continue
+        if (found.get(key)?.push(endpoint) === undefined) found.set(key, [endpoint])
+      }
+    }
+    return found
+  }
+
+  /** The endpoints that get the clients of a pool, if it has any. */
+  serving(members: Members): Members {
+    const up = members.filter((one) => cellResult(this.#cellOf(one)) === Verdict.up)
+    const undrained = up.filter((one) => !isKeptOutCell(this.#cellOf(one)))
+    return [undrained.filter(({ standby }) => standby !== true), undrained].find(({ length }) => length > 0) ?? up
+  }
+
+  /** One bad machine is not enough, even while its neighbours restart. Spare addresses are no neighbours. */
+  hasBecomeUnreliable(members: Members, gradeOf: (endpoint: Endpoint) => Grade): boolean {
+    const isBad = (one: Endpoint): boolean => gradeOf(one) === 'unreliable'
+    const machines = members.filter((one) => one.standby !== true && cellResult(this.#cellOf(one)) !== Verdict.unknown)
+    return isMost(this.serving(members), isBad) && members.filter(isBad).length >= Math.min(2, machines.length)
+  }
+
+  hasRecovered(members: Members, gradeOf: (endpoint: Endpoint) => Grade): boolean {
+    const serving = this.serving(members)
+    return serving.length > 0 && !isMost(serving, (one) => ['open', 'unreliable'].includes(gradeOf(one)))
+  }
+
+  /** For each group of clients that may use a pool: the other pools that could take them. Only fences set groups apart. */
+  alternatives([first]: Members): readonly (readonly Members[])[] {
+    const { configuration, maps } = this.#index
+    const [family, key] = [familyOf(first!), keyOf(first!)]
+    const isOwn = (members: Members): boolean => members.length > 0 && keyOf(members[0]!) === key
+    return configuration.endpoints[first!.index]!.servedBy.map((index) => configuration.services[index]!)
+      .filter((service) => !configuration.unsteered?.includes(service.index))
+      .flatMap((service) => listDependants(service, classesOf(service, maps)))
+      .map(({ pools }) => pools.filter(({ isLastResort }) => !isLastResort).map((pool) => pool[family]))
+      .filter((pools) => pools.some(isOwn))
+      .map((pools) => pools.filter((one) => !isOwn(one) && this.#takesClients(one, family)))
+  }
+
+  isClean(members: Members): boolean {
+    return isMost(this.serving(members), ({ index }) => this.#votes.gradeOf(index) === 'clean')
+  }
+
+  #takesClients(members: Members, family: Family): boolean {
+    if (!members.some((one) => takesLoad(this.#cellOf(one)))) return false
+    const { configuration, table } = this.#index
+    const configured = configuration.endpoints[members[0]!.index]!
+    const service = configuration.services[configured.service]!
+    const position = service.pools.findIndex(({ site, nested }) => site === configured.site && nested === undefined)
+    return (presentState({ service, family, view: 0, health: table.health }, position) ?? 'ok') === 'ok'
+  }
+
+  #cellOf({ index }: Endpoint): number {
+    return this.#index.table.health.cells[index]!
+  }
+}
+
+function isMost(endpoints: Members, holds: (endpoint: Endpoint) => boolean): boolean {
+  return 2 * sumWeights(endpoints.filter(holds)) > sumWeights(endpoints)
+}

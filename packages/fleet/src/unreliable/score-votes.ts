@@ -1,0 +1,123 @@
+import { type CheckLeaf, type DetailLookup, evaluateRule, positionsIn, TargetState, unmarked } from '@windrose/health'
+import { groupBy } from '@windrose/system'
+import type { EndpointIndex, IndexedEndpoint } from '../verdicts/endpoint-index.ts'
+
+/** What one voting process reports. */
+export interface ScoreReport {
+  readonly vantage: string
+  /** By position of the target. */
+  readonly states: Uint8Array
+  /** Reading the details takes time, and they are seldom needed. */
+  readonly details: () => DetailLookup
+  /** The ids of the targets that it finds unreliable. */
+  readonly unreliable: readonly string[]
+}
+
+/**
+ * What more than half of the vantages say, from best to worst:
+ *
+ *   clean        no probe has failed lately
+ *   reliable     too few have failed to tell
+ *   open         the vantages are split, or their scores have not arrived
+ *   unreliable   a steady share of the probes fails
+ */
+export type Grade = 'clean' | 'reliable' | 'open' | 'unreliable'
+
+interface Vote {
+  readonly grade: Grade
+  /** The mean percentage of failed probes among those who find it unreliable; 0 if nobody does. */
+  readonly percent: number
+}
+
+/** Counts the failure scores of the vantages at one moment. Each vantage has one vote, as for verdicts. */
+export class ScoreVotes {
+  readonly #index: EndpointIndex
+  readonly #reports: readonly ScoreReport[]
+  readonly #global: Uint8Array
+  readonly #counted = new Map<number, Vote>()
+  #byVantage: readonly (readonly ((position: number) => readonly Vote[])[])[] | undefined
+
+  /** `global` has the common states of the targets. */
+  constructor(index: EndpointIndex, reports: readonly ScoreReport[], global: Uint8Array) {
+    this.#index = index
+    this.#reports = reports
+    this.#global = global
+  }
+
+  /** The number of scores that were read so far. */
+  get reads(): number {
+    return this.#counted.size * this.#reports.length
+  }
+
+  /** The endpoints that some process finds unreliable. */
+  listSuspects(): ReadonlySet<IndexedEndpoint> {
+    const { list, endpointsOf } = this.#index
+    const ids = new Set(this.#reports.flatMap(({ unreliable }) => unreliable))
+    return new Set([...ids].flatMap((id) => endpointsOf[positionsIn(list).get(id) ?? -1] ?? []))
+  }
+
+  /** An endpoint is as reliable as the checks that keep it up. Those for which `counts` is false are taken for clean. */
+  gradeOf(row: number, counts: (check: string) => boolean = () => true): Grade {
+    const { rule, positions } = this.#index.endpoints[row]!
+    const stateOf = ({ target }: CheckLeaf): TargetState => this.#global[positions.get(target)!] as TargetState
+    const isDown = evaluateRule(unmarked(rule), stateOf) === TargetState.down
+    const ranked = evaluateRule(unmarked(rule), (leaf) => {
+      if (!isDown && stateOf(leaf) === TargetState.down) return RANKED.unreliable
+      return RANKED[counts(leaf.check) ? this.#count(positions.get(leaf.target)!).grade : 'clean']
+    })
+    return GRADES.find((grade) => RANKED[grade] === ranked)!
+  }
+
+  percentOf(row: number): number {
+    return Math.max(0, ...this.#index.endpoints[row]!.counting.map((position) => this.#count(position).percent))
+  }
+
+  #count(position: number): Vote {
+    if (this.#index.targets[position]!.check.type === 'push') return CLEAN
+    const known = this.#counted.get(position)
+    if (known !== undefined) return known
+    this.#byVantage ??= [...groupBy(this.#reports, ({ vantage }) => vantage).values()].map((all) => all.map(readerOf))
+    const vantages = this.#byVantage.map((readers) => readers.flatMap((read) => read(position)))
+    const vote = majorityOf(vantages.filter((votes) => votes.length > 0).map(majorityOf))
+    this.#counted.set(position, vote)
+    return vote
+  }
+}
+
+const GRADES: readonly Grade[] = ['clean', 'reliable', 'open', 'unreliable']
+const CLEAN: Vote = { grade: 'clean', percent: 0 }
+
+/** `evaluateRule` ranks four states, so each grade borrows the state of its rank. */
+const RANKED: Readonly<Record<Grade, TargetState>> = {
+  clean: TargetState.up,
+  reliable: TargetState.failing,
+  open: TargetState.none,
+  unreliable: TargetState.down,
+}
+
+/** A process has no vote on a target of which it knows no state. */
+function readerOf({ states, details }: ScoreReport): (position: number) => readonly Vote[] {
+  const detailAt = details()
+  return (position) => {
+    if (states[position] === TargetState.none) return []
+    const detail = detailAt(position)
+    if (detail === undefined) return [{ grade: 'open', percent: 0 }]
+    const percent = detail.failedPercent
+    return [percent === undefined ? CLEAN : { grade: percent > 0 ? 'unreliable' : 'reliable', percent }]
+  }
+}
+
+function majorityOf(votes: readonly Vote[]): Vote {
+  const mostAre = (...grades: Grade[]): boolean =>
+    2 * votes.filter(({ grade }) => grades.includes(grade)).length > votes.length
+  const percent = meanPercent(votes.map((one) => one.percent))
+  if (mostAre('unreliable')) return { grade: 'unreliable', percent }
+  if (mostAre('clean')) return { grade: 'clean', percent }
+  return { grade: mostAre('clean', 'reliable') ? 'reliable' : 'open', percent }
+}
+
+/** The mean of those that are above 0. */
+export function meanPercent(percents: readonly number[]): number {
+  const some = percents.filter((percent) => percent > 0)
+  return Math.round(some.reduce((sum, percent) => sum + percent, 0) / Math.max(1, some.length))
+}

@@ -1,0 +1,126 @@
+import { statusHeadline } from '@windrose/api'
+import { decide, UNPLACED } from '@windrose/steering'
+import { openApi } from '../../testing/control-api.ts'
+import { ProbingFleet } from '../../testing/probing-fleet.ts'
+import { CONFIG } from '../../testing/server.ts'
+
+const [FRA, IAD] = ['192.0.2.1', '192.0.2.2']
+const NOTED = `${CONFIG.replace(', "2001:db8::1"', '')}notify: [{ url: "http://127.0.0.1:1" }]\n`
+const AVOIDED = NOTED.replace('timeout: 2s', 'timeout: 2s, when_unreliable: avoid')
+let fleet: ProbingFleet
+let server = undefined as never
+let api = undefined as never
+let notices = []
+
+async function open(config) {
+  fleet = new ProbingFleet()
+  notices = []
+  server = await fleet.start('ns1', config, { sendNotice: async (_, notice) => void notices.push(notice) })
+  for (const name of ['iad', 'sin']) fleet.startAgent(name)
+  api = await openApi(server)
+  // The disk is real, and the server reads its earlier incidents and notices first.
+  while (!server.incidents.hasStarted || server.notifier.polledAt < 0) await pass(2)
+  await pass(30)
+}
+afterEach(async () => {
+  await api.close()
+  await fleet.close()
+})
+
+async function pass(seconds) {
+  for (let i = 0; i < seconds; i += 2) {
+    await fleet.clock.advance(2000)
+    await new Promise(setImmediate)
+  }
+}
+
+/** One in four of the probes that follow a success fails. */
+function sicken(...addresses) {
+  const counts = new Map()
+  fleet.resultOf = (name, { address }) => {
+    if (!addresses.includes(address)) return {}
+    counts.set(name + address, (counts.get(name + address) ?? 0) + 1)
+    return counts.get(name + address) % 5 === 1 ? { outcome: 'failure', reason: 'status 503' } : {}
+  }
+}
+
+function answer() {
+  const { configuration, table } = server.fleet.endpointIndex
+  return decide(configuration.services[0], 'ipv4', UNPLACED, table.health).variants[0].endpoints[0].label
+}
+const told = () => notices.map(({ kind, status }) => `${kind} ${status}`)
+const get = async (path) => (await api.get(`/api/v1/${path}`)).body
+const SHARE = 'unreliable: about 25 % of its probes fail'
+
+test('without the key, an unreliable pool has a note, a metric and a mark, and keeps its clients', async () => {
+  await open(NOTED)
+  sicken(FRA)
+  await pass(140)
+  const status = await get('status')
+  expect(status.notes).toContainEqual({
+    kind: 'unreliable',
+    service: 'web',
+    message: `pool web/fra is ${SHARE}; to move its clients, add "when_unreliable: avoid" to the check`,
+  })
+  expect(status.endpoints[0]).toMatchObject({ verdict: 'up', flags: ['degraded'], reason: SHARE })
+  expect(statusHeadline({ ...status, ready: true }).isHealthy).toBeUndefined()
+  expect(server.metrics.collect().find(({ name }) => name === 'windrose_pool_unreliable_ratio').samples).toEqual([
+    { labels: { service: 'web', site: 'fra' }, value: 0.26 },
+  ])
+  expect([answer(), told(), status.problems]).toEqual([FRA, [], []])
+})
+
+test('with the key, clients move with one page, and return within five minutes of the repair', async () => {
+  await open(AVOIDED)
+  sicken(FRA)
+  await pass(150)
+  expect([answer(), told()]).toEqual([IAD, ['site_down down']])
+  expect(notices[0].text).toContain(SHARE)
+  const { problems, incidents } = await get('status')
+  expect(problems).toMatchObject([{ kind: 'pool_unreliable', level: 'warn', subject: 'web/fra' }])
+  expect((await get('explain?name=www.gslb.example.com')).names[0].decision.trace[0]).toEqual({
+    stage: 'health',
+    text: `pool web/fra is ${SHARE}; clients get other pools`,
+  })
+  sicken()
+  await pass(290)
+  expect([answer(), told()]).toEqual([FRA, ['site_down down', 'site_down up']])
+  expect(JSON.stringify(await get(`incidents/${incidents[0].id}`))).toContain(SHARE)
+  expect(await get('status')).toMatchObject({ problems: [], notes: [] })
+})
+
+test('if all pools are unreliable, clients stay, and the page says why', async () => {
+  await open(AVOIDED)
+  sicken(FRA, IAD)
+  await pass(170)
+  expect([answer(), new Set(told())]).toEqual([FRA, new Set(['pool_unreliable down'])])
+  expect(notices[0].text).toContain(`${SHARE}; its clients stay, because they have no reliable pool`)
+  expect(statusHeadline({ ...(await get('status')), ready: true }).heading).toBe('Users of web may get errors.')
+})
+
+test('the endpoints of a source are scored like any others', async () => {
+  await open(AVOIDED.replace(`fra: [${FRA}]`, 'fra: []'))
+  await api.put(`/api/v1/services/web/pools/fra/endpoints/${FRA}`, {})
+  await pass(20)
+  expect(answer()).toBe(FRA)
+  sicken(FRA)
+  await pass(130)
+  expect(answer()).toBe(IAD)
+})
+
+test.each([
+  ['site_down', 'fra: [192.0.2.3], sin: [192.0.2.4]', 60, 1],
+  ['site_down', 'fra: [192.0.2.3], sin: [192.0.2.4]', 700, 2],
+  ['pool_unreliable', 'fra: [192.0.2.3]', 60, 1],
+  ['pool_unreliable', 'fra: [192.0.2.3]', 700, 2],
+])('%s: two pools of a site (%s) that sicken %d s apart send %d pages', async (kind, pools, seconds, pages) => {
+  const service = (name, own) => `  ${name}: { policy: failover, checks: [tcp], pools: { ${own} } }\n`
+  const services = service('web', pools.replace('192.0.2.3', FRA)) + service('plain', pools)
+  await open(AVOIDED.replace(/(?<=services:\n).*(?=geo:)/s, services))
+  sicken(FRA)
+  await pass(seconds)
+  sicken(FRA, '192.0.2.3')
+  await pass(170)
+  expect(server.fleet.verdicts.unreliable.pools).toHaveLength(2)
+  expect(told()).toEqual(Array(pages).fill(`${kind} down`))
+})
