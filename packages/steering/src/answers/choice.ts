@@ -31,15 +31,15 @@ export interface Members {
  *   drained       the first tier with a drained endpoint that is not down: up before flapping before unknown
  *   disputed      the first tier with an endpoint that is down by the votes, although some place sees it up
  *   all-down      the first tier with an endpoint that is down
- *   unreachable   the same for those that gave no sign of life before the outage
+ *   unreachable   the same for those that send no packet back, although others did
  *   never-up      the same for those that have failed every probe. From `disputed` on, standby and drained ones come last
  *   none          every candidate is forced down, or there is none
  *
  * A better basis in a later tier beats a worse one in an earlier tier: a far site that works is better than a near one that does
  * not. A nested service serves on the basis of its own decision.
  *
- * Pools that manual failback holds come after other drained ones, and the last tier first. If the pool that took over fails for a
- * moment, it is held too, and its clients must not fall back to the first.
+ * Pools that manual failback holds come after other drained ones, and the last tier first. That one took over from the others,
+ * and its clients must not fall back to them.
  */
 export function chooseEndpoints(tiers: readonly Tier[]): Choice {
   for (const [number, level] of LEVELS.entries()) {

@@ -26,7 +26,7 @@ export interface ByHealth {
   /** Down by the votes, although some place sees it up. */
   readonly disputed: readonly Endpoint[]
   readonly down: readonly Endpoint[]
-  /** Down, and it gave no sign of life while other endpoints were still up. */
+  /** Down, and it sends no packet back, although other endpoints did. */
   readonly unreachable: readonly Endpoint[]
   /** It has failed every probe. */
   readonly neverUp: readonly Endpoint[]
