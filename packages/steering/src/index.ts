@@ -51,7 +51,7 @@ export {
   Verdict,
   WARMING,
 } from './health-table.ts'
-export { reachPools } from './policies/fences.ts'
+export { poolsAfter, reachPools } from './policies/fences.ts'
 export { COHORT_SEED } from './pools/partial-drain.ts'
 export {
   type PoolHealth,

@@ -5,6 +5,7 @@ import type { LoadPeers, LoadSharing } from '../capacity/load-sharing.ts'
 import type { FleetOptions } from '../fleet-options.ts'
 import type { FleetSet } from '../instructions/fleet-set.ts'
 import type { EndpointIndex } from '../verdicts/endpoint-index.ts'
+import { FailbackPools } from '../verdicts/failback-pools.ts'
 import { ManualFailback } from '../verdicts/manual-failback.ts'
 import type { VerdictChange, Verdicts } from '../verdicts/verdicts.ts'
 import type { VoteCounter } from '../verdicts/vote-counter.ts'
@@ -36,7 +37,8 @@ export class TableUpdater {
 
   constructor(sources: Sources) {
     this.#sources = sources
-    this.#failback = new ManualFailback(sources.overrides, sources.log)
+    const pools = new FailbackPools((endpoint) => sources.verdicts.unreliable.avoidedFor(endpoint) !== undefined)
+    this.#failback = new ManualFailback(sources.overrides, sources.log, pools)
   }
 
   /** Switches to another configuration. The next update fills its table. */

@@ -1,20 +1,25 @@
-import { FAMILIES } from '@windrose/guarantees'
+import { FAMILIES, kindsOf, leafPools } from '@windrose/guarantees'
+import { BEAT_MS, riseTimeMs } from '@windrose/health'
 import {
   cellResult,
   DISPUTED,
+  decide,
+  type Endpoint,
+  type Family,
   type HealthTable,
   isCandidate,
+  isKeptOutCell,
   type Pool,
   poolFailure,
+  poolsAfter,
   presentState,
   type Service,
   Verdict,
 } from '@windrose/steering'
+import { maxOf } from '@windrose/system'
 import type { EndpointIndex } from './endpoint-index.ts'
 
 export interface FailedPool {
-  /** False if it is only below its `min_healthy`. */
-  readonly isDown: boolean
   readonly service: string
   readonly site: string
   /** Some place sees one of its dead endpoints up. */
@@ -32,11 +37,23 @@ export class FailbackPools {
   /** Until when a family of a pool was neither up nor failed, in epoch milliseconds. Infinity while that lasts. */
   #unknownUntil: ReadonlyMap<string, number> = new Map()
 
-  /**
-   * Call it whenever verdicts or endpoints have changed. Returns the pools that have failed. A drain of a whole pool is ignored: a
-   * pool that is still down when its drain is cleared has not failed again.
-   */
-  see(endpointIndex: EndpointIndex, timeMs: number): ReadonlyMap<string, FailedPool> {
+  /** The pools that have failed under an operator's drain: by when they must be up, in milliseconds of LivedClock. */
+  #excusedUntil: ReadonlyMap<string, number> = new Map()
+  readonly #isUnreliable: (endpoint: Endpoint) => boolean
+
+  /** A pool that is avoided as unreliable counts as failed. */
+  constructor(isUnreliable: (endpoint: Endpoint) => boolean) {
+    this.#isUnreliable = isUnreliable
+  }
+
+  /** Whether time alone has changed what `see` returns. */
+  isDue(now: number): boolean {
+    return [...this.#excusedUntil.values()].some((until) => now >= until)
+  }
+
+  /** Call it whenever verdicts, overrides or endpoints have changed. Returns the failed pools whose clients a later tier serves. */
+  see(endpointIndex: EndpointIndex, timeMs: number, now: number): ReadonlyMap<string, FailedPool> {
+    const excusedUntil = new Map<string, number>()
     const { health } = endpointIndex.table
     const [starting, unknownUntil, failed] = [
       new Map<string, boolean>(),
@@ -53,7 +70,9 @@ export class FailbackPools {
           const hasUp = own.some(({ index }) => cellResult(health.cells[index]!) === Verdict.up)
           const isStarting = own.length === 0 || (state !== 'ok' && this.#isStillStarting(key, hasUp))
           if (isStarting) starting.set(key, hasUp)
-          return { state, isStarting }
+          const hasFailed =
+            poolFailure(pool, isStarting ? [] : [state]) !== undefined || own.slice(0, 1).some(this.#isUnreliable)
+          return { family, state, isStarting, hasFailed }
         })
 
         const until = this.#unknownUntil.get(name)
@@ -62,18 +81,31 @@ export class FailbackPools {
           unknownUntil.set(name, Number.POSITIVE_INFINITY)
         else if (until !== undefined) unknownUntil.set(name, Math.min(until, timeMs))
 
-        const failure = poolFailure(
-          pool,
-          families.map(({ state, isStarting }) => (isStarting ? undefined : state)),
-        )
-        if (failure === undefined) continue
-        const isDisputed = hasDispute(pool, health)
-        failed.set(name, { service: service.name, site: pool.siteName, isDisputed, isDown: failure === 'down' })
+        const lost = families.filter(({ hasFailed }) => hasFailed)
+        if (lost.length === 0) continue
+        const excuse = this.#excuse(name, pool, endpointIndex, now)
+        if (now < excuse) excusedUntil.set(name, excuse)
+        else if (lost.some(({ family }) => isPassedOver(service, position, family, endpointIndex)))
+          failed.set(name, { service: service.name, site: pool.siteName, isDisputed: hasDispute(pool, health) })
       }
     }
     this.#starting = starting
     this.#unknownUntil = unknownUntil
+    this.#excusedUntil = excusedUntil
     return failed
+  }
+
+  /** A deploy may end its drain before the checks have seen that the pool works again. */
+  #excuse(name: string, pool: Pool, { endpoints, targets, table }: EndpointIndex, now: number): number {
+    const rows = pool.endpoints.flatMap(({ index, weight }) => (weight > 0 ? index : []))
+    if (rows.length > 0 && rows.every((row) => isKeptOutCell(table.health.cells[row]!))) return Number.POSITIVE_INFINITY
+    const until = this.#excusedUntil.get(name) ?? now
+    if (Number.isFinite(until)) return until
+    return (
+      now +
+      BEAT_MS +
+      maxOf([0, ...rows.flatMap((row) => endpoints[row]!.counting.map((i) => riseTimeMs(targets[i]!.check)))])
+    )
   }
 
   /** Whether this server lacked a verdict on a pool at some time since then, and so may have missed its fall. */
@@ -93,6 +125,25 @@ function servicesOf({ configuration }: EndpointIndex): readonly Service[] {
   const rules = configuration.joinRules ?? configuration.endpoints
   const indexes = new Set(rules.filter((one) => one.manualFailback).map(({ service }) => service))
   return [...indexes].map((index) => configuration.services[index]!)
+}
+
+/** Whether some clients that prefer the pool at `position` get endpoints of a later tier that are up. */
+function isPassedOver(
+  service: Service,
+  position: number,
+  family: Family,
+  { maps, table: { health } }: EndpointIndex,
+): boolean {
+  return kindsOf(service, maps).some((kind) => {
+    const client = { ...kind, view: 0, sites: [service.pools[position]!.site] }
+    const later = leafPools({ ...service, pools: poolsAfter(service, client, position) })
+    const rows = new Set(later.flatMap(({ endpoints }) => endpoints.map(({ index }) => index)))
+    const answered = decide(service, family, client, health).variants.flatMap(({ endpoints }) => endpoints)
+    return (
+      answered.every(({ index }) => rows.has(index)) &&
+      answered.some(({ index }) => cellResult(health.cells[index]!) === Verdict.up)
+    )
+  })
 }
 
 function hasDispute({ endpoints }: Pool, { cells }: HealthTable): boolean {

@@ -4,7 +4,7 @@ import { type Contact, lacksContact, steadyMs, votingMs } from '../contact.ts'
 import type { FleetSet } from '../instructions/fleet-set.ts'
 import { EQUAL_MS } from '../instructions/peer-uptimes.ts'
 import type { EndpointIndex } from './endpoint-index.ts'
-import { FailbackPools, type FailedPool } from './failback-pools.ts'
+import type { FailbackPools, FailedPool } from './failback-pools.ts'
 import { hearsMost, type Peer } from './peers.ts'
 
 /** What this server knows of the others at one step. */
@@ -22,7 +22,7 @@ export interface FailbackSituation {
 }
 
 /**
- * Drains pools with manual failback that fail, until an operator clears the drain.
+ * Drains a failed pool with manual failback when a later tier takes its clients, until an operator clears the drain.
  *
  * If this server has votes from half of the places or fewer, or one of them sees the pool up, the others may know better. Then its drain
  * is tentative:
@@ -36,12 +36,13 @@ export class ManualFailback {
   readonly #overrides: FleetSet<Override>
   /** When the drains of servers that are not heard were first seen, in milliseconds of LivedClock. */
   readonly #seenAt = new WeakMap<Override, number>()
-  readonly #pools = new FailbackPools()
+  readonly #pools: FailbackPools
   #failed: ReadonlyMap<string, FailedPool> | undefined
   /** Verdicts have changed since `#failed` was found. */
   #hasChanged = false
 
-  constructor(overrides: FleetSet<Override>, log: Log) {
+  constructor(overrides: FleetSet<Override>, log: Log, pools: FailbackPools) {
+    this.#pools = pools
     this.#overrides = overrides
     this.#log = log
   }
@@ -56,7 +57,7 @@ export class ManualFailback {
     const { timeMs, contact, hasChanged } = situation
     const overrides = this.#overrides
     const before = overrides.tentative()
-    this.#hasChanged ||= hasChanged
+    this.#hasChanged ||= hasChanged || this.#pools.isDue(situation.now)
     // A drain outlasts the verdict that causes it, so a fall at the start counts only if the others let it stand.
     const waits = contact.phase === 'starting' && this.#failed !== undefined
     const fresh = this.#hasChanged && !waits ? this.#drainFallen(situation) : []
@@ -87,13 +88,12 @@ export class ManualFailback {
     endpointIndex,
     contact,
     timeMs,
+    now,
   }: FailbackSituation): readonly { drain: Override; isDisputed: boolean }[] {
-    const failed = this.#pools.see(endpointIndex, timeMs)
+    const failed = this.#pools.see(endpointIndex, timeMs, now)
     const before = this.#failed
-    // A pool that was only too small has served on, and can still fall.
-    const fallen = [...failed].filter(
-      ([name, { isDown }]) => before?.has(name) === false || (isDown && before?.get(name)?.isDown === false),
-    )
+    // A pool that is still down when its drain is cleared has not failed again.
+    const fallen = [...failed].filter(([name]) => before?.has(name) === false)
     this.#failed = failed
     this.#hasChanged = false
     if (lacksContact(contact)) return []

@@ -10,7 +10,7 @@ import {
   saveMemory,
   TargetState,
 } from '@windrose/health'
-import { type Endpoint, type Family, isCandidate, presentState } from '@windrose/steering'
+import { type Endpoint, type Family, isCandidate, isHeldCell, presentState } from '@windrose/steering'
 import { rampLengthMs } from './endpoint-cell.ts'
 import type { EndpointIndex } from './endpoint-index.ts'
 
@@ -57,12 +57,16 @@ export class PoolHistory {
       const service = configuration.services[touched.service]!
       const position = service.pools.findIndex(({ site, nested }) => site === touched.site && nested === undefined)
       const memories = this.#pools.get(name) ?? new Map<string, EndpointMemory>()
+      // With manual failback, only a hold keeps clients off a pool that works. A fall without one has cost the pool no client.
+      const isHarmless =
+        touched.manualFailback &&
+        !service.pools[position]?.endpoints.some(({ index }) => isHeldCell(health.cells[index]!))
       for (const family of FAMILIES) {
         for (let view = 0; view <= health.vantages.length; view++) {
           const state = presentState({ service, family, view, health }, position)
           const key = poolKey(family, health.vantages[view - 1])
           const [memory = STEADY, result] = [memories.get(key), state === 'ok' ? TargetState.up : TargetState.down]
-          if (state === undefined || result === memory.verdict) continue
+          if (state === undefined || result === memory.verdict || (isHarmless && view === 0 && state !== 'ok')) continue
           this.#pools.set(name, memories.set(key, remember(memory, result, now)))
           turned.push(service.pools[position]!.endpoints.filter((endpoint) => isCandidate(endpoint, family)))
         }

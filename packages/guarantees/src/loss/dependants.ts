@@ -44,6 +44,16 @@ export function classesOf({ clientMap }: Service, maps: readonly ClientMap[]): r
 
 const EVERYBODY = [UNPLACED]
 
+/** One class of clients for each view and set of areas. The others differ only in their order of the sites. */
+export function kindsOf(service: Service, maps: readonly ClientMap[]): readonly ClientClass[] {
+  const classes = classesOf(service, maps)
+  if (!KINDS.has(classes))
+    KINDS.set(classes, [...new Map(classes.map((one) => [`${one.rule >= 0} ${one.view} ${one.areas}`, one])).values()])
+  return KINDS.get(classes)!
+}
+
+const KINDS = new WeakMap<readonly ClientClass[], readonly ClientClass[]>()
+
 /** Splits classes of clients by the fences of a service. Clients of an area that gets no answer are left out. */
 export function listDependants(service: Service, classes: readonly ClientClass[]): readonly Dependants[] {
   const known = listed.get(service)

@@ -1,5 +1,10 @@
 import { type Check, FOLLOW_UP_MS, OVERDUE_MIN_MS } from './check.ts'
 
+/** The longest time until a target that works again is up. */
+export function riseTimeMs({ intervalMs, fastIntervalMs = intervalMs, timeoutMs, rise, jitter }: Check): number {
+  return intervalMs * (1 + jitter) + (rise - 1) * fastIntervalMs + timeoutMs
+}
+
 /**
  * The check time, if an endpoint dies just before a probe, and just after one. It is for one place. Several take turns, but the site
  * may have had one of them, and their messages take time too.

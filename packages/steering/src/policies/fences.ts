@@ -1,7 +1,7 @@
 import type { ClientClass } from '../client-map.ts'
 import type { HealthTable } from '../health-table.ts'
 import { emptyState } from '../pools/pool-state.ts'
-import type { Service } from '../service.ts'
+import type { Pool, Service } from '../service.ts'
 import { splitTiers } from './tiers.ts'
 
 export interface Reach {
@@ -22,6 +22,14 @@ export function reachPools({ steps, pools, answers, minAnswers }: Service, clien
   const hasTies = readsVerdicts || minAnswers > 1 || tiers.length < positions.length
   const mixesPools = answers > 1 && positions.length > 1 && hasTies
   return { positions: lastResort < 0 ? positions : [...positions, lastResort], fences, mixesPools }
+}
+
+/** The pools that a client gets only after the one at `position`. There are none if a fence keeps the client from that one. */
+export function poolsAfter({ steps, pools }: Service, client: ClientClass, position: number): readonly Pool[] {
+  const states = pools.map((pool, i) => emptyState(pool, i))
+  const { tiers } = splitTiers(steps, states, { client, health: NO_HEALTH })
+  const own = tiers.findIndex((tier) => tier.some((state) => state.position === position))
+  return own < 0 ? [] : tiers.slice(own + 1).flatMap((tier) => tier.map(({ pool }) => pool))
 }
 
 const NO_HEALTH: HealthTable = {
