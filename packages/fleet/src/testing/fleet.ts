@@ -7,7 +7,7 @@ import {
   type TargetIds,
   TargetState,
 } from '@windrose/health'
-import { cellVerdict, type Endpoint, type Service, WHOLE } from '@windrose/steering'
+import { cellVerdict, decide, type Endpoint, type Service, UNPLACED, WHOLE } from '@windrose/steering'
 import { type Clock, realClock } from '@windrose/system'
 import { MemoryStore, type SharedMemory } from '../../../store/src/testing/memory-store.ts'
 import type { CountedAnswers } from '../capacity/counted-answers.ts'
@@ -123,6 +123,7 @@ export function configurationFor({
     services: [service],
     sites: sites.map((name, site) => ({ name, riskGroups: [], ...limitOf(site) })),
     endpoints,
+    checks: [check],
     probeTargets: targets,
     health,
   }
@@ -166,6 +167,7 @@ export class TestServer {
   readonly sees = new Map<string, TargetState>()
   #configuration: IndexedConfiguration
   readonly #answers = [0, 0]
+  #percents: readonly (number | undefined)[] = []
   #time = 0
   #revision = 0
 
@@ -248,6 +250,12 @@ export class TestServer {
     this.fleet.step()
   }
 
+  /** Sets the `failedPercent` of each site in order. */
+  score(...percents: readonly (number | undefined)[]): void {
+    this.#percents = percents
+    this.#revision++
+  }
+
   reload(settings: FixtureSettings): void {
     this.#configuration = configurationFor(settings)
     this.fleet.adopt(indexEndpoints(this.#configuration, createTable(this.#configuration)))
@@ -265,6 +273,14 @@ export class TestServer {
       this.#time += 2000
       await this.fleet.beat()
     }
+  }
+
+  /** The site that clients get first. */
+  answeredSite(): string {
+    const { configuration, table } = this.fleet.endpointIndex
+    return decide(configuration.services[0]!, 'ipv4', UNPLACED, table.health).variants[0]!.endpoints[0]!.id.split(
+      '/',
+    )[1]!
   }
 
   /** The verdicts of all endpoints in a view, such as `up down`. */
@@ -291,6 +307,7 @@ export class TestServer {
       const state = stateOf(id)
       if (state === undefined) return undefined
       const site = this.#configuration.sites[positionOf(id)]!
+      const failedPercent = this.#percents[positionOf(id)]
       const figure = this.loads[site.name]
       const load = figure === undefined ? { problem: 'no header X-Load' } : { figure }
       return {
@@ -301,6 +318,7 @@ export class TestServer {
         ...(state === TargetState.none ? { hasFailed: true } : {}),
         ...(state === TargetState.down && !this.isRecalling ? { failedAt: EPOCH } : {}),
         latencyMs: 5,
+        ...(failedPercent !== undefined && { failedPercent }),
         ...(site.capacity?.reported === undefined ? {} : { load }),
       }
     }

@@ -32,6 +32,7 @@ function isAbsentAfter(steps, check = TCP) {
 }
 
 const silent = (more = {}) => ({ failure: SILENT, ...more })
+const ALL_DOWN = silent({ other: 'down' })
 const BURNT = [
   [1000, silent()],
   [1000 + MARGIN, silent()],
@@ -39,21 +40,31 @@ const BURNT = [
 
 test.each([
   ['has given no packet back for a check time', 'is absent', BURNT, true],
+  ['has just fallen silent while another is up', 'is absent', [[0, silent()]], true],
   [
-    'has given no packet back for less than a check time',
+    'has been silent for 30 s while another only responds',
+    'is absent',
+    [
+      [0, ALL_DOWN],
+      [30_000, ALL_DOWN],
+    ],
+    true,
+  ],
+  [
+    'has been silent for less time while another only responds',
     'is not absent',
     [
-      [1000, silent()],
-      [999 + MARGIN, silent()],
+      [0, ALL_DOWN],
+      [29_999, ALL_DOWN],
     ],
     false,
   ],
   [
-    'has given no packet back while nothing else was up',
+    'is silent while nothing is known to respond',
     'is not absent',
     [
-      [0, silent()],
-      [MARGIN, silent({ other: 'down' })],
+      [0, silent({ other: 'unknown' })],
+      [60_000, silent({ other: 'unknown' })],
     ],
     false,
   ],
@@ -61,18 +72,18 @@ test.each([
     'has refused a connection between two silences',
     'is not absent',
     [
-      [0, silent()],
+      [0, ALL_DOWN],
       [1, { failure: REFUSED }],
-      [MARGIN, silent()],
+      [30_000, ALL_DOWN],
     ],
     false,
   ],
   [
-    'was silent while this server was cut off',
+    'is silent while this server is cut off',
     'is not absent',
     [
       [0, silent({ phase: 'cut' })],
-      [MARGIN, silent()],
+      [MARGIN, silent({ phase: 'cut' })],
     ],
     false,
   ],

@@ -2,6 +2,7 @@ import { DISPUTED, healthCell, Verdict } from '@windrose/steering'
 import { createTable } from '../table/table.ts'
 import { configurationFor, EPOCH } from '../testing/fleet.ts'
 import { indexEndpoints } from './endpoint-index.ts'
+import { FailbackPools } from './failback-pools.ts'
 import { ManualFailback } from './manual-failback.ts'
 
 const [UP, DOWN, UNKNOWN] = [Verdict.up, Verdict.down, Verdict.unknown].map((verdict) => healthCell(verdict, 0, 0))
@@ -35,7 +36,7 @@ function open(...peers) {
     merge: ({ made }) => made.every((drain) => set.made.set(drain.id, drain)),
   }
   const write = ({ event }) => world.events.push(event)
-  const failback = new ManualFailback(overrides, { info: write, warn: write })
+  const failback = new ManualFailback(overrides, { info: write, warn: write }, new FailbackPools(() => false))
   /** Gives fra this cell, and returns what has become of its drain. */
   const step = (seconds, cell) => {
     endpointIndex.table.health.cells.set([cell, UP])

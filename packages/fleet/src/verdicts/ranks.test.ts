@@ -1,12 +1,8 @@
-import { decide, UNPLACED } from '@windrose/steering'
 import { SharedMemory } from '../../../store/src/testing/memory-store.ts'
 import { readSavedFleet } from '../state/read-saved-fleet.ts'
 import { passTogether, TestServer } from '../testing/fleet.ts'
 
-function siteOf({ fleet: { endpointIndex } }) {
-  const { configuration, table } = endpointIndex
-  return decide(configuration.services[0], 'ipv4', UNPLACED, table.health).variants[0].endpoints[0].id.split('/')[1]
-}
+const siteOf = (server) => server.answeredSite()
 
 const restarted = (server, change = {}) =>
   new TestServer('ns1', [], { saved: readSavedFleet(JSON.parse(JSON.stringify({ ...server.fleet.state, ...change }))) })
@@ -51,14 +47,30 @@ test('clients of an overloaded site are not sent to one that burnt before, also 
   expect([siteOf(server), siteOf(restarted(server))]).toEqual(['iad', 'iad'])
 })
 
-test('during an outage a site that gives a sign of life returns for good', async () => {
+test('during an outage a site that gives a sign of life returns, and leaves again only after 30 s of silence', async () => {
   const server = await withBurntSite()
   server.silent = []
   await server.pass(2)
   expect(siteOf(server)).toBe('fra')
   server.silent = ['fra']
-  await server.pass(60)
+  await server.pass(30)
   expect(siteOf(server)).toBe('fra')
+  await server.pass(2)
+  expect(siteOf(server)).toBe('iad')
+})
+
+test('clients do not return to a burnt site when the health page of the survivor fails a moment later', async () => {
+  const server = await play(new TestServer('ns1', []), 'up up')
+  server.silent = ['fra']
+  await play(server, 'down up')
+  for (let round = 0; round < 20; round++) expect(siteOf(await play(server, 'down down'))).toBe('iad')
+})
+
+test('clients do not return to a burnt site when the survivor falls silent later', async () => {
+  const server = await withBurntSite()
+  server.silent = ['fra', 'iad']
+  await server.pass(60)
+  expect(siteOf(server)).toBe('iad')
 })
 
 test('clients stay at their site when a firewall closes all health ports within one check time', async () => {

@@ -169,7 +169,7 @@ test('a site whose thousands of endpoints fail one after the other, or whose poo
   expect(step.mock.calls.length).toBeLessThan(15)
   expect(waiting).toHaveLength(1)
   step.mockClear()
-  server.see(...sites.map((_, i) => (i === 0 ? ('up' as const) : ('down' as const))))
+  server.see(...sites.map((_, i) => (i === 599 ? ('up' as const) : ('down' as const))))
   expect(server.fleet.overrides.inForce).toHaveLength(599)
   expect(step).toHaveBeenCalledTimes(1)
 })

@@ -71,6 +71,9 @@ export class AlertWatch {
     })
     const names = new Set(news.map(({ service }) => service))
     const part = { ...incident, services: incident.services.filter(({ service }) => names.has(service)) }
+    // Only a majority of the vantages finds a pool unreliable.
+    if (part.services.length > 0 && part.services.every(({ outages }) => outages?.at(-1)?.isUnreliable))
+      return weigh({ seenFrom: [], isDisputed: false })
     const endpoints = endpointsOf(fleet, part)
     if (endpoints.some(({ id }) => fleet.verdicts.memoryOf(id).verdict === TargetState.down))
       return weigh(findEvidence(fleet, part))
@@ -91,6 +94,7 @@ export class AlertWatch {
         const told = new Set(sent.harms?.split(' '))
         return services.every((service) => {
           const pool = endpointsAt(service, subject)
+          if (pool?.some((one) => verdicts.unreliable.avoidedFor(one) !== undefined)) return false
           if (pool === undefined || pool.some(({ id }) => isUpState(verdicts.memoryOf(id).verdict))) return true
           return sent.harms !== undefined && !told.has(harmKey(service.name, 'partial'))
         })

@@ -1,0 +1,18 @@
+import { addToScore, PROBES_TO_CLEAN } from './failure-score.ts'
+
+const scoreOf = (results) => [...results].reduce((score, result) => addToScore(score, result === 'x'), undefined)
+
+test.each([
+  ['three failures', 'x.x.x', false],
+  ['four failures', 'x.x.x.x', true],
+  ['one failure in 15 for a long time', `${'.'.repeat(14)}x`.repeat(100), false],
+  ['one failure in 10 for a long time', `${'.'.repeat(9)}x`.repeat(100), true],
+])('whether a target is unreliable after %s', (_, results, isUnreliable) => {
+  expect(scoreOf(results).isUnreliable).toBe(isUnreliable)
+})
+
+test('an unreliable target keeps its share until it is clean, however long it has failed', () => {
+  const sick = 'x.'.repeat(500).slice(0, -1)
+  expect(scoreOf(sick + '.'.repeat(PROBES_TO_CLEAN - 1))).toMatchObject({ isUnreliable: true, percent: 51 })
+  expect(scoreOf(sick + '.'.repeat(PROBES_TO_CLEAN))).toBeUndefined()
+})
