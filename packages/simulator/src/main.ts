@@ -2,6 +2,7 @@ import { parseArgs } from 'node:util'
 import { Coverage } from './coverage.ts'
 import { drawHistory } from './draw-history.ts'
 import { LOSSY_TRIALS, printFalseVerdicts } from './false-verdicts.ts'
+import { GRAY_FIGURES } from './figures/gray.ts'
 import { printMoves } from './flapping-moves.ts'
 import { type History, printTime } from './history.ts'
 import { play } from './play.ts'
@@ -33,6 +34,9 @@ was judged and excused. Exits with 1 if one breaks.
   --traffic          instead, measure what a server of a large fleet reads from a store
   --lossy            instead, count false verdicts on a network that loses packets, with down_after and without
   --flapping         instead, count the moves of clients whose pool fails for 5 s in each minute of an hour
+  --gray A,B         instead, measure how clients move when sites half work: all, or some of
+                     ${Object.keys(GRAY_FIGURES).join(', ')}
+  --length NUMBER    the simulated minutes of each of these; default: 60
   --trace            print what the callers send and what the servers log`
 
 interface Search {
@@ -49,6 +53,8 @@ interface Search {
   readonly measuresTraffic: boolean
   readonly isLossy: boolean
   readonly countsMoves: boolean
+  readonly grayFigures: readonly string[] | undefined
+  readonly lengthMinutes: number
 }
 
 function readArguments(): Search {
@@ -62,6 +68,8 @@ function readArguments(): Search {
       set: text,
       history: text,
       steps: text,
+      gray: text,
+      length: text,
       'keep-going': flag,
       'no-shrink': flag,
       trace: flag,
@@ -88,6 +96,12 @@ function readArguments(): Search {
       `there is no history ${JSON.stringify(trigger)}: expected one of ${Object.keys(TRIGGERS).join(', ')}`,
     )
   if (set !== undefined && !Object.hasOwn(SETS, set)) throw new Error(`there is no set ${JSON.stringify(set)}`)
+  const grayFigures = values.gray === 'all' ? Object.keys(GRAY_FIGURES) : values.gray?.split(',')
+  const strange = grayFigures?.find((one) => !Object.hasOwn(GRAY_FIGURES, one))
+  if (strange !== undefined) throw new Error(`there is no figure ${JSON.stringify(strange)}`)
+  const lengthMinutes = numberOf('length', values.length ?? '60')
+  if (lengthMinutes < 1 || lengthMinutes > WEEK_MINUTES)
+    throw new Error(`--length ${lengthMinutes}: expected 1 to ${WEEK_MINUTES} minutes`)
   const {
     seed = trigger === undefined ? `${Date.now() % 1e9}` : '1',
     minutes,
@@ -107,7 +121,17 @@ function readArguments(): Search {
     measuresTraffic: values.traffic,
     isLossy: values.lossy,
     countsMoves: values.flapping,
+    grayFigures,
+    lengthMinutes,
   }
+}
+
+const WEEK_MINUTES = 7 * 24 * 60
+
+async function printGrayFigures({ seed, grayFigures = [], lengthMinutes }: Search): Promise<void> {
+  console.log(`seed ${seed}, ${lengthMinutes} simulated minutes`)
+  for (const name of grayFigures)
+    for await (const line of GRAY_FIGURES[name]!(seed, lengthMinutes * 60_000)) console.log(line)
 }
 
 /** Returns the number of histories that broke a promise. */
@@ -175,6 +199,7 @@ try {
   process.exit(2)
 }
 if (asked.measuresTraffic) console.log(printTraffic(await measureTraffic(LARGE_FLEET)))
+else if (asked.grayFigures !== undefined) await printGrayFigures(asked)
 else if (asked.countsMoves) console.log(await printMoves(asked.seed))
 else if (asked.isLossy) for (const trial of LOSSY_TRIALS) console.log(await printFalseVerdicts(trial))
 else process.exitCode = (await search(asked)) > 0 ? 1 : 0

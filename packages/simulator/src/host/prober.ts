@@ -13,8 +13,8 @@ export function startSimulatedProber(
   const { clock, chance, network, member } = process
   const host: ProberHost = {
     clock,
-    renewalsPerSecond: 1,
-    probe: (target, _surroundings, _signal, hooks = {}) => probe(process, target, hooks),
+    renewalsPerSecond: network.renewalsPerSecond,
+    probe: (target, _surroundings, signal, hooks = {}) => probe(process, target, signal, hooks),
     askControl: async (_, timeoutMs) => {
       const isAnswered = network.reachesControl(member)
       await clock.sleep(isAnswered ? 2 * network.delayMs(member, OUTSIDE, chance) : timeoutMs)
@@ -52,9 +52,12 @@ function withoutDownAfter(target: ProbeTarget): ProbeTarget {
   return { ...target, check }
 }
 
+type Signal = Parameters<ProberHost['probe']>[2]
+
 async function probe(
   process: SimulatedProcess,
   target: ProbeTarget,
+  signal: Signal,
   { onConnect, reuse }: ProbeHooks,
 ): Promise<ProbeResult> {
   const { clock, network } = process
@@ -62,13 +65,28 @@ async function probe(
   const startedAt = clock.monotonicMs()
   network.probes++
   if (reuse?.idle !== undefined && process.chance.chance(RESET_SHARE)) return RESET
-  const { connectMs = NEVER, endMs, ...ended } = drawCourse(process, target)
-  if (reuse?.idle === undefined && onConnect !== undefined && connectMs < timeoutMs) clock.after(connectMs, onConnect)
-  await clock.sleep(Math.min(endMs, timeoutMs))
+  const { connectMs = NEVER, endMs, ...ended } = drawCourse(process, target, reuse?.idle !== undefined)
+  if (reuse?.idle === undefined && onConnect !== undefined && connectMs < timeoutMs)
+    clock.after(connectMs, () => signal.aborted || onConnect())
+  await sleepUnlessAborted(process, Math.min(endMs, timeoutMs), signal)
+  if (signal.aborted) return { ...ABORTED, degraded: false, durationMs: clock.monotonicMs() - startedAt }
   if (reuse !== undefined && Math.max(connectMs, endMs) < timeoutMs)
     reuse.left = { isOpen: true, close: () => undefined }
   const result = endMs < timeoutMs ? ended : connectMs < timeoutMs ? NO_ANSWER : NO_CONNECTION
   return { ...result, degraded: false, durationMs: clock.monotonicMs() - startedAt }
+}
+
+function sleepUnlessAborted({ clock }: SimulatedProcess, ms: number, signal: Signal): Promise<void> {
+  return new Promise((resolve) => {
+    const end = (): void => {
+      cancel()
+      signal.removeEventListener('abort', end)
+      resolve()
+    }
+    const cancel = clock.after(ms, end)
+    signal.addEventListener('abort', end)
+    if (signal.aborted) end()
+  })
 }
 
 /** How a probe would go without its timeout. The times count from its start. */
@@ -78,24 +96,31 @@ interface Course extends Pick<ProbeResult, 'outcome' | 'reason' | 'kind'> {
   readonly endMs: number
 }
 
-function drawCourse({ chance, network, member }: SimulatedProcess, target: ProbeTarget): Course {
+function drawCourse({ chance, network, member }: SimulatedProcess, target: ProbeTarget, isConnected: boolean): Course {
   const { address, family, connectTo, check } = target
   const host = connectTo ?? (family === 'name' ? network.findHost(address, member) : undefined) ?? address
   const port = 'port' in check ? check.port : undefined
   const outcome = network.probe(member, host, port)
   if (outcome === 'failure' && !network.isHeard(member, host, port)) return { ...NO_CONNECTION, endMs: NEVER }
-  if (outcome === 'success' && network.loss > 0) {
+  const gray = outcome === 'success' ? network.grayFailureFor(member, host) : undefined
+  const loss = gray?.effect === 'loss' ? gray.share : network.loss
+  if (outcome === 'success' && loss > 0) {
     const roundTripMs = 2 * network.delayMs(member, OUTSIDE, chance)
-    return { ...PASSED, ...lossyProbe(network.loss, roundTripMs, network.isSlow(address), chance) }
+    const times = lossyProbe(loss, roundTripMs, network.isSlow(address), chance)
+    return { ...PASSED, ...(isConnected ? { connectMs: 0, endMs: times.endMs - times.connectMs } : times) }
   }
   const endMs = chance.between(1, Math.min(200, check.timeoutMs / 2))
   if (outcome === 'inconclusive') return { outcome, reason: 'the check cannot run', endMs }
   const usual = { ...PASSED, connectMs: Math.floor(endMs / 2), endMs }
+  if (gray !== undefined && chance.chance(gray.share)) {
+    if (gray.effect === 'errors') return { ...usual, ...ERROR }
+    return { ...(gray.effect === 'timeouts' ? usual : NO_CONNECTION), endMs: NEVER }
+  }
   switch (network.has('flatterer', member.name) ? undefined : network.origins.conditionOf(host)) {
     case 'restarting':
       return { outcome, reason: 'connection refused', kind: 'closed', endMs }
     case 'erring':
-      return { ...usual, outcome, reason: 'status 503' }
+      return { ...usual, ...ERROR }
     case 'overloaded':
       return { ...usual, endMs: NEVER }
     case 'patchy':
@@ -118,5 +143,7 @@ const RESET: ProbeResult = {
 }
 const RESET_SHARE = 0.1
 const PASSED = { outcome: 'success', reason: 'connected' } as const
+const ABORTED = { outcome: 'inconclusive', reason: 'the prober is stopping' } as const
+const ERROR = { outcome: 'failure', reason: 'status 503' } as const
 const NO_ANSWER = { outcome: 'failure', reason: 'no answer' } as const
 const NO_CONNECTION = { outcome: 'failure', reason: 'connection timed out', kind: 'silent' } as const

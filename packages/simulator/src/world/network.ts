@@ -2,6 +2,7 @@ import type { ProbeResult } from '@windrose/health'
 import { Draw } from '../draw.ts'
 import type { Timeline } from '../host/timeline.ts'
 import { type Fault, type FaultKind, FLEET } from './faults.ts'
+import { type GrayFailure, isSeenFrom } from './gray-failure.ts'
 import { type Layout, type Member, OUTSIDE, siteOf, somebodyAt } from './layout.ts'
 import { Origins } from './origins.ts'
 
@@ -19,8 +20,12 @@ export class Network {
   readonly origins: Origins
   /** The share of the packets of probes that is lost. If it is set, origins also answer with varying speed. */
   loss = 0
+  /** By address. `probe` and `isUp` know nothing of them, so these addresses need judges of their own. */
+  readonly grayFailures: Map<string, GrayFailure> = new Map()
   /** The number of probes that were sent. */
   probes = 0
+  /** How many kept connections each prober renews in a second. At the real rate, a small fleet would seldom use one twice. */
+  renewalsPerSecond = 1
   /** The address that a prober finds for a host name. By default no name leads to a machine. */
   findHost: (name: string, from: Member) => string | undefined = () => undefined
   readonly #layout: Layout
@@ -129,6 +134,12 @@ export class Network {
       this.has('edge', site) || this.has('private', site) || this.has('deaf', from.name) || this.has('liar', from.name)
     const isOpen = this.reaches(from, somebodyAt(site)) && (from.site === site || !isShut)
     return isOpen && this.#lives(address, site) && this.origins.conditionOf(address) !== 'off'
+  }
+
+  /** The gray failure that the probes of a machine meet at an address. */
+  grayFailureFor(from: Member, address: string): GrayFailure | undefined {
+    const failure = this.grayFailures.get(address)
+    return failure && isSeenFrom(failure, from.site, siteOf(this.#layout, address)) ? failure : undefined
   }
 
   /** With `loss`: an origin is slow for one in a hundred stretches of 5 s, for all places at once. */

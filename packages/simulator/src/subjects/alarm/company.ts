@@ -7,7 +7,7 @@ import { addressAt, layoutOf } from '../../world/layout.ts'
 import { Owner } from '../clients/owner.ts'
 import { Pusher } from '../clients/pusher.ts'
 import { spellStep } from '../clients/routine.ts'
-import type { Pool } from '../clients/services.ts'
+import { familyOf, type Pool } from '../clients/services.ts'
 import { noticesOf } from '../notices/notice.ts'
 
 /**
@@ -40,6 +40,26 @@ export function companyHour(seed: number): History {
       world.rule('A5 quiet', brokenBy(kind === 'answers_failing' && `${from.name} sends "${text}"`))
   })
   return history
+}
+
+/** Adds the company with the same rate of deploys, and no failure. A pool of one machine cannot be deployed in turn, and is spared. */
+export function addCompanyRoutine(history: History): {
+  readonly addresses: readonly string[]
+  readonly deploys: number
+} {
+  const draw = new Draw(history.seed)
+  const pools = addCompany(history)
+  const rolling = pools.filter(({ addresses }) => addresses.filter((one) => familyOf(one) === 'ipv4').length > 1)
+  const busyUntil = new Map(rolling.map(({ owner }) => [owner, 0]))
+  let deploys = 0
+  for (let atMs = WARM_MS; atMs < WARM_MS + history.busyMs; atMs += TURN_MS / 5, deploys++) {
+    const service = draw.pick([...busyUntil].flatMap(([owner, until]) => (until <= atMs ? owner : [])))
+    for (const step of rolling.flatMap((pool) => (pool.owner === service ? deploy(pool, atMs) : []))) {
+      history.steps.push(step)
+      busyUntil.set(service, Math.max(busyUntil.get(service)!, step.atMs + 2 * RESTART_MS))
+    }
+  }
+  return { addresses: [...new Set(pools.flatMap(({ addresses }) => addresses))], deploys }
 }
 
 const TURNS = 20

@@ -1,0 +1,103 @@
+import { WARM_MS } from '../history.ts'
+import { addCompanyRoutine } from '../subjects/alarm/company.ts'
+import { addInitService, GRAY_KEYS, grayStep, initFleet } from '../subjects/gray/init-fleet.ts'
+import { type GrayFailure, printGrayFailure } from '../world/gray-failure.ts'
+import { playForPages, printSpread, watchMoves } from './moves.ts'
+import { overloadFigures } from './overload.ts'
+
+type Figures = (seed: number, forMs: number) => AsyncGenerator<string>
+
+/** What clients go through when sites half work, under the check of `init`. Each gives lines of text. */
+export const GRAY_FIGURES: Readonly<Record<string, Figures>> = {
+  errors: leavingFigures('errors', [0.5, 0.2], 20),
+  loss: leavingFigures('loss', [0.4, 0.25, 0.1], 5),
+  link: stayingFigures({ effect: 'loss', share: 0.4, from: 'sin' }, 2),
+  everywhere: stayingFigures({ effect: 'errors', share: 0.2 }, 4),
+  overload: overloadFigures,
+  company: companyFigures,
+}
+
+/** The first pool of so many services fails for at most ten minutes, and is then repaired. */
+function leavingFigures(effect: GrayFailure['effect'], shares: readonly number[], count: number): Figures {
+  return async function* (seed, forMs) {
+    const failingMs = Math.min(forMs, FAILING_MS)
+    const repairedAt = WARM_MS + failingMs
+    for (const share of shares) {
+      const history = initFleet(seed, failingMs + Math.min(forMs, RETURN_MS))
+      const moves = Array.from({ length: count }, () => {
+        const { name, pools } = addInitService(history, { sizes: [1, 1] })
+        history.steps.push(grayStep(pools[0]!, { effect, share }, WARM_MS, failingMs))
+        return watchMoves(history, name, 'ams')
+      })
+      await playForPages(history)
+      const during = moves.map((times) => times.filter((at) => at <= repairedAt))
+      const isAway = (times: readonly number[]): boolean => times.length % 2 === 1
+      const print = (what: string, times: readonly number[], since: number): string => {
+        const seconds = times.map((at) => (at - since) / 1000)
+        return `  ${times.length} ${what}${times.length === 0 ? '' : `: ${printSpread(seconds, ' s')}`}`
+      }
+      const first = during.flatMap((times) => times[0] ?? [])
+      const lasting = moves.flatMap((times) => findLastingLeave(times) ?? [])
+      const back = moves.flatMap((times) => (!isAway(times) && times.at(-1)! > repairedAt ? times.at(-1)! : []))
+      yield `${printGrayFailure({ effect, share })} at one site for ${failingMs / 60_000} min, ${count} services:`
+      yield print('left it', first, WARM_MS)
+      yield print('left it for a minute or more', lasting, WARM_MS)
+      yield `  moves before the repair: ${printSpread(during.map(({ length }) => length))}`
+      yield print('returned after the repair', back, repairedAt)
+      yield `  ${moves.filter(isAway).length} were still away at the end`
+    }
+  }
+}
+
+const FAILING_MS = 600_000
+/** A minute more than C8 allows. */
+const RETURN_MS = 360_000
+
+/** A few failures in a row take a site out for some seconds, which is of no help to its clients. */
+function findLastingLeave(times: readonly number[]): number | undefined {
+  return times.find((at, i) => i % 2 === 0 && (times[i + 1] ?? Number.POSITIVE_INFINITY) - at >= 60_000)
+}
+
+/** All pools of so many services have the same failure, so no move helps anybody. */
+function stayingFigures(failure: GrayFailure, count: number): Figures {
+  return async function* (seed, forMs) {
+    const history = initFleet(seed, forMs)
+    const moves = Array.from({ length: count }, () => {
+      const { name, pools } = addInitService(history)
+      history.steps.push(grayStep(pools.flat(), failure, WARM_MS))
+      return history.layout.sites.map((site) => watchMoves(history, name, site))
+    })
+    const pages = await playForPages(history)
+    const spread = printSpread(moves.map((ofSites) => ofSites.flat().length))
+    yield `${printGrayFailure(failure)} at all sites, ${count} services: ${pages.length} pages; moves of a service, summed over the clients of three sites: ${spread}`
+  }
+}
+
+/** The services of examples/company keep their types of check, and get the timing and the keys of `init`. */
+async function* companyFigures(seed: number, forMs: number): AsyncGenerator<string> {
+  const history = initFleet(seed, forMs, ['fra', 'iad', 'sin'])
+  const { settings, layout, steps } = history
+  const { addresses, deploys } = addCompanyRoutine(history)
+  for (const check of Object.values(settings.checks) as { type: string }[]) {
+    if (check.type !== 'push') Object.assign(check, INIT_TIMING, GRAY_KEYS)
+    if (check.type.startsWith('http')) Object.assign(check, { keep_connection: '10m' })
+  }
+  steps.push(grayStep(addresses, { effect: 'errors', share: 0.01 }, WARM_MS))
+  const clients = Object.keys(settings.zone.steer).flatMap((name) =>
+    layout.sites.map((site) => ({ name, site, moves: watchMoves(history, name, site) })),
+  )
+  const pages = await playForPages(history)
+  yield `the company with ${deploys} deploys and 1 % errors at all ${addresses.length} addresses: ${clients.flatMap(({ moves }) => moves).length} moves, ${pages.length} pages`
+  for (const { name, site, moves } of clients) if (moves.length > 0) yield `  ${name} at ${site}: ${moves.length} moves`
+  for (const text of pages) yield `  ${text}`
+}
+
+/** `init` leaves the last three at their defaults. */
+const INIT_TIMING = {
+  interval: '5s',
+  fast_interval: '1s',
+  down_after: '2s',
+  timeout: undefined,
+  rise: undefined,
+  fall: undefined,
+}

@@ -1,0 +1,65 @@
+import { RENEWALS_PER_SECOND } from '@windrose/health'
+import { beginHistory, type History, type Step } from '../../history.ts'
+import { type GrayFailure, printGrayFailure } from '../../world/gray-failure.ts'
+import { addressAt, layoutOf } from '../../world/layout.ts'
+import { INIT_CHECK } from '../health/services.ts'
+
+/** The keys that `init` writes against sites that half work. */
+export const GRAY_KEYS: object = { when_unreliable: 'avoid' }
+
+/** A server at each of three sites. Their checks get `down_after`, and they renew connections at the real rate. */
+export function initFleet(seed: number, busyMs: number, sites: readonly string[] = ['ams', 'ord', 'sin']): History {
+  const layout = layoutOf(sites, { stores: ['cloud'], isSigned: false })
+  const history = beginHistory(seed, { ...layout, hasDownAfter: true }, busyMs)
+  history.preparations.push(({ network }) => Object.assign(network, { renewalsPerSecond: RENEWALS_PER_SECOND }))
+  return history
+}
+
+/** It is steered under its own name. The clients at the first site prefer the first pool. */
+export interface InitService {
+  readonly name: string
+  /** The addresses at each site, in the order of the layout. */
+  readonly pools: readonly (readonly string[])[]
+}
+
+/** What differs from `nearest`, with one endpoint at each site. */
+export interface InitKeys {
+  readonly policy?: 'nearest' | 'failover'
+  /** The number of endpoints at the first sites. */
+  readonly sizes?: readonly number[]
+  readonly check?: object
+}
+
+/** Adds a service with its own copy of the check that `init` writes, since a prober draws conclusions within a check. */
+export function addInitService(
+  { layout, settings }: History,
+  { policy = 'nearest', sizes = layout.sites.map(() => 1), check }: InitKeys = {},
+): InitService {
+  const subnet = 1 + Object.keys(settings.services).length
+  const name = `web${subnet}`
+  const pools = sizes.map((length, i) =>
+    Array.from({ length }, (_, host) => addressAt(layout, layout.sites[i]!, subnet, 1 + host)),
+  )
+  settings.checks[name] = { ...INIT_CHECK, type: 'http', port: 80, keep_connection: '10m', ...GRAY_KEYS, ...check }
+  settings.services[name] = {
+    policy,
+    checks: [name],
+    pools: Object.fromEntries(pools.map((addresses, i) => [layout.sites[i], addresses])),
+  }
+  settings.zone.steer[name] = name
+  return { name, pools }
+}
+
+/** Without `forMs` the failure lasts until the end. */
+export function grayStep(addresses: readonly string[], failure: GrayFailure, atMs: number, forMs?: number): Step {
+  return {
+    atMs,
+    text: `${addresses.join(' ')}: ${printGrayFailure(failure)}`,
+    run: ({ network: { grayFailures }, timeline }) => {
+      for (const address of addresses) {
+        grayFailures.set(address, failure)
+        if (forMs !== undefined) timeline.after(forMs, () => grayFailures.delete(address))
+      }
+    },
+  }
+}
