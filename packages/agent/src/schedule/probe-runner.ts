@@ -145,8 +145,8 @@ export class ProbeRunner {
     const result = await probe(entry.target, entry.removed, hooks)
     const { idle, left } = hooks.reuse ?? {}
     const kept = idle === undefined ? 'none' : left === undefined ? 'lost' : 'open'
-    if (!entry.removed.aborted && entry.sampler.take(result, kept, clock.monotonicMs()))
-      onSample?.(entry.target, result.outcome === 'failure')
+    const hasFailed = entry.sampler.take(result, kept, overtaken.aborted, clock.monotonicMs())
+    if (hasFailed !== undefined && !entry.removed.aborted) onSample?.(entry.target, hasFailed)
     return overtaken.aborted ? { ...result, outcome: 'inconclusive' } : result
   }
 

@@ -20,7 +20,7 @@ test.each([
 ])('a target stays up, and is unreliable, if a third of its regular probes %s', async (_, timing, options, failure) => {
   const world = await watchSites([1], timing, options)
   await sicken(world, failure)
-  expect([Math.round(percentOf(world) / 10), world.falls]).toEqual([3, 0])
+  expect([percentOf(world), world.falls]).toEqual([35, 0])
 })
 
 test.each([
@@ -49,7 +49,10 @@ test.each([
   ['the prober itself fails', { outcome: 'inconclusive' }],
 ])('it is no sample if %s', (_, result) => {
   const sampler = new Sampler()
-  expect([sampler.take({ outcome: 'success' }, 'open', 0), sampler.take(result, 'lost', 0)]).toEqual([true, false])
+  expect([sampler.take({ outcome: 'success' }, 'open', false, 0), sampler.take(result, 'lost', false, 0)]).toEqual([
+    false,
+    undefined,
+  ])
 })
 
 test('a score outlives a restart, but not its target', async () => {

@@ -21,14 +21,23 @@ export class Sampler {
     return this.#isPassing && now - this.#sampledAt >= intervalMs / 2
   }
 
-  /** Whether the result of a sample counts. If a kept connection has only gone stale, the retry is the sample. */
-  take({ outcome, kind, durationMs }: ProbeResult, kept: KeptUse, now: number): boolean {
+  /**
+   * Whether a sample has failed; undefined if it proves nothing. If a kept connection has only gone stale, a new connection decides:
+   * that of the follow-up by which it `isOvertaken`, or else that of its retry.
+   */
+  take(
+    { outcome, kind, durationMs }: ProbeResult,
+    kept: KeptUse,
+    isOvertaken: boolean,
+    now: number,
+  ): boolean | undefined {
     const isLost = kept === 'lost' && outcome === 'failure'
     const isStale = isLost && (kind === 'closed' || !this.#survivesIdle)
+    if (outcome === 'inconclusive') return undefined
     if (kept !== 'none') this.#survivesIdle = !isLost
-    if (isStale || outcome === 'inconclusive') return false
+    if (isStale && !isOvertaken) return undefined
     this.#sampledAt = now - durationMs
-    return true
+    return outcome === 'failure' && !isStale
   }
 }
 

@@ -108,7 +108,7 @@ test('failures under a drain are excused until their score could have decayed', 
   const { fleet, score, pass, reactions } = await open()
   await fleet.override(DRAIN)
   await score(BAD)
-  await fleet.clear({ id: DRAIN.id, author: 'ci', at: EPOCH })
+  await fleet.clear({ id: DRAIN.id, by: 'ci', at: EPOCH })
   expect([await pass(50), reactions()]).toEqual(['fra', []])
   expect(await pass(40)).toBe('iad')
 })

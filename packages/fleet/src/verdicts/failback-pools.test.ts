@@ -56,7 +56,7 @@ test.each([
   const server = new TestServer('ns1', [], { sites: ['fra', 'iad', 'sin'], manualFailback: true })
   for (const round of ['up up up', ...rounds.split(', '), 'up up up']) {
     if (round === 'drain') await server.fleet.override(DRAIN)
-    else if (round === 'undrain') await server.fleet.clear({ id: DRAIN.id, author: 'ci', at: EPOCH })
+    else if (round === 'undrain') await server.fleet.clear({ id: DRAIN.id, by: 'ci', at: EPOCH })
     else server.see(...round.split(' '))
     await server.pass(2)
   }

@@ -1,6 +1,6 @@
 import { statusHeadline } from '@windrose/api'
 import { decide, UNPLACED } from '@windrose/steering'
-import { openApi, TOKEN } from '../../testing/control-api.ts'
+import { AUTHORIZED, openApi } from '../../testing/control-api.ts'
 import { ProbingFleet } from '../../testing/probing-fleet.ts'
 import { CONFIG } from '../../testing/server.ts'
 
@@ -49,7 +49,7 @@ function answer() {
   return decide(configuration.services[0], 'ipv4', UNPLACED, table.health).variants[0].endpoints[0].label
 }
 const told = () => notices.map(({ kind, status }) => `${kind} ${status}`)
-const get = async (path) => (await api.get(`/api/v1/${path}`)).json
+const get = async (path) => (await api.get(`/api/v1/${path}`)).json()
 const SHARE = 'unreliable: about 25 % of its probes fail'
 
 test('without the key, an unreliable pool has a note, a metric and a mark, and keeps its clients', async () => {
@@ -100,7 +100,12 @@ test('if all pools are unreliable, clients stay, and the page says why', async (
 
 test('the endpoints of a source are scored like any others', async () => {
   await open(AVOIDED.replace(`fra: [${FRA}]`, 'fra: []'))
-  await api.call('PUT', `/api/v1/services/web/pools/fra/endpoints/${FRA}`, { authorization: `Bearer ${TOKEN}` })
+  await api.call(
+    'PUT',
+    `/api/v1/services/web/pools/fra/endpoints/${FRA}`,
+    { ...AUTHORIZED, 'content-type': 'application/json' },
+    '{}',
+  )
   await pass(20)
   expect(answer()).toBe(FRA)
   sicken(FRA)
