@@ -45,7 +45,7 @@ const failoverSchema = z
           .enum(['auto', 'manual'])
           .prefault('auto')
           .describe(
-            'With `auto`, a failed pool gets its clients back when it recovers. With `manual`, the pool stays drained until you run `windrose failback SERVICE/SITE`.',
+            'With `auto`, a failed pool gets its clients back when it recovers. With `manual`, a pool that has lost its clients to a later tier stays drained until you run `windrose failback SERVICE/SITE`.',
           ),
         trickle: z
           .number()

@@ -177,7 +177,7 @@ const serviceSchema = z.strictObject({
     })
     .prefault('serve_all')
     .describe(
-      'What clients get when every endpoint is down. With `serve_all`, the server answers as if the failed endpoints were up. It uses two kinds of address only if it has no others: addresses that have never worked, and addresses that were already unreachable before this outage. `nodata` gives an empty answer, and `servfail` gives SERVFAIL. If you name another service, such as `sorry` or `web/fra`, that service answers instead. In every case, a client that has a fence gets only the sites that the fence allows. See docs/decisions/when-everything-is-down.md.',
+      'What clients get when every endpoint is down. With `serve_all`, the server answers as if the failed endpoints were up. It uses two kinds of address only if it has no others: addresses that have never worked, and addresses that send no packet back while others respond. `nodata` gives an empty answer, and `servfail` gives SERVFAIL. If you name another service, such as `sorry` or `web/fra`, that service answers instead. In every case, a client that has a fence gets only the sites that the fence allows. See docs/decisions/when-everything-is-down.md.',
     ),
   pools: z
     .record(nameSchema, poolSchema)
