@@ -10,11 +10,10 @@ import {
   unmarked,
   upForMs,
 } from '@windrose/health'
-import { STABILITY_MAX } from '@windrose/steering'
+import { type Endpoint, STABILITY_MAX } from '@windrose/steering'
 import { minOf } from '@windrose/system'
 import { type Contact, lacksContact } from '../contact.ts'
 import type { ScoreReport } from '../unreliable/score-votes.ts'
-import type { UnreliablePools } from '../unreliable/unreliable-pools.ts'
 import { endpointCell } from '../verdicts/endpoint-cell.ts'
 import { type EndpointIndex, type IndexedEndpoint, stateOn } from '../verdicts/endpoint-index.ts'
 import type { FirstFailures } from '../verdicts/first-failures.ts'
@@ -53,7 +52,7 @@ export interface EndpointFacts {
   readonly isNewcomer: boolean
   readonly isAbsent: boolean
   readonly pools: PoolHistory
-  readonly unreliable: UnreliablePools
+  readonly unreliable: { avoidedUntil(endpoint: Endpoint): number }
 }
 
 /** Writes all views of an endpoint. From `dueAt` on, in milliseconds of LivedClock, time alone may have changed them. */
