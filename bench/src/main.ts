@@ -25,14 +25,15 @@ const PROGRESS = fileURLToPath(new URL('progress.json', import.meta.url))
 const USAGE = `Usage: npm run bench [-- OPTIONS]
 
 Measures windrose beside gdnsd, Knot and PowerDNS, on this machine, in network namespaces of its own. About an hour.
-The suites outage, large, main, xdp and flood need root. On the PATH, kubernetes needs kube-apiserver and etcd, and terraform needs tofu.
+The suites outage, unreliable, large, main, xdp and flood need root.
+On the PATH, kubernetes needs kube-apiserver and etcd, and terraform needs tofu.
 
   --only SUITE,...   only these: ${[...SUITES.keys()].join(', ')}
   --rounds N         rounds of each comparison (15)
   --slice MS         length of one load (500)
-  --soak SECONDS     length of the soak test (600)
+  --soak SECONDS     length of the soak test, and of the failures in the suite unreliable (600)
   --changes N        reloads, rollouts and changes of health under load (100)
-  --against FOLDER   a built checkout of another version, for the suites pool, proof, losses, large, main, fleet, watching and teams
+  --against FOLDER   a built checkout of another version, for the suites pool, proof, losses, unreliable, large, main, fleet, watching and teams
   --resume           go on with the last run, if it had the same options: run only the suites that it lacks
   --write            replace each page in bench/ whose suites have all run
 `

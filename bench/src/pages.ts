@@ -41,6 +41,7 @@ import { twoWorkers } from './suites/two-workers.ts'
 import { whatIf } from './suites/what-if.ts'
 import { xdp } from './suites/xdp.ts'
 import { teams } from './teams/teams.ts'
+import { unreliableSites } from './unreliable/unreliable-sites.ts'
 
 /** A program that the benchmark does not install. */
 export interface Needed {
@@ -69,6 +70,13 @@ const debian = (program: string, name: string = program): Needed => ({ program, 
 const ESTATE = [debian('nginx', 'nginx-light'), debian('nft', 'nftables'), debian('openssl')]
 const GDNSD = [gdnsd.from!]
 const REDIS = [debian('redis-server')]
+const RIVALS = [
+  ...GDNSD,
+  ...REDIS,
+  debian('pdns_server', 'pdns-backend-bind'),
+  debian('unbound'),
+  debian('nft', 'nftables'),
+]
 const VETH = { programs: [...GDNSD, debian('ethtool')], needsRoot: true } as const
 const skipsDatabase = true
 
@@ -117,18 +125,7 @@ export const PAGES: readonly Page[] = [
     file: 'FLEET.md',
     title: 'Failures, health and sources',
     suites: {
-      outage: {
-        run: outage,
-        programs: [
-          ...GDNSD,
-          ...REDIS,
-          debian('pdns_server', 'pdns-backend-bind'),
-          debian('unbound'),
-          debian('nft', 'nftables'),
-        ],
-        needsRoot: true,
-        skipsDatabase,
-      },
+      outage: { run: outage, programs: RIVALS, needsRoot: true, skipsDatabase },
       hang: { run: hang },
       capacity: { run: async ({ say }) => daySection(say), skipsDatabase },
       fleet: { run: fleetSize, programs: REDIS, skipsDatabase },
@@ -141,6 +138,11 @@ export const PAGES: readonly Page[] = [
       losses: { run: losses, skipsDatabase },
       dashboard: { run: dashboard, programs: [debian(process.env['CHROMIUM'] ?? 'chromium', 'chromium')] },
     },
+  },
+  {
+    file: 'UNRELIABLE-SITES.md',
+    title: 'Unreliable sites',
+    suites: { unreliable: { run: unreliableSites, programs: RIVALS, needsRoot: true, skipsDatabase } },
   },
   {
     file: 'TEAMS.md',

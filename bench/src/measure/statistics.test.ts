@@ -1,4 +1,4 @@
-import { median, medianInterval, ratios } from './statistics.ts'
+import { mean, median, medianInterval, ratios, standardError } from './statistics.ts'
 
 test.each([
   [[3], 3],
@@ -25,4 +25,8 @@ test('with too few values all of them are in the interval', () => {
 
 test('ratios are taken round by round', () => {
   expect(ratios([2, 9], [1, 3])).toEqual([2, 3])
+})
+
+test('the standard error of a mean comes from the variance of the sample', () => {
+  expect([mean([1, 1, 1, 9]), standardError([1, 1, 1, 9]), standardError([1])]).toEqual([3, 2, Number.NaN])
 })

@@ -1,7 +1,7 @@
 import { createSocket } from 'node:dgram'
 import { composeMessage, type Name, parseMessage, queryMessage, Rtype, readName } from '@windrose/dns'
 import { ZONE } from '../world/world.ts'
-import { SPARE } from './origins.ts'
+import { SPARE_NETWORK } from './origins.ts'
 
 /** Asks a server for some names again and again, and notes when each is first answered with the spare site. */
 export class MoveWatch {
@@ -26,8 +26,7 @@ export class MoveWatch {
   }
 
   add(label: string): void {
-    const query = queryMessage({ qname: readName(`${label}.${ZONE}.`) as Name, qtype: Rtype.A, id: this.#asked.length })
-    this.#asked.push({ label, query: composeMessage({ ...query, rd: true }) })
+    this.#asked.push({ label, query: addressQuery(label, this.#asked.length) })
   }
 
   get isDone(): boolean {
@@ -44,9 +43,15 @@ export class MoveWatch {
     if ('malformed' in response || response.answers.length === 0) return
     const { label } = this.#asked[response.id]!
     this.answered.add(label)
-    const isMoved = response.answers.every(({ rdata }) => rdata.join('.') === SPARE)
+    const isMoved = response.answers.every(({ rdata }) => rdata.join('.').startsWith(SPARE_NETWORK))
     if (isMoved && !this.movedAt.has(label)) this.movedAt.set(label, performance.now())
   }
 }
 
 const PARTS = 4
+
+/** A query for the IPv4 addresses of a label in the zone, with recursion desired. */
+export function addressQuery(label: string, id: number): Uint8Array {
+  const query = queryMessage({ qname: readName(`${label}.${ZONE}.`) as Name, qtype: Rtype.A, id })
+  return composeMessage({ ...query, rd: true })
+}

@@ -21,10 +21,11 @@ export const SITES: readonly Site[] = FAILURES.flatMap((failure, kind) =>
     return { name: `s${number}`, addresses: [`127.${number}.0.1`, `127.${number}.0.2`], failure }
   }),
 )
-export const SPARE = '127.99.0.1'
+/** The addresses of all spare sites begin with this. */
+export const SPARE_NETWORK = '127.99.0.'
 export const ORIGIN_PORT = 8080
-/** Probes from this address can be made to fail while the sites work. */
-export const LIAR = '127.0.0.3'
+/** The agent probes from this address, so that it can be shown something else than the servers. */
+export const AGENT_ADDRESS = '127.0.0.3'
 
 /** The web servers of all sites. Silence and refusals are rules of the packet filter, so they need root. */
 export class Origins {
@@ -36,7 +37,7 @@ export class Origins {
   readonly #server = createServer(({ url = '', socket }, response) => {
     this.probes.set(url, (this.probes.get(url) ?? 0) + 1)
     const isUnavailable = performance.now() < (this.#unavailable.get(socket.localAddress!) ?? 0)
-    const fails = isUnavailable || (this.isLying && socket.remoteAddress === LIAR)
+    const fails = isUnavailable || (this.isLying && socket.remoteAddress === AGENT_ADDRESS)
     response.writeHead(fails ? 503 : 200).end('ok')
   })
 
@@ -72,6 +73,6 @@ export class Origins {
 }
 
 /** It can take seconds on a busy machine, in which the origins must go on answering. */
-async function nft(rules: string): Promise<void> {
+export async function nft(rules: string): Promise<void> {
   await promisify(execFile)('nft', [rules], { env: WITH_SBIN })
 }

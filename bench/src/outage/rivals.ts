@@ -6,11 +6,17 @@ import { type Command, endProcess, startPeer } from '../peers/peer.ts'
 import { COMMAND, checkOfInit, serveCommand, writeConfiguration } from '../peers/windrose.ts'
 import { takePort } from '../suites/bench.ts'
 import { WORLD, ZONE } from '../world/world.ts'
-import { ORIGIN_PORT, SITES, SPARE } from './origins.ts'
+import { ORIGIN_PORT } from './origins.ts'
 
-/** Each site has several names, so that a cache holds its addresses with several ages. */
-export const NAMES_EACH = 6
 export const TTL_S = 30
+
+/** A site, and the spare site that its names fail over to. */
+export interface Failover {
+  readonly name: string
+  readonly addresses: readonly string[]
+  readonly labels: readonly string[]
+  readonly spare: { readonly name: string; readonly address: string }
+}
 
 /** A balancer that watches the origins, with a resolver in front of it. */
 export interface Rival {
@@ -25,57 +31,71 @@ export interface Rival {
 /** Starts programs in a folder, and remembers how to stop them. */
 export class Rivals {
   readonly #folder: string
+  readonly #sites: readonly Failover[]
   readonly #stops: (() => Promise<void>)[] = []
 
-  constructor(folder: string) {
+  constructor(folder: string, sites: readonly Failover[]) {
+    this.#sites = sites
     this.#folder = folder
   }
 
   /** Two servers and an agent with two stores, and the check that `init` writes. */
-  async windrose(title: string, path: string, edit: (check: string) => string = String): Promise<Rival> {
+  async windrose(
+    title: string,
+    path: string,
+    { edit = String, command = COMMAND }: { readonly edit?: (check: string) => string; readonly command?: string } = {},
+  ): Promise<Rival> {
     const stores = await Promise.all([RedisProcess.start(), RedisProcess.start()])
     for (const store of stores) this.#stops.push(() => store.stop())
     const yaml = windroseSettings(
-      edit(checkOfInit(join(this.#folder, `init-${takePort()}`), `http://${ZONE}:${ORIGIN_PORT}${path}`)),
+      this.#sites,
+      edit(checkOfInit(join(this.#folder, `init-${takePort()}`), `http://${ZONE}:${ORIGIN_PORT}${path}`, command)),
     )
     const ports: number[] = []
     for (const name of ['a', 'b']) {
       const health = JSON.stringify({ control: [], stores: stores.map(({ url }) => url), name, vantage: name })
       const port = await this.#start(name, (folder, port) => {
         writeConfiguration(yaml, ZONE_HEAD, { world: WORLD, place: { folder, port }, health })
-        return serveCommand({ folder, port, database: '' })
+        return serveCommand({ folder, port, database: '' }, command)
       })
       ports.push(port)
     }
-    const liar = ['--import', new URL('./probe-as-liar.js', import.meta.url).href]
-    const args = ['agent', '--vantage', 'c', '--name', 'c', '--no-control', '--state-dir', join(this.#folder, path)]
-    const agent = spawn(process.execPath, [...liar, COMMAND, ...args, ...stores.map(({ url }) => `--store=${url}`)], {
-      stdio: 'ignore',
-    })
+    const preload = ['--import', new URL('./probe-from-own-address.js', import.meta.url).href]
+    const state = join(this.#folder, `agent-${ports[0]}`)
+    const args = ['agent', '--vantage', 'c', '--name', 'c', '--no-control', '--state-dir', state]
+    const agent = spawn(
+      process.execPath,
+      [...preload, command, ...args, ...stores.map(({ url }) => `--store=${url}`)],
+      {
+        stdio: 'ignore',
+      },
+    )
     this.#stops.push(() => endProcess(agent))
     return this.#behindResolver({ title, path, places: 3, port: ports[0]! })
   }
 
-  async gdnsd(): Promise<Rival> {
-    const resources = SITES.map(
-      ({ name, addresses }) =>
-        `${name} => { service_types => web, datacenters => [a, b], dcmap => { a => [${addresses}], b => ${SPARE} } }`,
+  /** `settings` are those of its check that differ from the defaults. */
+  async gdnsd(title: string, settings: Readonly<Record<string, number>> = {}): Promise<Rival> {
+    const more = Object.entries(settings).map(([key, value]) => `, ${key} => ${value}`)
+    const resources = this.#sites.map(
+      ({ name, addresses, spare }) =>
+        `${name} => { service_types => web, datacenters => [a, b], dcmap => { a => [${addresses}], b => ${spare.address} } }`,
     )
     const port = await this.#start('gdnsd', (folder, port) => {
       mkdirSync(join(folder, 'zones'))
       writeFileSync(
         join(folder, 'config'),
         `options => { listen => 127.0.0.1:${port}, run_dir => ${folder}, state_dir => ${folder} }
-service_types => { web => { plugin => http_status, port => ${ORIGIN_PORT}, url_path => /gdnsd } }
+service_types => { web => { plugin => http_status, port => ${ORIGIN_PORT}, url_path => /gdnsd${more.join('')} } }
 plugins => { metafo => { resources => { ${resources.join('\n')} } } }\n`,
       )
       writeFileSync(
         join(folder, 'zones', ZONE),
-        zoneWith(({ name }) => `DYNA metafo!${name}`),
+        zoneWith(this.#sites, ({ name }) => `DYNA metafo!${name}`),
       )
       return { program: 'gdnsd', args: ['-c', folder, 'start'] }
     })
-    return this.#behindResolver({ title: 'gdnsd, defaults', path: '/gdnsd', places: 1, port })
+    return this.#behindResolver({ title, path: '/gdnsd', places: 1, port })
   }
 
   async powerdns(): Promise<Rival> {
@@ -83,7 +103,10 @@ plugins => { metafo => { resources => { ${resources.join('\n')} } } }\n`,
     const port = await this.#start('powerdns', (folder, port) => {
       writeFileSync(
         join(folder, 'zone'),
-        zoneWith(({ addresses }) => `LUA A "ifurlup('${url}', {{'${addresses.join("','")}'}, {'${SPARE}'}})"`),
+        zoneWith(
+          this.#sites,
+          ({ addresses, spare }) => `LUA A "ifurlup('${url}', {{'${addresses.join("','")}'}, {'${spare.address}'}})"`,
+        ),
       )
       writeFileSync(join(folder, 'named.conf'), `zone "${ZONE}" { type master; file "${folder}/zone"; };`)
       const settings = [
@@ -132,23 +155,24 @@ stub-zone:
   }
 }
 
-export function labelsOf(site: { readonly name: string }): readonly string[] {
-  return Array.from({ length: NAMES_EACH }, (_, i) => `${site.name}-${i}`)
-}
-
 const ZONE_HEAD = `$TTL ${TTL_S}\n@ SOA ns1 hostmaster 1 3600 900 604800 30\n@ NS ns1\nns1 A 127.0.0.1\n`
 
-function zoneWith(record: (site: (typeof SITES)[number]) => string): string {
-  return ZONE_HEAD + SITES.flatMap((site) => labelsOf(site).map((label) => `${label} ${record(site)}\n`)).join('')
+function zoneWith(sites: readonly Failover[], record: (site: Failover) => string): string {
+  return ZONE_HEAD + sites.flatMap((site) => site.labels.map((label) => `${label} ${record(site)}\n`)).join('')
 }
 
-function windroseSettings(check: string): string {
-  const services = SITES.map(({ name, addresses }) => [
+function windroseSettings(sites: readonly Failover[], check: string): string {
+  const services = sites.map(({ name, addresses, spare }) => [
     name,
-    { policy: { failover: [name, 'spare'] }, checks: ['web'], pools: { [name]: addresses, spare: [SPARE] } },
+    {
+      policy: { failover: [name, spare.name] },
+      checks: ['web'],
+      pools: { [name]: addresses, [spare.name]: [spare.address] },
+    },
   ])
-  const steer = SITES.flatMap((site) => labelsOf(site).map((label) => [label, site.name]))
-  return `sites: { ${SITES.map(({ name }) => `${name}: {}`).join(', ')}, spare: {} }
+  const steer = sites.flatMap((site) => site.labels.map((label) => [label, site.name]))
+  const names = new Set(sites.flatMap(({ name, spare }) => [name, spare.name]))
+  return `sites: { ${[...names].map((name) => `${name}: {}`).join(', ')} }
 checks: { web: ${check} }
 services: ${JSON.stringify(Object.fromEntries(services))}
 zones: { ${ZONE}: { records: zone, steer: ${JSON.stringify(Object.fromEntries(steer))} } }\n`

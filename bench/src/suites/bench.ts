@@ -18,7 +18,7 @@ export interface Bench {
   readonly rounds: number
   /** Duration of one load, in milliseconds. */
   readonly sliceMs: number
-  /** Duration of the soak test, in seconds. */
+  /** Duration of the soak test and of the failures of unreliable sites, in seconds. */
   readonly soakSeconds: number
   /** Number of reloads, and of changes of health, under load. */
   readonly changes: number

@@ -1,25 +1,27 @@
 import { monitorEventLoopDelay } from 'node:perf_hooks'
 import { setTimeout as pause } from 'node:timers/promises'
 import { SeededRandom } from '../load/seeded-random.ts'
+import { mean } from '../measure/statistics.ts'
 import { MoveWatch } from '../outage/move-watch.ts'
-import { FAILURES, type Failure, Origins, SITES, SITES_EACH, type Site } from '../outage/origins.ts'
-import { labelsOf, NAMES_EACH, type Rival, Rivals, TTL_S } from '../outage/rivals.ts'
+import { FAILURES, type Failure, Origins, SITES, SITES_EACH, type Site, SPARE_NETWORK } from '../outage/origins.ts'
+import { type Rival, Rivals, TTL_S } from '../outage/rivals.ts'
 import type { Goal, Section } from '../report/section.ts'
 import type { Bench, Suite } from './bench.ts'
 
 /** How long users are sent to a site that has died. All balancers watch the same origins at the same time. */
 export const outage: Suite = async (bench) => {
-  const [origins, rivals] = [new Origins(), new Rivals(bench.folder)]
+  const sites = SITES.map((site) => ({ ...site, labels: labelsOf(site), spare: SPARE }))
+  const [origins, rivals] = [new Origins(), new Rivals(bench.folder, sites)]
   const watched: Watched[] = []
   await origins.start()
   try {
     for (const rival of [
       await rivals.windrose('windrose, as `init` writes it', '/init'),
-      await rivals.windrose('the same without `down_after`', '/plain', (check) =>
-        check.replace(/, down_after: \w+/, ''),
-      ),
+      await rivals.windrose('the same without `down_after`', '/plain', {
+        edit: (check) => check.replace(/, down_after: \w+/, ''),
+      }),
       await rivals.powerdns(),
-      await rivals.gdnsd(),
+      await rivals.gdnsd('gdnsd, defaults'),
     ]) {
       const [direct, cached] = [new MoveWatch(rival.port, DIRECT_MS), new MoveWatch(rival.resolverPort, CACHED_MS)]
       watched.push({ rival, direct, cached })
@@ -38,6 +40,9 @@ export const outage: Suite = async (bench) => {
   }
 }
 
+const SPARE = { name: 'spare', address: `${SPARE_NETWORK}1` }
+/** Each site has several names, so that a cache holds its addresses with several ages. */
+const NAMES_EACH = 6
 const LATE_MAX_MS = 1000
 const DIRECT_MS = 100
 const CACHED_MS = 500
@@ -66,6 +71,10 @@ interface Figures {
   readonly byBlip: number
   /** Sites that were left before they died. They are not in the means. */
   readonly early: number
+}
+
+function labelsOf(site: Site): readonly string[] {
+  return Array.from({ length: NAMES_EACH }, (_, i) => `${site.name}-${i}`)
 }
 
 async function measure(bench: Bench, origins: Origins, watched: readonly Watched[]): Promise<readonly Figures[]> {
@@ -127,8 +136,7 @@ async function measure(bench: Bench, origins: Origins, watched: readonly Watched
   const isEarly = (watch: MoveWatch, site: Site): boolean => secondsOf(watch, site).some((seconds) => seconds < 0)
   const meanOf = (watch: MoveWatch, failure: Failure): number => {
     const sites = SITES.filter((site) => site.failure === failure && !isEarly(watch, site))
-    const seconds = sites.flatMap((site) => secondsOf(watch, site))
-    return seconds.reduce((sum, one) => sum + one, 0) / seconds.length
+    return mean(sites.flatMap((site) => secondsOf(watch, site)))
   }
   return watched.map(({ rival: { title, places }, direct, cached }, i) => ({
     title,
