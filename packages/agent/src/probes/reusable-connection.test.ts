@@ -87,3 +87,31 @@ test('a connection is not used for another address', async () => {
   expect(await probeOn(left, check, '127.0.0.2')).toMatchObject({ outcome: 'inconclusive', left: undefined })
   left.close()
 })
+
+test.each([
+  ['Upgrade', 101, false],
+  ['Close', 204, false],
+  ['keep-alive, TE', 204, true],
+])(
+  'the header "Connection: %s" is sent, and after status %i the connection stays open: %s',
+  async (value, status, isKept) => {
+    const sent = []
+    const port = await servers.serve((socket) =>
+      socket.once('data', (request) => {
+        sent.push(...request.toString().match(/^connection: .*/gim))
+        socket.write(`HTTP/1.1 ${status} OK\r\n\r\n`)
+      }),
+    )
+    const check = { type: 'http', port, headers: { Connection: value }, expectStatus: [[status, status]] }
+    const [single, { outcome, left }] = [await runProbe(check, '127.0.0.1'), await probeOn(undefined, check)]
+    expect(sent).toEqual(Array(2).fill(`connection: ${value}`))
+    expect([single.outcome, outcome, left !== undefined]).toEqual(['success', 'success', isKept])
+    left?.close()
+  },
+)
+
+test('a Connection header in HTTP/2 makes the probe inconclusive, and the reason names it', async () => {
+  const port = await servers.listen(http2.createServer(ok))
+  const result = await probeOn(undefined, { type: 'http', version: '2', port, headers: { Connection: 'Upgrade' } })
+  expect(result).toMatchObject({ outcome: 'inconclusive', reason: expect.stringContaining('"connection"') })
+})

@@ -21,6 +21,7 @@ import type { CheckSettings } from '../schema/check.ts'
 import { asciiHost } from '../values/ascii-host.ts'
 import { withoutUndefined } from '../values/without-undefined.ts'
 import { entriesInOrder } from '../yaml/source-document.ts'
+import { warnOfConnectionHeader } from './connection-header.ts'
 import { compileHttp } from './http.ts'
 import { refuseWrongKeys } from './keys.ts'
 import { refuseBadPattern } from './pattern.ts'
@@ -30,6 +31,7 @@ export function compileChecks(compilation: Compilation): Check[] {
   const { document, settings } = compilation
   return entriesInOrder(document, ['checks'], settings.checks).map(([name, check]) => {
     refuseWrongKeys(compilation, name, check)
+    warnOfConnectionHeader(compilation, name, check)
     const common = check.type === 'push' ? { name, ...PUSH_TIMING } : compileCommon(compilation, name, check)
     return compileCheck(compilation, common, check)
   })

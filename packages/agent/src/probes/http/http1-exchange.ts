@@ -4,7 +4,10 @@ import { Http1Response } from './http1-response.ts'
 
 /** HTTP/1.1 (RFC 9112). */
 export const exchangeHttp1: HttpExchange = (attempt, socket, request, listener) => {
-  const octets = printRequest(request, listener.keep === undefined ? 'close' : 'keep-alive')
+  const connection = request.headers['connection'] ?? (listener.keep === undefined ? 'close' : 'keep-alive')
+  // A client that has sent "close" must send no further request (RFC 9112 section 9.6).
+  const keep = /\bclose\b/i.test(connection) ? undefined : listener.keep
+  const octets = printRequest(request, connection)
   if ('problem' in octets) {
     attempt.giveUp(`cannot send the request: ${octets.problem}`)
     return
@@ -27,8 +30,8 @@ export const exchangeHttp1: HttpExchange = (attempt, socket, request, listener) 
     const taken = response.take(received)
     if (typeof taken === 'object') return attempt.fail(taken.problem)
     if (response.head === undefined) return
-    isKept = taken && listener.keep !== undefined && response.leavesOpen
-    if (isKept) listener.keep!()
+    isKept = taken && keep !== undefined && response.leavesOpen
+    if (isKept) keep!()
     if (!isHeadReported) {
       isHeadReported = true
       attempt.waitingFor = 'response not complete'
