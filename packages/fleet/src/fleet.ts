@@ -150,6 +150,7 @@ export class Fleet {
     if (changed === undefined) this.#table.reset(endpointIndex, before)
     else this.#table.replaceRows(endpointIndex, before, changed)
     if (changed !== undefined && endpointIndex.list === before.list) {
+      this.#targets.change(before, endpointIndex)
       // No probe announces what a source reports of readiness.
       const hasTurned = (row: number): boolean =>
         isUnready(endpointIndex.endpoints[row]?.rule) !== isUnready(before.endpoints[row]?.rule)

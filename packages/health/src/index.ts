@@ -55,7 +55,7 @@ export {
   markUnready,
   unmarked,
 } from './checks/check-rule.ts'
-export { checkTimeMs, riseTimeMs } from './checks/check-time.ts'
+export { checkTimeMs, renewalWaitMs, riseTimeMs } from './checks/check-time.ts'
 export {
   type EndpointMemory,
   isForgotten,

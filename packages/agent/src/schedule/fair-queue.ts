@@ -8,8 +8,8 @@ export class FairQueue<Item> {
     return this.#groupOf.size
   }
 
-  get groupCount(): number {
-    return this.#groups.size
+  groupOf(item: Item): string | undefined {
+    return this.#groupOf.get(item)
   }
 
   itemsOf(group: string): Iterable<Item> {
@@ -35,11 +35,16 @@ export class FairQueue<Item> {
 
   /** Removes the item whose turn it is. The queue must not be empty. */
   take(): Item {
-    const [group, items] = this.#groups.entries().next().value!
-    const item = items.values().next().value!
-    this.#groups.delete(group)
-    this.#groups.set(group, items)
+    const item = this.next()
     this.delete(item)
     return item
+  }
+
+  /** Like `take`, but the item stays first in its group. */
+  next(): Item {
+    const [group, items] = this.#groups.entries().next().value!
+    this.#groups.delete(group)
+    this.#groups.set(group, items)
+    return items.values().next().value!
   }
 }

@@ -159,3 +159,29 @@ test('five minutes of errors of one service do not slow the verdicts of another'
   world.origin = () => SILENT
   expect(await world.msUntilDown(20)).toBeLessThan(4500)
 })
+
+test.each([
+  ['from the start', (number) => (number < 3 ? `small${number}` : 'large')],
+  ['since a change', () => 'large'],
+])('endpoints that are alone in their pools %s do not wait behind a thousand others', async (_, poolOf) => {
+  const world = await watchSites([1000], {}, { poolOf })
+  world.prober.changeTargets(
+    world.targets.slice(0, 3).map((target) => ({ ...target, pool: `small${target.number}` })),
+    [],
+  )
+  await world.pass(6000)
+  expect((await world.pass(10_000)).filter(({ number }) => number < 3)).toHaveLength(6)
+  world.origin = (number, isKept) => (isKept || number >= 3 ? WELL : SILENT)
+  expect(await world.msUntilDown(3)).toBeLessThanOrEqual(9000)
+  expect(world.prober.stats().checks).toMatchObject([{ targets: 1000 }])
+})
+
+test.each([
+  ['a thousand pools', (number) => `${number}`],
+  ['a large pool and twenty small ones', (number) => `${Math.min(number, 20)}`],
+])('a site with %s costs no more handshakes, and is down as soon if it drops new connections', async (_, poolOf) => {
+  const world = await watchSites([1000], {}, { poolOf })
+  expect((await world.pass(20_000)).length).toBeLessThan(440)
+  world.origin = (_number, isKept) => (isKept ? WELL : SILENT)
+  expect(await world.msUntilDown(1000)).toBeLessThanOrEqual(4000)
+})

@@ -3,10 +3,11 @@ import type { Timing } from '@windrose/system'
 import type { ProbeSignal } from '../probes/probe-signal.ts'
 import type { IdleConnection, Reuse } from '../probes/probing.ts'
 import { Allowance } from './allowance.ts'
-import { FairQueue } from './fair-queue.ts'
+import { RenewalQueue } from './renewal-queue.ts'
 
 interface Kept {
-  readonly target: ProbeTarget
+  /** As of its latest probe: its pool can change. */
+  target: ProbeTarget
   readonly connection: IdleConnection
   readonly openedAt: number
   isBusy: boolean
@@ -18,7 +19,7 @@ interface Kept {
 
 /**
  * The connections of checks with `keep_connection`. An old connection can work while new ones fail, as after a closed listener, a
- * bad certificate or a full firewall. So connections are closed at a steady rate, in turn over the sites and the oldest first, and
+ * bad certificate or a full firewall. So connections are closed at a steady rate, in turn over the sites and their pools, and
  * a target without one connects again.
  *
  * An old connection can also get errors while new ones work, as from a process that drains. So its errors count only after a new
@@ -31,7 +32,7 @@ export class KeptConnections {
   readonly #kept = new Map<string, Kept>()
   /** Those that a probe uses, also if they have been closed meanwhile. */
   readonly #used = new Map<string, Kept>()
-  readonly #queue = new FairQueue<Kept>()
+  readonly #queue = new RenewalQueue<Kept>()
   readonly #perSecond: number
   readonly #closes: Allowance
   /** The targets whose connection worked until it was closed here. */
@@ -93,6 +94,7 @@ export class KeptConnections {
     const { id } = target
     const used = this.hasIdle(target) ? this.#kept.get(id) : undefined
     if (used !== undefined) {
+      used.target = target
       used.isBusy = true
       this.#used.set(id, used)
     }
@@ -152,9 +154,9 @@ export class KeptConnections {
   /** Call it often. `isSparing` closes only one of each site a second, for a prober that is short of time. */
   closeInTurn(isSparing: boolean): void {
     const now = this.#clock.monotonicMs()
-    while (this.#queue.size > 0 && this.#closes.has(now)) {
+    while (this.#queue.siteCount > 0 && this.#closes.has(now)) {
       // Each site has its turn once a second, however many there are.
-      const share = this.#perSecond / this.#queue.groupCount
+      const share = this.#perSecond / this.#queue.siteCount
       this.#closes.take(now, isSparing ? share : Math.min(1, share))
       const { id } = this.#queue.take().target
       this.close(id)
@@ -163,7 +165,7 @@ export class KeptConnections {
   }
 
   #joinQueue(kept: Kept, { outcome }: ProbeResult): void {
-    this.#queue.add(kept, `${kept.target.site ?? ''} ${outcome}`)
+    this.#queue.add(kept, `${kept.target.site ?? ''} ${outcome}`, kept.target.pool ?? '')
   }
 }
 

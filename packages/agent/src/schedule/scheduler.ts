@@ -65,14 +65,19 @@ export class Scheduler {
     for (const target of added) this.#add(target, spreadMs, this.#runner.loadOf(target.check).targets)
   }
 
-  /** Removes some targets, and adds others, whose first probes start at once, one each millisecond. */
+  /** Removes some targets, and adds others, whose first probes start at once, one each millisecond. Known ones keep their schedule. */
   changeTargets(added: readonly ProbeTarget[], gone: readonly string[]): void {
     for (const entry of gone.flatMap((id) => this.#entries.get(id) ?? [])) {
       this.#runner.loadOf(entry.target.check).targets--
       this.#remove(entry)
     }
     const unknown = added.filter(({ id }) => !this.#entries.has(id))
-    for (const target of unknown) {
+    for (const target of added) {
+      const known = this.#entries.get(target.id)
+      if (known !== undefined) {
+        this.#runner.loadOf(known.target.check).targets--
+        known.target = target
+      }
       this.#runner.loadOf(target.check).targets++
       this.#doubts.add(target)
     }

@@ -18,6 +18,7 @@ export async function watchSites(sizes, timing = {}, options = {}, nameOf = (_nu
     .map((site, number) => ({
       ...makeProbeTarget(`10.0.${number >> 8}.${number & 255}`, 'ipv4', { ...check, name: nameOf(number) }),
       site,
+      pool: options.poolOf?.(number),
       number,
     }))
   const world = { origin: (_number, _isKept) => WELL, connects: [], open: new Set(), falls: 0, rounds: 0 }
@@ -60,6 +61,7 @@ export async function watchSites(sizes, timing = {}, options = {}, nameOf = (_nu
   return Object.assign(world, {
     prober,
     list,
+    targets,
     /** Returns the new connections of that time. */
     async pass(ms) {
       world.connects = []

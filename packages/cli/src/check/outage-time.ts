@@ -2,6 +2,7 @@ import type { Configuration } from '@windrose/config'
 import { type Check, type CheckRule, checkTimeMs, leavesOf, upForMs } from '@windrose/health'
 import { printSpan } from '@windrose/text'
 import { findSizeDoubt } from './probe-load.ts'
+import { findRenewalTime, printRenewalTime, type RenewalTime } from './renewal-time.ts'
 
 /** How long users are sent to a site that has died without a sound, by the service and the check that take longest. */
 export interface OutageTime {
@@ -14,6 +15,8 @@ export interface OutageTime {
   readonly cachedSeconds: number
   /** Present if the times may not hold at the size of the configuration: why. */
   readonly doubt?: string
+  /** Present if probes reuse connections. */
+  readonly renewal?: RenewalTime
 }
 
 /** Undefined if no service has a check. */
@@ -37,7 +40,8 @@ export function findOutageTime(configuration: Configuration): OutageTime | undef
     if (slowest === undefined || totalOf(time) > totalOf(slowest)) slowest = time
   }
   const doubt = findSizeDoubt(configuration)
-  return slowest && { ...slowest, ...(doubt !== undefined && { doubt }) }
+  const renewal = findRenewalTime(configuration)
+  return slowest && { ...slowest, ...(doubt !== undefined && { doubt }), ...(renewal && { renewal }) }
 }
 
 /** The check that takes an endpoint down when all of them begin to fail at once; undefined if none counts. */
@@ -58,7 +62,8 @@ export function printOutageTime(time: OutageTime | undefined, { endpoints, servi
   const unchecked = endpoints.find(({ rule }) => leavesOf(rule).every(({ observe }) => observe))
   const never = unchecked && `; in ${services[unchecked.service]!.name} an endpoint without checks stays for good`
   const { maxConcurrent, maxRate } = checks.find(({ name }) => name === check)!
+  const renewal = time.renewal === undefined ? '' : `\n${printRenewalTime(time.renewal)}`
   const size = time.doubt === undefined ? '' : `\nthese times may not hold: ${time.doubt}`
   const longer = (maxConcurrent ?? maxRate) === undefined ? '' : ' (longer if max_concurrent or max_rate is reached)'
-  return `a dead site stays in the answers for ${min === max ? max : `${min} to ${max}`}${longer}, and in caches for up to ${cached} more (service ${service}, check ${check})${never ?? ''}${size}`
+  return `a dead site stays in the answers for ${min === max ? max : `${min} to ${max}`}${longer}, and in caches for up to ${cached} more (service ${service}, check ${check})${never ?? ''}${renewal}${size}`
 }

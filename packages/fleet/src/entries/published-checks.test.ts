@@ -2,13 +2,14 @@ import { listTargets } from '@windrose/health'
 import { TCP } from '../testing/fleet.ts'
 import { AGENT_PARTS, printPublished, readPublished } from './published-checks.ts'
 
-function publish(count) {
+function publish(count, place = {}) {
   const checks = [TCP, { ...TCP, name: 'other', port: 81 }]
   const targets = Array.from({ length: count }, (_, i) => ({
     id: i.toString(16).padStart(32, '0'),
     address: `198.18.${i >> 9}.${(i >> 1) & 255}`,
     family: 'ipv4',
     check: checks[i & 1],
+    ...place,
   }))
   const list = listTargets(targets.map(({ id }) => id))
   return { targets, list, text: JSON.stringify(printPublished(list, targets)) }
@@ -25,4 +26,10 @@ test('the targets of 65,000 endpoints with two checks fit into their part, and a
   const read = readPublished(JSON.parse(text))
   expect(read.list.hash).toBe(list.hash)
   expect(JSON.stringify(read.targets) === JSON.stringify(targets)).toBe(true)
+})
+
+test('pools are left out only if the targets would not fit into their part with them', () => {
+  const texts = [60_000, 130_000].map((count) => publish(count, { site: 'frankfurt', pool: 'abcdef' }).text)
+  expect(texts.map((text) => text.includes('"pool"'))).toEqual([true, false])
+  expect(Math.max(...texts.map(({ length }) => length))).toBeLessThan(AGENT_PARTS.checks.maxOctets)
 })

@@ -20,14 +20,23 @@ export function printPublished(list: TargetList, wanted: readonly ProbeTarget[])
     const text = JSON.stringify(target.check)
     if (!positions.has(text)) positions.set(text, positions.size)
     octets += Buffer.byteLength(text) + target.address.length + (target.site?.length ?? 0) + TARGET_OCTETS
+    if (target.pool !== undefined) octets += target.pool.length + POOL_OCTETS
     return { ...target, check: positions.get(text)! }
   })
   if (octets <= AGENT_PARTS.checks.maxOctets) return { list: list.hash, targets }
-  return { list: list.hash, targets: short, checks: [...positions.keys()].map((text): unknown => JSON.parse(text)) }
+  const part = {
+    list: list.hash,
+    targets: short,
+    checks: [...positions.keys()].map((text): unknown => JSON.parse(text)),
+  }
+  if (Buffer.byteLength(JSON.stringify(part)) <= AGENT_PARTS.checks.maxOctets) return part
+  // Without pools, agents still renew their connections by site.
+  return { ...part, targets: short.map(({ pool: _, ...target }) => target) }
 }
 
 /** The JSON of a target without its address, site and check. */
 const TARGET_OCTETS = 92
+const POOL_OCTETS = ',"pool":""'.length
 
 /**
  * Reads the targets that a server has published. They are not validated, except that the list has only texts. Its hash is

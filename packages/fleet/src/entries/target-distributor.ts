@@ -1,8 +1,9 @@
-import type { ProbeTarget } from '@windrose/health'
+import { type ProbeTarget, positionsIn } from '@windrose/health'
 import type { Replicator } from '@windrose/store'
 import type { FleetProber } from '../fleet-options.ts'
 import { TargetPublisher } from '../keyed/wanted-targets.ts'
-import { type EndpointIndex, targetsBetween, targetsToProbe } from '../verdicts/endpoint-index.ts'
+import type { EndpointIndex } from '../verdicts/endpoint-index.ts'
+import { targetsBetween, targetsToProbe } from './placed-targets.ts'
 import { printPublished } from './published-checks.ts'
 
 /** Gives the targets of a server to its own prober, and to the agents. */
@@ -29,7 +30,9 @@ export class TargetDistributor {
   /** Sends only the difference. Both must have the same common list. */
   change(before: EndpointIndex, after: EndpointIndex): void {
     const { added, gone } = targetsBetween(before, after)
-    this.#send(added, gone, after)
+    // A source has put a target of the configuration into another pool, and those targets travel only as a whole.
+    if (added.some(({ id }) => positionsIn(after.common).has(id))) this.set(after)
+    else this.#send(added, gone, after)
   }
 
   /** Replaces the targets that no endpoint has. They travel like those of sources. */
@@ -38,7 +41,7 @@ export class TargetDistributor {
     const added = targets.filter(({ id }) => !gone.has(id))
     for (const { id } of targets) gone.delete(id)
     this.#auxiliary = targets
-    if (added.length + gone.size > 0) this.#send(added, [...gone], endpointIndex)
+    this.#send(added, [...gone], endpointIndex)
   }
 
   #allOf(endpointIndex: EndpointIndex): readonly ProbeTarget[] {
@@ -46,6 +49,7 @@ export class TargetDistributor {
   }
 
   #send(added: readonly ProbeTarget[], gone: readonly string[], after: EndpointIndex): void {
+    if (added.length + gone.length === 0) return
     if (this.#prober.changeTargets === undefined) this.#prober.setTargets(this.#allOf(after), controlOf(after))
     else this.#prober.changeTargets(added, gone)
     this.#wants.change(added, gone)

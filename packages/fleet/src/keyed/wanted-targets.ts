@@ -5,7 +5,7 @@ import { type KeyedEntries, KeyedReader } from './keyed-reader.ts'
 import { KeyedWriter } from './keyed-writer.ts'
 
 /**
- * Sends agents the targets that only endpoints of sources have. The id of a target has `[address, family, key of the check, site?]`,
+ * Sends agents the targets that only endpoints of sources have. The id of a target has `[address, family, key of the check, site?, pool?]`,
  * and each check stands once under its key.
  */
 export class TargetPublisher {
@@ -30,14 +30,17 @@ export class TargetPublisher {
 
   change(added: readonly ProbeTarget[], gone: readonly string[]): void {
     for (const target of added) {
-      const { id, address, family, check, site } = target
+      const { id, address, family, check, site, pool } = target
       if (check.type === 'push') continue
       const key = keyOf(check)
       if (!this.#uses.has(key)) this.#writer.set(key, toPublishedTarget(target).check)
       this.#uses.set(key, (this.#uses.get(key) ?? 0) + 1)
       this.#release(id)
       this.#checkOf.set(id, key)
-      this.#writer.set(id, site === undefined ? [address, family, key] : [address, family, key, site])
+      this.#writer.set(
+        id,
+        [address, family, key, site, pool].filter((field) => field !== undefined),
+      )
     }
     for (const id of gone) {
       this.#release(id)
@@ -79,8 +82,15 @@ export class TargetSubscriber {
   get(id: string): unknown {
     const value = this.#reader.get(id)
     if (!Array.isArray(value)) return undefined
-    const [address, family, check, site] = value
-    return { id, address, family, check: this.#reader.get(check), ...(site !== undefined && { site }) }
+    const [address, family, check, site, pool] = value
+    return {
+      id,
+      address,
+      family,
+      check: this.#reader.get(check),
+      ...(site !== undefined && { site }),
+      ...(pool !== undefined && { pool }),
+    }
   }
 }
 

@@ -3,7 +3,6 @@ import {
   type CheckRule,
   changedPositions,
   evaluateRule,
-  goneFrom,
   leavesOf,
   listTargets,
   type ProbeTarget,
@@ -121,30 +120,6 @@ function renewTargets(
     if (id !== undefined) targets[position] = moved.get(id) ?? brought.get(id)!
   }
   return { list, targets }
-}
-
-/** All targets as probers get them. */
-export function targetsToProbe(endpointIndex: EndpointIndex): readonly ProbeTarget[] {
-  return endpointIndex.targets.map((_, position) => withSite(endpointIndex, position))
-}
-
-function withSite({ targets, usersOf, configuration }: EndpointIndex, position: number): ProbeTarget {
-  const [target, user] = [targets[position]!, usersOf[position]![0]]
-  if (user === undefined) return target
-  const site = configuration.sites[configuration.endpoints[user.index]!.site]?.name
-  return site === undefined ? target : { site, ...target }
-}
-
-/** The targets that have come and gone, as probers get them. */
-export function targetsBetween(
-  before: EndpointIndex,
-  after: EndpointIndex,
-): { readonly added: readonly ProbeTarget[]; readonly gone: readonly string[] } {
-  const { list } = after
-  const positions = changedPositions(before.list.ids, list.ids)
-  const known = new Set(positions.map((position) => before.list.ids[position]))
-  const added = positions.filter((position) => position < list.ids.length && !known.has(list.ids[position]))
-  return { added: added.map((position) => withSite(after, position)), gone: goneFrom(before.list, list) }
 }
 
 function tableFor(

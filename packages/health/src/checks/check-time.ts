@@ -1,4 +1,4 @@
-import { type Check, FOLLOW_UP_MS, OVERDUE_MIN_MS } from './check.ts'
+import { type Check, FOLLOW_UP_MS, OVERDUE_MIN_MS, RENEWALS_PER_SECOND } from './check.ts'
 
 /** The longest time until a target that works again is up. */
 export function riseTimeMs({ intervalMs, fastIntervalMs = intervalMs, timeoutMs, rise, jitter }: Check): number {
@@ -23,4 +23,20 @@ export function checkTimeMs(check: Check): readonly [min: number, max: number] {
   const lateMs = 2 * OVERDUE_MIN_MS + (followedMs < downAfterMs ? Math.min(downAfterMs / 4, intervalMs) : 0)
   const failingMs = Math.max(followedMs, downAfterMs)
   return [failingMs, failingMs + lateMs + intervalMs * (1 + jitter)]
+}
+
+/** What a kept connection competes with for its renewal. */
+export interface RenewalRivals {
+  readonly sites: number
+  /** The pools at its site. */
+  readonly pools: number
+  /** The kept connections of its site, and of its pool. */
+  readonly ofSite: number
+  readonly ofPool: number
+}
+
+/** The longest that a kept connection waits for its renewal. A site's turns alternate between its pools and its oldest connections. */
+export function renewalWaitMs({ sites, pools, ofSite, ofPool }: RenewalRivals): number {
+  const turns = pools === 1 ? ofSite : 2 * Math.min(ofSite, pools * ofPool)
+  return (1000 * turns * Math.min(sites, RENEWALS_PER_SECOND)) / RENEWALS_PER_SECOND
 }

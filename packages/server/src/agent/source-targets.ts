@@ -5,6 +5,7 @@ import { isProbeTarget } from './check-lists.ts'
 
 /** How the targets have changed. */
 export interface TargetChanges {
+  /** The new ones, and those that are in other pools now. */
   readonly added: readonly ProbeTarget[]
   readonly gone: readonly string[]
   /** Some target has another name or other limits of its check: its id does not cover them. */
@@ -28,6 +29,7 @@ export class SourceTargets {
   /** Reads what is new of these servers, and forgets all others. */
   read(servers: readonly PeerEntry[]): TargetChanges {
     const added: ProbeTarget[] = []
+    const moved: ProbeTarget[] = []
     const gone: string[] = []
     let isRedefined = false
     for (const id of this.#readChanged(servers)) {
@@ -40,13 +42,14 @@ export class SourceTargets {
       this.#targets.set(id, target)
       if (known === undefined) added.push(target)
       else isRedefined ||= known.check !== target.check && JSON.stringify(known.check) !== JSON.stringify(target.check)
+      if (known !== undefined && known.pool !== target.pool) moved.push(target)
     }
     this.#list = renewList(
       this.#list,
       added.map(({ id }) => id),
       gone,
     )
-    return { added, gone, isRedefined }
+    return { added: [...added, ...moved], gone, isRedefined }
   }
 
   #readChanged(servers: readonly PeerEntry[]): ReadonlySet<string> {

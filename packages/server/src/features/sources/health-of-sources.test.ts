@@ -12,7 +12,12 @@ import { AgentLoop } from '../../agent/agent-loop.ts'
 import { CONFIG, openFixture } from '../../testing/server.ts'
 
 const LOADED = CONFIG.replace('capacity: 4000', 'capacity: { value: 9, source: { check: load, header: X } }')
-  .replace('checks:\n', 'checks:\n  load: { type: http }\n')
+  .replace('checks:\n', 'checks:\n  load: { type: http }\n  kept: { type: http, port: 81, keep_connection: 1m }\n')
+  .replace(
+    'geo:',
+    `  large: { policy: all, checks: [kept], pools: { fra: [192.0.2.9] } }
+  small: { policy: all, checks: [kept], pools: { fra: [] } }\ngeo:`,
+  )
   .replace(
     'services:\n',
     'services:\n  new: { policy: [{ failover: [fra, iad] }], checks: [tcp, { check: load, observe: on }], pools: { fra: [], iad: [] } }\n',
@@ -35,6 +40,7 @@ beforeEach(() => {
 /** A prober whose results the test sets by address. */
 class Prober {
   readonly sees = new Map()
+  readonly pools = new Map()
   targets = new Map()
   wholeLists = 0
   revision = 0
@@ -46,11 +52,13 @@ class Prober {
   hearDoubts(): void {}
   setTargets(targets) {
     this.wholeLists++
-    this.targets = new Map(targets.map(({ id, address }) => [id, address]))
+    this.targets = new Map()
+    this.changeTargets(targets, [])
   }
   changeTargets(added, gone) {
     for (const id of gone) this.targets.delete(id)
     for (const { id, address } of added) this.targets.set(id, address)
+    for (const { address, pool } of added) this.pools.set(address, pool)
   }
   states = ({ ids }) => Uint8Array.from(ids, (id) => this.sees.get(this.targets.get(id)) ?? 0)
   detail(id) {
@@ -312,3 +320,24 @@ test('an endpoint that is not ready ranks above dead ones only while its checks 
   const { cells } = one.fleet.endpointIndex.table.health
   expect([A, B].map(({ address }) => cells[one.rowOf(address).index] & DISPUTED)).toEqual([DISPUTED, 0])
 })
+
+test.each([
+  ['a source', '10.0.0.1', 1],
+  ['the configuration', '192.0.2.9', 3],
+])(
+  'servers and agents learn when an address of %s joins a second pool, and leaves it',
+  async (_, address, wholeLists) => {
+    const listed = [at(1, 'large'), at(2, 'large'), at(3, 'small')]
+    const [one, agent] = [openServer('one', listed), openAgent()]
+    const countPools = async (endpoints) => {
+      one.list(endpoints)
+      await pass(5, one, agent)
+      expect(agent.prober.pools).toEqual(one.prober.pools)
+      return new Set([address, B.address, C.address].map((key) => one.prober.pools.get(key))).size
+    }
+    expect(await countPools(listed)).toBe(2)
+    expect(await countPools([...listed, { ...at(0, 'small'), address }])).toBe(3)
+    expect(await countPools(listed)).toBe(2)
+    expect(one.prober.wholeLists).toBe(wholeLists)
+  },
+)

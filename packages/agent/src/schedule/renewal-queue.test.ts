@@ -1,0 +1,37 @@
+import assert from 'node:assert'
+import { RENEWALS_PER_SECOND, renewalWaitMs } from '@windrose/health'
+import { RenewalQueue } from './renewal-queue.ts'
+
+test.each([
+  ['one pool', [[50]]],
+  ['a small pool beside a large one', [[200, 1], [30]]],
+  ['a large pool among many small ones', [[60, ...Array(60).fill(1)]]],
+  ['equal pools', Array(3).fill(Array(10).fill(10))],
+  ['more sites than renewals in a second', Array(25).fill([9, 2])],
+])('with %s, no connection waits longer than check says', (_, sites) => {
+  const queue = new RenewalQueue()
+  const connections = sites.flatMap((pools, site) =>
+    pools.flatMap((ofPool, pool) => {
+      const ofSite = pools.reduce((sum, size) => sum + size)
+      const waitMs = renewalWaitMs({ sites: sites.length, pools: pools.length, ofSite, ofPool })
+      return Array.from({ length: ofPool }, () => ({ site, pool, waitMs, openedAt: 0 }))
+    }),
+  )
+  for (const one of connections) queue.add(one, `${one.site}`, `${one.pool}`)
+  const turnMs = 1000 / Math.max(RENEWALS_PER_SECOND, sites.length)
+  for (let now = turnMs; now < 100_000; now += turnMs) {
+    assert.equal(
+      connections.find(({ openedAt, waitMs }) => now - openedAt > waitMs),
+      undefined,
+    )
+    const one = Object.assign(queue.take(), { openedAt: now })
+    queue.add(one, `${one.site}`, `${one.pool}`)
+  }
+})
+
+test('a connection that moves to another site leaves nothing behind', () => {
+  const queue = new RenewalQueue()
+  queue.add('a', 'fra', 'web')
+  queue.add('a', 'iad', 'web')
+  expect([queue.siteCount, queue.take(), queue.siteCount]).toEqual([1, 'a', 0])
+})

@@ -1,0 +1,41 @@
+import { createHash } from 'node:crypto'
+import { changedPositions, goneFrom, type ProbeTarget } from '@windrose/health'
+import type { EndpointIndex } from '../verdicts/endpoint-index.ts'
+
+/** All targets as probers get them: with their sites and pools. */
+export function targetsToProbe(endpointIndex: EndpointIndex): readonly ProbeTarget[] {
+  return endpointIndex.targets.map((_, position) => placeTarget(endpointIndex, position))
+}
+
+/** The targets that have come and gone, as probers get them. One that is in other pools now counts as added. */
+export function targetsBetween(
+  before: EndpointIndex,
+  after: EndpointIndex,
+): { readonly added: readonly ProbeTarget[]; readonly gone: readonly string[] } {
+  const { list } = after
+  const moved = new Map(
+    changedPositions(before.list.ids, list.ids).map((position) => [before.list.ids[position], position]),
+  )
+  const added: ProbeTarget[] = []
+  for (let position = 0; position < list.ids.length; position++) {
+    if (after.usersOf[position] === before.usersOf[position]) continue
+    const id = list.ids[position]
+    const earlier = before.list.ids[position] === id ? position : moved.get(id)
+    const target = placeTarget(after, position)
+    if (earlier === undefined || placeTarget(before, earlier).pool !== target.pool) added.push(target)
+  }
+  return { added, gone: goneFrom(before.list, list) }
+}
+
+function placeTarget({ targets, usersOf, configuration }: EndpointIndex, position: number): ProbeTarget {
+  const { endpoints, services, sites } = configuration
+  const target = targets[position]!
+  const users = usersOf[position]!.map(({ index }) => endpoints[index]!)
+  const site = users[0] && sites[users[0].site]?.name
+  if (site === undefined) return target
+  if (target.check.keepConnectionMs === undefined) return { site, ...target }
+  const pools = new Set(users.map((user) => `${services[user.service]!.name}/${sites[user.site]?.name}`))
+  // Thousands of pools can share a target. If two hashes collide, their pools only share their turns.
+  const hash = createHash('sha256').update(`${target.family} ${[...pools].sort()}`)
+  return { site, pool: hash.digest('base64url').slice(0, 6), ...target }
+}
