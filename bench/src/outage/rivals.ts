@@ -51,9 +51,16 @@ export class Rivals {
       this.#sites,
       edit(checkOfInit(join(this.#folder, `init-${takePort()}`), `http://${ZONE}:${ORIGIN_PORT}${path}`, command)),
     )
+    const vantages = { a: {}, b: {}, c: {} }
     const ports: number[] = []
     for (const name of ['a', 'b']) {
-      const health = JSON.stringify({ control: [], stores: stores.map(({ url }) => url), name, vantage: name })
+      const health = JSON.stringify({
+        control: [],
+        stores: stores.map(({ url }) => url),
+        name,
+        vantage: name,
+        vantages,
+      })
       const port = await this.#start(name, (folder, port) => {
         writeConfiguration(yaml, ZONE_HEAD, { world: WORLD, place: { folder, port }, health })
         return serveCommand({ folder, port, database: '' }, command)

@@ -43,8 +43,11 @@ const VERDICT_MS = 10_000
 
 async function expectFirstSite(rival: Rival, label: string, spanMs: number): Promise<void> {
   const visits = await visitFor(rival, label, spanMs)
-  if (visits.some(({ site, hasFailed }) => hasFailed || site !== 'first'))
-    throw new Error(`${rival.title}: users of ${label} failed or moved while all was well: use an idle machine`)
+  const wrong = visits.filter(({ site, hasFailed }) => hasFailed || site !== 'first')
+  if (wrong.length > 0)
+    throw new Error(
+      `${rival.title}: while all was well, users of ${label} got ${JSON.stringify(wrong)}: use an idle machine`,
+    )
 }
 
 async function watchFault(rival: Rival, { name, fault }: Trial, spanMs: number): Promise<Outcome> {
