@@ -1,5 +1,6 @@
 import { PROBES_TO_CLEAN } from '@windrose/health'
 import { isKeptOutCell } from '@windrose/steering'
+import { maxOf } from '@windrose/system'
 import type { EndpointIndex, IndexedEndpoint } from '../verdicts/endpoint-index.ts'
 
 /** By the id of the endpoint: the milliseconds that are left. */
@@ -28,7 +29,7 @@ export class DrainExcuses {
     for (const { id, index } of endpoints) if (isKeptOutCell(table.health.cells[index]!)) this.#keptOutAt.set(id, now)
     for (const { id, counting } of suspects) {
       if (!this.#keptOutAt.has(id)) continue
-      const intervalMs = Math.max(...counting.map((position) => targets[position]!.check.intervalMs))
+      const intervalMs = maxOf(counting.map((position) => targets[position]!.check.intervalMs))
       this.#until.set(id, now + Math.min(EXCUSE_MAX_MS, SLACK * PROBES_TO_CLEAN * intervalMs))
     }
   }

@@ -1,5 +1,5 @@
 import { type CheckLeaf, type DetailLookup, evaluateRule, positionsIn, TargetState, unmarked } from '@windrose/health'
-import { groupBy } from '@windrose/system'
+import { groupBy, maxOf } from '@windrose/system'
 import type { EndpointIndex, IndexedEndpoint } from '../verdicts/endpoint-index.ts'
 
 /** What one voting process reports. */
@@ -69,7 +69,7 @@ export class ScoreVotes {
   }
 
   percentOf(row: number): number {
-    return Math.max(0, ...this.#index.endpoints[row]!.counting.map((position) => this.#count(position).percent))
+    return maxOf([0, ...this.#index.endpoints[row]!.counting.map((position) => this.#count(position).percent)])
   }
 
   #count(position: number): Vote {
