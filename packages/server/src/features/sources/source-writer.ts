@@ -50,6 +50,8 @@ export interface Listing {
   readonly staleAfterMs?: number | undefined
   /** Takes endpoints away without a grace period. */
   readonly isForced?: boolean | undefined
+  /** The same for the lists of only these services. */
+  readonly forced?: ReadonlySet<string>
   /** The services whose last addresses stay for a moment, unless the listing is forced: see `BRIDGE_MS`. */
   readonly bridged?: ReadonlySet<string>
   /** Its caller cannot wait until the lists are answered, only until its UPDATE key reads them back. */
@@ -100,7 +102,8 @@ export class SourceWriter {
     if ('problem' in read) return read
     const { lists, refused } = read
     const keyOf = (service: string): string => listKey({ service, site, source })
-    const after = listing.isForced ? lists : this.#withHeld(listing, lists, timeMs)
+    const unforced = new Map([...lists].filter(([service]) => !isForced(listing, service)))
+    const after = new Map([...lists, ...this.#withHeld(listing, unforced, timeMs)])
     const next = [...after].flatMap(([service, endpoints]) => this.#next(listing, service, endpoints, timeMs) ?? [])
     const overuse = this.#findOveruse(listing, next)
     if (overuse !== undefined) return { kind: 'limit', problem: overuse }
@@ -244,7 +247,7 @@ export class SourceWriter {
     const at = listing.isTentative ? (known?.at ?? 0) + 1 : registry.nextAt(key)
     const server = this.#server.id
     const knewAt = known?.server === server ? known.knewAt : known?.at
-    const forcedAt = listing.isForced ? at : known?.forcedAt
+    const forcedAt = isForced(listing, service) ? at : known?.forcedAt
     const staleAfterMs = isOfSite ? undefined : listing.staleAfterMs
     const isLeasedOnly =
       forMs === undefined ? endpoints.length === 0 && known?.isLeasedOnly : known === undefined || known.isLeasedOnly
@@ -271,6 +274,10 @@ export class SourceWriter {
       ...(edit !== undefined && { edits: editsAfter(known, edit, { endpoints, at }, registry.watermarks.floor) }),
     }
   }
+}
+
+function isForced(listing: Listing, service: string): boolean {
+  return listing.isForced === true || listing.forced?.has(service) === true
 }
 
 function nameOctetsOf(list: SourceList | undefined): number {

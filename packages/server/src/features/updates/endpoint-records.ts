@@ -90,20 +90,19 @@ export class EndpointRecords implements KeyRecords {
       // A client that got no response may have tried the next server.
       return services.every((service) => isSame(this.#listed(service), lists.get(service)!)) ? undefined : OUTDATED
     }
-    const kinds = new Set(changes.map(({ kind }) => kind))
+    const edits = this.#edits(changes)
     const effect = this.#server.sources.replace({
       source: rule.source,
       site: this.#site,
       lists,
-      edits: this.#edits(changes),
+      edits,
       bridged: new Set(
         changes.flatMap(({ kind, owner }) => (kind === 'delete_rrset' && grantedHost(rule, owner)) || []),
       ),
       // Terraform gives up after 2 s, and a host may have to wait for a compilation anyway.
       isHurried: changes.every(({ owner }) => grantedHost(rule, owner) === this.listOf(owner)),
       author: rule.source,
-      // A client that names an address means it. One that deletes the RRset and adds nothing may have lost its own list.
-      isForced: kinds.has('delete') && !kinds.has('delete_rrset'),
+      forced: this.#findForced(changes, edits),
     })
     for (const service of services) this.#replays.noteOwn(this.#version(service))
     const result = await effect
@@ -158,17 +157,29 @@ export class EndpointRecords implements KeyRecords {
 
   /** What the message says of each list, so that servers which know other addresses keep those. */
   #edits(changes: Update['changes']): ReadonlyMap<string, Edit> {
-    const edits = new Map<string, { named: string[]; cleared: (0 | 1)[] }>()
+    const edits = new Map<string, { named: string[]; replaced: string[]; cleared: (0 | 1)[] }>()
+    const gaining = new Set(changes.flatMap(({ kind, owner }) => (kind === 'add' ? hostNameOf(owner) : [])))
     for (const change of changes) {
       const service = this.listOf(change.owner) as string
-      const edit = edits.get(service) ?? { named: [], cleared: [] }
+      const edit = edits.get(service) ?? { named: [], replaced: [], cleared: [] }
       edits.set(service, edit)
+      if (change.kind === 'delete' && gaining.has(hostNameOf(change.owner))) edit.replaced.push(this.textOf(change))
       if (change.kind !== 'delete_rrset') edit.named.push(this.textOf(change))
       else
         for (const family of [0, 1] as const)
           if (change.rtype === Rtype.ANY || change.rtype === this.types[family]) edit.cleared.push(family)
     }
     return edits
+  }
+
+  /**
+   * The services whose lists get no grace period. A client that only deletes an address means it. One that replaces it cannot know
+   * whether the new one works (C10), and one that deletes an RRset may have lost its own list.
+   */
+  #findForced(changes: Update['changes'], edits: ReadonlyMap<string, Edit>): ReadonlySet<string> {
+    if (changes.some(({ kind }) => kind === 'delete_rrset')) return new Set()
+    const losing = changes.flatMap(({ kind, owner }) => (kind === 'delete' ? (this.listOf(owner) as string) : []))
+    return new Set(losing.filter((service) => !edits.get(service)!.replaced?.length))
   }
 
   #keyOf(service: string): string {

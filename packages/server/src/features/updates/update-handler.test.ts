@@ -114,6 +114,35 @@ test('healthy endpoints outlast the deletion of their RRset, but not their own',
   expect(listed()).toEqual([])
 })
 
+describe('a healthy address', () => {
+  const held = () => server.sources.registry.stateOf('web/fra/update:fra').held.map(({ address }) => address)
+  const SWAP = ['delete www A 192.0.2.40', 'add www A 192.0.2.41']
+  beforeEach(async () => {
+    await send('fra', ['add www A 192.0.2.40', 'add plain A 192.0.2.42'])
+    await server.report('192.0.2.40', Verdict.up)
+  })
+
+  test('an update that swaps an address keeps the old one, also during later updates, until it is deleted alone', async () => {
+    await send('fra', SWAP)
+    expect([listed(), held()]).toEqual([['192.0.2.41'], ['192.0.2.40']])
+    await send('fra', ['delete www A 192.0.2.41', 'add www A 192.0.2.43'])
+    await send('fra', ['add www A 192.0.2.44', 'delete plain A 192.0.2.42'])
+    expect(held()).toEqual(['192.0.2.40'])
+    await send('fra', ['delete www A 192.0.2.40'])
+    expect(held()).toEqual([])
+  })
+
+  test('one update can swap the address of one name, and delete that of another at once', async () => {
+    await send('fra', [...SWAP, 'delete plain A 192.0.2.42'])
+    expect([held(), listed('plain')]).toEqual([['192.0.2.40'], []])
+  })
+
+  test('an address that is added to another name replaces nothing', async () => {
+    await send('fra', ['delete www A 192.0.2.40', 'add plain A 192.0.2.41'])
+    expect(held()).toEqual([])
+  })
+})
+
 test('deletions that change nothing are accepted, and neither end nor begin a grace period', async () => {
   await send('fra', ['add www A 192.0.2.32', 'add www A 192.0.2.33'])
   await server.report('192.0.2.32', Verdict.up)

@@ -8,7 +8,10 @@ function edit(known, at, { add = [], remove = [], cleared = [] }, server = 'a/a'
   const left = before.filter((address) => !remove.includes(address) && !cleared.includes(Number(address.includes(':'))))
   const endpoints = [...new Set([...left, ...add])].map((address) => ({ address }))
   const list = { service: 'web', site: 'fra', source: 'update:k', endpoints, at, server, author: '' }
-  return { ...list, edits: editsAfter(known, { named: [...add, ...remove], cleared }, list, 0) }
+  return {
+    ...list,
+    edits: editsAfter(known, { named: [...add, ...remove], cleared, replaced: add.length > 0 ? remove : [] }, list, 0),
+  }
 }
 const addressesOf = ({ endpoints }) => endpoints.map(({ address }) => address).sort()
 
@@ -38,6 +41,7 @@ test('servers that took messages apart end with the list of one server that took
         addressesOf(alone),
         true,
       ])
+      expect([one.edits.replaced, other.edits.replaced]).toEqual([alone.edits.replaced, alone.edits.replaced])
       // Otherwise servers would make new versions for ever.
       expect([one, other]).toContain(joinLists(one, other, 'j/2'))
     }),

@@ -18,6 +18,8 @@ import { TOMBSTONE_MS } from './tombstones.ts'
 export interface Edit {
   /** The addresses that it adds or removes by name, also if that changes nothing on this server. */
   readonly named: readonly string[]
+  /** The named addresses that it removes in favour of others. */
+  readonly replaced?: readonly string[]
   /** The address families whose RRset it deletes. */
   readonly cleared: readonly (0 | 1)[]
 }
@@ -25,17 +27,18 @@ export interface Edit {
 /** The edits of the version `at` that follows `known`. Without that, all that is older than `floor` counts as removed. */
 export function editsAfter(
   known: SourceList | undefined,
-  { named, cleared }: Edit,
+  { named, cleared, replaced = [] }: Edit,
   { endpoints, at }: Pick<SourceList, 'endpoints' | 'at'>,
   floor: number,
 ): Edits {
-  const before = known === undefined ? { at: {}, others: [floor, floor] } : editsOf(known)
+  const before: Edits = known === undefined ? { at: {}, others: [floor, floor] } : editsOf(known)
   const others = ([0, 1] as const).map((family) => (cleared.includes(family) ? at : before.others[family]!))
   const times = {
     ...before.at,
     ...Object.fromEntries(named.filter((address) => address !== '').map((address) => [address, at])),
   }
-  return prune(times, others, endpoints, at)
+  const earlier = before.replaced?.filter((address) => times[address] !== at) ?? []
+  return prune({ at: times, replaced: [...earlier, ...replaced] }, others, endpoints, at)
 }
 
 /** Merges two versions. Returns the later one if it has all changes, and otherwise a new version by `server`. */
@@ -43,16 +46,18 @@ export function joinLists(one: SourceList, other: SourceList, server: string): S
   const [later, earlier] = isLaterList(other, one) ? [other, one] : [one, other]
   const sides = [later, earlier].map((list) => {
     const indexes = new Map(list.endpoints.map(({ address }, i) => [address, i]))
-    return { list, edits: editsOf(list), indexes }
+    return { list, edits: editsOf(list), indexes, replacedThere: new Set(list.edits?.replaced) }
   })
   const timeOf = ({ edits }: Side, address: string): number => edits.at[address] ?? edits.others[familyOf(address)]
   type Side = (typeof sides)[number]
   const [first, second] = sides as [Side, Side]
   const times: Record<string, number> = {}
+  const replaced: string[] = []
   const kept: { readonly endpoint: ListedEndpoint; readonly since: number }[] = []
   for (const address of new Set(sides.flatMap(({ edits, indexes }) => [...Object.keys(edits.at), ...indexes.keys()]))) {
-    const { list, edits, indexes } = timeOf(second, address) > timeOf(first, address) ? second : first
+    const { list, edits, indexes, replacedThere } = timeOf(second, address) > timeOf(first, address) ? second : first
     if (edits.at[address] !== undefined) times[address] = edits.at[address]
+    if (replacedThere.has(address)) replaced.push(address)
     const i = indexes.get(address)
     if (i !== undefined) kept.push({ endpoint: list.endpoints[i]!, since: list.since?.[i] ?? 0 })
   }
@@ -62,8 +67,8 @@ export function joinLists(one: SourceList, other: SourceList, server: string): S
     .slice(0, 2 * SOURCE_LIMITS.endpoints)
   const endpoints = fitting.map(({ endpoint }) => endpoint)
   const others = first.edits.others.map((time, family) => Math.max(time, second.edits.others[family]!))
-  const edits = prune(times, others, endpoints, later.at)
-  if (JSON.stringify(edits) === JSON.stringify(prune(first.edits.at, first.edits.others, later.endpoints, later.at)))
+  const edits = prune({ at: times, replaced }, others, endpoints, later.at)
+  if (JSON.stringify(edits) === JSON.stringify(prune(first.edits, first.edits.others, later.endpoints, later.at)))
     return later
   const { at, writtenAt = at } = later
   return { ...later, endpoints, since: fitting.map(({ since }) => since), edits, at: at + 1, writtenAt, server }
@@ -75,14 +80,21 @@ function editsOf(list: SourceList): Edits {
 }
 
 /** Sorts edits, and drops the tombstones that `others` implies. Old tombstones, and those past the limit, raise `others`. */
-function prune(times: Edits['at'], given: readonly number[], endpoints: readonly ListedEndpoint[], now: number): Edits {
+function prune(
+  edits: Omit<Edits, 'others'>,
+  given: readonly number[],
+  endpoints: readonly ListedEndpoint[],
+  now: number,
+): Edits {
   const listed = new Set(endpoints.flatMap(({ address, heldUntil }) => (heldUntil === undefined ? address : [])))
   const others: [number, number] = [given[0]!, given[1]!]
-  const newestFirst = Object.entries(times).sort(([a, one], [b, other]) => other - one || (a < b ? -1 : 1))
+  const newestFirst = Object.entries(edits.at).sort(([a, one], [b, other]) => other - one || (a < b ? -1 : 1))
   for (const [i, [address, at]] of newestFirst.filter(([address]) => !listed.has(address)).entries()) {
     const family = familyOf(address)
     if (i >= SOURCE_LIMITS.removedAddresses || at < now - TOMBSTONE_MS) others[family] = Math.max(others[family], at)
   }
   const kept = newestFirst.filter(([address, at]) => listed.has(address) || at > others[familyOf(address)])
-  return { at: Object.fromEntries(kept), others }
+  const marked = new Set(edits.replaced)
+  const replaced = kept.flatMap(([address]) => (marked.has(address) && !listed.has(address) ? address : []))
+  return { at: Object.fromEntries(kept), others, ...(replaced.length > 0 && { replaced }) }
 }

@@ -109,8 +109,10 @@ export function holdDropped(
   if (before === undefined || graceFor === 'none') return [...held.values()]
 
   const wanted = new Set(listed.map(({ address }) => address))
+  const replaced = new Set(list.edits?.replaced)
+  const isDeleted = (address: string): boolean => list.edits?.at[address] !== undefined && !replaced.has(address)
   const dropped = [...present.values()].filter(
-    ({ address }) => !wanted.has(address) && !held.has(address) && list.edits?.at[address] === undefined,
+    ({ address }) => !wanted.has(address) && !held.has(address) && !isDeleted(address),
   )
   const measured = measureShrinkage([...present.values()], listed)
   // The writer of a whole site has measured all its lists together. That stands unless it did not know the last version.

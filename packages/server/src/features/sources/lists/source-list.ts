@@ -58,6 +58,8 @@ export interface Edits {
   readonly at: Readonly<Record<string, number>>
   /** All other addresses count as removed at this time: those of IPv4, and those of IPv6. */
   readonly others: readonly [ipv4: number, ipv6: number]
+  /** The removed addresses in `at` that others have replaced, so that they get a grace period. Version 0.4.0 ignores it. */
+  readonly replaced?: readonly string[]
 }
 
 /** A file, and since when it has had the endpoints of the list. Of two contents of a file, the later one counts. */
@@ -191,7 +193,13 @@ export const isSourceList: TypeGuard<SourceList> = guardOf(
     isLeasedOnly: FLAG,
     isWhole: FLAG,
     forcedAt: TIME.optional(),
-    edits: z.object({ at: z.record(ADDRESS, TIME), others: z.tuple([TIME, TIME]) }).optional(),
+    edits: z
+      .object({
+        at: z.record(ADDRESS, TIME),
+        others: z.tuple([TIME, TIME]),
+        replaced: z.array(ADDRESS).exactOptional(),
+      })
+      .optional(),
   }),
 )
 
