@@ -11,7 +11,6 @@ import {
   type ProbeTarget,
   type Push,
   type Revocation,
-  type Votes,
 } from '@windrose/health'
 import { Replicator } from '@windrose/store'
 import { Throttle } from '@windrose/system'
@@ -33,6 +32,7 @@ import { ServiceProblems, type UnservedSubject } from './problems/service-proble
 import { StateSaver } from './state/state-saver.ts'
 import { TableUpdater } from './table/table-updater.ts'
 import type { EndpointIndex } from './verdicts/endpoint-index.ts'
+import type { CountedVotes } from './verdicts/named-vantages.ts'
 import { type Peer, Peers } from './verdicts/peers.ts'
 import { Verdicts } from './verdicts/verdicts.ts'
 import { countTargets, VoteCounter, type Voter } from './verdicts/vote-counter.ts'
@@ -292,7 +292,7 @@ export class Fleet {
   get contact(): Contact {
     return this.#contact
   }
-  get votes(): Votes {
+  get votes(): CountedVotes {
     return this.#voteCounter.votes
   }
   /** All other processes that are known from the stores. */

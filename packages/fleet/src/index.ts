@@ -52,6 +52,7 @@ export {
   predictLossOfStores,
   stateBeforeLoss,
 } from './problems/survival.ts'
+export { findUnreachedAddresses } from './problems/unreached-addresses.ts'
 export { type RestoredFleet, readSavedFleet } from './state/read-saved-fleet.ts'
 export { createTable, type Table, viewsOf } from './table/table.ts'
 export type { UnreliablePool } from './unreliable/unreliable-pools.ts'

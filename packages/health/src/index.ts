@@ -122,4 +122,5 @@ export {
   type TargetIds,
   type TargetList,
 } from './targets/target-list.ts'
+export { hasFamily, mayVote } from './targets/vantages.ts'
 export { countVotes, seenUpAnywhere, type Vote, type Votes, vantageView } from './vote.ts'

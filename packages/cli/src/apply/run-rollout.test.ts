@@ -112,3 +112,12 @@ test('a plan is asked for once more if the server closes the connection', async 
   await expect(plan()).rejects.toThrow('ECONNRESET')
   expect(seen).toHaveLength(4)
 })
+
+test("the command waits for the first probes of all vantages, and names the owner's addresses that most do not reach", async () => {
+  const answerWith = (more) => (response) => response.end(JSON.stringify({ ...BODY, ...more }))
+  const notes = [{ team: 'shop', message: 'about cart' }, { message: 'about the platform' }]
+  const { result, output } = await rollOut(
+    await listen(answer, answerWith({ awaitsVantages: true }), answerWith({ notes })),
+  )
+  expect([result, output.match(/warning: .*/g)]).toEqual([0, ['warning: about cart']])
+})

@@ -115,8 +115,10 @@ export function runRollout<Key extends StartKey>(
       progress('waiting for the servers and their checks')
       const { rollout, fleet } = await followRollout(client, begun, signal)
       warnOfServers(fleet)
+      const notes = fleet.notes?.filter(({ team }) => team === rollout.team) ?? []
+      for (const { message } of notes) printNote(`warning: ${message}`)
       if (rollout.phase === 'done') onDone?.({ ...rollout, content: rollout.ownContent ?? rollout.content })
-      if (json) printJson({ ...more, rollout, settled: fleet.settled, servers: fleet.servers })
+      if (json) printJson({ ...more, rollout, settled: fleet.settled, servers: fleet.servers, notes })
       else print(`rollout ${rollout.id}: ${printOutcome(rollout, fleet)}`)
       const isBack = rollout.id === ends && isTakenBack(rollout, fleet)
       return rollout.phase === 'done' || isBack ? ExitCode.done : ExitCode.refused
@@ -167,7 +169,8 @@ export async function followRollout(
       if (text !== undefined && shown.get(server) !== state) printNote(`  ${server}: ${text}`)
       shown.set(server, state)
     }
-    if (!isRunning(rollout) && (fleet.settled || ++afterEnd > SETTLING_POLLS)) return { rollout, fleet }
+    const isKnown = fleet.settled && !fleet.awaitsVantages
+    if (!isRunning(rollout) && (isKnown || ++afterEnd > SETTLING_POLLS)) return { rollout, fleet }
   }
   throw new CommandFailure(`rollout ${id} is still running: ${GOES_ON}`, ExitCode.unreachable)
 }

@@ -2,7 +2,7 @@ import fc from 'fast-check'
 import { CommandFailure } from '../exit-code.ts'
 import { askQuestions } from './ask-questions.ts'
 import { design } from './design.ts'
-import { parentRecords } from './print-configuration.ts'
+import { parentRecords, printSingleFile } from './print-configuration.ts'
 
 const BASE = { zone: 'gslb.example.com', site: ['fra=192.0.2.10', 'iad=198.51.100.10'] }
 const siteOf = (text: string) => design({ ...BASE, site: [text] }).sites[0]
@@ -140,4 +140,13 @@ test('a wrong answer to a question is explained, and the question is asked again
     'invalid server',
     'invalid receiver',
   ])
+})
+
+test.each([
+  ['203.0.113.1', true],
+  ['10.0.0.1', false],
+  ['fd00::1', false],
+])('init lets all vantages vote unless an address is private: %s', (address, isWritten) => {
+  const designed = design({ ...BASE, site: [...BASE.site, `sin=${address}`], check: 'https://www.example.com/' })
+  expect(printSingleFile(designed).includes('vantages: all')).toBe(isWritten)
 })

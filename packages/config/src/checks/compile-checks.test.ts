@@ -1,4 +1,4 @@
-import type { Check } from '@windrose/health'
+import { type Check, makeProbeTarget } from '@windrose/health'
 import { listProblems, readWritten } from '../testing/written-configuration.ts'
 
 async function compile(checks: string): Promise<readonly Check[]> {
@@ -348,6 +348,12 @@ describe('a check is refused', () => {
     ['{ type: http, keep_connection: 10s }', '10s is not above the interval of 10s'],
     ['{ type: http, keep_connection: 1m, redirects: 1 }', 'follows redirects cannot keep its connection'],
     ['{ type: icmp, keep_connection: 1m }', '"keep_connection" is for http'],
+    ['{ type: icmp, vantages: [fra] }', 'give it an entry in "health.vantages"'],
+    ['{ type: icmp, vantages: [frra] }\nhealth: { vantages: { fra: {} } }', 'did you mean "fra"?'],
+    ['{ type: icmp, vantages: [all] }', 'without brackets'],
+    ['{ type: icmp, vantages: fra }', 'expected "all" or a list of vantages'],
+    ['{ type: icmp, vantages: [] }', 'needs at least one entry'],
+    ['{ type: push, ttl: 30s, vantages: all }', '"vantages" is for http'],
     ['{ type: icmp, tolerant: 0 }', 'must be at least 1'],
     ['{ type: icmp, max_concurrent: 0 }', 'must be at least 1'],
     ['{ type: icmp, max_rate: 0 }', 'must be at least 0.01'],
@@ -356,6 +362,15 @@ describe('a check is refused', () => {
     const problems = await listProblems(`checks:\n  a: ${written}\n`)
     if (typeof message === 'string') expect(problems).toContain(message)
     else expect(problems).toMatch(message)
+  })
+
+  test('checks share their targets only if they name the same vantages', async () => {
+    const checks = ['[fra, iad]', '[iad, fra, fra]', '[fra]', 'all'].map(
+      (names, i) => `  c${i}: { type: icmp, vantages: ${names} }\n`,
+    )
+    const compiled = await compile(`${checks.join('')}health: { vantages: { fra: {}, iad: {} } }\n`)
+    const ids = compiled.map((check) => makeProbeTarget('192.0.2.1', 'ipv4', check).id)
+    expect(ids.map((id) => ids.indexOf(id))).toEqual([0, 0, 2, 3])
   })
 
   test('puts the error at the wrong key', async () => {

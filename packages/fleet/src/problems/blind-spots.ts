@@ -1,5 +1,5 @@
 import { type DetailLookup, type ProbeTarget, type TargetDetail, TargetState } from '@windrose/health'
-import { printPlainCount } from '@windrose/text'
+import { printFirst, printPlainCount } from '@windrose/text'
 import type { BlindChecks } from '../entries/server-body.ts'
 import type { EndpointIndex, IndexedEndpoint } from '../verdicts/endpoint-index.ts'
 import { isVoting, type Peer } from '../verdicts/peers.ts'
@@ -38,7 +38,9 @@ export function findUnconfirmed(
   return [...bySite].map(([site, { id, position, count }]) => {
     const subject = configuration.sites[site]!.name
     const { check, id: target } = targets[position]!
-    const here = `check ${check.name} ${explainMissing(detailOf(position), strandedAt(target))}`
+    const here = Array.isArray(check.vantages)
+      ? `check ${check.name} has no vote from its vantages ${printFirst(check.vantages, 3)}`
+      : `check ${check.name} ${explainMissing(detailOf(position), strandedAt(target))}`
     const others = notVoting.length === 0 ? '' : `; ${notVoting.join(', ')} not voting`
     const which = count === 1 ? id : `${id} and ${count - 1} more at site ${subject}`
     const effect = check.withoutData === 'keep' ? 'keeping the last verdict' : 'preferring confirmed endpoints'

@@ -3,6 +3,7 @@ import {
   explainPush,
   isUpState,
   leavesOf,
+  mayVote,
   type Override,
   rankOverrides,
   type TargetDetail,
@@ -60,7 +61,8 @@ export function createReporter(fleet: Fleet): (endpoint: IndexedEndpoint) => End
     const details = fleet.details(voter.key)
     /** Undefined if the newest detail belongs to an earlier result. */
     const detailOf = (position: number): TargetDetail | undefined => {
-      const detail = details(position)
+      const { check } = endpointIndex.targets[position]!
+      const detail = mayVote(voter.vantage, check) ? details(position) : undefined
       return detail?.isUp === isUpState(voter.states[position]!) ? detail : undefined
     }
     return { ...voter, detailOf }
@@ -104,7 +106,11 @@ export function createReporter(fleet: Fleet): (endpoint: IndexedEndpoint) => End
       vantage,
       name,
       verdict: verdictOfState(stateOn(endpoint, published)),
-      reason: explain(endpoint, (position) => detailOf(position)?.reason, published),
+      reason: explain(
+        endpoint,
+        (i) => (mayVote(vantage, endpointIndex.targets[i]!.check) ? detailOf(i)?.reason : NOT_NAMED),
+        published,
+      ),
       latencyMs: latencyOf(endpoint, detailOf),
     }))
 
@@ -184,6 +190,7 @@ function explainUnreliable({ verdicts, endpointIndex }: Fleet, { id, index }: In
 }
 
 const NO_RESULT = 'no result yet'
+const NOT_NAMED = 'not among the vantages of the check'
 
 /** The reason of a verdict that the checks do not back at the moment. `reason` is what they report. */
 function explainKept(reason: string, hasResult: boolean, noDataSince: number | undefined, now: number): string {

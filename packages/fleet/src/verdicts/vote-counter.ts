@@ -4,10 +4,11 @@ import {
   type DetailLookup,
   type EndpointMemory,
   isUpState,
+  mayVote,
+  type ProbeTarget,
   seenUpAnywhere,
   TargetState,
   type Vote,
-  type Votes,
   vantageView,
 } from '@windrose/health'
 import type { Contact } from '../contact.ts'
@@ -16,6 +17,7 @@ import type { Pushes } from '../instructions/pushes.ts'
 import type { Situation } from '../table/write-table.ts'
 import type { ScoreReport } from '../unreliable/score-votes.ts'
 import type { EndpointIndex } from './endpoint-index.ts'
+import { type CountedVotes, type Evidence, NamedVantages } from './named-vantages.ts'
 import { hearsMost, isVoting, type Peer, type Peers } from './peers.ts'
 import { ReturningPeers } from './returning-peers.ts'
 import type { Verdicts } from './verdicts.ts'
@@ -24,6 +26,8 @@ import type { Verdicts } from './verdicts.ts'
 export interface Voter extends Vote {
   readonly key: string | undefined
   readonly name: string
+  /** Its states before the `vantages` of checks were applied. */
+  readonly reported: Uint8Array
 }
 
 interface FleetState {
@@ -39,8 +43,9 @@ export class VoteCounter {
   readonly #prober: FleetProber
   readonly #reader: Peers
   readonly #returning = new ReturningPeers()
+  readonly #named = new NamedVantages()
   #peers: readonly Peer[] = []
-  #votes: Votes = countVotes([], new Uint8Array())
+  #votes: CountedVotes = { ...countVotes([], new Uint8Array()), undecided: new Set() }
   #hasSeenHealth = false
 
   constructor(self: FleetOptions['self'], prober: FleetProber, reader: Peers) {
@@ -53,7 +58,7 @@ export class VoteCounter {
     return this.#peers
   }
 
-  get votes(): Votes {
+  get votes(): CountedVotes {
     return this.#votes
   }
 
@@ -67,17 +72,20 @@ export class VoteCounter {
     peers: readonly Peer[],
     now: number,
   ): Pick<Situation, 'states' | 'seenUp' | 'hasFailed' | 'failureOf' | 'scores'> {
-    const { list, table } = endpointIndex
+    const { list, table, targets } = endpointIndex
     this.#peers = peers
     this.#returning.see(peers, endpointIndex, now, contact)
+    const detailOf = (position: number) => this.#prober.detail(list.ids[position]!)
+    const evidence = this.#evidenceOf(endpointIndex, verdicts, detailOf, now)
+    this.#named.see(this.#connected(endpointIndex, contact), evidence)
     const heard = this.voters(endpointIndex, contact)
     const isFirstAlone = contact.phase === 'starting' && heard.length === 1 && heard[0]!.key === undefined
     const voters = isFirstAlone ? [this.#withoutOutvoted(heard[0]!, endpointIndex, verdicts)] : heard
-    const votes = countVotes(this.#returning.withhold(voters, endpointIndex), this.#prober.states(list))
+    const own = this.#named.votesOf(this.#own(endpointIndex))
+    const votes = this.#named.count(this.#returning.withhold(voters, endpointIndex), own, evidence)
     this.#votes = votes
     pushes.hear(endpointIndex, peers, now, contact)
     const global = pushes.overlay(endpointIndex, votes.global, now, verdicts)
-    const detailOf = (position: number) => this.#prober.detail(list.ids[position]!)
     if (!this.#hasSeenHealth) {
       const { probed, unseen } = countTargets(endpointIndex, global, detailOf)
       this.#hasSeenHealth = probed === 0 || unseen < probed
@@ -85,8 +93,11 @@ export class VoteCounter {
     return {
       states: [global, ...table.health.vantages.map((vantage) => vantageView(votes, vantage, global))],
       seenUp: seenUpAnywhere([global, ...votes.vantages.values()], global.length),
-      hasFailed: (position) => contact.trustsOwnResults && detailOf(position)?.hasFailed === true,
-      failureOf: this.#findFailures(voters, global, detailOf),
+      hasFailed: (position) =>
+        contact.trustsOwnResults &&
+        detailOf(position)?.hasFailed === true &&
+        mayVote(this.#self.vantage, targets[position]!.check),
+      failureOf: this.#findFailures(voters, targets, global, detailOf),
       scores: () => {
         // A server behind a bad link loses its peers, and finds all other sites unreliable.
         const hasEvidence = contact.phase === 'connected' && hearsMost({ ...this.#self, peers })
@@ -116,12 +127,17 @@ export class VoteCounter {
     return { ...own, states }
   }
 
-  #findFailures(voters: readonly Voter[], global: Uint8Array, own: DetailLookup): DetailLookup {
+  #findFailures(
+    voters: readonly Voter[],
+    targets: readonly ProbeTarget[],
+    global: Uint8Array,
+    own: DetailLookup,
+  ): DetailLookup {
     const details: DetailLookup[] = []
     return (position) => {
       const state = global[position]
-      for (const [i, { key, states }] of voters.entries()) {
-        if (states[position] !== state) continue
+      for (const [i, { key, vantage, states }] of voters.entries()) {
+        if (states[position] !== state || !mayVote(vantage, targets[position]!.check)) continue
         details[i] ??= key === undefined ? own : this.#reader.details(key)
         const detail = details[i](position)
         if (state === TargetState.none ? detail?.hasFailed : detail?.isUp === false) return detail
@@ -131,9 +147,35 @@ export class VoteCounter {
   }
 
   /** All processes that vote now, this server first. */
-  voters({ list }: EndpointIndex, { trustsOwnResults }: Contact): readonly Voter[] {
-    const own = { ...this.#self, key: undefined, states: this.#prober.states(list) }
-    return [...(trustsOwnResults ? [own] : []), ...this.#peers.filter(isVoting)]
+  voters(endpointIndex: EndpointIndex, contact: Contact): readonly Voter[] {
+    return this.#connected(endpointIndex, contact).map((one) => {
+      const { key, vantage, name, states: reported } = one
+      return { key, vantage, name, states: this.#named.votesOf(one), reported }
+    })
+  }
+
+  #connected(endpointIndex: EndpointIndex, { trustsOwnResults }: Contact): readonly Omit<Voter, 'reported'>[] {
+    return [...(trustsOwnResults ? [this.#own(endpointIndex)] : []), ...this.#peers.filter(isVoting)]
+  }
+
+  #own({ list }: EndpointIndex): Omit<Voter, 'reported'> {
+    return { ...this.#self, key: undefined, states: this.#prober.states(list) }
+  }
+
+  #evidenceOf(
+    { targets, endpointsOf, configuration }: EndpointIndex,
+    verdicts: Verdicts,
+    own: DetailLookup,
+    now: number,
+  ): Evidence {
+    const differs = ({ kind, body }: Peer): boolean => kind === 'server' && body.revision !== configuration.revision
+    return {
+      targets,
+      detailsOf: (key) => (key === undefined ? own : this.#reader.details(key)),
+      hasSameTargets: (key) => !this.#peers.some((peer) => peer.key === key && differs(peer)),
+      verdictsOn: (position) => endpointsOf[position]!.map(({ id }) => verdicts.memoryOf(id).verdict),
+      now,
+    }
   }
 
   /** An entry counts when its writer is seen to write again, which a living one does within a beat. */

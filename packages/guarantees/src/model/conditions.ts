@@ -96,11 +96,40 @@ export function doubtChecks({
   )
 }
 
+/** Without votes, a living endpoint ranks no higher than a dead one. One that is lost together with its vantages needs no votes. */
+export function doubtVantages({
+  guarantee: { claim, lost },
+  configuration,
+  endpoints,
+  restsOnOrder,
+}: ProofCase): string | false {
+  if (claim.kind !== 'survives' && !restsOnOrder) return false
+  const sites = configuration.sites.map(({ name }) => name)
+  for (const { name, vantages } of configuration.checks) {
+    if (
+      !Array.isArray(vantages) ||
+      vantages.length > (lost ?? sites.length) ||
+      !vantages.every((one) => sites.includes(one))
+    )
+      continue
+    const orphan = endpoints.find(({ index }) => {
+      const { rule, site } = configuration.endpoints[index]!
+      return !vantages.includes(sites[site]) && leavesOf(rule).some(({ check, observe }) => check === name && !observe)
+    })
+    if (orphan) return `without ${printList(vantages, 5)}, no vantage of check ${name} would vote on ${orphan.id}`
+  }
+  return false
+}
+
 export function assumeChecks({ guarantee: { claim, lost }, configuration, endpoints }: ProofCase): (string | false)[] {
   if (claim.kind !== 'survives' || lost === 0) return []
   const configured = endpoints.map(({ index }) => configuration.endpoints[index]!)
   const keeping = new Set(configuration.checks.flatMap(({ name, withoutData }) => (withoutData ? name : [])))
+  const naming = new Set(configuration.checks.flatMap(({ name, vantages }) => (Array.isArray(vantages) ? name : [])))
   return [
+    naming.size > 0 &&
+      configured.some(({ rule }) => leavesOf(rule).some(({ check }) => naming.has(check))) &&
+      'the "vantages" of checks vote, unless they are named after a lost site',
     configured.some(({ checkAddress }) => checkAddress !== undefined) && 'a check_address fails together with its site',
     keeping.size > 0 &&
       configured.some(({ rule }) => leavesOf(rule).some(({ check }) => keeping.has(check))) &&

@@ -9,6 +9,7 @@ import {
   doubtReturns,
   doubtSources,
   doubtSpill,
+  doubtVantages,
   hasRefusedArea,
   restsOnNames,
 } from './conditions.ts'
@@ -107,7 +108,7 @@ export const MODEL: readonly Row[] = [
     treatment: 'not proven',
     keys: {
       '': 'checks',
-      'checks.*': 'without_data vantages',
+      'checks.*': 'without_data',
       'services.*': 'checks',
       'services.*.checks': 'check critical observe all any at_least of',
       [ENDPOINT]: 'checks check_address',
@@ -115,6 +116,7 @@ export const MODEL: readonly Row[] = [
     doubt: doubtChecks,
     assumes: assumeChecks,
   },
+  { treatment: 'not proven', keys: { 'checks.*': 'vantages' }, doubt: doubtVantages },
   {
     treatment: 'not proven',
     keys: { 'services.*.policy': 'latency latency.tolerance latency.tolerance_percent' },

@@ -67,7 +67,7 @@ async function planOf(
   const states = new Map(present.compiled.configuration.probeTargets.map(({ id }) => [id, 1]))
   const probe = async (targets: readonly ProbeTarget[]) =>
     new Map(targets.map((one) => [one.id, { outcome: outcomeOf(one), reason: 'status 404' } as ProbeResult]))
-  const plan = await runPlan(present, { file: write('new.yaml', text) }, { states }, CLOCK, probe)
+  const plan = await runPlan(present, { file: write('new.yaml', text) }, { states, vantage: 'fra' }, CLOCK, probe)
   if (!('changed' in plan)) throw new Error(JSON.stringify(plan))
   return plan
 }
@@ -363,6 +363,14 @@ test('an endpoint that fails a changed check counts as down, and its clients mov
 test('a check that only becomes more patient is not probed, and moves nobody', async () => {
   const plan = await planOf(BASE.replace('path: /healthz', 'path: /healthz, fall: 9'), {}, () => 'failure')
   expect(plan).toMatchObject({ changed: true, failingChecks: 0, checks: [], moves: [] })
+})
+
+test('a server does not try a check that names only other vantages', async () => {
+  const text = `${BASE.replace('path: /healthz', 'path: /healthz, vantages: [iad]')}health: { vantages: { iad: {} } }\n`
+  expect(await planOf(text, {}, () => 'failure')).toMatchObject({
+    failingChecks: 0,
+    checks: [{ whyNotRun: ['fra is not among the vantages of the check'] }],
+  })
 })
 
 test('a failing check does not take an endpoint down if another one is enough', async () => {

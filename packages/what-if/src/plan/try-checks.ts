@@ -1,6 +1,13 @@
 import type { PlannedCheckBody } from '@windrose/api'
 import type { Configuration } from '@windrose/config'
-import { evaluateRule, findPredecessors, type ProbeResult, type ProbeTarget, TargetState } from '@windrose/health'
+import {
+  evaluateRule,
+  findPredecessors,
+  mayVote,
+  type ProbeResult,
+  type ProbeTarget,
+  TargetState,
+} from '@windrose/health'
 import { cellResult, Verdict } from '@windrose/steering'
 import { printableText } from '@windrose/text'
 import { type CheckedEndpoints, withVerdicts } from '../verdict-tables.ts'
@@ -9,6 +16,8 @@ import { type CheckedEndpoints, withVerdicts } from '../verdict-tables.ts'
 export interface CheckTrial {
   /** The states of the present targets, by id. Absent without a running server. */
   readonly states?: ReadonlyMap<string, number>
+  /** The vantage of the server that probes. Absent without a running server. */
+  readonly vantage?: string
   /** Why no check is run and no source is read; absent: they are. */
   readonly whyNotRun?: string
 }
@@ -33,7 +42,7 @@ export async function tryChecks(
   before: Configuration,
   after: Configuration,
   carried: CheckedEndpoints,
-  { states, whyNotRun }: CheckTrial,
+  { states, vantage, whyNotRun }: CheckTrial,
   probeTargets: ProbeTargets,
 ): Promise<TriedChecks> {
   // A running server keeps the results of a check that only becomes more patient, so one more probe would predict nothing.
@@ -41,7 +50,9 @@ export async function tryChecks(
   const groups = newTargets(before, after)
     .map((targets) => targets.filter(({ id }) => !earlier.has(id)))
     .filter(({ length }) => length > 0)
-  const chosen = whyNotRun === undefined ? takeInTurns(groups) : new Set<ProbeTarget>()
+  const countsHere = ({ check }: ProbeTarget): boolean => vantage === undefined || mayVote(vantage, check)
+  const chosen =
+    whyNotRun === undefined ? takeInTurns(groups.filter(([first]) => countsHere(first!))) : new Set<ProbeTarget>()
   const results = chosen.size === 0 ? new Map<string, ProbeResult>() : await probeTargets([...chosen])
   const stateOf = ({ target }: { readonly target: string }): TargetState =>
     STATES[results.get(target)?.outcome ?? 'inconclusive'] ??
@@ -61,6 +72,7 @@ export async function tryChecks(
 
   const whyNot = (target: ProbeTarget): string => {
     if (target.check.type === 'push') return 'a push check is not probed'
+    if (!countsHere(target)) return `${vantage} is not among the vantages of the check`
     if (!chosen.has(target)) return whyNotRun ?? `a plan probes at most ${TRIAL_LIMITS.targets} targets`
     return printReason(results.get(target.id)?.reason ?? `a plan probes for at most ${TRIAL_LIMITS.seconds} s`)
   }

@@ -3,6 +3,7 @@ import type { BodyOf, Routes } from '../../route.ts'
 import { UPLOAD_KIB } from '../candidate-fields.ts'
 import { ProblemBody } from '../errors.ts'
 import { author, count, line, time } from '../fields.ts'
+import { note } from '../status-problems.ts'
 import { allowBrokenChain, PlannedChainBody } from './chain-fields.ts'
 
 const server = () => z.string().describe('as vantage/name')
@@ -69,6 +70,11 @@ export const RolloutsBody = () =>
       .boolean()
       .optional()
       .describe('this server takes "allowBrokenChain"; earlier releases leave it out'),
+    notes: z.array(note()).optional().describe('on addresses in the answers that most vantages have never reached'),
+    awaitsVantages: z
+      .boolean()
+      .optional()
+      .describe('more notes may come: some vantages have not reported a first probe'),
     settled: z.boolean().describe('no rollout runs, and every living server that takes part serves the head'),
     servers: z.array(
       z.object({

@@ -1,4 +1,4 @@
-import { type FoundProblem, lacksContact } from '@windrose/fleet'
+import { type FoundProblem, findUnreachedAddresses, lacksContact } from '@windrose/fleet'
 import { announcedOutages, BEAT_MS, matchGlob, type Override, rankOverrides } from '@windrose/health'
 import { findMovedNames } from '@windrose/snapshot'
 import { groupBy, type Source, Value } from '@windrose/system'
@@ -63,6 +63,7 @@ export function startAlarm(server: Server, isOnTrial: (endpoint: string) => bool
     void readings.refresh()
     return listNotes(readings)
   })
+  server.notes.add(() => findUnreachedAddresses(fleet).notes)
   server.metrics.add(ALARM_METRICS, readings)
   return alarms
 }

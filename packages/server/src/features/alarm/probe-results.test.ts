@@ -12,7 +12,10 @@ const REPORTED = {
 const CHECKS = [{ intervalMs: 3_600_000 }, { intervalMs: 5000 }]
 
 /** `a:up,down b:up,up`: each report has a vantage, and a result for each check of the only endpoint. */
-function resultsOf(text, { change = (rule) => rule, isOnTrial = false, vantages = [] } = {}) {
+function resultsOf(
+  text,
+  { change = (rule) => rule, isOnTrial = false, vantages = [], named = undefined, family = 'ipv4' } = {},
+) {
   const reports = text.split(' ').map((one) => {
     const [vantage, ...words] = one.split(/[:,]/)
     const states = Uint8Array.from(words, (word) => REPORTED[word][0])
@@ -21,7 +24,11 @@ function resultsOf(text, { change = (rule) => rule, isOnTrial = false, vantages 
   const counting = [...reports[0].states.keys()]
   const rule = change(allOf(counting.map((target) => ({ target }))))
   const endpoints = [{ rule, counting, positions: new Map(counting.entries()) }]
-  const index = { endpoints, targets: CHECKS.map((check) => ({ check })), table: { health: { vantages } } }
+  const index = {
+    endpoints,
+    targets: CHECKS.map((check) => ({ family, check: named ? { ...check, vantages: named } : check })),
+    table: { health: { vantages } },
+  }
   return new ProbeResults(index, reports, () => isOnTrial)
 }
 
@@ -53,6 +60,18 @@ test.each([
 ])('the clients of a view go by its vantage, if that has a result: %s', (text, result) => {
   const results = resultsOf(text, { vantages: ['a'] })
   expect([results.of(0, 1), results.isSound(0)]).toEqual([result, false])
+})
+
+test.each([
+  ['a:up b:never c:never', { named: 'all' }, FAILS, false],
+  ['a:up b:up c:never', { named: 'all' }, 'passes', false],
+  ['a:never b:never', { named: 'all' }, UNREACHED, false],
+  ['a:up b:never c:never', { named: 'all', family: 'ipv6' }, 'passes', true],
+  ['a:up b:down c:down', { named: ['a'] }, 'passes', true],
+  ['a:never b:up c:up', { named: ['a'] }, UNREACHED, false],
+])('only named vantages count, and from their first probe: %s with %j', (text, options, result, isSound) => {
+  const results = resultsOf(text, options)
+  expect([results.of(0, 0), results.isSound(0)]).toMatchObject([result, isSound])
 })
 
 test('a failure is timed by the quickest checks that are enough to show it', () => {

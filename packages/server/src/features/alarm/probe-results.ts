@@ -1,5 +1,13 @@
 import type { EndpointIndex } from '@windrose/fleet'
-import { type Check, type DetailLookup, evaluateRule, TargetState, unmarked } from '@windrose/health'
+import {
+  type Check,
+  type DetailLookup,
+  evaluateRule,
+  hasFamily,
+  mayVote,
+  TargetState,
+  unmarked,
+} from '@windrose/health'
 import { groupBy } from '@windrose/system'
 
 /** What one connected server or agent reports, by position of the target. */
@@ -8,6 +16,9 @@ export interface Report {
   readonly states: Uint8Array
   readonly details: DetailLookup
 }
+
+/** The vantage of the report that has the pushes, and no probes. */
+export const PUSHES = ''
 
 export interface Failure {
   /** The check that finds this failure first. An alias without addresses has none. */
@@ -39,10 +50,14 @@ export class ProbeResults {
     if (counting.length === 0) return evaluateRule(unmarked(rule), () => TargetState.up) === TargetState.up
     const views = this.#index.table.health.vantages
     return counting.every((position) => {
+      const { check } = this.#index.targets[position]!
       let isUp = false
-      for (const { vantage, states } of this.#reports) {
+      for (const report of this.#reports) {
+        const { vantage, states } = report
+        if (!mayVote(vantage, check)) continue
         if (states[position] === TargetState.up) isUp = true
-        else if (states[position] !== TargetState.none || views.includes(vantage)) return false
+        else if (states[position] !== TargetState.none || views.includes(vantage) || this.#mustReach(report, position))
+          return false
       }
       return isUp
     })
@@ -68,9 +83,24 @@ export class ProbeResults {
   }
 
   #ofTarget(position: number, viewer: string | undefined): Result {
-    const at = (reports: readonly Report[] = []): Result => combine(reports.map((one) => resultOf(one, position)))
+    const { check } = this.#index.targets[position]!
+    const isReached = this.#reports.some(
+      ({ vantage, states }) => mayVote(vantage, check) && states[position] !== TargetState.none,
+    )
+    const counted = (report: Report): Result => {
+      const result = mayVote(report.vantage, check) ? resultOf(report, position) : 'unknown'
+      if (result !== 'unreached' || check.vantages === undefined || !isReached) return result
+      return this.#mustReach(report, position) ? 'fails' : 'unknown'
+    }
+    const at = (reports: readonly Report[] = []): Result => combine(reports.map(counted))
     const own = viewer === undefined ? 'unknown' : at(this.#byVantage.get(viewer))
     return own === 'unknown' ? combine([...this.#byVantage.values()].map(at)) : own
+  }
+
+  /** A vantage that a check names counts from its first probe (C9). */
+  #mustReach({ vantage, states }: Report, position: number): boolean {
+    const { targets } = this.#index
+    return targets[position]!.check.vantages !== undefined && vantage !== PUSHES && hasFamily(states, targets, position)
   }
 }
 

@@ -2,7 +2,7 @@ import type { EndpointIndex, Fleet } from '@windrose/fleet'
 import { stateOfPush, type TargetDetail, TargetState } from '@windrose/health'
 import type { Service } from '@windrose/steering'
 import { type Clock, TimeSlice } from '@windrose/system'
-import { ProbeResults, type Report } from './probe-results.ts'
+import { ProbeResults, PUSHES, type Report } from './probe-results.ts'
 import { readAnswers, type ServiceReading } from './read-answers.ts'
 
 /** All that the readings take from a fleet: the answers in force, and the reports as they have arrived. */
@@ -107,7 +107,7 @@ const REST_MS = 1
 const REST_MAX_MS = 7000
 
 function listReports(fleet: Watched): readonly Report[] {
-  const probed = fleet.voters().map(({ key, vantage, states }): Report => {
+  const probed = fleet.voters().map(({ key, vantage, reported: states }): Report => {
     // Details are large, and a healthy fleet never needs them.
     let lookup: Report['details'] | undefined
     const details: Report['details'] = (position) => {
@@ -128,7 +128,7 @@ function reportPushes({ endpointIndex: { targets, pushing }, pushes, clock }: Wa
     if (push === undefined) silent.add(position)
     else states[position] = pushes.strandedAt(id) === undefined ? stateOfPush(push, ttlMs, now) : TargetState.none
   }
-  return { vantage: '', states, details: (position) => (silent.has(position) ? NO_PUSH : undefined) }
+  return { vantage: PUSHES, states, details: (position) => (silent.has(position) ? NO_PUSH : undefined) }
 }
 
 const NO_PUSH: TargetDetail = { isUp: false, reason: 'no push yet', hasFailed: true }

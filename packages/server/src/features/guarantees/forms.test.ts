@@ -281,3 +281,24 @@ test('a pool that no source fills does not share the proof of a twin that has a 
     counterexample: { service: 'sorry' },
   })
 })
+
+test.each([
+  [
+    ['fra'],
+    {
+      result: 'unproven',
+      message: expect.stringContaining('without fra, no vantage of check named would vote on sorry/ams'),
+    },
+  ],
+  [['fra', 'ams'], { result: 'proven' }],
+  [['cloud'], { result: 'proven' }],
+])('a guarantee is proven only if the vantages %j outlast the lost sites', async (vantages, proof) => {
+  const up = { type: 'tcp', port: 80 }
+  const serviceWith = (check) => ({ policy: 'nearest', pools: TWO, checks: [check] })
+  const more = {
+    health: { vantages: { fra: {}, ams: {}, cloud: {} } },
+    checks: { up, named: { ...up, vantages } },
+    services: { web: serviceWith('up'), sorry: serviceWith('named') },
+  }
+  expect(await prove({ survives: 1 }, {}, {}, {}, { ...more, ...zoneWith() })).toMatchObject(proof)
+})

@@ -14,6 +14,11 @@ interface ClientLoss {
   readonly rows: readonly number[]
 }
 
+export interface TrialLosses {
+  readonly losses: readonly ClientLoss[]
+  readonly isWaiting: boolean
+}
+
 /** Finds the clients that a revision leaves without a healthy address. Make it just before the revision is served. */
 export class ClientTrial {
   readonly #names: SteeredNames
@@ -32,10 +37,7 @@ export class ClientTrial {
   }
 
   /** `results` are by row. It `isWaiting` if some clients depend on endpoints that have no result yet. */
-  poll(
-    index: EndpointIndex,
-    results: readonly TrialResult[],
-  ): { readonly losses: readonly ClientLoss[]; readonly isWaiting: boolean } {
+  poll(index: EndpointIndex, results: readonly TrialResult[]): TrialLosses {
     const losses = new Map<string, ClientLoss>()
     let isWaiting = false
     const changed = index.configuration.endpoints.filter((_, row) => results[row] !== this.#results[row])

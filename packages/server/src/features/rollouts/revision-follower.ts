@@ -103,12 +103,12 @@ export class RevisionFollower {
   }
 
   /** The result of this server's trial of the running rollout. A fault aborts the rollout. */
-  evaluate({ id, content, agreed }: Rollout): RevisionFinding {
+  evaluate({ id, content, agreed, first }: Rollout): RevisionFinding {
     const refusal = this.#refusals.get(id)
     if (refusal !== undefined) return { fault: `refused: ${refusal.why}` }
     if (this.#trial?.id !== id || this.serving !== content) return 'pending'
     // Until all have agreed, a fault that shows late still counts.
-    const finding = this.#trial.trial.poll()
+    const finding = this.#trial.trial.poll(first === this.#server.id)
     if (typeof finding === 'object') return { fault: printableText(finding.fault, WHY_MAX) }
     return agreed.includes(this.#server.id) ? 'agrees' : finding
   }

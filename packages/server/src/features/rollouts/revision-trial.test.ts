@@ -29,14 +29,19 @@ function openWorld(endpoints, results, isRollback = false, overruled = []) {
   const fleet = {
     endpointIndex: indexOf(endpoints),
     prober: world,
-    verdicts: { release: (_index, fallen) => Object.assign(world, { released: fallen.map(({ id }) => id) }) },
+    verdicts: {
+      memoryOf: () => ({ verdict: TargetState.up }),
+      release: (_index, fallen) => Object.assign(world, { released: fallen.map(({ id }) => id) }),
+    },
     clock: { now: () => world.now },
     pushes: { overlay: (_index, states) => states },
     get votes() {
       const global = Uint8Array.from(fleet.endpointIndex.targets, (_, i) => resultAt(i)?.state ?? TargetState.none)
-      return { global }
+      return { global, vantages: new Map() }
     },
     contact: world,
+    peers: [],
+    voters: () => [{ vantage: 'a' }],
     details: () => resultAt,
   }
   const trial = new RevisionTrial(

@@ -1,18 +1,13 @@
 import type { Fleet } from '@windrose/fleet'
 import { type IndexedEndpoint, stateOn } from '@windrose/fleet'
-import {
-  type DetailLookup,
-  findPredecessors,
-  isUnready,
-  isUpState,
-  type ProbeTarget,
-  TargetState,
-} from '@windrose/health'
+import { findPredecessors, isUnready, isUpState, type ProbeTarget, TargetState } from '@windrose/health'
 import { cellVerdict, FORCED, Verdict } from '@windrose/steering'
 import { maxOf } from '@windrose/system'
 import { ClientTrial, type SteeredNames, type TrialResult } from './client-trial.ts'
 import type { Rollout } from './ledger.ts'
+import { PoolTrial } from './pool-trial.ts'
 import type { RevisionFinding } from './step-rollouts.ts'
+import { findReason, ownDetails, statesOf, withOwnResults } from './trial-states.ts'
 
 /**
  * Compares health under a new revision with health before it. Make it just before the revision is served.
@@ -27,6 +22,7 @@ export class RevisionTrial {
   #predecessors: { readonly of: unknown; readonly ids: ReadonlyMap<string, string> } | undefined
   /** Undefined if the rollout accepts that clients lose their addresses. */
   readonly #clients: ClientTrial | undefined
+  readonly #pools: PoolTrial | undefined
   readonly #isRollback: boolean
   /** By the id of the endpoint. The failures of an overruled team abort nothing. */
   readonly #isOverruled: (endpoint: string) => boolean
@@ -50,7 +46,7 @@ export class RevisionTrial {
     this.#isRollback = kind === 'rollback'
     const { endpoints, targets } = fleet.endpointIndex
     this.#targetsBefore = targets
-    const [states, details] = [statesOf(fleet), ownDetails(fleet)]
+    const [states, details] = [statesOf(fleet, false), ownDetails(fleet)]
     for (const endpoint of endpoints) {
       // What this server cannot reach would fail here with any check. Other servers test it.
       const own = endpoint.counting.map((position) => details(position)?.isUp)
@@ -61,16 +57,17 @@ export class RevisionTrial {
     }
     const wasUsable = (row: number): boolean => this.#before.get(endpoints[row]!.id)!.wasUsable
     this.#clients = allowUnserved ? undefined : new ClientTrial(fleet.endpointIndex, names, wasUsable, this.#isRollback)
+    this.#pools = allowUnserved || this.#isRollback ? undefined : new PoolTrial(fleet, wasUsable)
   }
 
-  /** Call it from time to time while the revision is served. */
-  poll(): RevisionFinding {
+  /** Call it from time to time while the revision is served. The first server of the rollout `isAhead` of the others. */
+  poll(isAhead = false): RevisionFinding {
     const fleet = this.#fleet
     if (fleet.contact.phase === 'blind') {
       this.#faultsSince = new Map()
       return 'pending'
     }
-    const { faults, fallen, isWaiting } = this.#findFaults()
+    const { faults, fallen, isWaiting } = this.#findFaults(isAhead)
     // No abort would end the hold on an endpoint that dies under a more patient check.
     fleet.verdicts.release(fleet.endpointIndex, fallen)
     const now = fleet.clock.now()
@@ -81,33 +78,34 @@ export class RevisionTrial {
       ({ text, endpoints }) => now - since.get(text)! >= confirmMs(fleet, endpoints, endpoints.some(isHeld)),
     )
     if (sure === undefined) return isWaiting || faults.length > 0 || awaitsProbes(fleet) ? 'pending' : 'agrees'
-    const details = fleet.details()
-    const reason = sure.endpoints[0]?.counting
-      .map((position) => details(position))
-      .find((one) => one?.isUp === false)?.reason
+    const reason = findReason(fleet, sure.endpoints[0]?.counting ?? [])
     const more = faults.length > 1 ? ` (and ${faults.length - 1} more)` : ''
     return { fault: `${sure.text}${reason === undefined ? '' : `: ${reason}`}${more}` }
   }
 
   /** `fallen` are the endpoints that have gone down for another reason than the revision. */
-  #findFaults(): {
+  #findFaults(isAhead: boolean): {
     readonly faults: readonly Fault[]
     readonly fallen: readonly IndexedEndpoint[]
     readonly isWaiting: boolean
   } {
     const fleet = this.#fleet
-    const states = statesOf(fleet)
+    const states = statesOf(fleet, isAhead)
     const ownStates = withOwnResults(fleet, states)
     const faults: Fault[] = []
     const fallen: IndexedEndpoint[] = []
     const results: TrialResult[] = []
-    const { endpoints } = fleet.endpointIndex
+    const onTrial = new Set<number>()
+    const { endpoints, configuration } = fleet.endpointIndex
     let isWaiting = false
     for (const endpoint of endpoints) {
       const [state, before] = [stateOn(endpoint, states), this.#before.get(endpoint.id)]
       const isSame =
         before !== undefined && (this.#failsOnlyAsBefore(endpoint, before) || this.#isOverruled(endpoint.id))
       results.push(this.#resultOf(endpoint, state, isSame))
+      // A source may add an endpoint at any time.
+      const isListed = before === undefined && configuration.endpoints[endpoint.index]!.endpoint.source !== undefined
+      if (!isSame && !isListed) onTrial.add(endpoint.index)
       if (isSame && before.wasHealthy && stateOn(endpoint, fleet.votes.global) === TargetState.down)
         fallen.push(endpoint)
       if (isSame || !before?.wasHealthy || this.#isRollback) continue
@@ -116,10 +114,10 @@ export class RevisionTrial {
       else if (!isUpState(found))
         faults.push({ text: `${endpoint.id} was healthy, and fails its changed check`, endpoints: [endpoint] })
     }
-    const clients = this.#clients?.poll(fleet.endpointIndex, results)
-    for (const { text, rows } of clients?.losses ?? [])
+    const polled = [this.#clients?.poll(fleet.endpointIndex, results), this.#pools?.poll(results, onTrial)]
+    for (const { text, rows } of polled.flatMap((one) => one?.losses ?? []))
       faults.push({ text, endpoints: rows.map((row) => endpoints[row]!) })
-    return { faults, fallen, isWaiting: isWaiting || clients?.isWaiting === true }
+    return { faults, fallen, isWaiting: isWaiting || polled.some((one) => one?.isWaiting) }
   }
 
   /** Whether it would fail under the revision before, too: its source reports that, or its checks are the same or more patient. */
@@ -173,30 +171,6 @@ interface Fault {
   readonly text: string
   /** The failing endpoints whose success would end the fault. */
   readonly endpoints: readonly IndexedEndpoint[]
-}
-
-/** A server that is cut off goes by the results of the others. */
-function ownDetails(fleet: Fleet): DetailLookup {
-  return fleet.prober.isCut ? () => undefined : fleet.details()
-}
-
-/** The common results. A target without a vote counts as down if its probe here has failed. */
-function statesOf(fleet: Fleet): Uint8Array {
-  const { endpointIndex, votes, pushes, verdicts, clock } = fleet
-  const details = ownDetails(fleet)
-  return pushes
-    .overlay(endpointIndex, votes.global, clock.now(), verdicts)
-    .map((state, i) => (state === TargetState.none && details(i)?.isUp === false ? TargetState.down : state))
-}
-
-/** A server does not vote on a target that it has never seen up, so the vote of the first server alone would pass a new check. */
-function withOwnResults(fleet: Fleet, states: Uint8Array): Uint8Array {
-  const [{ targets }, details] = [fleet.endpointIndex, fleet.details()]
-  return states.map((state, i) => {
-    if (fleet.prober.isCut || targets[i]!.check.type === 'push') return state
-    const isUp = details(i)?.isUp
-    return isUp === undefined ? TargetState.none : isUp ? state : TargetState.down
-  })
 }
 
 /**

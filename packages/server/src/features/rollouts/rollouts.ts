@@ -1,3 +1,5 @@
+import { teamOfService } from '@windrose/config'
+import { findUnreachedAddresses } from '@windrose/fleet'
 import type { Metric } from '../../core/metrics/metric.ts'
 import type { Server } from '../../core/server.ts'
 import type { Planner } from '../what-if/plan-route.ts'
@@ -23,7 +25,12 @@ export function startRollouts(server: Server, makePlan: Planner): RolloutDriver 
     const body = rollouts.list()
     // A caller that learns of the end may restart this server at once.
     if (body.settled) await rollouts.flush()
-    return body
+    const { notes, awaitsVantages } = findUnreachedAddresses(server.fleet)
+    const owned = notes.map((note) => {
+      const team = teamOfService(server.served.current.compiled.configuration, note.service)
+      return { ...note, ...(team && { team: team.name }) }
+    })
+    return { ...body, notes: owned, awaitsVantages }
   })
 
   addPlatformRoutes(server, rollouts, makePlan)

@@ -40,7 +40,11 @@ export function addPlanRoute(
     // A check can send the secrets of this machine to any address, and start its programs. A source can name any file.
     // A team's own files can do neither, because the compilation holds them against its grant.
     const mayTry = isAdministrator || (caller?.role === 'administer' && caller.team === candidate.files.team)
-    const trial = { states: targetStates(fleet), ...(mayTry ? {} : { whyNotRun: NEEDS_ROLE }) }
+    const trial = {
+      states: targetStates(fleet),
+      vantage: server.self.vantage,
+      ...(mayTry ? {} : { whyNotRun: NEEDS_ROLE }),
+    }
     const task = { kind: 'plan', present, candidate: candidate.files, trial } as const
     const { chainRisks, ...body } = await orThrowConcealed(await whatIf.run(task, whoAsks(request), signal), candidate)
     const selected = candidate.select?.(body.warnings) ?? body.warnings

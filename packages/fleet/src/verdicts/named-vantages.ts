@@ -1,0 +1,151 @@
+import {
+  BEAT_MS,
+  type Check,
+  countVotes,
+  type DetailLookup,
+  hasFamily,
+  isUpState,
+  mayVote,
+  type ProbeTarget,
+  TargetState,
+  type Vote,
+  type Votes,
+} from '@windrose/health'
+import { LastResult } from '@windrose/system'
+
+interface Process extends Vote {
+  /** This server has none. */
+  readonly key: string | undefined
+}
+
+/** What a step knows besides the states. */
+export interface Evidence {
+  readonly targets: readonly ProbeTarget[]
+  readonly detailsOf: (key: string | undefined) => DetailLookup
+  /** False for a server with another configuration, as during a rollout. */
+  readonly hasSameTargets: (key: string | undefined) => boolean
+  /** The verdicts of the endpoints that depend on a target. */
+  readonly verdictsOn: (position: number) => readonly TargetState[]
+  /** Milliseconds of LivedClock. */
+  readonly now: number
+}
+
+export interface CountedVotes extends Votes {
+  /** The positions of the targets that are up only as long as some named vantages have not voted. */
+  readonly undecided: ReadonlySet<number>
+}
+
+/** The targets that one process has not reached, although another one has. */
+interface Unreached {
+  /** Since when, by the id of the target. */
+  readonly since: ReadonlyMap<string, number>
+  /** The positions at which that counts as "down", and those at which it may soon. */
+  readonly against: Uint32Array
+  readonly awaited: Uint32Array
+}
+
+/**
+ * Counts the votes on checks with `vantages` (C9). A prober reports no state for an address that it has never reached, only that the
+ * probe has failed. Here that becomes a vote, so agents of earlier releases take part, and an address that nobody reaches stays a spare.
+ *
+ * The vantages reach a starting machine one after the other. So each gets the time for another probe, and meanwhile a new endpoint
+ * has no verdict: "up" could send clients to a closed firewall, and "down" would be a fall of its pool.
+ */
+export class NamedVantages {
+  #targets: readonly ProbeTarget[] = []
+  #isUsed = false
+  #unreached: ReadonlyMap<string | undefined, Unreached> = new Map()
+
+  /** Call it at every step, with the states as the voting processes report them. */
+  see(heard: readonly Process[], evidence: Evidence): void {
+    const { targets, now } = evidence
+    if (targets !== this.#targets) this.#isUsed = targets.some(({ check }) => check.vantages !== undefined)
+    this.#targets = targets
+    const all = this.#isUsed ? heard : []
+    // Nothing announces new details, so they are read again with each beat.
+    const inputs = [targets, Math.floor(now / BEAT_MS), ...all.flatMap(({ key, states }) => [key, states])]
+    this.#unreached = UNREACHED.of(
+      this,
+      inputs,
+      () => new Map(all.map((one) => [one.key, findUnreached(one, all, this.#unreached.get(one.key), evidence)])),
+    )
+  }
+
+  /** The states of a process as they count. Returns the same array as long as nothing changes. */
+  votesOf({ key, vantage, states }: Process): Uint8Array {
+    if (!this.#isUsed) return states
+    const against = this.#unreached.get(key)?.against ?? NOWHERE
+    return VOTES.of(states, [this.#targets, vantage, against], () => {
+      const votes = withState(states, against, TargetState.down)
+      for (const [i, { check }] of this.#targets.entries()) if (!mayVote(vantage, check)) votes[i] = TargetState.none
+      return votes
+    })
+  }
+
+  /** Like `countVotes`, but an undecided target brings no endpoint up. */
+  count(voters: readonly Process[], own: Uint8Array, { verdictsOn }: Evidence): CountedVotes {
+    const votes = countVotes(voters, own)
+    const awaited = voters.map(({ key }) => this.#unreached.get(key)?.awaited ?? NOWHERE)
+    if (awaited.every(({ length }) => length === 0)) return { ...votes, undecided: new Set() }
+    return COUNTED.of(this, [this.#unreached, ...voters.map(({ states }) => states)], () => {
+      const against = voters.map((one, i) => ({ ...one, states: withState(one.states, awaited[i]!, TargetState.down) }))
+      const atWorst = countVotes(against, own).global
+      const undecided = [...atWorst.keys()].filter((i) => isUpState(votes.global[i]!) && !isUpState(atWorst[i]!))
+      const withheld = undecided.filter((i) => !verdictsOn(i).includes(TargetState.up))
+      return { ...votes, global: withState(votes.global, withheld, TargetState.none), undecided: new Set(undecided) }
+    })
+  }
+}
+
+const UNREACHED = new LastResult<ReadonlyMap<string | undefined, Unreached>>()
+const VOTES = new LastResult<Uint8Array>()
+const COUNTED = new LastResult<CountedVotes>()
+const NOWHERE = new Uint32Array()
+
+function findUnreached(
+  { key, vantage, states }: Process,
+  all: readonly Process[],
+  before: Unreached | undefined,
+  { targets, detailsOf, hasSameTargets, verdictsOn, now }: Evidence,
+): Unreached {
+  const since = new Map<string, number>()
+  const against: number[] = []
+  const awaited: number[] = []
+  const willProbe = hasSameTargets(key)
+  let details: DetailLookup | undefined
+  for (let i = states.indexOf(TargetState.none); i >= 0; i = states.indexOf(TargetState.none, i + 1)) {
+    const { id, check } = targets[i]!
+    if (check.vantages === undefined || !mayVote(vantage, check)) continue
+    const isReached =
+      before?.since.has(id) || all.some((other) => isUpState(other.states[i]!) && mayVote(other.vantage, check))
+    if (!isReached || !hasFamily(states, targets, i)) continue
+    details ??= detailsOf(key)
+    const detail = details(i)
+    // A process that cannot run the check abstains.
+    if (detail === undefined ? !willProbe : !detail.hasFailed) continue
+    since.set(id, before?.since.get(id) ?? now)
+    const lateMs = now - since.get(id)! - nextResultMs(check)
+    if (detail?.hasFailed && (lateMs >= 0 || isAllDown(verdictsOn(i)))) against.push(i)
+    else if (lateMs < DETAILS_MS) awaited.push(i)
+  }
+  return { since, against: Uint32Array.from(against), awaited: Uint32Array.from(awaited) }
+}
+
+/** A success is reported at once, but a failed first probe only with the details, which can be this late. */
+const DETAILS_MS = 12_000
+
+/** The second probe of a target starts up to two intervals after the first. */
+function nextResultMs({ intervalMs, jitter, timeoutMs }: Check): number {
+  return (2 + jitter) * intervalMs + timeoutMs + BEAT_MS
+}
+
+/** Such endpoints cannot fall, so nobody needs more time. That keeps them down across a restart. */
+function isAllDown(verdicts: readonly TargetState[]): boolean {
+  return verdicts.length > 0 && verdicts.every((verdict) => verdict === TargetState.down)
+}
+
+function withState(states: Uint8Array, positions: Iterable<number>, state: TargetState): Uint8Array {
+  const changed = states.slice()
+  for (const position of positions) changed[position] = state
+  return changed
+}

@@ -1,0 +1,150 @@
+import { beginHistory, faultStep, WARM_MS } from './history.ts'
+import { play } from './play.ts'
+import { revisionOf } from './world/configuration.ts'
+import { layoutOf } from './world/layout.ts'
+import { ask, call, printAnswer, read } from './world/user.ts'
+
+const [AMS, NEW, ORD, NOWHERE] = ['10.1.0.1', '10.1.0.2', '10.2.0.1', '10.9.0.1']
+/** The firewall of ams does not cover it. */
+const OPEN = '10.3.0.1'
+const CHECK = { type: 'tcp', port: 443, interval: '5s', fast_interval: '1s', down_after: '2s' }
+const THREE = layoutOf(['ams', 'ord', 'sin'])
+/** Only rollouts need signatures, which are slow. */
+const UNSIGNED = { ...THREE, isSigned: false }
+/** Only the vantage at ams reaches the addresses there. */
+const firewall = (atMs) => faultStep({ kind: 'edge', at: 'ams' }, atMs)
+const step = (atMs, run) => ({ atMs, text: 'a step', run })
+
+function historyOf(vantages, ams, { seed = 1, layout = THREE } = {}) {
+  const history = beginHistory(seed, layout, 0)
+  const { checks, services, zone } = history.settings
+  checks.web = { ...CHECK, vantages }
+  const pools = { ams, ord: [ORD] }
+  services.web = { policy: { failover: { tiers: ['ams', 'ord'], failback: 'manual' } }, checks: ['web'], pools }
+  zone.steer.web = 'web'
+  return { ...history, endMs: 45_000 }
+}
+
+function apply(at, vantages, ams, more = {}) {
+  const { settings } = historyOf(vantages, ams)
+  settings.more.health = { vantages: { ams: {}, ord: {}, sin: {}, nrt: {} } }
+  return step(WARM_MS + 100, (world) => {
+    const body = { files: revisionOf(world.layout, settings), parent: null, ...more }
+    return call(world, world.server(at), { method: 'POST', path: 'rollouts', body })
+  })
+}
+
+/** The successive answers of each server, and what ns2 says at the end. */
+async function watch(history, ...steps) {
+  const seen = { answers: history.layout.servers.map(() => []) }
+  history.steps.push(...steps)
+  history.judges.push(async (world) => {
+    if (world.timeline.now < WARM_MS) return
+    for (const [i, server] of world.servers.entries()) {
+      const answer = ask(world, server, 'web')
+      if (answer && seen.answers[i].at(-1) !== printAnswer(answer)) seen.answers[i].push(printAnswer(answer))
+    }
+    if (world.timeline.now < history.endMs) return
+    seen.notices = world.outside.notices.map(({ body }) => body)
+    seen.status = (await read(world, world.server('ns2'), 'GET /api/v1/status')).body
+    seen.ledger = (await read(world, world.server('ns2'), 'GET /api/v1/rollouts')).body
+    seen.outcome = seen.ledger.rollouts[0]?.aborted?.why ?? seen.ledger.rollouts[0]?.phase
+  })
+  expect((await play(history)).breach).toBeUndefined()
+  return seen
+}
+
+const everywhere = (...answers) => [answers, answers, answers]
+const startsAt = (atMs) => step(0, (world) => world.network.origins.set(AMS, 'off', atMs))
+
+test('an address that only its own site reaches is never answered, not even after restarts', async () => {
+  const restarts = ['ns1', 'ns3'].map((at, i) => faultStep({ kind: 'stopped', at }, 45_000 + i * 15_000, 2000))
+  const { answers, status } = await watch(
+    { ...historyOf('all', [AMS], { layout: UNSIGNED }), endMs: 75_000 },
+    startsAt(WARM_MS),
+    firewall(0),
+    ...restarts,
+  )
+  expect(answers).toEqual(everywhere(ORD))
+  expect(status.sites[0].endpoints).toMatchObject({ down: 1 })
+})
+
+test('without the key such an address is answered, and the status and the rollouts name it', async () => {
+  const { answers, status, ledger, outcome } = await watch(
+    historyOf(undefined, [AMS]),
+    firewall(0),
+    apply('ns1', undefined, [NEW]),
+  )
+  expect([outcome, ...answers.map((all) => all.at(-1))]).toEqual(['done', NEW, NEW, NEW])
+  const message = expect.stringContaining(`never reached: web/ams/${NEW} (not from ord, sin)`)
+  expect(status.notes).toEqual([{ kind: 'unreached_addresses', service: 'web', message }])
+  expect(ledger).toMatchObject({ notes: status.notes, awaitsVantages: false })
+})
+
+test.each([0, 2, 4])(
+  'a machine that starts %i s into the interval gets its clients once, and nobody is paged',
+  async (seed) => {
+    const { answers, notices, status } = await watch(
+      historyOf('all', [AMS], { seed, layout: UNSIGNED }),
+      startsAt(WARM_MS + seed * 1000),
+    )
+    expect([answers, notices, status.incidents, status.overrides]).toEqual([everywhere(ORD, AMS), [], [], []])
+  },
+)
+
+test('a source that replaces an address by a firewalled one leaves the old one in the answers', async () => {
+  const list = (atMs, address) =>
+    step(atMs, (world) =>
+      call(world, world.server('ns1'), {
+        method: 'PUT',
+        path: 'services/web/pools/ams/sources/asg',
+        body: { endpoints: [address] },
+      }),
+    )
+  const { answers } = await watch(historyOf('all', []), firewall(0), list(9000, OPEN), list(20_000, NEW))
+  expect(answers).toEqual(everywhere(OPEN))
+})
+
+const UNREACHED = /^most vantages reach no address of pool web.ams: /
+
+test.each([
+  ['moves a pool behind a firewall', ['all', [OPEN]], ['ns1', 'all', [NEW]], UNREACHED],
+  ['gives a pool its first address behind a firewall', ['all', []], ['ns1', 'all', [NEW]], UNREACHED],
+  ['moves a pool to an address that nobody reaches', ['all', [OPEN]], ['ns1', 'all', [NOWHERE]], UNREACHED],
+  ['names vantages that have never reached a pool', [undefined, [AMS]], ['ns1', 'all', [AMS]], /web.ams/],
+  ['names a vantage where nothing runs', ['all', [OPEN]], ['ns1', ['nrt'], [OPEN]], /web.ams/],
+  ['allows a pool behind a firewall', ['all', [OPEN]], ['ns1', 'all', [NEW], { allowUnserved: true }], /^done$/],
+  ['adds a firewalled address beside a working one', ['all', [OPEN]], ['ns1', 'all', [OPEN, NEW]], /^done$/],
+  ['gives a pool a spare as its first address', ['all', []], ['ns1', 'all', [NOWHERE]], /^done$/],
+  ['changes a pool that was unreachable before', ['all', [AMS]], ['ns1', 'all', [NEW]], /^done$/],
+])('a rollout that %s ends as it should', async (_, before, change, outcome) => {
+  const history = { ...historyOf(...before), endMs: outcome.test('done') ? 25_000 : 42_000 }
+  expect((await watch(history, firewall(0), apply(...change))).outcome).toMatch(outcome)
+})
+
+test('one faulty agent neither aborts a rollout nor keeps its new address out', async () => {
+  const history = historyOf('all', [AMS], { layout: layoutOf(['ams', 'ord'], { agents: ['nrt'] }) })
+  const { outcome, answers } = await watch(
+    history,
+    faultStep({ kind: 'liar', at: 'agent1' }, 0),
+    apply('ns1', 'all', [NEW]),
+  )
+  expect([outcome, ...answers.map((all) => all.at(-1))]).toEqual(['done', NEW, NEW])
+})
+
+test('any server can roll out a check for one vantage, and the status predicts what the loss of that site costs', async () => {
+  const seen = await watch(historyOf(undefined, [AMS]), firewall(0), apply('ns2', ['ams'], [AMS]))
+  expect([seen.outcome, seen.answers, seen.status.notes, seen.notices]).toEqual(['done', everywhere(AMS), [], []])
+  expect(seen.status.losses[0].missing).toEqual(['no other vantage confirms the remaining endpoints of web'])
+})
+
+test('a firewalled address that is forced up raises the alarm', async () => {
+  const body = { target: 'web/ams', action: 'up', reason: 'test', author: 'test' }
+  const force = step(5000, (world) => call(world, world.server('ns1'), { method: 'POST', path: 'overrides', body }))
+  const { notices } = await watch(
+    { ...historyOf('all', [AMS], { layout: UNSIGNED }), endMs: 100_000 },
+    firewall(0),
+    force,
+  )
+  expect(notices.map(({ kind }) => kind)).toContain('answers_failing')
+})
