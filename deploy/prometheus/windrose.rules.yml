@@ -25,8 +25,13 @@ groups:
         for: 1m
         labels: { severity: page }
         annotations: { summary: "Endpoints have no health data, so a failure would go unnoticed: see windrose status" }
+      - alert: WindrosePoolsUnreliable
+        expr: windrose_problems{kind="pool_unreliable"} > 0
+        for: 1m
+        labels: { severity: page }
+        annotations: { summary: "Pools fail a steady share of their probes: see windrose status" }
       - alert: WindroseProblem
-        expr: windrose_problems{kind!~"service_unhealthy|answers_failing|service_unresolved|site_full|name_servers_unreachable|endpoints_unconfirmed"} > 0
+        expr: windrose_problems{kind!~"service_unhealthy|answers_failing|service_unresolved|site_full|name_servers_unreachable|endpoints_unconfirmed|pool_unreliable"} > 0
         for: 10m
         labels: { severity: ticket }
         annotations: { summary: "{{ $labels.instance }} reports {{ $labels.kind }}: see windrose status" }

@@ -252,6 +252,7 @@ export function startProber(
       const ofEndpoints = probed.filter(isOfEndpoint)
       for (const [id, earlier] of findPredecessors([...targets.values()], ofEndpoints)) {
         reporter.inherit(id, earlier)
+        if (scores.has(earlier)) scores.set(id, scores.get(earlier)!)
         if (details.has(earlier)) details.set(id, structuredClone(details.get(earlier)!))
       }
       targets = new Map(probed.map((target) => [target.id, target]))

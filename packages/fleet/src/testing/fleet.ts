@@ -36,6 +36,8 @@ export interface FixtureSettings {
   readonly observe?: true
   readonly rampMs?: number
   readonly manualFailback?: true
+  /** By default, each site is a tier. */
+  readonly tiers?: readonly (readonly number[])[]
   readonly revision?: string
   readonly views?: readonly string[]
   /** The capacity of each site in answers a second, with a `max_utilization` of 1. */
@@ -51,6 +53,7 @@ export function configurationFor({
   observe,
   rampMs = 0,
   manualFailback,
+  tiers = sites.map((_, site) => [site]),
   revision = 'r1',
   views = [],
   capacity,
@@ -74,7 +77,7 @@ export function configurationFor({
     name: 'web',
     index: 0,
     pools,
-    steps: [{ kind: 'failover', tiers: sites.map((_, site) => [site]), trickle: 0 }],
+    steps: [{ kind: 'failover', tiers, trickle: 0 }],
     answers: 1,
     minAnswers: 1,
     missingFamily: 'next_site',

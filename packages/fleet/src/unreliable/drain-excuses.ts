@@ -25,13 +25,13 @@ export class DrainExcuses {
   /** `suspects` are the endpoints that some process finds unreliable. */
   step({ endpoints, targets, table }: EndpointIndex, suspects: Iterable<IndexedEndpoint>, now: number): void {
     for (const [id, until] of this.#until) if (now >= until) this.#until.delete(id)
-    for (const [id, at] of this.#keptOutAt) if (now - at > TRAVEL_MS) this.#keptOutAt.delete(id)
     for (const { id, index } of endpoints) if (isKeptOutCell(table.health.cells[index]!)) this.#keptOutAt.set(id, now)
     for (const { id, counting } of suspects) {
       if (!this.#keptOutAt.has(id)) continue
       const intervalMs = maxOf(counting.map((position) => targets[position]!.check.intervalMs))
       this.#until.set(id, now + Math.min(EXCUSE_MAX_MS, SLACK * PROBES_TO_CLEAN * intervalMs))
     }
+    for (const [id, at] of this.#keptOutAt) if (now - at > TRAVEL_MS) this.#keptOutAt.delete(id)
   }
 
   save(now: number): SavedExcuses {

@@ -15,3 +15,23 @@ test.each([
   const gradeOf = ({ index }) => (index < bad ? 'unreliable' : 'clean')
   expect(new PoolGrades({ table: { health } }).hasBecomeUnreliable(service.pools[0].endpoints, gradeOf)).toBe(expected)
 })
+
+test.each([
+  ['one of its two bad machines goes down', ['D', 'U', 'U'], 2, false],
+  ['all that serve are clean', ['D', 'D', 'U'], 2, true],
+  ['one bad machine is left', ['U', 'U', 'U'], 1, true],
+  ['all of it is down', ['D'], 0, false],
+])('whether a pool has recovered if %s', (_, fra, bad, expected) => {
+  const { service, health } = fixture({ fra })
+  const gradeOf = ({ index }) => (index < bad ? 'unreliable' : 'clean')
+  expect(new PoolGrades({ table: { health } }).hasRecovered(service.pools[0].endpoints, gradeOf)).toBe(expected)
+})
+
+test.each([
+  [1, true],
+  [2, false],
+])('whether a pair with %d machines in doubt is clean', (bad, expected) => {
+  const { service, health } = fixture({ fra: ['U', 'U'] })
+  const gradeOf = (index) => (index < bad ? 'reliable' : 'clean')
+  expect(new PoolGrades({ table: { health } }, { gradeOf }).isClean(service.pools[0].endpoints)).toBe(expected)
+})

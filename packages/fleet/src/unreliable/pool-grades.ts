@@ -63,9 +63,13 @@ export class PoolGrades {
     return isMost(this.serving(members), isBad) && members.filter(isBad).length >= Math.min(2, machines.length)
   }
 
+  /** It is no recovery if some of the bad machines go down. */
   hasRecovered(members: Members, gradeOf: (endpoint: Endpoint) => Grade): boolean {
     const serving = this.serving(members)
-    return serving.length > 0 && !isMost(serving, (one) => ['open', 'unreliable'].includes(gradeOf(one)))
+    const isBad = (one: Endpoint): boolean => ['open', 'unreliable'].includes(gradeOf(one))
+    if (!serving.some(isBad)) return serving.length > 0
+    const fallen = members.filter((one) => cellResult(this.#cellOf(one)) === Verdict.down && isBad(one))
+    return !isMost([...serving, ...fallen], isBad)
   }
 
   /** For each group of clients that may use a pool: the other pools that could take them. Only fences set groups apart. */
@@ -81,8 +85,9 @@ export class PoolGrades {
       .map((pools) => pools.filter((one) => !isOwn(one) && this.#takesClients(one, family)))
   }
 
+  /** Half is enough, or one bad machine in a pair would keep the clients of all other pools from moving. */
   isClean(members: Members): boolean {
-    return isMost(this.serving(members), ({ index }) => this.#votes.gradeOf(index) === 'clean')
+    return !isMost(this.serving(members), ({ index }) => this.#votes.gradeOf(index) !== 'clean')
   }
 
   #takesClients(members: Members, family: Family): boolean {

@@ -49,11 +49,24 @@ export class ScoreVotes {
     return this.#counted.size * this.#reports.length
   }
 
-  /** The endpoints that some process finds unreliable. */
-  listSuspects(): ReadonlySet<IndexedEndpoint> {
+  /** The endpoints with a target that is unreliable for a process at `any` or at `most` of its vantages. It reads no details. */
+  listSuspects(vantages: 'any' | 'most'): ReadonlySet<IndexedEndpoint> {
     const { list, endpointsOf } = this.#index
-    const ids = new Set(this.#reports.flatMap(({ unreliable }) => unreliable))
-    return new Set([...ids].flatMap((id) => endpointsOf[positionsIn(list).get(id) ?? -1] ?? []))
+    const places = [...groupBy(this.#reports, ({ vantage }) => vantage).values()]
+    const counts = new Map<string, number>()
+    for (const reports of places)
+      for (const id of new Set(reports.flatMap(({ unreliable }) => unreliable)))
+        counts.set(id, (counts.get(id) ?? 0) + 1)
+    const voting = (position: number): number =>
+      places.filter((reports) => reports.some(({ states }) => states[position] !== TargetState.none)).length
+    return new Set(
+      [...counts].flatMap(([id, count]) => {
+        const position = positionsIn(list).get(id)
+        return position !== undefined && (vantages === 'any' || 2 * count > voting(position))
+          ? endpointsOf[position]!
+          : []
+      }),
+    )
   }
 
   /** An endpoint is as reliable as the checks that keep it up. Those for which `counts` is false are taken for clean. */

@@ -70,6 +70,12 @@ test('if the failures follow the clients, they move no more until the pool has b
   expect(await score(BAD)).toBe('iad')
 })
 
+test('clients return if the pool that took them fails far more, and may move again after an hour', async () => {
+  const { score, pass } = await open({ sites: ['fra', 'iad'] })
+  expect([await score(10), await score(10, 60), await score(10, CLEAN)]).toEqual(['iad', 'fra', 'fra'])
+  expect([await pass(3500), await pass(100)]).toEqual(['fra', 'iad'])
+})
+
 test('a server that hears a minority neither begins nor ends the avoidance of a pool', async () => {
   const { servers, score } = await open()
   await score(BAD)
@@ -110,7 +116,7 @@ test('failures under a drain are excused until their score could have decayed', 
   await score(BAD)
   await fleet.clear({ id: DRAIN.id, by: 'ci', at: EPOCH })
   expect([await pass(50), reactions()]).toEqual(['fra', []])
-  expect(await pass(40)).toBe('iad')
+  expect(await pass(44)).toBe('iad')
 })
 
 test('a pool that an operator drains is no longer reported, and its repair is still seen', async () => {

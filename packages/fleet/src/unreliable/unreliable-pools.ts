@@ -33,6 +33,8 @@ interface Episode<Memory = EndpointMemory> {
   /** It is "down" while the pool is unreliable. So a pool that relapses is damped as one that falls. */
   memory: Memory
   reaction: Reaction
+  /** When the reaction became `followed`. After a restart, its time begins again. */
+  followedAt?: number
   /** The percentage of its probes that fail. */
   percent: number
 }
@@ -47,6 +49,8 @@ export interface UnreliablePool extends Readonly<Pick<Episode, 'reaction' | 'per
   readonly members: Members
   /** Some of its clients have no other pool. */
   readonly isNeeded: boolean
+  /** A pool that could get its clients, and is not clean. */
+  readonly waitsFor: Members | undefined
   readonly isForcedUp: boolean
 }
 
@@ -96,13 +100,12 @@ export class UnreliablePools {
   look(index: EndpointIndex, { scores, states, now }: Situation, isOnTrial: (id: string) => boolean): Members {
     if (scores === undefined || now < this.#restsUntil) return []
     const votes = new ScoreVotes(index, scores(), states[0]!)
-    const suspects = votes.listSuspects()
-    this.#excuses.step(index, suspects, now)
+    this.#excuses.step(index, votes.listSuspects('any'), now)
     const gradeOf: Look['gradeOf'] = ({ id, index: row }, counts) => {
       const grade = isOnTrial(id) ? 'open' : votes.gradeOf(row, counts)
       return grade === 'unreliable' && this.#excuses.has(id) ? 'open' : grade
     }
-    const bad = [...suspects]
+    const bad = [...votes.listSuspects('most')]
       .map((one) => index.configuration.endpoints[one.index]!.endpoint)
       .filter((one) => cellResult(index.table.health.cells[one.index]!) === Verdict.up && gradeOf(one) === 'unreliable')
     this.#endpoints = new Map(bad.map(({ id, index: row }) => [id, votes.percentOf(row)]))
@@ -129,8 +132,11 @@ export class UnreliablePools {
   /** Begins, updates or ends the episode of a pool. `avoids` tells whether a check has `when_unreliable: avoid`. */
   #follow(key: string, members: Members, avoids: (check: string) => boolean, look: Look): void {
     const { index, grades, votes, gradeOf, now } = look
-    const episode = this.#episodes.get(key) ?? { memory: STEADY, reaction: 'noted', percent: 0 }
-    if (isOpen(episode) && grades.hasRecovered(members, gradeOf)) this.#end(episode, members, look)
+    const episode: Episode = this.#episodes.get(key) ?? { memory: STEADY, reaction: 'noted', percent: 0 }
+    const hasRecovered = isOpen(episode) && grades.hasRecovered(members, gradeOf)
+    if (endOfAvoidance(episode) === NEVER)
+      this.#judgeMove(episode, hasRecovered, grades.alternatives(members).flat(), now)
+    if (hasRecovered) episode.memory = remember(episode.memory, TargetState.up, now)
     else if (!isOpen(episode) && grades.hasBecomeUnreliable(members, gradeOf)) {
       if (episode.reaction !== 'followed' && now >= endOfAvoidance(episode)) episode.reaction = 'noted'
       episode.memory = remember(episode.memory, TargetState.down, now)
@@ -140,20 +146,19 @@ export class UnreliablePools {
     if (!isOpen(episode)) return
     episode.percent = meanPercent(grades.serving(members).map((one) => votes.percentOf(one.index))) || episode.percent
     const byAvoiding = (one: Endpoint): Grade => gradeOf(one, avoids)
+    if (episode.reaction === 'followed' && now - (episode.followedAt ?? 0) >= RETRY_MS) episode.reaction = 'waiting'
     if (grades.hasRecovered(members, byAvoiding)) episode.reaction = 'noted'
     else if (episode.reaction === 'noted' && grades.hasBecomeUnreliable(members, byAvoiding))
       episode.reaction = 'waiting'
   }
 
-  /** If a pool recovers without its clients, and the pool that took them fails instead, further moves would help nobody. */
-  #end(episode: Episode, members: Members, { grades, now }: Look): void {
-    episode.memory = remember(episode.memory, TargetState.up, now)
-    if (episode.reaction !== 'avoided') return
-    for (const [first] of grades.alternatives(members).flat()) {
+  /** A move was no help if a pool that took the clients has become unreliable, while this one has recovered or is much better. */
+  #judgeMove(episode: Episode, hasRecovered: boolean, takers: readonly Members[], now: number): void {
+    for (const [first] of takers) {
       const other = this.#episodes.get(keyOf(first!))
       if (!isOpen(other) || other.reaction !== 'waiting' || other.memory.fellAt < episode.memory.fellAt) continue
-      other.reaction = 'followed'
-      episode.reaction = 'followed'
+      if (!hasRecovered && other.percent < 2 * episode.percent) continue
+      for (const one of [episode, other]) Object.assign(one, { reaction: 'followed', followedAt: now })
     }
   }
 
@@ -164,10 +169,10 @@ export class UnreliablePools {
     const isForcedUp = cells.every((cell) => (cell & FORCED) !== 0)
     const groups = grades.alternatives(members).map((pools) => pools.filter((one) => !this.#isLeaving(one)))
     const targets = groups.flat()
-    if (episode.reaction === 'waiting' && targets.length > 0 && targets.every((one) => grades.isClean(one)))
-      episode.reaction = 'avoided'
+    const waitsFor = episode.reaction === 'waiting' ? targets.find((one) => !grades.isClean(one)) : undefined
+    if (episode.reaction === 'waiting' && targets.length > 0 && waitsFor === undefined) episode.reaction = 'avoided'
     const { reaction, percent } = episode
-    return { members, reaction, percent, isForcedUp, isNeeded: groups.some(({ length }) => length === 0) }
+    return { members, reaction, percent, waitsFor, isForcedUp, isNeeded: groups.some(({ length }) => length === 0) }
   }
 
   #isLeaving([first]: Members): boolean {
@@ -176,7 +181,10 @@ export class UnreliablePools {
   }
 
   save(now: number): SavedUnreliable {
-    const pools = [...this.#episodes].map(([key, one]) => [key, { ...one, memory: saveMemory(one.memory, now) }])
+    const pools = [...this.#episodes].map(([key, { memory, reaction, percent }]) => [
+      key,
+      { memory: saveMemory(memory, now), reaction, percent },
+    ])
     return { pools: Object.fromEntries(pools), excused: this.#excuses.save(now) }
   }
 }
@@ -199,6 +207,8 @@ function endOfAvoidance(episode: Episode | undefined): number {
   return isOpen(episode) ? NEVER : returnedAt(episode.memory)
 }
 
+/** Two separate faults can look like overload. So after this time, the clients may move again. */
+const RETRY_MS = 3_600_000
 const NEVER = Number.POSITIVE_INFINITY
 /** Each score that was read delays the next look by this much. That keeps the main thread free when a large site is sick. */
 const REST_MS = 0.2

@@ -66,3 +66,12 @@ test.each([
   }
   expect(server.fleet.overrides.inForce.map(({ target }) => target.site).sort()).toEqual(held)
 })
+
+test('a pool whose own tier takes its clients is not held, but damped if it keeps failing', async () => {
+  const server = new TestServer('ns1', [], { sites: ['fra', 'iad', 'sin'], tiers: [[0, 1], [2]], manualFailback: true })
+  for (const fra of ['up', 'down', 'up', 'down', 'up']) {
+    server.see(fra, 'up', 'up')
+    await server.pass(2)
+  }
+  expect([server.answeredSite(), server.fleet.overrides.inForce]).toEqual(['iad', []])
+})

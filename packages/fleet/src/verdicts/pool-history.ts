@@ -10,7 +10,16 @@ import {
   saveMemory,
   TargetState,
 } from '@windrose/health'
-import { type Endpoint, type Family, isCandidate, isHeldCell, presentState } from '@windrose/steering'
+import {
+  allSteps,
+  type Endpoint,
+  type Family,
+  type HealthTable,
+  isCandidate,
+  isHeldCell,
+  presentState,
+  type Service,
+} from '@windrose/steering'
 import { rampLengthMs } from './endpoint-cell.ts'
 import type { EndpointIndex } from './endpoint-index.ts'
 
@@ -57,10 +66,7 @@ export class PoolHistory {
       const service = configuration.services[touched.service]!
       const position = service.pools.findIndex(({ site, nested }) => site === touched.site && nested === undefined)
       const memories = this.#pools.get(name) ?? new Map<string, EndpointMemory>()
-      // With manual failback, only a hold keeps clients off a pool that works. A fall without one has cost the pool no client.
-      const isHarmless =
-        touched.manualFailback &&
-        !service.pools[position]?.endpoints.some(({ index }) => isHeldCell(health.cells[index]!))
+      const isHarmless = touched.manualFailback && !mayHaveLostClients(service, position, health)
       for (const family of FAMILIES) {
         for (let view = 0; view <= health.vantages.length; view++) {
           const state = presentState({ service, family, view, health }, position)
@@ -97,6 +103,13 @@ export class PoolHistory {
     }
     return Object.fromEntries(saved)
   }
+}
+
+/** Of a pool with manual failback. If a later tier had taken its clients, it would be held. */
+function mayHaveLostClients({ pools, steps }: Service, position: number, { cells }: HealthTable): boolean {
+  if (pools[position]?.endpoints.some(({ index }) => isHeldCell(cells[index]!))) return true
+  const tiers = allSteps(steps).flatMap((step) => (step.kind === 'failover' ? step.tiers : []))
+  return tiers.some((tier) => tier.length > 1 && tier.includes(position))
 }
 
 /**

@@ -64,7 +64,7 @@ const FAULTS: Readonly<Record<string, readonly [alert: string, metrics: Series]>
     { 'windrose_agent_probes_skipped_total{check="https",reason="too_many_running"}': RISING },
   ],
   'one store': ['WindroseStoreDown', { 'windrose_store_up{store="redis.fra"}': ALWAYS(0) }],
-  'a share of the requests to a site, as with packet loss': ['WindroseProblem', problem('pool_unreliable')],
+  'a share of the requests to a site, as with packet loss': ['WindrosePoolsUnreliable', problem('pool_unreliable')],
   'all stores': ['WindroseProblem', problem('stores_lost')],
   'a store takes seconds for each command': ['WindroseProblem', problem('witness_lost')],
   'the host names of the stores do not resolve': [

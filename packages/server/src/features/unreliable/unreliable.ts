@@ -38,12 +38,12 @@ function listPools({ verdicts }: Fleet): readonly NamedPool[] {
 }
 
 /** Undefined if they have left, or the check does not ask for that. */
-function whyClientsStay({ reaction, isNeeded, isForcedUp }: UnreliablePool): string | undefined {
+function whyClientsStay({ reaction, isNeeded, isForcedUp, waitsFor }: UnreliablePool): string | undefined {
   if (reaction === 'noted') return undefined
   if (isForcedUp) return 'its clients stay, because it is forced up'
   if (reaction === 'followed') return 'its clients stay, because the failures followed them when they last moved'
   if (isNeeded) return `${reaction === 'avoided' ? 'some of ' : ''}its clients stay, because they have no reliable pool`
-  return reaction === 'waiting' ? 'its clients stay, because probes of other pools have failed too' : undefined
+  return waitsFor && `its clients stay, because probes of ${poolOf(waitsFor[0]!.id)} have failed too`
 }
 
 function describePool(pool: NamedPool): string {
@@ -75,7 +75,7 @@ function problemOf(pool: NamedPool): readonly FoundProblem[] {
 function listNotes(fleet: Fleet): readonly Note[] {
   const messages = new Map(describeEndpoints(fleet))
   for (const pool of listPools(fleet)) {
-    if (pool.reaction === 'avoided' && whyClientsStay(pool) === undefined) messages.delete(pool.name)
+    if (pool.reaction !== 'noted' && whyClientsStay(pool) === undefined) messages.delete(pool.name)
     else messages.set(pool.name, describePool(pool))
   }
   return [...messages].map(([name, message]) => ({ kind: 'unreliable', service: labelsOf(name).service, message }))
