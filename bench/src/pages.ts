@@ -67,7 +67,8 @@ interface Page {
 }
 
 const debian = (program: string, name: string = program): Needed => ({ program, package: name })
-const ESTATE = [debian('nginx', 'nginx-light'), debian('nft', 'nftables'), debian('openssl')]
+const NGINX = debian('nginx', 'nginx-light')
+const ESTATE = [NGINX, debian('nft', 'nftables'), debian('openssl')]
 const GDNSD = [gdnsd.from!]
 const REDIS = [debian('redis-server')]
 const RIVALS = [
@@ -142,7 +143,7 @@ export const PAGES: readonly Page[] = [
   {
     file: 'UNRELIABLE-SITES.md',
     title: 'Unreliable sites',
-    suites: { unreliable: { run: unreliableSites, programs: RIVALS, needsRoot: true, skipsDatabase } },
+    suites: { unreliable: { run: unreliableSites, programs: [...RIVALS, NGINX], needsRoot: true, skipsDatabase } },
   },
   {
     file: 'TEAMS.md',

@@ -28,6 +28,13 @@ export interface Rival {
   readonly resolverPort: number
 }
 
+interface FleetOptions {
+  readonly edit?: (check: string) => string
+  readonly command?: string
+  /** Each has a store. The other vantages have agents, which need less processor time. */
+  readonly servers?: 1 | 2
+}
+
 /** Starts programs in a folder, and remembers how to stop them. */
 export class Rivals {
   readonly #folder: string
@@ -39,13 +46,13 @@ export class Rivals {
     this.#folder = folder
   }
 
-  /** Two servers and an agent with two stores, and the check that `init` writes. */
+  /** Three vantages with the check that `init` writes. The last is an agent that probes from an address of its own. */
   async windrose(
     title: string,
     path: string,
-    { edit = String, command = COMMAND }: { readonly edit?: (check: string) => string; readonly command?: string } = {},
+    { edit = String, command = COMMAND, servers = 2 }: FleetOptions = {},
   ): Promise<Rival> {
-    const stores = await Promise.all([RedisProcess.start(), RedisProcess.start()])
+    const stores = await Promise.all(Array.from({ length: servers }, () => RedisProcess.start()))
     for (const store of stores) this.#stops.push(() => store.stop())
     const yaml = windroseSettings(
       this.#sites,
@@ -53,7 +60,7 @@ export class Rivals {
     )
     const vantages = { a: {}, b: {}, c: {} }
     const ports: number[] = []
-    for (const name of ['a', 'b']) {
+    for (const name of Object.keys(vantages).slice(0, servers)) {
       const health = JSON.stringify({
         control: [],
         stores: stores.map(({ url }) => url),
@@ -67,17 +74,19 @@ export class Rivals {
       })
       ports.push(port)
     }
-    const preload = ['--import', new URL('./probe-from-own-address.js', import.meta.url).href]
-    const state = join(this.#folder, `agent-${ports[0]}`)
-    const args = ['agent', '--vantage', 'c', '--name', 'c', '--no-control', '--state-dir', state]
-    const agent = spawn(
-      process.execPath,
-      [...preload, command, ...args, ...stores.map(({ url }) => `--store=${url}`)],
-      {
-        stdio: 'ignore',
-      },
-    )
-    this.#stops.push(() => endProcess(agent))
+    for (const name of Object.keys(vantages).slice(servers)) {
+      const preload = name === 'c' ? ['--import', new URL('./probe-from-own-address.js', import.meta.url).href] : []
+      const state = join(this.#folder, `agent-${name}-${ports[0]}`)
+      const args = ['agent', '--vantage', name, '--name', name, '--no-control', '--state-dir', state]
+      const agent = spawn(
+        process.execPath,
+        [...preload, command, ...args, ...stores.map(({ url }) => `--store=${url}`)],
+        {
+          stdio: 'ignore',
+        },
+      )
+      this.#stops.push(() => endProcess(agent))
+    }
     return this.#behindResolver({ title, path, places: 3, port: ports[0]! })
   }
 

@@ -18,13 +18,15 @@ export interface Outcome {
   readonly leftAfter: number | undefined
 }
 
-/** Plays all trials with all balancers at once. Each fault lasts `spanMs`. Throws if users had trouble before their fault. */
+/** Plays all trials with all balancers at once. Each fault lasts `spanMs`. Throws if a site is left before its fault. */
 export async function playTrials(
   origins: FaultyOrigins,
   rivals: readonly Rival[],
   spanMs: number,
 ): Promise<readonly Outcome[]> {
   const random = new SeededRandom(1)
+  const watchAll = (everyMs: number): readonly MoveWatch[] => rivals.map(({ port }) => new MoveWatch(port, everyMs))
+  const [ofDead, ofUnreliable] = [watchAll(LOOK_MS.dead), watchAll(LOOK_MS.unreliable)]
   const play = async (trial: Trial): Promise<readonly Outcome[]> => {
     const { name, fault } = trial
     // Sites die before the other faults begin, whose doubts would compete with theirs. Cached answers get random ages.
@@ -33,9 +35,14 @@ export async function playTrials(
     await pause(firstVisitMs)
     await Promise.all(rivals.map((rival) => expectFirstSite(rival, name, faultMs - firstVisitMs)))
     await origins.fail(trial)
-    return Promise.all(rivals.map((rival) => watchFault(rival, trial, spanMs)))
+    const watches = fault === 'dead' ? ofDead : ofUnreliable
+    return Promise.all(rivals.map((rival, i) => watchFault(rival, watches[i]!, trial, spanMs)))
   }
-  return (await Promise.all(TRIALS.map(play))).flat()
+  try {
+    return (await Promise.all(TRIALS.map(play))).flat()
+  } finally {
+    for (const watch of [...ofDead, ...ofUnreliable]) watch.stop()
+  }
 }
 
 const ONSET_MS = 15_000
@@ -43,20 +50,16 @@ const VERDICT_MS = 10_000
 
 async function expectFirstSite(rival: Rival, label: string, spanMs: number): Promise<void> {
   const visits = await visitFor(rival, label, spanMs)
-  const wrong = visits.filter(({ site, hasFailed }) => hasFailed || site !== 'first')
-  if (wrong.length > 0)
-    throw new Error(
-      `${rival.title}: while all was well, users of ${label} got ${JSON.stringify(wrong)}: use an idle machine`,
-    )
+  if (visits.some(({ site }) => site === 'spare'))
+    throw new Error(`${rival.title}: the site ${label} was left while all was well: use an idle machine`)
 }
 
-async function watchFault(rival: Rival, { name, fault }: Trial, spanMs: number): Promise<Outcome> {
+async function watchFault(rival: Rival, watch: MoveWatch, { name, fault }: Trial, spanMs: number): Promise<Outcome> {
   const from = performance.now()
-  const watch = new MoveWatch(rival.port, fault === 'dead' ? LOOK_MS.dead : LOOK_MS.unreliable)
   watch.add(name)
-  const [visits] = await Promise.all([visitFor(rival, name, spanMs), pause(spanMs).then(() => watch.stop())])
-  const movedAt = watch.movedAt.get(name)
-  return { rival, fault, visits, leftAfter: movedAt === undefined ? undefined : (movedAt - from) / 1000 }
+  const visits = await visitFor(rival, name, spanMs)
+  const leftMs = (watch.movedAt.get(name) ?? Number.POSITIVE_INFINITY) - from
+  return { rival, fault, visits, leftAfter: leftMs > spanMs ? undefined : leftMs / 1000 }
 }
 
 /** Requests start at fixed times, so a slow site gets as many as a fast one. */

@@ -8,7 +8,7 @@ import { PATIENCE_MS, type Visit } from './user.ts'
 /** The balancers of a run. `other` is another version of windrose; `tuned` is a gdnsd that needs as few failures as windrose. */
 export type Field = Readonly<Record<'own' | 'powerdns' | 'gdnsd' | 'tuned', Rival> & { other?: Rival }>
 
-/** `seconds` is the length of each fault. `stallMs` is the longest time for which users and origins waited for a processor. */
+/** `seconds` is the length of each fault. `stallMs` is the longest time for which the users waited for a processor. */
 export function reportTrials(field: Field, outcomes: readonly Outcome[], seconds: number, stallMs: number): Section {
   const rivals = Object.values(field)
   const each =
@@ -29,7 +29,7 @@ each name through an unbound, and sends an HTTP request on a new connection. It 
 balancers probe every 5 s, and have a TTL of at most ${TTL_S} s. [The method](README.md#unreliable-sites) has their settings, and its limits.
 
 Figures are means over the sites, ± one standard error. A site that was never left counts as ${seconds} s, and the number of such sites is
-in brackets. In this run, ${strays.length} requests failed at a resolver or a spare site, and the origins stalled for at most ${stallMs.toFixed(0)} ms.`,
+in brackets. In this run, ${strays.length} requests failed at a resolver or a spare site, and the users' process stalled for at most ${stallMs.toFixed(0)} ms.`,
     columns: ['figure', ...rivals.map(({ title }) => title)],
     rows: [
       ...rows('% of requests that fail', (rival, fault) => printMean(failed(rival, fault))),
@@ -41,7 +41,8 @@ in brackets. In this run, ${strays.length} requests failed at a resolver or a sp
     ],
     goals: [
       ...listGoals(field, failed, left),
-      { what: 'longest stall of the origins', value: stallMs, max: 1000, unit: ' ms' },
+      { what: 'requests that failed at a resolver or a spare site', value: strays.length, max: 0, unit: '' },
+      { what: 'longest stall of the users', value: stallMs, max: 1000, unit: ' ms' },
     ],
   }
 }

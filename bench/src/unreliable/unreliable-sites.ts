@@ -1,3 +1,4 @@
+import { join } from 'node:path'
 import { monitorEventLoopDelay } from 'node:perf_hooks'
 import { setTimeout as pause } from 'node:timers/promises'
 import { Rivals } from '../outage/rivals.ts'
@@ -10,13 +11,13 @@ import { visit } from './user.ts'
 
 /** What share of the users' requests fails while a site half works. All balancers watch the same origins at the same time. */
 export const unreliableSites: Suite = async ({ folder, against, soakSeconds, say }) => {
-  const [origins, rivals] = [new FaultyOrigins(), new Rivals(folder, TRIALS)]
+  const [origins, rivals] = [new FaultyOrigins(join(folder, 'faulty-origins')), new Rivals(folder, TRIALS)]
   await origins.start()
   try {
     const field: Field = {
-      own: await rivals.windrose('windrose', '/healthz'),
+      own: await rivals.windrose('windrose', '/healthz', { servers: 1 }),
       ...(against && {
-        other: await rivals.windrose('the other version', '/healthz', { command: commandIn(against) }),
+        other: await rivals.windrose('the other version', '/healthz', { servers: 1, command: commandIn(against) }),
       }),
       powerdns: await rivals.powerdns(),
       gdnsd: await rivals.gdnsd('gdnsd', { interval: 5 }),
