@@ -225,9 +225,10 @@ export function startProber(
       const { downAfterMs, intervalMs } = target.check
       return counters.convert(target.id, counted, clock.monotonicMs(), downAfterMs === undefined ? 0 : intervalMs / 2)
     },
-    onSample: (target, hasFailed) => {
+    lostMs: () => lost.ms,
+    onSample: (target, sample) => {
       const before = scores.get(target.id)
-      const score = addToScore(before, hasFailed)
+      const score = addToScore(before, sample)
       if (score === before) return
       if (score === undefined) scores.delete(target.id)
       else scores.set(target.id, score)

@@ -1,10 +1,13 @@
 import { addToScore, PROBES_TO_CLEAN } from './failure-score.ts'
 
-const scoreOf = (results) => [...results].reduce((score, result) => addToScore(score, result === 'x'), undefined)
+const SAMPLES = { '.': 'passed', s: 'stalled', x: 'failed' }
+const scoreOf = (results) => [...results].reduce((score, result) => addToScore(score, SAMPLES[result]), undefined)
 
 test.each([
   ['three failures', 'x.x.x', false],
   ['four failures', 'x.x.x.x', true],
+  ['five stalls', 's.s.s.s.s', false],
+  ['six stalls', 's.s.s.s.s.s', true],
   ['one failure in 15 for a long time', `${'.'.repeat(14)}x`.repeat(100), false],
   ['one failure in 10 for a long time', `${'.'.repeat(9)}x`.repeat(100), true],
 ])('whether a target is unreliable after %s', (_, results, isUnreliable) => {

@@ -9,27 +9,31 @@ export interface FailureScore {
   /** The counts since the target was clean. Old probes weigh less. */
   readonly probes: number
   readonly failures: number
-  /** The percentage that had failed at the latest failure. So it still describes the trouble after a repair. */
+  /** The percentage that had failed when the points last rose, and at least 1. So it still describes the trouble after a repair. */
   readonly percent: number
 }
 
-const FAILURE = 100
-const SUCCESS = 8
+/**
+ * `stalled`: the probe has passed, but its first attempt to connect has timed out. TCP hides most packet loss from one small request,
+ * so this is the better sign of it.
+ */
+export type Sample = 'passed' | 'stalled' | 'failed'
+
+const POINTS: Readonly<Record<Sample, number>> = { passed: -8, stalled: 60, failed: 100 }
 const UNRELIABLE = 300
 const POINTS_MAX = 350
 /** The counts reach back about fifty probes. */
 const KEPT = 0.98
 
 /** After this many successes in a row, any target is clean. */
-export const PROBES_TO_CLEAN: number = Math.ceil(POINTS_MAX / SUCCESS)
+export const PROBES_TO_CLEAN: number = Math.ceil(POINTS_MAX / -POINTS.passed)
 
-export function addToScore(score: FailureScore | undefined, hasFailed: boolean): FailureScore | undefined {
-  // Every score begins with a failure, so counting that one would overstate the share.
-  if (score === undefined)
-    return hasFailed ? { points: FAILURE, isUnreliable: false, probes: 0, failures: 0, percent: 0 } : undefined
-  const points = Math.min(POINTS_MAX, score.points + (hasFailed ? FAILURE : -SUCCESS))
+export function addToScore(score: FailureScore | undefined, sample: Sample): FailureScore | undefined {
+  const points = Math.min(POINTS_MAX, (score?.points ?? 0) + POINTS[sample])
   if (points <= 0) return undefined
-  const [probes, failures] = [score.probes * KEPT + 1, score.failures * KEPT + Number(hasFailed)]
-  const percent = hasFailed ? Math.ceil((100 * failures) / probes) : score.percent
+  // No score begins with a success, so counting its first probe would overstate the share.
+  if (score === undefined) return { points, isUnreliable: false, probes: 0, failures: 0, percent: 1 }
+  const [probes, failures] = [score.probes * KEPT + 1, score.failures * KEPT + Number(sample === 'failed')]
+  const percent = sample === 'passed' ? score.percent : Math.max(1, Math.ceil((100 * failures) / probes))
   return { points, isUnreliable: score.isUnreliable || points >= UNRELIABLE, probes, failures, percent }
 }

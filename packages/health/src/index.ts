@@ -68,7 +68,7 @@ export {
   saveMemory,
   withoutDoubts,
 } from './endpoint-memory.ts'
-export { addToScore, type FailureScore, PROBES_TO_CLEAN } from './failure-score.ts'
+export { addToScore, type FailureScore, PROBES_TO_CLEAN, type Sample } from './failure-score.ts'
 export {
   type Clearing,
   EMPTY_SET,

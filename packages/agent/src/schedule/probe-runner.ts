@@ -1,4 +1,4 @@
-import { type Check, type ProbeResult, type ProbeTarget, usesTls } from '@windrose/health'
+import { type Check, type ProbeResult, type ProbeTarget, type Sample, usesTls } from '@windrose/health'
 import type { Timing } from '@windrose/system'
 import { ProbeAbort, type ProbeSignal } from '../probes/probe-signal.ts'
 import type { ProbeHooks, Reuse } from '../probes/probing.ts'
@@ -14,7 +14,9 @@ export interface RunnerOptions {
   readonly probe: (target: ProbeTarget, signal: ProbeSignal, hooks: ProbeHooks) => Promise<ProbeResult>
   readonly onResult: (target: ProbeTarget, result: ProbeResult) => void
   /** Called for the probes that a `Sampler` picks, also if another probe has overtaken them. */
-  readonly onSample?: (target: ProbeTarget, hasFailed: boolean) => void
+  readonly onSample?: (target: ProbeTarget, sample: Sample) => void
+  /** The milliseconds for which this process could not run so far. */
+  readonly lostMs?: () => number
   /** Whether handshakes wait for this thread. */
   readonly isCongested: () => boolean
   /** The file descriptors that probes and kept connections may take. */
@@ -141,12 +143,21 @@ export class ProbeRunner {
 
   /** A sample that a follow-up overtakes may be about to time out. So it goes on, but only its score counts. */
   async #sample(entry: Entry, overtaken: ProbeSignal, hooks: ProbeHooks): Promise<ProbeResult> {
-    const { clock, probe, onSample } = this.#options
-    const result = await probe(entry.target, entry.removed, hooks)
+    const { clock, probe, onSample, lostMs } = this.#options
+    const { family, connectTo } = entry.target
+    const ranMs = (): number => clock.monotonicMs() - (lostMs?.() ?? 0)
+    const startedAt = ranMs()
+    let connectMs: number | undefined
+    const onConnect = (): void => {
+      // The time of a name would include its lookup.
+      if (family !== 'name' || connectTo !== undefined) connectMs ??= Math.max(0, ranMs() - startedAt)
+      hooks.onConnect?.()
+    }
+    const result = await probe(entry.target, entry.removed, { onConnect, reuse: hooks.reuse })
     const { idle, left } = hooks.reuse ?? {}
     const kept = idle === undefined ? 'none' : left === undefined ? 'lost' : 'open'
-    const hasFailed = entry.sampler.take(result, kept, overtaken.aborted, clock.monotonicMs())
-    if (hasFailed !== undefined && !entry.removed.aborted) onSample?.(entry.target, hasFailed)
+    const sample = entry.sampler.take(result, { kept, isOvertaken: overtaken.aborted, connectMs }, clock.monotonicMs())
+    if (sample !== undefined && !entry.removed.aborted) onSample?.(entry.target, sample)
     return overtaken.aborted ? { ...result, outcome: 'inconclusive' } : result
   }
 

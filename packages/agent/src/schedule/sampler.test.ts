@@ -37,6 +37,21 @@ test.each([
   expect(percentOf(world)).toBeUndefined()
 })
 
+test.each([
+  ['lose their first SYN', { connectMs: 1005 }, 1],
+  ['only wait for a slow response', { connects: true }, undefined],
+])('the score of a target if a third of its probes pass, but %s', async (_, course, percent) => {
+  const world = await watchSites([1], CONNECTING)
+  await sicken(world, { outcome: 'success', afterMs: 1010, ...course })
+  expect(percentOf(world)).toBe(percent)
+})
+
+test('a link that is always slow does not stall', () => {
+  const sampler = new Sampler()
+  const samples = [1200, 1300, 2200].map((connectMs) => sampler.take({ outcome: 'success' }, { connectMs }, 0))
+  expect(samples).toEqual(['passed', 'passed', 'stalled'])
+})
+
 test('a firewall that drops idle connections leaves a target clean', async () => {
   const world = await watchSites([1], {}, KEEPING)
   world.origin = (_, isKept) => (isKept ? SILENT : WELL)
@@ -49,10 +64,10 @@ test.each([
   ['the prober itself fails', { outcome: 'inconclusive' }],
 ])('it is no sample if %s', (_, result) => {
   const sampler = new Sampler()
-  expect([sampler.take({ outcome: 'success' }, 'open', false, 0), sampler.take(result, 'lost', false, 0)]).toEqual([
-    false,
-    undefined,
-  ])
+  expect([
+    sampler.take({ outcome: 'success' }, { kept: 'open' }, 0),
+    sampler.take(result, { kept: 'lost' }, 0),
+  ]).toEqual(['passed', undefined])
 })
 
 test('a score outlives a restart, but not its target', async () => {

@@ -1,7 +1,7 @@
 import { CHECK_DEFAULTS, makeProbeTarget, TargetState } from '@windrose/health'
 import { startProber } from '../prober.ts'
 
-/** How a probe ends. `connects`: the origin accepts a new connection. `answers`: the response is complete. */
+/** How a probe ends. `connects`: the origin accepts a new connection at once, or else after `connectMs`. `answers`: the response is complete. */
 export const WELL = { outcome: 'success', afterMs: 10, connects: true, answers: true }
 export const ERRING = { ...WELL, outcome: 'failure' }
 export const SILENT = { outcome: 'failure', afterMs: 2500 }
@@ -24,9 +24,10 @@ export async function watchSites(sizes, timing = {}, options = {}, nameOf = (_nu
   const world = { origin: (_number, _isKept) => WELL, connects: [], open: new Set(), falls: 0, rounds: 0 }
   const probe = async ({ number, site }, _surroundings, _signal, { onConnect, reuse }) => {
     const openedAt = reuse?.idle?.openedAt ?? clock.monotonicMs()
-    const { outcome, afterMs, connects, answers } = world.origin(number, reuse?.idle !== undefined, openedAt)
+    const { outcome, afterMs, connects, connectMs, answers } = world.origin(number, reuse?.idle !== undefined, openedAt)
     if (reuse?.idle === undefined) world.connects.push({ number, site })
     if (reuse?.idle === undefined && connects) onConnect?.()
+    if (connectMs !== undefined) clock.after(connectMs, () => onConnect?.())
     await new Promise((resolve) => clock.after(afterMs, resolve))
     if (reuse !== undefined && answers) {
       reuse.left = reuse.idle ?? { isOpen: true, openedAt, close: () => world.open.delete(reuse.left) }

@@ -156,7 +156,7 @@ export class UnreliablePools {
   #judgeMove(episode: Episode, hasRecovered: boolean, takers: readonly Members[], now: number): void {
     for (const [first] of takers) {
       const other = this.#episodes.get(keyOf(first!))
-      if (!isOpen(other) || other.reaction !== 'waiting' || other.memory.fellAt < episode.memory.fellAt) continue
+      if (other?.reaction !== 'waiting' || !isOpen(other) || other.memory.fellAt < episode.memory.fellAt) continue
       if (!hasRecovered && other.percent < 2 * episode.percent) continue
       for (const one of [episode, other]) Object.assign(one, { reaction: 'followed', followedAt: now })
     }
@@ -165,7 +165,7 @@ export class UnreliablePools {
   /** Steering knows no scores. So every pool to which it might send the clients must be clean, or be left too. */
   #react(episode: Episode | undefined, members: Members, { grades, index }: Look): UnreliablePool | undefined {
     const cells = grades.serving(members).map((one) => index.table.health.cells[one.index]!)
-    if (!isOpen(episode) || cells.every(isKeptOutCell)) return undefined
+    if (episode === undefined || !isOpen(episode) || cells.every(isKeptOutCell)) return undefined
     const isForcedUp = cells.every((cell) => (cell & FORCED) !== 0)
     const groups = grades.alternatives(members).map((pools) => pools.filter((one) => !this.#isLeaving(one)))
     const targets = groups.flat()
@@ -177,7 +177,7 @@ export class UnreliablePools {
 
   #isLeaving([first]: Members): boolean {
     const episode = this.#episodes.get(keyOf(first!))
-    return isOpen(episode) && (episode.reaction === 'waiting' || episode.reaction === 'avoided')
+    return isOpen(episode) && (episode?.reaction === 'waiting' || episode?.reaction === 'avoided')
   }
 
   save(now: number): SavedUnreliable {
@@ -198,7 +198,7 @@ interface Look {
   readonly now: number
 }
 
-function isOpen(episode: Episode | undefined): episode is Episode & { memory: { verdict: typeof TargetState.down } } {
+function isOpen(episode: Episode | undefined): boolean {
   return episode?.memory.verdict === TargetState.down
 }
 

@@ -208,5 +208,6 @@ function latencyOf(
 
 /** The share comes from a few dozen probes, so it is rounded. */
 export function describeUnreliable(percent: number): string {
-  return `unreliable: about ${Math.max(5, 5 * Math.round(percent / 5))} % of its probes fail`
+  if (percent < 5) return 'unreliable: many of its probes lose packets, but under 5 % fail'
+  return `unreliable: about ${5 * Math.round(percent / 5)} % of its probes fail`
 }
