@@ -107,8 +107,18 @@ test('a source that replaces an address by a firewalled one leaves the old one i
 
 const UNREACHED = /^most vantages reach no address of pool web.ams: /
 
+test('a rollout that moves a pool behind a firewall is undone before anybody is paged', async () => {
+  const { outcome, answers, notices } = await watch(
+    { ...historyOf('all', [OPEN]), endMs: 55_000 },
+    firewall(0),
+    apply('ns1', 'all', [NEW]),
+  )
+  expect(outcome).toMatch(UNREACHED)
+  expect(answers.map((all) => all.at(-1))).toEqual([OPEN, OPEN, OPEN])
+  expect([answers.slice(1).flat().includes(NEW), notices]).toEqual([false, []])
+})
+
 test.each([
-  ['moves a pool behind a firewall', ['all', [OPEN]], ['ns1', 'all', [NEW]], UNREACHED],
   ['gives a pool its first address behind a firewall', ['all', []], ['ns1', 'all', [NEW]], UNREACHED],
   ['moves a pool to an address that nobody reaches', ['all', [OPEN]], ['ns1', 'all', [NOWHERE]], UNREACHED],
   ['names vantages that have never reached a pool', [undefined, [AMS]], ['ns1', 'all', [AMS]], /web.ams/],

@@ -6,6 +6,10 @@ export class HeldVerdicts {
   /** Undefined outside a trial. */
   #ids: Set<string> | undefined
 
+  get hasBegun(): boolean {
+    return this.#ids !== undefined
+  }
+
   begin(): void {
     this.#ids ??= new Set()
   }

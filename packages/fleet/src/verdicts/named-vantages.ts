@@ -26,6 +26,8 @@ export interface Evidence {
   readonly hasSameTargets: (key: string | undefined) => boolean
   /** The verdicts of the endpoints that depend on a target. */
   readonly verdictsOn: (position: number) => readonly TargetState[]
+  /** A revision is on trial. */
+  readonly hasTrial: boolean
   /** Milliseconds of LivedClock. */
   readonly now: number
 }
@@ -106,7 +108,7 @@ function findUnreached(
   { key, vantage, states }: Process,
   all: readonly Process[],
   before: Unreached | undefined,
-  { targets, detailsOf, hasSameTargets, verdictsOn, now }: Evidence,
+  { targets, detailsOf, hasSameTargets, verdictsOn, hasTrial, now }: Evidence,
 ): Unreached {
   const since = new Map<string, number>()
   const against: number[] = []
@@ -123,8 +125,10 @@ function findUnreached(
     const detail = details(i)
     // A process that cannot run the check abstains.
     if (detail === undefined ? !willProbe : !detail.hasFailed) continue
-    since.set(id, before?.since.get(id) ?? now)
-    const lateMs = now - since.get(id)! - nextResultMs(check)
+    const from = before?.since.get(id) ?? now
+    const lateMs = now - from - nextResultMs(check)
+    // The time begins after a trial. A fall before the abort would page, and would outlast it with manual failback.
+    since.set(id, hasTrial && lateMs < 0 ? now : from)
     if (detail?.hasFailed && (lateMs >= 0 || isAllDown(verdictsOn(i)))) against.push(i)
     else if (lateMs < DETAILS_MS) awaited.push(i)
   }

@@ -250,6 +250,10 @@ export class Verdicts {
     this.#held.begin()
   }
 
+  get hasTrial(): boolean {
+    return this.#held.hasBegun
+  }
+
   /** Whether an endpoint keeps its verdict because its checks are on trial. */
   isOnTrial(id: string): boolean {
     return this.#held.has(id)

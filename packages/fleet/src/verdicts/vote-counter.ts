@@ -173,6 +173,7 @@ export class VoteCounter {
       targets,
       detailsOf: (key) => (key === undefined ? own : this.#reader.details(key)),
       hasSameTargets: (key) => !this.#peers.some((peer) => peer.key === key && differs(peer)),
+      hasTrial: verdicts.hasTrial,
       verdictsOn: (position) => endpointsOf[position]!.map(({ id }) => verdicts.memoryOf(id).verdict),
       now,
     }

@@ -1,5 +1,5 @@
 import type { Fleet } from '@windrose/fleet'
-import { type DetailLookup, isUpState, mayVote, TargetState } from '@windrose/health'
+import { type DetailLookup, hasFamily, isUpState, mayVote, TargetState } from '@windrose/health'
 
 /** Whether this server's own probes of a target count. Otherwise it goes by the results of the others. */
 function countsHere(fleet: Fleet): (position: number) => boolean {
@@ -44,8 +44,17 @@ function namedStates(fleet: Fleet, isAhead: boolean): (position: number) => numb
     // The other servers probe a new target only after this one has agreed. If they can make a majority, their trials decide.
     const mayPass = probing.length < named.length && 2 * countVantages(lacking) < countVantages(named)
     if (mayPass && (isReached || probing.length === 0)) return TargetState.up
-    const hasFailed = named.length === 0 || lacking.some(({ key }) => fleet.details(key)(i)?.isUp === false)
-    return hasFailed && !isReached ? TargetState.down : state
+    const failing = lacking.filter(({ key }) => fleet.details(key)(i)?.isUp === false)
+    if (!isReached) return failing.length > 0 || named.length === 0 ? TargetState.down : state
+    if (!votes.undecided.has(i)) return state
+    // During a trial these failures do not become votes, so they are counted here.
+    const against = failing.filter(
+      ({ key, states, reported }) =>
+        states[i] === TargetState.down ||
+        (fleet.details(key)(i)!.hasFailed && hasFamily(reported, endpointIndex.targets, i)),
+    )
+    const all = named.filter((one) => against.includes(one) || !failing.includes(one))
+    return 2 * countVantages(against) >= countVantages(all) ? TargetState.down : state
   }
 }
 
