@@ -298,14 +298,14 @@ describe('servers that share a store', () => {
   test('a server that has just started beside others drains a pool with manual failback only if it stays down', async () => {
     const memory = new SharedMemory()
     await new TestServer('ord', [memory]).pass(2)
-    const server = new TestServer('ams', [memory], { manualFailback: true })
-    server.see('up', 'up')
-    server.see('down', 'down')
-    server.see('up', 'down')
+    const server = new TestServer('ams', [memory], { sites: ['fra', 'iad', 'sin'], manualFailback: true })
+    server.see('up', 'up', 'up')
+    server.see('down', 'down', 'up')
+    server.see('down', 'up', 'up')
     await server.pass(6)
     expect(server.fleet.overrides.inForce).toEqual([])
     await server.pass(2)
-    expect(server.fleet.overrides.inForce).toMatchObject([{ target: { site: 'iad' } }])
+    expect(server.fleet.overrides.inForce).toMatchObject([{ target: { site: 'fra' } }])
   })
 
   test('servers that share a store make no new drain when it is cleared while the pool is still down, but make one when the pool fails again', async () => {

@@ -185,6 +185,8 @@ export function inputsOfLosses(fleet: Fleet, { health, maps, measured }: Predict
   const inputs: unknown[] = [health.cells, health.roundTrips, maps, hasFailingSource(fleet)]
   inputs.push(prober.isCut, prober.states(endpointIndex.list))
   for (const { key, isAlive, body, states } of peers) inputs.push(key, isAlive, body.cut, states)
+  // The failed probe of a named vantage becomes a vote by time alone.
+  for (const { states } of fleet.voters()) inputs.push(states)
   for (const { load } of measured?.sites ?? []) inputs.push(load)
   for (const { service, site, answers } of measured?.answers ?? []) inputs.push(service, site, answers)
   return inputs

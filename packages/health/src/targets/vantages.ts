@@ -18,13 +18,20 @@ export function hasFamily(states: Uint8Array, targets: readonly ProbeTarget[], p
     REACHED.set(states, known)
   }
   const family = familyOf(targets[position]!)
-  return family === 'name' || known.families.has(family) || (family === 'ipv4' && !known.families.has('ipv6'))
+  const hasIpv6 = known.families.has('ipv6') || known.families.has('local ipv6')
+  return family === 'name' || known.families.has(family) || (family === 'ipv4' && !hasIpv6)
 }
 
 /** A row of states never changes, and most processes keep theirs for hours. */
 const REACHED = new WeakMap<Uint8Array, { readonly targets: unknown; readonly families: ReadonlySet<string> }>()
 
-function familyOf({ family, connectTo }: ProbeTarget): ProbeTarget['family'] {
-  if (connectTo === undefined) return family
-  return connectTo.includes(':') ? 'ipv6' : 'ipv4'
+/** A machine may have IPv6 within its own site, and no transit. */
+function familyOf({ family, address, connectTo }: ProbeTarget): ProbeTarget['family'] | 'local ipv6' {
+  if (family === 'name' && connectTo === undefined) return family
+  const text = connectTo ?? address
+  if (!text.includes(':')) return 'ipv4'
+  return GLOBAL_UNICAST.test(text) ? 'ipv6' : 'local ipv6'
 }
+
+/** 2000::/3 */
+const GLOBAL_UNICAST = /^[23][\da-f]{3}:/i
