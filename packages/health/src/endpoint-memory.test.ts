@@ -66,7 +66,7 @@ test('a saved memory behaves the same after a restart', () => {
         memory = remember(memory, isUp ? TargetState.up : TargetState.down, now)
       }
       const loaded = loadMemory(JSON.parse(JSON.stringify(saveMemory(memory, now))), START)
-      const look = (one: EndpointMemory, from: number) => [one.verdict, isFlapping(one, from)]
+      const look = (one: EndpointMemory, from: number) => [one.verdict, from < one.flapsUntil]
       expect(look(loaded, START + later)).toEqual(look(memory, now + later))
     }),
   )
