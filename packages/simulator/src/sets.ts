@@ -1,6 +1,7 @@
 import type { History } from './history.ts'
 import { outageAlone } from './subjects/alarm/alarm.ts'
 import { companyHour } from './subjects/alarm/company.ts'
+import { firewallHistory, grayHistory } from './subjects/gray/histories.ts'
 import { severalFaults, singleFault } from './subjects/health/histories.ts'
 import { WRITTEN } from './subjects/health/written.ts'
 
@@ -10,5 +11,7 @@ export const SETS: Readonly<Record<string, (seed: number) => History>> = {
   several: severalFaults,
   outages: outageAlone,
   company: companyHour,
+  gray: grayHistory,
+  firewalls: firewallHistory,
   written: (seed) => ({ ...Object.values(WRITTEN)[seed % Object.keys(WRITTEN).length]!(), seed }),
 }

@@ -2,6 +2,9 @@ import { beginHistory, faultStep, type History, type Step, WARM_MS } from './his
 import { brokenBy } from './ruling.ts'
 import { addOutage } from './subjects/alarm/mistakes.ts'
 import { AMS, FENCE, ORD, shopHistory, spell } from './subjects/clients/shop.ts'
+import { addGray, behindFirewalls } from './subjects/gray/histories.ts'
+import { initFleet } from './subjects/gray/init-fleet.ts'
+import { healthHistory, lasting } from './subjects/health/histories.ts'
 import { addWeb } from './subjects/health/services.ts'
 import { NoticeJudge } from './subjects/notices/judge-notices.ts'
 import { type Notice, PAGED_MS } from './subjects/notices/notice.ts'
@@ -94,6 +97,29 @@ export const TRIGGERS: Readonly<Record<string, () => History>> = {
     history.settings.checks['tcp'] = { ...history.settings.checks['tcp'], fall: 8 }
     return history
   },
+  'unreliable-pool': () => ({
+    ...addGray(initFleet(1, 130_000, ['ams', 'ord']), { plot: 'bad pool' }),
+    endMs: 220_000,
+  }),
+  'unreliable-by-default': () => ({
+    ...addGray(initFleet(1, 80_000, ['ams', 'ord']), { plot: 'bad pool', avoids: false }),
+    endMs: 90_000,
+  }),
+  'no-reason-to-leave': () => {
+    const history = initFleet(1, 65_000)
+    for (const plot of ['bad link', 'no refuge'] as const) addGray(history, { plot, sizes: [1, 1] })
+    for (const plot of ['bad machine', 'deploys'] as const) addGray(history, { plot, sizes: [2, 1] })
+    return { ...history, endMs: 80_000 }
+  },
+  'private-address': () => behindFirewalls(1, [{ kind: 'private', at: 'ams' }], ['ams']),
+  'errors-after-a-fire': () => shopHistory({}, 20_000, () => [spell([AMS], 'off', 1), spell([ORD], 'erring', 5)]),
+  'fire-after-errors': () => shopHistory({}, 50_000, () => [spell([ORD], 'erring', 1), spell([AMS], 'off', 5)]),
+  'standby-fails': () => ({
+    ...healthHistory(1, layoutOf(['ams', 'ord'], { isSigned: false }), [lasting({ kind: 'dead', at: 'ord' }, 12_000)]),
+    endMs: 70_000,
+  }),
+  'shared-hiccup': () =>
+    shopHistory({ policy: 'manual' }, 40_000, () => [spell([ORD], 'erring', 1, 27), spell([AMS], 'erring', 10, 8)]),
 }
 
 const BLOCKED = faultStep({ kind: 'control', at: FLEET }, WARM_MS)

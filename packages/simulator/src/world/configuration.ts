@@ -25,6 +25,8 @@ export interface Settings {
   readonly more: Record<string, unknown>
   /** `health.ramp`. Only the judges of sources allow for it. */
   rampMs?: number
+  /** `health.vantages`. */
+  vantages?: Readonly<Record<string, object>>
   /** Further files beside windrose.yaml, by name. */
   readonly files: Record<string, string>
   /** The grants of tokens.yaml, by name. `tokenOf` gives the secret. */
@@ -92,6 +94,7 @@ function configurationOf({ name, site }: Member, layout: Layout, settings: Setti
     health: {
       name,
       vantage: site,
+      vantages: settings.vantages,
       stores: layout.stores.map(urlOf),
       control: [CONTROL_SERVER],
       ...(settings.rampMs !== undefined && { ramp: `${settings.rampMs / 1000}s` }),

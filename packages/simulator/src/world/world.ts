@@ -41,6 +41,8 @@ export class World {
   readonly calledUpAt: Map<string, number> = new Map()
   /** The ids of the endpoints that some server has logged as flapping. */
   readonly calledFlapping: Set<string> = new Set()
+  /** The same for down. */
+  readonly calledDown: Set<string> = new Set()
   readonly breaches: Breach[] = []
   /** Gets what happens, for a person who replays a history. */
   readonly trace: ((text: string) => void) | undefined
@@ -144,7 +146,7 @@ export class World {
   logOf(process: SimulatedProcess): Logger {
     const { name } = process.member
     const write = (line: string): void => {
-      if (!process.isAlive || (this.trace === undefined && !/"err":|"endpoint_(up|flapping)"/.test(line))) return
+      if (!process.isAlive || (this.trace === undefined && !/"err":|"endpoint_(up|down|flapping)"/.test(line))) return
       const { msg, err, event, endpoint } = JSON.parse(line) as {
         msg: string
         event?: string
@@ -153,6 +155,7 @@ export class World {
       }
       this.trace?.(`${name} logs ${event}: ${msg}`)
       if (event === 'endpoint_up') this.calledUpAt.set(endpoint!, this.timeline.now)
+      if (event === 'endpoint_down') this.calledDown.add(endpoint!)
       if (event === 'endpoint_flapping') this.calledFlapping.add(endpoint!)
       if (err !== undefined && !DISK_ERRORS.includes(err.code)) this.fail(`${name} logs ${msg}: ${err.stack}`)
     }

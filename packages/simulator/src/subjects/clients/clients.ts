@@ -11,7 +11,15 @@ import { isAsked, statusOf } from '../health/truth.ts'
 import { hasHad, hearingOf } from '../sources/hearing.ts'
 import { Contacts } from './contacts.ts'
 import { Harms } from './harms.ts'
-import { allDownJudge, failbackJudge, judgeLiving, judgeStranded, lastResortJudge } from './judge-answers.ts'
+import {
+  allDownJudge,
+  failbackJudge,
+  judgeLiving,
+  judgeStranded,
+  lastResortJudge,
+  noReturnJudge,
+} from './judge-answers.ts'
+import { HoldJudge } from './judge-holds.ts'
 import { pageJudge } from './judge-pages.ts'
 import { ReportJudge } from './judge-reports.ts'
 import { RoutineJudge } from './judge-routine.ts'
@@ -31,9 +39,10 @@ export const CLIENTS: Subject = {
   add: (history, draw) => {
     const { layout, steps, busyMs } = history
     const server = (): string => draw.pick(layout.servers).name
+    const hasGrayKeys = draw.fork('gray keys').chance(0.4)
     for (let number = draw.between(2, 3); number > 0; number--) {
       const own = draw.fork(`service ${number}`)
-      const service = drawService(layout, number, own)
+      const service = { ...drawService(layout, number, own), hasGrayKeys }
       for (const owner of addService(history, service, server()).owners.values()) owner.drawSteps(own)
       addRoutine(history, service, own)
     }
@@ -75,13 +84,16 @@ function addJudges(history: History, service: Service, truth: Truth): void {
   const [hearing, clients, routine] = [hearingOf(history), clientsOf(history, service), new RoutineJudge(service)]
   const harms = new Harms(service, clients)
   const [judgePages, reports] = [pageJudge(harms.all), new ReportJudge(harms)]
+  const holds = new HoldJudge(service)
   const silent = new Set<string>()
   const newJudges = (): readonly SampleJudge[] => [
     judgeLiving,
     judgeStranded,
     allDownJudge(truth.votes, (address) => silent.has(address)),
+    noReturnJudge((address) => silent.has(address)),
     routine.judge,
     failbackJudge(),
+    holds.judge,
     lastResortJudge(),
     statusJudge(readProblems),
     reports.record,
@@ -94,6 +106,7 @@ function addJudges(history: History, service: Service, truth: Truth): void {
     const { network, timeline, machines, servers } = world
     truth.observe({ world, hearing, now: timeline.now })
     routine.observe(world, (server) => truth.factsAt(server))
+    await holds.observe(world, (server) => truth.factsAt(server))
     harms.observe(world, (server) => truth.factsAt(server))
     judgePages(world, timeline.now >= history.endMs)
     if (timeline.now === history.endMs - readsAheadMs)

@@ -1,7 +1,7 @@
 import { KEPT, type Ruling } from '../../ruling.ts'
 import { OUTSIDE } from '../../world/layout.ts'
 import { findHealthy, type Sample, type SampleJudge } from './sample.ts'
-import { addressesOf, CHECKS, familyOf, type Pool, preferenceOf } from './services.ts'
+import { addressesOf, familyOf, type Pool, preferenceOf } from './services.ts'
 import { hasEnough, isDead, isHealthy, isOut, isUnconfirmed } from './truth.ts'
 import type { Votes } from './votes.ts'
 
@@ -52,7 +52,7 @@ export function allDownJudge(votes: Votes, wasSilent: (address: string) => boole
         silentSince.delete(address)
         unreachable.delete(address)
       } else if (!silentSince.has(address)) silentSince.set(address, timeline.now)
-      else if (hasHealthy && timeline.now - silentSince.get(address)! > CHECKS[service.check].fallMs + LOOK_MS)
+      else if (timeline.now - silentSince.get(address)! > (hasHealthy ? 0 : SILENT_MS) + LOOK_MS)
         unreachable.add(address)
     }
     if (!addresses.map(facts).every(isOut)) return
@@ -77,7 +77,7 @@ function judgeAllDown(
 ): Ruling {
   const { service, addresses, pools } = client
   const wrong = answer.find((one) => facts(one).result === 'never' || (unreachable.has(one) && reachable.length > 0))
-  if (wrong !== undefined) return breaks(`${wrong} has never passed, or was unreachable before the outage`)
+  if (wrong !== undefined) return breaks(`${wrong} has never passed, or is silent while another address responds`)
   // IPv4 chooses the site for both families, and prefers one whose IPv6 works.
   if (service.missingFamily === 'same_site' && pools.some((pool) => addressesOf(pool, 'ipv6').length > 0)) return 'EC6'
   if (answer.length === 0) return breaks('its endpoints may only have a broken check')
@@ -91,8 +91,34 @@ function judgeAllDown(
 
 /** A server looks at the reasons of failures with each beat, and may miss one. */
 const LOOK_MS = 4000
+/** After so long a silent address is left out, even if the others failed first. */
+const SILENT_MS = 30_000
 
-/** C4. Nobody runs `windrose failback` here. */
+/** C2: clients that have left their silent site do not return to it while another site responds, however soon that one fails. */
+export function noReturnJudge(wasSilent: (address: string) => boolean): SampleJudge {
+  let phase: 'served' | 'left' | undefined
+  return ({ world, server, client, answer, facts, breaks }) => {
+    const { network, machines } = world
+    const [usual] = preferenceOf(client)
+    if (usual?.feed !== 'file' || client.service.check === 'pushed' || client.family !== 'ipv4') return
+    const own = addressesOf(usual, 'ipv4').filter((one) => one !== usual.spare)
+    const isThere = answer.some((one) => own.includes(one))
+    const isSilent = (one: string): boolean =>
+      machines.every(({ member }) => network.probe(member, one) === 'failure' && !network.isHeard(member, one))
+    if (facts(own[0]!).isDrained !== false || !network.reaches(server.member, OUTSIDE)) phase = undefined
+    else if (!own.every(isSilent))
+      phase = isThere && own.every((one) => network.isUp(one) && isHealthy(facts(one))) ? 'served' : undefined
+    else if (phase === 'served' && !isThere) phase = 'left'
+    const responding = client.addresses.find((one) => facts(one).listing === 'listed' && !wasSilent(one))
+    if (phase === 'left' && responding !== undefined && !network.isUp(responding))
+      world.rule(
+        'C2 left',
+        isThere ? breaks(`they had left the silent ${usual.site}, and ${responding} responds`) : KEPT,
+      )
+  }
+}
+
+/** C4: a pool that was down while a later tier served gets no clients back. Nobody runs `windrose failback` here. */
 export function failbackJudge(): SampleJudge {
   const [served, failed] = [new Set<Pool>(), new Set<Pool>()]
   return ({ world, server, client, answer, facts, breaks }) => {
@@ -107,14 +133,17 @@ export function failbackJudge(): SampleJudge {
       const isWitness = world.network.reaches(server.member, OUTSIDE)
       if (!isWitness || own.some((one) => facts(one).listing !== 'listed')) served.delete(pool)
       else if (hasEnough(service, pool, family, facts)) served.add(pool)
-      else if (served.has(pool) && isDown && !own.some((one) => world.network.isUp(one))) failed.add(pool)
       // With `same_site`, a site at which one family has failed is down for the other too.
       const families = (one: Pool) =>
         service.missingFamily === 'same_site' ? [family, ...one.addresses.map(familyOf)] : [family]
       const other = pools
         .slice(rank + 1)
         .find((one) => families(one).every((each) => hasEnough(service, one, each, facts)))
-      if (!failed.has(pool) || other === undefined) continue
+      if (other === undefined) continue
+      const hasFallen = served.has(pool) && isDown && !own.some((one) => world.network.isUp(one))
+      const isReplaced = answer.some((one) => other.addresses.includes(one))
+      if (hasFallen && isReplaced && facts(pool.addresses[0]!).isDrained === false) failed.add(pool)
+      if (!failed.has(pool)) continue
       const isBack = own.some((one) => answer.includes(one))
       const exception = pool.owner !== service.name && 'EC4'
       world.rule('C4', exception || (isBack ? breaks(`${pool.site} has failed, and ${other.site} is up`) : KEPT))

@@ -4,8 +4,8 @@ import type { ServerMachine } from '../../host/server-machine.ts'
 import { broken, KEPT } from '../../ruling.ts'
 import type { World } from '../../world/world.ts'
 import type { Sample } from './sample.ts'
-import { addressesOf, familyOf, type Pool, preferenceOf, type Service } from './services.ts'
-import { type Fact, type Facts, hasEnough, isHealthy, isWell } from './truth.ts'
+import { addressesOf, type Pool, preferenceOf, type Service } from './services.ts'
+import { type Facts, isHealthy, isServing, isSound } from './truth.ts'
 
 /** C3: a pool that has always had enough endpoints up keeps its clients, and is in no notice. */
 export class RoutineJudge {
@@ -24,8 +24,8 @@ export class RoutineJudge {
     const { timeline, servers, outside } = world
     const views = servers.filter(({ process }) => process?.isAlive).map(factsAt)
     for (const pool of this.#service.pools.filter((one) => !this.#doubted.has(one))) {
-      if (views.every((facts) => this.#hasEnough(pool, facts, isHealthy))) this.#ready.add(pool)
-      else if (timeline.now >= WARM_MS && !views.every((facts) => this.#hasEnough(pool, facts, isSound)))
+      if (views.every((facts) => isServing(this.#service, pool, facts, isHealthy))) this.#ready.add(pool)
+      else if (timeline.now >= WARM_MS && !views.every((facts) => isServing(this.#service, pool, facts, isSound)))
         this.#doubted.add(pool)
     }
     for (const { from, body } of outside.notices.slice(this.#notices)) {
@@ -42,24 +42,13 @@ export class RoutineJudge {
   readonly judge = ({ world, client, answer, facts, breaks }: Sample): void => {
     const [usual] = preferenceOf(client)
     const own = usual === undefined ? [] : addressesOf(usual, client.family)
-    if (own.length === 0 || !this.#hasEnough(usual!, facts, isHealthy)) return
+    if (own.length === 0 || !isServing(this.#service, usual!, facts, isHealthy)) return
     const exception = !this.#isSteady(usual!) && 'EC3'
     const isKept = own.some((address) => answer.includes(address))
     world.rule('C3', exception || (isKept ? KEPT : breaks(`${usual!.site} has always had enough up`)))
   }
 
-  #hasEnough(pool: Pool, facts: Facts, isUp: (fact: Fact) => boolean): boolean {
-    if (facts(pool.addresses[0]!).isDrained !== false) return false
-    return [...new Set(pool.addresses.map(familyOf))].every((family) =>
-      hasEnough(this.#service, pool, family, facts, isUp),
-    )
-  }
-
   #isSteady(pool: Pool): boolean {
     return this.#ready.has(pool) && !this.#doubted.has(pool)
   }
-}
-
-function isSound({ listing, result }: Fact): boolean {
-  return listing === 'listed' && isWell(result)
 }

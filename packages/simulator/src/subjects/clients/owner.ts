@@ -63,7 +63,12 @@ export class Owner {
   }
 
   drain(atMs: number): void {
-    const body = { target: `${this.#pool.owner}/${this.#pool.site}`, action: 'drain', reason: 'work', author: 'team' }
+    const body = {
+      target: `${this.#pool.owner}/${this.#pool.site}`,
+      action: 'drain',
+      reason: DRAIN_REASON,
+      author: 'team',
+    }
     this.#step(atMs, 'is drained', (world) =>
       this.#send(world, this.#drains, [], { method: 'POST', path: 'overrides', body }),
     )
@@ -127,6 +132,8 @@ function unreadyMark(address: string): string {
   return `${address} not ready`
 }
 
+/** It tells the drain of a team from a hold for failback. */
+export const DRAIN_REASON = 'work'
 /** The servers have started. */
 const FIRST_MS = 4000
 const LEASE_MS = 24_000

@@ -2,6 +2,7 @@ import type { Draw } from '../../draw.ts'
 import type { History } from '../../history.ts'
 import { addressAt, type Layout } from '../../world/layout.ts'
 import type { Family } from '../../world/user.ts'
+import { GRAY_KEYS } from '../gray/init-fleet.ts'
 
 /** A service as the judges know it. It is steered under its own name. */
 export interface Service {
@@ -12,6 +13,8 @@ export interface Service {
   readonly check: CheckName
   /** With a push check: each endpoint reports to every server, as the manual advises. */
   readonly pushesToAll?: boolean
+  /** A probed check has GRAY_KEYS. Services share their checks, so all of a history must agree. */
+  readonly hasGrayKeys?: boolean
   readonly panic: number
   readonly missingFamily: 'same_site' | 'next_site'
   /** The clients at one site may use only some sites. */
@@ -123,7 +126,7 @@ export function configure({ layout, settings, addresses, preparations }: History
   })
   const step = policy === 'manual' ? { failover: { failback: 'manual' } } : policy
   const areas = fence && { [areaOf(layout, fence.clients)]: { sites: [fence.sites], fence: 'on' }, default: [] }
-  settings.checks[check] = CHECKS[check].keys
+  settings.checks[check] = { ...CHECKS[check].keys, ...(service.hasGrayKeys && check !== 'pushed' && GRAY_KEYS) }
   settings.services[name] = {
     policy: areas ? [{ geo: { areas } }, step] : step,
     ...common,

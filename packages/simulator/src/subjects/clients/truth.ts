@@ -11,7 +11,7 @@ import type { Moment } from '../sources/hearing.ts'
 import type { Contacts } from './contacts.ts'
 import type { Listing, Owner } from './owner.ts'
 import { joinResults, type Pusher, type PushResult } from './pusher.ts'
-import { addressesOf, CHECKS, type Pool, type Service } from './services.ts'
+import { addressesOf, CHECKS, familyOf, type Pool, type Service } from './services.ts'
 import { HEARD_MS, Votes } from './votes.ts'
 
 /** What a server must know of an endpoint by now. A field is undefined if the server may believe one thing or another. */
@@ -31,6 +31,10 @@ export function isHealthy({ listing, result }: Fact): boolean {
 /** Up or unconfirmed. Either ranks above every dead endpoint. */
 export function isWell(result: Fact['result']): boolean {
   return result === 'up' || result === 'sound'
+}
+
+export function isSound({ listing, result }: Fact): boolean {
+  return listing === 'listed' && isWell(result)
 }
 
 export function isDead({ result }: Fact): boolean {
@@ -60,6 +64,12 @@ export function hasEnough(
   return all.filter(isUp).length >= Math.max(pool.minHealthy ?? 1, panic * counting.length)
 }
 
+/** Whether a pool is surely not drained by its team, and has enough endpoints up in each of its families. */
+export function isServing(service: Service, pool: Pool, facts: Facts, isUp: (fact: Fact) => boolean): boolean {
+  if (facts(pool.addresses[0]!).isDrained !== false) return false
+  return [...new Set(pool.addresses.map(familyOf))].every((family) => hasEnough(service, pool, family, facts, isUp))
+}
+
 /** The callers of one service. */
 export interface Callers {
   readonly owners: ReadonlyMap<Pool, Owner>
@@ -85,7 +95,7 @@ export class Truth {
   constructor(service: Service, callers: Callers, contacts: Contacts) {
     this.#contacts = contacts
     const timings = service.pools.flatMap((pool) => pool.addresses.map((one) => [one, CHECKS[service.check]] as const))
-    this.votes = new Votes(new Map(timings), this.#contacts)
+    this.votes = new Votes(new Map(timings), this.#contacts, service.hasGrayKeys === true)
     this.#service = service
     this.#callers = callers
   }

@@ -49,10 +49,12 @@ export class Votes {
   readonly #contacts: Contacts
   readonly #probers = new Map<Machine, Prober>()
   readonly #everPassed = new Set<string>()
+  readonly #areNamed: boolean
   #now = 0
 
-  /** `timings` are by address. */
-  constructor(timings: ReadonlyMap<string, Timing>, contacts: Contacts) {
+  /** `timings` are by address. `areNamed`: the check names all vantages, so they vote from their first probe (C9). */
+  constructor(timings: ReadonlyMap<string, Timing>, contacts: Contacts, areNamed: boolean) {
+    this.#areNamed = areNamed
     this.#timings = timings
     this.#contacts = contacts
   }
@@ -104,7 +106,8 @@ export class Votes {
       // The failures that a returning voter brings along do not count for the time of a rise.
       const isReturning = machine !== server && mayBeDown && contact.sureMs < 2 * riseMs
       const isVoting = contact.unsureMs === 0 && !isReturning && sentAt - blindAt >= (mayBeDown ? fallMs : riseMs)
-      const worst = mayBeDown ? -Number(Number.isFinite(passedAt)) : Number(isVoting)
+      const mayVoteDown = this.#areNamed ? this.#everPassed.has(address) : Number.isFinite(passedAt)
+      const worst = mayBeDown ? -Number(mayVoteDown) : Number(isVoting)
       const best = mayBeUp ? 1 : -Number(isVoting && hasSeenUp)
       const [worstSum, bestSum] = places.get(machine.member.site) ?? [0, 0]
       places.set(machine.member.site, [worstSum + weigh(worst), bestSum + weigh(best)])

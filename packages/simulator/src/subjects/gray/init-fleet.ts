@@ -5,7 +5,7 @@ import { addressAt, layoutOf } from '../../world/layout.ts'
 import { INIT_CHECK } from '../health/services.ts'
 
 /** The keys that `init` writes against sites that half work. */
-export const GRAY_KEYS: object = { when_unreliable: 'avoid' }
+export const GRAY_KEYS: object = { when_unreliable: 'avoid', vantages: 'all' }
 
 /** A server at each of three sites. Their checks get `down_after`, and they renew connections at the real rate. */
 export function initFleet(seed: number, busyMs: number, sites: readonly string[] = ['ams', 'ord', 'sin']): History {

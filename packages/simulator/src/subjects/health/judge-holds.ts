@@ -5,7 +5,7 @@ import type { World } from '../../world/world.ts'
 import { webAddresses } from './services.ts'
 import { membersOf, onlyEpisode, quietMs, SETTLE_MS, tally } from './truth.ts'
 
-/** H14: after the repair of one fault, `held` waits for an operator at each site that was down, and at none that most places saw up. */
+/** H14: after the repair of one fault, `held` waits for an operator at its first site if that was down, and at no other. */
 export async function judgeHolds(world: World): Promise<void> {
   const { layout, network, timeline } = world
   const only = onlyEpisode(world)
@@ -33,6 +33,12 @@ export async function judgeHolds(world: World): Promise<void> {
     }
     // Behind a firewall, nobody sees it go down.
     if (network.episodes.length > 1) return 'EH4'
+    const [first, ...later] = webAddresses(world)
+    if (address !== first) {
+      const isIdle = address === later.at(-1) || wasSeenUp(first!)
+      return isIdle ? brokenBy(isHeld && `${what} is held, although no later tier took over`) : 'EH6'
+    }
+    if (!isHeld && !later.some(wasSeenUp)) return 'EH6'
     return only.to - only.from < SETTLE_MS ? 'EH1' : brokenBy(!isHeld && `${what} is not held, although it was down`)
   }
   for (const server of world.servers) {

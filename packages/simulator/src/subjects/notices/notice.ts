@@ -14,6 +14,7 @@ export interface Notice extends Omit<ReceivedNotice, 'body'> {
     | 'cut_off'
     | 'isolated'
     | 'answers_failing'
+    | 'pool_unreliable'
     | 'dropped_endpoints_answered'
     | 'lapsed_endpoints_answered'
   readonly subject: string
@@ -45,6 +46,7 @@ export interface NoticeSample {
 /** Origins and callers cause these problems, so they can outlast all faults. */
 export const OF_ANSWERS: readonly Notice['kind'][] = [
   'answers_failing',
+  'pool_unreliable',
   'dropped_endpoints_answered',
   'lapsed_endpoints_answered',
 ]

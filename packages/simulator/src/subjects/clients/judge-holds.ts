@@ -1,0 +1,68 @@
+import { WARM_MS } from '../../history.ts'
+import type { ServerMachine } from '../../host/server-machine.ts'
+import { brokenBy, KEPT } from '../../ruling.ts'
+import { read } from '../../world/user.ts'
+import type { World } from '../../world/world.ts'
+import { STATUS_MS } from './judge-status.ts'
+import { DRAIN_REASON } from './owner.ts'
+import type { Sample } from './sample.ts'
+import { addressesOf, type Pool, type Service } from './services.ts'
+import { type Facts, isHealthy, isOut, isServing, isSound } from './truth.ts'
+
+/** C4: a pool awaits failback only if it was down while a later tier was up and served. Else it keeps its clients. */
+export class HoldJudge {
+  readonly #service: Service
+  /** The pools whose clients some server may have sent on to a later tier. */
+  readonly #passedOver = new Set<Pool>()
+
+  constructor(service: Service) {
+    this.#service = service
+  }
+
+  /** Call it twice a second. */
+  async observe(world: World, factsAt: (server: ServerMachine) => Facts): Promise<void> {
+    const { name, policy, pools } = this.#service
+    const { now } = world.timeline
+    if (policy !== 'manual' || now < WARM_MS) return
+    for (const server of world.servers) if (server.process?.isAlive) this.#followClients(factsAt(server))
+    for (const server of now % STATUS_MS === 0 ? world.servers : []) {
+      const overrides = (await read(world, server, 'GET /api/v1/overrides'))?.body.overrides
+      for (const pool of overrides === undefined ? [] : pools.filter((one) => !this.#passedOver.has(one))) {
+        const hold = overrides!.find(
+          ({ target, reason }) => target === `${name}/${pool.site}` && reason !== DRAIN_REASON,
+        )
+        world.rule(
+          'C4 holds',
+          brokenBy(hold && `${server.name} holds ${hold.target}, although no later tier took over`),
+        )
+      }
+    }
+  }
+
+  readonly judge = ({ world, client, answer, facts, breaks }: Sample): void => {
+    const { policy, fence, pools, name } = this.#service
+    const first = pools[0]!
+    if (policy !== 'manual' || fence !== undefined || this.#passedOver.has(first)) return
+    if (client.family !== 'ipv4' || !isServing(this.#service, first, facts, isHealthy)) return
+    const isKept = answer.some((one) => first.addresses.includes(one))
+    const isFlapping = first.addresses.some((one) => world.calledFlapping.has(`${name}/${first.site}/${one}`))
+    const exception = first.owner === name ? isFlapping && 'EC3' : 'EC4'
+    world.rule('C4 stays', isKept ? KEPT : exception || breaks(`${first.site} is up, and has never lost its clients`))
+  }
+
+  #followClients(facts: Facts): void {
+    const { pools, fence } = this.#service
+    for (const [rank, pool] of pools.entries()) {
+      // A geo step gives each client an order of its own.
+      const later = fence === undefined ? pools.slice(rank + 1) : pools.filter((one) => one !== pool)
+      const mayTakeOver = later.some(({ addresses }) => !addresses.map(facts).every(isOut))
+      if (mayTakeOver && !isServing(this.#service, pool, facts, isSound)) this.#passedOver.add(pool)
+      // A pool without IPv6 passes those clients on, even while it is up.
+      if (fence === undefined && !this.#passedOver.has(pool) && !this.#hasIpv6()) return
+    }
+  }
+
+  #hasIpv6(): boolean {
+    return this.#service.pools.some((pool) => addressesOf(pool, 'ipv6').length > 0)
+  }
+}

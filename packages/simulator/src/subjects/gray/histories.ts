@@ -1,0 +1,114 @@
+import { Draw } from '../../draw.ts'
+import { faultStep, type History, type Step, WARM_MS } from '../../history.ts'
+import type { Fault } from '../../world/faults.ts'
+import type { GrayFailure } from '../../world/gray-failure.ts'
+import { spellStep } from '../clients/routine.ts'
+import { crashStep } from '../health/steps.ts'
+import { SETTLE_ALL_MS } from '../health/truth.ts'
+import { addInitService, grayStep, type InitKeys, initFleet } from './init-fleet.ts'
+import { type GrayService, UnreliableJudge } from './judge-unreliable.ts'
+import { judgeVantages } from './judge-vantages.ts'
+
+/** What can happen to a service, by name. Each lasts for `forMs`. */
+const PLOTS: Readonly<
+  Record<PlotName, (service: GrayService, failure: GrayFailure, forMs: number) => readonly Step[]>
+> = {
+  'bad pool': ({ pools }, failure, forMs) => [grayStep(pools[0]!, failure, WARM_MS, forMs)],
+  'bad machine': ({ pools }, failure, forMs) => [grayStep(pools[0]!.slice(0, 1), failure, WARM_MS, forMs)],
+  'bad link': ({ pools }, failure, forMs) => [grayStep(pools[0]!, { ...failure, from: 'sin' }, WARM_MS, forMs)],
+  'no refuge': ({ pools: [first, ...others], intervalMs }, failure, forMs) => [
+    grayStep(others.flat(), { effect: 'errors', share: 0.3 }, WARM_MS),
+    grayStep(first!, failure, WARM_MS + 20 * intervalMs, forMs - 20 * intervalMs),
+  ],
+  deploys: ({ pools: [first], intervalMs }, _, forMs) =>
+    Array.from({ length: Math.floor(forMs / intervalMs / 15) }, (_, i) =>
+      spellStep({
+        addresses: [first![i % first!.length]!],
+        condition: 'restarting',
+        atMs: WARM_MS + 15 * i * intervalMs,
+        forMs: 5 * intervalMs,
+      }),
+    ),
+}
+
+type PlotName = 'bad pool' | 'bad machine' | 'bad link' | 'no refuge' | 'deploys'
+
+/** By default, 30 % of the requests get an error, and a check that avoids such pools probes each second. */
+export interface GrayKeys extends Omit<InitKeys, 'check'>, Partial<Pick<GrayService, 'intervalMs' | 'avoids'>> {
+  readonly plot: PlotName
+  readonly failure?: GrayFailure
+}
+
+/** Adds a service that goes through a plot during the busy time, under the judge of C8. */
+export function addGray(history: History, keys: GrayKeys): History {
+  const { plot, failure = { effect: 'errors', share: 0.3 }, intervalMs = 1000, avoids = true } = keys
+  const check = {
+    interval: `${intervalMs}ms`,
+    fast_interval: `${intervalMs / 5}ms`,
+    when_unreliable: avoids ? 'avoid' : 'note',
+  }
+  const service = { ...addInitService(history, { ...keys, check }), intervalMs, avoids }
+  if (plot === 'no refuge') onlyNoteLaterPools(history, service)
+  history.preparations.push(({ trace }) => trace?.(`SERVICE ${service.name} ${JSON.stringify(keys)}`))
+  for (const step of PLOTS[plot](service, failure, history.busyMs)) history.steps.push(step)
+  history.judges.push(new UnreliableJudge(service).judge)
+  return history
+}
+
+/** If they were avoided too, their rank alone would keep the clients of the first pool away from them. */
+function onlyNoteLaterPools({ settings, layout }: History, { name, pools }: GrayService): void {
+  const written = settings.services[name] as { pools: Record<string, object> }
+  settings.checks[`${name}-noted`] = { ...settings.checks[name], when_unreliable: 'note' }
+  for (const [i, addresses] of [...pools.entries()].slice(1))
+    written.pools[layout.sites[i]!] = addresses.map((address) => ({ address, checks: [`${name}-noted`] }))
+}
+
+/** C8 with the check of `init`: three services half work for five minutes, and a server may crash meanwhile. */
+export function grayHistory(seed: number): History {
+  const draw = new Draw(seed)
+  const history = initFleet(seed, 300_000)
+  for (const plot of ['bad pool' as const, ...draw.some(Object.keys(PLOTS) as PlotName[], 2)]) {
+    const size = draw.pick(plot === 'deploys' || plot === 'bad machine' ? [2, 3] : [1, 1, 2, 3])
+    addGray(history, {
+      plot,
+      failure: draw.pick(FAILURES),
+      policy: draw.pick(['nearest', 'failover'] as const),
+      sizes: draw.chance(0.5) ? [size, 1] : [size, 1, 1],
+      intervalMs: 5000,
+      avoids: draw.chance(0.8),
+    })
+  }
+  if (draw.chance(0.4))
+    history.steps.push(crashStep(draw.pick(history.layout.servers).name, WARM_MS + draw.between(0, history.busyMs)))
+  return { ...history, endMs: WARM_MS + history.busyMs + 315_000 }
+}
+
+const FAILURES: readonly GrayFailure[] = [
+  { effect: 'errors', share: 0.5 },
+  { effect: 'errors', share: 0.4 },
+  { effect: 'timeouts', share: 0.4 },
+  { effect: 'silence', share: 0.4 },
+  { effect: 'loss', share: 0.4 },
+]
+
+/** C9: three services behind firewalls. Their checks name no vantages, all, and `some`. */
+export function behindFirewalls(seed: number, firewalls: readonly Fault[], some: readonly string[]): History {
+  const history = initFleet(seed, 0)
+  history.settings.vantages = history.settings.sites
+  for (const vantages of [undefined, 'all', some] as const) {
+    const service = addInitService(history, { check: { vantages } })
+    history.judges.push((world) => judgeVantages(world, service, vantages === 'all' ? world.layout.sites : vantages))
+  }
+  return { ...history, steps: firewalls.map((fault) => faultStep(fault, 0)), endMs: SETTLE_ALL_MS + 4000 }
+}
+
+/** The same with drawn firewalls and vantages. */
+export function firewallHistory(seed: number): History {
+  const draw = new Draw(seed)
+  const sites = ['ams', 'ord', 'sin']
+  const firewalls = sites.flatMap((at, i): Fault[] => [
+    { kind: 'private', at },
+    { kind: 'deaf', at: `ns${i + 1}` },
+  ])
+  return behindFirewalls(seed, draw.some(firewalls, draw.between(1, 2)), draw.some(sites, draw.between(1, 2)))
+}

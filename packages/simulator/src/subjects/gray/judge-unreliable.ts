@@ -1,0 +1,147 @@
+import { type StatusBody, statusHeadline } from '@windrose/api'
+import { WARM_MS } from '../../history.ts'
+import type { ServerMachine } from '../../host/server-machine.ts'
+import { broken, brokenBy, KEPT, type Line } from '../../ruling.ts'
+import { ask } from '../../world/user.ts'
+import type { World } from '../../world/world.ts'
+import { statusOf } from '../health/truth.ts'
+import { type Notice, noticesOf, openPages, PAGED_MS } from '../notices/notice.ts'
+import type { InitService } from './init-fleet.ts'
+
+/** A service whose pools have only gray failures and rolling deploys, and at most one stretch of the former each. */
+export interface GrayService extends InitService {
+  readonly intervalMs: number
+  /** Its check has `when_unreliable: avoid`. */
+  readonly avoids: boolean
+}
+
+/** A time in which most vantages see most endpoints of a pool fail by chance. All three are on the timeline. */
+interface Stretch {
+  readonly from: number
+  /** By then so many probes have failed that chance is no excuse. */
+  readonly knownAt: number
+  readonly to: number
+}
+
+/** C8, and A8 for unreliable addresses: what the clients of the first pool get, and what people are told. It keeps no score. */
+export class UnreliableJudge {
+  readonly #service: GrayService
+  /** By pool. */
+  readonly #stretches: (Stretch | undefined)[]
+
+  constructor(service: GrayService) {
+    this.#service = service
+    this.#stretches = service.pools.map(() => undefined)
+  }
+
+  readonly judge = async (world: World): Promise<void> => {
+    const { now } = world.timeline
+    this.#observe(world)
+    if (now < WARM_MS) return
+    // EH3: a server that starts has not yet heard the others.
+    const servers = world.servers.filter(({ process }) => process!.isAlive && now - process!.startedAt >= HEARD_MS)
+    for (const server of servers) this.#judgeAnswer(world, server)
+    if (now % STATUS_MS !== 0) return
+    const isUnreliable = this.#isUnreliable(world)
+    for (const server of servers) {
+      if (isUnreliable === undefined) world.rule('C8 status', 'EC1')
+      else this.#judgeStatus(world, server, (await statusOf(world, server))!, isUnreliable)
+    }
+    this.#judgePages(world)
+  }
+
+  #observe({ network, layout, timeline: { now } }: World): void {
+    const { pools, intervalMs } = this.#service
+    const isMost = (some: readonly unknown[], all: readonly unknown[]): boolean => 2 * some.length > all.length
+    const witnessesOf = (address: string) => layout.servers.filter((one) => network.grayFailureFor(one, address))
+    for (const [i, addresses] of pools.entries()) {
+      const failing = addresses.filter((address) => isMost(witnessesOf(address), layout.servers))
+      if (!isMost(failing, addresses)) continue
+      const { effect, share } = network.grayFailures.get(failing[0]!)!
+      // TCP repairs most losses in time.
+      const probes = FAILURES / (effect === 'loss' ? share ** 2 : share)
+      const stretch = this.#stretches[i] ?? { from: now, knownAt: now + probes * intervalMs + HEARD_MS }
+      this.#stretches[i] = { ...stretch, to: now }
+    }
+  }
+
+  /** Undefined while the servers may believe either. */
+  #isUnreliable({ timeline: { now } }: World, forMs = 0): boolean | undefined {
+    const [own] = this.#stretches
+    if (own === undefined || now > own.to + RETURN_PROBES * this.#service.intervalMs + HEARD_MS) return false
+    return (own.to === now && now >= own.knownAt + forMs) || undefined
+  }
+
+  #judgeAnswer(world: World, server: ServerMachine): void {
+    const { name, pools, avoids } = this.#service
+    const { now } = world.timeline
+    const [own, ...others] = this.#stretches
+    const { addresses } = ask(world, server, name)!
+    const isAway = !addresses.some((one) => pools[0]!.includes(one))
+    const gives = `${server.name} answers ${name} with [${addresses.join(' ')}], although`
+    const isUnreliable = this.#isUnreliable(world)
+    // Several failures in a row are a fall, after which the pool may flap.
+    const mayFlap =
+      own !== undefined &&
+      now <= own.to + RETURN_MS &&
+      pools[0]!.some((one) => world.calledDown.has(`${name}/${world.layout.sites[0]}/${one}`))
+    const mustStay = (line: Line, why: string): void =>
+      world.rule(line, isAway && mayFlap ? 'EC3' : brokenBy(isAway && `${gives} ${why}`))
+    if (own === undefined) mustStay('C8 stays', 'its first pool is reliable')
+    else if (!avoids) mustStay('C8 stays', 'its check asks only for a note')
+    else if (isUnreliable === false) mustStay('C8 returns', 'its first pool has long been repaired')
+    else if (others.every((one) => one?.to === now && one.from < own.from))
+      mustStay('C8 stays', 'no other pool was clean')
+    else if (own.to === now && others.every((one) => one === undefined))
+      world.rule(
+        'C8 leaves',
+        isUnreliable ? brokenBy(!isAway && `${gives} it is unreliable, and the others are clean`) : 'EC1',
+      )
+  }
+
+  #judgeStatus(world: World, server: ServerMachine, status: StatusBody, isUnreliable: boolean): void {
+    const { name, avoids } = this.#service
+    const pool = `${name}/${world.layout.sites[0]}`
+    const says = `${pool} is ${isUnreliable ? 'unreliable' : 'reliable'}, but the status of ${server.name} has`
+    // A pool that has just fallen is reported as down.
+    const isDown = status.endpoints.some(({ service, verdict }) => service === name && verdict === 'down')
+    const hasProblem = status.problems.some(({ kind, subject }) => kind === 'pool_unreliable' && subject === pool)
+    const hasNote = status.notes?.some(({ kind, service }) => kind === 'unreliable' && service === name)
+    if (!isUnreliable || !avoids) world.rule('C8 status', brokenBy(hasProblem && `${says} a problem`))
+    if (!isUnreliable) return
+    const isTold = avoids ? hasProblem : hasNote
+    world.rule(
+      'C8 status',
+      !isTold && isDown ? 'EC1' : brokenBy(!isTold && `${says} no ${avoids ? 'problem' : 'note'}`),
+    )
+    const { isHealthy, heading } = statusHeadline(status)
+    world.rule('A8 unreliable', brokenBy(isHealthy && `${says} the heading "${heading}"`))
+  }
+
+  #judgePages(world: World): void {
+    const { name, avoids } = this.#service
+    const names = ({ text, harms }: Notice): boolean =>
+      harms.some(({ service }) => service === name) || new RegExp(`\\b${name}\\b`).test(text)
+    const isClean = this.#stretches.every((one) => one === undefined)
+    if (isClean || !avoids) {
+      const page = noticesOf(world).find((one) => names(one) && (isClean || one.kind === 'pool_unreliable'))
+      world.rule('C8 pages', brokenBy(page && `${name} needs no page, but ${page.from.name} sends "${page.text}"`))
+    } else if (this.#isUnreliable(world, PAGED_MS)) {
+      const open = openPages(world)
+      const isShared = open.some(
+        ({ subject, text }) => subject === world.layout.sites[0] && text.includes('unreliable'),
+      )
+      const unnamed = isShared ? 'EC8' : broken(`${name} is unreliable, and no open page says so`)
+      world.rule('C8 pages', open.some(names) ? KEPT : unnamed)
+    }
+  }
+}
+
+/** So many failed probes are to be expected at each vantage before the judge insists. */
+const FAILURES = 18
+/** What a vantage has found reaches all servers in this time. */
+const HEARD_MS = 15_000
+const RETURN_MS = 300_000
+/** With the interval of `init` and HEARD_MS, these take RETURN_MS. */
+const RETURN_PROBES = 57
+const STATUS_MS = 10_000

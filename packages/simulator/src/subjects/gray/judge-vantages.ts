@@ -1,0 +1,40 @@
+import { brokenBy } from '../../ruling.ts'
+import { ask } from '../../world/user.ts'
+import type { World } from '../../world/world.ts'
+import { quietMs, SETTLE_ALL_MS, statusOf } from '../health/truth.ts'
+import type { InitService } from './init-fleet.ts'
+
+/**
+ * C9, behind firewalls that have always been there. `named` are the vantages of the check, if it has that key. Each pool has one
+ * address, which at least its own site reaches.
+ */
+export async function judgeVantages(
+  world: World,
+  { name, pools }: InitService,
+  named?: readonly string[],
+): Promise<void> {
+  const { network, layout, timeline } = world
+  if (timeline.now % EVERY_MS !== 0 || quietMs(world) < SETTLE_ALL_MS) return
+  const voters = layout.servers.filter(({ site }) => named?.includes(site) ?? true)
+  const shareAt = (address: string): number =>
+    voters.filter((one) => network.probe(one, address) === 'success').length / voters.length
+  const reached = pools.flat().filter((address) => shareAt(address) > 0.5)
+  for (const server of world.servers) {
+    const notes = named === undefined ? ((await statusOf(world, server))!.notes ?? []) : []
+    for (const [i, address] of pools.flat().entries()) {
+      const isAnswered = ask(world, server, name, layout.sites[i])!.addresses.includes(address)
+      const gives = `${server.name} ${isAnswered ? 'gives' : 'withholds'} ${address} of ${name}`
+      if (named === undefined) {
+        world.rule('C9 unnamed', brokenBy(!isAnswered && `${gives}, although it has never failed where it was reached`))
+        const hasNote = notes.some(({ message }) => message.includes(address))
+        const flaw = `${gives}, which ${shareAt(address) * voters.length} of ${voters.length} vantages reach, and has ${hasNote ? 'a' : 'no'} note`
+        world.rule('C9 note', brokenBy(hasNote !== shareAt(address) < 0.5 && flaw))
+      } else if (reached.length > 0) {
+        const flaw = `${gives}, although most of [${named.join(' ')}] reach [${reached.join(' ')}]`
+        world.rule('C9', brokenBy(isAnswered !== reached.includes(address) && flaw))
+      }
+    }
+  }
+}
+
+const EVERY_MS = 4000
