@@ -7,7 +7,7 @@ export function targetsToProbe(endpointIndex: EndpointIndex): readonly ProbeTarg
   return endpointIndex.targets.map((_, position) => placeTarget(endpointIndex, position))
 }
 
-/** The targets that have come and gone, as probers get them. One that is in other pools now counts as added. */
+/** The targets that have come and gone, as probers get them. One of a source that is in other pools now counts as added. */
 export function targetsBetween(
   before: EndpointIndex,
   after: EndpointIndex,
@@ -17,7 +17,7 @@ export function targetsBetween(
     changedPositions(before.list.ids, list.ids).map((position) => [before.list.ids[position], position]),
   )
   const added: ProbeTarget[] = []
-  for (let position = 0; position < list.ids.length; position++) {
+  for (let position = after.common.ids.length; position < list.ids.length; position++) {
     if (after.usersOf[position] === before.usersOf[position]) continue
     const id = list.ids[position]
     const earlier = before.list.ids[position] === id ? position : moved.get(id)
@@ -27,14 +27,16 @@ export function targetsBetween(
   return { added, gone: goneFrom(before.list, list) }
 }
 
-function placeTarget({ targets, usersOf, configuration }: EndpointIndex, position: number): ProbeTarget {
+function placeTarget({ targets, usersOf, common, configuration }: EndpointIndex, position: number): ProbeTarget {
   const { endpoints, services, sites } = configuration
   const target = targets[position]!
   const users = usersOf[position]!.map(({ index }) => endpoints[index]!)
   const site = users[0] && sites[users[0].site]?.name
   if (site === undefined) return target
   if (target.check.keepConnectionMs === undefined) return { site, ...target }
-  const pools = new Set(users.map((user) => `${services[user.service]!.name}/${sites[user.site]?.name}`))
+  // The targets of the configuration travel only as a whole, so no source may change their pools.
+  const members = position < common.ids.length ? users.filter(({ probes }) => probes === undefined) : users
+  const pools = new Set(members.map((user) => `${services[user.service]!.name}/${sites[user.site]?.name}`))
   // Thousands of pools can share a target. If two hashes collide, their pools only share their turns.
   const hash = createHash('sha256').update(`${target.family} ${[...pools].sort()}`)
   return { site, pool: hash.digest('base64url').slice(0, 6), ...target }

@@ -1,4 +1,4 @@
-import { type ProbeTarget, positionsIn } from '@windrose/health'
+import type { ProbeTarget } from '@windrose/health'
 import type { Replicator } from '@windrose/store'
 import type { FleetProber } from '../fleet-options.ts'
 import { TargetPublisher } from '../keyed/wanted-targets.ts'
@@ -30,9 +30,7 @@ export class TargetDistributor {
   /** Sends only the difference. Both must have the same common list. */
   change(before: EndpointIndex, after: EndpointIndex): void {
     const { added, gone } = targetsBetween(before, after)
-    // A source has put a target of the configuration into another pool, and those targets travel only as a whole.
-    if (added.some(({ id }) => positionsIn(after.common).has(id))) this.set(after)
-    else this.#send(added, gone, after)
+    this.#send(added, gone, after)
   }
 
   /** Replaces the targets that no endpoint has. They travel like those of sources. */

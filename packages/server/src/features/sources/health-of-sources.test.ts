@@ -322,11 +322,11 @@ test('an endpoint that is not ready ranks above dead ones only while its checks 
 })
 
 test.each([
-  ['a source', '10.0.0.1', 1],
-  ['the configuration', '192.0.2.9', 3],
+  ['a source', '10.0.0.1', 3],
+  ['the configuration', '192.0.2.9', 2],
 ])(
-  'servers and agents learn when an address of %s joins a second pool, and leaves it',
-  async (_, address, wholeLists) => {
+  'servers and agents agree on the pools when an address of %s joins a second one, without a whole new list',
+  async (_, address, pools) => {
     const listed = [at(1, 'large'), at(2, 'large'), at(3, 'small')]
     const [one, agent] = [openServer('one', listed), openAgent()]
     const countPools = async (endpoints) => {
@@ -336,8 +336,8 @@ test.each([
       return new Set([address, B.address, C.address].map((key) => one.prober.pools.get(key))).size
     }
     expect(await countPools(listed)).toBe(2)
-    expect(await countPools([...listed, { ...at(0, 'small'), address }])).toBe(3)
+    expect(await countPools([...listed, { ...at(0, 'small'), address }])).toBe(pools)
     expect(await countPools(listed)).toBe(2)
-    expect(one.prober.wholeLists).toBe(wholeLists)
+    expect(one.prober.wholeLists).toBe(1)
   },
 )
