@@ -77,7 +77,7 @@ function judgeAllDown(
 ): Ruling {
   const { service, addresses, pools } = client
   const wrong = answer.find((one) => facts(one).result === 'never' || (unreachable.has(one) && reachable.length > 0))
-  if (wrong !== undefined) return breaks(`${wrong} has never passed, or is silent while another address responds`)
+  if (wrong !== undefined) return breaks(`${wrong} has never passed, or is unreachable while another one responds`)
   // IPv4 chooses the site for both families, and prefers one whose IPv6 works.
   if (service.missingFamily === 'same_site' && pools.some((pool) => addressesOf(pool, 'ipv6').length > 0)) return 'EC6'
   if (answer.length === 0) return breaks('its endpoints may only have a broken check')
