@@ -35,6 +35,10 @@ export const IncidentBody = named('IncidentBody', () =>
             .nullable()
             .exactOptional()
             .describe('when the site first left the answers of this service; null if no client had a better one'),
+          isUnreliable: z
+            .literal(true)
+            .exactOptional()
+            .describe('present if its pool was last avoided as unreliable, with enough endpoints up'),
           isIdle: z.literal(true).exactOptional().describe('present if its pool had no clients when it failed'),
           unserved: z
             .array(z.string())

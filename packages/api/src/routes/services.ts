@@ -35,6 +35,7 @@ const site = () =>
     endpoints: count,
     up: count.describe('endpoints that are up by the present votes, and not drained'),
     down: count,
+    isAvoided: z.literal(true).exactOptional().describe('present if the pool is unreliable, and clients get others'),
   })
 const sites = () => z.array(site()).describe('the sites where the service has endpoints')
 

@@ -226,8 +226,10 @@ function describeOutage(status: Summary): Record<'what' | 'began' | 'moves', str
 function describeSites(incidents: readonly IncidentBody[], status: Summary): string {
   const alike = new Map<string, IncidentBody[]>()
   for (const incident of incidents) {
-    const { down, partial } = presentExtent(incident)
-    const key = isLost(incident, status) ? '' : JSON.stringify([[...down].sort(), [...partial].sort()])
+    const { down, partial, unreliable = [] } = presentExtent(incident)
+    const key = isLost(incident, status)
+      ? ''
+      : JSON.stringify([down, partial, unreliable].map((some) => [...some].sort()))
     alike.set(key, [...(alike.get(key) ?? []), incident])
   }
   const groups = [...alike.values()]

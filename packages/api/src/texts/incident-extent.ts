@@ -8,6 +8,8 @@ export interface Extent {
   readonly down: readonly string[]
   /** Services that have endpoints up there, but too few. The site may still serve them, such as behind a fence. */
   readonly partial: readonly string[]
+  /** A service in `partial` that is also here has enough endpoints up, but they are unreliable. */
+  readonly unreliable?: ReadonlySet<string>
 }
 
 /** The services of an ongoing incident that have not recovered. */
@@ -18,7 +20,12 @@ export function presentExtent({ services }: Pick<IncidentBody, 'services'>): Ext
   for (const { service, now, partialUntil } of left.length > 0 ? left : services) {
     extent[now === 'partial' || partialUntil === null ? 'partial' : 'down'].push(service)
   }
-  return extent
+  return { ...extent, ...findUnreliable(services) }
+}
+
+function findUnreliable(services: IncidentBody['services']): Pick<Extent, 'unreliable'> {
+  const unreliable = new Set(services.flatMap(({ service, isUnreliable }) => (isUnreliable ? service : [])))
+  return unreliable.size === 0 ? {} : { unreliable }
 }
 
 /** The services that failed at one time. */
@@ -29,7 +36,7 @@ export interface Stage extends Extent {
 /** The start of an incident, and each time that it got worse, oldest first. The reason of the incident is that of the first. */
 export function stagesOf({ services, downAt }: IncidentBody): readonly [Stage, ...Stage[]] {
   const stages = new Map([[downAt, { at: downAt, down: [] as string[], partial: [] as string[] }]])
-  const add = (at: string, state: keyof Extent, service: string): void => {
+  const add = (at: string, state: 'down' | 'partial', service: string): void => {
     if (!stages.has(at)) stages.set(at, { at, down: [], partial: [] })
     stages.get(at)![state].push(service)
   }
@@ -37,23 +44,29 @@ export function stagesOf({ services, downAt }: IncidentBody): readonly [Stage, .
     add(joinedAt, partialUntil === undefined ? 'down' : 'partial', service)
     if (partialUntil != null) add(partialUntil, 'down', service)
   }
-  const [first, ...later] = stages.values()
+  const unreliable = findUnreliable(services)
+  const [first, ...later] = [...stages.values()].map((stage) => ({ ...stage, ...unreliable }))
   return [first!, ...later.sort((a, b) => a.at.localeCompare(b.at))]
 }
 
 const VERBS = {
-  is: { down: 'is down', partial: 'has too few healthy endpoints' },
-  are: { down: 'are down', partial: 'have too few healthy endpoints' },
-  went: { down: 'went down', partial: 'had too few healthy endpoints' },
+  is: { down: 'is down', partial: 'has too few healthy endpoints', unreliable: 'is unreliable' },
+  are: { down: 'are down', partial: 'have too few healthy endpoints', unreliable: 'are unreliable' },
+  went: { down: 'went down', partial: 'had too few healthy endpoints', unreliable: 'became unreliable' },
 } as const
 
 /** `is down for web, and has too few healthy endpoints for api`: what follows the name of a site. */
 export function extentWords(
-  extent: Extent,
+  { down, partial, unreliable = new Set() }: Extent,
   verb: keyof typeof VERBS = 'is',
   list: (services: readonly string[]) => string = printList,
 ): string {
-  return (['down', 'partial'] as const)
+  const extent = {
+    down,
+    partial: partial.filter((one) => !unreliable.has(one)),
+    unreliable: partial.filter((one) => unreliable.has(one)),
+  }
+  return (['down', 'partial', 'unreliable'] as const)
     .flatMap((state) => (extent[state].length === 0 ? [] : `${VERBS[verb][state]} for ${list(extent[state])}`))
     .join(', and ')
 }

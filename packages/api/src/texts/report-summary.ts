@@ -95,7 +95,8 @@ function rerouted({ services }: IncidentReportBody): readonly string[] {
 function answered({ services, servers }: IncidentReportBody): readonly string[] {
   const counts = services.flatMap(({ answers }) => answers ?? [])
   if (counts.length === 0) return []
-  const isWhole = counts.length === services.length && servers.every(({ record }) => record === 'whole')
+  const knowsStarts = services.every(({ outages }) => outages.every(({ began }) => began.earliest !== null))
+  const isWhole = knowsStarts && counts.length === services.length && servers.every(({ record }) => record === 'whole')
   const total = roughCount(counts.reduce((sum, count) => sum + count, 0))
   return [`Answers that named the failed site: about ${total}${isWhole ? '' : ', but some counts are missing'}.`]
 }

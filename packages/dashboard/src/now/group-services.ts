@@ -62,14 +62,14 @@ function situationOf(
   problems: StatusBody['problems'],
   noted: string | undefined,
 ): Situation {
-  const serving = sites.flatMap(({ site, up }) => (up > 0 ? site : []))
-  const missing = sites.flatMap(({ site, up }) => (up > 0 ? [] : site))
+  const serving = sites.flatMap(({ site, up, isAvoided }) => (up > 0 && !isAvoided ? site : []))
+  const missing = sites.flatMap(({ site, up, isAvoided }) => (up > 0 && !isAvoided ? [] : site))
   const unserved = problems.flatMap(({ kind, subject, service = serviceOfSubject(subject) }) =>
     kind === 'service_unhealthy' && service === name ? subject : [],
   )
   let harm = ''
   if (endpoints.up === 0 && endpoints.unknown > 0) harm = 'health unknown'
-  else if (serving.length === 0 && missing.length > 0)
+  else if (missing.length > 0 && sites.every(({ up }) => up === 0))
     harm = endpoints.up > 0 ? 'only drained endpoints' : 'no healthy endpoint'
   else if (unserved.length > 0) harm = `no healthy address for ${unserved.join(', ')}`
   else if (noted === 'unreliable') harm = 'has unreliable endpoints'

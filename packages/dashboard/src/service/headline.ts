@@ -13,7 +13,7 @@ export function serviceHeadline(
   if (sites.length === 0 && endpoints.length === 0) {
     return { heading: `${service} has no endpoints of its own.`, lead: 'The configuration and the sources list none.' }
   }
-  const serving = sites.filter(({ up }) => up > 0).map(({ site }) => titleOf(site))
+  const serving = sites.filter(({ up, isAvoided }) => up > 0 && !isAvoided).map(({ site }) => titleOf(site))
   const down = sites.reduce((sum, site) => sum + site.down, 0)
   const places = sites.flatMap((site) => (site.down > 0 ? titleOf(site.site) : []))
   const doubted = endpoints.filter(({ verdict, disagreeing }) => verdict === 'up' && disagreeing.length > 0)

@@ -103,6 +103,13 @@ test('an avoided pool stays avoided through a reload and a restart', async () =>
   expect(new TestServer('a', [memory], { ...SETTINGS, saved }).answeredSite()).toBe('iad')
 })
 
+test('a new target in an avoided pool must stay clean for a while before clients return', async () => {
+  const { servers, score, pass } = await open()
+  await score(BAD)
+  for (const server of servers) server.reload({ ...SETTINGS, check: { ...SETTINGS.check, port: 81 } })
+  expect([await score(), await pass(24), await pass(8)]).toEqual(['iad', 'iad', 'fra'])
+})
+
 test('clients return at once when the key is removed', async () => {
   const { servers, score, reactions } = await open()
   await score(BAD)

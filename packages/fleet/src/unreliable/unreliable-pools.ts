@@ -14,6 +14,7 @@ import type { Situation } from '../table/write-table.ts'
 import type { EndpointIndex } from '../verdicts/endpoint-index.ts'
 import { STEADY } from '../verdicts/pool-history.ts'
 import { DrainExcuses, type SavedExcuses } from './drain-excuses.ts'
+import { NewTargets } from './new-targets.ts'
 import { keyOf, type Members, PoolGrades } from './pool-grades.ts'
 import { type Grade, meanPercent, ScoreVotes } from './score-votes.ts'
 
@@ -35,6 +36,7 @@ interface Episode<Memory = EndpointMemory> {
   reaction: Reaction
   /** When the reaction became `followed`. After a restart, its time begins again. */
   followedAt?: number
+  newTargets?: NewTargets | undefined
   /** The percentage of its probes that fail. */
   percent: number
 }
@@ -131,8 +133,14 @@ export class UnreliablePools {
 
   /** Begins, updates or ends the episode of a pool. `avoids` tells whether a check has `when_unreliable: avoid`. */
   #follow(key: string, members: Members, avoids: (check: string) => boolean, look: Look): void {
-    const { index, grades, votes, gradeOf, now } = look
+    const { index, grades, votes, now } = look
     const episode: Episode = this.#episodes.get(key) ?? { memory: STEADY, reaction: 'noted', percent: 0 }
+    episode.newTargets = (isOpen(episode) && episode.newTargets) || new NewTargets()
+    const unproven = episode.newTargets.step(index, members, now)
+    const gradeOf: Look['gradeOf'] = (endpoint, counts) => {
+      const grade = look.gradeOf(endpoint, counts)
+      return grade !== 'unreliable' && unproven.has(endpoint.index) ? 'open' : grade
+    }
     const hasRecovered = isOpen(episode) && grades.hasRecovered(members, gradeOf)
     if (endOfAvoidance(episode) === NEVER)
       this.#judgeMove(episode, hasRecovered, grades.alternatives(members).flat(), now)

@@ -184,9 +184,9 @@ export function createReporter(fleet: Fleet): (endpoint: IndexedEndpoint) => End
 
 function explainUnreliable({ verdicts, endpointIndex }: Fleet, { id, index }: IndexedEndpoint): string | undefined {
   const own = verdicts.unreliable.endpoints.get(id)
-  if (own !== undefined) return describeUnreliable(own)
+  if (own !== undefined) return `unreliable: ${describeFailures(own)}`
   const ofPool = verdicts.unreliable.avoidedFor(endpointIndex.configuration.endpoints[index]!.endpoint)
-  return ofPool === undefined ? undefined : `its pool is ${describeUnreliable(ofPool)}`
+  return ofPool === undefined ? undefined : `its pool is unreliable: ${describeFailures(ofPool)}`
 }
 
 const NO_RESULT = 'no result yet'
@@ -207,7 +207,7 @@ function latencyOf(
 }
 
 /** The share comes from a few dozen probes, so it is rounded. */
-export function describeUnreliable(percent: number): string {
-  if (percent < 5) return 'unreliable: many of its probes lose packets, but under 5 % fail'
-  return `unreliable: about ${5 * Math.round(percent / 5)} % of its probes fail`
+export function describeFailures(percent: number): string {
+  if (percent < 5) return 'many of its probes lose packets, but under 5 % fail'
+  return `about ${5 * Math.round(percent / 5)} % of its probes fail`
 }

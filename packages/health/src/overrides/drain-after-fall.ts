@@ -17,7 +17,7 @@ export function drainAfterFall(
   while (cleared.has(idOf(count))) count++
   const id = idOf(count)
   if (made.has(id)) return undefined
-  const reason = `the pool went down and has "failback: manual"; to use it again: windrose failback ${service}/${site}`
+  const reason = `the pool failed and has "failback: manual"; to use it again: windrose failback ${service}/${site}`
   return { id, target: { kind: 'pool', service, site }, action: 'drain', reason, author: AUTHOR, createdAt: timeMs }
 }
 

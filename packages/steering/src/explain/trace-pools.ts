@@ -176,6 +176,8 @@ function explainCondition({ pool, healthy, condition, inService, nested }: PoolS
       return `has ${has}: it is skipped while another pool has enough`
     }
     case 'unsure':
+      if (nested?.decision.basis === 'flapping')
+        return `is service ${nested.service.name}, which is flapping: it ranks below every pool with an endpoint up`
       if (allOf(inService).length === inService.neverUp.length)
         return 'has only endpoints that have failed every probe: it ranks last'
       return 'has no endpoint up, but not all are down: it ranks below every pool with an endpoint up'

@@ -109,6 +109,7 @@ function printService(hurt: HurtService): IncidentBody['services'][number] {
     ...(joinedAt !== undefined && { joinedAt: printTime(joinedAt) }),
     ...(partialUntil !== undefined && { partialUntil: printTimeOrNull(partialUntil ?? undefined) }),
     ...(first !== undefined && { leftAt: printTimeOrNull(first.leftAt) }),
+    ...(hurt.outages?.at(-1)?.isUnreliable && { isUnreliable: true }),
     ...(hurt.outages?.at(-1)?.isIdle && { isIdle: true }),
     ...(unserved.length > 0 && { unserved: [...new Set(unserved.map(({ clients }) => clients))] }),
   }

@@ -10,6 +10,7 @@ import { chooseServices } from '../../core/choose-services.ts'
 import { countedLoad } from '../../core/query-rates.ts'
 import type { Server } from '../../core/server.ts'
 import { VERDICT_WORDS } from '../../core/transition-log.ts'
+import { listAvoided } from '../unreliable/unreliable.ts'
 import { ANSWER_RATES_MS, AnswerRates } from './answer-rates.ts'
 import { BEAT_LOG_MS, BeatLog } from './beat-log.ts'
 import { listEndpoints } from './endpoints.ts'
@@ -87,10 +88,15 @@ const SITES = new LastResult<readonly ServiceSites[]>()
 function sitesByService({ served, fleet }: Server): readonly ServiceSites[] {
   const { configuration } = served.current.compiled
   const { cells } = fleet.endpointIndex.table.health
-  return SITES.of(configuration, [cells], () => countPools(configuration, cells))
+  const avoided = listAvoided(fleet)
+  return SITES.of(configuration, [cells, avoided.join()], () => countPools(configuration, cells, new Set(avoided)))
 }
 
-function countPools({ services, sites, endpoints }: Configuration, cells: Uint32Array): readonly ServiceSites[] {
+function countPools(
+  { services, sites, endpoints }: Configuration,
+  cells: Uint32Array,
+  avoided: ReadonlySet<string>,
+): readonly ServiceSites[] {
   const pools = services.map(() => new Map<number, { site: string; endpoints: number; up: number; down: number }>())
   for (const { endpoint, service, site } of endpoints) {
     const cell = cells[endpoint.index]!
@@ -100,7 +106,11 @@ function countPools({ services, sites, endpoints }: Configuration, cells: Uint32
     if (isHealthy(cell)) pool.up++
     if (cellResult(cell) === Verdict.down) pool.down++
   }
-  return pools.map((pool) => [...pool.values()])
+  return pools.map((own, i) =>
+    [...own.values()].map((pool) =>
+      avoided.has(`${services[i]!.name}/${pool.site}`) ? { ...pool, isAvoided: true as const } : pool,
+    ),
+  )
 }
 
 function describeService(

@@ -75,7 +75,8 @@ test('with the key, clients move with one page, and return within five minutes o
   sicken(FRA)
   await pass(150)
   expect([answer(), told()]).toEqual([IAD, ['site_down down']])
-  expect(notices[0].text).toContain(SHARE)
+  expect(notices[0].text).toContain('site fra is unreliable for web: about 25 % of its probes fail')
+  expect((await get('services')).services[0].sites.map(({ isAvoided }) => isAvoided)).toEqual([true, undefined])
   const { problems, incidents } = await get('status')
   expect(problems).toMatchObject([{ kind: 'pool_unreliable', level: 'warn', subject: 'web/fra' }])
   expect((await get('explain?name=www.gslb.example.com')).names[0].decision.trace[0]).toEqual({
@@ -85,7 +86,7 @@ test('with the key, clients move with one page, and return within five minutes o
   sicken()
   await pass(290)
   expect([answer(), told()]).toEqual([FRA, ['site_down down', 'site_down up']])
-  expect(JSON.stringify(await get(`incidents/${incidents[0].id}`))).toContain(SHARE)
+  expect(JSON.stringify(await get(`incidents/${incidents[0].id}`))).toContain('about 25 % of its probes fail')
   expect(await get('status')).toMatchObject({ problems: [], notes: [] })
 })
 
@@ -96,6 +97,13 @@ test('if all pools are unreliable, clients stay, and the page says why', async (
   expect([answer(), new Set(told())]).toEqual([FRA, new Set(['pool_unreliable down'])])
   expect(notices[0].text).toContain(`${SHARE}; its clients stay, because they have no reliable pool`)
   expect(statusHeadline({ ...(await get('status')), ready: true }).heading).toBe('Users of web may get errors.')
+})
+
+test('IPv6 clients of an unreliable pool are not said to stay if they leave with the IPv4 clients', async () => {
+  await open(AVOIDED.replace(`fra: [${FRA}]`, `fra: [${FRA}, "2001:db8::1"]`))
+  sicken(FRA, '2001:db8::1')
+  await pass(170)
+  expect([answer(), told()]).toEqual([IAD, ['site_down down']])
 })
 
 test('the endpoints of a source are scored like any others', async () => {

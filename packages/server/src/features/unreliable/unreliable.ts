@@ -1,4 +1,4 @@
-import { describeUnreliable, type Fleet, type FoundProblem, poolOf, type UnreliablePool } from '@windrose/fleet'
+import { describeFailures, type Fleet, type FoundProblem, poolOf, type UnreliablePool } from '@windrose/fleet'
 import { leafPools } from '@windrose/guarantees'
 import { BEAT_MS } from '@windrose/health'
 import type { Service } from '@windrose/steering'
@@ -23,6 +23,11 @@ export function explainUnreliable(fleet: Fleet, service: Service): readonly stri
   return [...new Map([...describeEndpoints(fleet), ...pools])].flatMap(([name, text]) => (own.has(name) ? text : []))
 }
 
+/** The unreliable pools whose clients get other pools, as `service/site`. */
+export function listAvoided(fleet: Fleet): readonly string[] {
+  return listPools(fleet).flatMap((pool) => (isLeft(pool) ? pool.name : []))
+}
+
 interface NamedPool extends UnreliablePool {
   /** `service/site` */
   readonly name: string
@@ -30,9 +35,13 @@ interface NamedPool extends UnreliablePool {
 }
 
 /** Each address family of a pool is judged alone. People hear of the one that harms clients most. */
-function listPools({ verdicts }: Fleet): readonly NamedPool[] {
+function listPools({ verdicts, endpointIndex: { configuration } }: Fleet): readonly NamedPool[] {
   return [...groupBy(verdicts.unreliable.pools, ({ members }) => poolOf(members[0]!.id))].map(([name, families]) => {
-    const worst = families.find(whyClientsStay) ?? families.find(({ reaction }) => reaction !== 'noted') ?? families[0]!
+    const service = configuration.services[configuration.endpoints[families[0]!.members[0]!.index]?.service ?? -1]
+    // With `same_site`, the clients of both families leave if those of one do.
+    const left = service?.missingFamily === 'same_site' ? families.find(isLeft) : undefined
+    const worst =
+      left ?? families.find(whyClientsStay) ?? families.find(({ reaction }) => reaction !== 'noted') ?? families[0]!
     return { ...worst, name, isIpv6Only: families.every(({ members }) => members[0]!.kind === 'ipv6') }
   })
 }
@@ -46,11 +55,15 @@ function whyClientsStay({ reaction, isNeeded, isForcedUp, waitsFor }: Unreliable
   return waitsFor && `its clients stay, because probes of ${poolOf(waitsFor[0]!.id)} have failed too`
 }
 
+function isLeft(pool: UnreliablePool): boolean {
+  return pool.reaction !== 'noted' && whyClientsStay(pool) === undefined
+}
+
 function describePool(pool: NamedPool): string {
   const { name, percent, isIpv6Only, reaction } = pool
   const effect =
     reaction === 'noted' ? 'to move its clients, add "when_unreliable: avoid" to the check' : 'clients get other pools'
-  return `pool ${name} is ${describeUnreliable(percent)}${isIpv6Only ? ' over IPv6' : ''}; ${whyClientsStay(pool) ?? effect}`
+  return `pool ${name} is unreliable: ${describeFailures(percent)}${isIpv6Only ? ' over IPv6' : ''}; ${whyClientsStay(pool) ?? effect}`
 }
 
 /** By the name of the pool. */
@@ -60,7 +73,7 @@ function describeEndpoints({ verdicts }: Fleet): ReadonlyMap<string, string> {
     [...byPool].map(([name, [first, ...others]]) => {
       const [id, percent] = first!
       const more = others.length === 0 ? '' : ` (and ${others.length} more of this pool)`
-      return [name, `endpoint ${id} is ${describeUnreliable(percent)}${more}`]
+      return [name, `endpoint ${id} is unreliable: ${describeFailures(percent)}${more}`]
     }),
   )
 }
@@ -68,14 +81,14 @@ function describeEndpoints({ verdicts }: Fleet): ReadonlyMap<string, string> {
 /** Only an error is paged. If the clients have left, the incident of the site pages. */
 function problemOf(pool: NamedPool): readonly FoundProblem[] {
   if (pool.reaction === 'noted') return []
-  const level = whyClientsStay(pool) === undefined ? 'warn' : 'error'
+  const level = isLeft(pool) ? 'warn' : 'error'
   return [{ level, subject: pool.name, service: labelsOf(pool.name).service, message: describePool(pool) }]
 }
 
 function listNotes(fleet: Fleet): readonly Note[] {
   const messages = new Map(describeEndpoints(fleet))
   for (const pool of listPools(fleet)) {
-    if (pool.reaction !== 'noted' && whyClientsStay(pool) === undefined) messages.delete(pool.name)
+    if (isLeft(pool)) messages.delete(pool.name)
     else messages.set(pool.name, describePool(pool))
   }
   return [...messages].map(([name, message]) => ({ kind: 'unreliable', service: labelsOf(name).service, message }))

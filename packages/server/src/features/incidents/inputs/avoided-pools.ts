@@ -1,4 +1,4 @@
-import { describeUnreliable, type Fleet, type UnservedSubject } from '@windrose/fleet'
+import { describeFailures, type Fleet, type UnservedSubject } from '@windrose/fleet'
 import { isHealthy, leafPools } from '@windrose/guarantees'
 import {
   cellResult,
@@ -70,7 +70,7 @@ export function findAvoided(service: Service, addresses: LastAddresses, reading:
 function withUnreliable(pool: AvoidedPool, endpoints: readonly Endpoint[], { fleet, at }: Reading): AvoidedPool {
   const percent = endpoints.map((one) => fleet.verdicts.unreliable.avoidedFor(one)).find((one) => one !== undefined)
   if (percent === undefined) return pool
-  const cause = { reason: describeUnreliable(percent), awaitsReason: false }
+  const cause = { reason: describeFailures(percent), awaitsReason: false }
   const began = { earliest: null, latest: at }
   return { ...pool, failure: 'partial', isPartial: true, isUnreliable: true, hasDead: true, cause, began }
 }
