@@ -5,8 +5,7 @@ export const PROBLEMS = {
   service_unresolved: 'Fix the resolver or the alias name, or add an endpoint to the service.',
   service_drained: 'Undrain the site or add endpoints elsewhere before you shut it down.',
   pool_too_small: 'Add or repair endpoints of the pool, or lower its min_healthy.',
-  pool_unreliable:
-    'Look for packet loss, errors or overload at the site. To move its clients in any case, drain the pool.',
+  pool_unreliable: 'Look for packet loss, errors or overload at the site.',
   alias_failing: 'Fix the resolver or the alias name.',
   lapsed_endpoints_answered:
     'Let the machines renew their leases, or add endpoints. "windrose endpoint remove" takes one away at once.',

@@ -1,11 +1,15 @@
-import { classesOf, listDependants, takesLoad } from '@windrose/guarantees'
+import { classesOf, kindsOf, listDependants, takesLoad } from '@windrose/guarantees'
 import {
   cellResult,
+  decide,
   type Endpoint,
   type Family,
+  type HealthTable,
+  healthCell,
   isCandidate,
   isKeptOutCell,
   presentState,
+  type Service,
   sumWeights,
   Verdict,
 } from '@windrose/steering'
@@ -73,21 +77,43 @@ export class PoolGrades {
   }
 
   /** For each group of clients that may use a pool: the other pools that could take them. Only fences set groups apart. */
-  alternatives([first]: Members): readonly (readonly Members[])[] {
-    const { configuration, maps } = this.#index
-    const [family, key] = [familyOf(first!), keyOf(first!)]
+  alternatives(own: Members): readonly (readonly Members[])[] {
+    const { maps } = this.#index
+    const [family, key] = [familyOf(own[0]!), keyOf(own[0]!)]
     const isOwn = (members: Members): boolean => members.length > 0 && keyOf(members[0]!) === key
-    return configuration.endpoints[first!.index]!.servedBy.map((index) => configuration.services[index]!)
-      .filter((service) => !configuration.unsteered?.includes(service.index))
+    return this.#servicesOf(own)
       .flatMap((service) => listDependants(service, classesOf(service, maps)))
       .map(({ pools }) => pools.filter(({ isLastResort }) => !isLastResort).map((pool) => pool[family]))
       .filter((pools) => pools.some(isOwn))
       .map((pools) => pools.filter((one) => !isOwn(one) && this.#takesClients(one, family)))
   }
 
+  /** Whether some clients get the pool `taker` only because the pool `left` is avoided. An idle pool gives and takes none. */
+  hasTakenClients(taker: Members, left: Members): boolean {
+    const { configuration, maps, table } = this.#index
+    const repaired = { ...table.health, cells: table.health.cells.slice() }
+    for (const { index } of left) repaired.cells[index] = healthCell(Verdict.up, 0, 0)
+    const sites = [left, taker].map(([first]) => configuration.endpoints[first!.index]!.site)
+    return this.#servicesOf(left).some((service) =>
+      kindsOf(service, maps).some((kind) => {
+        const gets = ([first]: Members, health: HealthTable): boolean =>
+          decide(service, familyOf(first!), { ...kind, view: 0, sites }, health).variants.some(({ endpoints }) =>
+            endpoints.some((one) => keyOf(one) === keyOf(first!)),
+          )
+        return gets(left, repaired) && gets(taker, table.health)
+      }),
+    )
+  }
+
   /** Half is enough, or one bad machine in a pair would keep the clients of all other pools from moving. */
   isClean(members: Members): boolean {
     return !isMost(this.serving(members), ({ index }) => this.#votes.gradeOf(index) !== 'clean')
+  }
+
+  /** The steered services that answer with a pool. */
+  #servicesOf([first]: Members): readonly Service[] {
+    const { endpoints, services, unsteered = [] } = this.#index.configuration
+    return endpoints[first!.index]!.servedBy.flatMap((index) => (unsteered.includes(index) ? [] : services[index]!))
   }
 
   #takesClients(members: Members, family: Family): boolean {

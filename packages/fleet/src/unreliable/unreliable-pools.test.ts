@@ -76,6 +76,16 @@ test('clients return if the pool that took them fails far more, and may move aga
   expect([await pass(3500), await pass(100)]).toEqual(['fra', 'iad'])
 })
 
+test.each([
+  ['before', [CLEAN, CLEAN, 10], [60, SUSPECT, 10]],
+  ['after', [10, CLEAN, CLEAN], [10, SUSPECT, 60]],
+])('an idle pool that becomes unreliable %s the primary is not taken for overload', async (_, first, second) => {
+  const { score, reactions } = await open()
+  await score(...first)
+  await score(...second)
+  expect([await score(second[0], CLEAN, second[2]), reactions()]).toEqual(['iad', ['avoided', 'avoided']])
+})
+
 test('a server that hears a minority neither begins nor ends the avoidance of a pool', async () => {
   const { servers, score } = await open()
   await score(BAD)

@@ -142,8 +142,7 @@ export class UnreliablePools {
       return grade !== 'unreliable' && unproven.has(endpoint.index) ? 'open' : grade
     }
     const hasRecovered = isOpen(episode) && grades.hasRecovered(members, gradeOf)
-    if (endOfAvoidance(episode) === NEVER)
-      this.#judgeMove(episode, hasRecovered, grades.alternatives(members).flat(), now)
+    if (endOfAvoidance(episode) === NEVER) this.#judgeMove(episode, hasRecovered, members, look)
     if (hasRecovered) episode.memory = remember(episode.memory, TargetState.up, now)
     else if (!isOpen(episode) && grades.hasBecomeUnreliable(members, gradeOf)) {
       if (episode.reaction !== 'followed' && now >= endOfAvoidance(episode)) episode.reaction = 'noted'
@@ -161,11 +160,12 @@ export class UnreliablePools {
   }
 
   /** A move was no help if a pool that took the clients has become unreliable, while this one has recovered or is much better. */
-  #judgeMove(episode: Episode, hasRecovered: boolean, takers: readonly Members[], now: number): void {
-    for (const [first] of takers) {
-      const other = this.#episodes.get(keyOf(first!))
+  #judgeMove(episode: Episode, hasRecovered: boolean, members: Members, { grades, now }: Look): void {
+    for (const taker of grades.alternatives(members).flat()) {
+      const other = this.#episodes.get(keyOf(taker[0]!))
       if (other?.reaction !== 'waiting' || !isOpen(other) || other.memory.fellAt < episode.memory.fellAt) continue
       if (!hasRecovered && other.percent < 2 * episode.percent) continue
+      if (!grades.hasTakenClients(taker, members)) continue
       for (const one of [episode, other]) Object.assign(one, { reaction: 'followed', followedAt: now })
     }
   }

@@ -15,6 +15,8 @@ export class Findings {
   readonly #server: string
   /** Since when something has lasted that must wait, in milliseconds of LivedClock. */
   #since = new Map<string, number>()
+  /** By unreliable pool: when its clients first had to stay, in epoch milliseconds. */
+  #stuckAt: ReadonlyMap<string, number | undefined> = new Map()
 
   /** `server` is the name of this one: `vantage/name`. */
   constructor(fleet: Fleet, server: string) {
@@ -36,7 +38,7 @@ export class Findings {
     const announced = announcedOutages(fleet.overrides.inForce)
     const unreached = isMinority ? incidents.flatMap(ofIsolation) : []
     const topics = new Map([[topicOf({ kind: 'answers_failing', subject: '' }), alarms.map(ofAlarm)]])
-    const keyOfPool = keysOfUnreliable(fleet.problems.all)
+    const keyOfPool = this.#keysOfUnreliable()
     for (const problem of fleet.problems.all) {
       const { kind } = problem
       if (kind === 'answers_failing' || kind === 'service_unhealthy') continue
@@ -62,6 +64,19 @@ export class Findings {
       )
     }
     return topics
+  }
+
+  #keysOfUnreliable(): (problem: Problem) => string {
+    const { problems, clock } = this.#fleet
+    const all = problems.all.filter(({ kind }) => kind === 'pool_unreliable')
+    const stuckAt = ({ subject, level }: Problem): number | undefined =>
+      this.#stuckAt.get(subject) ?? (level === 'error' ? clock.timeMs() : undefined)
+    this.#stuckAt = new Map(all.map((one) => [one.subject, stuckAt(one)]))
+    const siteOf = ({ subject }: Problem): string => subject.slice(subject.indexOf('/') + 1)
+    const firstAt = new Map(
+      [...groupBy(all, siteOf)].map(([site, some]) => [site, minOf(some.map(({ since }) => since))]),
+    )
+    return (one) => unreliableKey(one.subject, siteOf(one), (stuckAt(one) ?? one.since) - firstAt.get(siteOf(one))!)
   }
 }
 
@@ -127,16 +142,6 @@ function ofProblem({ kind, subject, team, message, since }: Problem, server: str
     // A message has the word "here", and a receiver does not know where that is.
     message: `${message} (from ${server})`,
   }
-}
-
-function keysOfUnreliable(problems: readonly Problem[]): (problem: Problem) => string {
-  const siteOf = ({ subject }: Problem): string => subject.slice(subject.indexOf('/') + 1)
-  const bySite = groupBy(
-    problems.filter(({ kind }) => kind === 'pool_unreliable'),
-    siteOf,
-  )
-  const firstAt = new Map([...bySite].map(([site, all]) => [site, minOf(all.map(({ since }) => since))]))
-  return (one) => unreliableKey(one.subject, siteOf(one), one.since - firstAt.get(siteOf(one))!)
 }
 
 function ofAlarm({ service, family, area = '', clients, message, isFiring, isFailing }: Alarm): Finding {
