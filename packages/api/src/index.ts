@@ -127,6 +127,7 @@ export {
   failingNotes,
   listLosses,
   nextLosses,
+  repeatsIncident,
   rolloutOutcome,
   shownNotes,
   targetName,

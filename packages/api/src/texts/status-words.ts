@@ -61,3 +61,11 @@ export function shownNotes({ notes = [], problems }: Pick<StatusBody, 'notes' | 
   )
   return notes.filter(({ service }) => service === undefined || !erring.has(service))
 }
+
+/** A sick site has a warning for each pool that clients have left. People read its incident, which names them all. */
+export function repeatsIncident(
+  { kind, level, subject }: StatusBody['problems'][number],
+  incidents: StatusBody['incidents'],
+): boolean {
+  return kind === 'pool_unreliable' && level === 'warn' && incidents.some(({ site }) => subject.endsWith(`/${site}`))
+}

@@ -1,5 +1,5 @@
 import type { CauseBody, StatusBody } from '@windrose/api'
-import { listLosses, nextLosses, shownNotes, worstIncidentsFirst } from '@windrose/api'
+import { listLosses, nextLosses, repeatsIncident, shownNotes, worstIncidentsFirst } from '@windrose/api'
 import { age, paint } from '../output.ts'
 import { incidentLine } from './incident-rows.ts'
 
@@ -32,7 +32,10 @@ function problemLines({ causes = [], problems, incidents, sites, team, now }: St
   const line = ({ level, message, since }: Omit<StatusBody['problems'][number], 'kind' | 'subject'>): string =>
     paint(level === 'error' ? 'red' : 'yellow', `${level} for ${age(since, now)}: ${message}`)
   const linesUnder = (cause: CauseBody | undefined): readonly string[] => [
-    ...problems.filter((_, i) => causes.find((one) => one.problems.includes(i)) === cause).map(line),
+    ...problems
+      .filter((_, i) => causes.find((one) => one.problems.includes(i)) === cause)
+      .filter((one) => !repeatsIncident(one, incidents))
+      .map(line),
     ...worstIncidentsFirst(incidents, { sites, causes, team })
       .filter(({ id }) => causes.find((one) => one.incident === id) === cause)
       .map((incident) => line({ level: 'warn', since: incident.downAt, message: incidentLine(incident) })),

@@ -1,5 +1,5 @@
 import type { StatusBody } from '@windrose/api'
-import { clock, listLosses, nextLosses, PROBLEMS, shownNotes } from '@windrose/api'
+import { clock, listLosses, nextLosses, PROBLEMS, repeatsIncident, shownNotes } from '@windrose/api'
 import { printCount } from '@windrose/text'
 import type { JSX } from 'preact'
 
@@ -9,10 +9,13 @@ const ADVICE: Readonly<Record<string, string>> = {
   site_lost: 'Restore the site or its network. Drain it first to prevent automatic failback.',
 }
 
+const REPEATS_SHOWN = 3
+
 /** Each cause with its consequences, then the other problems, worst first and with advice. Notes come last. */
 export function ProblemList({ status }: { readonly status: StatusBody }): JSX.Element {
   const { causes, problems, config, now } = status
   const notes = shownNotes(status)
+  const hidden = new Set(problems.filter((one) => repeatsIncident(one, status.incidents)).slice(REPEATS_SHOWN))
   const item = (problem: StatusBody['problems'][number], below?: JSX.Element): JSX.Element => {
     const { level, kind, subject, message, since } = problem
     return (
@@ -37,7 +40,10 @@ export function ProblemList({ status }: { readonly status: StatusBody }): JSX.El
           </details>,
         ),
       )}
-      {problems.filter((_, i) => !causes.some((cause) => cause.problems.includes(i))).map((problem) => item(problem))}
+      {problems
+        .filter((one, i) => !hidden.has(one) && !causes.some((cause) => cause.problems.includes(i)))
+        .map((problem) => item(problem))}
+      {hidden.size > 0 && <li>Clients have also left {printCount(hidden.size, 'more unreliable pool')}.</li>}
       {config.lastError !== undefined && (
         <li>
           <p>

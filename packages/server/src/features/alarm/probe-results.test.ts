@@ -26,7 +26,11 @@ function resultsOf(
   const endpoints = [{ rule, counting, positions: new Map(counting.entries()) }]
   const index = {
     endpoints,
-    targets: CHECKS.map((check) => ({ family, check: named ? { ...check, vantages: named } : check })),
+    targets: CHECKS.map((check) => ({
+      family,
+      address: family === 'ipv4' ? '192.0.2.1' : '2001:db8::1',
+      check: named ? { ...check, vantages: named } : check,
+    })),
     table: { health: { vantages } },
   }
   return new ProbeResults(index, reports, () => isOnTrial)

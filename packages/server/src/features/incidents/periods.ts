@@ -119,7 +119,8 @@ function followOutages(known: readonly Outage[], { at, pool, isUnknown, recovery
   const { reach } = pool
   const { isUnreliable: _, ...outage } = open ?? beginOutage(pool, at)
   const isDown = pool.isKeptOut ? outage.isDown : pool.failure === 'down'
-  const cause = open?.awaitsReason && pool.cause
+  // The share of failed probes becomes more exact with time.
+  const cause = (open?.awaitsReason || (open?.isPartial && pool.isUnreliable)) && pool.cause
   const left = reach < outage.reach && { reach, leftAt: at }
   return [
     ...earlier,

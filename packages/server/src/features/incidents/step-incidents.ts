@@ -143,7 +143,8 @@ function goOn(incident: Incident, pools: readonly AvoidedPool[], inputs: Inciden
   const [first] = outages
   const next: Incident = {
     ...incident,
-    ...(incident.awaitsReason && first && { reason: first.reason, awaitsReason: first.awaitsReason }),
+    ...((incident.awaitsReason || first?.isUnreliable) &&
+      first && { reason: first.reason, awaitsReason: first.awaitsReason }),
     worseAt,
     services,
     servers,

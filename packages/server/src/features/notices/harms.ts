@@ -41,8 +41,8 @@ export function harmKey(subject: string, kind: Harm['kind'], group = ''): string
  * The pools of a sick site become unreliable one by one, over minutes. They share a key, so that a receiver is paged once. A pool
  * that comes much later than the first has a cause of its own.
  */
-export function unreliableKey(service: string, site: string, afterFirstMs: number): string {
-  return harmKey(afterFirstMs < TOGETHER_MS ? '' : service, 'partial', `unreliable ${site}`)
+export function unreliableKey(service: string, group: string, afterFirstMs: number): string {
+  return harmKey(afterFirstMs < TOGETHER_MS ? '' : service, 'partial', `unreliable ${group}`)
 }
 
 const TOGETHER_MS = 600_000
@@ -53,7 +53,10 @@ function harmsTo({ service, outages = [], unserved = [] }: HurtService, firstUnr
     return { key: harmKey(service, kind, group), kind, service, clients, isOver: !isOngoing(period) }
   }
   const last = outages.at(-1)
-  const shared = last?.isUnreliable && { key: unreliableKey(service, '', last.seenAt - firstUnreliableAt) }
+  // A page that says "no users were sent there" does not speak for a pool with users.
+  const shared = last?.isUnreliable && {
+    key: unreliableKey(service, last.isIdle ? 'idle' : '', last.seenAt - firstUnreliableAt),
+  }
   return [
     ...unserved.flatMap((one) =>
       one.isCause ? one.groups.map((group) => harm('no_address', one, one.clients, group)) : [],

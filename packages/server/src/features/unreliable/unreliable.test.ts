@@ -1,4 +1,4 @@
-import { statusHeadline } from '@windrose/api'
+import { repeatsIncident, statusHeadline } from '@windrose/api'
 import { decide, UNPLACED } from '@windrose/steering'
 import { AUTHORIZED, openApi } from '../../testing/control-api.ts'
 import { ProbingFleet } from '../../testing/probing-fleet.ts'
@@ -79,6 +79,7 @@ test('with the key, clients move with one page, and return within five minutes o
   expect((await get('services')).services[0].sites.map(({ isAvoided }) => isAvoided)).toEqual([true, undefined])
   const { problems, incidents } = await get('status')
   expect(problems).toMatchObject([{ kind: 'pool_unreliable', level: 'warn', subject: 'web/fra' }])
+  expect([incidents, []].map((some) => repeatsIncident(problems[0], some))).toEqual([true, false])
   expect((await get('explain?name=www.gslb.example.com')).names[0].decision.trace[0]).toEqual({
     stage: 'health',
     text: `pool web/fra is ${SHARE}; clients get other pools`,
@@ -88,6 +89,18 @@ test('with the key, clients move with one page, and return within five minutes o
   expect([answer(), told()]).toEqual([FRA, ['site_down down', 'site_down up']])
   expect(JSON.stringify(await get(`incidents/${incidents[0].id}`))).toContain('about 25 % of its probes fail')
   expect(await get('status')).toMatchObject({ problems: [], notes: [] })
+})
+
+test('the incident follows the share as it becomes known', async () => {
+  await open(AVOIDED)
+  let count = 0
+  fleet.resultOf = (_, { address }) => (address === FRA && count++ % 6 < 3 ? { outcome: 'failure' } : {})
+  await pass(70)
+  const percent = async () => Number(/\d+/.exec((await get('status')).incidents[0].reason))
+  expect(await percent()).toBeGreaterThan(80)
+  sicken(FRA)
+  await pass(400)
+  expect(await percent()).toBeLessThan(40)
 })
 
 test('if all pools are unreliable, clients stay, and the page says why', async () => {

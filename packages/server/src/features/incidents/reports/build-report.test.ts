@@ -4,6 +4,7 @@ import { printIncident } from '../incident.ts'
 import { keep } from '../records/archive.ts'
 import { readRecord } from '../records/record.ts'
 import { buildReport } from './build-report.ts'
+import { joinPeriods } from './join-periods.ts'
 
 const reportOf = (...records) =>
   buildReport(
@@ -245,4 +246,16 @@ test('a server that has seen two outages where another has seen one gives the st
       [101, 103],
     ],
   ])
+})
+
+test('servers that find a pool unreliable some seconds apart report one outage', () => {
+  const seen = [0, 8000].map((seenAt) => ({
+    server: `ns${seenAt}`,
+    awayUntil: [],
+    seenAt,
+    began: { earliest: null, latest: seenAt },
+    ended: { earliest: seenAt, latest: 300_000 },
+    isUnreliable: true,
+  }))
+  expect(joinPeriods(seen)).toHaveLength(1)
 })

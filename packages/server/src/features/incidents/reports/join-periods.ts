@@ -24,10 +24,17 @@ export interface JoinedPeriod<One extends Period> {
 
 /** Joins the periods of several servers that are the same event. A server that has missed a part of it has wide bounds there. */
 export function joinPeriods<One extends Period>(periods: readonly Witnessed<One>[]): readonly JoinedPeriod<One>[] {
-  const spanOf = ({ began, seenAt, ended, recordedUntil }: Witnessed<One>): [number, number] => {
+  const spanOf = ({
+    began,
+    seenAt,
+    ended,
+    recordedUntil,
+    isUnreliable,
+  }: Witnessed<One> & Pick<Outage, 'isUnreliable'>): [number, number] => {
     // One server may see the end of a short period before another sees its start.
     const from = Math.max(began.earliest ?? began.latest!, began.latest! - APART_MS)
     if (ended === undefined) return [from, recordedUntil]
+    if (isUnreliable) return [from, ended.latest!]
     // A server that returns after hours knows only that the end was some time before.
     return [from, Math.max(seenAt, ended.earliest === began.latest ? seenAt : ended.latest!)]
   }
