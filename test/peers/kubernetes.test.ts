@@ -160,7 +160,8 @@ const logged = (site: string, event: string) =>
   )
 
 async function eventsOf(cluster: TestCluster, name: string, count: number) {
-  const path = `/api/v1/namespaces/default/events?fieldSelector=involvedObject.name=${name}`
+  // The API server sometimes adds an Event of its own to a new Service.
+  const path = `/api/v1/namespaces/default/events?fieldSelector=involvedObject.name=${name},source=windrose`
   const look = async () => JSON.parse(await askCluster(cluster, 'GET', path)).items
   const items = await eventually(look, ({ length }) => length >= count)
   items.sort((a, b) => a.metadata.resourceVersion - b.metadata.resourceVersion)
