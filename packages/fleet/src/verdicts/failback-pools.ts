@@ -39,11 +39,18 @@ export class FailbackPools {
 
   /** The pools that have failed under an operator's drain: by when they must be up, in milliseconds of LivedClock. */
   #excusedUntil: ReadonlyMap<string, number> = new Map()
+  /** The pools that have been below their `min_healthy` since the configuration began. They have lost no clients by that. */
+  #alwaysSmall: ReadonlySet<string> | undefined
   readonly #isUnreliable: (endpoint: Endpoint) => boolean
 
   /** A pool that is avoided as unreliable counts as failed. */
   constructor(isUnreliable: (endpoint: Endpoint) => boolean) {
     this.#isUnreliable = isUnreliable
+  }
+
+  /** Prepares for another configuration. */
+  reset(): void {
+    this.#alwaysSmall = undefined
   }
 
   /** Whether time alone has changed what `see` returns. */
@@ -54,6 +61,7 @@ export class FailbackPools {
   /** Call it whenever verdicts, overrides or endpoints have changed. Returns the failed pools whose clients a later tier serves. */
   see(endpointIndex: EndpointIndex, timeMs: number, now: number): ReadonlyMap<string, FailedPool> {
     const excusedUntil = new Map<string, number>()
+    const alwaysSmall = new Set<string>()
     const { health } = endpointIndex.table
     const [starting, unknownUntil, failed] = [
       new Map<string, boolean>(),
@@ -84,7 +92,13 @@ export class FailbackPools {
         const lost = families.filter(({ hasFailed }) => hasFailed)
         if (lost.length === 0) continue
         const excuse = this.#excuse(name, pool, endpointIndex, now)
-        if (now < excuse) excusedUntil.set(name, excuse)
+        const isSmall =
+          poolFailure(
+            pool,
+            lost.map(({ state }) => state),
+          ) === 'small'
+        if (isSmall && (this.#alwaysSmall?.has(name) ?? true)) alwaysSmall.add(name)
+        else if (now < excuse) excusedUntil.set(name, excuse)
         else if (lost.some(({ family }) => isPassedOver(service, position, family, endpointIndex)))
           failed.set(name, { service: service.name, site: pool.siteName, isDisputed: hasDispute(pool, health) })
       }
@@ -92,6 +106,7 @@ export class FailbackPools {
     this.#starting = starting
     this.#unknownUntil = unknownUntil
     this.#excusedUntil = excusedUntil
+    this.#alwaysSmall = alwaysSmall
     return failed
   }
 

@@ -50,6 +50,7 @@ export class ManualFailback {
   /** After a new configuration: a pool that is down in it has not fallen just now. */
   reset(): void {
     this.#failed = undefined
+    this.#pools.reset()
   }
 
   /** Returns whether overrides have changed. */

@@ -17,6 +17,7 @@ afterEach(async () => {
 })
 
 async function failAndRecover() {
+  await server.report('192.0.2.2', Verdict.up)
   for (const verdict of [Verdict.up, Verdict.down, Verdict.up])
     for (const address of ['192.0.2.1', '2001:db8::1']) await server.report(address, verdict)
 }
