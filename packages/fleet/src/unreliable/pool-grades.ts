@@ -14,19 +14,15 @@ import {
   Verdict,
 } from '@windrose/steering'
 import type { EndpointIndex } from '../verdicts/endpoint-index.ts'
-import { poolOf } from '../verdicts/pool-history.ts'
+import { familyOf, poolOf } from '../verdicts/pool-history.ts'
 import type { Grade, ScoreVotes } from './score-votes.ts'
 
 /** The endpoints of one pool and family. There is at least one. */
 export type Members = readonly Endpoint[]
 
-/** `service/site family`. A name counts with the IPv4 addresses, as in `PoolHistory`. */
+/** `service/site family`. */
 export function keyOf(endpoint: Endpoint): string {
   return `${poolOf(endpoint.id)} ${familyOf(endpoint)}`
-}
-
-export function familyOf({ kind }: Endpoint): Family {
-  return kind === 'ipv6' ? 'ipv6' : 'ipv4'
 }
 
 /** Reads pools from the health table and the scores of one moment. */

@@ -108,7 +108,7 @@ const RANKED: Readonly<Record<Grade, TargetState>> = {
   unreliable: TargetState.down,
 }
 
-/** A process has no vote on a target of which it knows no state. */
+/** A process abstains if it has no state for a target. */
 function readerOf({ states, details }: ScoreReport): (position: number) => readonly Vote[] {
   const detailAt = details()
   return (position) => {

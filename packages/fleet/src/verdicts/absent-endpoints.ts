@@ -5,6 +5,7 @@ import { maxOf } from '@windrose/system'
 import { lacksContact } from '../contact.ts'
 import type { Situation } from '../table/write-table.ts'
 import type { EndpointIndex, IndexedEndpoint } from './endpoint-index.ts'
+import { familyOf } from './pool-history.ts'
 
 interface Watched {
   row: number
@@ -157,7 +158,7 @@ function findResponders(
   }
   return ({ index }) => {
     const { endpoint, servedBy } = configuration.endpoints[index]!
-    const family = endpoint.kind === 'ipv6' ? 'ipv6' : 'ipv4'
+    const family = familyOf(endpoint)
     const found = servedBy.flatMap((service) => {
       if (!known[family].has(service)) known[family].set(service, find(service, family))
       return known[family].get(service)!

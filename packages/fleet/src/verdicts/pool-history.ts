@@ -46,7 +46,7 @@ export class PoolHistory {
   /** When the pool of an endpoint is over its last failure, with flapping and ramp. Infinity while it has too little up. */
   settlesAt({ configuration, table }: EndpointIndex, row: number, view: number): number {
     const { endpoint } = configuration.endpoints[row]!
-    const family = endpoint.kind === 'ipv6' ? 'ipv6' : 'ipv4'
+    const family = familyOf(endpoint)
     const memory = this.#pools.get(poolOf(endpoint.id))?.get(poolKey(family, table.health.vantages[view - 1])) ?? STEADY
     if (memory.verdict === TargetState.down) return Number.POSITIVE_INFINITY
     return returnedAt(memory) + rampLengthMs(configuration.health.rampMs)
@@ -132,6 +132,11 @@ export const STEADY: EndpointMemory = { ...NO_MEMORY, verdict: TargetState.up }
 /** `service/site` of the id of an endpoint. */
 export function poolOf(id: string): string {
   return id.slice(0, id.indexOf('/', id.indexOf('/') + 1))
+}
+
+/** A name counts with the IPv4 addresses. */
+export function familyOf({ kind }: Endpoint): Family {
+  return kind === 'ipv6' ? 'ipv6' : 'ipv4'
 }
 
 function poolKey(family: Family, vantage: string | undefined): string {

@@ -1,4 +1,4 @@
-import { type EndpointIndex, type Fleet, type IndexedEndpoint, stateOn } from '@windrose/fleet'
+import { type EndpointIndex, type Fleet, type IndexedEndpoint, poolOf, stateOn } from '@windrose/fleet'
 import { isUpState } from '@windrose/health'
 import { groupBy } from '@windrose/system'
 import type { TrialLosses, TrialResult } from './client-trial.ts'
@@ -60,6 +60,6 @@ function listPools({ endpoints, configuration }: EndpointIndex): ReadonlyMap<str
   const serving = endpoints.filter(({ index }) => configuration.endpoints[index]!.endpoint.weight > 0)
   return groupBy(serving, ({ id, index }) => {
     const family = configuration.endpoints[index]!.endpoint.kind === 'ipv6' ? 'IPv6 ' : ''
-    return `${family}address of pool ${id.split('/', 2).join('/')}`
+    return `${family}address of pool ${poolOf(id)}`
   })
 }
