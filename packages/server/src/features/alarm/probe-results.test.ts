@@ -1,4 +1,5 @@
 import { allOf, markUnready, TargetState } from '@windrose/health'
+import fc from 'fast-check'
 import { ProbeResults } from './probe-results.ts'
 
 const REPORTED = {
@@ -41,7 +42,7 @@ const UNREACHED = { ...FAILS, wasReached: false }
 
 test.each([
   ['a:up b:up', 'passes', true],
-  ['a:up b:up c:down', 'passes', false],
+  ['a:up b:up c:down', 'passes', true],
   ['a:up b:down', FAILS, false],
   ['a:up b:failing', FAILS, false],
   ['a:up b:recovering', 'passes', false],
@@ -50,7 +51,7 @@ test.each([
   ['a:never b:blind', UNREACHED, false],
   ['a:blind', 'unknown', false],
   ['a:up a:up a:up b:down', FAILS, false],
-  ['a:down a:down b:up c:up', 'passes', false],
+  ['a:down a:down b:up c:up', 'passes', true],
 ])('the reports %s give the result %j', (text, result, isSound) => {
   expect([resultsOf(text).of(0, 0), resultsOf(text).isSound(0)]).toEqual([result, isSound])
 })
@@ -68,7 +69,7 @@ test.each([
 
 test.each([
   ['a:up b:never c:never', { named: 'all' }, FAILS, false],
-  ['a:up b:up c:never', { named: 'all' }, 'passes', false],
+  ['a:up b:up c:never', { named: 'all' }, 'passes', true],
   ['a:never b:never', { named: 'all' }, UNREACHED, false],
   ['a:up b:never c:never', { named: 'all', family: 'ipv6' }, 'passes', true],
   ['a:up b:down c:down', { named: ['a'] }, 'passes', true],
@@ -76,6 +77,29 @@ test.each([
 ])('only named vantages count, and from their first probe: %s with %j', (text, options, result, isSound) => {
   const results = resultsOf(text, options)
   expect([results.of(0, 0), results.isSound(0)]).toMatchObject([result, isSound])
+})
+
+test('an endpoint that is sound passes in every view, with any details for the same states', () => {
+  const words = Object.keys(REPORTED)
+  const report = fc.tuple(fc.constantFrom(...'abcd'), fc.constantFrom('up', 'up', 'up', 'up', ...words), fc.nat())
+  const options = fc.record({
+    vantages: fc.subarray(['a', 'b']),
+    named: fc.constantFrom(undefined, 'all', ['a', 'c', 'd']),
+    family: fc.constantFrom('ipv4', 'ipv6'),
+  })
+  const withSameState = (word, pick) => {
+    const alike = words.filter((other) => REPORTED[other][0] === REPORTED[word][0])
+    return alike[pick % alike.length]
+  }
+  fc.assert(
+    fc.property(fc.array(report, { minLength: 1, maxLength: 8 }), options, (reports, settings) => {
+      fc.pre(resultsOf(reports.map(([vantage, word]) => `${vantage}:${word}`).join(' '), settings).isSound(0))
+      const later = reports.map(([vantage, word, pick]) => `${vantage}:${withSameState(word, pick)}`).join(' ')
+      for (let view = 0; view <= settings.vantages.length; view++)
+        expect(resultsOf(later, settings).of(0, view)).toBe('passes')
+    }),
+    { numRuns: 1000 },
+  )
 })
 
 test('a failure is timed by the quickest checks that are enough to show it', () => {

@@ -36,6 +36,7 @@ export class ProbeResults {
   readonly #reports: readonly Report[]
   readonly #byVantage: ReadonlyMap<string, readonly Report[]>
   readonly #isOnTrial: (endpoint: string) => boolean
+  readonly #sound = new Map<number, boolean>()
 
   constructor(index: EndpointIndex, reports: readonly Report[], isOnTrial: (endpoint: string) => boolean) {
     this.#index = index
@@ -44,23 +45,20 @@ export class ProbeResults {
     this.#isOnTrial = isOnTrial
   }
 
-  /** Whether the states alone show that an endpoint passes in every view. That is cheap, and holds until a state changes. */
+  /**
+   * Whether the states alone show that an endpoint passes in every view, whatever the details say. That holds until a state changes,
+   * so a minority that keeps failing does not make the alarm read the endpoint again and again.
+   */
   isSound(row: number): boolean {
+    if (!this.#sound.has(row)) this.#sound.set(row, this.#passesAtWorst(row))
+    return this.#sound.get(row)!
+  }
+
+  #passesAtWorst(row: number): boolean {
     const { rule, counting } = this.#index.endpoints[row]!
     if (counting.length === 0) return evaluateRule(unmarked(rule), () => TargetState.up) === TargetState.up
-    const views = this.#index.table.health.vantages
-    return counting.every((position) => {
-      const { check } = this.#index.targets[position]!
-      let isUp = false
-      for (const report of this.#reports) {
-        const { vantage, states } = report
-        if (!mayVote(vantage, check)) continue
-        if (states[position] === TargetState.up) isUp = true
-        else if (states[position] !== TargetState.none || views.includes(vantage) || this.#mustReach(report, position))
-          return false
-      }
-      return isUp
-    })
+    const viewers = [undefined, ...this.#index.table.health.vantages]
+    return counting.every((i) => viewers.every((viewer) => this.#ofTarget(i, viewer, worstResultOf) === 'passes'))
   }
 
   /** The result of an endpoint for the clients of a view; 0 is the global one. */
@@ -82,13 +80,13 @@ export class ProbeResults {
     return { check, wasReached: [...results.values()].includes('fails') }
   }
 
-  #ofTarget(position: number, viewer: string | undefined): Result {
+  #ofTarget(position: number, viewer: string | undefined, read: typeof resultOf = resultOf): Result {
     const { check } = this.#index.targets[position]!
     const isReached = this.#reports.some(
       ({ vantage, states }) => mayVote(vantage, check) && states[position] !== TargetState.none,
     )
     const counted = (report: Report): Result => {
-      const result = mayVote(report.vantage, check) ? resultOf(report, position) : 'unknown'
+      const result = mayVote(report.vantage, check) ? read(report, position) : 'unknown'
       if (result !== 'unreached' || check.vantages === undefined || !isReached) return result
       return this.#mustReach(report, position) ? 'fails' : 'unknown'
     }
@@ -110,6 +108,12 @@ function resultOf({ states, details }: Report, position: number): Result {
   const detail = details(position)
   if (states[position] === TargetState.none) return detail?.hasFailed ? 'unreached' : 'unknown'
   return detail?.isRecovering ? 'passes' : 'fails'
+}
+
+/** The worst that `resultOf` can return for this state. */
+function worstResultOf({ states }: Report, position: number): Result {
+  if (states[position] === TargetState.up) return 'passes'
+  return states[position] === TargetState.none ? 'unreached' : 'fails'
 }
 
 /** Half of those that have ever reached an address are enough to fail it. The others count only if nobody has. */
