@@ -10,6 +10,7 @@ export interface Observation {
 /** What a prober sees of its targets, by id. */
 export class Observations {
   readonly #byId = new Map<string, Observation>()
+  readonly #unreliable = new Set<string>()
   #isCut = false
   #revision = 0
   readonly #row = new StateRow((id) => this.#byId.get(id)?.state ?? TargetState.none)
@@ -29,7 +30,7 @@ export class Observations {
 
   /** Keeps only these targets, and adds new ones. */
   retain(targets: ReadonlyMap<string, unknown>): void {
-    for (const id of this.#byId.keys()) if (!targets.has(id)) this.#byId.delete(id)
+    for (const id of this.#byId.keys()) if (!targets.has(id)) this.#delete(id)
     for (const id of targets.keys()) if (!this.#byId.has(id)) this.#byId.set(id, NO_OBSERVATION)
     this.#row.touchAll()
     this.#revision++
@@ -38,7 +39,7 @@ export class Observations {
   /** Removes some targets, and adds others. */
   change(added: readonly { readonly id: string }[], gone: readonly string[]): void {
     for (const id of gone) {
-      this.#byId.delete(id)
+      this.#delete(id)
       this.#row.touch(id)
     }
     for (const { id } of added) if (!this.#byId.has(id)) this.#byId.set(id, NO_OBSERVATION)
@@ -54,12 +55,15 @@ export class Observations {
     if (!this.#byId.has(id)) return
     if (this.#byId.get(id)!.state !== observation.state) this.#row.touch(id)
     this.#byId.set(id, observation)
+    if (observation.detail?.failedPercent) this.#unreliable.add(id)
+    else this.#unreliable.delete(id)
     this.#revision++
   }
 
   /** Clears all results. */
   forget(): void {
     for (const id of this.#byId.keys()) this.#byId.set(id, NO_OBSERVATION)
+    this.#unreliable.clear()
     this.#row.touchAll()
     this.#revision++
   }
@@ -67,6 +71,16 @@ export class Observations {
   /** Returns the same array as long as nothing changes. */
   states(list: TargetIds): Uint8Array {
     return this.#row.of(list)
+  }
+
+  /** The ids of the targets with a steady share of failed probes. */
+  unreliable(): readonly string[] {
+    return [...this.#unreliable]
+  }
+
+  #delete(id: string): void {
+    this.#byId.delete(id)
+    this.#unreliable.delete(id)
   }
 }
 

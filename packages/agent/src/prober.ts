@@ -53,6 +53,8 @@ export interface Prober {
   states(list: TargetIds): Uint8Array
   /** Why a target has its state; undefined before the first result. */
   detail(id: string): TargetDetail | undefined
+  /** The ids of the targets that this prober finds unreliable. The cost does not depend on the other targets. */
+  unreliable(): readonly string[]
   /** Grows when the result of `states`, `detail` or `isCut` changes. */
   readonly revision: number
   /** State for the next start, as plain JSON; undefined if there is none yet. */
@@ -293,6 +295,7 @@ export function startProber(
     },
     states: (list) => observations.states(list),
     detail: (id) => observations.get(id)?.detail,
+    unreliable: () => observations.unreliable(),
     memory: () => {
       const scored = [...scores].filter(([id]) => targets.has(id))
       return { ...reporter.memory(), ...(scored.length > 0 && { scores: Object.fromEntries(scored) }) }

@@ -67,7 +67,7 @@ export interface FleetOptions {
 
 export type FleetProber = Pick<
   Prober,
-  'setTargets' | 'states' | 'detail' | 'isCut' | 'revision' | 'memory' | 'stop' | 'stats'
+  'setTargets' | 'states' | 'detail' | 'unreliable' | 'isCut' | 'revision' | 'memory' | 'stop' | 'stats'
 > &
   DoubtingProber &
   Partial<Pick<Prober, 'changeTargets' | 'doubtClock'>>

@@ -21,10 +21,10 @@ export function findUnreachedAddresses(fleet: Fleet): UnreachedAddresses {
     const places = [...votes.vantages.values()]
     const found = new Map<IndexedEndpoint, readonly string[]>()
     let awaitsVantages = false
-    for (const [i, { check }] of targets.entries()) {
-      if (check.vantages !== undefined || !isUpState(votes.global[i]!)) continue
+    for (let i = 0; i < targets.length; i++) {
+      if (!isUpState(votes.global[i]!)) continue
       const reached = places.reduce((sum, states) => sum + Number(states[i] !== TargetState.none), 0)
-      if (2 * reached >= places.length) continue
+      if (2 * reached >= places.length || targets[i]!.check.vantages !== undefined) continue
       const [failing, possible] = [new Set<string>(), new Set<string>()]
       for (const { key, vantage, states } of voters) {
         if (votes.vantages.get(vantage)?.[i] !== TargetState.none || !hasFamily(states, targets, i)) continue

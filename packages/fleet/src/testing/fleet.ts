@@ -336,6 +336,7 @@ export class TestServer {
       },
       states: ({ ids }: TargetIds) => Uint8Array.from(ids, (id) => stateOf(id) ?? TargetState.none),
       detail: detailOf,
+      unreliable: () => this.#configuration.probeTargets.flatMap(({ id }) => (detailOf(id)?.failedPercent ? id : [])),
       memory: () => ({ seenUp: [], control: [], list: '', words: '' }),
       stats: () => ({}) as ReturnType<FleetProber['stats']>,
       stop: async () => undefined,

@@ -101,14 +101,13 @@ export class VoteCounter {
       scores: () => {
         // A server behind a bad link loses its peers, and finds all other sites unreliable.
         const hasEvidence = contact.phase === 'connected' && hearsMost({ ...this.#self, peers })
-        return hasEvidence ? voters.map((voter) => this.#scoresOf(voter, list.ids, detailOf)) : []
+        return hasEvidence ? voters.map((voter) => this.#scoresOf(voter, detailOf)) : []
       },
     }
   }
 
-  #scoresOf({ key, vantage, states }: Voter, ids: readonly string[], own: DetailLookup): ScoreReport {
-    if (key === undefined)
-      return { vantage, states, details: () => own, unreliable: ids.filter((_, i) => own(i)?.failedPercent) }
+  #scoresOf({ key, vantage, states }: Voter, own: DetailLookup): ScoreReport {
+    if (key === undefined) return { vantage, states, details: () => own, unreliable: this.#prober.unreliable() }
     return { vantage, states, details: () => this.#reader.details(key), unreliable: this.#reader.unreliable(key) }
   }
 

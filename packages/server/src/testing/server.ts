@@ -130,6 +130,9 @@ class ScriptedProber {
       ? undefined
       : { isUp: verdict === Verdict.up, reason: 'as told', ...(verdict === Verdict.unknown && { hasFailed: true }) }
   }
+  unreliable(): readonly string[] {
+    return []
+  }
   memory(): ReturnType<FleetProber['memory']> {
     return { seenUp: [], control: [], list: '', words: '' }
   }

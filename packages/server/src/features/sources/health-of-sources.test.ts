@@ -65,6 +65,7 @@ class Prober {
     const state = this.sees.get(this.targets.get(id))
     return state && { isUp: state === TargetState.up, reason: `state ${state}`, latencyMs: 3, load: { figure: 2 } }
   }
+  unreliable = () => []
   memory = () => undefined
   stats = () => ({ skipped: {} })
   stop = async () => undefined

@@ -114,6 +114,10 @@ class ProberThread implements Prober {
     return this.#observations.get(id)?.detail
   }
 
+  unreliable(): readonly string[] {
+    return this.#observations.unreliable()
+  }
+
   /** The state of a few seconds ago. */
   memory(): ProberMemory | undefined {
     return this.#memory === undefined ? undefined : JSON.parse(this.#memory)
