@@ -84,6 +84,12 @@ describe('shrinking a heap', () => {
   })
 })
 
+const ON_ONE_CORE = [
+  'taskset',
+  '-c',
+  /(?<=Cpus_allowed_list:\s+)\d+/.exec(readFileSync('/proc/self/status', 'utf8'))![0],
+]
+
 test('on one core, only the threads that are started without compiler helpers optimise their code themselves', () => {
   const script = `
     import { once } from 'node:events'
@@ -91,8 +97,31 @@ test('on one core, only the threads that are started without compiler helpers op
     const ask = "require('node:worker_threads').parentPort.postMessage(%IsConcurrentRecompilationSupported())"
     const hasHelpers = async () => (await once(new Worker(ask, { eval: true }), 'message'))[0]
     console.log(String([await system.withoutCompilerHelpers(hasHelpers), await hasHelpers()]))`
-  const [core] = /(?<=Cpus_allowed_list:\s+)\d+/.exec(readFileSync('/proc/self/status', 'utf8'))!
-  expect(runWith('thread-priority.ts', script, ['taskset', '-c', core], ['--allow-natives-syntax'])).toBe('false,true')
+  expect(runWith('thread-priority.ts', script, ON_ONE_CORE, ['--allow-natives-syntax'])).toBe('false,true')
+})
+
+test('on one core, a thread waits for a helper that has work up to the limit, and not for one that sleeps', () => {
+  const script = `
+    import { once } from 'node:events'
+    import { Worker } from 'node:worker_threads'
+    const isDone = new Int32Array(new SharedArrayBuffer(4))
+    const work = \`const { parentPort, workerData } = require('node:worker_threads')
+      parentPort.postMessage('works')
+      while (Atomics.load(workerData, 0) === 0);
+      Atomics.wait(workerData, 0, 1)\`
+    await once(new Worker(work, { eval: true, workerData: isDone }), 'message')
+    system.yieldHelpers()
+    const reaches = (limitMs) => {
+      const end = performance.now() + limitMs
+      system.waitForHelpers(limitMs)
+      return performance.now() >= end
+    }
+    // A busy thread also sleeps now and then, for a lock or a page.
+    const whileBusy = Array(20).fill(100).some(reaches)
+    Atomics.store(isDone, 0, 1)
+    console.log(String([whileBusy, reaches(60_000)]))
+    process.exit()`
+  expect(runWith('thread-priority.ts', script, ON_ONE_CORE)).toBe('true,false')
 })
 
 const canMount = spawnSync('unshare', ['-rm', 'mount', '-t', 'tmpfs', 'none', folder]).status === 0

@@ -40,6 +40,7 @@ export {
   preferThread,
   putBehind,
   standBeside,
+  waitForHelpers,
   withoutCompilerHelpers,
   yieldHelpers,
   yieldThread,

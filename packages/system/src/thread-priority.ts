@@ -1,4 +1,4 @@
-import { readdirSync } from 'node:fs'
+import { readdirSync, readFileSync } from 'node:fs'
 import { availableParallelism, getPriority, setPriority } from 'node:os'
 import { setFlagsFromString } from 'node:v8'
 
@@ -40,8 +40,22 @@ export function yieldHelpers(): void {
 }
 
 /**
- * If the process has only one core, the threads that `start` starts optimise their code themselves, for as long as they live. The
- * helpers get almost none of a core that such a thread keeps busy, so it would stay slow, and therefore busy.
+ * If the process has only one core, blocks until the helpers have no more work, for `limitMs` at most. They get almost none of a
+ * core that the calling thread keeps busy, so its code would stay slow, and the thread therefore busy.
+ */
+export function waitForHelpers(limitMs: number): void {
+  if (availableParallelism() > 1) return
+  const end = performance.now() + limitMs
+  const helpers = threadsOfProcess().filter((thread) => niceOf(thread) === WAITING_NICE)
+  const neverChanged = new Int32Array(new SharedArrayBuffer(4))
+  while (helpers.some(isRunnable) && performance.now() < end) Atomics.wait(neverChanged, 0, 0, POLL_MS)
+}
+
+const POLL_MS = 4
+
+/**
+ * If the process has only one core, the threads that `start` starts optimise their code themselves, for as long as they live. They
+ * stand still meanwhile, so this is not for threads that answer queries.
  *
  * V8 reads the flag while it sets a thread up, and more than once. So `start` must wait until its threads are online, and no other
  * thread may be starting meanwhile.
@@ -62,6 +76,17 @@ function threadsOfProcess(): readonly number[] {
   } catch {
     // Another system, or no /proc in a chroot.
     return []
+  }
+}
+
+/** The state follows the name, which may contain any character (proc_pid_stat(5)). */
+function isRunnable(thread: number): boolean {
+  try {
+    const stat = readFileSync(`/proc/self/task/${thread}/stat`, 'latin1')
+    return stat[stat.lastIndexOf(')') + 2] === 'R'
+  } catch {
+    // It has just ended.
+    return false
   }
 }
 

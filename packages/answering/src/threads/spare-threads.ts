@@ -6,20 +6,16 @@ import { Worker } from 'node:worker_threads'
  */
 export class SpareThreads {
   readonly #workers = new Map<string, Worker>()
-  /** Resolves when every worker has begun to load its code, or has failed. Wait for it before `take`. */
-  readonly started: Promise<unknown>
 
   constructor(files: readonly URL[]) {
-    const starts = files.map(async (file) => {
+    for (const file of files) {
       const worker = new Worker(file)
       // The AnsweringThread that takes the worker handles its errors. Until then a failed worker is only removed from the list.
       worker.once('error', () => undefined)
       worker.once('exit', () => this.#workers.delete(file.href))
-      this.#workers.set(file.href, worker)
-      await new Promise((resolve) => worker.once('online', resolve).once('exit', resolve))
       worker.unref()
-    })
-    this.started = Promise.all(starts)
+      this.#workers.set(file.href, worker)
+    }
   }
 
   /** A worker that runs this file, if there is one. */

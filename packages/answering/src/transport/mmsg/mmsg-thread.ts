@@ -1,5 +1,5 @@
 import { parentPort } from 'node:worker_threads'
-import { loadLibc, nameThread, preferThread, shrinkHeap } from '@windrose/system'
+import { loadLibc, nameThread, preferThread, shrinkHeap, waitForHelpers } from '@windrose/system'
 import { gateOf } from '../../proxy/proxy-gate.ts'
 import { ThreadRelay } from '../../relay/thread-relay.ts'
 import { receiveOrder } from '../../threads/receive-order.ts'
@@ -13,6 +13,8 @@ import { warmUp } from './warm-up.ts'
 
 /** On a very busy machine, slow answers are better than none. */
 const WARM_UP_MS = 2000
+/** After so much warming up, V8's helpers may compile what has become hot. */
+const TURN_MS = 10
 
 /** Entry point of a batched UDP thread. It answers until it is stopped, and has nothing to close. */
 const [data] = await Promise.all([receiveOrder<ThreadData & MmsgOrder>(), shrinkHeap()])
@@ -28,8 +30,13 @@ const gates = sockets.map((socket) => gateOf(socket, data.counters))
 const loop = new MmsgLoop({ ...answering, libc, arena, sockets, gates, relay })
 if (data.warmUp) {
   const end = performance.now() + WARM_UP_MS
+  let turnEnd = 0
   answering.dryRun((beforeBatch) => {
     const goesOn = (): boolean => {
+      if (performance.now() > turnEnd) {
+        waitForHelpers(end - performance.now())
+        turnEnd = performance.now() + TURN_MS
+      }
       beforeBatch()
       return performance.now() < end
     }

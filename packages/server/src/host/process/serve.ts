@@ -13,18 +13,16 @@ import type { RunningServer, StartOptions } from './run-process.ts'
  */
 export async function startServer(options: ServeOptions): Promise<RunningServer> {
   const compiler = compileThread()
-  const { log, startProcess, startAnswering, spare } = await withoutCompilerHelpers(async () => {
-    // The first answer depends on the compile thread, so this thread loads its own modules while that one works.
-    await compiler.begin({ file: options.configFile, listen: options.listen }, options.takeover === true)
-    const [log, { startProcess }, { startAnswering }] = await Promise.all([
-      options.log,
-      import('./start-process.ts'),
-      import('@windrose/answering'),
-    ])
-    const spare = loadSpareThreads(options.transport ?? 'auto')
-    await spare.started
-    return { log, startProcess, startAnswering, spare }
-  })
+  // The first answer depends on the compile thread, so this thread loads its own modules while that one works.
+  await withoutCompilerHelpers(() =>
+    compiler.begin({ file: options.configFile, listen: options.listen }, options.takeover === true),
+  )
+  const [log, { startProcess }, { startAnswering }] = await Promise.all([
+    options.log,
+    import('./start-process.ts'),
+    import('@windrose/answering'),
+  ])
+  const spare = loadSpareThreads(options.transport ?? 'auto')
   try {
     return await startProcess({
       ...options,
