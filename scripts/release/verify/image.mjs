@@ -2,8 +2,8 @@
 import { execFileSync, spawn, spawnSync } from 'node:child_process'
 import { mkdirSync, openSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
+import { answersRight } from './answers-right.mjs'
 import { findPrograms } from './conda-programs.mjs'
-import { firstAnswer } from './first-answer.mjs'
 import { claim, notChecked } from './outcome.mjs'
 
 /** Runs the image as engines run containers. */
@@ -69,7 +69,7 @@ export async function verifyArm64(file, folder, version) {
   claim('windrose --version works on arm64', said.stdout.startsWith(`${version} (`), said.stderr)
   const checked = run('check', join(root, 'etc/windrose/windrose.yaml'))
   claim('windrose check works on arm64', /valid/.test(checked.stdout), checked.stderr)
-  claim('windrose serve answers on arm64', Number.isFinite(await firstAnswer(command, folder)))
+  claim('windrose serve answers on arm64', await answersRight(command, folder))
 }
 
 /** The compose file that uses the image. */

@@ -2,14 +2,17 @@
 import { execFileSync, spawn, spawnSync } from 'node:child_process'
 import { statSync } from 'node:fs'
 import { join } from 'node:path'
-import { firstAnswer } from './first-answer.mjs'
+import { ROOT } from '../../run.mjs'
+import { answersRight } from './answers-right.mjs'
 import { claim, figure } from './outcome.mjs'
 
 const seconds = (since) => (performance.now() - since) / 1000
 
 /** Returns the installed command. */
 export async function verifyNpmPackage(file, room) {
-  figure('npm package', statSync(file).size / 1e6, 7, 'MB')
+  // The database hardly compresses, and its size does not depend on the program.
+  const database = statSync(join(ROOT, 'geo-data/included.mmdb.gz')).size
+  figure('npm package without its geo database', (statSync(file).size - database) / 1e6, 5, 'MB')
   const prefix = join(room, 'npm')
   execFileSync('npm', ['install', '--global', '--offline', '--silent', '--prefix', prefix, file])
   const modules = execFileSync('npm', ['ls', '--global', '--all', '--parseable', '--prefix', prefix]).toString().trim()
@@ -21,9 +24,8 @@ export async function verifyNpmPackage(file, room) {
     return seconds(began)
   })
   figure('windrose --version', Math.min(...starts), 0.3, 's')
-  const answers = []
-  for (let i = 0; i < 3; i++) answers.push(await firstAnswer([command], room))
-  figure('from serve to the first right answer', Math.min(...answers), 1.3, 's')
+  // How soon it answers depends on the machine. The benchmark's suite "cold" compares that with another version.
+  claim('windrose serve gives the right answer', await answersRight([command], room))
   verifyDemo(command)
   return command
 }

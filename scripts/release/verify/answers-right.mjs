@@ -4,11 +4,8 @@ import { cpSync, mkdtempSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { ROOT } from '../../run.mjs'
 
-/**
- * How long a server takes from its start to the right answer, in seconds; Infinity, if it does not answer. `command` runs
- * windrose, with its native code.
- */
-export async function firstAnswer([program, ...words], room) {
+/** Whether a server gives the right answer within a minute of its start. `command` runs windrose, with its native code. */
+export async function answersRight([program, ...words], room) {
   const folder = mkdtempSync(join(room, 'serve-'))
   const example = readFileSync(join(ROOT, 'deploy/debian/windrose.yaml'), 'utf8')
   cpSync(join(ROOT, 'deploy/debian/gslb.example.zone'), join(folder, 'gslb.example.zone'))
@@ -25,10 +22,10 @@ export async function firstAnswer([program, ...words], room) {
       const resolver = new Resolver({ timeout: 200, tries: 1 })
       resolver.setServers(['127.0.0.1:15353'])
       const addresses = await resolver.resolve4('www.gslb.example').catch(() => [])
-      if (addresses.join() === '192.0.2.10') return (performance.now() - began) / 1000
+      if (addresses.join() === '192.0.2.10') return true
       await new Promise((resolve) => setTimeout(resolve, 5))
     }
-    return Number.POSITIVE_INFINITY
+    return false
   } finally {
     server.kill()
     await ended
