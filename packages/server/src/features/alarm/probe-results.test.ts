@@ -12,17 +12,17 @@ const REPORTED = {
 }
 const CHECKS = [{ intervalMs: 3_600_000 }, { intervalMs: 5000 }]
 
-/** `a:up,down b:up,up`: each report has a vantage, and a result for each check of the only endpoint. */
+/** `a:up,down b:up,up`: each report has a vantage, and a result for each target. The only endpoint has the first `checks` of them. */
 function resultsOf(
   text,
-  { change = (rule) => rule, isOnTrial = false, vantages = [], named = undefined, family = 'ipv4' } = {},
+  { change = (rule) => rule, isOnTrial = false, vantages = [], named = undefined, family = 'ipv4', checks = 2 } = {},
 ) {
   const reports = text.split(' ').map((one) => {
     const [vantage, ...words] = one.split(/[:,]/)
     const states = Uint8Array.from(words, (word) => REPORTED[word][0])
     return { vantage, states, details: (i) => REPORTED[words[i]][1] }
   })
-  const counting = [...reports[0].states.keys()]
+  const counting = [...reports[0].states.keys()].slice(0, checks)
   const rule = change(allOf(counting.map((target) => ({ target }))))
   const endpoints = [{ rule, counting, positions: new Map(counting.entries()) }]
   const index = {
@@ -71,7 +71,9 @@ test.each([
   ['a:up b:never c:never', { named: 'all' }, FAILS, false],
   ['a:up b:up c:never', { named: 'all' }, 'passes', true],
   ['a:never b:never', { named: 'all' }, UNREACHED, false],
-  ['a:up b:never c:never', { named: 'all', family: 'ipv6' }, 'passes', true],
+  ['a:up b:never c:never', { named: 'all', family: 'ipv6' }, 'passes', false],
+  ['a:up b:up c:down d:never', { named: 'all', family: 'ipv6' }, 'passes', false],
+  ['a:up b:up c:never', { named: 'all', family: 'ipv6' }, 'passes', true],
   ['a:up b:down c:down', { named: ['a'] }, 'passes', true],
   ['a:never b:up c:up', { named: ['a'] }, UNREACHED, false],
 ])('only named vantages count, and from their first probe: %s with %j', (text, options, result, isSound) => {
@@ -79,24 +81,30 @@ test.each([
   expect([results.of(0, 0), results.isSound(0)]).toMatchObject([result, isSound])
 })
 
-test('an endpoint that is sound passes in every view, with any details for the same states', () => {
+test('an endpoint that is sound passes in every view, with any details and any states of other targets', () => {
   const words = Object.keys(REPORTED)
-  const report = fc.tuple(fc.constantFrom(...'abcd'), fc.constantFrom('up', 'up', 'up', 'up', ...words), fc.nat())
+  const report = fc.record({
+    vantage: fc.constantFrom(...'abcd'),
+    own: fc.constantFrom('up', 'up', 'up', 'up', ...words),
+    other: fc.constantFrom('never', 'never', 'up'),
+    pick: fc.nat(),
+  })
   const options = fc.record({
     vantages: fc.subarray(['a', 'b']),
     named: fc.constantFrom(undefined, 'all', ['a', 'c', 'd']),
     family: fc.constantFrom('ipv4', 'ipv6'),
+    checks: fc.constant(1),
   })
-  const withSameState = (word, pick) => {
-    const alike = words.filter((other) => REPORTED[other][0] === REPORTED[word][0])
-    return alike[pick % alike.length]
+  const printLater = ({ vantage, own, pick }) => {
+    const alike = words.filter((word) => REPORTED[word][0] === REPORTED[own][0])
+    return `${vantage}:${alike[pick % alike.length]},${words[pick % 5]}`
   }
   fc.assert(
     fc.property(fc.array(report, { minLength: 1, maxLength: 8 }), options, (reports, settings) => {
-      fc.pre(resultsOf(reports.map(([vantage, word]) => `${vantage}:${word}`).join(' '), settings).isSound(0))
-      const later = reports.map(([vantage, word, pick]) => `${vantage}:${withSameState(word, pick)}`).join(' ')
-      for (let view = 0; view <= settings.vantages.length; view++)
-        expect(resultsOf(later, settings).of(0, view)).toBe('passes')
+      const first = reports.map(({ vantage, own, other }) => `${vantage}:${own},${other}`)
+      fc.pre(resultsOf(first.join(' '), settings).isSound(0))
+      const later = resultsOf(reports.map(printLater).join(' '), settings)
+      for (let view = 0; view <= settings.vantages.length; view++) expect(later.of(0, view)).toBe('passes')
     }),
     { numRuns: 1000 },
   )

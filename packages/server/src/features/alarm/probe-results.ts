@@ -46,8 +46,8 @@ export class ProbeResults {
   }
 
   /**
-   * Whether the states alone show that an endpoint passes in every view, whatever the details say. That holds until a state changes,
-   * so a minority that keeps failing does not make the alarm read the endpoint again and again.
+   * Whether the states of its own targets show that an endpoint passes in every view, whatever the details say. That holds until one
+   * of them changes, so a minority that keeps failing does not make the alarm read the endpoint again and again.
    */
   isSound(row: number): boolean {
     if (!this.#sound.has(row)) this.#sound.set(row, this.#passesAtWorst(row))
@@ -80,13 +80,13 @@ export class ProbeResults {
     return { check, wasReached: [...results.values()].includes('fails') }
   }
 
-  #ofTarget(position: number, viewer: string | undefined, read: typeof resultOf = resultOf): Result {
+  #ofTarget(position: number, viewer: string | undefined, read: typeof worstResultOf = resultOf): Result {
     const { check } = this.#index.targets[position]!
     const isReached = this.#reports.some(
       ({ vantage, states }) => mayVote(vantage, check) && states[position] !== TargetState.none,
     )
     const counted = (report: Report): Result => {
-      const result = mayVote(report.vantage, check) ? read(report, position) : 'unknown'
+      const result = mayVote(report.vantage, check) ? read(report, position, check) : 'unknown'
       if (result !== 'unreached' || check.vantages === undefined || !isReached) return result
       return this.#mustReach(report, position) ? 'fails' : 'unknown'
     }
@@ -110,10 +110,11 @@ function resultOf({ states, details }: Report, position: number): Result {
   return detail?.isRecovering ? 'passes' : 'fails'
 }
 
-/** The worst that `resultOf` can return for this state. */
-function worstResultOf({ states }: Report, position: number): Result {
+/** The worst that this state can count as. A named vantage counts as soon as it reaches any other target of the family. */
+function worstResultOf({ vantage, states }: Report, position: number, check: Check): Result {
   if (states[position] === TargetState.up) return 'passes'
-  return states[position] === TargetState.none ? 'unreached' : 'fails'
+  const mayCount = check.vantages !== undefined && vantage !== PUSHES
+  return states[position] === TargetState.none && !mayCount ? 'unreached' : 'fails'
 }
 
 /** Half of those that have ever reached an address are enough to fail it. The others count only if nobody has. */
