@@ -1,6 +1,6 @@
 import { spawnSync } from 'node:child_process'
 import { mkdtempSync, readFileSync, rmSync } from 'node:fs'
-import { tmpdir } from 'node:os'
+import { getPriority, tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { pathToFileURL } from 'node:url'
 import { buildSync } from 'esbuild'
@@ -100,28 +100,37 @@ test('on one core, only the threads that are started without compiler helpers op
   expect(runWith('thread-priority.ts', script, ON_ONE_CORE, ['--allow-natives-syntax'])).toBe('false,true')
 })
 
-test('on one core, a thread waits for a helper that has work up to the limit, and not for one that sleeps', () => {
+test.each([
+  ['a busy helper, up to the limit', 'while (true);', 'system.yieldHelpers()', getPriority() < 10],
+  ['no helper that sleeps', 'Atomics.wait(workerData, 0, 0)', 'system.yieldHelpers()', false],
+  ['no other busy thread of a low priority', 'system.yieldThread(); while (true);', '', false],
+  [
+    'nobody if its own priority is as low',
+    'while (true);',
+    'system.yieldHelpers(); setPriority(Math.max(10, getPriority()))',
+    false,
+  ],
+])('on one core, a thread waits for %s', (_, work, prepare, waits) => {
   const script = `
     import { once } from 'node:events'
-    import { Worker } from 'node:worker_threads'
-    const isDone = new Int32Array(new SharedArrayBuffer(4))
-    const work = \`const { parentPort, workerData } = require('node:worker_threads')
+    import { getPriority, setPriority } from 'node:os'
+    import { isMainThread, parentPort, Worker, workerData } from 'node:worker_threads'
+    if (!isMainThread) {
       parentPort.postMessage('works')
-      while (Atomics.load(workerData, 0) === 0);
-      Atomics.wait(workerData, 0, 1)\`
-    await once(new Worker(work, { eval: true, workerData: isDone }), 'message')
-    system.yieldHelpers()
+      ${work}
+    }
+    await once(new Worker(new URL(import.meta.url), { workerData: new Int32Array(new SharedArrayBuffer(4)) }), 'message')
+    await new Promise((resolve) => setTimeout(resolve, 100))
+    ${prepare}
     const reaches = (limitMs) => {
       const end = performance.now() + limitMs
       system.waitForHelpers(limitMs)
       return performance.now() >= end
     }
     // A busy thread also sleeps now and then, for a lock or a page.
-    const whileBusy = Array(20).fill(100).some(reaches)
-    Atomics.store(isDone, 0, 1)
-    console.log(String([whileBusy, reaches(60_000)]))
+    console.log(${waits} ? Array(20).fill(100).some(reaches) : reaches(60_000))
     process.exit()`
-  expect(runWith('thread-priority.ts', script, ON_ONE_CORE)).toBe('true,false')
+  expect(runWith('thread-priority.ts', script, ON_ONE_CORE)).toBe(String(waits))
 })
 
 const canMount = spawnSync('unshare', ['-rm', 'mount', '-t', 'tmpfs', 'none', folder]).status === 0

@@ -5,7 +5,8 @@ import { setFlagsFromString } from 'node:v8'
 /* When the processor is busy, answers come first, and what can wait comes last. */
 const ANSWERING_NICE = -5
 const STARTING_NICE = 5
-const WAITING_NICE = 10
+const HELPING_NICE = 10
+const WAITING_NICE = 11
 
 /** Gives the calling thread priority over the others. Has no effect without CAP_SYS_NICE. */
 export function preferThread(): void {
@@ -36,7 +37,7 @@ export function yieldThread(): void {
  * Call it from the main thread, before it starts others.
  */
 export function yieldHelpers(): void {
-  for (const thread of threadsOfProcess()) if (thread !== process.pid) setNice(thread, WAITING_NICE)
+  for (const thread of threadsOfProcess()) if (thread !== process.pid) setNice(thread, HELPING_NICE)
 }
 
 /**
@@ -44,9 +45,10 @@ export function yieldHelpers(): void {
  * core that the calling thread keeps busy, so its code would stay slow, and the thread therefore busy.
  */
 export function waitForHelpers(limitMs: number): void {
-  if (availableParallelism() > 1) return
+  // In a process that was started at a low priority, the helpers are not behind.
+  if (availableParallelism() > 1 || getPriority() >= HELPING_NICE) return
   const end = performance.now() + limitMs
-  const helpers = threadsOfProcess().filter((thread) => niceOf(thread) === WAITING_NICE)
+  const helpers = threadsOfProcess().filter((thread) => niceOf(thread) === HELPING_NICE)
   const neverChanged = new Int32Array(new SharedArrayBuffer(4))
   while (helpers.some(isRunnable) && performance.now() < end) Atomics.wait(neverChanged, 0, 0, POLL_MS)
 }

@@ -15,6 +15,8 @@ import { warmUp } from './warm-up.ts'
 const WARM_UP_MS = 2000
 /** After so much warming up, V8's helpers may compile what has become hot. */
 const TURN_MS = 10
+/** If another process keeps the helpers from the core, the warm-up must still get on. */
+const WAIT_MS = 100
 
 /** Entry point of a batched UDP thread. It answers until it is stopped, and has nothing to close. */
 const [data] = await Promise.all([receiveOrder<ThreadData & MmsgOrder>(), shrinkHeap()])
@@ -30,11 +32,11 @@ const gates = sockets.map((socket) => gateOf(socket, data.counters))
 const loop = new MmsgLoop({ ...answering, libc, arena, sockets, gates, relay })
 if (data.warmUp) {
   const end = performance.now() + WARM_UP_MS
-  let turnEnd = 0
+  let turnEnd = performance.now() + TURN_MS
   answering.dryRun((beforeBatch) => {
     const goesOn = (): boolean => {
       if (performance.now() > turnEnd) {
-        waitForHelpers(end - performance.now())
+        waitForHelpers(WAIT_MS)
         turnEnd = performance.now() + TURN_MS
       }
       beforeBatch()
