@@ -96,11 +96,8 @@ function findCause(sample: NoticeSample, harm: NoticedHarm): Cause {
   }
   // The addresses of an alias or a host name are not listed, so any address of the site may be meant.
   const ofSite = history.addresses.filter((one) => siteOf(layout, one) === notice.subject)
-  // An address that has never worked has no verdict. It is a cause only if a revision has left its family no other.
-  const successors = endpointsOf(sample, harm.service)
-    .map(({ target }) => target)
-    .filter((one) => pool === undefined && isIP(one) !== 0 && !listed.some((other) => isIP(other) === isIP(one)))
-    .filter((one) => !JSON.stringify(history.settings.services).includes(`"${one}"`) && failsAt(one).length > 0)
+  const successors =
+    pool === undefined ? successorsOf(sample, harm, listed).filter((one) => failsAt(one).length > 0) : []
   const endpoints = [...listed, ...successors].map((target) => ({
     failing: (isIP(target) === 0 ? ofSite : [target]).flatMap(failsAt),
     isWithdrawn: pool === undefined ? false : pool.wasWithdrawn(notice.from, target, since),
@@ -112,6 +109,19 @@ function findCause(sample: NoticeSample, harm: NoticedHarm): Cause {
     isWithdrawn: anyOf(endpoints.map(({ isWithdrawn }) => isWithdrawn)),
     places: placesOf(endpoints.flatMap(({ failing }) => failing)),
   }
+}
+
+/** An address that has never worked has no verdict. It can be a cause only if a revision has put it in place of all of its family. */
+function successorsOf(sample: NoticeSample, harm: NoticedHarm, listed: readonly string[]): readonly string[] {
+  const { world, history, notice } = sample
+  const settings = JSON.stringify(history.settings.services[ownerOf(history, harm.service, notice.subject)] ?? '')
+  const first = settings.split('"').filter((one) => isIP(one) !== 0 && siteOf(world.layout, one) === notice.subject)
+  const families = harm.clients.includes('IPv4') ? [4] : harm.clients.includes('IPv6') ? [6] : [4, 6]
+  const has = (addresses: readonly string[], family: number): boolean => addresses.some((one) => isIP(one) === family)
+  const replaced = families.filter((family) => has(first, family) && !has(listed, family))
+  return endpointsOf(sample, harm.service)
+    .map(({ target }) => target)
+    .filter((one) => replaced.includes(isIP(one)) && !first.includes(one))
 }
 
 function anyOf(values: readonly (boolean | undefined)[]): boolean | undefined {
