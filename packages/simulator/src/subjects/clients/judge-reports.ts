@@ -93,12 +93,12 @@ export class ReportJudge {
   }
 
   #findWrongStart({ deadAt, seenAt, wellTimes }: Harm, spans: readonly Span[]): string | false {
-    const [span] = covering(spans, seenAt)
+    const span = spanOf(spans, seenAt)
     return findGap(spans, deadAt ?? seenAt) || findWell(wellTimes, (span?.surelyFrom ?? NEVER) + EXACT_MS, seenAt)
   }
 
   #findWrongEnd({ deadAt, lastDeadAt, seenAt, lastSeenAt, wellTimes }: Harm, spans: readonly Span[]): string | false {
-    const [span] = covering(spans, seenAt)
+    const span = spanOf(spans, seenAt)
     const lastAt = deadAt === undefined ? lastSeenAt : lastDeadAt
     return findGap(spans, lastAt) || findWell(wellTimes, seenAt, (span?.surelyTo ?? -NEVER) - EXACT_MS)
   }
@@ -135,6 +135,12 @@ function readPeriod({ network, timeline }: World, { began, ended, left }: Period
 
 function covering(spans: readonly Span[], at: number): readonly Span[] {
   return spans.filter(({ from, to }) => from <= at + EXACT_MS && to >= at - EXACT_MS)
+}
+
+/** The outer bounds of the next outage may cover the same moment, but that one has not surely begun. */
+function spanOf(spans: readonly Span[], seenAt: number): Span | undefined {
+  const all = covering(spans, seenAt)
+  return all.find(({ surelyFrom }) => surelyFrom <= seenAt + EXACT_MS) ?? all[0]
 }
 
 function findGap(spans: readonly Span[], downAt: number): string | false {
