@@ -91,7 +91,7 @@ export const PAGES: readonly Page[] = [
     suites: {
       cost: {
         run: costPerQuery,
-        programs: [...GDNSD, { ...knot.from!, package: 'knot knot-module-geoip' }, powerdns.from!],
+        programs: [...GDNSD, knot.from!, powerdns.from!],
       },
       policies: { run: policies, programs: GDNSD },
       xdp: { run: xdp, ...VETH },

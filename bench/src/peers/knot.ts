@@ -11,7 +11,7 @@ import type { Peer } from './peer.ts'
  */
 export const knot: Peer = {
   name: 'knot',
-  from: { program: 'knotd', package: 'knot' },
+  from: { program: 'knotd', package: 'knot knot-module-geoip' },
   names: 10,
   workloads: ['static A', 'steered A, IPv4 subnet', 'steered AAAA, IPv6 subnet', 'NXDOMAIN'],
   answers: () => true,
