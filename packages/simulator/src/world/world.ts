@@ -43,6 +43,8 @@ export class World {
   readonly calledFlapping: Set<string> = new Set()
   /** The same for down. */
   readonly calledDown: Set<string> = new Set()
+  /** When a server last logged that an alias has other addresses, by the name of the server. */
+  readonly aliasChangedAt: Map<string, number> = new Map()
   readonly breaches: Breach[] = []
   /** Gets what happens, for a person who replays a history. */
   readonly trace: ((text: string) => void) | undefined
@@ -146,7 +148,7 @@ export class World {
   logOf(process: SimulatedProcess): Logger {
     const { name } = process.member
     const write = (line: string): void => {
-      if (!process.isAlive || (this.trace === undefined && !/"err":|"endpoint_(up|down|flapping)"/.test(line))) return
+      if (!process.isAlive || (this.trace === undefined && !OBSERVED.test(line))) return
       const { msg, err, event, endpoint } = JSON.parse(line) as {
         msg: string
         event?: string
@@ -157,6 +159,7 @@ export class World {
       if (event === 'endpoint_up') this.calledUpAt.set(endpoint!, this.timeline.now)
       if (event === 'endpoint_down') this.calledDown.add(endpoint!)
       if (event === 'endpoint_flapping') this.calledFlapping.add(endpoint!)
+      if (event === 'alias_changed') this.aliasChangedAt.set(name, this.timeline.now)
       if (err !== undefined && !DISK_ERRORS.includes(err.code)) this.fail(`${name} logs ${msg}: ${err.stack}`)
     }
     return pino({ base: null, timestamp: false }, { write })
@@ -194,3 +197,5 @@ const SWITCH_OFF: readonly FaultKind[] = ['burn', 'killed', 'stopped', 'wiped', 
 const KILL_STEPS = 8
 const KILL_MS = 1000
 const EMPTIED_MS = 1900
+/** Only these lines of a log are parsed, unless a person reads the trace. */
+const OBSERVED = /"err":|"endpoint_(up|down|flapping)"|"alias_changed"/

@@ -141,7 +141,8 @@ export class UnreliableJudge {
 const FAILURES = 18
 /** What a vantage has found reaches all servers in this time. */
 const HEARD_MS = 15_000
-const RETURN_MS = 300_000
+/** C8: a repaired pool counts as unreliable for so long at most. */
+export const RETURN_MS = 300_000
 /** With the interval of `init` and HEARD_MS, these take RETURN_MS. */
 const RETURN_PROBES = 57
 const STATUS_MS = 10_000

@@ -4,7 +4,7 @@ import { type FaultKind, LOSE_DISK } from '../../world/faults.ts'
 import type { Network } from '../../world/network.ts'
 import { hadSeveralFaults, membersOf, SETTLE_MS } from '../health/truth.ts'
 import { BAD_STORE } from '../sources/hearing.ts'
-import { type Notice, type NoticedHarm, type NoticeSample, ownerOf, topicOf, unreachedIn } from './notice.ts'
+import { hasAlias, type Notice, type NoticedHarm, type NoticeSample, ownerOf, topicOf, unreachedIn } from './notice.ts'
 
 /** H17: a notice has something that the receiver was not told. Each notice is a sample, also the first of its topic. */
 export function judgeOnce(sample: NoticeSample): Ruling {
@@ -20,7 +20,7 @@ export function judgeOnce(sample: NoticeSample): Ruling {
   const faults = world.network.faultsWithin(world.timeline.now - rival.at + SETTLE_MS)
   if (hadSeveralFaults(world, rival.at, notice.at) && faults.some(({ kind }) => HIDE_SENT.includes(kind))) return 'EH4'
   if (rival === notice) return KEPT
-  if (!rival.isAnswered) return 'EH10'
+  if (!rival.isAnswered || endsWithLateWitness(sample, rival)) return 'EH10'
   // A server that dies before it has the receiver's response sends the notice again.
   const { startedAt } = world.server(rival.from.name).process!
   const diedAt = world.network.episodes.flatMap(({ fault: { kind, at }, from }) =>
@@ -40,10 +40,27 @@ export function judgeOnce(sample: NoticeSample): Ruling {
   return hasNews || hasNewsInText(sample, rival) ? KEPT : breaks(`${rival.from.name} has sent that before`)
 }
 
-/** Some kinds name their sites or endpoints only in the text. */
+/** The turn of a sole witness that ranks third or later may come just as another server takes its alert for abandoned. */
+function endsWithLateWitness({ world, notice, before }: NoticeSample, rival: Notice): boolean {
+  if (notice.status !== 'up' || notice.from === rival.from || notice.at - rival.at >= RESPONSE_MS) return false
+  const [witness, ...others] = new Set(openIn(before.slice(0, -1)).map(({ from }) => from))
+  if (others.length > 0 || (witness !== notice.from && witness !== rival.from)) return false
+  return world.servers.filter(({ name }) => name < witness.name).length >= 2
+}
+
+/** The notices of a topic since its last end. */
+function openIn(notices: readonly Notice[]): readonly Notice[] {
+  return notices.slice(notices.findLastIndex(({ status }) => status === 'up') + 1)
+}
+
+/** Some kinds name their sites, pools or endpoints only in the text. */
 function hasNewsInText({ world, notice, before }: NoticeSample, rival: Notice): boolean {
   if (notice.kind.endsWith('_endpoints_answered')) return notice.text !== rival.text
-  const open = before.slice(before.findLastIndex(({ status }) => status === 'up') + 1)
+  const open = openIn(before)
+  if (notice.kind === 'pool_unreliable' && notice.status === 'down') {
+    const pools = notice.text.match(/pool \S+ is unreliable/g) ?? []
+    return pools.some((pool) => !open.some(({ text }) => text.includes(pool)))
+  }
   return unreachedIn(notice).some((site) => {
     const told = open.findLast((one) => unreachedIn(one).includes(site))
     return told === undefined || [...world.calledUpAt].some(([id, at]) => at >= told.at && id.includes(`/${site}/`))
@@ -56,6 +73,8 @@ function hasReturned(
   { kind, service }: NoticedHarm,
   toldAt: number,
 ): boolean {
+  // The new addresses of an alias are unchecked at first, which ends the harm until they fail too.
+  if (hasAlias(history, service) && (world.aliasChangedAt.get(notice.from.name) ?? 0) > toldAt) return true
   const sites = kind === 'no_address' ? world.layout.sites : [notice.subject]
   const pools = sites.map((site) => `${ownerOf(history, service, site)}/${site}/`)
   const isOwn = (id: string): boolean => pools.some((pool) => id.startsWith(pool))

@@ -4,9 +4,18 @@ import { KEPT, type Ruling } from '../../ruling.ts'
 import { type Member, siteOf } from '../../world/layout.ts'
 import type { Network } from '../../world/network.ts'
 import type { World } from '../../world/world.ts'
+import { RETURN_MS } from '../gray/judge-unreliable.ts'
 import { webAddresses } from '../health/services.ts'
 import { membersOf, onlyEpisode, placesOf, SETTLE_ALL_MS, SETTLE_MS } from '../health/truth.ts'
-import { hasRoutineCause, type NoticedHarm, type NoticeSample, OF_ANSWERS, ownerOf, PAGED_MS } from './notice.ts'
+import {
+  hasAlias,
+  hasRoutineCause,
+  type NoticedHarm,
+  type NoticeSample,
+  OF_ANSWERS,
+  ownerOf,
+  PAGED_MS,
+} from './notice.ts'
 
 /** S8: what a notice says has happened in the world. */
 export function judgeTruth(sample: NoticeSample): Ruling {
@@ -29,9 +38,7 @@ export function judgeTruth(sample: NoticeSample): Ruling {
   // Which votes a server has is known only within the delays of EC1. A1 and H11 judge the problem itself.
   if (kind !== 'site_down') return 'EC1'
   const isMisled = states.some((state) => state.has('misled', from.name) || state.has('unresolved', from.name))
-  const hasAlias = ({ service }: { service: string }): boolean =>
-    JSON.stringify(history.settings.services[service] ?? '').includes('"alias"')
-  if (isMisled && incident.services.some(hasAlias)) return 'EH9'
+  if (isMisled && incident.services.some(({ service }) => hasAlias(history, service))) return 'EH9'
   return status === 'down' ? judgeDown(sample, sender) : judgeUp(sample, states)
 }
 
@@ -79,7 +86,9 @@ interface Cause {
 function findCause(sample: NoticeSample, harm: NoticedHarm): Cause {
   const { world, history, notice } = sample
   const { network, outside, layout } = world
-  const since = notice.at - lagMs(world)
+  const isUnreliable =
+    harm.kind === 'partial' && notice.incident.services.some((one) => one.service === harm.service && one.isUnreliable)
+  const since = notice.at - (isUnreliable ? RETURN_MS : lagMs(world))
   const states = network.statesSince(since)
   const failsAt = (address: string): readonly Member[] =>
     membersOf(world).filter(

@@ -83,6 +83,10 @@ export function ownerOf({ settings }: History, service: string, site: string): s
   return pools?.[site]?.service ?? service
 }
 
+export function hasAlias({ settings }: History, service: string): boolean {
+  return JSON.stringify(settings.services[service] ?? '').includes('"alias"')
+}
+
 /** Whether origins or callers may have done some of the harm of a topic. That need not end with the repair of a fault. */
 export function hasRoutineCause(
   { network, layout, outside }: World,
