@@ -41,10 +41,8 @@ export class World {
   readonly calledUpAt: Map<string, number> = new Map()
   /** The ids of the endpoints that some server has logged as flapping. */
   readonly calledFlapping: Set<string> = new Set()
-  /** The same for down. */
-  readonly calledDown: Set<string> = new Set()
-  /** When a server last logged that an alias has other addresses, by the name of the server. */
-  readonly aliasChangedAt: Map<string, number> = new Map()
+  /** When a server first logged that an endpoint is down, by its id. */
+  readonly calledDown: Map<string, number> = new Map()
   readonly breaches: Breach[] = []
   /** Gets what happens, for a person who replays a history. */
   readonly trace: ((text: string) => void) | undefined
@@ -148,7 +146,7 @@ export class World {
   logOf(process: SimulatedProcess): Logger {
     const { name } = process.member
     const write = (line: string): void => {
-      if (!process.isAlive || (this.trace === undefined && !OBSERVED.test(line))) return
+      if (!process.isAlive || (this.trace === undefined && !/"err":|"endpoint_(up|down|flapping)"/.test(line))) return
       const { msg, err, event, endpoint } = JSON.parse(line) as {
         msg: string
         event?: string
@@ -157,9 +155,9 @@ export class World {
       }
       this.trace?.(`${name} logs ${event}: ${msg}`)
       if (event === 'endpoint_up') this.calledUpAt.set(endpoint!, this.timeline.now)
-      if (event === 'endpoint_down') this.calledDown.add(endpoint!)
+      if (event === 'endpoint_down' && !this.calledDown.has(endpoint!))
+        this.calledDown.set(endpoint!, this.timeline.now)
       if (event === 'endpoint_flapping') this.calledFlapping.add(endpoint!)
-      if (event === 'alias_changed') this.aliasChangedAt.set(name, this.timeline.now)
       if (err !== undefined && !DISK_ERRORS.includes(err.code)) this.fail(`${name} logs ${msg}: ${err.stack}`)
     }
     return pino({ base: null, timestamp: false }, { write })
@@ -197,5 +195,3 @@ const SWITCH_OFF: readonly FaultKind[] = ['burn', 'killed', 'stopped', 'wiped', 
 const KILL_STEPS = 8
 const KILL_MS = 1000
 const EMPTIED_MS = 1900
-/** Only these lines of a log are parsed, unless a person reads the trace. */
-const OBSERVED = /"err":|"endpoint_(up|down|flapping)"|"alias_changed"/

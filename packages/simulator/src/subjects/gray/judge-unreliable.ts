@@ -68,7 +68,7 @@ export class UnreliableJudge {
   /** Undefined while the servers may believe either. */
   #isUnreliable({ timeline: { now } }: World, forMs = 0): boolean | undefined {
     const [own] = this.#stretches
-    if (own === undefined || now > own.to + RETURN_PROBES * this.#service.intervalMs + HEARD_MS) return false
+    if (own === undefined || now > own.to + returnMs(this.#service.intervalMs)) return false
     return (own.to === now && now >= own.knownAt + forMs) || undefined
   }
 
@@ -137,12 +137,16 @@ export class UnreliableJudge {
   }
 }
 
+/** C8: a repaired pool counts as unreliable for so long at most. */
+export function returnMs(intervalMs: number): number {
+  return RETURN_PROBES * intervalMs + HEARD_MS
+}
+
 /** So many failed probes are to be expected at each vantage before the judge insists. */
 const FAILURES = 18
 /** What a vantage has found reaches all servers in this time. */
 const HEARD_MS = 15_000
-/** C8: a repaired pool counts as unreliable for so long at most. */
-export const RETURN_MS = 300_000
+const RETURN_MS = 300_000
 /** With the interval of `init` and HEARD_MS, these take RETURN_MS. */
 const RETURN_PROBES = 57
 const STATUS_MS = 10_000

@@ -1,6 +1,7 @@
 import { BEAT_MS, SILENCE_MS } from '@windrose/health'
 import { KEPT, type Ruling } from '../../ruling.ts'
 import { type FaultKind, LOSE_DISK } from '../../world/faults.ts'
+import type { Member } from '../../world/layout.ts'
 import type { Network } from '../../world/network.ts'
 import { hadSeveralFaults, membersOf, SETTLE_MS } from '../health/truth.ts'
 import { BAD_STORE } from '../sources/hearing.ts'
@@ -43,9 +44,13 @@ export function judgeOnce(sample: NoticeSample): Ruling {
 /** The turn of a sole witness that ranks third or later may come just as another server takes its alert for abandoned. */
 function endsWithLateWitness({ world, notice, before }: NoticeSample, rival: Notice): boolean {
   if (notice.status !== 'up' || notice.from === rival.from || notice.at - rival.at >= RESPONSE_MS) return false
-  const [witness, ...others] = new Set(openIn(before.slice(0, -1)).map(({ from }) => from))
-  if (others.length > 0 || (witness !== notice.from && witness !== rival.from)) return false
-  return world.servers.filter(({ name }) => name < witness.name).length >= 2
+  const pages = openIn(before.slice(0, -1))
+  const nameOf = ({ site, name }: Member): string => `${site}/${name}`
+  return [notice.from, rival.from].some(
+    (witness) =>
+      pages.every(({ from, seenFrom }) => from === witness && seenFrom.join() === witness.site) &&
+      world.layout.servers.filter((one) => nameOf(one) < nameOf(witness)).length >= 2,
+  )
 }
 
 /** The notices of a topic since its last end. */
@@ -58,8 +63,10 @@ function hasNewsInText({ world, notice, before }: NoticeSample, rival: Notice): 
   if (notice.kind.endsWith('_endpoints_answered')) return notice.text !== rival.text
   const open = openIn(before)
   if (notice.kind === 'pool_unreliable' && notice.status === 'down') {
-    const pools = notice.text.match(/pool \S+ is unreliable/g) ?? []
-    return pools.some((pool) => !open.some(({ text }) => text.includes(pool)))
+    // EC8: the pools of one site share a page for ten minutes.
+    const told = open.filter(({ at }) => notice.at - at < SHARED_MS)
+    const sites = notice.text.match(/\/\S+ is unreliable/g) ?? []
+    return sites.some((site) => !told.some(({ text }) => text.includes(site)))
   }
   return unreachedIn(notice).some((site) => {
     const told = open.findLast((one) => unreachedIn(one).includes(site))
@@ -73,12 +80,12 @@ function hasReturned(
   { kind, service }: NoticedHarm,
   toldAt: number,
 ): boolean {
-  // The new addresses of an alias are unchecked at first, which ends the harm until they fail too.
-  if (hasAlias(history, service) && (world.aliasChangedAt.get(notice.from.name) ?? 0) > toldAt) return true
   const sites = kind === 'no_address' ? world.layout.sites : [notice.subject]
   const pools = sites.map((site) => `${ownerOf(history, service, site)}/${site}/`)
   const isOwn = (id: string): boolean => pools.some((pool) => id.startsWith(pool))
   if ([...world.calledUpAt].some(([id, at]) => at >= toldAt && isOwn(id))) return true
+  // The new addresses of an alias are unchecked at first, which ends the harm until they fail too.
+  if (hasAlias(history, service) && [...world.calledDown].some(([id, at]) => at > toldAt && isOwn(id))) return true
   // No server logs the turns of an endpoint that is flapping.
   const since = toldAt - RISE_MS
   const wasRepaired = world.network.episodes.some(({ to }) => to >= since && to <= notice.at)
@@ -114,3 +121,4 @@ const DEATHS: readonly FaultKind[] = ['killed', 'wiped', 'restored']
 const RESPONSE_MS = 500
 /** The slowest check of the simulator has followed a recovery by then. */
 const RISE_MS = 15_000
+const SHARED_MS = 600_000

@@ -1,10 +1,11 @@
 import { isIP } from 'node:net'
 import type { StatusBody } from '@windrose/api'
+import { readDuration } from '@windrose/text'
 import { KEPT, type Ruling } from '../../ruling.ts'
 import { type Member, siteOf } from '../../world/layout.ts'
 import type { Network } from '../../world/network.ts'
 import type { World } from '../../world/world.ts'
-import { RETURN_MS } from '../gray/judge-unreliable.ts'
+import { returnMs } from '../gray/judge-unreliable.ts'
 import { webAddresses } from '../health/services.ts'
 import { membersOf, onlyEpisode, placesOf, SETTLE_ALL_MS, SETTLE_MS } from '../health/truth.ts'
 import {
@@ -86,14 +87,13 @@ interface Cause {
 function findCause(sample: NoticeSample, harm: NoticedHarm): Cause {
   const { world, history, notice } = sample
   const { network, outside, layout } = world
-  const isUnreliable =
-    harm.kind === 'partial' && notice.incident.services.some((one) => one.service === harm.service && one.isUnreliable)
-  const since = notice.at - (isUnreliable ? RETURN_MS : lagMs(world))
-  const states = network.statesSince(since)
+  const since = notice.at - lagMs(world)
+  const failedSince = Math.min(since, notice.at - unreliableMs(sample, harm))
+  const states = network.statesSince(failedSince)
   const failsAt = (address: string): readonly Member[] =>
     membersOf(world).filter(
       (member) =>
-        network.origins.mayHaveFailed(address, since) ||
+        network.origins.mayHaveFailed(address, failedSince) ||
         states.some((state) => state.probe(member, address) === 'failure'),
     )
   const pool = outside.pools.get(`${harm.service}/${notice.subject}`)
@@ -118,6 +118,16 @@ function findCause(sample: NoticeSample, harm: NoticedHarm): Cause {
     isWithdrawn: anyOf(endpoints.map(({ isWithdrawn }) => isWithdrawn)),
     places: placesOf(endpoints.flatMap(({ failing }) => failing)),
   }
+}
+
+/** For how long after its last failure a pool may still be called unreliable; 0 for other harm. */
+function unreliableMs({ history, notice }: NoticeSample, { kind, service }: NoticedHarm): number {
+  if (kind !== 'partial' || !notice.incident.services.some((one) => one.service === service && one.isUnreliable))
+    return 0
+  const { services, checks } = history.settings
+  const { checks: names = [] } = (services[ownerOf(history, service, notice.subject)] ?? {}) as { checks?: string[] }
+  const intervals = names.map((name) => (checks[name] as { interval?: string }).interval ?? '0s')
+  return returnMs(Math.max(0, ...intervals.map((text) => readDuration(text)!)))
 }
 
 /** An address that has never worked has no verdict. It can be a cause only if a revision has put it in place of all of its family. */
