@@ -4,12 +4,13 @@
  * each. With --only npm it makes the npm package alone, without Debian's tools.
  */
 import { parseArgs } from 'node:util'
-import { notMade } from './release/missing-tools.mjs'
+import { notMade, notRun } from './release/missing-tools.mjs'
 
 const USAGE = 'usage: npm run release -- [--verify | --only npm]'
 const { only, verify } = readOptions()
-if (verify && notMade.length > 0) {
-  console.error(['--verify needs all packages:', ...notMade].join('\n  '))
+const lacking = [...notMade, ...notRun]
+if (verify && lacking.length > 0) {
+  console.error(['--verify needs all packages:', ...lacking].join('\n  '))
   process.exit(1)
 }
 await import('./setup.mjs')

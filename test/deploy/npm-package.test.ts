@@ -50,7 +50,7 @@ test('release --verify names the missing tools before it builds anything', () =>
   expect(release).toMatchObject({
     status: 1,
     stdout: '',
-    stderr: expect.stringMatching(/dpkg-deb.*install mmdebstrap/s),
+    stderr: expect.stringMatching(/dpkg-deb.*install mmdebstrap.*install crun.*install qemu-user-static/s),
   })
 })
 

@@ -8,7 +8,8 @@ import { claim, figure } from './outcome.mjs'
 /** The drain at the end comes from the backup: in between it was cleared. */
 const BACKUP = [
   'windrose drain iad --reason restored',
-  'tar -czf backup.tar.gz /etc/windrose /var/lib/windrose',
+  // As docs/how-to/production.md says: tar exits with 1 if the server writes meanwhile.
+  'tar -czf backup.tar.gz /etc/windrose /var/lib/windrose || test $? = 1',
   'windrose override clear iad',
   'systemctl stop windrose',
   'tar -xzf backup.tar.gz -C /',
