@@ -43,6 +43,8 @@ export class World {
   readonly calledFlapping: Set<string> = new Set()
   /** When a server first logged that an endpoint is down, by its id. */
   readonly calledDown: Map<string, number> = new Map()
+  /** When a server last logged that a source has added endpoints, by service. */
+  readonly joinedAt: Map<string, number> = new Map()
   readonly breaches: Breach[] = []
   /** Gets what happens, for a person who replays a history. */
   readonly trace: ((text: string) => void) | undefined
@@ -146,11 +148,13 @@ export class World {
   logOf(process: SimulatedProcess): Logger {
     const { name } = process.member
     const write = (line: string): void => {
-      if (!process.isAlive || (this.trace === undefined && !/"err":|"endpoint_(up|down|flapping)"/.test(line))) return
-      const { msg, err, event, endpoint } = JSON.parse(line) as {
+      if (!process.isAlive || (this.trace === undefined && !OBSERVED.test(line))) return
+      const { msg, err, event, endpoint, service, added } = JSON.parse(line) as {
         msg: string
         event?: string
         endpoint?: string
+        service?: string
+        added?: number
         err?: { code?: string; stack: string }
       }
       this.trace?.(`${name} logs ${event}: ${msg}`)
@@ -158,6 +162,7 @@ export class World {
       if (event === 'endpoint_down' && !this.calledDown.has(endpoint!))
         this.calledDown.set(endpoint!, this.timeline.now)
       if (event === 'endpoint_flapping') this.calledFlapping.add(endpoint!)
+      if (event === 'source_changed' && added! > 0) this.joinedAt.set(service!, this.timeline.now)
       if (err !== undefined && !DISK_ERRORS.includes(err.code)) this.fail(`${name} logs ${msg}: ${err.stack}`)
     }
     return pino({ base: null, timestamp: false }, { write })
@@ -195,3 +200,5 @@ const SWITCH_OFF: readonly FaultKind[] = ['burn', 'killed', 'stopped', 'wiped', 
 const KILL_STEPS = 8
 const KILL_MS = 1000
 const EMPTIED_MS = 1900
+/** Only these lines of a log are parsed, unless a person reads the trace. */
+const OBSERVED = /"err":|"endpoint_(up|down|flapping)"|"source_changed"/

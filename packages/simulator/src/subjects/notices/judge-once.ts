@@ -38,7 +38,17 @@ export function judgeOnce(sample: NoticeSample): Ruling {
   const isTold = ({ kind, clients }: NoticedHarm): boolean =>
     rival.harms.some((one) => one.clients === clients && (one.kind === kind || kind === 'partial'))
   const hasNews = notice.harms.some((harm) => !isTold(harm) || (harm.isNew && hasReturned(sample, harm, rival.at)))
-  return hasNews || hasNewsInText(sample, rival) ? KEPT : breaks(`${rival.from.name} has sent that before`)
+  if (hasNews || hasNewsInText(sample, rival)) return KEPT
+  const isInterrupted = notice.harms.some((harm) => harm.isNew && wasInterrupted(sample, harm, rival.at))
+  return isInterrupted ? 'EH10' : breaks(`${rival.from.name} has sent that before`)
+}
+
+/** A new endpoint, or a new address of an alias, ends "no healthy address" until its first probe fails. */
+function wasInterrupted({ world, history }: NoticeSample, { kind, service }: NoticedHarm, toldAt: number): boolean {
+  if (kind !== 'no_address') return false
+  if (hasAlias(history, service))
+    return [...world.calledDown].some(([id, at]) => at > toldAt && id.startsWith(`${service}/`))
+  return world.layout.sites.some((site) => (world.joinedAt.get(ownerOf(history, service, site)) ?? 0) > toldAt)
 }
 
 /** The turn of a sole witness that ranks third or later may come just as another server takes its alert for abandoned. */
@@ -84,8 +94,6 @@ function hasReturned(
   const pools = sites.map((site) => `${ownerOf(history, service, site)}/${site}/`)
   const isOwn = (id: string): boolean => pools.some((pool) => id.startsWith(pool))
   if ([...world.calledUpAt].some(([id, at]) => at >= toldAt && isOwn(id))) return true
-  // The new addresses of an alias are unchecked at first, which ends the harm until they fail too.
-  if (hasAlias(history, service) && [...world.calledDown].some(([id, at]) => at > toldAt && isOwn(id))) return true
   // No server logs the turns of an endpoint that is flapping.
   const since = toldAt - RISE_MS
   const wasRepaired = world.network.episodes.some(({ to }) => to >= since && to <= notice.at)
