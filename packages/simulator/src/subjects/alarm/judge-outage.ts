@@ -6,7 +6,7 @@ import { FLEET } from '../../world/faults.ts'
 import type { World } from '../../world/world.ts'
 import type { Contacts } from '../clients/contacts.ts'
 import { statusOf } from '../health/truth.ts'
-import { type Notice, type NoticedHarm, noticesOf, openPages, RANK_MS } from '../notices/notice.ts'
+import { type Notice, type NoticedHarm, noticesOf, openPages, RANK_MS, ranksBefore } from '../notices/notice.ts'
 import type { Sight } from './sight.ts'
 import type { Watched, WatchedClient } from './watched.ts'
 
@@ -145,8 +145,9 @@ export class OutageJudge {
   #deadlineOf(server: ServerMachine, { seenAt }: Witness): number {
     const { servers, network } = this.#world
     const dueAt = Math.max(seenAt + BEYOND_MS, this.#pagedAt + TRANSPORT_MS)
-    const rankOf = ({ member }: ServerMachine): string => `${member.site}/${member.name}`
-    const ahead = servers.filter((one) => rankOf(one) < rankOf(server) || !network.reachesControl(server.member))
+    const ahead = servers.filter(
+      (one) => ranksBefore(one.member, server.member) || !network.reachesControl(server.member),
+    )
     const heard = ahead.filter((one) => one !== server && !this.#contacts.between(server, one).isLost)
     const turnMs = heard.length * RANK_MS
     const last = noticesOf(this.#world).findLast(({ kind, at }) => kind === 'answers_failing' && at <= dueAt + turnMs)

@@ -1,11 +1,19 @@
 import { BEAT_MS, SILENCE_MS } from '@windrose/health'
 import { KEPT, type Ruling } from '../../ruling.ts'
 import { type FaultKind, LOSE_DISK } from '../../world/faults.ts'
-import type { Member } from '../../world/layout.ts'
 import type { Network } from '../../world/network.ts'
 import { hadSeveralFaults, membersOf, SETTLE_MS } from '../health/truth.ts'
 import { BAD_STORE } from '../sources/hearing.ts'
-import { hasAlias, type Notice, type NoticedHarm, type NoticeSample, ownerOf, topicOf, unreachedIn } from './notice.ts'
+import {
+  hasAlias,
+  type Notice,
+  type NoticedHarm,
+  type NoticeSample,
+  ownerOf,
+  ranksBefore,
+  topicOf,
+  unreachedIn,
+} from './notice.ts'
 
 /** H17: a notice has something that the receiver was not told. Each notice is a sample, also the first of its topic. */
 export function judgeOnce(sample: NoticeSample): Ruling {
@@ -55,11 +63,10 @@ function wasInterrupted({ world, history }: NoticeSample, { kind, service }: Not
 function endsWithLateWitness({ world, notice, before }: NoticeSample, rival: Notice): boolean {
   if (notice.status !== 'up' || notice.from === rival.from || notice.at - rival.at >= RESPONSE_MS) return false
   const pages = openIn(before.slice(0, -1))
-  const nameOf = ({ site, name }: Member): string => `${site}/${name}`
   return [notice.from, rival.from].some(
     (witness) =>
       pages.every(({ from, seenFrom }) => from === witness && seenFrom.join() === witness.site) &&
-      world.layout.servers.filter((one) => nameOf(one) < nameOf(witness)).length >= 2,
+      world.layout.servers.filter((one) => ranksBefore(one, witness)).length >= 2,
   )
 }
 

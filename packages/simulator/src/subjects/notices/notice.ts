@@ -1,7 +1,7 @@
 import type { IncidentBody, StatusBody } from '@windrose/api'
 import type { History } from '../../history.ts'
 import type { Ruling } from '../../ruling.ts'
-import { siteOf } from '../../world/layout.ts'
+import { type Member, siteOf } from '../../world/layout.ts'
 import type { ReceivedNotice } from '../../world/outside.ts'
 import type { World } from '../../world/world.ts'
 
@@ -76,6 +76,11 @@ export function openPages(world: World): readonly Notice[] {
 export const PAGED_MS = 42_000
 /** Each server waits so long for the one before it. */
 export const RANK_MS = 30_000
+
+/** EA1: servers take their turns in the order of `vantage/name`. */
+export function ranksBefore(one: Member, other: Member): boolean {
+  return `${one.site}/${one.name}` < `${other.site}/${other.name}`
+}
 
 /** The service that has the endpoints of a pool, which may be a nested one. */
 export function ownerOf({ settings }: History, service: string, site: string): string {
