@@ -51,8 +51,8 @@ export interface FleetOptions {
   /** A time that has certainly passed, in epoch milliseconds: a clock before it is wrong. */
   readonly notBefore?: number
   readonly saved: RestoredFleet | undefined
-  /** Whether the process before this one still runs on purpose, during an upgrade. */
-  readonly isTakingOver?: (() => boolean) | undefined
+  /** False while this server's entry in the stores belongs to the other process of a takeover. */
+  readonly mayWrite?: (() => boolean) | undefined
   /** Writes the state file; never called while a write is running. Rejects if the file cannot be written. */
   readonly save: (state: SavedFleet) => Promise<void>
   readonly log: Log

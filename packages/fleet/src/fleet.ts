@@ -110,7 +110,7 @@ export class Fleet {
       clock: timing,
       startedAt: options.startedAt,
       remembered: saved?.exchange,
-      isTakingOver: options.isTakingOver,
+      mayWrite: options.mayWrite,
       onReceived: stepSoon,
       onOwnPart: (part, body) => this.#parts.recall(part, body),
       onProblem: (problem) => {

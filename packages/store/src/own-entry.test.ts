@@ -1,4 +1,5 @@
-import { AMS, ORD, type Process, World } from './testing/world.ts'
+import { BEAT_MS } from '@windrose/health'
+import { AMS, ORD, PROBE, type Process, World } from './testing/world.ts'
 
 let world: World
 beforeEach(() => {
@@ -142,17 +143,6 @@ describe('a process that starts with the saved state of another', () => {
     expect([first, clone].filter(({ replicator }) => replicator.isDisplaced)).toHaveLength(1)
   })
 
-  test('a slow upgrade is no conflict, even if the old process writes once more after it', async () => {
-    let isTakingOver = true
-    const next = startCopy({ isTakingOver: () => isTakingOver })
-    await world.beats(30, next, first, other)
-    isTakingOver = false
-    await world.beats(1, next, first, other)
-    await world.beats(1, next, other)
-    expect(other.entryOf(AMS)?.body).toEqual({ who: 'copy' })
-    expect([first.problems, next.problems]).toEqual([[], []])
-  })
-
   test.each([5, 2_000_000])(
     'a restart at time %i is no conflict, although a store shows ever later entries from before',
     async (startedAt) => {
@@ -171,4 +161,59 @@ describe('a process that starts with the saved state of another', () => {
       expect(next.problems).toEqual([])
     },
   )
+})
+
+describe.each([ORD, PROBE])('a takeover, as %s reads it', (key) => {
+  let owner: string
+  let old: Process
+  let next: Process
+  let reader: Process
+  beforeEach(async () => {
+    owner = 'old'
+    old = start('old', { mayWrite: () => owner === 'old' })
+    reader = world.start(key)
+    await world.beats(2, old, reader)
+    next = start('next', { remembered: old.replicator.memory(), mayWrite: () => owner === 'next' })
+  })
+
+  test('only the old process is heard during a slow takeover, while the new one hears the others', async () => {
+    for (let beat = 0; beat < 30; beat++) {
+      await world.beats(1, old, next, reader)
+      expect(reader.entryOf(AMS)?.body).toEqual({ who: 'old' })
+    }
+    expect(next.entryOf(key)?.receivedAt).toBe(world.now - BEAT_MS)
+    expect([old.problems, next.problems]).toEqual([[], []])
+  })
+
+  test.each([
+    ['the stores restart', () => world.memories.map((memory) => memory.empty())],
+    ['it has urgent news', () => next.replicator.publish({ who: 'next' }, true)],
+  ])('the new process is heard from its first beat after a takeover, even if %s before', async (_, disturb) => {
+    await world.beats(3, next, old, reader)
+    owner = 'next'
+    disturb()
+    await world.beats(1, next, reader)
+    expect(reader.entryOf(AMS)?.body).toEqual({ who: 'next' })
+  })
+
+  test('the old process is still heard after a takeover that failed', async () => {
+    await world.beats(3, old, next, reader)
+    old.replicator.publish({ who: 'still old' }, true)
+    await world.beats(1, old, reader)
+    expect(reader.entryOf(AMS)?.body).toEqual({ who: 'still old' })
+  })
+
+  test('the old process writes nothing after it has handed over', async () => {
+    owner = 'next'
+    await world.beats(1, next, old)
+    old.replicator.publish({ who: 'late' }, true)
+    await world.beats(1, reader)
+    expect(reader.entryOf(AMS)?.body).toEqual({ who: 'next' })
+  })
+
+  test('it is no conflict if an old process of an earlier release writes once more after the takeover', async () => {
+    for (owner of ['next', 'old', 'next']) await world.beats(1, next, old, reader)
+    expect(reader.entryOf(AMS)?.body).toEqual({ who: 'next' })
+    expect([old.problems, next.problems]).toEqual([[], []])
+  })
 })

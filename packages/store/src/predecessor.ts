@@ -7,13 +7,11 @@ import { BEAT_MS } from '@windrose/health'
 export class Predecessor {
   /** Epoch milliseconds at which it started; undefined without saved state. */
   readonly start: number | undefined
-  readonly #isHandingOver: () => boolean
   #rises = 0
   #roseAt = Number.NEGATIVE_INFINITY
 
-  constructor(start: number | undefined, isHandingOver: () => boolean = () => false) {
+  constructor(start: number | undefined) {
     this.start = start
-    this.#isHandingOver = isHandingOver
   }
 
   /** Whether it was seen to run on beside this process. */
@@ -23,7 +21,7 @@ export class Predecessor {
 
   /** Call it when its entry has a higher version than that of this process. What several stores show at one beat counts once. */
   noteRise(now: number): void {
-    if (this.#isHandingOver() || now - this.#roseAt < BEAT_MS / 2) return
+    if (now - this.#roseAt < BEAT_MS / 2) return
     this.#rises++
     this.#roseAt = now
   }

@@ -31,8 +31,11 @@ export interface ReplicatorOptions {
   readonly trust?: (() => FleetKeys | undefined) | undefined
   /** What `memory` returned before the restart. */
   readonly remembered?: ReplicatorMemory | undefined
-  /** Whether the process before this one still runs on purpose, during an upgrade. */
-  readonly isTakingOver?: (() => boolean) | undefined
+  /**
+   * While this is false, the process does not write its entry. If both processes of a takeover wrote, each would raise its version
+   * above the other's, and readers might be left with the highest version from the one that ends.
+   */
+  readonly mayWrite?: (() => boolean) | undefined
   /** Called with the writers that have a new entry. */
   readonly onReceived: (writers: readonly PeerEntry[]) => void
   /** Called at the start with the parts that an earlier process of this name has left in a store. */
@@ -78,12 +81,12 @@ export class Replicator {
 
   constructor(options: ReplicatorOptions) {
     const { self, stores, clock, startedAt, remembered, parts, onReceived } = options
-    const { onOwnPart = () => undefined } = options
+    const { onOwnPart = () => undefined, mayWrite = () => true } = options
     this.#options = options
     this.#key = writerKey(self)
     const isAgent = self.kind === 'agent'
     const signer = new EntrySigner(options)
-    this.#own = new OwnEntry(this.#key, startedAt, new Predecessor(remembered?.start, options.isTakingOver), signer)
+    this.#own = new OwnEntry(this.#key, startedAt, new Predecessor(remembered?.start), signer)
     this.#entries = new PeerEntries({
       signer,
       recentMs: isAgent ? AGENT_RECENT_MS : SILENCE_MS,
@@ -93,7 +96,7 @@ export class Replicator {
     })
     this.#entries.recall(remembered?.entries ?? {}, clock.monotonicMs())
     const context: SessionContext = {
-      ...{ key: this.#key, isAgent, own: this.#own, entries: this.#entries, clock, onReceived, onOwnPart },
+      ...{ key: this.#key, isAgent, own: this.#own, entries: this.#entries, clock, onReceived, onOwnPart, mayWrite },
       maxOctets: (part) => this.#maxOctets(part),
       members: () => this.#members(),
       isMember: (key) => this.#isMember(key),

@@ -11,6 +11,8 @@ export interface SessionContext {
   /** An agent reads little, and copies no entries between stores. */
   readonly isAgent: boolean
   readonly own: OwnEntry
+  /** False while the entry belongs to the other process of a takeover. */
+  readonly mayWrite: () => boolean
   readonly entries: PeerEntries
   /** Its time is that of a LivedClock. */
   readonly clock: Timing
@@ -58,18 +60,19 @@ export class StoreSession {
     this.#isBusy = true
     let parts: Promise<void> | undefined
     try {
-      const { own, isAgent, clock } = this.#context
+      const { own, mayWrite, isAgent, clock } = this.#context
       const wasUp = this.#store.link.up
       const isThere = await this.#poll(await this.#findWriters(count))
       this.#newFor = isThere ? this.#newFor - 1 : NEW_BEATS
       this.#isRefusing = wasUp && !isThere
       if (!isThere) return
       parts = this.#readParts()
+      const isFirstWrite = mayWrite() && this.#place.written.incarnation === 0
       // An agent needs none of its earlier parts, and may not read them.
-      if (!isAgent && this.#place.written.incarnation === 0 && !(await this.#readOwnParts())) return
+      if (!isAgent && isFirstWrite && !(await this.#readOwnParts())) return
       this.#answersSince ??= clock.monotonicMs()
       // Send a hint at the first write and once a minute, for processes that missed the first hint.
-      const sendsHint = this.#place.written.incarnation === 0 || count % LIST_BEATS === 0
+      const sendsHint = isFirstWrite || count % LIST_BEATS === 0
       await Promise.all([own.claimName(clock.monotonicMs()) && this.#write(sendsHint), isAgent || this.#carry()])
     } finally {
       this.#isBusy = false
@@ -162,7 +165,8 @@ export class StoreSession {
   }
 
   async #write(sendsHint: boolean): Promise<void> {
-    const { own, clock, key } = this.#context
+    const { own, mayWrite, clock, key } = this.#context
+    if (!mayWrite()) return
     const written = this.#store.write(own.write(this.#place, clock.monotonicMs()))
     if (sendsHint) this.#store.hint(key)
     // Later beats name the parts that this failed write contained, so write them again.

@@ -12,7 +12,7 @@ export class Lifecycle {
   readonly clock: Clock
   /** Epoch milliseconds. */
   readonly startedAt: number
-  /** Whether this process may write what a takeover passes on: the state of the fleet, and the lists of sources. */
+  /** Whether this process may write what a takeover passes on: its entry in the stores, the fleet's state, and the lists of sources. */
   readonly ownsState: Value<boolean>
   readonly #stopping = new AbortController()
   /** Aborted when the server begins to stop or to leave. Work that ends later must change nothing. */

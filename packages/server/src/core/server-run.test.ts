@@ -1,5 +1,10 @@
 import { Verdict } from '@windrose/steering'
-import { openFixture, startAgain } from '../testing/server.ts'
+import { realClock } from '@windrose/system'
+import { SharedMemory } from '../../../store/src/testing/memory-store.ts'
+import { settled } from '../../../store/src/testing/world.ts'
+import { startFeatures } from '../features.ts'
+import { CONFIG, openFixture, startAgain } from '../testing/server.ts'
+import { Lifecycle } from './lifecycle.ts'
 
 test('a server that knows the health of its endpoints is not ready until it answers queries', async () => {
   const fixture = await openFixture()
@@ -9,4 +14,26 @@ test('a server that knows the health of its endpoints is not ready until it answ
   expect(readiness.waitingFor()).toEqual(['DNS: not answering queries yet'])
   await lifecycle.stop()
   await fixture.close()
+})
+
+test('a new process writes to the stores as soon as it has taken over, and not before', async () => {
+  const memory = new SharedMemory()
+  const old = await openFixture(CONFIG, { memory, clock: { ...realClock, every: () => () => undefined } })
+  const startOfWriter = async () => {
+    await settled()
+    return JSON.parse(String(memory.values.get('server:fra/ns1'))).start
+  }
+  const before = await startOfWriter()
+  const host = { ...old.host, process: { ...old.host.process, startedAt: before + 1000 } }
+  const lifecycle = new Lifecycle(host.clock, false)
+  const { log, self, configFile } = old
+  const { compiled } = old.served.current
+  const { run } = startFeatures({ host, lifecycle, log, self, compiled, configFile, inherited: old.fleet.state })
+  const during = await startOfWriter()
+  await old.lifecycle.leave()
+  await run.takeOver(old.fleet.state)
+  const after = await startOfWriter()
+  await lifecycle.stop()
+  await old.close()
+  expect([during, after]).toEqual([before, before + 1000])
 })

@@ -54,6 +54,8 @@ export class ServerRun {
     const { lifecycle, fleet } = this.server
     lifecycle.ownsState.set(true)
     if (last !== undefined) await fleet.recall(last)
+    // Urgent changes reach the others only after the first beat that writes.
+    void fleet.beat()
     await fleet.save()
   }
 
