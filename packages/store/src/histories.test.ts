@@ -16,6 +16,7 @@ const STEPS = [
   'thaw',
   'restart',
   'restart without memory',
+  'restart on empty stores with a clock that is behind',
   'stop',
   'wait',
 ] as const
@@ -39,9 +40,9 @@ class History {
     for (const i of KEYS.keys()) this.start(i, undefined)
   }
 
-  start(i: number, before: Process | undefined): void {
+  start(i: number, before: Process | undefined, options = {}): void {
     this.world.now += 1
-    const process = this.world.start(KEYS[i]!, { remembered: before?.replicator.memory(['checks']) })
+    const process = this.world.start(KEYS[i]!, { remembered: before?.replicator.memory(['checks']), ...options })
     this.running.set(i, process)
     this.publish(i)
   }
@@ -62,6 +63,10 @@ class History {
     if (what === 'thaw') this.thaw(memory)
     if (what === 'restart') this.start(i, process)
     if (what === 'restart without memory') this.start(i, undefined)
+    if (what === 'restart on empty stores with a clock that is behind' && process) {
+      for (const one of this.world.memories) one.empty()
+      this.start(i, process, { startedAt: 1_000_000 - this.world.now })
+    }
     if (what === 'stop') this.running.delete(i)
     await this.beats(beats)
   }

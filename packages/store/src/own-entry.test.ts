@@ -143,6 +143,15 @@ describe('a process that starts with the saved state of another', () => {
     expect([first, clone].filter(({ replicator }) => replicator.isDisplaced)).toHaveLength(1)
   })
 
+  test('a process is heard at once after each restart on empty stores, although its clock has gone back', async () => {
+    for (const startedAt of [500, 50, 5]) {
+      for (const memory of world.memories) memory.empty()
+      first = startCopy({ startedAt })
+      await world.beats(1, first, other)
+      expect(other.entryOf(AMS)?.start).toBe(startedAt)
+    }
+  })
+
   test.each([5, 2_000_000])(
     'a restart at time %i is no conflict, although a store shows ever later entries from before',
     async (startedAt) => {

@@ -44,9 +44,13 @@ export class OwnEntry {
     this.#start = start
     this.#predecessor = predecessor
     this.#signer = signer
-    // Use the start time, not the last version in the store plus one: after the loss of the store and the state file that would
-    // be too low.
-    this.#incarnation = Math.floor(start)
+    // Readers ignore a version below the one that they remember, which the stores may have lost. The start time is high enough
+    // if the state file is lost too, and the saved incarnation is if the clock has gone back.
+    this.#incarnation = Math.max(Math.floor(start), predecessor.incarnation + 1)
+  }
+
+  get incarnation(): number {
+    return this.#incarnation
   }
 
   /** True if this process may write under the name. */

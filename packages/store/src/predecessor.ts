@@ -7,11 +7,14 @@ import { BEAT_MS } from '@windrose/health'
 export class Predecessor {
   /** Epoch milliseconds at which it started; undefined without saved state. */
   readonly start: number | undefined
+  /** Its last saved incarnation; 0 if the saved state has none. */
+  readonly incarnation: number
   #rises = 0
   #roseAt = Number.NEGATIVE_INFINITY
 
-  constructor(start: number | undefined) {
+  constructor(start: number | undefined, incarnation = 0) {
     this.start = start
+    this.incarnation = incarnation
   }
 
   /** Whether it was seen to run on beside this process. */

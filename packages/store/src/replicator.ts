@@ -58,6 +58,8 @@ export interface StoreProblem {
 /** State that survives a restart, as plain JSON. */
 export interface ReplicatorMemory {
   readonly start: number
+  /** The next process begins above it. Releases before 0.5.0 did not save it. */
+  readonly incarnation?: number | undefined
   /**
    * Entries by key, in the format of the stores. After a restart they let an agent continue with its checks, and older entries
    * are refused.
@@ -86,7 +88,7 @@ export class Replicator {
     this.#key = writerKey(self)
     const isAgent = self.kind === 'agent'
     const signer = new EntrySigner(options)
-    this.#own = new OwnEntry(this.#key, startedAt, new Predecessor(remembered?.start), signer)
+    this.#own = new OwnEntry(this.#key, startedAt, new Predecessor(remembered?.start, remembered?.incarnation), signer)
     this.#entries = new PeerEntries({
       signer,
       recentMs: isAgent ? AGENT_RECENT_MS : SILENCE_MS,
@@ -174,7 +176,7 @@ export class Replicator {
 
   /** State to save for the next start. `parts` are the parts to include: an agent's `checks`. */
   memory(parts: readonly string[] = []): ReplicatorMemory {
-    return { start: this.#options.startedAt, entries: this.#entries.save(parts) }
+    return { start: this.#options.startedAt, incarnation: this.#own.incarnation, entries: this.#entries.save(parts) }
   }
 
   /** Writes `farewell` as the last body, then closes the stores. A store that hangs does not get it. */

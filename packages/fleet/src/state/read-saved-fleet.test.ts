@@ -3,7 +3,7 @@ import { readSavedFleet } from './read-saved-fleet.ts'
 const WHOLE = {
   verdicts: { '': { 'web/fra/192.0.2.1': [1, 0, 0, 0, 0, 0] } },
   prober: { seenUp: ['192.0.2.1'], control: [], list: 'abc', words: 'AQ' },
-  exchange: { start: 1.5, entries: { 'server:fra/ns1': 'text' } },
+  exchange: { start: 1.5, incarnation: 7, entries: { 'server:fra/ns1': 'text' } },
   overrides: { made: [], cleared: [] },
   challenges: { made: [], cleared: [] },
   revoked: { made: [], cleared: [] },
@@ -20,7 +20,11 @@ test.each([
   [{ verdicts: 'none' }, { verdicts: {} }],
   [{ prober: 1 }, { prober: undefined }],
   [{ prober: { ...WHOLE.prober, seenUp: 1 } }, { prober: { ...WHOLE.prober, seenUp: [] } }],
-  [{ exchange: { start: 1.5, entries: { ...WHOLE.exchange.entries, other: 1 } } }, {}],
+  [
+    { exchange: { ...WHOLE.exchange, incarnation: 1e300 } },
+    { exchange: { ...WHOLE.exchange, incarnation: undefined } },
+  ],
+  [{ exchange: { ...WHOLE.exchange, entries: { ...WHOLE.exchange.entries, other: 1 } } }, {}],
 ])('a state file with %j loses only what is malformed', (malformed, lost) => {
   expect(readSavedFleet({ ...WHOLE, ...malformed })).toEqual({ ...WHOLE, ...lost })
 })

@@ -72,7 +72,11 @@ const SAVED_FLEET = z.object({
     .optional()
     .catch(undefined),
   exchange: z
-    .object({ start: z.number().catch(Number.NaN), entries: goodFields(z.string()) })
+    .object({
+      start: z.number().catch(Number.NaN),
+      incarnation: z.int().optional().catch(undefined),
+      entries: goodFields(z.string()),
+    })
     .optional()
     .catch(undefined),
   overrides: UNCHECKED,
