@@ -212,6 +212,17 @@ describe.each([ORD, PROBE])('a takeover, as %s reads it', (key) => {
     expect(reader.entryOf(AMS)?.body).toEqual({ who: 'still old' })
   })
 
+  test('the new process recalls the last parts of the old one before it replaces them', async () => {
+    const onOwnPart = jest.fn()
+    next = start('next', { remembered: old.replicator.memory(), mayWrite: () => owner === 'next', onOwnPart })
+    next.replicator.publishPart('overrides', {})
+    await world.beats(2, next, old)
+    old.replicator.publishPart('overrides', { drained: 'fra' }, true)
+    owner = 'next'
+    await world.beats(1, next)
+    expect(onOwnPart).toHaveBeenLastCalledWith('overrides', { drained: 'fra' })
+  })
+
   test('the old process writes nothing after it has handed over', async () => {
     owner = 'next'
     await world.beats(1, next, old)

@@ -97,7 +97,7 @@ export class StoreSession {
     return this.#isRead || this.#isRefusing || (!up && reason !== CONNECTING)
   }
 
-  /** Writes now, and sends a hint. Does nothing before the first beat, which makes the first write. */
+  /** Writes now, and sends a hint. Does nothing until a beat has made the first write. */
   async publish(): Promise<void> {
     if (!this.#context.own.hasName || this.#place.written.incarnation === 0) return
     await this.#write(true)

@@ -5,15 +5,17 @@ import { type Clock, stoppable, Value, within } from '@windrose/system'
  *
  *   features start ─▶ beforeFirstAnswer ─▶ queries are answered ─▶ onRunning ─▶ ... ─▶ onStop, the last feature first
  *
- * During a takeover two processes answer queries, and `ownsState` passes from the old one to the new one.
+ * During a takeover two processes answer queries, and first `ownsEntry`, then `ownsState` passes from the old one to the new one.
  */
 export class Lifecycle {
   /** The host's clock. Its timers end with the server: no feature has to cancel them. */
   readonly clock: Clock
   /** Epoch milliseconds. */
   readonly startedAt: number
-  /** Whether this process may write what a takeover passes on: its entry in the stores, the fleet's state, and the lists of sources. */
+  /** Whether this process may write what a takeover passes on: the state of the fleet, and the lists of sources. */
   readonly ownsState: Value<boolean>
+  /** Whether this process may write the server's entry in the stores. Unlike the state, the entry passes on without the disk. */
+  ownsEntry: boolean
   readonly #stopping = new AbortController()
   /** Aborted when the server begins to stop or to leave. Work that ends later must change nothing. */
   readonly stopping: AbortSignal = this.#stopping.signal
@@ -30,6 +32,7 @@ export class Lifecycle {
     this.clock = { ...clock, every: this.#periodic.every, after: this.#single.after }
     this.startedAt = clock.wallMs()
     this.ownsState = new Value(ownsState)
+    this.ownsEntry = ownsState
   }
 
   /** The first answer waits for this work, but only briefly: a resolver or a store that is silent must not delay the start. */
@@ -64,6 +67,7 @@ export class Lifecycle {
   async leave(): Promise<void> {
     this.#stopping.abort()
     this.#periodic.stop()
+    this.ownsEntry = false
     this.ownsState.set(false)
     await Promise.allSettled(this.#onLeave.map((finish) => finish()))
   }

@@ -52,7 +52,7 @@ export function openFleet(
       clock: host.clock,
       notBefore: NOT_BEFORE_MS,
       saved: inherited ?? loadState(file, log) ?? earlierState(base, endpointIndex),
-      mayWrite: () => ownsState.current,
+      mayWrite: () => lifecycle.ownsEntry,
       save: async (state) => {
         if (ownsState.current) await file.save(() => state)
         if (ownsState.current) await spare.save(state)

@@ -16,7 +16,7 @@ test('a server that knows the health of its endpoints is not ready until it answ
   await fixture.close()
 })
 
-test('a new process writes to the stores as soon as it has taken over, and not before', async () => {
+test('a new process writes to the stores once it has told the old one to end, without waiting for the state', async () => {
   const memory = new SharedMemory()
   const old = await openFixture(CONFIG, { memory, clock: { ...realClock, every: () => () => undefined } })
   const startOfWriter = async () => {
@@ -30,8 +30,9 @@ test('a new process writes to the stores as soon as it has taken over, and not b
   const { compiled } = old.served.current
   const { run } = startFeatures({ host, lifecycle, log, self, compiled, configFile, inherited: old.fleet.state })
   const during = await startOfWriter()
-  await old.lifecycle.leave()
-  await run.takeOver(old.fleet.state)
+  void old.lifecycle.leave()
+  run.takeEntry()
+  await old.fleet.beat()
   const after = await startOfWriter()
   await lifecycle.stop()
   await old.close()

@@ -21,7 +21,7 @@ export class ServerRun {
     this.#onUpdate = onUpdate
     this.#atStart = server.served.current.compiled.configuration
     server.readiness.waitFor('answering', () => 'DNS: not answering queries yet')
-    // Only now, because the first beat recalls the parts that the features have shared.
+    // Only now, because the first write recalls the parts that the features have shared.
     void server.fleet.beat()
   }
 
@@ -49,13 +49,20 @@ export class ServerRun {
     return started
   }
 
+  /**
+   * Begins to write this server's entry. Call it as soon as the previous process was told to end: that one falls silent at once, but
+   * may wait for its disk for longer than the fleet waits for a beat.
+   */
+  takeEntry(): void {
+    this.server.lifecycle.ownsEntry = true
+    void this.server.fleet.beat()
+  }
+
   /** Takes the state directory from the previous process, with what that has learnt since this one started. */
   async takeOver(last: SavedFleet | undefined): Promise<void> {
     const { lifecycle, fleet } = this.server
     lifecycle.ownsState.set(true)
     if (last !== undefined) await fleet.recall(last)
-    // Urgent changes reach the others only after the first beat that writes.
-    void fleet.beat()
     await fleet.save()
   }
 

@@ -101,7 +101,9 @@ export function runProcess(run: ServerRun, options: StartOptions, claimed: Claim
   async function replace(before: Predecessor): Promise<void> {
     const { feedWatchdog } = await supervisor
     await control.listen(held)
-    const last = await before.end()
+    const ended = before.end()
+    run.takeEntry()
+    const last = await ended
     feedWatchdog()
     standBeside()
     lifecycle.onStop(takePassedLock(stateDir))
