@@ -152,6 +152,14 @@ describe('a process that starts with the saved state of another', () => {
     }
   })
 
+  test.each([undefined, 'x', {}, 2_000_000.5, 1e300, Number.MAX_SAFE_INTEGER])(
+    'a process is heard although its saved incarnation is %p',
+    async (incarnation) => {
+      await world.beats(1, startCopy({ remembered: { ...first.replicator.memory(), incarnation } }), other)
+      expect(other.entryOf(AMS)?.body).toEqual({ who: 'copy' })
+    },
+  )
+
   test.each([5, 2_000_000])(
     'a restart at time %i is no conflict, although a store shows ever later entries from before',
     async (startedAt) => {

@@ -44,8 +44,8 @@ export class OwnEntry {
     this.#start = start
     this.#predecessor = predecessor
     this.#signer = signer
-    // Readers ignore a version below the one that they remember, which the stores may have lost. The start time is high enough
-    // if the state file is lost too, and the saved incarnation is if the clock has gone back.
+    // Readers ignore a version below the one that they remember, which the stores may have lost. The start time covers
+    // the loss of the state file, and the saved incarnation covers a clock that has gone back.
     this.#incarnation = Math.max(Math.floor(start), predecessor.incarnation + 1)
   }
 

@@ -7,14 +7,14 @@ import { BEAT_MS } from '@windrose/health'
 export class Predecessor {
   /** Epoch milliseconds at which it started; undefined without saved state. */
   readonly start: number | undefined
-  /** Its last saved incarnation; 0 if the saved state has none. */
+  /** Its last saved incarnation; 0 if the saved state has no usable one. */
   readonly incarnation: number
   #rises = 0
   #roseAt = Number.NEGATIVE_INFINITY
 
   constructor(start: number | undefined, incarnation = 0) {
     this.start = start
-    this.incarnation = incarnation
+    this.incarnation = Number.isSafeInteger(incarnation + 1) ? incarnation : 0
   }
 
   /** Whether it was seen to run on beside this process. */
