@@ -63,6 +63,7 @@ function wasInterrupted({ world, history }: NoticeSample, { kind, service }: Not
 function endsWithLateWitness({ world, notice, before }: NoticeSample, rival: Notice): boolean {
   if (notice.status !== 'up' || notice.from === rival.from || notice.at - rival.at >= RESPONSE_MS) return false
   const pages = openIn(before.slice(0, -1))
+  if (pages.length === 0) return false
   return [notice.from, rival.from].some(
     (witness) =>
       pages.every(({ from, seenFrom }) => from === witness && seenFrom.join() === witness.site) &&
