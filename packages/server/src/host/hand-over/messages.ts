@@ -1,6 +1,5 @@
 import { openSync } from 'node:fs'
 import type { Socket } from 'node:net'
-import { createInterface } from 'node:readline'
 import type { XdpAttachment } from '@windrose/answering'
 import type { Build } from '@windrose/api'
 import type { SavedFleet } from '@windrose/fleet'
@@ -44,10 +43,17 @@ export function handOverPath(stateDir: string): string {
   return `/proc/self/fd/${openSync(stateDir, 'r')}/takeover`
 }
 
-/** Calls `onLine` for each line that arrives. Errors are ignored: if the other side disappears, the socket closes. */
+/**
+ * Calls `onLine` for each whole line that arrives. If the other side disappears, the socket closes: errors are ignored, and so is
+ * an unfinished line, which node:readline would deliver.
+ */
 export function readLines(socket: Socket, onLine: (line: string) => void): void {
   socket.on('error', () => undefined)
-  createInterface({ input: socket })
-    .on('line', onLine)
-    .on('error', () => undefined)
+  let begun = ''
+  socket.setEncoding('utf8').on('data', (text: string) => {
+    const lines = text.split('\n')
+    lines[0] = begun + lines[0]
+    begun = lines.pop()!
+    for (const line of lines) onLine(line)
+  })
 }

@@ -1,4 +1,5 @@
 import { mkdtempSync, rmSync } from 'node:fs'
+import { connect } from 'node:net'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { loadLibc } from '@windrose/system'
@@ -34,6 +35,36 @@ test('an upgrade whose new process hangs or does not exist is given up, another 
   expect(await requestUpgrade(stateDir, ['sleep'], 1)).toEqual({
     problem: 'that server runs elsewhere: run "windrose upgrade" on its own machine',
   })
-  stop()
+  await stop()
   rmSync(stateDir, { recursive: true })
+})
+
+test('the old process does not stop before it has sent a last state that is larger than the buffer of the socket', async () => {
+  const stateDir = mkdtempSync(join(tmpdir(), 'windrose-offer-'))
+  const octets = 32_000_000
+  let onLeft: () => void
+  const left = new Promise<void>((resolve) => {
+    onLeft = resolve
+  })
+  const stop = await offerHandOver({
+    libc: await loadLibc(),
+    stateDir,
+    log: await createLog({ level: 'fatal' }),
+    sockets: () => [0],
+    state: () => ({}),
+    leaveTo: async () => {
+      onLeft()
+      return { verdicts: 'x'.repeat(octets) }
+    },
+    upgradeMs: 180_000,
+  })
+  const successor = connect(join(stateDir, 'takeover')).resume()
+  successor.write('{"ask":"sockets","pid":1,"version":"0.4.0"}\n{"ask":"end"}\n')
+  await left
+  await stop()
+  const { bytesRead } = successor
+  successor.destroy()
+  rmSync(stateDir, { recursive: true })
+  // The kernel still holds the rest, and keeps it when the sender exits.
+  expect(bytesRead).toBeGreaterThan(octets / 2)
 })

@@ -3,7 +3,7 @@ import { createServer, type Socket } from 'node:net'
 import { descriptorOf, descriptorsOf, FDS_MAX, sendWithSockets, type XdpAttachment } from '@windrose/answering'
 import { type Build, printBuild } from '@windrose/api'
 import type { SavedFleet } from '@windrose/fleet'
-import { type Libc, putBehind } from '@windrose/system'
+import { type Libc, putBehind, realClock, within } from '@windrose/system'
 import type { Logger } from 'pino'
 import { BUILD, COMMIT, VERSION } from '../../version.ts'
 import {
@@ -32,13 +32,17 @@ interface Offer {
   readonly upgradeMs: number
 }
 
-/** Lets another process of the same user take over from this one, one at a time. Returns a function that ends the offer. */
-export async function offerHandOver(offer: Offer): Promise<() => void> {
+/**
+ * Lets another process of the same user take over from this one, one at a time. Returns a function that ends the offer. Wait for it
+ * before the exit, which would cut off a large last state.
+ */
+export async function offerHandOver(offer: Offer): Promise<() => Promise<void>> {
   const { libc, stateDir, log } = offer
   /** The process that has the sockets, but does not answer yet. */
   let next: ({ readonly pid: number; readonly socket: Socket } & Build) | undefined
   let upgrade: { readonly reply: (outcome: UpgradeOutcome) => void; readonly fail: (why: string) => void } | undefined
   let isReplaced = false
+  let lastSent = Promise.resolve()
 
   const answer = async (socket: Socket, request: HandOverRequest): Promise<void> => {
     if (request.ask === 'upgrade') startUpgrade(socket, request.command, request.of)
@@ -60,7 +64,8 @@ export async function offerHandOver(offer: Offer): Promise<() => void> {
     if (next?.socket !== socket) return
     const { pid, version, commit } = next
     isReplaced = true
-    send(socket, await offer.leaveTo(pid))
+    lastSent = offer.leaveTo(pid).then((last) => within(realClock, SEND_MS, send(socket, last)))
+    await lastSent
     upgrade?.reply({ pid, before: VERSION, commitBefore: COMMIT, version, commit })
     log.info(
       { event: 'taken_over', pid, version, commit },
@@ -135,10 +140,11 @@ export async function offerHandOver(offer: Offer): Promise<() => void> {
   })
   chmodSync(`${path}.${process.pid}`, 0o600)
   renameSync(`${path}.${process.pid}`, path)
-  return () => {
+  return async () => {
     server.close()
     if (!isReplaced) rmSync(path, { force: true })
     closeSync(Number(path.split('/')[4]))
+    await lastSent
   }
 }
 
@@ -162,10 +168,11 @@ function give({ libc, sockets, state }: Offer, socket: Socket, xdp: readonly Xdp
     const isMore = i + FDS_MAX < fds.length
     sendWithSockets(libc, descriptorOf(socket)!, Uint8Array.of(isMore ? 1 : 0), fds.slice(i, i + FDS_MAX))
   }
-  send(socket, state(), xdp)
+  void send(socket, state(), xdp)
 }
 
-function send(socket: Socket, state: SavedFleet, xdp: readonly XdpAttachment[] = []): void {
+/** Resolves when the kernel has all of it, or the other side is gone. */
+function send(socket: Socket, state: SavedFleet, xdp: readonly XdpAttachment[] = []): Promise<void> {
   const sent: HandOverState = {
     format: HAND_OVER_FORMAT,
     pid: process.pid,
@@ -173,7 +180,8 @@ function send(socket: Socket, state: SavedFleet, xdp: readonly XdpAttachment[] =
     state,
     ...(xdp.length > 0 && { xdp }),
   }
-  socket.write(`${JSON.stringify(sent)}\n`)
+  const line = `${JSON.stringify(sent)}\n`
+  return new Promise((resolve) => socket.write(line, () => resolve()))
 }
 
 function refuse(socket: Socket, problem: string): void {
@@ -181,3 +189,5 @@ function refuse(socket: Socket, problem: string): void {
 }
 
 const POLL_MS = 50
+/** This process answers with its last verdicts while it waits, so a successor that hangs must not keep it. */
+const SEND_MS = 30_000
