@@ -23,7 +23,7 @@ export interface Predecessor extends Build {
   readonly fds: readonly number[]
   readonly xdp: readonly XdpAttachment[]
   readonly state: SavedFleet
-  /** Tells it that this process answers now. Returns its last state; undefined if it died first. */
+  /** Tells it that this process answers now. Returns its last state; undefined if it ended before it had sent all of it. */
   end(): Promise<SavedFleet | undefined>
   /** Tells it why this process cannot replace it. */
   refuse(problem: string): void

@@ -110,6 +110,12 @@ export function runProcess(run: ServerRun, options: StartOptions, claimed: Claim
     await run.takeOver(last)
     const { pid, version, commit } = before
     log.info({ event: 'took_over', pid, version, commit }, `took over from windrose ${printBuild(before)} (pid ${pid})`)
+    if (last === undefined) {
+      log.warn(
+        { event: 'takeover_incomplete', pid },
+        `process ${pid} ended before it had sent its last state; check overrides that were set or cleared during the takeover`,
+      )
+    }
     // It may have reloaded, or transferred a zone, after this process read the files.
     // DNSSEC keys are not among the files.
     const { configuration: read, keys } = served.current.compiled
