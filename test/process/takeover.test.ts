@@ -1,5 +1,5 @@
 import { readdirSync, readFileSync, writeFileSync } from 'node:fs'
-import { createServer, type Socket } from 'node:net'
+import { createServer, type Server, type Socket } from 'node:net'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { loadLibc } from '@windrose/system'
 import { readLines } from '../../packages/server/src/host/hand-over/messages.ts'
@@ -124,39 +124,50 @@ describe('a takeover', () => {
   })
 })
 
-test('a new process sends heartbeats while the last state of the old one is late, and goes on if that state is cut off', async () => {
-  const redis = await RedisServer.start()
-  const client = redis.client()
-  const health = `health: { vantage: fra, name: ns1, control: [], stores: ["${redis.url}"] }`
-  const own = await startServer({ ...FILES, 'windrose.yaml': FILES['windrose.yaml'] + health })
-  await own.halt()
-  await client.flushall()
-  let ending: Socket | undefined
-  const old = createServer((socket) =>
-    readLines(socket, (line) => {
-      if (JSON.parse(line).ask === 'end') ending = socket
-      else socket.write(`\0${JSON.stringify({ format: 1, pid: process.pid, version: '0.4.0', state: {} })}\n`)
-    }),
-  ).listen(`${own.folder}/state/takeover`)
-  const next = new Running(process.execPath, [WINDROSE, 'serve', '-c', `${own.folder}/windrose.yaml`, '--takeover'])
-  try {
-    await eventually(
-      async () => ending !== undefined && (await client.exists('windrose:{default}:server:fra/ns1')),
-      Boolean,
-    )
-    ending!.end('{"format":1,"state":{"verd')
+describe('a takeover from an earlier release whose last state is late, and then cut off', () => {
+  let redis: RedisServer
+  let client: ReturnType<RedisServer['client']>
+  let own: TestServer
+  let old: Server
+  let next: Running
+  let ending: Socket
+  const entry = async () => JSON.parse(await client.get('windrose:{default}:server:fra/ns1'))
+
+  beforeAll(async () => {
+    redis = await RedisServer.start()
+    client = redis.client()
+    const health = `health: { vantage: fra, name: ns1, control: [], stores: ["${redis.url}"] }`
+    own = await startServer({ ...FILES, 'windrose.yaml': FILES['windrose.yaml'] + health })
+    await own.halt()
+    await client.flushall()
+    old = createServer((socket) =>
+      readLines(socket, (line) => {
+        if (JSON.parse(line).ask === 'end') ending = socket
+        else socket.write(`\0${JSON.stringify({ format: 1, pid: process.pid, version: '0.4.0', state: {} })}\n`)
+      }),
+    ).listen(`${own.folder}/state/takeover`)
+    next = new Running(process.execPath, [WINDROSE, 'serve', '-c', `${own.folder}/windrose.yaml`, '--takeover'])
+  })
+
+  afterAll(async () => {
+    await next?.stop()
+    old?.close()
+    client?.disconnect()
+    await Promise.all([own?.stop(), redis?.stop()])
+  })
+
+  test('the new process sends heartbeats meanwhile, then warns, and outbids what the old one may have written', async () => {
+    const first = await eventually(async () => ending && (await entry()), Boolean)
+    await eventually(entry, ({ beat }) => beat > first.beat)
+    ending.end('{"format":1,"state":{"verd')
     await eventually(
       () => next.output,
       (output) => output.includes('"event":"answering"'),
     )
     expect(next.output).toContain('"event":"takeover_incomplete"')
     expect((await statusOf(own)).pid).toBe(next.process.pid)
-  } finally {
-    await next.stop()
-    old.close()
-    client.disconnect()
-    await Promise.all([own.stop(), redis.stop()])
-  }
+    await eventually(entry, ({ life }) => life === first.life + 2)
+  })
 })
 
 /** Drains the site iad again and again until `end`, and a bit longer. Returns the drains that were confirmed. */

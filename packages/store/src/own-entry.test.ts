@@ -202,16 +202,21 @@ describe.each([ORD, PROBE])('a takeover, as %s reads it', (key) => {
     expect([old.problems, next.problems]).toEqual([[], []])
   })
 
-  test.each([
+  const DISTURBANCES = [
     ['the stores restart', () => world.memories.map((memory) => memory.empty())],
     ['it has urgent news', () => next.replicator.publish({ who: 'next' }, true)],
-  ])('the new process is heard from its first beat after a takeover, even if %s before', async (_, disturb) => {
-    await world.beats(3, next, old, reader)
-    owner = 'next'
-    disturb()
-    await world.beats(1, next, reader)
-    expect(reader.entryOf(AMS)?.body).toEqual({ who: 'next' })
-  })
+  ]
+
+  test.each(DISTURBANCES)(
+    'the new process is heard from its first beat after a takeover, even if %s before',
+    async (_, disturb) => {
+      await world.beats(3, next, old, reader)
+      owner = 'next'
+      disturb()
+      await world.beats(1, next, reader)
+      expect(reader.entryOf(AMS)?.body).toEqual({ who: 'next' })
+    },
+  )
 
   test('the old process is still heard after a takeover that failed', async () => {
     await world.beats(3, old, next, reader)
@@ -237,6 +242,34 @@ describe.each([ORD, PROBE])('a takeover, as %s reads it', (key) => {
     old.replicator.publish({ who: 'late' }, true)
     await world.beats(1, reader)
     expect(reader.entryOf(AMS)?.body).toEqual({ who: 'next' })
+  })
+
+  test.each(DISTURBANCES)(
+    'the new process outbids the last write of an earlier release, even if %s',
+    async (_, disturb) => {
+      const remembered = { ...old.replicator.memory(), incarnation: undefined }
+      next = start('next', { remembered, mayWrite: () => owner === 'next' })
+      await world.beats(1, next, old, reader)
+      owner = 'next'
+      await world.beats(1, next, reader)
+      owner = 'old'
+      await world.beats(1, old, reader)
+      expect(reader.entryOf(AMS)?.body).toEqual({ who: 'old' })
+      owner = 'next'
+      next.replicator.outbidPredecessor()
+      disturb()
+      await world.beats(1, next, reader)
+      expect(reader.entryOf(AMS)?.body).toEqual({ who: 'next' })
+    },
+  )
+
+  test('after a takeover from this release, readers do not have to read the parts a second time', async () => {
+    owner = 'next'
+    await world.beats(1, next, reader)
+    const { incarnation } = reader.entryOf(AMS)
+    next.replicator.outbidPredecessor()
+    await world.beats(1, next, reader)
+    expect(reader.entryOf(AMS)).toMatchObject({ incarnation, body: { who: 'next' } })
   })
 
   test('it is no conflict if an old process of an earlier release writes once more after the takeover', async () => {

@@ -129,6 +129,14 @@ export class OwnEntry {
     }
   }
 
+  /**
+   * A release before 0.5.0, which saves no incarnation, writes until it exits. It may have risen one above this process, and
+   * readers may have that version although no store has it any more.
+   */
+  outbidPredecessor(): void {
+    if (this.#predecessor.incarnation === 0) this.#riseAbove(this.#incarnation + 1)
+  }
+
   /** The entries that a store lacks: parts first, then the beat that names them. */
   write(place: OwnPlace, now: number): readonly StoreEntry[] {
     // Parts expire. And after a change of keys, new processes know only the new key.

@@ -174,6 +174,11 @@ export class Replicator {
     this.#report({ event: 'name_in_use', key: this.#key, message })
   }
 
+  /** Call it when the old process of a takeover has exited. The next beat is then above all that it can have written. */
+  outbidPredecessor(): void {
+    this.#own.outbidPredecessor()
+  }
+
   /** State to save for the next start. `parts` are the parts to include: an agent's `checks`. */
   memory(parts: readonly string[] = []): ReplicatorMemory {
     return { start: this.#options.startedAt, incarnation: this.#own.incarnation, entries: this.#entries.save(parts) }

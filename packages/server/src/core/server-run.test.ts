@@ -31,10 +31,11 @@ test('a new process writes to the stores once it has told the old one to end, wi
   const { run } = startFeatures({ host, lifecycle, log, self, compiled, configFile, inherited: old.fleet.state })
   const during = await startOfWriter()
   void old.lifecycle.leave()
-  run.takeEntry()
+  const oldOwnsEntry = old.lifecycle.ownsEntry
+  run.takeEntry(new Promise(() => undefined))
   await old.fleet.beat()
   const after = await startOfWriter()
   await lifecycle.stop()
   await old.close()
-  expect([during, after]).toEqual([before, before + 1000])
+  expect([during, oldOwnsEntry, after]).toEqual([before, false, before + 1000])
 })

@@ -50,12 +50,14 @@ export class ServerRun {
   }
 
   /**
-   * Begins to write this server's entry. Call it as soon as the previous process was told to end: that one falls silent at once, but
-   * may wait for its disk for longer than the fleet waits for a beat.
+   * Begins to write this server's entry. Call it as soon as the previous process was told to end: that one stops its beats, but
+   * may wait for its disk for longer than the fleet waits for a beat. `exited` resolves when it is gone.
    */
-  takeEntry(): void {
-    this.server.lifecycle.ownsEntry = true
-    void this.server.fleet.beat()
+  takeEntry(exited: Promise<void>): void {
+    const { lifecycle, fleet } = this.server
+    lifecycle.ownsEntry = true
+    void fleet.beat()
+    void exited.then(() => fleet.outbidPredecessor())
   }
 
   /** Takes the state directory from the previous process, with what that has learnt since this one started. */

@@ -25,6 +25,8 @@ export interface Predecessor extends Build {
   readonly state: SavedFleet
   /** Tells it that this process answers now. Returns its last state; undefined if it ended before it had sent all of it. */
   end(): Promise<SavedFleet | undefined>
+  /** Resolves when it has exited. */
+  readonly exited: Promise<void>
   /** Tells it why this process cannot replace it. */
   refuse(problem: string): void
 }
@@ -42,6 +44,7 @@ export async function findPredecessor(libc: Libc, stateDir: string): Promise<Pre
     isMore = received.text[0] === 1
   }
   const socket = new Socket({ fd: over })
+  const exited = new Promise<void>((resolve) => socket.once('close', () => resolve()))
   const states: HandOverState[] = []
   readLines(socket, (text) => states.push(JSON.parse(text)))
   const next = async (): Promise<HandOverState | undefined> => {
@@ -68,6 +71,7 @@ export async function findPredecessor(libc: Libc, stateDir: string): Promise<Pre
       const last = await next()
       return last === undefined || 'problem' in last ? undefined : last.state
     },
+    exited,
     refuse: (problem) => socket.write(line({ ask: 'refuse', problem })),
   }
 }

@@ -102,7 +102,7 @@ export function runProcess(run: ServerRun, options: StartOptions, claimed: Claim
     const { feedWatchdog } = await supervisor
     await control.listen(held)
     const ended = before.end()
-    run.takeEntry()
+    run.takeEntry(before.exited)
     const last = await ended
     feedWatchdog()
     standBeside()
@@ -113,7 +113,7 @@ export function runProcess(run: ServerRun, options: StartOptions, claimed: Claim
     if (last === undefined) {
       log.warn(
         { event: 'takeover_incomplete', pid },
-        `process ${pid} ended before it had sent its last state; check overrides that were set or cleared during the takeover`,
+        `process ${pid} ended before it had sent its last state; check the overrides and revocations that it received during the takeover`,
       )
     }
     // It may have reloaded, or transferred a zone, after this process read the files.
