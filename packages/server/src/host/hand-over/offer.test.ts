@@ -68,3 +68,26 @@ test('the old process does not stop before it has sent a last state that is larg
   // The kernel still holds the rest, and keeps it when the sender exits.
   expect(bytesRead).toBeGreaterThan(octets / 2)
 })
+
+test('an upgrade fails if its new process dies before it has the last state', async () => {
+  const stateDir = mkdtempSync(join(tmpdir(), 'windrose-offer-'))
+  const stop = await offerHandOver({
+    libc: await loadLibc(),
+    stateDir,
+    log: await createLog({ level: 'fatal' }),
+    sockets: () => [0],
+    state: () => ({}),
+    leaveTo: async (pid) => {
+      process.kill(pid, 'SIGKILL')
+      return { verdicts: 'x'.repeat(32_000_000) }
+    },
+    args: [join(stateDir, 'takeover')],
+    upgradeMs: 180_000,
+  })
+  const successor = `require('node:net').connect(process.argv[1]).resume()
+    .write('{"ask":"sockets","pid":' + process.pid + ',"version":"0.5.0"}\\n{"ask":"end"}\\n')`
+  const outcome = await requestUpgrade(stateDir, [process.execPath, '-e', successor], process.pid)
+  await stop()
+  rmSync(stateDir, { recursive: true })
+  expect(outcome).toEqual({ problem: expect.stringMatching(/died or hangs, .*restart the server$/) })
+})

@@ -42,7 +42,7 @@ export async function offerHandOver(offer: Offer): Promise<() => Promise<void>> 
   let next: ({ readonly pid: number; readonly socket: Socket } & Build) | undefined
   let upgrade: { readonly reply: (outcome: UpgradeOutcome) => void; readonly fail: (why: string) => void } | undefined
   let isReplaced = false
-  let lastSent = Promise.resolve()
+  let lastSent: Promise<boolean | undefined> | undefined
 
   const answer = async (socket: Socket, request: HandOverRequest): Promise<void> => {
     if (request.ask === 'upgrade') startUpgrade(socket, request.command, request.of)
@@ -65,7 +65,12 @@ export async function offerHandOver(offer: Offer): Promise<() => Promise<void>> 
     const { pid, version, commit } = next
     isReplaced = true
     lastSent = offer.leaveTo(pid).then((last) => within(realClock, SEND_MS, send(socket, last)))
-    await lastSent
+    if (!(await lastSent)) {
+      const problem = `the new process (pid ${pid}) died or hangs, and the old one has already left; restart the server`
+      upgrade?.reply({ problem })
+      log.error({ event: 'takeover_failed', pid }, problem)
+      return
+    }
     upgrade?.reply({ pid, before: VERSION, commitBefore: COMMIT, version, commit })
     log.info(
       { event: 'taken_over', pid, version, commit },
@@ -171,8 +176,8 @@ function give({ libc, sockets, state }: Offer, socket: Socket, xdp: readonly Xdp
   void send(socket, state(), xdp)
 }
 
-/** Resolves when the kernel has all of it, or the other side is gone. */
-function send(socket: Socket, state: SavedFleet, xdp: readonly XdpAttachment[] = []): Promise<void> {
+/** Resolves to true when the kernel has all of it, and to false if the other side is gone. */
+function send(socket: Socket, state: SavedFleet, xdp: readonly XdpAttachment[] = []): Promise<boolean> {
   const sent: HandOverState = {
     format: HAND_OVER_FORMAT,
     pid: process.pid,
@@ -181,7 +186,7 @@ function send(socket: Socket, state: SavedFleet, xdp: readonly XdpAttachment[] =
     ...(xdp.length > 0 && { xdp }),
   }
   const line = `${JSON.stringify(sent)}\n`
-  return new Promise((resolve) => socket.write(line, () => resolve()))
+  return new Promise((resolve) => socket.write(line, (error) => resolve(!error && !socket.destroyed)))
 }
 
 function refuse(socket: Socket, problem: string): void {
