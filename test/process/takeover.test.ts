@@ -138,6 +138,7 @@ describe('a takeover from an earlier release whose last state is late, and then 
     client = redis.client()
     const health = `health: { vantage: fra, name: ns1, control: [], stores: ["${redis.url}"] }`
     own = await startServer({ ...FILES, 'windrose.yaml': FILES['windrose.yaml'] + health })
+    await own.verb('drain', 'fra', '--reason', 'only on disk')
     await own.halt()
     await client.flushall()
     old = createServer((socket) =>
@@ -156,7 +157,7 @@ describe('a takeover from an earlier release whose last state is late, and then 
     await Promise.all([own?.stop(), redis?.stop()])
   })
 
-  test('the new process sends heartbeats meanwhile, then warns, and outbids what the old one may have written', async () => {
+  test('the new process sends heartbeats meanwhile, takes the drains from the disk, and outbids what the old one may have written', async () => {
     const first = await eventually(async () => ending && (await entry()), Boolean)
     await eventually(entry, ({ beat }) => beat > first.beat)
     ending.end('{"format":1,"state":{"verd')
@@ -165,7 +166,7 @@ describe('a takeover from an earlier release whose last state is late, and then 
       (output) => output.includes('"event":"answering"'),
     )
     expect(next.output).toContain('"event":"takeover_incomplete"')
-    expect((await statusOf(own)).pid).toBe(next.process.pid)
+    expect(await statusOf(own)).toMatchObject({ pid: next.process.pid, overrides: [{ reason: 'only on disk' }] })
     await eventually(entry, ({ life }) => life === first.life + 2)
   })
 })

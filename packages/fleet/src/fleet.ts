@@ -29,6 +29,7 @@ import { Pushes, PushSharing } from './instructions/pushes.ts'
 import { findProblems } from './problems/find-problems.ts'
 import { type ProblemClock, Problems } from './problems/problems.ts'
 import { ServiceProblems, type UnservedSubject } from './problems/service-problems.ts'
+import type { RestoredFleet } from './state/read-saved-fleet.ts'
 import { StateSaver } from './state/state-saver.ts'
 import { TableUpdater } from './table/table-updater.ts'
 import type { EndpointIndex } from './verdicts/endpoint-index.ts'
@@ -377,7 +378,7 @@ export class Fleet {
   }
 
   /** Adds what operators and targets sent to the previous process after it handed over its `state`. */
-  async recall(last: SavedFleet): Promise<void> {
+  async recall(last: Partial<RestoredFleet>): Promise<void> {
     const hasPushes = this.pushes.merge(last.pushes, this.clock.now())
     const hasInstructions = this.#instructions.merge(last, this.clock.timeMs())
     if (hasPushes || hasInstructions) this.step()

@@ -10,8 +10,6 @@ import {
 } from '@windrose/fleet'
 import { BEAT_MS, evaluateRule, NO_MEMORY, NOT_BEFORE_MS, saveMemory, TargetState } from '@windrose/health'
 import type { Store } from '@windrose/store'
-import type { StateFile } from '@windrose/system'
-import type { Logger } from 'pino'
 import { followKeys } from './follow-keys.ts'
 import type { ServerBase, ServerOptions } from './server.ts'
 import { SpareInstructions } from './spare-instructions.ts'
@@ -51,7 +49,7 @@ export function openFleet(
         host.startProber({ ...self, resolvers, localDir: health.localDir, beside, memory, onStateChange, log }),
       clock: host.clock,
       notBefore: NOT_BEFORE_MS,
-      saved: inherited ?? loadState(file, log) ?? earlierState(base, endpointIndex),
+      saved: inherited ?? loadState(base) ?? earlierState(base, endpointIndex),
       mayWrite: () => lifecycle.ownsEntry,
       save: async (state) => {
         if (ownsState.current) await file.save(() => state)
@@ -95,8 +93,11 @@ function logVerdictChanges(
   }
 }
 
-function loadState(file: StateFile, log: Logger): RestoredFleet | undefined {
-  const content = file.load(log, { level: 'error', loss: 'overrides in it are lost unless a store has them' })
+export function loadState({ stateFile, log }: ServerBase): RestoredFleet | undefined {
+  const content = stateFile(STATE_FILE, STATE_FORMAT).load(log, {
+    level: 'error',
+    loss: 'overrides in it are lost unless a store has them',
+  })
   return content && readSavedFleet(content)
 }
 

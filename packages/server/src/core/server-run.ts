@@ -4,6 +4,7 @@ import type { Fleet, SavedFleet } from '@windrose/fleet'
 import type { Value } from '@windrose/system'
 import type { Logger } from 'pino'
 import { FIRST_ANSWER_WAIT_MS } from './lifecycle.ts'
+import { loadState } from './open-fleet.ts'
 import type { Server } from './server.ts'
 
 /** A server whose features have started. Its process takes it through these steps, and so can a simulation. */
@@ -60,11 +61,14 @@ export class ServerRun {
     void exited.then(() => fleet.outbidPredecessor())
   }
 
-  /** Takes the state directory from the previous process, with what that has learnt since this one started. */
+  /**
+   * Takes the state directory from the previous process, with what that has learnt since this one started. Without its `last` state,
+   * the state file has the instructions that it confirmed. The pushes there are left out, because they would seem younger than they are.
+   */
   async takeOver(last: SavedFleet | undefined): Promise<void> {
     const { lifecycle, fleet } = this.server
     lifecycle.ownsState.set(true)
-    if (last !== undefined) await fleet.recall(last)
+    await fleet.recall(last ?? { ...loadState(this.server), pushes: undefined })
     await fleet.save()
   }
 

@@ -113,7 +113,7 @@ export function runProcess(run: ServerRun, options: StartOptions, claimed: Claim
     if (last === undefined) {
       log.warn(
         { event: 'takeover_incomplete', pid },
-        `process ${pid} ended before it had sent its last state; check the overrides and revocations that it received during the takeover`,
+        `process ${pid} ended before it had sent its last state; using its state file, which may lack an override sent at that very moment`,
       )
     }
     // It may have reloaded, or transferred a zone, after this process read the files.
