@@ -29,6 +29,7 @@ import { Pushes, PushSharing } from './instructions/pushes.ts'
 import { findProblems } from './problems/find-problems.ts'
 import { type ProblemClock, Problems } from './problems/problems.ts'
 import { ServiceProblems, type UnservedSubject } from './problems/service-problems.ts'
+import { makeSavedFleet } from './state/make-saved-fleet.ts'
 import type { RestoredFleet } from './state/read-saved-fleet.ts'
 import { StateSaver } from './state/state-saver.ts'
 import { TableUpdater } from './table/table-updater.ts'
@@ -91,7 +92,12 @@ export class Fleet {
     this.#hasHeard = this.#hasCaughtUp || (saved !== undefined && saved.unheard !== true)
     this.problems = new Problems(log, this.clock)
     this.capacity = new LoadSharing(options.counted ?? (() => ({ pools: [], moved: [] })), saved?.shares)
-    this.#saver = new StateSaver({ ...options, now, problems: this.problems, state: () => this.#saveInSteps() })
+    this.#saver = new StateSaver({
+      ...options,
+      now,
+      problems: this.problems,
+      state: () => makeSavedFleet(this, this.#instructions, this.#prober, this.#replicator),
+    })
     this.verdicts = new Verdicts(saved?.verdicts ?? {}, now(), saved)
     // When a site with thousands of endpoints fails, its results arrive one after the other, and a step reads all of them.
     const soon = (run: () => void): (() => void) => {
@@ -357,24 +363,6 @@ export class Fleet {
   /** The present state to save for the next start. */
   get state(): SavedFleet {
     return this.#saver.state
-  }
-
-  *#saveInSteps(): Generator<void, SavedFleet> {
-    const now = this.clock.now()
-    const verdicts = yield* this.verdicts.save(now)
-    return {
-      verdicts,
-      newcomers: this.verdicts.newcomers.saved,
-      pools: this.verdicts.pools.save(now, this.#endpointIndex.configuration.health.rampMs),
-      unreliable: this.verdicts.unreliable.save(now),
-      absent: this.verdicts.absent.saved,
-      ...this.#instructions.saved,
-      pushes: this.pushes.save(this.#endpointIndex, now),
-      shares: this.capacity.state,
-      prober: this.#prober.memory(),
-      exchange: this.#replicator.memory(),
-      ...(this.#hasHeard ? {} : { unheard: true }),
-    }
   }
 
   /** Adds what operators and targets sent to the previous process after it handed over its `state`. */
