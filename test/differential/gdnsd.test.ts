@@ -71,7 +71,8 @@ describe('a configuration of gdnsd, imported,', () => {
   describe('compared by windrose diff-answers', () => {
     const diff = (...args: string[]) => {
       const servers = ['--server', `127.0.0.1:${world.server.port}`, '--against', `127.0.0.1:${world.gdnsd.port}`]
-      return windrose('diff-answers', ...servers, '--rate', '100000', ...args)
+      // On a busy machine, this process or a server can stand still for longer than the default timeout.
+      return windrose('diff-answers', ...servers, '--rate', '100000', '--timeout', '20000', ...args)
     }
 
     test('gives the same answers in every state, except for the listed differences', async () => {

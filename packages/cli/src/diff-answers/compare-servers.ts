@@ -3,7 +3,7 @@ import { printName, printRtype } from '@windrose/dns'
 import { printPrefix } from '@windrose/ip'
 import { progress } from '../progress/progress.ts'
 import type { AskedQuery, Asker } from './asker.ts'
-import { agree, type DifferenceKind, differencesOf, SeenAnswers, summarise } from './seen-answers.ts'
+import { type DifferenceKind, differencesOf, evidenceOf, SeenAnswers, summarise } from './seen-answers.ts'
 
 /** Limits for the comparison of two servers. */
 interface CompareManner {
@@ -51,9 +51,8 @@ export interface DiffReport {
 /**
  * Sends the same questions to two servers and compares the answers.
  *
- * A question with different answers is repeated up to `asks` times, until both servers have given the same set of records,
- * because answers may be random. It also stops when each server has given the same answer eight times. A record counts as a
- * difference only if one server gave it in eight answers and the other never did: a random choice may miss rarer ones.
+ * Answers may be random, so a record counts as a difference only if one server has given it often, and the other never. A question
+ * is repeated until that is so, or until no such record is frequent enough to get there within `asks` tries.
  */
 export async function compareServers(
   queries: readonly AskedQuery[],
@@ -64,8 +63,15 @@ export async function compareServers(
   const byKind: Record<DifferenceKind, number> = { lost: 0, rcode: 0, answers: 0, scope: 0, ttl: 0 }
   const examples: AnswerDifference[] = []
   const ttls = new Map<string, NameTtls>()
+  const needed = neededEvidence(manner.asks)
   let different = 0
   let asked = 0
+
+  function isUndecided(ours: SeenAnswers, theirs: SeenAnswers): boolean {
+    if (ours.isLost || theirs.isLost) return false
+    const evidence = evidenceOf(ours, theirs)
+    return evidence < needed && evidence / ours.asked >= needed / manner.asks
+  }
 
   async function compareOne(query: AskedQuery): Promise<void> {
     const ours = new SeenAnswers()
@@ -76,9 +82,9 @@ export async function compareServers(
       ours.add(our && summarise(our, query))
       theirs.add(their && summarise(their, query))
       asked += 2
-    } while (ours.asked < manner.asks && !isSettled(ours, theirs))
+    } while (isUndecided(ours, theirs))
     addTtls(ttls, query, ours, theirs)
-    const kinds = differencesOf(ours, theirs, Math.min(OFTEN, ours.asked))
+    const kinds = differencesOf(ours, theirs, needed)
     for (const kind of kinds) {
       byKind[kind]++
       if (byKind[kind] <= manner.examples) examples.push(exampleOf(kind, query, ours, theirs))
@@ -101,13 +107,14 @@ export async function compareServers(
   return { queries: queries.length, equal: queries.length - different, different, asked, byKind, examples }
 }
 
-function isSettled(ours: SeenAnswers, theirs: SeenAnswers): boolean {
-  if (ours.lost > 0 || theirs.lost > 0) return true
-  return agree(ours, theirs) || (ours.asked >= OFTEN && ours.isConstant && theirs.isConstant)
+/**
+ * How often one server must give a record that the other never gives. Two equal servers do that n times with a chance of at most
+ * 2 in 2^n, whatever the record's share, so 30 is safe for a whole query log. Few tries need a lower bar, or they would find only
+ * the records that are in most answers.
+ */
+function neededEvidence(asks: number): number {
+  return Math.min(30, Math.max(8, Math.ceil(asks / 5)), Math.max(1, asks))
 }
-
-/** With an even choice between two answers, one question in thirty thousand looks like a difference. */
-const OFTEN = 8
 
 /** The TTLs of a name and type, from all clients. */
 interface NameTtls {
@@ -153,7 +160,8 @@ function exampleOf(kind: DifferenceKind, query: AskedQuery, ours: SeenAnswers, t
   }
 }
 
-function sideOf({ rcodes, records, ttls, scopes }: SeenAnswers): SideReport {
+function sideOf({ isLost, rcodes, records, ttls, scopes }: SeenAnswers): SideReport {
+  if (isLost) return { rcodes: [], answers: [], ttl: null, scopes: [] }
   return {
     rcodes: [...rcodes.keys()].sort(),
     answers: [...records.keys()].sort(),

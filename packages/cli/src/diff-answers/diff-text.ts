@@ -3,7 +3,7 @@ import type { AnswerDifference, DiffReport, SideReport } from './compare-servers
 import type { DifferenceKind } from './seen-answers.ts'
 
 const MEANINGS: Readonly<Record<DifferenceKind, string>> = {
-  lost: 'queries that only one server answered',
+  lost: 'queries that a server did not answer',
   rcode: 'queries with different response codes',
   answers: 'queries with different answers',
   scope: 'queries with different ECS scopes',

@@ -12,31 +12,25 @@ import {
 /** The answers of one server to one question, which was asked once or several times. */
 export class SeenAnswers {
   asked = 0
-  lost = 0
+  /** Whether a try got no response. */
+  isLost = false
   /** How often each response code was received. */
   readonly rcodes: Map<string, number> = new Map()
   /** The number of answers that contained each record. */
   readonly records: Map<string, number> = new Map()
   readonly scopes: Set<number> = new Set()
   readonly ttls: number[] = []
-  readonly #sets: Set<string> = new Set()
 
   add(summary: AnswerSummary | undefined): void {
     this.asked++
     if (summary === undefined) {
-      this.lost++
+      this.isLost = true
       return
     }
     count(this.rcodes, summary.rcode)
     for (const record of summary.answers) count(this.records, record)
-    this.#sets.add(summary.answers.join(' '))
     if (summary.scope !== undefined) this.scopes.add(summary.scope)
     if (summary.ttl !== undefined) this.ttls.push(summary.ttl)
-  }
-
-  /** Whether every answer was the same. */
-  get isConstant(): boolean {
-    return this.#sets.size <= 1 && this.rcodes.size <= 1
   }
 }
 
@@ -47,29 +41,30 @@ function count(counts: Map<string, number>, key: string): void {
 export type DifferenceKind = 'lost' | 'rcode' | 'answers' | 'scope' | 'ttl'
 
 /**
- * The differences between two servers on one question. A record counts only if one server gave it at least `often` times and the
+ * The differences between two servers on one question. A record counts only if one server gave it at least `needed` times and the
  * other never, because rare random answers may be missed by chance. TTLs are compared by name over all clients.
  */
-export function differencesOf(one: SeenAnswers, other: SeenAnswers, often: number): DifferenceKind[] {
-  const isSilent = (seen: SeenAnswers): boolean => seen.lost === seen.asked
-  if (isSilent(one) || isSilent(other)) return isSilent(one) && isSilent(other) ? [] : ['lost']
+export function differencesOf(one: SeenAnswers, other: SeenAnswers, needed: number): DifferenceKind[] {
+  if (one.rcodes.size === 0 && other.rcodes.size === 0) return []
+  if (one.isLost || other.isLost) return ['lost']
   const kinds: DifferenceKind[] = []
-  if (isOneSided(one.rcodes, other.rcodes, often)) kinds.push('rcode')
-  if (isOneSided(one.records, other.records, often)) kinds.push('answers')
+  if (mostOneSided(one.rcodes, other.rcodes) >= needed) kinds.push('rcode')
+  if (mostOneSided(one.records, other.records) >= needed) kinds.push('answers')
   const isSameScope = one.scopes.size === other.scopes.size && [...one.scopes].every((scope) => other.scopes.has(scope))
   if (!isSameScope) kinds.push('scope')
   return kinds
 }
 
-/** Whether both servers have given the same records and response codes. */
-export function agree(one: SeenAnswers, other: SeenAnswers): boolean {
-  return !isOneSided(one.rcodes, other.rcodes, 1) && !isOneSided(one.records, other.records, 1)
+/** The highest count of a record or response code that only one of the servers has given; 0 if they agree. */
+export function evidenceOf(one: SeenAnswers, other: SeenAnswers): number {
+  return Math.max(mostOneSided(one.rcodes, other.rcodes), mostOneSided(one.records, other.records))
 }
 
-function isOneSided(one: ReadonlyMap<string, number>, other: ReadonlyMap<string, number>, often: number): boolean {
-  const hasOwn = (mine: ReadonlyMap<string, number>, theirs: ReadonlyMap<string, number>): boolean =>
-    [...mine].some(([key, times]) => times >= often && !theirs.has(key))
-  return hasOwn(one, other) || hasOwn(other, one)
+function mostOneSided(one: ReadonlyMap<string, number>, other: ReadonlyMap<string, number>): number {
+  return [...one, ...other].reduce(
+    (most, [key, times]) => (one.has(key) && other.has(key) ? most : Math.max(most, times)),
+    0,
+  )
 }
 
 /** The part of a response that is compared. */

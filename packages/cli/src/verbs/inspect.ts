@@ -195,7 +195,7 @@ export const DIFF_ANSWERS = defineVerb({
     '--types <type...>': { help: 'types to query, with --names', default: ['A', 'AAAA'] },
     '--clients <count>': numberOption('number of random client subnets, with --names; 0 sends none', 1000),
     '--seed <number>': numberOption('seed for the random clients', 1),
-    '--asks <count>': numberOption('maximum tries of a query whose answers differ, since answers may be random', 40),
+    '--asks <count>': numberOption('maximum tries of a query whose answers differ, since answers may be random', 400),
     '--rate <count>': numberOption('maximum packets per second, both servers together', 4000),
     '--concurrency <count>': numberOption('maximum number of concurrent queries', 64),
     '--timeout <ms>': numberOption('how long to wait for an answer, in milliseconds', 1000),
