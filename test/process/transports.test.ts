@@ -45,7 +45,7 @@ function transportSuite(transport: 'mmsg' | 'dgram' | 'xdp'): void {
   let network: VethPair
   let server: TestServer
   let primary: Awaited<ReturnType<typeof startPrimary>>
-  let leave: () => void
+  let leave: (() => void) | undefined
   let proxyPort: number
   const closers: { close(): void }[] = []
   const configuration = (more = ''): string =>
@@ -70,7 +70,7 @@ ${COUNTRIES}server: { udp_threads: 1, xdp: [${isXdp ? 'eth0' : ''}],
   })
 
   afterAll(async () => {
-    leave()
+    leave?.()
     for (const closer of [...closers, primary, network]) closer.close()
     expect(await server.stop()).toBe(0)
   })

@@ -22,7 +22,11 @@ if (values.help || !(minutes > 0)) {
 
 const changes = new Changes()
 await changes.openOrigins()
-const server = await startServer({ 'windrose.yaml': CONFIGURATION, 'soak.example.zone': printZone(0) })
+// A soak has the machine to itself, so the threads keep the priorities of production.
+const server = await startServer(
+  { 'windrose.yaml': CONFIGURATION, 'soak.example.zone': printZone(0) },
+  { env: { NODE_OPTIONS: '' } },
+)
 const resources = new ResourceLog(server.running.process.pid!)
 try {
   const end = performance.now() + minutes * 60_000

@@ -2,6 +2,7 @@ import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'nod
 import { tmpdir } from 'node:os'
 import { dirname, join } from 'node:path'
 import { freePort } from '../../packages/store/src/testing/free-port.ts'
+import { ROOT } from '../source-files.ts'
 import { eventually, Running, WINDROSE, windrose } from './processes.ts'
 
 /** A test server in its own folder. */
@@ -88,7 +89,7 @@ export async function startServer(
     ...(transport === undefined ? [] : ['--transport', transport]),
   ]
   const [command, ...rest] = [...through, process.execPath, ...node, program, ...args]
-  const run = (): Running => new Running(command!, rest, { env })
+  const run = (): Running => new Running(command!, rest, { env: { ...MILD_PRIORITIES, ...env } })
   let running = run()
   const untilReady = async (): Promise<void> => {
     try {
@@ -138,6 +139,9 @@ export async function startServer(
 
 /** Compiling the countries of the whole address space would take a fifth of the time of a start. */
 const CITIES = join(__dirname, '../../geo-data/test.mmdb')
+
+/** Unlike an argument of Node, a variable also reaches the successor of an upgrade. */
+const MILD_PRIORITIES = { NODE_OPTIONS: `--require ${JSON.stringify(join(ROOT, 'test/support/mild-priorities.cjs'))}` }
 
 /** The start takes a second or two on an idle machine. */
 const READY_MS = 120_000
