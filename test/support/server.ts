@@ -138,7 +138,7 @@ export async function startServer(
 }
 
 /** Compiling the countries of the whole address space would take a fifth of the time of a start. */
-const CITIES = join(__dirname, '../../geo-data/test.mmdb')
+const CITIES = join(ROOT, 'geo-data/test.mmdb')
 
 /** Unlike an argument of Node, a variable also reaches the successor of an upgrade. */
 const MILD_PRIORITIES = { NODE_OPTIONS: `--require ${JSON.stringify(join(ROOT, 'test/support/mild-priorities.cjs'))}` }
