@@ -1,5 +1,5 @@
 import { askClients, familiesOf, fareOf, printClient } from './client-answers.ts'
-import { namesOf } from './loss-settings.ts'
+import { isUnchecked, namesOf } from './loss-settings.ts'
 import { isAssumed, JUDGED, printProof, prove } from './run-judge.ts'
 import { withFleet } from './simulated-fleet.ts'
 import { siteOf, ZONE } from './world.ts'
@@ -72,21 +72,21 @@ class Loss {
     }
   }
 
-  /** The worst that a client gets now. A drained site that lives is neither a loss nor a sure place. */
+  /**
+   * The worst that a client gets now. A drained site that lives is neither a loss nor a sure place. Nor is an endpoint without a check
+   * that was dead already (EH8).
+   */
   #look(service, times) {
     const { fleet, site, out } = this
+    const mayServe = (address) =>
+      siteOf(address) !== site && (fleet.lives(address) || isUnchecked(fleet.settings, address))
+    const serves = (address) => fleet.lives(address) && ![site, out].includes(siteOf(address))
     let fare = 'served'
     for (const before of this.served.filter((client) => client.service === service)) {
       const [client] = askClients(fleet, times, { names: [before], networks: [before.network] })
-      const without = (...sites) =>
-        fareOf(
-          fleet.settings,
-          client,
-          familiesOf(this.before, before),
-          (one) => fleet.lives(one) && !sites.includes(siteOf(one)),
-        )
-      if (without(site) === 'left') return { fare: 'left', client }
-      if (without(site, out) !== 'served') fare = 'mixed'
+      const families = familiesOf(this.before, before)
+      if (fareOf(fleet.settings, client, families, mayServe) === 'left') return { fare: 'left', client }
+      if (fareOf(fleet.settings, client, families, serves) !== 'served') fare = 'mixed'
     }
     return { fare }
   }

@@ -93,6 +93,13 @@ export function namesOf({ zones }) {
     }))
 }
 
+/** Whether the address is in a pool without any check. */
+export function isUnchecked({ services }, address) {
+  return Object.values(services)
+    .flatMap(({ checks, pools = {} }) => (checks === undefined ? Object.values(pools) : []))
+    .some((pool) => hasKey(pool, 'address', address) && !hasKey(pool, 'checks'))
+}
+
 /** The load that a site holds. */
 export function limitOf({ sites }, site) {
   const { capacity = Number.POSITIVE_INFINITY } = sites[site] ?? {}
