@@ -53,9 +53,32 @@ test.each([
   }
 })
 
-test('twenty different answers in a row can be chance', async () => {
-  const report = await compare(inTurn(...Array(20).fill(1), 2), inTurn(...Array(20).fill(2), 1))
-  expect(report).toMatchObject({ different: 0, asked: 42 })
+test.each([10, 30, 100])(
+  'a pool of %i differs for every client from another pool, and from one address',
+  async (size) => {
+    const pool = Array(size).fill(1)
+    for (const other of [weighted([...Array(size).fill(0), ...pool], 2), inTurn(255)]) {
+      expect((await compare(weighted(pool, 1), other, { queries: 20 })).byKind.answers).toBe(20)
+    }
+  },
+)
+
+test.each([undefined, 10_000])('with --asks %s, a further address is a difference after 30 answers', async (asks) => {
+  expect(await compare(inTurn(2, 1, 2), inTurn(1), { asks })).toMatchObject({ different: 1, asked: 2 * 31 })
+})
+
+test('an address is not given up because it was rare in the first tries', async () => {
+  const { different } = await compare(inTurn(2, ...Array(30).fill(1), 2), inTurn(1), { asks: 40 })
+  expect(different).toBe(1)
+})
+
+test('a query that stays undecided is sent as often as --asks allows', async () => {
+  expect(await compare(inTurn(2, 1), inTurn(1), { asks: 20 })).toMatchObject({ different: 0, asked: 40 })
+})
+
+test('twelve different answers in a row can be chance', async () => {
+  const report = await compare(inTurn(...Array(12).fill(1), 2), inTurn(...Array(12).fill(2), 1))
+  expect(report).toMatchObject({ different: 0, asked: 26 })
 })
 
 test('a query is sent once to each server if the answers agree', async () => {
@@ -66,7 +89,7 @@ test('a query is not repeated to the limit for addresses that are too rare to co
   const weights = Array(200).fill(1)
   const { different, asked } = await compare(weighted(weights, 1), weighted(weights, 2), { queries: 100 })
   expect(different).toBe(0)
-  expect(asked).toBeLessThan(100 * 2 * 40)
+  expect(asked).toBeLessThan(100 * 2 * 60)
 })
 
 test.each([
@@ -74,9 +97,9 @@ test.each([
   [1, 1],
   [5, 5],
   [40, 8],
-  [100, 20],
-  [undefined, 30],
-  [10_000, 30],
+  [100, 8],
+  [200, 15],
+  [undefined, 16],
 ])('with --asks %s, a steady difference is reported after %i tries', async (asks, tries) => {
   expect(await compare(inTurn(1), inTurn(2), { asks })).toMatchObject({
     asked: 2 * tries,
@@ -93,13 +116,9 @@ test('another response code is a difference', async () => {
 test.each([
   ['the first try', [1], [LOST], /no answer +NOERROR/],
   ['a repetition', [1], [2, LOST], /no answer +NOERROR/],
-  ['a repetition at both servers', [1, LOST], [2, LOST], /no answer +no answer/],
+  ['a query at both servers', [LOST], [LOST], /no answer +no answer/],
 ])('the loss of %s is reported as a loss, and not as different answers', async (_, ours, theirs, row) => {
   const report = await compare(inTurn(...ours), inTurn(...theirs))
   expect(report.byKind).toEqual({ ...NO_DIFFERENCE, lost: 1 })
   expect(diffText(report, new Set())).toMatch(row)
-})
-
-test('two servers that both ignore a query do not differ', async () => {
-  expect(await compare(inTurn(LOST), inTurn(LOST))).toMatchObject({ different: 0, asked: 2 })
 })

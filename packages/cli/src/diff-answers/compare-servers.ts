@@ -3,7 +3,8 @@ import { printName, printRtype } from '@windrose/dns'
 import { printPrefix } from '@windrose/ip'
 import { progress } from '../progress/progress.ts'
 import type { AskedQuery, Asker } from './asker.ts'
-import { type DifferenceKind, differencesOf, evidenceOf, SeenAnswers, summarise } from './seen-answers.ts'
+import { type DifferenceKind, differencesOf, isUndecided } from './differences.ts'
+import { SeenAnswers, summarise } from './seen-answers.ts'
 
 /** Limits for the comparison of two servers. */
 interface CompareManner {
@@ -48,12 +49,7 @@ export interface DiffReport {
   readonly examples: readonly AnswerDifference[]
 }
 
-/**
- * Sends the same questions to two servers and compares the answers.
- *
- * Answers may be random, so a record counts as a difference only if one server has given it often, and the other never. A question
- * is repeated until that is so, or until no such record is frequent enough to get there within `asks` tries.
- */
+/** Sends the same questions to two servers and compares the answers. Repeats a question while its answers may differ by chance. */
 export async function compareServers(
   queries: readonly AskedQuery[],
   { server, against }: { server: Asker; against: Asker },
@@ -63,15 +59,8 @@ export async function compareServers(
   const byKind: Record<DifferenceKind, number> = { lost: 0, rcode: 0, answers: 0, scope: 0, ttl: 0 }
   const examples: AnswerDifference[] = []
   const ttls = new Map<string, NameTtls>()
-  const needed = neededEvidence(manner.asks)
   let different = 0
   let asked = 0
-
-  function isUndecided(ours: SeenAnswers, theirs: SeenAnswers): boolean {
-    if (ours.isLost || theirs.isLost) return false
-    const evidence = evidenceOf(ours, theirs)
-    return evidence < needed && evidence / ours.asked >= needed / manner.asks
-  }
 
   async function compareOne(query: AskedQuery): Promise<void> {
     const ours = new SeenAnswers()
@@ -82,9 +71,9 @@ export async function compareServers(
       ours.add(our && summarise(our, query))
       theirs.add(their && summarise(their, query))
       asked += 2
-    } while (isUndecided(ours, theirs))
+    } while (isUndecided(ours, theirs, manner.asks))
     addTtls(ttls, query, ours, theirs)
-    const kinds = differencesOf(ours, theirs, needed)
+    const kinds = differencesOf(ours, theirs, manner.asks)
     for (const kind of kinds) {
       byKind[kind]++
       if (byKind[kind] <= manner.examples) examples.push(exampleOf(kind, query, ours, theirs))
@@ -105,15 +94,6 @@ export async function compareServers(
   byKind.ttl = apart.length
   examples.push(...apart.slice(0, manner.examples).map(ttlExample))
   return { queries: queries.length, equal: queries.length - different, different, asked, byKind, examples }
-}
-
-/**
- * How often one server must give a record that the other never gives. Two equal servers do that n times with a chance of at most
- * 2 in 2^n, whatever the record's share, so 30 is safe for a whole query log. Few tries need a lower bar, or they would find only
- * the records that are in most answers.
- */
-function neededEvidence(asks: number): number {
-  return Math.min(30, Math.max(8, Math.ceil(asks / 5)), Math.max(1, asks))
 }
 
 /** The TTLs of a name and type, from all clients. */

@@ -11,7 +11,7 @@ import { noteSampled, readQueries } from '../what-if/read-queries.ts'
 import { type AskedQuery, Asker } from './asker.ts'
 import { compareServers } from './compare-servers.ts'
 import { diffText } from './diff-text.ts'
-import type { DifferenceKind } from './seen-answers.ts'
+import type { DifferenceKind } from './differences.ts'
 
 /** Compares the answers of two servers. Returns the exit code: 0 equal, 1 different, 3 a server cannot be reached. */
 export async function diffAnswers(input: InputOf<typeof DIFF_ANSWERS>): Promise<ExitCode> {

@@ -1,6 +1,6 @@
 import { table } from '../output.ts'
 import type { AnswerDifference, DiffReport, SideReport } from './compare-servers.ts'
-import type { DifferenceKind } from './seen-answers.ts'
+import type { DifferenceKind } from './differences.ts'
 
 const MEANINGS: Readonly<Record<DifferenceKind, string>> = {
   lost: 'queries that a server did not answer',

@@ -14,6 +14,8 @@ export class SeenAnswers {
   asked = 0
   /** Whether a try got no response. */
   isLost = false
+  /** The number of answers with a record that an earlier answer had. */
+  repeats = 0
   /** How often each response code was received. */
   readonly rcodes: Map<string, number> = new Map()
   /** The number of answers that contained each record. */
@@ -28,6 +30,7 @@ export class SeenAnswers {
       return
     }
     count(this.rcodes, summary.rcode)
+    if (summary.answers.some((record) => this.records.has(record))) this.repeats++
     for (const record of summary.answers) count(this.records, record)
     if (summary.scope !== undefined) this.scopes.add(summary.scope)
     if (summary.ttl !== undefined) this.ttls.push(summary.ttl)
@@ -36,35 +39,6 @@ export class SeenAnswers {
 
 function count(counts: Map<string, number>, key: string): void {
   counts.set(key, (counts.get(key) ?? 0) + 1)
-}
-
-export type DifferenceKind = 'lost' | 'rcode' | 'answers' | 'scope' | 'ttl'
-
-/**
- * The differences between two servers on one question. A record counts only if one server gave it at least `needed` times and the
- * other never, because rare random answers may be missed by chance. TTLs are compared by name over all clients.
- */
-export function differencesOf(one: SeenAnswers, other: SeenAnswers, needed: number): DifferenceKind[] {
-  if (one.rcodes.size === 0 && other.rcodes.size === 0) return []
-  if (one.isLost || other.isLost) return ['lost']
-  const kinds: DifferenceKind[] = []
-  if (mostOneSided(one.rcodes, other.rcodes) >= needed) kinds.push('rcode')
-  if (mostOneSided(one.records, other.records) >= needed) kinds.push('answers')
-  const isSameScope = one.scopes.size === other.scopes.size && [...one.scopes].every((scope) => other.scopes.has(scope))
-  if (!isSameScope) kinds.push('scope')
-  return kinds
-}
-
-/** The highest count of a record or response code that only one of the servers has given; 0 if they agree. */
-export function evidenceOf(one: SeenAnswers, other: SeenAnswers): number {
-  return Math.max(mostOneSided(one.rcodes, other.rcodes), mostOneSided(one.records, other.records))
-}
-
-function mostOneSided(one: ReadonlyMap<string, number>, other: ReadonlyMap<string, number>): number {
-  return [...one, ...other].reduce(
-    (most, [key, times]) => (one.has(key) && other.has(key) ? most : Math.max(most, times)),
-    0,
-  )
 }
 
 /** The part of a response that is compared. */
