@@ -97,7 +97,7 @@ export function namesOf({ zones }) {
 export function isUnchecked({ services }, address) {
   return Object.values(services)
     .flatMap(({ checks, pools = {} }) => (checks === undefined ? Object.values(pools) : []))
-    .some((pool) => hasKey(pool, 'address', address) && !hasKey(pool, 'checks'))
+    .some((pool) => JSON.stringify(pool).includes(`"${address}"`) && !hasKey(pool, 'checks'))
 }
 
 /** The load that a site holds. */
