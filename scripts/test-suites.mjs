@@ -29,9 +29,9 @@ export const HEAVY_FILES = [
   ...read('test/heavy-files.txt').trim().split(/\s+/),
 ]
 const HEAVY = HEAVY_FILES.map(escaped).join('|')
-/** These tests depend on how quickly other processes respond. */
+/** These tests depend on how quickly other processes respond, or need a whole core to keep up with their own probes. */
 const ALONE =
-  'browser/dashboard-outage|peers/(company|kubernetes|kubernetes-clients|learn-from-browser|rollout|two-releases)'
+  'browser/dashboard-outage|interop/kept-connections|peers/(company|kubernetes|kubernetes-clients|learn-from-browser|rollout|two-releases)'
 /** These tests only compute, so they pass however slowly they run. */
 const SIMULATED = 'packages/simulator/|test/predictions/|test/fuzz/(health-promises|trace)\\.'
 
