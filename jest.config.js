@@ -16,9 +16,6 @@ const exported = readdirSync('packages')
   .filter((index) => existsSync(index))
   .flatMap((index) => [...readFileSync(index, 'utf8').matchAll(/ from '(.+)'/g)].map(([, file]) => file))
 
-/** Tests in the background never wait, and may get only a tenth of a core. */
-const IN_BACKGROUND = { maxWorkers: availableParallelism(), testTimeout: 1_800_000 }
-
 /** Tests run on the sources: TypeScript is transformed file by file, nothing needs to be built first. */
 export default {
   testEnvironment: 'node',
@@ -29,14 +26,12 @@ export default {
   workerGracefulExitTimeout: 10_000,
   // Only what hangs takes so long, however busy the machine is.
   testTimeout: 180_000,
-  ...(process.env['TESTS_IN_BACKGROUND'] && IN_BACKGROUND),
   // In a test's own context each use of a global costs some 100 ns, unless it is passed to the modules.
   sandboxInjectedGlobals: (
     'Array Atomics Buffer DataView Float64Array Int32Array JSON Map Math Number Object Set String ' +
     'Uint16Array Uint32Array Uint8Array'
   ).split(' '),
   setupFiles: ['./test/support/release-async-storage.cjs'],
-  testSequencer: './scripts/longest-first.cjs',
   testMatch: [
     '<rootDir>/packages/*/src/**/*.test.ts',
     '<rootDir>/bench/src/**/*.test.ts',

@@ -16,6 +16,11 @@ export function useTemporaryFolder() {
   // swc would unpack its native code into a folder of its own in ~/.cache.
   process.env['SWC_NATIVE_BINDING_CACHE'] = folder
   process.on('exit', () => rmSync(folder, { recursive: true, force: true, maxRetries: 5 }))
+  exitOnSignals()
+}
+
+/** Lets the listeners of `exit` clean up after Ctrl-C too. */
+export function exitOnSignals() {
   for (const signal of /** @type {const} */ (['SIGINT', 'SIGTERM', 'SIGHUP'])) {
     process.on(signal, () => process.exit(128 + constants.signals[signal]))
   }

@@ -1,60 +1,54 @@
 // @ts-check
-/** Installs what the slow tests need and runs them, in a network of their own. Arguments go to jest. */
+/** Installs what the slow tests need and runs them, each in a network of its own. test/README.md explains the run. */
 import './setup.mjs'
-import { delimiter, dirname, join } from 'node:path'
-import { installGenerator } from './manual/build.mjs'
-import { CONDA_PEERS, EARLIER_RELEASES, HEAVY_PEERS, installPeers, PEERS } from './peers.mjs'
-import { findPrograms } from './release/verify/conda-programs.mjs'
+import { availableParallelism } from 'node:os'
+import { installNeeds } from './full-run/install-needs.mjs'
+import { takeShard } from './full-run/jobs.mjs'
+import { readOptions } from './full-run/options.mjs'
+import { Passes } from './full-run/passes.mjs'
+import { runFiles } from './full-run/run-files.mjs'
+import { hasFailed, runJob } from './full-run/run-job.mjs'
+import { printSummary, startStopwatch } from './full-run/summary.mjs'
+import { readCommit } from './release/read-commit.mjs'
 import { ROOT } from './run.mjs'
-import { runGroup, startStopwatch } from './run-group.mjs'
-import { needsCache, selectGroups, TEST_FILES } from './test-suites.mjs'
+import { exitOnSignals } from './temporary-folder.mjs'
+import { GATE_FILES, selectFiles } from './test-suites.mjs'
 
-const args = process.argv.slice(2)
-const groups = await selectGroups('npm run test:peers', args)
-const printTime = startStopwatch()
-installPeers({ ...PEERS, ...HEAVY_PEERS })
-if (groups.some(({ selected = TEST_FILES }) => selected.some(needsCache))) {
-  installCondaPeers()
-  await buildEarlierReleases()
+const { gate, shard, resume, list, args } = readOptions(process.argv.slice(2))
+const named = await selectFiles('npm run test:peers', args)
+const files = takeShard(gate ? named.filter((file) => GATE_FILES.includes(file)) : named, shard)
+if (files.length === 0) {
+  console.error('--gate or --shard leaves none of the selected test files. Select more files, or leave the option out.')
+  process.exit(1)
 }
-if (groups.some(({ selected = TEST_FILES }) => selected.includes('test/browser/manual.test.ts')))
-  await installGenerator()
-const summaries = [`programs and earlier releases: ${printTime()}`]
-// The serial groups mostly wait. The parallel one keeps all cores busy, so it would starve the background.
-await Promise.all([runInTurn(({ isSerial }) => isSerial), runInTurn(({ isBackground }) => isBackground)])
-await runInTurn(({ isSerial, isBackground }) => !isSerial && !isBackground)
-console.log(['', ...summaries, `total: ${printTime()}`].join('\n'))
+const passes = new Passes(`${ROOT}node_modules/.cache/passed`)
+const earlier = resume ? files.flatMap((file) => passes.read(file) ?? []) : []
+const open = files.filter((file) => !earlier.some((pass) => pass.file === file))
+if (list) for (const file of open) console.log(file)
+else await run()
 
-/** @param {(group: import('./test-suites.mjs').Group) => boolean | undefined} isWanted */
-async function runInTurn(isWanted) {
-  for (const group of groups.filter(isWanted)) {
-    const { code, summary } = await runGroup(group, args)
-    summaries.push(summary)
-    process.exitCode ||= code
+async function run() {
+  const printTime = startStopwatch()
+  const commit = readCommit()
+  // An option of jest can leave tests out, so such a run does not show that a file passes.
+  const isWhole = !args.some((arg) => arg.startsWith('-'))
+  if (isWhole) for (const file of open) passes.forget(file)
+  await installNeeds(open)
+  console.log(`Programs and earlier releases: ${printTime()}. Running ${open.length} of ${files.length} test files.`)
+  exitOnSignals()
+  // Each running job listens for the exit.
+  process.setMaxListeners(0)
+  const results = await runFiles(open, {
+    cores: availableParallelism(),
+    run: (job) => runJob(job, { args, commit, isVerbose: !isWhole || open.length === 1 }),
+    onResult(result) {
+      console.log(`${result.outcome.toUpperCase()} ${result.file} (${result.seconds} s)`)
+      if (isWhole) passes.record(result)
+    },
+  })
+  console.log(`\n${printSummary([...earlier, ...results])}\nTotal: ${printTime()}`)
+  if (results.some(hasFailed)) {
+    console.log('To run only the files that have not passed, add --resume.')
+    process.exitCode = 1
   }
-}
-
-/** A build installs packages, which the tests cannot do. They find the result in the cache. */
-async function buildEarlierReleases() {
-  // With what has just been installed.
-  const { bundleProgram } = await import('./bundle-program.mjs')
-  const { buildRelease } = await import(await bundleProgram('test/support', 'release-build.ts'))
-  for (const commit of EARLIER_RELEASES) buildRelease(commit)
-}
-
-/** Puts the programs from conda-forge on the PATH of the tests. If that fails, says what to install and ends with 1. */
-function installCondaPeers() {
-  const [programs, packages] = [Object.keys(CONDA_PEERS), Object.values(CONDA_PEERS).flat()]
-  /** @type {string[] | undefined} */
-  const found = findPrograms(programs, packages, join(ROOT, 'node_modules/.cache'))
-  if (found === undefined) {
-    console.error(
-      `The tests need ${programs.join(', ')}. Put them on the PATH, or install micromamba and run this again: ` +
-        `it takes ${packages.join(', ')} from conda-forge.`,
-    )
-    process.exit(1)
-  }
-  const path = process.env['PATH']?.split(delimiter) ?? []
-  const added = new Set(found.map((program) => dirname(program)).filter((folder) => !path.includes(folder)))
-  process.env['PATH'] = [...added, ...path].join(delimiter)
 }

@@ -7,104 +7,101 @@ import { listFiles } from './list-files.mjs'
 import { JEST, ROOT } from './run.mjs'
 
 /**
- * Test files that one call of jest runs.
+ * Slow test files that are run in the same way.
  * @typedef {object} Group
  * @property {string} name
- * @property {'npm test' | 'npm run test:peers'} command
  * @property {string} files A regular expression for the start of their paths in the workspace.
- * @property {boolean} [isSerial] One file at a time: each needs the processor at once when it asks for it.
- * @property {boolean} [isBackground] It runs at a low priority, in the processor time that the serial groups leave.
- * @property {boolean} [needsRegistry] It runs in the network of the machine.
+ * @property {number} cores How much of a core one file keeps busy.
+ * @property {number} [filesPerJob] So many short files share one start of jest.
+ * @property {boolean} [isSerial] Each file needs the processor at once when it asks for it, so only the background runs beside it.
+ * @property {boolean} [isBackground] The files only compute, so they pass however slowly they run. They get a low priority.
+ * @property {boolean} [needsRegistry] The files run in the network of the machine.
  */
 
 export const TEST_FILES = listFiles('packages', 'bench/src', 'test').filter((file) => file.endsWith('.test.ts'))
 
 /** The tests of modules, of the rules and of the main job. */
-const MODULES = 'packages/(?!simulator/)|bench/|test/[^/]+$'
+const MODULES = /^(packages\/(?!simulator\/)|bench\/|test\/[^/]+$)/
 const IMPORTS_WHOLE_SERVER = /\/testing\/(server|control-api|teams)\.ts'/
 
 /** The part of MODULES that belongs to the slow suite. */
 export const HEAVY_FILES = [
   ...TEST_FILES.filter((file) => file.startsWith('packages/server/') && IMPORTS_WHOLE_SERVER.test(read(file))),
-  ...read('test/heavy-files.txt').trim().split(/\s+/),
+  ...readList('test/heavy-files.txt'),
 ]
-const HEAVY = HEAVY_FILES.map(escaped).join('|')
+export const QUICK_FILES = TEST_FILES.filter((file) => MODULES.test(file) && !HEAVY_FILES.includes(file))
+export const SLOW_FILES = TEST_FILES.filter((file) => !QUICK_FILES.includes(file))
+/** The slow files that must pass before a change lands. */
+export const GATE_FILES = [...HEAVY_FILES, ...readList('test/gate-files.txt')]
+
 /** These tests depend on how quickly other processes respond, or need a whole core to keep up with their own probes. */
 const ALONE =
   'browser/dashboard-outage|interop/kept-connections|peers/(company|kubernetes|kubernetes-clients|learn-from-browser|rollout|two-releases)'
-/** These tests only compute, so they pass however slowly they run. */
 const SIMULATED = 'packages/simulator/|test/predictions/|test/fuzz/(health-promises|trace)\\.'
 
-/** @type {readonly Group[]} */
+/**
+ * A file belongs to the first group that matches it. The groups start in this order, so that short files fill the end of a run.
+ * @type {readonly Group[]}
+ */
 export const GROUPS = [
-  { name: 'quick', command: 'npm test', files: `(?!${HEAVY})(?:${MODULES})` },
-  { name: 'simulated', command: 'npm run test:peers', files: SIMULATED, isBackground: true },
   // It tests that npm installs windrose. It runs what it has installed in a network of its own.
-  {
-    name: 'install',
-    command: 'npm run test:peers',
-    files: 'test/peers/install\\.',
-    isSerial: true,
-    needsRegistry: true,
-  },
-  { name: 'serial', command: 'npm run test:peers', files: `test/(${ALONE})\\.`, isSerial: true },
-  {
-    name: 'parallel',
-    command: 'npm run test:peers',
-    files: `(?!${SIMULATED}|test/(peers/install|${ALONE})\\.)(?:${HEAVY}|test/[^/]+/)`,
-  },
+  { name: 'install', files: 'test/peers/install\\.', cores: 1, isSerial: true, needsRegistry: true },
+  { name: 'serial', files: `test/(${ALONE})\\.`, cores: 1, isSerial: true },
+  { name: 'simulated', files: SIMULATED, cores: 1, isBackground: true },
+  { name: 'busy', files: 'test/(differential|fuzz|releases|resources)/', cores: 1 },
+  { name: 'processes', files: 'test/[^/]+/', cores: 0.5 },
+  { name: 'modules', files: '', cores: 1, filesPerJob: 8 },
 ]
 
 /**
- * Whether a test may run programs from conda-forge or earlier releases, which node_modules/.cache keeps.
- * @param {string} file
+ * @param {string} file One of SLOW_FILES.
+ * @returns {Group | undefined}
  */
-export function needsCache(file) {
-  return /^test\/(manual|peers)\//.test(file)
+export function groupOf(file) {
+  return GROUPS.find(({ files }) => new RegExp(`^(?:${files})`).test(file))
 }
 
 /**
- * The groups of a command in which the arguments select a file. Says so if they also name files of the other command, and ends
- * with 1 if they select nothing here. `npm test` also runs the heavy files that it is given.
- * @param {Group['command']} command
- * @param {readonly string[]} args For jest.
- * @returns {Promise<(Group & { selected?: string[] })[]>} Each with its selected files, if the arguments name any.
+ * Whether a test may run programs from conda-forge or earlier releases, which node_modules/.cache keeps. The gate has no time to
+ * fetch and build them.
+ * @param {string} file
  */
-export async function selectGroups(command, args) {
-  const { patterns, files } = await readSelection(args)
-  if (patterns.length === 0) return GROUPS.filter((group) => group.command === command)
+export function needsCache(file) {
+  return /^test\/(manual|peers)\//.test(file) && !GATE_FILES.includes(file)
+}
 
-  const candidates = command === 'npm test' ? [{ name: 'modules', command, files: MODULES }, ...GROUPS] : GROUPS
-  const groups = candidates.flatMap((group) => {
-    const selected = files.filter((file) => candidates.find((one) => holds(one, file)) === group)
-    return selected.length === 0 ? [] : { ...group, selected }
-  })
-  for (const other of groups.filter((group) => group.command !== command)) {
-    const left = other.selected
-    console.error(
-      `Not run by this command. Use: ${other.command} -- ${left.length > 3 ? patterns.join(' ') : left.join(' ')}`,
-    )
+/**
+ * The files of a command that the arguments select. Says so if they also name files of the other command, and ends with 1 if they
+ * select nothing here. `npm test` also runs the heavy files that it is given.
+ * @param {'npm test' | 'npm run test:peers'} command
+ * @param {readonly string[]} args For jest.
+ * @returns {Promise<string[]>}
+ */
+export async function selectFiles(command, args) {
+  const isQuick = command === 'npm test'
+  const { patterns, files } = await readSelection(args)
+  if (patterns.length === 0) return isQuick ? QUICK_FILES : SLOW_FILES
+
+  const own = files.filter((file) => (isQuick ? MODULES.test(file) : SLOW_FILES.includes(file)))
+  const left = files.filter((file) => !own.includes(file))
+  if (left.length > 0) {
+    const other = isQuick ? 'npm run test:peers' : 'npm test'
+    console.error(`Not run by this command. Use: ${other} -- ${(left.length > 3 ? patterns : left).join(' ')}`)
   }
-  const own = groups.filter((group) => group.command === command)
-  if (own.length > 0) return own
+  if (own.length > 0) return [...new Set(own)]
   console.error(`No test file of "${command}" matches ${patterns.join(' ')}`)
   process.exit(1)
 }
 
 /**
- * The call of jest that runs what the arguments select in a group.
- * @param {Group} group
+ * The call of jest that runs only these of the files that the arguments select.
+ * @param {readonly string[]} files
  * @param {readonly string[]} args
  * @returns {string[]}
  */
-export function jestCommand({ files, isSerial }, args) {
+export function jestCommand(files, args) {
   // The list of patterns comes last, because it would swallow the paths in the arguments.
-  return [
-    ...JEST,
-    ...args,
-    ...(isSerial ? ['--runInBand'] : []),
-    `--testPathIgnorePatterns=^${escaped(ROOT)}(?!${files})`,
-  ]
+  return [...JEST, ...args, `--testPathIgnorePatterns=^${escaped(ROOT)}(?!${files.map(escaped).join('|')})`]
 }
 
 /**
@@ -134,12 +131,9 @@ function listTestFiles(args) {
   return JSON.parse(listed).map((/** @type {string} */ file) => relative(ROOT, file))
 }
 
-/**
- * @param {Group} group
- * @param {string} file
- */
-function holds({ files }, file) {
-  return new RegExp(`^(?:${files})`).test(file)
+/** @param {string} file It has one path on each line, and comments after `#`. */
+function readList(file) {
+  return read(file).replace(/#.*/g, '').trim().split(/\s+/)
 }
 
 /** @param {string} file */

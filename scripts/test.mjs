@@ -4,12 +4,12 @@ import './setup.mjs'
 import { PEERS, peersOf, unpackPeers } from './peers.mjs'
 import { useTemporaryFolder } from './temporary-folder.mjs'
 import { runInOwnNetwork } from './test-network.mjs'
-import { jestCommand, selectGroups } from './test-suites.mjs'
+import { jestCommand, QUICK_FILES, selectFiles } from './test-suites.mjs'
 
 const args = process.argv.slice(2)
-const groups = await selectGroups('npm test', args)
+const files = await selectFiles('npm test', args)
 // Without these two the tests still run, with a warning, in the machine's network.
 const forNetwork = { ip: PEERS.ip, nft: PEERS.nft }
-for (const { selected } of groups) unpackPeers(selected ? peersOf(selected) : PEERS, forNetwork)
+unpackPeers(files === QUICK_FILES ? PEERS : peersOf(files), forNetwork)
 useTemporaryFolder()
-process.exitCode = Math.max(...groups.map((group) => runInOwnNetwork(jestCommand(group, args))))
+process.exitCode = runInOwnNetwork(jestCommand(files, args))

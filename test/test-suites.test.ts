@@ -7,7 +7,7 @@ import { evaluate as evaluateWith } from './support/scripts.ts'
 const evaluate = (expression: string) => evaluateWith(['test-suites', 'peers'], expression)
 
 const select = (command: string, ...args: string[]) =>
-  evaluate(`(await selectGroups('${command}', ${JSON.stringify(args)})).map(({ command }) => command)`)
+  evaluate(`await selectFiles('${command}', ${JSON.stringify(args)})`)
 
 const NOT_SOURCE = /^release$|(^|\/)(node_modules|dist|\.\w+)$/
 
@@ -20,7 +20,9 @@ function testFilesIn(folder: string): string[] {
 }
 
 test('every test file is run exactly once by the two commands', () => {
-  const calls: string[][] = JSON.parse(evaluate(`GROUPS.map((group) => jestCommand(group, ['--listTests']))`).stdout)
+  const calls: string[][] = JSON.parse(
+    evaluate(`[QUICK_FILES, SLOW_FILES].map((files) => jestCommand(files, ['--listTests']))`).stdout,
+  )
   const listed = calls.flatMap(([node, ...args]) =>
     execFileSync(node, args, { cwd: ROOT, encoding: 'utf8' }).trim().split('\n'),
   )
@@ -32,8 +34,13 @@ test('every heavy file exists, and is heavy for one reason', () => {
   expect(heavy.filter((file, i) => !existsSync(join(ROOT, file)) || heavy.indexOf(file) < i)).toEqual([])
 })
 
+test('the gate names each of its files once, and all are in the full run', () => {
+  const [gate, slow] = JSON.parse(evaluate('[GATE_FILES, SLOW_FILES]').stdout)
+  expect(gate.filter((file, i) => !slow.includes(file) || gate.indexOf(file) < i)).toEqual([])
+})
+
 test.each(['npm test', 'npm run test:peers'])('%s runs a heavy file that it is given', (command) => {
-  expect(select(command, 'test/examples.test.ts')).toMatchObject({ stdout: `["${command}"]\n`, stderr: '' })
+  expect(select(command, 'test/examples.test.ts')).toMatchObject({ stdout: '["test/examples.test.ts"]\n', stderr: '' })
 })
 
 test('test/README.md names every folder with tests', () => {
@@ -53,7 +60,7 @@ test.each([
 test('a command that is given files of both suites runs its own, and names the others', () => {
   expect(select('npm test', '-t', 'a name', 'test/docs', 'test/xdp/frames')).toMatchObject({
     status: 0,
-    stdout: '["npm test"]\n',
+    stdout: '["test/docs.test.ts"]\n',
     stderr: 'Not run by this command. Use: npm run test:peers -- test/xdp/frames.test.ts\n',
   })
 })
@@ -63,7 +70,7 @@ describe('the programs that quick tests need', () => {
   const slow = ['chromium', 'jq', 'knsupdate', 'promtool']
   const programs = [...quick, ...slow]
   const demandedFor = (path: string) =>
-    JSON.parse(evaluate(`Object.keys(peersOf((await selectGroups('npm test', ['${path}']))[0].selected))`).stdout)
+    JSON.parse(evaluate(`Object.keys(peersOf(await selectFiles('npm test', ['${path}'])))`).stdout)
   const read = (file: string) => readFileSync(join(ROOT, file), 'utf8')
 
   /** The test files, and the helpers that they import from any package. */
@@ -104,8 +111,7 @@ describe('the programs that quick tests need', () => {
   })
 
   test('no file of the quick suite starts a program that only the slow suite installs', () => {
-    const isQuick = new RegExp(`^${JSON.parse(evaluate('GROUPS[0].files').stdout)}`)
-    const started = withHelpers(testFilesIn('.').filter((file) => isQuick.test(file))).flatMap(programsIn)
+    const started = withHelpers(JSON.parse(evaluate('QUICK_FILES').stdout)).flatMap(programsIn)
     expect(started.filter((program) => slow.includes(program))).toEqual([])
   })
 

@@ -12,13 +12,40 @@ permissions:
   contents: read
 
 jobs:
-  test:
+  gate:
     runs-on: ubuntu-latest
-    timeout-minutes: 120
+    timeout-minutes: 45
     container:
       # The slow tests install Debian's packages, as root.
       image: node:20-bookworm
       # They make network namespaces and load XDP programs. The init process collects the processes that they orphan.
+      options: --privileged --init
+    steps:
+      - uses: actions/checkout@v4
+        with:
+          persist-credentials: false
+      # The checkout belongs to the runner's user, so git would refuse it to root.
+      - run: git config --system --add safe.directory "$GITHUB_WORKSPACE"
+      - run: bash .ci/run
+
+  nightly:
+    if: github.event_name == 'schedule' || github.event_name == 'workflow_dispatch'
+    strategy:
+      fail-fast: false
+      matrix:
+        command:
+          - npm run test:peers -- --shard 1/4
+          - npm run test:peers -- --shard 2/4
+          - npm run test:peers -- --shard 3/4
+          - npm run test:peers -- --shard 4/4
+          - node scripts/test-shipped-node.mjs
+          # These two take their seed from the clock, and print it for a replay.
+          - npm run simulate:fleet -- --minutes 60
+          - npm run fuzz -- --minutes 60
+    runs-on: ubuntu-latest
+    timeout-minutes: 120
+    container:
+      image: node:20-bookworm
       options: --privileged --init
     steps:
       - uses: actions/checkout@v4
@@ -29,11 +56,8 @@ jobs:
       - uses: mamba-org/setup-micromamba@v2
         with:
           init-shell: none
-      # The checkout belongs to the runner's user, so git would refuse it to root.
       - run: git config --system --add safe.directory "$GITHUB_WORKSPACE"
-      - run: bash .ci/run
-      - if: github.event_name == 'schedule' || github.event_name == 'workflow_dispatch'
-        run: node scripts/test-shipped-node.mjs
+      - run: ${{ matrix.command }}
 
   audit:
     runs-on: ubuntu-latest
@@ -45,24 +69,3 @@ jobs:
           persist-credentials: false
       - run: npx --yes "$(node --print 'require("./package.json").packageManager')" audit
       - run: npx --yes "$(node --print 'require("./package.json").packageManager')" --dir scripts/manual audit
-
-  # Both commands take their seed from the clock, and print it for a replay.
-  search:
-    if: github.event_name == 'schedule' || github.event_name == 'workflow_dispatch'
-    strategy:
-      fail-fast: false
-      matrix:
-        command:
-          - npm run simulate:fleet -- --minutes 60
-          - npm run fuzz -- --minutes 60
-    runs-on: ubuntu-latest
-    timeout-minutes: 120
-    container:
-      image: node:20-bookworm
-      # For the network namespace of the tests.
-      options: --privileged --init
-    steps:
-      - uses: actions/checkout@v4
-        with:
-          persist-credentials: false
-      - run: ${{ matrix.command }}

@@ -1,0 +1,45 @@
+// @ts-check
+import { delimiter, dirname, join } from 'node:path'
+import { installGenerator } from '../manual/build.mjs'
+import { CONDA_PEERS, EARLIER_RELEASES, HEAVY_PEERS, installPeers, PEERS } from '../peers.mjs'
+import { findPrograms } from '../release/verify/conda-programs.mjs'
+import { ROOT } from '../run.mjs'
+import { needsCache } from '../test-suites.mjs'
+
+/**
+ * Fetches and builds what these slow tests need, because no registry can be reached from their network.
+ * @param {readonly string[]} files
+ */
+export async function installNeeds(files) {
+  installPeers({ ...PEERS, ...HEAVY_PEERS })
+  if (files.some(needsCache)) {
+    installCondaPeers()
+    await buildEarlierReleases()
+  }
+  if (files.includes('test/browser/manual.test.ts')) await installGenerator()
+}
+
+/** A build installs packages, which the tests cannot do. They find the result in the cache. */
+async function buildEarlierReleases() {
+  // With what has just been installed.
+  const { bundleProgram } = await import('../bundle-program.mjs')
+  const { buildRelease } = await import(await bundleProgram('test/support', 'release-build.ts'))
+  for (const commit of EARLIER_RELEASES) buildRelease(commit)
+}
+
+/** Puts the programs from conda-forge on the PATH of the tests. If that fails, says what to install and ends with 1. */
+function installCondaPeers() {
+  const [programs, packages] = [Object.keys(CONDA_PEERS), Object.values(CONDA_PEERS).flat()]
+  /** @type {string[] | undefined} */
+  const found = findPrograms(programs, packages, join(ROOT, 'node_modules/.cache'))
+  if (found === undefined) {
+    console.error(
+      `The tests need ${programs.join(', ')}. Put them on the PATH, or install micromamba and run this again: ` +
+        `it takes ${packages.join(', ')} from conda-forge.`,
+    )
+    process.exit(1)
+  }
+  const path = process.env['PATH']?.split(delimiter) ?? []
+  const added = new Set(found.map((program) => dirname(program)).filter((folder) => !path.includes(folder)))
+  process.env['PATH'] = [...added, ...path].join(delimiter)
+}

@@ -1,0 +1,186 @@
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
+import { ROOT } from '../source-files.ts'
+import { evaluate } from '../support/scripts.ts'
+
+const SCRIPTS = ['jobs', 'options', 'passes', 'run-files', 'run-job', 'summary'].map((name) => `full-run/${name}`)
+const run = (expression) => evaluate([...SCRIPTS, 'test-suites'], expression)
+const resultOf = (expression) => JSON.parse(run(expression).stdout.trim().split('\n').at(-1))
+
+let folder = ''
+beforeEach(() => {
+  folder = mkdtempSync(join(tmpdir(), 'full-run-'))
+})
+afterEach(() => rmSync(folder, { recursive: true }))
+
+describe('the order of a run', () => {
+  /** Plays all slow files with jobs of made-up lengths. `outcomes` has what the runs of some files give, one after the other. */
+  const play = (cores, outcomes = {}) =>
+    resultOf(`await (async () => {
+      const [outcomes, running, starts] = [${JSON.stringify(outcomes)}, new Set(), []]
+      const results = await runFiles(SLOW_FILES, { cores: ${cores}, onResult() {}, async run(job) {
+        starts.push({ files: job.files, groups: [...running.add(job)].map(({ group }) => ({ ...group, files: '' })) })
+        for (const _ of job.files[0]) await new Promise(setImmediate)
+        running.delete(job)
+        return job.files.map((file) => ({ file, outcome: outcomes[file]?.shift() ?? 'pass' }))
+      } })
+      return { starts, results, all: SLOW_FILES }
+    })()`)
+
+  test.each([1, 2, 8])(
+    'a run fills %i cores but no more, and runs only the background beside a serial file',
+    (cores) => {
+      const { starts, all } = play(cores)
+      expect(starts.flatMap(({ files }) => files).sort()).toEqual(all.sort())
+      expect(Math.max(...starts.map(({ groups }) => groups.reduce((sum, group) => sum + group.cores, 0)))).toBe(cores)
+      const serial = starts.filter(({ groups }) => groups.some(({ isSerial }) => isSerial))
+      expect(new Set(serial.map(({ groups }) => groups.filter((one) => !one.isBackground).length))).toEqual(
+        new Set([1]),
+      )
+    },
+  )
+
+  test.each([
+    [['timeout', 'pass'], 'flaky', 1],
+    [['timeout', 'timeout', 'pass'], 'timeout', 1],
+    [['timeout', 'fail', 'pass'], 'fail', 1],
+    [['fail', 'pass'], 'fail', 0],
+  ])('a file that would give %j ends as %s, after %i more runs alone', (outcomes, outcome, repeats) => {
+    const file = 'test/examples.test.ts'
+    const { starts, results } = play(2, { [file]: outcomes })
+    expect(results.filter((result) => result.outcome !== 'pass')).toEqual([{ file, outcome }])
+    const alone = { files: [file], groups: [expect.anything()] }
+    expect(starts.filter(({ files }) => files.includes(file)).slice(1)).toEqual(Array(repeats).fill(alone))
+  })
+
+  test('shards have each file once, and equal parts of the how-tos, in whatever order the files are listed', () => {
+    const shards = resultOf('[1, 2, 3, 4].map((part) => takeShard(SLOW_FILES.reverse(), { part, parts: 4 }))')
+    expect(shards.flat().sort()).toEqual(resultOf('SLOW_FILES').sort())
+    const howTos = shards.map((files) => files.filter((file) => file.startsWith('test/manual/')).length)
+    expect(Math.max(...howTos) - Math.min(...howTos)).toBeLessThanOrEqual(1)
+  })
+})
+
+describe('a job', () => {
+  const PASSES = `test('a', () => {});`
+  const HANGS = `test('b', () => new Promise(() => {}), 1);`
+  const waits = (file, call) => `const helper = require('${join(ROOT, file)}'); test('c', () => helper.${call});`
+
+  function outcomesOf(sources, group = {}) {
+    const files = sources.map((source, i) => {
+      writeFileSync(join(folder, `${i}.test.js`), source)
+      return join(folder, `${i}.test.js`)
+    })
+    const args = [`--roots=${folder}`, '--testMatch=**/*.test.js']
+    const results = resultOf(`await runJob(${JSON.stringify({ group, files })}, ${JSON.stringify({ args })})`)
+    return results.map(({ outcome }) => outcome)
+  }
+
+  test('a file has timed out only if nothing else in it has failed', () => {
+    const cases = [
+      [PASSES, 'pass'],
+      [`test['skip']('a', () => {})`, 'skip'],
+      [PASSES + HANGS, 'timeout'],
+      [`beforeAll(() => new Promise(() => {}), 1); ${PASSES}`, 'timeout'],
+      [waits('test/support/processes.ts', 'eventually(() => 1, () => false, 1)'), 'timeout'],
+      [waits('packages/store/src/testing/until.ts', 'until(() => false, 1)'), 'timeout'],
+      [`${HANGS} test('c', () => expect(1).toBe(2))`, 'fail'],
+      [`${HANGS} afterEach(() => expect(1).toBe(2))`, 'fail'],
+      [`${HANGS} afterAll(() => expect(1).toBe(2))`, 'fail'],
+      [`${PASSES} afterAll(() => expect(1).toBe(2))`, 'fail'],
+      [`test('a', () => expect('Error: not within 5 ms').toBe(''))`, 'fail'],
+      ['not a program', 'fail'],
+      ['', 'fail'],
+    ]
+    const outcomes = outcomesOf(cases.map(([source]) => source))
+    expect(cases.map(([source], i) => [source, outcomes[i]])).toEqual(cases)
+  })
+
+  test.each(['process.exit(0)', `process.kill(process.pid, 'SIGKILL')`])('a file that calls %s has failed', (call) => {
+    expect(outcomesOf([`test('a', () => { ${call} })`])).toEqual(['fail'])
+  })
+
+  const hasOwnNetwork = evaluate(['test-network'], `runInOwnNetwork(['true'])`).stderr === ''
+  const testInOwnNetwork = hasOwnNetwork ? test : test.skip
+  testInOwnNetwork('a file that has sent a packet to the outside is not repeated', () => {
+    const sends = `test('a', (done) => void require('dgram').createSocket('udp4').send('x', 9, '192.0.2.1', () => done()));`
+    expect(outcomesOf([sends + HANGS])).toEqual(['fail'])
+  })
+
+  test('tests in the background have a low priority, and ten times as long as others', () => {
+    const yields = `test('a', () => expect(require('os').getPriority()).toBeGreaterThanOrEqual(10))`
+    expect(outcomesOf([yields], { isBackground: true })).toEqual(['pass'])
+    const timeoutOf = (isBackground) => {
+      const job = JSON.stringify({ group: { isBackground }, files: [] })
+      return Number(
+        /"testTimeout": (\d+)/.exec(run(`await runJob(${job}, { args: ['--showConfig'], isVerbose: true })`).stdout)[1],
+      )
+    }
+    expect(timeoutOf(true)).toBe(10 * timeoutOf(false))
+  })
+})
+
+describe('the record', () => {
+  const results = ['pass', 'flaky', 'skip', 'timeout', 'fail'].map((outcome, i) => {
+    return { file: `test/${outcome}.ts`, outcome, seconds: 1, commit: `commit${i}` }
+  })
+  const each = (call) => resultOf(`${JSON.stringify(results)}.flatMap((one) => new Passes('${folder}').${call} ?? [])`)
+
+  test('a later process finds the passes with their commits, until they are forgotten', () => {
+    each('record(one)')
+    expect(each('read(one.file)')).toEqual(results.slice(0, 2))
+    each('forget(one.file)')
+    expect(each('read(one.file)')).toEqual([])
+  })
+
+  test.each(['', '{"file":"te', 'null', '{"file":"test/pass.ts"}'])('the damaged record %j is not a pass', (text) => {
+    each('record(one)')
+    writeFileSync(join(folder, 'test/pass.ts.json'), text)
+    expect(each('read(one.file)')).toEqual([results[1]])
+  })
+
+  test('the summary counts the passes of each commit, and names all other files', () => {
+    expect(resultOf(`printSummary(${JSON.stringify([results[0], ...results])})`).split('\n')).toEqual([
+      '2 of 6 files passed on commit0',
+      '1 of 6 files passed on commit1',
+      'FAIL test/fail.ts',
+      'FLAKY test/flaky.ts',
+      'SKIP test/skip.ts',
+      'TIMEOUT test/timeout.ts',
+    ])
+  })
+
+  test('the stopwatch prints the duration, and how idle the cores were', () => {
+    expect(
+      resultOf('await new Promise((done) => setTimeout(done, 20, startStopwatch())).then((print) => print())'),
+    ).toMatch(/^[\d.]+ min, cores \d+ % idle$/)
+  })
+})
+
+describe('the options', () => {
+  const read = (line) => `readOptions(${JSON.stringify(line.split(' '))})`
+
+  test.each(['--shard 2/4', '--shard=2/4'])(
+    'the run takes its own options, such as %s, and leaves the rest to jest',
+    (shard) => {
+      expect(resultOf(read(`--gate test/xdp ${shard} -t name --resume`))).toEqual({
+        gate: true,
+        shard: { part: 2, parts: 4 },
+        resume: true,
+        list: false,
+        args: ['test/xdp', '-t', 'name'],
+      })
+    },
+  )
+
+  test.each([
+    ['--shard', 'expected K/N'],
+    ['--shard 0/4', 'expected K/N'],
+    ['--shard 5/4', 'expected K/N'],
+    ['--resume=yes', '--resume takes no value'],
+    ['--onlyFailures', '--onlyFailures does not work here'],
+  ])('the run refuses %s', (line, message) => {
+    expect(run(read(line))).toMatchObject({ status: 2, stderr: expect.stringContaining(message) })
+  })
+})
