@@ -126,5 +126,5 @@ async function reloadCosts(server: RunningPeer): Promise<{ readonly unchanged: n
   return { unchanged: median(unchanged), changed: median(changed) }
 }
 
-/** The compile thread of the reload before has ended by then, so each reload pays for a new one. */
+/** The compile thread of the reload before has collected its garbage or ended by then. */
 const REST_MS = 1500

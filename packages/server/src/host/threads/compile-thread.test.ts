@@ -45,11 +45,11 @@ test('the next compilation uses the same thread, and one that comes while the th
       resolve(compile())
       return ended
     }
-    void clock.advance(2000)
+    void clock.advance(61_000)
   })
   expect(last).toEqual(expect.any(Number))
   expect(last).not.toBe(first)
-  await clock.advance(2000)
+  await clock.advance(61_000)
 })
 
 test('the first compilation begins before it is asked for, at normal priority, in a thread that ends with it', async () => {
@@ -68,7 +68,19 @@ test('the first compilation begins before it is asked for, at normal priority, i
     { file: 'next', isBehind: true },
   ])
   expect(next.threadId).not.toBe(first.threadId)
-  await clock.advance(2000)
+  await clock.advance(61_000)
+})
+
+test('the thread of the start also compiles a saved revision', async () => {
+  const clock = new TestClock()
+  const compiler = compileThread(
+    clock,
+    entry(`import { parentPort, threadId } from 'node:worker_threads'
+      parentPort.on('message', () => parentPort.postMessage({ configuration: { takesRevisions: true }, threadId }))`),
+  )
+  await compiler.begin({ file: 'first' }, false)
+  expect(await compiler.everything({ file: 'first' })).toEqual(await compiler.everything({ file: 'revision' }))
+  await clock.advance(61_000)
 })
 
 test.each([

@@ -25,7 +25,7 @@ export interface CompileThread extends Compiler {
   begin(files: ConfigurationFiles, isSuccessor: boolean): Promise<void>
 }
 
-/** Compiles in a thread that soon ends, so that a large configuration takes neither time nor memory from answering. */
+/** Compiles in a thread of its own, so that a large configuration takes neither time nor lasting memory from answering. */
 export function compileThread(
   clock: Clock = realClock,
   entry: URL = new URL('./compile-worker.js', import.meta.url),
@@ -37,8 +37,6 @@ export function compileThread(
     resourceLimits: { maxYoungGenerationSizeMb: 12 },
     // By default V8 lets a heap grow to four times its live objects, and that garbage would be most of the peak memory.
     heapGrowthPercent: 30,
-    // Half of a small reload is loading the code, and zone transfers often come one after the other.
-    idleMs: 1000,
   })
   const run = <Result>(task: CompileTask, options: TaskOptions): Promise<Result | CompileRefusal> =>
     thread.run<Result>(task, options).then(
@@ -53,7 +51,9 @@ export function compileThread(
       new Promise((onLoaded) => {
         const task = { request: { kind: 'everything', files }, isBehind: isSuccessor } as const
         // A reload seldom follows the start, and the thread of the start has the most memory.
-        begun = run<Compiled>(task, { isLast: !isSuccessor, onLoaded }).finally(onLoaded)
+        const isLast = (answer: unknown): boolean =>
+          !isSuccessor && !mayHaveRevision(answer as Compiled | CompileRefusal)
+        begun = run<Compiled>(task, { isLast, endsAtRest: true, onLoaded }).finally(onLoaded)
       }),
     everything: (files, signal) => {
       const first = begun
@@ -63,6 +63,11 @@ export function compileThread(
     zones: (files, geography) => runBehind({ kind: 'zones', files, geography }),
     geography: (geo) => runBehind({ kind: 'geography', geo }),
   }
+}
+
+/** The start then compiles the saved revision next. */
+function mayHaveRevision(first: Compiled | CompileRefusal): boolean {
+  return 'configuration' in first && first.configuration.takesRevisions
 }
 
 function refusal(why: string, thread: NonNullable<CompileRefusal['thread']>): CompileRefusal {

@@ -4,13 +4,11 @@ import { type Cancel, type Clock, holdMemory, keptFile, returnMemory, within } f
 
 export interface ThreadOptions {
   readonly name: string
-  /** Its code posts one answer for each message that it gets. Before that it may post `'loaded'`. */
+  /** Its code calls `answerTasks`. Before an answer it may post `'loaded'`. */
   readonly entry: URL
   readonly resourceLimits: ResourceLimits
-  /** How far V8 lets a heap grow beyond its live objects. The flag holds for all threads, so it is set only while this one lives. */
+  /** How far V8 lets a heap grow beyond its live objects. The flag holds for all threads, so it is set only while this one works. */
   readonly heapGrowthPercent?: number
-  /** How long the thread waits for a next task. */
-  readonly idleMs: number
 }
 
 export interface TaskOptions {
@@ -20,8 +18,10 @@ export interface TaskOptions {
   readonly caller?: string
   /** Takes a waiting task out of the line, and ends the thread of a running one. */
   readonly signal?: AbortSignal | undefined
-  /** The thread ends with its answer. */
-  readonly isLast?: boolean
+  /** Whether the thread ends with this answer. */
+  readonly isLast?: (answer: unknown) => boolean
+  /** The thread takes the tasks that follow at once, but is not kept even if it is small. */
+  readonly endsAtRest?: boolean
   /** Called when the thread has loaded its code. */
   readonly onLoaded?: () => void
 }
@@ -42,14 +42,15 @@ interface Job extends TaskOptions {
 
 /**
  * Runs tasks one at a time in a worker thread, which starts on demand and ends when it fails or has nothing to do. So the work
- * takes neither time nor lasting memory from the threads that answer.
+ * takes neither time nor lasting memory from the threads that answer. A small thread is kept for a minute, because most of a small
+ * task is loading and optimising the code.
  */
 export class TaskThread {
   readonly #clock: Clock
   readonly #options: ThreadOptions
   /** The waiting tasks by caller. The first caller is next. */
   readonly #lines = new Map<string, Set<Job>>()
-  #thread: { readonly worker: Worker; readonly file: URL } | undefined
+  #thread: { readonly worker: Worker; readonly file: URL; endsAtRest?: boolean } | undefined
   #running: { readonly job: Job; readonly end: (outcome: Outcome) => void } | undefined
   #cancelIdleEnd: Cancel | undefined
   #isWorking = false
@@ -111,12 +112,13 @@ export class TaskThread {
     this.#isWorking = false
     if (this.#thread === undefined) return
     this.#thread.worker.unref()
-    this.#cancelIdleEnd = this.#clock.after(this.#options.idleMs, () => this.#endThread())
+    this.#cancelIdleEnd = this.#clock.after(KEPT_MS, () => this.#endThread())
   }
 
   async #perform(job: Job): Promise<void> {
     const { task, deadlineMs, isLast } = job
     const worker = this.#demandWorker()
+    if (job.endsAtRest) this.#thread!.endsAtRest = true
     void holdMemory()
     worker.postMessage(task)
     let cancelDeadline: Cancel | undefined
@@ -129,42 +131,56 @@ export class TaskThread {
     job.resolve(outcome)
     // The next task waits until the memory of a failed thread is free. A thread that hangs in a system call cannot be ended.
     if ('failure' in outcome) await within(this.#clock, ENDING_MS, this.#endThread())
-    else if (isLast) void this.#endThread()
+    else if (isLast?.(outcome.answer)) void this.#endThread()
   }
 
   #demandWorker(): Worker {
     const file = keptFile(this.#options.entry)
     // A thread that began before the program was copied would load its parts from the installed one.
     if (this.#thread?.file.href !== file.href) void this.#endThread()
+    this.#setHeapGrowth(this.#options.heapGrowthPercent)
     this.#thread ??= { worker: this.#start(file), file }
     this.#thread.worker.ref()
     return this.#thread.worker
   }
 
   #start(file: URL): Worker {
-    const { name, resourceLimits, heapGrowthPercent } = this.#options
-    const setHeapGrowth = (percent = USUAL_GROWTH_PERCENT): void => {
-      if (heapGrowthPercent !== undefined) setFlagsFromString(`--heap-growing-percent=${percent}`)
-    }
-    setHeapGrowth(heapGrowthPercent)
+    const { name, resourceLimits } = this.#options
     const worker = new Worker(file, { name, resourceLimits })
     const isPresent = (): boolean => this.#thread?.worker === worker
     worker.on('message', (answer) => {
       if (!isPresent()) return
       if (answer === 'loaded') this.#running?.job.onLoaded?.()
+      else if (answer === 'small' || answer === 'large') this.#rest(answer)
       else this.#running?.end({ answer })
     })
     worker.on('error', ({ message }) => {
       if (isPresent()) this.#running?.end({ failure: 'crashed', message })
     })
     worker.on('exit', (code) => {
-      setHeapGrowth()
-      void returnMemory()
+      this.#releaseMemory()
       if (!isPresent()) return
       this.#thread = undefined
       this.#running?.end({ failure: 'exited', code })
     })
     return worker
+  }
+
+  #rest(size: 'small' | 'large'): void {
+    // The report may have crossed the next task.
+    if (this.#running !== undefined) return
+    const { file, endsAtRest } = this.#thread!
+    if (size === 'large' || endsAtRest || file.href !== keptFile(this.#options.entry).href) void this.#endThread()
+    else this.#releaseMemory()
+  }
+
+  #releaseMemory(): void {
+    this.#setHeapGrowth()
+    void returnMemory()
+  }
+
+  #setHeapGrowth(percent = USUAL_GROWTH_PERCENT): void {
+    if (this.#options.heapGrowthPercent !== undefined) setFlagsFromString(`--heap-growing-percent=${percent}`)
   }
 
   async #endThread(): Promise<void> {
@@ -176,6 +192,7 @@ export class TaskThread {
   }
 }
 
+const KEPT_MS = 60_000
 const ENDING_MS = 5000
 /**
  * The flag is for the whole process, and has this value from the end of the first compilation on. V8 would choose up to 300, so that

@@ -25,7 +25,7 @@ test('the answer is what the thread posts; the next question uses the same threa
   const thread = threadOf(ECHO)
   expect(await thread.run(TASK)).toEqual({ got: 'replay', n: 1 })
   expect(await thread.run(TASK)).toEqual({ got: 'replay', n: 2 })
-  await clock.advance(2500)
+  await clock.advance(61_000)
   expect(await thread.run(TASK)).toEqual({ got: 'replay', n: 1 })
 })
 

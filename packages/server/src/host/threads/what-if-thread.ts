@@ -20,8 +20,6 @@ export class WhatIfThread implements WhatIfRunner {
       entry,
       // An incident starts this thread just when the prober needs most memory.
       resourceLimits: { maxOldGenerationSizeMb: megabytes, maxYoungGenerationSizeMb: 24 },
-      // Half of a short task is loading the code, and an incident asks for each of its services.
-      idleMs: 2000,
     })
   }
 

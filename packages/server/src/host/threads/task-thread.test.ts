@@ -1,0 +1,83 @@
+import { mkdtempSync, rmSync } from 'node:fs'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
+import { pathToFileURL } from 'node:url'
+import { Worker } from 'node:worker_threads'
+import { keepProgram, returnMemory } from '@windrose/system'
+import { buildSync } from 'esbuild'
+import { TestClock } from '../../../../system/src/testing/test-clock.ts'
+import { TaskThread } from './task-thread.ts'
+
+const folder = mkdtempSync(join(tmpdir(), 'windrose-task-thread-'))
+const outfile = join(folder, 'installed/worker.mjs')
+const clock = new TestClock()
+const { postMessage } = Worker.prototype
+let thread: TaskThread
+let worker: Worker
+
+beforeAll(() => {
+  const contents = `
+    import { parentPort, threadId } from 'node:worker_threads'
+    import { answerTasks } from './answer-tasks.ts'
+    answerTasks(async (task) => new Function('task', 'parentPort', task.code)(task, parentPort) ?? threadId, 1)`
+  const alias = { '@windrose/system': join(__dirname, '../../../../system/src/return-memory.ts') }
+  const stdin = { contents, resolveDir: __dirname }
+  buildSync({ stdin, outfile, alias, bundle: true, platform: 'node', format: 'esm', external: ['koffi'] })
+  Worker.prototype.postMessage = function (task) {
+    worker = this
+    postMessage.call(this, task)
+  }
+})
+beforeEach(() => {
+  thread = new TaskThread(clock, { name: 'test', entry: pathToFileURL(outfile), resourceLimits: {} })
+})
+afterEach(() => thread.stop().then(returnMemory))
+afterAll(() => {
+  Worker.prototype.postMessage = postMessage
+  rmSync(folder, { recursive: true })
+})
+
+/** Resolves to what the code returns, or else to the id of its thread, when that thread has come to rest. */
+async function runAndRest(code = '', options = {}) {
+  await clock.advance(0)
+  const outcome = thread.run({ code, zone: new SharedArrayBuffer(1024) }, options)
+  await new Promise((resolve) => worker.on('message', (word) => typeof word === 'string' && resolve(word)))
+  return (await outcome).answer
+}
+
+test('a small thread is kept for a minute after each task', async () => {
+  const first = await runAndRest()
+  for (let i = 0; i < 2; i++) {
+    await clock.advance(59_000)
+    expect(await runAndRest()).toBe(first)
+  }
+  await clock.advance(61_000)
+  expect(await runAndRest()).not.toBe(first)
+})
+
+test('a kept thread does not hold the shared buffers of its last task', async () => {
+  await runAndRest('globalThis.zone = new WeakRef(task.zone)')
+  expect(await runAndRest('return zone.deref() === undefined')).toBe(true)
+})
+
+test.each([
+  ['has a large heap', 'globalThis.cache = new Array(6e6).fill(0.5)', {}],
+  ['has large buffers', 'globalThis.cache = new Uint8Array(5e7)', {}],
+  ['still holds its task', 'globalThis.cache = task', {}],
+  ['is not wanted for later tasks', '', { endsAtRest: true }],
+])('a thread that %s ends when it comes to rest', async (_, code, options) => {
+  expect(await runAndRest(code, options)).not.toBe(await runAndRest())
+})
+
+test('a report that crosses the next task does not end the thread', async () => {
+  expect(await thread.run({ code: 'parentPort.postMessage("large"); return 7' })).toEqual({ answer: 7 })
+})
+
+test('a thread of the installed program is not kept once the program is copied', async () => {
+  await runAndRest()
+  const remove = await keepProgram(pathToFileURL(join(folder, 'installed')), join(folder, 'copy'))
+  // This task bypasses the line, as if it had begun before the copy was made.
+  worker.postMessage({ code: '' })
+  await new Promise((resolve) => worker.on('exit', resolve))
+  await remove()
+})
