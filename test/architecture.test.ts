@@ -154,6 +154,7 @@ describe('the host', () => {
       // The exception: see docs/decisions/a-hanging-disk-fails.md.
       'countries.ts',
       'read-once.ts',
+      'saved-map.ts',
       'source-journal.ts',
       'token-file.ts',
       'zone-serials.ts',

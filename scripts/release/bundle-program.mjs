@@ -3,6 +3,7 @@
  * clone and in every package. Every thread of a server loads its modules again; a few hundred small files in each would
  * be half of the time from `windrose serve` to the first answer.
  */
+import { createHash } from 'node:crypto'
 import { copyFile, mkdir, readFile, rm, writeFile } from 'node:fs/promises'
 import { createRequire } from 'node:module'
 import { dirname, join } from 'node:path'
@@ -65,9 +66,10 @@ export async function bundleProgram(out, { minify = false } = {}) {
       js: "import { createRequire as createRequireHere } from 'node:module'; const require = createRequireHere(import.meta.url)",
     },
   }
-  const external = [...options.external, './compile-code.js']
-  const { metafile } = await build({ ...options, external, entryPoints: entryPointsOf(ENTRIES) })
   const compiler = await build({ ...options, splitting: false, entryPoints: entryPointsOf(COMPILE_ENTRY) })
+  const external = [...options.external, './compile-code.js']
+  const define = { ...options.define, WINDROSE_COMPILER: JSON.stringify(await hashCompiler(out)) }
+  const { metafile } = await build({ ...options, external, define, entryPoints: entryPointsOf(ENTRIES) })
   const hot = await bundleHotThreads({ ...options, entryPoints: entryPointsOf(HOT_ENTRIES) })
   const page = await bundleDashboard(join(out, 'dashboard'))
   await writeFile(join(out, 'included.mmdb'), gunzipSync(await readFile(join(ROOT, 'geo-data/included.mmdb.gz'))))
@@ -77,6 +79,14 @@ export async function bundleProgram(out, { minify = false } = {}) {
   if (koffi !== undefined) await copyKoffi(koffi, process.arch, out)
   // The page's libraries have licences, too.
   return { inputs: { ...metafile.inputs, ...compiler.metafile.inputs, ...hot.metafile.inputs, ...page.inputs } }
+}
+
+/** A hash of the code and the data that client maps are compiled with. A server uses no saved map of another build. */
+async function hashCompiler(out) {
+  const hash = createHash('sha256').update(await readFile(join(out, 'compile-code.js')))
+  for (const name of ['included.mmdb.gz', 'gazetteer.json.gz'])
+    hash.update(await readFile(join(ROOT, 'geo-data', name)))
+  return hash.digest('base64url')
 }
 
 /** Copies the native code of one processor, for both C libraries, from the folder of its npm package. */

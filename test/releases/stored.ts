@@ -6,8 +6,11 @@ import { gunzipSync } from 'node:zlib'
 import type { RedisServer } from '../../packages/store/src/testing/redis-server.ts'
 import type { Stored, Text } from './release.ts'
 
-/** A copy of the program, a lock and an address belong to one process. A tour puts what it does not need in `scratch`. */
-const OF_A_PROCESS = /(^|\/)(program[^/]*\/|scratch\/|lock$|api$)/
+/**
+ * A copy of the program, a lock and an address belong to one process, and client maps to one build. A tour puts what it does not
+ * need in `scratch`.
+ */
+const OF_A_PROCESS = /(^|\/)(program[^/]*\/|client-maps\/|scratch\/|lock$|api$)/
 
 /** The files below a folder, uncompressed. Its own path is replaced by `{{folder}}`. */
 export function dumpFiles(folder: string): Stored['files'] {

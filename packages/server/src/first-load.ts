@@ -7,6 +7,7 @@ import type { ServerOptions } from './core/server.ts'
 import { readOwnSettings } from './features/rollouts/own-settings.ts'
 import { readSavedRevision } from './features/rollouts/saved-revision.ts'
 import { readSavedEndpoints } from './features/sources/lists/source-journal.ts'
+import { MAP_BUILD as mapBuild } from './version.ts'
 
 type LoadOptions = Pick<ServerOptions, 'configFile' | 'listen' | 'log'> & {
   readonly host: Pick<Host, 'compiler' | keyof Machine>
@@ -15,7 +16,7 @@ type LoadOptions = Pick<ServerOptions, 'configFile' | 'listen' | 'log'> & {
 /** Compiles the configuration file at the start of the server. Throws a ConfigurationRefused or a StartRefused. */
 export async function compileFirst(options: LoadOptions): Promise<Compiled> {
   const { host, configFile, listen, log } = options
-  const compiled = await host.compiler.everything({ file: configFile, listen })
+  const compiled = await host.compiler.everything({ file: configFile, listen, mapBuild })
   if ('refusal' in compiled) {
     throw compiled.problems.length > 0
       ? new ConfigurationRefused(compiled.problems, compiled.refusal)
@@ -51,7 +52,7 @@ async function compileSavedRevision(
     readSavedRevision(host.disk, stateDir) ?? readOwnSettings(host.disk, stateDir, editHashOf(configuration))
   if (revision === undefined) return undefined
   if ('problem' in revision) return { refusal: revision.problem, problems: [] }
-  return host.compiler.everything({ file, listen, contents, revision, before: { ...kept, geography } })
+  return host.compiler.everything({ file, listen, contents, revision, mapBuild, before: { ...kept, geography } })
 }
 
 /**
@@ -66,6 +67,13 @@ async function withSavedEndpoints(
   if (configuration.templates.length + copies.length === 0) return compiled
   const added = readSavedEndpoints(host, configuration.stateDir, log)
   if (added.length === 0) return compiled
-  const again = await host.compiler.everything({ file, listen, contents, added, before: { ...kept, geography } })
+  const again = await host.compiler.everything({
+    file,
+    listen,
+    contents,
+    added,
+    mapBuild,
+    before: { ...kept, geography },
+  })
   return 'refusal' in again ? compiled : again
 }

@@ -2,6 +2,7 @@ import type { Build } from '@windrose/api'
 
 /** Set when the program is bundled. */
 declare const WINDROSE_COMMIT: string | undefined
+declare const WINDROSE_COMPILER: string | undefined
 
 /** The version of windrose, as in the package. */
 export const VERSION: string = '0.5.0'
@@ -11,5 +12,12 @@ export const VERSION: string = '0.5.0'
  * sources without git, and in code that is not bundled.
  */
 export const COMMIT: string = typeof WINDROSE_COMMIT === 'string' ? WINDROSE_COMMIT : 'unknown'
+
+/**
+ * Differs between programs that may compile different client maps from the same input, which two builds of one commit can. Node is
+ * part of it for its arithmetic and its Unicode tables. Undefined in code that is not bundled.
+ */
+export const MAP_BUILD: string | undefined =
+  typeof WINDROSE_COMPILER === 'string' ? `${WINDROSE_COMPILER} ${process.version} ${process.arch}` : undefined
 
 export const BUILD: Build = { version: VERSION, commit: COMMIT }

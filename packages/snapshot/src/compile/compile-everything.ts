@@ -29,6 +29,7 @@ import type {
   Geography,
 } from './compiled.ts'
 import { proveSnapshot } from './prove-snapshot.ts'
+import { mapFolder } from './saved-map.ts'
 
 /** Does what a Compiler is asked for, in this thread. The configuration, its zones and databases are read from the real disk. */
 export async function compileRequest(
@@ -73,7 +74,8 @@ export async function compileEverything(
   if (configuration === undefined || problems.some((problem) => problem.severity === 'error')) {
     return { refusal: countErrors(problems), problems: firstProblems(problems, file) }
   }
-  const geography = geographies.compile(configuration.geo, before?.geography)
+  const folder = known.mapBuild === undefined ? undefined : mapFolder(configuration.stateDir, known.mapBuild)
+  const geography = geographies.compile(configuration.geo, before?.geography, folder)
   if ('refusal' in geography) return geography
   const doubts =
     known.holdsGuarantees === true

@@ -16,6 +16,7 @@ import {
 import type { ClientMap } from '@windrose/steering'
 import type { Disk, Machine } from '@windrose/system'
 import type { CompileRefusal, DatabaseSummary, Geography } from './compiled.ts'
+import { type MapFolder, readSavedMap } from './saved-map.ts'
 
 /** Opened databases, and the locations of clients in them. */
 export interface Places {
@@ -48,31 +49,47 @@ export class Geographies {
   }
 
   /**
-   * Maps of `before` are used again if their databases are unchanged. If all are, or no service needs a map, no database is opened.
+   * Maps of `before` and of `folder` are used again if their databases are unchanged. If all are, or no service needs a map,
+   * no database is opened.
    *
    * If a database cannot be used, compiling fails: a server that silently ignores where its clients are would be worse.
    */
-  compile({ databases, mapSpecs }: Configuration['geo'], before?: Geography): Geography | CompileRefusal {
+  compile(
+    { databases, mapSpecs }: Configuration['geo'],
+    before?: Geography,
+    folder?: MapFolder,
+  ): Geography | CompileRefusal {
     const now = this.#nowMs
-    if (mapSpecs.length === 0) return { maps: [], databases: [], madeAt: now }
+    const restored = [...(before?.restored ?? [])]
+    const made = { madeAt: now, ...(folder && { restored }) }
+    if (mapSpecs.length === 0) return { maps: [], databases: [], ...made }
     const keys = mapSpecs.map((spec) => keyOf(databases, mapSpecKey(spec, now)))
     const stamps = databases.map((path) => stampOfDatabase(this.#machine.disk, path))
     const stamped = stamps.includes(undefined) ? [] : mapSpecs.map((spec) => buildKey([stamps, mapSpecKey(spec, now)]))
     const kept = new Map(before?.keys?.map((key, i) => [key, before.maps[i]!]))
-    for (const [i, key] of stamped.entries()) if (kept.has(key)) this.#maps.set(keys[i]!, kept.get(key)!)
+    let known = before?.databases
+    for (const [i, key] of stamped.entries()) {
+      const saved = folder === undefined || kept.has(key) ? undefined : readSavedMap(this.#machine.disk, folder, key)
+      if (saved !== undefined) {
+        kept.set(key, saved.map)
+        known = saved.databases
+        restored.push(key)
+      }
+      if (kept.has(key)) this.#maps.set(keys[i]!, kept.get(key)!)
+    }
     const wanted = mapSpecs.filter((_, i) => !this.#maps.has(keys[i]!))
-    let summaries: Geography['databases'] | undefined = before?.databases.map((summary, i) => ({
+    let summaries: Geography['databases'] | undefined = known?.map((summary, i) => ({
       ...summary,
       file: databases[i] ?? summary.file,
     }))
     if (summaries === undefined || wanted.length > 0) {
       const places = this.places(databases, mapSpecs)
       if ('refusal' in places) return places
-      const made = compileClientMaps(places.map, wanted, now)
-      for (const [i, spec] of wanted.entries()) this.#maps.set(keyOf(databases, mapSpecKey(spec, now)), made[i]!)
+      const maps = compileClientMaps(places.map, wanted, now)
+      for (const [i, spec] of wanted.entries()) this.#maps.set(keyOf(databases, mapSpecKey(spec, now)), maps[i]!)
       summaries = places.databases.map(summariseDatabase)
     }
-    return { maps: keys.map((key) => this.#maps.get(key)!), databases: summaries, madeAt: now, keys: stamped }
+    return { maps: keys.map((key) => this.#maps.get(key)!), databases: summaries, keys: stamped, ...made }
   }
 
   /** Locations are distinguished by area only if a policy uses areas. */

@@ -68,6 +68,8 @@ export interface Geography {
   readonly madeAt: number
   /** For each map, a hash of its specification and of the state of the databases. Empty if a database had just changed. */
   readonly keys?: readonly string[]
+  /** Only at the start of a server: the keys of the maps that it has read from the state directory. */
+  readonly restored?: readonly string[]
 }
 
 export interface DatabaseSummary {
@@ -126,6 +128,8 @@ export interface ConfigurationFiles {
   readonly serials?: ZoneSerials | undefined
   /** DNSSEC keys that are used in place of their folders: see `withServedKeys`. */
   readonly zoneKeys?: KnownKeys | undefined
+  /** Only at the start of a server: the client maps that this build has saved in the state directory are used again. */
+  readonly mapBuild?: string | undefined
   /** From the last compilation. */
   readonly before?: Kept & { readonly geography?: Geography }
 }

@@ -9,13 +9,14 @@ import { Lifecycle } from '../../core/lifecycle.ts'
 import type { Server } from '../../core/server.ts'
 import { startFeatures } from '../../features.ts'
 import { compileFirst, withSavedState } from '../../first-load.ts'
-import { BUILD } from '../../version.ts'
+import { BUILD, MAP_BUILD } from '../../version.ts'
 import { findBeginning, refuseSecond } from '../hand-over/begin.ts'
 import { createControl } from '../http/open-control.ts'
 import { KERNEL_METRICS } from '../metrics/kernel-metrics.ts'
 import { watchLoopLag } from '../metrics/loop-lag.ts'
 import { PROCESS_METRICS } from '../metrics/process-metrics.ts'
 import { realHost } from '../real-host.ts'
+import { saveClientMaps } from '../state-dir/save-client-maps.ts'
 import { obtainServerName } from '../state-dir/server-name.ts'
 import { makeStateDir } from '../state-dir/state-dir.ts'
 import { lockStateDir } from '../state-dir/state-lock.ts'
@@ -80,6 +81,7 @@ export async function startProcess(options: ProcessOptions): Promise<RunningServ
     const { run } = startFeatures({ ...loading, host, lifecycle, self, compiled, inherited: predecessor?.state })
     const server: Server = run.server
     watchProcess(server)
+    if (MAP_BUILD !== undefined) saveClientMaps(server, first.geography, MAP_BUILD)
 
     const control = createControl(server, wanted, followGrants(ownToken, server))
     lifecycle.onStop(() => control.close())
