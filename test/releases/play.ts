@@ -21,7 +21,7 @@ const NO_ANSWER: Outcome = { result: 'no answer', text: '' }
 /** Requests and commands that may be repeated. */
 const READING = /^(GET|status|query|top|history|\w+ list) /
 
-/** Only ends a step that would wait for ever: all scenes start at once, and the machine may be busy. */
+/** Only ends a step that would wait for ever: the machine may be busy. */
 const UNTIL_MS = 600_000
 /** The time in which a scene waits for facts that only appear after some probes and beats. */
 const PATIENCE_MS = 120_000

@@ -5,7 +5,7 @@ import { WINDROSE } from '../support/processes.ts'
 import { Facts } from './facts.ts'
 import { addListed } from './listed-facts.ts'
 import { play } from './play.ts'
-import { type Exceptions, fileOf, frozenReleases, readPart, type Stored, type Tour } from './release.ts'
+import { type Exceptions, fileOf, readPart, type Scene, type Stored, type Tour } from './release.ts'
 import { Stage } from './stage.ts'
 import { addRecordingRules, addUnlisted } from './unlisted-facts.ts'
 
@@ -19,7 +19,11 @@ function matches(fact: string, exception: string): boolean {
   return new RegExp(`^${exception.replace(/[^\w\s*]/g, '\\$&').replaceAll('*', '.*')}$`).test(fact)
 }
 
-describe.each(frozenReleases())('release %s', (release) => {
+/** Each scene has a store, a server and commands of its own. More of them at once would starve the other tests. */
+const SCENES_AT_ONCE = 2
+
+/** Defines the tests that play the tour of a frozen release on today's program. */
+export function tryRelease(release: string): void {
   const tour = readPart<Tour>(release, 'tour')!
   const stored = readPart<Stored>(release, 'stored')!
   const offered = Facts.read(readFileSync(fileOf(release, 'offered'), 'utf8'))
@@ -29,11 +33,8 @@ describe.each(frozenReleases())('release %s', (release) => {
     offered.lostIn(today, subjects).filter((fact) => !exceptions.some((exception) => matches(fact, exception)))
   const failures: string[] = []
 
-  beforeAll(async () => {
-    addListed(today, ROOT, help)
-    addUnlisted(today, offered, tour)
-    addRecordingRules(today, offered)
-    const scenes = Object.entries(tour.scenes).map(async ([scene, { without, steps }]) => {
+  async function playScenes(scenes: Iterable<[string, Scene]>): Promise<void> {
+    for (const [scene, { without, steps }] of scenes) {
       const stage = await Stage.open(WINDROSE, tour, false)
       try {
         await stage.restore(stored, without)
@@ -43,8 +44,16 @@ describe.each(frozenReleases())('release %s', (release) => {
       } finally {
         await stage.close()
       }
-    })
-    await Promise.all(scenes)
+    }
+  }
+
+  beforeAll(async () => {
+    addListed(today, ROOT, help)
+    addUnlisted(today, offered, tour)
+    addRecordingRules(today, offered)
+    // The loops share one iterator, so each scene is played once.
+    const scenes = Object.entries(tour.scenes).values()
+    await Promise.all(Array.from({ length: SCENES_AT_ONCE }, () => playScenes(scenes)))
   }, 1_800_000)
 
   test('windrose starts with the configurations, flags and stored files of the release', () => {
@@ -59,4 +68,4 @@ describe.each(frozenReleases())('release %s', (release) => {
     const lost = offered.lostIn(today)
     expect(exceptions.filter((exception) => !lost.some((fact) => matches(fact, exception)))).toEqual([])
   })
-})
+}

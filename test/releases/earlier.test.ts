@@ -1,0 +1,4 @@
+import { frozenReleases } from './release.ts'
+import { tryRelease } from './try-release.ts'
+
+describe.each(frozenReleases().slice(0, -1))('release %s', tryRelease)
