@@ -1,4 +1,5 @@
-# The demo: four data centres, each with two HTTP origins on loopback addresses of their own.
+# The demo: four data centres, each with two addresses. On macOS, loopback has only 127.0.0.1. So the addresses
+# are only answered, and the probes of each site go to its HTTP origin on a port of 127.0.0.1.
 listen: [127.0.0.1:5300, "[::1]:5300"]
 
 sites:
@@ -8,7 +9,7 @@ sites:
   sin: { at: [1.35, 103.99], country: SG, capacity: 2000 }
 
 checks:
-  http:
+  fra: &http
     type: http
     port: 18080
     path: /healthz
@@ -17,6 +18,9 @@ checks:
     timeout: 500ms
     down_after: 2s
     rise: 2
+  iad: { <<: *http, port: 18081 }
+  sjc: { <<: *http, port: 18082 }
+  sin: { <<: *http, port: 18083 }
 
 # The demo sends nothing to the Internet, not even to see whether it is cut off.
 health: { control: [] }
@@ -24,30 +28,35 @@ health: { control: [] }
 services:
   web:
     policy: nearest
-    checks: [http]
     answers: 2
     ttl: 30s
     pools:
-      fra: [127.0.1.10, 127.0.1.11]
-      iad: [127.0.2.10, 127.0.2.11]
-      sjc: [127.0.4.10, 127.0.4.11]
-      sin: [127.0.3.10, 127.0.3.11]
+      fra:
+        - &fra { address: 127.0.1.10, check_address: 127.0.0.1, checks: [fra] }
+        - { <<: *fra, address: 127.0.1.11 }
+      iad:
+        - &iad { address: 127.0.2.10, check_address: 127.0.0.1, checks: [iad] }
+        - { <<: *iad, address: 127.0.2.11 }
+      sjc:
+        - &sjc { address: 127.0.4.10, check_address: 127.0.0.1, checks: [sjc] }
+        - { <<: *sjc, address: 127.0.4.11 }
+      sin:
+        - &sin { address: 127.0.3.10, check_address: 127.0.0.1, checks: [sin] }
+        - { <<: *sin, address: 127.0.3.11 }
 
   # Nine of ten answers are Frankfurt's: a canary, wherever the client is.
   canary:
     policy: weighted
-    checks: [http]
     pools:
-      fra: [{ address: 127.0.1.10, weight: 9 }]
-      iad: [{ address: 127.0.2.10, weight: 1 }]
+      fra: [{ <<: *fra, weight: 9 }]
+      iad: [{ <<: *iad, weight: 1 }]
 
   # Ashburn, and Frankfurt when Ashburn is down.
   api:
     policy: [{ failover: [iad, fra] }]
-    checks: [http]
     pools:
-      iad: [127.0.2.10, 127.0.2.11]
-      fra: [127.0.1.10, 127.0.1.11]
+      iad: [*iad, { <<: *iad, address: 127.0.2.11 }]
+      fra: [*fra, { <<: *fra, address: 127.0.1.11 }]
 
 zones:
   gslb.example:

@@ -44,6 +44,8 @@ export function startDemoTraffic(port: number): void {
   const resolvers = RESOLVERS.map(([{ address, sendsSubnets }, weight]) => {
     // Nobody waits for these queries, so a lost one does no harm.
     const socket = createSocket('udp4').on('error', () => undefined)
+    // On macOS, loopback has no other address than 127.0.0.1.
+    socket.once('error', ({ syscall }: NodeJS.ErrnoException) => syscall === 'bind' && socket.bind(0, '127.0.0.1'))
     return [{ socket: socket.bind(0, address).unref(), sendsSubnets }, weight] as const
   })
   setInterval(() => {

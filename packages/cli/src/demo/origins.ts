@@ -1,25 +1,19 @@
 import { type ChildProcess, fork } from 'node:child_process'
+import { once } from 'node:events'
 import type { Configuration } from '@windrose/config'
-import { printAddress } from '@windrose/ip'
+import { CommandFailure, ExitCode } from '../exit-code.ts'
 import { originProgram } from './demo-files.ts'
+import type { OriginReport } from './origin.ts'
 
-/** One origin: an address of a site on which an HTTP server runs while the site is up. */
+/** One origin: a port of 127.0.0.1 on which an HTTP server runs while its site is up. */
 interface OriginPlan {
   readonly site: string
-  readonly address: string
   readonly port: number
 }
 
-/** The origins that a configuration steers to and checks, without duplicates. */
-export function planOrigins(configuration: Configuration): OriginPlan[] {
-  const [check] = configuration.checks
-  const port = (check !== undefined && 'port' in check ? check.port : undefined) ?? 80
-  const plans = new Map<string, OriginPlan>()
-  for (const { endpoint, site } of configuration.endpoints) {
-    const address = printAddress(endpoint.target)
-    plans.set(address, { site: configuration.sites[site]!.name, address, port })
-  }
-  return [...plans.values()]
+/** Each check of the demo is named after a site, and has the port of that site's origin. */
+export function planOrigins({ checks }: Configuration): OriginPlan[] {
+  return checks.flatMap((check) => (check.type === 'http' ? { site: check.name, port: check.port } : []))
 }
 
 /** The running origins of the demo. */
@@ -31,33 +25,47 @@ export class Origins {
     this.#plans = plans
   }
 
-  /** Starts and stops origins according to the list of stopped sites. Returns the sites that changed. */
-  follow(down: ReadonlySet<string>): Set<string> {
-    const changed = new Set<string>()
-    for (const plan of this.#plans) {
-      const process = this.#running.get(plan)
-      if (down.has(plan.site) === (process === undefined)) continue
-      changed.add(plan.site)
-      if (process === undefined) this.#start(plan)
-      else this.#stop(plan, process)
-    }
-    return changed
+  /**
+   * Starts and stops origins according to the list of stopped sites. Resolves to the sites that changed, once their origins listen.
+   * Rejects with a CommandFailure if one cannot.
+   */
+  async follow(down: ReadonlySet<string>): Promise<readonly string[]> {
+    const changed = this.#plans.filter((plan) => down.has(plan.site) === this.#running.has(plan))
+    await Promise.all(changed.map((plan) => (down.has(plan.site) ? this.#stop(plan) : this.#start(plan))))
+    return changed.map(({ site }) => site)
   }
 
   stop(): void {
-    for (const [plan, process] of this.#running) this.#stop(plan, process)
+    for (const child of this.#running.values()) child.kill('SIGKILL')
   }
 
-  #start(plan: OriginPlan): void {
-    const child = fork(originProgram(), [plan.address, String(plan.port), plan.site], { execArgv: [] })
-    child.on('exit', () => {
-      if (this.#running.get(plan) === child) this.#running.delete(plan)
-    })
+  #start(plan: OriginPlan): Promise<void> {
+    const { site, port } = plan
+    const child = fork(originProgram(), [String(port), site], { execArgv: [] })
     this.#running.set(plan, child)
+    return new Promise((resolve, reject) => {
+      const fail = (reason: string): void =>
+        reject(
+          new CommandFailure(
+            `the origin of ${site} cannot listen on 127.0.0.1:${port}: ${reason}`,
+            ExitCode.unreachable,
+          ),
+        )
+      child.on('message', ({ error }: OriginReport) => (error === undefined ? resolve() : fail(error)))
+      child.on('error', ({ message }) => fail(message))
+      child.on('exit', (code) => {
+        this.#running.delete(plan)
+        // A signal is no failure: Ctrl-C reaches the origins too.
+        if (code === null) resolve()
+        else fail(`it exited with code ${code}`)
+      })
+    })
   }
 
-  #stop(plan: OriginPlan, process: ChildProcess): void {
-    this.#running.delete(plan)
-    process.kill('SIGKILL')
+  /** Resolves when the port is free for the next origin. */
+  async #stop(plan: OriginPlan): Promise<void> {
+    const child = this.#running.get(plan)!
+    child.kill('SIGKILL')
+    await once(child, 'exit')
   }
 }

@@ -1,8 +1,9 @@
 import { rmSync } from 'node:fs'
 import { join } from 'node:path'
+import { setTimeout as sleep } from 'node:timers/promises'
 import { readConfiguration } from '@windrose/config'
 import { STATE_FILE } from '@windrose/server'
-import { CommandFailure } from '../exit-code.ts'
+import { CommandFailure, ExitCode } from '../exit-code.ts'
 import { print, printNote } from '../output.ts'
 import { serve } from '../serve/serve-verb.ts'
 import { chooseStateDir, demoFile, readDownSites, writeDownSites } from './demo-files.ts'
@@ -10,8 +11,8 @@ import { startDemoTraffic } from './demo-traffic.ts'
 import { Origins, planOrigins } from './origins.ts'
 
 /**
- * `windrose demo`: runs the origins of four data centres on loopback addresses, and a real server that probes them and steers
- * clients of the whole Internet to them, with made-up traffic. Runs until it is stopped.
+ * `windrose demo`: runs the origins of four data centres on ports of 127.0.0.1, and a real server that probes them and steers
+ * clients of the whole Internet to them, with made-up traffic. Runs until it is stopped, or until an origin cannot listen.
  */
 export async function runDemo(): Promise<void> {
   chooseStateDir()
@@ -19,21 +20,30 @@ export async function runDemo(): Promise<void> {
   const { configuration } = await readConfiguration(file)
   if (configuration === undefined) throw new CommandFailure('the demo configuration is damaged')
   const { stateDir } = configuration
+  const origins = new Origins(planOrigins(configuration))
+  process.on('exit', () => origins.stop())
+  // The origins come first, so that a second demo ends before it touches the state of the running one.
+  await origins.follow(new Set())
   // Each run starts without stopped sites and without drains of the last run.
   writeDownSites(stateDir, new Set())
   rmSync(join(stateDir, STATE_FILE), { force: true })
-  const origins = new Origins(planOrigins(configuration))
-  origins.follow(new Set())
-  process.on('exit', () => origins.stop())
   await serve({ config: file, transport: 'auto' })
   startDemoTraffic(configuration.listen[0]!.port)
-  const follow = setInterval(() => {
-    const down = readDownSites(stateDir)
-    for (const site of origins.follow(down))
-      printNote(`demo: origins of ${site} ${down.has(site) ? 'stopped' : 'started'}`)
-  }, FOLLOW_MS)
-  follow.unref()
+  followDownSites(origins, stateDir).catch(({ message }: Error) => {
+    printNote(`windrose: ${message}`)
+    process.exit(ExitCode.unreachable)
+  })
   print(WELCOME)
+}
+
+/** Carries out `demo kill` and `demo heal`. It does not keep the process alive. */
+async function followDownSites(origins: Origins, stateDir: string): Promise<never> {
+  for (;;) {
+    await sleep(FOLLOW_MS, undefined, { ref: false })
+    const down = readDownSites(stateDir)
+    for (const site of await origins.follow(down))
+      printNote(`demo: origins of ${site} ${down.has(site) ? 'stopped' : 'started'}`)
+  }
 }
 
 const FOLLOW_MS = 200
