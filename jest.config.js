@@ -1,5 +1,7 @@
 import { existsSync, readdirSync, readFileSync } from 'node:fs'
 import { availableParallelism } from 'node:os'
+import { HEAVY_FILES, patternOf, QUICK_FILES, TEST_FILES } from './scripts/test-suites.mjs'
+import { NEEDS_SANDBOX, TIMEOUT_MS } from './test/support/shared-modules/settings.mjs'
 
 const compile = (module = {}) => [
   '@swc/jest',
@@ -16,28 +18,35 @@ const exported = readdirSync('packages')
   .filter((index) => existsSync(index))
   .flatMap((index) => [...readFileSync(index, 'utf8').matchAll(/ from '(.+)'/g)].map(([, file]) => file))
 
-/** Tests run on the sources: TypeScript is transformed file by file, nothing needs to be built first. */
-export default {
-  testEnvironment: 'node',
+/** The tests of modules that can share one copy of the product. */
+const sharing = [...QUICK_FILES, ...HEAVY_FILES].filter((file) => {
+  const text = readFileSync(file, 'utf8')
+  return !file.startsWith('test/') && !NEEDS_SANDBOX.some((pattern) => pattern.test(text))
+})
+
+const common = {
   cacheDirectory: '<rootDir>/node_modules/.cache/jest',
-  // More than there are cores: what starts servers waits for half of its time.
-  maxWorkers: availableParallelism() + 2,
-  // By default a worker has half a second to end. On a busy machine it needs longer, and jest would report a leak.
-  workerGracefulExitTimeout: 10_000,
-  // Only what hangs takes so long, however busy the machine is.
-  testTimeout: 180_000,
+  modulePathIgnorePatterns: ['/dist/', '<rootDir>/release/'],
+}
+
+/** Each worker loads the product once, so V8 also compiles it once. */
+const shared = {
+  ...common,
+  testRegex: patternOf(sharing),
+  runner: 'jest-light-runner/child-process',
+  setupFilesAfterEnv: ['./test/support/shared-modules/setup.mjs'],
+}
+
+/** Each file gets modules and globals of its own. */
+const sandboxed = {
+  ...common,
+  testRegex: patternOf(TEST_FILES.filter((file) => !sharing.includes(file))),
   // In a test's own context each use of a global costs some 100 ns, unless it is passed to the modules.
   sandboxInjectedGlobals: (
     'Array Atomics Buffer DataView Float64Array Int32Array JSON Map Math Number Object Set String ' +
     'Uint16Array Uint32Array Uint8Array'
   ).split(' '),
   setupFiles: ['./test/support/release-async-storage.cjs'],
-  testMatch: [
-    '<rootDir>/packages/*/src/**/*.test.ts',
-    '<rootDir>/bench/src/**/*.test.ts',
-    '<rootDir>/test/**/*.test.ts',
-  ],
-  modulePathIgnorePatterns: ['/dist/', '<rootDir>/release/'],
   moduleNameMapper: {
     '^fast-check$': '<rootDir>/test/support/seeded-fast-check.cjs',
     // The languages of zod's messages are a sixth of all modules that a configuration needs.
@@ -52,4 +61,14 @@ export default {
     'packages/[^/]+/src/index\\.ts$': compile({ lazy: [...new Set(exported)] }),
     '\\.ts$': compile(),
   },
+}
+
+/** Tests run on the sources: TypeScript is transformed file by file, nothing needs to be built first. */
+export default {
+  projects: [shared, sandboxed],
+  // More than there are cores: what starts servers waits for a part of its time.
+  maxWorkers: availableParallelism() + 1,
+  // By default a worker has half a second to end. On a busy machine it needs longer, and jest would report a leak.
+  workerGracefulExitTimeout: 10_000,
+  testTimeout: TIMEOUT_MS,
 }

@@ -50,7 +50,7 @@ export const GROUPS = [
   { name: 'simulated', files: SIMULATED, cores: 1, isBackground: true },
   { name: 'busy', files: 'test/(differential|fuzz|releases|resources)/', cores: 1 },
   { name: 'processes', files: 'test/[^/]+/', cores: 0.5 },
-  { name: 'modules', files: '', cores: 1, filesPerJob: 8 },
+  { name: 'modules', files: '', cores: 1, filesPerJob: 16 },
 ]
 
 /**
@@ -101,7 +101,16 @@ export async function selectFiles(command, args) {
  */
 export function jestCommand(files, args) {
   // The list of patterns comes last, because it would swallow the paths in the arguments.
-  return [...JEST, ...args, `--testPathIgnorePatterns=^${escaped(ROOT)}(?!${files.map(escaped).join('|')})`]
+  return [...JEST, ...args, `--testPathIgnorePatterns=^(?!${patternOf(files)})${escaped(ROOT)}`]
+}
+
+/**
+ * A regular expression for the absolute paths of these files.
+ * @param {readonly string[]} files Paths in the workspace.
+ * @returns {string}
+ */
+export function patternOf(files) {
+  return `^${escaped(ROOT)}(${files.map(escaped).join('|')})$`
 }
 
 /**

@@ -19,7 +19,7 @@ import { jestCommand } from '../test-suites.mjs'
  * @property {string} message
  * @property {number} startTime
  * @property {number} endTime
- * @property {{ failureMessages: string[] }[]} assertionResults
+ * @property {{ status: string, failureMessages: string[] }[]} assertionResults
  */
 
 /** No test has a longer limit. Tests in the background get it, because they may have only a tenth of a core. */
@@ -29,8 +29,12 @@ const HUNG_MS = 2 * LONGEST_TEST_MS
 /** Linux may share the cores by session. Then the priority of the session counts, and not that of the process. */
 const IN_BACKGROUND = ['sh', '-c', '(echo 10 > /proc/self/autogroup) 2> /dev/null; exec nice -n 10 "$@"', 'sh']
 const IN_OWN_NETWORK = [process.execPath, 'scripts/test-network.mjs']
-/** The limits of jest, of `eventually` and `until`, and of Playwright. An assertion that quotes them begins differently. */
-const TIMED_OUT = /^(\w*Error: )?(thrown: "Exceeded timeout of |not within \d+ ms|[\w.]+: Timeout \d+ms exceeded)/
+/**
+ * The limits of jest, of `eventually` and `until`, and of Playwright. An assertion that quotes them begins differently. The light
+ * runner puts the name of the test first.
+ */
+const TIMED_OUT =
+  /^(.*\n {4})?(\w*Error: )?(thrown: "Exceeded timeout of |not within \d+ ms|[\w.]+: Timeout \d+ms exceeded)/
 
 /**
  * Prints the output of jest if something has failed.
@@ -73,7 +77,7 @@ export function hasFailed({ outcome }) {
  * @returns {Outcome}
  */
 function outcomeOf({ status, message, assertionResults }) {
-  if (status !== 'failed') return status === 'skipped' ? 'skip' : 'pass'
+  if (status !== 'failed') return assertionResults.some((test) => test.status === 'passed') ? 'pass' : 'skip'
   // Jest reports a failure of `afterAll`, or of loading the file, only in this text.
   if (message.includes('Test suite failed to run')) return 'fail'
   const failures = assertionResults.flatMap(({ failureMessages }) => failureMessages).map(stripVTControlCharacters)

@@ -58,8 +58,9 @@ export async function bundleProgram(out, { minify = false } = {}) {
     logLevel: 'warning',
     define: { WINDROSE_COMMIT: JSON.stringify(readCommit()) },
     plugins: [directImports],
-    // Fastify asks for these only in tests, or for schemas of its own, which no route has.
-    external: ['light-my-request', '@fastify/ajv-compiler', '@fastify/fast-json-stringify-compiler'],
+    // Fastify asks for these only in tests, or for schemas of its own, which no route has. The package `debug` works without
+    // `supports-color`, and would otherwise bring whichever version the tools of the tests have installed.
+    external: ['supports-color', 'light-my-request', '@fastify/ajv-compiler', '@fastify/fast-json-stringify-compiler'],
     alias: { koffi: join(ROOT, 'scripts/release/load-koffi.js') },
     // CommonJS libraries ask for Node's own modules with it.
     banner: {

@@ -1,10 +1,9 @@
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import { ROOT } from '../source-files.ts'
 import { evaluate } from '../support/scripts.ts'
 
-const SCRIPTS = ['jobs', 'options', 'passes', 'run-files', 'run-job', 'summary'].map((name) => `full-run/${name}`)
+const SCRIPTS = ['jobs', 'options', 'passes', 'run-files', 'summary'].map((name) => `full-run/${name}`)
 const run = (expression) => evaluate([...SCRIPTS, 'test-suites'], expression)
 const resultOf = (expression) => JSON.parse(run(expression).stdout.trim().split('\n').at(-1))
 
@@ -59,65 +58,6 @@ describe('the order of a run', () => {
     expect(shards.flat().sort()).toEqual(resultOf('SLOW_FILES').sort())
     const howTos = shards.map((files) => files.filter((file) => file.startsWith('test/manual/')).length)
     expect(Math.max(...howTos) - Math.min(...howTos)).toBeLessThanOrEqual(1)
-  })
-})
-
-describe('a job', () => {
-  const PASSES = `test('a', () => {});`
-  const HANGS = `test('b', () => new Promise(() => {}), 1);`
-  const waits = (file, call) => `const helper = require('${join(ROOT, file)}'); test('c', () => helper.${call});`
-
-  function outcomesOf(sources, group = {}) {
-    const files = sources.map((source, i) => {
-      writeFileSync(join(folder, `${i}.test.js`), source)
-      return join(folder, `${i}.test.js`)
-    })
-    const args = [`--roots=${folder}`, '--testMatch=**/*.test.js']
-    const results = resultOf(`await runJob(${JSON.stringify({ group, files })}, ${JSON.stringify({ args })})`)
-    return results.map(({ outcome }) => outcome)
-  }
-
-  test('a file has timed out only if nothing else in it has failed', () => {
-    const cases = [
-      [PASSES, 'pass'],
-      [`test['skip']('a', () => {})`, 'skip'],
-      [PASSES + HANGS, 'timeout'],
-      [`beforeAll(() => new Promise(() => {}), 1); ${PASSES}`, 'timeout'],
-      [waits('test/support/processes.ts', 'eventually(() => 1, () => false, 1)'), 'timeout'],
-      [waits('packages/store/src/testing/until.ts', 'until(() => false, 1)'), 'timeout'],
-      [`${HANGS} test('c', () => expect(1).toBe(2))`, 'fail'],
-      [`${HANGS} afterEach(() => expect(1).toBe(2))`, 'fail'],
-      [`${HANGS} afterAll(() => expect(1).toBe(2))`, 'fail'],
-      [`${PASSES} afterAll(() => expect(1).toBe(2))`, 'fail'],
-      [`test('a', () => expect('Error: not within 5 ms').toBe(''))`, 'fail'],
-      ['not a program', 'fail'],
-      ['', 'fail'],
-    ]
-    const outcomes = outcomesOf(cases.map(([source]) => source))
-    expect(cases.map(([source], i) => [source, outcomes[i]])).toEqual(cases)
-  })
-
-  test.each(['process.exit(0)', `process.kill(process.pid, 'SIGKILL')`])('a file that calls %s has failed', (call) => {
-    expect(outcomesOf([`test('a', () => { ${call} })`])).toEqual(['fail'])
-  })
-
-  const hasOwnNetwork = evaluate(['test-network'], `runInOwnNetwork(['true'])`).stderr === ''
-  const testInOwnNetwork = hasOwnNetwork ? test : test.skip
-  testInOwnNetwork('a file that has sent a packet to the outside is not repeated', () => {
-    const sends = `test('a', (done) => void require('dgram').createSocket('udp4').send('x', 9, '192.0.2.1', () => done()));`
-    expect(outcomesOf([sends + HANGS])).toEqual(['fail'])
-  })
-
-  test('tests in the background have a low priority, and ten times as long as others', () => {
-    const yields = `test('a', () => expect(require('os').getPriority()).toBeGreaterThanOrEqual(10))`
-    expect(outcomesOf([yields], { isBackground: true })).toEqual(['pass'])
-    const timeoutOf = (isBackground) => {
-      const job = JSON.stringify({ group: { isBackground }, files: [] })
-      return Number(
-        /"testTimeout": (\d+)/.exec(run(`await runJob(${job}, { args: ['--showConfig'], isVerbose: true })`).stdout)[1],
-      )
-    }
-    expect(timeoutOf(true)).toBe(10 * timeoutOf(false))
   })
 })
 

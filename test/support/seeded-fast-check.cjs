@@ -15,5 +15,6 @@ const assert = (property, parameters) => fc.assert(property, reduced(parameters)
 const sample = (arbitrary, parameters) =>
   fc.sample(arbitrary, typeof parameters === 'number' ? parameters : reduced(parameters))
 
-fc.configureGlobal({ seed: Number(process.env.FUZZ_SEED ?? 20261217) })
+// The light runner does not print the `cause` of an error.
+fc.configureGlobal({ seed: Number(process.env.FUZZ_SEED ?? 20261217), includeErrorInReport: true })
 module.exports = { ...fc, assert, sample }

@@ -1,0 +1,33 @@
+// These module hooks of Node.js do for jest-light-runner what `transform` and `moduleNameMapper` do in jest's sandbox.
+import { readFileSync } from 'node:fs'
+import { fileURLToPath } from 'node:url'
+import { transformSync } from '@swc/core'
+
+const ROOT = new URL('../../../', import.meta.url).href
+const HELPER = /^test\/|\/testing\//
+const SWC = {
+  swcrc: false,
+  sourceMaps: 'inline',
+  inlineSourcesContent: false,
+  jsc: { parser: { syntax: 'typescript' }, target: 'es2022' },
+}
+
+export function resolve(specifier, context, next) {
+  if (specifier === 'fast-check') return next(`${ROOT}test/support/seeded-fast-check.cjs`)
+  const [, name, file = 'index'] = /^@windrose\/([^/]+)(?:\/(.+))?$/.exec(specifier) ?? []
+  const path = name === undefined ? specifier : `${ROOT}packages/${name}/src/${file}.ts`
+  if (!path.endsWith('.ts')) return next(specifier)
+  const url = new URL(path, context.parentURL)
+  // The runner adds a query to each test file. With it, the file gets helpers of its own, which may count or call `afterEach`.
+  if (HELPER.test(url.href.replace(ROOT, ''))) url.search = new URL(context.parentURL).search
+  return { url: url.href, shortCircuit: true }
+}
+
+export function load(url, _context, next) {
+  if (!new URL(url).pathname.endsWith('.ts')) return next(url)
+  const filename = fileURLToPath(url)
+  const text = readFileSync(filename, 'utf8').replace(/\b__(dirname|filename)\b/g, 'import.meta.$1')
+  // A spy that stayed would change the product for the next file.
+  const end = filename.endsWith('.test.ts') ? '\nafterAll(() => jest.restoreAllMocks())' : ''
+  return { format: 'module', source: transformSync(text + end, { ...SWC, filename }).code, shortCircuit: true }
+}
