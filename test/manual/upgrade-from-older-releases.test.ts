@@ -50,5 +50,5 @@ testHowTo(
     await page.through('config pull')
     expect(operator.read('gslb/gslb.example.com.zone')).toContain('once')
   },
-  { hasFleet: false },
+  { hasFleet: false, warmUp: true },
 )

@@ -54,5 +54,5 @@ testHowTo(
     await lab.on('ns1').run('systemctl kill --signal=KILL windrose')
     await lab.untilShown('ns1', 'pgrep -f " [s]erve " || echo gone', /^gone/)
   },
-  { hasFleet: false },
+  { hasFleet: false, warmUp: true },
 )

@@ -37,7 +37,7 @@ beforeEach(async () => {
   }
   symlinkSync(WINDROSE, join(folder, 'windrose'))
   const control = (own: string): string => `listen: ${own}, tokens: ${tokens}`
-  server = await startServer(FILES, { control, program: join(folder, 'windrose') })
+  server = await startServer(FILES, { control, warmUp: true, program: join(folder, 'windrose') })
   for (const site of ['ams', 'ord']) await server.verb('drain', site, '--share', '25%', '--reason', 'test')
   await putTokens('stays', 2)
 })

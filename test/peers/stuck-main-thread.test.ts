@@ -26,7 +26,7 @@ afterEach(async () => {
 })
 
 async function start(version: string, options: ServerOptions): Promise<void> {
-  server = await startServer(FILES, { ...options, program: programs[version]! })
+  server = await startServer(FILES, { ...options, warmUp: true, program: programs[version]! })
   pid = (await statusOf(server)).pid
 }
 

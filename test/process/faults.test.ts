@@ -43,7 +43,10 @@ describe('a UDP worker that throws', () => {
 
   beforeAll(async () => {
     const two = 'server: { udp_threads: 2 }\n'
-    server = await startServer({ ...FILES, 'windrose.yaml': THREE_SITES + two }, { node: preload('fatal-name.mjs') })
+    server = await startServer(
+      { ...FILES, 'windrose.yaml': THREE_SITES + two },
+      { node: preload('fatal-name.mjs'), warmUp: true },
+    )
     client = new UdpClient('127.0.0.1', server.port)
   })
 

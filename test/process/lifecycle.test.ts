@@ -36,7 +36,7 @@ describe('a running server', () => {
   beforeAll(async () => {
     // Sent when the first thread begins, the one that reads the configuration.
     const send = 'data:text/javascript,process.once("worker",()=>process.kill(process.pid,"SIGHUP"))'
-    server = await startServer(FILES, { node: ['--import', send] })
+    server = await startServer(FILES, { node: ['--import', send], warmUp: true })
   })
 
   afterAll(async () => {

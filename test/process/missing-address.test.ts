@@ -35,6 +35,7 @@ describeAsRoot('addresses that the machine lacks', () => {
 
   async function start(options: ServerOptions = {}): Promise<void> {
     server = await startServer(FILES, {
+      warmUp: true,
       listen: (port) => [`127.0.0.1:${port}`, `${LATE_4}:${port}`, `[${LATE_6}]:${port}`],
       control: (own) => `listen: ${own}, metrics: "${METRICS}"`,
       ...options,

@@ -43,7 +43,7 @@ server:
     const zone = `${ZONE}long IN TXT ( ${`"${'a'.repeat(250)}" `.repeat(4)})\n`
     const files = { 'windrose.yaml': configuration(), 'gslb.example.zone': zone, 'fra.key': KEY, 'queries.jsonl': '' }
     // The primary of copy.example does not exist, so the test does not wait for readiness.
-    server = await startServer(files, { transport, early: true })
+    server = await startServer(files, { transport, early: true, warmUp: true })
     await eventually(
       () => statusOf(server),
       (status) => status.transport.name === transport,

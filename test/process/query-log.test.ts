@@ -26,7 +26,7 @@ describe.each(['mmsg', 'dgram'] as const)('the query log over %s', (transport) =
   const ask = (...question: string[]) => dig('127.0.0.1', server.port, ...question)
 
   beforeAll(async () => {
-    server = await startServer({ ...FILES, 'windrose.yaml': logTo('queries.jsonl') }, { transport })
+    server = await startServer({ ...FILES, 'windrose.yaml': logTo('queries.jsonl') }, { transport, warmUp: true })
   })
   afterAll(async () => {
     expect(await server.stop()).toBe(0)

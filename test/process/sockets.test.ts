@@ -14,7 +14,7 @@ let server: TestServer
 beforeAll(async () => {
   everywhere = await freePort('0.0.0.0')
   const listen = (port: number) => [`127.0.0.1:${port}`, `0.0.0.0:${everywhere}`, `[::]:${everywhere}`]
-  server = await startServer(FILES, { transport: 'mmsg', listen })
+  server = await startServer(FILES, { transport: 'mmsg', listen, warmUp: true })
 })
 
 afterAll(async () => {

@@ -42,7 +42,7 @@ const pidNow = async (): Promise<number> => (await statusOf(server).catch(() => 
 
 describe('a takeover', () => {
   beforeAll(async () => {
-    server = await startServer(FILES, { listen: (port) => [`0.0.0.0:${port}`] })
+    server = await startServer(FILES, { listen: (port) => [`0.0.0.0:${port}`], warmUp: true })
   })
   afterAll(end)
 
@@ -137,7 +137,7 @@ describe('a takeover from an earlier release whose last state is late, and then 
     redis = await RedisServer.start()
     client = redis.client()
     const health = `health: { vantage: fra, name: ns1, control: [], stores: ["${redis.url}"] }`
-    own = await startServer({ ...FILES, 'windrose.yaml': FILES['windrose.yaml'] + health })
+    own = await startServer({ ...FILES, 'windrose.yaml': FILES['windrose.yaml'] + health }, { warmUp: true })
     await own.verb('drain', 'fra', '--reason', 'only on disk')
     await own.halt()
     await client.flushall()
@@ -205,7 +205,7 @@ describe('with systemd', () => {
     if ('problem' in libc) throw new Error(libc.problem)
     systemd = new SupervisorSocket(libc)
     const env = { NOTIFY_SOCKET: systemd.path }
-    server = await startServer(FILES, { listen: (port) => [`0.0.0.0:${port}`], env })
+    server = await startServer(FILES, { listen: (port) => [`0.0.0.0:${port}`], env, warmUp: true })
     hearing = setInterval(() => systemd.hear(), 20)
   })
   afterAll(async () => {

@@ -64,7 +64,7 @@ ${COUNTRIES}server: { udp_threads: 1, xdp: [${isXdp ? 'eth0' : ''}],
     const listen = (port: number) => [`${hosts[4]}:${port}`, `[${hosts[6]}]:${port}`]
     const files = { 'windrose.yaml': configuration(), 'gslb.example.zone': zone }
     server = await network.server.within(() =>
-      startServer(files, { transport: isXdp ? 'auto' : transport, listen, node: PLANTED_BUGS }),
+      startServer(files, { transport: isXdp ? 'auto' : transport, listen, node: PLANTED_BUGS, warmUp: true }),
     )
     leave = network.client.enter()
   })

@@ -41,10 +41,8 @@ function residentMegabytes(pid: number): number {
 }
 
 test('memory stays constant under load, whatever the queries ask for', async () => {
-  const server = await startServer({
-    ...FILES,
-    'windrose.yaml': `${THREE_SITES}server: { rate_limit: { exempt: [127.0.0.0/8] } }\n`,
-  })
+  const files = { ...FILES, 'windrose.yaml': `${THREE_SITES}server: { rate_limit: { exempt: [127.0.0.0/8] } }\n` }
+  const server = await startServer(files, { warmUp: true })
   try {
     const asked = [
       { owner: 'www', subnet: 'ipv4' },

@@ -42,6 +42,8 @@ export interface ServerOptions {
   /** The program of another installation, instead of the one in the workspace. */
   readonly program?: string
   readonly env?: Readonly<Record<string, string>>
+  /** Lets the answering threads warm up, as in production. For tests of starts, takeovers, transports and load. */
+  readonly warmUp?: boolean
   /** Resolve as soon as the control API answers, even if the server is not ready. */
   readonly early?: boolean
   /** Time limit for the start, for large configurations. */
@@ -61,6 +63,7 @@ export async function startServer(
     listen,
     transport,
     early = false,
+    warmUp = false,
     withinMs,
     control: controlOf = (own: string) => `listen: ${own}`,
     node = [],
@@ -89,7 +92,8 @@ export async function startServer(
     ...(transport === undefined ? [] : ['--transport', transport]),
   ]
   const [command, ...rest] = [...through, process.execPath, ...node, program, ...args]
-  const run = (): Running => new Running(command!, rest, { env: { ...MILD_PRIORITIES, ...env } })
+  const preloads = preloading('mild-priorities.cjs', ...(warmUp ? [] : ['skip-warm-up.cjs']))
+  const run = (): Running => new Running(command!, rest, { env: { ...preloads, ...env } })
   let running = run()
   const untilReady = async (): Promise<void> => {
     try {
@@ -141,7 +145,11 @@ export async function startServer(
 const CITIES = join(ROOT, 'geo-data/test.mmdb')
 
 /** Unlike an argument of Node, a variable also reaches the successor of an upgrade. */
-const MILD_PRIORITIES = { NODE_OPTIONS: `--require ${JSON.stringify(join(ROOT, 'test/support/mild-priorities.cjs'))}` }
+function preloading(...files: readonly string[]): { NODE_OPTIONS: string } {
+  return {
+    NODE_OPTIONS: files.map((file) => `--require ${JSON.stringify(join(ROOT, 'test/support', file))}`).join(' '),
+  }
+}
 
 /** The start takes a second or two on an idle machine. */
 const READY_MS = 120_000

@@ -28,7 +28,7 @@ export async function startWired(
 ): Promise<WiredServer> {
   const files = { 'windrose.yaml': configurationWith(settings), 'gslb.example.zone': ZONE }
   const listen = () => [`0.0.0.0:${PORT}`, `[::]:${PORT}`]
-  const server = await network.server.within(() => startServer(files, { listen, ...options }))
+  const server = await network.server.within(() => startServer(files, { listen, warmUp: true, ...options }))
   const status = () => network.server.within(() => statusOf(server))
   const counted = async () => {
     const { threads } = await status()

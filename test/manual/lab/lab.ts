@@ -13,6 +13,12 @@ export const SERVERS = ['ns1', 'ns2'] as const
 export class Lab {
   readonly folder: string = mkdtempSync(join(tmpdir(), 'windrose-lab-'))
   readonly machines = new Map<string, Machine>()
+  readonly #warmUp: boolean
+
+  /** With `warmUp`, the servers warm up as in production. */
+  constructor({ warmUp = false } = {}) {
+    this.#warmUp = warmUp
+  }
 
   /** Starts the internet, the operator's computer, and machines on which nothing runs yet: by default those of the manual. */
   async boot(addresses: Readonly<Record<string, string>> = ADDRESSES): Promise<void> {
@@ -32,7 +38,7 @@ export class Lab {
   /** Starts an empty machine. It replaces one of the same name. */
   async add(name: string, address: string = ADDRESSES[name]): Promise<Machine> {
     await this.machines.get(name)?.destroy()
-    this.machines.set(name, await bootMachine(name, this.folder))
+    this.machines.set(name, await bootMachine(name, this.folder, this.#warmUp))
     await connect(this.on('internet'), name, this.on(name), address)
     return this.on(name)
   }

@@ -29,10 +29,12 @@ const HOME = '/run/lab/home'
 const SERVER_LOG = '/run/lab/windrose.log'
 /** Not NODE_EXTRA_CA_CERTS: with it, Node.js 20 would parse all its authorities at the start of every command. */
 const TRUST = { NODE_OPTIONS: '--use-openssl-ca', SSL_CERT_FILE: '/run/lab/shared/web.crt' }
+const SKIP_WARM_UP = ' --require /run/lab/checkout/test/support/skip-warm-up.cjs'
 
-export async function bootMachine(name: string, folder: string): Promise<Machine> {
+export async function bootMachine(name: string, folder: string, warmUp = true): Promise<Machine> {
   const PATH = `/run/lab/bin:${process.env['PATH']}:/usr/sbin:/sbin`
   const env = { HOME, PATH, USER: 'root', ...TRUST }
+  if (!warmUp) env.NODE_OPTIONS += SKIP_WARM_UP
   const spaces = ['--net', '--mount', '--uts', '--pid']
   const boot = [join(ROOT, 'test/manual/lab/boot.sh'), name, folder, ROOT, process.execPath]
   const first = spawn('unshare', [...spaces, '--kill-child', ...boot], { env, stdio: ['pipe', 'pipe', 'inherit'] })

@@ -51,7 +51,7 @@ async function runScript(script: string, { folder }: Lab, interrupted: Promise<u
 
 const options = readOptions()
 const releases = options.ns3 === undefined ? {} : { ns3: buildRelease(options.ns3) }
-const lab = new Lab()
+const lab = new Lab({ warmUp: true })
 const company = options.company ? new Company(lab) : undefined
 let endCommand: (() => void) | undefined
 try {

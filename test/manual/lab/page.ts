@@ -61,14 +61,14 @@ export interface Reader {
 export function testHowTo(
   name: string,
   watch: (lab: Lab, page: Reader) => Promise<void>,
-  { hasFleet = true } = {},
+  { hasFleet = true, warmUp = false } = {},
 ): void {
   describeAsRoot('the manual', () => {
     let lab: Lab
     afterEach(() => lab?.close())
     test(`${name}.md works command by command`, async () => {
       const steps = readSteps(name)
-      lab = new Lab()
+      lab = new Lab({ warmUp })
       await lab.boot()
       if (hasFleet) await lab.startFleet()
       const upTo = async (text: string) => {
