@@ -86,10 +86,19 @@ export interface Answering {
  * sockets could silently share it. Throws a ListenError.
  */
 export async function startAnswering(options: AnsweringOptions): Promise<Answering> {
-  const { transport, udpThreads, onEvent, spare, held = new HeldSockets(), isSuccessor: warmUp = false } = options
+  // No closure may use `options`: it would keep the first snapshot in memory.
+  const {
+    transport,
+    udpThreads,
+    onEvent,
+    onUpdate,
+    spare,
+    held = new HeldSockets(),
+    isSuccessor: warmUp = false,
+  } = options
   const tcp = withinDescriptors(options.tcp, onEvent)
   const answerUpdate: AnsweringOptions['onUpdate'] = async (update) => {
-    const response = await options.onUpdate(update)
+    const response = await onUpdate(update)
     // The client may read its change at once, and the change may wait behind a large snapshot that is sent in slices.
     await snapshots.settled()
     return response

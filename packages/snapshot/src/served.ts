@@ -3,7 +3,7 @@ import { nameKey, readName } from '@windrose/dns'
 import { createTable, type Fleet, indexEndpoints, reindexChanged, type Table } from '@windrose/fleet'
 import type { Challenge } from '@windrose/health'
 import { type Snapshot, textRdata } from '@windrose/nameserver'
-import { type Cancel, type Clock, type Log, type Source, TimeShare, Value } from '@windrose/system'
+import { type Cancel, type Clock, LastResult, type Log, type Source, TimeShare, Value } from '@windrose/system'
 import { type AddedEndpoint, updatedRrsets } from './added-endpoint.ts'
 import { AliasEndpoints } from './alias/alias-endpoints.ts'
 import { buildSnapshot, continueSigning } from './build-snapshot.ts'
@@ -88,7 +88,7 @@ export class Served extends Value<Generation> {
   #aliasEndpoints: AliasEndpoints
   #cancelWaiting: Cancel | undefined
   #merged: MergedEndpoints
-  #runTime: { readonly snapshot: Snapshot; readonly records: RunTimeRecords } | undefined
+  readonly #runTime = new LastResult<RunTimeRecords>()
 
   constructor(
     sources: Sources,
@@ -132,8 +132,7 @@ export class Served extends Value<Generation> {
   /** What is answered to everybody, but is in no file. */
   get runTimeRecords(): RunTimeRecords {
     const { snapshot } = this.current
-    if (this.#runTime?.snapshot !== snapshot) this.#runTime = { snapshot, records: runTimeRecordsOf(snapshot) }
-    return this.#runTime.records
+    return this.#runTime.of(snapshot, [], () => runTimeRecordsOf(snapshot))
   }
 
   /** Like `follow`, but only for changes that come from files: the configuration, zones, keys and client maps. */

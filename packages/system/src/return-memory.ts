@@ -1,4 +1,6 @@
 import { setImmediate } from 'node:timers/promises'
+import { setFlagsFromString } from 'node:v8'
+import { runInNewContext } from 'node:vm'
 import { loadLibc } from './libc.ts'
 
 /** mallopt(3). */
@@ -40,6 +42,21 @@ export async function returnMemory(): Promise<void> {
   if ('problem' in libc) return
   libc.mallopt(M_TRIM_THRESHOLD, SPARE_OCTETS.idle)
   libc.malloc_trim(0)
+}
+
+let collect: (() => void) | undefined
+
+/**
+ * Collects the garbage of the calling thread, which pauses for a millisecond or two for each megabyte of its heap. Unlike
+ * `shrinkHeap`, it needs no event loop, and the heap keeps its size.
+ */
+export function collectGarbage(): void {
+  if (collect === undefined) {
+    // Only contexts that are made after this get the function. The flag stays, because another thread may be about to use it.
+    setFlagsFromString('--expose-gc')
+    collect = runInNewContext('gc') as () => void
+  }
+  collect()
 }
 
 /**

@@ -29,7 +29,7 @@ const ambient = { random: createRandom(), counters, protection, sign, checkTsig 
 const relay = new ThreadRelay(parentPort!, data.cells)
 const runtime = new Runtime({ ...ambient, relay }, data.snapshot, data.load, data.questions)
 const recorder = new QueryRecorder(runtime, data.cells, new QueryRing(data.queries))
-const intake = new SnapshotIntake(runtime, data.port, data.cells)
+const intake = new SnapshotIntake(runtime, data)
 const takeUpdates = (): void => intake.keepUp()
 const onTransfer = reportTransfers(counters, (event) => parentPort!.postMessage(event))
 const transfer = (exchange: Exchange): Iterator<Uint8Array, undefined> | undefined => {

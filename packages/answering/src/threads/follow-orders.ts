@@ -10,6 +10,7 @@ export function followOrders(data: ThreadData, intake: SnapshotIntake, close: ()
   const { cells, port } = data
   const poll = (): void => {
     intake.keepUp()
+    intake.release()
     if (Atomics.load(cells, WorkerCell.stop) === 0) return
     clearInterval(heartbeat)
     close()

@@ -14,7 +14,7 @@ test('services that are sent in advance are used only when the rest of their sna
       runtime.snapshot = next
     },
   }
-  const intake = new SnapshotIntake(runtime as unknown as Runtime, port2, cells)
+  const intake = new SnapshotIntake(runtime as unknown as Runtime, { port: port2, cells, snapshot: runtime.snapshot })
   const names = (): readonly string[] => runtime.snapshot.services.map(({ name }) => name)
   const load = new Float64Array()
   port1.postMessage({ early: [service(0, 'new')] })

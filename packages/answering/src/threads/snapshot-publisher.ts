@@ -2,10 +2,12 @@ import { setImmediate as nextTurn } from 'node:timers/promises'
 import type { Snapshot } from '@windrose/nameserver'
 import type { AnsweringThread } from './answering-thread.ts'
 import { changesBetween, type SnapshotChanges, shortenChanges } from './snapshot-changes.ts'
+import { SnapshotCollector } from './snapshot-collector.ts'
 
 /** Sends snapshots to all answering threads, in order. */
 export class SnapshotPublisher {
   readonly #threads: readonly AnsweringThread[]
+  readonly #collector: SnapshotCollector
   #latest: Snapshot
   #sent: Snapshot
   /** Pending while a snapshot is being copied. */
@@ -13,6 +15,7 @@ export class SnapshotPublisher {
 
   constructor(threads: readonly AnsweringThread[], first: Snapshot) {
     this.#threads = threads
+    this.#collector = new SnapshotCollector(threads)
     this.#latest = this.#sent = first
   }
 
@@ -61,6 +64,7 @@ export class SnapshotPublisher {
 
   #send(snapshot: Snapshot, changes: SnapshotChanges): void {
     for (const thread of this.#threads) thread.publish(snapshot, changes)
+    this.#collector.noteReplaced(this.#sent, snapshot)
     this.#sent = snapshot
   }
 }

@@ -20,7 +20,8 @@ export interface ListenSocket extends ListenAddress {
 /** Start data of every answering thread. */
 export interface ThreadData {
   readonly name: string
-  readonly snapshot: Snapshot
+  /** SnapshotIntake replaces it, or the first one would stay in memory. */
+  snapshot: Snapshot
   /** WORKER_CELLS words, shared with the main thread. */
   readonly cells: Int32Array
   /** COUNTER_CELLS counters, read by the main thread. */

@@ -28,6 +28,8 @@ export const WorkerCell = {
   notifiesDone: 13,
   /** Main: the MTU of the interface, for a thread that composes its own frames. */
   mtu: 14,
+  /** Main: changes when the thread should collect its garbage. */
+  collections: 15,
 } as const
 
 export const WORKER_CELLS = 16

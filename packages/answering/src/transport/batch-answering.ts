@@ -59,7 +59,7 @@ export function answerInBatches(
   const { cells, counters, protection, snapshot } = data
   const ambient: Ambient = { random: createRandom(), counters, protection, sign, checkTsig, ...(relay && { relay }) }
   const runtime = new Runtime(ambient, snapshot, data.load, data.questions)
-  const intake = new SnapshotIntake(runtime, data.port, cells)
+  const intake = new SnapshotIntake(runtime, data)
   const sampler = new QuerySampler(new SampleRing(data.samples), cells, runtime.random())
   const recorder = new QueryRecorder(runtime, cells, new QueryRing(data.queries))
   let isDry = false
@@ -90,8 +90,7 @@ export function answerInBatches(
     answerAndLog: barrier.around(sampler.around((exchange) => recorder.answer(exchange))),
     takeUpdates: () => intake.keepUp(),
     goesOn: () => {
-      // Also while there are no queries: otherwise an old snapshot would stay in memory. `keepUp` alone would read the clock.
-      if (Atomics.load(cells, WorkerCell.snapshotVersion) !== cells[WorkerCell.takenVersion]) intake.keepUp()
+      intake.release()
       return Atomics.load(cells, WorkerCell.stop) === 0
     },
     dryRun: (work) => {

@@ -32,7 +32,7 @@ const recorder = new QueryRecorder(runtime, data.cells, new QueryRing(data.queri
 const sampler = new QuerySampler(new SampleRing(data.samples), data.cells, runtime.random())
 const barrier = new ExceptionBarrier(runtime, (event) => parentPort!.postMessage(event))
 const answer = barrier.around(sampler.around((exchange) => recorder.answer(exchange)))
-const intake = new SnapshotIntake(runtime, data.port, data.cells)
+const intake = new SnapshotIntake(runtime, data)
 const takeUpdates = (): void => intake.keepUp()
 const parts = { answer, relay: relay.listen(), cells: data.cells, takeUpdates }
 const listeners = data.listen.map((address) => new DgramListener(address, parts, gateOf(address, counters)))
