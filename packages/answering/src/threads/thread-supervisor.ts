@@ -2,6 +2,7 @@ import { randomBytes, randomInt } from 'node:crypto'
 import { createGains, type ProtectionMemory, type Snapshot } from '@windrose/nameserver'
 import type { AnsweringEvent } from '../answering-event.ts'
 import { AnsweringThread, type ThreadEvents } from './answering-thread.ts'
+import { INLINING_PERIOD_MS, lowerInliningLimitsIfIdle } from './inlining-limits.ts'
 import { SnapshotPublisher } from './snapshot-publisher.ts'
 import { WorkerCell } from './worker-cells.ts'
 
@@ -13,6 +14,7 @@ export class ThreadSupervisor {
   readonly #relayed: ThreadEvents['relayed']
   readonly #protection: ProtectionMemory = { gains: createGains(randomInt(2 ** 32)), cookieSecret: randomBytes(16) }
   #stopWatching: (() => void) | undefined
+  #inliningTimer: NodeJS.Timeout | undefined
   #stopping = false
 
   constructor(first: Snapshot, onEvent: (event: AnsweringEvent) => void, relayed: ThreadEvents['relayed']) {
@@ -68,12 +70,14 @@ export class ThreadSupervisor {
   /** Call it when all threads answer. */
   watch(): void {
     this.#stopWatching = watchHeartbeats(this.#threads)
+    this.#inliningTimer = setInterval(lowerInliningLimitsIfIdle, INLINING_PERIOD_MS, this.#threads).unref()
   }
 
   async stop(): Promise<void> {
     this.#stopping = true
     await Promise.all(this.#threads.map((thread) => thread.stop(STOP_GRACE_MS)))
     this.#stopWatching?.()
+    clearInterval(this.#inliningTimer)
   }
 }
 

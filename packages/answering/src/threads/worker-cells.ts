@@ -1,4 +1,4 @@
-/** Words shared by the main thread and an answering thread. Only one side writes each word. */
+/** Words shared by the main thread and an answering thread. Only one side writes each word, except `batches`. */
 export const WorkerCell = {
   /** Main: changes when a snapshot is waiting on the port. */
   snapshotVersion: 0,
@@ -30,6 +30,8 @@ export const WorkerCell = {
   mtu: 14,
   /** Main: changes when the thread should collect its garbage. */
   collections: 15,
+  /** Worker: batches since the main thread last set this word to 0. */
+  batches: 16,
 } as const
 
-export const WORKER_CELLS = 16
+export const WORKER_CELLS = 17

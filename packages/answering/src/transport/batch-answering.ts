@@ -1,4 +1,3 @@
-import { setFlagsFromString } from 'node:v8'
 import { parentPort } from 'node:worker_threads'
 import {
   type Ambient,
@@ -12,6 +11,7 @@ import {
 import { QueryRecorder } from '../query-log/query-recorder.ts'
 import { QueryRing } from '../query-log/query-ring.ts'
 import { ExceptionBarrier } from '../threads/exception-barrier.ts'
+import { noteBatch, raiseInliningLimits } from '../threads/inlining-limits.ts'
 import { createRandom } from '../threads/random.ts'
 import { sign } from '../threads/sign.ts'
 import { SnapshotIntake } from '../threads/snapshot-intake.ts'
@@ -40,22 +40,12 @@ export interface BatchAnswering {
   readonly goesOn: () => boolean
 }
 
-/**
- * A query passes through many small functions. With these limits V8 inlines most of them, which saves a quarter of their time.
- * Higher ones save little more, and compiling then takes tens of megabytes.
- */
-const INLINING_FLAGS: string = [
-  '--max-inlined-bytecode-size=600',
-  '--max-inlined-bytecode-size-cumulative=5500',
-  '--max-inlined-bytecode-size-absolute=6000',
-].join(' ')
-
 /** Sets up the name server in a thread that has no event loop. */
 export function answerInBatches(
   data: ThreadData,
   relay?: Relay,
 ): BatchAnswering & { readonly dryRun: (work: DryWork) => void } {
-  setFlagsFromString(INLINING_FLAGS)
+  raiseInliningLimits()
   const { cells, counters, protection, snapshot } = data
   const ambient: Ambient = { random: createRandom(), counters, protection, sign, checkTsig, ...(relay && { relay }) }
   const runtime = new Runtime(ambient, snapshot, data.load, data.questions)
@@ -88,7 +78,10 @@ export function answerInBatches(
       }
     },
     answerAndLog: barrier.around(sampler.around((exchange) => recorder.answer(exchange))),
-    takeUpdates: () => intake.keepUp(),
+    takeUpdates: () => {
+      noteBatch(cells)
+      intake.keepUp()
+    },
     goesOn: () => {
       intake.release()
       return Atomics.load(cells, WorkerCell.stop) === 0
