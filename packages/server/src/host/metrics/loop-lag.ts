@@ -24,5 +24,6 @@ export function watchLoopLag(): LoopLag {
   }
 }
 
-const RESOLUTION_MS = 20
+/** A delay may seem shorter by this much. Each sample wakes the thread, and more of them would show in the cost of an idle server. */
+const RESOLUTION_MS = 100
 const WINDOW_MS = 10_000
