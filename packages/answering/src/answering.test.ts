@@ -20,6 +20,9 @@ function snapshotOf(names: readonly string[]): Snapshot {
   return {
     services,
     zones: linkZones([]),
+    bodies: { buffers: [] },
+    maps: [],
+    health: { cells: new Uint32Array(), changesAt: new Float64Array(), roundTrips: new Uint32Array() },
     shares: createSiteShares(1),
     epochs: new Int32Array(1),
   } as unknown as Snapshot

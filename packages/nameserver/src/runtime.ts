@@ -140,6 +140,9 @@ export class Runtime {
     this.#load = load ?? (isFollowed ? this.#load : loadOf(snapshot))
     this.#questions = questions ?? new Float64Array(countQuestionCells(snapshot))
     if (!isFollowed) this.#cache = new AnswerCache(snapshot)
+    // What the last query has left here would keep a replaced zone in memory until the next one.
+    this.found.image = createLookup().image
+    this.slice.octets = this.#cache.bodyOctets
   }
 
   #signerFor({ signing }: Snapshot): Signer | undefined {

@@ -41,7 +41,7 @@ export class SnapshotCollector {
 }
 
 /** An upper bound: a buffer that comes back unchanged from the compile thread is a new object, and counts as replaced. */
-function replacedOctets(before: Snapshot, after: Snapshot): number {
+export function replacedOctets(before: Snapshot, after: Snapshot): number {
   const kept = largeBuffers(after)
   return [...largeBuffers(before)].reduce((sum, buffer) => (kept.has(buffer) ? sum : sum + buffer.byteLength), 0)
 }
