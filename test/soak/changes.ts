@@ -8,9 +8,10 @@ import { ORIGIN_PORT, printZone, SITES, type SiteName } from './world.ts'
 interface Look {
   readonly askedAt: number
   readonly toldAt: number
-  /** The sites with the best present verdict: a flapping site serves if none is up. */
+  /** The sites with the best present verdict: a flapping site that passes its checks serves if none is up. */
   readonly best: ReadonlySet<SiteName>
-  readonly up: ReadonlySet<SiteName>
+  /** The sites that pass their checks, whether they flap or not. */
+  readonly living: ReadonlySet<SiteName>
 }
 
 /** The changes during the queries, and the answers that they allow. */
@@ -42,18 +43,22 @@ export class Changes {
     return this.#looks.slice(Math.max(0, first), last + 1).map(({ best }) => best)
   }
 
-  async watchHealth(server: TestServer, end: number): Promise<void> {
-    while (performance.now() < end + 2 * POLL_MS) {
-      const askedAt = performance.now()
-      const { endpoints } = await statusOf(server)
-      const sitesThatAre = (...wanted: readonly string[]): Look['up'] =>
-        new Set(endpoints.flatMap(({ site, verdict }) => (wanted.includes(verdict) ? [site as SiteName] : [])))
-      const up = sitesThatAre('up')
-      const best = up.size > 0 ? up : sitesThatAre('flapping')
-      this.#looks.push({ askedAt, toldAt: performance.now(), best, up })
-      if (this.#looks.length > LOOKS_KEPT) this.#looks.shift()
-      await pause(POLL_MS)
-    }
+  /** Goes on until `played` has ended, because the last answer needs a reading after it. */
+  async watchHealth(server: TestServer, played: Promise<unknown>): Promise<void> {
+    const isOver = played.then(() => true)
+    while (!(await Promise.race([isOver, pause(POLL_MS, false)]))) await this.readHealth(server)
+  }
+
+  async readHealth(server: TestServer): Promise<void> {
+    const askedAt = performance.now()
+    const { endpoints } = await statusOf(server)
+    const up = endpoints.filter(({ verdict }) => verdict === 'up')
+    // The verdict stays `flapping` while such a site is down.
+    const flapping = endpoints.filter(({ verdict, checks }) => verdict === 'flapping' && checks !== 'down')
+    const sitesOf = (some: typeof endpoints): Look['best'] => new Set(some.map(({ site }) => site as SiteName))
+    const best = sitesOf(up.length > 0 ? up : flapping)
+    this.#looks.push({ askedAt, toldAt: performance.now(), best, living: sitesOf([...up, ...flapping]) })
+    if (this.#looks.length > LOOKS_KEPT) this.#looks.shift()
   }
 
   /** Lets one site after the other fail and recover. Two sites are always healthy. */
@@ -65,8 +70,7 @@ export class Changes {
         else await this.#origins[i]!.close()
         this.turns++
         await pause(TURN_MS)
-        const isUp = this.#looks.at(-1)!.up.has(SITES[i]!.name)
-        // A site that fails often is flapping, and stays in that state for a while.
+        const isUp = this.#looks.at(-1)!.living.has(SITES[i]!.name)
         if (isUp && !isOpen) this.late.push(`${SITES[i]!.name} is up ${TURN_MS / 1000} s after it has failed`)
       }
     }

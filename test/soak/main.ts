@@ -2,14 +2,14 @@ import { parseArgs } from 'node:util'
 import { startServer } from '../support/server.ts'
 import { Answers } from './answers.ts'
 import { Changes } from './changes.ts'
-import { ResourceLog } from './resources.ts'
+import { compareResources, measureAtRest } from './resources.ts'
 import { CONFIGURATION, printZone, SITES } from './world.ts'
 
 const USAGE = `Usage: npm run soak [-- --minutes N]
 
 Asks a server of its own on loopback for names that are steered, static or not there, over UDP and TCP, while sites fail and
-come back and the configuration is reloaded. Checks every answer. Ends with 1 where one was wrong or lost, or where memory,
-descriptors or threads grow. 3 minutes by default.
+come back and a zone of 100,000 records is edited. Checks every answer. Ends with 1 where one was wrong or lost, or where memory,
+descriptors or threads grow. 3 minutes by default, and two rests of 70 seconds in which these are measured.
 `
 const { values } = parseArgs({
   options: { minutes: { type: 'string', default: '3' }, help: { type: 'boolean', default: false } },
@@ -27,19 +27,18 @@ const server = await startServer(
   { 'windrose.yaml': CONFIGURATION, 'soak.example.zone': printZone(0) },
   { env: { NODE_OPTIONS: '' } },
 )
-const resources = new ResourceLog(server.running.process.pid!)
+const pid = server.running.process.pid!
 try {
-  const end = performance.now() + minutes * 60_000
   const answers = new Answers(server.port, changes)
-  console.log(`${minutes} minutes with ${SITES.length} sites, pid ${server.running.process.pid}`)
-  const timer = setInterval(() => resources.look(), 500)
-  await Promise.all([
-    answers.ask(end),
-    changes.watchHealth(server, end),
-    changes.failSites(end),
-    changes.reload(server, end),
-  ])
-  clearInterval(timer)
+  console.log(`${minutes} minutes with ${SITES.length} sites, pid ${pid}`)
+  const playAndRest = async (share: number) => {
+    const end = performance.now() + share * minutes * 60_000
+    await changes.readHealth(server)
+    const played = Promise.all([answers.ask(end), changes.failSites(end), changes.reload(server, end)])
+    await Promise.all([played, changes.watchHealth(server, played)])
+    return measureAtRest(pid)
+  }
+  const resources = compareResources(await playAndRest(1 / 4), await playAndRest(3 / 4))
   const { asked, wrong, lost } = answers
   const { reloads, turns, late } = changes
   console.log(`${asked} queries, ${reloads} reloads, ${turns} changes of health`)
@@ -48,12 +47,13 @@ try {
     `wrong        ${wrong.length}`,
     `lost         ${lost}`,
     `late health  ${late.length}`,
-    ...resources.lines(),
+    ...resources.map(({ line }) => line),
   ]
   console.log(lines.join('\n'))
   const code = await server.stop()
   if (code !== 0) console.log(`the server ended with ${code}`)
-  process.exitCode = wrong.length + lost + late.length === 0 && resources.areFlat() && code === 0 ? 0 : 1
+  process.exitCode =
+    wrong.length + lost + late.length === 0 && resources.every(({ isFlat }) => isFlat) && code === 0 ? 0 : 1
 } finally {
   await server.stop()
   await changes.closeOrigins()

@@ -1,56 +1,36 @@
 import { readdirSync, readFileSync } from 'node:fs'
+import { setTimeout as pause } from 'node:timers/promises'
 
-interface Resources {
-  readonly megabytes: number
-  readonly descriptors: number
-  readonly threads: number
+type Resources = Readonly<Record<(typeof KINDS)[number]['kind'], number>>
+
+/** Waits until an idle server has ended its task threads, and returns the least that it has used meanwhile. */
+export async function measureAtRest(pid: number): Promise<Resources> {
+  const looks: Resources[] = []
+  for (const end = performance.now() + REST_MS; performance.now() < end; await pause(500)) looks.push(look(pid))
+  const least = (kind: keyof Resources): number => Math.min(...looks.map((one) => one[kind]))
+  return { megabytes: least('megabytes'), descriptors: least('descriptors'), threads: least('threads') }
 }
 
-/** Repeated measurements of a process's resources. */
-export class ResourceLog {
-  readonly #pid: number
-  readonly #looks: Resources[] = []
-
-  constructor(pid: number) {
-    this.#pid = pid
-  }
-
-  look(): void {
-    const status = readFileSync(`/proc/${this.#pid}/status`, 'utf8')
-    const field = (name: string): number => Number(new RegExp(`^${name}:\\s+(\\d+)`, 'm').exec(status)?.[1])
-    const descriptors = readdirSync(`/proc/${this.#pid}/fd`).length
-    this.#looks.push({ megabytes: field('VmRSS') / 1024, descriptors, threads: field('Threads') })
-  }
-
-  lines(): readonly string[] {
-    return KINDS.map(({ kind, name }) => {
-      const { before, after } = this.#compare(kind)
-      return `${name.padEnd(12)} ${before.toFixed(0)}, at the end ${after.toFixed(0)}: ${this.#isFlat(kind) ? 'flat' : 'GROWS'}`
-    })
-  }
-
-  areFlat(): boolean {
-    return KINDS.every(({ kind }) => this.#isFlat(kind))
-  }
-
-  #isFlat(kind: keyof Resources): boolean {
-    const { before, after } = this.#compare(kind)
-    return after <= before + KINDS.find((one) => one.kind === kind)!.margin
-  }
-
-  /**
-   * Compares the minimum of the second quarter with that of the last. So temporary use by reloads and garbage collection does not
-   * count as growth.
-   */
-  #compare(kind: keyof Resources): { readonly before: number; readonly after: number } {
-    const values = this.#looks.map((look) => look[kind])
-    const quarter = Math.ceil(values.length / 4)
-    return { before: Math.min(...values.slice(quarter, 2 * quarter)), after: Math.min(...values.slice(-quarter)) }
-  }
+export function compareResources(before: Resources, after: Resources): { line: string; isFlat: boolean }[] {
+  return KINDS.map(({ kind, name, margin }) => {
+    const isFlat = after[kind] <= before[kind] + margin
+    const figures = `${before[kind].toFixed(0)}, at the end ${after[kind].toFixed(0)}`
+    return { line: `${name.padEnd(12)} ${figures}: ${isFlat ? 'flat' : 'GROWS'}`, isFlat }
+  })
 }
+
+function look(pid: number): Resources {
+  const status = readFileSync(`/proc/${pid}/status`, 'utf8')
+  const field = (name: string): number => Number(new RegExp(`^${name}:\\s+(\\d+)`, 'm').exec(status)?.[1])
+  const descriptors = readdirSync(`/proc/${pid}/fd`).length
+  return { megabytes: field('VmRSS') / 1024, descriptors, threads: field('Threads') }
+}
+
+const REST_MS = 70_000
 
 const KINDS = [
-  { kind: 'megabytes', name: 'RSS in MB', margin: 15 },
+  // Heaps and code may grow by 15 MB, and up to 16 MiB of replaced zones may wait for the next collection.
+  { kind: 'megabytes', name: 'RSS in MB', margin: 15 + 16 },
   { kind: 'descriptors', name: 'descriptors', margin: 0 },
   { kind: 'threads', name: 'threads', margin: 0 },
 ] as const

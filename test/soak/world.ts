@@ -18,6 +18,7 @@ export const CLIENTS: readonly { readonly subnet: string; readonly order: readon
 export const ORIGIN_PORT = 18_077
 
 export const CONFIGURATION = `${COUNTRIES}
+health: { control: [] }
 sites:
 ${SITES.map(({ name, place }) => `  ${name}: { ${place} }`).join('\n')}
 checks:
@@ -32,6 +33,9 @@ zones:
   soak.example: { records: soak.example.zone, steer: { www: web, "*.app": web } }
 `
 
+/** With a small zone, copies that stay in memory would not show. */
+const HOSTS = Array.from({ length: 100_000 }, (_, i) => `host${i} A 198.19.${(i >> 8) & 255}.${i & 255}\n`).join('')
+
 /** The address of \`turn\` shows which reload it is from: 198.18.X.Y. */
 export function printZone(reload: number): string {
   return `$TTL 1h
@@ -41,5 +45,5 @@ ns1     A     127.0.0.1
 static  A     192.0.2.80
 alias   CNAME www
 turn    A     198.18.${reload >> 8}.${reload & 255}
-`
+${HOSTS}`
 }
