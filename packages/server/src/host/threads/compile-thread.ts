@@ -7,6 +7,7 @@ import {
   type ConfigurationFiles,
 } from '@windrose/snapshot'
 import { type Clock, realClock } from '@windrose/system'
+import { limitHeapGrowth } from './heap-growth.ts'
 import { type TaskFailure, type TaskOptions, TaskThread } from './task-thread.ts'
 
 /** What the compile thread gets. */
@@ -35,8 +36,7 @@ export function compileThread(
     entry,
     // Compiling makes many short-lived objects. With more room for them, the garbage collector copies fewer.
     resourceLimits: { maxYoungGenerationSizeMb: 12 },
-    // By default V8 lets a heap grow to four times its live objects, and that garbage would be most of the peak memory.
-    heapGrowthPercent: 30,
+    onWork: limitHeapGrowth(clock),
   })
   const run = <Result>(task: CompileTask, options: TaskOptions): Promise<Result | CompileRefusal> =>
     thread.run<Result>(task, options).then(

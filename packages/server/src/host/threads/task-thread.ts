@@ -1,4 +1,3 @@
-import { setFlagsFromString } from 'node:v8'
 import { type ResourceLimits, Worker } from 'node:worker_threads'
 import { type Cancel, type Clock, holdMemory, keptFile, returnMemory, within } from '@windrose/system'
 
@@ -7,8 +6,8 @@ export interface ThreadOptions {
   /** Its code calls `answerTasks`. Before an answer it may post `'loaded'`. */
   readonly entry: URL
   readonly resourceLimits: ResourceLimits
-  /** How far V8 lets a heap grow beyond its live objects. The flag holds for all threads, so it is set only while this one works. */
-  readonly heapGrowthPercent?: number
+  /** Called when the thread has posted `'loaded'`. Returns a function that is called at the end of that task. */
+  readonly onWork?: () => Cancel
 }
 
 export interface TaskOptions {
@@ -53,6 +52,7 @@ export class TaskThread {
   #thread: { readonly worker: Worker; readonly file: URL; endsAtRest?: boolean } | undefined
   #running: { readonly job: Job; readonly end: (outcome: Outcome) => void } | undefined
   #cancelIdleEnd: Cancel | undefined
+  #endWork: Cancel | undefined
   #isWorking = false
   #isStopped = false
 
@@ -127,6 +127,8 @@ export class TaskThread {
       if (deadlineMs !== undefined) cancelDeadline = this.#clock.after(deadlineMs, () => end({ failure: 'late' }))
     })
     cancelDeadline?.()
+    this.#endWork?.()
+    this.#endWork = undefined
     this.#running = undefined
     job.resolve(outcome)
     // The next task waits until the memory of a failed thread is free. A thread that hangs in a system call cannot be ended.
@@ -138,7 +140,6 @@ export class TaskThread {
     const file = keptFile(this.#options.entry)
     // A thread that began before the program was copied would load its parts from the installed one.
     if (this.#thread?.file.href !== file.href) void this.#endThread()
-    this.#setHeapGrowth(this.#options.heapGrowthPercent)
     this.#thread ??= { worker: this.#start(file), file }
     this.#thread.worker.ref()
     return this.#thread.worker
@@ -150,15 +151,17 @@ export class TaskThread {
     const isPresent = (): boolean => this.#thread?.worker === worker
     worker.on('message', (answer) => {
       if (!isPresent()) return
-      if (answer === 'loaded') this.#running?.job.onLoaded?.()
-      else if (answer === 'small' || answer === 'large') this.#rest(answer)
+      if (answer === 'loaded') {
+        this.#endWork = this.#options.onWork?.()
+        this.#running?.job.onLoaded?.()
+      } else if (answer === 'small' || answer === 'large') this.#rest(answer)
       else this.#running?.end({ answer })
     })
     worker.on('error', ({ message }) => {
       if (isPresent()) this.#running?.end({ failure: 'crashed', message })
     })
     worker.on('exit', (code) => {
-      this.#releaseMemory()
+      void returnMemory()
       if (!isPresent()) return
       this.#thread = undefined
       this.#running?.end({ failure: 'exited', code })
@@ -171,16 +174,7 @@ export class TaskThread {
     if (this.#running !== undefined) return
     const { file, endsAtRest } = this.#thread!
     if (size === 'large' || endsAtRest || file.href !== keptFile(this.#options.entry).href) void this.#endThread()
-    else this.#releaseMemory()
-  }
-
-  #releaseMemory(): void {
-    this.#setHeapGrowth()
-    void returnMemory()
-  }
-
-  #setHeapGrowth(percent = USUAL_GROWTH_PERCENT): void {
-    if (this.#options.heapGrowthPercent !== undefined) setFlagsFromString(`--heap-growing-percent=${percent}`)
+    else void returnMemory()
   }
 
   async #endThread(): Promise<void> {
@@ -194,8 +188,3 @@ export class TaskThread {
 
 const KEPT_MS = 60_000
 const ENDING_MS = 5000
-/**
- * The flag is for the whole process, and has this value from the end of the first compilation on. V8 would choose up to 300, so that
- * the main thread of a large server gathers 90 MB of garbage.
- */
-const USUAL_GROWTH_PERCENT = 50
