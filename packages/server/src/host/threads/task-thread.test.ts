@@ -1,8 +1,9 @@
+import { subscribe, unsubscribe } from 'node:diagnostics_channel'
 import { mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { pathToFileURL } from 'node:url'
-import { Worker } from 'node:worker_threads'
+import type { Worker } from 'node:worker_threads'
 import { keepProgram, returnMemory } from '@windrose/system'
 import { buildSync } from 'esbuild'
 import { TestClock } from '../../../../system/src/testing/test-clock.ts'
@@ -11,9 +12,11 @@ import { TaskThread } from './task-thread.ts'
 const folder = mkdtempSync(join(tmpdir(), 'windrose-task-thread-'))
 const outfile = join(folder, 'installed/worker.mjs')
 const clock = new TestClock()
-const { postMessage } = Worker.prototype
 let thread: TaskThread
 let worker: Worker
+const noteWorker = (message): void => {
+  worker = message.worker
+}
 
 beforeAll(() => {
   const contents = `
@@ -23,17 +26,14 @@ beforeAll(() => {
   const alias = { '@windrose/system': join(__dirname, '../../../../system/src/return-memory.ts') }
   const stdin = { contents, resolveDir: __dirname }
   buildSync({ stdin, outfile, alias, bundle: true, platform: 'node', format: 'esm', external: ['koffi'] })
-  Worker.prototype.postMessage = function (task) {
-    worker = this
-    postMessage.call(this, task)
-  }
+  subscribe('worker_threads', noteWorker)
 })
 beforeEach(() => {
   thread = new TaskThread(clock, { name: 'test', entry: pathToFileURL(outfile), resourceLimits: {} })
 })
 afterEach(() => thread.stop().then(returnMemory))
 afterAll(() => {
-  Worker.prototype.postMessage = postMessage
+  unsubscribe('worker_threads', noteWorker)
   rmSync(folder, { recursive: true })
 })
 
