@@ -9,7 +9,7 @@ const USAGE = `Usage: npm run soak [-- --minutes N]
 
 Asks a server of its own on loopback for names that are steered, static or not there, over UDP and TCP, while sites fail and
 come back and a zone of 100,000 records is edited. Checks every answer. Ends with 1 where one was wrong or lost, or where memory,
-descriptors or threads grow. 3 minutes by default, and two rests of 70 seconds in which these are measured.
+descriptors or threads grow. 3 minutes by default, and two rests of over a minute in which these are measured.
 `
 const { values } = parseArgs({
   options: { minutes: { type: 'string', default: '3' }, help: { type: 'boolean', default: false } },

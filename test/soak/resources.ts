@@ -1,10 +1,13 @@
 import { readdirSync, readFileSync } from 'node:fs'
+import { getPriority } from 'node:os'
 import { setTimeout as pause } from 'node:timers/promises'
 
 type Resources = Readonly<Record<(typeof KINDS)[number]['kind'], number>>
 
-/** Waits until an idle server has ended its task threads, and returns the least that it has used meanwhile. */
+/** Waits until an idle server has ended its task threads, and returns the least that it uses in the next seconds. */
 export async function measureAtRest(pid: number): Promise<Resources> {
+  const limit = performance.now() + WAIT_MS_MAX
+  while (hasTaskThread(pid) && performance.now() < limit) await pause(500)
   const looks: Resources[] = []
   for (const end = performance.now() + REST_MS; performance.now() < end; await pause(500)) looks.push(look(pid))
   const least = (kind: keyof Resources): number => Math.min(...looks.map((one) => one[kind]))
@@ -26,11 +29,25 @@ function look(pid: number): Resources {
   return { megabytes: field('VmRSS') / 1024, descriptors, threads: field('Threads') }
 }
 
-const REST_MS = 70_000
+function hasTaskThread(pid: number): boolean {
+  return readdirSync(`/proc/${pid}/task`).some((thread) => {
+    try {
+      return getPriority(Number(thread)) === TASK_NICE
+    } catch {
+      // It has just ended.
+      return false
+    }
+  })
+}
+
+/** Only the compile and what-if threads have this priority. */
+const TASK_NICE = 11
+const WAIT_MS_MAX = 180_000
+const REST_MS = 10_000
 
 const KINDS = [
-  // Heaps and code may grow by 15 MB, and up to 16 MiB of replaced zones may wait for the next collection.
-  { kind: 'megabytes', name: 'RSS in MB', margin: 15 + 16 },
+  // Four copies of the zone. One may wait for the next collection, and heaps and code still grow in the first minutes.
+  { kind: 'megabytes', name: 'RSS in MB', margin: 60 },
   { kind: 'descriptors', name: 'descriptors', margin: 0 },
   { kind: 'threads', name: 'threads', margin: 0 },
 ] as const
