@@ -114,7 +114,7 @@ async function call(stage: Stage, step: Step, storedToken: string | undefined): 
 function update(stage: Stage, line: string): Promise<Outcome> {
   const [keyFile, zone, ...change] = line.split(' ') as [string, string, ...string[]]
   const key = readFileSync(join(stage.folder, keyFile), 'utf8')
-  const { packet } = composeUpdate([change.join(' ')], { key, zone: `${zone}.`, timeMs: stage.now() })
+  const { packet } = composeUpdate(change.join(' ').split(', '), { key, zone: `${zone}.`, timeMs: stage.now() })
   const read = (octets: Buffer): Outcome => ({ result: `rcode ${octets[3]! & 0x0f}`, text: '' })
   const server = { address: '127.0.0.1', port: Number(stage.values.get('dns')) }
   return exchangeUdp(server, { compose: () => packet, read, waitsMs: [30_000, 30_000, 60_000] }).catch(() => NO_ANSWER)
