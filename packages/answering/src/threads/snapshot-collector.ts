@@ -30,8 +30,11 @@ export class SnapshotCollector {
     while (this.#octets >= OCTETS_MIN && this.#octets >= getHeapStatistics().used_heap_size / 4) {
       this.#octets = 0
       await pause(SETTLE_MS)
-      for (const { cells } of this.#threads) Atomics.add(cells, WorkerCell.collections, 1)
-      await pause(STEP_MS)
+      // Threads that collected at the same time would compete for the cores, and each pause would be longer.
+      for (const { cells } of this.#threads) {
+        Atomics.add(cells, WorkerCell.collections, 1)
+        await pause(STEP_MS)
+      }
       collectGarbage()
       await pause(STEP_MS)
       await returnMemory()
