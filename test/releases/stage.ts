@@ -12,7 +12,7 @@ import { restoreStore, toOctets, withChecksum } from './stored.ts'
 
 /** Placeholders for free ports on 127.0.0.1. Nothing listens on `closed`. */
 const PORTS = ['dns', 'control', 'agent', 'origin', 'primary', 'primaryControl', 'peer', 'peerControl', 'closed']
-const PRELOADS = ['shift-clock.cjs', '../support/mild-priorities.cjs']
+const PRELOADS = ['shift-clock.cjs', '../support/mild-priorities.cjs', '../support/skip-warm-up.cjs']
 /** A scene begins this long after the release stored its files, whatever the date is. */
 const LATER_MS = 60_000
 
