@@ -35,6 +35,11 @@ const IN_OWN_NETWORK = [process.execPath, 'scripts/test-network.mjs']
  */
 const TIMED_OUT =
   /^(.*\n {4})?(\w*Error: )?(thrown: "Exceeded timeout of |not within \d+ ms|[\w.]+: Timeout \d+ms exceeded)/
+/**
+ * Jest reports a failure of `afterAll`, or of loading the file, only in this text. One such failure follows from a timeout:
+ * `afterAll` cannot stop what `beforeAll` has not started.
+ */
+const FAILED_OUTSIDE_TESTS = /Test suite failed to run(?!\s+TypeError: Cannot read properties of undefined)/
 
 /**
  * Prints the output of jest if something has failed.
@@ -78,8 +83,7 @@ export function hasFailed({ outcome }) {
  */
 function outcomeOf({ status, message, assertionResults }) {
   if (status !== 'failed') return assertionResults.some((test) => test.status === 'passed') ? 'pass' : 'skip'
-  // Jest reports a failure of `afterAll`, or of loading the file, only in this text.
-  if (message.includes('Test suite failed to run')) return 'fail'
+  if (FAILED_OUTSIDE_TESTS.test(stripVTControlCharacters(message))) return 'fail'
   const failures = assertionResults.flatMap(({ failureMessages }) => failureMessages).map(stripVTControlCharacters)
   return failures.length > 0 && failures.every((failure) => TIMED_OUT.test(failure)) ? 'timeout' : 'fail'
 }

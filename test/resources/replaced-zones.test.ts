@@ -30,7 +30,9 @@ async function expectFreed(change: (serial: number) => Promise<void>): Promise<v
   const before = servers.map(residentMegabytes)
   for (let serial = 2; serial < 2 + CHANGES; serial++) await change(serial)
   const grown = (): number[] => servers.map((server, i) => residentMegabytes(server) - before[i])
-  await eventually(grown, (all) => all.every((megabytes) => megabytes < GROWTH_MB_MAX), 180_000)
+  // A leak must fail an assertion: a file that only times out is repeated.
+  const last = await eventually(grown, (all) => Math.max(...all) < GROWTH_MB_MAX, 180_000).catch(grown)
+  expect(Math.max(...last)).toBeLessThan(GROWTH_MB_MAX)
 }
 
 async function reloadWith(server: TestServer, serial: number): Promise<void> {

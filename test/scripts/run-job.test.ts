@@ -69,6 +69,19 @@ describe.each([
   )
 })
 
+test('with shared modules, an assertion that nobody awaits fails its own file and no other', () => {
+  const forgotten = `test('a', () => void expect(Promise.resolve(1)).resolves.toBe(2))`
+  expect(outcomesOf(SHARED, [forgotten, PASSES, forgotten])).toEqual(['fail', 'pass', 'fail'])
+})
+
+test('a file has timed out if its server did not start in time, although it then cannot stop that server', () => {
+  const stops = 'let server; afterAll(() => server.stop());'
+  const starts = `import { startServer } from '${ROOT}/test/support/server.ts'
+    const never = { node: ['--eval', 'setInterval(() => {}, 1000)'], withinMs: 1 }
+    beforeAll(async () => { server = await startServer({}, never) });`
+  expect(outcomesOf(SANDBOXED, [starts + stops + PASSES, stops + PASSES])).toEqual(['timeout', 'fail'])
+})
+
 test('files share the product, but neither their helpers nor their spies', () => {
   mkdirSync(join(folder, 'testing'))
   write('product.ts', 'globalThis.loads = (globalThis.loads ?? 0) + 1; export const product = { get: () => 1 }')

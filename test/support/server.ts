@@ -104,7 +104,7 @@ export async function startServer(
       )
     } catch (error) {
       await running.stop()
-      throw new Error(`the server did not get ready: ${running.output}`, { cause: error })
+      throw new Error(`${(error as Error).message}; the server did not get ready: ${running.output}`)
     }
   }
   const server: TestServer = {

@@ -1,5 +1,6 @@
 // Runs once in each worker of jest-light-runner, which knows neither TypeScript nor time limits.
 import { register } from 'node:module'
+import { setImmediate } from 'node:timers/promises'
 import { promisify } from 'node:util'
 import { TIMEOUT_MS } from './settings.mjs'
 
@@ -25,16 +26,22 @@ function withoutCallback(body) {
   return body.length === 0 ? body : () => promisify(body)()
 }
 
+/** As in jest's sandbox, a body also fails if it takes too long, or if an error is thrown that nothing catches. */
 function limited(body, ms = TIMEOUT_MS) {
   return async (...args) => {
-    let timer = null
-    const late = new Promise((_, reject) => {
-      timer = setTimeout(() => reject(new Error(`not within ${ms} ms: the test or hook did not end`)), ms)
+    let fail = null
+    const failed = new Promise((_, reject) => {
+      fail = reject
     })
+    const timer = setTimeout(() => fail(new Error(`not within ${ms} ms: the test or hook did not end`)), ms)
+    process.on('uncaughtException', fail)
     try {
-      await Promise.race([body(...args), late])
+      await Promise.race([body(...args), failed])
+      // Node.js reports an unhandled rejection only when the event loop turns, and the runner never lets it.
+      await Promise.race([setImmediate(), failed])
     } finally {
       clearTimeout(timer)
+      process.off('uncaughtException', fail)
     }
   }
 }
