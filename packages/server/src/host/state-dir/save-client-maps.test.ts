@@ -95,6 +95,15 @@ test('damaged files are replaced, and the drafts of a crash are removed', async 
   expect((await compileForStart()).restored).toEqual(keys())
 })
 
+test('files and folders that are not maps stay, and do not hinder the saving', async () => {
+  const { run, written } = await open()
+  mkdirSync(join(folder(), 'lost+found'), { recursive: true })
+  writeFileSync(join(folder(), 'notes.txt'), 'mine')
+  run()
+  await written()
+  expect(files()).toEqual([...keys(), 'lost+found', 'notes.txt'].sort())
+})
+
 test('a reload replaces the saved maps, and a refused one leaves them', async () => {
   const hooks = await openAndSave()
   const first = files()
@@ -136,7 +145,7 @@ test('a process writes nothing before it runs, or after another has taken over',
 test.each(['list', 'replace'])('a takeover during the call "%s" of the disk ends the saving quietly', async (call) => {
   const leaving = (...args) => server.lifecycle.leave().then(() => realMachine.disk[call](...args))
   const { run, written } = await open({ disk: { ...realMachine.disk, [call]: leaving } })
-  const others = call === 'list' ? ['of-the-successor'] : []
+  const others = call === 'list' ? ['of-the-successor'.padEnd(43, '0')] : []
   mkdirSync(folder())
   for (const name of others) writeFileSync(join(folder(), name), '')
   run()

@@ -2,6 +2,9 @@ import { join } from 'node:path'
 import { composeSavedMap, type Geography, mapFolder, SAVED_MAPS_OCTETS_MAX, type SavedMap } from '@windrose/snapshot'
 import type { Server } from '../../core/server.ts'
 
+/** A key is a SHA-256 in base64url. The folder may be a link or a mount point, so other names belong to the operator. */
+const MAP_OR_DRAFT = /^[\w-]{43}($|\.new-)/
+
 /**
  * Saves the served client maps for the next start, and removes all others. It writes only while this process answers and owns the
  * state directory. The maps of the `own` file stay too, because each start compiles that file before a saved revision.
@@ -28,7 +31,7 @@ export function saveClientMaps(
     if (stopping.aborted || [...keys].join() === savedKeys) return
     savedKeys = undefined
     await disk.makePrivateFolder(path)
-    const names = await disk.list(path)
+    const names = (await disk.list(path)).filter((name) => MAP_OR_DRAFT.test(name))
     intact = new Set(names.filter((name) => intact.has(name) && keys.has(name)))
     let room = octetsMax
     for (const name of names) {
