@@ -120,12 +120,24 @@ export function patternOf(files) {
  * @returns {Promise<{ patterns: readonly string[], files: string[] }>}
  */
 async function readSelection(args) {
-  // With what has just been installed.
-  const parsed = args.some((arg) => arg.startsWith('-')) ? await (await import('jest')).buildArgv([...args]) : undefined
+  const parsed = args.some((arg) => arg.startsWith('-')) ? await parseAsJest(args) : undefined
   const patterns = parsed === undefined ? args : [...parsed._.map(String), ...(parsed.testPathPatterns ?? [])]
   const files = patterns.map((pattern) => relative(ROOT, resolve(ROOT, pattern)))
   if (files.every((file) => TEST_FILES.includes(file))) return { patterns, files }
   return { patterns, files: listTestFiles(parsed?.findRelatedTests ? ['--findRelatedTests', ...patterns] : patterns) }
+}
+
+/**
+ * Ends with 2 if jest refuses an option.
+ * @param {readonly string[]} args
+ */
+async function parseAsJest(args) {
+  // With what has just been installed.
+  const { buildArgv } = await import('jest')
+  return buildArgv([...args]).catch(({ message }) => {
+    console.error(`${message.trim()}\n\n--help lists the options.`)
+    return process.exit(2)
+  })
 }
 
 /**

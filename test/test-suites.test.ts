@@ -57,6 +57,10 @@ test.each([
   expect(select(command, path)).toMatchObject({ status: 1, stdout: '', stderr: expect.stringContaining(message) })
 })
 
+test('an option that jest does not know is refused by its name', () => {
+  expect(select('npm run test:peers', '--resum')).toMatchObject({ status: 2, stderr: expect.stringContaining('resum') })
+})
+
 test('a command that is given files of both suites runs its own, and names the others', () => {
   expect(select('npm test', '-t', 'a name', 'test/docs', 'test/xdp/frames')).toMatchObject({
     status: 0,

@@ -12,7 +12,7 @@ const USAGE = `usage: npm run test:peers -- [OPTION...] [PATH...]
 Other options go to jest, such as -t NAME. A run with them is not recorded for --resume.`
 
 /** The run starts jest many times, and reads each report itself. */
-const NOT_FOR_JEST = ['json', 'outputFile', 'watch', 'watchAll', 'maxWorkers', 'w', 'onlyFailures', 'f']
+const NOT_FOR_JEST = ['json', 'outputFile', 'watch', 'watchAll', 'maxWorkers', 'w', 'onlyFailures', 'f', 'list-tests']
 
 const OPTIONS = /** @type {const} */ ({
   gate: { type: 'boolean' },

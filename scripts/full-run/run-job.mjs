@@ -59,8 +59,8 @@ export async function runJob({ group, files }, { args, commit, isVerbose }) {
   ]
   const overdue = AbortSignal.timeout(HUNG_MS)
   const { code, output } = await runProcessGroup(command, overdue)
-  /** @type {Report[]} */
-  const reports = code === 0 && existsSync(path) ? JSON.parse(readFileSync(path, 'utf8')).testResults : []
+  /** @type {{ testResults?: Report[] }} */
+  const { testResults: reports = [] } = code === 0 && existsSync(path) ? JSON.parse(readFileSync(path, 'utf8')) : {}
   rmSync(path, { force: true })
   const results = files.map((file) => {
     const report = reports.find(({ name }) => name === resolve(ROOT, file))
