@@ -49,7 +49,7 @@ export const GROUPS = [
   { name: 'serial', files: `test/(${ALONE})\\.`, cores: 1, isSerial: true },
   { name: 'simulated', files: SIMULATED, cores: 1, isBackground: true },
   { name: 'busy', files: 'test/(differential|fuzz|releases|resources)/', cores: 1 },
-  { name: 'processes', files: 'test/[^/]+/', cores: 0.5 },
+  { name: 'processes', files: 'test/[^/]+/', cores: 0.65 },
   { name: 'modules', files: '', cores: 1, filesPerJob: 16 },
 ]
 
