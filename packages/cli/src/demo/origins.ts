@@ -55,7 +55,7 @@ export class Origins {
       child.on('error', ({ message }) => fail(message))
       child.on('exit', (code) => {
         this.#running.delete(plan)
-        // A signal is no failure: Ctrl-C reaches the origins too.
+        // A signal is not a failure: Ctrl-C reaches the origins too.
         if (code === null) resolve()
         else fail(`it exited with code ${code}`)
       })
