@@ -1,8 +1,7 @@
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { PROBLEM_KINDS } from '@windrose/api'
+import { PROBLEM_KINDS, KINDS as TABLE } from '@windrose/api'
 import { parse } from 'yaml'
-import { SEVERITIES } from '../packages/server/src/features/notices/alert.ts'
 import { type Message, printForAlertmanager } from '../packages/server/src/features/notices/receivers/formats.ts'
 import { ROOT } from './source-files.ts'
 
@@ -16,11 +15,8 @@ const SECTIONS = GUIDE.split(/^(?=#{1,3} )/m).flatMap((text) => {
 
 /** Causes have no list in the source. */
 const CAUSES = read('packages/server/src/features/status/find-causes.ts').match(/(?<=^ +kind: ')\w+/gm) ?? []
-const KINDS = [...new Set([...PROBLEM_KINDS, ...Object.keys(SEVERITIES), ...CAUSES])]
-
-/** Receivers hear of an unhealthy service under other kinds, and agents have no receivers. */
-const NEVER_SENT = [...CAUSES, 'service_unhealthy', 'nothing_to_probe']
-const SENT = KINDS.filter((kind) => !NEVER_SENT.includes(kind))
+const SENT = Object.keys(TABLE).filter((kind) => TABLE[kind].message !== 'none')
+const KINDS = [...new Set([...PROBLEM_KINDS, ...SENT, ...CAUSES])]
 
 const RULES: readonly string[] = parse(read('deploy/prometheus/windrose.rules.yml')).groups.flatMap(({ rules }) =>
   rules.map(({ alert }) => alert),

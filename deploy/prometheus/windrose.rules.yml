@@ -16,7 +16,7 @@ groups:
         labels: { severity: page }
         annotations: { summary: "{{ $labels.instance }} is not ready: see windrose status" }
       - alert: WindroseUsersAffected
-        expr: windrose_problems{kind=~"service_unhealthy|answers_failing|service_unresolved|site_full|name_servers_unreachable"} > 0
+        expr: windrose_problems{kind=~"service_unhealthy|answers_failing|service_unresolved|site_full|name_servers_unreachable|zone_unresolvable"} > 0
         for: 1m
         labels: { severity: page }
         annotations:
@@ -32,7 +32,7 @@ groups:
         labels: { severity: page }
         annotations: { summary: "Pools fail a steady share of their probes: see windrose status" }
       - alert: WindroseProblem
-        expr: windrose_problems{kind!~"service_unhealthy|answers_failing|service_unresolved|site_full|name_servers_unreachable|endpoints_unconfirmed|pool_unreliable"} > 0
+        expr: windrose_problems{kind!~"service_unhealthy|answers_failing|service_unresolved|site_full|name_servers_unreachable|zone_unresolvable|endpoints_unconfirmed|pool_unreliable"} > 0
         for: 10m
         labels: { severity: ticket }
         annotations: { summary: "{{ $labels.instance }} reports {{ $labels.kind }}: see windrose status" }

@@ -17,7 +17,18 @@ export {
 } from './client.ts'
 export { EARLY_HEADERS, readLateOutcome } from './early-headers.ts'
 export { composeOpenApi } from './openapi.ts'
-export { PROBLEM_KINDS, PROBLEMS, type ProblemKind, seeRemedies } from './problems.ts'
+export {
+  isKind,
+  KINDS,
+  type Kind,
+  type NoteKind,
+  PROBLEM_KINDS,
+  PROBLEMS,
+  type ProblemKind,
+  remedyOf,
+  type Severity,
+  seeRemedies,
+} from './problems.ts'
 export { readRequest } from './read-request.ts'
 export { ROLES, type Role } from './roles.ts'
 export type { Route } from './route.ts'
@@ -103,7 +114,7 @@ export type {
   SiteBody,
   StatusBody,
 } from './routes/status.ts'
-export type { CauseBody } from './routes/status-problems.ts'
+export type { About, CauseBody } from './routes/status-problems.ts'
 export type { TrafficBody } from './routes/traffic.ts'
 export type { ZoneBody, ZonesBody } from './routes/zones.ts'
 export { type Input, type Output, type ParsedInput, ROUTES, type RouteKey } from './routes.ts'

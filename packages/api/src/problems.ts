@@ -1,65 +1,250 @@
+export type Severity = 'page' | 'ticket'
+
+/** How people hear of one kind of problem, note or incident. Who hears of it depends on what each one is `about`. */
+export interface KindRules {
+  /** The severity at the receivers under `notify`. */
+  readonly message: Severity | 'none'
+  /** The severity in the Prometheus rules. Both severities are released, so they stay even where they differ. */
+  readonly rule: Severity | 'none'
+  /** Only receivers with `problems: ticket` get it. */
+  readonly isOptIn: boolean
+  /** For how long `status` must have had it before a message is sent. */
+  readonly delayMs: number
+  /** Whether each subject has an alert of its own. A kind that may have thousands of subjects has one for all. */
+  readonly groupBy: 'kind' | 'subject'
+  /** A server may need minutes after its start to find it again, and does not call it over until then. */
+  readonly isFoundLate: boolean
+  /** The platform repairs it, but it is in the status of each team that uses the site, zone or server. */
+  readonly isShownToTeams?: boolean
+}
+
+const PAGE: KindRules = {
+  message: 'page',
+  rule: 'page',
+  isOptIn: false,
+  delayMs: 0,
+  groupBy: 'kind',
+  isFoundLate: false,
+}
+/** A restart or a deploy is over within the delay, and is worth no ticket. */
+const TICKET: KindRules = {
+  message: 'ticket',
+  rule: 'ticket',
+  isOptIn: true,
+  delayMs: 60_000,
+  groupBy: 'kind',
+  isFoundLate: true,
+}
+const UNSENT: KindRules = { ...TICKET, message: 'none', rule: 'none' }
+
 /** All kinds of problem, each with what to do about it. A kind is also a log event, and a label of `windrose_problems`. */
 export const PROBLEMS = {
-  service_unhealthy:
-    'Restore an endpoint. If only the check is wrong: windrose override set SERVICE up --for 1h --reason TEXT',
-  answers_failing: 'Restore the endpoints, or end the override that keeps clients on them: windrose override list',
-  service_unresolved: 'Fix the resolver or the alias name, or add an endpoint to the service.',
-  service_drained: 'Undrain the site or add endpoints elsewhere before you shut it down.',
-  pool_too_small: 'Add or repair endpoints of the pool, or lower its min_healthy.',
-  pool_unreliable: 'Look for packet loss, errors or overload at the site.',
-  alias_failing: 'Fix the resolver or the alias name.',
-  lapsed_endpoints_answered:
-    'Let the machines renew their leases, or add endpoints. "windrose endpoint remove" takes one away at once.',
-  dropped_endpoints_answered: 'Let the source list healthy endpoints before the grace period ends.',
-  source_failing: 'Fix the source. Its last list of endpoints is still in use.',
-  outside_networks: "Use addresses in the team's networks, or ask the platform to grant more.",
-  host_left_out: 'Remove the name from the zone, or from the source that lists it.',
-  server_lacks_endpoints: 'Upgrade that server.',
-  endpoints_unconfirmed: 'Fix the check, or let a server or agent in another location reach the endpoints.',
-  prober_behind: 'Make its checks cheaper, or give it more of what it lacks. Until then it may find a dead site late.',
-  checks_not_running: 'Fix the cause on that machine. Until then it does not vote on these targets.',
-  clock_wrong: 'Fix NTP on that machine. Scheduled drains depend on its clock.',
-  cut_off: "Check this server's network. The other servers decide until it is back.",
-  stores_lost: 'DNS keeps answering. Restart Redis, or restore the network to it.',
-  fleet_not_heard:
-    'Let this server reach its stores, or repair what it names. Until then resolvers ask the other servers.',
-  store_refuses: 'Check the memory, disk and ACL of Redis.',
-  witness_lost: 'Restart it. If it was decommissioned, it leaves this list after a day.',
-  name_in_use: 'Give each server its own health.name, then restart it.',
-  servers_differ: 'Load the same configuration on all servers: windrose reload, or windrose apply.',
-  revision_not_served: 'Repair what that server names and reload it, or apply another revision.',
-  orphaned: 'Bring the name back, or set this again for the new name and remove the old override, list or token.',
-  revision_lost:
-    'Merge its change and apply, or return to it: windrose rollback --to ID. To do without it: windrose config dismiss ID.',
-  team_overruled: "Correct the team's files, and apply them: windrose apply FILE --team TEAM.",
-  revision_not_saved: 'Free disk space in the state directory, or repair its disk.',
-  site_full: 'Add capacity, or drain less important services.',
-  state_not_saved: 'Free disk space, or fix the permissions or the disk of the state directory.',
-  sources_not_saved: 'Free disk space in the state directory, or repair its disk.',
-  tokens_unusable: 'Fix the token file. The token in the state directory still works.',
-  receiver_unusable: 'Repair the receiver or its files, then test it on that server: windrose notify test',
-  heartbeat_failing: "Repair what the message names. Until then the dead man's switch gets no calls.",
-  migration_failed: 'Recreate the missing overrides, then restart this server.',
-  certificate_expires: 'Renew the certificate of these endpoints. Details: windrose status SERVICE',
-  key_ends: 'Create the next key: windrose keys dnssec rollover',
-  zone_not_refreshed: 'Check the primary and the network to it. The last copy is still served.',
-  primary_failing: 'Fix this primary, or remove it from the zone. The others keep the zone current.',
-  delegation: 'Fix the records in the parent zone, or the name server. Details: windrose check --live ZONE',
-  name_server_unreachable: 'Check that server, its address in the zone, and the firewalls for UDP port 53.',
-  name_servers_unreachable: 'Check the firewalls and routes for UDP port 53. Details: windrose check --live ZONE',
-  guarantee_broken: 'End the drain, restore the endpoints, or change the policy. Details: windrose check',
-  guarantee_unproven: 'It may hold or not. Narrow the guarantee, or add a fence. Details: windrose check',
-  address_missing: 'Give the machine that address, or correct the configuration and restart the server.',
-  xdp_unused: 'Queries are left to the sockets, or their answers may be lost. Do what the message says.',
+  /** Receivers hear of it as `site_down` or `answers_failing`. */
+  service_unhealthy: {
+    ...PAGE,
+    message: 'none',
+    remedy: 'Restore an endpoint. If only the check is wrong: windrose override set SERVICE up --for 1h --reason TEXT',
+  },
+  /** The alarm has waited already. */
+  answers_failing: {
+    ...PAGE,
+    remedy: 'Restore the endpoints, or end the override that keeps clients on them: windrose override list',
+  },
+  service_unresolved: {
+    ...TICKET,
+    rule: 'page',
+    remedy: 'Fix the resolver or the alias name, or add an endpoint to the service.',
+  },
+  service_drained: { ...TICKET, remedy: 'Undrain the site or add endpoints elsewhere before you shut it down.' },
+  pool_too_small: { ...TICKET, remedy: 'Add or repair endpoints of the pool, or lower its min_healthy.' },
+  /** Its clients often leave a moment later, when the scores of the other pools have arrived. */
+  pool_unreliable: { ...PAGE, delayMs: 15_000, remedy: 'Look for packet loss, errors or overload at the site.' },
+  alias_failing: { ...TICKET, remedy: 'Fix the resolver or the alias name.' },
+  lapsed_endpoints_answered: {
+    ...PAGE,
+    rule: 'ticket',
+    remedy: 'Let the machines renew their leases, or add endpoints. "windrose endpoint remove" takes one away at once.',
+  },
+  dropped_endpoints_answered: {
+    ...PAGE,
+    rule: 'ticket',
+    remedy: 'Let the source list healthy endpoints before the grace period ends.',
+  },
+  source_failing: { ...TICKET, remedy: 'Fix the source. Its last list of endpoints is still in use.' },
+  outside_networks: { ...TICKET, remedy: "Use addresses in the team's networks, or ask the platform to grant more." },
+  host_left_out: { ...TICKET, remedy: 'Remove the name from the zone, or from the source that lists it.' },
+  server_lacks_endpoints: { ...TICKET, remedy: 'Upgrade that server.' },
+  endpoints_unconfirmed: {
+    ...PAGE,
+    groupBy: 'subject',
+    isShownToTeams: true,
+    remedy: 'Fix the check, or let a server or agent in another location reach the endpoints.',
+  },
+  prober_behind: {
+    ...TICKET,
+    remedy: 'Make its checks cheaper, or give it more of what it lacks. Until then it may find a dead site late.',
+  },
+  checks_not_running: {
+    ...TICKET,
+    remedy: 'Fix the cause on that machine. Until then it does not vote on these targets.',
+  },
+  clock_wrong: { ...TICKET, remedy: 'Fix NTP on that machine. Scheduled drains depend on its clock.' },
+  cut_off: {
+    ...PAGE,
+    message: 'ticket',
+    rule: 'ticket',
+    groupBy: 'subject',
+    isShownToTeams: true,
+    remedy: "Check this server's network. The other servers decide until it is back.",
+  },
+  stores_lost: {
+    ...TICKET,
+    groupBy: 'subject',
+    remedy: 'DNS keeps answering. Restart Redis, or restore the network to it.',
+  },
+  fleet_not_heard: {
+    ...TICKET,
+    isShownToTeams: true,
+    remedy: 'Let this server reach its stores, or repair what it names. Until then resolvers ask the other servers.',
+  },
+  store_refuses: { ...TICKET, groupBy: 'subject', remedy: 'Check the memory, disk and ACL of Redis.' },
+  witness_lost: {
+    ...TICKET,
+    groupBy: 'subject',
+    remedy: 'Restart it. If it is gone for good: windrose fleet remove NAME',
+  },
+  name_in_use: { ...TICKET, remedy: 'Give each server its own health.name, then restart it.' },
+  servers_differ: {
+    ...TICKET,
+    remedy: 'Load the same configuration on all servers: windrose reload, or windrose apply.',
+  },
+  revision_not_served: { ...TICKET, remedy: 'Repair what that server names and reload it, or apply another revision.' },
+  orphaned: {
+    ...TICKET,
+    remedy: 'Bring the name back, or set this again for the new name and remove the old override, list or token.',
+  },
+  revision_lost: {
+    ...TICKET,
+    remedy:
+      'Merge its change and apply, or return to it: windrose rollback --to ID. To do without it: windrose config dismiss ID.',
+  },
+  team_overruled: { ...TICKET, remedy: "Correct the team's files, and apply them: windrose apply FILE --team TEAM." },
+  revision_not_saved: { ...TICKET, remedy: 'Free disk space in the state directory, or repair its disk.' },
+  site_full: {
+    ...TICKET,
+    rule: 'page',
+    isShownToTeams: true,
+    remedy: 'Add capacity, or drain less important services.',
+  },
+  state_not_saved: { ...TICKET, remedy: 'Free disk space, or fix the permissions or the disk of the state directory.' },
+  sources_not_saved: { ...TICKET, remedy: 'Free disk space in the state directory, or repair its disk.' },
+  tokens_unusable: { ...TICKET, remedy: 'Fix the token file. The token in the state directory still works.' },
+  receiver_unusable: {
+    ...TICKET,
+    remedy: 'Repair the receiver or its files, then test it on that server: windrose notify test',
+  },
+  heartbeat_failing: {
+    ...TICKET,
+    remedy: "Repair what the message names. Until then the dead man's switch gets no calls.",
+  },
+  migration_failed: { ...TICKET, remedy: 'Recreate the missing overrides, then restart this server.' },
+  certificate_expires: {
+    ...TICKET,
+    remedy: 'Renew the certificate of these endpoints. Details: windrose status SERVICE',
+  },
+  key_ends: { ...TICKET, remedy: 'Create the next key: windrose keys dnssec rollover' },
+  zone_not_refreshed: {
+    ...TICKET,
+    isShownToTeams: true,
+    remedy: 'Check the primary and the network to it. The last copy is still served.',
+  },
+  primary_failing: {
+    ...TICKET,
+    remedy: 'Fix this primary, or remove it from the zone. The others keep the zone current.',
+  },
+  delegation: {
+    ...TICKET,
+    remedy: 'Fix the records in the parent zone, or the name server. Details: windrose check --live ZONE',
+  },
+  zone_unresolvable: {
+    ...PAGE,
+    isFoundLate: true,
+    isShownToTeams: true,
+    remedy: 'Restore the NS or DS records in the parent zone. Details: windrose check --live ZONE',
+  },
+  name_server_unreachable: {
+    ...TICKET,
+    groupBy: 'subject',
+    remedy: 'Check that server, its address in the zone, and the firewalls for UDP port 53.',
+  },
+  name_servers_unreachable: {
+    ...PAGE,
+    isFoundLate: true,
+    isShownToTeams: true,
+    remedy: 'Check the firewalls and routes for UDP port 53. Details: windrose check --live ZONE',
+  },
+  guarantee_broken: {
+    ...TICKET,
+    remedy: 'End the drain, restore the endpoints, or change the policy. Details: windrose check',
+  },
+  guarantee_unproven: {
+    ...TICKET,
+    remedy: 'It may hold or not. Narrow the guarantee, or add a fence. Details: windrose check',
+  },
+  address_missing: {
+    ...TICKET,
+    remedy: 'Give the machine that address, or correct the configuration and restart the server.',
+  },
+  xdp_unused: {
+    ...TICKET,
+    remedy: 'Queries are left to the sockets, or their answers may be lost. Do what the message says.',
+  },
   /** A bug in windrose. The problem is listed until the next restart. */
-  unexpected_error: 'Report the error from the log, and restart this server.',
+  unexpected_error: { ...TICKET, remedy: 'Report the error from the log, and restart this server.' },
   /** Problems of agents. */
-  nothing_to_probe: "Compare the agent's --namespace and --store with those of the servers.",
-} as const
+  nothing_to_probe: {
+    ...TICKET,
+    message: 'none',
+    remedy: "Compare the agent's --namespace and --store with those of the servers.",
+  },
+} satisfies Record<string, KindRules & { readonly remedy: string }>
+
+/** A working installation may have these on purpose, so they change no exit code. The message of a note has its remedy. */
+const NOTES = {
+  failing_addresses: UNSENT,
+  unreached_addresses: UNSENT,
+  unreliable: UNSENT,
+  receivers_differ: UNSENT,
+  team_unprotected: UNSENT,
+  site_removed: UNSENT,
+  credential_expires: TICKET,
+} satisfies Record<string, KindRules>
+
+/** What receivers get of incidents. */
+const INCIDENTS = {
+  site_down: { ...PAGE, rule: 'ticket', groupBy: 'subject' },
+  /** The other sites fail one after the other, and one page should name them all. */
+  isolated: { ...PAGE, rule: 'none', groupBy: 'subject', delayMs: 10_000 },
+} satisfies Record<string, KindRules>
 
 export type ProblemKind = keyof typeof PROBLEMS
+export type NoteKind = keyof typeof NOTES
+export type Kind = ProblemKind | NoteKind | keyof typeof INCIDENTS
+
+/** The one table that `status`, a team's view, tickets and pages read. A test holds the Prometheus rules to it. */
+export const KINDS: Readonly<Record<Kind, KindRules>> = { ...PROBLEMS, ...NOTES, ...INCIDENTS }
 
 export const PROBLEM_KINDS = Object.keys(PROBLEMS) as readonly ProblemKind[]
+
+/** False for a kind of a later release. */
+export function isKind(name: string): name is Kind {
+  return Object.hasOwn(KINDS, name)
+}
+
+/** Undefined for a kind of a later release. */
+export function remedyOf(kind: string): string | undefined {
+  return PROBLEMS[kind as ProblemKind]?.remedy
+}
 
 /** Names the sections of the troubleshooting guide for these kinds of problem, cause or page. A message alone does not show its kind. */
 export function seeRemedies(kinds: readonly string[]): string {

@@ -42,7 +42,7 @@ export { sourcesDiffer } from './keyed/source-digest.ts'
 export { TargetSubscriber } from './keyed/wanted-targets.ts'
 export { blindProblem } from './problems/blind-spots.ts'
 export { behindProblem } from './problems/late-probers.ts'
-export { type FleetProblem, type FoundProblem, Problems } from './problems/problems.ts'
+export { type FleetProblem, type FoundNote, type FoundProblem, Problems, THIS_SERVER } from './problems/problems.ts'
 export type { UnservedSubject } from './problems/service-problems.ts'
 export {
   describeLosses,

@@ -1,4 +1,4 @@
-import { PROBLEMS, type ProblemKind, type SetupBody, type StatusBody } from '@windrose/api'
+import { PROBLEMS, remedyOf, type SetupBody, type StatusBody } from '@windrose/api'
 import { printPlainCount } from '@windrose/text'
 import { incidentLine } from '../status/incident-rows.ts'
 import { error, type Finding } from './finding.ts'
@@ -53,7 +53,7 @@ export function* judgeState({ ready, waitingFor, problems, incidents, config }: 
   if (!ready) yield error('not_ready', `this server is not ready: ${waitingFor.join('; ')}`, 'wait, or read its log')
   // A newer server may know more kinds.
   for (const { kind, message, subject } of problems)
-    yield error(kind, message, PROBLEMS[kind as ProblemKind] ?? 'see "windrose status"', subject)
+    yield error(kind, message, remedyOf(kind) ?? 'see "windrose status"', subject)
   for (const incident of incidents)
     yield error(
       'site_down',
@@ -86,7 +86,7 @@ export function* judgeSetup(setup: SetupBody, { now, stores, problems }: StatusB
   // The status has these too, but some seconds later.
   for (const reason of setup.receiverProblems) {
     if (!problems.some(({ message }) => message.endsWith(reason)))
-      yield error('receiver_unusable', reason, PROBLEMS.receiver_unusable)
+      yield error('receiver_unusable', reason, PROBLEMS.receiver_unusable.remedy)
   }
   if (!setup.isOwnFileValid) {
     const message = 'this server cannot start again: the configuration on its disk has errors'

@@ -1,14 +1,9 @@
 import type { StatusBody } from '@windrose/api'
-import { clock, listLosses, nextLosses, PROBLEMS, repeatsIncident, seeRemedies, shownNotes } from '@windrose/api'
+import { clock, listLosses, nextLosses, remedyOf, repeatsIncident, seeRemedies, shownNotes } from '@windrose/api'
 import { printCount } from '@windrose/text'
 import type { JSX } from 'preact'
 
-/** What to do about each kind of problem, and of cause. */
-const ADVICE: Readonly<Record<string, string>> = {
-  ...PROBLEMS,
-  site_lost: 'Restore the site or its network. Drain it first to prevent automatic failback.',
-}
-
+const SITE_LOST = 'Restore the site or its network. Drain it first to prevent automatic failback.'
 const REPEATS_SHOWN = 3
 
 /** Each cause with its consequences, then the other problems, worst first and with advice. Notes come last. */
@@ -24,7 +19,7 @@ export function ProblemList({ status }: { readonly status: StatusBody }): JSX.El
           <b class={level === 'error' ? 'harm' : ''}>{level === 'error' ? 'Critical' : 'Warning'}</b> {message}{' '}
           <span class="faint whole">since {clock(since, Date.parse(now))}</span>
         </p>
-        <small>{ADVICE[kind]}</small>
+        <small>{kind === 'site_lost' ? SITE_LOST : remedyOf(kind)}</small>
         <small>More: {seeRemedies([kind])}</small>
         {below}
       </li>

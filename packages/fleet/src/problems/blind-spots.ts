@@ -45,7 +45,7 @@ export function findUnconfirmed(
     const which = count === 1 ? id : `${id} and ${count - 1} more at site ${subject}`
     const effect = check.withoutData === 'keep' ? 'keeping the last verdict' : 'preferring confirmed endpoints'
     const message = `no server or agent can check ${which}, ${effect}: ${here}${others}`
-    return { level: 'error', subject, message, notVoting }
+    return { level: 'error', subject, about: { site: subject }, message, notVoting }
   })
 }
 
@@ -59,7 +59,7 @@ function explainMissing(detail: TargetDetail | undefined, receiver: string | und
 export function blindProblem(who: string, subject: string, blind: BlindChecks | undefined): readonly FoundProblem[] {
   if (blind === undefined) return []
   const message = `${who} cannot run the checks of ${printPlainCount(blind.count, 'target')}: ${blind.reason}`
-  return [{ level: 'warn', subject, message, afterMs: BLIND_MS }]
+  return [{ level: 'warn', subject, about: { machine: subject }, message, afterMs: BLIND_MS }]
 }
 
 export function findBlindPeers(own: BlindChecks | undefined, peers: readonly Peer[]): readonly FoundProblem[] {

@@ -20,6 +20,6 @@ export function findDeniedAgents(peers: readonly Peer[], namespace: string): rea
       `agent ${subject} cannot write its votes to ${stores.join(', ')}, or only some: its Redis user lacks rules for this name. ` +
       `On a store that init made, run "${edit} && systemctl restart redis-server@windrose". ` +
       `On any other, run "ACL SETUSER ${user} ${rules}" in redis-cli, then "ACL SAVE" or "CONFIG REWRITE"`
-    return [{ level: 'warn', subject, message }]
+    return [{ level: 'warn', subject, about: { machine: subject }, message }]
   })
 }

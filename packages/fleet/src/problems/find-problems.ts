@@ -66,7 +66,13 @@ export function findProblems(
  */
 function findWrongClocks(peers: readonly Peer[], timeMs: number, notBefore: number): readonly FoundProblem[] {
   const warn = (subject: string, text: string): FoundProblem => {
-    return { level: 'warn', subject, message: `${text}: check NTP`, afterMs: subject === '' ? 0 : SETTLE_MS }
+    return {
+      level: 'warn',
+      subject,
+      about: { machine: subject },
+      message: `${text}: check NTP`,
+      afterMs: subject === '' ? 0 : SETTLE_MS,
+    }
   }
   if (timeMs < notBefore) {
     return [warn('', `the clock of this server reads ${new Date(timeMs).toISOString()}, before this release was built`)]

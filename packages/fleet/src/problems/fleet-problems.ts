@@ -8,7 +8,7 @@ import type { ServerBody } from '../entries/server-body.ts'
 import { sourcesDiffer } from '../keyed/source-digest.ts'
 import type { Peer } from '../verdicts/peers.ts'
 import { findDeniedAgents } from './denied-agents.ts'
-import type { FoundProblem } from './problems.ts'
+import { type FoundProblem, THIS_SERVER } from './problems.ts'
 
 export interface FleetSituation {
   readonly stores: readonly Pick<Store, 'label' | 'link'>[]
@@ -30,8 +30,8 @@ export function findFleetProblems(situation: FleetSituation): ReadonlyMap<Proble
   return new Map<ProblemKind, readonly FoundProblem[]>([
     ['stores_lost', lostStores(situation)],
     ['store_refuses', [...faultyStores(situation), ...findDeniedAgents(peers, namespace)]],
-    ['cut_off', isCut ? [{ level: 'warn', subject: '', message: cut }] : []],
-    ['name_in_use', isDisplaced ? [{ level: 'error', subject: '', message: displaced }] : []],
+    ['cut_off', isCut ? [{ level: 'warn', subject: '', about: THIS_SERVER, message: cut }] : []],
+    ['name_in_use', isDisplaced ? [{ level: 'error', subject: '', about: THIS_SERVER, message: displaced }] : []],
     ['witness_lost', lostPeers(situation)],
   ])
 }
@@ -45,6 +45,7 @@ function lostStores({ stores, basis, now }: FleetSituation): readonly FoundProbl
   return lost.map(({ label, link }) => ({
     level: left === 0 ? 'error' : 'warn',
     subject: label,
+    about: { machine: label },
     message: `store ${label} lost, ${whatNow}: ${link.reason}`,
   }))
 }
@@ -52,7 +53,9 @@ function lostStores({ stores, basis, now }: FleetSituation): readonly FoundProbl
 /** Stores that can be reached, but do not work fully. */
 function faultyStores({ stores }: FleetSituation): readonly FoundProblem[] {
   return stores.flatMap(({ label, link }): FoundProblem[] =>
-    link.up && link.reason !== '' ? [{ level: 'warn', subject: label, message: `store ${label}: ${link.reason}` }] : [],
+    link.up && link.reason !== ''
+      ? [{ level: 'warn', subject: label, about: { machine: label }, message: `store ${label}: ${link.reason}` }]
+      : [],
   )
 }
 
@@ -68,11 +71,23 @@ function lostPeers({ peers }: FleetSituation): readonly FoundProblem[] {
     // It may have been lost before this process started.
     if (!isAlive && (Number.isFinite(ageMs) || knownMs >= SILENCE_MS + BEAT_MS)) {
       const last = Number.isFinite(ageMs) ? printSpan(ageMs) : `over ${printSpan(knownMs)}`
-      return [{ level: 'warn', subject, message: `${kind} ${subject} lost: last heartbeat ${last} ago` }]
+      return [
+        {
+          level: 'warn',
+          subject,
+          about: { machine: subject },
+          message: `${kind} ${subject} lost: last heartbeat ${last} ago`,
+        },
+      ]
     }
     if (isAlive && body.cut) {
       return [
-        { level: 'warn', subject, message: `${kind} ${subject} is cut off: its connectivity test fails; not voting` },
+        {
+          level: 'warn',
+          subject,
+          about: { machine: subject },
+          message: `${kind} ${subject} is cut off: its connectivity test fails; not voting`,
+        },
       ]
     }
     return []
@@ -86,7 +101,7 @@ export function findFullSites(sites: readonly SiteUse[]): readonly FoundProblem[
   return sites.flatMap(({ site, load = 0, limit, unit, excess }): FoundProblem[] => {
     if (excess <= limit * TOLERANCE) return []
     const message = `site ${site} is over capacity: ${Math.round(load)} of ${Math.round(limit)} ${unit}`
-    return [{ level: 'error', subject: site, message, afterMs: SPREAD_MS }]
+    return [{ level: 'error', subject: site, about: { site }, message, afterMs: SPREAD_MS }]
   })
 }
 
@@ -101,10 +116,12 @@ export function findDifferences(own: ServerBody, peers: readonly Peer[]): readon
     const subject = `${vantage}/${name}`
     if (!hasSameSettings(body, own)) {
       const message = `server ${subject} has configuration ${body.revision}, this one ${own.revision}: reload the older one`
-      return [{ level: 'warn', subject, message, afterMs: ROLLOUT_MS, cause: 'configuration' }]
+      return [
+        { level: 'warn', subject, about: { machine: subject }, message, afterMs: ROLLOUT_MS, cause: 'configuration' },
+      ]
     }
     const message = `server ${subject} answers differently with the same configuration: compare "windrose status" on both`
-    return [{ level: 'warn', subject, message, afterMs: AGREE_MS }]
+    return [{ level: 'warn', subject, about: { machine: subject }, message, afterMs: AGREE_MS }]
   })
 }
 

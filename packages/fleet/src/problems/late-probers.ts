@@ -11,7 +11,7 @@ export function behindProblem(who: string, subject: string, behind: Behind | und
   const team = owner === SEVERAL_TEAMS ? undefined : owner
   const whose = owner === undefined ? '' : ` for ${team === undefined ? 'several teams' : `team ${team}`}`
   const message = `${who} runs the check ${check}${whose} every ${printSpan(realIntervalMs)} instead of every ${printSpan(intervalMs)}: ${REMEDIES[lacks]}`
-  return [{ level: 'warn', subject, message, afterMs: BEHIND_MS, ...(team !== undefined && { team }) }]
+  return [{ level: 'warn', subject, about: { machine: subject, team }, message, afterMs: BEHIND_MS }]
 }
 
 export function findLateProbers(own: Behind | undefined, peers: readonly Peer[]): readonly FoundProblem[] {

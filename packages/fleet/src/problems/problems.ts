@@ -1,4 +1,4 @@
-import type { ProblemKind } from '@windrose/api'
+import type { About, ProblemKind } from '@windrose/api'
 import type { Log } from '@windrose/system'
 
 /** A condition that an operator should know about while it lasts. */
@@ -11,12 +11,17 @@ export interface FleetProblem {
   readonly subject: string
   /** The service, if the subject is a part of it: a fenced area, a family or a pool. */
   readonly service?: string
-  /** The team, if the subject is one of its rollouts, receivers or sources, or if its probes are late. */
-  readonly team?: string
+  /** It decides who sees the problem, and who is told. */
+  readonly about: About
+  /** Another problem or an incident tells of the same harm, so this one is no reason for a message. */
+  readonly isSymptom?: boolean
   /** The servers and agents whose lost vote the message names, as `vantage/name`. */
   readonly notVoting?: readonly string[]
   readonly message: string
 }
+
+/** What a problem is about if no service, team, site, zone or other machine has it. */
+export const THIS_SERVER: About = { machine: '' }
 
 /** A problem as it is found. */
 export interface FoundProblem extends Omit<FleetProblem, 'kind'> {
@@ -25,6 +30,9 @@ export interface FoundProblem extends Omit<FleetProblem, 'kind'> {
   /** If it changes before the problem is reported, the wait begins again. */
   readonly cause?: string
 }
+
+/** A condition that a working installation may have on purpose. */
+export type FoundNote = Pick<FleetProblem, 'subject' | 'about' | 'message' | 'isSymptom'>
 
 interface ListedProblem extends FleetProblem {
   /** Epoch milliseconds. */

@@ -158,7 +158,14 @@ function describe(
     const isNew = level === 'error' && results.length > 0 && results.every((result) => result === Verdict.unknown)
     const message = `service ${subject} has ${has}${effect}`
     const part = subject === service.name ? {} : { service: service.name }
-    problems.set(subject, { level, subject, ...part, message, afterMs: isNew ? FIRST_VERDICTS_MS : 0 })
+    problems.set(subject, {
+      level,
+      subject,
+      ...part,
+      about: { services: [service.name] },
+      message,
+      afterMs: isNew ? FIRST_VERDICTS_MS : 0,
+    })
     if (group.clients.length < dependants.clients.length) continue
     const covered = everybody[family] === undefined ? [group] : groups.filter((other) => other.family === family)
     subjects.set(subject, { subject, groups: [...(subjects.get(subject)?.groups ?? []), ...covered] })
@@ -203,7 +210,14 @@ function findSmallPools(service: Service, health: HealthTable): readonly FoundPr
     const subject = `${service.name}/${siteName}`
     const has = printPlainCount(healthy, family === 'ipv6' ? 'healthy IPv6 endpoint' : 'healthy endpoint')
     const message = `pool ${subject} has ${has} and needs ${minHealthy} (min_healthy): it is skipped while another pool has enough`
-    return { level: 'warn', subject, service: service.name, message, afterMs: FIRST_VERDICTS_MS }
+    return {
+      level: 'warn',
+      subject,
+      service: service.name,
+      about: { services: [service.name] },
+      message,
+      afterMs: FIRST_VERDICTS_MS,
+    }
   })
 }
 

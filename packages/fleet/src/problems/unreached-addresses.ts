@@ -4,10 +4,11 @@ import { groupBy, LastResult } from '@windrose/system'
 import { printFirst } from '@windrose/text'
 import type { Fleet } from '../fleet.ts'
 import type { IndexedEndpoint } from '../verdicts/endpoint-index.ts'
+import type { FoundNote } from './problems.ts'
 
 export interface UnreachedAddresses {
   /** One for each service. */
-  readonly notes: readonly { readonly kind: string; readonly service: string; readonly message: string }[]
+  readonly notes: readonly FoundNote[]
   /** There may be more when all vantages have reported their first probes. */
   readonly awaitsVantages: boolean
 }
@@ -45,7 +46,7 @@ export function findUnreachedAddresses(fleet: Fleet): UnreachedAddresses {
     const notes = [...byService].map(([service, endpoints]) => {
       const names = endpoints.map((one) => `${one.id} (not from ${printFirst(found.get(one)!, NAMED)})`)
       const message = `service ${service} answers with addresses that most vantages have never reached: ${printFirst(names, NAMED)}; open the firewall, or set "vantages" in the check`
-      return { kind: 'unreached_addresses', service, message }
+      return { subject: service, about: { services: [service] }, message }
     })
     return { notes, awaitsVantages }
   })

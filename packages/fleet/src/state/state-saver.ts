@@ -1,5 +1,5 @@
 import type { FleetOptions, SavedFleet } from '../fleet-options.ts'
-import type { Problems } from '../problems/problems.ts'
+import { type Problems, THIS_SERVER } from '../problems/problems.ts'
 
 interface Sources extends Pick<FleetOptions, 'save' | 'clock'> {
   /** Milliseconds of LivedClock. */
@@ -84,7 +84,7 @@ export class StateSaver {
     } catch (error) {
       this.#hasMinorChange = true
       const message = `state file not written: ${(error as Error).message}; overrides and verdicts would not survive a restart`
-      problems.set('state_not_saved', [{ level: 'error', subject: '', message }])
+      problems.set('state_not_saved', [{ level: 'error', subject: '', about: THIS_SERVER, message }])
     }
   }
 }

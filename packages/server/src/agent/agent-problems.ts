@@ -38,7 +38,7 @@ export function findAgentProblems(situation: AgentSituation): ReadonlyMap<Proble
 }
 
 function warn(subject: string, message: string): FoundProblem {
-  return { level: 'warn', subject, message }
+  return { level: 'warn', subject, about: { machine: subject }, message }
 }
 
 /** An agent reads each server only every few beats. */

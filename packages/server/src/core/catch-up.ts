@@ -1,4 +1,4 @@
-import type { Fleet, FoundProblem } from '@windrose/fleet'
+import { type Fleet, type FoundProblem, THIS_SERVER } from '@windrose/fleet'
 import { awaitsFleet, type FleetHearing, isOutdated, type OpenedSources, type Served } from '@windrose/snapshot'
 import { type Value, within } from '@windrose/system'
 import type { Lifecycle } from './lifecycle.ts'
@@ -99,7 +99,7 @@ export class CatchUp {
   }
 
   #report(): void {
-    const problem: FoundProblem = { level: 'error', subject: '', message: this.#reason }
+    const problem: FoundProblem = { level: 'error', subject: '', about: THIS_SERVER, message: this.#reason }
     this.#core.fleet.problems.set('fleet_not_heard', this.#isWithholding ? [problem] : [])
   }
 }

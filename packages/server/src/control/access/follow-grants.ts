@@ -1,4 +1,5 @@
 import { isDeepStrictEqual } from 'node:util'
+import { THIS_SERVER } from '@windrose/fleet'
 import type { Server } from '../../core/server.ts'
 import { createGrants, type Grants } from './grants.ts'
 import { revokeRemoved, type TokenMemory } from './revocations.ts'
@@ -61,7 +62,10 @@ export function followGrants(own: () => string, server: Server): Grants {
     const before = current
     current = read
     const { problem: message, text, tokens } = current
-    fleet.problems.set('tokens_unusable', message === undefined ? [] : [{ level: 'warn', subject: '', message }])
+    fleet.problems.set(
+      'tokens_unusable',
+      message === undefined ? [] : [{ level: 'warn', subject: '', about: THIS_SERVER, message }],
+    )
     if (current === before) return
     if (file !== undefined && text !== undefined) {
       // Another file is another list: the tokens of the former one were not revoked.

@@ -1,11 +1,10 @@
 import { teamsIn } from '@windrose/config'
-import { type FoundProblem, findUnreachedAddresses, lacksContact } from '@windrose/fleet'
+import { type FoundNote, type FoundProblem, findUnreachedAddresses, lacksContact } from '@windrose/fleet'
 import { announcedOutages, BEAT_MS, matchGlob, type Override, rankOverrides } from '@windrose/health'
 import { findMovedNames } from '@windrose/snapshot'
 import { groupBy, type Source, Value } from '@windrose/system'
 import { printFirst } from '@windrose/text'
 import type { Metric } from '../../core/metrics/metric.ts'
-import type { Note } from '../../core/notes.ts'
 import type { Server } from '../../core/server.ts'
 import { clientsOf, FailingClients, type FailingGroup } from './failing-clients.ts'
 import type { GroupReading, ServiceReading } from './read-answers.ts'
@@ -61,11 +60,11 @@ export function startAlarm(server: Server, isOnTrial: (endpoint: string) => bool
   host.clock.every(SAVE_MS, save)
   lifecycle.onStop(save)
   followNames(server, clients)
-  server.notes.add(() => {
+  server.notes.add('failing_addresses', () => {
     void readings.refresh()
     return listNotes(readings)
   })
-  server.notes.add(() => findUnreachedAddresses(fleet).notes)
+  server.notes.add('unreached_addresses', () => findUnreachedAddresses(fleet).notes)
   server.metrics.add(ALARM_METRICS, readings)
   return alarms
 }
@@ -151,17 +150,18 @@ function listProblems(alarms: readonly Alarm[]): readonly FoundProblem[] {
     return {
       level: 'error',
       subject,
+      about: { services: [subject] },
       message: [...new Set(own.map(({ message }) => message))].slice(0, NAMED).join('; '),
     }
   })
 }
 
 /** One failing address beside working ones is no outage, but the service is not "all healthy" either (A8). */
-function listNotes(readings: Readings): readonly Note[] {
+function listNotes(readings: Readings): readonly FoundNote[] {
   return [...readings.all].flatMap(([service, reading]) => {
     if (reading.failing.length === 0) return []
     const message = `service ${service} answers with addresses that fail their probes: ${printFailing(reading)}`
-    return { kind: 'failing_addresses', service, message }
+    return { subject: service, about: { services: [service] }, message }
   })
 }
 

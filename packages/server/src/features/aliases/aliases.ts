@@ -1,8 +1,10 @@
 import type { ProblemKind } from '@windrose/api'
-import { type Name, nameKey } from '@windrose/dns'
-import type { FoundProblem } from '@windrose/fleet'
+import { nameKey } from '@windrose/dns'
+import { type FoundProblem, THIS_SERVER } from '@windrose/fleet'
+import { splitEndpointId } from '@windrose/health'
 import type { AliasResolver, Served } from '@windrose/snapshot'
 import { traceAlias } from '@windrose/snapshot'
+import { groupBy } from '@windrose/system'
 import type { Metric } from '../../core/metrics/metric.ts'
 import type { Server } from '../../core/server.ts'
 import { type RestoredAliases, saveAliases } from './saved-aliases.ts'
@@ -27,30 +29,36 @@ function findAliasProblems(aliases: AliasResolver, served: Served): ReadonlyMap<
   const lastResorts = new Set(served.lastResortAliases)
   const failing = [...lastResorts].map((subject): FoundProblem => {
     const message = `alias ${subject} has no healthy address: its former ones are used for a day at most`
-    return { level: 'error', subject, message }
+    return { level: 'error', subject, about: { services: [splitEndpointId(subject).service] }, message }
   })
   const states = aliases.states.filter(({ failure }) => failure !== '')
   const { endpoints, services } = served.current.compiled.configuration
-  const leadsTo = (target: Name, key: string): boolean => {
-    const end = traceAlias(served.current.compiled.zones, target)
-    return end.kind === 'outside' && nameKey(end.name) === key
-  }
-  // An alias without addresses only keeps its weight if its service has nothing else.
-  const weighted =
-    states.length === 0
-      ? []
-      : endpoints.filter(({ endpoint }) => endpoint.isAlias && endpoint.resolved === undefined && endpoint.weight > 0)
+  const byName = groupBy(
+    states.length === 0 ? [] : endpoints.filter(({ endpoint }) => endpoint.isAlias),
+    ({ endpoint }) => {
+      const end = traceAlias(served.current.compiled.zones, endpoint.target)
+      return end.kind === 'outside' ? nameKey(end.name) : undefined
+    },
+  )
+  const servicesOf = (some: typeof endpoints): Set<string> =>
+    new Set(some.map(({ service }) => services[service]!.name))
   for (const { key, name, addresses, failure } of states) {
+    const users = byName.get(key) ?? []
     const hasAddresses = addresses !== undefined && addresses.ipv4.length + addresses.ipv6.length > 0
-    const alone = hasAddresses ? [] : weighted.filter(({ endpoint }) => leadsTo(endpoint.target, key))
-    for (const subject of new Set(alone.map(({ service }) => services[service]!.name))) {
+    // An alias without addresses only keeps its weight if its service has nothing else.
+    const alone = servicesOf(
+      users.filter(({ endpoint }) => !hasAddresses && endpoint.resolved === undefined && endpoint.weight > 0),
+    )
+    for (const subject of alone) {
       const message = `service ${subject} has no address to answer with: alias ${name} not resolved: ${failure}`
-      unresolved.push({ level: 'error', subject, message })
+      unresolved.push({ level: 'error', subject, about: { services: [subject] }, message })
     }
-    if (alone.length > 0) continue
-    const isKept = endpoints.some(({ endpoint }) => lastResorts.has(endpoint.id) && leadsTo(endpoint.target, key))
+    const others = [...servicesOf(users)].filter((service) => !alone.has(service))
+    if (alone.size > 0 && others.length === 0) continue
+    const isKept = users.some(({ endpoint }) => lastResorts.has(endpoint.id))
     const effect = hasAddresses || isKept ? 'using its last addresses' : 'answering without it'
-    failing.push({ level: 'warn', subject: name, message: `alias ${name} not resolved, ${effect}: ${failure}` })
+    const about = others.length === 0 ? THIS_SERVER : { services: others }
+    failing.push({ level: 'warn', subject: name, about, message: `alias ${name} not resolved, ${effect}: ${failure}` })
   }
   return new Map([
     ['service_unresolved', unresolved],

@@ -51,6 +51,6 @@ function listProblems(
   return [...byService].map(([service, { example, endpoints }]) => {
     const { name } = configuration.services[service]!
     const message = `${name} needs a new certificate at ${printPlainCount(endpoints.size, 'endpoint')} (${example})`
-    return { level: 'warn', subject: name, message }
+    return { level: 'warn', subject: name, about: { services: [name] }, message }
   })
 }

@@ -89,13 +89,19 @@ async function checkZones(
       const findings = isWhole ? (await checkDelegation(zone, options)).findings : await checkChain(zone, options)
       found.set(
         apex,
-        findings.map(({ level, message, hint }) => ({ level, subject: message, message: `${message}: ${hint}` })),
+        findings.map(({ level, message, hint }) => ({
+          level,
+          subject: message,
+          about: { zones: [apex] },
+          message: `${message}: ${hint}`,
+        })),
       )
     } catch (error) {
       found.set(apex, known.get(apex) ?? [])
       const message = `cannot check the ${isWhole ? 'delegation' : 'DS record'} of ${apex}: ${(error as Error).message}`
       // A private zone has no parent to ask, and is seldom signed.
-      if (isWhole || zone.signer !== undefined) failures.push({ level: 'warn', subject: apex, message })
+      if (isWhole || zone.signer !== undefined)
+        failures.push({ level: 'warn', subject: apex, about: { zones: [apex] }, message })
     }
   }
   return { findings: found, failures }

@@ -1,4 +1,6 @@
-import type { FoundProblem } from '@windrose/fleet'
+import type { About } from '@windrose/api'
+import type { Configuration } from '@windrose/config'
+import { type FoundProblem, THIS_SERVER } from '@windrose/fleet'
 import type { GuaranteeProof } from '@windrose/guarantees'
 import type { Server } from '../../core/server.ts'
 import { provePresent, withPresentLoad } from './prove-present.ts'
@@ -53,15 +55,32 @@ class GuaranteeWatch {
     const proofs = withPresentLoad(this.#server, this.#proofs)
     const list = (wanted: GuaranteeProof['result'], level: FoundProblem['level'], words: string): FoundProblem[] =>
       proofs.flatMap(({ name, result, message }) =>
-        result === wanted ? { level, subject: name, message: `${name} ${words}: ${message}` } : [],
+        result === wanted
+          ? {
+              level,
+              subject: name,
+              about: aboutGuarantee(configuration, name),
+              message: `${name} ${words}: ${message}`,
+            }
+          : [],
       )
     const unproven = list('unproven', 'warn', 'is not proven')
     if (this.#failure !== undefined) {
-      unproven.push({ level: 'warn', subject: 'guarantees', message: `guarantees not proven: ${this.#failure}` })
+      unproven.push({
+        level: 'warn',
+        subject: 'guarantees',
+        about: THIS_SERVER,
+        message: `guarantees not proven: ${this.#failure}`,
+      })
     }
     fleet.problems.set('guarantee_broken', list('broken', 'error', 'is broken'))
     fleet.problems.set('guarantee_unproven', unproven)
     const ended = host.clock.monotonicMs()
     this.#restsUntil = ended + REST_FACTOR * (ended - began)
   }
+}
+
+function aboutGuarantee({ guarantees, services }: Configuration, name: string): About {
+  const positions = guarantees?.find((one) => one.name === name)?.services ?? []
+  return positions.length === 0 ? THIS_SERVER : { services: positions.map((position) => services[position]!.name) }
 }

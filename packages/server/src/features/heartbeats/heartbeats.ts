@@ -1,5 +1,5 @@
 import type { NotifyTarget, ReceiverUrl } from '@windrose/config'
-import { type FoundProblem, lacksContact } from '@windrose/fleet'
+import { type FoundProblem, lacksContact, THIS_SERVER } from '@windrose/fleet'
 import { NoticeRefused } from '../../core/host.ts'
 import type { Server } from '../../core/server.ts'
 import { hasScope } from '../notices/receivers/receivers.ts'
@@ -34,7 +34,13 @@ export function startHeartbeats(server: Server, notifier: Paging): void {
   function report(reasons: readonly string[]): void {
     const message = `the heartbeat of ${id} has stopped: ${reasons.join('; ')}`
     // One missed call is within the grace time of a switch.
-    const problem: FoundProblem = { level: 'warn', subject: id, message, afterMs: PERIOD_MS + 2 * POLL_MS }
+    const problem: FoundProblem = {
+      level: 'warn',
+      subject: id,
+      about: THIS_SERVER,
+      message,
+      afterMs: PERIOD_MS + 2 * POLL_MS,
+    }
     fleet.problems.set('heartbeat_failing', reasons.length === 0 ? [] : [problem])
   }
 

@@ -1,6 +1,6 @@
 import { type AuditEntry, earlierAcl, readEarlierOverrides, readEarlierStore, withOwnId } from '@windrose/compat'
 import type { Configuration } from '@windrose/config'
-import type { FoundProblem } from '@windrose/fleet'
+import { type FoundProblem, THIS_SERVER } from '@windrose/fleet'
 import { type Clearing, isCleared, isExpired, type Override, printOverrideTarget } from '@windrose/health'
 import type { Visit } from '@windrose/store'
 import type { StateFile } from '@windrose/system'
@@ -153,7 +153,10 @@ export class Migration {
 
   #fail(source: string, problem: string, advice: string): void {
     const message = `overrides of an earlier release not migrated from ${source}: ${problem}; ${advice}`
-    this.#setFailures([...this.#failures, { level: 'error', subject: `${source}: ${problem}`, source, message }])
+    this.#setFailures([
+      ...this.#failures,
+      { level: 'error', subject: `${source}: ${problem}`, about: THIS_SERVER, source, message },
+    ])
   }
 
   #setFailures(failures: readonly Failure[]): void {

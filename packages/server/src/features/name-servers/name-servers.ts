@@ -77,13 +77,13 @@ function listQueried(sets: readonly NameServerSet[], before: readonly Queried[])
 
 function addressProblem({ name, zone, target: { address } }: Queried): FoundProblem {
   const message = `name server ${bare(name)} is unreachable at ${address}: most vantages get no valid answer for ${bare(zone)}`
-  return { level: 'warn', subject: address, message }
+  return { level: 'warn', subject: address, about: { machine: address }, message }
 }
 
 function zoneProblem({ zones, hosts }: NameServerSet): FoundProblem {
   const names = hosts.map(({ name }) => bare(name))
   const message = `all name servers of ${printList(zones.map(bare), 3)} are unreachable: most vantages get no valid answer from ${printList(names, 5)}`
-  return { level: 'error', subject: zones[0]!, message }
+  return { level: 'error', subject: zones[0]!, about: { zones }, message }
 }
 
 function bare(name: string): string {

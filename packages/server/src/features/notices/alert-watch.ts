@@ -1,3 +1,4 @@
+import { KINDS, type Kind } from '@windrose/api'
 import type { Fleet } from '@windrose/fleet'
 import { isUpState, TargetState } from '@windrose/health'
 import { minOf } from '@windrose/system'
@@ -5,7 +6,7 @@ import { type Evidence, endpointsOf, findEvidence, findIsolatedPlaces } from '..
 import type { Incident } from '../incidents/incident.ts'
 import { endpointsAt } from '../incidents/inputs/avoided-pools.ts'
 import { isNeverUp } from '../incidents/inputs/last-addresses.ts'
-import { type Alert, type AlertKind, isOldKind, SEVERITIES } from './alert.ts'
+import { type Alert, isOldKind } from './alert.ts'
 import { type Harm, harmKey } from './harms.ts'
 import type { Grounds, Sender } from './send-now.ts'
 import { describeSender } from './sender.ts'
@@ -41,7 +42,7 @@ export class AlertWatch {
   }
 
   /** Version 0.4.0 sends only three kinds, so nobody waits for it with the others. Its servers lack the part `firing`. */
-  senderOf(kind: AlertKind): Sender {
+  senderOf(kind: Kind): Sender {
     const { received } = this.#fleet.replicator
     return describeSender(
       this.#fleet,
@@ -52,7 +53,7 @@ export class AlertWatch {
 
   /** The places that a notice about the whole alert speaks for; none if it speaks for the fleet. */
   seenFrom({ kind, incident }: Alert): readonly string[] {
-    if (SEVERITIES[kind] !== 'page') return []
+    if (KINDS[kind].message !== 'page') return []
     const evidence =
       kind === 'site_down' && incident.upAt === undefined ? findEvidence(this.#fleet, incident) : undefined
     return evidence?.seenFrom ?? findIsolatedPlaces(this.#fleet)

@@ -1,16 +1,13 @@
-import { PROBLEM_KINDS, type ProblemKind } from '@windrose/api'
+import { type About, isKind, type Kind } from '@windrose/api'
 import { type Incident, incidentId } from '../incidents/incident.ts'
 import { type Harm, harmsOf } from './harms.ts'
-
-export type AlertKind = 'site_down' | 'isolated' | ProblemKind
-export type Severity = 'page' | 'ticket'
 
 /**
  * Something that people are notified of: an incident, or problems in the form of one. These alerts go out. The feature
  * `alert-drains` is about those that come in from Alertmanager.
  */
 export interface Alert {
-  readonly kind: AlertKind
+  readonly kind: Kind
   /** A site, server, store or vantage. Empty if the alert has all problems of its kind. */
   readonly subject: string
   readonly incident: Incident
@@ -28,24 +25,11 @@ export interface Finding extends Harm {
   /** When it began, in epoch milliseconds, if that is known. */
   readonly since?: number
   readonly site?: string
-  readonly team?: string | undefined
-}
-
-/** What every receiver gets. The problems of all other kinds are tickets for those that ask. */
-export const SEVERITIES: Readonly<Partial<Record<string, Severity>>> = {
-  site_down: 'page',
-  isolated: 'page',
-  answers_failing: 'page',
-  pool_unreliable: 'page',
-  endpoints_unconfirmed: 'page',
-  dropped_endpoints_answered: 'page',
-  lapsed_endpoints_answered: 'page',
-  name_servers_unreachable: 'page',
-  cut_off: 'ticket',
+  readonly about: About
 }
 
 /** Whether version 0.4.0 sends this kind too. */
-export function isOldKind(kind: AlertKind | undefined): boolean {
+export function isOldKind(kind: Kind | undefined): boolean {
   return kind === 'site_down' || kind === 'endpoints_unconfirmed' || kind === 'cut_off'
 }
 
@@ -62,8 +46,8 @@ export function topicOf({ kind, subject }: Pick<Alert, 'kind' | 'subject'>): str
 export function readTopic(topic: string): Pick<Alert, 'kind' | 'subject'> | undefined {
   const colon = topic.indexOf(':')
   if (colon < 0) return { kind: 'site_down', subject: topic }
-  const kind = [...PROBLEM_KINDS, 'isolated' as const].find((one) => one === topic.slice(0, colon))
-  return kind && { kind, subject: topic.slice(colon + 1) }
+  const kind = topic.slice(0, colon)
+  return isKind(kind) ? { kind, subject: topic.slice(colon + 1) } : undefined
 }
 
 /** Programs that read notices expect an incident. That of a problem has no site, so that none of them takes a site for down. */

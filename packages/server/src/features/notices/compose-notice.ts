@@ -1,16 +1,16 @@
-import type { Headline, IncidentBody } from '@windrose/api'
+import type { Headline, IncidentBody, Kind, Severity } from '@windrose/api'
 import { incidentText } from '@windrose/api'
 import { groupBy } from '@windrose/system'
 import { printFirst } from '@windrose/text'
 import { type Incident, printIncident } from '../incidents/incident.ts'
-import type { Alert, AlertKind, Severity } from './alert.ts'
+import type { Alert } from './alert.ts'
 import { describeFindings } from './describe-findings.ts'
 import { HARM_KINDS, type Harm } from './harms.ts'
 
 /** A message to people: an incident or a problem has begun, has got worse, or is over. Commands and URLs get it as JSON. */
 export interface Notice {
   readonly status: 'down' | 'up'
-  readonly kind: AlertKind
+  readonly kind: Kind
   readonly subject: Alert['subject']
   readonly severity: Severity
   /** The places that it speaks for, if they are half of all places or fewer; otherwise empty. */
@@ -80,7 +80,7 @@ function describeSeries(
 /** Good news must not begin a page, nor bad news an end. A minority of the places cannot give good news for all users. */
 function withHeading(
   change: string,
-  kind: AlertKind,
+  kind: Kind,
   status: Notice['status'],
   { headline, seenFrom }: NoticeContext,
 ): readonly string[] {

@@ -1,3 +1,4 @@
+import { KINDS } from '@windrose/api'
 import type { NotifyTarget } from '@windrose/config'
 import { NoticeRefused } from '../../core/host.ts'
 import type { Server } from '../../core/server.ts'
@@ -5,7 +6,7 @@ import type { Incident } from '../incidents/incident.ts'
 import { joinIncidents } from '../incidents/join-incidents.ts'
 import type { Page } from '../incidents/records/record.ts'
 import { dashboardUrl } from '../status/dashboard-url.ts'
-import { type Alert, harmsIn, SEVERITIES } from './alert.ts'
+import { type Alert, harmsIn } from './alert.ts'
 import { composeNotice, type Notice, type NoticeContext } from './compose-notice.ts'
 import type { Ledger } from './ledger.ts'
 import { viewOf } from './receiver-view.ts'
@@ -145,7 +146,7 @@ export class Courier {
       { ...alert, incident },
       {
         update,
-        severity: isTicket ? 'ticket' : (SEVERITIES[alert.kind] ?? 'ticket'),
+        severity: !isTicket && KINDS[alert.kind].message === 'page' ? 'page' : 'ticket',
         harms: present.map((harm) => {
           const { kind, service, clients } = harm
           return { kind, service, clients, isNew: newKeys.has(harm.key), isFlapping: topic.harms.isFlapping(harm) }

@@ -52,7 +52,9 @@ export function startNotices(
   incidents.follow((all) => notifier.poll(all))
   // The alarm must get out even if the incidents are stuck, so it has a timer of its own.
   const findings = new Findings(server.fleet, server.id)
-  server.host.clock.every(BEAT_MS, () => notifier.pollFindings(findings.list(alarms.current, incidents.open)))
+  server.host.clock.every(BEAT_MS, () =>
+    notifier.pollFindings(findings.list(alarms.current, incidents.open, server.notes.tickets)),
+  )
   // The next process would send a notice again whose response this one has not seen.
   server.lifecycle.onStop(() => within(server.host.clock, RESPONSE_MS, notifier.settled()))
   server.metrics.add(NOTICE_METRICS, notifier)

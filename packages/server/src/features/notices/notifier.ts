@@ -1,8 +1,9 @@
+import { KINDS } from '@windrose/api'
 import type { Configuration, NotifyTarget } from '@windrose/config'
 import { lacksContact } from '@windrose/fleet'
 import type { Server } from '../../core/server.ts'
 import type { Incident } from '../incidents/incident.ts'
-import { type Alert, emptyIncident, type Finding, readTopic, SEVERITIES } from './alert.ts'
+import { type Alert, emptyIncident, type Finding, readTopic } from './alert.ts'
 import type { AlertWatch } from './alert-watch.ts'
 import { Courier, REPEAT_MS, type Reporting } from './courier.ts'
 import { Firing } from './firing.ts'
@@ -86,7 +87,7 @@ export class Notifier {
     if (this.#isRecalling) return
     const { clock } = this.#server.fleet
     const due = [...findings].flatMap(([name, all]) => (all.some(({ isDue }) => isDue) ? name : []))
-    const paged = due.filter((name) => readTopic(name)!.kind in SEVERITIES)
+    const paged = due.filter((name) => !KINDS[readTopic(name)!.kind].isOptIn)
     for (const channel of this.#channels(({ problems }) => (problems === 'ticket' ? due : paged), false)) {
       const own = this.#choose(channel, findings.get(channel.name) ?? [])
       this.#step(channel, followFindings(channel.about, channel.topic.alert, own, clock.timeMs()))
@@ -219,7 +220,7 @@ export class Notifier {
     if (isAlertmanager(target))
       return now >= topic.sentAt + REPEAT_MS && (sent.status === 'down' || now - topic.endedAt < REPEAT_END_MS)
     // A server without contact to this one may have resolved the alert. One of version 0.4.0 has another key, and is left alone.
-    const isPage = SEVERITIES[kind] === 'page' && !sent.tickets?.includes(sent.update ?? 0)
+    const isPage = KINDS[kind].message === 'page' && !sent.tickets?.includes(sent.update ?? 0)
     const isTriggered = isPagerDuty(target) && this.sent.attemptsOf(key).includes(sent.update ?? 0)
     return isPage && isTriggered && topic.seesHarm && now >= Math.max(topic.sentAt, topic.toldAt) + TRIGGER_MS
   }
@@ -248,7 +249,7 @@ function isSettled({ now, contact, recoveryMs }: Sender, kind: Alert['kind']): b
 
 /** Some problems are reported only after three minutes. Until then, a server that has started cannot say that they are over. */
 function isNotFoundYet(kind: Alert['kind'], now: number): boolean {
-  return now < FOUND_MS && (!(kind in SEVERITIES) || kind === 'name_servers_unreachable')
+  return now < FOUND_MS && KINDS[kind].isFoundLate
 }
 
 /** A server that was away reports an end that is older only if it has reported the start. */

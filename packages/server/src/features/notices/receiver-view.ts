@@ -1,9 +1,10 @@
+import { KINDS } from '@windrose/api'
 import { type Configuration, type NotifyTarget, receivesService } from '@windrose/config'
 import { groupBy, LastResult } from '@windrose/system'
 import type { ServiceChoice } from '../../core/choose-services.ts'
 import type { Incident } from '../incidents/incident.ts'
 import { limitTo } from '../incidents/limit-incident.ts'
-import { type Alert, emptyIncident, type Finding, SEVERITIES } from './alert.ts'
+import { type Alert, emptyIncident, type Finding } from './alert.ts'
 import { harmsOf } from './harms.ts'
 import { hasScope } from './receivers/receivers.ts'
 import type { SentNotice } from './sent-notices.ts'
@@ -48,12 +49,12 @@ function listOpen(incident: Incident, { followed, sent }: Told): readonly string
 export function receivesFinding(
   target: NotifyTarget,
   kind: Alert['kind'],
-  { service, team }: Finding,
+  { about: { services, team } }: Finding,
   configuration: Configuration,
 ): boolean {
-  if (!(kind in SEVERITIES) && target.problems !== 'ticket') return false
+  if (KINDS[kind].isOptIn && target.problems !== 'ticket') return false
   if (!hasScope(target)) return true
-  if (service !== '') return receivesService(target, service, configuration)
+  if (services !== undefined) return services.some((service) => receivesService(target, service, configuration))
   return team === undefined ? configuration.notify.every(hasScope) : team === target.team
 }
 

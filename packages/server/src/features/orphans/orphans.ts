@@ -1,4 +1,4 @@
-import type { FoundProblem } from '@windrose/fleet'
+import { type FoundProblem, THIS_SERVER } from '@windrose/fleet'
 import { findIneffective, findOrphans, type Orphan, type Referrers } from '@windrose/what-if'
 import type { Server } from '../../core/server.ts'
 
@@ -29,7 +29,13 @@ export function startOrphans(server: Server, referrers: () => Referrers, isOnTri
 
 /** Every reader sees problems, so tokens have no names here. Those that lack the same thing are one problem. */
 function problemOf({ kind, name, publicMessage: message }: Orphan): FoundProblem {
-  return { level: 'warn', subject: kind === 'token' ? message : `${kind} ${name}`, message, afterMs: SETTLING_MS }
+  return {
+    level: 'warn',
+    subject: kind === 'token' ? message : `${kind} ${name}`,
+    about: THIS_SERVER,
+    message,
+    afterMs: SETTLING_MS,
+  }
 }
 
 const POLL_MS = 1000

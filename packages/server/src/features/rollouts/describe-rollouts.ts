@@ -1,5 +1,5 @@
 import type { RolloutBody, RolloutsBody } from '@windrose/api'
-import type { FoundProblem } from '@windrose/fleet'
+import { type FoundProblem, THIS_SERVER } from '@windrose/fleet'
 import type { Log } from '@windrose/system'
 import { printTime } from '../../control/print-values.ts'
 import {
@@ -107,7 +107,7 @@ export function findLost(ledger: RolloutLedger): readonly FoundProblem[] {
     return {
       level: 'error',
       subject: id,
-      ...(team !== undefined && { team }),
+      about: team === undefined ? THIS_SERVER : { team },
       message: `${what}, and is not in force: ${why}; ${rollout.aborted ? 'apply it again' : remedy}`,
     }
   })

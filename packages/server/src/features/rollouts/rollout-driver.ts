@@ -310,7 +310,15 @@ export class RolloutDriver {
     const self = { server: this.#server.id, isLost: false, reported: this.#ownPart() }
     return [self, ...peers].flatMap(({ server, isLost, reported }): FoundProblem[] => {
       if (isLost || reported?.problem === undefined) return []
-      return [{ level: 'error', subject: server, message: `server ${server} ${reported.problem}`, afterMs: PROBLEM_MS }]
+      return [
+        {
+          level: 'error',
+          subject: server,
+          about: { machine: server },
+          message: `server ${server} ${reported.problem}`,
+          afterMs: PROBLEM_MS,
+        },
+      ]
     })
   }
 

@@ -1,3 +1,4 @@
+import { THIS_SERVER } from '@windrose/fleet'
 import type { StateFile } from '@windrose/system'
 import type { Server } from '../../core/server.ts'
 import { doneRollouts, keptForOwners, LEDGER_LIMITS, type RolloutLedger, readLedger } from './ledger.ts'
@@ -77,7 +78,7 @@ export class RolloutSaver {
     } catch (error) {
       this.#saveAgainAt = fleet.clock.now() + SAVE_AGAIN_MS
       const message = `cannot save rollouts, so a restart would begin with an older revision: ${(error as Error).message}`
-      fleet.problems.set('revision_not_saved', [{ level: 'warn', subject: '', message }])
+      fleet.problems.set('revision_not_saved', [{ level: 'warn', subject: '', about: THIS_SERVER, message }])
     }
   }
 }

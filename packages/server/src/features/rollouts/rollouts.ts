@@ -1,6 +1,7 @@
 import { teamOfService } from '@windrose/config'
 import { findUnreachedAddresses } from '@windrose/fleet'
 import type { Metric } from '../../core/metrics/metric.ts'
+import { noteBody } from '../../core/notes.ts'
 import type { Server } from '../../core/server.ts'
 import type { Planner } from '../what-if/plan-route.ts'
 import { headOf, runningOf } from './ledger.ts'
@@ -27,8 +28,8 @@ export function startRollouts(server: Server, makePlan: Planner): RolloutDriver 
     if (body.settled) await rollouts.flush()
     const { notes, awaitsVantages } = findUnreachedAddresses(server.fleet)
     const owned = notes.map((note) => {
-      const team = teamOfService(server.served.current.compiled.configuration, note.service)
-      return { ...note, ...(team && { team: team.name }) }
+      const team = teamOfService(server.served.current.compiled.configuration, note.subject)
+      return { ...noteBody({ ...note, kind: 'unreached_addresses' }), team: team?.name }
     })
     return { ...body, notes: owned, awaitsVantages }
   })

@@ -49,13 +49,14 @@ export function findSourceProblems(server: WithSources): ReadonlyMap<ProblemKind
   }
   for (const [key] of findOverflow([...found], LISTED_MAX, ([, { author }]) => author)) found.delete(key)
   const failing = [...found].map(([subject, { author, text, afterMs = 0 }]): FoundProblem => {
-    const team = teamOfAuthor(author)
+    const [service = '', site] = subject.split('/')
+    const about = { ...(isSiteReport(service) ? { site } : { services: [service] }), team: teamOfAuthor(author) }
     return {
       level: 'warn',
       subject,
+      about,
       message: `${printSource(subject)} ${text}`,
       afterMs,
-      ...(team !== undefined && { team }),
     }
   })
   return new Map([
@@ -74,7 +75,12 @@ export function findNetworkProblems({ unprobed }: Served): readonly FoundProblem
   for (const { service, message } of unprobed)
     (byService.get(service) ?? byService.set(service, []).get(service)!).push(message)
   return [...byService].slice(0, LISTED_MAX).map(([subject, [first, ...more]]): FoundProblem => {
-    return { level: 'warn', subject, message: more.length === 0 ? first! : `${first} (and ${more.length} more)` }
+    return {
+      level: 'warn',
+      subject,
+      about: { services: [subject] },
+      message: more.length === 0 ? first! : `${first} (and ${more.length} more)`,
+    }
   })
 }
 
@@ -110,7 +116,7 @@ function findEndingGrace({ sources: { registry }, served }: WithSources, now: nu
     const last = ending.find(({ address }) => health!.isNeeded(list, address))
     if (last === undefined) continue
     const message = `clients of ${list.service} lose their last healthy address in ${printSpan(Math.max(0, last.until - now))}: ${printSource(listKey(list))} has dropped it, and lists no healthy replacement`
-    found.set(list.service, { level: 'error', subject: list.service, message })
+    found.set(list.service, { level: 'error', subject: list.service, about: { services: [list.service] }, message })
   }
   return [...found.values()]
 }
@@ -119,7 +125,7 @@ function describeLastResort(service: string, states: readonly ListState[]): Foun
   const count = states.reduce((sum, state) => sum + answeredOf(state).length, 0)
   const sources = printFirst([...new Set(states.map(({ list }) => list.source))], 3)
   const message = `service ${service} has clients without a healthy listed endpoint; answering ${printPlainCount(count, 'endpoint')} whose lease has ended, for a day at most (${sources})`
-  return { level: 'error', subject: service, message }
+  return { level: 'error', subject: service, about: { services: [service] }, message }
 }
 
 function printKept(state: ListState | undefined, now: number): string {
@@ -136,6 +142,6 @@ function findLacking({ fleet, sources }: WithSources): readonly FoundProblem[] {
     const subject = `${vantage}/${name}`
     const message = `server ${subject} lacks ${printPlainCount(count, 'endpoint')} from sources, because its release does not know them: upgrade it`
     // Its parts are read a moment after its beat.
-    return [{ level: 'warn', subject, message, afterMs: 5000 }]
+    return [{ level: 'warn', subject, about: { machine: subject }, message, afterMs: 5000 }]
   })
 }

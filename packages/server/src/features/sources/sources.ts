@@ -1,4 +1,4 @@
-import type { FoundProblem } from '@windrose/fleet'
+import { type FoundProblem, THIS_SERVER } from '@windrose/fleet'
 import { TimeShare } from '@windrose/system'
 import { printFirst } from '@windrose/text'
 import type { Server, ServerBase } from '../../core/server.ts'
@@ -115,7 +115,7 @@ export function restoreSources(server: ServerBase): RestoredSources {
 function findJournalProblems(failure: string | undefined): readonly FoundProblem[] {
   if (failure === undefined) return []
   const message = `${failure}; endpoints of sources would survive a restart only in the stores`
-  return [{ level: 'error', subject: '', message }]
+  return [{ level: 'error', subject: '', about: THIS_SERVER, message }]
 }
 
 function logListChange(log: Server['log'], change: ListChange): void {

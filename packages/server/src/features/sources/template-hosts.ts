@@ -1,6 +1,6 @@
 import { chooseHosts, findHostClash, HOSTS_MAX, templateOf } from '@windrose/config'
 import { readName } from '@windrose/dns'
-import type { FoundProblem } from '@windrose/fleet'
+import { type FoundProblem, THIS_SERVER } from '@windrose/fleet'
 import { findOpenPool, indexServices, type Served, type TemplateCompiler } from '@windrose/snapshot'
 import { findOveruse, holderOf } from '@windrose/system'
 import { findName, nodeService } from '@windrose/zone'
@@ -87,9 +87,16 @@ export function findHostProblems(
 ): readonly FoundProblem[] {
   const leftOut = served.current.compiled.configuration.zones.flatMap((zone) => zone.leftOut ?? [])
   const problems = leftOut.slice(0, LISTED_MAX).map(({ host, problem }): FoundProblem => {
-    return { level: 'warn', subject: host, message: `a source lists a host that is not served: ${problem}` }
+    return {
+      level: 'warn',
+      subject: host,
+      about: { services: [host] },
+      message: `a source lists a host that is not served: ${problem}`,
+    }
   })
-  return failure === undefined ? problems : [{ level: 'error', subject: '', message: failure }, ...problems]
+  return failure === undefined
+    ? problems
+    : [{ level: 'error', subject: '', about: THIS_SERVER, message: failure }, ...problems]
 }
 
 const LISTED_MAX = 100

@@ -4,7 +4,7 @@ import { maxOf } from '@windrose/system'
 import { printList } from '@windrose/text'
 import { printTime } from '../../control/print-values.ts'
 
-type Problem = StatusBody['problems'][number] & Pick<FleetProblem, 'notVoting'>
+type Problem = StatusBody['problems'][number] & Pick<FleetProblem, 'notVoting' | 'about'>
 type Facts = Pick<StatusBody, 'incidents' | 'sites' | 'servers' | 'agents'> & { readonly problems: readonly Problem[] }
 
 /**
@@ -29,7 +29,7 @@ export function findCauses({ problems, incidents, sites, servers, agents }: Fact
     const isUnseen = problems.some(({ kind, subject }) => kind === 'endpoints_unconfirmed' && subject === site)
     if (silences.length === 0 || (incident === undefined && !isUnseen)) return []
     const lostAt = maxOf(silences.map(({ since }) => Date.parse(since)))
-    const follows = ({ kind, subject, service = subject, since, notVoting = [] }: Problem): boolean => {
+    const follows = ({ kind, subject, about, since, notVoting = [] }: Problem): boolean => {
       const laterMs = Date.parse(since) - lostAt
       switch (kind) {
         case 'witness_lost':
@@ -44,7 +44,7 @@ export function findCauses({ problems, incidents, sites, servers, agents }: Fact
         case 'service_unhealthy':
         case 'answers_failing':
         case 'service_drained':
-          return incident?.services.some((one) => one.service === service) === true
+          return incident?.services.some((one) => about.services?.includes(one.service)) === true
         case 'site_full':
           return laterMs > -TOGETHER_MS
         default:

@@ -10,6 +10,7 @@ import type { DatabaseSummary, LoadStatus, ReloadFailure } from '@windrose/snaps
 import { tokenFile } from '../../control/access/grants.ts'
 import { printTime, publicProblem } from '../../control/print-values.ts'
 import { countEndpoints } from '../../core/fleet-summary.ts'
+import { noteBody } from '../../core/notes.ts'
 import type { Server } from '../../core/server.ts'
 import { type Incident, printIncident } from '../incidents/incident.ts'
 import { printOverride } from '../overrides/print-override.ts'
@@ -47,8 +48,8 @@ export function buildSummary(
     waitingFor: readiness.waitingFor(),
     ...(configuration.teams?.[0] && { teams: configuration.teams.map(({ name }) => name) }),
     causes: findCauses({ ...facts, problems }),
-    problems: problems.map(({ notVoting: _, ...problem }) => problem),
-    notes: server.notes.all,
+    problems: problems.map(({ notVoting: _, isSymptom: __, ...problem }) => ({ ...problem, team: problem.about.team })),
+    notes: server.notes.all.map(noteBody),
     ...facts,
     // This is the most expensive part, and the headline of a notification does not read it.
     get losses() {

@@ -1,9 +1,7 @@
-import type { CauseBody, ProblemKind, SiteBody, StatusBody } from '@windrose/api'
+import { type CauseBody, isKind, KINDS, type SiteBody, type StatusBody } from '@windrose/api'
 import type { Configuration } from '@windrose/config'
-import { printName } from '@windrose/dns'
 import { describeLosses } from '@windrose/fleet'
 import { compileTarget, type Override, splitEndpointId } from '@windrose/health'
-import { traceAlias } from '@windrose/snapshot'
 import { chooseServices, type ServiceChoice } from '../../core/choose-services.ts'
 import { countEndpointsBySite } from '../../core/fleet-summary.ts'
 import type { Server } from '../../core/server.ts'
@@ -16,6 +14,8 @@ import type { Summary } from './summary.ts'
 /** What a team has. */
 interface Share {
   readonly team: string
+  /** The DNS names that it was granted. */
+  readonly names: readonly string[]
   readonly isOwn: ServiceChoice
   readonly endpoints: Configuration['endpoints']
   /** The sites where it has endpoints. */
@@ -35,8 +35,9 @@ export function limitToTeam(server: Server, whole: Summary, open: readonly Incid
   const counts = countEndpointsBySite(configuration, fleet.endpointIndex.table.health.cells, endpoints)
   const sites = whole.sites.map((site, i): SiteBody => ({ ...site, endpoints: counts[i]! }))
   const used = new Set(sites.flatMap(({ name, endpoints: { total } }) => (total > 0 ? name : [])))
-  const share = { team, isOwn, endpoints, sites: used }
-  const problems = whole.problems.filter((problem) => concerns(server, share, problem))
+  const { names } = configuration.teams!.find(({ name }) => name === team)!
+  const share = { team, names, isOwn, endpoints, sites: used }
+  const problems = whole.problems.filter((problem) => concerns(share, problem))
   const incidents = open.flatMap((one) => limitTo(isOwn, one) ?? []).filter(({ upAt }) => upAt === undefined)
   const { lastError: _, ...config } = whole.config
   const { lastError: __, ...geo } = whole.geo
@@ -47,7 +48,7 @@ export function limitToTeam(server: Server, whole: Summary, open: readonly Incid
       used.has(cause.subject) ? limitCause(cause, whole, problems, incidents) : [],
     ),
     problems,
-    notes: whole.notes?.filter((note) => (note.service === undefined ? note.team === team : isOwn(note.service))),
+    notes: whole.notes?.filter((note) => concerns(share, note)),
     incidents: incidents.map(printIncident),
     sites,
     losses: listLosses(server, share),
@@ -59,55 +60,16 @@ export function limitToTeam(server: Server, whole: Summary, open: readonly Incid
   }
 }
 
-function concerns({ served }: Server, share: Share, problem: StatusBody['problems'][number]): boolean {
-  const { configuration, zones } = served.current.compiled
-  const { team, isOwn, endpoints, sites } = share
-  const { subject } = problem
-  switch (problem.kind as ProblemKind) {
-    case 'service_unhealthy':
-    case 'answers_failing':
-    case 'service_unresolved':
-    case 'service_drained':
-    case 'pool_too_small':
-    case 'pool_unreliable':
-    case 'lapsed_endpoints_answered':
-    case 'dropped_endpoints_answered':
-    case 'outside_networks':
-    case 'host_left_out':
-    case 'certificate_expires':
-      return isOwn(subject)
-    case 'source_failing':
-      return problem.team === undefined ? isOwn(subject) : problem.team === team
-    case 'alias_failing':
-      // Its subject is an endpoint, or a name outside the zones.
-      return endpoints.some(({ endpoint }) => {
-        if (endpoint.id === subject) return true
-        const end = endpoint.isAlias ? traceAlias(zones, endpoint.target) : undefined
-        return end?.kind === 'outside' && bare(printName(end.name)) === bare(subject)
-      })
-    case 'endpoints_unconfirmed':
-    case 'site_full':
-      return sites.has(subject)
-    case 'guarantee_broken':
-    case 'guarantee_unproven': {
-      const { services = [] } = configuration.guarantees?.find(({ name }) => name === subject) ?? {}
-      return services.some((index) => isOwn(configuration.services[index]!.name))
-    }
-    case 'zone_not_refreshed': {
-      const { names } = configuration.teams!.find(({ name }) => name === team)!
-      return names.some((name) => `.${bare(name)}`.endsWith(`.${bare(subject)}`))
-    }
-    case 'team_overruled':
-      return subject === team
-    // This server cannot know the health of any service then.
-    case 'cut_off':
-    case 'fleet_not_heard':
-      return true
-    // A lost rollout, an unusable receiver and late probes name their team.
-    default:
-      return problem.team === team
-  }
+/** A team sees what is its own, and what the platform must repair before the team's services work. */
+function concerns({ team, names, isOwn, sites }: Share, { kind, about = {} }: Remark): boolean {
+  if (about.team === team || about.services?.some(isOwn)) return true
+  if (!isKind(kind) || !KINDS[kind].isShownToTeams) return false
+  if (about.site !== undefined) return sites.has(about.site)
+  return about.zones?.some((zone) => names.some((name) => `.${bare(name)}`.endsWith(`.${bare(zone)}`))) ?? true
 }
+
+/** A problem or a note. */
+type Remark = Pick<StatusBody['problems'][number], 'kind' | 'about'>
 
 function bare(name: string): string {
   return name.toLowerCase().replace(/\.$/, '')

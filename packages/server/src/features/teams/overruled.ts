@@ -1,7 +1,6 @@
-import type { FoundProblem } from '@windrose/fleet'
+import type { FoundNote, FoundProblem } from '@windrose/fleet'
 import type { Compiled } from '@windrose/snapshot'
 import { printFirst } from '@windrose/text'
-import type { Note } from '../../core/notes.ts'
 
 /** One problem for each team that has entries which are not served. */
 export function findOverruled({ configuration: { teams = [] } }: Compiled): readonly FoundProblem[] {
@@ -15,6 +14,7 @@ export function findOverruled({ configuration: { teams = [] } }: Compiled): read
       {
         level: 'warn',
         subject: name,
+        about: { team: name },
         message: `team ${name} was overruled, and this is not served: ${entries} (${leftOut[0]!.why})`,
       },
     ]
@@ -22,9 +22,9 @@ export function findOverruled({ configuration: { teams = [] } }: Compiled): read
 }
 
 /** One note for each overruled team. The mark outlasts the change that made it, even if all the team's entries are served. */
-export function noteOverruled({ configuration: { teams = [] } }: Compiled): readonly Note[] {
+export function noteOverruled({ configuration: { teams = [] } }: Compiled): readonly FoundNote[] {
   return teams.flatMap(({ name: team, isOverruled }) => {
     const message = `team ${team} was overruled, so its guarantees and checks stop no change of the platform; apply the team's files again to end that`
-    return isOverruled ? { kind: 'team_unprotected', team, message } : []
+    return isOverruled ? { subject: team, about: { team }, message } : []
   })
 }

@@ -1,10 +1,16 @@
-import { describeFailures, type Fleet, type FoundProblem, poolOf, type UnreliablePool } from '@windrose/fleet'
+import {
+  describeFailures,
+  type Fleet,
+  type FoundNote,
+  type FoundProblem,
+  poolOf,
+  type UnreliablePool,
+} from '@windrose/fleet'
 import { leafPools } from '@windrose/guarantees'
 import { BEAT_MS } from '@windrose/health'
 import type { Service } from '@windrose/steering'
 import { groupBy } from '@windrose/system'
 import type { Metric } from '../../core/metrics/metric.ts'
-import type { Note } from '../../core/notes.ts'
 import type { Server } from '../../core/server.ts'
 
 /** Tells people of pools and endpoints that fail a steady share of their probes (C8). The package `fleet` finds them. */
@@ -12,7 +18,7 @@ export function startUnreliable({ fleet, host, notes, metrics }: Server): void {
   const report = (): void => fleet.problems.set('pool_unreliable', listPools(fleet).flatMap(problemOf))
   report()
   host.clock.every(BEAT_MS, report)
-  notes.add(() => listNotes(fleet))
+  notes.add('unreliable', () => listNotes(fleet))
   metrics.add(UNRELIABLE_METRICS, fleet)
 }
 
@@ -78,20 +84,27 @@ function describeEndpoints({ verdicts }: Fleet): ReadonlyMap<string, string> {
   )
 }
 
-/** Only an error is paged. If the clients have left, the incident of the site pages. */
+/** If the clients have left, the incident of the site pages. */
 function problemOf(pool: NamedPool): readonly FoundProblem[] {
   if (pool.reaction === 'noted') return []
-  const level = isLeft(pool) ? 'warn' : 'error'
-  return [{ level, subject: pool.name, service: labelsOf(pool.name).service, message: describePool(pool) }]
+  const [isSymptom, { service }] = [isLeft(pool), labelsOf(pool.name)]
+  const level = isSymptom ? 'warn' : 'error'
+  return [
+    { level, subject: pool.name, service, about: { services: [service] }, isSymptom, message: describePool(pool) },
+  ]
 }
 
-function listNotes(fleet: Fleet): readonly Note[] {
+function listNotes(fleet: Fleet): readonly FoundNote[] {
   const messages = new Map(describeEndpoints(fleet))
   for (const pool of listPools(fleet)) {
     if (isLeft(pool)) messages.delete(pool.name)
     else messages.set(pool.name, describePool(pool))
   }
-  return [...messages].map(([name, message]) => ({ kind: 'unreliable', service: labelsOf(name).service, message }))
+  return [...messages].map(([name, message]) => ({
+    subject: name,
+    about: { services: [labelsOf(name).service] },
+    message,
+  }))
 }
 
 function labelsOf(pool: string): { readonly service: string; readonly site: string } {

@@ -110,7 +110,7 @@ export class FollowedZones {
       const zone = printName(transfer.apex)
       const message = `some primaries of ${zone} fail: ${failures.join('; ')}`
       // A primary that copies from another one lags for a moment after each change.
-      return [{ level: 'warn', subject: zone, message, afterMs: 10_000 }]
+      return [{ level: 'warn', subject: zone, about: { zones: [zone] }, message, afterMs: 10_000 }]
     })
   }
 
@@ -124,7 +124,14 @@ export class FollowedZones {
           ? 'it is not served'
           : `still serving serial ${serial}${isExpired ? ' past its SOA expire time' : ''}`
       const level = serial === undefined || isExpired ? 'error' : 'warn'
-      return [{ level, subject: zone, message: `cannot transfer ${zone} from a primary, ${state}: ${failure}` }]
+      return [
+        {
+          level,
+          subject: zone,
+          about: { zones: [zone] },
+          message: `cannot transfer ${zone} from a primary, ${state}: ${failure}`,
+        },
+      ]
     })
   }
 }

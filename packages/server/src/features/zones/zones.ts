@@ -59,5 +59,5 @@ function waitForZones({ readiness, served }: Server): void {
 function keyProblem({ zone, at }: NonNullable<Compiled['keys']>['ending'][number]): FoundProblem {
   const date = printTime(at).slice(0, 10)
   const message = `the DNSSEC key of ${zone} ends on ${date} and has no successor: run windrose keys dnssec rollover`
-  return { level: 'warn', subject: zone, message }
+  return { level: 'warn', subject: zone, about: { zones: [zone] }, message }
 }

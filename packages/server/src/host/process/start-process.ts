@@ -1,7 +1,7 @@
 import type { Answering, AnsweringOptions, XdpRefusal } from '@windrose/answering'
 import { attachmentsOf, checkListen, chooseTransport, printListenAddress, xdpTransport } from '@windrose/answering'
 import { printBuild } from '@windrose/api'
-import type { Problems } from '@windrose/fleet'
+import { type Problems, THIS_SERVER } from '@windrose/fleet'
 import type { Compiler } from '@windrose/snapshot'
 import { guardDisk, realClock, realMachine } from '@windrose/system'
 import { followGrants } from '../../control/access/follow-grants.ts'
@@ -111,7 +111,7 @@ function watchProcess({ lifecycle, metrics, fleet, log }: Server): void {
   const report = (err: unknown): void => {
     log.error({ component: 'server', event: 'unhandled_rejection', err }, `unhandled rejection: ${err}`)
     const message = `internal error (a bug in windrose), still answering: ${err}; details are in the log`
-    fleet.problems.set('unexpected_error', [{ level: 'error', subject: '', message }])
+    fleet.problems.set('unexpected_error', [{ level: 'error', subject: '', about: THIS_SERVER, message }])
   }
   process.on('unhandledRejection', report)
   lifecycle.onStop(() => process.off('unhandledRejection', report))
@@ -128,6 +128,7 @@ function reportXdp(problems: Problems, unused: readonly XdpRefusal[]): void {
   const found = unused.map((one) => ({
     level: 'warn' as const,
     subject: one.name,
+    about: THIS_SERVER,
     message: `${effectOf(one)}: ${one.problem}`,
   }))
   problems.set('xdp_unused', found)

@@ -1,5 +1,6 @@
 import { isMissing } from '@windrose/answering'
 import type { SocketAddress } from '@windrose/config'
+import { THIS_SERVER } from '@windrose/fleet'
 import type { Server } from '../../core/server.ts'
 
 /**
@@ -23,6 +24,7 @@ export async function watchAddresses(
       [...missing].map((address) => ({
         level: isDeaf ? 'error' : 'warn',
         subject: address,
+        about: THIS_SERVER,
         message: `listen address ${address} is missing on this machine: ${effect}`,
       })),
     )

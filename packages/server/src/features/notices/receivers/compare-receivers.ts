@@ -1,8 +1,8 @@
 import { createHash } from 'node:crypto'
 import type { NotifyTarget } from '@windrose/config'
+import type { FoundNote } from '@windrose/fleet'
 import { printableText, printList } from '@windrose/text'
 import * as z from 'zod'
-import type { Note } from '../../../core/notes.ts'
 import { formatOf } from './receivers.ts'
 
 /** The scope and format of a receiver. Its address is left out: it may be a secret, and each site may have its own. */
@@ -41,7 +41,7 @@ export function readOutlines(published: unknown): readonly Outline[] | undefined
 /** Makes a note of each receiver that some servers lack: it gets no pages once the other servers are lost. */
 export function compareReceivers(
   servers: readonly { readonly id: string; readonly outlines: readonly Outline[] | undefined }[],
-): readonly Note[] {
+): readonly FoundNote[] {
   const known = servers.flatMap(({ id, outlines }) =>
     outlines === undefined ? [] : { id, has: new Set(outlines.map((one) => one.id)) },
   )
@@ -50,6 +50,6 @@ export function compareReceivers(
     const lacking = known.flatMap((server) => (server.has.has(id) ? [] : server.id))
     if (lacking.length === 0) return []
     const message = `the ${text} is missing on ${printList(lacking.sort(), 5)}: add it to "notify" there`
-    return { kind: 'receivers_differ', ...(team !== undefined && { team }), message }
+    return { subject: id, about: { machine: lacking[0]!, team }, message }
   })
 }

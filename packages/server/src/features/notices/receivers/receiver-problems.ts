@@ -52,7 +52,7 @@ export function watchReceivers(server: Server): OnResult {
         [...faults].map(([name, fault]) => ({
           level: 'warn',
           subject: `${id}/${name}`,
-          ...teams.get(name),
+          about: { machine: id, ...teams.get(name) },
           message: `${id} cannot notify ${fault}`,
         })),
       ),
@@ -89,7 +89,7 @@ export function watchReceivers(server: Server): OnResult {
   }
 
   fleet.parts.beforeBeat(report)
-  server.notes.add(() => compareReceivers(listServers()))
+  server.notes.add('receivers_differ', () => compareReceivers(listServers()))
   served.followFiles(() => void checkFiles())
   host.clock.every(CHECK_MS, () => void checkFiles())
   update()
