@@ -48,6 +48,10 @@ export class CheckLoad {
     this.#skipped[reason]++
   }
 
+  get isUnused(): boolean {
+    return this.targets.total === 0 && this.#running === 0
+  }
+
   get stats(): CheckStats {
     return {
       name: this.#name,

@@ -2,7 +2,7 @@ import { type Check, type ProbeResult, type ProbeTarget, type Sample, usesTls } 
 import type { Timing } from '@windrose/system'
 import { ProbeAbort, type ProbeSignal } from '../probes/probe-signal.ts'
 import type { ProbeHooks, Reuse } from '../probes/probing.ts'
-import { CheckLoad, type CheckStats, type SkipReason } from './check-load.ts'
+import { CheckLoad, type CheckStats, type ProbeCounts, type SkipReason, sumCounts } from './check-load.ts'
 import type { Doubts } from './doubts.ts'
 import type { Entry } from './entry.ts'
 import { KeptConnections } from './kept-connections.ts'
@@ -42,6 +42,7 @@ export class ProbeRunner {
   readonly #limits = new Map<CheckLoad, LimitQueue>()
   readonly #targets = new OwnerCounts()
   readonly #running = new OwnerCounts()
+  #forgotten = sumCounts([])
 
   constructor(options: RunnerOptions, doubts: Doubts, onEnd: OnEnd) {
     this.#options = options
@@ -55,6 +56,24 @@ export class ProbeRunner {
 
   get checks(): readonly CheckStats[] {
     return [...this.#loads.values()].map(({ stats }) => stats)
+  }
+
+  /** The totals include the checks that are gone, so they never fall. */
+  get totals(): ProbeCounts {
+    return sumCounts([this.#forgotten, ...this.checks])
+  }
+
+  /** Forgets the checks without targets. Call it after a whole change, so that a check whose targets are replaced keeps its counts. */
+  forgetUnused(): void {
+    for (const load of this.#loads.values()) this.#forgetIfUnused(load)
+  }
+
+  #forgetIfUnused(load: CheckLoad): void {
+    if (!load.isUnused) return
+    const { stats } = load
+    this.#forgotten = sumCounts([this.#forgotten, stats])
+    this.#loads.delete(stats.name)
+    this.#limits.delete(load)
   }
 
   /** Whether a further connection could be kept. */
@@ -167,6 +186,7 @@ export class ProbeRunner {
     entry.running--
     this.#running.add(target.owner, -1)
     load.end(result)
+    this.#forgetIfUnused(load)
     this.#connections.closeInTurn(this.#queue.isBehind || this.#doubts.isCrowded)
     if (!isExtra) entry.isRunning = false
     // One pause of this process spoils all probes that overlap, and must count as one inconclusive result.

@@ -1,7 +1,7 @@
 import type { ProbeTarget } from '@windrose/health'
 import type { Clock, Timing } from '@windrose/system'
 import { ProbeAbort } from '../probes/probe-signal.ts'
-import { type CheckStats, type ProbeCounts, type SkipReason, sumCounts } from './check-load.ts'
+import type { CheckStats, ProbeCounts, SkipReason } from './check-load.ts'
 import { Doubts, type DoubtsOptions } from './doubts.ts'
 import { type Entry, slotFrom } from './entry.ts'
 import { ProbeRunner, type RunnerOptions } from './probe-runner.ts'
@@ -58,6 +58,7 @@ export class Scheduler {
     const added = this.#renew([...wanted.values()])
     const spreadMs = Math.min(FIRST_SPREAD_MAX_MS, Math.max(FIRST_SPREAD_MIN_MS, added.length))
     for (const target of added) this.#add(target, spreadMs, this.#runner.loadOf(target.check).targets.total)
+    this.#runner.forgetUnused()
   }
 
   /** Removes some targets, and adds others, whose first probes start at once, one each millisecond. Known ones keep their schedule. */
@@ -65,6 +66,7 @@ export class Scheduler {
     for (const entry of gone.flatMap((id) => this.#entries.get(id) ?? [])) this.#remove(entry)
     const unknown = this.#renew(added)
     for (const target of unknown) this.#add(target, Math.min(FIRST_SPREAD_MAX_MS, unknown.length), unknown.length)
+    this.#runner.forgetUnused()
   }
 
   /** Takes effect for each target after its next probe. */
@@ -83,8 +85,8 @@ export class Scheduler {
   }
 
   get stats(): SchedulerStats {
-    const { checks } = this.#runner
-    return { targets: this.#entries.size, ...sumCounts(checks), checks, behind: this.#intervals.behindAt(this.#now()) }
+    const { checks, totals } = this.#runner
+    return { targets: this.#entries.size, ...totals, checks, behind: this.#intervals.behindAt(this.#now()) }
   }
 
   /** Counts the targets, and renews what the ids of known ones do not cover. Returns the others. */
