@@ -3,7 +3,6 @@ import type { Snapshot } from '@windrose/nameserver'
 import type { AnsweringEvent } from './answering-event.ts'
 import { connectionShares, descriptorLimit } from './descriptor-limit.ts'
 import { QueryLog, type QueryLogSettings } from './query-log/query-log.ts'
-import { QueryRing } from './query-log/query-ring.ts'
 import { type AnswerUpdate, MainRelay } from './relay/main-relay.ts'
 import { HeldSockets } from './sockets/held-sockets.ts'
 import { superviseTcp, TCP_THREAD } from './tcp/supervise-tcp.ts'
@@ -191,14 +190,13 @@ function withinDescriptors(tcp: TcpLimits, onEvent: AnsweringOptions['onEvent'])
 }
 
 function statusOf(thread: AnsweringThread, drops: number): ThreadStatus {
-  const { name, counters, restarts, cells, queries } = thread
+  const { name, counters, restarts, cells } = thread
   return {
     name,
     counters,
     restarts,
     kernelDrops: drops,
-    sendFailures: cells[WorkerCell.sendFailures]!,
-    unlogged: new QueryRing(queries).lost,
+    ...thread.readLosses(),
     heartbeat: cells[WorkerCell.heartbeat]!,
   }
 }

@@ -33,7 +33,7 @@ export class QueryRing {
     this.#octets = Buffer.from(memory, CELLS_OCTETS)
   }
 
-  /** Queries that were selected but are not in the log. */
+  /** Queries that were selected but are not in the log. The number wraps around at 2^31. */
   get lost(): number {
     return Atomics.load(this.#cells, Cell.lost)
   }

@@ -1,5 +1,6 @@
 import { loadLibc } from '@windrose/system'
-import { openUdpSocket, receiveBuffer } from './udp-socket.ts'
+import * as linux from './linux.ts'
+import { kernelDrops, openUdpSocket, receiveBuffer } from './udp-socket.ts'
 
 describe('UDP sockets of libc', () => {
   const loopback = Uint8Array.of(127, 0, 0, 1)
@@ -22,4 +23,15 @@ describe('UDP sockets of libc', () => {
     const socket = openUdpSocket(libc, Uint8Array.of(192, 0, 2, 1), 0)
     expect(libc.close(socket.fd)).toBe(0)
   })
+})
+
+test('the drops of a socket are counted beyond the 32 bits of the kernel', () => {
+  const socket = { fd: 3, family: 4, wildcard: false } as const
+  for (const drops of [3e9, 5e9, 5e9, 9e9]) {
+    const addressOf = ({ buffer }: Uint8Array): bigint => {
+      new Uint32Array(buffer)[linux.SK_MEMINFO_DROPS] = drops
+      return 0n
+    }
+    expect(kernelDrops({ addressOf, getsockopt: () => 0 } as never, socket)).toBe(drops)
+  }
 })

@@ -1,5 +1,6 @@
 import type { PrefixList } from '@windrose/ip'
 import type { Libc } from '@windrose/system'
+import { widenCount } from '../widen-count.ts'
 import * as linux from './linux.ts'
 import { composeSockaddr, SOCKADDR_OCTETS } from './socket-address.ts'
 
@@ -103,8 +104,14 @@ export function kernelDrops(libc: Libc, socket: UdpSocket): number {
   const address = libc.addressOf(octets)
   const isKnown =
     libc.getsockopt(socket.fd, linux.SOL_SOCKET, linux.SO_MEMINFO, address, address + BigInt(length)) === 0
-  return isKnown ? view.getUint32(4 * linux.SK_MEMINFO_DROPS, true) : 0
+  const before = dropTotals.get(socket) ?? 0
+  const total = isKnown ? widenCount(before, view.getUint32(4 * linux.SK_MEMINFO_DROPS, true)) : before
+  dropTotals.set(socket, total)
+  return total
 }
+
+/** The kernel counts the drops of a socket in 32 bits. */
+const dropTotals = new WeakMap<UdpSocket, number>()
 
 /** How long a thread waits for a packet before it looks for a new snapshot or the order to stop. */
 export const RECEIVE_TIMEOUT_MS = 100

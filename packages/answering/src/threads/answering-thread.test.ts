@@ -5,8 +5,10 @@ import { pathToFileURL } from 'node:url'
 import { createGains, type Snapshot } from '@windrose/nameserver'
 import { createSiteShares } from '@windrose/steering'
 import { linkZones } from '@windrose/zone'
+import { QueryRing } from '../query-log/query-ring.ts'
 import { AnsweringThread } from './answering-thread.ts'
 import { watchHeartbeats } from './thread-supervisor.ts'
+import { WorkerCell } from './worker-cells.ts'
 
 const protection = { gains: createGains(1), cookieSecret: new Uint8Array(16) }
 const SNAPSHOT = { services: [], zones: linkZones([]), shares: createSiteShares(0) } as unknown as Snapshot
@@ -34,6 +36,15 @@ describe('answering threads', () => {
     expect(words).toHaveLength(1)
     expect(words[0]).toContain('a packet too strange')
     await thread.stop(1000)
+  })
+
+  test('failed sends and lost lines of the query log are counted beyond 2^31 and 2^32', () => {
+    const thread = threadOf('', () => undefined)
+    for (let i = 1; i <= 10; i++) {
+      thread.cells[WorkerCell.sendFailures] += 1e9
+      new QueryRing(thread.queries).lose(2e9)
+      expect(thread.readLosses()).toEqual({ sendFailures: i * 1e9, unlogged: i * 2e9 })
+    }
   })
 
   test('an answering thread that is abandoned is reported like one that failed', async () => {

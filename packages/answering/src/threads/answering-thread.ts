@@ -2,11 +2,12 @@ import { MessageChannel, type MessagePort, Worker } from 'node:worker_threads'
 import { COUNTER_CELLS, type ProtectionMemory, type Snapshot } from '@windrose/nameserver'
 import { keptFile } from '@windrose/system'
 import type { ThreadEvent } from '../answering-event.ts'
-import { RING_OCTETS } from '../query-log/query-ring.ts'
+import { QueryRing, RING_OCTETS } from '../query-log/query-ring.ts'
 import type { RelayingThread } from '../relay/main-relay.ts'
 import type { Relayed } from '../relay/relayed.ts'
 import { QUESTION_LAYOUT } from '../traffic/counted-questions.ts'
 import { type QuerySample, ThreadSamples } from '../traffic/thread-samples.ts'
+import { widenCount } from '../widen-count.ts'
 import type { SnapshotChanges } from './snapshot-changes.ts'
 import type { SpareThreads } from './spare-threads.ts'
 import { ThreadCells } from './thread-cells.ts'
@@ -41,6 +42,7 @@ export class AnsweringThread {
   #worker: Worker | undefined
   #port: MessagePort | undefined
   #stopping = false
+  #losses = { sendFailures: 0, unlogged: 0 }
   /** The error that ended the worker, if it reported one. */
   #lastWord = ''
 
@@ -131,6 +133,15 @@ export class AnsweringThread {
   /** The answers it has counted: see LOAD_LAYOUT. */
   readLoad(): Float64Array {
     return this.#load.read(this.cells[WorkerCell.takenVersion]!)
+  }
+
+  /** The responses that it could not send, and the queries that are missing from the log. Call it at least every few minutes. */
+  readLosses(): { readonly sendFailures: number; readonly unlogged: number } {
+    this.#losses = {
+      sendFailures: widenCount(this.#losses.sendFailures, this.cells[WorkerCell.sendFailures]!),
+      unlogged: widenCount(this.#losses.unlogged, new QueryRing(this.queries).lost),
+    }
+    return this.#losses
   }
 
   takeSamples(): QuerySample[] {
