@@ -66,6 +66,7 @@ export const HEAVY_PEERS = {
   knsupdate: 'knot-dnsutils',
   'ldns-read-zone': 'ldnsutils',
   lego: 'lego',
+  logrotate: 'logrotate',
   mariadb: 'mariadb-client-core',
   mariadbd: 'mariadb-server-core',
   named: 'bind9',

@@ -56,6 +56,7 @@ export async function writeDebianPackage(folder, out, { version, date, processor
   for (const name of ['windrose.yaml', 'gslb.example.zone']) await place(`${EXAMPLE}/${name}`, await file(name))
   // Of two files with the same setting, the one with the later name wins.
   await place('usr/lib/sysctl.d/00-windrose.conf', await file('windrose.sysctl'))
+  await place('etc/logrotate.d/windrose', await file('windrose.logrotate'))
   for (const name of ['windrose-agent', 'windrose-geo'])
     await place(`etc/default/${name}`, await file(`${name}.default`))
 
