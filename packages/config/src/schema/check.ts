@@ -82,7 +82,7 @@ const tlsSchema = z
         min_days_left: integerBetween(0, 3650)
           .optional()
           .describe(
-            `windrose warns if a certificate in the endpoint's chain expires in fewer than this many days. The endpoint is then marked as degraded, but stays up, and its service has the problem \`certificate_expires\`. 0 turns the warning off. Default: \`0\` with \`verify: off\`. Otherwise ${EXPIRY_CONCERN_DAYS} days or a third of the certificate's lifetime, whichever is shorter.`,
+            `windrose warns if a certificate in the endpoint's chain expires in fewer than this many days. The endpoint is then marked as degraded, but stays up, and its service has the problem \`certificate_expires\`. 0 turns the warning off. Default: \`0\` with \`verify: off\`. Otherwise ${EXPIRY_CONCERN_DAYS} days or a sixth of the certificate's lifetime, whichever is shorter.`,
           ),
       }),
     ],

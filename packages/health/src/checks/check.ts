@@ -376,7 +376,7 @@ export interface TlsOptions {
   readonly maxVersion?: TlsVersion
   /**
    * A target is degraded if a certificate of its chain expires in fewer days. 0 turns this off.
-   * Default: EXPIRY_CONCERN_DAYS, at most a third of each certificate's lifetime; off without `verify`.
+   * Default: EXPIRY_CONCERN_DAYS, at most a sixth of each certificate's lifetime; off without `verify`.
    */
   readonly minDaysLeft?: number
 }

@@ -38,11 +38,11 @@ describe('certificates', () => {
 })
 
 test.each([
-  [undefined, 4, undefined],
-  [undefined, 6, 'certificate expires on 2026-05-07'],
+  [undefined, 6, undefined],
+  [undefined, 7, 'certificate expires on 2026-05-07'],
   [5, 4, 'certificate expires on 2026-05-07'],
 ])(
-  'a certificate for six days is reported in its last third, or as configured (%s days, on May %i)',
+  'a certificate for six days is reported in its last sixth, or as configured (%s days, on May %i)',
   (minDaysLeft, day, concern) => {
     const short = { ...term, to: Date.UTC(2026, 4, 7) }
     expect(findExpiry([short], minDaysLeft, Date.UTC(2026, 4, day))).toBe(concern)

@@ -19,7 +19,7 @@ export function checkName(name: string, certificate: PeerCertificate): Error | u
 
 /**
  * A warning about the first certificate of a chain to expire, of those with fewer than `minDaysLeft`. The default is two weeks, at
- * most a third of each certificate's lifetime.
+ * most a sixth of each certificate's lifetime: programs renew when a third or a fifth is left, so by then a renewal is overdue.
  */
 export function findExpiry(
   terms: readonly Term[],
@@ -28,7 +28,7 @@ export function findExpiry(
 ): string | undefined {
   if (minDaysLeft === 0) return undefined
   const marginMs = ({ from, to }: Term): number =>
-    minDaysLeft === undefined ? Math.min(EXPIRY_CONCERN_DAYS * DAY_MS, (to - from) / 3) : minDaysLeft * DAY_MS
+    minDaysLeft === undefined ? Math.min(EXPIRY_CONCERN_DAYS * DAY_MS, (to - from) / 6) : minDaysLeft * DAY_MS
   const [first] = terms.filter((term) => term.to - timeMs < marginMs(term)).sort((a, b) => a.to - b.to)
   if (first === undefined) return undefined
   const which = first.authority === undefined ? 'certificate' : `CA certificate "${printableText(first.authority, 64)}"`
