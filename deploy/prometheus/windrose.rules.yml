@@ -112,6 +112,11 @@ groups:
         expr: increase(windrose_store_entries_refused_total[10m]) > 0
         labels: { severity: ticket }
         annotations: { summary: "{{ $labels.instance }} rejected a store entry: its log names the key" }
+      - alert: WindroseCredentialExpires
+        expr: windrose_credentials_expiring > 0
+        for: 10m
+        labels: { severity: ticket }
+        annotations: { summary: "A certificate or token of {{ $labels.instance }} needs renewal: see windrose status" }
       - alert: WindroseClockWrong
         expr: abs(windrose_time_seconds - timestamp(windrose_time_seconds)) > 30
         for: 5m

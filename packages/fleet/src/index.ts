@@ -24,7 +24,7 @@ export { PARTS, WRITTEN_BY_AGENTS } from './entries/parts.ts'
 export { targetsToProbe } from './entries/placed-targets.ts'
 export { AGENT_PARTS, readPublished } from './entries/published-checks.ts'
 export { SelfReport } from './entries/self-report.ts'
-export type { QueryRates, ServerBody } from './entries/server-body.ts'
+export { EXPIRING_MAX, type QueryRates, type ServerBody } from './entries/server-body.ts'
 export { Fleet } from './fleet.ts'
 export type { FleetOptions, FleetProber, SavedFleet } from './fleet-options.ts'
 export {

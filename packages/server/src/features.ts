@@ -8,6 +8,7 @@ import { startAliases } from './features/aliases/aliases.ts'
 import { restoreAliases } from './features/aliases/saved-aliases.ts'
 import { startCertificates } from './features/certificates/certificates.ts'
 import { startConfig } from './features/config/config.ts'
+import { startCredentials } from './features/credentials/credentials.ts'
 import { startDelegation } from './features/delegation/delegation.ts'
 import { startDeploys } from './features/deploys/deploys.ts'
 import { startDrills } from './features/drills/drills.ts'
@@ -62,13 +63,14 @@ export function startFeatures(options: ServerOptions): { readonly run: ServerRun
   // What is watched and remembered.
   startUnreliable(server) // pools that are up, but fail a steady share of their probes
   startCertificates(server) // certificates of endpoints that expire soon
+  const readEnds = startCredentials(server) // its own certificates and tokens that expire soon
   startDelegation(server) // compares the NS and DS records of the parent zone
   startGuarantees(server) // proves the guarantees again after each change
   const { traffic, clientShares } = startTraffic(server) // query statistics, and where clients go
   const history = startHistory(server, sources.registry) // a week of verdicts, changes and loads
   const { incidents, recorder } = startIncidents(server, { history, clientShares }) // outages of sites, and their reports
   const alarms = startAlarm(server, (endpoint) => server.fleet.verdicts.isOnTrial(endpoint)) // answers that fail their probes
-  const status = startStatus(server, incidents) // the status, and the views of the dashboard
+  const status = startStatus(server, incidents, readEnds) // the status, and the views of the dashboard
   startNameServers(server, status.dashboards) // queries the name servers from all vantages
   const notifier = startNotices(server, { incidents, recorder, alarms, history, status }) // pages and webhooks
   startHeartbeats(server, notifier) // calls dead man's switches

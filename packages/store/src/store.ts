@@ -1,3 +1,5 @@
+import type { DetailedPeerCertificate } from 'node:tls'
+
 /**
  * One Redis or Valkey as a plain key-value store. Keys are relative to the namespace, such as `server:ams/ns1`. Reads and writes
  * reject while the store is lost; it reconnects by itself.
@@ -21,8 +23,13 @@ export interface Store {
   hint(key: string): void
   /** Call it once. */
   listen(onHint: (key: string) => void): void
+  /** Makes a new handshake with each node. Empty without TLS. Rejects if the files of the login cannot be read. */
+  readCertificates?(): Promise<PresentedCertificates>
   close(): Promise<void>
 }
+
+/** By `HOST:PORT`. Undefined for a node that does not answer. */
+export type PresentedCertificates = ReadonlyMap<string, DetailedPeerCertificate | undefined>
 
 export type StoreEntry = readonly [key: string, octets: Uint8Array]
 

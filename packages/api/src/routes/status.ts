@@ -327,6 +327,10 @@ export const SetupBody = named('SetupBody', () =>
     certificates: z
       .array(z.object({ file: z.string(), expires: time.nullable().describe('null if the file cannot be read') }))
       .describe('the certificate files for the control API, stores and receivers'),
+    otherCertificates: z
+      .array(z.object({ title: z.string(), expires: time }))
+      .optional()
+      .describe('the certificates of stores, agents and checks whose renewal is overdue'),
     tokens: z.array(z.object({ name: z.string(), expires: time })).describe('the tokens that have an end'),
   }),
 )

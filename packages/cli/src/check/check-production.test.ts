@@ -99,6 +99,11 @@ test.each([
   ['unsigned_entries', 'unsigned', { requiresSignatures: false }],
   ['certificate_ends', 'expires on 2026-03-30', { certificates: [{ file: 'a', expires: '2026-03-30T23:59:59Z' }] }],
   ['certificate_unreadable', 'a.crt', { certificates: [{ file: 'a.crt', expires: null }] }],
+  [
+    'certificate_ends',
+    'of the store expired on',
+    { otherCertificates: [{ title: 'of the store', expires: READY.now }] },
+  ],
   ['token_ends', 'ci expired on', { tokens: [{ name: 'ci', expires: READY.now }] }],
   ['delegation', 'glue', { delegation: { servers: [], findings: [{ level: 'error', message: 'glue', hint: 'add' }] } }],
 ])('a fleet is refused with a remedy for %s: %s', (kind, text, changes) => {

@@ -116,6 +116,8 @@ export function* judgeSetup(setup: SetupBody, { now, stores, problems }: StatusB
     else if (leftMs(expires) < SOON_MS)
       yield error('certificate_ends', `certificate ${file} ${ends(expires)}`, 'replace it with a new one')
   }
+  for (const { title, expires } of setup.otherCertificates ?? [])
+    yield error('certificate_ends', `${title} ${ends(expires)}`, 'replace it with a new one')
   for (const { name, expires } of setup.tokens) {
     if (leftMs(expires) < SOON_MS)
       yield error(

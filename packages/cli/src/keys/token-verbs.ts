@@ -29,7 +29,7 @@ export function makeToken(input: InputOf<typeof KEYS_TOKEN>): void {
     const message = `invalid name ${JSON.stringify(name)}: expected 1 to 200 visible characters, such as alice or grafana`
     throw new CommandFailure(message, ExitCode.usage)
   }
-  const expiry = duration === undefined ? {} : { expires: expiryAfter(duration) }
+  const expiry = duration === undefined ? {} : termFor(duration)
   if ((role === 'push') !== (check !== undefined)) {
     const message = role === 'push' ? 'the role push needs --check NAME' : `--check is for the role push, not ${role}`
     throw new CommandFailure(message, ExitCode.usage)
@@ -75,12 +75,14 @@ function warnOfChecks(limits: TokenLimits): string {
 
 const NAME = /^(?!\s|__proto__$)[^\p{C}\p{Zl}\p{Zp}]{1,200}$/u
 
-function expiryAfter(duration: string): string {
+function termFor(duration: string): Pick<KeptToken, 'issued' | 'expires'> {
   const ms = readDurationOption('--for', duration)
   if (ms < 1000 || ms > 3650 * 86_400_000) {
     throw new CommandFailure(`--for ${duration}: expected 1s to 3650d`, ExitCode.usage)
   }
-  return new Date(Date.now() + ms).toISOString().replace(/\.\d+Z$/, 'Z')
+  const now = Date.now()
+  const printSecond = (time: number): string => new Date(time).toISOString().replace(/\.\d+Z$/, 'Z')
+  return { issued: printSecond(now), expires: printSecond(now + ms) }
 }
 
 /** `windrose keys tokens` */

@@ -1,7 +1,7 @@
 import { createHash, timingSafeEqual } from 'node:crypto'
 import { ROLES, type Role } from '@windrose/api'
 import { readPrefix } from '@windrose/ip'
-import { parse, stringify } from 'yaml'
+import { parse, Scalar, stringify } from 'yaml'
 import * as z from 'zod'
 import { nameSchema } from '../schema/name.ts'
 import { timeSchema } from '../schema/time.ts'
@@ -32,6 +32,8 @@ export interface KeptToken extends Grant {
   readonly sha256: string
   /** When the token stops working, in ISO 8601 with a time zone. Default: never. */
   readonly expires?: string
+  /** When a token with an end was made, in the same form. Version 0.5.0 refuses unknown keys, so the file has it in a comment. */
+  readonly issued?: string
 }
 
 /** The roles that each limit applies to. */
@@ -80,6 +82,8 @@ const schema = z.record(
     .refine(({ role, check }) => (role === 'push') === (check !== undefined)),
 )
 
+const ISSUED = /sha256: ["']?([0-9a-f]{64})["']? +# issued (\d{4}-\d\d-\d\dT[\d:]{8}Z)/g
+
 /** Reads what `printTokens` wrote. */
 export function readTokens(text: string): readonly KeptToken[] | { readonly problem: string } {
   let document: unknown
@@ -90,7 +94,11 @@ export function readTokens(text: string): readonly KeptToken[] | { readonly prob
   }
   const read = schema.safeParse(document)
   if (read.success) {
-    const tokens = Object.entries(read.data).map(([name, token]) => ({ name, ...token }))
+    const starts = new Map([...text.matchAll(ISSUED)].map(([, sha256, issued]) => [sha256, issued]))
+    const tokens = Object.entries(read.data).map(([name, token]) => {
+      const issued = starts.get(token.sha256) ?? ''
+      return { name, ...token, ...(!Number.isNaN(Date.parse(issued)) && { issued }) }
+    })
     const wrong = tokens.find((token) => findLimitProblem(token) !== undefined)
     return wrong === undefined ? tokens : { problem: `invalid token "${wrong.name}": ${findLimitProblem(wrong)}` }
   }
@@ -109,7 +117,12 @@ export function readTokens(text: string): readonly KeptToken[] | { readonly prob
 }
 
 export function printTokens(tokens: readonly KeptToken[]): string {
-  return stringify(Object.fromEntries(tokens.map(({ name, ...token }) => [name, token])))
+  const entries = tokens.map(({ name, issued, ...token }) => {
+    const sha256 = new Scalar(token.sha256)
+    if (issued !== undefined) sha256.comment = ` issued ${issued}`
+    return [name, { ...token, sha256 }]
+  })
+  return stringify(Object.fromEntries(entries))
 }
 
 export function hasExpired({ expires }: KeptToken, nowMs: number): boolean {

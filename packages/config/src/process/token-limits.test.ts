@@ -1,3 +1,4 @@
+import { parse } from 'yaml'
 import { printTokens, readTokens } from './control-tokens.ts'
 
 const read = (more: object) =>
@@ -20,4 +21,13 @@ test.each([
   [{ role: 'alert', networks: ['192.0.2.0/24'] }, 'is for the role register, not alert'],
 ])('the token file refuses the limit %j', (more, text) => {
   expect(read(more)).toEqual({ problem: expect.stringContaining(text) })
+})
+
+test.each(['a', '1'])('the start of a token is a comment, which earlier releases skip (hash of %s)', (digit) => {
+  const earlier = { role: 'read', sha256: digit.repeat(64), expires: '2027-04-01T00:00:00Z' }
+  const token = { name: 'a', ...earlier, issued: '2027-01-01T00:00:00Z' }
+  const text = printTokens([token])
+  expect(parse(text)).toEqual({ a: earlier })
+  expect(readTokens(text.replaceAll('\n', '\r\n'))).toEqual([token])
+  expect(readTokens(text.replace('2027-01', '2027-13'))).toEqual([{ name: 'a', ...earlier }])
 })

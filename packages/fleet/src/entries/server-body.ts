@@ -42,6 +42,10 @@ export interface ServerBody {
   readonly skipped?: number | undefined
   /** Only of agents, and absent if no store denies it anything. */
   readonly denied?: readonly Denial[] | undefined
+  /** Only of agents: certificates whose renewal is overdue, with the end that each states. Version 0.5.0 does not send it. */
+  readonly expiring?:
+    | readonly { readonly subject: string; readonly title: string; readonly endsAt: number }[]
+    | undefined
   /** Its time of day in epoch milliseconds, rounded to CLOCK_STEP_MS. Release b7b9a8c8 sends neither this nor `blind`. */
   readonly time?: number | undefined
   /** Absent if it can run all its checks. */
@@ -77,6 +81,8 @@ const FLAG = z.boolean().catch(false)
 /** Operators paste the name of an agent's user into a shell, and into redis-cli. */
 const PLAIN_USER = /^\w[\w.@-]{0,199}$/
 const STORES_MAX = 100
+/** The most certificates that an agent reports at a time. */
+export const EXPIRING_MAX = 20
 const FIGURE = AMOUNT.catch(0)
 
 function ifValid<T>(schema: z.ZodType<T>): z.ZodType<T | undefined> {
@@ -91,6 +97,7 @@ const SERVER_BODY = z.object({
   commit: PRINTABLE.optional().catch(''),
   skipped: ifValid(AMOUNT),
   denied: ifValid(z.array(z.object({ store: TEXT, user: z.string().regex(PLAIN_USER).catch('USER') })).max(STORES_MAX)),
+  expiring: ifValid(z.array(z.object({ subject: TEXT, title: TEXT, endsAt: TIME })).max(EXPIRING_MAX)),
   time: ifValid(TIME),
   blind: ifValid(z.object({ count: z.number().positive(), reason: TEXT })),
   behind: ifValid(

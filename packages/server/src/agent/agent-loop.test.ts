@@ -52,6 +52,7 @@ class Fleet {
       control: [],
       clock: { monotonicMs: () => this.now, wallMs: Date.now },
       build: { version: '0', commit: 'unknown' },
+      ends: { due: [] },
       onLists: () => undefined,
       prober: {
         ...NO_DOUBTS,

@@ -1,8 +1,16 @@
 import type { Prober } from '@windrose/agent'
-import { DoubtExchange, type DoubtingProber, SelfReport, type ServerBody, VotesWriter } from '@windrose/fleet'
+import {
+  DoubtExchange,
+  type DoubtingProber,
+  EXPIRING_MAX,
+  SelfReport,
+  type ServerBody,
+  VotesWriter,
+} from '@windrose/fleet'
 import { type ProbeTarget, packDetails, packStates } from '@windrose/health'
 import type { Replicator, Store } from '@windrose/store'
 import type { Clock } from '@windrose/system'
+import type { EndList } from '../core/credentials/credential-end.ts'
 import { type CheckLists, joinCheckLists, serversWithChecks } from './check-lists.ts'
 import { SourceTargets } from './source-targets.ts'
 
@@ -17,6 +25,7 @@ interface AgentLoopOptions {
   /** Its monotonic time is that of a LivedClock. */
   readonly clock: Pick<Clock, 'monotonicMs' | 'wallMs'>
   readonly build: { readonly version: string; readonly commit: string }
+  readonly ends: Pick<EndList, 'due'>
   readonly onLists: (lists: CheckLists) => void
 }
 
@@ -53,6 +62,13 @@ export class AgentLoop {
   /** Undefined until a server has published checks. */
   get lists(): CheckLists | undefined {
     return this.#lists
+  }
+
+  /** The checks of all targets. */
+  get checks(): readonly ProbeTarget['check'][] {
+    const checks = new Set<ProbeTarget['check']>()
+    for (const { check } of this.#allTargets()) checks.add(check)
+    return [...checks]
   }
 
   /** Call it every BEAT_MS. */
@@ -112,7 +128,7 @@ export class AgentLoop {
     this.#blind = report.blind
     const doubts = this.#doubts.tell(this.#options.clock.monotonicMs())
     replicator.publish(
-      { ...body, ...report, ...doubts.fields, skipped: this.#countSkipped(), ...this.#denials() },
+      { ...body, ...report, ...doubts.fields, skipped: this.#countSkipped(), ...this.#denials(), ...this.#expiring() },
       doubts.isUrgent || text !== this.#published,
     )
     this.#published = text
@@ -124,6 +140,12 @@ export class AgentLoop {
       deniedUser === undefined ? [] : [{ store: label, user: deniedUser }],
     )
     return denied.length === 0 ? {} : { denied }
+  }
+
+  /** An agent has no receivers, so the servers make the tickets. */
+  #expiring(): Pick<ServerBody, 'expiring'> {
+    const due = this.#options.ends.due.slice(0, EXPIRING_MAX)
+    return due.length === 0 ? {} : { expiring: due.map(({ subject, title, endsAt }) => ({ subject, title, endsAt })) }
   }
 
   /** The number of probes skipped in the last hour. */

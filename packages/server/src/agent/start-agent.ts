@@ -1,9 +1,11 @@
 import type { Prober, ProberMemory, ProberStats } from '@windrose/agent'
 import { AGENT_PARTS, Problems } from '@windrose/fleet'
-import { BEAT_MS, LivedClock } from '@windrose/health'
+import { BEAT_MS, type Check, LivedClock } from '@windrose/health'
 import { Replicator, type ReplicatorMemory, type Store } from '@windrose/store'
 import type { Log } from '@windrose/system'
 import type { Monitored } from '../control/monitoring.ts'
+import { type CertificateScan, SCAN_MS } from '../core/credentials/certificate-watch.ts'
+import { END_METRICS, EndList } from '../core/credentials/credential-end.ts'
 import type { FollowedKeys } from '../core/follow-keys.ts'
 import type { Host } from '../core/host.ts'
 import type { Metric } from '../core/metrics/metric.ts'
@@ -28,6 +30,8 @@ interface AgentSetup {
   /** External DNS servers that show whether this agent is cut off. */
   readonly control: readonly string[]
   readonly startProber: (memory: ProberMemory | undefined, onStateChange: () => void) => Prober
+  /** Reads the certificates of its stores, and those of these checks. Left out where there is no TLS. */
+  readonly scanCertificates?: ((checks: readonly Check[]) => Promise<CertificateScan>) | undefined
   readonly saved: SavedAgent
   /** Never rejects. */
   readonly save: (state: () => SavedAgent) => Promise<void>
@@ -71,6 +75,7 @@ export function startAgent(setup: AgentSetup): Agent {
     onProblem: ({ event, key, message }) => log[event === 'name_in_use' ? 'error' : 'warn']({ event, key }, message),
     parts: AGENT_PARTS,
   })
+  const ends = new EndList(log)
   const loop = new AgentLoop({
     vantage: self.vantage,
     replicator,
@@ -79,6 +84,7 @@ export function startAgent(setup: AgentSetup): Agent {
     control: setup.control,
     clock,
     build: host.process,
+    ends,
     onLists: ({ targets }) =>
       log.info({ event: 'checks_taken', targets: targets.length }, `probing ${targets.length} targets`),
   })
@@ -100,6 +106,8 @@ export function startAgent(setup: AgentSetup): Agent {
         now,
       }),
     )
+    if (beats % SCAN_BEATS === 0)
+      void setup.scanCertificates?.(loop.checks).then((found) => ends.set(found.ends, clock.wallMs()))
     if (++beats % SAVE_BEATS === 0) void save()
   }
   let stopBeating = (): void => undefined
@@ -118,7 +126,7 @@ export function startAgent(setup: AgentSetup): Agent {
         ...(replicator.isDisplaced ? ['name: in use by another process, choose another --name'] : []),
       ]
     },
-    metrics: () => collect(STANDALONE_AGENT_METRICS, { ...self, stores, stats: () => prober.stats() }),
+    metrics: () => collect(STANDALONE_AGENT_METRICS, { ...self, stores, ends, stats: () => prober.stats() }),
     stop: async () => {
       stopBeating()
       await save()
@@ -131,6 +139,7 @@ export function startAgent(setup: AgentSetup): Agent {
 
 /** How often an agent saves what it remembers. */
 export const AGENT_SAVE_MS = 60_000
+const SCAN_BEATS = SCAN_MS / BEAT_MS
 const SAVE_BEATS = AGENT_SAVE_MS / BEAT_MS
 
 /** The source of the metrics of an agent that runs without a server. */
@@ -138,6 +147,7 @@ interface StandaloneAgent {
   readonly name: string
   readonly vantage: string
   readonly stores: readonly Pick<Store, 'label' | 'link'>[]
+  readonly ends: EndList
   readonly stats: () => ProberStats
 }
 
@@ -151,6 +161,7 @@ export const STANDALONE_AGENT_METRICS: readonly Metric<StandaloneAgent>[] = [
   },
   ...AGENT_METRICS.map(ofStandaloneAgent),
   STORE_UP,
+  ...END_METRICS,
 ]
 
 function ofStandaloneAgent({ collect, ...metric }: Metric<ProberStats>): Metric<StandaloneAgent> {

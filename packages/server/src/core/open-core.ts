@@ -108,6 +108,7 @@ export function openCore(base: ServerBase, options: ServerOptions, restored: Res
     readiness: new Readiness(),
     routes: new Routes(),
     tokens: new Value<readonly KeptToken[]>([]),
+    apiCertificate: new Value<Server['apiCertificate']['current']>(undefined),
     metrics: new Metrics(),
     notes: new Notes(),
   }

@@ -62,6 +62,8 @@ export interface Server extends ServerBase {
   readonly routes: Routes
   /** The tokens of `control.tokens` that are not revoked. The control API sets them. */
   readonly tokens: Value<readonly KeptToken[]>
+  /** The certificate that the control API presents, in PEM. The control API sets it. */
+  readonly apiCertificate: Value<{ readonly file: string; readonly text: string } | undefined>
   readonly metrics: Metrics
   readonly notes: Notes
 }

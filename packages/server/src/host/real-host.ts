@@ -2,9 +2,10 @@ import { promisify } from 'node:util'
 import { brotliCompress, constants, gunzip, gzip } from 'node:zlib'
 import { receiveZone, sendNotify } from '@windrose/answering'
 import { realDnsClient } from '@windrose/dns-client'
-import { openRedis, visitRedis } from '@windrose/store'
+import { visitRedis } from '@windrose/store'
 import type { Machine } from '@windrose/system'
 import type { Compression, Host } from '../core/host.ts'
+import { openStore } from './open-store.ts'
 import { startProberThread } from './prober/prober-thread.ts'
 import { THIS_PROCESS } from './process/process-identity.ts'
 import { checkReceiver } from './receiver-files.ts'
@@ -16,7 +17,7 @@ export function realHost(machine: Machine, threads: Pick<Host, 'compiler' | 'wha
     ...machine,
     process: THIS_PROCESS,
     openStores: ({ stores, namespace }, name) =>
-      stores.map((access) => openRedis(machine, access, { namespace, name })),
+      stores.map((access) => openStore(machine, access, { namespace, name })),
     visitStore: (access, visitor) => visitRedis(machine, access, visitor),
     dns: realDnsClient,
     receiveZone,

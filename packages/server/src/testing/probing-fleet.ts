@@ -4,6 +4,7 @@ import { pino } from 'pino'
 import { MemoryStore, SharedMemory } from '../../../store/src/testing/memory-store.ts'
 import { TestClock } from '../../../system/src/testing/test-clock.ts'
 import { startAgent } from '../agent/start-agent.ts'
+import type { CertificateScan } from '../core/credentials/certificate-watch.ts'
 import type { Host } from '../core/host.ts'
 import { openFixture, type ServerFixture } from './server.ts'
 
@@ -15,6 +16,8 @@ export class ProbingFleet {
   /** How the result of a server's probe differs from a success. */
   resultOf: (server: string, target: ProbeTarget) => Partial<ProbeResult> = () => ({})
   controlAnswers: boolean = true
+  /** What the agents find. */
+  agentCertificates: CertificateScan['ends'] = []
 
   /** `ns1` is at the vantage `fra`, and all others are at `iad`. */
   async start(name: string, config: string, more: Partial<Host> = {}): Promise<ServerFixture> {
@@ -45,6 +48,7 @@ export class ProbingFleet {
         prober.changeTargets = (added, gone) => changeTargets(added.map(read), gone)
         return prober
       },
+      scanCertificates: async () => ({ ends: this.agentCertificates, unreadable: [] }),
       saved: {},
       save: async () => undefined,
       log: pino({ enabled: false }),

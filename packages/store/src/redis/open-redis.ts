@@ -1,16 +1,25 @@
 import { type Cancel, type Machine, type StoreAccess, shareLookups, withoutPassword } from '@windrose/system'
 import type { Redis } from 'ioredis'
-import { CONNECTING, type ReadValue, type Store, type StoreEntry, type StoreLink } from '../store.ts'
+import {
+  CONNECTING,
+  type PresentedCertificates,
+  type ReadValue,
+  type Store,
+  type StoreEntry,
+  type StoreLink,
+} from '../store.ts'
 import type { RedisClient } from './create-client.ts'
 import { EvictionWatch } from './eviction-watch.ts'
 import { CLUSTER_ADVICE, explainError } from './explain-error.ts'
-import { primariesOf, RedisConnection } from './redis-connection.ts'
+import { type Handshake, primariesOf, RedisConnection } from './redis-connection.ts'
 import { userOf } from './redis-login.ts'
 
 export interface RedisOptions {
   readonly namespace: string
   /** Shown by CLIENT LIST. */
   readonly name: string
+  /** Without it, the store shows no certificates. */
+  readonly handshake?: Handshake
 }
 
 /** Opens a Redis or Valkey: a single one, one behind Sentinels, or a Cluster. It reconnects by itself. */
@@ -126,6 +135,11 @@ class RedisStore implements Store {
       hints.client?.ping().catch((error: Error) => hints.leave(error.message))
       void this.#checkSettings()
     })
+  }
+
+  async readCertificates(): Promise<PresentedCertificates> {
+    const { handshake } = this.#options
+    return handshake === undefined ? new Map() : this.#commands.readCertificates(handshake)
   }
 
   async close(): Promise<void> {

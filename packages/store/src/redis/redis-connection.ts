@@ -1,10 +1,15 @@
 import type { Socket } from 'node:net'
+import type { ConnectionOptions, DetailedPeerCertificate } from 'node:tls'
 import { type Cancel, type Chance, freshOrLast, type Machine, type StoreAccess } from '@windrose/system'
 import type { Redis } from 'ioredis'
+import type { PresentedCertificates } from '../store.ts'
 import type { RedisClient } from './create-client.ts'
 import { explainError, isConsequence } from './explain-error.ts'
 import { type RedisLogin, readLogin } from './redis-login.ts'
 import { ReplyGuard } from './reply-guard.ts'
+
+/** Gives the certificate of a TLS server, or undefined if it does not answer. */
+export type Handshake = (options: ConnectionOptions) => Promise<DetailedPeerCertificate | undefined>
 
 export interface RedisEvents {
   readonly onReady: (client: RedisClient) => void
@@ -57,6 +62,20 @@ export class RedisConnection {
     const { clock, chance } = this.#machine
     this.#cancelRetry = clock.after(afterMs ?? retryAfter(this.#attempts++, chance), () => this.#open())
     this.#events.onLost(reason)
+  }
+
+  /** Asks the hosts of the URL, and the connected nodes that Sentinels or a Cluster have named. */
+  async readCertificates(handshake: Handshake): Promise<PresentedCertificates> {
+    const { kind, hosts, tls } = await this.#readLogin()
+    if (tls === undefined || this.#isClosed) return new Map()
+    const named = [...(kind === 'single' ? [] : this.#sockets)].flatMap(({ remoteAddress: host, remotePort: port }) =>
+      host === undefined || port === undefined ? [] : { host, port },
+    )
+    const reads = [...hosts, ...named].map(async ({ host, port }) => {
+      const presented = await handshake({ ...tls, host, port })
+      return [`${host.includes(':') ? `[${host}]` : host}:${port}`, presented] as const
+    })
+    return new Map(await Promise.all(reads))
   }
 
   close(): void {

@@ -21,7 +21,7 @@ export class Chains {
     const key = sent.map(({ fingerprint256 }) => fingerprint256).join()
     let terms = this.#terms.get(key)
     if (terms === undefined) {
-      terms = this.#build(sent).chain.map(termOf)
+      terms = this.#build(leaf).chain.map(termOf)
       if (this.#terms.size >= REMEMBERED_MAX) this.#terms.clear()
       this.#terms.set(key, terms)
     }
@@ -37,7 +37,7 @@ export class Chains {
    */
   validityOf(leaf: DetailedPeerCertificate): Validity | undefined {
     if (leaf.ext_key_usage?.includes(SERVER_AUTH) === false) return undefined
-    const { chain, anchor } = this.#build(listSent(leaf))
+    const { chain, anchor } = this.#build(leaf)
     if (anchor === undefined || anchor.hasTrustSettings) return undefined
     if (chain.some(({ raw, ca }, i) => raw.includes(NAME_CONSTRAINTS) || (i > 0 && !ca))) return undefined
     const terms = chain.map(termOf)
@@ -46,26 +46,37 @@ export class Chains {
     return from <= to ? { from, to } : undefined
   }
 
-  /** Like OpenSSL, takes a trusted issuer before one that was sent, and stops there. So an unused cross-signature is left out. */
-  #build(sent: readonly DetailedPeerCertificate[]): { chain: X509Certificate[]; anchor: Authority | undefined } {
+  #build(leaf: DetailedPeerCertificate): ReturnType<typeof buildChain> {
     this.#authorities ??= this.#readAuthorities()
-    const chain: X509Certificate[] = []
-    for (const { raw } of sent) {
-      const certificate = new X509Certificate(raw)
-      const below = chain.at(-1)
-      if (below !== undefined && !hasIssued(certificate, below)) break
-      chain.push(certificate)
-      // A file may have an authority twice, as it was and renewed. OpenSSL takes the one that is valid.
-      const [anchor] = this.#authorities
-        .filter((one) => hasIssued(one.certificate, certificate))
-        .sort((a, b) => Date.parse(b.certificate.validTo) - Date.parse(a.certificate.validTo))
-      if (anchor !== undefined)
-        return { chain: anchor.certificate.raw.equals(raw) ? chain : [...chain, anchor.certificate], anchor }
-    }
-    // If only the server's own certificate is trusted, OpenSSL ignores all above it.
-    const anchor = this.#authorities.find(({ certificate }) => chain[0]?.raw.equals(certificate.raw))
-    return { chain: anchor === undefined ? chain : chain.slice(0, 1), anchor }
+    return buildChain(readSent(leaf), this.#authorities)
   }
+}
+
+/** Like OpenSSL, takes a trusted issuer before one that was sent, and stops there. So an unused cross-signature is left out. */
+export function buildChain(
+  sent: readonly X509Certificate[],
+  authorities: readonly Authority[],
+): { chain: X509Certificate[]; anchor: Authority | undefined } {
+  const chain: X509Certificate[] = []
+  for (const certificate of sent) {
+    const below = chain.at(-1)
+    if (below !== undefined && !hasIssued(certificate, below)) break
+    chain.push(certificate)
+    // A file may have an authority twice, as it was and renewed. OpenSSL takes the one that is valid.
+    const [anchor] = authorities
+      .filter((one) => hasIssued(one.certificate, certificate))
+      .sort((a, b) => Date.parse(b.certificate.validTo) - Date.parse(a.certificate.validTo))
+    if (anchor !== undefined)
+      return { chain: anchor.certificate.raw.equals(certificate.raw) ? chain : [...chain, anchor.certificate], anchor }
+  }
+  // If only the server's own certificate is trusted, OpenSSL ignores all above it.
+  const anchor = authorities.find(({ certificate }) => chain[0]?.raw.equals(certificate.raw))
+  return { chain: anchor === undefined ? chain : chain.slice(0, 1), anchor }
+}
+
+/** The certificate of a server, followed by its issuers. */
+export function readSent(leaf: DetailedPeerCertificate): X509Certificate[] {
+  return listSent(leaf).map(({ raw }) => new X509Certificate(raw))
 }
 
 const CHAIN_LIMIT = 10
@@ -88,7 +99,12 @@ function hasIssued(issuer: X509Certificate, certificate: X509Certificate): boole
   return certificate.checkIssued(issuer) && certificate.verify(issuer.publicKey)
 }
 
-function termOf({ validFrom, validTo, subject = '' }: X509Certificate, position: number): Term {
-  const authority = position === 0 ? undefined : (/^CN=(.*)$/m.exec(subject)?.[1] ?? subject)
-  return { from: Date.parse(validFrom), to: Date.parse(validTo), authority }
+/** The whole subject, if it has no common name. */
+export function commonNameOf({ subject = '' }: X509Certificate): string {
+  return /^CN=(.*)$/m.exec(subject)?.[1] ?? subject
+}
+
+function termOf(certificate: X509Certificate, position: number): Term {
+  const authority = position === 0 ? undefined : commonNameOf(certificate)
+  return { from: Date.parse(certificate.validFrom), to: Date.parse(certificate.validTo), authority }
 }

@@ -113,6 +113,7 @@ const FAULTS: Readonly<Record<string, readonly [alert: string, metrics: Series]>
   'the disk is full': ['WindroseProblem', problem('state_not_saved')],
   'an address is missing': ['WindroseProblem', problem('address_missing')],
   'the port is in use': ['WindroseDown', { up: ALWAYS(0) }],
+  'a certificate or token is not renewed': ['WindroseCredentialExpires', { windrose_credentials_expiring: ALWAYS(1) }],
   'the clock is wrong': ['WindroseClockWrong', { windrose_time_seconds: '100+60x30' }],
   'a geo database is broken': ['WindroseGeoDatabaseRefused', { windrose_geo_last_reload_successful: ALWAYS(0) }],
   'a lease expires while a server is unreachable or cut off': SOURCE_FAILING,

@@ -119,6 +119,7 @@ function openAgent() {
     control: [],
     clock: { monotonicMs: () => time, wallMs: Date.now },
     build: { version: '1', commit: 'unknown' },
+    ends: { due: [] },
     onLists: () => 0,
   })
   return { prober, beat: () => loop.beat() }

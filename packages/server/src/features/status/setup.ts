@@ -1,38 +1,32 @@
-import { X509Certificate } from 'node:crypto'
 import type { SetupBody } from '@windrose/api'
 import { type Configuration, findServicesProblem, receivesService, teamOfService } from '@windrose/config'
 import { leavesOf, matchGlob } from '@windrose/health'
-import { type Disk, loadText, maxOf, minOf } from '@windrose/system'
-import { printTime } from '../../control/print-values.ts'
 import type { Server } from '../../core/server.ts'
+import type { ReadEnds } from '../credentials/credentials.ts'
 import { type Dashboards, dnsAddresses } from './dashboard-url.ts'
 import { listGaps } from './fleet.ts'
 
 /** What `windrose check --production` needs beyond the status. It reads files, which the status is asked too often for. */
-export function addSetupRoute(server: Server, dashboards: Dashboards): void {
+export function addSetupRoute(server: Server, dashboards: Dashboards, readEnds: ReadEnds): void {
   // Requests share a compilation, so that readers cannot fill the queue in which rollouts wait.
   let hashing: Promise<string | undefined> | undefined
   server.routes.add('GET /api/v1/setup', async () => {
     hashing ??= server.loader.reloader.hashOwnFile().finally(() => {
       hashing = undefined
     })
-    const body = await setupBody(server, (await hashing) !== undefined)
+    const body = await setupBody(server, readEnds, (await hashing) !== undefined)
     return { ...body, siteLosses: listSiteLosses(server), nameServers: listNameServers(server, dashboards) }
   })
 }
 
-async function setupBody({ served, tokens, host }: Server, isOwnFileValid: boolean): Promise<SetupBody> {
+async function setupBody({ served, host }: Server, readEnds: ReadEnds, isOwnFileValid: boolean): Promise<SetupBody> {
   const { configuration } = served.current.compiled
-  const { notify, health, control, endpoints, services } = configuration
+  const { notify, health, endpoints, services } = configuration
   // A name may lead to a service that has checks. The predicted losses say if it does not.
   const unchecked = endpoints.filter(
     ({ endpoint, rule, service, lastResortOf }) =>
       leavesOf(rule).every(({ observe }) => observe) && endpoint.kind !== 'name' && !lastResortOf?.includes(service),
   )
-  const chains = [control.tls?.certFile, ...health.stores.map(({ certFile }) => certFile)]
-  const authorities = health.stores
-    .map(({ caFile }) => caFile)
-    .concat(notify.map((one) => (one.kind === 'url' ? one.ca?.file : undefined)))
   const faults = await Promise.all(notify.map(host.checkReceiver))
   return {
     receivers: notify.length,
@@ -41,11 +35,7 @@ async function setupBody({ served, tokens, host }: Server, isOwnFileValid: boole
     isOwnFileValid,
     requiresSignatures: health.keysFile !== undefined,
     unchecked: [...new Set(unchecked.map(({ service }) => services[service]!.name))],
-    // A chain needs all its certificates. A file of authorities may keep an old one beside its successor.
-    certificates: [...(await readEnds(host.disk, chains, minOf)), ...(await readEnds(host.disk, authorities, maxOf))],
-    tokens: tokens.current.flatMap(({ name, expires }) =>
-      expires === undefined ? [] : { name, expires: printTime(Date.parse(expires)) },
-    ),
+    ...(await readEnds()),
   }
 }
 
@@ -87,21 +77,3 @@ function listNameServers(server: Server, dashboards: Dashboards): NonNullable<Se
     }),
   ]
 }
-
-function readEnds(
-  disk: Disk,
-  files: readonly (string | undefined)[],
-  choose: (ends: number[]) => number,
-): Promise<SetupBody['certificates']> {
-  const reads = [...new Set(files.flatMap((file) => file ?? []))].map(async (file) => {
-    try {
-      const ends = (await loadText(disk, file)).match(PEM)?.map((pem) => Date.parse(new X509Certificate(pem).validTo))
-      return { file, expires: ends === undefined ? null : printTime(choose(ends)) }
-    } catch {
-      return { file, expires: null }
-    }
-  })
-  return Promise.all(reads)
-}
-
-const PEM = /-----BEGIN CERTIFICATE-----[^-]+-----END CERTIFICATE-----/g

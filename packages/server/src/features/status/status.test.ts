@@ -77,6 +77,7 @@ test('the setup shows what a server without receivers and keys lacks, and the se
     requiresSignatures: false,
     unchecked: ['plain'],
     certificates: [],
+    otherCertificates: [],
     tokens: [],
   })
 })

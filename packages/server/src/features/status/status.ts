@@ -4,6 +4,7 @@ import { TimeSlice } from '@windrose/system'
 import { ApiError } from '../../core/api-error.ts'
 import { chooseServices } from '../../core/choose-services.ts'
 import type { Server } from '../../core/server.ts'
+import type { ReadEnds } from '../credentials/credentials.ts'
 import type { IncidentTracker } from '../incidents/incident-tracker.ts'
 import { type Dashboards, shareDashboardUrl } from './dashboard-url.ts'
 import { type EndpointChoice, listEndpoints } from './endpoints.ts'
@@ -24,7 +25,7 @@ export interface Status {
  * Shows the state of the server and the fleet, for `windrose status` and the dashboard: whole, as a stream of events, and by service.
  * `summary.ts` puts the status together, and `find-causes.ts` groups problems under a lost site.
  */
-export function startStatus(server: Server, incidents: IncidentTracker): Status {
+export function startStatus(server: Server, incidents: IncidentTracker, readEnds: ReadEnds): Status {
   const { routes, served } = server
   const dashboards = shareDashboardUrl(server)
   const summary = (control: string, team?: string): Summary => {
@@ -33,7 +34,7 @@ export function startStatus(server: Server, incidents: IncidentTracker): Status 
   }
   const movedClients = new MovedClients(server.host.clock)
   addServiceRoutes(server)
-  addSetupRoute(server, dashboards)
+  addSetupRoute(server, dashboards, readEnds)
   addEventsRoute(server, incidents, summary)
 
   routes.add('GET /api/v1/status', async ({ endpoints, service, verdict, team }, { request, reply }) => {

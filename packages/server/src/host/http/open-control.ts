@@ -27,6 +27,7 @@ export interface Control {
 /** Uses HTTP on loopback addresses, and HTTPS on others. Throws a StartRefused if the certificate is unusable. */
 export function createControl(server: Server, { listen, tls, metrics }: Wanted, grants: GuardRules['grants']): Control {
   const pair = tls && readPair(server.host.disk, tls)
+  if (tls && pair) server.apiCertificate.set({ file: tls.certFile, text: pair.cert.toString() })
   const present = (): Wanted => server.served.current.compiled.configuration.control
   const apis = listen.map((place) => {
     const isLocal = isLoopback(place.address)
@@ -124,7 +125,7 @@ function readPair(disk: Disk, { certFile, keyFile }: Files): { readonly cert: Bu
 }
 
 /** Uses a renewed certificate for new connections. If it is unusable, the last one stays in use. */
-function followPair({ host, log }: Server, tls: Files, servers: readonly FastifyInstance[]): Cancel {
+function followPair({ host, log, apiCertificate }: Server, tls: Files, servers: readonly FastifyInstance[]): Cancel {
   const { certFile } = tls
   return watchFiles(host, {
     files: () => [certFile, tls.keyFile],
@@ -133,6 +134,7 @@ function followPair({ host, log }: Server, tls: Files, servers: readonly Fastify
       try {
         const pair = { cert: await loadText(host.disk, certFile), key: await loadText(host.disk, tls.keyFile) }
         for (const { server } of servers) (server as unknown as HttpsServer).setSecureContext(pair)
+        apiCertificate.set({ file: certFile, text: pair.cert })
         log.info({ event: 'certificate_renewed', file: certFile }, `using the renewed certificate ${certFile}`)
       } catch (error) {
         const { message } = error as Error

@@ -9,13 +9,15 @@ import {
   type SocketAddress,
 } from '@windrose/config'
 import { StartRefused } from '@windrose/snapshot'
-import { openRedis, storeAccessProblem } from '@windrose/store'
+import { storeAccessProblem } from '@windrose/store'
 import { guardDisk, isName, nameProblem, readRedisUrl, realMachine, type StoreAccess } from '@windrose/system'
 import type { Logger } from 'pino'
 import { startAgent } from '../../agent/start-agent.ts'
+import { CertificateWatch, filesOfChecks, filesOfStores } from '../../core/credentials/certificate-watch.ts'
 import { followKeys } from '../../core/follow-keys.ts'
 import { BUILD } from '../../version.ts'
 import { openMetricsEndpoint } from '../http/metrics-endpoint.ts'
+import { openStore } from '../open-store.ts'
 import { openAgentState } from '../state-dir/agent-state.ts'
 import { obtainServerName } from '../state-dir/server-name.ts'
 import { THIS_PROCESS } from './process-identity.ts'
@@ -67,8 +69,9 @@ export async function runAgent(options: AgentOptions): Promise<RunningAgent> {
   const name = options.name ?? obtainServerName(state.directory)
   const log = options.log.child({ component: 'agent', agent: name, vantage })
 
-  const stores = options.stores.map((access) => openRedis(machine, access, { namespace, name: `agent ${name}` }))
+  const stores = options.stores.map((access) => openStore(machine, access, { namespace, name: `agent ${name}` }))
   const { clock, chance } = realMachine
+  const certificates = new CertificateWatch(machine, stores, localDir)
   const agent = startAgent({
     host: { clock, process: THIS_PROCESS },
     self: { vantage, name },
@@ -89,6 +92,7 @@ export async function runAgent(options: AgentOptions): Promise<RunningAgent> {
         now: clock.wallMs,
         onStateChange,
       }),
+    scanCertificates: (checks) => certificates.scan([...filesOfStores(options.stores), ...filesOfChecks(checks)]),
     saved: state.saved,
     save: state.save,
     log,

@@ -1,0 +1,90 @@
+import type { SetupBody } from '@windrose/api'
+import type { FoundNote } from '@windrose/fleet'
+import { minOf } from '@windrose/system'
+import { printTime } from '../../control/print-values.ts'
+import {
+  type CertificateFile,
+  type CertificateScan,
+  CertificateWatch,
+  filesFor,
+  filesOfChecks,
+  filesOfStores,
+  SCAN_MS,
+} from '../../core/credentials/certificate-watch.ts'
+import { type CredentialEnd, END_METRICS, EndList, listTokenEnds } from '../../core/credentials/credential-end.ts'
+import type { Server } from '../../core/server.ts'
+
+/** Scans again, for `windrose check --production`. */
+export type ReadEnds = () => Promise<Pick<SetupBody, 'certificates' | 'otherCertificates' | 'tokens'>>
+
+/**
+ * Keeps the list of the certificates and tokens that this server and the agents depend on. Each one whose renewal is overdue is a
+ * note `credential_expires`, until it is renewed or removed.
+ */
+export function startCredentials(server: Server): ReadEnds {
+  const { host, served, tokens, lifecycle } = server
+  const watch = new CertificateWatch(host, server.stores, served.current.compiled.configuration.health.localDir)
+  const ends = new EndList(server.log)
+  let notes: readonly FoundNote[] = []
+
+  async function scan(): Promise<CertificateScan> {
+    const found = await watch.scan(listFiles(server))
+    ends.set([...found.ends, ...listAgentEnds(server), ...listTokenEnds(tokens.current)], host.clock.wallMs())
+    notes = ends.due.map(({ subject, message, team, machine = server.id }) => ({
+      subject,
+      about: team === undefined ? { machine } : { team },
+      message,
+    }))
+    return found
+  }
+
+  server.notes.add('credential_expires', () => notes)
+  server.metrics.add(END_METRICS, { ends })
+  lifecycle.onRunning(() => void scan())
+  host.clock.every(SCAN_MS, () => void scan())
+
+  return async () => {
+    const found = await scan()
+    const files = new Set(listFiles(server).flatMap(({ file, use }) => (use === 'checks' ? [] : file)))
+    const inFiles = found.ends.filter(({ file }) => file !== undefined && files.has(file))
+    const listed = new Set([...inFiles, ...listTokenEnds(tokens.current)].map(({ subject }) => subject))
+    return {
+      certificates: [...files].map((file) => {
+        const times = inFiles.flatMap((end) => (end.file === file ? end.endsAt : []))
+        return { file, expires: times.length === 0 || found.unreadable.includes(file) ? null : printTime(minOf(times)) }
+      }),
+      otherCertificates: ends.due.flatMap(({ subject, title, endsAt }) =>
+        listed.has(subject) ? [] : { title, expires: printTime(endsAt) },
+      ),
+      tokens: tokens.current.flatMap(({ name, expires }) =>
+        expires === undefined ? [] : { name, expires: printTime(Date.parse(expires)) },
+      ),
+    }
+  }
+}
+
+function listFiles({ served, apiCertificate }: Server): readonly CertificateFile[] {
+  const { control, health, notify, heartbeats = [], checks } = served.current.compiled.configuration
+  const receivers = [...notify.filter((one) => one.kind === 'url'), ...heartbeats]
+  return [
+    ...filesFor('the control API', [control.tls?.certFile]),
+    // The API keeps its old certificate while the new one does not fit the key.
+    ...(apiCertificate.current === undefined ? [] : [{ ...apiCertificate.current, use: 'the control API' } as const]),
+    ...filesOfStores(health.stores),
+    ...filesFor(
+      'authorities',
+      receivers.map(({ ca }) => ca?.file),
+    ),
+    ...filesOfChecks(checks),
+  ]
+}
+
+/** An agent has judged by its own clock. A lost one is a problem already, and could never report a renewal. */
+function listAgentEnds({ fleet }: Server): readonly CredentialEnd[] {
+  return fleet.peers.flatMap(({ vantage, name, isAlive, body: { expiring = [] } }) => {
+    const machine = `${vantage}/${name}`
+    return isAlive
+      ? expiring.map((end) => ({ ...end, title: `agent ${machine}: ${end.title}`, dueAt: 0, machine }))
+      : []
+  })
+}
