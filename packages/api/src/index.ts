@@ -21,6 +21,7 @@ export {
   isKind,
   KINDS,
   type Kind,
+  NOTE_KINDS,
   type NoteKind,
   PROBLEM_KINDS,
   PROBLEMS,

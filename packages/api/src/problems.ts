@@ -10,6 +10,8 @@ export interface KindRules {
   readonly isOptIn: boolean
   /** For how long `status` must have had it before a message is sent. */
   readonly delayMs: number
+  /** One cause may take this long to show everywhere. So a message also names what would be due within this time. */
+  readonly togetherMs?: number
   /** Whether each subject has an alert of its own. A kind that may have thousands of subjects has one for all. */
   readonly groupBy: 'kind' | 'subject'
   /** A server may need minutes after its start to find it again, and does not call it over until then. */
@@ -211,13 +213,16 @@ export const PROBLEMS = {
 
 /** A working installation may have these on purpose, so they change no exit code. The message of a note has its remedy. */
 const NOTES = {
-  failing_addresses: UNSENT,
-  unreached_addresses: UNSENT,
   unreliable: UNSENT,
+  failing_addresses: UNSENT,
+  credential_expires: TICKET,
+  path_broken: { ...TICKET, delayMs: 900_000, togetherMs: 600_000 },
+  unreached_addresses: UNSENT,
   receivers_differ: UNSENT,
   team_unprotected: UNSENT,
   site_removed: UNSENT,
-  credential_expires: TICKET,
+  endpoint_stays_down: { ...TICKET, delayMs: 3_600_000, togetherMs: 600_000 },
+  geo_database_old: UNSENT,
 } satisfies Record<string, KindRules>
 
 /** What receivers get of incidents. */
@@ -235,6 +240,7 @@ export type Kind = ProblemKind | NoteKind | keyof typeof INCIDENTS
 export const KINDS: Readonly<Record<Kind, KindRules>> = { ...PROBLEMS, ...NOTES, ...INCIDENTS }
 
 export const PROBLEM_KINDS = Object.keys(PROBLEMS) as readonly ProblemKind[]
+export const NOTE_KINDS = Object.keys(NOTES) as readonly NoteKind[]
 
 /** False for a kind of a later release. */
 export function isKind(name: string): name is Kind {

@@ -16,6 +16,7 @@ import { startGuarantees } from './features/guarantees/guarantees.ts'
 import { startHeartbeats } from './features/heartbeats/heartbeats.ts'
 import { startHistory } from './features/history/history.ts'
 import { startIncidents } from './features/incidents/incidents.ts'
+import { startLastingFaults } from './features/lasting-faults/lasting-faults.ts'
 import { startMigration } from './features/migration/migration.ts'
 import { startNameServers } from './features/name-servers/name-servers.ts'
 import { startNotices } from './features/notices/notices.ts'
@@ -70,6 +71,7 @@ export function startFeatures(options: ServerOptions): { readonly run: ServerRun
   const history = startHistory(server, sources.registry) // a week of verdicts, changes and loads
   const { incidents, recorder } = startIncidents(server, { history, clientShares }) // outages of sites, and their reports
   const alarms = startAlarm(server, (endpoint) => server.fleet.verdicts.isOnTrial(endpoint)) // answers that fail their probes
+  startLastingFaults(server, incidents) // dead machines and broken paths that move no client
   const status = startStatus(server, incidents, readEnds) // the status, and the views of the dashboard
   startNameServers(server, status.dashboards) // queries the name servers from all vantages
   const notifier = startNotices(server, { incidents, recorder, alarms, history, status }) // pages and webhooks

@@ -141,11 +141,7 @@ function calmHeadline({ sites, problems, notes, overrides, config, now, team }: 
   const drains = overrides.filter(({ action }) => action === 'drain').slice(0, 2)
   const lead = [state, ...drains.map((one) => describeDrain(one, titlesOf(sites), Date.parse(now)))].join(' ')
   const [failing] = failingNotes({ notes })
-  if (failing !== undefined) {
-    const heading =
-      failing.kind === 'unreliable' ? 'Some endpoints are unreliable.' : 'Some answers have a failing address.'
-    return calm(heading, `${describeProblem(failing)} ${lead}`)
-  }
+  if (failing !== undefined) return calm(FAILING[failing.kind]!, `${describeProblem(failing)} ${lead}`)
   const doubt = problems.find(({ kind }) => kind in DOUBTS)
   if (doubt !== undefined) {
     return calm(`Users reach a healthy site, but ${DOUBTS[doubt.kind]}.`, `${describeProblem(doubt)} ${lead}`)
@@ -157,6 +153,12 @@ function calmHeadline({ sites, problems, notes, overrides, config, now, team }: 
     ...calm(`All users${team === undefined ? '' : ` of team ${team}`} reach a healthy site.`, `${lead}${attention}`),
     isHealthy: open === 0 && total.up === total.total,
   }
+}
+
+const FAILING: Readonly<Record<string, string>> = {
+  unreliable: 'Some endpoints are unreliable.',
+  failing_addresses: 'Some answers have a failing address.',
+  path_broken: 'Some locations cannot reach an answered address.',
 }
 
 /** Problems that affect no user yet, but belong in the heading. */

@@ -39,7 +39,11 @@ export function groupServices(
   { services, problems, notes }: Pick<StatusBody, 'services' | 'problems' | 'notes'>,
 ): readonly ServiceGroup[] {
   const known = new Map(services.map((service) => [service.name, service]))
-  const failing = new Map(failingNotes({ notes }).map(({ service, kind }) => [service, kind]))
+  const failing = new Map(
+    failingNotes({ notes })
+      .map(({ service, kind }) => [service, kind] as const)
+      .reverse(),
+  )
   const groups = new Map<string, ServiceGroup>()
   for (const one of listed) {
     // After a reload, the list may be older than the status.
@@ -73,6 +77,7 @@ function situationOf(
     harm = endpoints.up > 0 ? 'only drained endpoints' : 'no healthy endpoint'
   else if (unserved.length > 0) harm = `no healthy address for ${unserved.join(', ')}`
   else if (noted === 'unreliable') harm = 'has unreliable endpoints'
+  else if (noted === 'path_broken') harm = 'unreachable from some locations'
   else if (noted !== undefined) harm = 'answers with a failing address'
   const state = [harm !== '', missing.length > 0, endpoints.up < endpoints.total, true].indexOf(true)
   return { state, serving, missing, isInOrder: policy.includes('failover'), harm }

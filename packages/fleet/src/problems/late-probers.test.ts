@@ -27,6 +27,6 @@ test('each living prober that falls behind is named, with its real interval and 
 
 test('late probes of a team are a problem of that team', () => {
   expect(findLateProbers(undefined, [agent('a1', { ...BEHIND, owner: 'shop' })])).toMatchObject([
-    { team: 'shop', message: expect.stringContaining('the check web for team shop every 18 s') },
+    { about: { team: 'shop' }, message: expect.stringContaining('the check web for team shop every 18 s') },
   ])
 })

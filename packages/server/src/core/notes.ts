@@ -1,4 +1,4 @@
-import { KINDS, type NoteKind, type StatusBody } from '@windrose/api'
+import { KINDS, NOTE_KINDS, type NoteKind, type StatusBody } from '@windrose/api'
 import type { FoundNote } from '@windrose/fleet'
 
 export interface Note extends FoundNote {
@@ -7,24 +7,34 @@ export interface Note extends FoundNote {
 
 /** The lines of `status` that are no problems: a working installation may have them on purpose. They are not logged. */
 export class Notes {
-  readonly #sources = new Map<NoteKind, () => readonly FoundNote[]>()
+  readonly #shown = new Map<NoteKind, List>()
+  readonly #tickets = new Map<NoteKind, List>()
 
-  /** `list` is called for each status. If the kind is a ticket, it is also called at every beat. */
-  add(kind: NoteKind, list: () => readonly FoundNote[]): void {
-    this.#sources.set(kind, list)
+  /** `list` is called for each status. If the kind is a ticket, `tickets` is called at every beat. */
+  add(kind: NoteKind, list: List, tickets: List = list): void {
+    this.#shown.set(kind, list)
+    if (KINDS[kind].message !== 'none') this.#tickets.set(kind, tickets)
   }
 
   get all(): readonly Note[] {
-    return this.#list(() => true)
+    return collect(this.#shown)
   }
 
   get tickets(): readonly Note[] {
-    return this.#list((kind) => KINDS[kind].message !== 'none')
+    return collect(this.#tickets)
   }
+}
 
-  #list(isWanted: (kind: NoteKind) => boolean): readonly Note[] {
-    return [...this.#sources].flatMap(([kind, list]) => (isWanted(kind) ? list().map((one) => ({ kind, ...one })) : []))
-  }
+type List = () => readonly FoundNote[]
+
+/** The table of kinds has the notes in the order of their importance, and `status` shows only the first ones. */
+function collect(lists: ReadonlyMap<NoteKind, List>): readonly Note[] {
+  return NOTE_KINDS.flatMap(
+    (kind) =>
+      lists
+        .get(kind)?.()
+        .map((one) => ({ kind, ...one })) ?? [],
+  )
 }
 
 export function noteBody({ kind, about, message }: Note): NonNullable<StatusBody['notes']>[number] {

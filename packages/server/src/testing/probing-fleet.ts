@@ -29,8 +29,8 @@ export class ProbingFleet {
     return server
   }
 
-  /** Its name is its vantage. `read` stands for what an earlier release makes of a target. */
-  startAgent(name: string, read: (target: ProbeTarget) => ProbeTarget = (target) => target): void {
+  /** Its name is its vantage. `read` stands for what an earlier release makes of a target. Returns what stops it. */
+  startAgent(name: string, read: (target: ProbeTarget) => ProbeTarget = (target) => target): () => Promise<void> {
     const agent = startAgent({
       host: {
         clock: this.clock,
@@ -55,6 +55,7 @@ export class ProbingFleet {
     })
     this.#closers.push(agent.stop)
     agent.run()
+    return agent.stop
   }
 
   #startProber(name: string, onStateChange: () => void): Prober {

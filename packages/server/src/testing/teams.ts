@@ -44,8 +44,12 @@ export interface TeamsFixture {
 }
 
 /** The token of each grant is its name. */
-export async function openTeams(grants: readonly Grant[], rules: Partial<GuardRules> = {}): Promise<TeamsFixture> {
-  const server = await openFixture(`revisions: on\n${CONFIG}`)
+export async function openTeams(
+  grants: readonly Grant[],
+  rules: Partial<GuardRules> = {},
+  open: (config: string) => Promise<ServerFixture> = openFixture,
+): Promise<TeamsFixture> {
+  const server = await open(`revisions: on\n${CONFIG}`)
   const tokens = grants.map((grant) => ({ ...grant, sha256: hashToken(grant.name) }))
   server.tokens.set(tokens)
   const api = await openApi(server, {

@@ -1,15 +1,8 @@
 import type { EndpointIndex } from '@windrose/fleet'
 import { classesOf, type Dependants, listDependants } from '@windrose/guarantees'
-import {
-  type ClientClass,
-  type Decision,
-  decide,
-  type Endpoint,
-  type Family,
-  isAllDown,
-  type Service,
-} from '@windrose/steering'
-import { groupBy, LastResult } from '@windrose/system'
+import { type Decision, type Endpoint, type Family, isAllDown, type Service } from '@windrose/steering'
+import { groupBy } from '@windrose/system'
+import { byView, type Counted, listDecisions } from './decisions.ts'
 import type { Failure, ProbeResults } from './probe-results.ts'
 
 /** What the clients of a service get that have one family, fence and view. */
@@ -131,11 +124,6 @@ function chooseFailure(failures: readonly Failure[]): Failure {
 /** Shares that add up to one half may exceed it by a rounding error. */
 const MOST = 0.5 + 1e-9
 
-interface Counted {
-  readonly decision: Decision
-  readonly count: number
-}
-
 /** A partial drain always moves the same clients. */
 function splitCohorts(whole: Counted): readonly Counted[] {
   const { cohorts } = whole.decision
@@ -146,39 +134,3 @@ function splitCohorts(whole: Counted): readonly Counted[] {
     })) ?? [whole]
   )
 }
-
-/**
- * The decisions of some classes of clients, each with the number of classes that get it. Twenty sites make thousands of classes. But
- * classes with the same nearest sites get the same answer, as long as it names no other site.
- */
-function listDecisions(
-  service: Service,
-  family: Family,
-  clients: readonly ClientClass[],
-  index: EndpointIndex,
-  nearest = 1,
-): readonly Counted[] {
-  const { table, configuration } = index
-  return byNearest(clients, nearest).flatMap((alike) => {
-    const decision = decide(service, family, alike[0]!, table.health, table.shares)
-    const sites = alike[0]!.sites.slice(0, nearest)
-    const isNear = (one: Endpoint): boolean => sites.includes(configuration.endpoints[one.index]!.site)
-    const isSameForAll =
-      alike.length === 1 ||
-      sites.length < nearest ||
-      (service.missingFamily !== 'same_site' && decision.variants.every(({ endpoints }) => endpoints.every(isNear)))
-    return isSameForAll ? { decision, count: alike.length } : listDecisions(service, family, alike, index, nearest + 1)
-  })
-}
-
-function byView(clients: readonly ClientClass[]): ReadonlyMap<number, readonly ClientClass[]> {
-  return VIEWS.of(clients, [], () => groupBy(clients, ({ view }) => view))
-}
-
-function byNearest(clients: readonly ClientClass[], nearest: number): readonly (readonly ClientClass[])[] {
-  const keyOf = ({ rule, areas, sites }: ClientClass): string => `${rule >= 0} ${areas} ${sites.slice(0, nearest)}`
-  return NEAREST.of(clients, [nearest], () => [...groupBy(clients, keyOf).values()])
-}
-
-const VIEWS = new LastResult<ReadonlyMap<number, readonly ClientClass[]>>()
-const NEAREST = new LastResult<readonly (readonly ClientClass[])[]>()

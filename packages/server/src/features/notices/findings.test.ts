@@ -13,14 +13,19 @@ function open(target = HOOK, names = ['sin']) {
   const pass = async (seconds, running = servers) => {
     for (let i = 0; i < seconds; i += 2) {
       await passTogether(2, ...running)
-      world.findings = findings.list([], world.incidents)
+      world.findings = findings.list([], world.incidents, [])
       await world.pass(2)
     }
   }
   const report = (kind, ...subjects) =>
     server.fleet.problems.set(
       kind,
-      subjects.map((subject) => ({ level: 'warn', subject, message: `${subject} is broken` })),
+      subjects.map((subject) => ({
+        level: 'warn',
+        subject,
+        about: subject.startsWith('web') ? { services: ['web'] } : { zones: [subject] },
+        message: `${subject} is broken`,
+      })),
     )
   return { server, servers, world, pass, report }
 }

@@ -1,4 +1,4 @@
-import { KINDS } from '@windrose/api'
+import { KINDS, type Kind } from '@windrose/api'
 import { type Fleet, SELF, THIS_SERVER, votingMs } from '@windrose/fleet'
 import { announcedOutages, SILENCE_MS } from '@windrose/health'
 import { groupBy, minOf } from '@windrose/system'
@@ -7,6 +7,7 @@ import type { Alarm } from '../alarm/alarm.ts'
 import { isInMinority } from '../incidents/evidence.ts'
 import type { Incident } from '../incidents/incident.ts'
 import { type Finding, topicOf } from './alert.ts'
+import { Delays } from './delays.ts'
 import { harmKey, harmsOf, unreliableKey } from './harms.ts'
 
 type Problem = Fleet['problems']['all'][number]
@@ -15,8 +16,8 @@ type Problem = Fleet['problems']['all'][number]
 export class Findings {
   readonly #fleet: Fleet
   readonly #server: string
-  /** Since when something has lasted that must wait, in milliseconds of LivedClock. */
-  #since = new Map<string, number>()
+  readonly #delays = new Delays()
+  readonly #isolation = new Delays()
   /** By unreliable pool: when its clients first had to stay, in epoch milliseconds. */
   #stuckAt: ReadonlyMap<string, number | undefined> = new Map()
 
@@ -32,44 +33,52 @@ export class Findings {
     incidents: readonly Incident[],
     notes: readonly Note[],
   ): ReadonlyMap<string, readonly Finding[]> {
-    const [fleet, server, before] = [this.#fleet, this.#server, this.#since]
-    const now = fleet.clock.now()
-    this.#since = new Map()
-    const hasLasted = (name: string, ms: number): boolean => {
-      this.#since.set(name, before.get(name) ?? now)
-      return now - this.#since.get(name)! >= ms
-    }
+    const [fleet, server] = [this.#fleet, this.#server]
     const vantage = server.split('/')[0]!
     const isMinority = isInMinority(fleet, vantage)
-    const announced = announcedOutages(fleet.overrides.inForce)
     const unreached = isMinority ? incidents.flatMap(ofIsolation) : []
     const topics = new Map([[topicOf({ kind: 'answers_failing', subject: '' }), alarms.map(ofAlarm)]])
-    const keyOfPool = this.#keysOfUnreliable()
-    for (const problem of [...fleet.problems.all, ...notes]) {
-      const { kind, subject, about, isSymptom } = problem
-      const rules = KINDS[kind]
-      if (kind === 'answers_failing' || rules.message === 'none') continue
-      const isAnnounced = about.services?.every((service) => announced.has(service)) === true
-      if (isAnnounced && rules.message === 'page') continue
-      const finding = { ...ofProblem(problem, server), ...(kind === 'pool_unreliable' && { key: keyOfPool(problem) }) }
-      const topic = topicOf({ kind, subject: rules.groupBy === 'subject' ? finding.clients : '' })
+    for (const { kind, finding } of this.#ofProblems(notes)) {
+      const { clients } = finding
       const isUnreached = isMinority && kind === 'endpoints_unconfirmed'
-      if (isUnreached) unreached.push({ ...finding, key: harmKey(subject, 'down'), site: subject })
-      const isDue = !isSymptom && hasLasted(`${topic} ${subject}`, rules.delayMs) && !isUnreached && !isAnnounced
-      if (topics.get(topic)?.push({ ...finding, isDue }) === undefined) topics.set(topic, [{ ...finding, isDue }])
+      if (isUnreached) unreached.push({ ...finding, key: harmKey(clients, 'down'), site: clients })
+      const topic = topicOf({ kind, subject: KINDS[kind].groupBy === 'subject' ? clients : '' })
+      if (!topics.has(topic)) topics.set(topic, [])
+      topics.get(topic)!.push(isUnreached ? { ...finding, isDue: false } : finding)
     }
     // One endpoint that answers again ends a cut, and the control servers may still contradict that.
     const cut = topicOf({ kind: 'cut_off', subject: server })
     if (!topics.has(cut) && votingMs(fleet.contact, SELF) < SILENCE_MS) topics.set(cut, [{ ...WHOLE, isDue: false }])
-    if (unreached.length > 0) {
-      const topic = topicOf({ kind: 'isolated', subject: vantage })
-      const isDue = hasLasted(topic, KINDS.isolated.delayMs)
+    const isolated = { kind: 'isolated', subject: vantage } as const
+    const isDue = this.#isolation.step(unreached.length > 0 ? [isolated] : [], fleet.clock.now()).has(isolated)
+    if (unreached.length > 0)
       topics.set(
-        topic,
+        topicOf(isolated),
         unreached.map((one) => ({ ...one, isDue })),
       )
-    }
     return topics
+  }
+
+  /** The findings of `answers_failing` come from the alarms, which name the clients. */
+  #ofProblems(notes: readonly Note[]): readonly { readonly kind: Kind; readonly finding: Finding }[] {
+    const { problems, overrides, clock } = this.#fleet
+    const announced = announcedOutages(overrides.inForce)
+    const isAnnounced = ({ about }: Problem | Note): boolean =>
+      about.services?.every((one) => announced.has(one)) === true
+    // An announced outage ends its pages. Its tickets stay open, but there are no new ones.
+    const sent = [...problems.all, ...notes].filter((one) => {
+      const { message } = KINDS[one.kind]
+      return message === 'ticket' || (message === 'page' && one.kind !== 'answers_failing' && !isAnnounced(one))
+    })
+    const due = this.#delays.step(
+      sent.filter(({ isSymptom }) => !isSymptom),
+      clock.now(),
+    )
+    const keyOfPool = this.#keysOfUnreliable()
+    return sent.map((one) => {
+      const finding = ofProblem(one, this.#server, due.has(one) && !isAnnounced(one))
+      return { kind: one.kind, finding: one.kind === 'pool_unreliable' ? { ...finding, key: keyOfPool(one) } : finding }
+    })
   }
 
   #keysOfUnreliable(): (problem: Problem) => string {
@@ -98,7 +107,7 @@ const WHOLE: Finding = {
   isDue: true,
 }
 
-function ofProblem(problem: Problem | Note, server: string): Finding {
+function ofProblem(problem: Problem | Note, server: string, isDue: boolean): Finding {
   const { kind, subject, about, message } = problem
   const clients = subject || server
   return {
@@ -108,6 +117,7 @@ function ofProblem(problem: Problem | Note, server: string): Finding {
     service: about.services?.[0] ?? '',
     clients,
     about,
+    isDue,
     // A message has the word "here", and a receiver does not know where that is.
     message: `${message} (from ${server})`,
   }

@@ -101,7 +101,14 @@ test('a finding that has ended beside another is news again, also just after a r
   const find = (...keys) => {
     world.findings.set(
       'answers_failing:',
-      keys.map((key) => ({ key, kind: 'no_address', service: key, clients: key, isDue: true })),
+      keys.map((key) => ({
+        key,
+        kind: 'no_address',
+        service: key,
+        about: { services: [key] },
+        clients: key,
+        isDue: true,
+      })),
     )
     return world.pass(30)
   }

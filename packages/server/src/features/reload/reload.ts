@@ -8,6 +8,7 @@ import { flattenProblem, flattenWarning, printTime } from '../../control/print-v
 import { ApiError } from '../../core/api-error.ts'
 import type { Server } from '../../core/server.ts'
 import { judgeChains, refuseBrokenChain } from '../delegation/judge-chains.ts'
+import { noteOldDatabases } from './old-databases.ts'
 import { RELOAD_METRICS } from './reload-metrics.ts'
 
 /**
@@ -18,6 +19,9 @@ export function startReload(server: Server, referrers: () => Referrers): void {
   const { routes, metrics, host, served } = server
   const { reloader, loadStatus } = server.loader
   metrics.add(RELOAD_METRICS, { served, loadStatus })
+  server.notes.add('geo_database_old', () =>
+    noteOldDatabases(served.current.compiled.geography.databases, host.clock.wallMs()),
+  )
   reloader.guardWith((next) => guardChains(server, next))
   watchFiles(host, {
     files: () => [served.current.compiled.configuration.geo.learnt?.file ?? []].flat(),

@@ -117,7 +117,12 @@ test.each([
   [{ aborted: FAULT }, /not in force: no; apply it again$/],
 ])('the problem of a lost rollout with %j says what to do', (facts, pattern) => {
   expect(findLost(splitWith(facts))).toEqual([
-    { level: 'error', subject: 'x', team: facts.team, message: expect.stringMatching(pattern) },
+    {
+      level: 'error',
+      subject: 'x',
+      about: facts.team ? { team: facts.team } : { machine: '' },
+      message: expect.stringMatching(pattern),
+    },
   ])
 })
 

@@ -2,7 +2,7 @@ import { findCauses } from './find-causes.ts'
 
 const second = (n: number) => new Date(Date.UTC(2026, 2, 1, 10) + n * 1000).toISOString()
 const problem = (kind: string, subject: string, at = 8, level = 'warn') => {
-  return { level, kind, subject, message: '', since: second(at) }
+  return { level, kind, subject, about: { services: [subject] }, message: '', since: second(at) }
 }
 const site = (name: string, up: number) => ({ name, endpoints: { up } })
 const server = (vantage: string, state: string) => ({ vantage, name: 'ns', state })

@@ -70,35 +70,6 @@ test("a team's status has its services and hosts, their endpoints, and the overr
   expect(statusHeadline(await get('status?team=mail'))).toMatchObject({ heading: 'Team mail has no endpoints.' })
 })
 
-test('a team sees the problems that concern it or its services, and no others', async () => {
-  await open()
-  const cases = {
-    service_unhealthy: ['shop over IPv6', 'web'],
-    pool_too_small: ['shop/fra', 'web/fra'],
-    host_left_out: ['b.apps.shop.gslb.example.com', 'b.gslb.example.com'],
-    source_failing: ['shop/fra/k8s', '*/fra/k8s'],
-    alias_failing: ['till/iad/192.0.2.5', 'cdn.example.net.'],
-    outside_networks: ['till', 'web'],
-    guarantee_broken: ['guarantees[0] of team shop', 'guarantees'],
-    site_full: ['fra', 'sin'],
-    zone_not_refreshed: ['gslb.example.com.', 'lb.example.com.'],
-    team_overruled: ['shop', 'mail'],
-    cut_off: [''],
-  }
-  const found = (subject, more = {}) => ({ level: 'warn', subject, message: 'test', ...more })
-  for (const [kind, subjects] of Object.entries(cases))
-    server.fleet.problems.set(
-      kind,
-      subjects.map((subject) => found(subject)),
-    )
-  server.fleet.problems.set('revision_lost', [found('1', { team: 'shop' }), found('2', { team: 'mail' }), found('3')])
-  server.fleet.problems.set('stores_lost', [found('shop')])
-  const { problems } = await get('status?team=shop')
-  expect(problems.map(({ kind, subject }) => `${kind} ${subject}`).sort()).toEqual(
-    [...Object.entries(cases).map(([kind, [own]]) => `${kind} ${own}`), 'revision_lost 1'].sort(),
-  )
-})
-
 test("an incident is a team's only with its own services, and never calls the site down for all", async () => {
   await open()
   await server.report('192.0.2.1', Verdict.down)
@@ -117,7 +88,12 @@ test("an incident is a team's only with its own services, and never calls the si
 
 test("a lost site is a team's cause only where it has endpoints, with its own consequences", async () => {
   await open()
-  const problems = ['web', 'shop'].map((subject) => ({ kind: 'service_unhealthy', level: 'error', subject }))
+  const problems = ['web', 'shop'].map((subject) => ({
+    kind: 'service_unhealthy',
+    level: 'error',
+    subject,
+    about: { services: [subject] },
+  }))
   const causes = ['fra', 'sin'].map((subject) => ({ subject, level: 'error', problems: [0, 1], incident: 'other' }))
   expect(limitToTeam(server, { ...(await get('status')), problems, causes }, [], 'shop').causes).toEqual([
     { subject: 'fra', level: 'error', problems: [0], incident: null },

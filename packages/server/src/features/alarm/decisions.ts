@@ -1,0 +1,56 @@
+import type { EndpointIndex } from '@windrose/fleet'
+import { classesOf, FAMILIES } from '@windrose/guarantees'
+import { type ClientClass, type Decision, decide, type Endpoint, type Family, type Service } from '@windrose/steering'
+import { groupBy, LastResult } from '@windrose/system'
+
+export interface Counted {
+  readonly decision: Decision
+  readonly count: number
+}
+
+/** The rows of the endpoints that any client of a service gets now. */
+export function listAnswered(service: Service, index: EndpointIndex): ReadonlySet<number> {
+  const views = [...byView(classesOf(service, index.maps)).values()]
+  const variants = FAMILIES.flatMap((family) =>
+    views.flatMap((clients) => listDecisions(service, family, clients, index)),
+  ).flatMap(({ decision }) => decision.variants)
+  // Thousands of variants may be turns of one circle.
+  const answers = new Set(variants.map((one) => one.turn?.circle.endpoints ?? one.endpoints))
+  return new Set([...answers].flatMap((endpoints) => endpoints.map((one) => one.index)))
+}
+
+/**
+ * The decisions of some classes of clients, each with the number of classes that get it. Twenty sites make thousands of classes. But
+ * classes with the same nearest sites get the same answer, as long as it names no other site.
+ */
+export function listDecisions(
+  service: Service,
+  family: Family,
+  clients: readonly ClientClass[],
+  index: EndpointIndex,
+  nearest = 1,
+): readonly Counted[] {
+  const { table, configuration } = index
+  return byNearest(clients, nearest).flatMap((alike) => {
+    const decision = decide(service, family, alike[0]!, table.health, table.shares)
+    const sites = alike[0]!.sites.slice(0, nearest)
+    const isNear = (one: Endpoint): boolean => sites.includes(configuration.endpoints[one.index]!.site)
+    const isSameForAll =
+      alike.length === 1 ||
+      sites.length < nearest ||
+      (service.missingFamily !== 'same_site' && decision.variants.every(({ endpoints }) => endpoints.every(isNear)))
+    return isSameForAll ? { decision, count: alike.length } : listDecisions(service, family, alike, index, nearest + 1)
+  })
+}
+
+export function byView(clients: readonly ClientClass[]): ReadonlyMap<number, readonly ClientClass[]> {
+  return VIEWS.of(clients, [], () => groupBy(clients, ({ view }) => view))
+}
+
+function byNearest(clients: readonly ClientClass[], nearest: number): readonly (readonly ClientClass[])[] {
+  const keyOf = ({ rule, areas, sites }: ClientClass): string => `${rule >= 0} ${areas} ${sites.slice(0, nearest)}`
+  return NEAREST.of(clients, [nearest], () => [...groupBy(clients, keyOf).values()])
+}
+
+const VIEWS = new LastResult<ReadonlyMap<number, readonly ClientClass[]>>()
+const NEAREST = new LastResult<readonly (readonly ClientClass[])[]>()

@@ -1,0 +1,86 @@
+import { type EndpointIndex, type Fleet, stateOn } from '@windrose/fleet'
+import { isUpState, mayVote, TargetState } from '@windrose/health'
+import { LastResult, type TimeSlice } from '@windrose/system'
+import { listAnswered } from '../alarm/decisions.ts'
+import { type EndpointFault, faultAt } from './endpoint-fault.ts'
+
+/** The way from a vantage to an endpoint. */
+interface Path {
+  readonly vantage: string
+  readonly id: string
+  readonly row: number
+  /** Since when the fleet has lacked the vantage, in milliseconds of LivedClock. */
+  readonly goneAt?: number | undefined
+}
+
+/** Finds the answered endpoints that a vantage has reached, and no longer does. The others outvote it, so its users stay (H2). */
+export class BrokenPaths {
+  /** Both are by the name of the fault. */
+  #outvoted: ReadonlyMap<string, Path> = new Map()
+  #broken: ReadonlyMap<string, Path> = new Map()
+
+  async find(fleet: Fleet, slice: TimeSlice): Promise<readonly EndpointFault[]> {
+    const { endpointIndex } = fleet
+    const [before, outvoted] = [this.#outvoted, findOutvoted(fleet)]
+    // When a site fails, one vantage is always the first to see that. So a path must be outvoted in two scans.
+    const confirmed = [...outvoted].filter(([name]) => before.has(name))
+    this.#outvoted = outvoted
+    this.#broken = new Map([...keepUnrepaired(this.#broken, fleet), ...confirmed])
+    const found: EndpointFault[] = []
+    for (const [name, { row }] of this.#broken) {
+      found.push(faultAt(endpointIndex, row, name, !outvoted.has(name) || !isAnswered(endpointIndex, row)))
+      if (found.length > FEW && slice.isOver) await slice.next()
+    }
+    return found
+  }
+}
+
+const FEW = 10
+/** A process that restarts leaves the fleet meanwhile. */
+const RESTART_MS = 600_000
+
+/** A vantage reports "down" only for a target that it has reached before. */
+function findOutvoted(fleet: Fleet): ReadonlyMap<string, Path> {
+  const { endpointIndex, votes } = fleet
+  const found = new Map<string, Path>()
+  for (const { vantage, reported } of fleet.voters()) {
+    const together = votes.vantages.get(vantage) ?? reported
+    for (let i = reported.indexOf(TargetState.down); i >= 0; i = reported.indexOf(TargetState.down, i + 1)) {
+      if (!isUpState(votes.global[i]!) || !mayVote(vantage, endpointIndex.targets[i]!.check)) continue
+      for (const endpoint of endpointIndex.endpointsOf[i]!) {
+        const { id, index: row } = endpoint
+        if (stateOn(endpoint, together) === TargetState.down) found.set(`${id} from ${vantage}`, { vantage, id, row })
+      }
+    }
+  }
+  return found
+}
+
+/** A path stays broken while its vantage is silent, or its endpoint is down for all. It ends when either is removed. */
+function* keepUnrepaired(paths: ReadonlyMap<string, Path>, fleet: Fleet): Generator<[string, Path]> {
+  const { endpoints, targets } = fleet.endpointIndex
+  const now = fleet.clock.now()
+  for (const [name, { vantage, id, goneAt = now }] of paths) {
+    const endpoint = BY_ID.of(endpoints, [], () => new Map(endpoints.map((one) => [one.id, one]))).get(id)
+    if (!endpoint?.counting.some((position) => mayVote(vantage, targets[position]!.check))) continue
+    const states = fleet.votes.vantages.get(vantage)
+    if (states !== undefined && isUpState(stateOn(endpoint, states))) continue
+    const path = { vantage, id, row: endpoint.index }
+    if (states !== undefined || fleet.peers.some((peer) => peer.vantage === vantage)) yield [name, path]
+    else if (now - goneAt < RESTART_MS) yield [name, { ...path, goneAt }]
+  }
+}
+
+function isAnswered(index: EndpointIndex, row: number): boolean {
+  const { configuration, table, maps } = index
+  return configuration.endpoints[row]!.servedBy.some((position) => {
+    if (configuration.unsteered?.includes(position)) return false
+    const service = configuration.services[position]!
+    return ANSWERED.of(service, [table.epochs.buffer, table.epochs[position], maps], () =>
+      listAnswered(service, index),
+    ).has(row)
+  })
+}
+
+const BY_ID = new LastResult<ReadonlyMap<string, EndpointIndex['endpoints'][number]>>()
+const ANSWERED = new LastResult<ReadonlySet<number>>()

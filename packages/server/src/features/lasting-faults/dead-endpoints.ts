@@ -1,0 +1,23 @@
+import type { Fleet } from '@windrose/fleet'
+import { isUnready, TargetState } from '@windrose/health'
+import { cellResult, DRAINED, FORCED, Verdict } from '@windrose/steering'
+import { type EndpointFault, faultAt } from './endpoint-fault.ts'
+
+/** Finds the endpoints that have worked, and are down. One that has never worked has no verdict. */
+export function findDeadEndpoints({ endpointIndex, verdicts, votes }: Fleet): readonly EndpointFault[] {
+  const { endpoints, table, configuration } = endpointIndex
+  const found: EndpointFault[] = []
+  for (let row = 0; row < endpoints.length; row++) {
+    const cell = table.health.cells[row]!
+    const [isDown, isForced] = [cellResult(cell) === Verdict.down, (cell & FORCED) !== 0]
+    if (!isDown && !isForced) continue
+    const { id, rule, counting } = endpoints[row]!
+    if (verdicts.memoryOf(id).verdict !== TargetState.down) continue
+    // A source can also report an endpoint as not ready that has never served.
+    if (isUnready(rule) && !counting.some((position) => votes.global[position] === TargetState.down)) continue
+    const isTakenOut =
+      (cell & DRAINED) !== 0 || (isDown && isForced) || configuration.endpoints[row]!.endpoint.weight === 0
+    found.push(faultAt(endpointIndex, row, id, isTakenOut))
+  }
+  return found
+}

@@ -1,0 +1,148 @@
+import { setTimeout as sleep } from 'node:timers/promises'
+import { statusHeadline } from '@windrose/api'
+import { AUTHORIZED, openApi } from '../../testing/control-api.ts'
+import { NO_ANSWER, ProbingFleet } from '../../testing/probing-fleet.ts'
+
+const MINUTE = 60_000
+const SLOW_MS = 240_000
+
+let [fleet, server, sent, failing, stopSin] = []
+afterEach(() => fleet.close())
+
+/** Each service has five machines at fra, of which the last has never worked, and a standby at iad. */
+async function open(count = 1) {
+  const names = Array.from({ length: count }, (_, i) => `web${i || ''}`)
+  const pools = 'pools: { fra: [192.0.2.1, 192.0.2.2, 192.0.2.3, 192.0.2.4, 192.0.2.5], iad: [198.51.100.1] }'
+  const config = `listen: 127.0.0.1:5300
+state_dir: state
+health: { control: [] }
+notify: [{ url: "http://127.0.0.1:1/", problems: ticket }]
+sites: { fra: { country: DE }, iad: { country: US } }
+checks: { quick: { type: tcp, port: 80, interval: 5s }, slow: { type: tcp, port: 81, interval: 30s } }
+services:
+${names.map((name, i) => `  ${name}: { policy: failover, checks: [${i % 2 ? 'slow' : 'quick'}], ${pools} }`).join('\n')}
+zones: { gslb.example.com: { records: gslb.zone, steer: { ${names.map((name) => `${name}: ${name}`)} } } }
+`
+  fleet = new ProbingFleet()
+  sent = []
+  failing = new Set(['192.0.2.5'])
+  fleet.resultOf = (from, { address }) => (failing.has(address) || failing.has(`${from} ${address}`) ? NO_ANSWER : {})
+  server = await fleet.start('ns1', config, { sendNotice: async (_, notice) => void sent.push(notice) })
+  fleet.startAgent('iad')
+  stopSin = fleet.startAgent('sin')
+  while (!Number.isFinite(server.notifier.polledAt)) await Promise.all([pass(0.05), sleep(2)])
+  await pass(2)
+}
+
+const pass = (minutes) => fleet.clock.advance(minutes * MINUTE)
+const told = () => sent.map(({ kind, severity, status }) => `${kind} ${severity} ${status}`)
+const notes = (kind) => server.status.summary('').notes.flatMap((one) => (one.kind === kind ? one.message : []))
+
+async function override(target, action) {
+  const api = await openApi(server)
+  const body = JSON.stringify({ target, action, reason: 'test', for: '1d' })
+  const called = api.call('POST', '/api/v1/overrides', { ...AUTHORIZED, 'content-type': 'application/json' }, body)
+  while ((await Promise.race([called, sleep(2)])) === undefined) await fleet.clock.advance(10)
+  expect((await called).statusCode).toBeLessThan(300)
+  await api.close()
+}
+
+test(
+  'a machine that has served is a note once it is down, and a ticket from an hour later until its repair',
+  async () => {
+    await open()
+    failing.add('192.0.2.1')
+    await pass(1)
+    expect(notes('endpoint_stays_down')).toEqual(['endpoint down: web/fra/192.0.2.1; repair or remove it'])
+    expect(server.fleet.problems.all).toEqual([])
+    await pass(58)
+    expect(told()).toEqual([])
+    await pass(2)
+    await override('web/fra', 'drain')
+    await pass(5)
+    expect(told()).toEqual(['endpoint_stays_down ticket down'])
+    failing.delete('192.0.2.1')
+    await pass(2)
+    expect(told()).toEqual(['endpoint_stays_down ticket down', 'endpoint_stays_down ticket up'])
+  },
+  SLOW_MS,
+)
+
+test(
+  'machines that are down in turn, drained or forced down make no ticket',
+  async () => {
+    await open()
+    await override('web/iad', 'drain')
+    await override('web/fra/192.0.2.4', 'down')
+    failing.add('198.51.100.1').add('192.0.2.4').add('192.0.2.1')
+    await pass(35)
+    failing.add('192.0.2.2').delete('192.0.2.1')
+    await pass(35)
+    expect(told().filter((one) => one.includes('ticket'))).toEqual([])
+    expect(notes('endpoint_stays_down')).toEqual(['endpoint down: web/fra/192.0.2.2; repair or remove it'])
+  },
+  SLOW_MS,
+)
+
+test(
+  'the machines of a pool that has paged make no ticket and no note',
+  async () => {
+    await open()
+    for (const last of [1, 2, 3, 4]) failing.add(`192.0.2.${last}`)
+    await pass(65)
+    expect(new Set(told())).toEqual(new Set(['site_down page down']))
+    expect(notes('endpoint_stays_down')).toEqual([])
+  },
+  SLOW_MS,
+)
+
+test(
+  'a broken path is a note at once, and a ticket that outlasts a drain and the absence of its vantage',
+  async () => {
+    await open()
+    failing.add('sin 192.0.2.1')
+    await pass(1)
+    expect(notes('path_broken')).toEqual([expect.stringContaining('web/fra/192.0.2.1 from sin')])
+    expect(statusHeadline(server.status.summary('')).heading).toBe('Some locations cannot reach an answered address.')
+    await pass(13)
+    expect(told()).toEqual([])
+    await pass(2)
+    await override('web/fra', 'drain')
+    await pass(2)
+    await stopSin()
+    await pass(0.5)
+    fleet.startAgent('sin')
+    await pass(2)
+    expect(told()).toEqual(['path_broken ticket down'])
+    failing.delete('sin 192.0.2.1')
+    await pass(2)
+    expect(told()).toEqual(['path_broken ticket down', 'path_broken ticket up'])
+  },
+  SLOW_MS,
+)
+
+test(
+  'a path is not reported if it has never worked, or if no client gets its address',
+  async () => {
+    await open()
+    failing.add('sin 198.51.100.1').add('sin 192.0.2.5').delete('192.0.2.5')
+    await pass(20)
+    expect([...told(), ...notes('path_broken')]).toEqual([])
+    await override('web/fra', 'drain')
+    await pass(0.5)
+    expect(notes('path_broken')).toEqual([expect.stringContaining('web/iad/198.51.100.1 from sin')])
+  },
+  SLOW_MS,
+)
+
+test(
+  'one dead machine and one broken path are one ticket each, although 1,000 services find them at different times',
+  async () => {
+    await open(1000)
+    failing.add('192.0.2.1').add('sin 192.0.2.2')
+    await pass(64)
+    expect(told()).toEqual(['path_broken ticket down', 'endpoint_stays_down ticket down'])
+    for (const { text } of sent) expect(text).toContain('and 995 more')
+  },
+  SLOW_MS,
+)

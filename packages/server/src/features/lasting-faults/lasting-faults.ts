@@ -1,0 +1,79 @@
+import { type FoundNote, lacksContact } from '@windrose/fleet'
+import { groupBy, TimeSlice } from '@windrose/system'
+import { printFirst } from '@windrose/text'
+import type { Server } from '../../core/server.ts'
+import type { IncidentTracker } from '../incidents/incident-tracker.ts'
+import { BrokenPaths } from './broken-paths.ts'
+import { findDeadEndpoints } from './dead-endpoints.ts'
+import type { EndpointFault } from './endpoint-fault.ts'
+
+/**
+ * Notes the faults that move no client, and so page nobody: a dead machine in a pool that still serves, and an address that only some
+ * vantages have lost. If they last, the feature `notices` sends them as tickets.
+ */
+export function startLastingFaults(server: Server, incidents: IncidentTracker): void {
+  const { fleet, host, lifecycle } = server
+  const paths = new BrokenPaths()
+  const reportDead = addNotes(server, incidents, 'endpoint_stays_down')
+  const reportPaths = addNotes(server, incidents, 'path_broken')
+  const scan = async (): Promise<void> => {
+    // A server that is cut off cannot see a repair either.
+    if (!lacksContact(fleet.contact)) {
+      reportDead(findDeadEndpoints(fleet))
+      reportPaths(await paths.find(fleet, new TimeSlice(host.clock)))
+    }
+    host.clock.after(SCAN_MS, scan)
+  }
+  lifecycle.onRunning(() => void scan())
+}
+
+const SCAN_MS = 4000
+const NAMED = 3
+
+const MESSAGES = {
+  endpoint_stays_down: (names: string): string => `endpoint down: ${names}; repair or remove it`,
+  path_broken: (names: string): string =>
+    `answered address no longer reachable: ${names}; check the routes and firewalls from there`,
+}
+
+/** `status` gets one note for each service. For tickets each fault counts alone, or the restarts of many machines would add up. */
+function addNotes(
+  server: Server,
+  incidents: IncidentTracker,
+  kind: keyof typeof MESSAGES,
+): (faults: readonly EndpointFault[]) => void {
+  let shown: readonly FoundNote[] = []
+  let tickets: readonly FoundNote[] = []
+  server.notes.add(
+    kind,
+    () => shown,
+    () => tickets,
+  )
+  return (faults) => {
+    const isPaged = findPaged(server, incidents)
+    tickets = faults.map((fault) => ({
+      subject: fault.name,
+      about: { services: [fault.service] },
+      message: MESSAGES[kind](fault.name),
+      isSymptom: fault.isDormant || isPaged(fault),
+    }))
+    const untold = faults.filter((_, i) => !tickets[i]!.isSymptom)
+    shown = [...groupBy(untold, ({ service }) => service)].map(([service, own]) => {
+      const names = own.map(({ name }) => name)
+      return { subject: service, about: { services: [service] }, message: MESSAGES[kind](printFirst(names, NAMED)) }
+    })
+  }
+}
+
+/** Whether an incident has the pool of a fault, or the alarm has its service. */
+function findPaged({ fleet }: Server, { open }: IncidentTracker): (fault: EndpointFault) => boolean {
+  const alarmed = new Set(
+    fleet.problems.all.flatMap(({ kind, subject }) => (kind === 'answers_failing' ? subject : [])),
+  )
+  const failed = new Set(
+    open.flatMap(({ site, services }) =>
+      services.flatMap(({ service, now }) => (now === 'over' ? [] : `${service}/${site}`)),
+    ),
+  )
+  return ({ servedBy, site }) => servedBy.some((service) => alarmed.has(service) || failed.has(`${service}/${site}`))
+}

@@ -1,0 +1,131 @@
+import { setTimeout as sleep } from 'node:timers/promises'
+import { KINDS, NOTE_KINDS, PROBLEM_KINDS } from '@windrose/api'
+import { Verdict } from '@windrose/steering'
+import { TestClock } from '../../../../system/src/testing/test-clock.ts'
+import { openFixture } from '../../testing/server.ts'
+import { openTeams, SHOP } from '../../testing/teams.ts'
+
+const RECEIVERS = `notify:
+  - { url: "http://127.0.0.1:1/pager" }
+  - { url: "http://127.0.0.1:1/platform", problems: ticket }
+  - { url: "http://127.0.0.1:1/shop", problems: ticket, team: shop }
+  - { url: "http://127.0.0.1:1/mail", problems: ticket, team: mail }
+`
+
+let [teams, server, clock, sent] = []
+beforeEach(async () => {
+  clock = new TestClock()
+  sent = []
+  const sendNotice = async ({ url }, notice) => void sent.push({ to: url.split('/').at(-1), ...notice })
+  teams = await openTeams([], {}, (config) => openFixture(config + RECEIVERS, { clock, host: { sendNotice } }))
+  server = teams.server
+  for (const address of ['192.0.2.1', '192.0.2.2', '198.51.100.1', '198.51.100.2', '198.51.100.129'])
+    await server.report(address, Verdict.up)
+  // The notifier reads from the disk what was sent before.
+  while (!Number.isFinite(server.notifier.polledAt)) await Promise.all([clock.advance(2000), sleep(2)])
+})
+afterEach(() => teams.close())
+
+const told = (kind) => [...new Set(sent.flatMap((one) => (one.kind === kind ? one.to : [])))].sort().join(' ')
+const seeing = (kind) =>
+  ['mail', 'shop']
+    .filter((team) => {
+      const { problems, notes } = server.status.summary('', team)
+      return [...problems, ...notes].some((one) => one.kind === kind)
+    })
+    .join(' ')
+
+const SERVICE = { services: ['shop'] }
+const TEAM = { team: 'shop' }
+const MACHINE = { machine: '' }
+const ZONE = { zones: ['gslb.example.com.'] }
+/** Only shop has endpoints there. */
+const SITE = { site: 'iad' }
+
+/** What some kinds are about, which receivers get them, and which teams have them in their status. */
+const OWNERS = [
+  [SERVICE, 'pager platform shop', 'shop', 'pool_unreliable lapsed_endpoints_answered dropped_endpoints_answered'],
+  [SERVICE, 'platform shop', 'shop', 'service_unresolved service_drained pool_too_small alias_failing source_failing'],
+  [SERVICE, 'platform shop', 'shop', 'outside_networks certificate_expires guarantee_broken guarantee_unproven'],
+  [SERVICE, 'platform shop', 'shop', 'path_broken endpoint_stays_down'],
+  [{ services: ['b.apps.shop.gslb.example.com'] }, 'platform shop', 'shop', 'host_left_out'],
+  [SERVICE, '', 'shop', 'service_unhealthy unreliable failing_addresses unreached_addresses'],
+  [TEAM, 'platform shop', 'shop', 'revision_lost team_overruled credential_expires'],
+  [{ ...MACHINE, ...TEAM }, 'platform shop', 'shop', 'prober_behind receiver_unusable'],
+  [TEAM, '', 'shop', 'receivers_differ team_unprotected site_removed'],
+  [SITE, 'pager platform', 'shop', 'endpoints_unconfirmed'],
+  [SITE, 'platform', 'shop', 'site_full'],
+  [ZONE, 'pager platform', 'mail shop', 'zone_unresolvable name_servers_unreachable'],
+  [ZONE, 'platform', 'mail shop', 'zone_not_refreshed'],
+  [ZONE, 'platform', '', 'key_ends primary_failing delegation'],
+  [MACHINE, 'pager platform', 'mail shop', 'cut_off'],
+  [MACHINE, 'platform', 'mail shop', 'fleet_not_heard'],
+  [MACHINE, 'platform', '', 'server_lacks_endpoints checks_not_running clock_wrong stores_lost store_refuses'],
+  [MACHINE, 'platform', '', 'witness_lost name_in_use servers_differ revision_not_served orphaned revision_not_saved'],
+  [MACHINE, 'platform', '', 'state_not_saved sources_not_saved tokens_unusable heartbeat_failing migration_failed'],
+  [MACHINE, 'platform', '', 'name_server_unreachable address_missing xdp_unused unexpected_error'],
+  [MACHINE, '', '', 'nothing_to_probe geo_database_old'],
+].flatMap(([about, told, seeing, kinds]) => kinds.split(' ').map((kind) => ({ kind, about, told, seeing })))
+
+/** These come from incidents and the alarm, so their tests have a real outage. */
+const OUTAGES = ['site_down', 'answers_failing', 'isolated']
+
+/** The subject is a service of the other team, so a guess from its text would be wrong. */
+function report(rows) {
+  const all = rows.map(({ kind, about }) => ({
+    kind,
+    about,
+    subject: 'mail',
+    message: 'test',
+    level: 'warn',
+    since: 0,
+  }))
+  const problems = all.filter(({ kind }) => PROBLEM_KINDS.includes(kind))
+  Object.defineProperty(server.fleet.problems, 'all', { value: problems })
+  for (const note of all.filter(({ kind }) => NOTE_KINDS.includes(kind))) server.notes.add(note.kind, () => [note])
+}
+
+test('each kind of problem and note reaches the platform and the team that owns it, and no other team', async () => {
+  expect([...OWNERS.map(({ kind }) => kind), ...OUTAGES].sort()).toEqual(Object.keys(KINDS).sort())
+  report(OWNERS)
+  await clock.advance(4000)
+  // The longest delay is an hour, which is skipped.
+  const now = server.fleet.clock.now.bind(server.fleet.clock)
+  server.fleet.clock.now = () => now() + 3_600_000
+  await clock.advance(60_000)
+  expect(OWNERS.map((one) => ({ ...one, told: told(one.kind), seeing: seeing(one.kind) }))).toEqual(OWNERS)
+  expect(sent.filter(({ kind, severity }) => severity !== KINDS[kind].message)).toEqual([])
+})
+
+test('no team hears of a service, site or zone that only the platform uses', async () => {
+  const rows = [
+    { kind: 'pool_too_small', about: { services: ['web'] } },
+    { kind: 'site_full', about: { site: 'sin' } },
+    { kind: 'zone_not_refreshed', about: { zones: ['lb.example.com.'] } },
+  ]
+  report(rows)
+  await clock.advance(70_000)
+  expect(rows.map(({ kind }) => [told(kind), seeing(kind)])).toEqual(rows.map(() => ['platform', '']))
+})
+
+test.each(OUTAGES)('the page %s about a service reaches the platform and its team, and no other team', async (kind) => {
+  const override = { target: 'shop/fra', action: 'up', for: '1h', reason: 'test' }
+  if (kind === 'answers_failing') await teams.send('own', 'POST /overrides', override)
+  const silent = ['iad', 'sin'].map((vantage) => ({ vantage, name: 'a', kind: 'agent', ageMs: 60_000, body: {} }))
+  if (kind === 'isolated') Object.defineProperty(server.fleet, 'peers', { value: silent })
+  await server.report('198.51.100.1', Verdict.down)
+  await clock.advance(200_000)
+  expect(told(kind)).toBe('pager platform shop')
+})
+
+test("a failing alias and a broken guarantee name their services, and so reach these services' team", async () => {
+  const shop = SHOP.replace(
+    'services:\n',
+    'services:\n  cdn: { policy: failover, pools: { fra: [198.51.100.3], iad: [{ alias: mail.example.net }] } }\n',
+  )
+  await teams.apply({ shop: `${shop}guarantees: [{ service: shop, survives: 1 }]\n` })
+  await teams.send('own', 'POST /overrides', { target: 'shop/iad', action: 'drain', reason: 'test' })
+  const kinds = ['alias_failing', 'guarantee_broken']
+  while (!kinds.every(told)) await Promise.all([clock.advance(2000), sleep(2)])
+  expect(kinds.map((kind) => [told(kind), seeing(kind)])).toEqual(kinds.map(() => ['platform shop', 'shop']))
+})
