@@ -8,6 +8,7 @@ import type { QueryRates } from './entries/server-body.ts'
 import type { SavedInstructions } from './instructions/instructions.ts'
 import type { SavedPushes } from './instructions/pushes.ts'
 import type { RestoredFleet } from './state/read-saved-fleet.ts'
+import type { SavedRoster } from './state/roster.ts'
 import type { SavedUnreliable } from './unreliable/unreliable-pools.ts'
 import type { SavedNewcomers } from './verdicts/newcomers.ts'
 import type { SavedPools } from './verdicts/pool-history.ts'
@@ -26,6 +27,7 @@ export interface SavedFleet extends SavedInstructions {
   readonly unreliable: SavedUnreliable
   readonly prober: ProberMemory | undefined
   readonly exchange: ReplicatorMemory | undefined
+  readonly roster: SavedRoster
   /** Only until the server has heard its fleet, so that the files of earlier releases count as heard. */
   readonly unheard?: true
 }

@@ -31,6 +31,7 @@ import { type ProblemClock, Problems } from './problems/problems.ts'
 import { ServiceProblems, type UnservedSubject } from './problems/service-problems.ts'
 import { makeSavedFleet } from './state/make-saved-fleet.ts'
 import type { RestoredFleet } from './state/read-saved-fleet.ts'
+import { Roster } from './state/roster.ts'
 import { StateSaver } from './state/state-saver.ts'
 import { TableUpdater } from './table/table-updater.ts'
 import type { EndpointIndex } from './verdicts/endpoint-index.ts'
@@ -72,6 +73,7 @@ export class Fleet {
   readonly problems: Problems
   readonly capacity: LoadSharing
   readonly auxiliary: AuxiliaryTargets
+  readonly roster: Roster
   #endpointIndex: EndpointIndex
   #contact: Contact
   #hasHeard: boolean
@@ -133,6 +135,7 @@ export class Fleet {
     this.#peers = new Peers(() => this.#replicator.received)
     this.#voteCounter = new VoteCounter(self, this.#prober, this.#peers)
     this.#parts = new SharedParts(this.#replicator)
+    this.roster = new Roster(options, this.#parts)
     this.auxiliary = new AuxiliaryTargets(this, this.#targets, this.#prober, this.#peers)
     const onReceived = (): void => this.#saver.noteMinorChange()
     this.#uptimes = new PeerUptimes(clock)
@@ -223,6 +226,7 @@ export class Fleet {
     const situation = { ...this.#voteCounter.count(this, peers, now), contact, now, timeMs }
     const { changes, mustSave } = this.#table.update(this, situation)
     // Answers follow the new table from here on. The rest informs the disk, the operators and the other servers.
+    if (this.roster.update(this.#replicator.received, peers, now, timeMs)) this.#saver.noteMinorChange()
     if (mustSave) this.#saver.noteVerdictChange()
     else if (changes.length > 0) this.#saver.noteMinorChange()
     if (changes.length > 0) this.#options.onVerdictChanges?.(changes)
@@ -306,7 +310,7 @@ export class Fleet {
     return this.#options.stores.length > 0
   }
 
-  /** All other processes that are known from the stores. */
+  /** All other processes that are known from the stores. `roster` also has those that the stores have forgotten. */
   get peers(): readonly Peer[] {
     return this.#voteCounter.peers
   }

@@ -6,6 +6,7 @@ import { addGray, behindFirewalls } from './subjects/gray/histories.ts'
 import { initFleet } from './subjects/gray/init-fleet.ts'
 import { healthHistory, lasting } from './subjects/health/histories.ts'
 import { addWeb } from './subjects/health/services.ts'
+import { FORGOTTEN_MS, lostMember } from './subjects/members/lost-member.ts'
 import { NoticeJudge } from './subjects/notices/judge-notices.ts'
 import { type Notice, PAGED_MS } from './subjects/notices/notice.ts'
 import { deployStep } from './subjects/pipelines/deploy.ts'
@@ -26,6 +27,14 @@ export const TRIGGERS: Readonly<Record<string, () => History>> = {
         spell([AMS], 'erring', 28),
       ]),
     ),
+  'member-lost-for-weeks': () => {
+    const history = lostMember({ kind: 'killed', at: 'ns3' }, FORGOTTEN_MS + 50_000)
+    history.steps.push(
+      ...['ns1', 'ns2'].map((at) => faultStep({ kind: 'stopped', at }, FORGOTTEN_MS, 2000)),
+      faultStep({ kind: 'wiped', at: 'ns2' }, FORGOTTEN_MS + 25_000, 2000),
+    )
+    return history
+  },
   'only-store-burns': () => ({
     ...healthHistory(1, layoutOf(['ams', 'ord', 'sin'], { stores: ['ams'], isSigned: false }), [
       faultStep({ kind: 'burn', at: 'ams' }, WARM_MS),

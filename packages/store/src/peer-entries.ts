@@ -209,12 +209,21 @@ export class PeerEntries {
     return { entries, unknown, awaited }
   }
 
+  /** Forgets writers that were removed from the fleet's keys. */
+  dropRemoved(caches: readonly StoreCache[], isMember: (key: string) => boolean): void {
+    for (const key of this.#known.keys()) {
+      if (isMember(key)) continue
+      this.#known.delete(key)
+      for (const cache of caches) cache.delete(key)
+    }
+  }
+
   /** Forgets writers that are in no store any more. */
-  tidy(caches: readonly StoreCache[], isMember: (key: string) => boolean, now: number): void {
+  tidy(caches: readonly StoreCache[], now: number): void {
     for (const [key, { receivedAt }] of this.#known) {
       const isGone =
         caches.length > 0 && caches.every((cache) => cache.has(key) && cache.get(key)!.octets === undefined)
-      if (!isMember(key) || (isGone && now - receivedAt > GONE_MS)) this.#known.delete(key)
+      if (isGone && now - receivedAt > GONE_MS) this.#known.delete(key)
     }
     for (const cache of caches) for (const key of cache.keys()) if (!this.#known.has(key)) cache.delete(key)
   }

@@ -12,7 +12,7 @@ import {
 } from '@windrose/system'
 import { EntrySigner } from './entry-signer.ts'
 import { OwnEntry } from './own-entry.ts'
-import { PeerEntries, type PeerEntry } from './peer-entries.ts'
+import { PeerEntries, type PeerEntry, type StoreCache } from './peer-entries.ts'
 import { Predecessor } from './predecessor.ts'
 import type { Store } from './store.ts'
 import { type SessionContext, StoreSession } from './store-session.ts'
@@ -166,7 +166,9 @@ export class Replicator {
    */
   async beat(): Promise<void> {
     const count = this.#beats++
-    if (count % MINUTE_BEATS === 0) this.#tidy()
+    const caches = this.#sessions.map(({ cache }) => cache)
+    this.#entries.dropRemoved(caches, (key) => this.#isMember(key))
+    if (count % MINUTE_BEATS === 0) this.#tidy(caches)
     this.#own.renew()
     await Promise.all(this.#sessions.map((session) => session.beat(count)))
     if (!this.isDisplaced) return
@@ -213,13 +215,9 @@ export class Replicator {
     return trusted && [...trusted.keys()].filter((key) => this.#isMember(key))
   }
 
-  #tidy(): void {
+  #tidy(caches: readonly StoreCache[]): void {
     const { clock, sign, trust } = this.#options
-    this.#entries.tidy(
-      this.#sessions.map(({ cache }) => cache),
-      (key) => this.#isMember(key),
-      clock.monotonicMs(),
-    )
+    this.#entries.tidy(caches, clock.monotonicMs())
     const [own, trusted] = [sign?.(), trust?.()]
     const isTrusted = own && trusted?.get(this.#key)?.some((key) => printPublicKey(key) === printPublicKey(own))
     if (trusted === undefined || isTrusted) return

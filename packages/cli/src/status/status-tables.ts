@@ -1,6 +1,6 @@
 import type { OverridesBody, SiteBody, StatusBody } from '@windrose/api'
 import { actionWords, isDown, printBuild } from '@windrose/api'
-import { printWholePercent } from '@windrose/text'
+import { printSpan, printWholePercent } from '@windrose/text'
 import { age, paint, table } from '../output.ts'
 import { printTime } from '../times.ts'
 
@@ -57,7 +57,8 @@ function stateText(state: StatusBody['agents'][number]['state']): string {
 }
 
 function printLastHeard(secondsAgo: number | null): string {
-  return secondsAgo === null ? '-' : `${secondsAgo.toFixed(1)} s ago`
+  if (secondsAgo === null) return '-'
+  return secondsAgo < 3600 ? `${secondsAgo.toFixed(1)} s ago` : `${printSpan(secondsAgo * 1000)} ago`
 }
 
 /** The health of each site that has endpoints, the worst first; empty if there are none. */

@@ -23,6 +23,7 @@ export type PartName =
   | 'revisions'
   | 'horizon'
   | 'readings'
+  | 'missed'
   | LevelName<'lists' | 'wants' | 'votes'>
 
 interface PartKind {
@@ -76,6 +77,8 @@ export const PARTS: Readonly<Record<PartName, PartKind>> = {
   horizon: { writers: 'servers', maxOctets: MIB },
   // What the server reads in files of endpoints and SRV names.
   readings: { writers: 'servers', maxOctets: 32 * MIB },
+  // The members that the server remembers, and the stores do not.
+  missed: { writers: 'servers', maxOctets: MIB },
   // The lists of sources, the targets that only their endpoints have, and the results of these.
   ...levelParts('lists', { writers: 'servers', maxOctets: 32 * MIB }),
   ...levelParts('wants', { writers: 'servers', ...AGENT_PARTS.wantsa }),

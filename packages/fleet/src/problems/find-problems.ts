@@ -5,6 +5,7 @@ import type { LoadSharing } from '../capacity/load-sharing.ts'
 import type { ServerBody } from '../entries/server-body.ts'
 import type { FleetOptions } from '../fleet-options.ts'
 import type { Pushes } from '../instructions/pushes.ts'
+import type { Roster } from '../state/roster.ts'
 import type { EndpointIndex } from '../verdicts/endpoint-index.ts'
 import type { Peer } from '../verdicts/peers.ts'
 import type { Verdicts } from '../verdicts/verdicts.ts'
@@ -16,6 +17,7 @@ import type { FoundProblem, ProblemClock } from './problems.ts'
 interface FleetState {
   readonly endpointIndex: EndpointIndex
   readonly peers: readonly Peer[]
+  readonly roster: Roster
   readonly verdicts: Verdicts
   readonly votes: Votes
   readonly pushes: Pushes
@@ -47,7 +49,8 @@ export function findProblems(
       namespace,
       isCut: own.cut,
       isDisplaced,
-      peers,
+      peers: fleet.roster.members,
+      silentMs: (key) => clock.timeMs() - (fleet.roster.heardAt(key) ?? clock.timeMs()),
       basis: votes.basis,
       now: clock.now(),
     }),

@@ -2,7 +2,7 @@ import type { ProblemKind } from '@windrose/api'
 import { hasSameSettings } from '@windrose/config'
 import { BEAT_MS, SILENCE_MS, type Votes } from '@windrose/health'
 import type { Store } from '@windrose/store'
-import { printSpan } from '@windrose/text'
+import { printAge, printSpan } from '@windrose/text'
 import type { SiteUse } from '../capacity/load-sharing.ts'
 import type { ServerBody } from '../entries/server-body.ts'
 import { sourcesDiffer } from '../keyed/source-digest.ts'
@@ -16,6 +16,8 @@ export interface FleetSituation {
   readonly isCut: boolean
   readonly isDisplaced: boolean
   readonly peers: readonly Peer[]
+  /** For how long a peer is known to be silent, including the time before this process started. */
+  readonly silentMs: (key: string) => number
   readonly basis: Votes['basis']
   /** Milliseconds of LivedClock. */
   readonly now: number
@@ -65,12 +67,12 @@ const BASIS: Readonly<Record<Votes['basis'], string>> = {
   nobody: 'keeping the last verdicts',
 }
 
-function lostPeers({ peers }: FleetSituation): readonly FoundProblem[] {
-  return peers.flatMap(({ kind, vantage, name, isAlive, ageMs, knownMs, body }): FoundProblem[] => {
+function lostPeers({ peers, silentMs }: FleetSituation): readonly FoundProblem[] {
+  return peers.flatMap(({ key, kind, vantage, name, isAlive, ageMs, knownMs, body }): FoundProblem[] => {
     const subject = `${vantage}/${name}`
     // It may have been lost before this process started.
     if (!isAlive && (Number.isFinite(ageMs) || knownMs >= SILENCE_MS + BEAT_MS)) {
-      const last = Number.isFinite(ageMs) ? printSpan(ageMs) : `over ${printSpan(knownMs)}`
+      const last = Number.isFinite(ageMs) ? printSpan(ageMs) : `over ${printAge(Math.max(knownMs, silentMs(key)))}`
       return [
         {
           level: 'warn',

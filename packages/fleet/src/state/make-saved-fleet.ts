@@ -6,6 +6,7 @@ import type { Pushes } from '../instructions/pushes.ts'
 import type { ProblemClock } from '../problems/problems.ts'
 import type { EndpointIndex } from '../verdicts/endpoint-index.ts'
 import type { Verdicts } from '../verdicts/verdicts.ts'
+import type { Roster } from './roster.ts'
 
 interface FleetView {
   readonly clock: ProblemClock
@@ -13,6 +14,7 @@ interface FleetView {
   readonly pushes: Pushes
   readonly capacity: LoadSharing
   readonly endpointIndex: EndpointIndex
+  readonly roster: Roster
   readonly hasHeard: boolean
 }
 
@@ -36,6 +38,7 @@ export function* makeSavedFleet(
     shares: fleet.capacity.state,
     prober: prober.memory(),
     exchange: replicator.memory(),
+    roster: fleet.roster.saved,
     ...(fleet.hasHeard ? {} : { unheard: true }),
   }
 }

@@ -24,6 +24,7 @@ export interface RestoredFleet {
   readonly resolved?: unknown
   readonly pushes?: unknown
   readonly shares?: unknown
+  readonly roster?: unknown
   readonly unheard?: unknown
 }
 
@@ -85,6 +86,7 @@ const SAVED_FLEET = z.object({
   resolved: UNCHECKED,
   pushes: UNCHECKED,
   shares: UNCHECKED,
+  roster: UNCHECKED,
   unheard: UNCHECKED,
 })
 

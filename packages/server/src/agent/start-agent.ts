@@ -131,7 +131,7 @@ export function startAgent(setup: AgentSetup): Agent {
       stopBeating()
       await save()
       await prober.stop()
-      // `left: true` tells servers that the agent was stopped on purpose, so they do not report it as lost.
+      // `left: true` tells servers that the agent was stopped on purpose, so they do not miss it for a day.
       await replicator.stop({ left: true })
     },
   }

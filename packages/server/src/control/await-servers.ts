@@ -27,7 +27,7 @@ export function listServers<T extends Instruction>(
 ): EffectBody['servers'] {
   const have = [id]
   const missing: string[] = []
-  for (const { key, vantage, name } of fleet.peers.filter(({ kind }) => kind === 'server')) {
+  for (const { key, vantage, name } of fleet.roster.members.filter(({ kind }) => kind === 'server')) {
     const names = hasIt(set.at(key)) ? have : missing
     names.push(`${vantage}/${name}`)
   }

@@ -25,7 +25,7 @@ export const FLEET_METRICS: readonly Metric<Server>[] = [
     help: 'Other servers and agents known from the stores, by vantage and state.',
     collect: ({ fleet }) => {
       const samples = new Map<string, MetricSample & { value: number }>()
-      for (const peer of fleet.peers) {
+      for (const peer of fleet.roster.members) {
         const { kind, vantage } = peer
         for (const state of STATES) {
           const key = `${kind} ${vantage} ${state}`

@@ -117,11 +117,13 @@ function serversWith(server: Server, { id }: Override): DrainBody['servers'] {
   return listServers(server, server.fleet.overrides, ({ made }) => made.has(id))
 }
 
-/** A silent server may still answer queries. This is known before any client is moved. */
-function findSilent({ peers, hasCaughtUp, contact }: Fleet): string | undefined {
+/** A silent server may still answer queries, also after months. This is known before any client is moved. */
+function findSilent({ roster, hasCaughtUp, contact }: Fleet): string | undefined {
   if (!hasCaughtUp || lacksContact(contact)) return 'this server has no contact with the fleet; see "windrose status"'
   return printUnreached(
-    peers.flatMap(({ kind, isAlive, vantage, name }) => (kind === 'server' && !isAlive ? `${vantage}/${name}` : [])),
+    roster.members.flatMap(({ kind, isAlive, vantage, name }) =>
+      kind === 'server' && !isAlive ? `${vantage}/${name}` : [],
+    ),
   )
 }
 
