@@ -28,6 +28,8 @@ export interface SavedFleet extends SavedInstructions {
   readonly prober: ProberMemory | undefined
   readonly exchange: ReplicatorMemory | undefined
   readonly roster: SavedRoster
+  /** When a process that had read the stores last saved the state, in epoch milliseconds. Release 0.5.0 does not save it. */
+  readonly currentAt: number | undefined
   /** Only until the server has heard its fleet, so that the files of earlier releases count as heard. */
   readonly unheard?: true
 }

@@ -199,6 +199,11 @@ export class Fleet {
     return this.#hasCaughtUp
   }
 
+  /** When the state was last up to date, in epoch milliseconds. A start that reads no store does not make it younger. */
+  get currentAt(): number | undefined {
+    return this.#hasCaughtUp ? this.clock.timeMs() : this.#options.saved?.currentAt
+  }
+
   /** Calls `run` when `hasCaughtUp` turns true. */
   onCaughtUp(run: () => void): void {
     this.#onCaughtUp.push(run)
@@ -353,17 +358,14 @@ export class Fleet {
   countUnseen(): number {
     return countTargets(this.#endpointIndex, this.votes.global, this.details()).unseen
   }
-
   /** A digest of all verdicts that this server steers by. */
   get digest(): string {
     return digestOf(this.#endpointIndex)
   }
-
   /** A digest of the endpoints of sources, for `sourcesDiffer`. */
   get sourceDigest(): string {
     return this.#announcer.sourceDigest.text
   }
-
   /** The present state to save for the next start. */
   get state(): SavedFleet {
     return this.#saver.state

@@ -15,6 +15,7 @@ interface FleetView {
   readonly capacity: LoadSharing
   readonly endpointIndex: EndpointIndex
   readonly roster: Roster
+  readonly currentAt: number | undefined
   readonly hasHeard: boolean
 }
 
@@ -39,6 +40,7 @@ export function* makeSavedFleet(
     prober: prober.memory(),
     exchange: replicator.memory(),
     roster: fleet.roster.saved,
+    currentAt: fleet.currentAt,
     ...(fleet.hasHeard ? {} : { unheard: true }),
   }
 }

@@ -25,6 +25,7 @@ export interface RestoredFleet {
   readonly pushes?: unknown
   readonly shares?: unknown
   readonly roster?: unknown
+  readonly currentAt?: number | undefined
   readonly unheard?: unknown
 }
 
@@ -87,6 +88,7 @@ const SAVED_FLEET = z.object({
   pushes: UNCHECKED,
   shares: UNCHECKED,
   roster: UNCHECKED,
+  currentAt: z.number().optional().catch(undefined),
   unheard: UNCHECKED,
 })
 

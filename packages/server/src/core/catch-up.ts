@@ -1,6 +1,7 @@
 import { type Fleet, type FoundProblem, THIS_SERVER } from '@windrose/fleet'
 import { awaitsFleet, type FleetHearing, isOutdated, type OpenedSources, type Served } from '@windrose/snapshot'
 import { type Value, within } from '@windrose/system'
+import { printSpan } from '@windrose/text'
 import type { Lifecycle } from './lifecycle.ts'
 import type { Readiness } from './readiness.ts'
 
@@ -51,6 +52,13 @@ export class CatchUp {
   /** Whether this process answers with what the stores had at its start. */
   get isServed(): boolean {
     return this.#isServed
+  }
+
+  /** Why the first answer waits even for stores that seem lost, if so. A running server saves its state every five minutes. */
+  get oldState(): string | undefined {
+    const { clock, currentAt } = this.#core.fleet
+    const ageMs = currentAt === undefined ? 0 : clock.timeMs() - currentAt
+    return ageMs < OLD_MS ? undefined : `the saved state is ${printSpan(ageMs)} old`
   }
 
   /** Adds work that begins when the stores were read, such as serving or saving what they had. Works run in turn. */
@@ -106,4 +114,5 @@ export class CatchUp {
 
 /** Hosts that keep coming, or that cannot be compiled, must not hold back the others for ever. */
 const SERVING_MS = 30_000
+const OLD_MS = 2 * 86_400_000
 const POLL_MS = 200

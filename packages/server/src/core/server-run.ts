@@ -21,7 +21,10 @@ export class ServerRun {
     this.#answering = answering
     this.#onUpdate = onUpdate
     this.#atStart = server.served.current.compiled.configuration
-    server.readiness.waitFor('answering', () => 'DNS: not answering queries yet')
+    server.readiness.waitFor('answering', () => {
+      const { oldState } = server.catchUp
+      return `DNS: not answering queries yet${oldState === undefined ? '' : `: ${oldState}, waiting for a store`}`
+    })
     // Only now, because the first write recalls the parts that the features have shared.
     void server.fleet.beat()
   }
@@ -96,6 +99,8 @@ export class ServerRun {
 const POLL_MS = 10
 const BEAT_POLLS = 10
 const READING_MS = 15_000
+/** With the 30 s that serving the fleet's state may take, this stays below the 90 s that systemd allows for a start. */
+const OLD_STATE_MS = 45_000
 
 /** First probes are spread over a second at most; in addition, each may take its whole timeout. */
 const FIRST_SPREAD_MS = 1250
@@ -109,19 +114,23 @@ function firstVerdictsMs(probeTargets: Fleet['endpointIndex']['targets']): numbe
 
 /**
  * Resolves when every target has a result and the stores were read, after a time limit, or when `isOver` returns true. It waits
- * longer to catch up with a store that answers. If another server disagrees with its checks, it also waits to hear that one.
+ * longer to catch up with a store that answers, or with any store if its state is days old. If another server disagrees with its
+ * checks, it also waits to hear that one.
  */
-async function firstVerdicts({ fleet, catchUp, host: { clock } }: Server, isOver: () => boolean): Promise<void> {
+async function firstVerdicts({ fleet, catchUp, log, host: { clock } }: Server, isOver: () => boolean): Promise<void> {
   const verdictsEnd = (): number => clock.monotonicMs() + firstVerdictsMs(fleet.endpointIndex.targets)
   let [end, { revision }] = [verdictsEnd(), fleet.endpointIndex.configuration]
-  const readingEnd = clock.monotonicMs() + READING_MS
+  const { oldState } = catchUp
+  const isOld = oldState !== undefined
+  if (isOld) log.warn({ event: 'state_old' }, `${oldState}: waiting up to ${OLD_STATE_MS / 1000} s for a store`)
+  const readingEnd = clock.monotonicMs() + (isOld ? OLD_STATE_MS : READING_MS)
   const isWaiting = (): boolean => {
     // The revision in force brings targets of its own.
     if (revision !== fleet.endpointIndex.configuration.revision)
       [end, { revision }] = [verdictsEnd(), fleet.endpointIndex.configuration]
     if (clock.monotonicMs() < end && (fleet.countUnseen() > 0 || !fleet.replicator.hasReadStores)) return true
     if (catchUp.isServed) return false
-    return fleet.hasCaughtUp || (clock.monotonicMs() < readingEnd && fleet.replicator.reachesStore)
+    return fleet.hasCaughtUp || (clock.monotonicMs() < readingEnd && (isOld || fleet.replicator.reachesStore))
   }
   for (let i = 1; (isWaiting() || fleet.expectsDissent) && !isOver(); i++) {
     // The first beat came before the connections to the stores.

@@ -6,6 +6,7 @@ import { FLEET } from '../../world/faults.ts'
 import { layoutOf } from '../../world/layout.ts'
 import { resolve, SECONDARIES, transfer } from '../../world/resolver.ts'
 import { call, read } from '../../world/user.ts'
+import { passDays } from '../sources/days.ts'
 import { START } from './start.ts'
 
 async function playWith(steps: Step[], layout = layoutOf(['ams', 'ord'], { isSigned: false })) {
@@ -87,4 +88,23 @@ test.each([
   const layout = layoutOf(['ams'], { stores, isSigned: false })
   await playWith([faultStep({ kind: 'lost', at: 'store2' }, 0), look(6000, seen, 'ns1')], layout)
   expect(seen).toEqual([{ ...HEARD, open: 'NOERROR,NXDOMAIN,NXDOMAIN,NXDOMAIN', copy: 0 }])
+})
+
+test.each([
+  ['a day old answers at once without a store', 1, undefined, [true, true, true]],
+  ['days old waits for a store, and answers when one comes', 3, 30_000, [false, true, true]],
+  ['days old answers in the end although no store comes', 3, undefined, [false, false, true]],
+])('a server whose state is %s', async (_, days, lostMs, expected) => {
+  const answers = []
+  const steps = [
+    faultStep({ kind: 'storeless', at: FLEET }, 9000, lostMs),
+    // This saves the state again, which must not make it young.
+    faultStep({ kind: 'stopped', at: 'ns2' }, 16_000, 2000),
+    ...[30_000, 50_000, 68_000].map((atMs) =>
+      at(atMs, (world) => answers.push(resolve(world.server('ns2'), 'fixed', Rtype.A)?.rcode === 'NOERROR')),
+    ),
+  ]
+  passDays({ steps }, 8000, days)
+  await playWith(steps)
+  expect(answers).toEqual(expected)
 })
