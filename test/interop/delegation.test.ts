@@ -269,10 +269,14 @@ test('a server with server.check_delegation lists wrong delegations as problems'
   const served = { current: { compiled: { ...compiled, configuration } }, followFiles: () => undefined }
   const clock = new TestClock()
   const dns = { ask: (question) => realDnsClient.ask({ ...question, port }) }
+  const found = new Map()
+  const unsaved = { stateFile: () => ({ load: () => undefined }), lifecycle: { ownsState: { current: false } } }
   const problems = await new Promise<readonly { level: string; message: string }[]>((resolve) => {
-    startDelegation({ host: { clock, dns }, served, fleet: { problems: { set: (_, found) => resolve(found) } } })
+    const set = (kind, list) => (kind === 'delegation' ? resolve(list) : found.set(kind, list))
+    startDelegation({ ...unsaved, host: { clock, dns }, served, fleet: { problems: { set, all: [] } } })
     void clock.advance(60_000)
   })
   expect(problems.filter(({ level }) => level === 'error')).toHaveLength(7)
+  expect(found.get('zone_unresolvable')).toMatchObject([{ subject: 'wrongds.example.' }])
   expect(problems.find(({ message }) => message.includes('no DS record of the parent'))).toBeDefined()
 })

@@ -73,7 +73,7 @@ export function startFeatures(options: ServerOptions): { readonly run: ServerRun
   const alarms = startAlarm(server, (endpoint) => server.fleet.verdicts.isOnTrial(endpoint)) // answers that fail their probes
   startLastingFaults(server, incidents) // dead machines and broken paths that move no client
   const status = startStatus(server, incidents, readEnds) // the status, and the views of the dashboard
-  startNameServers(server, status.dashboards) // queries the name servers from all vantages
+  startNameServers(server, status.dashboards, traffic) // queries the name servers from all vantages
   const notifier = startNotices(server, { incidents, recorder, alarms, history, status }) // pages and webhooks
   startHeartbeats(server, notifier) // calls dead man's switches
 

@@ -92,6 +92,13 @@ test.each<[string, Headline, boolean, string, string]>([
     '.',
   ],
   [
+    'a delegation is gone',
+    answer({ sites, problems: problem('zone_unresolvable', 'example.com.') }),
+    true,
+    'A zone does not resolve.',
+    '.',
+  ],
+  [
     'a site is drained',
     answer({ sites, overrides: [drain] as unknown as StatusBody['overrides'] }),
     false,

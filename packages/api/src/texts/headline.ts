@@ -43,6 +43,8 @@ export function statusHeadline(status: Summary): Headline {
   }
   const [hidden] = ofKind('name_servers_unreachable')
   if (hidden !== undefined) return afterOutage(status, 'the name servers cannot be reached', describeProblem(hidden))
+  const [unresolvable] = ofKind('zone_unresolvable')
+  if (unresolvable !== undefined) return afterOutage(status, 'a zone does not resolve', describeProblem(unresolvable))
   /** Perhaps only the checks are wrong, or the network of this server. */
   const neverUp = status.services.filter(({ endpoints: { unknown, total } }) => total > 0 && unknown === total)
   const neverUpNames = new Set(neverUp.map(({ name }) => name))

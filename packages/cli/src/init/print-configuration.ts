@@ -71,7 +71,7 @@ state_dir: state`
 
 const CHECK_DS = `
 server:
-  # Asks the parent zone for its DS records. "windrose status" has an error if they do not match the zone's keys.
+  # Asks the parent zone for its NS and DS records. A lost delegation or a broken chain of trust is a page.
   check_ds: 5m
 `
 

@@ -159,7 +159,7 @@ export const serverSchema = z
     check_ds: durationBetween(60_000, 604_800_000)
       .optional()
       .describe(
-        'How often the server compares the DNSSEC keys of each zone with the DS records in the parent zone. `windrose status` shows a broken chain of trust as an error. `windrose init` sets this key to `5m`. If you set `check_delegation`, the server ignores `check_ds`, because the test of the delegation also compares the DS records. Default: never.',
+        'How often the server compares the DNSSEC keys of each zone with the DS records in the parent zone. A broken chain of trust is an error and a page, and so is a delegation that existed and is gone. `windrose init` sets this key to `5m`. If you set `check_delegation`, the server ignores `check_ds`, because the test of the delegation also compares the DS records. Default: never.',
       ),
   })
   .prefault({})

@@ -31,14 +31,18 @@ export interface DelegationReport {
 /**
  * Compares the delegation of a zone with the configuration: asks the parent, and every name server that it names, for NS, glue
  * and DS records, and checks their answers over UDP and TCP. Returns the servers that were asked. Rejects if no name server of
- * the parent answers.
+ * the parent answers. `answered` is what the parent has, if it was just asked.
  */
-export async function checkDelegation(zone: DelegatedZone, options: DelegationOptions): Promise<DelegationReport> {
+export async function checkDelegation(
+  zone: DelegatedZone,
+  options: DelegationOptions,
+  answered?: Delegation,
+): Promise<DelegationReport> {
   const { dns, clock } = options.host
   const { port = 53 } = options
   const { apex, zones, sample } = zone
   const resolvers = resolversOf(options)
-  const delegation = await askParent(apex, options)
+  const delegation = answered ?? (await askParent(apex, options))
   const own = recordsAt(zones, apex, Rtype.NS)
   if (delegation.hosts.length === 0) {
     const hint = `add there: ${[...own.map(printNs), ...glueLines(zone, own.map(hostOf))].join('; ')}`
@@ -72,17 +76,29 @@ export async function checkDelegation(zone: DelegatedZone, options: DelegationOp
   }
 }
 
-/** The records that the parent has for a zone. Rejects if no name server of the parent answers. */
-export async function askParent(apex: Name, options: DelegationOptions): Promise<Delegation> {
+/**
+ * The records that the parent has for a zone. If it has several name servers, they are asked until one gives an answer that
+ * `isEnough`. Rejects if none does.
+ */
+export async function askParent(
+  apex: Name,
+  options: DelegationOptions,
+  isEnough: (answer: Delegation) => boolean = () => true,
+): Promise<Delegation> {
   const { host, parent, port = 53 } = options
   if (parent !== undefined) return readDelegation(host.dns, apex, parent)
   const resolvers = resolversOf(options)
-  const names = await findParent(apex, resolvers)
+  // Resolvers shuffle the names. A parent whose servers differ must not give another result at each check.
+  const names = (await findParent(apex, resolvers)).toSorted((a, b) => printName(a).localeCompare(printName(b)))
   if (names.length === 0) throw new Error('the parent zone has no name server')
   return askInTurn(host.clock, names, async (name) => {
     const addresses = await resolveHost(name, resolvers)
     if (addresses.length === 0) throw new Error(`${printName(name)}, a name server of the parent zone, has no address`)
-    return askInTurn(host.clock, addresses, (address) => readDelegation(host.dns, apex, { address, port }))
+    const answer = await askInTurn(host.clock, addresses, (address) =>
+      readDelegation(host.dns, apex, { address, port }),
+    )
+    if (names.length === 1 || isEnough(answer)) return answer
+    throw new Error(`no other name server of the parent zone agrees with ${printName(name)}`)
   })
 }
 
@@ -119,7 +135,7 @@ function askInTurn<Server>(
 
 const HEAD_START_MS = 1000
 
-function resolversOf({ host, resolvers }: DelegationOptions): Resolvers {
+export function resolversOf({ host, resolvers }: DelegationOptions): Resolvers {
   return new Resolvers(host.dns, resolvers, { timeoutMs: RESOLVER_MS })
 }
 
@@ -185,7 +201,8 @@ function checkAddresses(
   return [{ level: 'warn', message, hint: `the glue should be: ${glueLines(zone, [host]).join('; ')}` }]
 }
 
-function addressesOf({ zones }: DelegatedZone, host: Name): readonly string[] {
+/** The addresses that the served zones have for a host. */
+export function addressesOf({ zones }: DelegatedZone, host: Name): readonly string[] {
   return [Rtype.A, Rtype.AAAA].flatMap((rtype) => addressesIn(recordsAt(zones, host, rtype)))
 }
 

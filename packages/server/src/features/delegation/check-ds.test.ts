@@ -3,7 +3,7 @@ import { buildZone, linkZones } from '@windrose/zone'
 import type { KeyTimes } from '../../../../config/src/dnssec/key-times.ts'
 import { makeZoneKey, type ZoneKey } from '../../../../config/src/dnssec/zone-key.ts'
 import { dsRdata, signingOf } from '../../../../config/src/dnssec/zone-signing.ts'
-import { checkDs } from './check-ds.ts'
+import { breaksChain, checkDs } from './check-ds.ts'
 
 const apex = readName('example.org.') as Name
 const NOW = Date.UTC(2026, 0, 10) / 1000
@@ -17,16 +17,18 @@ const ofOtherProvider = makeKey({})
 /** The levels and messages for a zone near the end of a rollover, by the keys that the parent's DS records name. */
 const check = (...named: readonly ZoneKey[]): readonly string[] => checkWith('', named)
 
-function checkWith(more: string, named: readonly ZoneKey[], wrongOctet = -1): readonly string[] {
+function zoneWith(more: string) {
   const { signer, records } = signingOf(apex, [old, next], NOW)!
   const foreign = { ...records[0]!, rdata: ofOtherProvider.dnskey }
   const text = `$TTL 60\n@ SOA ns1 host 1 1h 15m 1w 30\n@ NS ns1\n${[...records, foreign].map(printRr).join('\n')}\n${more}`
   const { records: all } = readMasterFile({ file: 'zone', text, origin: apex })
   const { zone } = buildZone({ apex, records: all, steered: [], position: all[0]!.position, isSigned: true })
+  return { apex, zones: linkZones([zone!]), signer }
+}
+
+function checkWith(more: string, named: readonly ZoneKey[], wrongOctet = -1): readonly string[] {
   const ds = named.map((key) => dsRdata(apex, key).map((octet, i) => (i === wrongOctet ? octet ^ 1 : octet)))
-  return checkDs(ds, { apex, zones: linkZones([zone!]), signer }, NOW).map(
-    ({ level, message, hint }) => `${level} ${message}: ${hint}`,
-  )
+  return checkDs(ds, zoneWith(more), NOW).map(({ level, message, hint }) => `${level} ${message}: ${hint}`)
 }
 
 test('a DS record of the key that stays is right, also beside others', () => {
@@ -59,4 +61,13 @@ test('the advice for keys that no DS record names begins with copying the right 
 test('a parent without a DS record is right only if the zone asks for that with a CDS record', () => {
   expect(check()).toEqual([expect.stringMatching(/^warn .* the parent has no DS record/)])
   expect(checkWith('@ CDS 0 0 0 00\n', [])).toEqual([])
+})
+
+test('no step of a rollover breaks the chain, but a foreign key alone does', () => {
+  const breaks = (keys) =>
+    breaksChain(
+      keys.map((key) => dsRdata(apex, key)),
+      zoneWith(''),
+    )
+  expect([[], [old], [old, next], [next], [ofOtherProvider]].map(breaks)).toEqual([false, false, false, false, true])
 })

@@ -51,6 +51,11 @@ export function checkDs(
 
 const WARNED_SECONDS = 30 * 86_400
 
+/** Whether validating resolvers refuse the zone now. They ignore DS records with an unknown digest type (RFC 6840 section 5.2). */
+export function breaksChain(ds: readonly Uint8Array[], { apex, zones, signer }: DelegatedZone): boolean {
+  return ds.some((one) => one[3]! in DIGESTS) && trustedUntil(ds, apex, entryKeysOf(zones, apex, signer)) === 0
+}
+
 /** Epoch seconds at which the last key that a DS record names leaves the zone. 0 if none is named, Infinity if one stays. */
 export function trustedUntil(ds: readonly Uint8Array[], apex: Name, keys: readonly EntryKey[]): number {
   const named = keys.filter(({ dnskey }) => ds.some((one) => isOfKey(one, apex, dnskey)))

@@ -4,34 +4,56 @@ import type { FoundProblem } from '@windrose/fleet'
 import { entryKeysOf, ownDs } from '@windrose/snapshot'
 import type { Cancel } from '@windrose/system'
 import type { Server } from '../../core/server.ts'
-import { askParent, checkDelegation, type DelegationOptions } from './check-delegation.ts'
-import { checkDs } from './check-ds.ts'
+import { checkDelegation, type DelegationOptions } from './check-delegation.ts'
+import { breaksChain, checkDs } from './check-ds.ts'
 import type { DelegatedZone, DelegationFinding } from './delegated-zone.ts'
+import type { Delegation } from './read-delegation.ts'
+import { isServedBy, readStanding, type Standing } from './read-standing.ts'
+import { Standings } from './standings.ts'
 
 /**
  * Compares each zone with what its parent has: all of it at the interval `server.check_delegation`, or else only the DS records at
  * the interval `server.check_ds`. Without both, no query is sent. The findings are listed as problems while they last.
+ * A zone whose delegation is gone, or whose chain of trust is broken, is `zone_unresolvable`.
  */
 export function startDelegation(server: Server): void {
   const { host, served, fleet } = server
   let cancel: Cancel | undefined
   let followed: { readonly schedule: string; readonly keys: string } | undefined
   let known: Findings = new Map()
+  const standings = new Standings(server)
+
+  function reportStandings(found?: ReadonlyMap<string, Standing>): void {
+    const { zones, server: settings } = served.current.compiled.configuration
+    const isOn = (settings.checkDelegationMs ?? settings.checkDsMs) !== undefined
+    standings.update(isOn ? zones.map(({ apex }) => apex) : [], found)
+    fleet.problems.set('zone_unresolvable', standings.problems)
+  }
 
   function checkAfter(ms: number, everyMs: number): void {
     cancel?.()
     const own = host.clock.after(ms, async () => {
-      const { findings, failures } = await checkZones(server, known)
+      const { findings, failures, seen } = await checkZones(server, known, standings)
       // A change of the configuration has ended this check meanwhile.
       if (cancel !== own) return
       known = findings
-      fleet.problems.set('delegation', [...[...findings.values()].flat(), ...failures])
+      reportStandings(seen)
+      const pages = fleet.problems.all.filter(
+        ({ kind }) => kind === 'zone_unresolvable' || kind === 'name_servers_unreachable',
+      )
+      const paged = new Set(pages.flatMap(({ about }) => about.zones ?? []))
+      const problems = [...[...findings.values()].flat(), ...failures]
+      fleet.problems.set(
+        'delegation',
+        problems.map((one) => ({ ...one, isSymptom: paged.has(one.about.zones![0]!) })),
+      )
       checkAfter(everyMs, everyMs)
     })
     cancel = own
   }
 
   function applyConfiguration(): void {
+    reportStandings()
     const { checkDelegationMs, checkDsMs } = served.current.compiled.configuration.server
     const [before, everyMs] = [followed, checkDelegationMs ?? checkDsMs]
     followed = { schedule: `${checkDelegationMs} ${checkDsMs}`, keys: everyMs === undefined ? '' : printKeys(server) }
@@ -77,16 +99,26 @@ type Findings = ReadonlyMap<string, readonly FoundProblem[]>
 async function checkZones(
   server: Server,
   known: Findings,
-): Promise<{ readonly findings: Findings; readonly failures: readonly FoundProblem[] }> {
+  standings: Standings,
+): Promise<{
+  readonly findings: Findings
+  readonly failures: readonly FoundProblem[]
+  readonly seen: ReadonlyMap<string, Standing>
+}> {
   const { host, served } = server
   const { resolvers, checkDelegationMs } = served.current.compiled.configuration.server
   const options = { host, resolvers: resolverAddresses(host.dns, resolvers) }
   const isWhole = checkDelegationMs !== undefined
   const found = new Map<string, readonly FoundProblem[]>()
   const failures: FoundProblem[] = []
+  const seen = new Map<string, Standing>()
   for (const [apex, zone] of zonesOf(server)) {
     try {
-      const findings = isWhole ? (await checkDelegation(zone, options)).findings : await checkChain(zone, options)
+      const { ds, delegation, standing } = await readParent(apex, zone, options, standings)
+      if (standing !== undefined) seen.set(apex, standing)
+      const findings = isWhole
+        ? (await checkDelegation(zone, options, delegation)).findings
+        : checkChain(ds, zone, options)
       found.set(
         apex,
         findings.map(({ level, message, hint }) => ({
@@ -104,11 +136,37 @@ async function checkZones(
         failures.push({ level: 'warn', subject: apex, about: { zones: [apex] }, message })
     }
   }
-  return { findings: found, failures }
+  return { findings: found, failures, seen }
+}
+
+/** A parent that is served here is not asked. Resolvers see its DS records only if a zone above is delegated. */
+async function readParent(
+  apex: string,
+  zone: DelegatedZone,
+  options: DelegationOptions,
+  standings: Standings,
+): Promise<{
+  readonly ds: Delegation['ds']
+  readonly delegation?: Delegation
+  readonly standing: Standing | undefined
+}> {
+  const ds = ownDs(zone.zones, zone.apex)
+  if (ds !== undefined) {
+    const isReached = apex.split('.').some((_, i, labels) => standings.wasDelegated(labels.slice(i).join('.')))
+    if (!isReached) return { ds, standing: undefined }
+    return { ds, standing: breaksChain(ds, zone) ? 'broken' : 'sound' }
+  }
+  const { delegation, standing } = await readStanding(zone, options)
+  const isLame =
+    standing === 'elsewhere' && standings.wasDelegated(apex) && !(await isServedBy(delegation, zone.apex, options))
+  return { ds: delegation.ds, delegation, standing: isLame ? 'gone' : standing }
 }
 
 /** Only what breaks the chain of trust: a zone is signed for a while before its parent gets the DS record. */
-async function checkChain(zone: DelegatedZone, options: DelegationOptions): Promise<readonly DelegationFinding[]> {
-  const ds = ownDs(zone.zones, zone.apex) ?? (await askParent(zone.apex, options)).ds
+function checkChain(
+  ds: Delegation['ds'],
+  zone: DelegatedZone,
+  options: DelegationOptions,
+): readonly DelegationFinding[] {
   return checkDs(ds, zone, options.host.clock.wallMs() / 1000).filter(({ level }) => level === 'error')
 }

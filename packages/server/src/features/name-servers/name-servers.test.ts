@@ -1,5 +1,6 @@
 import { writeFileSync } from 'node:fs'
 import { join } from 'node:path'
+import { readName } from '@windrose/dns'
 import { NO_ANSWER, ProbingFleet } from '../../testing/probing-fleet.ts'
 import { CONFIG, type ServerFixture, ZONE } from '../../testing/server.ts'
 import { resolveHost } from '../delegation/find-parent.ts'
@@ -133,4 +134,45 @@ test('at most 100 addresses are queried, and 100 hosts are looked up', async () 
   await fleet.clock.advance(1000)
   expect(ns1.fleet.prober.stats().targets).toBe(3 + 100)
   expect(resolveHost).toHaveBeenCalledTimes(100)
+})
+
+const CLIENT = { resolver: Uint8Array.of(203, 0, 113, 1), qname: readName('static.gslb.example.com.') }
+const PROBE = { ...CLIENT, qname: readName('GSLB.example.com.') }
+const TICKET = [`warn ${ADDRESSES.ns2}`]
+const PAGE = [ALL_LOST[0], ...TICKET]
+
+async function receive(server: ServerFixture, query: object | undefined): Promise<string[]> {
+  for (let i = 0; i < 15; i++) {
+    server.traffic.samples.set(query ? Array(10).fill(query) : [])
+    await fleet.clock.advance(5000)
+  }
+  return problemsAfter(0, server)
+}
+
+test.each([
+  ['pages if its queries stop', CLIENT, undefined, PAGE],
+  ['pages if only loopback still asks', CLIENT, { ...CLIENT, resolver: Uint8Array.of(127, 0, 0, 1) }, PAGE],
+  ['pages if only its own address still asks', CLIENT, { ...CLIENT, resolver: Uint8Array.of(192, 0, 2, 53) }, PAGE],
+  ['does not page while resolvers ask', CLIENT, CLIENT, TICKET],
+  ['does not page while resolvers ask for a steered apex', CLIENT, { ...PROBE, service: 'web' }, TICKET],
+  ['does not page if only the fleet has ever asked', PROBE, undefined, TICKET],
+])('A10: a server that hears nobody and loses the other name server %s', async (_, before, during, expected) => {
+  const ns1 = await start('ns1')
+  await receive(ns1, before)
+  block((_, address) => address === ADDRESSES.ns2)
+  expect(await receive(ns1, during)).toEqual(expected)
+  const { isSymptom = false } = ns1.fleet.problems.all.find(({ kind }) => kind === 'name_server_unreachable')
+  expect(isSymptom).toBe(expected === PAGE)
+  expect(await receive(ns1, CLIENT)).toEqual(TICKET)
+})
+
+test.each([
+  ['an agent reaches the server', NS2, TICKET],
+  ['the zone has no other name server', '', []],
+])('queries that stop page nobody if %s', async (_, records, expected) => {
+  const ns1 = await start('ns1', records)
+  if (records === NS2) fleet.startAgent('sin')
+  await receive(ns1, CLIENT)
+  block((_, address) => address === ADDRESSES.ns2)
+  expect(await receive(ns1, undefined)).toEqual(expected)
 })

@@ -1,8 +1,13 @@
+import { printName } from '@windrose/dns'
 import { type FoundProblem, lacksContact } from '@windrose/fleet'
 import { CHECK_DEFAULTS, type DnsCheck, makeProbeTarget, type ProbeTarget } from '@windrose/health'
+import { printAddress } from '@windrose/ip'
 import { printList } from '@windrose/text'
+import { isLoopback } from '../../control/access/guard.ts'
 import type { Server } from '../../core/server.ts'
 import { type Dashboards, dnsAddresses } from '../status/dashboard-url.ts'
+import type { Traffic } from '../traffic/traffic-meter.ts'
+import { Arrivals } from './arrivals.ts'
 import { followNameServers, type NameServerSet } from './follow-name-servers.ts'
 import { type AddressResults, isIpv6, Reachability } from './reachability.ts'
 
@@ -16,10 +21,12 @@ interface Queried {
 /**
  * With `server.check_name_servers`, has all vantages query the name servers of the zones. Reports `name_server_unreachable` for each
  * address that most cannot reach, and `name_servers_unreachable` for zones that have no other. `reachability.ts` counts the votes.
+ * If no other vantage is heard, only the queries of resolvers show that this server can be reached: see `arrivals.ts`.
  */
-export function startNameServers(server: Server, dashboards: Dashboards): void {
+export function startNameServers(server: Server, dashboards: Dashboards, traffic: Traffic): void {
   const { fleet, host, lifecycle, self } = server
   const reachability = new Reachability()
+  const arrivals = new Arrivals(server)
   let sets: readonly NameServerSet[] = []
   let queried: readonly Queried[] = []
 
@@ -35,16 +42,53 @@ export function startNameServers(server: Server, dashboards: Dashboards): void {
     }))
   }
 
+  /** The fleet's own queries ask for an apex. They end with the server that sent them, which says nothing about this one. */
+  function countArrivals(): void {
+    if (queried.length === 0) return
+    const own = dnsAddresses(server).addresses
+    const probed = new Set(queried.map(({ zone }) => zone.toLowerCase()))
+    for (const { resolver, qname, service } of traffic.samples.current) {
+      const source = printAddress(resolver)
+      if (
+        !isLoopback(source) &&
+        !own.includes(source) &&
+        (service !== undefined || !probed.has(printName(qname).toLowerCase()))
+      )
+        arrivals.add()
+    }
+  }
+
+  /** The addresses of this server for which only its own answer speaks. */
+  function listUnproven(all: readonly AddressResults[]): readonly string[] {
+    const isAlone = all.every(({ results }) => [...results.keys()].every((vantage) => vantage === self.vantage))
+    return isAlone && arrivals.haveStopped ? dnsAddresses(server).addresses : []
+  }
+
   function report(): void {
-    reachability.update(gatherResults(), fleet.clock.now())
+    const results = gatherResults()
+    reachability.update(results, fleet.clock.now())
+    if (queried.length > 0 && !lacksContact(fleet.contact)) arrivals.step(INTERVAL_MS)
+    const unproven = listUnproven(results)
     const isLost = ({ addresses }: NameServerSet['hosts'][number]): boolean => {
       const states = addresses.map((address) => reachability.of(address))
       return states.includes(false) && !states.includes(true)
     }
+    const isUnproven = ({ addresses }: NameServerSet['hosts'][number]): boolean =>
+      addresses.some((address) => unproven.includes(address)) &&
+      addresses.every((address) => unproven.includes(address) || reachability.of(address) !== true)
+    const lostSets = sets.filter(
+      ({ hosts }) => hosts.some(isLost) && hosts.every((one) => isLost(one) || isUnproven(one)),
+    )
+    const paged = new Set(lostSets.flatMap(({ hosts }) => hosts.flatMap(({ addresses }) => addresses)))
     const lostAddresses = queried.filter(({ target }) => reachability.of(target.address) === false)
-    const lostSets = sets.filter(({ hosts }) => hosts.length > 0 && hosts.every(isLost))
-    fleet.problems.set('name_server_unreachable', lostAddresses.map(addressProblem))
-    fleet.problems.set('name_servers_unreachable', lostSets.map(zoneProblem))
+    fleet.problems.set(
+      'name_server_unreachable',
+      lostAddresses.map((one) => ({ ...addressProblem(one), isSymptom: paged.has(one.target.address) })),
+    )
+    fleet.problems.set(
+      'name_servers_unreachable',
+      lostSets.map((set) => zoneProblem(set, set.hosts.every(isLost))),
+    )
   }
 
   // Before it runs, this server would wait for its own answers.
@@ -54,6 +98,7 @@ export function startNameServers(server: Server, dashboards: Dashboards): void {
       queried = listQueried(sets, queried)
       fleet.auxiliary.set(queried.map(({ target }) => target))
     })
+    traffic.samples.follow(countArrivals)
     host.clock.every(INTERVAL_MS, report)
   })
 }
@@ -80,9 +125,11 @@ function addressProblem({ name, zone, target: { address } }: Queried): FoundProb
   return { level: 'warn', subject: address, about: { machine: address }, message }
 }
 
-function zoneProblem({ zones, hosts }: NameServerSet): FoundProblem {
+function zoneProblem({ zones, hosts }: NameServerSet, isCertain: boolean): FoundProblem {
   const names = hosts.map(({ name }) => bare(name))
-  const message = `all name servers of ${printList(zones.map(bare), 3)} are unreachable: most vantages get no valid answer from ${printList(names, 5)}`
+  const message = isCertain
+    ? `all name servers of ${printList(zones.map(bare), 3)} are unreachable: most vantages get no valid answer from ${printList(names, 5)}`
+    : `no name server of ${printList(zones.map(bare), 3)} is known to be reachable: this server gets no more queries, and no answer from the others. It hears no other vantage, so the fault may be its own`
   return { level: 'error', subject: zones[0]!, about: { zones }, message }
 }
 

@@ -1,5 +1,6 @@
 import type { TrafficBody } from '@windrose/api'
 import type { SharedPart } from '@windrose/fleet'
+import { Value } from '@windrose/system'
 import type { Server } from '../../core/server.ts'
 import { ClassCounts, classesOf, fading, fingerprint, type QueriesByClass, sumClasses } from './class-counts.ts'
 import { Countries } from './countries.ts'
@@ -19,6 +20,8 @@ const SAVE_MS = 60_000
 export class Traffic {
   /** The times of this process alone. */
   readonly answerTimes: AnswerTimes = new AnswerTimes()
+  /** The queries that were drawn at the last reading. */
+  readonly samples: Value<ReturnType<Counting['takeSamples']>> = new Value<ReturnType<Counting['takeSamples']>>([])
   readonly #server: Server
   readonly #file: TrafficFile
   readonly #part: SharedPart<Report | undefined>
@@ -114,7 +117,8 @@ export class Traffic {
   }
 
   #takeSamples(counting: Counting): void {
-    for (const sample of counting.takeSamples()) {
+    this.samples.set(counting.takeSamples())
+    for (const sample of this.samples.current) {
       const { service, map, clientClass, weight, tookMs } = sample
       this.#gatherer.addSample(sample)
       this.answerTimes.observe(tookMs, weight)

@@ -1,0 +1,117 @@
+import { writeFileSync } from 'node:fs'
+import { join } from 'node:path'
+import { printName, queryMessage, ROOT, readMasterFile } from '@windrose/dns'
+import { TestClock } from '../../../../system/src/testing/test-clock.ts'
+import { CONFIG, openFixture, startAgain, ZONE } from '../../testing/server.ts'
+
+const NS = 'gslb.example.com. NS ns1.gslb.example.com.\n'
+const DS = `gslb.example.com. DS 1 13 2 ${'ab'.repeat(32)}\n`
+const MOVED = 'gslb.example.com. NS other.example.net.\n'
+/** What a server of the parent has, by its sign. With any other sign it is silent. */
+const RECORDS = {
+  '+': NS,
+  '-': '',
+  b: NS + DS,
+  m: MOVED + DS,
+  t: MOVED.replace('other', 'typo'),
+  u: NS + DS.replace(' 2 ', ' 200 '),
+}
+
+let [server, clock] = []
+/** One sign for each server of the parent. */
+let parents: string
+afterEach(() => server.close())
+
+async function ask({ address, qname, qtype }) {
+  const hosts = [...parents].map((_, i) => `example.com. NS p${i}.example.com.\np${i}.example.com. A 127.0.1.${i}\n`)
+  const text = {
+    '127.0.0.1': `example.com. SOA ns h 1 2 3 4 5\nother.example.net. A 127.0.0.2\n${hosts.join('')}`,
+    '127.0.0.2': 'gslb.example.com. SOA ns h 1 2 3 4 5',
+    ...Object.fromEntries([...parents].map((sign, i) => [`127.0.1.${i}`, RECORDS[sign]])),
+  }[address]
+  if (text === undefined) throw Object.assign(new Error('no response'), { reason: 'no response' })
+  const { records } = readMasterFile({ file: 'zone', origin: ROOT, text: `$TTL 60\n${text}` })
+  const answers = records.filter(({ owner, rtype }) => printName(owner) === printName(qname) && rtype === qtype)
+  return { ...queryMessage({ qname, qtype, id: 1 }), qr: true, aa: true, answers }
+}
+
+const MINUTES = { check_ds: 1, check_delegation: 5 }
+const configWith = (key) => `${CONFIG}server: { ${key}: ${MINUTES[key]}m, resolvers: [127.0.0.1] }\n`
+const ofKind = (wanted, { fleet } = server) => fleet.problems.all.filter(({ kind }) => kind === wanted)
+
+/** Returns the number of problems that page, after each phase. */
+async function play(phases, key = 'check_ds') {
+  clock = new TestClock()
+  server = await openFixture(configWith(key), { clock, host: { dns: { ask } } })
+  const counts = []
+  for (parents of phases.split(' ')) {
+    await clock.advance(MINUTES[key] * 60_000)
+    counts.push(ofKind('zone_unresolvable').length)
+  }
+  return counts.join('')
+}
+
+describe('A10', () => {
+  test.each([
+    ['a delegation that is deleted pages until it is back', '++ -- ++', '010'],
+    ['a broken chain pages, also at the first check', 'bb ++ bb', '101'],
+    ['the only server of a parent is believed', '+ - +', '010'],
+    ['a zone that was never delegated here pages nobody', '-- mm tt --', '0000'],
+    ['a silent parent neither begins nor ends a page', '++ .. -- .. +.', '00111'],
+    ['one wrong server of the parent pages nobody', '+++ -++ b+ -.', '0000'],
+    ['one wrong server of the parent hides nothing', '+++ +-- .bb -++', '0110'],
+    ['one wrong server of the parent does not make up a delegation', '+-- ---', '00'],
+    ['a move to another provider pages nobody, but a mistyped name does', '++ mm tt', '001'],
+    ['a DS record that resolvers ignore pages nobody', 'uu', '0'],
+  ])('%s', async (_, phases, expected) => {
+    expect(await play(phases)).toBe(expected)
+  })
+})
+
+test.each([
+  ['check_ds', '++ bb'],
+  ['check_delegation', '++ --'],
+])('with %s, the problem of the delegation stays beside the page, as a symptom', async (key, phases) => {
+  expect(await play(phases, key)).toBe('01')
+  expect(ofKind('delegation')).toMatchObject([{ level: 'error', isSymptom: true }])
+})
+
+test.each([
+  ['before', '++ --', '..'],
+  ['during', '++', '--'],
+])('a delegation that was deleted %s a restart is reported after it', async (_, phases, later) => {
+  await play(phases)
+  await server.lifecycle.stop()
+  parents = later
+  const next = startAgain({ ...server, host: { ...server.host, clock } })
+  await clock.advance(3000)
+  const found = ofKind('zone_unresolvable', next)
+  await next.lifecycle.stop()
+  expect(found).toMatchObject([{ about: { zones: ['gslb.example.com.'] } }])
+})
+
+test.each([
+  ['the zone', configWith('check_ds').replace('gslb.example.com', 'new.example.com')],
+  ['the check', CONFIG],
+])('the page ends at once when %s is removed', async (_, config) => {
+  expect(await play('++ --')).toBe('01')
+  server.writeConfig(config)
+  await server.reloader.reload('api')
+  expect(ofKind('zone_unresolvable')).toEqual([])
+})
+
+test.each([
+  ['++', 1],
+  ['--', 0],
+])(
+  'a wrong DS record in a parent that is served here pages only if that one is delegated (%s)',
+  async (phase, count) => {
+    await play(phase)
+    writeFileSync(join(server.directory, 'gslb.zone'), `${ZONE}sub NS ns1\nsub.${DS}`)
+    writeFileSync(join(server.directory, 'sub.zone'), ZONE)
+    server.writeConfig(configWith('check_ds').replace('zones:', '$&\n  sub.gslb.example.com: { records: sub.zone }'))
+    await server.reloader.reload('api')
+    await clock.advance(60_000)
+    expect(ofKind('zone_unresolvable')).toHaveLength(count)
+  },
+)

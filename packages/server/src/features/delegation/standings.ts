@@ -1,0 +1,57 @@
+import { isDeepStrictEqual } from 'node:util'
+import { type FoundProblem, fieldsOf } from '@windrose/fleet'
+import type { StateFile } from '@windrose/system'
+import type { ServerBase } from '../../core/server.ts'
+import type { Standing } from './read-standing.ts'
+
+/** The last known standing of each zone that was once delegated to its name servers. It outlives restarts, and never expires. */
+export class Standings {
+  readonly #server: ServerBase
+  readonly #file: StateFile
+  /** By apex. A later release may have saved other values. */
+  #known: ReadonlyMap<string, unknown>
+  #saved: ReadonlyMap<string, unknown> | undefined
+
+  constructor(server: ServerBase) {
+    this.#server = server
+    this.#file = server.stateFile('delegations.json', 1)
+    const content = this.#file.load(server.log, { loss: 'a delegation that is gone already is not reported' })
+    this.#known = this.#saved = new Map(Object.entries(fieldsOf(content?.['zones'])))
+  }
+
+  wasDelegated(apex: string): boolean {
+    return this.#known.has(apex)
+  }
+
+  /** Takes what a check has found, and forgets all zones but `apexes`. A zone without a finding keeps its standing. */
+  update(apexes: readonly string[], found: ReadonlyMap<string, Standing> = new Map()): void {
+    const next = new Map<string, unknown>()
+    for (const apex of apexes) {
+      const standing = found.get(apex) ?? this.#known.get(apex)
+      if (this.wasDelegated(apex) || standing === 'sound' || standing === 'broken') next.set(apex, standing)
+    }
+    this.#known = next
+    if (!this.#server.lifecycle.ownsState.current || isDeepStrictEqual(next, this.#saved)) return
+    this.#saved = next
+    // The problem `state_not_saved` reports a bad disk, and the next check tries again.
+    this.#file
+      .save(() => ({ zones: Object.fromEntries(next) }))
+      .catch(() => {
+        this.#saved = undefined
+      })
+  }
+
+  /** The problems of the kind `zone_unresolvable`. */
+  get problems(): readonly FoundProblem[] {
+    return [...this.#known].flatMap(([apex, standing]): FoundProblem[] => {
+      if (standing !== 'gone' && standing !== 'broken') return []
+      const message = `zone ${apex.slice(0, -1)} does not resolve: ${REASONS[standing]}`
+      return [{ level: 'error', subject: apex, about: { zones: [apex] }, message }]
+    })
+  }
+}
+
+const REASONS = {
+  gone: 'the parent zone no longer delegates it to its name servers',
+  broken: 'no DS record of the parent zone matches a key of this server, so validating resolvers refuse its answers',
+}

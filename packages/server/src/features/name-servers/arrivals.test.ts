@@ -1,0 +1,37 @@
+import { openFixture } from '../../testing/server.ts'
+import { Arrivals } from './arrivals.ts'
+
+let server: Awaited<ReturnType<typeof openFixture>>
+beforeEach(async () => {
+  server = await openFixture()
+})
+afterEach(() => server.close())
+
+function after(queries, gapS, pauseS) {
+  const arrivals = new Arrivals(server)
+  for (let i = 0; i < queries; i++) {
+    arrivals.step(gapS * 1000)
+    arrivals.add()
+  }
+  arrivals.step(pauseS * 1000)
+  return arrivals.haveStopped
+}
+
+test.each([
+  [100, 0, 59, false],
+  [100, 0, 60, true],
+  [100, 60, 2900, false],
+  [100, 60, 3000, true],
+  [49, 0, 86_400, false],
+])(
+  'after %i queries that were %i s apart, a pause of %i s means that they have stopped: %s',
+  (queries, gapS, pauseS, expected) => {
+    expect(after(queries, gapS, pauseS)).toBe(expected)
+  },
+)
+
+test('a server that had queries before its restart misses them', async () => {
+  after(50, 0, 5)
+  await server.lifecycle.stop()
+  expect([after(0, 0, 59), after(0, 0, 60)]).toEqual([false, true])
+})

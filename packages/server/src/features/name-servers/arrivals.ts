@@ -1,0 +1,56 @@
+import type { ServerBase } from '../../core/server.ts'
+
+/**
+ * Tells whether the queries of resolvers have stopped. A pause counts once it is longer than the last QUERIES queries took
+ * together, so the usual pauses of a quiet zone do not. A server that has never had so many has no clients to lose.
+ *
+ * That time is saved, because a wrong firewall rule often comes with a reboot.
+ */
+export class Arrivals {
+  readonly #save: (spanMs: number) => void
+  /** When the last queries came, oldest first. */
+  readonly #times: number[] = []
+  #savedMs: number
+  #now = 0
+
+  constructor({ stateFile, log, lifecycle }: Pick<ServerBase, 'stateFile' | 'log' | 'lifecycle'>) {
+    const file = stateFile('arrivals.json', 1)
+    const saved = file.load(log)?.['spanMs']
+    this.#savedMs = typeof saved === 'number' ? saved : Number.POSITIVE_INFINITY
+    this.#save = (spanMs) => {
+      if (!lifecycle.ownsState.current) return
+      this.#savedMs = spanMs
+      // The problem `state_not_saved` reports a bad disk, and the next step tries again.
+      file
+        .save(() => ({ spanMs }))
+        .catch(() => {
+          this.#savedMs = Number.POSITIVE_INFINITY
+        })
+    }
+  }
+
+  /** Counts a query from another machine. */
+  add(): void {
+    if (this.#times.push(this.#now) > QUERIES) this.#times.shift()
+  }
+
+  /** Lets time pass in which queries could have come. */
+  step(ms: number): void {
+    this.#now += ms
+    const spanMs = this.#spanMs
+    if (spanMs > 2 * this.#savedMs || spanMs < this.#savedMs / 2) this.#save(spanMs)
+  }
+
+  get haveStopped(): boolean {
+    return this.#now - (this.#times.at(-1) ?? 0) >= this.#spanMs
+  }
+
+  get #spanMs(): number {
+    const times = this.#times
+    return times.length < QUERIES ? this.#savedMs : Math.max(PAUSE_MIN_MS, times.at(-1)! - times[0]!)
+  }
+}
+
+const QUERIES = 50
+/** The page comes before the tickets about the other name servers are due. */
+const PAUSE_MIN_MS = 60_000
