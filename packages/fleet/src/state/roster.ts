@@ -1,10 +1,9 @@
-import type { PeerEntry } from '@windrose/store'
+import type { PeerEntry, Store } from '@windrose/store'
 import { type FleetKeys, readWriterKey, writerKey } from '@windrose/system'
 import * as z from 'zod'
 import { goodFields, TIME } from '../entries/foreign-data.ts'
 import type { SharedPart, Sharing } from '../entries/part-sharing.ts'
 import { readServerBody } from '../entries/server-body.ts'
-import type { FleetOptions } from '../fleet-options.ts'
 import type { Peer } from '../verdicts/peers.ts'
 
 interface LastHeard {
@@ -17,6 +16,13 @@ interface LastHeard {
 /** By writer key. The state file and the part `missed` have this form. */
 export type SavedRoster = Readonly<Record<string, LastHeard>>
 
+interface RosterOptions {
+  readonly self: Pick<Peer, 'vantage' | 'name'>
+  readonly stores: readonly Store[]
+  readonly trust?: () => FleetKeys | undefined
+  readonly saved: { readonly roster?: unknown } | undefined
+}
+
 const ROSTER = goodFields(z.object({ at: TIME, left: z.boolean().catch(false) }))
 
 /**
@@ -26,7 +32,7 @@ const ROSTER = goodFields(z.object({ at: TIME, left: z.boolean().catch(false) })
  * Servers tell each other whom the stores have forgotten, so a server with an empty disk misses the same members.
  */
 export class Roster {
-  readonly #options: Pick<FleetOptions, 'self' | 'stores' | 'trust'>
+  readonly #options: RosterOptions
   readonly #part: SharedPart<SavedRoster>
   readonly #heard: Map<string, LastHeard>
   #keys: FleetKeys | undefined
@@ -35,7 +41,7 @@ export class Roster {
   #published = '{}'
   #members: readonly Peer[] = []
 
-  constructor(options: Pick<FleetOptions, 'self' | 'stores' | 'trust' | 'saved'>, parts: Sharing) {
+  constructor(options: RosterOptions, parts: Sharing) {
     this.#options = options
     this.#part = parts.share('missed', { read: (body) => ROSTER.parse(body) })
     this.#heard = new Map(Object.entries(ROSTER.parse(options.saved?.roster)))
