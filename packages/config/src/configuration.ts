@@ -237,6 +237,10 @@ export interface ReceiverUrl {
   readonly loadedUrl?: string | undefined
   /** The only authorities that may have signed the receiver's certificate. */
   readonly ca?: ReceiverFile
+  /** The password of `user`, or else a bearer token. */
+  readonly auth?: { readonly user: string | undefined; readonly secret: ReceiverFile }
+  /** By name in lower case. */
+  readonly headers?: Readonly<Record<string, string | ReceiverFile>>
 }
 
 type NotifyAddress =

@@ -47,7 +47,15 @@ export {
   type TokenLimits,
 } from './process/control-tokens.ts'
 export { fetchByProxy, type Proxies, proxiesOf } from './process/fetch-by-proxy.ts'
-export { type ReceiverValue, readAuthorities, readRoutingKey, readUrlFile } from './process/receiver-values.ts'
+export {
+  type ReceiverValue,
+  readAuthorities,
+  readHeaderValue,
+  readPassword,
+  readRoutingKey,
+  readToken,
+  readUrlFile,
+} from './process/receiver-values.ts'
 export { ROOT_SERVERS } from './process/root-servers.ts'
 export { defaultStateDir } from './process/state-dir.ts'
 export { type KnownKeys, readConfiguration } from './read-configuration.ts'

@@ -24,6 +24,10 @@ const TestBody = () =>
           format: z.string().describe('its format, or "command"'),
           result: z.enum(['accepted', 'failed', 'skipped']).describe('skipped: a command that was not run'),
           reason: z.string().nullable().describe('why it failed'),
+          reply: z
+            .string()
+            .optional()
+            .describe('only for an accepted heartbeat: the status and the start of the reply'),
         }),
       )
       .describe('in the order of "notify"'),
@@ -64,7 +68,13 @@ export const MONITORING_ROUTES = {
   'POST /api/v1/notify/test': {
     summary: 'Send a test message and its end to the receivers of this server',
     role: 'administer',
-    input: z.strictObject(TEST_FIELDS),
+    input: z.strictObject({
+      ...TEST_FIELDS,
+      heartbeats: z
+        .boolean()
+        .default(false)
+        .describe('true or false: whether to call each heartbeat once, and send no message'),
+    }),
     output: TestBody,
     errors: [404, 409],
   },

@@ -33,3 +33,21 @@ test('notify test asks for the chosen team and receiver, and shows why the serve
   await expect(testReceivers({ ...INPUT, ...choice })).rejects.toThrow('there is no receiver')
   expect(send.mock.lastCall[0]).toMatchObject({ path: '/api/v1/teams/shop/notify/test', body: { receiver: 'chat' } })
 })
+
+test('notify test asks for heartbeats only with --heartbeats, and prints their replies', async () => {
+  const receivers = [{ receiver: 'switch', format: 'heartbeat', result: 'accepted', reply: 'status 200: OK' }]
+  const send = jest.spyOn(ControlClient.prototype, 'send').mockResolvedValue({ server: 'fra/ns1', receivers })
+  const write = jest.spyOn(process.stdout, 'write').mockReturnValue(true)
+  expect(await testReceivers({ ...INPUT, heartbeats: true })).toBe(0)
+  expect(send.mock.lastCall[0].body).toEqual({ heartbeats: true })
+  expect(write.mock.calls.join()).toContain('accepted: status 200: OK')
+  await testReceivers({ ...INPUT, heartbeats: false })
+  expect(send.mock.lastCall[0].body).not.toHaveProperty('heartbeats')
+  send.mockRejectedValue(new Error('unknown field "heartbeats"'))
+  await expect(testReceivers({ ...INPUT, heartbeats: true })).rejects.toThrow('upgrade it first')
+})
+
+test.each([{ team: 'shop' }, { receiver: 'a' }, { commands: true }, { hold: 1 }])(
+  'notify test refuses --heartbeats with %j',
+  (more) => expect(testReceivers({ ...INPUT, heartbeats: true, ...more })).rejects.toThrow('tests only the heartbeats'),
+)

@@ -8,12 +8,18 @@ import type { NOTIFY_TEST } from '../verbs/start.ts'
 
 /** `windrose notify test`: succeeds if a receiver has accepted the test, and none has failed. */
 export async function testReceivers(input: InputOf<typeof NOTIFY_TEST>): Promise<ExitCode> {
-  const { commands, hold, json, receiver } = input
+  const { commands, heartbeats, hold, json, receiver } = input
   if (hold > HOLD_SECONDS_MAX)
     throw new CommandFailure(`--hold ${hold}: expected at most ${HOLD_SECONDS_MAX} seconds`, ExitCode.usage)
+  if (heartbeats && (commands || hold > 0 || receiver !== undefined || input.team !== undefined))
+    throw new CommandFailure(
+      '--heartbeats tests only the heartbeats: leave out --receiver, --team, --commands and --hold',
+      ExitCode.usage,
+    )
   const client = clientOf(input)
-  const team = await chooseTeam(client, input)
-  const fields = { commands, holdSeconds: hold, receiver }
+  const team = heartbeats ? undefined : await chooseTeam(client, input)
+  // Release 0.5.0 refuses the field "heartbeats", even if it is false.
+  const fields = heartbeats ? { heartbeats } : { commands, holdSeconds: hold, receiver }
   const options = { timeoutMs: hold * 1000 + SENDING_MS }
   const response =
     team === undefined
@@ -21,6 +27,8 @@ export async function testReceivers(input: InputOf<typeof NOTIFY_TEST>): Promise
       : client.call('POST /api/v1/teams/{team}/notify/test', { team, ...fields }, options)
   const ofTeam = team === undefined ? '' : ` of team ${team}`
   const { server, receivers } = await response.catch((error: Error) => {
+    if (heartbeats && /unknown.*heartbeats/i.test(error.message))
+      throw new CommandFailure('this server cannot test its heartbeats: upgrade it first')
     throw error instanceof NotFound && error.message.startsWith('no such path')
       ? new CommandFailure(`this server cannot test its receivers${ofTeam}: upgrade it first`)
       : error
@@ -28,13 +36,19 @@ export async function testReceivers(input: InputOf<typeof NOTIFY_TEST>): Promise
   const accepted = receivers.filter(({ result }) => result === 'accepted')
   const ok = accepted.length > 0 && receivers.every(({ result }) => result !== 'failed')
   if (json) printJson({ ok, server, receivers })
+  else if (receivers.length === 0 && heartbeats)
+    print(`${server} has no heartbeats: add an entry with "format: heartbeat" to "notify", and reload`)
   else if (receivers.length === 0)
     print(`${server} has no receivers${ofTeam}: add "notify" to its windrose.yaml, and reload`)
   else {
-    const rows = receivers.map(({ receiver, format, result, reason }) => [
+    const rows = receivers.map(({ receiver, format, result, reason, reply }) => [
       receiver,
       format,
-      { accepted: 'accepted', failed: `failed: ${reason}`, skipped: 'skipped: run it with --commands' }[result],
+      {
+        accepted: reply === undefined ? 'accepted' : `accepted: ${reply}`,
+        failed: `failed: ${reason}`,
+        skipped: 'skipped: run it with --commands',
+      }[result],
     ])
     print(table(['RECEIVER', 'FORMAT', 'RESULT'], rows))
     print(`${server}: ${accepted.length} of ${receivers.length} accepted the test`)

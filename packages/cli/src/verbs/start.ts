@@ -228,8 +228,9 @@ export const NOTIFY_TEST = defineVerb({
     '--receiver <name>': 'test only this receiver: its host, file or command, as the results name it',
     '--team <name>': "test only this team's receivers (default: the token's team)",
     '--commands': 'also run the receivers that are commands',
+    '--heartbeats': 'send no message, but call each heartbeat once and print its reply',
     '--hold <seconds>': { help: 'keep the test alert open this long, at most 300', parse: wholeNumber, default: 0 },
     ...JSON_AND_API,
   },
-  examples: ['', '--commands --hold 60', '--team shop'],
+  examples: ['', '--commands --hold 60', '--team shop', '--heartbeats'],
 })

@@ -67,6 +67,7 @@ test.each([
   ['checks: { up', 'checks: { run: { type: command, command: [run, hush] }, up'],
   ['[networks.yaml]', '[networks.yaml, { prefix: 10.1.0.0/16, sites: [iad], comment: hush }]'],
   ['listen:', 'notify: [{ url: "https://example.net/hush" }]\nlisten:'],
+  ['listen:', 'notify: [{ url_file: a, headers: { X-Key: hush } }]\nlisten:'],
   ['listen:', 'health: { stores: ["redis://:hush@127.0.0.1"] }\nlisten:'],
 ])('a value that may be secret is not shown when "%s" becomes "%s"', async (from, to) => {
   const lines = await changesOf(edited(from, to))

@@ -11,6 +11,7 @@ import { NOTIFY_DEFAULTS } from '../schema/notify.ts'
 import { teamOfService } from '../teams/team-of-service.ts'
 import type { DocumentPath } from '../yaml/document-path.ts'
 import { sourceOf } from '../yaml/source-document.ts'
+import { compileAuth, compileHeaders, loadReceiverFile } from './receiver-headers.ts'
 import { type ReceiverValue, readAuthorities, readReceiverUrl, readRoutingKey, readUrlFile } from './receiver-values.ts'
 
 type Entry = Compilation['settings']['notify'][number]
@@ -70,12 +71,7 @@ function compileUrl(
   ): ReceiverFile | undefined => {
     const name = entry[key]
     if (name === undefined) return undefined
-    const loaded = (key === 'ca_file' ? readOwnFile : readSecretFile)(compilation, [...path, key], name)
-    const found = loaded.text === undefined ? undefined : read(loaded.text)
-    // A broken pager must not keep a name server from starting.
-    if (found !== undefined && 'problem' in found)
-      report(compilation, { severity: 'warning', path: [...path, key], message: `${loaded.file}: ${found.problem}` })
-    return loaded
+    return loadReceiverFile(compilation, [...path, key], name, read, key === 'ca_file' ? readOwnFile : readSecretFile)
   }
   const { url = NOTIFY_DEFAULTS.pagerDutyUrl } = entry
   const read = readReceiverUrl(url)
@@ -84,10 +80,14 @@ function compileUrl(
   const inFile = load('url_file', readUrlFile)
   const routingKey = load('routing_key_file', readRoutingKey)
   const ca = load('ca_file', readAuthorities)
+  const auth = compileAuth(compilation, path, entry)
+  const headers = compileHeaders(compilation, path, entry)
   return {
     ...(inFile === undefined ? { url } : { urlFile: inFile.file, loadedUrl: inFile.text }),
     ...(routingKey && { routingKey }),
     ...(ca && { ca }),
+    ...(auth && { auth }),
+    ...(headers && { headers }),
   }
 }
 
@@ -98,6 +98,7 @@ function checkKeys(compilation: Compilation, path: DocumentPath, entry: Entry): 
   }
   const isCommand = entry.command !== undefined
   if (isCommand) refuse('format', '"format" is for URLs: a command gets JSON')
+  if (isCommand) for (const key of ['auth', 'headers'] as const) refuse(key, `"${key}" is for URLs: remove it`)
   if (isCommand || /^http:/i.test(entry.url ?? ''))
     refuse('ca_file', '"ca_file" is for https:// URLs: use one, or remove it')
   if (entry.format === 'heartbeat') {

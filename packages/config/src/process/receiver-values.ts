@@ -38,6 +38,29 @@ export function readRoutingKey(text: string): ReceiverValue {
   )
 }
 
+/** Reads the value of a header (RFC 9110 5.5). `fetch` would quote an invalid one in its error. */
+export function readHeaderValue(text: string): ReceiverValue {
+  return readLine(text, 'header', /^[\t -~]+$/, 'one line of printable ASCII')
+}
+
+/** Reads a bearer token. Some services use more characters than RFC 6750 2.1 allows. */
+export function readToken(text: string): ReceiverValue {
+  return readLine(text, 'token', /^[!-~]+$/, 'only the token in printable ASCII, without "Bearer", spaces or comments')
+}
+
+/** Reads a password for basic authentication (RFC 7617 2). */
+export function readPassword(text: string): ReceiverValue {
+  return readLine(text, 'password', /^[^\p{Cc}\uFFFD]+$/u, 'one line of UTF-8')
+}
+
+function readLine(text: string, what: string, pattern: RegExp, expected: string): ReceiverValue {
+  const value = text.trim()
+  if (value.length > LINE_MAX) return { problem: `invalid ${what}: expected at most ${LINE_MAX} characters` }
+  return pattern.test(value) ? { value } : { problem: `invalid ${what}: expected ${expected}` }
+}
+
+const LINE_MAX = 16_384
+
 /** Reads certificates in PEM (RFC 7468). Node.js would take any text, and then trust nobody. */
 export function readAuthorities(text: string): ReceiverValue {
   const blocks = [...text.matchAll(/-----BEGIN CERTIFICATE-----([^-]+)-----END CERTIFICATE-----/g)]

@@ -1,4 +1,5 @@
 import * as z from 'zod'
+import { headerNameSchema } from './check-expect.ts'
 import { nameSchema, pathSchema, textSchema } from './name.ts'
 
 /** They are applied when a receiver is compiled, because they depend on its other keys. */
@@ -40,6 +41,31 @@ export const notifySchema = z
         .optional()
         .describe(
           "A PEM file with CA certificates. For this receiver, the server trusts only these certificate authorities. Default: the authorities that Node.js trusts, plus those in the machine's CA bundle. The variable `SSL_CERT_FILE` can name another bundle.",
+        ),
+      auth: z
+        .strictObject({
+          user: textSchema
+            .regex(/^[^:\p{Cc}]{1,255}$/u, { error: 'expected up to 255 characters on one line, without ":"' })
+            .optional()
+            .describe('The user for basic authentication. You must also set `password`. Default: none.'),
+          password: pathSchema.optional().describe('The file that holds the password of `user`. Default: none.'),
+          token: pathSchema.optional().describe('The file that holds a bearer token. Default: none.'),
+        })
+        .optional()
+        .describe(
+          'The credentials of each request: either `user` and `password`, or `token`. They replace a login in the URL. Default: none.',
+        ),
+      headers: z
+        .record(
+          headerNameSchema.max(128, { error: 'a header name has at most 128 characters' }),
+          z.union(
+            [z.string(), z.strictObject({ file: pathSchema.describe('The file that holds the value of the header.') })],
+            { error: 'expected the text of the header in quotes, or { file: PATH }' },
+          ),
+        )
+        .optional()
+        .describe(
+          'Extra headers of each request, such as `{ X-Scope-OrgID: dns }`. For a secret, write `{ file: PATH }` in place of the text. Default: none.',
         ),
       services: z
         .array(textSchema.max(255, { error: 'a pattern has at most 255 characters' }))

@@ -217,7 +217,10 @@ export const MODEL: readonly Row[] = [
       'control.proxy': 'groups_header groups users',
       'control.proxy.groups.*': 'role team',
       'control.proxy.users.*': 'role team',
-      notify: 'url url_file ca_file routing_key_file services team command format labels problems failovers',
+      notify:
+        'url url_file ca_file routing_key_file services team command format labels problems failovers auth headers',
+      'notify.auth': 'user password token',
+      'notify.headers.*': 'file',
       server: 'query_log query_log.file query_log.one_in check_delegation check_ds check_name_servers',
     },
     state: { override: 'id deploy drill outage alerts reason author createdAt' },

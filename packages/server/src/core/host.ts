@@ -39,8 +39,8 @@ export interface Host extends Machine {
   readonly compression: Compression
   /** Resolves to the receiver's time in epoch milliseconds, if its reply has one. Rejects with the reason of a failure. */
   readonly sendNotice: (target: NotifyTarget, body: object) => Promise<number | undefined>
-  /** Calls the URL of a dead man's switch. Rejects with the reason of a failure. */
-  readonly sendHeartbeat: (target: ReceiverUrl) => Promise<void>
+  /** Calls the URL of a dead man's switch, and resolves to its reply. Rejects with the reason of a failure. */
+  readonly sendHeartbeat: (target: ReceiverUrl) => Promise<string>
   /** Why the files or the program of a receiver cannot be used, if so. It sends nothing, and never rejects. */
   readonly checkReceiver: (target: NotifyTarget) => Promise<string | undefined>
   /** Opens the sockets, and answers queries from the snapshot. */

@@ -6,7 +6,10 @@ import {
   type ReceiverUrl,
   type ReceiverValue,
   readAuthorities,
+  readHeaderValue,
+  readPassword,
   readRoutingKey,
+  readToken,
   readUrlFile,
 } from '@windrose/config'
 import { type Disk, isDiskHang, LastResult, loadText, reasonOf } from '@windrose/system'
@@ -16,14 +19,27 @@ export interface ReceiverAccess {
   readonly url: string
   readonly routingKey: string | undefined
   readonly ca: string | undefined
+  /** Those of `headers` and `auth`, by name in lower case. */
+  readonly headers: Readonly<Record<string, string>>
+  /** The password or the token of `auth`. */
+  readonly secret: string | undefined
 }
 
 /** Reads the files of a receiver. Rejects with a reason that names the file, but nothing in it. */
 export async function loadAccess(
-  { url, urlFile, loadedUrl, routingKey, ca }: ReceiverUrl & { readonly routingKey?: ReceiverFile },
+  { url, urlFile, loadedUrl, routingKey, ca, auth, headers = {} }: ReceiverUrl & { readonly routingKey?: ReceiverFile },
   disk: Disk,
 ): Promise<ReceiverAccess> {
+  const values = new Map<string, string>()
+  for (const [name, value] of Object.entries(headers))
+    values.set(name, typeof value === 'string' ? value : await loadValue(disk, value, readHeaderValue))
+  const user = auth?.user
+  const secret = auth && (await loadValue(disk, auth.secret, user === undefined ? readToken : readPassword))
+  if (user !== undefined) values.set('authorization', `Basic ${Buffer.from(`${user}:${secret}`).toString('base64')}`)
+  else if (secret !== undefined) values.set('authorization', `Bearer ${secret}`)
   return {
+    headers: Object.fromEntries(values),
+    secret,
     url: url?.trim() ?? (await loadValue(disk, { file: urlFile!, text: loadedUrl }, readUrlFile)),
     routingKey: routingKey && (await loadValue(disk, routingKey, readRoutingKey)),
     ca: ca && (await loadValue(disk, ca, (text) => AUTHORITIES.of(ca, [text], () => readAuthorities(text)))),

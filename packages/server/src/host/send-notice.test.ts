@@ -6,6 +6,7 @@ import type { AddressInfo } from 'node:net'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { createAuthority } from '../../../agent/src/testing/certificates.ts'
+import { nameOf } from '../features/notices/receivers/receivers.ts'
 import { sendHeartbeat, sendNotice } from './send-notice.ts'
 
 // Node must load this library itself: it declares a global that the sandbox of the tests has too.
@@ -20,23 +21,27 @@ let folder: string
 let receiver: Server
 let status = 200
 let location = {}
+let reply: string
+let lastHeaders: object
 const received: { path: string; user?: string; body: unknown }[] = []
 beforeAll(async () => {
   folder = mkdtempSync(join(tmpdir(), 'windrose-notify-'))
   receiver = createServer(async (request, response) => {
     const chunks: Buffer[] = []
     for await (const chunk of request) chunks.push(chunk as Buffer)
+    lastHeaders = request.headers
     const { authorization } = request.headers
     const user = authorization === undefined ? {} : { user: authorization }
     const body = request.method === 'GET' ? 'GET' : JSON.parse(Buffer.concat(chunks).toString())
     received.push({ path: request.url!, ...user, body })
-    response.writeHead(request.url === '/prefix' ? 404 : status, location).end('no such channel')
+    response.writeHead(request.url === '/prefix' ? 404 : status, location).end(reply)
   })
   await new Promise<void>((resolve) => receiver.listen(0, '127.0.0.1', resolve))
 })
 beforeEach(() => {
   status = 200
   location = {}
+  reply = 'no such channel'
   received.splice(0)
 })
 afterAll(() => {
@@ -180,4 +185,64 @@ test('a heartbeat is a GET request, which fails if it is refused or sent on to a
   status = 302
   location = { location: '/sign-in' }
   await expect(sendHeartbeat(target)).rejects.toThrow('status 302')
+})
+
+function withSecrets(token = 'first-token\n') {
+  const [secret, key] = [{ file: join(folder, 'token') }, { file: join(folder, 'key') }]
+  writeFileSync(secret.file, token)
+  writeFileSync(key.file, 'Key the-api-key\r\n')
+  return { kind: 'url', format: 'json', url: url(), auth: { secret }, headers: { 'x-org': 'dns', 'x-key': key } }
+}
+
+describe.each([
+  ['notice', (target) => sendNotice(target, DOWN)],
+  ['heartbeat', (target) => sendHeartbeat(target)],
+])('a %s', (_, send) => {
+  test('has the headers of its receiver, with the secrets that their files have now', async () => {
+    const target = withSecrets()
+    await send(target)
+    expect(lastHeaders).toMatchObject({
+      authorization: 'Bearer first-token',
+      'x-org': 'dns',
+      'x-key': 'Key the-api-key',
+    })
+    withSecrets('second-token')
+    await send(target)
+    expect(lastHeaders.authorization).toBe('Bearer second-token')
+  })
+
+  test('is not sent with an invalid secret', async () => {
+    await expect(send(withSecrets('hush\nhush'))).rejects.toThrow(/token: invalid token: (?!.*hush)/)
+    expect(received).toEqual([])
+  })
+
+  test('follows no redirect if it has headers', async () => {
+    status = 307
+    location = { location: '/other' }
+    await expect(send(withSecrets())).rejects.toThrow('configure the new URL')
+    expect(received).toHaveLength(1)
+  })
+
+  test('hides the secrets that a refusal quotes', async () => {
+    status = 401
+    reply = 'wrong: first-token, the-api-key'
+    await expect(send(withSecrets())).rejects.toThrow('status 401: wrong: ***, ***')
+  })
+})
+
+test('a receiver keeps its name in the ledger when it gets headers', () => {
+  expect(nameOf(withSecrets())).toBe(nameOf({ kind: 'url', format: 'json', url: url() }))
+})
+
+test.each(['OK (not found)', '{"ok":false,"msg":"Monitor not found or not active."}'])(
+  'a heartbeat fails with status 200 and %s',
+  async (text) => {
+    reply = text
+    await expect(sendHeartbeat({ url: url() })).rejects.toThrow('does not know this heartbeat')
+  },
+)
+
+test.each(['OK', 'OK (rate limited)', '{"ok":true}'])('a heartbeat is delivered with %s', async (text) => {
+  reply = text
+  expect(await sendHeartbeat({ url: url() })).toBe(`status 200: ${text}`)
 })

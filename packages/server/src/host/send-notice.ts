@@ -19,7 +19,7 @@ export async function sendNotice(
   const access = await loadAccess(target, disk)
   const body = JSON.stringify(access.routingKey === undefined ? notice : { routing_key: access.routingKey, ...notice })
   const { url, headers: login } = splitLogin(new URL(access.url))
-  const headers = { ...login, 'content-type': 'application/json' }
+  const headers = { ...login, ...access.headers, 'content-type': 'application/json' }
   const signal = AbortSignal.timeout(TIMEOUT_MS)
   const post = (to: URL): Promise<Response> =>
     request(to, { method: 'POST', headers, body, signal, redirect: 'manual' }, access.ca, disk)
@@ -31,21 +31,32 @@ export async function sendNotice(
     url.pathname = `${url.pathname.replace(/\/$/, '')}${ALERTS_PATH}`
     response = await post(url)
   }
-  response = await requireSuccess(response, url, access, post)
-  return Date.parse(response.headers.get('date') ?? '') || undefined
+  const { date } = await requireSuccess(response, url, access, post)
+  return Date.parse(date ?? '') || undefined
 }
 
 /**
- * Calls the URL of a dead man's switch. Rejects like `sendNotice`. It uses GET, because Uptime Kuma 1 takes no other method, and
- * Healthchecks takes it too: https://healthchecks.io/docs/http_api
+ * Calls the URL of a dead man's switch, and resolves to its reply without secrets. Rejects like `sendNotice`. It uses GET, because
+ * Uptime Kuma 1 takes no other method, and Healthchecks takes it too: https://healthchecks.io/docs/http_api
  */
-export async function sendHeartbeat(target: ReceiverUrl, disk: Disk = realDisk): Promise<void> {
+export async function sendHeartbeat(target: ReceiverUrl, disk: Disk = realDisk): Promise<string> {
   const access = await loadAccess(target, disk)
-  const { url, headers } = splitLogin(new URL(access.url))
+  const { url, headers: login } = splitLogin(new URL(access.url))
+  const headers = { ...login, ...access.headers }
   const signal = AbortSignal.timeout(TIMEOUT_MS)
   const get = (to: URL): Promise<Response> => request(to, { headers, signal, redirect: 'manual' }, access.ca, disk)
-  await requireSuccess(await get(url), url, access, get)
+  const { status, text } = await requireSuccess(await get(url), url, access, get)
+  const reply = printReply(text, access)
+  if (UNKNOWN_HEARTBEAT.test(text))
+    throw new NoticeRefused(`status ${status}, but the service does not know this heartbeat`, reply)
+  return reply === '' ? `status ${status}` : `status ${status}: ${reply}`
 }
+
+/**
+ * Healthchecks and early versions of Uptime Kuma send these with status 200. "OK (rate limited)" is no failure: other calls have
+ * just arrived, as when many servers share one URL.
+ */
+const UNKNOWN_HEARTBEAT = /^\s*(OK \(not found\)|\{\s*"ok"\s*:\s*false\b)/
 
 /** Follows one safe redirection with `repeat`, and returns the last response. Rejects unless that is a success. */
 async function requireSuccess(
@@ -53,11 +64,13 @@ async function requireSuccess(
   url: URL,
   access: ReceiverAccess,
   repeat: (to: URL) => Promise<Response>,
-): Promise<Response> {
+): Promise<{ readonly status: number; readonly date: string | null; readonly text: string }> {
   let response = first
   const location = response.status >= 300 && response.status < 400 ? response.headers.get('location') : null
   const next = location === null ? undefined : new URL(location, url)
-  const isSafe = next?.origin === url.origin || (next?.hostname === url.hostname && next.protocol === 'https:')
+  const isSameHost = next?.origin === url.origin || (next?.hostname === url.hostname && next.protocol === 'https:')
+  // Headers may be secrets, and only the configured URL gets them.
+  const isSafe = isSameHost && Object.keys(access.headers).length === 0
   // As from http to https. Other redirections ask for a GET, which would lose the notice (RFC 9110 15.4).
   if (next !== undefined && isSafe && [307, 308].includes(response.status)) response = await repeat(next)
   const text = await readStart(response).catch(() => '')
@@ -65,9 +78,8 @@ async function requireSuccess(
     // The path may be a secret.
     throw new Error(`status ${response.status}, redirected to ${next.origin}: configure the new URL`)
   }
-  if (!response.ok)
-    throw new NoticeRefused(`status ${response.status}`, printableText(withoutSecrets(text, access), 200))
-  return response
+  if (!response.ok) throw new NoticeRefused(`status ${response.status}`, printReply(text, access))
+  return { status: response.status, date: response.headers.get('date'), text }
 }
 
 /** Without `ca`, a certificate that Node.js does not trust gets a second try with the authorities of the machine. */
@@ -98,14 +110,17 @@ async function readStart({ body }: Response): Promise<string> {
   return start.toString()
 }
 
-/** Error pages often quote the request. */
-function withoutSecrets(reply: string, { url, routingKey = '' }: ReceiverAccess): string {
+/** The start of a reply, without secrets: error pages often quote the request. */
+function printReply(reply: string, { url, routingKey = '', headers, secret = '' }: ReceiverAccess): string {
   const { pathname, search, username, password } = new URL(url)
-  const parts = `${pathname}${search}`.split(/[/?&=]/).filter(({ length }) => length >= SECRET_LENGTH_MIN)
-  return [pathname, search, username, password, routingKey, ...parts]
-    .flatMap((secret) => (secret.length > 1 ? [secret, querystring.unescape(secret)] : []))
+  const values = [...Object.values(headers), ...Object.values(splitLogin(new URL(url)).headers)]
+  const words = [...`${pathname}${search}`.split(/[/?&=]/), ...values.flatMap((value) => value.split(/[\s=;,"]/))]
+  const parts = words.filter(({ length }) => length >= SECRET_LENGTH_MIN)
+  const hidden = [pathname, search, username, password, routingKey, secret, ...values, ...parts]
+    .flatMap((one) => (one.length > 1 ? [one, querystring.unescape(one), JSON.stringify(one).slice(1, -1)] : []))
     .sort((a, b) => b.length - a.length)
-    .reduce((text, secret) => text.replaceAll(secret, '***'), reply)
+    .reduce((text, one) => text.replaceAll(one, '***'), reply)
+  return printableText(hidden, 200)
 }
 
 function runCommand(command: string, input: string): Promise<void> {
@@ -141,7 +156,8 @@ const ALERTS_PATH = '/api/v2/alerts'
 const NOT_HERE = [301, 302, 404, 405]
 const TIMEOUT_MS = 10_000
 const LAST_OUTPUT_MS = 100
-const REPLY_OCTETS = 16_384
+/** More than the longest secret, because one that is cut off would not be hidden. */
+const REPLY_OCTETS = 65_536
 const SECRET_LENGTH_MIN = 6
 /** The codes of OpenSSL for a chain that ends at no trusted authority. */
 const UNTRUSTED = /SELF_SIGNED_CERT|UNABLE_TO_GET_ISSUER_CERT|UNABLE_TO_VERIFY_LEAF_SIGNATURE/

@@ -49,9 +49,10 @@ const CARD = z.strictObject({
 
 const RULES = { '/v2/enqueue': [EVENT, 512_000], '/teams': [CARD, 28_000] }
 
-/** PagerDuty at /v2/enqueue, a workflow of Teams at /teams, and a plain webhook at every other path. */
+/** PagerDuty at /v2/enqueue, a workflow of Teams at /teams, and a plain webhook at every other path. Healthchecks knows GET /known. */
 export async function openStandIn() {
   const http = createServer(async (request, response) => {
+    if (request.method === 'GET') return response.end(request.url === '/known' ? 'OK' : 'OK (not found)')
     const octets = await buffer(request)
     const body = JSON.parse(octets.toString())
     const [schema, octetsMax] = RULES[request.url] ?? [z.unknown(), Number.POSITIVE_INFINITY]

@@ -2,7 +2,7 @@ import type { NotifyTarget, ReceiverUrl } from '@windrose/config'
 import { type FoundProblem, lacksContact, THIS_SERVER } from '@windrose/fleet'
 import { NoticeRefused } from '../../core/host.ts'
 import type { Server } from '../../core/server.ts'
-import { hasScope } from '../notices/receivers/receivers.ts'
+import { hasScope, printUrl } from '../notices/receivers/receivers.ts'
 
 interface Paging {
   /** When the notifier last completed a poll, in milliseconds of LivedClock. */
@@ -27,7 +27,7 @@ export function startHeartbeats(server: Server, notifier: Paging): void {
     } catch (error) {
       // The path of the URL is a secret, and the reply may quote it.
       const reason = error instanceof NoticeRefused ? error.summary : (error as Error).message
-      return [`${target.urlFile ?? new URL(target.url!).host}: ${reason}`]
+      return [`${printUrl(target)}: ${reason}`]
     }
   }
 

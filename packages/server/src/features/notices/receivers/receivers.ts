@@ -1,5 +1,5 @@
 import { createHash } from 'node:crypto'
-import type { NotifyTarget } from '@windrose/config'
+import type { NotifyTarget, ReceiverUrl } from '@windrose/config'
 import type { Server } from '../../../core/server.ts'
 import {
   type Message,
@@ -98,7 +98,12 @@ export function nameOf(target: NotifyTarget): string {
 /** A URL may contain a secret, so print only its host. */
 export function printTarget(target: NotifyTarget): string {
   if (target.kind === 'command') return target.command
-  return target.routingKey?.file ?? target.urlFile ?? URL.parse(target.url!)?.host ?? ''
+  return target.routingKey?.file ?? printUrl(target)
+}
+
+/** The file of a URL, or else its host. */
+export function printUrl({ url, urlFile }: ReceiverUrl): string {
+  return urlFile ?? URL.parse(url!)?.host ?? ''
 }
 
 /** The name of a receiver for people. If another one of `all` has the same host, file or command, it ends with its position. */

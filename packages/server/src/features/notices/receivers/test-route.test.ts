@@ -8,6 +8,7 @@ beforeEach(async () => {
   standIn = await openStandIn()
   teams = await openTeams([{ name: 'shop-ci', role: 'administer', team: 'shop' }])
   const notify = [undefined, 'shop', 'mail'].map((team) => ({ url: `${standIn.url}/hooks/a`, team }))
+  notify.push(...['known', 'mistyped'].map((id) => ({ url: `${standIn.url}/${id}`, format: 'heartbeat' })))
   teams.server.writeConfig(`revisions: on\n${CONFIG}notify: ${JSON.stringify(notify)}`)
   await teams.server.reloader.reload('api')
 })
@@ -52,4 +53,21 @@ test('the held test of a team blocks only that team', async () => {
     statuses.push((await teams.send('own', `POST ${owner}/notify/test`, {})).statusCode)
   await teams.server.lifecycle.stop()
   expect([...statuses, (await held).statusCode]).toEqual([409, 200, 200, 200])
+})
+
+test('a test of the heartbeats has their replies and pages nobody, and a plain test leaves them out', async () => {
+  expect((await teams.send('own', 'POST /notify/test', { heartbeats: true })).json().receivers).toMatchObject([
+    { format: 'heartbeat', result: 'accepted', reply: 'status 200: OK' },
+    { result: 'failed', reason: 'status 200, but the service does not know this heartbeat: OK (not found)' },
+  ])
+  expect(standIn.bodies).toEqual([])
+  expect((await teams.send('own', 'POST /notify/test', {})).json().receivers).toHaveLength(3)
+})
+
+test('a test of the heartbeats is refused for a team, and with the fields of a message', async () => {
+  const replies = [await teams.send('shop-ci', 'POST /teams/shop/notify/test', { heartbeats: true })]
+  for (const more of [{ receiver: nameAt(1) }, { commands: true }, { holdSeconds: 1 }])
+    replies.push(await teams.send('own', 'POST /notify/test', { heartbeats: true, ...more }))
+  expect(replies.map(({ statusCode }) => statusCode)).toEqual([400, 400, 400, 400])
+  expect(replies[0].json().detail).toMatch(/unknown.*heartbeats/i)
 })

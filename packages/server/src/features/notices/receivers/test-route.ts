@@ -1,6 +1,6 @@
 import { once } from 'node:events'
 import type { Output } from '@windrose/api'
-import type { Configuration, NotifyTarget } from '@windrose/config'
+import type { Configuration, NotifyTarget, ReceiverUrl } from '@windrose/config'
 import { within } from '@windrose/system'
 import { printableText, printList } from '@windrose/text'
 import { authorOf } from '../../../control/access/caller.ts'
@@ -11,7 +11,7 @@ import type { Caller } from '../../../core/routes.ts'
 import type { Server } from '../../../core/server.ts'
 import { dashboardUrl } from '../../status/dashboard-url.ts'
 import type { Message } from './formats.ts'
-import { formatOf, type OnResult, printReceiver, Receivers } from './receivers.ts'
+import { formatOf, type OnResult, printReceiver, printUrl, Receivers } from './receivers.ts'
 
 type Results = Output<'POST /api/v1/notify/test'>
 type Tested = Results['receivers'][number]
@@ -21,6 +21,7 @@ interface TestRequest {
   readonly team?: string
   readonly receiver?: string | undefined
   readonly commands: boolean
+  readonly heartbeats?: boolean
   readonly holdSeconds: number
 }
 
@@ -54,11 +55,25 @@ export function addTestRoute(server: Server, onResult: OnResult): void {
     return { result: reason === undefined ? 'skipped' : 'failed', reason: reason ?? null }
   }
 
+  async function callHeartbeat(target: ReceiverUrl): Promise<Tested> {
+    const named = { receiver: printUrl(target), format: 'heartbeat' }
+    try {
+      return { ...named, result: 'accepted', reason: null, reply: await host.sendHeartbeat(target) }
+    } catch (error) {
+      return { ...named, result: 'failed', reason: (error as Error).message }
+    }
+  }
+
   async function run(
     request: TestRequest,
     { caller, signal }: { readonly caller: Caller | undefined; readonly signal: AbortSignal },
   ): Promise<Results> {
-    const { team, commands, holdSeconds } = request
+    const { team, commands, heartbeats, holdSeconds } = request
+    if (heartbeats && (commands || holdSeconds > 0 || request.receiver !== undefined))
+      throw new ApiError(
+        400,
+        '"heartbeats" tests only the heartbeats: leave out "receiver", "commands" and "holdSeconds"',
+      )
     const { configuration } = served.current.compiled
     const chosen = chooseReceivers(configuration, request)
     if (running.has(team)) throw new ApiError(409, 'another test of the receivers is running: wait for its end')
@@ -71,11 +86,13 @@ export function addTestRoute(server: Server, onResult: OnResult): void {
     const hold = async (): Promise<unknown> =>
       holdSeconds > 0 && !early.aborted && within(host.clock, holdSeconds * 1000, aborted)
     const results = Promise.all(
-      chosen.map(async (target) => ({
-        receiver: printReceiver(target, configuration.notify),
-        format: formatOf(target),
-        ...(await (target.kind === 'command' && !commands ? skip(target) : test(target, start, hold))),
-      })),
+      heartbeats
+        ? (configuration.heartbeats ?? []).map(callHeartbeat)
+        : chosen.map(async (target) => ({
+            receiver: printReceiver(target, configuration.notify),
+            format: formatOf(target),
+            ...(await (target.kind === 'command' && !commands ? skip(target) : test(target, start, hold))),
+          })),
     )
     running.set(team, results)
     try {
