@@ -47,10 +47,11 @@ async function startAlertmanager(): Promise<void> {
   await eventually(firing, (alerts) => alerts !== undefined)
 }
 
-/** Starts an installation whose clock is ahead. Returns the endpoint of its site fra. */
-async function startInstallation(namespace: string, aheadMs: number): Promise<Origin> {
+/** Starts an installation whose clock is ahead. Returns the endpoints of its services at the site fra. */
+async function startInstallation(namespace: string, aheadMs: number): Promise<Record<'web' | 'db', Origin>> {
   const web = await freePort()
   const fra = await open(Origin.http('127.0.1.1', web))
+  const db = await open(Origin.http('127.0.1.2', web))
   await open(Origin.http('127.0.2.1', web))
   const clock = join(folder, `${namespace}.cjs`)
   writeFileSync(clock, `const { now } = Date; Date.now = () => now() + ${aheadMs}`)
@@ -59,8 +60,10 @@ async function startInstallation(namespace: string, aheadMs: number): Promise<Or
 health: { control: [], namespace: ${namespace} }
 sites: { fra: { country: DE }, iad: { country: US } }
 checks: { web: { type: http, port: ${web}, interval: 1s, timeout: 900ms, rise: 1, fall: 3 } }
-services: { web: { policy: failover, checks: [web], pools: { fra: [127.0.1.1], iad: [127.0.2.1] } } }
-zones: { gslb.example: { records: zone, steer: { www: web } } }
+services:
+  web: { policy: failover, checks: [web], pools: { fra: [127.0.1.1], iad: [127.0.2.1] } }
+  db: { policy: failover, checks: [web], pools: { fra: [127.0.1.2], iad: [127.0.2.1] } }
+zones: { gslb.example: { records: zone, steer: { www: web, db: db } } }
 notify: [{ url: "${url()}", format: alertmanager, labels: { team: dns } }]
 server: { udp_threads: 1, stop_delay: 0s }
 `,
@@ -70,9 +73,9 @@ server: { udp_threads: 1, stop_delay: 0s }
   servers.push(server)
   await eventually(
     () => server.running.output,
-    (output) => output.includes('endpoint up: web/fra') && output.includes('endpoint up: web/iad'),
+    (output) => ['web/fra', 'web/iad', 'db/fra'].every((pool) => output.includes(`endpoint up: ${pool}`)),
   )
-  return fra
+  return { web: fra, db }
 }
 
 beforeAll(async () => {
@@ -99,7 +102,10 @@ afterAll(async () => {
 })
 
 test('an Alertmanager below a path keeps installations apart, ends alerts despite a wrong clock, and gets them again after a restart', async () => {
-  const [prod, staging] = [await startInstallation('prod', 0), await startInstallation('staging', 172_800_000)]
+  const [{ web: prod }, { web: staging }] = [
+    await startInstallation('prod', 0),
+    await startInstallation('staging', 172_800_000),
+  ]
   const untilPaged = (page: string) =>
     eventually(
       () => pages,
@@ -120,5 +126,24 @@ test('an Alertmanager below a path keeps installations apart, ends alerts despit
   await startAlertmanager()
   expect(await untilFiring(1)).toEqual([labels])
   prod.status = 200
+  await untilFiring(0)
+})
+
+test('an alert ends with its own pool while another stays down, and does not return with the repetition', async () => {
+  const { web, db } = await startInstallation('standby', 0)
+  web.status = 503
+  await untilFiring(1)
+  db.status = 503
+  await untilFiring(2)
+  web.status = 200
+  expect(await untilFiring(1)).toMatchObject([{ update: '1' }])
+
+  await alertmanager.stop()
+  await startAlertmanager()
+  await untilFiring(1)
+  expect(await (await fetch(`${url()}/api/v2/alerts`)).json()).toMatchObject([
+    { labels: { update: '1' }, annotations: { summary: expect.stringContaining('Ongoing: site fra is down for db') } },
+  ])
+  db.status = 200
   await untilFiring(0)
 })

@@ -53,9 +53,16 @@ export class World {
   readonly online = new Set(['ns1', 'ns2', 'ns3'])
   readonly alive = ['ns1', 'ns2', 'ns3']
   readonly sent = new Map<string, SentNotices>()
+  /** By server: the keys that fire there, and all that it has published about them. */
   readonly firing = new Map()
+  readonly firingParts = new Map()
   /** What PagerDuty has got. */
   readonly events = []
+  /** All alerts that Alertmanager has got. `posted` has only the first of each request. */
+  readonly alerts = []
+  readonly #heardAt = new Map(this.alive.map((name) => [name, this.time]))
+  /** By server: when its checks will have caught up with its start. */
+  readonly settledAt = new Map()
   readonly notifiers = new Map(this.alive.map((name) => [name, this.start(name)]))
 
   start(name: string): Notifier {
@@ -81,25 +88,41 @@ export class World {
       all: () => [...this.sent].flatMap(([other, body]) => (other === name || this.isSplit ? [] : [{ body }])),
     }
     const clock = { now: () => this.time, timeMs: () => this.time + this.aheadMs }
-    const firing = { publish: (keys) => this.firing.set(name, new Set(keys)), of: (key) => this.firing.get(key) }
+    const firing = (read) => ({
+      publish: (body) => {
+        this.firing.set(name, new Set(body.filter((one) => typeof one === 'string')))
+        this.firingParts.set(name, body)
+      },
+      of: (key) => read(this.firingParts.get(key)),
+    })
     const poll = (incidents) =>
       new Map(incidents.map((incident) => [incident.site, { kind: 'site_down', subject: incident.site, incident }]))
     const contact = () => ({ phase: this.phase, lastCut: { to: 0 } })
     const senderOf = () => {
       const rank = this.isSplit ? 0 : this.alive.indexOf(name)
-      return { now: this.time, contact: contact(), vantage: name, rank, recoveryMs: 0, isInMinority: this.isInMinority }
+      return {
+        now: this.time,
+        contact: contact(),
+        vantage: name,
+        rank,
+        recoveryMs: this.settledAt.get(name) ?? 0,
+        isInMinority: this.isInMinority,
+      }
     }
     const peers = () =>
-      this.alive.map((key) => ({
+      [...this.#heardAt].map(([key, at]) => ({
         key,
         kind: 'server',
-        isAlive: key !== name && !this.isSplit,
+        isAlive: key !== name && !this.isSplit && this.alive.includes(key),
+        ageMs: key === name || this.isSplit ? HOUR : this.time - at,
         body: this.hasOldServer ? {} : { time: 0 },
       }))
     const sendNotice = async (_, body) => {
       if (!this.online.has(name)) throw this.failure
-      if (Array.isArray(body)) this.posted.push({ ...body[0], from: name, at: this.time })
-      else if (body.event_action) this.events.push(body)
+      if (Array.isArray(body)) {
+        this.posted.push({ ...body[0], from: name, at: this.time })
+        this.alerts.push(...body)
+      } else if (body.event_action) this.events.push(body)
       else {
         const notice = body as Notice
         this.notices.push(notice)
@@ -112,7 +135,7 @@ export class World {
     const fleet = {
       clock,
       prober: {},
-      parts: { share: (which) => (which === 'told' ? part : firing) },
+      parts: { share: (which, { read }) => (which === 'told' ? part : firing(read)) },
       get peers() {
         return peers()
       },
@@ -173,6 +196,7 @@ export class World {
   async pass(seconds: number): Promise<void> {
     for (const end = this.time + seconds * SECOND; this.time < end; this.time += 2 * SECOND) {
       for (const name of this.alive) {
+        this.#heardAt.set(name, this.time)
         this.notifiers.get(name)!.poll(this.own.get(name) ?? this.incidents)
         this.notifiers.get(name)!.pollFindings(this.ownFindings.get(name) ?? this.findings)
         await new Promise(setImmediate)

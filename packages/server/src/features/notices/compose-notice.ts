@@ -3,7 +3,7 @@ import { incidentText } from '@windrose/api'
 import { groupBy } from '@windrose/system'
 import { printFirst } from '@windrose/text'
 import { type Incident, printIncident } from '../incidents/incident.ts'
-import type { Alert } from './alert.ts'
+import { type Alert, harmsIn } from './alert.ts'
 import { describeFindings } from './describe-findings.ts'
 import { HARM_KINDS, type Harm } from './harms.ts'
 
@@ -34,7 +34,7 @@ export interface NoticedHarm extends Pick<Harm, 'kind' | 'service' | 'clients'> 
 
 export interface NoticeContext extends Pick<Notice, 'seenFrom' | 'link' | 'update' | 'severity' | 'harms'> {
   /** The present answer of the dashboard to whether users are affected. */
-  readonly headline: () => Headline
+  readonly headline: () => Pick<Headline, 'isHurt' | 'heading'>
   readonly titleOf: (site: string) => string
   /** Present if the notice ends several incidents in a row. Its own incident joins these two. */
   readonly series?: { readonly first: Incident; readonly last: Incident }
@@ -65,6 +65,17 @@ export function composeNotice(alert: Alert, context: NoticeContext): Notice {
   )
   const listed = harms.filter((one) => kind === 'site_down' || one.kind === 'no_address')
   return { status, kind, subject, severity, seenFrom, update, text, link, harms: listed, incident }
+}
+
+/** The text for the repetition of one alert, which stands for the harms with these `keys`. Undefined if none is present. */
+export function describePart(alert: Alert, context: NoticeContext, keys: ReadonlySet<string>): string | undefined {
+  const present = harmsIn(alert).filter(({ isOver }) => !isOver)
+  const harms = context.harms.flatMap((one, i) => (keys.has(present[i]!.key) ? { ...one, isNew: false } : []))
+  if (harms.length === 0) return undefined
+  const findings = alert.findings?.filter(({ key }) => keys.has(key))
+  // The headline would speak of the harms of other alerts.
+  const headline = harms.length < present.length ? () => ({ isHurt: false, heading: '' }) : context.headline
+  return composeNotice({ ...alert, ...(findings && { findings }) }, { ...context, harms, headline }).text
 }
 
 /** A service that was in both incidents is described by its last end, so "up again" still holds. */

@@ -7,12 +7,14 @@ import { joinIncidents } from '../incidents/join-incidents.ts'
 import type { Page } from '../incidents/records/record.ts'
 import { dashboardUrl } from '../status/dashboard-url.ts'
 import { type Alert, harmsIn } from './alert.ts'
-import { composeNotice, type Notice, type NoticeContext } from './compose-notice.ts'
+import { composeAlerts, keepsAlerts } from './compose-alerts.ts'
+import { composeNotice, describePart, type Notice, type NoticeContext } from './compose-notice.ts'
 import type { Ledger } from './ledger.ts'
+import { alertsOf } from './open-alerts.ts'
 import { viewOf } from './receiver-view.ts'
-import { alertsAfter } from './receivers/formats.ts'
+import type { AlertChanges } from './receivers/formats.ts'
 import { isAlertmanager, isPagerDuty, printReceiver, printTarget, type Receivers } from './receivers/receivers.ts'
-import type { SentNotice } from './sent-notices.ts'
+import type { OpenAlert, SentNotice } from './sent-notices.ts'
 import type { Topic } from './topic.ts'
 
 /** A notice on its way to one receiver. */
@@ -22,8 +24,11 @@ export interface Delivery {
   readonly topic: Topic
   readonly alert: Alert
   readonly seenFrom: readonly string[]
-  /** False for a repetition. */
+  /** False for a repetition, and for the end of some alerts. */
   readonly isNews: boolean
+  /** The open alerts that it repeats, and those that it resolves while others stay. */
+  readonly repeated: readonly OpenAlert[]
+  readonly ending: readonly OpenAlert[]
 }
 
 /** What a notifier takes from other features, and gives to them. */
@@ -57,34 +62,42 @@ export class Courier {
   }
 
   async deliver(delivery: Delivery): Promise<void> {
-    const { target, key, topic, alert, isNews } = delivery
+    const { target, key, topic, alert, isNews, ending } = delivery
     const [{ served, fleet, log }, ledger] = [this.#server, this.#ledger]
-    const { notice, entry } = this.#compose(delivery)
+    const { notice, entry, alerts } = this.#compose(delivery)
+    const ended = alerts?.ended.map((one) => one.update) ?? []
     const { status, text, update, incident } = notice
     const fields = { target: printTarget(target), incident: incident.id, status }
     const receiver = printReceiver(target, served.current.compiled.configuration.notify)
     const record = (error: string | null): void =>
       this.#reporting.onPage(alert.incident.id, { at: fleet.clock.timeMs(), receiver, status, text, error })
     // An alert of PagerDuty never ends by itself, so not even a crash may lose the attempt.
-    if (status === 'down' && isPagerDuty(target)) ledger.addAttempt(key, entry)
+    if (isPagerDuty(target)) for (const { update } of alerts!.firing) ledger.addAttempt(key, { ...entry, update })
     const attempts = ledger.attemptsOf(key)
     topic.isSending = true
     try {
-      await this.#receivers.send(target, notice, entry.id === undefined, {
+      await this.#receivers.send(target, { ...notice, ...(alerts && { alerts }) }, entry.id === undefined, {
         attempts,
         tickets: entry.tickets ?? [],
         hasOldKeys: !entry.hasNewKeys,
       })
-      topic.sentAt = fleet.clock.now()
       topic.failures = 0
+      if (ending.length > 0) {
+        ledger.addResolved(key, ended)
+        this.counts.sent++
+        for (const { update, text } of alerts!.ended)
+          log.info(
+            { event: 'notification_update_resolved', target: fields.target, incident: incident.id, update },
+            `end of update ${update} sent to ${fields.target}: ${text}`,
+          )
+        return
+      }
+      topic.sentAt = fleet.clock.now()
       if (!isNews) return
       record(null)
-      const { displaced } = alertsAfter(update)
-      ledger.addSent(
-        key,
-        entry,
-        attempts.filter((one) => status === 'up' || displaced.includes(one)),
-      )
+      // At a receiver without alerts, the one end covers every attempt, so the old ones need not be kept.
+      const isDone = (one: number): boolean => (alerts ? ended.includes(one) : one > 0 && one < update)
+      ledger.addSent(key, entry, status === 'up' ? attempts : attempts.filter(isDone))
       this.counts.sent++
       log.info({ event: 'notification_sent', ...fields }, `notification sent to ${fields.target}: ${text}`)
     } catch (error) {
@@ -110,7 +123,8 @@ export class Courier {
     }
   }
 
-  #compose({ target, key, topic, alert, seenFrom, isNews }: Delivery): {
+  #compose({ target, key, topic, alert, seenFrom, isNews, repeated, ending }: Delivery): {
+    readonly alerts: AlertChanges | undefined
     readonly notice: Notice
     readonly entry: Omit<SentNotice, 'at'>
   } {
@@ -136,40 +150,43 @@ export class Courier {
     const newKeys = new Set(news.map((harm) => harm.key))
     const update = first === undefined ? 0 : (first.update ?? 0) + Number(news.length > 0)
     const isFailover = alert.kind === 'site_down' && news.length > 0 && news.every(({ kind }) => kind !== 'no_address')
-    const { open, displaced } = alertsAfter(update)
-    const tickets = [...open, ...displaced].filter(
+    const open = [...new Set([...alertsOf(first).map((one) => one.update), ...(news.length > 0 ? [update] : [])])]
+    const tickets = open.filter(
       (one) => first?.tickets?.includes(one) || (one === update && isFailover && target.failovers === 'ticket'),
     )
-    // An end takes the route of the worst alert that it ends.
-    const isTicket = (isEnd ? open : [update]).every((one) => tickets.includes(one))
-    const notice = composeNotice(
-      { ...alert, incident },
-      {
-        update,
-        severity: !isTicket && KINDS[alert.kind].message === 'page' ? 'page' : 'ticket',
-        harms: present.map((harm) => {
-          const { kind, service, clients } = harm
-          return { kind, service, clients, isNew: newKeys.has(harm.key), isFlapping: topic.harms.isFlapping(harm) }
-        }),
-        ...(hasReturned && { series: { first: earlier, last: alert.incident } }),
-        seenFrom,
-        link: `${dashboardUrl(control)}/#now`,
-        titleOf: (site) => sites.find(({ name }) => name === site)?.title ?? site,
-        headline: () => this.#reporting.headline(target.team),
-      },
-    )
+    // An end or a repetition takes the route of the worst open alert.
+    const isTicket = (news.length > 0 ? [update] : open).every((one) => tickets.includes(one))
+    const context: NoticeContext = {
+      update,
+      severity: !isTicket && KINDS[alert.kind].message === 'page' ? 'page' : 'ticket',
+      harms: present.map((harm) => {
+        const { kind, service, clients } = harm
+        return { kind, service, clients, isNew: newKeys.has(harm.key), isFlapping: topic.harms.isFlapping(harm) }
+      }),
+      ...(hasReturned && { series: { first: earlier, last: alert.incident } }),
+      seenFrom,
+      link: `${dashboardUrl(control)}/#now`,
+      titleOf: (site) => sites.find(({ name }) => name === site)?.title ?? site,
+      headline: () => this.#reporting.headline(target.team),
+    }
+    const notice = composeNotice({ ...alert, incident }, context)
+    const describe = (keys: ReadonlySet<string>): string | undefined => describePart(alert, context, keys)
+    const alerts = keepsAlerts(target)
+      ? composeAlerts(notice, { last: first, news: [...newKeys], tickets, repeated, ending, describe })
+      : undefined
     const flapping = present.flatMap((harm) => (topic.harms.isFlapping(harm) ? harm.key : [])).join(' ')
     const entry = {
       status: notice.status,
       harms: present.map((harm) => harm.key).join(' '),
       ...(flapping !== '' && { flapping }),
       ...(tickets.length > 0 && { tickets }),
+      ...(alerts && { alerts: alerts.recorded }),
       update,
       hasNewKeys: first === undefined || first.hasNewKeys === true,
       services: incident.services.length,
       ...(!hasOldLabels && { id: incident.id }),
     }
-    return { notice, entry }
+    return { notice, entry, alerts }
   }
 
   /**

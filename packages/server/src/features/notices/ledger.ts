@@ -1,6 +1,7 @@
 import type { Fleet, SharedPart } from '@windrose/fleet'
 import { groupBy, LastResult, Value } from '@windrose/system'
 import { isOldKind, readTopic } from './alert.ts'
+import { withoutAlerts } from './open-alerts.ts'
 import { NAME_LENGTH } from './receivers/receivers.ts'
 import { readSentNotices, type SentNotice, type SentNotices } from './sent-notices.ts'
 
@@ -45,8 +46,16 @@ export class Ledger extends Value<SentNotices> {
     this.#add([[key, notice], ...resolved.map((update) => [attemptKey(key, update), { status: 'up' }] as const)])
   }
 
+  /** Records the end of some updates. The version grows by the least step, so that news from another server wins over it. */
+  addResolved(key: string, updates: readonly number[]): void {
+    const sent = this.current[key]
+    if (sent?.status === 'down')
+      this.learn({ [key]: { ...withoutAlerts(sent, updates), at: sent.at + 1, isOwn: true } })
+    this.#add(updates.map((update) => [attemptKey(key, update), { status: 'up' }]))
+  }
+
   /** Records a "down" that a receiver may have got. A few of its harms are enough to tell when it is over. */
-  addAttempt(key: string, { harms = '', flapping: _, ...notice }: Omit<SentNotice, 'at'>): void {
+  addAttempt(key: string, { harms = '', flapping: _, alerts: __, ...notice }: Omit<SentNotice, 'at'>): void {
     this.#add([[attemptKey(key, notice.update ?? 0), { ...notice, harms: harms.split(' ', HARMS_MAX).join(' ') }]])
   }
 

@@ -3,15 +3,17 @@ import type { Configuration, NotifyTarget } from '@windrose/config'
 import { lacksContact } from '@windrose/fleet'
 import type { Server } from '../../core/server.ts'
 import type { Incident } from '../incidents/incident.ts'
-import { type Alert, emptyIncident, type Finding, readTopic } from './alert.ts'
+import { type Alert, emptyIncident, type Finding, harmsIn, readTopic } from './alert.ts'
 import type { AlertWatch } from './alert-watch.ts'
+import { keepsAlerts } from './compose-alerts.ts'
 import { Courier, REPEAT_MS, type Reporting } from './courier.ts'
-import { Firing } from './firing.ts'
+import { ABANDONED_MS, Firing } from './firing.ts'
 import { Ledger } from './ledger.ts'
+import { keysOf } from './open-alerts.ts'
 import { followFindings, receivesFinding, viewOf } from './receiver-view.ts'
 import { isAlertmanager, isPagerDuty, nameOf, type Receivers } from './receivers/receivers.ts'
 import { type Draft, type Sender, sendNow } from './send-now.ts'
-import type { SentNotice, SentNotices } from './sent-notices.ts'
+import type { OpenAlert, SentNotice, SentNotices } from './sent-notices.ts'
 import { statusOf, Topic } from './topic.ts'
 
 /** One topic at one receiver, at one moment. */
@@ -170,22 +172,47 @@ export class Notifier {
       unresolved: this.sent.unresolved(key),
       firesElsewhere: this.#firing.isElsewhere(key),
     })
+    if (keepsAlerts(target)) this.#review(channel)
     if (now < topic.nextAt) return
     const { alert, change } = this.#findAbandoned(channel) ?? this.#findChange(channel) ?? {}
     if (alert === undefined) return
+    // News and the end of the whole incident come first.
+    const ending = change === undefined && alert.incident.upAt === undefined ? topic.review.ending : []
     const draft = {
       change,
       isAboutSender: about.kind === 'cut_off' && about.subject === this.#server.id,
       isAboutSite: about.kind === 'site_down',
       isMerged: isAlertmanager(target),
-      needsRepetition: this.#needsRepetition(channel, alert),
+      needsRepetition: ending.length > 0 || this.#needsRepetition(channel, alert),
     }
     const sending = sendNow(draft, sender)
     if (sending === undefined) return
     const { isNews, seenFrom = this.#alerts.seenFrom(alert) } = sending
-    const delivered = this.#courier.deliver({ target, key, topic, alert, seenFrom, isNews })
+    const isRepetition = !isNews && ending.length === 0
+    const repeated = isAlertmanager(target) ? topic.review.lasting : isRepetition ? this.#pagesOf(channel, alert) : []
+    const delivered = this.#courier.deliver({ target, key, topic, alert, seenFrom, isNews, repeated, ending })
     this.#sending.add(delivered)
     void delivered.finally(() => this.#sending.delete(delivered))
+  }
+
+  #review({ target, key, about, topic, sent, sender }: Channel): void {
+    const knowsEnd = (keys: readonly string[]): boolean => {
+      const witnessed = new Set(topic.alert && harmsIn(topic.alert).map((harm) => harm.key))
+      const harms = keys.filter((one) => !witnessed.has(one)).join(' ')
+      return harms === '' || this.#alerts.knowsEnd(about, { ...sent!, harms })
+    }
+    const sight = {
+      here: topic.harms.lasting,
+      elsewhere: this.#firing.harmsElsewhere(key),
+      attempts: this.sent.attemptsOf(key),
+      isSettled: isSettled(sender, about.kind),
+      knowsEnd,
+    }
+    topic.review.see(
+      topic.isOpen(sent) ? sent : undefined,
+      sight,
+      isAlertmanager(target) ? { ...sender, rank: 0 } : sender,
+    )
   }
 
   #findChange({ topic, sent, sender }: Channel): Changed | undefined {
@@ -215,14 +242,25 @@ export class Notifier {
   }
 
   /** A server repeats only what it agrees with: otherwise one would fire the alert that another has just ended. */
-  #needsRepetition({ target, key, topic, sent, sender: { now } }: Channel, { kind, incident }: Alert): boolean {
-    if (sent?.status !== statusOf(incident)) return false
+  #needsRepetition(channel: Channel, alert: Alert): boolean {
+    const [{ target, topic, sent }, { now }] = [channel, channel.sender]
+    if (sent?.status !== statusOf(alert.incident)) return false
     if (isAlertmanager(target))
       return now >= topic.sentAt + REPEAT_MS && (sent.status === 'down' || now - topic.endedAt < REPEAT_END_MS)
-    // A server without contact to this one may have resolved the alert. One of version 0.4.0 has another key, and is left alone.
-    const isPage = KINDS[kind].message === 'page' && !sent.tickets?.includes(sent.update ?? 0)
-    const isTriggered = isPagerDuty(target) && this.sent.attemptsOf(key).includes(sent.update ?? 0)
-    return isPage && isTriggered && topic.seesHarm && now >= Math.max(topic.sentAt, topic.toldAt) + TRIGGER_MS
+    const isDue = isPagerDuty(target) && now >= Math.max(topic.sentAt, topic.toldAt) + TRIGGER_MS
+    return isDue && this.#pagesOf(channel, alert).length > 0
+  }
+
+  /** The pages whose harm this server sees. PagerDuty gets them again, since a server without contact may have resolved them. */
+  #pagesOf({ key, topic, sent }: Channel, alert: Alert): readonly OpenAlert[] {
+    if (KINDS[alert.kind].message !== 'page') return []
+    const present = new Set(harmsIn(alert).flatMap((harm) => (harm.isOver ? [] : harm.key)))
+    return (
+      topic.review.lasting
+        .filter((one) => !sent?.tickets?.includes(one.update) && keysOf(one).some((harm) => present.has(harm)))
+        // An alert without a text is from an earlier release. Without an attempt, it is resolved, or has the key of version 0.4.0.
+        .filter(({ update, text }) => text !== undefined || this.sent.attemptsOf(key).includes(update))
+    )
   }
 
   #publishFiring(): void {
@@ -234,7 +272,12 @@ export class Notifier {
         return seesHarm || (alert === undefined && isSearching(name, key)) ? key : []
       }),
     )
-    this.#firing.publish(lacksContact(this.#server.fleet.contact) ? [] : keys)
+    const harms = [...this.#topics].flatMap(([receiver, topics]) =>
+      [...topics].flatMap(([name, { review }]) =>
+        review.held.length > 0 ? [[`${receiver}/${name}`, review.held.join(' ')]] : [],
+      ),
+    )
+    this.#firing.publish(lacksContact(this.#server.fleet.contact) ? [] : keys, Object.fromEntries(harms))
   }
 }
 
@@ -255,8 +298,6 @@ function isNotFoundYet(kind: Alert['kind'], now: number): boolean {
 /** A server that was away reports an end that is older only if it has reported the start. */
 const RECENT_MS = 600_000
 const FOUND_MS = 200_000
-/** The only witness of an alert has restarted by then. */
-const ABANDONED_MS = 60_000
 /** As Alertmanager asks of its clients. */
 const REPEAT_END_MS = 300_000
 const TRIGGER_MS = 300_000

@@ -103,7 +103,7 @@ function whenSure({ kind, isRecalled, removedAt }: Grounds, { contact, recoveryM
 /** The first server sends a page at the latest so long after it has seen the harm (EA1). */
 export const DEADLINE_MS = 130_000
 /** Each server waits so long for each one that ranks before it. */
-const RANK_MS = 30_000
+export const RANK_MS = 30_000
 /** The services of a site that dies fail one after the other. This much time lies between the messages about them. */
 const UPDATE_MS = 20_000
 /** Where the clients went is known a moment after a site goes down. */

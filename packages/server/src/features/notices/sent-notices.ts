@@ -21,10 +21,21 @@ export interface SentNotice {
   readonly update?: number
   /** The updates that were sent as tickets because of `failovers`. Alertmanager must get each with the same labels again. */
   readonly tickets?: readonly number[]
+  /** At PagerDuty and Alertmanager: the updates that are open, or that this end has resolved. Version 0.5.0 only passes them on. */
+  readonly alerts?: readonly OpenAlert[]
   /** No notice of this incident came from version 0.4.0, which has other keys at PagerDuty. */
   readonly hasNewKeys?: boolean
   /** This server has sent it, and still has the disk with the verdicts of that time. It does not count in the entries of others. */
   readonly isOwn?: boolean
+}
+
+/** The alert of one update. */
+export interface OpenAlert {
+  readonly update: number
+  /** The keys of the harms that it stands for, with spaces between them. */
+  readonly harms: string
+  /** The beginning of its first text, for a server that does not see these harms. */
+  readonly text?: string
 }
 
 const ID_LENGTH_MAX = 512
@@ -42,6 +53,7 @@ const isSentNotice = guardOf<SentNotice>(
     flapping: z.string().optional(),
     update: z.int().min(0).optional(),
     tickets: z.array(z.int()).optional(),
+    alerts: z.array(z.object({ update: z.int().min(0), harms: z.string(), text: z.string().optional() })).optional(),
     hasNewKeys: z.boolean().optional(),
     isOwn: z.boolean().optional(),
   }),

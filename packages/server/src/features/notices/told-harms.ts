@@ -8,6 +8,8 @@ interface Told {
   toldAt: number
   isPresent: boolean
   presentAt: number
+  /** When it was last in an open alert. */
+  openAt: number
   /** When it was last present while the receiver knew it from an open alert. */
   coveredAt?: number
   /** For how long it has been news. Short spells add up, so that the next server gets its turn for these too. */
@@ -24,8 +26,6 @@ export class ToldHarms {
   news: readonly Harm[] = []
   readonly #byKey = new Map<string, Told>()
   #seenAt: number | undefined
-  /** When the receiver last took the topic for open. */
-  #openAt = 0
 
   /** For how long the oldest news has waited. */
   get waitedMs(): number {
@@ -39,6 +39,11 @@ export class ToldHarms {
   /** Whether the receiver was told that something flaps, and that has not calmed down yet. */
   get hasFlapping(): boolean {
     return [...this.#byKey.values()].some(({ times }) => times >= FLAPPING_TIMES)
+  }
+
+  /** The keys of the harms that are present, or that flap. */
+  get lasting(): readonly string[] {
+    return [...this.#byKey].flatMap(([key, { isPresent, times }]) => (isPresent || times >= FLAPPING_TIMES ? key : []))
   }
 
   /** Whether the next notice calls a harm flapping. */
@@ -68,13 +73,15 @@ export class ToldHarms {
   /**
    * `isOpen`: the last notice was no end. `isSettled`: this server has not just started or been cut off, so it would see what
    * another one has told. Without `canSend`, news does not age: else a repair would send outdated harm at once, as overdue.
+   * `inAlerts` has the harms of the open alerts, if the receiver has one for each update.
    */
   see(
     harms: readonly Harm[],
     now: number,
     { isOpen, isSettled, canSend }: Readonly<Record<'isOpen' | 'isSettled' | 'canSend', boolean>>,
+    inAlerts?: ReadonlySet<string>,
   ): void {
-    if (isOpen) this.#openAt = now
+    const isInAlert = (key: string): boolean => isOpen && (inAlerts?.has(key) ?? true)
     const present = harms.filter(({ isOver }) => !isOver)
     const keys = new Set(present.map(({ key }) => key))
     // The previous process may have seen the end of what it had told.
@@ -83,27 +90,36 @@ export class ToldHarms {
     for (const { key } of canSend ? this.news : [])
       this.#of(key, now).waitedMs += this.#of(key, now).isKnown ? 0 : now - this.#seenAt!
     for (const [key, told] of this.#byKey) {
+      if (isInAlert(key)) told.openAt = now
       if (keys.has(key)) {
         told.presentAt = now
-        if (isOpen && told.isKnown) told.coveredAt = now
+        if (isInAlert(key) && told.isKnown) told.coveredAt = now
         // Another server has sent the end, perhaps of an incident that lacked this harm.
-        if (now - this.#openAt > AGREE_MS) told.isKnown = false
+        if (now - told.openAt > AGREE_MS) told.isKnown = false
         continue
       }
-      if (told.isPresent || !isOpen || (isSettled && now - told.presentAt > AGREE_MS)) told.isKnown = false
+      if (told.isPresent || !isInAlert(key) || (isSettled && now - told.presentAt > AGREE_MS)) told.isKnown = false
       told.isPresent = false
       if (!told.isKnown && now - told.presentAt >= FLAPPING_MS) this.#byKey.delete(key)
     }
     this.news = present.filter(({ key }) => {
       const { isKnown, times, toldAt } = this.#of(key, now)
-      return !isKnown && !(isOpen && times >= FLAPPING_TIMES && now - toldAt < FLAPPING_MS)
+      return !isKnown && !(isInAlert(key) && times >= FLAPPING_TIMES && now - toldAt < FLAPPING_MS)
     })
     this.#seenAt = now
   }
 
   #of(key: string, now: number): Told {
     if (!this.#byKey.has(key))
-      this.#byKey.set(key, { isKnown: false, times: 0, toldAt: now, isPresent: false, presentAt: now, waitedMs: 0 })
+      this.#byKey.set(key, {
+        isKnown: false,
+        times: 0,
+        toldAt: now,
+        isPresent: false,
+        presentAt: now,
+        openAt: now,
+        waitedMs: 0,
+      })
     return this.#byKey.get(key)!
   }
 }

@@ -1,7 +1,9 @@
 import type { Incident } from '../incidents/incident.ts'
 import { type Alert, harmsIn } from './alert.ts'
+import { AlertReview } from './alert-review.ts'
 import type { Notice } from './compose-notice.ts'
 import { harmsOf } from './harms.ts'
+import { keysIn } from './open-alerts.ts'
 import type { SentNotice } from './sent-notices.ts'
 import { ToldHarms } from './told-harms.ts'
 
@@ -28,6 +30,7 @@ export interface TopicMoment {
  */
 export class Topic {
   readonly harms: ToldHarms = new ToldHarms()
+  readonly review: AlertReview = new AlertReview()
   /** The latest that this server has seen. */
   alert: Alert | undefined
   /** When this server learnt of the last notice. */
@@ -79,7 +82,7 @@ export class Topic {
     const harms = this.alert === undefined ? [] : harmsIn(this.alert)
     this.seesHarm = harms.some(({ isOver }) => !isOver)
     this.read(sent, now)
-    this.harms.see(harms, now, { ...moment, isOpen: this.isOpen(sent) })
+    this.harms.see(harms, now, { ...moment, isOpen: this.isOpen(sent) }, sent?.alerts && keysIn(sent.alerts))
     const hasEnded = incident?.upAt !== undefined && (before?.id !== incident.id || before.upAt === undefined)
     if (hasEnded)
       this.#isEnding = before !== undefined || !isOld || sent?.id === incident.id || (sent?.at ?? 0) <= incident.upAt
@@ -103,9 +106,12 @@ export class Topic {
     if (!this.isOpen(sent) || sent.at === this.#read?.at) return
     const keys = sent.harms?.split(' ') ?? guessHarms(this.alert, sent)
     if (keys.length === 0) return
-    this.harms.tell(keys, sent.flapping?.split(' ') ?? [], now)
-    // An entry that has only dropped some findings is no new notice.
-    if (sent.at - 1 !== this.#read?.at || sent.update !== this.#read.update) this.toldAt = now
+    // An entry that has only dropped some findings or alerts is no new notice.
+    const isAmended = sent.at - 1 === this.#read?.at && sent.update === this.#read.update
+    const old = new Set(isAmended ? this.#read?.harms?.split(' ') : [])
+    const isFresh = (key: string): boolean => !old.has(key)
+    this.harms.tell(keys.filter(isFresh), isAmended ? [] : (sent.flapping?.split(' ') ?? []), now)
+    if (!isAmended) this.toldAt = now
     this.#read = sent
   }
 

@@ -1,11 +1,17 @@
 import { createHash } from 'node:crypto'
 import { seeRemedies } from '@windrose/api'
 import type { Notice } from '../compose-notice.ts'
+import { addAlert, alertsOf } from '../open-alerts.ts'
 
 /** What the formats need of a notice. The message of `windrose notify test` has no more. */
 export type Message = Omit<Notice, 'kind' | 'harms'> & {
   readonly kind: Notice['kind'] | 'test'
+  /** For PagerDuty and Alertmanager. */
+  readonly alerts?: AlertChanges
 }
+
+/** The alerts that a message triggers or repeats, and those that it resolves. */
+export type AlertChanges = Readonly<Record<'firing' | 'ended', readonly Pick<Notice, 'update' | 'text'>[]>>
 
 /** The alerts of one incident at a receiver, by their updates. */
 export interface OpenAlerts {
@@ -60,7 +66,7 @@ export function printForPagerDuty(
   scope: readonly string[],
   { attempts, hasOldKeys }: OpenAlerts,
 ): readonly object[] {
-  const { status, kind, subject, severity, update, text, link, incident } = notice
+  const { status, kind, subject, severity, link, incident } = notice
   // Servers without contact give one outage different ids, so only the keys of version 0.4.0 have one. A key has at most 255 characters.
   const keyOf = (number: number, ...id: readonly string[]): string => {
     const hash = createHash('sha256').update(JSON.stringify([scope, kind, subject, ...id]))
@@ -72,20 +78,20 @@ export function printForPagerDuty(
       event_action: 'resolve',
       dedup_key: key,
     }))
-  const { open, displaced } = alertsAfter(update)
+  const { firing, ended } = changesOf(notice)
+  const triggers = firing.map(({ update, text }) => {
+    const payload = {
+      summary: shorten(text, SUMMARY_OCTETS_MAX),
+      source: subject || 'windrose',
+      severity: severity === 'page' ? 'critical' : 'warning',
+      class: kind,
+      custom_details: { text: shorten(text, TEXT_OCTETS_MAX), incident: incident.id, update },
+    }
+    return { event_action: 'trigger', dedup_key: keyOf(update), payload, client: 'windrose', client_url: link }
+  })
   // Version 0.4.0 records no attempts, so its next update may have arrived too.
-  if (status === 'up') return [...new Set([...open, ...attempts, ...(hasOldKeys ? [update + 1] : [])])].flatMap(resolve)
-  const payload = {
-    summary: shorten(text, SUMMARY_OCTETS_MAX),
-    source: subject || 'windrose',
-    severity: severity === 'page' ? 'critical' : 'warning',
-    class: kind,
-    custom_details: { text: shorten(text, TEXT_OCTETS_MAX), incident: incident.id, update },
-  }
-  return [
-    { event_action: 'trigger', dedup_key: keyOf(update), payload, client: 'windrose', client_url: link },
-    ...displaced.flatMap(resolve),
-  ]
+  const unconfirmed = status === 'up' ? [...attempts, ...(hasOldKeys ? [notice.update + 1] : [])] : []
+  return [...triggers, ...[...new Set([...ended.map(({ update }) => update), ...unconfirmed])].flatMap(resolve)]
 }
 
 const SUMMARY_OCTETS_MAX = 1024
@@ -93,24 +99,18 @@ const SUMMARY_OCTETS_MAX = 1024
 const TEXT_OCTETS_MAX = 4000
 
 /** It counts octets of UTF-8, which are never fewer than the characters, however a receiver counts these. */
-function shorten(text: string, octetsMax: number): string {
+export function shorten(text: string, octetsMax: number): string {
   if (Buffer.byteLength(text) <= octetsMax) return text
   return `${text.slice(0, new TextEncoder().encodeInto(text, new Uint8Array(octetsMax - 3)).read)}...`
 }
 
-/**
- * A change of an open alert wakes nobody, so each update is an alert of its own. The first alert and the newest updates are open;
- * each further update ends the oldest one.
- */
-export function alertsAfter(update: number): Readonly<Record<'open' | 'displaced', readonly number[]>> {
-  const ended = Math.max(0, update - OPEN_UPDATES_MAX)
-  return {
-    open: [0, ...Array.from({ length: update - ended }, (_, i) => ended + 1 + i)],
-    displaced: ended > 0 ? [ended] : [],
-  }
+/** A message that names no alerts speaks for all updates so far. */
+function changesOf({ alerts, status, update, text }: Message): AlertChanges {
+  if (alerts !== undefined) return alerts
+  const { open, displaced } = addAlert(alertsOf({ status, update: update - 1 }), { update, harms: '' }, [])
+  const [firing, ended] = status === 'up' ? [[], [...open, ...displaced]] : [open, displaced]
+  return { firing: firing.map((one) => ({ ...one, text })), ended: ended.map((one) => ({ ...one, text })) }
 }
-
-const OPEN_UPDATES_MAX = 9
 
 interface AlertmanagerContext extends Pick<OpenAlerts, 'tickets'> {
   /** `namespace` and the user's own; undefined for an alert with the labels of release b7b9a8c8, while that is supported. */
@@ -130,13 +130,13 @@ export function printForAlertmanager(
   notice: Message,
   { labels, tickets, ourTime, theirTime }: AlertmanagerContext,
 ): object {
-  const { kind, subject, text, link, incident } = notice
+  const { kind, subject, link, incident } = notice
   const { alertname, about } = ALERT_LABELS[kind] ?? { alertname: alertnameOf(kind), about: 'subject' }
   const severityOf = (update: number): string =>
     kind !== 'site_down' ? notice.severity : tickets.includes(update) ? 'ticket' : 'page'
   const convert = (time: string): string =>
     new Date((theirTime ?? ourTime) - Math.max(0, ourTime - Date.parse(time))).toISOString()
-  const print = (update: number, endsAt: string | null): object => ({
+  const print = ({ update, text }: Pick<Notice, 'update' | 'text'>, endsAt: string | null): object => ({
     labels: {
       ...(labels === undefined ? {} : { severity: severityOf(update), ...labels }),
       alertname,
@@ -148,10 +148,10 @@ export function printForAlertmanager(
     ...(endsAt === null ? {} : { endsAt: convert(endsAt) }),
     generatorURL: link,
   })
-  const { open, displaced } = alertsAfter(notice.update)
+  const { firing, ended } = changesOf(notice)
   return [
-    ...open.map((update) => print(update, incident.upAt)),
-    ...displaced.map((update) => print(update, new Date(ourTime).toISOString())),
+    ...firing.map((one) => print(one, null)),
+    ...ended.map((one) => print(one, incident.upAt ?? new Date(ourTime).toISOString())),
   ]
 }
 
