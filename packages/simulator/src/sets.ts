@@ -4,6 +4,7 @@ import { companyHour } from './subjects/alarm/company.ts'
 import { firewallHistory, grayHistory } from './subjects/gray/histories.ts'
 import { severalFaults, singleFault } from './subjects/health/histories.ts'
 import { WRITTEN } from './subjects/health/written.ts'
+import { standbyHistory } from './subjects/notices/standby.ts'
 
 /** Histories that are not drawn from all subjects, by the name of their set and a seed. */
 export const SETS: Readonly<Record<string, (seed: number) => History>> = {
@@ -11,6 +12,7 @@ export const SETS: Readonly<Record<string, (seed: number) => History>> = {
   several: severalFaults,
   outages: outageAlone,
   company: companyHour,
+  standby: (seed) => standbyHistory(seed),
   gray: grayHistory,
   firewalls: firewallHistory,
   written: (seed) => ({ ...Object.values(WRITTEN)[seed % Object.keys(WRITTEN).length]!(), seed }),

@@ -9,6 +9,7 @@ import { addWeb } from './subjects/health/services.ts'
 import { FORGOTTEN_MS, lostMember } from './subjects/members/lost-member.ts'
 import { NoticeJudge } from './subjects/notices/judge-notices.ts'
 import { type Notice, PAGED_MS } from './subjects/notices/notice.ts'
+import { standbyHistory } from './subjects/notices/standby.ts'
 import { deployStep } from './subjects/pipelines/deploy.ts'
 import { addTeam } from './subjects/pipelines/pipelines.ts'
 import { trespassStep } from './subjects/pipelines/trespass.ts'
@@ -146,6 +147,7 @@ export const TRIGGERS: Readonly<Record<string, () => History>> = {
     ...healthHistory(1, layoutOf(['ams', 'ord'], { isSigned: false }), [lasting({ kind: 'dead', at: 'ord' }, 12_000)]),
     endMs: 70_000,
   }),
+  'pool-stays-down': () => ({ ...standbyHistory(3, 0), endMs: 300_000 }),
   'shared-hiccup': () =>
     shopHistory({ policy: 'manual' }, 40_000, () => [spell([ORD], 'erring', 1, 27), spell([AMS], 'erring', 10, 8)]),
 }
