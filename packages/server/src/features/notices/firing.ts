@@ -1,11 +1,14 @@
 import { isDeepStrictEqual } from 'node:util'
 import { type Fleet, fieldsOf, type SharedPart } from '@windrose/fleet'
+import { receiverIn } from './ledger.ts'
 
 /** What one server still sees, by the keys of the ledger. */
 interface Seen {
   readonly keys: ReadonlySet<unknown>
   /** The keys of the harms, with spaces between them. Undefined if the server does not list them. */
   readonly harms: Readonly<Record<string, unknown>> | undefined
+  /** The names of the receivers in `harms`. */
+  readonly receivers: readonly string[]
 }
 
 /**
@@ -28,8 +31,8 @@ export class Firing {
   publish(keys: readonly string[], harms: Readonly<Record<string, string>>): void {
     const octets = Object.values(harms).reduce((sum, { length }) => sum + length, 0)
     const body = octets > HARM_OCTETS_MAX ? keys : [...keys, harms]
-    if (!isDeepStrictEqual(body, this.#published))
-      this.#part.publish(body, keys.length > 0 || this.#published.length > 0)
+    const isFirstQuiet = keys.length === 0 && this.#published.length === 0
+    if (!isDeepStrictEqual(body, this.#published)) this.#part.publish(body, !isFirstQuiet)
     this.#published = body
   }
 
@@ -37,19 +40,25 @@ export class Firing {
     return this.#fleet.peers.some((peer) => peer.isAlive && this.#part.of(peer.key)?.keys.has(key))
   }
 
-  /** The keys of the harms that other servers see. Undefined if one of them does not list its harms, and so may see any. */
-  harmsElsewhere(key: string): readonly string[] | undefined {
-    const lists = this.#fleet.peers
+  /**
+   * The keys of the harms that other servers see. Undefined if one of them does not list its harms, or may know the receiver by
+   * another name: it would then give the same numbers to other alerts. `receivers` are the names of this server's.
+   */
+  harmsElsewhere(key: string, receivers: readonly string[]): readonly string[] | undefined {
+    const others = this.#fleet.peers
       .filter(({ kind, ageMs }) => kind === 'server' && ageMs < ABANDONED_MS)
-      .map((peer) => this.#part.of(peer.key)?.harms)
-    if (!lists.every((harms) => harms !== undefined)) return undefined
-    return lists.flatMap(({ [key]: harms }) => (typeof harms === 'string' ? harms.split(' ') : []))
+      .map((peer) => this.#part.of(peer.key) ?? readSeen([]))
+    const mayDiffer = ({ receivers: theirs }: Seen): boolean =>
+      !theirs.includes(receiverIn(key)) && theirs.some((one) => !receivers.includes(one))
+    if (others.some((seen) => seen.harms === undefined || mayDiffer(seen))) return undefined
+    return others.map(({ harms }) => harms![key]).flatMap((keys) => (typeof keys === 'string' ? keys.split(' ') : []))
   }
 }
 
 function readSeen(body: unknown): Seen {
   const items: readonly unknown[] = Array.isArray(body) ? body : []
-  return { keys: new Set(items), harms: typeof items.at(-1) === 'object' ? fieldsOf(items.at(-1)) : undefined }
+  const harms = typeof items.at(-1) === 'object' ? fieldsOf(items.at(-1)) : undefined
+  return { keys: new Set(items), harms, receivers: [...new Set(Object.keys(harms ?? {}).map(receiverIn))] }
 }
 
 /** The only witness of an alert has restarted by then. */

@@ -72,7 +72,7 @@ export class Ledger extends Value<SentNotices> {
 
   /** The topics that are unresolved, by receiver. */
   get openTopics(): ReadonlyMap<string, readonly string[]> {
-    const byReceiver = groupBy(this.#open.keys(), (key) => key.slice(0, NAME_LENGTH))
+    const byReceiver = groupBy(this.#open.keys(), receiverIn)
     return new Map([...byReceiver].map(([receiver, keys]) => [receiver, keys.map(topicIn)]))
   }
 
@@ -98,6 +98,10 @@ export class Ledger extends Value<SentNotices> {
 type Entry = readonly [key: string, SentNotice]
 
 const OPEN = new LastResult<ReadonlyMap<string, readonly Entry[]>>()
+
+export function receiverIn(key: string): string {
+  return key.slice(0, NAME_LENGTH)
+}
 
 function topicIn(key: string): string {
   return key.slice(NAME_LENGTH + 1)

@@ -203,7 +203,7 @@ export class Notifier {
     }
     const sight = {
       here: topic.harms.lasting,
-      elsewhere: this.#firing.harmsElsewhere(key),
+      elsewhere: this.#firing.harmsElsewhere(key, [...this.#topics.keys()]),
       attempts: this.sent.attemptsOf(key),
       isSettled: isSettled(sender, about.kind),
       knowsEnd,

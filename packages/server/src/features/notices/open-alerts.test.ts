@@ -178,9 +178,12 @@ describe.each([PAGERDUTY, ALERTMANAGER])('$format', (target) => {
     expect(await openAfter(120)).toEqual([0])
   })
 
-  test('no alert ends alone while a server of version 0.5.0 is heard', async () => {
-    const publishAsOld = () => world.firingParts.set('ns3', [])
-    world.notifiers.set('ns3', { poll: publishAsOld, pollFindings: publishAsOld })
+  test.each([
+    ['has version 0.5.0', []],
+    ['has another path for the receiver', ['0123abcd/fra', { '0123abcd/fra': 'harm' }]],
+  ])('no alert ends alone while one server %s', async (_, part) => {
+    const publish = () => world.firingParts.set('ns3', part)
+    world.notifiers.set('ns3', { poll: publish, pollFindings: publish })
     world.up('api')
     expect(await openAfter(400)).toEqual([0, 1])
     await restart('ns3')
@@ -266,11 +269,11 @@ test('a server with too many harms lists only its topics, and no list of another
   const share = (_, { read }) => ({ publish: (one) => (body = one), of: () => read(body) })
   const firing = new Firing({ parts: { share }, peers: [{ kind: 'server', isAlive: true, ageMs: 0 }] })
   firing.publish(['a'], { a: '12345678 '.repeat(200_001) })
-  expect([firing.isElsewhere('a'), firing.harmsElsewhere('a')]).toEqual([true, undefined])
+  expect([firing.isElsewhere('a'), firing.harmsElsewhere('a', ['a'])]).toEqual([true, undefined])
   fc.assert(
     fc.property(fc.oneof(fc.jsonValue(), fc.tuple(fc.record({ a: fc.jsonValue() }))), (one) => {
       body = one
-      return (firing.harmsElsewhere('a') ?? []).every((key) => typeof key === 'string')
+      return (firing.harmsElsewhere('a', ['a']) ?? []).every((key) => typeof key === 'string')
     }),
   )
 })

@@ -28,7 +28,8 @@ interface Alert {
 export function judgeAlerts({ settings, judges }: History, site: string, pools: ReadonlyMap<string, string>): void {
   settings.files['routing.key'] = '0'.repeat(32)
   settings.more['notify'] = [
-    { url: 'http://pager.invalid/', format: 'pagerduty', routing_key_file: 'routing.key' },
+    // The path is part of a receiver's name, so all servers read one file.
+    { url: 'http://pager.invalid/', format: 'pagerduty', routing_key_file: '../ns1/routing.key' },
     { url: 'http://alerts.invalid/', format: 'alertmanager' },
   ]
   judges.push(new AlertJudge(site, pools).judge)
