@@ -16,7 +16,7 @@ test('receivers are equal whatever their addresses and the order of their servic
 
 test('another format, team or service is a note, also beyond the length of its text', () => {
   expect(compare([HOOK, { ...HOOK, team: 'shop' }], [HOOK, { ...HOOK, format: 'slack' }])).toMatchObject([
-    { team: 'shop', message: expect.stringContaining('of team shop is missing on ns2') },
+    { about: { team: 'shop' }, message: expect.stringContaining('of team shop is missing on ns2') },
     { message: expect.stringContaining('slack receiver for all services is missing on ns1') },
   ])
   expect(compare(...['b', 'c'].map((last) => [{ ...HOOK, services: ['a'.repeat(200), last] }]))).toHaveLength(2)
