@@ -97,7 +97,6 @@ function printAddress({ address, port }: { readonly address: string; readonly po
 /** Names the zones that have a problem, or says that all are served. */
 function zonesHeadline({ zones, zonesLeftOut }: ZonesBody, status: StatusBody): Headline {
   const troubled = zones.filter(({ serial, problems }) => serial === null || problems.length > 0)
-  const delegation = status.problems.find(({ kind }) => kind === 'delegation')
   if (troubled.length > 0) {
     const names = printList(troubled.map(({ zone }) => zone.replace(/\.$/, '')))
     return {
@@ -106,8 +105,6 @@ function zonesHeadline({ zones, zonesLeftOut }: ZonesBody, status: StatusBody): 
       lead: `Cause: ${troubled[0]!.problems[0]?.message ?? 'waiting for the first transfer'}.`,
     }
   }
-  if (delegation)
-    return { isHurt: delegation.level === 'error', heading: 'A delegation needs attention.', lead: delegation.message }
   if (zones.length === 0)
     return { isHurt: false, heading: 'There are no zones yet.', lead: 'Add them to the configuration.' }
   const signed = zones.filter(({ keys }) => keys.length > 0).length

@@ -146,3 +146,31 @@ test(
   },
   SLOW_MS,
 )
+
+test(
+  'a dead machine that is forced up is a note, until the alarm pages for its service',
+  async () => {
+    await open()
+    await override('web/fra', 'up')
+    failing.add('192.0.2.1')
+    await pass(1)
+    expect(notes('endpoint_stays_down')).toHaveLength(1)
+    for (const last of [2, 3, 4]) failing.add(`192.0.2.${last}`)
+    await pass(3)
+    expect([...told(), ...notes('endpoint_stays_down')]).toEqual(['answers_failing page down'])
+  },
+  SLOW_MS,
+)
+
+test(
+  'the ticket of a broken path is resolved when its vantage has left the fleet for ten minutes',
+  async () => {
+    await open()
+    failing.add('sin 192.0.2.1')
+    await pass(16)
+    await stopSin()
+    await pass(12)
+    expect(told()).toEqual(['path_broken ticket down', 'path_broken ticket up'])
+  },
+  SLOW_MS,
+)

@@ -22,9 +22,10 @@ export async function listZones({ host, served, fleet }: Server, followedZones: 
   const transfers = new Map(configuration.transfers.map((transfer) => [apexKey(printName(transfer.apex)), transfer]))
   const copyOf = new Map(copies.map((copy) => [copy.apex, copy]))
   const problems = new Map<string, ZoneBody['problems']>()
-  for (const { kind, subject, level, message } of fleet.problems.all) {
-    const zone = apexKey(subject)
-    if (ZONE_PROBLEMS.has(kind)) problems.set(zone, [...(problems.get(zone) ?? []), { level, message }])
+  for (const { about, level, message, isSymptom } of fleet.problems.all) {
+    if (isSymptom) continue
+    for (const zone of about.zones?.map(apexKey) ?? [])
+      problems.set(zone, [...(problems.get(zone) ?? []), { level, message }])
   }
   const severity = (zone: string): number =>
     maxOf([0, ...(problems.get(zone) ?? []).map(({ level }) => (level === 'error' ? 2 : 1))])
@@ -56,8 +57,6 @@ export async function listZones({ host, served, fleet }: Server, followedZones: 
   const listed = await Promise.all(names.slice(0, ZONES_SHOWN).map(describe))
   return { zones: listed, zonesLeftOut: names.length - listed.length }
 }
-
-const ZONE_PROBLEMS: ReadonlySet<string> = new Set(['key_ends', 'zone_not_refreshed', 'primary_failing'])
 
 function apexKey(name: string): string {
   return name.toLowerCase().replace(/\.?$/, '.')
