@@ -66,7 +66,7 @@ function* keepUnrepaired(paths: ReadonlyMap<string, Path>, fleet: Fleet): Genera
     const states = fleet.votes.vantages.get(vantage)
     if (states !== undefined && isUpState(stateOn(endpoint, states))) continue
     const path = { vantage, id, row: endpoint.index }
-    if (states !== undefined || fleet.peers.some((peer) => peer.vantage === vantage)) yield [name, path]
+    if (states !== undefined || fleet.roster.members.some((peer) => peer.vantage === vantage)) yield [name, path]
     else if (now - goneAt < RESTART_MS) yield [name, { ...path, goneAt }]
   }
 }
