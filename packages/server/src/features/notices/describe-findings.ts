@@ -29,6 +29,8 @@ export function describeFindings(alert: Required<Alert>, titleOf: (site: string)
       const lacks = unserved.length === 0 ? '' : `, and has no healthy address for ${printFirst(unserved, NAMED)}`
       return `${title} cannot reach ${sites}${lacks} (${messages[0]}). It hears fewer than half of the vantages, so the fault may be its own`
     }
+    case 'zone_unresolvable':
+      return isOver ? 'no zone has a lost delegation or a broken chain of trust any more' : joinMessages(messages)
     case 'name_servers_unreachable':
       return isOver ? 'each zone has a reachable name server again' : joinMessages(messages)
     default:
