@@ -80,7 +80,7 @@ export function serverBodies(
     queriesPerSecond: queryRates.read(),
     dashboard: openDashboardUrl(served.current.compiled.configuration.control),
   }
-  const others = byName(fleet.peers, 'server').map((peer) => ({
+  const others = byName(fleet.roster.members, 'server').map((peer) => ({
     ...peerBody(fleet, peer),
     revision: peer.body.revision,
     answersAlike: peer.isAlive ? !differing.has(peer) : null,
@@ -91,7 +91,7 @@ export function serverBodies(
 }
 
 export function agentBodies({ fleet }: Pick<Server, 'fleet'>): readonly KnownAgentBody[] {
-  return byName(fleet.peers, 'agent').map((peer) => ({
+  return byName(fleet.roster.members, 'agent').map((peer) => ({
     ...peerBody(fleet, peer),
     targets: countKnown(peer.states),
     skipped: peer.body.skipped ?? null,

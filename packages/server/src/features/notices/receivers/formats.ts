@@ -1,7 +1,6 @@
 import { createHash } from 'node:crypto'
 import { seeRemedies } from '@windrose/api'
 import type { Notice } from '../compose-notice.ts'
-import { addAlert, alertsOf } from '../open-alerts.ts'
 
 /** What the formats need of a notice. The message of `windrose notify test` has no more. */
 export type Message = Omit<Notice, 'kind' | 'harms'> & {
@@ -104,12 +103,11 @@ export function shorten(text: string, octetsMax: number): string {
   return `${text.slice(0, new TextEncoder().encodeInto(text, new Uint8Array(octetsMax - 3)).read)}...`
 }
 
-/** A message that names no alerts speaks for all updates so far. */
-function changesOf({ alerts, status, update, text }: Message): AlertChanges {
-  if (alerts !== undefined) return alerts
-  const { open, displaced } = addAlert(alertsOf({ status, update: update - 1 }), { update, harms: '' }, [])
-  const [firing, ended] = status === 'up' ? [[], [...open, ...displaced]] : [open, displaced]
-  return { firing: firing.map((one) => ({ ...one, text })), ended: ended.map((one) => ({ ...one, text })) }
+/** A test names no alerts, because it has only one. */
+function changesOf(message: Message): AlertChanges {
+  return (
+    message.alerts ?? (message.status === 'up' ? { firing: [], ended: [message] } : { firing: [message], ended: [] })
+  )
 }
 
 interface AlertmanagerContext extends Pick<OpenAlerts, 'tickets'> {

@@ -55,7 +55,7 @@ async function configure(...entries: string[]): Promise<void> {
 function send(
   status: string,
   update: number,
-  { text = 'fra is down', target = targets()[0], last = update } = {},
+  { text = 'fra is down', target = targets()[0], last = update, alerts } = {},
 ): Promise<void> {
   const at = '2020-01-01T00:00:00Z'
   const incident = { id: 'fra-1', downAt: at, upAt: status === 'up' ? at : null }
@@ -68,18 +68,19 @@ function send(
     text,
     link: 'https://ns1.example.com/',
     incident,
+    alerts,
   }
   return new Receivers(server).send(target, notice, false, { attempts: [...Array(last + 1).keys()], tickets: [] })
 }
 
 describe('formats', () => {
-  test('each update opens a new alert in PagerDuty, at most ten are open, and the end resolves all', async () => {
+  test('each update opens a new alert in PagerDuty, and the end resolves all', async () => {
     await configure(PAGERDUTY)
     const seen = new Set()
     for (let update = 0; update < 13; update++) {
       await send('down', update)
       for (const key of standIn.open) seen.add(key)
-      expect([seen.size, standIn.open.size]).toEqual([update + 1, Math.min(update + 1, 10)])
+      expect([seen.size, standIn.open.size]).toEqual([update + 1, update + 1])
     }
     // The sender has not learnt that the last update arrived.
     await send('up', 11, { last: 12 })
@@ -88,14 +89,13 @@ describe('formats', () => {
 
   test('Alertmanager gets the first alert with its usual labels beside those of the updates, and the end of all', async () => {
     await configure(ALERTMANAGER)
-    await send('down', 1)
-    await send('down', 10)
-    await send('up', 10)
-    const [second, eleventh, end] = standIn.bodies
+    const both = [0, 1].map((update) => ({ update, text: 'fra is down' }))
+    await send('down', 1, { alerts: { firing: both, ended: [] } })
+    await send('up', 1, { alerts: { firing: [], ended: both } })
+    const [second, end] = standIn.bodies
     const labels = { alertname: 'WindroseIncident', site: 'fra', namespace: 'default', severity: 'page' }
     expect(second.map((alert) => alert.labels)).toEqual([labels, { ...labels, update: '1' }])
-    expect(eleventh.filter(({ endsAt }) => endsAt)).toMatchObject([{ labels: { update: '1' } }])
-    expect(end).toMatchObject(eleventh.map((alert) => ({ labels: alert.labels, endsAt: expect.any(String) })))
+    expect(end).toMatchObject(second.map((alert) => ({ labels: alert.labels, endsAt: expect.any(String) })))
   })
 
   test('receivers of different services at one address have alerts of their own', async () => {
