@@ -59,6 +59,8 @@ export const HEAVY_PEERS = {
   dnsviz: 'dnsviz',
   ethtool: 'ethtool',
   fish: 'fish',
+  // The soak compiles C. Unlike the package gcc, this one depends on the headers of libc.
+  'g++': 'g++',
   gdnsd: 'gdnsd',
   haproxy: 'haproxy',
   jq: 'jq',

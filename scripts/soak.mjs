@@ -1,6 +1,11 @@
-/** Builds, and asks a server of its own for minutes while everything changes; arguments go to it. */
-import './setup.mjs'
+// @ts-check
+/** Plays a year on real processes whose clocks jump: see test/README.md. Needs root. */
+import { HEAVY_PEERS, installPeers, PEERS } from './peers.mjs'
 import { run } from './run.mjs'
 
+const args = process.argv.slice(2).filter((arg) => arg !== '--built')
+if (!process.argv.includes('--built')) await import('./setup.mjs')
+if (!args.includes('--help')) installPeers({ ...PEERS, named: HEAVY_PEERS.named, 'g++': HEAVY_PEERS['g++'] })
+// With what has just been installed.
 const { bundleProgram } = await import('./bundle-program.mjs')
-run(process.execPath, [await bundleProgram('test/soak'), ...process.argv.slice(2)])
+run('setpriv', ['--pdeathsig', 'TERM', process.execPath, await bundleProgram('test/soak'), ...args])

@@ -1,61 +1,68 @@
+import { once } from 'node:events'
+import { cpSync, existsSync, rmSync } from 'node:fs'
+import { join } from 'node:path'
 import { parseArgs } from 'node:util'
-import { startServer } from '../support/server.ts'
-import { Answers } from './answers.ts'
-import { Changes } from './changes.ts'
-import { compareResources, measureAtRest } from './resources.ts'
-import { CONFIGURATION, printZone, SITES } from './world.ts'
+import { ROOT } from '../source-files.ts'
+import { AgeingFleet } from './ageing-fleet.ts'
+import { passes } from './scorecard.ts'
+import { playYear, WARM_ROUND } from './year.ts'
 
-const USAGE = `Usage: npm run soak [-- --minutes N]
+const ROUNDS = 26
+const LOGS = 'test/output/soak'
+const USAGE = `usage: npm run soak -- [--rounds N]
 
-Asks a server of its own on loopback for names that are steered, static or not there, over UDP and TCP, while sites fail and
-come back and a zone of 100,000 records is edited. Checks every answer. Ends with 1 where one was wrong or lost, or where memory,
-descriptors or threads grow. 3 minutes by default, and two rests of over a minute in which these are measured.
-`
-const { values } = parseArgs({
-  options: { minutes: { type: 'string', default: '3' }, help: { type: 'boolean', default: false } },
-})
-const minutes = Number(values.minutes)
-if (values.help || !(minutes > 0)) {
-  console.log(USAGE)
-  process.exit(values.help ? 0 : 2)
-}
+Plays a year on real processes whose clocks jump, and ends with 1 if a figure is above its limit. Needs root.
+The logs and messages are left in ${LOGS}.
 
-const changes = new Changes()
-await changes.openOrigins()
-// A soak has the machine to itself, so the threads keep the priorities of production.
-const server = await startServer(
-  { 'windrose.yaml': CONFIGURATION, 'soak.example.zone': printZone(0) },
-  { env: { NODE_OPTIONS: '' } },
-)
-const pid = server.running.process.pid!
-try {
-  const answers = new Answers(server.port, changes)
-  console.log(`${minutes} minutes with ${SITES.length} sites, pid ${pid}`)
-  const playAndRest = async (share: number) => {
-    const end = performance.now() + share * minutes * 60_000
-    await changes.readHealth(server)
-    const played = Promise.all([answers.ask(end), changes.failSites(end), changes.reload(server, end)])
-    await Promise.all([played, changes.watchHealth(server, played)])
-    return measureAtRest(pid)
+  --rounds N  play only the first rounds, of 14 days each: ${WARM_ROUND} to ${ROUNDS}`
+
+function readRounds(): number {
+  try {
+    const { values } = parseArgs({ options: { rounds: { type: 'string' }, help: { type: 'boolean' } } })
+    if (values.help) {
+      console.log(USAGE)
+      process.exit(0)
+    }
+    const rounds = Number(values.rounds ?? ROUNDS)
+    if (!Number.isInteger(rounds) || rounds < WARM_ROUND || rounds > ROUNDS)
+      throw new Error(`invalid --rounds "${values.rounds}": expected a whole number from ${WARM_ROUND} to ${ROUNDS}`)
+    if (process.getuid?.() !== 0) throw new Error('the machines of the soak are namespaces: run it as root')
+    return rounds
+  } catch (error) {
+    console.error(`${(error as Error).message}\n${USAGE}`)
+    process.exit(2)
   }
-  const resources = compareResources(await playAndRest(1 / 4), await playAndRest(3 / 4))
-  const { asked, wrong, lost } = answers
-  const { reloads, turns, late } = changes
-  console.log(`${asked} queries, ${reloads} reloads, ${turns} changes of health`)
-  for (const text of [...wrong.slice(0, 20), ...late]) console.log(`  ${text}`)
-  const lines = [
-    `wrong        ${wrong.length}`,
-    `lost         ${lost}`,
-    `late health  ${late.length}`,
-    ...resources.map(({ line }) => line),
-  ]
-  console.log(lines.join('\n'))
-  const code = await server.stop()
-  if (code !== 0) console.log(`the server ended with ${code}`)
-  process.exitCode =
-    wrong.length + lost + late.length === 0 && resources.every(({ isFlat }) => isFlat) && code === 0 ? 0 : 1
-} finally {
-  await server.stop()
-  await changes.closeOrigins()
 }
-process.exit()
+
+function keepLogs({ lab }: AgeingFleet, folder: string): void {
+  rmSync(folder, { recursive: true, force: true })
+  for (const [name, { pathOf }] of lab.machines) {
+    const log = ['/run/lab/windrose.log', '/run/lab/windrose-agent.log', 'posts'].map(pathOf).find(existsSync)
+    if (log !== undefined) cpSync(log, join(folder, `${name}.log`))
+  }
+}
+
+async function failOn(signal: NodeJS.Signals): Promise<never> {
+  await once(process, signal)
+  throw new Error(`the soak was ended by ${signal}`)
+}
+
+const rounds = readRounds()
+const fleets = { used: new AgeingFleet(), healthy: new AgeingFleet() }
+try {
+  const figures = await Promise.race([
+    playYear(fleets.used, fleets.healthy, rounds),
+    failOn('SIGINT'),
+    failOn('SIGTERM'),
+  ])
+  for (const figure of figures) {
+    const value = String(Number(figure.value.toFixed(2))).padStart(8)
+    console.log(`${passes(figure) ? 'ok  ' : 'FAIL'} ${figure.title.padEnd(56)}${value}  (at most ${figure.max})`)
+  }
+  process.exitCode = figures.every(passes) ? 0 : 1
+} finally {
+  for (const [name, fleet] of Object.entries(fleets)) {
+    keepLogs(fleet, join(ROOT, LOGS, name))
+    await fleet.lab.close()
+  }
+}

@@ -15,7 +15,7 @@ export const PARENT_ZONE = '/etc/bind/example.com.zone'
  */
 export async function bootInternet(folder: string): Promise<Machine> {
   const names = ['', '*.', '*.gslb.', '*.apps.gslb.'].map((start) => `DNS:${start}example.com`)
-  const request = `req -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -days 365 -keyout web.key -out web.crt -subj /CN=lab`
+  const request = `req -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -days 3650 -keyout web.key -out web.crt -subj /CN=lab`
   execFileSync('openssl', [...request.split(' '), '-addext', `subjectAltName=${names}`], { cwd: folder, stdio: 'pipe' })
   const internet = await bootMachine('internet', folder)
   const start = `$TTL 60\n@ SOA a.example.com. hostmaster.example.com. 1 1h 15m 1w 1\n@ NS a.example.com.\na.example.com. A ${PARENT}\n`

@@ -6,7 +6,12 @@ import { programIn } from '../../support/release-build.ts'
 import { bootInternet, connect, PARENT, PARENT_ZONE, restartParent } from './internet.ts'
 import { bootMachine, type Machine } from './machine.ts'
 
-const ADDRESSES = { operator: '203.0.113.7', ns1: '192.0.2.53', ns2: '198.51.100.53', 'agent-sin': '203.0.113.40' }
+export const ADDRESSES = {
+  operator: '203.0.113.7',
+  ns1: '192.0.2.53',
+  ns2: '198.51.100.53',
+  'agent-sin': '203.0.113.40',
+}
 export const SERVERS = ['ns1', 'ns2'] as const
 
 /** The machines of the manual, in a network of their own. */
