@@ -66,7 +66,7 @@ export function trustedUntil(ds: readonly Uint8Array[], apex: Name, keys: readon
  * Compares a DS record with a key. Its fields are tag, algorithm, digest type and digest (RFC 4034 section 5.1), and a validator
  * needs all of them to match (RFC 4035 section 5.2).
  */
-function isOfKey(ds: Uint8Array, apex: Name, dnskey: Uint8Array): boolean {
+export function isOfKey(ds: Uint8Array, apex: Name, dnskey: Uint8Array): boolean {
   const digest = DIGESTS[ds[3]!]
   if (digest === undefined) return false
   const tag = keyTag(dnskey)

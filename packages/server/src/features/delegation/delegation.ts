@@ -8,7 +8,7 @@ import { checkDelegation, type DelegationOptions } from './check-delegation.ts'
 import { breaksChain, checkDs } from './check-ds.ts'
 import type { DelegatedZone, DelegationFinding } from './delegated-zone.ts'
 import type { Delegation } from './read-delegation.ts'
-import { isServedBy, readStanding, type Standing } from './read-standing.ts'
+import { readStanding, type Standing } from './read-standing.ts'
 import { Standings } from './standings.ts'
 
 /**
@@ -112,7 +112,7 @@ async function checkZones(
   const found = new Map<string, readonly FoundProblem[]>()
   const failures: FoundProblem[] = []
   const seen = new Map<string, Standing>()
-  for (const [apex, zone] of zonesOf(server)) {
+  async function checkZone(apex: string, zone: DelegatedZone): Promise<void> {
     try {
       const { ds, delegation, standing } = await readParent(apex, zone, options, standings)
       if (standing !== undefined) seen.set(apex, standing)
@@ -136,8 +136,17 @@ async function checkZones(
         failures.push({ level: 'warn', subject: apex, about: { zones: [apex] }, message })
     }
   }
+  // One silent server of a parent costs each zone a second.
+  const waiting = zonesOf(server).values()
+  await Promise.all(
+    Array.from({ length: AT_ONCE }, async () => {
+      for (const [apex, zone] of waiting) await checkZone(apex, zone)
+    }),
+  )
   return { findings: found, failures, seen }
 }
+
+const AT_ONCE = 8
 
 /** A parent that is served here is not asked. Resolvers see its DS records only if a zone above is delegated. */
 async function readParent(
@@ -156,10 +165,8 @@ async function readParent(
     if (!isReached) return { ds, standing: undefined }
     return { ds, standing: breaksChain(ds, zone) ? 'broken' : 'sound' }
   }
-  const { delegation, standing } = await readStanding(zone, options)
-  const isLame =
-    standing === 'elsewhere' && standings.wasDelegated(apex) && !(await isServedBy(delegation, zone.apex, options))
-  return { ds: delegation.ds, delegation, standing: isLame ? 'gone' : standing }
+  const found = await readStanding(zone, standings.of(apex), options)
+  return { ds: found.delegation.ds, ...found }
 }
 
 /** Only what breaks the chain of trust: a zone is signed for a while before its parent gets the DS record. */

@@ -1,8 +1,8 @@
 import { equalNames, type Name, Rtype } from '@windrose/dns'
 import { recordsAt } from '@windrose/zone'
-import { askNameServer } from './ask-name-server.ts'
+import { askNameServer, type NameServerState } from './ask-name-server.ts'
 import { addressesOf, askParent, type DelegationOptions, resolversOf } from './check-delegation.ts'
-import { breaksChain } from './check-ds.ts'
+import { breaksChain, isOfKey } from './check-ds.ts'
 import type { DelegatedZone } from './delegated-zone.ts'
 import { hostsIn, resolveHost } from './find-parent.ts'
 import type { Delegation } from './read-delegation.ts'
@@ -15,54 +15,94 @@ import type { Delegation } from './read-delegation.ts'
  *   elsewhere   they lead to other name servers, as before or after a move to another provider
  *   gone        they lead nowhere
  */
-export type Standing = 'sound' | 'broken' | 'elsewhere' | 'gone'
+export type Standing = (typeof STANDINGS)[number]
+export const STANDINGS = ['sound', 'broken', 'elsewhere', 'gone'] as const
 
 /**
  * Asks servers of the parent until two agree, because one may lag or lie. If no two do, the standing is undefined. A parent's only
- * server is believed. Rejects if none answers.
+ * server is believed. Rejects if none answers. `before` is undefined if the zone was never delegated here.
  */
 export async function readStanding(
   zone: DelegatedZone,
+  before: Standing | undefined,
   options: DelegationOptions,
 ): Promise<{ readonly delegation: Delegation; readonly standing: Standing | undefined }> {
   const answers: Delegation[] = []
+  const gistOf = (one: Delegation): string =>
+    `${one.hosts.length > 0} ${namesOwnHost(zone, one)} ${breaksChain(one.ds, zone)}`
   const isConfirmed = (answer: Delegation): boolean => {
     answers.push(answer)
-    return answers.filter((one) => standingOf(zone, one) === standingOf(zone, answer)).length > 1
+    return answers.filter((one) => gistOf(one) === gistOf(answer)).length > 1
   }
   const delegation = await askParent(zone.apex, options, isConfirmed).catch((error: Error) => {
     if (answers.length === 0) throw error
     return undefined
   })
   if (delegation === undefined) return { delegation: answers[0]!, standing: undefined }
-  return { delegation, standing: standingOf(zone, delegation) }
+  return { delegation, standing: await standingOf(zone, delegation, before, options) }
 }
 
-function standingOf(zone: DelegatedZone, { hosts, glueOf, ds }: Delegation): Standing {
-  if (hosts.length === 0) return 'gone'
-  const own = hostsIn(recordsAt(zone.zones, zone.apex, Rtype.NS), zone.apex)
-  const addresses = own.flatMap((host) => addressesOf(zone, host))
-  const isOwn = (host: Name): boolean =>
-    own.some((one) => equalNames(one, host)) || (glueOf?.(host) ?? []).some((address) => addresses.includes(address))
-  if (!hosts.some(isOwn)) return 'elsewhere'
-  return breaksChain(ds, zone) ? 'broken' : 'sound'
-}
-
-/** Whether any name server of a delegation serves the zone. That tells a move from a mistyped record. Never rejects. */
-export async function isServedBy(
-  { hosts, glueOf }: Delegation,
-  apex: Name,
+/** The name servers themselves are asked only if the records of the parent look wrong. */
+async function standingOf(
+  zone: DelegatedZone,
+  delegation: Delegation,
+  before: Standing | undefined,
   options: DelegationOptions,
-): Promise<boolean> {
-  const { host, port = 53 } = options
-  const asked = hosts.slice(0, ASKED_MAX).map(async (name) => {
-    const glue = glueOf?.(name) ?? []
-    const addresses = glue.length > 0 ? glue : await resolveHost(name, resolversOf(options)).catch(() => [])
-    return Promise.all(
-      addresses.slice(0, ASKED_MAX).map((address) => askNameServer(host.dns, apex, name, { address, port }, undefined)),
-    )
-  })
-  return (await Promise.all(asked)).flat().some(({ serial }) => serial !== undefined)
+): Promise<Standing | undefined> {
+  const { hosts, ds } = delegation
+  if (hosts.length === 0) return 'gone'
+  const [isNamed, isBroken] = [namesOwnHost(zone, delegation), breaksChain(ds, zone)]
+  if (isNamed && !isBroken) return 'sound'
+  const { addresses, isComplete } = await resolveHosts(delegation, options)
+  // The parent may have other names for the same servers.
+  const hasOwnAddress = ownHosts(zone).some((host) => addressesOf(zone, host).some((one) => addresses.includes(one)))
+  if (hasOwnAddress) return isBroken ? 'broken' : 'sound'
+  if (!isNamed && before === undefined) return 'elsewhere'
+  const serving = await askServers(addresses, zone.apex, options)
+  if (isNamed) {
+    // During a move, the zone's NS records still name the old provider, who signs with keys of its own.
+    if (serving.length > 0) return serving.every((one) => hasKeyOf(ds, zone.apex, one)) ? 'elsewhere' : 'broken'
+    return before === 'sound' || hosts.some((host) => addressesOf(zone, host).length > 0) ? 'broken' : undefined
+  }
+  if (serving.length > 0) return 'elsewhere'
+  // A provider that has served the zone may just be unreachable from here.
+  return isComplete && (before !== 'elsewhere' || addresses.length === 0) ? 'gone' : undefined
+}
+
+function ownHosts({ zones, apex }: DelegatedZone): readonly Name[] {
+  return hostsIn(recordsAt(zones, apex, Rtype.NS), apex)
+}
+
+function namesOwnHost(zone: DelegatedZone, { hosts }: Delegation): boolean {
+  return ownHosts(zone).some((own) => hosts.some((host) => equalNames(own, host)))
+}
+
+/** The addresses are not complete if a resolver has failed. */
+async function resolveHosts(
+  { hosts, glueOf }: Delegation,
+  options: DelegationOptions,
+): Promise<{ readonly addresses: readonly string[]; readonly isComplete: boolean }> {
+  const found = await Promise.all(
+    hosts.slice(0, ASKED_MAX).map((name) => {
+      const glue = glueOf?.(name) ?? []
+      return glue.length > 0 ? glue : resolveHost(name, resolversOf(options)).catch(() => undefined)
+    }),
+  )
+  return { addresses: found.flatMap((some = []) => some.slice(0, ASKED_MAX)), isComplete: !found.includes(undefined) }
+}
+
+/** Returns the servers that answer for the zone. */
+async function askServers(
+  addresses: readonly string[],
+  apex: Name,
+  { host, port = 53 }: DelegationOptions,
+): Promise<readonly NameServerState[]> {
+  const asked = addresses.map((address) => askNameServer(host.dns, apex, apex, { address, port }, undefined))
+  return (await Promise.all(asked)).filter(({ serial, dnskeys }) => serial !== undefined && dnskeys !== undefined)
+}
+
+function hasKeyOf(ds: Delegation['ds'], apex: Name, { dnskeys = [] }: NameServerState): boolean {
+  return dnskeys.some((key) => ds.some((one) => isOfKey(one, apex, Buffer.from(key, 'hex'))))
 }
 
 /** Of the hosts of a delegation, and of the addresses of each. */

@@ -1,18 +1,29 @@
+import { createHash } from 'node:crypto'
 import { writeFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { printName, queryMessage, ROOT, readMasterFile } from '@windrose/dns'
+import { printName, queryMessage, ROOT, readMasterFile, readName } from '@windrose/dns'
 import { TestClock } from '../../../../system/src/testing/test-clock.ts'
 import { CONFIG, openFixture, startAgain, ZONE } from '../../testing/server.ts'
 
 const NS = 'gslb.example.com. NS ns1.gslb.example.com.\n'
 const DS = `gslb.example.com. DS 1 13 2 ${'ab'.repeat(32)}\n`
 const MOVED = 'gslb.example.com. NS other.example.net.\n'
+const VANITY = MOVED.replace('other', 'vanity')
+/** The key of the other provider is `257 3 13 AAAA`, whose tag is 1038. */
+const OTHER_DIGEST = createHash('sha256')
+  .update(readName('gslb.example.com.'))
+  .update(Uint8Array.of(1, 1, 3, 13, 0, 0, 0))
+  .digest('hex')
 /** What a server of the parent has, by its sign. With any other sign it is silent. */
 const RECORDS = {
   '+': NS,
   '-': '',
   b: NS + DS,
   m: MOVED + DS,
+  k: `${MOVED}gslb.example.com. DS 1038 13 2 ${OTHER_DIGEST}\n`,
+  s: MOVED.replace('other', 'silent'),
+  v: VANITY,
+  w: VANITY + DS,
   t: MOVED.replace('other', 'typo'),
   u: NS + DS.replace(' 2 ', ' 200 '),
 }
@@ -25,8 +36,8 @@ afterEach(() => server.close())
 async function ask({ address, qname, qtype }) {
   const hosts = [...parents].map((_, i) => `example.com. NS p${i}.example.com.\np${i}.example.com. A 127.0.1.${i}\n`)
   const text = {
-    '127.0.0.1': `example.com. SOA ns h 1 2 3 4 5\nother.example.net. A 127.0.0.2\n${hosts.join('')}`,
-    '127.0.0.2': 'gslb.example.com. SOA ns h 1 2 3 4 5',
+    '127.0.0.1': `example.com. SOA ns h 1 2 3 4 5\nother.example.net. A 127.0.0.2\nsilent.example.net. A 127.0.0.3\nvanity.example.net. A 192.0.2.53\n${hosts.join('')}`,
+    '127.0.0.2': 'gslb.example.com. SOA ns h 1 2 3 4 5\ngslb.example.com. DNSKEY 257 3 13 AAAA',
     ...Object.fromEntries([...parents].map((sign, i) => [`127.0.1.${i}`, RECORDS[sign]])),
   }[address]
   if (text === undefined) throw Object.assign(new Error('no response'), { reason: 'no response' })
@@ -62,6 +73,8 @@ describe('A10', () => {
     ['one wrong server of the parent hides nothing', '+++ +-- .bb -++', '0110'],
     ['one wrong server of the parent does not make up a delegation', '+-- ---', '00'],
     ['a move to another provider pages nobody, but a mistyped name does', '++ mm tt', '001'],
+    ['a delegation to a silent server pages, unless the zone had moved away', '++ ss mm ss', '0100'],
+    ['the parent may have other names for the servers', 'vv ww vv --', '0101'],
     ['a DS record that resolvers ignore pages nobody', 'uu', '0'],
   ])('%s', async (_, phases, expected) => {
     expect(await play(phases)).toBe(expected)
@@ -84,10 +97,11 @@ test.each([
   await server.lifecycle.stop()
   parents = later
   const next = startAgain({ ...server, host: { ...server.host, clock } })
+  expect(ofKind('zone_unresolvable', next).filter(({ isSymptom }) => !isSymptom)).toEqual([])
   await clock.advance(3000)
   const found = ofKind('zone_unresolvable', next)
   await next.lifecycle.stop()
-  expect(found).toMatchObject([{ about: { zones: ['gslb.example.com.'] } }])
+  expect(found).toMatchObject([{ about: { zones: ['gslb.example.com.'] }, isSymptom: false }])
 })
 
 test.each([
@@ -115,3 +129,14 @@ test.each([
     expect(ofKind('zone_unresolvable')).toHaveLength(count)
   },
 )
+
+test.each([
+  ['pages nobody while its key matches the DS record', 'kk', 0],
+  ['pages if its key does not match either', 'mm', 1],
+])('an old provider that the NS records of the zone still name %s', async (_, phase, count) => {
+  await play(phase)
+  writeFileSync(join(server.directory, 'gslb.zone'), ZONE + MOVED)
+  await server.reloader.reload('api')
+  await clock.advance(60_000)
+  expect(ofKind('zone_unresolvable')).toHaveLength(count)
+})

@@ -2,7 +2,7 @@ import { isDeepStrictEqual } from 'node:util'
 import { type FoundProblem, fieldsOf } from '@windrose/fleet'
 import type { StateFile } from '@windrose/system'
 import type { ServerBase } from '../../core/server.ts'
-import type { Standing } from './read-standing.ts'
+import { STANDINGS, type Standing } from './read-standing.ts'
 
 /** The last known standing of each zone that was once delegated to its name servers. It outlives restarts, and never expires. */
 export class Standings {
@@ -11,6 +11,8 @@ export class Standings {
   /** By apex. A later release may have saved other values. */
   #known: ReadonlyMap<string, unknown>
   #saved: ReadonlyMap<string, unknown> | undefined
+  /** A saved fault may have been repaired while this server was stopped, so it pages only after a check was tried. */
+  #isRecalled = true
 
   constructor(server: ServerBase) {
     this.#server = server
@@ -19,15 +21,20 @@ export class Standings {
     this.#known = this.#saved = new Map(Object.entries(fieldsOf(content?.['zones'])))
   }
 
+  of(apex: string): Standing | undefined {
+    return STANDINGS.find((one) => one === this.#known.get(apex))
+  }
+
   wasDelegated(apex: string): boolean {
     return this.#known.has(apex)
   }
 
   /** Takes what a check has found, and forgets all zones but `apexes`. A zone without a finding keeps its standing. */
-  update(apexes: readonly string[], found: ReadonlyMap<string, Standing> = new Map()): void {
+  update(apexes: readonly string[], found?: ReadonlyMap<string, Standing>): void {
+    if (found !== undefined) this.#isRecalled = false
     const next = new Map<string, unknown>()
     for (const apex of apexes) {
-      const standing = found.get(apex) ?? this.#known.get(apex)
+      const standing = found?.get(apex) ?? this.#known.get(apex)
       if (this.wasDelegated(apex) || standing === 'sound' || standing === 'broken') next.set(apex, standing)
     }
     this.#known = next
@@ -46,7 +53,7 @@ export class Standings {
     return [...this.#known].flatMap(([apex, standing]): FoundProblem[] => {
       if (standing !== 'gone' && standing !== 'broken') return []
       const message = `zone ${apex.slice(0, -1)} does not resolve: ${REASONS[standing]}`
-      return [{ level: 'error', subject: apex, about: { zones: [apex] }, message }]
+      return [{ level: 'error', subject: apex, about: { zones: [apex] }, message, isSymptom: this.#isRecalled }]
     })
   }
 }
