@@ -35,3 +35,14 @@ test('a server that had queries before its restart misses them', async () => {
   await server.lifecycle.stop()
   expect([after(0, 0, 59), after(0, 0, 60)]).toEqual([false, true])
 })
+
+test('queries that come in bursts have stopped only after three of their usual pauses', () => {
+  const arrivals = new Arrivals(server)
+  const pause = (queries) => {
+    for (let i = 0; i < queries; i++) arrivals.add()
+    arrivals.step(300_000)
+    return arrivals.haveStopped
+  }
+  pause(60)
+  expect([60, 60, 0, 0].map(pause)).toEqual([false, false, false, true])
+})

@@ -1,8 +1,10 @@
+import { maxOf } from '@windrose/system'
 import type { ServerBase } from '../../core/server.ts'
 
 /**
  * Tells whether the queries of resolvers have stopped. A pause counts once it is longer than the last QUERIES queries took
- * together, so the usual pauses of a quiet zone do not. A server that has never had so many has no clients to lose.
+ * together, and much longer than the recent pauses. So the usual pauses of a quiet zone, or those between bursts, do not count. A
+ * server that has never had so many queries has no clients to lose.
  *
  * That time is saved, because a wrong firewall rule often comes with a reboot.
  */
@@ -10,6 +12,7 @@ export class Arrivals {
   readonly #save: (spanMs: number) => void
   /** When the last queries came, oldest first. */
   readonly #times: number[] = []
+  readonly #pausesMs: number[] = []
   #savedMs: number
   #now = 0
 
@@ -31,6 +34,8 @@ export class Arrivals {
 
   /** Counts a query from another machine. */
   add(): void {
+    const pauseMs = this.#now - (this.#times.at(-1) ?? this.#now)
+    if (pauseMs > 0 && this.#pausesMs.push(pauseMs) > PAUSES) this.#pausesMs.shift()
     if (this.#times.push(this.#now) > QUERIES) this.#times.shift()
   }
 
@@ -47,10 +52,12 @@ export class Arrivals {
 
   get #spanMs(): number {
     const times = this.#times
-    return times.length < QUERIES ? this.#savedMs : Math.max(PAUSE_MIN_MS, times.at(-1)! - times[0]!)
+    if (times.length < QUERIES) return this.#savedMs
+    return maxOf([PAUSE_MIN_MS, times.at(-1)! - times[0]!, ...this.#pausesMs.map((ms) => 3 * ms)])
   }
 }
 
 const QUERIES = 50
+const PAUSES = 50
 /** The page comes before the tickets about the other name servers are due. */
 const PAUSE_MIN_MS = 60_000
