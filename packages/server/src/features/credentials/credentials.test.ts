@@ -76,11 +76,15 @@ test('servers report the certificates of agents, once for all agents and at most
   const server = await fleet.start('ns1', CONFIG)
   const end = { title: 'certificate', dueAt: 0, endsAt: fleet.clock.wallMs() }
   fleet.agentCertificates = Array.from({ length: 21 }, (_, i) => ({ ...end, subject: `${i}` }))
-  for (const name of ['iad', 'sin']) fleet.startAgent(name)
+  const stops = ['iad', 'sin'].map((name) => fleet.startAgent(name))
   const notes = await notesSoon(server)
   expect(notes).toHaveLength(20)
   expect(notes[0].message).toContain(`agent ${notes[0].about.machine}: certificate expired on `)
+  for (const stop of stops) await stop()
+  expect(await notesSoon(server)).toEqual(notes)
   fleet.agentCertificates = []
+  for (const name of ['iad', 'sin']) fleet.startAgent(name)
+  await fleet.clock.advance(30_000)
   expect(await notesSoon(server)).toEqual([])
 })
 

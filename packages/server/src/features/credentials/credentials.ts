@@ -11,8 +11,9 @@ import {
   filesOfStores,
   SCAN_MS,
 } from '../../core/credentials/certificate-watch.ts'
-import { type CredentialEnd, END_METRICS, EndList, listTokenEnds } from '../../core/credentials/credential-end.ts'
+import { END_METRICS, EndList, listTokenEnds } from '../../core/credentials/credential-end.ts'
 import type { Server } from '../../core/server.ts'
+import { AgentEnds } from './agent-ends.ts'
 
 /** Scans again, for `windrose check --production`. */
 export type ReadEnds = () => Promise<Pick<SetupBody, 'certificates' | 'otherCertificates' | 'tokens'>>
@@ -25,11 +26,12 @@ export function startCredentials(server: Server): ReadEnds {
   const { host, served, tokens, lifecycle } = server
   const watch = new CertificateWatch(host, server.stores, served.current.compiled.configuration.health.localDir)
   const ends = new EndList(server.log)
+  const agents = new AgentEnds()
   let notes: readonly FoundNote[] = []
 
   async function scan(): Promise<CertificateScan> {
     const found = await watch.scan(listFiles(server))
-    ends.set([...found.ends, ...listAgentEnds(server), ...listTokenEnds(tokens.current)], host.clock.wallMs())
+    ends.set([...found.ends, ...agents.list(server.fleet), ...listTokenEnds(tokens.current)], host.clock.wallMs())
     notes = ends.due.map(({ subject, message, team, machine = server.id }) => ({
       subject,
       about: team === undefined ? { machine } : { team },
@@ -77,14 +79,4 @@ function listFiles({ served, apiCertificate }: Server): readonly CertificateFile
     ),
     ...filesOfChecks(checks),
   ]
-}
-
-/** An agent has judged by its own clock. A lost one is a problem already, and could never report a renewal. */
-function listAgentEnds({ fleet }: Server): readonly CredentialEnd[] {
-  return fleet.peers.flatMap(({ vantage, name, isAlive, body: { expiring = [] } }) => {
-    const machine = `${vantage}/${name}`
-    return isAlive
-      ? expiring.map((end) => ({ ...end, title: `agent ${machine}: ${end.title}`, dueAt: 0, machine }))
-      : []
-  })
 }

@@ -1,6 +1,7 @@
 import { type EndpointIndex, type Fleet, stateOn } from '@windrose/fleet'
 import { isUpState, mayVote, TargetState } from '@windrose/health'
 import { LastResult, type TimeSlice } from '@windrose/system'
+import * as z from 'zod'
 import { listAnswered } from '../alarm/decisions.ts'
 import { type EndpointFault, faultAt } from './endpoint-fault.ts'
 
@@ -8,7 +9,6 @@ import { type EndpointFault, faultAt } from './endpoint-fault.ts'
 interface Path {
   readonly vantage: string
   readonly id: string
-  readonly row: number
   /** Since when the fleet has lacked the vantage, in milliseconds of LivedClock. */
   readonly goneAt?: number | undefined
 }
@@ -17,27 +17,45 @@ interface Path {
 export class BrokenPaths {
   /** Both are by the name of the fault. */
   #outvoted: ReadonlyMap<string, Path> = new Map()
-  #broken: ReadonlyMap<string, Path> = new Map()
+  #broken: ReadonlyMap<string, Path>
+
+  constructor(saved: unknown) {
+    this.#broken = new Map(SAVED.parse(saved).map((path) => [nameOf(path), path]))
+  }
+
+  /** An agent without a disk forgets at its restart that it has reached an address, so the servers must remember. */
+  get saved(): readonly Path[] {
+    return [...this.#broken.values()].map(({ vantage, id }) => ({ vantage, id }))
+  }
 
   async find(fleet: Fleet, slice: TimeSlice): Promise<readonly EndpointFault[]> {
-    const { endpointIndex } = fleet
+    const { endpointIndex, votes } = fleet
     const [before, outvoted] = [this.#outvoted, findOutvoted(fleet)]
     // When a site fails, one vantage is always the first to see that. So a path must be outvoted in two scans.
     const confirmed = [...outvoted].filter(([name]) => before.has(name))
     this.#outvoted = outvoted
     this.#broken = new Map([...keepUnrepaired(this.#broken, fleet), ...confirmed])
     const found: EndpointFault[] = []
-    for (const [name, { row }] of this.#broken) {
-      found.push(faultAt(endpointIndex, row, name, !outvoted.has(name) || !isAnswered(endpointIndex, row)))
+    for (const [name, { vantage, id }] of this.#broken) {
+      const endpoint = findEndpoint(endpointIndex, id)!
+      const isOutvoted = votes.vantages.has(vantage) && isUpState(stateOn(endpoint, votes.global))
+      found.push(
+        faultAt(endpointIndex, endpoint.index, name, !isOutvoted || !isAnswered(endpointIndex, endpoint.index)),
+      )
       if (found.length > FEW && slice.isOver) await slice.next()
     }
     return found
   }
 }
 
+const SAVED = z.array(z.object({ vantage: z.string(), id: z.string() })).catch([])
 const FEW = 10
 /** A process that restarts leaves the fleet meanwhile. */
 const RESTART_MS = 600_000
+
+function nameOf({ id, vantage }: Path): string {
+  return `${id} from ${vantage}`
+}
 
 /** A vantage reports "down" only for a target that it has reached before. */
 function findOutvoted(fleet: Fleet): ReadonlyMap<string, Path> {
@@ -48,8 +66,8 @@ function findOutvoted(fleet: Fleet): ReadonlyMap<string, Path> {
     for (let i = reported.indexOf(TargetState.down); i >= 0; i = reported.indexOf(TargetState.down, i + 1)) {
       if (!isUpState(votes.global[i]!) || !mayVote(vantage, endpointIndex.targets[i]!.check)) continue
       for (const endpoint of endpointIndex.endpointsOf[i]!) {
-        const { id, index: row } = endpoint
-        if (stateOn(endpoint, together) === TargetState.down) found.set(`${id} from ${vantage}`, { vantage, id, row })
+        const { id } = endpoint
+        if (stateOn(endpoint, together) === TargetState.down) found.set(nameOf({ vantage, id }), { vantage, id })
       }
     }
   }
@@ -58,17 +76,21 @@ function findOutvoted(fleet: Fleet): ReadonlyMap<string, Path> {
 
 /** A path stays broken while its vantage is silent, or its endpoint is down for all. It ends when either is removed. */
 function* keepUnrepaired(paths: ReadonlyMap<string, Path>, fleet: Fleet): Generator<[string, Path]> {
-  const { endpoints, targets } = fleet.endpointIndex
+  const { targets } = fleet.endpointIndex
   const now = fleet.clock.now()
   for (const [name, { vantage, id, goneAt = now }] of paths) {
-    const endpoint = BY_ID.of(endpoints, [], () => new Map(endpoints.map((one) => [one.id, one]))).get(id)
+    const endpoint = findEndpoint(fleet.endpointIndex, id)
     if (!endpoint?.counting.some((position) => mayVote(vantage, targets[position]!.check))) continue
     const states = fleet.votes.vantages.get(vantage)
     if (states !== undefined && isUpState(stateOn(endpoint, states))) continue
-    const path = { vantage, id, row: endpoint.index }
-    if (states !== undefined || fleet.roster.members.some((peer) => peer.vantage === vantage)) yield [name, path]
-    else if (now - goneAt < RESTART_MS) yield [name, { ...path, goneAt }]
+    if (states !== undefined || fleet.roster.members.some((peer) => peer.vantage === vantage))
+      yield [name, { vantage, id }]
+    else if (now - goneAt < RESTART_MS) yield [name, { vantage, id, goneAt }]
   }
+}
+
+function findEndpoint({ endpoints }: EndpointIndex, id: string): EndpointIndex['endpoints'][number] | undefined {
+  return BY_ID.of(endpoints, [], () => new Map(endpoints.map((one) => [one.id, one]))).get(id)
 }
 
 function isAnswered(index: EndpointIndex, row: number): boolean {

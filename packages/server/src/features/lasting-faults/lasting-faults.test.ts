@@ -2,6 +2,7 @@ import { setTimeout as sleep } from 'node:timers/promises'
 import { statusHeadline } from '@windrose/api'
 import { AUTHORIZED, openApi } from '../../testing/control-api.ts'
 import { NO_ANSWER, ProbingFleet } from '../../testing/probing-fleet.ts'
+import { startAgain } from '../../testing/server.ts'
 
 const MINUTE = 60_000
 const SLOW_MS = 240_000
@@ -171,6 +172,25 @@ test(
     await stopSin()
     await pass(12)
     expect(told()).toEqual(['path_broken ticket down', 'path_broken ticket up'])
+  },
+  SLOW_MS,
+)
+
+test(
+  'a broken path is still reported after its agent has lost its state, and the server has restarted',
+  async () => {
+    await open()
+    failing.add('sin 192.0.2.1')
+    await pass(1)
+    await stopSin()
+    fleet.startAgent('sin')
+    await server.lifecycle.stop()
+    const next = startAgain({ ...server, host: { ...server.host, clock: fleet.clock } })
+    next.lifecycle.run()
+    await pass(1)
+    const { tickets } = next.notes
+    await next.lifecycle.stop()
+    expect(tickets).toMatchObject([{ subject: 'web/fra/192.0.2.1 from sin', isSymptom: false }])
   },
   SLOW_MS,
 )

@@ -1,3 +1,4 @@
+import { isDeepStrictEqual } from 'node:util'
 import { type FoundNote, lacksContact } from '@windrose/fleet'
 import { groupBy, TimeSlice } from '@windrose/system'
 import { printFirst } from '@windrose/text'
@@ -12,19 +13,30 @@ import type { EndpointFault } from './endpoint-fault.ts'
  * vantages have lost. If they last, the feature `notices` sends them as tickets.
  */
 export function startLastingFaults(server: Server, incidents: IncidentTracker): void {
-  const { fleet, host, lifecycle } = server
-  const paths = new BrokenPaths()
+  const { fleet, host, lifecycle, log } = server
+  const file = server.stateFile('broken-paths.json', 1)
+  const paths = new BrokenPaths(file.load(log)?.['paths'])
+  let saved: BrokenPaths['saved'] | undefined = paths.saved
   const reportDead = addNotes(server, incidents, 'endpoint_stays_down')
   const reportPaths = addNotes(server, incidents, 'path_broken')
-  const scan = async (): Promise<void> => {
+
+  async function scan(): Promise<void> {
     // A server that is cut off cannot see a repair either.
-    if (!lacksContact(fleet.contact)) {
-      reportDead(findDeadEndpoints(fleet))
-      reportPaths(await paths.find(fleet, new TimeSlice(host.clock)))
-    }
-    host.clock.after(SCAN_MS, scan)
+    if (lacksContact(fleet.contact)) return
+    reportDead(findDeadEndpoints(fleet))
+    reportPaths(await paths.find(fleet, new TimeSlice(host.clock)))
+    if (!lifecycle.ownsState.current || isDeepStrictEqual(paths.saved, saved)) return
+    saved = paths.saved
+    // The problem `state_not_saved` reports a bad disk, and the next scan tries again.
+    file
+      .save(() => ({ paths: paths.saved }))
+      .catch(() => {
+        saved = undefined
+      })
   }
-  lifecycle.onRunning(() => void scan())
+
+  const repeat = (): void => void scan().finally(() => host.clock.after(SCAN_MS, repeat))
+  lifecycle.onRunning(repeat)
 }
 
 const SCAN_MS = 4000
