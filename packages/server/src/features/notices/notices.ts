@@ -2,12 +2,14 @@ import { statusHeadline } from '@windrose/api'
 import { BEAT_MS } from '@windrose/health'
 import { type Source, within } from '@windrose/system'
 import type { Metric } from '../../core/metrics/metric.ts'
+import type { Note } from '../../core/notes.ts'
 import type { Server } from '../../core/server.ts'
 import type { Alarm } from '../alarm/alarm.ts'
 import type { History } from '../history/recorder.ts'
 import type { IncidentTracker } from '../incidents/incident-tracker.ts'
 import type { IncidentRecorder } from '../incidents/records/incident-recorder.ts'
 import type { Status } from '../status/status.ts'
+import { readTopic } from './alert.ts'
 import { AlertWatch } from './alert-watch.ts'
 import type { Reporting } from './courier.ts'
 import { Findings } from './findings.ts'
@@ -53,12 +55,20 @@ export function startNotices(
   // The alarm must get out even if the incidents are stuck, so it has a timer of its own.
   const findings = new Findings(server.fleet, server.id)
   server.host.clock.every(BEAT_MS, () =>
-    notifier.pollFindings(findings.list(alarms.current, incidents.open, server.notes.tickets)),
+    notifier.pollFindings(findings.list(alarms.current, incidents.open, chooseNotes(server, notifier))),
   )
   // The next process would send a notice again whose response this one has not seen.
   server.lifecycle.onStop(() => within(server.host.clock, RESPONSE_MS, notifier.settled()))
   server.metrics.add(NOTICE_METRICS, notifier)
   return notifier
+}
+
+/** A symptom only keeps a ticket open. During a large outage there are thousands, so they are skipped unless there is one. */
+function chooseNotes({ notes }: Server, { sent }: Notifier): readonly Note[] {
+  const open = new Set(
+    [...sent.openTopics.values()].flatMap((topics) => [...topics].map((one) => readTopic(one)?.kind)),
+  )
+  return notes.tickets.filter(({ kind, isSymptom }) => !isSymptom || open.has(kind))
 }
 
 const RESPONSE_MS = 1000
