@@ -1,5 +1,5 @@
 import type { About } from '@windrose/api'
-import type { Configuration } from '@windrose/config'
+import { type Configuration, teamOfService } from '@windrose/config'
 import { type FoundProblem, THIS_SERVER } from '@windrose/fleet'
 import type { GuaranteeProof } from '@windrose/guarantees'
 import type { Server } from '../../core/server.ts'
@@ -54,12 +54,12 @@ class GuaranteeWatch {
     }
     const proofs = withPresentLoad(this.#server, this.#proofs)
     const list = (wanted: GuaranteeProof['result'], level: FoundProblem['level'], words: string): FoundProblem[] =>
-      proofs.flatMap(({ name, result, message }) =>
+      proofs.flatMap(({ name, result, message, counterexample }) =>
         result === wanted
           ? {
               level,
               subject: name,
-              about: aboutGuarantee(configuration, name),
+              about: aboutGuarantee(configuration, name, counterexample?.service),
               message: `${name} ${words}: ${message}`,
             }
           : [],
@@ -80,7 +80,10 @@ class GuaranteeWatch {
   }
 }
 
-function aboutGuarantee({ guarantees, services }: Configuration, name: string): About {
-  const positions = guarantees?.find((one) => one.name === name)?.services ?? []
-  return positions.length === 0 ? THIS_SERVER : { services: positions.map((position) => services[position]!.name) }
+/** A guarantee of the platform may cover the services of all teams. Then only the one that breaks it is told. */
+function aboutGuarantee(configuration: Configuration, name: string, breaking: string | undefined): About {
+  const positions = configuration.guarantees?.find((one) => one.name === name)?.services ?? []
+  const services = positions.map((position) => configuration.services[position]!.name)
+  if (new Set(services.map((one) => teamOfService(configuration, one))).size === 1) return { services }
+  return breaking === undefined ? THIS_SERVER : { services: [breaking] }
 }

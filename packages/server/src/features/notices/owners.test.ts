@@ -3,7 +3,7 @@ import { KINDS, NOTE_KINDS, PROBLEM_KINDS } from '@windrose/api'
 import { Verdict } from '@windrose/steering'
 import { TestClock } from '../../../../system/src/testing/test-clock.ts'
 import { openFixture } from '../../testing/server.ts'
-import { openTeams, SHOP } from '../../testing/teams.ts'
+import { openTeams, PLATFORM, SHOP } from '../../testing/teams.ts'
 
 const RECEIVERS = `notify:
   - { url: "http://127.0.0.1:1/pager" }
@@ -17,7 +17,9 @@ beforeEach(async () => {
   clock = new TestClock()
   sent = []
   const sendNotice = async ({ url }, notice) => void sent.push({ to: url.split('/').at(-1), ...notice })
-  teams = await openTeams([], {}, (config) => openFixture(config + RECEIVERS, { clock, host: { sendNotice } }))
+  teams = await openTeams([{ name: 'ci', role: 'administer', team: 'shop' }], {}, (config) =>
+    openFixture(config + RECEIVERS, { clock, host: { sendNotice } }),
+  )
   server = teams.server
   for (const address of ['192.0.2.1', '192.0.2.2', '198.51.100.1', '198.51.100.2', '198.51.100.129'])
     await server.report(address, Verdict.up)
@@ -50,7 +52,7 @@ const OWNERS = [
   [SERVICE, 'platform shop', 'shop', 'path_broken endpoint_stays_down'],
   [{ services: ['b.apps.shop.gslb.example.com'] }, 'platform shop', 'shop', 'host_left_out'],
   [SERVICE, '', 'shop', 'service_unhealthy unreliable failing_addresses unreached_addresses'],
-  [TEAM, 'platform shop', 'shop', 'revision_lost team_overruled credential_expires'],
+  [TEAM, 'platform shop', 'shop', 'revision_lost orphaned team_overruled credential_expires'],
   [{ ...MACHINE, ...TEAM }, 'platform shop', 'shop', 'prober_behind receiver_unusable'],
   [TEAM, '', 'shop', 'receivers_differ team_unprotected site_removed'],
   [SITE, 'pager platform', 'shop', 'endpoints_unconfirmed'],
@@ -61,7 +63,7 @@ const OWNERS = [
   [MACHINE, 'pager platform', 'mail shop', 'cut_off'],
   [MACHINE, 'platform', 'mail shop', 'fleet_not_heard'],
   [MACHINE, 'platform', '', 'server_lacks_endpoints checks_not_running clock_wrong stores_lost store_refuses'],
-  [MACHINE, 'platform', '', 'witness_lost name_in_use servers_differ revision_not_served orphaned revision_not_saved'],
+  [MACHINE, 'platform', '', 'witness_lost name_in_use servers_differ revision_not_served revision_not_saved'],
   [MACHINE, 'platform', '', 'state_not_saved sources_not_saved tokens_unusable heartbeat_failing migration_failed'],
   [MACHINE, 'platform', '', 'name_server_unreachable address_missing xdp_unused unexpected_error'],
   [MACHINE, '', '', 'nothing_to_probe geo_database_old'],
@@ -100,6 +102,7 @@ test('each kind of problem and note reaches the platform and the team that owns 
 test('no team hears of a service, site or zone that only the platform uses', async () => {
   const rows = [
     { kind: 'pool_too_small', about: { services: ['web'] } },
+    { kind: 'source_failing', about: SITE },
     { kind: 'site_full', about: { site: 'sin' } },
     { kind: 'zone_not_refreshed', about: { zones: ['lb.example.com.'] } },
   ]
@@ -125,7 +128,36 @@ test("a failing alias and a broken guarantee name their services, and so reach t
   )
   await teams.apply({ shop: `${shop}guarantees: [{ service: shop, survives: 1 }]\n` })
   await teams.send('own', 'POST /overrides', { target: 'shop/iad', action: 'drain', reason: 'test' })
-  const kinds = ['alias_failing', 'guarantee_broken']
-  while (!kinds.every(told)) await Promise.all([clock.advance(2000), sleep(2)])
-  expect(kinds.map((kind) => [told(kind), seeing(kind)])).toEqual(kinds.map(() => ['platform shop', 'shop']))
+  await expectOnlyShop('alias_failing')
+  await expectOnlyShop('guarantee_broken')
 })
+
+test("the platform's guarantee for all services reaches only the team whose service breaks it", async () => {
+  const filesOf = (name, first) => `services:
+  ${name}: { policy: failover, checks: [tcp], pools: { fra: [198.51.100.${first}], iad: [198.51.100.${first + 1}] } }
+zones: { gslb.example.com: { steer: { ${name}: ${name} } } }
+`
+  const redundant = PLATFORM.replace(', "2001:db8::1"', '').replace('ttl: 60s', 'checks: [tcp]')
+  await teams.apply({
+    platform: `${redundant}guarantees: [{ survives: 1 }]\n`,
+    shop: filesOf('shop', 1),
+    mail: filesOf('mail', 129),
+  })
+  await teams.send('own', 'POST /overrides', { target: 'shop/iad', action: 'drain', reason: 'test' })
+  await expectOnlyShop('guarantee_broken')
+})
+
+test.each([
+  ['override', 'POST /overrides', { target: 'shop/iad', action: 'drain', reason: 'test' }],
+  ['list', 'PUT /services/shop/pools/iad/endpoints/198.51.100.7', {}],
+])("a team's orphaned %s reaches that team", async (_, request, body) => {
+  const reply = teams.send('ci', request, body)
+  while ((await Promise.race([reply, sleep(2)])) === undefined) await clock.advance(10)
+  await teams.apply({ shop: SHOP.replace(', iad: [198.51.100.2]', '') })
+  await expectOnlyShop('orphaned')
+})
+
+async function expectOnlyShop(kind) {
+  for (let i = 0; i < 300 && told(kind) === ''; i++) await Promise.all([clock.advance(2000), sleep(2)])
+  expect([told(kind), seeing(kind)]).toEqual(['platform shop', 'shop'])
+}

@@ -1,4 +1,5 @@
 import { type FoundProblem, THIS_SERVER } from '@windrose/fleet'
+import { groupBy, teamOfAuthor } from '@windrose/system'
 import { findIneffective, findOrphans, type Orphan, type Referrers } from '@windrose/what-if'
 import type { Server } from '../../core/server.ts'
 
@@ -15,8 +16,14 @@ export function startOrphans(server: Server, referrers: () => Referrers, isOnTri
   }
 
   function report(): void {
-    const orphans = findOrphans(served.current.compiled.configuration, referrers())
-    const found = [...new Map(orphans.map(problemOf).map((one) => [one.subject, one])).values()]
+    const all = referrers()
+    const orphans = findOrphans(served.current.compiled.configuration, all)
+    const teams = orphans.length === 0 ? undefined : teamsOf(all)
+    const found = [
+      ...new Map(
+        orphans.map((one) => problemOf(one, teams?.get(`${one.kind} ${one.name}`))).map((one) => [one.subject, one]),
+      ).values(),
+    ]
     const reported = new Set(fleet.problems.all.flatMap(({ kind, subject }) => (kind === 'orphaned' ? subject : [])))
     const lasting = isOnTrial() ? found.filter(({ subject }) => reported.has(subject)) : found
     fleet.problems.set('orphaned', lasting.slice(0, LISTED_MAX))
@@ -27,12 +34,23 @@ export function startOrphans(server: Server, referrers: () => Referrers, isOnTri
   host.clock.every(POLL_MS, report)
 }
 
+/** By the kind and name of an orphan. Only the platform can change a token. */
+function teamsOf({ overrides, lists }: Referrers): ReadonlyMap<string, string | undefined> {
+  const pools = [...groupBy(lists, ({ service, site }) => `list ${service}/${site}`)]
+  return new Map([
+    ...overrides.map(({ id, author }) => [`override ${id}`, teamOfAuthor(author)] as const),
+    ...pools.flatMap(([name, some]) =>
+      some.every(({ team }) => team === some[0]!.team) ? [[name, some[0]!.team] as const] : [],
+    ),
+  ])
+}
+
 /** Every reader sees problems, so tokens have no names here. Those that lack the same thing are one problem. */
-function problemOf({ kind, name, publicMessage: message }: Orphan): FoundProblem {
+function problemOf({ kind, name, publicMessage: message }: Orphan, team: string | undefined): FoundProblem {
   return {
     level: 'warn',
     subject: kind === 'token' ? message : `${kind} ${name}`,
-    about: THIS_SERVER,
+    about: team === undefined ? THIS_SERVER : { team },
     message,
     afterMs: SETTLING_MS,
   }
