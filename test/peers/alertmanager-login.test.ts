@@ -28,7 +28,9 @@ test('an Alertmanager behind basic authentication takes alerts once the file has
     '--cluster.listen-address=',
   ])
   try {
-    const notify = [{ url: `http://${address}`, format: 'alertmanager', auth: { user: 'dns', password } }]
+    const notify = [
+      { url: `http://${address}`, format: 'alertmanager', auth: { user: 'dns', password_file: password } },
+    ]
     teams.server.writeConfig(`revisions: on\n${CONFIG}notify: ${JSON.stringify(notify)}`)
     await teams.server.reloader.reload('api')
     const send = async () => (await teams.send('own', 'POST /notify/test', {})).json().receivers[0]

@@ -6,8 +6,8 @@ const URL = 'url: "http://a.example"'
 
 test('receivers and heartbeats have headers and credentials, with secrets from files', async () => {
   const { configuration } = await readWritten(`notify:
-  - { ${URL}, auth: { user: dns, password: /nowhere/a }, headers: { X-Org: dns, X-Key: { file: /nowhere/b } } }
-  - { ${URL}, format: heartbeat, auth: { token: /nowhere/c } }
+  - { ${URL}, auth: { user: dns, password_file: /nowhere/a }, headers: { X-Org: dns, X-Key: { file: /nowhere/b } } }
+  - { ${URL}, format: heartbeat, auth: { token_file: /nowhere/c } }
 `)
   expect(configuration).toMatchObject({
     notify: [
@@ -29,11 +29,11 @@ test.each([
   ['at most 16384', `${URL}, headers: { a: ${'a'.repeat(16_385)} }`],
   ['set twice', `${URL}, headers: { a: b, A: c }`],
   ['33 headers', `${URL}, headers: { ${Array.from({ length: 33 }, (_, i) => `h${i}: a`).join(', ')} }`],
-  ['sets this header too', `${URL}, auth: { token: a }, headers: { Authorization: hush }`],
+  ['sets this header too', `${URL}, auth: { token_file: a }, headers: { Authorization: hush }`],
   ['either "user" and', `${URL}, auth: { user: a }`],
-  ['either "user" and', `${URL}, auth: { user: a, password: b, token: c }`],
-  ['without ":"', `${URL}, auth: { user: "a:b", password: c }`],
-  ['"auth" is for URLs', 'command: /bin/true, auth: { token: a }'],
+  ['either "user" and', `${URL}, auth: { user: a, password_file: b, token_file: c }`],
+  ['without ":"', `${URL}, auth: { user: "a:b", password_file: c }`],
+  ['"auth" is for URLs', 'command: /bin/true, auth: { token_file: a }'],
   ['"headers" is for URLs', 'command: /bin/true, headers: { a: b }'],
 ])('a receiver is refused with "%s" (%#)', async (text, keys) => {
   const { problems } = await readWritten(`notify: [{ ${keys} }]`)

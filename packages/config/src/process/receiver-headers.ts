@@ -9,12 +9,12 @@ type Entry = Compilation['settings']['notify'][number]
 /** Compiles `auth` of the receiver at `path`. */
 export function compileAuth(compilation: Compilation, path: DocumentPath, { auth }: Entry): ReceiverUrl['auth'] {
   if (auth === undefined) return undefined
-  const { user, password, token } = auth
+  const { user, password_file: password, token_file: token } = auth
   if (token !== undefined && user === undefined && password === undefined)
-    return { user, secret: loadReceiverFile(compilation, [...path, 'auth', 'token'], token, readToken) }
+    return { user, secret: loadReceiverFile(compilation, [...path, 'auth', 'token_file'], token, readToken) }
   if (token === undefined && user !== undefined && password !== undefined)
-    return { user, secret: loadReceiverFile(compilation, [...path, 'auth', 'password'], password, readPassword) }
-  const message = 'expected either "user" and "password", or "token"'
+    return { user, secret: loadReceiverFile(compilation, [...path, 'auth', 'password_file'], password, readPassword) }
+  const message = 'expected either "user" and "password_file", or "token_file"'
   reportAtKey(compilation, { severity: 'error', path: [...path, 'auth'], message })
   return undefined
 }

@@ -47,13 +47,13 @@ export const notifySchema = z
           user: textSchema
             .regex(/^[^:\p{Cc}]{1,255}$/u, { error: 'expected up to 255 characters on one line, without ":"' })
             .optional()
-            .describe('The user for basic authentication. You must also set `password`. Default: none.'),
-          password: pathSchema.optional().describe('The file that holds the password of `user`. Default: none.'),
-          token: pathSchema.optional().describe('The file that holds a bearer token. Default: none.'),
+            .describe('The user for basic authentication. You must also set `password_file`. Default: none.'),
+          password_file: pathSchema.optional().describe('The file that holds the password of `user`. Default: none.'),
+          token_file: pathSchema.optional().describe('The file that holds a bearer token. Default: none.'),
         })
         .optional()
         .describe(
-          'The credentials of each request: either `user` and `password`, or `token`. They replace a login in the URL. Default: none.',
+          'The credentials of each request: either `user` and `password_file`, or `token_file`. They replace a login in the URL. Default: none.',
         ),
       headers: z
         .record(

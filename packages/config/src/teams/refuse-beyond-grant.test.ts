@@ -115,6 +115,6 @@ describe("with the platform's steer_file", () => {
 })
 
 test("a team cannot add a receiver, which could send the platform's files", async () => {
-  const errors = await errorsOf(`notify: [{ url: "http://127.0.0.1", auth: { token: platform.token } }]\n${SHOP}`)
+  const errors = await errorsOf(`notify: [{ url: "http://127.0.0.1", auth: { token_file: platform.token } }]\n${SHOP}`)
   expect(errors).toMatchObject([{ message: expect.stringContaining('notify') }])
 })

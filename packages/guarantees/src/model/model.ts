@@ -219,7 +219,7 @@ export const MODEL: readonly Row[] = [
       'control.proxy.users.*': 'role team',
       notify:
         'url url_file ca_file routing_key_file services team command format labels problems failovers auth headers',
-      'notify.auth': 'user password token',
+      'notify.auth': 'user password_file token_file',
       'notify.headers.*': 'file',
       server: 'query_log query_log.file query_log.one_in check_delegation check_ds check_name_servers',
     },
