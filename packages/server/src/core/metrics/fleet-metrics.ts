@@ -22,7 +22,7 @@ export const FLEET_METRICS: readonly Metric<Server>[] = [
   {
     name: 'windrose_witnesses',
     type: 'gauge',
-    help: 'Other servers and agents known from the stores, by vantage and state.',
+    help: 'Other servers and agents, including missed ones, by vantage and state.',
     collect: ({ fleet }) => {
       const samples = new Map<string, MetricSample & { value: number }>()
       for (const peer of fleet.roster.members) {
