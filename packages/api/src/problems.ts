@@ -166,13 +166,13 @@ export const PROBLEMS = {
   },
   delegation: {
     ...TICKET,
-    remedy: 'Fix the records in the parent zone, or the name server. Details: windrose check --live ZONE',
+    remedy: 'Fix the records in the parent zone, or the name server. Details: windrose check FILE --live ZONE',
   },
   zone_unresolvable: {
     ...PAGE,
     isFoundLate: true,
     isShownToTeams: true,
-    remedy: 'Restore the NS or DS records in the parent zone. Details: windrose check --live ZONE',
+    remedy: 'Restore the NS or DS records in the parent zone. Details: windrose check FILE --live ZONE',
   },
   name_server_unreachable: {
     ...TICKET,
@@ -183,7 +183,7 @@ export const PROBLEMS = {
     ...PAGE,
     isFoundLate: true,
     isShownToTeams: true,
-    remedy: 'Check the firewalls and routes for UDP port 53. Details: windrose check --live ZONE',
+    remedy: 'Check the firewalls and routes for UDP port 53. Details: windrose check FILE --live ZONE',
   },
   guarantee_broken: {
     ...TICKET,
@@ -211,7 +211,7 @@ export const PROBLEMS = {
   },
 } satisfies Record<string, KindRules & { readonly remedy: string }>
 
-/** A working installation may have these on purpose, so they change no exit code. The message of a note has its remedy. */
+/** A working installation may have these on purpose, so they change no exit code. */
 const NOTES = {
   unreliable: UNSENT,
   failing_addresses: UNSENT,

@@ -43,8 +43,11 @@ export function statusHeadline(status: Summary): Headline {
   }
   const [hidden] = ofKind('name_servers_unreachable')
   if (hidden !== undefined) return afterOutage(status, 'the name servers cannot be reached', describeProblem(hidden))
-  const [unresolvable] = ofKind('zone_unresolvable')
-  if (unresolvable !== undefined) return afterOutage(status, 'a zone does not resolve', describeProblem(unresolvable))
+  const unresolvable = ofKind('zone_unresolvable')
+  if (unresolvable.length > 0) {
+    const zones = unresolvable.length === 1 ? 'a zone does' : `${unresolvable.length} zones do`
+    return afterOutage(status, `${zones} not resolve`, describeProblem(unresolvable[0]!))
+  }
   /** Perhaps only the checks are wrong, or the network of this server. */
   const neverUp = status.services.filter(({ endpoints: { unknown, total } }) => total > 0 && unknown === total)
   const neverUpNames = new Set(neverUp.map(({ name }) => name))
@@ -143,7 +146,7 @@ function calmHeadline({ sites, problems, notes, overrides, config, now, team }: 
   const drains = overrides.filter(({ action }) => action === 'drain').slice(0, 2)
   const lead = [state, ...drains.map((one) => describeDrain(one, titlesOf(sites), Date.parse(now)))].join(' ')
   const [failing] = failingNotes({ notes })
-  if (failing !== undefined) return calm(FAILING[failing.kind]!, `${describeProblem(failing)} ${lead}`)
+  if (failing !== undefined) return calm(failingHeading(failing), `${describeProblem(failing)} ${lead}`)
   const doubt = problems.find(({ kind }) => kind in DOUBTS)
   if (doubt !== undefined) {
     return calm(`Users reach a healthy site, but ${DOUBTS[doubt.kind]}.`, `${describeProblem(doubt)} ${lead}`)
@@ -157,10 +160,9 @@ function calmHeadline({ sites, problems, notes, overrides, config, now, team }: 
   }
 }
 
-const FAILING: Readonly<Record<string, string>> = {
-  unreliable: 'Some endpoints are unreliable.',
-  failing_addresses: 'Some answers have a failing address.',
-  path_broken: 'Some locations cannot reach an answered address.',
+function failingHeading({ kind, service }: NonNullable<StatusBody['notes']>[number]): string {
+  if (kind === 'path_broken') return `Some locations cannot reach an address of ${service}.`
+  return kind === 'unreliable' ? 'Some endpoints are unreliable.' : 'Some answers have a failing address.'
 }
 
 /** Problems that affect no user yet, but belong in the heading. */

@@ -59,7 +59,9 @@ export function shownNotes({ notes = [], problems }: Pick<StatusBody, 'notes' | 
   const erring = new Set(
     problems.flatMap(({ level, subject, service = subject }) => (level === 'error' ? service : [])),
   )
-  return notes.filter(({ service }) => service === undefined || !erring.has(service))
+  const shown = notes.filter(({ service }) => service === undefined || !erring.has(service))
+  // Only the first few are printed, and one kind must not hide the others.
+  return [...new Set([...shown.filter(({ kind }, i) => kind !== shown[i - 1]?.kind), ...shown])]
 }
 
 /** A sick site has a warning for each pool that clients have left. People read its incident, which names them all. */

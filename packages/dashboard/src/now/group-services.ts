@@ -77,7 +77,7 @@ function situationOf(
     harm = endpoints.up > 0 ? 'only drained endpoints' : 'no healthy endpoint'
   else if (unserved.length > 0) harm = `no healthy address for ${unserved.join(', ')}`
   else if (noted === 'unreliable') harm = 'has unreliable endpoints'
-  else if (noted === 'path_broken') harm = 'unreachable from some locations'
+  else if (noted === 'path_broken') harm = 'some locations cannot reach an address'
   else if (noted !== undefined) harm = 'answers with a failing address'
   const state = [harm !== '', missing.length > 0, endpoints.up < endpoints.total, true].indexOf(true)
   return { state, serving, missing, isInOrder: policy.includes('failover'), harm }

@@ -94,7 +94,7 @@ test('the certificate that the API presents has the same subject on all servers,
   const servers = [await fleet.start('ns1', CONFIG), await fleet.start('ns2', CONFIG)]
   for (const server of servers) server.apiCertificate.set({ file: `${server.self.name}.crt`, text })
   const [[first], [second]] = [await notesSoon(servers[0]), await notesSoon(servers[1])]
-  expect(first.message).toMatch(/^certificate "test" for the control API in ns1.crt expires on .* UTC$/)
+  expect(first.message).toMatch(/^certificate "test" for the control API in ns1.crt expires on .* UTC: replace it$/)
   expect(second.subject).toBe(first.subject)
 })
 

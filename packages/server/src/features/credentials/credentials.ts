@@ -35,7 +35,7 @@ export function startCredentials(server: Server): ReadEnds {
     notes = ends.due.map(({ subject, message, team, machine = server.id }) => ({
       subject,
       about: team === undefined ? { machine } : { team },
-      message,
+      message: `${message}: replace it`,
     }))
     return found
   }

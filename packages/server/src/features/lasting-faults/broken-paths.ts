@@ -15,7 +15,7 @@ interface Path {
 
 /** Finds the answered endpoints that a vantage has reached, and no longer does. The others outvote it, so its users stay (H2). */
 export class BrokenPaths {
-  /** Both are by the name of the fault. */
+  /** Both are by endpoint and vantage. */
   #outvoted: ReadonlyMap<string, Path> = new Map()
   #broken: ReadonlyMap<string, Path>
 
@@ -36,12 +36,11 @@ export class BrokenPaths {
     this.#outvoted = outvoted
     this.#broken = new Map([...keepUnrepaired(this.#broken, fleet), ...confirmed])
     const found: EndpointFault[] = []
-    for (const [name, { vantage, id }] of this.#broken) {
+    for (const { vantage, id } of this.#broken.values()) {
       const endpoint = findEndpoint(endpointIndex, id)!
       const isOutvoted = votes.vantages.has(vantage) && isUpState(stateOn(endpoint, votes.global))
-      found.push(
-        faultAt(endpointIndex, endpoint.index, name, !isOutvoted || !isAnswered(endpointIndex, endpoint.index)),
-      )
+      const isHarmful = isOutvoted && isAnswered(endpointIndex, endpoint.index)
+      found.push(faultAt(endpointIndex, endpoint.index, !isHarmful, vantage))
       if (found.length > FEW && slice.isOver) await slice.next()
     }
     return found

@@ -17,7 +17,7 @@ export function findDeadEndpoints({ endpointIndex, verdicts, votes }: Fleet): re
     if (isUnready(rule) && !counting.some((position) => votes.global[position] === TargetState.down)) continue
     const isTakenOut =
       (cell & DRAINED) !== 0 || (isDown && isForced) || configuration.endpoints[row]!.endpoint.weight === 0
-    found.push(faultAt(endpointIndex, row, id, isTakenOut))
+    found.push(faultAt(endpointIndex, row, isTakenOut))
   }
   return found
 }

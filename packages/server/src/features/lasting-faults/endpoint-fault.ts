@@ -1,8 +1,11 @@
 import type { EndpointIndex } from '@windrose/fleet'
+import { splitEndpointId } from '@windrose/health'
 
 export interface EndpointFault {
   /** `web/fra/192.0.2.1`, or `web/fra/192.0.2.1 from sin`. It is the same on all servers. */
   readonly name: string
+  /** It names no service, so that a message can join the services that share a machine. */
+  readonly text: string
   readonly service: string
   readonly site: string
   /** Its service, and the services in which that one is nested. */
@@ -11,19 +14,24 @@ export interface EndpointFault {
   readonly isDormant: boolean
 }
 
+/** With a `vantage`, only the path from there is broken. */
 export function faultAt(
   { configuration }: EndpointIndex,
   row: number,
-  name: string,
   isDormant: boolean,
+  vantage?: string,
 ): EndpointFault {
-  const { service, site, servedBy } = configuration.endpoints[row]!
-  const nameOf = (position: number): string => configuration.services[position]!.name
+  const { endpoint, servedBy } = configuration.endpoints[row]!
+  const { service, site, endpoint: target } = splitEndpointId(endpoint.id)
   return {
-    name,
-    service: nameOf(service),
-    site: configuration.sites[site]!.name,
-    servedBy: servedBy.map(nameOf),
+    name: vantage === undefined ? endpoint.id : `${endpoint.id} from ${vantage}`,
+    text:
+      vantage === undefined
+        ? `${target} at ${site} is down`
+        : `vantage ${vantage} no longer reaches ${target} at ${site}`,
+    service,
+    site,
+    servedBy: servedBy.map((position) => configuration.services[position]!.name),
     isDormant,
   }
 }

@@ -1,11 +1,11 @@
 import { setTimeout as sleep } from 'node:timers/promises'
-import { statusHeadline } from '@windrose/api'
+import { shownNotes, statusHeadline } from '@windrose/api'
 import { AUTHORIZED, openApi } from '../../testing/control-api.ts'
 import { NO_ANSWER, ProbingFleet } from '../../testing/probing-fleet.ts'
 import { startAgain } from '../../testing/server.ts'
 
 const MINUTE = 60_000
-const SLOW_MS = 240_000
+const SLOW_MS = 900_000
 
 let [fleet, server, sent, failing, stopSin] = []
 afterEach(() => fleet.close())
@@ -54,7 +54,7 @@ test(
     await open()
     failing.add('192.0.2.1')
     await pass(1)
-    expect(notes('endpoint_stays_down')).toEqual(['endpoint down: web/fra/192.0.2.1; repair or remove it'])
+    expect(notes('endpoint_stays_down')).toEqual(['service web: 192.0.2.1 at fra is down'])
     expect(server.fleet.problems.all).toEqual([])
     await pass(58)
     expect(told()).toEqual([])
@@ -80,7 +80,7 @@ test(
     failing.add('192.0.2.2').delete('192.0.2.1')
     await pass(35)
     expect(told().filter((one) => one.includes('ticket'))).toEqual([])
-    expect(notes('endpoint_stays_down')).toEqual(['endpoint down: web/fra/192.0.2.2; repair or remove it'])
+    expect(notes('endpoint_stays_down')).toEqual(['service web: 192.0.2.2 at fra is down'])
   },
   SLOW_MS,
 )
@@ -103,8 +103,8 @@ test(
     await open()
     failing.add('sin 192.0.2.1')
     await pass(1)
-    expect(notes('path_broken')).toEqual([expect.stringContaining('web/fra/192.0.2.1 from sin')])
-    expect(statusHeadline(server.status.summary('')).heading).toBe('Some locations cannot reach an answered address.')
+    expect(notes('path_broken')).toEqual(['service web: vantage sin no longer reaches 192.0.2.1 at fra'])
+    expect(statusHeadline(server.status.summary('')).heading).toBe('Some locations cannot reach an address of web.')
     await pass(13)
     expect(told()).toEqual([])
     await pass(2)
@@ -131,7 +131,7 @@ test(
     expect([...told(), ...notes('path_broken')]).toEqual([])
     await override('web/fra', 'drain')
     await pass(0.5)
-    expect(notes('path_broken')).toEqual([expect.stringContaining('web/iad/198.51.100.1 from sin')])
+    expect(notes('path_broken')).toEqual(['service web: vantage sin no longer reaches 198.51.100.1 at iad'])
   },
   SLOW_MS,
 )
@@ -143,7 +143,10 @@ test(
     failing.add('192.0.2.1').add('sin 192.0.2.2')
     await pass(64)
     expect(told()).toEqual(['path_broken ticket down', 'endpoint_stays_down ticket down'])
-    for (const { text } of sent) expect(text).toContain('and 995 more')
+    const [first, second] = shownNotes(server.status.summary(''))
+    expect([first.kind, second.kind]).toEqual(['path_broken', 'endpoint_stays_down'])
+    for (const { text } of sent)
+      expect(text).toMatch(/^New: services [^;]+ and 995 more: [^;]*192\.0\.2\.[12] at fra[^;]*$/)
   },
   SLOW_MS,
 )

@@ -1,4 +1,5 @@
 import { isDeepStrictEqual } from 'node:util'
+import type { NoteKind } from '@windrose/api'
 import { type FoundNote, lacksContact } from '@windrose/fleet'
 import { groupBy, TimeSlice } from '@windrose/system'
 import { printFirst } from '@windrose/text'
@@ -42,17 +43,11 @@ export function startLastingFaults(server: Server, incidents: IncidentTracker): 
 const SCAN_MS = 4000
 const NAMED = 3
 
-const MESSAGES = {
-  endpoint_stays_down: (names: string): string => `endpoint down: ${names}; repair or remove it`,
-  path_broken: (names: string): string =>
-    `answered address no longer reachable: ${names}; check the routes and firewalls from there`,
-}
-
 /** `status` gets one note for each service. For tickets each fault counts alone, or the restarts of many machines would add up. */
 function addNotes(
   server: Server,
   incidents: IncidentTracker,
-  kind: keyof typeof MESSAGES,
+  kind: NoteKind,
 ): (faults: readonly EndpointFault[]) => void {
   let shown: readonly FoundNote[] = []
   let tickets: readonly FoundNote[] = []
@@ -66,13 +61,17 @@ function addNotes(
     tickets = faults.map((fault) => ({
       subject: fault.name,
       about: { services: [fault.service] },
-      message: MESSAGES[kind](fault.name),
+      message: fault.text,
       isSymptom: fault.isDormant || isPaged(fault),
     }))
     const untold = faults.filter((_, i) => !tickets[i]!.isSymptom)
     shown = [...groupBy(untold, ({ service }) => service)].map(([service, own]) => {
-      const names = own.map(({ name }) => name)
-      return { subject: service, about: { services: [service] }, message: MESSAGES[kind](printFirst(names, NAMED)) }
+      const texts = own.map(({ text }) => text)
+      return {
+        subject: service,
+        about: { services: [service] },
+        message: `service ${service}: ${printFirst(texts, NAMED)}`,
+      }
     })
   }
 }

@@ -1,5 +1,7 @@
+import { KINDS } from '@windrose/api'
+import { groupBy } from '@windrose/system'
 import { printFirst, printList } from '@windrose/text'
-import type { Alert } from './alert.ts'
+import type { Alert, Finding } from './alert.ts'
 
 /** What a notice says about an alert without a real incident. */
 export function describeFindings(alert: Required<Alert>, titleOf: (site: string) => string): string {
@@ -30,14 +32,24 @@ export function describeFindings(alert: Required<Alert>, titleOf: (site: string)
       return `${title} cannot reach ${sites}${lacks} (${messages[0]}). It hears fewer than half of the vantages, so the fault may be its own`
     }
     case 'zone_unresolvable':
-      return isOver ? 'no zone has a lost delegation or a broken chain of trust any more' : joinMessages(messages)
+      return isOver
+        ? 'no checked zone has a lost delegation or a broken chain of trust any more'
+        : joinMessages(messages)
     case 'name_servers_unreachable':
       return isOver ? 'each zone has a reachable name server again' : joinMessages(messages)
     default:
       return isOver
         ? `${problem} has ended${incident.reason && `. It was: ${incident.reason}`}`
-        : joinMessages(messages)
+        : joinMessages(KINDS[kind].togetherMs === undefined ? messages : withServices(findings))
   }
+}
+
+/** One machine may serve a thousand services, and is named once. */
+function withServices(findings: readonly Finding[]): readonly string[] {
+  return [...groupBy(findings, ({ message }) => message)].map(([message, same]) => {
+    const services = distinct(same.map(({ service }) => service))
+    return `${services.length === 1 ? 'service' : 'services'} ${printFirst(services, MESSAGES)}: ${message}`
+  })
 }
 
 function joinMessages(messages: readonly string[]): string {

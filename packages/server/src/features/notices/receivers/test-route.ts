@@ -55,8 +55,10 @@ export function addTestRoute(server: Server, onResult: OnResult): void {
     return { result: reason === undefined ? 'skipped' : 'failed', reason: reason ?? null }
   }
 
-  async function callHeartbeat(target: ReceiverUrl): Promise<Tested> {
-    const named = { receiver: printUrl(target), format: 'heartbeat' }
+  async function callHeartbeat(target: ReceiverUrl, position: number, all: readonly ReceiverUrl[]): Promise<Tested> {
+    const name = printUrl(target)
+    const isShared = all.some((other) => other !== target && printUrl(other) === name)
+    const named = { receiver: isShared ? `${name} #${position + 1}` : name, format: 'heartbeat' }
     try {
       return { ...named, result: 'accepted', reason: null, reply: await host.sendHeartbeat(target) }
     } catch (error) {
