@@ -5,9 +5,9 @@ import { WorkerCell } from './worker-cells.ts'
  * A query passes through many small functions. With these limits V8 inlines most of them, which saves a quarter of their time.
  * Higher ones save little more, and compiling then takes tens of megabytes.
  */
-const RAISED = flagsOf(600, 5500, 6000)
+const RAISED = flagsOf(5500, 6000)
 /** The defaults of V8, which a program cannot read. */
-const USUAL = flagsOf(460, 920, 4600)
+const USUAL = flagsOf(920, 4600)
 
 /** Far fewer calls than V8 waits for before it optimises a function. */
 const BUSY_BATCHES = 50
@@ -31,7 +31,8 @@ export function lowerInliningLimitsIfIdle(threads: readonly { readonly cells: In
   for (const { cells } of threads) Atomics.store(cells, WorkerCell.batches, 0)
 }
 
-function flagsOf(one: number, cumulative: number, absolute: number): string {
+/** The limit for one function is always the same. If it falls while V8 compiles, a check of V8 fails, and the process aborts. */
+function flagsOf(cumulative: number, absolute: number): string {
   const flag = '--max-inlined-bytecode-size'
-  return `${flag}=${one} ${flag}-cumulative=${cumulative} ${flag}-absolute=${absolute}`
+  return `${flag}=600 ${flag}-cumulative=${cumulative} ${flag}-absolute=${absolute}`
 }
