@@ -77,7 +77,7 @@ test('without the key such an address is answered, and the status and the rollou
   )
   expect([outcome, ...answers.map((all) => all.at(-1))]).toEqual(['done', NEW, NEW, NEW])
   const message = expect.stringContaining(`never reached: web/ams/${NEW} (not from ord, sin)`)
-  expect(status.notes).toEqual([{ kind: 'unreached_addresses', service: 'web', message }])
+  expect(status.notes).toEqual([{ kind: 'unreached_addresses', service: 'web', about: { services: ['web'] }, message }])
   expect(ledger).toMatchObject({ notes: status.notes, awaitsVantages: false })
 })
 
