@@ -41,7 +41,9 @@ test('a server reports a certificate that only another vantage can see', async (
 
 test('only the team that owns the service sees the problem in its status', async () => {
   const { server, close } = await openTeams([])
-  server.fleet.problems.set('certificate_expires', [{ level: 'warn', subject: 'jobs', message: '' }])
+  server.fleet.problems.set('certificate_expires', [
+    { level: 'warn', subject: 'jobs', about: { services: ['jobs'] }, message: '' },
+  ])
   const shown = ['shop', 'mail'].filter((team) =>
     server.status.summary('', team).problems.some(({ kind }) => kind === 'certificate_expires'),
   )
