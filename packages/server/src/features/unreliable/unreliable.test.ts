@@ -59,6 +59,7 @@ test('without the key, an unreliable pool has a note, a metric and a mark, and k
   const status = await get('status')
   expect(status.notes).toContainEqual({
     kind: 'unreliable',
+    about: { services: ['web'] },
     service: 'web',
     message: `pool web/fra is ${SHARE}; to move its clients, add "when_unreliable: avoid" to the check`,
   })
