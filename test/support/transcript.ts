@@ -53,7 +53,7 @@ export async function typeAsShown(shell: Shell, { command, shown }: Omit<Typed, 
   const pattern = patternOf(shown)
   for (const end = Date.now() + 120_000; ; await pause(500)) {
     const { code, output } = await shell(command)
-    if (code === wanted && pattern.test(plain(output))) return output
+    if (code === wanted && pattern.test(plain(output.replace(OLD_DATABASE, '')))) return output
     if (!LOOKS.test(command) || Date.now() > end)
       throw new Error(`${command}\nended with ${code}, and printed:\n${output}\nThe document shows:\n${shown}`)
   }
@@ -73,3 +73,6 @@ function plain(text: string): string {
     .replace(/[ \t]+/g, ' ')
     .trim()
 }
+
+/** Whether the included database is a year old depends on the day of the run. */
+const OLD_DATABASE = /^note: geo database \S+included\.mmdb was built on .*\n/gm

@@ -10,7 +10,7 @@ const SLOW_MS = 900_000
 let [fleet, server, sent, failing, stopSin] = []
 afterEach(() => fleet.close())
 
-/** Each service has five machines at fra, of which the last has never worked, and a standby at iad. */
+/** Each service has a standby at iad, and five machines at fra. The fifth has never worked. */
 async function open(count = 1) {
   const names = Array.from({ length: count }, (_, i) => `web${i || ''}`)
   const pools = 'pools: { fra: [192.0.2.1, 192.0.2.2, 192.0.2.3, 192.0.2.4, 192.0.2.5], iad: [198.51.100.1] }'
