@@ -34,6 +34,12 @@ export { readRequest } from './read-request.ts'
 export { ROLES, type Role } from './roles.ts'
 export type { Route } from './route.ts'
 export type { AlertsBody } from './routes/alerts.ts'
+export type {
+  AvailabilityBody,
+  AvailabilityDaysBody,
+  AvailabilityFiguresBody,
+  AvailabilityMinutesBody,
+} from './routes/availability.ts'
 export type { ChallengeBody, ChallengesBody } from './routes/challenges.ts'
 export type { PlannedChainBody } from './routes/changes/chain-fields.ts'
 export type { ConfigBody } from './routes/changes/config.ts'
@@ -119,6 +125,7 @@ export type { About, CauseBody } from './routes/status-problems.ts'
 export type { TrafficBody } from './routes/traffic.ts'
 export type { ZoneBody, ZonesBody } from './routes/zones.ts'
 export { type Input, type Output, type ParsedInput, ROUTES, type RouteKey } from './routes.ts'
+export { availabilityWords, estimateWords, figuresWords, secondsWords } from './texts/availability-words.ts'
 export { clock, hourMinute } from './texts/clock.ts'
 export { departuresOf } from './texts/departures.ts'
 export { type Headline, statusHeadline, strandedBy } from './texts/headline.ts'
