@@ -1,16 +1,27 @@
-import { StateRow, type TargetDetail, type TargetIds, TargetState } from '@windrose/health'
+import {
+  COUNTED_MAX,
+  type CountedProbes,
+  StateRow,
+  type TargetDetail,
+  type TargetIds,
+  TargetState,
+} from '@windrose/health'
 
 /** The state of one target as this prober sees it. */
 export interface Observation {
   readonly state: TargetState
   /** Undefined before the first result. */
   readonly detail: TargetDetail | undefined
+  /** How its counted probe has ended. Undefined for a target that simply passes, or has no state. */
+  readonly counted?: keyof CountedProbes | undefined
 }
 
 /** What a prober sees of its targets, by id. */
 export class Observations {
   readonly #byId = new Map<string, Observation>()
   readonly #unreliable = new Set<string>()
+  readonly #troubled = new Map<string, Observation>()
+  #counted: CountedProbes | undefined
   #isCut = false
   #revision = 0
   readonly #row = new StateRow((id) => this.#byId.get(id)?.state ?? TargetState.none)
@@ -57,6 +68,9 @@ export class Observations {
     this.#byId.set(id, observation)
     if (observation.detail?.failedPercent) this.#unreliable.add(id)
     else this.#unreliable.delete(id)
+    if (observation.counted === undefined) this.#troubled.delete(id)
+    else this.#troubled.set(id, observation)
+    this.#counted = undefined
     this.#revision++
   }
 
@@ -64,6 +78,7 @@ export class Observations {
   forget(): void {
     for (const id of this.#byId.keys()) this.#byId.set(id, NO_OBSERVATION)
     this.#unreliable.clear()
+    this.#troubled.clear()
     this.#row.touchAll()
     this.#revision++
   }
@@ -78,7 +93,21 @@ export class Observations {
     return [...this.#unreliable]
   }
 
+  /** Undefined while all is well. Readers then take this prober for one of version 0.5.0, which makes no difference. */
+  counted(): CountedProbes | undefined {
+    if (this.#troubled.size + this.#unreliable.size === 0) return undefined
+    if (this.#counted !== undefined) return this.#counted
+    const lists = { failed: [] as string[], passed: [] as string[] }
+    for (const [id, { state, counted }] of this.#troubled) {
+      const hidden = state === TargetState.up ? 'failed' : 'passed'
+      if (counted === hidden && lists[hidden].length < COUNTED_MAX[hidden]) lists[hidden].push(id)
+    }
+    this.#counted = lists
+    return lists
+  }
+
   #delete(id: string): void {
+    if (this.#troubled.delete(id)) this.#counted = undefined
     this.#byId.delete(id)
     this.#unreliable.delete(id)
   }

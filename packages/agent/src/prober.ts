@@ -1,6 +1,7 @@
 import {
   addToScore,
   type Check,
+  type CountedProbes,
   type FailureScore,
   findPredecessors,
   fromPublishedTarget,
@@ -12,6 +13,7 @@ import {
 } from '@windrose/health'
 import { type Clock, realClock, within } from '@windrose/system'
 import { askControl } from './control-rounds.ts'
+import { CountedFailures } from './counted-failures.ts'
 import { CounterRates } from './load/read-load-figure.ts'
 import { type Observation, Observations } from './observations.ts'
 import { OtherSites } from './other-sites.ts'
@@ -55,6 +57,8 @@ export interface Prober {
   detail(id: string): TargetDetail | undefined
   /** The ids of the targets that this prober finds unreliable. The cost does not depend on the other targets. */
   unreliable(): readonly string[]
+  /** The counted probes that the states do not show. `onStateChange` announces them. */
+  counted(): CountedProbes | undefined
   /** Grows when the result of `states`, `detail` or `isCut` changes. */
   readonly revision: number
   /** State for the next start, as plain JSON; undefined if there is none yet. */
@@ -128,6 +132,7 @@ export function startProber(
   const handshakes = new HandshakeGate()
   const details = new Map<string, DetailState>()
   const scores = new Map(Object.entries(options.memory?.scores ?? {}))
+  const failures = new CountedFailures(clock, (id) => show(targets.get(id)!))
   const durations = new Map<Check['type'], DurationHistogram>()
   const localFiles = openCheckFiles(localDir)
   const surroundings: ProbeSurroundings = {
@@ -146,18 +151,22 @@ export function startProber(
   let isAsking = false
   let isStopped = false
 
-  const show = ({ id, check }: ProbeTarget) => {
+  const show = ({ id, check }: ProbeTarget): void => {
     const before = observations.get(id)
     const known = details.get(id)
     const state = check.isAuxiliary ? STATE_AFTER[known?.latest.outcome ?? 'inconclusive'] : reporter.stateOf(id)
     const updated = known && reportDetail(known, state, check, clock.monotonicMs(), scores.get(id))
     if (updated !== undefined) details.set(id, updated)
-    if (before === undefined || (before.state === state && before.detail === updated?.reported)) return
-    const observation = { state, detail: updated?.reported }
+    if (before === undefined) return
+    const hasFailed = failures.has(id) || known?.results.success === undefined
+    const counted = check.isAuxiliary ? undefined : countedAs(state, hasFailed)
+    const isNews = before.state !== state || before.counted !== counted
+    if (!isNews && before.detail === updated?.reported) return
+    const observation = { state, detail: updated?.reported, counted }
     observations.set(id, observation)
     onObservation?.(id, observation)
     // The first answers of a server wait for the first results.
-    if (before.state !== state || before.detail === undefined) onStateChange()
+    if (isNews || before.detail === undefined) onStateChange()
   }
 
   const showAll = () => {
@@ -170,6 +179,7 @@ export function startProber(
   const forget = (id: string): void => {
     details.delete(id)
     scores.delete(id)
+    failures.forget(id)
   }
 
   const askOtherSites = (): OtherSites =>
@@ -236,6 +246,7 @@ export function startProber(
       else scores.set(target.id, score)
       show(target)
     },
+    onCounted: ({ id }, hasFailed, durationMs) => failures.take(id, hasFailed, durationMs),
     onResult: (target, result) => {
       if (result.outcome !== 'inconclusive') observe(durations, target.check.type, result.durationMs)
       const { sweeps } = reporter
@@ -296,6 +307,7 @@ export function startProber(
     states: (list) => observations.states(list),
     detail: (id) => observations.get(id)?.detail,
     unreliable: () => observations.unreliable(),
+    counted: () => observations.counted(),
     memory: () => {
       const scored = [...scores].filter(([id]) => targets.has(id))
       return { ...reporter.memory(), ...(scored.length > 0 && { scores: Object.fromEntries(scored) }) }
@@ -310,6 +322,7 @@ export function startProber(
       isStopped = true
       stopRounds()
       scheduler.stop()
+      failures.stop()
       lost.stop()
     },
   }
@@ -319,6 +332,11 @@ const CONTROL_TRIES = 3
 const CONTROL_MS = 1000
 const POLL_MS = 1000
 const STATE_AFTER = { success: TargetState.up, failure: TargetState.down, inconclusive: TargetState.none }
+
+function countedAs(state: TargetState, hasFailed: boolean): Observation['counted'] {
+  if (state === TargetState.none) return undefined
+  return hasFailed ? 'failed' : state === TargetState.up ? undefined : 'passed'
+}
 
 function isOfEndpoint({ check }: ProbeTarget): boolean {
   return !check.isAuxiliary

@@ -54,7 +54,7 @@ export {
 } from './problems/survival.ts'
 export { findUnreachedAddresses } from './problems/unreached-addresses.ts'
 export { type RestoredFleet, readSavedFleet } from './state/read-saved-fleet.ts'
-export { createTable, type Table, viewsOf } from './table/table.ts'
+export { copyTable, createTable, type Table, viewsOf } from './table/table.ts'
 export type { UnreliablePool } from './unreliable/unreliable-pools.ts'
 export { underOverride } from './verdicts/endpoint-cell.ts'
 export type { IndexedEndpoint } from './verdicts/endpoint-index.ts'

@@ -109,6 +109,7 @@ export { type OverridableNames, readOverrideTarget } from './overrides/target.ts
 export { explainPush, PUSH_STATUSES, type Push, type PushStatus, stateOfPush } from './push.ts'
 export { applyResult, isInTransition, type RiseFall, UNSEEN } from './rise-fall.ts'
 export { isUpState, packStates, TargetState, unpackStates } from './target-state.ts'
+export { COUNTED_MAX, type CountedProbes } from './targets/counted-probes.ts'
 export { findPredecessors } from './targets/patience.ts'
 export type { FailureKind, ProbeResult } from './targets/probe-result.ts'
 export { makeProbeTarget, type ProbeTarget, SEVERAL_TEAMS } from './targets/probe-target.ts'

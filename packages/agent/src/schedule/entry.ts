@@ -24,7 +24,9 @@ export interface Entry {
   /** The number of its running probes, and what ends them all. */
   running: number
   abort: ProbeAbort | undefined
-  /** A sample runs to its end, unless the target is removed. */
+  /** The last slot whose counted probe has ended. */
+  countedSlot: number | undefined
+  /** A sample and a counted probe run to their end, unless the target is removed. */
   readonly sampler: Sampler
   readonly removed: ProbeAbort
   /** Starts or skips its due probe. `waitedFor` is the limit of its check, if that has delayed it. */
@@ -42,6 +44,14 @@ export interface Entry {
   /** The slot that the timer is set for. Before the first probe, the slot before that of the second. */
   slot: number
 }
+
+/** The slot of a probe that begins at `time`. Timers may be a little early. */
+export function slotAt({ firstSlotAt, target }: Entry, time: number): number {
+  return Math.floor((time - firstSlotAt) / target.check.intervalMs + EARLY)
+}
+
+/** As a share of the interval. */
+const EARLY = 0.02
 
 /** The first slot that starts at or after `time`. */
 export function slotFrom({ firstSlotAt, target }: Entry, time: number): number {

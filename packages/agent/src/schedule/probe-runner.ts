@@ -4,7 +4,7 @@ import { ProbeAbort, type ProbeSignal } from '../probes/probe-signal.ts'
 import type { ProbeHooks, Reuse } from '../probes/probing.ts'
 import { CheckLoad, type CheckStats, type ProbeCounts, type SkipReason, sumCounts } from './check-load.ts'
 import type { Doubts } from './doubts.ts'
-import type { Entry } from './entry.ts'
+import { type Entry, slotAt } from './entry.ts'
 import { KeptConnections } from './kept-connections.ts'
 import { LimitQueue } from './limit-queue.ts'
 import { type Owner, OwnerCounts } from './owner-counts.ts'
@@ -17,6 +17,8 @@ export interface RunnerOptions {
   readonly onResult: (target: ProbeTarget, result: ProbeResult) => void
   /** Called for the probes that a `Sampler` picks, also if another probe has overtaken them. */
   readonly onSample?: (target: ProbeTarget, sample: Sample) => void
+  /** The same for the counted probes: the first scheduled one in each interval, whatever came before. */
+  readonly onCounted?: (target: ProbeTarget, hasFailed: boolean, durationMs: number) => void
   /** The milliseconds for which this process could not run so far. */
   readonly lostMs?: () => number
   /** Whether handshakes of an owner wait for this thread. */
@@ -30,6 +32,12 @@ export interface RunnerOptions {
 
 /** Called after each probe. `needsRetry`: it has no result, because its kept connection proved nothing. */
 export type OnEnd = (entry: Entry, isExtra: boolean, needsRetry: boolean) => void
+
+interface Purpose {
+  readonly isSample: boolean
+  /** The slot whose counted probe it is. */
+  readonly countsFor: number | undefined
+}
 
 /** Runs the probes that the `Scheduler` and `Doubts` ask for, within the limits of the prober and of each check. */
 export class ProbeRunner {
@@ -167,9 +175,12 @@ export class ProbeRunner {
     const watch = this.#doubts.watch(target.id, this.#connections.hasIdle(target))
     entry.startedAt = this.#options.clock.monotonicMs()
     const isSample = !isExtra && entry.sampler.isDue(target.check, entry.startedAt)
+    const slot = slotAt(entry, entry.startedAt)
+    const countsFor = isExtra || slot === entry.countedSlot ? undefined : slot
     const run = (reuse?: Reuse): Promise<ProbeResult> => {
       const hooks = { onConnect: watch?.onConnect, reuse }
-      return isSample ? this.#sample(entry, signal, hooks) : this.#options.probe(target, signal, hooks)
+      if (!isSample && countsFor === undefined) return this.#options.probe(target, signal, hooks)
+      return this.#runToEnd(entry, signal, hooks, { isSample, countsFor })
     }
     if (!isExtra) {
       entry.isRunning = true
@@ -201,9 +212,14 @@ export class ProbeRunner {
     this.#queue.admit()
   }
 
-  /** A sample that a follow-up overtakes may be about to time out. So it goes on, but only its score counts. */
-  async #sample(entry: Entry, overtaken: ProbeSignal, hooks: ProbeHooks): Promise<ProbeResult> {
-    const { clock, probe, onSample, lostMs } = this.#options
+  /** A sample or counted probe that a follow-up overtakes may be about to time out. So it goes on, but changes no state. */
+  async #runToEnd(
+    entry: Entry,
+    overtaken: ProbeSignal,
+    hooks: ProbeHooks,
+    { isSample, countsFor }: Purpose,
+  ): Promise<ProbeResult> {
+    const { clock, probe, onSample, onCounted, lostMs } = this.#options
     const { family, connectTo } = entry.target
     const ranMs = (): number => clock.monotonicMs() - (lostMs?.() ?? 0)
     const startedAt = ranMs()
@@ -216,8 +232,13 @@ export class ProbeRunner {
     const result = await probe(entry.target, entry.removed, { onConnect, reuse: hooks.reuse })
     const { idle, left } = hooks.reuse ?? {}
     const kept = idle === undefined ? 'none' : left === undefined ? 'lost' : 'open'
-    const sample = entry.sampler.take(result, { kept, isOvertaken: overtaken.aborted, connectMs }, clock.monotonicMs())
-    if (sample !== undefined && !entry.removed.aborted) onSample?.(entry.target, sample)
+    const course = { kept, isOvertaken: overtaken.aborted, isOnlyCounted: !isSample, connectMs } as const
+    const sample = entry.removed.aborted ? undefined : entry.sampler.take(result, course, clock.monotonicMs())
+    if (sample !== undefined && isSample) onSample?.(entry.target, sample)
+    if (sample !== undefined && countsFor !== undefined) {
+      entry.countedSlot = countsFor
+      onCounted?.(entry.target, sample === 'failed', result.durationMs)
+    }
     return overtaken.aborted ? { ...result, outcome: 'inconclusive' } : result
   }
 

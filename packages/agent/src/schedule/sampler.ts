@@ -33,7 +33,7 @@ export class Sampler {
     if (outcome === 'inconclusive') return undefined
     if (kept !== 'none') this.#survivesIdle = !isLost
     if (isStale && !isOvertaken) return undefined
-    this.#sampledAt = now - durationMs
+    if (!course.isOnlyCounted) this.#sampledAt = now - durationMs
     if (outcome === 'failure' && !isStale) return 'failed'
     if (connectMs === undefined) return 'passed'
     this.#fastestConnectMs = Math.min(this.#fastestConnectMs, connectMs)
@@ -45,6 +45,8 @@ interface Course {
   /** What became of the kept connection that the probe used. */
   readonly kept: 'none' | 'open' | 'lost'
   readonly isOvertaken: boolean
+  /** It is a counted probe and no sample, so it does not delay the next sample. */
+  readonly isOnlyCounted?: boolean
   /** For how long this process ran until the probe had a new connection. */
   readonly connectMs: number | undefined
 }

@@ -120,6 +120,7 @@ export class Scheduler {
       routineAt: undefined,
       running: 0,
       abort: undefined,
+      countedSlot: undefined,
       sampler: new Sampler(),
       removed: new ProbeAbort(),
       start: (waitedFor) => this.#fire(entry, waitedFor),

@@ -3,7 +3,7 @@ import type { Prober } from '@windrose/agent'
 import { type ProbeTarget, packDetails, TargetState } from '@windrose/health'
 import type { Replicator } from '@windrose/store'
 import { LastResult } from '@windrose/system'
-import type { FleetOptions } from '../fleet-options.ts'
+import type { FleetOptions, FleetProber } from '../fleet-options.ts'
 import { VotesWriter } from '../keyed/keyed-votes.ts'
 import { SourceDigest } from '../keyed/source-digest.ts'
 import { comparableCells, comparedBits } from '../table/comparable-cells.ts'
@@ -15,7 +15,9 @@ import type { ServerBody } from './server-body.ts'
 
 type Listeners = Pick<Replicator, 'publish' | 'publishPart' | 'received'>
 type About = Pick<FleetOptions, 'self' | 'version' | 'commit' | 'queryRates'>
-type OwnStates = Pick<Prober, 'isCut' | 'states' | 'detail' | 'revision' | 'stats'> & DoubtingProber
+type OwnStates = Pick<Prober, 'isCut' | 'states' | 'detail' | 'revision' | 'stats'> &
+  Pick<FleetProber, 'counted'> &
+  DoubtingProber
 
 /** Sends this server's check results and the digest of its verdicts to the others. */
 export class Announcer {
@@ -51,7 +53,8 @@ export class Announcer {
     this.#votes.publish(list, common.ids.length)
     const own = this.#prober.states(list)
     const states = isCut ? {} : packedStates(common, own.subarray(0, common.ids.length))
-    const text = `${isCut} ${Object.values(states)}`
+    const counted = isCut ? undefined : this.#prober.counted?.()
+    const text = `${isCut} ${Object.values(states)} ${JSON.stringify(counted)}`
     const { version, commit, queryRates } = this.#about
     const queries = queryRates === undefined ? {} : { queries: queryRates() }
     const { revision, bareRevision } = configuration
@@ -65,6 +68,7 @@ export class Announcer {
     const body = {
       cut: isCut,
       words: states,
+      counted,
       version,
       commit,
       ...report,

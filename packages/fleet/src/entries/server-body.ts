@@ -1,4 +1,5 @@
 import type { Behind } from '@windrose/agent'
+import { COUNTED_MAX, type CountedProbes } from '@windrose/health'
 import { printableText } from '@windrose/text'
 import * as z from 'zod'
 import type { SiteFlow } from '../capacity/step-capacity.ts'
@@ -34,6 +35,8 @@ export interface ServerBody {
   readonly cut: boolean
   /** Its check results, packed, by the hash of the target list. */
   readonly words: Readonly<Record<string, string>>
+  /** Absent while all its targets pass. Version 0.5.0 does not send it. */
+  readonly counted?: CountedProbes | undefined
   /** The version of windrose. */
   readonly version: string
   /** Release b7b9a8c8 does not send it. */
@@ -93,6 +96,12 @@ const SERVER_BODY = z.object({
   left: FLAG,
   cut: FLAG,
   words: goodFields(z.string()),
+  counted: ifValid(
+    z.object({
+      failed: z.array(z.string()).max(COUNTED_MAX.failed),
+      passed: z.array(z.string()).max(COUNTED_MAX.passed),
+    }),
+  ),
   version: TEXT,
   commit: PRINTABLE.optional().catch(''),
   skipped: ifValid(AMOUNT),

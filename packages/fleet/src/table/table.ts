@@ -55,6 +55,17 @@ export function renewRows(
   return { ...table, health: before.seenAt === undefined ? health : { ...health, seenAt: before.seenAt } }
 }
 
+/** A table that keeps giving the answers of this moment. */
+export function copyTable({ health, epochs, shares }: Table): Table {
+  const { cells, changesAt, roundTrips, seenAt } = health
+  const copied = { cells: cells.slice(), changesAt: changesAt.slice(), roundTrips: roundTrips.slice() }
+  return {
+    health: { ...health, ...copied, ...(seenAt && { seenAt: seenAt.slice() }) },
+    epochs: epochs.slice(),
+    shares: { keeps: shares.keeps.slice(), takes: shares.takes.slice() },
+  }
+}
+
 /** The vantages whose views are rows of the table, after the global one. */
 export function viewsOf({ views, vantages }: Pick<Configuration['health'], 'views' | 'vantages'>): readonly string[] {
   return views === 'off' ? [] : vantages.map(({ name }) => name)

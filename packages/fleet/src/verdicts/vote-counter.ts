@@ -1,5 +1,6 @@
 import {
   BEAT_MS,
+  type CountedProbes,
   countVotes,
   type DetailLookup,
   type EndpointMemory,
@@ -28,7 +29,12 @@ export interface Voter extends Vote {
   readonly name: string
   /** Its states before the `vantages` of checks were applied. */
   readonly reported: Uint8Array
+  readonly counted: CountedProbes | undefined
+  /** The ids of the targets that it finds unreliable. */
+  readonly unreliable: () => readonly string[]
 }
+
+type Connected = Pick<Voter, 'key' | 'vantage' | 'name' | 'states'> & { readonly body?: Peer['body'] }
 
 interface FleetState {
   readonly endpointIndex: EndpointIndex
@@ -106,9 +112,9 @@ export class VoteCounter {
     }
   }
 
-  #scoresOf({ key, vantage, states }: Voter, own: DetailLookup): ScoreReport {
-    if (key === undefined) return { vantage, states, details: () => own, unreliable: this.#prober.unreliable() }
-    return { vantage, states, details: () => this.#reader.details(key), unreliable: this.#reader.unreliable(key) }
+  #scoresOf({ key, vantage, states, unreliable }: Voter, own: DetailLookup): ScoreReport {
+    const details = (): DetailLookup => (key === undefined ? own : this.#reader.details(key))
+    return { vantage, states, details, unreliable: unreliable() }
   }
 
   /**
@@ -148,16 +154,19 @@ export class VoteCounter {
   /** All processes that vote now, this server first. */
   voters(endpointIndex: EndpointIndex, contact: Contact): readonly Voter[] {
     return this.#connected(endpointIndex, contact).map((one) => {
-      const { key, vantage, name, states: reported } = one
-      return { key, vantage, name, states: this.#named.votesOf(one), reported }
+      const { key, vantage, name, states: reported, body } = one
+      const counted = key === undefined ? this.#prober.counted?.() : body?.counted
+      const unreliable = (): readonly string[] =>
+        key === undefined ? this.#prober.unreliable() : this.#reader.unreliable(key)
+      return { key, vantage, name, states: this.#named.votesOf(one), reported, counted, unreliable }
     })
   }
 
-  #connected(endpointIndex: EndpointIndex, { trustsOwnResults }: Contact): readonly Omit<Voter, 'reported'>[] {
+  #connected(endpointIndex: EndpointIndex, { trustsOwnResults }: Contact): readonly Connected[] {
     return [...(trustsOwnResults ? [this.#own(endpointIndex)] : []), ...this.#peers.filter(isVoting)]
   }
 
-  #own({ list }: EndpointIndex): Omit<Voter, 'reported'> {
+  #own({ list }: EndpointIndex): Connected {
     return { ...this.#self, key: undefined, states: this.#prober.states(list) }
   }
 

@@ -18,7 +18,10 @@ interface AgentLoopOptions {
   readonly vantage: string
   readonly replicator: Pick<Replicator, 'received' | 'publish' | 'publishPart' | 'beat'>
   readonly stores: readonly Pick<Store, 'label' | 'deniedUser'>[]
-  readonly prober: Pick<Prober, 'setTargets' | 'changeTargets' | 'states' | 'detail' | 'isCut' | 'revision' | 'stats'> &
+  readonly prober: Pick<
+    Prober,
+    'setTargets' | 'changeTargets' | 'states' | 'detail' | 'counted' | 'isCut' | 'revision' | 'stats'
+  > &
     DoubtingProber
   /** External DNS servers that show whether this agent is cut off. */
   readonly control: readonly string[]
@@ -118,7 +121,8 @@ export class AgentLoop {
     const states = prober.isCut
       ? {}
       : Object.fromEntries((this.#lists?.lists ?? []).map((list) => [list.hash, packStates(prober.states(list))]))
-    const body = { cut: prober.isCut, words: states, version: build.version, commit: build.commit }
+    const counted = prober.isCut ? undefined : prober.counted()
+    const body = { cut: prober.isCut, words: states, counted, version: build.version, commit: build.commit }
     const text = JSON.stringify(body)
     const report = this.#report.make(
       this.#allTargets(),

@@ -1,7 +1,7 @@
 import { Worker } from 'node:worker_threads'
 import { ALONE, Observations, type Prober, type ProberMemory, type ProberStats, type Turn } from '@windrose/agent'
 import { descriptorLimit, descriptorsForProbes } from '@windrose/answering'
-import type { ProbeTarget, TargetDetail, TargetIds } from '@windrose/health'
+import type { CountedProbes, ProbeTarget, TargetDetail, TargetIds } from '@windrose/health'
 import { keptFile } from '@windrose/system'
 import type { ProberOptions } from '../../core/host.ts'
 import { type ProberMessage, type ProberOrder, type ProberThreadData, STATE_MS } from './prober-messages.ts'
@@ -116,6 +116,10 @@ class ProberThread implements Prober {
 
   unreliable(): readonly string[] {
     return this.#observations.unreliable()
+  }
+
+  counted(): CountedProbes | undefined {
+    return this.#observations.counted()
   }
 
   /** The state of a few seconds ago. */
