@@ -21,6 +21,11 @@ groups:
         labels: { severity: page }
         annotations:
           { summary: "Users are affected ({{ $labels.kind }} on {{ $labels.instance }}): see windrose status" }
+      - alert: WindroseRequestsFailing
+        expr: windrose_problems{kind="requests_failing"} > 0
+        labels: { severity: page }
+        annotations:
+          { summary: "A high share of requests keeps failing, as estimated from probes: see windrose status" }
       - alert: WindroseCannotCheck
         expr: windrose_problems{kind="endpoints_unconfirmed"} > 0
         for: 1m
@@ -32,7 +37,7 @@ groups:
         labels: { severity: page }
         annotations: { summary: "Pools fail a steady share of their probes: see windrose status" }
       - alert: WindroseProblem
-        expr: windrose_problems{kind!~"service_unhealthy|answers_failing|service_unresolved|site_full|name_servers_unreachable|zone_unresolvable|endpoints_unconfirmed|pool_unreliable"} > 0
+        expr: windrose_problems{kind!~"service_unhealthy|answers_failing|service_unresolved|site_full|name_servers_unreachable|zone_unresolvable|endpoints_unconfirmed|pool_unreliable|requests_failing"} > 0
         for: 10m
         labels: { severity: ticket }
         annotations: { summary: "{{ $labels.instance }} reports {{ $labels.kind }}: see windrose status" }

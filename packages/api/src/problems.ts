@@ -52,6 +52,10 @@ export const PROBLEMS = {
     ...PAGE,
     remedy: 'Restore the endpoints, or end the override that keeps clients on them: windrose override list',
   },
+  requests_failing: {
+    ...PAGE,
+    remedy: 'Repair or drain the named endpoints, or end the override that keeps clients on them.',
+  },
   service_unresolved: {
     ...TICKET,
     rule: 'page',

@@ -70,7 +70,8 @@ export function startFeatures(options: ServerOptions): { readonly run: ServerRun
   const { traffic, clientShares } = startTraffic(server) // query statistics, and where clients go
   const history = startHistory(server, sources.registry) // a week of verdicts, changes and loads
   const { incidents, recorder } = startIncidents(server, { history, clientShares }) // outages of sites, and their reports
-  const alarms = startAlarm(server, (endpoint) => server.fleet.verdicts.isOnTrial(endpoint)) // answers that fail their probes
+  const isOnTrial = (endpoint: string): boolean => server.fleet.verdicts.isOnTrial(endpoint)
+  const { alarms, shares } = startAlarm(server, isOnTrial, traffic.countAnswers) // answers and requests that fail
   startLastingFaults(server, incidents) // dead machines and broken paths that move no client
   const status = startStatus(server, incidents, readEnds) // the status, and the views of the dashboard
   startNameServers(server, status.dashboards, traffic) // queries the name servers from all vantages
@@ -86,6 +87,6 @@ export function startFeatures(options: ServerOptions): { readonly run: ServerRun
   startOrphans(server, referrers, () => runningOf(rollouts.ledger) !== undefined) // what names something that is gone
   startMigration(server, history) // overrides of release 8ff3baa
 
-  const features = { sources, updates, traffic, clientShares, history, incidents, status, notifier, rollouts }
+  const features = { sources, updates, traffic, clientShares, history, incidents, shares, status, notifier, rollouts }
   return { run: core.run((update) => updates.answer(update)), features }
 }

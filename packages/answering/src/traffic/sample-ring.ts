@@ -9,6 +9,7 @@ export interface RingSample {
   readonly tookMs: number
   /** In wire format, as the client spelt it. */
   readonly qname: Name
+  readonly qtype: number
   readonly resolver: Address
   /** The address of the client subnet, if the query named one. */
   readonly subnet: Address | undefined
@@ -55,6 +56,7 @@ export class SampleRing {
     view.setInt32(at + Field.version, version)
     view.setInt32(at + Field.service, reply.service)
     view.setInt32(at + Field.clientClass, reply.clientClass)
+    view.setUint16(at + Field.qtype, query.qtype)
     const hasSubnet = query.subnetLength > 0 && query.subnetSource > 0
     octets[at + Field.resolverLength] = family === 4 ? 4 : 16
     octets[at + Field.subnetLength] = hasSubnet ? (query.subnetFamily === 1 ? 4 : 16) : 0
@@ -87,6 +89,7 @@ export class SampleRing {
       weight: view.getInt32(at + Field.weight),
       tookMs: view.getInt32(at + Field.took) / 1e6,
       qname: part(Field.qname, Field.qnameLength),
+      qtype: view.getUint16(at + Field.qtype),
       resolver: part(Field.resolver, Field.resolverLength),
       subnet: this.#octets[at + Field.subnetLength] === 0 ? undefined : part(Field.subnet, Field.subnetLength),
       version: view.getInt32(at + Field.version),
@@ -118,6 +121,7 @@ const Field = {
   resolverLength: 20,
   subnetLength: 21,
   qnameLength: 22,
+  qtype: 24,
   resolver: 32,
   subnet: 48,
   qname: 64,

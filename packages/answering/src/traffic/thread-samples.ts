@@ -26,12 +26,14 @@ export class ThreadSamples {
 
   /** The samples since the last call. `taken` is the version that the thread used just before this call. */
   take(taken: number): QuerySample[] {
-    const samples = this.#ring.takeAll().map(({ weight, tookMs, qname, resolver, subnet, clientClass, ...numbers }) => {
-      const numbering = this.#numberings.get(numbers.version)
-      const service = numbering?.services[numbers.service]
-      const map = service && numbering?.maps[service.clientMap]
-      return { weight, tookMs, qname, resolver, subnet, clientClass, service: service?.name, map }
-    })
+    const samples = this.#ring
+      .takeAll()
+      .map(({ weight, tookMs, qname, qtype, resolver, subnet, clientClass, ...numbers }) => {
+        const numbering = this.#numberings.get(numbers.version)
+        const service = numbering?.services[numbers.service]
+        const map = service && numbering?.maps[service.clientMap]
+        return { weight, tookMs, qname, qtype, resolver, subnet, clientClass, service: service?.name, map }
+      })
     for (const version of this.#numberings.keys()) if (version < taken) this.#numberings.delete(version)
     return samples
   }

@@ -1,37 +1,35 @@
 import { teamsIn } from '@windrose/config'
-import { type FoundNote, type FoundProblem, findUnreachedAddresses, lacksContact } from '@windrose/fleet'
+import { findUnreachedAddresses, lacksContact } from '@windrose/fleet'
 import { announcedOutages, BEAT_MS, matchGlob, type Override, rankOverrides } from '@windrose/health'
 import { findMovedNames } from '@windrose/snapshot'
 import { groupBy, type Source, Value } from '@windrose/system'
-import { printFirst } from '@windrose/text'
 import type { Metric } from '../../core/metrics/metric.ts'
 import type { Server } from '../../core/server.ts'
-import { clientsOf, FailingClients, type FailingGroup } from './failing-clients.ts'
-import type { GroupReading, ServiceReading } from './read-answers.ts'
+import { type Alarm, describeGroups, listNotes, listProblems } from './describe-alarms.ts'
+import { FailingClients } from './failing-clients.ts'
 import { Readings } from './readings.ts'
-
-/** Clients whose answers fail now, or for whom the alarm has not ended yet. */
-export interface Alarm extends Pick<GroupReading, 'family' | 'area'> {
-  readonly service: string
-  /** `web over IPv6 in country:DE` */
-  readonly clients: string
-  readonly message: string
-  /** They have failed for long enough, and no exception of A5 applies. */
-  readonly isFiring: boolean
-  /** They still fail by the latest probes. */
-  readonly isFailing: boolean
-}
+import { describeShares, isFiring } from './share/describe-shares.ts'
+import type { CountAnswers } from './share/service-meter.ts'
+import type { ShareStep } from './share/share-step.ts'
+import type { Shares } from './share/shares.ts'
+import { startShares } from './share/start-shares.ts'
 
 /**
- * Asks whether the addresses that this server hands out pass their probes (A5). Whatever misleads the answers must not mislead this
- * feature, so it uses no verdict and no incident: see docs/decisions/the-alarm-watches-the-answers.md. Read `read-answers.ts`
- * first. The feature `notices` sends the alarms to people.
+ * Asks whether the addresses that this server hands out pass their probes (A5), and which share of the requests fails (A9). Whatever
+ * misleads the answers must not mislead this feature, so it uses no verdict and no incident: see
+ * docs/decisions/the-alarm-watches-the-answers.md. Read `read-answers.ts` and `share/shares.ts` first. The feature `notices` sends the
+ * alarms to people.
  */
-export function startAlarm(server: Server, isOnTrial: (endpoint: string) => boolean): Source<readonly Alarm[]> {
+export function startAlarm(
+  server: Server,
+  isOnTrial: (endpoint: string) => boolean,
+  countAnswers: CountAnswers,
+): { readonly alarms: Source<readonly Alarm[]>; readonly shares: Source<ShareStep> } {
   const { host, fleet, lifecycle, log } = server
   const file = server.stateFile('alarm.json', 1)
   const readings = new Readings(fleet, host.clock, isOnTrial)
   const clients = new FailingClients(file.load(log))
+  const shares = startShares(server, { readings: readings.all, clients, isOnTrial, countAnswers })
   const alarms = new Value<readonly Alarm[]>([])
   let steppedAt = fleet.clock.now()
 
@@ -40,16 +38,14 @@ export function startAlarm(server: Server, isOnTrial: (endpoint: string) => bool
     const elapsedMs = fleet.clock.now() - steppedAt
     steppedAt += elapsedMs
     if (!readings.isWhole || lacksContact(fleet.contact) || lifecycle.stopping.aborted) return
-    clients.step(readings.all, readings.takeChanged(), elapsedMs, listExcused(fleet.overrides.inForce, readings))
-    const overrides = clients.all.length === 0 ? [] : fleet.overrides.inForce
-    const overrideOf = rankOverrides(overrides, fleet.clock.timeMs(), teamsIn(fleet.endpointIndex.configuration))
-    const lasting = clients.all.filter(({ timer }) => timer.isFiring || timer.state !== 'passing')
-    alarms.set(
-      [...groupBy(lasting, ({ service }) => service)].flatMap(([service, groups]) =>
-        describe(groups, readings.all.get(service)!, overrideOf),
-      ),
-    )
-    fleet.problems.set('answers_failing', listProblems(alarms.current))
+    const changed = readings.takeChanged()
+    clients.step(readings.all, changed, elapsedMs, listExcused(fleet.overrides.inForce, readings))
+    // The shares of thousands of services take a while, and A5 does not wait for them.
+    const measuring = shares.beat(elapsedMs, changed, announcedOutages(fleet.overrides.inForce))
+    alarms.set(listAlarms(server, readings, clients, shares))
+    for (const kind of ['answers_failing', 'requests_failing'] as const)
+      fleet.problems.set(kind, listProblems(alarms.current.filter((one) => one.kind === kind)))
+    await measuring
   })
 
   const save = async (): Promise<void> => {
@@ -66,10 +62,27 @@ export function startAlarm(server: Server, isOnTrial: (endpoint: string) => bool
   })
   server.notes.add('unreached_addresses', () => findUnreachedAddresses(fleet).notes)
   server.metrics.add(ALARM_METRICS, readings)
-  return alarms
+  return { alarms, shares: shares.steps }
 }
 
 const SAVE_MS = 5000
+
+function listAlarms({ fleet }: Server, readings: Readings, clients: FailingClients, shares: Shares): readonly Alarm[] {
+  const lasting = clients.all.filter(({ timer }) => timer.isFiring || timer.state !== 'passing')
+  const high = [...shares.meters].filter(([, meter]) => meter.clients.some(isFiring))
+  if (lasting.length + high.length === 0) return []
+  const overrideOf = rankOverrides(
+    fleet.overrides.inForce,
+    fleet.clock.timeMs(),
+    teamsIn(fleet.endpointIndex.configuration),
+  )
+  return [
+    ...[...groupBy(lasting, ({ service }) => service)].flatMap(([service, groups]) =>
+      describeGroups(groups, readings.all.get(service)!, overrideOf),
+    ),
+    ...high.flatMap(([service, meter]) => describeShares(service, meter.clients, overrideOf)),
+  ]
+}
 
 /** The services with an announced outage (EA8), and those that are forced down but have no endpoint to show it (EA7). */
 function listExcused(overrides: readonly Override[], readings: Readings): ReadonlySet<string> {
@@ -96,72 +109,6 @@ function followNames({ served }: Server, clients: FailingClients): void {
     }))
     clients.adopt(new Set(services.map(({ name }) => name)), moves)
     before = served.configured
-  })
-}
-
-/** The groups are those of one service. Their names say only what sets them apart from its other clients. */
-function describe(groups: readonly FailingGroup[], reading: ServiceReading, overrideOf: OverrideOf): readonly Alarm[] {
-  const failing = printFailing(reading, overrideOf)
-  const hurt = new Set(groups.map(({ group }) => clientsOf(group)))
-  const served = reading.groups.filter((one) => !hurt.has(clientsOf(one)))
-  return groups.map(({ service, group: { family, area, viewer, state, pinnedTo }, timer, wasServed }): Alarm => {
-    const clients = [
-      service,
-      served.some((one) => one.area === area && one.viewer === viewer) && `over ${family === 'ipv4' ? 'IPv4' : 'IPv6'}`,
-      area !== undefined && served.length > 0 && `in ${area}`,
-      served.some((one) => one.area === area && one.family === family) && `as seen from ${viewer ?? 'most places'}`,
-    ]
-      .filter(Boolean)
-      .join(' ')
-    return {
-      service,
-      family,
-      area,
-      clients,
-      message: `${pinnedTo === undefined ? '' : 'some '}clients of ${clients} ${describeAnswers(state, failing)}`,
-      isFiring: timer.isFiring && wasServed,
-      isFailing: timer.state === 'failing',
-    }
-  })
-}
-
-function describeAnswers(state: GroupReading['state'], failing: string): string {
-  if (state === 'passing' || state === 'unknown') return 'got failing answers, and their recovery is not confirmed yet'
-  if (state === 'removed' || failing === '') return 'get no address'
-  return `get addresses that fail their probes: ${failing}`
-}
-
-type OverrideOf = ReturnType<typeof rankOverrides>
-
-/** A forgotten override is the usual cause, so it is named. */
-function printFailing({ failing }: ServiceReading, overrideOf?: OverrideOf): string {
-  const names = failing.map(({ id }, i) => {
-    const override = i < NAMED ? overrideOf?.(id) : undefined
-    return override?.action === 'up' ? `${id} (forced up by ${override.author})` : id
-  })
-  return printFirst(names, NAMED)
-}
-
-const NAMED = 3
-
-function listProblems(alarms: readonly Alarm[]): readonly FoundProblem[] {
-  const firing = alarms.filter(({ isFiring }) => isFiring)
-  return [...groupBy(firing, ({ service }) => service)].map(([subject, own]) => {
-    return {
-      level: 'error',
-      subject,
-      about: { services: [subject] },
-      message: [...new Set(own.map(({ message }) => message))].slice(0, NAMED).join('; '),
-    }
-  })
-}
-
-/** One failing address beside working ones is no outage, but the service is not "all healthy" either (A8). */
-function listNotes(readings: Readings): readonly FoundNote[] {
-  return [...readings.all].flatMap(([service, reading]) => {
-    if (reading.failing.length === 0) return []
-    const message = `service ${service} answers with addresses that fail their probes: ${printFailing(reading)}`
-    return { subject: service, about: { services: [service] }, message }
   })
 }
 

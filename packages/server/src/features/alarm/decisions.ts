@@ -30,24 +30,33 @@ export function listDecisions(
   index: EndpointIndex,
   nearest = 1,
 ): readonly Counted[] {
+  return byNearest(clients, nearest).flatMap((alike) => decideAlike(service, family, alike, index, nearest))
+}
+
+/** The same for one group of `byNearest`. */
+export function decideAlike(
+  service: Service,
+  family: Family,
+  alike: readonly ClientClass[],
+  index: EndpointIndex,
+  nearest: number,
+): readonly Counted[] {
   const { table, configuration } = index
-  return byNearest(clients, nearest).flatMap((alike) => {
-    const decision = decide(service, family, alike[0]!, table.health, table.shares)
-    const sites = alike[0]!.sites.slice(0, nearest)
-    const isNear = (one: Endpoint): boolean => sites.includes(configuration.endpoints[one.index]!.site)
-    const isSameForAll =
-      alike.length === 1 ||
-      sites.length < nearest ||
-      (service.missingFamily !== 'same_site' && decision.variants.every(({ endpoints }) => endpoints.every(isNear)))
-    return isSameForAll ? { decision, count: alike.length } : listDecisions(service, family, alike, index, nearest + 1)
-  })
+  const decision = decide(service, family, alike[0]!, table.health, table.shares)
+  const sites = alike[0]!.sites.slice(0, nearest)
+  const isNear = (one: Endpoint): boolean => sites.includes(configuration.endpoints[one.index]!.site)
+  const isSameForAll =
+    alike.length === 1 ||
+    sites.length < nearest ||
+    (service.missingFamily !== 'same_site' && decision.variants.every(({ endpoints }) => endpoints.every(isNear)))
+  return isSameForAll ? [{ decision, count: alike.length }] : listDecisions(service, family, alike, index, nearest + 1)
 }
 
 export function byView(clients: readonly ClientClass[]): ReadonlyMap<number, readonly ClientClass[]> {
   return VIEWS.of(clients, [], () => groupBy(clients, ({ view }) => view))
 }
 
-function byNearest(clients: readonly ClientClass[], nearest: number): readonly (readonly ClientClass[])[] {
+export function byNearest(clients: readonly ClientClass[], nearest: number): readonly (readonly ClientClass[])[] {
   const keyOf = ({ rule, areas, sites }: ClientClass): string => `${rule >= 0} ${areas} ${sites.slice(0, nearest)}`
   return NEAREST.of(clients, [nearest], () => [...groupBy(clients, keyOf).values()])
 }

@@ -2,7 +2,7 @@ import { guardOf } from '@windrose/fleet'
 import { groupBy } from '@windrose/system'
 import * as z from 'zod'
 import { type FailureTimer, recallTimer, stepTimer } from './failure-timer.ts'
-import type { GroupReading, ServiceReading } from './read-answers.ts'
+import type { ClientGroup, GroupReading, ServiceReading } from './read-answers.ts'
 
 /** Clients whose answers fail, or have failed a moment ago. */
 export interface FailingGroup {
@@ -31,6 +31,7 @@ export class FailingClients {
   readonly #served: Map<string, Set<string>>
   #timers: ReadonlyMap<string, FailureTimer>
   #excused: ReadonlySet<string> = new Set()
+  #firing: ReadonlySet<string> = new Set()
   #hasUnsaved = false
 
   constructor(saved: unknown) {
@@ -66,11 +67,20 @@ export class FailingClients {
     }
     this.all = all
     this.#timers = timers
+    this.#firing = new Set(all.flatMap((one) => (one.timer.isFiring ? `${one.service} ${clientsOf(one.group)}` : [])))
     this.#excused = excused
   }
 
   hasServed(service: string): boolean {
     return [...this.#served.values()].some((names) => names.has(service))
+  }
+
+  wasServed(service: string, group: ClientGroup): boolean {
+    return this.#servedLike(group).has(service)
+  }
+
+  isFiring(service: string, group: ClientGroup): boolean {
+    return this.#firing.size > 0 && this.#firing.has(`${service} ${clientsOf(group)}`)
   }
 
   /** Call it for each new configuration. `moves` are the services that have taken over a name, with its clients. */
@@ -92,7 +102,7 @@ export class FailingClients {
     }
   }
 
-  #servedLike({ family, viewer = '' }: GroupReading): Set<string> {
+  #servedLike({ family, viewer = '' }: ClientGroup): Set<string> {
     const key = `${family} ${viewer}`
     return this.#served.get(key) ?? this.#served.set(key, new Set()).get(key)!
   }
@@ -118,7 +128,7 @@ function listGroups(
 }
 
 /** Equal for a group and its pinned parts. */
-export function clientsOf({ family, viewer = '', area = '' }: GroupReading): string {
+export function clientsOf({ family, viewer = '', area = '' }: ClientGroup): string {
   return `${family} ${viewer} ${area}`
 }
 

@@ -1,6 +1,7 @@
 import type { EndpointIndex } from '@windrose/fleet'
 import {
   type Check,
+  type CountedProbes,
   type DetailLookup,
   evaluateRule,
   hasFamily,
@@ -15,6 +16,9 @@ export interface Report {
   readonly vantage: string
   readonly states: Uint8Array
   readonly details: DetailLookup
+  readonly counted?: CountedProbes | undefined
+  /** The ids of the targets whose details have a percentage of failed probes. */
+  readonly unreliable?: () => readonly string[]
 }
 
 /** The vantage of the report that has the pushes, and no probes. */
@@ -80,17 +84,21 @@ export class ProbeResults {
     return { check, wasReached: [...results.values()].includes('fails') }
   }
 
-  #ofTarget(position: number, viewer: string | undefined, read: typeof worstResultOf = resultOf): Result {
+  /** How the latest probe of one process counts. */
+  ofReport(report: Report, position: number, read: typeof worstResultOf = resultOf): Result {
     const { check } = this.#index.targets[position]!
+    const result = mayVote(report.vantage, check) ? read(report, position, check) : 'unknown'
+    if (result !== 'unreached' || check.vantages === undefined) return result
     const isReached = this.#reports.some(
       ({ vantage, states }) => mayVote(vantage, check) && states[position] !== TargetState.none,
     )
-    const counted = (report: Report): Result => {
-      const result = mayVote(report.vantage, check) ? read(report, position, check) : 'unknown'
-      if (result !== 'unreached' || check.vantages === undefined || !isReached) return result
-      return this.#mustReach(report, position) ? 'fails' : 'unknown'
-    }
-    const at = (reports: readonly Report[] = []): Result => combine(reports.map(counted))
+    if (!isReached) return result
+    return this.#mustReach(report, position) ? 'fails' : 'unknown'
+  }
+
+  #ofTarget(position: number, viewer: string | undefined, read: typeof worstResultOf = resultOf): Result {
+    const at = (reports: readonly Report[] = []): Result =>
+      combine(reports.map((one) => this.ofReport(one, position, read)))
     const own = viewer === undefined ? 'unknown' : at(this.#byVantage.get(viewer))
     return own === 'unknown' ? combine([...this.#byVantage.values()].map(at)) : own
   }

@@ -27,6 +27,8 @@ export interface GroupReading {
   readonly failure?: Failure | undefined
 }
 
+export type ClientGroup = Pick<GroupReading, 'family' | 'area' | 'viewer'>
+
 const STATES = ['failing', 'unknown', 'passing', 'removed', 'withheld'] as const
 
 export interface ServiceReading {

@@ -1,12 +1,9 @@
-import type { EndpointIndex, Fleet } from '@windrose/fleet'
-import { stateOfPush, type TargetDetail, TargetState } from '@windrose/health'
+import type { EndpointIndex } from '@windrose/fleet'
 import type { Service } from '@windrose/steering'
 import { type Clock, TimeSlice } from '@windrose/system'
-import { ProbeResults, PUSHES, type Report } from './probe-results.ts'
+import { ProbeResults, type Report } from './probe-results.ts'
 import { readAnswers, type ServiceReading } from './read-answers.ts'
-
-/** All that the readings take from a fleet: the answers in force, and the reports as they have arrived. */
-export type Watched = Pick<Fleet, 'endpointIndex' | 'voters' | 'details' | 'pushes' | 'clock'>
+import { listReports, type Watched } from './reports.ts'
 
 interface Read {
   readonly index: EndpointIndex
@@ -105,30 +102,3 @@ const FEW = 10
 /** Each endpoint that was read delays the next reading by this long. That keeps the main thread free during a fire. */
 const REST_MS = 1
 const REST_MAX_MS = 7000
-
-function listReports(fleet: Watched): readonly Report[] {
-  const probed = fleet.voters().map(({ key, vantage, reported: states }): Report => {
-    // Details are large, and a healthy fleet never needs them.
-    let lookup: Report['details'] | undefined
-    const details: Report['details'] = (position) => {
-      lookup ??= fleet.details(key)
-      return lookup(position)
-    }
-    return { vantage, states, details }
-  })
-  return fleet.endpointIndex.pushing.length === 0 ? probed : [...probed, reportPushes(fleet)]
-}
-
-/** Endpoints that push are their own vantage. One that has never pushed is like an address that was never reached. */
-function reportPushes({ endpointIndex: { targets, pushing }, pushes, clock }: Watched): Report {
-  const [states, now] = [new Uint8Array(targets.length), clock.now()]
-  const silent = new Set<number>()
-  for (const { position, id, ttlMs } of pushing) {
-    const push = pushes.of(id)
-    if (push === undefined) silent.add(position)
-    else states[position] = pushes.strandedAt(id) === undefined ? stateOfPush(push, ttlMs, now) : TargetState.none
-  }
-  return { vantage: PUSHES, states, details: (position) => (silent.has(position) ? NO_PUSH : undefined) }
-}
-
-const NO_PUSH: TargetDetail = { isUp: false, reason: 'no push yet', hasFailed: true }

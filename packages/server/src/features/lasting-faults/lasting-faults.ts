@@ -79,7 +79,9 @@ function addNotes(
 /** Whether an incident has the pool of a fault, or the alarm has its service. */
 function findPaged({ fleet }: Server, { open }: IncidentTracker): (fault: EndpointFault) => boolean {
   const alarmed = new Set(
-    fleet.problems.all.flatMap(({ kind, subject }) => (kind === 'answers_failing' ? subject : [])),
+    fleet.problems.all.flatMap(({ kind, subject }) =>
+      kind === 'answers_failing' || kind === 'requests_failing' ? subject : [],
+    ),
   )
   const failed = new Set(
     open.flatMap(({ site, services }) =>

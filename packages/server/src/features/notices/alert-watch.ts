@@ -62,7 +62,8 @@ export class AlertWatch {
   /** Older harm is no evidence for the `news`. */
   groundsOf(alert: Alert, news: readonly Harm[]): Grounds {
     // The alarm has waited already, and no doubt may add to that.
-    if (alert.kind === 'answers_failing') return { kind: 'agreed', seenFrom: this.seenFrom(alert) }
+    if (alert.kind === 'answers_failing' || alert.kind === 'requests_failing')
+      return { kind: 'agreed', seenFrom: this.seenFrom(alert) }
     if (alert.kind !== 'site_down') return { kind: 'problem', seenFrom: this.seenFrom(alert) }
     const [fleet, { incident }] = [this.#fleet, alert]
     const weigh = (evidence: Evidence | undefined): Grounds => ({

@@ -20,8 +20,10 @@ export interface Finding extends Harm {
   readonly message: string
   /** It is a reason to send a notice. Otherwise it only keeps an alert open that has named it. */
   readonly isDue: boolean
-  /** The key of a harm that says the same. A receiver whose open page has that harm is not told again. */
-  readonly sameAs?: string
+  /** The keys of harms that say the same. A receiver whose open page has one of them is not told again. */
+  readonly sameAs?: readonly string[]
+  /** It may outlast those harms by this long after a repair, and is no news until then. */
+  readonly lingersMs?: number
   /** When it began, in epoch milliseconds, if that is known. */
   readonly since?: number
   readonly site?: string

@@ -21,7 +21,7 @@ export interface Notice {
   readonly text: string
   /** The link to the dashboard. */
   readonly link: string
-  /** What lasts of a `site_down`, `isolated` or `answers_failing`, the worst first. */
+  /** What lasts of a `site_down`, `isolated`, `answers_failing` or `requests_failing`, the worst first. */
   readonly harms: readonly NoticedHarm[]
   readonly incident: IncidentBody
 }
@@ -63,7 +63,7 @@ export function composeNotice(alert: Alert, context: NoticeContext): Notice {
   const text = [...withHeading(`${label}${doubt}: ${what}.`, kind, status, context), ...describeFlapping(told)].join(
     ' ',
   )
-  const listed = harms.filter((one) => kind === 'site_down' || one.kind === 'no_address')
+  const listed = harms.filter((one) => kind === 'site_down' || kind === 'requests_failing' || one.kind === 'no_address')
   return { status, kind, subject, severity, seenFrom, update, text, link, harms: listed, incident }
 }
 

@@ -25,6 +25,12 @@ export function describeFindings(alert: Required<Alert>, titleOf: (site: string)
       return unserved.length === 1
         ? messages[0]!
         : `answers fail for ${printFirst(unserved, NAMED)}. For example, ${messages[0]}`
+    case 'requests_failing': {
+      const services = printFirst(distinct(findings.map(({ service }) => service)), NAMED)
+      if (isOver)
+        return `the failed share of ${services || 'the reported services'} is low again, unless an operator has announced an outage`
+      return messages.length === 1 ? messages[0]! : `requests fail for ${services}. For example, ${messages[0]}`
+    }
     case 'isolated': {
       if (isOver) return `${title} no longer reports that it is isolated`
       const sites = printList(distinct(findings.map(({ site = '' }) => titleOf(site))).sort(), NAMED)

@@ -3,7 +3,7 @@ import { type Fleet, SELF, THIS_SERVER, votingMs } from '@windrose/fleet'
 import { announcedOutages, SILENCE_MS } from '@windrose/health'
 import { groupBy, minOf } from '@windrose/system'
 import type { Note } from '../../core/notes.ts'
-import type { Alarm } from '../alarm/alarm.ts'
+import type { Alarm } from '../alarm/describe-alarms.ts'
 import { isInMinority } from '../incidents/evidence.ts'
 import type { Incident } from '../incidents/incident.ts'
 import { type Finding, topicOf } from './alert.ts'
@@ -11,6 +11,11 @@ import { Delays } from './delays.ts'
 import { harmKey, harmsOf, unreliableKey } from './harms.ts'
 
 type Problem = Fleet['problems']['all'][number]
+
+interface Found {
+  readonly kind: Kind
+  readonly finding: Finding
+}
 
 /** Turns alarms, problems and notes into the findings of alerts. */
 export class Findings {
@@ -37,8 +42,8 @@ export class Findings {
     const vantage = server.split('/')[0]!
     const isMinority = isInMinority(fleet, vantage)
     const unreached = isMinority ? incidents.flatMap(ofIsolation) : []
-    const topics = new Map([[topicOf({ kind: 'answers_failing', subject: '' }), alarms.map(ofAlarm)]])
-    for (const { kind, finding } of this.#ofProblems(notes)) {
+    const topics = new Map<string, Finding[]>()
+    for (const { kind, finding } of joinAlarms(alarms, this.#ofProblems(notes))) {
       const { clients } = finding
       const isUnreached = isMinority && kind === 'endpoints_unconfirmed'
       if (isUnreached) unreached.push({ ...finding, key: harmKey(clients, 'down'), site: clients })
@@ -59,8 +64,8 @@ export class Findings {
     return topics
   }
 
-  /** The findings of `answers_failing` come from the alarms, which name the clients. */
-  #ofProblems(notes: readonly Note[]): readonly { readonly kind: Kind; readonly finding: Finding }[] {
+  /** The problems of the alarm are left out: its own list names the clients. */
+  #ofProblems(notes: readonly Note[]): readonly Found[] {
     const { problems, overrides, clock } = this.#fleet
     const announced = announcedOutages(overrides.inForce)
     const isAnnounced = ({ about }: Problem | Note): boolean =>
@@ -68,7 +73,8 @@ export class Findings {
     // An announced outage ends its pages. Its tickets stay open, but there are no new ones.
     const sent = [...problems.all, ...notes].filter((one) => {
       const { message } = KINDS[one.kind]
-      return message === 'ticket' || (message === 'page' && one.kind !== 'answers_failing' && !isAnnounced(one))
+      const isAlarm = one.kind === 'answers_failing' || one.kind === 'requests_failing'
+      return message === 'ticket' || (message === 'page' && !isAlarm && !isAnnounced(one))
     })
     const due = this.#delays.step(
       sent.filter(({ isSymptom }) => !isSymptom),
@@ -123,12 +129,38 @@ function ofProblem(problem: Problem | Note, server: string, isDue: boolean): Fin
   }
 }
 
+/** A high failed share often has an unreliable pool as its cause. Whichever of the two pages comes first speaks for both. */
+function joinAlarms(alarms: readonly Alarm[], problems: readonly Found[]): readonly Found[] {
+  const stuck = problems.filter(({ kind, finding }) => kind === 'pool_unreliable' && finding.isDue)
+  const keyOfPool = new Map(stuck.map(({ finding }) => [finding.clients, finding.key]))
+  const ofAlarms = alarms.map((alarm): Found => {
+    const { kind, service, pools = [] } = alarm
+    const finding = ofAlarm(alarm)
+    if (kind === 'answers_failing') return { kind, finding }
+    const sameAs = [finding.key, ...pools.flatMap((pool) => keyOfPool.get(pool) ?? [])]
+    return { kind, finding: { ...finding, key: shareKey(service), kind: 'partial', sameAs, lingersMs: LINGERS_MS } }
+  })
+  const ofProblems = problems.map(({ kind, finding }) => {
+    const same = kind === 'pool_unreliable' && { sameAs: [shareKey(finding.service)], lingersMs: LINGERS_MS }
+    return { kind, finding: same ? { ...finding, ...same } : finding }
+  })
+  return [...ofAlarms, ...ofProblems]
+}
+
+/** The clients of a service reach the limit one after the other, by chance. They share a key, so that a receiver is paged once. */
+function shareKey(service: string): string {
+  return harmKey(service, 'partial', 'requests')
+}
+
+/** A share, unlike a single probe, takes minutes to show a repair. */
+const LINGERS_MS = 180_000
+
 function ofAlarm({ service, family, area = '', clients, message, isFiring, isFailing }: Alarm): Finding {
   const key = harmKey(service, 'no_address', `${family} ${area}`)
   return {
     ...WHOLE,
     key,
-    sameAs: key,
+    sameAs: [key],
     kind: 'no_address',
     service,
     about: { services: [service] },
@@ -151,7 +183,7 @@ function ofIsolation(incident: Incident): readonly Finding[] {
           ...WHOLE,
           ...harm,
           key,
-          sameAs: harm.key,
+          sameAs: [harm.key],
           site,
           about: { services: [harm.service] },
           message: `${harm.service}/${site}: ${reason}`,

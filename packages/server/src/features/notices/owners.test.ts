@@ -70,7 +70,7 @@ const OWNERS = [
 ].flatMap(([about, told, seeing, kinds]) => kinds.split(' ').map((kind) => ({ kind, about, told, seeing })))
 
 /** These come from incidents and the alarm, so their tests have a real outage. */
-const OUTAGES = ['site_down', 'answers_failing', 'isolated']
+const OUTAGES = ['site_down', 'answers_failing', 'requests_failing', 'isolated']
 
 /** The subject is a service of the other team, so a guess from its text would be wrong. */
 function report(rows) {
@@ -111,12 +111,20 @@ test('no team hears of a service, site or zone that only the platform uses', asy
   expect(rows.map(({ kind }) => [told(kind), seeing(kind)])).toEqual(rows.map(() => ['platform', '']))
 })
 
+async function crashAgainAndAgain(address) {
+  for (let i = 0; i < 36; i++) {
+    await server.report(address, i % 3 === 0 ? Verdict.down : Verdict.up)
+    await clock.advance(6000)
+  }
+}
+
 test.each(OUTAGES)('the page %s about a service reaches the platform and its team, and no other team', async (kind) => {
   const override = { target: 'shop/fra', action: 'up', for: '1h', reason: 'test' }
-  if (kind === 'answers_failing') await teams.send('own', 'POST /overrides', override)
+  if (kind.endsWith('_failing')) await teams.send('own', 'POST /overrides', override)
   const silent = ['iad', 'sin'].map((vantage) => ({ vantage, name: 'a', kind: 'agent', ageMs: 60_000, body: {} }))
   if (kind === 'isolated') Object.defineProperty(server.fleet, 'peers', { value: silent })
-  await server.report('198.51.100.1', Verdict.down)
+  if (kind === 'requests_failing') await crashAgainAndAgain('198.51.100.1')
+  else await server.report('198.51.100.1', Verdict.down)
   await clock.advance(200_000)
   expect(told(kind)).toBe('pager platform shop')
 })

@@ -58,8 +58,8 @@ export class ToldHarms {
   }
 
   /** Whether the open alert has a harm that this server sees, or saw a moment ago. Another alert need not repeat it. */
-  covers(key: string, now: number): boolean {
-    return now - (this.#byKey.get(key)?.coveredAt ?? Number.NEGATIVE_INFINITY) < COVERED_MS
+  covers(key: string, now: number, lingersMs: number = COVERED_MS): boolean {
+    return now - (this.#byKey.get(key)?.coveredAt ?? Number.NEGATIVE_INFINITY) < lingersMs
   }
 
   /** Some server has sent a notice with these harms. */

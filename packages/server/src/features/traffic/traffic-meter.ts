@@ -1,10 +1,12 @@
 import type { TrafficBody } from '@windrose/api'
 import type { SharedPart } from '@windrose/fleet'
+import type { Service } from '@windrose/steering'
 import { Value } from '@windrose/system'
 import type { Server } from '../../core/server.ts'
 import { ClassCounts, classesOf, fading, fingerprint, type QueriesByClass, sumClasses } from './class-counts.ts'
 import { Countries } from './countries.ts'
 import { type Counting, Gatherer } from './gatherer.ts'
+import { type Askers, isAddressType, weighAskers } from './own-answers.ts'
 import { type Report, readReport } from './report.ts'
 import { SERVERS_MAX, TrafficFile } from './saved-traffic.ts'
 import { IDLE_REPORT_MS, REPORT_MS, sumReports } from './sum-reports.ts'
@@ -28,6 +30,8 @@ export class Traffic {
   readonly #countries: Countries
   readonly #gatherer: Gatherer
   readonly #classes = new ClassCounts()
+  /** The same by A and AAAA. These are neither shared nor saved. */
+  readonly #types = new ClassCounts()
   /** The last report of each other server, by `vantage/name`. */
   #others: Map<string, Report>
   #series: TimeSeries
@@ -68,7 +72,7 @@ export class Traffic {
     const now = this.#server.host.clock.wallMs()
     // At round times, so that queries are recorded in the minute in which they came.
     if (Math.floor(now / REPORT_MS) === Math.floor(this.#fadedAt / REPORT_MS)) return
-    this.#classes.fade(now - this.#fadedAt)
+    for (const counts of [this.#classes, this.#types]) counts.fade(now - this.#fadedAt)
     this.#fadedAt = now
     this.#record(counting, now)
     const others = this.#othersAt(now)
@@ -105,6 +109,12 @@ export class Traffic {
     return found && sumClasses(maps[found.clientMap], parts)
   }
 
+  /** Compares this server's answers of about the last hour to some groups of clients. */
+  readonly countAnswers = ({ name, clientMap }: Service, groups: readonly Askers[]): readonly number[] => {
+    const counts = { byClass: this.#classes.of(name), byType: this.#types.of(name) }
+    return weighAskers(groups, this.#server.fleet.endpointIndex.maps[clientMap], counts)
+  }
+
   /** Saves the last queries. A process that never answered leaves the file to the one that does. */
   async close(): Promise<void> {
     const counting = this.#server.answering.current
@@ -119,10 +129,12 @@ export class Traffic {
   #takeSamples(counting: Counting): void {
     this.samples.set(counting.takeSamples())
     for (const sample of this.samples.current) {
-      const { service, map, clientClass, weight, tookMs } = sample
+      const { service, map, clientClass, qtype, weight, tookMs } = sample
       this.#gatherer.addSample(sample)
       this.answerTimes.observe(tookMs, weight)
-      if (service !== undefined) this.#classes.add(service, fingerprint(map), clientClass, weight)
+      if (service === undefined) continue
+      this.#classes.add(service, fingerprint(map), clientClass, weight)
+      if (isAddressType(qtype)) this.#types.add(service, '', qtype, weight)
     }
   }
 

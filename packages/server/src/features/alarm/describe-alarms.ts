@@ -1,0 +1,108 @@
+import type { FoundNote, FoundProblem } from '@windrose/fleet'
+import type { rankOverrides } from '@windrose/health'
+import { groupBy } from '@windrose/system'
+import { printFirst } from '@windrose/text'
+import { clientsOf, type FailingGroup } from './failing-clients.ts'
+import type { ClientGroup, GroupReading, ServiceReading } from './read-answers.ts'
+import type { Readings } from './readings.ts'
+
+/** Clients whose answers (A5) or requests (A9) fail now, or for whom the alarm has not ended yet. */
+export interface Alarm extends Pick<GroupReading, 'family' | 'area'> {
+  readonly kind: 'answers_failing' | 'requests_failing'
+  readonly service: string
+  /** `web over IPv6 in country:DE` */
+  readonly clients: string
+  readonly message: string
+  /** Only for A9: the pools at which most requests fail, as `service/site`. */
+  readonly pools?: readonly string[]
+  /** They have failed for long enough, and no exception applies. */
+  readonly isFiring: boolean
+  /** They still fail by the latest probes. */
+  readonly isFailing: boolean
+}
+
+/** The groups are those of one service. */
+export function describeGroups(
+  groups: readonly FailingGroup[],
+  reading: ServiceReading,
+  overrideOf: OverrideOf,
+): readonly Alarm[] {
+  const failing = printFailing(reading, overrideOf)
+  const hurt = new Set(groups.map(({ group }) => clientsOf(group)))
+  const served = reading.groups.filter((one) => !hurt.has(clientsOf(one)))
+  return groups.map(({ service, group, timer, wasServed }): Alarm => {
+    const { family, area, state, pinnedTo } = group
+    const clients = nameClients(service, group, served)
+    return {
+      kind: 'answers_failing',
+      service,
+      family,
+      area,
+      clients,
+      message: `${pinnedTo === undefined ? '' : 'some '}clients of ${clients} ${describeAnswers(state, failing)}`,
+      isFiring: timer.isFiring && wasServed,
+      isFailing: timer.state === 'failing',
+    }
+  })
+}
+
+/** The name says only what sets these clients apart from those that are `served`. */
+export function nameClients(
+  service: string,
+  { family, area, viewer }: ClientGroup,
+  served: readonly ClientGroup[],
+): string {
+  return [
+    service,
+    served.some((one) => one.area === area && one.viewer === viewer) && `over ${family === 'ipv4' ? 'IPv4' : 'IPv6'}`,
+    area !== undefined && served.length > 0 && `in ${area}`,
+    served.some((one) => one.area === area && one.family === family) && `as seen from ${viewer ?? 'most places'}`,
+  ]
+    .filter(Boolean)
+    .join(' ')
+}
+
+function describeAnswers(state: GroupReading['state'], failing: string): string {
+  if (state === 'passing' || state === 'unknown') return 'got failing answers, and their recovery is not confirmed yet'
+  if (state === 'removed' || failing === '') return 'get no address'
+  return `get addresses that fail their probes: ${failing}`
+}
+
+export type OverrideOf = ReturnType<typeof rankOverrides>
+
+function printFailing({ failing }: ServiceReading, overrideOf?: OverrideOf): string {
+  const ids = failing.map(({ id }) => id)
+  return printEndpoints(ids, overrideOf)
+}
+
+/** A forgotten override is the usual cause, so it is named. */
+export function printEndpoints(ids: readonly string[], overrideOf?: OverrideOf): string {
+  const names = ids.map((id, i) => {
+    const override = i < NAMED ? overrideOf?.(id) : undefined
+    return override?.action === 'up' ? `${id} (forced up by ${override.author})` : id
+  })
+  return printFirst(names, NAMED)
+}
+
+const NAMED = 3
+
+export function listProblems(alarms: readonly Alarm[]): readonly FoundProblem[] {
+  const firing = alarms.filter(({ isFiring }) => isFiring)
+  return [...groupBy(firing, ({ service }) => service)].map(([subject, own]) => {
+    return {
+      level: 'error',
+      subject,
+      about: { services: [subject] },
+      message: [...new Set(own.map(({ message }) => message))].slice(0, NAMED).join('; '),
+    }
+  })
+}
+
+/** One failing address beside working ones is no outage, but the service is not "all healthy" either (A8). */
+export function listNotes(readings: Readings): readonly FoundNote[] {
+  return [...readings.all].flatMap(([service, reading]) => {
+    if (reading.failing.length === 0) return []
+    const message = `service ${service} answers with addresses that fail their probes: ${printFailing(reading)}`
+    return { subject: service, about: { services: [service] }, message }
+  })
+}

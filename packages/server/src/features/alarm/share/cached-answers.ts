@@ -1,0 +1,60 @@
+import type { Answer } from './client-answers.ts'
+
+/** An answer that is no longer given. Its copies expire evenly, in the `spanMs` before `goneAt`. */
+interface Replaced {
+  readonly parts: Answer['parts']
+  /** The share of the caches that had it when it was replaced. */
+  readonly held: number
+  readonly goneAt: number
+  readonly spanMs: number
+}
+
+/** What the caches of one client hold, if they honour the TTL and ask at even times. */
+export class CachedAnswers {
+  #present: Answer
+  #since = Number.NEGATIVE_INFINITY
+  #replaced: readonly Replaced[] = []
+
+  constructor(present: Answer) {
+    this.#present = present
+  }
+
+  /** Call it when the server may give another answer. */
+  replace(answer: Answer, now: number): void {
+    const { parts, ttlMs } = this.#present
+    if (isSame(answer, this.#present)) return
+    const held = this.#replaced.reduce((rest, one) => rest - heldAt(one, now), 1)
+    const replaced = { parts, held, goneAt: now + ttlMs, spanMs: Math.max(1, Math.min(ttlMs, now - this.#since)) }
+    this.#replaced = [...this.#replaced, replaced]
+      .filter(({ goneAt }) => goneAt > now)
+      .sort((a, b) => heldAt(b, now) - heldAt(a, now))
+      .slice(0, REPLACED_MAX)
+    this.#present = answer
+    this.#since = now
+  }
+
+  isAnswered(endpoint: string): boolean {
+    return this.#present.parts.has(endpoint)
+  }
+
+  /** The share of the requests that try this endpoint first. */
+  weightOf(endpoint: string, now: number): number {
+    const present = this.#present.parts.get(endpoint) ?? 0
+    let weight = present
+    for (const one of this.#replaced) weight += heldAt(one, now) * ((one.parts.get(endpoint) ?? 0) - present)
+    return Math.max(0, weight)
+  }
+}
+
+function heldAt({ held, goneAt, spanMs }: Replaced, now: number): number {
+  return held * Math.max(0, Math.min(1, (goneAt - now) / spanMs))
+}
+
+function isSame(a: Answer, b: Answer): boolean {
+  if (a.ttlMs !== b.ttlMs || a.parts.size !== b.parts.size) return false
+  for (const [id, part] of a.parts) if (b.parts.get(id) !== part) return false
+  return true
+}
+
+/** The caches with rarer answers are taken to have the present one. */
+const REPLACED_MAX = 32

@@ -1,0 +1,83 @@
+import type { AddressFailure } from './address-meter.ts'
+import { CachedAnswers } from './cached-answers.ts'
+import { type Answer, type Client, EMPTY } from './client-answers.ts'
+import { MINUTE_MS, type ShareTimer, smooth, stepShareTimer } from './share-timer.ts'
+
+/** The addresses of a service that do not simply pass, by the ids of their endpoints. */
+export interface Addresses {
+  readonly failing: ReadonlyMap<string, AddressFailure>
+  readonly unknown: readonly string[]
+  /** They are dead, and `all_while_any_up` keeps them in the answers. */
+  readonly kept: ReadonlySet<string>
+}
+
+/** Times are those of `Shares`. */
+export interface Moment {
+  readonly now: number
+  readonly elapsedMs: number
+}
+
+/** An address that leaves the answers again within this time is in a crash loop. */
+export const RELAPSE_MS: number = 10 * MINUTE_MS
+
+/** The failed share of one client, and the timer of its page. */
+export class ClientMeter {
+  client: Client
+  readonly caches: CachedAnswers
+  timer: ShareTimer | undefined
+  /** By endpoint: its part in the share of the last minutes. */
+  readonly causes: Map<string, number> = new Map()
+  /** The endpoints that have failed after they had left the answers. */
+  readonly #falls = new Map<string, { readonly isFirst: boolean; isOver: boolean; seenAt: number }>()
+
+  constructor(client: Client, answer: Answer, timer: ShareTimer | undefined) {
+    this.client = client
+    this.caches = new CachedAnswers(answer)
+    this.timer = timer
+  }
+
+  /** Returns the share that fails at each endpoint, or by EMPTY answers. Undefined if most requests go to unknown addresses. */
+  step({ failing, unknown, kept }: Addresses, { now, elapsedMs }: Moment): ReadonlyMap<string, number> | undefined {
+    const lost = new Map<string, number>()
+    // An empty answer is either on purpose (EA7), or pages through A5.
+    const empty = this.caches.weightOf(EMPTY, now)
+    if (empty > 0) lost.set(EMPTY, empty)
+    const paging = { share: 0, proof: 0 }
+    this.#age(failing, { now, elapsedMs })
+    for (const [id, { failed, proofMs }] of failing) {
+      const share = failed * this.caches.weightOf(id, now)
+      if (share === 0) continue
+      lost.set(id, share)
+      if (this.#isFailover(id, now) || kept.has(id)) continue
+      paging.share += share
+      paging.proof += (share * elapsedMs) / proofMs
+      this.causes.set(id, (this.causes.get(id) ?? 0) + smooth(0, share, elapsedMs, CAUSES_MS))
+    }
+    this.timer = stepShareTimer(this.timer, paging, elapsedMs)
+    return unknown.reduce((sum, id) => sum + this.caches.weightOf(id, now), 0) > 0.5 ? undefined : lost
+  }
+
+  /** Steering has done its part, and nobody can empty the caches. With a long TTL, each failover would otherwise page. */
+  #isFailover(id: string, now: number): boolean {
+    if (this.caches.isAnswered(id)) return false
+    const last = this.#falls.get(id)
+    const isFirst = last === undefined || (last.isFirst && !last.isOver)
+    this.#falls.set(id, { isFirst, isOver: false, seenAt: now })
+    return isFirst
+  }
+
+  #age(failing: Addresses['failing'], { now, elapsedMs }: Moment): void {
+    for (const [id, fall] of this.#falls) {
+      fall.isOver ||= this.caches.isAnswered(id) && !failing.has(id)
+      if (now - fall.seenAt > RELAPSE_MS) this.#falls.delete(id)
+    }
+    const left = this.timer === undefined ? 0 : smooth(1, 0, elapsedMs, CAUSES_MS)
+    for (const [id, share] of this.causes) {
+      if (share * left < FADED) this.causes.delete(id)
+      else this.causes.set(id, share * left)
+    }
+  }
+}
+
+const CAUSES_MS = 5 * MINUTE_MS
+const FADED = 1e-7

@@ -1,0 +1,63 @@
+import { poolOf } from '@windrose/fleet'
+import { groupBy } from '@windrose/system'
+import { type Alarm, nameClients, type OverrideOf, printEndpoints } from '../describe-alarms.ts'
+import { clientsOf } from '../failing-clients.ts'
+import type { ClientMeter } from './client-meter.ts'
+import { isFailing } from './share-timer.ts'
+
+/** One alarm for each family, fence and view of a service whose timer fires. It names the share of the clients that fare worst. */
+export function describeShares(
+  service: string,
+  meters: readonly ClientMeter[],
+  overrideOf: OverrideOf,
+): readonly Alarm[] {
+  const groups = [...groupBy(meters, ({ client }) => clientsOf(client)).values()]
+  const served = groups.flatMap((group) => (group.some(isFiring) ? [] : group[0]!.client))
+  return groups.flatMap((group): Alarm[] => {
+    const firing = group.filter(isFiring)
+    const failing = firing.filter(({ timer }) => isFailing(timer!)).sort((a, b) => b.timer!.mean - a.timer!.mean)
+    if (firing.length === 0) return []
+    const { client, timer } = failing[0] ?? firing[0]!
+    const clients = nameClients(service, client, served)
+    const who = `${firing.length < group.length ? 'some ' : ''}clients of ${clients}`
+    const causes = [...new Set(failing.flatMap(listMainCauses))]
+    const percent = Math.max(1, Math.round(100 * timer!.mean))
+    const message =
+      failing.length === 0
+        ? `${who} had failing requests, and their recovery is not confirmed yet`
+        : `about ${percent} % of the requests fail for ${who}, as estimated from probes; most fail at ${printEndpoints(causes, overrideOf)}`
+    const [{ family, area }, pools] = [client, [...new Set(causes.map(poolOf))]]
+    return [
+      {
+        kind: 'requests_failing',
+        service,
+        family,
+        area,
+        clients,
+        message,
+        pools,
+        isFiring: true,
+        isFailing: failing.length > 0,
+      },
+    ]
+  })
+}
+
+export function isFiring({ timer }: ClientMeter): boolean {
+  return timer?.isFiring === true
+}
+
+/** The fewest endpoints that make up most of a client's failures, the worst first. */
+function listMainCauses({ causes }: ClientMeter): readonly string[] {
+  const sorted = [...causes].sort(([, a], [, b]) => b - a)
+  let rest = MOST * sorted.reduce((sum, [, share]) => sum + share, 0)
+  const main: string[] = []
+  for (const [id, share] of sorted) {
+    if (rest <= 0) break
+    main.push(id)
+    rest -= share
+  }
+  return main
+}
+
+const MOST = 0.8

@@ -1,0 +1,80 @@
+/** For how long the failed share of one client has been high. This is the rule for the page of A9. */
+export interface ShareTimer {
+  /** One for each of the RULES. */
+  readonly windows: readonly Window[]
+  /** From 1 on, more has failed than chance or one restart explains. */
+  readonly proof: number
+  /** The mean share since it became high, of at most the last five minutes, and that time. */
+  readonly mean: number
+  readonly meanMs: number
+  /** For how long the share has been low without a break. */
+  readonly calmMs: number
+  readonly isFiring: boolean
+}
+
+interface Window {
+  readonly share: number
+  /** It runs backwards while the share is below the limit, so a few lucky probes do not reset it. */
+  readonly highMs: number
+}
+
+export const MINUTE_MS = 60_000
+
+/** A high share pages soon, and a lower one if it lasts. */
+const RULES = [
+  { windowMs: MINUTE_MS, limit: 0.16, lastsMs: 100_000 },
+  { windowMs: 5 * MINUTE_MS, limit: 0.08, lastsMs: 7 * MINUTE_MS },
+] as const
+
+/** `share` and `proof` are those of the last `elapsedMs`. Undefined if there is nothing to remember. */
+export function stepShareTimer(
+  before: ShareTimer | undefined,
+  { share, proof }: { readonly share: number; readonly proof: number },
+  elapsedMs: number,
+): ShareTimer | undefined {
+  if (before === undefined && share === 0) return undefined
+  const last = before ?? NEW
+  const windows = RULES.map(({ windowMs, limit, lastsMs }, i): Window => {
+    const smoothed = smooth(last.windows[i]!.share, share, elapsedMs, windowMs)
+    const highMs = last.windows[i]!.highMs + (smoothed >= limit ? elapsedMs : -elapsedMs)
+    return { share: smoothed, highMs: Math.max(0, Math.min(lastsMs, highMs)) }
+  })
+  const calmMs = windows[0]!.share < CALM ? last.calmMs + elapsedMs : 0
+  const isHigh = last.isFiring || windows.some(({ highMs }) => highMs > 0)
+  if (last.isFiring ? calmMs >= ENDS_MS : !isHigh && windows[1]!.share < FORGOTTEN && share === 0) return undefined
+  const proven = proof + (isHigh ? last.proof : smooth(last.proof, 0, elapsedMs, MINUTE_MS))
+  const meanMs = elapsedMs + (isHigh ? Math.min(last.meanMs, 5 * MINUTE_MS) : 0)
+  const mean = last.mean + ((share - last.mean) * elapsedMs) / meanMs
+  // The windows stay high for a while after a repair, and that must page nobody.
+  const isDue = proven >= 1 && RULES.some(({ limit, lastsMs }, i) => share >= limit && windows[i]!.highMs >= lastsMs)
+  return { windows, proof: proven, mean, meanMs, calmMs, isFiring: last.isFiring || isDue }
+}
+
+/** Whether requests have failed too lately to suppose a repair. */
+export function isFailing({ calmMs }: ShareTimer): boolean {
+  return calmMs < MINUTE_MS
+}
+
+/** The fault may have ended while no process ran. So the timer keeps its page open, and sends none before new failures. */
+export function recallShareTimer(saved: ShareTimer): ShareTimer {
+  const windows = saved.windows.map((one, i) => (i === 0 ? { ...one, share: 0 } : one))
+  return { ...saved, windows, calmMs: Math.max(saved.calmMs, MINUTE_MS) }
+}
+
+/** An exponential mean that is as steady as the plain mean of `windowMs`. */
+export function smooth(mean: number, value: number, elapsedMs: number, windowMs: number): number {
+  return value + (mean - value) * Math.exp((-2 * elapsedMs) / windowMs)
+}
+
+const CALM = 0.05
+/** At 12 %, two minutes often pass without a failed probe. */
+const ENDS_MS = 3 * MINUTE_MS
+const FORGOTTEN = 0.002
+const NEW: ShareTimer = {
+  windows: RULES.map(() => ({ share: 0, highMs: 0 })),
+  proof: 0,
+  mean: 0,
+  meanMs: 0,
+  calmMs: 0,
+  isFiring: false,
+}
