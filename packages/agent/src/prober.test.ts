@@ -84,7 +84,9 @@ describe('a prober', () => {
     const again = createServer()
     await listen(again, '127.0.0.1', (one.check as { port: number }).port)
     await until(() => stateOf(prober, one) === 'up: connected')
-    expect(changes).toEqual(['up: connected', 'failing: connected', 'down: connection refused', 'up: connected'])
+    // A counted probe is announced too, and leaves the state as it is.
+    const states = changes.filter((one, i) => one !== changes[i - 1])
+    expect(states).toEqual(['up: connected', 'failing: connected', 'down: connection refused', 'up: connected'])
   })
 
   test('a prober that loses its network is cut off but still shows what it sees; a new one continues from its saved state', async () => {

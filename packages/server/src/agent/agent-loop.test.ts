@@ -59,6 +59,7 @@ class Fleet {
         setTargets: (targets) => this.probed.push(targets.map(({ address }) => address).sort()),
         states: ({ ids }) => new Uint8Array(ids.length).fill(this.state),
         detail: () => ({ isUp: this.state === 1, reason: `word ${this.state}` }),
+        counted: () => undefined,
         isCut: this.isCut,
         revision: this.revision,
         stats: () => ({ skipped: { still_running: this.skipped } }) as unknown as ProberStats,

@@ -11,12 +11,10 @@ export interface Counted {
 /** The rows of the endpoints that any client of a service gets now. */
 export function listAnswered(service: Service, index: EndpointIndex): ReadonlySet<number> {
   const views = [...byView(classesOf(service, index.maps)).values()]
-  const variants = FAMILIES.flatMap((family) =>
+  const answers = FAMILIES.flatMap((family) =>
     views.flatMap((clients) => listDecisions(service, family, clients, index)),
-  ).flatMap(({ decision }) => decision.variants)
-  // Thousands of variants may be turns of one circle.
-  const answers = new Set(variants.map((one) => one.turn?.circle.endpoints ?? one.endpoints))
-  return new Set([...answers].flatMap((endpoints) => endpoints.map((one) => one.index)))
+  ).flatMap(({ decision }) => [...sharesOfAnswers(decision).keys()])
+  return new Set(answers.flatMap((endpoints) => endpoints.map((one) => one.index)))
 }
 
 /**
@@ -50,6 +48,16 @@ export function decideAlike(
     sites.length < nearest ||
     (service.missingFamily !== 'same_site' && decision.variants.every(({ endpoints }) => endpoints.every(isNear)))
   return isSameForAll ? [{ decision, count: alike.length }] : listDecisions(service, family, alike, index, nearest + 1)
+}
+
+/** The share of each list of addresses. Thousands of variants may be turns of one circle, which is one list. */
+export function sharesOfAnswers({ variants }: Decision): ReadonlyMap<readonly Endpoint[], number> {
+  const shares = new Map<readonly Endpoint[], number>()
+  for (const { turn, endpoints, share } of variants) {
+    const all = turn?.circle.endpoints ?? endpoints
+    shares.set(all, (shares.get(all) ?? 0) + share)
+  }
+  return shares
 }
 
 export function byView(clients: readonly ClientClass[]): ReadonlyMap<number, readonly ClientClass[]> {

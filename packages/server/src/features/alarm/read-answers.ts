@@ -1,8 +1,7 @@
 import type { EndpointIndex } from '@windrose/fleet'
 import { classesOf, type Dependants, listDependants } from '@windrose/guarantees'
 import { type Decision, type Endpoint, type Family, isAllDown, type Service } from '@windrose/steering'
-import { groupBy } from '@windrose/system'
-import { byView, type Counted, listDecisions } from './decisions.ts'
+import { byView, type Counted, listDecisions, sharesOfAnswers } from './decisions.ts'
 import type { Failure, ProbeResults } from './probe-results.ts'
 
 /** What the clients of a service get that have one family, fence and view. */
@@ -92,21 +91,20 @@ function cannotFail({ service, isNested, pools }: Dependants, family: Family, re
 
 /** Adds to `pinned` the failing answers that some clients always get, unless most answers fail. */
 function judge(
-  { variants, basis, pick }: Decision,
+  decision: Decision,
   resultOf: ResultOf,
   pinned: Map<string, Failure>,
 ): Pick<GroupReading, 'state' | 'failure'> & { readonly share: number } {
+  const { variants, basis, pick } = decision
   if (variants.length === 0) {
     if (isAllDown(basis)) return { state: 'failing', share: 1, failure: { check: undefined, wasReached: true } }
     return { state: basis === 'none' ? 'removed' : 'withheld', share: 0 }
   }
   let [share, unknown] = [0, 0]
   const failed = new Map<string, Failure>()
-  // Thousands of variants may be turns of one circle.
-  for (const [endpoints, same] of groupBy(variants, (one) => one.turn?.circle.endpoints ?? one.endpoints)) {
+  for (const [endpoints, part] of sharesOfAnswers(decision)) {
     const results = endpoints.map(resultOf)
     if (results.length === 0 || results.includes('passes')) continue
-    const part = same.reduce((sum, one) => sum + one.share, 0)
     const failures = results.filter((one) => typeof one === 'object')
     if (failures.length < results.length) unknown += part
     else {

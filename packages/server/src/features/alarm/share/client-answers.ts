@@ -1,7 +1,7 @@
 import type { EndpointIndex } from '@windrose/fleet'
 import { classesOf, listDependants } from '@windrose/guarantees'
 import { type ClientClass, isAllDown, type Service } from '@windrose/steering'
-import { byNearest, byView, decideAlike } from '../decisions.ts'
+import { byNearest, byView, decideAlike, sharesOfAnswers } from '../decisions.ts'
 import { clientsOf } from '../failing-clients.ts'
 import type { ClientGroup } from '../read-answers.ts'
 
@@ -13,7 +13,7 @@ export interface Client extends ClientGroup {
 }
 
 export interface Answer {
-  /** How often each endpoint is the first in an answer, by its id. */
+  /** How often each endpoint is tried first, by its id. Resolvers shuffle, so the order within an answer means nothing. */
   readonly parts: ReadonlyMap<string, number>
   readonly ttlMs: number
 }
@@ -62,7 +62,8 @@ function sumDecisions(decisions: ReturnType<typeof decideAlike>, isNeeded: boole
   for (const { decision, count } of decisions) {
     ttl = Math.max(ttl, decision.ttl)
     if (decision.variants.length === 0 && (isNeeded || isAllDown(decision.basis))) add(EMPTY, count)
-    for (const { endpoints, share } of decision.variants) if (endpoints.length > 0) add(endpoints[0]!.id, share * count)
+    for (const [endpoints, share] of sharesOfAnswers(decision))
+      for (const { id } of endpoints) add(id, (share * count) / endpoints.length)
   }
   return { parts, ttlMs: ttl * 1000 }
 }

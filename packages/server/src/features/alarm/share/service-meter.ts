@@ -41,7 +41,8 @@ export class ServiceMeter {
   readonly #addresses: AddressMeters = new Map()
   #recalled: ReadonlyMap<string, ShareTimer> | undefined
   #recent = { share: 0, at: 0 }
-  #keptUntil = 0
+  /** From then on, all caches have the present answers. */
+  #cachedAt = Number.NEGATIVE_INFINITY
 
   /** `recalled` are the timers of the previous process, by the keys of their clients. */
   constructor(recalled?: ReadonlyMap<string, ShareTimer>) {
@@ -56,7 +57,7 @@ export class ServiceMeter {
   /** Forgets what no longer matters, and returns whether anything is left. */
   tidy(now: number): boolean {
     for (const [key, { usedAt }] of this.#addresses) if (now - usedAt > RELAPSE_MS) this.#addresses.delete(key)
-    return !this.isSettled || this.#addresses.size > 0 || now < this.#keptUntil
+    return !this.isSettled || this.#addresses.size > 0 || now < this.#cachedAt + RELAPSE_MS
   }
 
   /** Undefined without data. `hadData`: the previous step had some, so the answers did not come from a server that knew nothing. */
@@ -70,19 +71,11 @@ export class ServiceMeter {
     if (hasData || this.clients.length > 0 || this.#recalled !== undefined)
       this.#follow(service, addresses, step, hadData)
     const lost = this.#stepClients(service, addresses, step)
+    const hasFailures = addresses.doubtful.size > unknown.length || (lost !== undefined && lost.size > 0)
     this.isSettled =
-      addresses.doubtful.size === unknown.length &&
-      !lost?.size &&
-      this.clients.every(({ timer }) => timer === undefined)
+      !hasFailures && step.now >= this.#cachedAt && this.clients.every(({ timer }) => timer === undefined)
     if (!hasData || lost === undefined) return undefined
-    const sites = new Map<string, SiteShare>([...own].map(([site, share]) => [site, { own: share, caused: 0 }]))
-    let share = 0
-    for (const [id, part] of lost) {
-      share = Math.min(1, share + part)
-      const site = addresses.doubtful.get(id)?.pool.siteName
-      if (site !== undefined)
-        sites.set(site, { own: own.get(site) ?? 1, caused: (sites.get(site)?.caused ?? 0) + part })
-    }
+    const { share, sites } = sumBySite(lost, own, addresses)
     const { now, elapsedMs } = step
     this.#recent = { share: smooth(this.recentAt(now - elapsedMs), share, elapsedMs, MINUTE_MS), at: now }
     return { share, isAnnounced: step.announced.has(service.name), sites }
@@ -112,7 +105,7 @@ export class ServiceMeter {
       return meter
     })
     this.#recalled = undefined
-    this.#keptUntil = now + service.ttl.max * 1000 + RELAPSE_MS
+    this.#cachedAt = now + service.ttl.max * 1000
   }
 
   /** Returns the share of all requests that fails at each endpoint. Undefined if most of the clients have no data. */
@@ -134,6 +127,22 @@ export class ServiceMeter {
     const clients = served.map(({ client }) => client)
     return weighLosses(losses, step.countAnswers(service, clients))
   }
+}
+
+/** `own` lacks a site at which no address has ever worked. */
+function sumBySite(
+  lost: ReadonlyMap<string, number>,
+  own: ReadonlyMap<string, number>,
+  { doubtful }: ServiceAddresses,
+): Pick<ServiceShare, 'share' | 'sites'> {
+  const sites = new Map<string, SiteShare>([...own].map(([site, share]) => [site, { own: share, caused: 0 }]))
+  let share = 0
+  for (const [id, part] of lost) {
+    share = Math.min(1, share + part)
+    const site = doubtful.get(id)?.pool.siteName
+    if (site !== undefined) sites.set(site, { own: own.get(site) ?? 1, caused: (sites.get(site)?.caused ?? 0) + part })
+  }
+  return { share, sites }
 }
 
 /** If nobody has asked this server, all clients weigh the same. */
