@@ -14,7 +14,6 @@ test('every panel of the Grafana dashboard shows existing metrics with their pre
     const names = new Set(
       targets!.flatMap(({ expr }) => expr.replaceAll('_bucket', '').match(/\b(windrose|process)_\w+/g) ?? []),
     )
-    // After a change: node deploy/grafana/write-dashboard.mjs
     expect([title, description]).toEqual([title, [...names].map((name) => help.get(name)).join(' ')])
   }
 })
