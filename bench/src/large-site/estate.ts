@@ -1,5 +1,5 @@
 import { type ChildProcess, execFile, execFileSync, spawn } from 'node:child_process'
-import { mkdirSync, statSync, writeFileSync } from 'node:fs'
+import { mkdirSync, rmSync, statSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { promisify } from 'node:util'
 import { WITH_SBIN } from '../network/own-network.ts'
@@ -44,9 +44,10 @@ export class Estate {
     writeFileSync(
       join(folder, 'nginx.conf'),
       `daemon off; master_process off; pid nginx.pid; events { worker_connections 16000; }
-http { log_format one x; access_log probes.log one; server {
+http { log_format one x; access_log probes.log one; split_clients $request_id $is_drawn { 1% yes; * no; } server {
   listen 80 backlog=4096; listen 443 ssl backlog=4096; ssl_protocols TLSv1.2 TLSv1.3;
-  ssl_certificate origin.crt; ssl_certificate_key origin.key; location / { return 200 ok; } } }`,
+  ssl_certificate origin.crt; ssl_certificate_key origin.key;
+  location / { if (-f ${folder}/errors-$is_drawn) { return 503; } return 200 ok; } } }`,
     )
     this.#nginx = spawn('taskset', ['-c', core, 'nginx', '-p', folder, '-e', 'error.log', '-c', 'nginx.conf'], {
       env: WITH_SBIN,
@@ -65,6 +66,13 @@ http { log_format one x; access_log probes.log one; server {
       `table ip estate { chain input { type filter hook input priority 0; ip daddr 127.1.0.0/16 ${RULES[failure]}; }; }`,
     )
     return watch().finally(() => nft('delete table ip estate'))
+  }
+
+  /** Lets all endpoints fail 1 % of their requests while `watch` runs. */
+  err<T>(watch: () => Promise<T>): Promise<T> {
+    const flag = join(this.folder, 'errors-yes')
+    writeFileSync(flag, '')
+    return watch().finally(() => rmSync(flag))
   }
 
   stop(): Promise<void> {

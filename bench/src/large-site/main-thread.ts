@@ -21,16 +21,23 @@ export const mainThread: Suite = async (bench) => {
     const starts = await Promise.all(servers.map(({ api }) => untilAllUp(api!, SIZE)))
     if (starts.some(Number.isNaN)) throw new Error('not all endpoints came up: run this suite on an idle machine')
     await pause(SETTLE_MS)
-    const spans = Object.entries({ quiet: await measure(), 'in a fire': await estate.fail('silent', measure) })
+    const quiet = await measure()
+    const erring = await estate.err(() => pause(SETTLE_MS).then(measure))
+    await pause(SETTLE_MS)
+    const spans = [
+      ['quiet', quiet, 1.1],
+      ['with 1 % errors', erring, 1.3],
+      ['in a fire', await estate.fail('silent', measure), 1.1],
+    ] as const
     return {
       title: 'The main thread with 10,000 endpoints',
       text: TEXT,
       columns: ['minute', 'ms', 'the other version'].slice(0, 1 + servers.length),
       rows: spans.map(([what, costs]) => [what, ...costs.map((ms) => ms.toFixed(0))]),
-      goals: spans.flatMap(([what, [own, other]]) =>
+      goals: spans.flatMap(([what, [own, other], max]) =>
         other === undefined
           ? []
-          : { what: `main thread, ${what} / the other version`, value: own! / other, max: 1.1, unit: '' },
+          : { what: `main thread, ${what} / the other version`, value: own! / other, max, unit: '' },
       ),
     }
   } finally {
