@@ -1,6 +1,7 @@
 import type * as z from 'zod'
 import type { BodyOf, Sent } from './route.ts'
 import { ALERT_ROUTES } from './routes/alerts.ts'
+import { AVAILABILITY_ROUTES } from './routes/availability.ts'
 import { CHALLENGE_ROUTES } from './routes/challenges.ts'
 import { CONFIG_ROUTES } from './routes/changes/config.ts'
 import { PLAN_ROUTES } from './routes/changes/plan.ts'
@@ -33,6 +34,7 @@ export const ROUTES = {
   ...SERVICE_ROUTES,
   ...CLIENT_ROUTES,
   ...INCIDENT_ROUTES,
+  ...AVAILABILITY_ROUTES,
   ...EXPLANATION_ROUTES,
   ...SIMULATION_ROUTES,
   ...PLAN_ROUTES,

@@ -47,6 +47,13 @@ const service = () =>
     answers: count
       .nullable()
       .describe('about how many answers named the failed site, from the servers with a record; null if none counted'),
+    lostSeconds: z
+      .number()
+      .nullable()
+      .exactOptional()
+      .describe(
+        'the failed share times its duration, an estimate from probes; null if this server has not measured it',
+      ),
     endedAs: endedAs().exactOptional(),
   })
 
@@ -61,6 +68,7 @@ export const IncidentReportBody = named('IncidentReportBody', () =>
       downAt: time.describe('when the first server saw a pool fail'),
       upAt: time.nullable().describe('null while it lasts, or if no server saw the end'),
       now: time,
+      estimatedBy: z.string().exactOptional().describe('the server that has estimated `lostSeconds`, as vantage/name'),
       services: z.array(service()).describe('the worst first'),
       servers: z.array(
         z.object({

@@ -1,5 +1,6 @@
 import { printCount, printFirst, printPercent } from '@windrose/text'
 import type { IncidentReportBody } from '../routes/incident-report.ts'
+import { estimateWords, secondsWords } from './availability-words.ts'
 import { boundsWords, lastedWords, timeBetween } from './bounds.ts'
 import { clock } from './clock.ts'
 import { roughCount } from './report-summary.ts'
@@ -44,6 +45,7 @@ export function reportTables(report: IncidentReportBody): readonly ReportTable[]
         ...(shortened.length === 0 ? [] : [`Not listed: ${printFirst(shortened, 5)}.`]),
       ],
     },
+    ...lostTable(report),
     {
       title: 'Actions',
       headings: ['Time', 'By', 'Action'],
@@ -59,6 +61,20 @@ export function reportTables(report: IncidentReportBody): readonly ReportTable[]
       notes: pages.some(({ error }) => error === null) ? [] : ['No server has recorded a delivered page.'],
     },
   ]
+}
+
+function lostTable({ services, servers, estimatedBy }: IncidentReportBody): readonly ReportTable[] {
+  if (estimatedBy === undefined || services.every(({ lostSeconds }) => lostSeconds === null)) return []
+  const isWhole = servers.some(({ server, record }) => server === estimatedBy && record === 'whole')
+  const rows = [...services]
+    .sort((a, b) => (b.lostSeconds ?? -1) - (a.lostSeconds ?? -1))
+    .map(({ service, lostSeconds = null }) => [service, lostSeconds === null ? 'no data' : secondsWords(lostSeconds)])
+  const notes = [
+    'Time lost: the share of requests that failed, times its duration.',
+    estimateWords({ estimatedBy }),
+    ...(isWhole ? [] : ['That server has missed a part of the incident, so the loss may be larger.']),
+  ]
+  return [{ title: 'Availability', headings: ['Service', 'Time lost'], rows, notes }]
 }
 
 const SERVICE_HEADINGS = [

@@ -82,3 +82,12 @@ test('a service that had the site only as a standby does not count as failed ove
     'DNS failed over for web. Rerouted clients could get errors for 40 s to 44 s.',
   )
 })
+
+test('the time lost names its server, and says what that server has not measured', () => {
+  const services = [null, 75].map((lostSeconds, i) => ({ ...stranded(`s${i}`), lostSeconds }))
+  const lines = (record) =>
+    linesOf('Availability', { services, estimatedBy: 'ns1', servers: [{ server: 'ns1', record }] })
+  expect(lines('whole').slice(0, 2)).toEqual(['s1 | 1 min 15 s', 's0 | no data'])
+  expect(lines('whole').at(-1)).toContain('Estimated from probes by ns1')
+  expect(lines('partial').at(-1)).toContain('the loss may be larger')
+})

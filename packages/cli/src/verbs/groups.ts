@@ -194,6 +194,7 @@ export const GROUPS: readonly VerbGroup[] = [
       runs(inspect.TOP, async () => (await import('../status/show-top.ts')).showTop),
       runs(inspect.HISTORY, async () => (await import('../status/show-history.ts')).showHistory),
       INCIDENT,
+      runs(inspect.AVAILABILITY, async () => (await import('../status/show-availability.ts')).showAvailability),
     ],
   },
   {

@@ -95,6 +95,18 @@ export const HISTORY = defineVerb({
   examples: ['--since 2h'],
 })
 
+export const AVAILABILITY = defineVerb({
+  name: 'availability',
+  description: 'estimate the availability that users got',
+  arguments: { '[service]': 'show only this service; * stands for any characters' },
+  options: {
+    '--since <duration>': { help: 'how far to look back, at most 400d', default: '30d' },
+    '--team <name>': "show only this team's services",
+    ...JSON_AND_FLEET,
+  },
+  examples: ['--since 30d', 'shop --since 365d'],
+})
+
 export const INCIDENT_LIST = defineVerb({
   name: 'list',
   description: 'list the outages of sites, newest first',

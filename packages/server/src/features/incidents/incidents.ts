@@ -1,4 +1,5 @@
 import { BEAT_MS } from '@windrose/health'
+import { Value } from '@windrose/system'
 import type { Server } from '../../core/server.ts'
 import type { History } from '../history/recorder.ts'
 import type { ClientShares } from '../traffic/client-shares.ts'
@@ -6,17 +7,21 @@ import { IncidentTracker } from './incident-tracker.ts'
 import { Archive } from './records/archive.ts'
 import { IncidentRecorder } from './records/incident-recorder.ts'
 import { RecordExchange } from './records/record-exchange.ts'
-import { addReportRoutes } from './reports/report-routes.ts'
+import { addReportRoutes, type CostReader } from './reports/report-routes.ts'
 
 /**
  * Notices outages of sites, and reports on them for a year. `step-incidents.ts` decides when an incident begins and ends, from what
  * `inputs/` reads in the health table. Each server writes a record of each incident, and `records/` keeps those of all servers.
- * `reports/` joins them. The feature `notices` sends incidents to people.
+ * `reports/` joins them. The feature `notices` sends incidents to people, and `availability` sets `costs`.
  */
 export function startIncidents(
   server: Server,
   { history, clientShares }: { readonly history: History; readonly clientShares: ClientShares },
-): { readonly incidents: IncidentTracker; readonly recorder: IncidentRecorder } {
+): {
+  readonly incidents: IncidentTracker
+  readonly recorder: IncidentRecorder
+  readonly costs: Value<CostReader | undefined>
+} {
   const { host, lifecycle, fleet } = server
   const archive = new Archive(server)
   const exchange = new RecordExchange(fleet, archive)
@@ -35,6 +40,7 @@ export function startIncidents(
     if (incidents.hasStarted) exchange.beat(incidents.open.map(({ id }) => id))
   })
   lifecycle.onStop(() => recorder.close())
-  addReportRoutes(server, { archive, exchange, recorder, history, started })
-  return { incidents, recorder }
+  const costs = new Value<CostReader | undefined>(undefined)
+  addReportRoutes(server, { archive, exchange, recorder, history, started, costs })
+  return { incidents, recorder, costs }
 }

@@ -20,12 +20,13 @@ function routesOf(records, { writing = [], unheard = [], peers = [], gaps = [], 
       archive: { all, ...archive },
       recorder: { open: all.filter(({ server }) => server === 'ns1' && writing.includes(server)) },
       exchange: { unheard, isWritten: ({ server }) => server !== 'ns1' && writing.includes(server) },
+      costs: {},
       history: { running: { gaps: async () => gaps } },
     },
   )
   return {
     list: (query = {}) => routes.get('GET /api/v1/incidents')(query, { signal: new AbortController().signal }),
-    report: (id) => routes.get('GET /api/v1/incidents/{id}')({ id }),
+    report: (id) => routes.get('GET /api/v1/incidents/{id}')({ id }, {}),
   }
 }
 

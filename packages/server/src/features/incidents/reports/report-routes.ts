@@ -1,11 +1,12 @@
 import type { IncidentBody } from '@windrose/api'
 import { matchGlob } from '@windrose/health'
-import { TimeSlice } from '@windrose/system'
+import { maxOf, type Source, TimeSlice } from '@windrose/system'
 import { printList } from '@windrose/text'
 import { printTime } from '../../../control/print-values.ts'
 import { ApiError } from '../../../core/api-error.ts'
 import { chooseServices } from '../../../core/choose-services.ts'
 import type { Server } from '../../../core/server.ts'
+import type { TimeRange } from '../../history/history-files.ts'
 import type { History } from '../../history/recorder.ts'
 import { printIncident } from '../incident.ts'
 import { joinIncidents } from '../join-incidents.ts'
@@ -22,6 +23,22 @@ interface Records {
   readonly history: History
   /** Resolves when the disk is read. */
   readonly started: Promise<void>
+  readonly costs: Source<CostReader | undefined>
+}
+
+/** Finds what an incident has cost, in this server's history of availability. */
+export type CostReader = (incident: CostedIncident) => Promise<IncidentCosts>
+
+export interface CostedIncident extends TimeRange {
+  /** Each server gives the incident an id of its own. */
+  readonly ids: ReadonlySet<string>
+  readonly services: ReadonlySet<string>
+}
+
+export interface IncidentCosts {
+  /** By service. A service that was not measured is missing. */
+  readonly lostSeconds: ReadonlyMap<string, number>
+  readonly notes: readonly string[]
 }
 
 /** Lists the incidents of the fleet, and reports on each. */
@@ -46,7 +63,7 @@ export function addReportRoutes(server: Server, records: Records): void {
     const owner = team === undefined ? 'The configuration' : `Team ${team}`
     return { incidents, notes: isTypo ? [`${owner} has no service "${service}".`, ...notes] : notes }
   })
-  routes.add('GET /api/v1/incidents/{id}', async ({ id }) => {
+  routes.add('GET /api/v1/incidents/{id}', async ({ id }, { signal }) => {
     const group = (await groupRecords(records)).find((all) => all.some((one) => one.id === id))
     if (group === undefined)
       throw new ApiError(
@@ -55,7 +72,21 @@ export function addReportRoutes(server: Server, records: Records): void {
       )
     const { site } = group[0]!
     const title = served.current.compiled.configuration.sites.find(({ name }) => name === site)?.title
-    return buildReport(group, title ?? site, host.clock.wallMs())
+    const now = host.clock.wallMs()
+    const report = buildReport(group, title ?? site, now)
+    const costs = await records.costs.current?.({
+      ids: new Set(group.map((one) => one.id)),
+      services: new Set(group.flatMap((one) => one.services)),
+      from: group[0]!.downAt,
+      to: maxOf(group.map(({ isLive, sureUntil }) => (isLive ? now : sureUntil))),
+      signal,
+    })
+    return {
+      ...report,
+      estimatedBy: server.id,
+      services: report.services.map((one) => ({ ...one, lostSeconds: costs?.lostSeconds.get(one.service) ?? null })),
+      notes: [...report.notes, ...(costs?.notes ?? [])],
+    }
   })
 }
 

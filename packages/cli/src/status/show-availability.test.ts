@@ -1,0 +1,59 @@
+import { once } from 'node:events'
+import { createServer } from 'node:http'
+import { run } from '../run.ts'
+import { capture } from '../testing/capture.ts'
+
+/** Runs the verb against a server that has one response. */
+async function availability(args: string[], body: object, status = 200) {
+  const server = createServer((_, reply) => reply.writeHead(status, { connection: 'close' }).end(JSON.stringify(body)))
+  await once(server.listen(0, '127.0.0.1'), 'listening')
+  const [given, captured] = capture()
+  const api = `http://127.0.0.1:${server.address().port}`
+  const code = await run(['availability', ...args, '--api', api], given).finally(() => server.close())
+  return { code, ...captured }
+}
+
+const RANGE = { from: '2026-03-09T00:00:00.000Z', to: '2026-03-09T12:00:00.000Z' }
+const REPORT = { ...RANGE, estimatedBy: 'fra/ns1', services: [], notes: [], servicesLeftOut: 0 }
+
+test('the report names its server, and shows announced outages and time without data apart', async () => {
+  const old = { service: 'old', isRemoved: true, availability: null, noDataSeconds: 43_200, sites: [], costliest: [] }
+  const web = {
+    ...{ service: 'web', availability: 0.999, measuredSeconds: 36_000, lostSeconds: 36, noDataSeconds: 0 },
+    ...{ announcedSeconds: 7200, announcedLostSeconds: 600 },
+    sites: Object.entries({ ams: 1, fra: 0.9 }).map(([site, share]) => ({ site, availability: share })),
+    costliest: [{ ...RANGE, lostSeconds: 36, site: 'fra', incident: 'fra-1' }],
+  }
+  const { stdout } = await availability([], { ...REPORT, services: [web, old] })
+  expect(stdout).toBe(`Availability from 2026-03-09 00:00:00 UTC to 2026-03-09 12:00:00 UTC
+Estimated from probes by fra/ns1, not counted from real requests.
+
+SERVICE        USERS GOT  TIME LOST  MEASURED  NO DATA  SITES WITHOUT STEERING
+web              99.90 %       36 s      10 h        -  fra 90.00 %, ams 100 %
+old (removed)    no data          -         -     12 h
+
+Announced outages, not counted above:
+SERVICE  LASTED  TIME LOST
+web         2 h     10 min
+
+Largest losses:
+SERVICE  TIME LOST  BEGAN                    LASTED  SITE  INCIDENT
+web      36 s       2026-03-09 00:00:00 UTC  12 h    fra   fra-1
+
+more: windrose incident show fra-1
+`)
+})
+
+test('notes say what is missing, and that hours are widened to days', async () => {
+  const { stderr } = await availability(['--since', '2h'], { ...REPORT, notes: ['Damaged.'], servicesLeftOut: 3 })
+  expect(stderr).toMatch(/Damaged.*covers more than 2h.*leaves out 3 services/s)
+})
+
+test.each([
+  ['401d', 2, 'use at most 400d'],
+  ['30', 2, 'add a unit'],
+  ['400d', 1, 'a release without availability'],
+])('--since %s against an earlier release exits with %i: %s', async (since, code, text) => {
+  const result = await availability(['--since', since], { detail: 'no such path: GET /api/v1/availability' }, 404)
+  expect(result).toMatchObject({ code, stderr: expect.stringContaining(text) })
+})

@@ -1,0 +1,95 @@
+import { type AvailabilityBody, availabilityWords, estimateWords, secondsWords } from '@windrose/api'
+import { printCount, printFirst } from '@windrose/text'
+import { clientOf } from '../client/api-options.ts'
+import { CommandFailure, ExitCode } from '../exit-code.ts'
+import { numberTable, print, printJson, printNote, table } from '../output.ts'
+import { printTime, readDurationOption } from '../times.ts'
+import type { InputOf } from '../verbs/define-verb.ts'
+import type { AVAILABILITY } from '../verbs/inspect.ts'
+
+const DAY_MS = 86_400_000
+const DAYS_MAX = 400
+const SITES_SHOWN = 4
+const LOSSES_SHOWN = 10
+
+type Service = AvailabilityBody['services'][number]
+
+/** `windrose availability`. */
+export async function showAvailability(input: InputOf<typeof AVAILABILITY>): Promise<void> {
+  const { service, team, since } = input
+  const sinceMs = readDurationOption('--since', since)
+  if (sinceMs > DAYS_MAX * DAY_MS)
+    throw new CommandFailure(`--since ${since}: servers keep 13 months; use at most ${DAYS_MAX}d`, ExitCode.usage)
+  const from = new Date(Date.now() - sinceMs).toISOString()
+  const body = await clientOf(input).call('GET /api/v1/availability', { from, service, team }).catch(explainOldServer)
+  if (input.json) printJson(body)
+  else print(reportText(body))
+  for (const note of body.notes) printNote(`note: ${note}`)
+  if (sinceMs % DAY_MS !== 0) printNote(`note: the history has whole days (UTC), so this covers more than ${since}`)
+  if (body.servicesLeftOut > 0)
+    printNote(`note: the list leaves out ${printCount(body.servicesLeftOut, 'service')}; name a service or a --team`)
+}
+
+function explainOldServer(error: Error): never {
+  if (!error.message.startsWith('no such path')) throw error
+  throw new CommandFailure('this server runs a release without availability: upgrade it, or name another with --api')
+}
+
+function reportText(body: AvailabilityBody): string {
+  const { from, to, services } = body
+  const headings = ['SERVICE', 'USERS GOT', 'TIME LOST', 'MEASURED', 'NO DATA', 'SITES WITHOUT STEERING']
+  return [
+    `Availability from ${printTime(from)} to ${printTime(to)}\n${estimateWords(body)}`,
+    services.length === 0 ? 'no services' : numberTable(headings, services.map(serviceRow), 4),
+    ...(services.length === 1 ? siteTable(services[0]!) : []),
+    ...announcedTable(services),
+    ...lossTable(services),
+  ].join('\n\n')
+}
+
+function serviceRow(one: Service): readonly string[] {
+  const sites = [...one.sites]
+    .sort((a, b) => (a.availability ?? 1) - (b.availability ?? 1))
+    .map(({ site, availability }) => `${site} ${availabilityWords(availability)}`)
+  return [
+    one.isRemoved ? `${one.service} (removed)` : one.service,
+    ...figureCells(one),
+    one.noDataSeconds === 0 ? '-' : secondsWords(one.noDataSeconds),
+    printFirst(sites, SITES_SHOWN),
+  ]
+}
+
+function figureCells({ availability, lostSeconds, measuredSeconds }: Service | Service['sites'][number]): string[] {
+  const times = [lostSeconds, measuredSeconds].map((seconds) => (availability === null ? '-' : secondsWords(seconds)))
+  return [availabilityWords(availability), ...times]
+}
+
+function siteTable({ sites }: Service): readonly string[] {
+  const rows = sites.map((one) => [one.site, ...figureCells(one)])
+  return rows.length === 0 ? [] : [numberTable(['SITE', 'WITHOUT STEERING', 'TIME LOST', 'MEASURED'], rows)]
+}
+
+function announcedTable(services: readonly Service[]): readonly string[] {
+  const rows = services
+    .filter(({ announcedSeconds }) => announcedSeconds > 0)
+    .map((one) => [one.service, secondsWords(one.announcedSeconds), secondsWords(one.announcedLostSeconds)])
+  if (rows.length === 0) return []
+  return [`Announced outages, not counted above:\n${numberTable(['SERVICE', 'LASTED', 'TIME LOST'], rows)}`]
+}
+
+function lossTable(services: readonly Service[]): readonly string[] {
+  const losses = services
+    .flatMap(({ service, costliest }) => costliest.map((loss) => ({ service, ...loss })))
+    .sort((a, b) => b.lostSeconds - a.lostSeconds)
+  if (losses.length === 0) return []
+  const rows = losses.slice(0, LOSSES_SHOWN).map(({ service, lostSeconds, from, to, site, incident }) => {
+    const lasted = secondsWords((Date.parse(to) - Date.parse(from)) / 1000)
+    return [service, secondsWords(lostSeconds), printTime(from), lasted, site ?? '(no address)', incident ?? '-']
+  })
+  const id = losses.find(({ incident }) => incident !== null)?.incident
+  const more = losses.length > LOSSES_SHOWN ? 'availability SERVICE' : id && `incident show ${id}`
+  return [
+    `Largest losses:\n${table(['SERVICE', 'TIME LOST', 'BEGAN', 'LASTED', 'SITE', 'INCIDENT'], rows)}`,
+    ...(more ? [`more: windrose ${more}`] : []),
+  ]
+}

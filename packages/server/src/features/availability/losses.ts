@@ -1,0 +1,96 @@
+import { groupBy } from '@windrose/system'
+import type { Incident } from '../incidents/incident.ts'
+
+/** A period in which requests of a service failed at one site. Times are in epoch milliseconds. */
+export interface Loss {
+  /** Null for answers without an address. */
+  readonly site: string | null
+  readonly incident: string | null
+  readonly from: number
+  readonly to: number
+  /** With 0, the loss only records that this server has measured the service during the incident. */
+  readonly lostMs: number
+}
+
+/** The time in which an incident has hurt one service. */
+export interface IncidentSpan {
+  readonly incident: string
+  readonly site: string
+  readonly from: number
+  readonly to: number
+}
+
+/** An incident opens some time after its first failure. Until then its minutes must not be joined with the noise before them. */
+const UNDECIDED_MS = 180_000
+/** Failures with shorter pauses are one period, as in a crash loop. */
+const PAUSE_MS = 300_000
+/** After this time, a loss without an incident no longer changes. */
+export const SETTLED_MS: number = UNDECIDED_MS + PAUSE_MS
+/** New losses are at most so long. */
+const PIECE_MS = 60_000
+/** Other vantages may have seen the first failure this much earlier. */
+const EARLIER_MS = 10_000
+const COSTLIEST = 5
+const INCIDENTS_MAX = 50
+
+/** The spans of the incidents that may still get losses, by service, in the order of the incidents. */
+export function listSpans(incidents: readonly Incident[], now: number): ReadonlyMap<string, readonly IncidentSpan[]> {
+  const spans = incidents
+    .filter(({ upAt = now, cachesExpireAt }) => Math.max(upAt, cachesExpireAt) > now - SETTLED_MS)
+    .flatMap(({ id: incident, site, services, firstFailureAt, upAt = Infinity, cachesExpireAt }) =>
+      services.map(({ service, outages = [] }) => {
+        const from = (outages[0]?.began.earliest ?? outages[0]?.began.latest ?? firstFailureAt) - EARLIER_MS
+        return { service, incident, site, from, to: Math.max(outages.at(-1)?.ended?.latest ?? upAt, cachesExpireAt) }
+      }),
+    )
+  return groupBy(spans, ({ service }) => service)
+}
+
+/** Gives the losses of a service to its incidents, joins those that belong together, and drops those that no report would show. */
+export function settleLosses(losses: readonly Loss[], spans: readonly IncidentSpan[], now: number): Loss[] {
+  const assigned = losses.map((loss) => assign(loss, spans))
+  let [periods, incidents] = [0, 0]
+  return joinLosses(assigned, now)
+    .sort((a, b) => b.lostMs - a.lostMs)
+    .filter(
+      ({ incident, to }) =>
+        (incident === null ? ++periods <= COSTLIEST : ++incidents <= INCIDENTS_MAX) || Math.abs(now - to) < SETTLED_MS,
+    )
+}
+
+/** The incidents and other periods that have lost most, the worst first. */
+export function costliestOf(losses: readonly Loss[]): readonly Loss[] {
+  return settleLosses(losses, [], Infinity).filter(({ lostMs }, i) => i < COSTLIEST && lostMs > 0)
+}
+
+function assign(loss: Loss, spans: readonly IncidentSpan[]): Loss {
+  if (loss.incident !== null) return loss
+  const span = spans.find(
+    ({ site, from, to }) =>
+      (loss.site ?? site) === site && loss.to >= from && loss.from <= to && loss.from >= from - PIECE_MS,
+  )
+  return span === undefined ? loss : { ...loss, site: span.site, incident: span.incident }
+}
+
+function joinLosses(losses: Loss[], now: number): Loss[] {
+  const joined: Loss[] = []
+  const latest = new Map<string | null, number>()
+  for (const loss of losses.sort((a, b) => a.from - b.from)) {
+    const key = loss.incident ?? loss.site
+    const i = latest.get(key)
+    if (i !== undefined && continues(joined[i]!, loss, now)) joined[i] = join(joined[i]!, loss)
+    else latest.set(key, joined.push(loss) - 1)
+  }
+  return joined
+}
+
+function continues(earlier: Loss, later: Loss, now: number): boolean {
+  if (later.incident !== null || later.to - earlier.from <= PIECE_MS) return true
+  return later.from - earlier.to <= PAUSE_MS && Math.abs(now - later.to) >= UNDECIDED_MS
+}
+
+function join(earlier: Loss, later: Loss): Loss {
+  if (later.lostMs === 0) return earlier
+  if (earlier.lostMs === 0) return later
+  return { ...earlier, to: Math.max(earlier.to, later.to), lostMs: earlier.lostMs + later.lostMs }
+}

@@ -1,0 +1,75 @@
+import type { AvailabilityBody } from '@windrose/api'
+import { type Clock, TimeSlice } from '@windrose/system'
+import { printTime } from '../../control/print-values.ts'
+import type { ServiceChoice } from '../../core/choose-services.ts'
+import type { TimeRange } from '../history/history-files.ts'
+import type { CostedIncident, IncidentCosts } from '../incidents/reports/report-routes.ts'
+import type { Days } from './days.ts'
+import { costliestOf, settleLosses } from './losses.ts'
+import { addTally, DAY_MS, newTally, printMeasured, printTotals, type Tally, toSeconds } from './tally.ts'
+
+/** `from` is the start of a day. `to` is the end of a day, or now. */
+interface Question extends TimeRange {
+  /** The services that exist. They are listed even without data. */
+  readonly present: ReadonlySet<string>
+  readonly isWanted: ServiceChoice
+  /** Only the time in which this team had a service counts. */
+  readonly team?: string | undefined
+}
+
+type ServiceReport = AvailabilityBody['services'][number]
+
+/** A year of losses would take too much memory, so those of a service are thinned out at this number. */
+const LOSSES_MAX = 100
+
+/** Adds up the days of each service. The lowest availability comes first. */
+export async function sumServices(
+  days: Days,
+  clock: Pick<Clock, 'monotonicMs' | 'sleep'>,
+  { from, to, signal, present, isWanted, team }: Question,
+): Promise<Pick<AvailabilityBody, 'services' | 'notes'>> {
+  const sums = new Map([...present].filter(isWanted).map((service) => [service, newTally()]))
+  const slice = new TimeSlice(clock, signal)
+  const { notes } = await days.read({ from, to: to - 1, signal }, isWanted, async (rows, day) => {
+    for (const row of rows) {
+      if (team !== undefined && row.team !== team) continue
+      const sum = sums.get(row.service) ?? newTally()
+      sums.set(row.service, sum)
+      addTally(sum, row.tally)
+      if (sum.losses.length > LOSSES_MAX) sum.losses = settleLosses(sum.losses, [], day + DAY_MS)
+      if (slice.isOver) await slice.next()
+    }
+  })
+  const services: ServiceReport[] = []
+  for (const [service, sum] of sums) {
+    services.push({ service, ...(!present.has(service) && { isRemoved: true }), ...printTally(sum, to - from) })
+    if (slice.isOver) await slice.next()
+  }
+  services.sort((a, b) => (a.availability ?? 2) - (b.availability ?? 2) || (a.service < b.service ? -1 : 1))
+  return { services, notes }
+}
+
+function printTally(tally: Tally, spanMs: number): Omit<ServiceReport, 'service'> {
+  return {
+    ...printTotals(tally, spanMs),
+    sites: [...tally.sites.keys()].sort().map((site) => ({ site, ...printMeasured(tally.sites.get(site)!) })),
+    costliest: costliestOf(tally.losses).map(({ from, to, lostMs, site, incident }) => {
+      return { from: printTime(from), to: printTime(to), lostSeconds: toSeconds(lostMs), site, incident }
+    }),
+  }
+}
+
+/** Adds up the losses of one incident. */
+export async function sumIncident(days: Days, incident: CostedIncident): Promise<IncidentCosts> {
+  const { ids, services, from, to, signal } = incident
+  const lostMs = new Map<string, number>()
+  // Failures begin before the incident, and cached answers may outlast it.
+  const range = { from: from - DAY_MS, to: to + DAY_MS, signal }
+  const isWanted: ServiceChoice = (service) => services.has(service)
+  const { notes } = await days.read(range, isWanted, (rows) => {
+    for (const { service, tally } of rows)
+      for (const loss of tally.losses)
+        if (ids.has(loss.incident ?? '')) lostMs.set(service, (lostMs.get(service) ?? 0) + loss.lostMs)
+  })
+  return { lostSeconds: new Map([...lostMs].map(([service, ms]) => [service, toSeconds(ms)])), notes }
+}

@@ -1,0 +1,98 @@
+import type { AvailabilityFiguresBody } from '@windrose/api'
+import type { Loss } from './losses.ts'
+
+/** `lostMs` is the failed share times its duration. Neither includes announced outages. */
+export interface Measured {
+  measuredMs: number
+  lostMs: number
+}
+
+export interface Totals extends Measured {
+  announcedMs: number
+  announcedLostMs: number
+}
+
+/** What was counted for one service in some time. */
+export interface Tally extends Totals {
+  /** What each site would have lost without steering. */
+  readonly sites: Map<string, Measured>
+  losses: Loss[]
+}
+
+/** A day of one service. A service that has changed its team on that day has a row for each team. */
+export interface Row {
+  readonly service: string
+  readonly team: string | null
+  readonly tally: Tally
+}
+
+export const MINUTE_MS = 60_000
+export const DAY_MS = 86_400_000
+
+/** The start of the day (UTC) of a time, in epoch milliseconds. It stands for that day. */
+export function startOfDay(timeMs: number): number {
+  return Math.floor(timeMs / DAY_MS) * DAY_MS
+}
+
+export function newTotals(): Totals {
+  return { measuredMs: 0, lostMs: 0, announcedMs: 0, announcedLostMs: 0 }
+}
+
+export function newTally(): Tally {
+  return { measuredMs: 0, lostMs: 0, announcedMs: 0, announcedLostMs: 0, sites: new Map(), losses: [] }
+}
+
+/** Changes `sum`, and returns it. */
+export function addTotals(sum: Totals, more: Totals): Totals {
+  sum.measuredMs += more.measuredMs
+  sum.lostMs += more.lostMs
+  sum.announcedMs += more.announcedMs
+  sum.announcedLostMs += more.announcedLostMs
+  return sum
+}
+
+export function addTally(sum: Tally, more: Tally): void {
+  addTotals(sum, more)
+  for (const [site, { measuredMs, lostMs }] of more.sites) addToSite(sum, site, measuredMs, lostMs)
+  for (const loss of more.losses) sum.losses.push(loss)
+}
+
+export function addToSite({ sites }: Tally, site: string, measuredMs: number, lostMs: number): void {
+  const sum = sites.get(site) ?? { measuredMs: 0, lostMs: 0 }
+  sum.measuredMs += measuredMs
+  sum.lostMs += lostMs
+  sites.set(site, sum)
+}
+
+/** A loss is never rounded to nothing, because that would read as 100 %. */
+export function wholeMs(ms: number): number {
+  return ms > 0 ? Math.max(1, Math.round(ms)) : 0
+}
+
+export function toSeconds(ms: number): number {
+  return wholeMs(ms) / 1000
+}
+
+type MeasuredBody = Pick<AvailabilityFiguresBody, 'availability' | 'measuredSeconds' | 'lostSeconds'>
+
+export function printMeasured({ measuredMs, lostMs }: Measured): MeasuredBody {
+  return {
+    availability: measuredMs === 0 ? null : Math.max(0, 1 - wholeMs(lostMs) / wholeMs(measuredMs)),
+    measuredSeconds: toSeconds(measuredMs),
+    lostSeconds: toSeconds(lostMs),
+  }
+}
+
+/** The figures of the API, for totals that were counted in a time of `spanMs`. */
+export function printTotals(totals: Totals, spanMs: number): AvailabilityFiguresBody {
+  const missingMs = spanMs - totals.measuredMs - totals.announcedMs
+  return {
+    ...printMeasured(totals),
+    announcedSeconds: toSeconds(totals.announcedMs),
+    announcedLostSeconds: toSeconds(totals.announcedLostMs),
+    noDataSeconds: missingMs < Math.min(spanMs, UNCOUNTED_MS) ? 0 : toSeconds(missingMs),
+  }
+}
+
+/** Steps do not end at midnight or at the time of a request, so a few missing seconds are not a gap. */
+const UNCOUNTED_MS = 5000
