@@ -92,5 +92,6 @@ function continues(earlier: Loss, later: Loss, now: number): boolean {
 function join(earlier: Loss, later: Loss): Loss {
   if (later.lostMs === 0) return earlier
   if (earlier.lostMs === 0) return later
-  return { ...earlier, to: Math.max(earlier.to, later.to), lostMs: earlier.lostMs + later.lostMs }
+  const { site, incident, from } = earlier
+  return { site, incident, from, to: Math.max(earlier.to, later.to), lostMs: earlier.lostMs + later.lostMs }
 }

@@ -1,4 +1,4 @@
-import { type Row, wholeMs } from './tally.ts'
+import { type Row, type Tally, wholeMs } from './tally.ts'
 
 /*
  * A row is stored as a line of JSON. It has arrays, because a year has hundreds of thousands of lines. A later release may add to the
@@ -26,45 +26,41 @@ export function serviceOfLine(text: string): string {
   return text.slice(2, text.indexOf('"', 2))
 }
 
-/** Undefined if the line is malformed. */
+/** Undefined if the line is malformed. A report reads a million values, so they are checked without a schema. */
 export function readRow(text: string, day: number): Row | undefined {
-  const line = parse(text)
-  if (line === undefined) return undefined
-  const [service, team, [measuredMs, lostMs, announcedMs, announcedLostMs]] = line
-  const sites = new Map(line[3].map(([site, measured, lost]) => [site, { measuredMs: measured, lostMs: lost }]))
-  const losses = line[4].map(([site, incident, from, to, lost]) => {
-    return { site, incident, from: day + from * 1000, to: day + to * 1000, lostMs: lost }
-  })
-  return { service, team, tally: { measuredMs, lostMs, announcedMs, announcedLostMs, sites, losses } }
-}
-
-function parse(text: string): Line | undefined {
   try {
-    const value: unknown = JSON.parse(text)
-    return isLine(value) ? (value as Line) : undefined
+    const [service, team, totals, sites, losses] = JSON.parse(text) as Line
+    const tally: Tally = {
+      measuredMs: count(totals[0]),
+      lostMs: count(totals[1]),
+      announcedMs: count(totals[2]),
+      announcedLostMs: count(totals[3]),
+      sites: new Map(),
+      losses: losses.map((loss) => ({
+        site: nameOrNull(loss[0]),
+        incident: nameOrNull(loss[1]),
+        from: day + count(loss[2]) * 1000,
+        to: day + count(loss[3]) * 1000,
+        lostMs: count(loss[4]),
+      })),
+    }
+    for (const site of sites) tally.sites.set(name(site[0]), { measuredMs: count(site[1]), lostMs: count(site[2]) })
+    return { service: name(service), team: nameOrNull(team), tally }
   } catch {
     return undefined
   }
 }
 
-/** Unlike a schema of zod, these checks do not copy the values, of which a report reads millions. */
-type Check = (value: unknown) => boolean
-
-function tupleOf(...checks: readonly Check[]): Check {
-  return (value) => Array.isArray(value) && checks.every((check, i) => check(value[i]))
+function count(value: unknown): number {
+  if (typeof value === 'number' && value >= 0 && value < 1e11) return value
+  throw new TypeError('expected a count')
 }
 
-function listOf(check: Check): Check {
-  return (value) => Array.isArray(value) && value.every(check)
+function name(value: unknown): string {
+  if (typeof value === 'string') return value
+  throw new TypeError('expected a name')
 }
 
-const isText: Check = (value) => typeof value === 'string'
-const isTextOrNull: Check = (value) => value === null || isText(value)
-const isCount: Check = (value) => typeof value === 'number' && value >= 0 && value < 1e11
-const isLine = tupleOf(
-  isText,
-  isTextOrNull,
-  tupleOf(isCount, isCount, isCount, isCount),
-  listOf(tupleOf(isText, isCount, isCount)),
-  listOf(tupleOf(isTextOrNull, isTextOrNull, isCount, isCount, isCount)),
-)
+function nameOrNull(value: unknown): string | null {
+  return value === null ? null : name(value)
+}

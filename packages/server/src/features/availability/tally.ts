@@ -53,15 +53,20 @@ export function addTotals(sum: Totals, more: Totals): Totals {
 
 export function addTally(sum: Tally, more: Tally): void {
   addTotals(sum, more)
-  for (const [site, { measuredMs, lostMs }] of more.sites) addToSite(sum, site, measuredMs, lostMs)
+  more.sites.forEach(({ measuredMs, lostMs }, site) => {
+    addToSite(sum, site, measuredMs, lostMs)
+  })
   for (const loss of more.losses) sum.losses.push(loss)
 }
 
 export function addToSite({ sites }: Tally, site: string, measuredMs: number, lostMs: number): void {
-  const sum = sites.get(site) ?? { measuredMs: 0, lostMs: 0 }
+  const sum = sites.get(site)
+  if (sum === undefined) {
+    sites.set(site, { measuredMs, lostMs })
+    return
+  }
   sum.measuredMs += measuredMs
   sum.lostMs += lostMs
-  sites.set(site, sum)
 }
 
 /** A loss is never rounded to nothing, because that would read as 100 %. */
@@ -95,4 +100,4 @@ export function printTotals(totals: Totals, spanMs: number): AvailabilityFigures
 }
 
 /** Steps do not end at midnight or at the time of a request, so a few missing seconds are not a gap. */
-const UNCOUNTED_MS = 5000
+const UNCOUNTED_MS = 10_000
