@@ -24,7 +24,7 @@ was judged and excused. Exits with 1 if one breaks.
   --subjects A,B     only these: ${SUBJECTS.map(({ name }) => name).join(', ')}
   --set NAME         histories of health alone: single (each fault in turn), several, or written;
                      of the alarm alone: outages, or company (each seed is an hour without an outage);
-                     of sites that half work: gray, or firewalls;
+                     of sites that half work: gray, or firewalls; of the share of requests that fail: shares;
                      of alerts that end while a pool stays down: standby
   --without PART     plant a fault that the alarm must survive: incidents (switched off), or verdicts (frozen)
   --history NAME     the written history that triggers a planted fault; planted-faults.json has the names
@@ -36,7 +36,7 @@ was judged and excused. Exits with 1 if one breaks.
   --traffic          instead, measure what a server of a large fleet reads from a store
   --lossy            instead, count false verdicts on a network that loses packets, with down_after and without
   --flapping         instead, count the moves of clients whose pool fails for 5 s in each minute of an hour
-  --gray A,B         instead, measure how clients move when sites half work: all, or some of
+  --gray A,B         instead, measure moves, failed shares and pages when sites half work: all, or some of
                      ${Object.keys(GRAY_FIGURES).join(', ')}
   --length NUMBER    the simulated minutes of each of these; default: 60
   --trace            print what the callers send and what the servers log`

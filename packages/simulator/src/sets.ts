@@ -5,6 +5,7 @@ import { firewallHistory, grayHistory } from './subjects/gray/histories.ts'
 import { severalFaults, singleFault } from './subjects/health/histories.ts'
 import { WRITTEN } from './subjects/health/written.ts'
 import { standbyHistory } from './subjects/notices/standby.ts'
+import { shareHistory } from './subjects/shares/histories.ts'
 
 /** Histories that are not drawn from all subjects, by the name of their set and a seed. */
 export const SETS: Readonly<Record<string, (seed: number) => History>> = {
@@ -15,5 +16,6 @@ export const SETS: Readonly<Record<string, (seed: number) => History>> = {
   standby: (seed) => standbyHistory(seed),
   gray: grayHistory,
   firewalls: firewallHistory,
+  shares: shareHistory,
   written: (seed) => ({ ...Object.values(WRITTEN)[seed % Object.keys(WRITTEN).length]!(), seed }),
 }

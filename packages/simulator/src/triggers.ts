@@ -14,6 +14,8 @@ import { deployStep } from './subjects/pipelines/deploy.ts'
 import { addTeam } from './subjects/pipelines/pipelines.ts'
 import { trespassStep } from './subjects/pipelines/trespass.ts'
 import { addRemovals, addRollouts } from './subjects/rollouts/rollouts.ts'
+import { shareFleet, withRecovery, withScenes } from './subjects/shares/histories.ts'
+import { DEAD, withStandby } from './subjects/shares/written.ts'
 import { FLEET } from './world/faults.ts'
 import { layoutOf } from './world/layout.ts'
 import { ask } from './world/user.ts'
@@ -148,6 +150,15 @@ export const TRIGGERS: Readonly<Record<string, () => History>> = {
     endMs: 70_000,
   }),
   'pool-stays-down': () => ({ ...standbyHistory(3, 0), endMs: 300_000 }),
+  'half-of-the-requests-fail': () =>
+    withRecovery(
+      withScenes(shareFleet(1, 260_000, ['new', 'old']), [
+        withStandby({ ...DEAD, override: 'up' }, {}),
+        { ...withStandby(DEAD), ttlSeconds: 300, isQuiet: true },
+        { pools: [[DEAD, {}]], keepsAll: true, isQuiet: true },
+        { pools: [[{ failure: { effect: 'errors', share: 1, from: 'ord' } }]], isQuiet: true },
+      ]),
+    ),
   'shared-hiccup': () =>
     shopHistory({ policy: 'manual' }, 40_000, () => [spell([ORD], 'erring', 1, 27), spell([AMS], 'erring', 10, 8)]),
 }

@@ -4,6 +4,7 @@ import { addInitService, GRAY_KEYS, grayStep, initFleet } from '../subjects/gray
 import { type GrayFailure, printGrayFailure } from '../world/gray-failure.ts'
 import { playForPages, printSpread, watchMoves } from './moves.ts'
 import { overloadFigures } from './overload.ts'
+import { SHARE_FIGURES } from './shares.ts'
 
 type Figures = (seed: number, forMs: number) => AsyncGenerator<string>
 
@@ -15,6 +16,7 @@ export const GRAY_FIGURES: Readonly<Record<string, Figures>> = {
   everywhere: stayingFigures({ effect: 'errors', share: 0.2 }, 4),
   overload: overloadFigures,
   company: companyFigures,
+  ...SHARE_FIGURES,
 }
 
 /** The first pool of so many services fails for at most ten minutes, and is then repaired. */

@@ -35,6 +35,7 @@ export function startSimulatedProber(
     },
     host,
   )
+  if (member.isOld || member.countsNoProbes) prober.counted = () => undefined
   if (!member.isOld) return prober
   const { setTargets, changeTargets } = prober
   prober.setTargets = (targets, control) => setTargets(targets.map(withoutDownAfter), control)

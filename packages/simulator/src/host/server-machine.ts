@@ -10,7 +10,7 @@ import {
   withSavedState,
 } from '@windrose/server'
 import { type Compiler, compileRequest } from '@windrose/snapshot'
-import { guardDisk, type Machine as Hardware } from '@windrose/system'
+import { guardDisk, type Machine as Hardware, type Source } from '@windrose/system'
 import type { WhatIfResult, WhatIfTask } from '@windrose/what-if'
 import { runWhatIf } from '@windrose/what-if'
 import type { FastifyInstance } from 'fastify'
@@ -20,12 +20,20 @@ import { Machine, STATE_DIR } from './machine.ts'
 import { startSimulatedProber } from './prober.ts'
 import type { SimulatedProcess } from './process.ts'
 
+/** What judges may know of the alarm's `ShareStep`. */
+interface ShareStep {
+  readonly elapsedMs: number
+  readonly services: ReadonlyMap<string, { readonly share: number }>
+}
+
 /** Runs a real server with all its features. Others reach it only as users do: by DNS, and by the control API. */
 export class ServerMachine extends Machine {
   /** When a request to reload last arrived. */
   reloadAskedAt: number = Number.NEGATIVE_INFINITY
   /** When the latest process began to answer queries. Infinity while it starts. */
   readyAt: number = Number.POSITIVE_INFINITY
+  /** They get the failed shares of each process, step by step. */
+  readonly shareFollowers: ((step: ShareStep) => void)[] = []
   #ports: { readonly process: SimulatedProcess; http?: FastifyInstance; dns?: SimulatedAnswering } | undefined
 
   /** Undefined while no process listens. */
@@ -56,7 +64,9 @@ export class ServerMachine extends Machine {
     const loading = { host, configFile, log: this.world.logOf(process) }
     const compiled = await withSavedState(await compileFirst(loading), loading)
     const lifecycle = new Lifecycle(process.clock, true)
-    const { run } = startFeatures({ ...loading, lifecycle, self: { vantage, name }, compiled })
+    const { run, features } = startFeatures({ ...loading, lifecycle, self: { vantage, name }, compiled })
+    const { shares } = features as { readonly shares: Source<ShareStep> }
+    for (const follow of this.shareFollowers) shares.follow(() => follow(shares.current))
     const grants = followGrants(() => OWN_TOKEN, run.server)
     const rules = { grants, address: '127.0.0.1', isLocal: true, readers: [], now: process.clock.wallMs }
     const http = createControlServer(run.server, rules, CONNECTIONS)

@@ -40,6 +40,18 @@ export function ask(
   site: string = world.layout.sites[0]!,
   family: Family = 'ipv4',
 ): Answer | undefined {
+  const answer = askWithTtl(world, server, label, site, family)
+  return answer && { rcode: answer.rcode, addresses: answer.addresses }
+}
+
+/** The same for a cache. An answer without records has the TTL 0. */
+export function askWithTtl(
+  world: World,
+  server: ServerMachine,
+  label: string,
+  site: string,
+  family: Family = 'ipv4',
+): (Answer & { readonly ttlSeconds: number }) | undefined {
   if (!server.process?.isRunning) return undefined
   const client = readAddress(addressAt(world.layout, site, 255, 1))!
   const qtype = family === 'ipv4' ? Rtype.A : Rtype.AAAA
@@ -48,7 +60,7 @@ export function ask(
   const { rcode, answers } = parseMessage(response) as Message
   if (printRcode(rcode) === 'SERVFAIL' && resolve(server, '', Rtype.SOA)?.rcode === 'SERVFAIL') return undefined
   const addresses = answers.flatMap(({ rtype, rdata }) => (rtype === qtype ? printAddress(rdata) : []))
-  return { rcode: printRcode(rcode), addresses: addresses.sort() }
+  return { rcode: printRcode(rcode), addresses: addresses.sort(), ttlSeconds: answers[0]?.ttl ?? 0 }
 }
 
 export function printAnswer({ rcode, addresses }: Answer): string {

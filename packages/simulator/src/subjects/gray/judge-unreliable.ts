@@ -5,7 +5,7 @@ import { broken, brokenBy, KEPT, type Line } from '../../ruling.ts'
 import { ask } from '../../world/user.ts'
 import type { World } from '../../world/world.ts'
 import { statusOf } from '../health/truth.ts'
-import { type Notice, noticesOf, openPages, PAGED_MS } from '../notices/notice.ts'
+import { type Notice, namesService, noticesOf, openPages, PAGED_MS } from '../notices/notice.ts'
 import type { InitService } from './init-fleet.ts'
 
 /** A service whose pools have only gray failures and rolling deploys, and at most one stretch of the former each. */
@@ -28,6 +28,8 @@ export class UnreliableJudge {
   readonly #service: GrayService
   /** By pool. */
   readonly #stretches: (Stretch | undefined)[]
+  /** Most vantages have seen one of its machines fail by chance. */
+  #hasBadMachine = false
 
   constructor(service: GrayService) {
     this.#service = service
@@ -56,6 +58,7 @@ export class UnreliableJudge {
     const witnessesOf = (address: string) => layout.servers.filter((one) => network.grayFailureFor(one, address))
     for (const [i, addresses] of pools.entries()) {
       const failing = addresses.filter((address) => isMost(witnessesOf(address), layout.servers))
+      this.#hasBadMachine ||= failing.length > 0
       if (!isMost(failing, addresses)) continue
       const { effect, share } = network.grayFailures.get(failing[0]!)!
       // TCP repairs most losses in time.
@@ -120,11 +123,13 @@ export class UnreliableJudge {
 
   #judgePages(world: World): void {
     const { name, avoids } = this.#service
-    const names = ({ text, harms }: Notice): boolean =>
-      harms.some(({ service }) => service === name) || new RegExp(`\\b${name}\\b`).test(text)
+    const names = (notice: Notice): boolean => namesService(notice, name)
     const isClean = this.#stretches.every((one) => one === undefined)
     if (isClean || !avoids) {
-      const page = noticesOf(world).find((one) => names(one) && (isClean || one.kind === 'pool_unreliable'))
+      // A9: one bad machine moves nobody, so its users keep failing.
+      const isFalse = ({ kind }: Notice): boolean =>
+        kind === 'requests_failing' ? !this.#hasBadMachine : isClean || kind === 'pool_unreliable'
+      const page = noticesOf(world).find((one) => names(one) && isFalse(one))
       world.rule('C8 pages', brokenBy(page && `${name} needs no page, but ${page.from.name} sends "${page.text}"`))
     } else if (this.#isUnreliable(world, PAGED_MS)) {
       const open = openPages(world)

@@ -36,12 +36,36 @@ export function judgeTruth(sample: NoticeSample): Ruling {
     return states.some((state) => passesTest(world, state, from) === (status === 'up'))
       ? KEPT
       : breaks('its network says otherwise')
+  if (kind === 'requests_failing' && status === 'down') return judgeFailing(sample)
   // Which votes a server has is known only within the delays of EC1. A1 and H11 judge the problem itself.
   if (kind !== 'site_down') return 'EC1'
   const isMisled = states.some((state) => state.has('misled', from.name) || state.has('unresolved', from.name))
   if (isMisled && incident.services.some(({ service }) => hasAlias(history, service))) return 'EH9'
   return status === 'down' ? judgeDown(sample, sender) : judgeUp(sample, states)
 }
+
+/** A9: a probe of each newly named service has failed lately. Only the set `shares` knows how many requests did. */
+function judgeFailing(sample: NoticeSample): Ruling {
+  const { world, history, notice, sender, breaks } = sample
+  const since = notice.at - SHARE_MS
+  const states = world.network.statesSince(since)
+  const hasFailed = (address: string): boolean =>
+    world.network.origins.mayHaveFailed(address, since) ||
+    states.some((state) => membersOf(world).some((member) => state.probe(member, address) === 'failure'))
+  if (notice.harms.length === 0) return breaks('it names no harm')
+  let ruling: Ruling = KEPT
+  for (const { service } of notice.harms.filter(({ isNew }) => isNew)) {
+    const own = sender.endpoints.filter((one) => one.service === ownerOf(history, service, one.site))
+    if (own.some(({ target }) => hasFailed(target))) continue
+    if (!world.layout.sites.some((site) => world.outside.pools.get(`${service}/${site}`)?.hasCallers))
+      return breaks(`no probe of ${service} has failed`)
+    ruling = 'EC1'
+  }
+  return ruling
+}
+
+/** A failed share describes this much of the past. */
+const SHARE_MS = 300_000
 
 /** A6: the response of another site is as good as that of a control server. */
 function passesTest(world: World, state: Network, member: Member): boolean {

@@ -14,6 +14,7 @@ export interface Notice extends Omit<ReceivedNotice, 'body'> {
     | 'cut_off'
     | 'isolated'
     | 'answers_failing'
+    | 'requests_failing'
     | 'pool_unreliable'
     | 'dropped_endpoints_answered'
     | 'lapsed_endpoints_answered'
@@ -46,6 +47,7 @@ export interface NoticeSample {
 /** Origins and callers cause these problems, so they can outlast all faults. */
 export const OF_ANSWERS: readonly Notice['kind'][] = [
   'answers_failing',
+  'requests_failing',
   'pool_unreliable',
   'dropped_endpoints_answered',
   'lapsed_endpoints_answered',
@@ -59,6 +61,11 @@ export function noticesOf({ outside }: World): readonly Notice[] {
 /** The sites that a notice of `isolated` names. */
 export function unreachedIn({ text }: Notice): readonly string[] {
   return /cannot reach (.+?)(, and has| \()/.exec(text)?.[1]?.split(/, | and /) ?? []
+}
+
+/** Some kinds name their services only in the text. */
+export function namesService({ text, harms }: Notice, name: string): boolean {
+  return harms.some(({ service }) => service === name) || new RegExp(`\\b${name}\\b`).test(text)
 }
 
 export function topicOf({ kind, subject }: Notice): string {

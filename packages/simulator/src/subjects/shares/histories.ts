@@ -1,0 +1,72 @@
+import { Draw } from '../../draw.ts'
+import { faultStep, type History, WARM_MS } from '../../history.ts'
+import type { Member } from '../../world/layout.ts'
+import { initFleet } from '../gray/init-fleet.ts'
+import { crashStep } from '../health/steps.ts'
+import { drawQuiet, drawTrouble, QUIET_PLOTS } from './draw-scene.ts'
+import { Estimates } from './estimates.ts'
+import { judgeShares, type Observed, resolvedMs } from './judge-shares.ts'
+import { FAILS_AT, repairedAt, type Scene, stage } from './scene.ts'
+import { Users } from './users.ts'
+
+/** An `old` agent sends no counted probes, like one of 0.5.0. */
+export type Agents = readonly ('new' | 'old')[]
+
+/** Three vantages, the last of which have these agents instead of servers. The history ends with the repair. */
+export function shareFleet(seed: number, failingMs: number, kinds: Agents = []): History {
+  const history = initFleet(seed, FAILS_AT - WARM_MS + failingMs)
+  const { layout } = history
+  const servers = layout.servers.slice(0, layout.servers.length - kinds.length)
+  const agents = kinds.map(
+    (kind, i): Member => ({
+      role: 'agent',
+      name: `agent${i + 1}`,
+      site: layout.sites[servers.length + i]!,
+      countsNoProbes: kind === 'old',
+    }),
+  )
+  return { ...history, layout: { ...layout, servers, agents }, endMs: repairedAt(history) }
+}
+
+/** Stages a scene, and records the truth and the estimates. */
+export function observe(history: History, scene: Scene): Observed {
+  const service = stage(history, scene)
+  const users = new Users(service, history.layout.sites, new Draw(history.seed).fork(`users of ${service.name}`))
+  const estimates = new Estimates(service.name, repairedAt(history))
+  history.judges.push(users.observe)
+  history.preparations.push(estimates.follow)
+  return { ...service, users, estimates }
+}
+
+/** Stages scenes under the judge of A9. */
+export function withScenes(history: History, scenes: readonly Scene[]): History {
+  const services = scenes.map((scene) => observe(history, scene))
+  judgeShares(history, services)
+  return history
+}
+
+/** Lets a history go on until its alert must be resolved. */
+export function withRecovery(history: History): History {
+  return { ...history, endMs: repairedAt(history) + resolvedMs(history.layout) + 10_000 }
+}
+
+/** A9: three services in trouble and three that must stay quiet. Servers may restart meanwhile. */
+export function shareHistory(seed: number): History {
+  const draw = new Draw(seed)
+  const agents = draw.pick<Agents>([[], [], [], ['new'], ['old'], ['new', 'old'], ['old', 'old']])
+  const history = shareFleet(seed, draw.pick([600_000, 900_000, 1_500_000]), agents)
+  const drawTtl = (): number | undefined => draw.pick([undefined, undefined, 60, 300])
+  const scenes = draw.some(Object.keys(QUIET_PLOTS), 3).flatMap((plot): Scene[] => [
+    {
+      ...drawTrouble(draw, ['errors', 'errors', 'timeouts', 'silence']),
+      check: draw.pick(['init', 'init', 'noting', 'default'] as const),
+      ttlSeconds: drawTtl(),
+    },
+    drawQuiet(draw, plot, draw.pick(['init', 'default', 'slow'] as const), drawTtl()),
+  ])
+  for (const { name } of draw.some(history.layout.servers, draw.pick([0, 0, 1, 2]))) {
+    const atMs = draw.between(FAILS_AT, repairedAt(history))
+    history.steps.push(draw.chance(0.5) ? crashStep(name, atMs) : faultStep({ kind: 'stopped', at: name }, atMs, 5000))
+  }
+  return withRecovery(withScenes(history, scenes))
+}

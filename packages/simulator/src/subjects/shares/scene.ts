@@ -1,0 +1,140 @@
+import { type History, type Step, WARM_MS } from '../../history.ts'
+import type { GrayFailure } from '../../world/gray-failure.ts'
+import type { Condition } from '../../world/origins.ts'
+import { call, type Request } from '../../world/user.ts'
+import { spellStep } from '../clients/routine.ts'
+import { addInitService, grayStep } from '../gray/init-fleet.ts'
+
+/** A service, and what happens to its machines from FAILS_AT until the repair. */
+export interface Scene {
+  /** The machines at the first sites. */
+  readonly pools: readonly (readonly Origin[])[]
+  /** Default: failover. */
+  readonly policy?: readonly string[]
+  /** Default: init. */
+  readonly check?: CheckName
+  /** The TTL of every answer. By default it follows from the check. */
+  readonly ttlSeconds?: number | undefined
+  /** The pools have `all_while_any_up`. */
+  readonly keepsAll?: boolean
+  /** A source lists the endpoints, and the file has none. */
+  readonly hasSource?: boolean
+  /** A9 promises that this pages nobody, however many requests fail. */
+  readonly isQuiet?: boolean
+}
+
+/** One machine with one address. */
+export interface Origin {
+  readonly weight?: number
+  readonly override?: 'drain' | 'up'
+  /** Not `loss`: its share is not one of requests. */
+  readonly failure?: GrayFailure
+  readonly outage?: Outage
+}
+
+/** By default it begins at FAILS_AT, and lasts until the repair. */
+export interface Outage {
+  readonly condition: Condition
+  readonly afterMs?: number
+  readonly forMs?: number
+  readonly everyMs?: number
+}
+
+/** A scene in a history. Its service is steered under its own name. */
+export interface Staged extends Scene, Timing {
+  readonly name: string
+}
+
+interface Timing {
+  readonly intervalMs: number
+  /** The check has found a dead endpoint by then. */
+  readonly checkMs: number
+}
+
+/** `noting` is the check of `init` without `when_unreliable`. */
+export type CheckName = 'init' | 'noting' | 'default' | 'slow'
+
+const DEFAULT_KEYS = Object.fromEntries(
+  ['interval', 'fast_interval', 'down_after', 'keep_connection', 'when_unreliable', 'vantages'].map((key) => [key]),
+)
+
+/** The keys replace those of `init`. */
+export const CHECKS: Readonly<Record<CheckName, Timing & { readonly keys: object }>> = {
+  init: { intervalMs: 5000, checkMs: 8000, keys: {} },
+  noting: { intervalMs: 5000, checkMs: 8000, keys: { when_unreliable: undefined } },
+  default: { intervalMs: 10_000, checkMs: 37_000, keys: DEFAULT_KEYS },
+  slow: { intervalMs: 30_000, checkMs: 105_000, keys: { ...DEFAULT_KEYS, interval: '30s' } },
+}
+
+/** The slowest check has seen every endpoint up by then. */
+export const FAILS_AT = 60_000
+const LISTED_AT = 4000
+
+/** The end of the busy time. */
+export function repairedAt({ busyMs }: History): number {
+  return WARM_MS + busyMs
+}
+
+/** Adds the service of a scene and its steps. */
+export function stage(history: History, scene: Scene): Staged {
+  const { policy = ['failover'], check = 'init', ttlSeconds, keepsAll, hasSource } = scene
+  const { settings, layout, steps, preparations } = history
+  const { keys, ...timing } = CHECKS[check]
+  const { name, pools } = addInitService(history, { sizes: scene.pools.map(({ length }) => length), check: keys })
+  const written = scene.pools.map((origins, i) => {
+    const site = layout.sites[i]!
+    const endpoints = origins.map(({ weight }, host) => ({ address: pools[i]![host]!, weight }))
+    for (const [host, { address }] of endpoints.entries())
+      for (const step of stepsOf(origins[host]!, `${name}/${site}`, address, repairedAt(history))) steps.push(step)
+    if (hasSource) {
+      const path = `services/${name}/pools/${site}/sources/team`
+      // The list is no step, because the scene makes no sense without it.
+      const { run } = callStep({ method: 'PUT', path, body: { endpoints } }, LISTED_AT)
+      preparations.push((world) => world.timeline.after(LISTED_AT, () => run(world)))
+    }
+    return [site, { endpoints: hasSource ? [] : endpoints, ...(keepsAll && { all_while_any_up: 'on' }) }]
+  })
+  const ttl = ttlSeconds && { min: `${ttlSeconds}s`, max: `${ttlSeconds}s` }
+  Object.assign(settings.services[name]!, { policy, ttl, pools: Object.fromEntries(written) })
+  preparations.push(({ trace }) => trace?.(`SERVICE ${name} ${JSON.stringify(scene)}`))
+  return { ...scene, ...timing, name }
+}
+
+function* stepsOf(
+  { override, failure, outage }: Origin,
+  pool: string,
+  address: string,
+  until: number,
+): Generator<Step> {
+  if (override !== undefined) {
+    const body = { target: `${pool}/${address}`, action: override, reason: 'work', author: 'team' }
+    yield callStep({ method: 'POST', path: 'overrides', body }, FAILS_AT - 10_000)
+  }
+  if (failure !== undefined) yield grayStep([address], failure, FAILS_AT, until - FAILS_AT)
+  if (outage === undefined) return
+  const { condition, afterMs = 0, forMs = until, everyMs } = outage
+  const atMs = FAILS_AT + afterMs
+  const spellAt = (at: number): Step =>
+    spellStep({ addresses: [address], condition, atMs: at, forMs: Math.min(forMs, until - at) })
+  // A whole crash loop is one step, or a failure would take hours to shrink.
+  yield {
+    atMs,
+    text: `${spellAt(atMs).text}${everyMs === undefined ? '' : `, every ${everyMs / 1000} s`}`,
+    run: (world) => {
+      for (let at = atMs; at < until; at += everyMs ?? until)
+        world.timeline.after(at - atMs, () => spellAt(at).run(world))
+    },
+  }
+}
+
+function callStep(request: Request, atMs: number): Step {
+  const text = `${request.method} ${request.path} ${JSON.stringify(request.body)}`
+  return {
+    atMs,
+    text,
+    run: async (world) => {
+      const response = await call(world, world.servers[0]!, request)
+      if (response === undefined || response.status >= 300) world.fail(`${text} gets ${JSON.stringify(response)}`)
+    },
+  }
+}
