@@ -91,7 +91,7 @@ ${fleet.health(vantage)}
     try {
       const page = await browser.newPage()
       await page.goto(`${ams.api}/#traffic`)
-      await page.locator('.traffic-marks', { hasText: 'drain of ord' }).waitFor()
+      await page.locator('.traffic-marks [title*="drain of ord"]').waitFor()
       await page.locator('td', { hasText: HOSTILE }).waitFor()
       expect(await page.locator('main img').count()).toBe(0)
       expect(await findBarriers(page)).toEqual([])

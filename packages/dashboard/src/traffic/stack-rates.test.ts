@@ -20,3 +20,9 @@ test.each([
 ])('the axis for a peak of %d has round values from 0', (peak, ticks) => {
   expect(rateTicks(peak)).toEqual(ticks)
 })
+
+test("windrose's own queries are in no layer", () => {
+  const ownQueries = [null, 0.6, 0.6]
+  expect(stackRates({ ...series, ownQueries, queries: [null, 2.6, 3.933] })).toHaveLength(1)
+  expect(stackRates({ ...series, ownQueries, queries: [null, 7.6, 3.933] })[1].rates).toEqual([0, 5, 0])
+})

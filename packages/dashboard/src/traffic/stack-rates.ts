@@ -9,8 +9,8 @@ export interface Band {
   readonly tops: readonly number[]
 }
 
-/** The sites from the bottom up, then all other queries if there are any. */
-export function stackRates({ queries, sites }: TrafficBody['series']): readonly Band[] {
+/** The sites from the bottom up, then all other queries if there are any, except windrose's own. */
+export function stackRates({ queries, sites, ownQueries }: TrafficBody['series']): readonly Band[] {
   let tops = queries.map(() => 0)
   const stack = (site: string | undefined, rates: readonly number[]): Band => {
     tops = tops.map((below, i) => below + rates[i]!)
@@ -23,7 +23,10 @@ export function stackRates({ queries, sites }: TrafficBody['series']): readonly 
     ),
   )
   // The rates are rounded, so a difference of a thousandth is none.
-  const rest = queries.map((rate, i) => (rate !== null && rate - tops[i]! > rate / 1000 ? rate - tops[i]! : 0))
+  const rest = queries.map((rate, i) => {
+    const others = (rate ?? 0) - tops[i]! - (ownQueries?.[i] ?? 0)
+    return rate !== null && others > rate / 1000 ? others : 0
+  })
   return rest.some((rate) => rate > 0) ? [...layers, stack(undefined, rest)] : layers
 }
 

@@ -14,10 +14,9 @@ interface TrafficChartProps {
   readonly now: number
 }
 
-/** The newest marks get a line of their own above the chart; all are shaded in it. */
-const NAMED_MARKS = 5
+const LANES = { down: 'Outages', drain: 'Drains' } as const
 
-/** Queries per second over time, stacked by site. */
+/** Queries per second over time, stacked by site. Outages and drains have one lane each above it, however many there are. */
 export function TrafficChart({ series, marks, colours, now }: TrafficChartProps): JSX.Element {
   const from = Date.parse(series.from)
   const stepMs = series.stepSeconds * 1000
@@ -40,18 +39,28 @@ export function TrafficChart({ series, marks, colours, now }: TrafficChartProps)
       `${clock(from + i * stepMs, now)} UTC`,
       ...layers.map((one) => `${nameOf(one)}: ${queryRate(one.rates[i]!)}/s`),
     ].join('\n')
+  const markText = (mark: TrafficMark): string =>
+    `${clock(mark.from, now)} ${mark.text}, ${printRoughDuration(mark.to - mark.from)}`
   return (
     <figure class="traffic">
-      <ul class="traffic-marks">
-        {marks.slice(-NAMED_MARKS).map(({ kind, from: start, to, text }) => (
-          <li key={`${start} ${text}`} style={{ '--a': at(start), '--b': at(to) }}>
-            <i class={kind} />
-            <span class={share(start) > 1 - share(to) ? 'before' : ''}>
-              {text}, {printRoughDuration(to - start)}
-            </span>
-          </li>
-        ))}
-      </ul>
+      {Object.entries(LANES).map(([lane, title]) => {
+        const own = marks.filter(({ kind }) => kind === lane)
+        return (
+          own.length > 0 && (
+            <div key={lane} class="traffic-marks">
+              <span>{title}</span>
+              {own.map((mark) => (
+                <i
+                  key={markText(mark)}
+                  class={lane}
+                  title={markText(mark)}
+                  style={{ '--a': at(mark.from), '--b': at(mark.to) }}
+                />
+              ))}
+            </div>
+          )
+        )
+      })}
       <div class="traffic-plot">
         {ticks.map((tick) => (
           <span key={tick} class="rate" style={{ '--v': String(tick / max) }}>
@@ -81,9 +90,6 @@ export function TrafficChart({ series, marks, colours, now }: TrafficChartProps)
               ),
           )}
         </svg>
-        {marks.map(({ kind, from: start, to, text }) => (
-          <i key={`${start} ${text}`} class={kind} style={{ '--a': at(start), '--b': at(to) }} />
-        ))}
       </div>
       <figcaption>
         {layers.map((layer) => (
@@ -92,6 +98,22 @@ export function TrafficChart({ series, marks, colours, now }: TrafficChartProps)
             {nameOf(layer)} <span class="faint">{queryRate(layer.rates.at(-1)!)}/s</span>
           </span>
         ))}
+        {series.ownQueries?.some(Boolean) && (
+          <span class="faint">Without windrose's own checks of its name servers</span>
+        )}
+        {marks.length > 0 && (
+          <details>
+            <summary>Outages and drains ({marks.length})</summary>
+            <ul>
+              {marks
+                .map(markText)
+                .reverse()
+                .map((text) => (
+                  <li key={text}>{text}</li>
+                ))}
+            </ul>
+          </details>
+        )}
       </figcaption>
     </figure>
   )

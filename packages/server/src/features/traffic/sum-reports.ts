@@ -1,6 +1,7 @@
 import type { TrafficBody } from '@windrose/api'
 import { minOf } from '@windrose/system'
 import { printTime } from '../../control/print-values.ts'
+import { estimateOwnQueries } from './own-queries.ts'
 import type { Report } from './report.ts'
 import { queriesOf, Tally, TOPS, type Top } from './tally.ts'
 import { LISTS, SPANS, type Span } from './time-series.ts'
@@ -12,14 +13,20 @@ const FRESH_MS = 2 * REPORT_MS
 /** Time between two reports of an idle server. */
 export const IDLE_REPORT_MS = 300_000
 
-interface Asked {
+export interface Asked {
   readonly span: Span
   /** Keys of each list. */
   readonly limit: number
+  /** The most queries a second that the fleet's own checks can send to one server; by default none. */
+  readonly ownRateMax?: number
 }
 
 /** Adds up the reports, which are by server. `now` is in epoch milliseconds. */
-export function sumReports(reports: ReadonlyMap<string, Report>, { span, limit }: Asked, now: number): TrafficBody {
+export function sumReports(
+  reports: ReadonlyMap<string, Report>,
+  { span, limit, ownRateMax = 0 }: Asked,
+  now: number,
+): TrafficBody {
   const sum = new Tally()
   const servers: string[] = []
   for (const [server, report] of reports) {
@@ -37,7 +44,7 @@ export function sumReports(reports: ReadonlyMap<string, Report>, { span, limit }
     span,
     servers: servers.sort(),
     queries: Math.round(queriesOf(tally)),
-    series: sumSeries([...reports.values()], span, now),
+    series: sumSeries([...reports.values()], span, now, ownRateMax),
     ...(Object.fromEntries(tops) as Record<Top, (typeof tops)[number][1]>),
   }
 }
@@ -49,7 +56,7 @@ function shareWithin({ at, spans }: Report, span: Span, now: number): number {
   return inside <= 0 ? 0 : Math.min(1, inside / Math.max(1, at - spans[span].since))
 }
 
-function sumSeries(reports: readonly Report[], span: Span, now: number): TrafficBody['series'] {
+function sumSeries(reports: readonly Report[], span: Span, now: number, ownRateMax: number): TrafficBody['series'] {
   const { ms, stepMs } = SPANS[span]
   const isFresh = ({ at }: Report): boolean => Math.abs(now - at) <= FRESH_MS
   const firstAt = Math.min(now, minOf(reports.map((report) => report.firstAt)))
@@ -61,13 +68,19 @@ function sumSeries(reports: readonly Report[], span: Span, now: number): Traffic
   const empty = (): (number | null)[] =>
     Array.from({ length }, (_, i) => (from + (i + 1) * stepMs <= firstAt ? null : 0))
   const queries = empty()
+  const ownQueries = empty()
   const sites = new Map<string, (number | null)[]>()
   for (const report of reports) {
-    for (const [at, tally] of report.spans[span].series) {
+    const secondsOf = (at: number): number => {
+      const until = Math.min(at + stepMs, isFresh(report) ? report.at : now)
+      return Math.max(1000, until - Math.max(at, firstAt)) / 1000
+    }
+    const own = estimateOwnQueries(report.spans[span], secondsOf, ownRateMax)
+    for (const [step, [at, tally]] of report.spans[span].series.entries()) {
       const i = Math.floor((at - from) / stepMs)
       if (i < 0 || i >= length) continue
-      const until = Math.min(at + stepMs, isFresh(report) ? report.at : now)
-      const seconds = Math.max(1000, until - Math.max(at, firstAt)) / 1000
+      const seconds = secondsOf(at)
+      ownQueries[i] = (ownQueries[i] ?? 0) + own[step]! / seconds
       queries[i] = (queries[i] ?? 0) + queriesOf(tally) / seconds
       for (const [site, answers] of tally.sites ?? []) {
         const rates = sites.get(site) ?? empty()
@@ -80,6 +93,7 @@ function sumSeries(reports: readonly Report[], span: Span, now: number): Traffic
     from: printTime(from),
     stepSeconds: stepMs / 1000,
     queries: queries.map(roundRate),
+    ownQueries: ownQueries.map(roundRate),
     sites: [...sites.keys()].sort().map((site) => ({ site, answers: sites.get(site)!.map(roundRate) })),
   }
 }

@@ -34,7 +34,7 @@ beforeEach(() => {
 afterEach(() => rmSync(folder, { recursive: true, force: true, maxRetries: 5 }))
 
 /** The statistics of a server whose threads are played by `ask`. Only ns1 has a state directory. */
-function openServer(name = 'ns1') {
+function openServer(name = 'ns1', type = 'A') {
   const snapshot = { services: [{ name: 'web', clientMap: 0 }], maps: [mapOf(0, 1)] }
   const samples: QuerySample[] = []
   const warnings: string[] = []
@@ -45,10 +45,10 @@ function openServer(name = 'ns1') {
     questions: () => ({
       services: counted('web'),
       zones: counted('example.'),
-      types: counted('A'),
+      types: counted(type),
       rcodes: counted('NOERROR'),
     }),
-    load: () => ({ pools: [{ service: 'web', site: 'fra', answers }], moved: [] }),
+    load: () => ({ pools: [{ service: 'web', site: 'fra', answers: type === 'A' ? answers : 0 }], moved: [] }),
   }
   const parts = new SharedParts({
     received,
@@ -97,6 +97,15 @@ test('adds up the queries of all servers, with names in lower case and resolvers
     rcodes: [{ key: 'NOERROR', queries: 90 }],
   })
   expect(traffic.series.sites).toEqual([{ site: 'fra', answers: [...new Array(59).fill(null), 6] }])
+})
+
+test('the checks of another name server are told apart, and stay in all counts', () => {
+  const [ns1, ns2] = [openServer(), openServer('ns2', 'SOA')]
+  ns1.ask(30)
+  ns2.ask(15)
+  pass(REPORT_MS, ns1, ns2)
+  const { queries, series } = ns1.traffic.read({ span: 'hour', limit: 1, ownRateMax: 2 })
+  expect([queries, series.queries.at(-1), series.ownQueries.at(-1)]).toEqual([45, 3, 1])
 })
 
 test('steady traffic is a level line in every span, also in the step that is not over', () => {

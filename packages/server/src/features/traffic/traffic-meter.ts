@@ -9,9 +9,9 @@ import { type Counting, Gatherer } from './gatherer.ts'
 import { type Askers, isAddressType, weighAskers } from './own-answers.ts'
 import { type Report, readReport } from './report.ts'
 import { SERVERS_MAX, TrafficFile } from './saved-traffic.ts'
-import { IDLE_REPORT_MS, REPORT_MS, sumReports } from './sum-reports.ts'
+import { type Asked, IDLE_REPORT_MS, REPORT_MS, sumReports } from './sum-reports.ts'
 import type { SharedTally } from './tally.ts'
-import { bySpan, KEYS_OPEN, SPANS, type Span, TimeSeries } from './time-series.ts'
+import { bySpan, KEYS_OPEN, SPANS, TimeSeries } from './time-series.ts'
 import { AnswerTimes } from './traffic-metrics.ts'
 
 /** Time between two readings of the answering threads. */
@@ -85,7 +85,7 @@ export class Traffic {
   }
 
   /** The queries of all servers, with at most `limit` keys in each list. */
-  read(asked: { readonly span: Span; readonly limit: number }): TrafficBody {
+  read(asked: Asked): TrafficBody {
     const now = this.#server.host.clock.wallMs()
     const counting = this.#server.answering.current
     if (counting !== undefined && now - this.#recordedAt >= TRAFFIC_POLL_MS) this.#record(counting, now)

@@ -20,7 +20,7 @@ export function startTraffic(server: Server): { readonly traffic: Traffic; reado
   lifecycle.onStop(() => traffic.close())
   metrics.add(TRAFFIC_METRICS, { answering, answerTimes: traffic.answerTimes })
 
-  routes.add('GET /api/v1/traffic', async (asked) => traffic.read(asked))
+  routes.add('GET /api/v1/traffic', async (asked) => traffic.read({ ...asked, ownRateMax: ownRateMax(server) }))
   routes.add('GET /api/v1/clients', async ({ service, ...wanted }, { request, signal }) => {
     const { compiled } = served.current
     const asked = { service: service ?? largestService(compiled), ...wanted }
@@ -28,6 +28,11 @@ export function startTraffic(server: Server): { readonly traffic: Traffic; reado
     return orThrow(await clientShares.of(asked, { caller: whoAsks(request), signal }))
   })
   return { traffic, clientShares }
+}
+
+/** Each server and agent queries each address every 5 s. One query a second leaves room for several addresses. */
+function ownRateMax({ served, fleet }: Server): number {
+  return served.current.compiled.configuration.server.checksNameServers ? fleet.peers.length + 1 : 0
 }
 
 function largestService(compiled: Compiled): string {
