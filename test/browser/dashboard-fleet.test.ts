@@ -149,7 +149,10 @@ ${fleet.health(vantage)}
     await page.locator('.lead', { hasText: new RegExp(`^S${cause}`) }).waitFor()
     const problems = page.locator('section', { has: page.locator('h2', { hasText: 'Problems' }) })
     expect(await textOf(problems.locator('li').first())).toMatch(new RegExp(`^Critical s${cause}`))
-    expect(await textOf(problems.locator('li').first())).toContain('see site_lost in docs/how-to/troubleshooting.md')
+    expect(await textOf(problems)).not.toContain('Restore the site')
+    await problems.locator('summary').first().click()
+    expect(await textOf(problems)).toContain('Restore the site')
+    expect(await problems.textContent()).not.toContain('docs/')
     // Cached answers have expired, but the users of admin still get errors.
     await page.locator('.felt li', { hasText: 'caches expired' }).waitFor()
     expect(await textOf(page.locator('.felt li').first())).toMatch(/^Errors\s+Ongoing for .+ Users of admin$/)

@@ -147,6 +147,21 @@ describe('the dashboard of twelve services at six sites, when Frankfurt is lost 
     expect(await textOf(section('Redundancy'))).not.toMatch(/If you lose.*fra/)
   })
 
+  test('gives each problem one line, also on a phone', async () => {
+    await page.setViewportSize(PHONE)
+    await open('now')
+    expect((await section('Problems').locator('li').first().boundingBox())!.height).toBeLessThan(44)
+  })
+
+  test('has one large button, which leads to the service without an endpoint; a dead endpoint can be drained there', async () => {
+    await open('now')
+    await page.locator('.remedies .main').click()
+    await untilHeading(page, 'billing has no healthy endpoint.')
+    await page.locator('tr', { hasText: BILLING_AT_AMS }).getByRole('button', { name: 'Drain …' }).click()
+    expect(await page.getByLabel('Expires').inputValue()).toBe('')
+    await button('Cancel').click()
+  })
+
   test('shows all twelve services in two groups', async () => {
     await open('now')
     expect(await page.locator('.services a').count()).toBe(12)

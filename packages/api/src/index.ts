@@ -151,7 +151,9 @@ export {
   nextLosses,
   repeatsIncident,
   rolloutOutcome,
+  shownCounts,
   shownNotes,
+  shownVerdict,
   targetName,
   titlesOf,
 } from './texts/status-words.ts'

@@ -104,9 +104,9 @@ function listHits(text: string, found: FoundBody | undefined): readonly Hit[] {
       text: one.name.replace(/\.$/, ''),
       link: linkTo('explain', { name: one.name }),
     })),
-    ...(found?.endpoints ?? []).map(({ id, verdict }) => ({
+    ...(found?.endpoints ?? []).map(({ id, verdict, isDown }) => ({
       kind: 'endpoint',
-      text: `${id}, ${verdict}`,
+      text: `${id}, ${isDown ? 'down' : verdict}`,
       link: linkTo('service', { name: id.split('/')[0]!, endpoint: id }),
     })),
   ]

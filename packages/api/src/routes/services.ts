@@ -95,7 +95,13 @@ export const FoundBody = named('FoundBody', () =>
       sites: z.array(z.string()),
       services: z.array(z.string()),
       names: z.array(z.object({ name: z.string(), service: z.string() })).describe('steered names'),
-      endpoints: z.array(z.object({ id: z.string(), verdict: VerdictBody() })),
+      endpoints: z.array(
+        z.object({
+          id: z.string(),
+          verdict: VerdictBody(),
+          isDown: z.boolean().optional().describe('true also if it is flapping, and down now'),
+        }),
+      ),
     })
     .describe('Search results, at most 10 of each kind.'),
 )

@@ -160,6 +160,7 @@ const endpointCounts = () =>
       total: count,
       up: count,
       flapping: count,
+      flappingDown: count.optional().describe('the flapping endpoints that are down now; absent if there are none'),
       unknown: count,
       down: count,
       drained: count,

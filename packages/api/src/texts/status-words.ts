@@ -1,7 +1,7 @@
 import { printList, printWholePercent } from '@windrose/text'
 import type { RolloutBody } from '../routes/changes/rollouts.ts'
 import type { OverrideBody } from '../routes/overrides.ts'
-import type { SiteBody, StatusBody } from '../routes/status.ts'
+import type { EndpointBody, SiteBody, StatusBody } from '../routes/status.ts'
 import { isDown } from './incident-extent.ts'
 
 /** The action of an override with its share: `down`, `drain`, `25 % drain`, `drill`. */
@@ -24,6 +24,19 @@ export function drainedWords({ share }: Pick<OverrideBody, 'share'>): string {
 export function titlesOf(sites: readonly Pick<SiteBody, 'name' | 'title'>[]): (site: string) => string {
   const titles = new Map(sites.map(({ name, title }) => [name, title]))
   return (site) => titles.get(site) ?? site
+}
+
+/** The verdict that people read. JSON and metrics call an endpoint flapping even while it is down. */
+export function shownVerdict({ verdict, checks }: Pick<EndpointBody, 'verdict' | 'checks'>): EndpointBody['verdict'] {
+  return verdict === 'flapping' && checks === 'down' ? 'down' : verdict
+}
+
+/** The endpoints of a site or service, counted by `shownVerdict`. */
+export function shownCounts({
+  flappingDown = 0,
+  ...counts
+}: SiteBody['endpoints']): Omit<SiteBody['endpoints'], 'flappingDown'> {
+  return { ...counts, down: counts.down + flappingDown, flapping: counts.flapping - flappingDown }
 }
 
 /** How a rollout has ended, or that it is running. */

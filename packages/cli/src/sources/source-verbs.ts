@@ -1,4 +1,5 @@
 import type { SourceListBody } from '@windrose/api'
+import { shownVerdict } from '@windrose/api'
 import { keptEndpoints } from '@windrose/compat'
 import { clientOf, userName } from '../client/api-options.ts'
 import { CommandFailure, ExitCode } from '../exit-code.ts'
@@ -104,7 +105,12 @@ export async function listEndpoints(input: InputOf<typeof ENDPOINT_LIST>): Promi
     client.call('GET /api/v1/status', { endpoints: 'all', service }),
     client.call('GET /api/v1/sources', { service }),
   ])
-  const statuses = new Map(endpoints.map((one) => [`${one.id} ${one.source}`, [one.verdict, ...one.flags].join(' ')]))
+  const statuses = new Map(
+    endpoints.map((one) => [
+      `${one.id} ${one.source}`,
+      [json ? one.verdict : shownVerdict(one), ...one.flags].join(' '),
+    ]),
+  )
   const configured = endpoints.flatMap(({ id, weight, source }): ListedEndpoint | [] =>
     source === undefined ? { id, status: statuses.get(`${id} ${source}`)!, weight, source: null, expiresAt: null } : [],
   )

@@ -1,4 +1,5 @@
 import type { ServiceBody, StatusBody } from '@windrose/api'
+import { shownVerdict } from '@windrose/api'
 import { age, paint, table } from '../output.ts'
 
 /** The answers of this server that led to each site. */
@@ -26,7 +27,8 @@ const BEATS = 40
 /** One row for each listed endpoint. */
 export function endpointTable({ endpoints, endpointsLeftOut, now }: StatusBody): string {
   const hasSources = endpoints.some(({ source }) => source !== undefined)
-  const rows = endpoints.map(({ id, source, verdict, flags, since, latencyMs, reason, disagreeing, checkAddress }) => [
+  const shown = endpoints.map((one) => ({ ...one, verdict: shownVerdict(one) }))
+  const rows = shown.map(({ id, source, verdict, flags, since, latencyMs, reason, disagreeing, checkAddress }) => [
     id,
     ...(hasSources ? [source ?? 'configuration'] : []),
     paint(verdict === 'up' ? 'green' : verdict === 'down' ? 'red' : 'yellow', [verdict, ...flags].join(' ')),

@@ -334,3 +334,27 @@ test('the line on a lost site shows once where the clients of all its services g
     "warn for 0 s: site ams is down for a, b, c: timeout; up to 25 % of a service's client networks go to sin, ord",
   )
 })
+
+describe('a dead endpoint that has failed repeatedly', () => {
+  const dead: EndpointBody = { ...ENDPOINT, id: 'web/fra/dead', verdict: 'flapping', checks: 'down' }
+  const endpoints = [{ ...dead, id: 'web/fra/back', checks: 'up' }, dead]
+
+  test('reads "down", and comes before one that is up again', () => {
+    expect(shortStatusText({ ...HEALTHY, endpoints })).toMatch(/dead +down .*\n.*back +flapping /)
+  })
+
+  test.each([
+    [false, ['web/fra/dead']],
+    [true, null],
+  ])('is listed by --down, but JSON keeps its states (--json: %p)', async (json, listed) => {
+    const send = jest.spyOn(ControlClient.prototype, 'send').mockImplementation(async ({ path }) => ({
+      ...HEALTHY,
+      sites: [site('fra', { flapping: 2 })],
+      endpoints: path.includes('verdict=flapping') ? endpoints : [],
+    }))
+    const [given, captured] = capture()
+    await withSurroundings(given, () => showStatus({ api: API, down: true, json }))
+    send.mockRestore()
+    expect(captured.output.match(/web\/fra\/\w+/g)).toEqual(listed)
+  })
+})

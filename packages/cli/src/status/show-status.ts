@@ -1,5 +1,5 @@
 import type { StatusBody } from '@windrose/api'
-import { statusHeadline } from '@windrose/api'
+import { shownVerdict, statusHeadline } from '@windrose/api'
 import { printFirst } from '@windrose/text'
 import { clientOf } from '../client/api-options.ts'
 import type { ControlClient } from '../client/control-client.ts'
@@ -23,14 +23,21 @@ export async function showStatus(input: InputOf<typeof STATUS>): Promise<ExitCod
   const { name, team, down = false, all = false, check = false, json = false } = input
   if (input.follow) await followStatus(client, team)
   const { service, site } = name === undefined ? {} : await findSubject(client, name, team)
-  const whole = await client.call('GET /api/v1/status', {
-    team,
-    service,
-    verdict: down ? 'down' : undefined,
-    // The API has no filter for sites.
-    endpoints: json || site !== undefined ? 'all' : undefined,
-  })
-  const status = { ...whole, endpoints: whole.endpoints.filter((one) => site === undefined || one.site === site) }
+  const ask = (verdict?: 'down' | 'flapping'): Promise<StatusBody> =>
+    client.call('GET /api/v1/status', {
+      team,
+      service,
+      verdict,
+      // The API has no filter for sites, nor for the flapping endpoints that are down.
+      endpoints: json || site !== undefined || verdict === 'flapping' ? 'all' : undefined,
+    })
+  const whole = await ask(down ? 'down' : undefined)
+  const flapping =
+    down && !json && whole.sites.some(({ endpoints }) => endpoints.flapping > 0)
+      ? (await ask('flapping')).endpoints
+      : []
+  const listed = [...whole.endpoints, ...flapping.filter((one) => shownVerdict(one) === 'down')]
+  const status = { ...whole, endpoints: listed.filter((one) => site === undefined || one.site === site) }
   const isFiltered = name !== undefined || down
   if (json) printJson(status)
   else if (!isFiltered) print(all ? statusText(status) : shortStatusText(status))

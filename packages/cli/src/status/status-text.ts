@@ -1,5 +1,5 @@
 import type { EndpointBody, StatusBody } from '@windrose/api'
-import { failingNotes, printBuild } from '@windrose/api'
+import { failingNotes, printBuild, shownVerdict } from '@windrose/api'
 import { printPlainCount } from '@windrose/text'
 import { age, paint } from '../output.ts'
 import { printTime } from '../times.ts'
@@ -47,7 +47,8 @@ function needsAttention({ verdict, flags, disagreeing }: EndpointBody): boolean 
   return verdict !== 'up' || flags.includes('degraded') || disagreeing.length > 0
 }
 
-function urgencyOf({ verdict }: EndpointBody): number {
+function urgencyOf(endpoint: EndpointBody): number {
+  const verdict = shownVerdict(endpoint)
   return verdict === 'down' ? 2 : verdict === 'up' ? 0 : 1
 }
 

@@ -1,4 +1,5 @@
 import type { SiteBody } from '@windrose/api'
+import { shownCounts } from '@windrose/api'
 
 /** With more sites than this, each is shown on a single line. */
 export const MANY_SITES = 8
@@ -11,7 +12,8 @@ export function orderSites(
   sites: readonly SiteBody[],
   shares: ReadonlyMap<string, number> | undefined,
 ): readonly SiteBody[] {
-  const urgency = ({ endpoints: { down, drained, total }, load }: SiteBody): number => {
+  const urgency = ({ endpoints, load }: SiteBody): number => {
+    const { down, drained, total } = shownCounts(endpoints)
     if (down > 0 || (total > 0 && drained === total)) return 2 + down / total
     const used = load?.value == null ? 0 : load.value / load.limit
     return used > 0.85 ? 1 + Math.min(used, 1.9) / 2 : 0

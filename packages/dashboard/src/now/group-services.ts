@@ -1,5 +1,5 @@
-import { failingNotes, type ServicesBody, type StatusBody } from '@windrose/api'
-import { serviceOfSubject } from '@windrose/compat'
+import { failingNotes, type ServicesBody, type StatusBody, shownCounts } from '@windrose/api'
+import { type Harm, listHarms } from './harms.ts'
 
 type Listed = ServicesBody['services'][number]
 
@@ -44,17 +44,19 @@ export function groupServices(
       .map(({ service, kind }) => [service, kind] as const)
       .reverse(),
   )
+  const harms = listHarms(problems)
   const groups = new Map<string, ServiceGroup>()
   for (const one of listed) {
     // After a reload, the list may be older than the status.
     const service = known.get(one.service)
     if (service === undefined) continue
-    const situation = situationOf(one, service, problems, failing.get(one.service))
+    const situation = situationOf(one, service, harms, failing.get(one.service))
     const key = listed.length <= FEW_SERVICES ? one.service : JSON.stringify(situation)
     const group = groups.get(key) ?? { ...situation, members: [], endpoints: { up: 0, down: 0, total: 0 } }
     groups.set(key, group)
     group.members.push(one)
-    for (const count of ['up', 'down', 'total'] as const) group.endpoints[count] += service.endpoints[count]
+    for (const count of ['up', 'down', 'total'] as const)
+      group.endpoints[count] += shownCounts(service.endpoints)[count]
   }
   for (const { members } of groups.values()) members.sort((a, b) => a.service.localeCompare(b.service))
   return [...groups.values()].sort((a, b) => a.state - b.state)
@@ -63,19 +65,19 @@ export function groupServices(
 function situationOf(
   { sites }: Listed,
   { name, policy, endpoints }: StatusBody['services'][number],
-  problems: StatusBody['problems'],
+  harms: readonly Harm[],
   noted: string | undefined,
 ): Situation {
   const serving = sites.flatMap(({ site, up, isAvoided }) => (up > 0 && !isAvoided ? site : []))
   const missing = sites.flatMap(({ site, up, isAvoided }) => (up > 0 && !isAvoided ? [] : site))
-  const unserved = problems.flatMap(({ kind, subject, service = serviceOfSubject(subject) }) =>
-    kind === 'service_unhealthy' && service === name ? subject : [],
-  )
+  const own = harms.filter(({ service }) => service === name)
+  const unserved = own.flatMap(({ kind, subject }) => (kind === 'service_unhealthy' ? subject : []))
   let harm = ''
   if (endpoints.up === 0 && endpoints.unknown > 0) harm = 'health unknown'
   else if (missing.length > 0 && sites.every(({ up }) => up === 0))
     harm = endpoints.up > 0 ? 'only drained endpoints' : 'no healthy endpoint'
   else if (unserved.length > 0) harm = `no healthy address for ${unserved.join(', ')}`
+  else if (own.some(({ kind }) => kind === 'requests_failing')) harm = 'some requests fail'
   else if (noted === 'unreliable') harm = 'has unreliable endpoints'
   else if (noted === 'path_broken') harm = 'some locations cannot reach an address'
   else if (noted !== undefined) harm = 'answers with a failing address'

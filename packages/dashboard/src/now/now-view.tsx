@@ -60,11 +60,17 @@ function Sites({ status }: { readonly status: StatusBody }): JSX.Element {
   const hasMoved = movedCountries(clients).length > 0
   const forced = [...overrides, ...status.planned]
   const hasProblems = problems.length + (status.notes?.length ?? 0) > 0 || status.config.lastError !== undefined
-  const events = <RecentEvents status={status} mark={mark} />
+  const headline = statusHeadline(status)
   return (
     <>
-      <Answer {...statusHeadline(status)}>{incidents.length > 0 && <Outage status={status} />}</Answer>
+      <Answer {...headline}>{(headline.isHurt || incidents.length > 0) && <Outage status={status} />}</Answer>
       <div class="wide cols">
+        {hasProblems && (
+          <section class="across">
+            <h2>Problems</h2>
+            <ProblemList status={status} />
+          </section>
+        )}
         <div class="stack">
           <ServiceTable status={status} mark={mark} colours={colours} />
           <section class="later" aria-busy={isOld}>
@@ -82,16 +88,8 @@ function Sites({ status }: { readonly status: StatusBody }): JSX.Element {
             <WorldMap {...{ sites, colours, clients, only }} moment={hasMoved ? moment : 'after'} />
             <MapNote status={status}>{error ?? describeMap(clients, hasMoved)}</MapNote>
           </section>
-          {/* Problems fill the other column. */}
-          {hasProblems && events}
         </div>
         <div class="stack">
-          {hasProblems && (
-            <section class="first">
-              <h2>Problems</h2>
-              <ProblemList status={status} />
-            </section>
-          )}
           {forced.length > 0 && (
             <section>
               <h2>Drains and overrides</h2>
@@ -99,7 +97,7 @@ function Sites({ status }: { readonly status: StatusBody }): JSX.Element {
             </section>
           )}
           <SiteTable {...{ status, colours, downSince }} onPoint={setOnly} />
-          {!hasProblems && events}
+          <RecentEvents status={status} mark={mark} />
           {status.servers.length > 1 && (
             <section class="last">
               <div class="head">

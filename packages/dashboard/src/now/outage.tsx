@@ -5,19 +5,20 @@ import { scaleTime } from '../common/time-scale.ts'
 import { OverrideButton } from '../drain/override-dialog.tsx'
 import { useRights } from '../drain/rights.ts'
 import { linkTo } from '../route.ts'
+import { listHarms } from './harms.ts'
 import { offerDrains } from './offer-drains.ts'
 import { userImpact } from './user-impact.ts'
 
 /** The heading names the other sites; more than this would push the tables off the screen. */
 const SHOWN = 3
 
-/** What to do about the worst incidents, and how they have affected users. */
+/** What to do about the worst harm, and how the worst incidents have affected users. */
 export function Outage({ status }: { readonly status: StatusBody }): JSX.Element {
   const incidents = worstIncidentsFirst(status.incidents, status).slice(0, SHOWN)
   return (
     <>
       <Remedies incidents={incidents} status={status} />
-      <ImpactChart incidents={incidents} status={status} />
+      {incidents.length > 0 && <ImpactChart incidents={incidents} status={status} />}
     </>
   )
 }
@@ -27,8 +28,11 @@ interface IncidentsProps {
   readonly status: StatusBody
 }
 
-/** Offers to drain what has failed, because it may come back by itself and fail again. */
-function Remedies({ incidents, status }: IncidentsProps): JSX.Element {
+/**
+ * Has one large button, for the worst harm. Users who get errors now come first. Then comes the drain of what has failed, because it
+ * may come back by itself and fail again.
+ */
+function Remedies({ incidents, status }: IncidentsProps): JSX.Element | null {
   const [stranded] = incidents.flatMap((incident) => strandedBy(incident, status))
   const { mayOverride } = useRights(status)
   const offers = incidents.flatMap((incident) => offerDrains(incident, status, mayOverride))
@@ -38,20 +42,34 @@ function Remedies({ incidents, status }: IncidentsProps): JSX.Element {
     (one) =>
       isLost(one, status) && ![...offers, ...status.overrides].some(({ target }) => target === `site:${one.site}`),
   )
-  const service = (stranded ?? offers[0])?.service
+  const harmed = stranded ?? listHarms(status.problems)[0]
+  if (harmed === undefined && incidents.length === 0) return null
+  const service = harmed === undefined ? offers[0]?.service : undefined
   return (
     <div class="actions remedies">
-      {service !== undefined && (
-        <p>
-          {stranded && <b>Repair an endpoint of {stranded.subject} first: a drain does not help its users. </b>}
-          <a href={linkTo('service', { name: service })}>Show the health checks of {service}</a>
-        </p>
+      {harmed && (
+        <a class="main" href={linkTo('service', { name: harmed.service })}>
+          Show the failing endpoints of {harmed.service}
+        </a>
       )}
-      {offers.map(({ target, title }) => (
-        <OverrideButton key={target} target={target} action="drain" title={title} isLasting />
+      {stranded && <b>Repair an endpoint of {stranded.subject} first: a drain does not help its users.</b>}
+      {offers.map(({ target, title }, i) => (
+        <OverrideButton
+          key={target}
+          target={target}
+          action="drain"
+          title={title}
+          isLasting
+          isLink={i > 0 || harmed !== undefined}
+        />
       ))}
       {offers.length > 0 && <small>Without a drain, traffic returns when the checks pass.</small>}
       <p>
+        {service !== undefined && (
+          <small>
+            <a href={linkTo('service', { name: service })}>Show the health checks of {service}</a>
+          </small>
+        )}
         {incidents.map((incident) => (
           <small key={incident.id}>
             <a href={linkTo('incident', { id: incident.id })}>Report for {titleOf(incident.site)}</a>

@@ -1,66 +1,47 @@
 import type { StatusBody } from '@windrose/api'
-import { clock, listLosses, nextLosses, remedyOf, repeatsIncident, seeRemedies, shownNotes } from '@windrose/api'
+import { clock, listLosses, nextLosses } from '@windrose/api'
 import { printCount } from '@windrose/text'
 import type { JSX } from 'preact'
+import { useFirstRows } from '../common/first-rows.tsx'
+import { linkTo } from '../route.ts'
+import { listProblemLines, type ProblemLine } from './problem-lines.ts'
 
-const SITE_LOST = 'Restore the site or its network. Drain it first to prevent automatic failback.'
-const REPEATS_SHOWN = 3
-
-/** Each cause with its consequences, then the other problems, worst first and with advice. Notes come last. */
+/** One line for each problem, the worst first. A line opens to its whole text and its remedy. */
 export function ProblemList({ status }: { readonly status: StatusBody }): JSX.Element {
-  const { causes, problems, config, now } = status
-  const notes = shownNotes(status)
-  const hidden = new Set(problems.filter((one) => repeatsIncident(one, status.incidents)).slice(REPEATS_SHOWN))
-  const item = (problem: StatusBody['problems'][number], below?: JSX.Element): JSX.Element => {
-    const { level, kind, subject, message, since } = problem
-    return (
-      <li key={`${kind} ${subject}`}>
-        <p>
-          <b class={level === 'error' ? 'harm' : ''}>{level === 'error' ? 'Critical' : 'Warning'}</b> {message}{' '}
-          <span class="faint whole">since {clock(since, Date.parse(now))}</span>
-        </p>
-        <small>{kind === 'site_lost' ? SITE_LOST : remedyOf(kind)}</small>
-        <small>More: {seeRemedies([kind])}</small>
-        {below}
-      </li>
-    )
-  }
-  return (
-    <ul class="problems">
-      {causes.map((cause) =>
-        item(
-          cause,
-          <details>
-            <summary>{printCount(cause.problems.length, 'consequence')}</summary>
-            <ul>{cause.problems.map((i) => item(problems[i]!))}</ul>
-          </details>,
-        ),
-      )}
-      {problems
-        .filter((one, i) => !hidden.has(one) && !causes.some((cause) => cause.problems.includes(i)))
-        .map((problem) => item(problem))}
-      {hidden.size > 0 && <li>Clients have also left {printCount(hidden.size, 'more unreliable pool')}.</li>}
-      {config.lastError !== undefined && (
-        <li>
-          <p>
-            <b>Warning</b> the last reload failed: {config.lastError.message}
-          </p>
-          <small>The previous revision is still active. Fix the file, then run: windrose reload</small>
-        </li>
-      )}
-      {notes.slice(0, NOTES_SHOWN).map(({ message }) => (
-        <li key={message}>
-          <p>
-            <b>Note</b> {message}
-          </p>
-        </li>
-      ))}
-      {notes.length > NOTES_SHOWN && <li>and {printCount(notes.length - NOTES_SHOWN, 'more note')}</li>}
-    </ul>
-  )
+  return <Lines lines={listProblemLines(status)} now={Date.parse(status.now)} />
 }
 
-const NOTES_SHOWN = 5
+const SHOWN = 6
+
+function Lines({ lines, now }: { readonly lines: readonly ProblemLine[]; readonly now: number }): JSX.Element {
+  const [shown, more] = useFirstRows(lines, SHOWN, 'problems')
+  return (
+    <>
+      <ul class="problems lines">
+        {shown.map(({ key, label, message, kind, since, remedy, service, consequences }) => (
+          <li key={key}>
+            <details>
+              <summary>
+                <b class={label === 'Critical' ? 'harm' : ''}>{label}</b> {message}
+                {consequences && <span class="faint"> ({printCount(consequences.length, 'consequence')})</span>}
+              </summary>
+              <div>
+                <p>
+                  {remedy} {service && <a href={linkTo('service', { name: service })}>Open {service}</a>}
+                </p>
+                <small>
+                  <span class="mono">{kind}</span> {since && `since ${clock(since, now)}`}
+                </small>
+                {consequences && <Lines lines={consequences} now={now} />}
+              </div>
+            </details>
+          </li>
+        ))}
+      </ul>
+      {more}
+    </>
+  )
+}
 
 /** What users would miss if one more thing failed. */
 export function NextLoss({ status }: { readonly status: StatusBody }): JSX.Element {

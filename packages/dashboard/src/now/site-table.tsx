@@ -1,5 +1,5 @@
 import type { SiteBody, StatusBody } from '@windrose/api'
-import { isDown } from '@windrose/api'
+import { isDown, shownCounts } from '@windrose/api'
 import { printCount, printNumber, printPercent, printRoughDuration, printWholePercent } from '@windrose/text'
 import type { JSX } from 'preact'
 import { markOf, useResponse } from '../client/use-response.ts'
@@ -30,7 +30,7 @@ export function SiteTable({ status, colours, downSince, onPoint }: SiteTableProp
   )
   const isDense = sites.length > MANY_SITES
   const hasLoad = sites.some(({ load }) => load !== null)
-  const troubled = sites.filter(({ endpoints }) => endpoints.down + endpoints.drained > 0).length
+  const troubled = sites.filter(({ endpoints }) => shownCounts(endpoints).down + endpoints.drained > 0).length
   const [shown, more] = useFirstRows(sites, Math.max(MANY_SITES + 2, troubled), 'sites')
   return (
     <section aria-busy={isOld}>
@@ -53,7 +53,7 @@ export function SiteTable({ status, colours, downSince, onPoint }: SiteTableProp
                   {site.name}
                 </a>
                 {site.title !== site.name && <span class="faint"> {site.title}</span>}{' '}
-                {!(isDense && site.endpoints.down + site.endpoints.drained === 0) && (
+                {!(isDense && shownCounts(site.endpoints).down + site.endpoints.drained === 0) && (
                   <SiteState site={site} status={status} since={downSince.get(site.name)} />
                 )}
               </td>
@@ -94,7 +94,7 @@ function describeUse({ load }: SiteBody): string {
 }
 
 function SiteState({ site, status, since }: SiteStateProps): JSX.Element {
-  const { total, up, down, drained } = site.endpoints
+  const { total, up, down, drained } = shownCounts(site.endpoints)
   if (isDown(site)) {
     return (
       <small class="harm whole">

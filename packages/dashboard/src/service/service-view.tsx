@@ -1,5 +1,5 @@
 import type { ServiceBody, StatusBody } from '@windrose/api'
-import { clock, titlesOf } from '@windrose/api'
+import { clock, shownVerdict, titlesOf } from '@windrose/api'
 import { printCount, printList, printNumber } from '@windrose/text'
 import type { JSX } from 'preact'
 import { markOf, useResponse } from '../client/use-response.ts'
@@ -9,6 +9,7 @@ import { OverrideButton } from '../drain/override-dialog.tsx'
 import { OverrideList } from '../drain/override-list.tsx'
 import { type Rights, useRights } from '../drain/rights.ts'
 import { colourSites } from '../map/site-colours.ts'
+import { listHarms } from '../now/harms.ts'
 import { Chip } from '../now/site-table.tsx'
 import { linkTo } from '../route.ts'
 import { AnswersChart } from './answers-chart.tsx'
@@ -40,14 +41,7 @@ export function ServiceView({ status, asked }: ServiceViewProps): JSX.Element {
   const own = status.overrides.filter(({ target }) => target === `service:${name}` || target.startsWith(`${name}/`))
   return (
     <>
-      <Answer
-        isHurt={status.problems.some(
-          ({ kind, subject, service = subject }) =>
-            ['service_unhealthy', 'answers_failing'].includes(kind) && service === name,
-        )}
-        isOld={isOld}
-        {...headline}
-      >
+      <Answer isHurt={listHarms(status.problems).some(({ service }) => service === name)} isOld={isOld} {...headline}>
         {own.length > 0 && <OverrideList status={status} overrides={own} />}
       </Answer>
       {body !== undefined && (
@@ -78,6 +72,7 @@ interface EndpointsProps extends Pick<Rights, 'mayOverride'> {
 }
 
 function Endpoints({ body, colours, notUp, mayOverride }: EndpointsProps): JSX.Element {
+  const endpoints = body.endpoints.map((one) => ({ ...one, verdict: shownVerdict(one) }))
   const vantages = [...new Set(body.endpoints.flatMap(({ seen }) => seen.map(({ vantage }) => vantage)))].sort()
   return (
     <section>
@@ -99,7 +94,7 @@ function Endpoints({ body, colours, notUp, mayOverride }: EndpointsProps): JSX.E
           </tr>
         </thead>
         <tbody>
-          {worstFirst(body.endpoints, ({ verdict, disagreeing }) =>
+          {worstFirst(endpoints, ({ verdict, disagreeing }) =>
             verdict === 'down' ? 3 : verdict === 'up' ? disagreeing.length > 0 : 2,
           ).map((endpoint) => (
             <EndpointRow
@@ -134,7 +129,6 @@ interface EndpointRowProps extends Pick<Rights, 'mayOverride'> {
 
 function EndpointRow({ endpoint, vantages, colour, mayOverride }: EndpointRowProps): JSX.Element {
   const { id, site, target, source, verdict, since, flags, override, seen } = endpoint
-  const [action, verb] = verdict === 'up' ? (['drain', 'Drain'] as const) : (['up', 'Force up'] as const)
   return (
     <tr>
       <td>
@@ -153,7 +147,19 @@ function EndpointRow({ endpoint, vantages, colour, mayOverride }: EndpointRowPro
       ))}
       <td class="n">
         {override === null && mayOverride(id) && (
-          <OverrideButton isLink target={id} action={action} label={verb} title={`${verb} ${id}`} />
+          <div class="row-actions">
+            <OverrideButton
+              isLink
+              target={id}
+              action="drain"
+              label="Drain"
+              title={`Drain ${id}`}
+              isLasting={verdict === 'down'}
+            />
+            {verdict !== 'up' && (
+              <OverrideButton isLink target={id} action="up" label="Force up" title={`Force up ${id}`} />
+            )}
+          </div>
         )}
       </td>
     </tr>

@@ -1,4 +1,4 @@
-import { isDown } from '@windrose/api'
+import { isDown, shownCounts } from '@windrose/api'
 import { fixture } from '@windrose/steering/testing/fixtures'
 import { countEndpoints } from './fleet-summary.ts'
 
@@ -12,4 +12,12 @@ test.each([
   const configuration = { sites: [{}], endpoints: fra.map(() => ({ site: 0 })) }
   const [endpoints] = countEndpoints(configuration, fixture({ fra }).health.cells, 'site')
   expect(isDown({ endpoints })).toBe(expected)
+})
+
+test('a dead endpoint that flaps counts as down for people, and as flapping in JSON', () => {
+  const fra = ['D', 'L', 'F', 'N']
+  const configuration = { sites: [{}], endpoints: fra.map(() => ({ site: 0 })) }
+  const [endpoints] = countEndpoints(configuration, fixture({ fra }).health.cells, 'site')
+  expect(endpoints).toMatchObject({ down: 1, flapping: 2, unknown: 1 })
+  expect(shownCounts(endpoints)).toMatchObject({ down: 2, flapping: 1, unknown: 1 })
 })

@@ -53,7 +53,7 @@ function countCells(
   by: 'service' | 'site',
 ): readonly EndpointCounts[] {
   const none = { total: 0, up: 0, flapping: 0, unknown: 0, down: 0, drained: 0, failing: 0 }
-  const counts = configuration[`${by}s`].map(() => ({ ...none }))
+  const counts = configuration[`${by}s`].map((): typeof none & { flappingDown?: number } => ({ ...none }))
   const groups = groupsOf(endpoints, by)
   for (let row = 0; row < groups.length; row++) {
     const cell = cells[row]!
@@ -62,6 +62,8 @@ function countCells(
     count[VERDICT_WORDS[cellVerdict(cell)]!]++
     if ((cell & DRAINED) !== 0) count.drained++
     if (cellResult(cell) === Verdict.down || isAbsentCell(cell)) count.failing++
+    if (cellVerdict(cell) === Verdict.flapping && cellResult(cell) === Verdict.down)
+      count.flappingDown = (count.flappingDown ?? 0) + 1
   }
   return counts
 }

@@ -183,6 +183,7 @@ async function find({ host, served, fleet }: Server, text: string, signal: Abort
     endpoints: (await take(slice, endpoints, ({ endpoint }) => fits({ name: endpoint.label }))).map(({ endpoint }) => ({
       id: endpoint.id,
       verdict: VERDICT_WORDS[cellVerdict(cells[endpoint.index]!)]!,
+      isDown: cellResult(cells[endpoint.index]!) === Verdict.down,
     })),
   }
 }

@@ -1,0 +1,34 @@
+import type { StatusBody } from '@windrose/api'
+import { serviceOfSubject } from '@windrose/compat'
+
+type Problem = StatusBody['problems'][number]
+
+/** A problem that gives the users of a service errors now. */
+export interface Harm extends Pick<Problem, 'kind' | 'subject'> {
+  readonly service: string
+}
+
+/** Errors of these kinds reach users. The worst comes first. */
+const OF_ZONES = ['name_servers_unreachable', 'zone_unresolvable']
+const OF_SERVICES = [
+  'service_unhealthy',
+  'service_unresolved',
+  'answers_failing',
+  'requests_failing',
+  'pool_unreliable',
+]
+const HARMS = [...OF_ZONES, ...OF_SERVICES]
+
+/** Higher is worse: 0 for a warning, 1 for an error, and more for an error that reaches users. */
+export function severityOf({ kind, level }: Pick<Problem, 'kind' | 'level'>): number {
+  if (level === 'warn') return 0
+  return HARMS.includes(kind) ? 1 + HARMS.length - HARMS.indexOf(kind) : 1
+}
+
+/** The harms to services, the worst first. */
+export function listHarms(problems: readonly Problem[]): readonly Harm[] {
+  return problems
+    .filter(({ kind, level }) => level !== 'warn' && OF_SERVICES.includes(kind))
+    .sort((a, b) => severityOf(b) - severityOf(a))
+    .map(({ kind, subject, service = serviceOfSubject(subject) }) => ({ kind, subject, service }))
+}
