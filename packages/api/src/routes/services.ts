@@ -22,6 +22,10 @@ const sight = () =>
     reason: z.string(),
     latencyMs: z.number().nullable(),
     beats: z.string().describe('the last ten minutes in steps of 15 s, oldest first: + success, - failure, . no data'),
+    probes: z
+      .string()
+      .optional()
+      .describe('as "beats", but ! for a success after a failed probe in the same step; absent up to version 0.5.0'),
   })
 
 const names = () => ({
@@ -69,6 +73,12 @@ export const ServiceBody = named('ServiceBody', () =>
     sites: z
       .array(
         site().extend({
+          latencyMs: z
+            .array(z.number().nullable())
+            .optional()
+            .describe(
+              'mean latency of the probes of endpoints that are up, per minute of the last hour, oldest first; null without any. Absent up to version 0.5.0',
+            ),
           answersPerSecond: z
             .array(z.number())
             .describe(

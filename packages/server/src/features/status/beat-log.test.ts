@@ -37,3 +37,22 @@ test('the beat log follows a target of a source that comes and moves', () => {
   log.take()
   expect(log.of('fra', 'ns1', endpoint)).toBe('.-+')
 })
+
+test.each([
+  ['a counted probe that failed', { counted: { failed: ['a'] } }, '+!+'],
+  ['a failed probe of a release that counts none', { states: Uint8Array.of(TargetState.failing) }, '+!+'],
+  ['a short outage', { states: Uint8Array.of(TargetState.down) }, '+!+'],
+  ['nothing of another target', { counted: { failed: ['b'] } }, '+++'],
+])('between two good moments, the beat log shows %s', (_, failure, bars) => {
+  const list = listTargets(['a'])
+  const healthy = { vantage: 'fra', name: 'ns1', states: Uint8Array.of(TargetState.up) }
+  let voter = healthy
+  const log = new BeatLog({ voters: () => [voter, { ...healthy, name: 'ns2' }], endpointIndex: { list, common: list } })
+  for (const between of [{}, failure, {}]) {
+    voter = { ...healthy, ...between }
+    log.watch()
+    voter = healthy
+    log.take()
+  }
+  expect(['ns1', 'ns2'].map((name) => log.of('fra', name, endpoint))).toEqual([bars, '+++'])
+})

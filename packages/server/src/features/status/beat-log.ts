@@ -1,6 +1,6 @@
 import type { Fleet, IndexedEndpoint } from '@windrose/fleet'
 import { stateOn } from '@windrose/fleet'
-import { isUpState, TargetState } from '@windrose/health'
+import { evaluateRule, TargetState } from '@windrose/health'
 
 /** Time between two entries of the log. */
 export const BEAT_LOG_MS = 15_000
@@ -12,15 +12,37 @@ interface Beat {
   readonly list: string
   readonly ids: readonly string[]
   readonly states: ReadonlyMap<string, Uint8Array>
+  /** The ids of the targets with a failed probe since the moment before. */
+  readonly failed: ReadonlyMap<string, ReadonlySet<string>>
 }
 
 /** How each voting process saw the targets in the last ten minutes. People see patterns in it that a single verdict hides. */
 export class BeatLog {
   readonly #fleet: Pick<Fleet, 'voters' | 'endpointIndex'>
   readonly #beats: Beat[] = []
+  #failed = new Map<string, Set<string>>()
 
   constructor(fleet: Pick<Fleet, 'voters' | 'endpointIndex'>) {
     this.#fleet = fleet
+  }
+
+  /** Notes the failures that may be over by the next entry. Call it every BEAT_MS. */
+  watch(): void {
+    const { ids } = this.#fleet.endpointIndex.list
+    const last = this.#beats.at(-1)
+    for (const { vantage, name, states, counted } of this.#fleet.voters()) {
+      const key = `${vantage}/${name}`
+      const failed = this.#failed.get(key) ?? new Set()
+      this.#failed.set(key, failed)
+      for (const id of counted?.failed ?? []) failed.add(id)
+      const before = last?.ids === ids ? last.states.get(key) : undefined
+      if (before !== undefined && Buffer.compare(before, states) === 0) continue
+      for (const state of [TargetState.failing, TargetState.down]) {
+        // The last entry shows the targets that failed then, which may be thousands.
+        for (let i = states.indexOf(state); i >= 0; i = states.indexOf(state, i + 1))
+          if (before?.[i] !== state) failed.add(ids[i]!)
+      }
+    }
   }
 
   /** Adds the present moment. Results that did not change share one array. */
@@ -33,24 +55,31 @@ export class BeatLog {
       states.set(key, before !== undefined && Buffer.compare(before, published) === 0 ? before : published.slice())
     }
     const { common, list } = this.#fleet.endpointIndex
-    this.#beats.push({ list: common.hash, ids: list.ids, states })
+    this.#beats.push({ list: common.hash, ids: list.ids, states, failed: this.#failed })
+    this.#failed = new Map()
     if (this.#beats.length > KEPT) this.#beats.shift()
   }
 
   /**
-   * One character for each moment, oldest first: `+` for a good probe, `-` for a failed one, `.` for no result. It starts again
-   * when a reload changes the list of targets.
+   * One character for each moment, oldest first: `+` for a good probe, `-` for a failed one, `!` for a good one that followed a failure,
+   * `.` for no result. It starts again when a reload changes the list of targets.
    */
   of(vantage: string, name: string, endpoint: IndexedEndpoint): string {
     const { hash } = this.#fleet.endpointIndex.common
     return this.#beats
-      .map(({ list, ids, states }) => {
+      .map(({ list, ids, states, failed }) => {
         const published = list === hash ? states.get(`${vantage}/${name}`) : undefined
         const placed = placedIn(ids, endpoint)
         const isKnown = published !== undefined && ![...placed.positions.values()].includes(-1)
         const state = isKnown ? stateOn(placed, published) : TargetState.none
         if (state === TargetState.none) return '.'
-        return isUpState(state) && state !== TargetState.failing ? '+' : '-'
+        if (state !== TargetState.up) return '-'
+        const own = failed.get(`${vantage}/${name}`)
+        if (!own?.size) return '+'
+        const atWorst = evaluateRule(endpoint.rule, ({ target }) =>
+          own.has(target) ? TargetState.down : (published![placed.positions.get(target)!] as TargetState),
+        )
+        return atWorst === TargetState.up ? '+' : '!'
       })
       .join('')
   }

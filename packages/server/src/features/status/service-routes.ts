@@ -2,6 +2,7 @@ import type { FoundBody, ServiceBody, ServicesBody } from '@windrose/api'
 import type { Configuration } from '@windrose/config'
 import { createReporter, type EndpointIndex } from '@windrose/fleet'
 import { isHealthy } from '@windrose/guarantees'
+import { BEAT_MS } from '@windrose/health'
 import { namesByService, steeredNames } from '@windrose/snapshot'
 import { cellResult, cellVerdict, Verdict } from '@windrose/steering'
 import { LastResult, TimeSlice } from '@windrose/system'
@@ -14,18 +15,24 @@ import { listAvoided } from '../unreliable/unreliable.ts'
 import { ANSWER_RATES_MS, AnswerRates } from './answer-rates.ts'
 import { BEAT_LOG_MS, BeatLog } from './beat-log.ts'
 import { listEndpoints } from './endpoints.ts'
+import { ProbeLatencies } from './probe-latencies.ts'
 
 /** Routes for one service in detail, for the list of services, and for the search, with the timers that collect their series. */
 export function addServiceRoutes(server: Server): void {
   const { routes, fleet, answering } = server
   const { clock } = server.host
   const beatLog = new BeatLog(fleet)
+  clock.every(BEAT_MS, () => beatLog.watch())
   clock.every(BEAT_LOG_MS, () => beatLog.take())
   const answerRates = new AnswerRates(clock.monotonicMs())
   clock.every(ANSWER_RATES_MS, () => answerRates.take(countedLoad(answering), clock.monotonicMs()))
+  const latencies = new ProbeLatencies(fleet)
+  clock.every(ANSWER_RATES_MS, () => latencies.take())
 
   routes.add('GET /api/v1/services', async ({ team }) => listServices(server, answerRates, team))
-  routes.add('GET /api/v1/services/{service}', async (asked) => describeService(server, beatLog, answerRates, asked))
+  routes.add('GET /api/v1/services/{service}', async (asked) =>
+    describeService(server, { beatLog, answerRates, latencies }, asked),
+  )
   routes.add('GET /api/v1/find', async ({ text }, { signal }) => find(server, text.toLowerCase(), signal))
 }
 
@@ -113,10 +120,15 @@ function countPools(
   )
 }
 
+interface Series {
+  readonly beatLog: BeatLog
+  readonly answerRates: AnswerRates
+  readonly latencies: ProbeLatencies
+}
+
 function describeService(
   server: Server,
-  beatLog: BeatLog,
-  answerRates: AnswerRates,
+  { beatLog, answerRates, latencies }: Series,
   { service: name, endpoint: wanted }: { readonly service: string; readonly endpoint?: string | undefined },
 ): ServiceBody {
   const { served, fleet } = server
@@ -132,18 +144,20 @@ function describeService(
     const own = byId.get(endpoint.id)!
     const seen = report(own)
       .seen()
-      .map(({ verdict, latencyMs = null, ...sight }) => ({
-        ...sight,
-        verdict: VERDICT_WORDS[verdict]!,
-        latencyMs,
-        beats: beatLog.of(sight.vantage, sight.name, own),
-      }))
+      .map(({ verdict, latencyMs = null, ...sight }) => {
+        const probes = beatLog.of(sight.vantage, sight.name, own)
+        return { ...sight, verdict: VERDICT_WORDS[verdict]!, latencyMs, beats: probes.replaceAll('!', '+'), probes }
+      })
     return { ...endpoint, seen }
   })
   return {
     service: name,
     ...namesOf(server)[index]!,
-    sites: sitesByService(server)[index]!.map((one) => ({ ...one, answersPerSecond: answerRates.of(name, one.site) })),
+    sites: sitesByService(server)[index]!.map((one) => ({
+      ...one,
+      answersPerSecond: answerRates.of(name, one.site),
+      latencyMs: latencies.of(name, one.site),
+    })),
     answers: Number.isFinite(service.answers) ? service.answers : null,
     checks: checksOf(fleet.endpointIndex, byId.values()),
     endpoints,
