@@ -1,13 +1,13 @@
 import type { JSX } from 'preact'
 
 interface FilterProps {
+  readonly label?: string
   readonly value: string
   readonly onInput: (value: string) => void
 }
 
 /** A field for the words that the rows below must contain. */
-export function Filter({ value, onInput }: FilterProps): JSX.Element {
-  const label = 'Filter by service or site'
+export function Filter({ label = 'Filter by service or site', value, onInput }: FilterProps): JSX.Element {
   return (
     <input
       aria-label={label}

@@ -5,7 +5,7 @@ import type { JSX } from 'preact'
 import { useResponse } from '../client/use-response.ts'
 import { Answer } from '../common/answer.tsx'
 import { useFirstRows, worstFirst } from '../common/first-rows.tsx'
-import { describeRate } from '../service/answers-chart.tsx'
+import { describeRate } from '../service/hour-chart.tsx'
 import { fleetHeadline } from './headline.ts'
 
 /** Shows whether all servers give the same answers, and which processes check the endpoints. */

@@ -39,3 +39,8 @@ test('a service that answers with a failing address is not listed as healthy', (
   })
   expect(STATES[state]).toBe('Users may get errors')
 })
+
+test('a service whose requests fail comes first, although all its endpoints are up', () => {
+  const failing = { kind: 'requests_failing', level: 'error', subject: 's1' }
+  expect(rowsOf([0, 2], [failing])[0]).toBe('Users may get errors: s1 3/3 some requests fail')
+})

@@ -2,6 +2,7 @@ import type { ClientsBody, StatusBody } from '@windrose/api'
 import { stagesOf, statusHeadline } from '@windrose/api'
 import type { JSX } from 'preact'
 import { useState } from 'preact/hooks'
+import { AvailabilityList } from '../availability/availability-list.tsx'
 import { markOf, progressOf, useResponse } from '../client/use-response.ts'
 import { Answer } from '../common/answer.tsx'
 import { FAMILIES, type ShownFamily, Switch } from '../common/switch.tsx'
@@ -73,6 +74,7 @@ function Sites({ status }: { readonly status: StatusBody }): JSX.Element {
         )}
         <div class="stack">
           <ServiceTable status={status} mark={mark} colours={colours} />
+          <AvailabilityList status={status} />
           <section class="later" aria-busy={isOld}>
             <div class="head">
               <MapTitle services={services} value={service} onChoice={choose}>

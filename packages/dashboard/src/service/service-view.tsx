@@ -2,6 +2,7 @@ import type { ServiceBody, StatusBody } from '@windrose/api'
 import { clock, shownVerdict, titlesOf } from '@windrose/api'
 import { printCount, printList, printNumber } from '@windrose/text'
 import type { JSX } from 'preact'
+import { ServiceAvailability } from '../availability/service-availability.tsx'
 import { markOf, useResponse } from '../client/use-response.ts'
 import { Answer } from '../common/answer.tsx'
 import { worstFirst } from '../common/first-rows.tsx'
@@ -12,8 +13,8 @@ import { colourSites } from '../map/site-colours.ts'
 import { listHarms } from '../now/harms.ts'
 import { Chip } from '../now/site-table.tsx'
 import { linkTo } from '../route.ts'
-import { AnswersChart } from './answers-chart.tsx'
 import { describeRest, serviceHeadline } from './headline.ts'
+import { ServiceCharts } from './service-charts.tsx'
 
 interface ServiceViewProps {
   readonly status: StatusBody
@@ -24,7 +25,8 @@ interface ServiceViewProps {
 export function ServiceView({ status, asked }: ServiceViewProps): JSX.Element {
   const name = asked.get('name') ?? status.services[0]?.name ?? ''
   // The server records results every 15 s.
-  const mark = `${markOf(status)} ${Math.floor(Date.parse(status.now) / 15_000)}`
+  const tick = String(Math.floor(Date.parse(status.now) / 15_000))
+  const mark = `${markOf(status)} ${tick}`
   const endpoint = asked.get('endpoint')
   const { body, error, isOld } = useResponse(
     'GET /api/v1/services/{service}',
@@ -52,8 +54,9 @@ export function ServiceView({ status, asked }: ServiceViewProps): JSX.Element {
             colours={colours}
             notUp={counts ? counts.total - counts.up : 0}
           />
-          <div class="cols">
-            <AnswersChart sites={body.sites} colours={colours} now={Date.parse(status.now)} />
+          <ServiceAvailability service={name} colours={colours} mark={tick} />
+          <div class="halves">
+            <ServiceCharts body={body} mark={tick} colours={colours} now={Date.parse(status.now)} />
             <Rules body={body} status={status} />
           </div>
         </div>
@@ -78,7 +81,7 @@ function Endpoints({ body, colours, notUp, mayOverride }: EndpointsProps): JSX.E
     <section>
       <div class="head">
         <h2>Health checks by location</h2>
-        <span class="note">The last 10 minutes, one bar per 15 s. Tall bars are failures.</span>
+        <span class="note">The last 10 minutes, one bar per 15 s. Tall: failing. Half as tall: a single failure.</span>
       </div>
       <table class="cards">
         <thead>
@@ -171,10 +174,10 @@ function VantageCell({ seen }: Pick<Endpoint, 'seen'>): JSX.Element {
   const worst =
     seen.find(({ verdict }) => verdict === 'down') ?? seen.find(({ verdict }) => verdict === 'up') ?? seen[0]
   if (worst === undefined) return <small>no data</small>
-  const { verdict, reason, latencyMs, beats } = worst
+  const { verdict, reason, latencyMs, beats, probes = beats } = worst
   return (
     <>
-      <Beats beats={beats} />
+      <Beats beats={probes} />
       <small class={verdict === 'down' ? 'harm' : ''}>
         {verdict === 'up' && latencyMs !== null ? `${Math.round(latencyMs)} ms` : reason}
       </small>
@@ -232,7 +235,7 @@ function Rules({ body, status }: { readonly body: ServiceBody; readonly status: 
 const MAX = 40
 const STEP = 5
 
-/** One bar for each moment, newest on the right: low for a good probe, high for a failed one. */
+/** One bar for each moment, newest on the right: low for a good probe, high for a failed one, and between them for a failure that has passed. */
 function Beats({ beats }: { readonly beats: string }): JSX.Element {
   const first = MAX - beats.length
   const draw = (letter: string, height: number): string =>
@@ -242,6 +245,7 @@ function Beats({ beats }: { readonly beats: string }): JSX.Element {
       <path class="unknown" d={Array.from({ length: MAX }, (_, i) => `M${i * STEP} 22v-1h4v1z`).join('')} />
       <path class="good" d={draw('+', 7)} />
       <path class="bad" d={draw('-', 22)} />
+      <path class="bad single" d={draw('!', 13)} />
     </svg>
   )
 }

@@ -1,0 +1,67 @@
+import type { StatusBody } from '@windrose/api'
+import { availabilityWords } from '@windrose/api'
+import { printCount, printRoughDuration } from '@windrose/text'
+import type { JSX } from 'preact'
+import { useState } from 'preact/hooks'
+import { useResponse } from '../client/use-response.ts'
+import { Filter, matches } from '../common/filter.tsx'
+import { useFirstRows, worstFirst } from '../common/first-rows.tsx'
+import { linkTo } from '../route.ts'
+import { DayLegend, DayStrip } from './day-strip.tsx'
+
+const SHOWN = 12
+/** The limit of the route. */
+const ASKED_MAX = 100
+
+/** A figure and a strip of days for each service, the lowest availability first. */
+export function AvailabilityList({ status }: { readonly status: StatusBody }): JSX.Element {
+  const [filter, setFilter] = useState('')
+  const names = status.services.flatMap(({ name }) => (matches([name], filter) ? name : []))
+  const hasMany = status.services.length > SHOWN
+  const { body, error, isOld } = useResponse(
+    'GET /api/v1/availability/days',
+    names.length === 0 ? undefined : { services: names.slice(0, ASKED_MAX).join(), team: status.team },
+    // A long list is requested once a minute, and a short one every ten seconds.
+    status.now.slice(0, hasMany ? 16 : 18),
+  )
+  const services = worstFirst(body?.services ?? [], ({ availability }) => -(availability ?? 2))
+  const [shown, more] = useFirstRows(services, SHOWN, 'services')
+  return (
+    <section class="later" aria-busy={isOld}>
+      <div class="head">
+        <h2>Availability, last 30 days</h2>
+        {(hasMany || filter !== '') && <Filter label="Filter by service" value={filter} onInput={setFilter} />}
+      </div>
+      {body === undefined ? (
+        <p>{names.length === 0 ? 'No services.' : (error ?? 'Loading …')}</p>
+      ) : (
+        <>
+          <ul class="strips">
+            {shown.map((one) => (
+              <li key={one.service}>
+                <a class="row" href={linkTo('service', { name: one.service })}>
+                  {one.service}
+                </a>
+                <span>
+                  {availabilityWords(one.availability)}
+                  {one.availability !== null && one.noDataSeconds > one.measuredSeconds && (
+                    <span class="faint"> of {printRoughDuration(one.measuredSeconds * 1000)}</span>
+                  )}
+                </span>
+                <DayStrip service={one} from={body.from} />
+              </li>
+            ))}
+          </ul>
+          {more}
+          {names.length > ASKED_MAX && (
+            <p class="note">
+              Not compared: {printCount(names.length - ASKED_MAX, 'more service')}. Use the filter, or run: windrose
+              availability
+            </p>
+          )}
+          <DayLegend body={body} />
+        </>
+      )}
+    </section>
+  )
+}
