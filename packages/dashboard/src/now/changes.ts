@@ -84,7 +84,7 @@ function groupTransitions(transitions: readonly TransitionBody[]): readonly Grou
 function describeGroup({ site, to, at, endpoints, reason }: Group): Change {
   const [first = ''] = endpoints
   const subject = endpoints.size === 1 ? first : `${printCount(endpoints.size, 'endpoint')} at ${site}`
-  // A flapping endpoint may be dead, and no later event would say so.
+  // A flapping endpoint may be dead, and the event that says so comes up to ten minutes later.
   const state = to === 'flapping' ? 'failed repeatedly' : `${endpoints.size === 1 ? 'is' : 'are'} ${to}`
   const text = `${state}${reason === '' ? '' : `: ${reason}`}`
   return { at, kind: 'health', isHarm: to === 'down', subject, text, names: [...endpoints], series: `${site} ${to}` }
