@@ -53,8 +53,10 @@ export class ClientMeter {
       paging.proof += (share * elapsedMs) / proofMs
       this.causes.set(id, (this.causes.get(id) ?? 0) + smooth(0, share, elapsedMs, CAUSES_MS))
     }
-    this.timer = stepShareTimer(this.timer, paging, elapsedMs)
-    return unknown.reduce((sum, id) => sum + this.caches.weightOf(id, now), 0) > 0.5 ? undefined : lost
+    const isKnown = unknown.reduce((sum, id) => sum + this.caches.weightOf(id, now), 0) <= 0.5
+    // A lack of results is no repair.
+    if (isKnown || !this.timer?.isFiring) this.timer = stepShareTimer(this.timer, paging, elapsedMs)
+    return isKnown ? lost : undefined
   }
 
   /** Steering has done its part, and nobody can empty the caches. With a long TTL, each failover would otherwise page. */
@@ -71,7 +73,8 @@ export class ClientMeter {
       fall.isOver ||= this.caches.isAnswered(id) && !failing.has(id)
       if (now - fall.seenAt > RELAPSE_MS) this.#falls.delete(id)
     }
-    const left = this.timer === undefined ? 0 : smooth(1, 0, elapsedMs, CAUSES_MS)
+    if (this.timer === undefined) this.causes.clear()
+    const left = smooth(1, 0, elapsedMs, CAUSES_MS)
     for (const [id, share] of this.causes) {
       if (share * left < FADED) this.causes.delete(id)
       else this.causes.set(id, share * left)

@@ -23,7 +23,7 @@ export function describeShares(
     const causes = [...new Set(failing.flatMap(listMainCauses))]
     const percent = Math.max(1, Math.round(100 * timer!.mean))
     const message =
-      failing.length === 0
+      causes.length === 0
         ? `${who} had failing requests, and their recovery is not confirmed yet`
         : `about ${percent} % of the requests fail for ${who}, as estimated from probes; most fail at ${printEndpoints(causes, overrideOf)}`
     const [{ family, area }, pools] = [client, [...new Set(causes.map(poolOf))]]
@@ -37,7 +37,7 @@ export function describeShares(
         message,
         pools,
         isFiring: true,
-        isFailing: failing.length > 0,
+        isFailing: causes.length > 0,
       },
     ]
   })

@@ -168,6 +168,15 @@ test('a receiver that was paged for the share gets no page when the pool becomes
   expect(told()).toEqual(['requests_failing down', 'requests_failing up'])
 })
 
+test('a service whose checks stop running has no data, and keeps its error', async () => {
+  await open({ pool: `[${A}]` })
+  faults = { [A]: oneIn(3) }
+  await pass(180)
+  fleet.resultOf = () => ({ outcome: 'inconclusive' })
+  await pass(330)
+  expect([gauge(), errors().length]).toEqual([[], 1])
+})
+
 test('the error outlives a restart', async () => {
   await open({ pool: `[${A}]` })
   faults = { [A]: oneIn(3) }
