@@ -36,8 +36,10 @@ export function companyHour(seed: number): History {
     )
   }
   judges.push((world) => {
-    for (const { kind, from, text } of world.timeline.now < history.endMs ? [] : noticesOf(world))
+    for (const { kind, from, text } of world.timeline.now < history.endMs ? [] : noticesOf(world)) {
       world.rule('A5 quiet', brokenBy(kind === 'answers_failing' && `${from.name} sends "${text}"`))
+      world.rule('A9 quiet', brokenBy(kind === 'requests_failing' && `${from.name} sends "${text}"`))
+    }
   })
   return history
 }

@@ -1,5 +1,5 @@
 import type { IndexedEndpoint } from '@windrose/fleet'
-import { type Check, checkTimeMs, evaluateRule, TargetState, unmarked } from '@windrose/health'
+import { checkTimeMs, evaluateRule, TargetState, unmarked } from '@windrose/health'
 import type { CountedResults, TargetCount } from './counted-results.ts'
 import { median, RunningRank } from './running-rank.ts'
 
@@ -7,8 +7,15 @@ export interface AddressFailure {
   /** The share of its requests that have failed in this step. */
   readonly failed: number
   readonly isUnreached: boolean
-  /** Clients must lose all their requests for this long, or half of them for twice as long, to prove a lasting fault. */
-  readonly proofMs: number
+  readonly excuses: Excuses
+}
+
+/** For how long all requests may fail, or half of them for twice as long, without a lasting fault. */
+export interface Excuses {
+  /** A failover costs the check time, and a rolling restart at most twice that. */
+  readonly restartMs: number
+  /** A few failed probes may be chance, above all at a single vantage. */
+  readonly chanceMs: number
 }
 
 /** Turns the counted probes of one endpoint into the share of its requests that fail, for the clients of one view. */
@@ -27,7 +34,7 @@ export class AddressMeter {
     const { endpoints, targets } = results.index
     const endpoint = endpoints[row]!
     const failedMs = new Map<string, number>()
-    let [proofMs, leadMaxMs, isUnreached] = [Number.POSITIVE_INFINITY, Number.POSITIVE_INFINITY, false]
+    let [excuses, leadMaxMs, isUnreached] = [ENDLESS, Number.POSITIVE_INFINITY, false]
     for (const position of endpoint.counting) {
       const { id, check } = targets[position]!
       const count = inView(results.of(position), viewer)
@@ -37,13 +44,14 @@ export class AddressMeter {
       failedMs.set(id, ms)
       leadMaxMs = Math.min(leadMaxMs, LEAD_PROBES * probeMs)
       // An hourly check must not delay the page if a quick one shows the same failure.
-      if (ms > 0) proofMs = Math.min(proofMs, proofMsOf(check, probeMs, count.failed.size))
+      const chanceMs = probeMs * (count.failed.size > 1 ? CHANCE_PROBES : CHANCE_PROBES_ALONE)
+      if (ms > 0 && chanceMs < excuses.chanceMs) excuses = { restartMs: 2 * checkTimeMs(check)[1], chanceMs }
       isUnreached ||= count.isUnreached
     }
     if (stateAt(endpoint, failedMs, Number.MIN_VALUE) === TargetState.none) return undefined
     // Two checks that each fail a tenth of their probes show one fault, so their failures do not add up.
     const ms = this.#checks.add(failedMs, (sums) => chooseByRule(endpoint, sums), leadMaxMs)
-    return { failed: Math.min(1, ms / elapsedMs), isUnreached: isUnreached && ms > 0, proofMs }
+    return { failed: Math.min(1, ms / elapsedMs), isUnreached: isUnreached && ms > 0, excuses }
   }
 
   #addVantages(target: string, { failed }: TargetCount, elapsedMs: number, leadMaxMs: number): number {
@@ -72,15 +80,8 @@ function stateAt({ rule }: IndexedEndpoint, sums: ReadonlyMap<string, number>, l
   })
 }
 
-/**
- * A failover costs the check time, and a rolling restart at most twice that. And a few failed probes may be chance, above all at a
- * single vantage.
- */
-function proofMsOf(check: Check, probeMs: number, vantages: number): number {
-  return Math.max(2 * checkTimeMs(check)[1], probeMs * (vantages > 1 ? PROOF_PROBES : PROOF_PROBES_ALONE))
-}
-
-const PROOF_PROBES = 7
-const PROOF_PROBES_ALONE = 12
+const ENDLESS: Excuses = { restartMs: Number.POSITIVE_INFINITY, chanceMs: Number.POSITIVE_INFINITY }
+const CHANCE_PROBES = 7
+const CHANCE_PROBES_ALONE = 12
 /** Vantages that see the same fault soon differ by this many failed probes. */
 const LEAD_PROBES = 4

@@ -44,13 +44,15 @@ export class ClientMeter {
     if (empty > 0) lost.set(EMPTY, empty)
     const paging = { share: 0, proof: 0 }
     this.#age(failing, { now, elapsedMs })
-    for (const [id, { failed, proofMs }] of failing) {
-      const share = failed * this.caches.weightOf(id, now)
+    for (const [id, { failed, excuses }] of failing) {
+      const weight = this.caches.weightOf(id, now)
+      const share = failed * weight
       if (share === 0) continue
       lost.set(id, share)
       if (this.#isFailover(id, now) || kept.has(id)) continue
       paging.share += share
-      paging.proof += (share * elapsedMs) / proofMs
+      // Four addresses get four times the probes of one, which halves the effect of chance.
+      paging.proof += (share * elapsedMs) / Math.max(excuses.restartMs, excuses.chanceMs * Math.sqrt(weight))
       this.causes.set(id, (this.causes.get(id) ?? 0) + smooth(0, share, elapsedMs, CAUSES_MS))
     }
     const isKnown = unknown.reduce((sum, id) => sum + this.caches.weightOf(id, now), 0) <= 0.5

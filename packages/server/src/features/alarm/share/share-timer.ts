@@ -22,7 +22,7 @@ export const MINUTE_MS = 60_000
 
 /** A high share pages soon, and a lower one if it lasts. */
 const RULES = [
-  { windowMs: MINUTE_MS, limit: 0.16, lastsMs: 100_000 },
+  { windowMs: MINUTE_MS, limit: 0.12, lastsMs: 100_000 },
   { windowMs: 5 * MINUTE_MS, limit: 0.08, lastsMs: 7 * MINUTE_MS },
 ] as const
 
