@@ -346,14 +346,14 @@ describe('a dead endpoint that has failed repeatedly', () => {
   test.each([
     [false, ['web/fra/dead']],
     [true, null],
-  ])('is listed by --down, but JSON keeps its states (--json: %p)', async (json, listed) => {
+  ])('is listed by --down, but JSON and the exit code stay (--json: %p)', async (json, listed) => {
     const send = jest.spyOn(ControlClient.prototype, 'send').mockImplementation(async ({ path }) => ({
       ...HEALTHY,
       sites: [site('fra', { flapping: 2 })],
       endpoints: path.includes('verdict=flapping') ? endpoints : [],
     }))
     const [given, captured] = capture()
-    await withSurroundings(given, () => showStatus({ api: API, down: true, json }))
+    expect(await withSurroundings(given, () => showStatus({ api: API, down: true, check: true, json }))).toBe(0)
     send.mockRestore()
     expect(captured.output.match(/web\/fra\/\w+/g)).toEqual(listed)
   })

@@ -48,8 +48,9 @@ export async function showStatus(input: InputOf<typeof STATUS>): Promise<ExitCod
     const moved = down ? '' : movedLines(status, service, site).join('\n')
     print([moved, ...before, endpoints, ...after].filter((text) => text !== '').join('\n\n'))
   }
+  // Scripts rely on the exit code, which is the same as with `--json`.
   const isHealthy = isFiltered
-    ? status.endpoints.every(({ verdict }) => verdict === 'up')
+    ? status.endpoints.every(({ verdict }) => verdict === 'up' || (down && verdict === 'flapping'))
     : wrongLines(status).length === 0
   return check && !isHealthy ? ExitCode.refused : ExitCode.done
 }
