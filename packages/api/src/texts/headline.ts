@@ -6,7 +6,7 @@ import type { SiteBody, StatusBody } from '../routes/status.ts'
 import { clock } from './clock.ts'
 import { extentWords, isLost, presentExtent, stagesOf, stageWords, worstIncidentsFirst } from './incident-extent.ts'
 import { largestMove, ongoingServices } from './incident-text.ts'
-import { drainedWords, failingNotes, titlesOf } from './status-words.ts'
+import { drainedWords, failingNotes, shownCounts, titlesOf } from './status-words.ts'
 import { WEIGHT_WORDS } from './traffic-words.ts'
 
 /** The answer to "are users affected?". */
@@ -131,7 +131,7 @@ export function strandedBy(
 }
 
 function calmHeadline({ sites, problems, notes, overrides, config, now, team }: Summary): Headline {
-  const total = sumEndpoints(sites)
+  const total = sumEndpoints(sites.map((site) => ({ ...site, endpoints: shownCounts(site.endpoints) })))
   const used = sites.filter(({ endpoints }) => team === undefined || endpoints.total > 0)
   const others = [
     ['down', total.down],
