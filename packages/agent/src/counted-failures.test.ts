@@ -33,6 +33,17 @@ test.each([
   expect(site.prober.counted()).toBeUndefined()
 })
 
+test('an outage of 10 s counts for 10 s, although follow-ups put off the scheduled probes', async () => {
+  const site = await watchSites([10], { keepConnectionMs: undefined })
+  let failedMs = 0
+  for (let ms = 0; ms < 25_000; ms += 100) {
+    site.origin = () => (ms < 10_000 ? REFUSED : WELL)
+    await site.pass(100)
+    failedMs += (100 * countFailed(site)) / 10
+  }
+  expect(Math.abs(failedMs - 10_000)).toBeLessThan(1000)
+})
+
 test('a timeout counts for a whole interval, unless its target is removed', async () => {
   const [clock, changes] = [new TestClock(), []]
   const failures = new CountedFailures(clock, (id) => changes.push([id, failures.has(id), clock.monotonicMs()]))

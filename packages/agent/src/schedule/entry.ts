@@ -24,7 +24,7 @@ export interface Entry {
   /** The number of its running probes, and what ends them all. */
   running: number
   abort: ProbeAbort | undefined
-  /** The last slot whose counted probe has ended. */
+  /** The slot of its last counted probe. Undefined if that has proved nothing, so that the next probe counts. */
   countedSlot: number | undefined
   /** A sample and a counted probe run to their end, unless the target is removed. */
   readonly sampler: Sampler

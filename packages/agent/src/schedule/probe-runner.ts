@@ -17,7 +17,7 @@ export interface RunnerOptions {
   readonly onResult: (target: ProbeTarget, result: ProbeResult) => void
   /** Called for the probes that a `Sampler` picks, also if another probe has overtaken them. */
   readonly onSample?: (target: ProbeTarget, sample: Sample) => void
-  /** The same for the counted probes: the first scheduled one in each interval, whatever came before. */
+  /** The same for the counted probes: the first one in each interval, whatever came before. */
   readonly onCounted?: (target: ProbeTarget, hasFailed: boolean, durationMs: number) => void
   /** The milliseconds for which this process could not run so far. */
   readonly lostMs?: () => number
@@ -35,8 +35,7 @@ export type OnEnd = (entry: Entry, isExtra: boolean, needsRetry: boolean) => voi
 
 interface Purpose {
   readonly isSample: boolean
-  /** The slot whose counted probe it is. */
-  readonly countsFor: number | undefined
+  readonly isCounted: boolean
 }
 
 /** Runs the probes that the `Scheduler` and `Doubts` ask for, within the limits of the prober and of each check. */
@@ -176,11 +175,13 @@ export class ProbeRunner {
     entry.startedAt = this.#options.clock.monotonicMs()
     const isSample = !isExtra && entry.sampler.isDue(target.check, entry.startedAt)
     const slot = slotAt(entry, entry.startedAt)
-    const countsFor = isExtra || slot === entry.countedSlot ? undefined : slot
+    // Follow-ups put off the scheduled probe, often beyond its slot. So one of them may be the counted probe.
+    const isCounted = slot !== entry.countedSlot
+    entry.countedSlot = slot
     const run = (reuse?: Reuse): Promise<ProbeResult> => {
       const hooks = { onConnect: watch?.onConnect, reuse }
-      if (!isSample && countsFor === undefined) return this.#options.probe(target, signal, hooks)
-      return this.#runToEnd(entry, signal, hooks, { isSample, countsFor })
+      if (!isSample && !isCounted) return this.#options.probe(target, signal, hooks)
+      return this.#runToEnd(entry, signal, hooks, { isSample, isCounted })
     }
     if (!isExtra) {
       entry.isRunning = true
@@ -217,7 +218,7 @@ export class ProbeRunner {
     entry: Entry,
     overtaken: ProbeSignal,
     hooks: ProbeHooks,
-    { isSample, countsFor }: Purpose,
+    { isSample, isCounted }: Purpose,
   ): Promise<ProbeResult> {
     const { clock, probe, onSample, onCounted, lostMs } = this.#options
     const { family, connectTo } = entry.target
@@ -235,10 +236,8 @@ export class ProbeRunner {
     const course = { kept, isOvertaken: overtaken.aborted, isOnlyCounted: !isSample, connectMs } as const
     const sample = entry.removed.aborted ? undefined : entry.sampler.take(result, course, clock.monotonicMs())
     if (sample !== undefined && isSample) onSample?.(entry.target, sample)
-    if (sample !== undefined && countsFor !== undefined) {
-      entry.countedSlot = countsFor
-      onCounted?.(entry.target, sample === 'failed', result.durationMs)
-    }
+    if (sample !== undefined && isCounted) onCounted?.(entry.target, sample === 'failed', result.durationMs)
+    else if (isCounted) entry.countedSlot = undefined
     return overtaken.aborted ? { ...result, outcome: 'inconclusive' } : result
   }
 
