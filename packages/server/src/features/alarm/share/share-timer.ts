@@ -22,7 +22,7 @@ export const MINUTE_MS = 60_000
 
 /** A high share pages soon, and a lower one if it lasts. */
 const RULES = [
-  { windowMs: MINUTE_MS, limit: 0.12, lastsMs: 100_000 },
+  { windowMs: MINUTE_MS, limit: 0.1, lastsMs: 90_000 },
   { windowMs: 5 * MINUTE_MS, limit: 0.08, lastsMs: 7 * MINUTE_MS },
 ] as const
 
@@ -42,7 +42,7 @@ export function stepShareTimer(
   const calmMs = windows[0]!.share < CALM ? last.calmMs + elapsedMs : 0
   const isHigh = last.isFiring || windows.some(({ highMs }) => highMs > 0)
   if (last.isFiring ? calmMs >= ENDS_MS : !isHigh && windows[1]!.share < FORGOTTEN && share === 0) return undefined
-  const proven = proof + (isHigh ? last.proof : smooth(last.proof, 0, elapsedMs, MINUTE_MS))
+  const proven = proof + (isHigh ? last.proof : smooth(last.proof, 0, elapsedMs, 5 * MINUTE_MS))
   const meanMs = elapsedMs + (isHigh ? Math.min(last.meanMs, 5 * MINUTE_MS) : 0)
   const mean = last.mean + ((share - last.mean) * elapsedMs) / meanMs
   // The windows stay high for a while after a repair, and that must page nobody.
