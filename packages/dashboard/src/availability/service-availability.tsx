@@ -11,11 +11,17 @@ interface ServiceAvailabilityProps {
   readonly mark: string
 }
 
+const DAY_SECONDS = 86_400
+const REPORT_SECONDS = 300
+
 /** What the users of a service got, beside what each site alone would have given them. */
 export function ServiceAvailability({ service, colours, mark }: ServiceAvailabilityProps): JSX.Element {
   const { body, error } = useResponse('GET /api/v1/availability/days', { services: service }, mark)
-  const report = useResponse('GET /api/v1/availability', { service }, mark)
   const own = body?.services[0]
+  // The report reads a file for each day, and the figures of many days change slowly.
+  const seconds = own?.measuredSeconds ?? 0
+  const reportMark = seconds < DAY_SECONDS ? mark : `${Math.floor(seconds / REPORT_SECONDS)}`
+  const report = useResponse('GET /api/v1/availability', { service }, reportMark)
   const sites = report.body?.services[0]?.sites ?? []
   return (
     <section>
