@@ -1,4 +1,4 @@
-import { KINDS, type Kind } from '@windrose/api'
+import { KINDS } from '@windrose/api'
 import { type Fleet, SELF, THIS_SERVER, votingMs } from '@windrose/fleet'
 import { announcedOutages, SILENCE_MS } from '@windrose/health'
 import { groupBy, minOf } from '@windrose/system'
@@ -6,21 +6,18 @@ import type { Note } from '../../core/notes.ts'
 import type { Alarm } from '../alarm/describe-alarms.ts'
 import { isInMinority } from '../incidents/evidence.ts'
 import type { Incident } from '../incidents/incident.ts'
+import { AlarmFindings, type Found } from './alarm-findings.ts'
 import { type Finding, topicOf } from './alert.ts'
 import { Delays } from './delays.ts'
 import { harmKey, harmsOf, unreliableKey } from './harms.ts'
 
 type Problem = Fleet['problems']['all'][number]
 
-interface Found {
-  readonly kind: Kind
-  readonly finding: Finding
-}
-
 /** Turns alarms, problems and notes into the findings of alerts. */
 export class Findings {
   readonly #fleet: Fleet
   readonly #server: string
+  readonly #alarms = new AlarmFindings()
   readonly #delays = new Delays()
   readonly #isolation = new Delays()
   /** By unreliable pool: when its clients first had to stay, in epoch milliseconds. */
@@ -43,7 +40,7 @@ export class Findings {
     const isMinority = isInMinority(fleet, vantage)
     const unreached = isMinority ? incidents.flatMap(ofIsolation) : []
     const topics = new Map<string, Finding[]>()
-    for (const { kind, finding } of joinAlarms(alarms, this.#ofProblems(notes))) {
+    for (const { kind, finding } of this.#alarms.join(alarms, this.#ofProblems(notes))) {
       const { clients } = finding
       const isUnreached = isMinority && kind === 'endpoints_unconfirmed'
       if (isUnreached) unreached.push({ ...finding, key: harmKey(clients, 'down'), site: clients })
@@ -126,47 +123,6 @@ function ofProblem(problem: Problem | Note, server: string, isDue: boolean): Fin
     isDue,
     // A message has the word "here", and a receiver does not know where that is.
     message: `${message} (from ${server})`,
-  }
-}
-
-/** A high failed share often has an unreliable pool as its cause. Whichever of the two pages comes first speaks for both. */
-function joinAlarms(alarms: readonly Alarm[], problems: readonly Found[]): readonly Found[] {
-  const stuck = problems.filter(({ kind, finding }) => kind === 'pool_unreliable' && finding.isDue)
-  const keyOfPool = new Map(stuck.map(({ finding }) => [finding.clients, finding.key]))
-  const ofAlarms = alarms.map((alarm): Found => {
-    const { kind, service, pools = [] } = alarm
-    const finding = ofAlarm(alarm)
-    if (kind === 'answers_failing') return { kind, finding }
-    const sameAs = [finding.key, ...pools.flatMap((pool) => keyOfPool.get(pool) ?? [])]
-    return { kind, finding: { ...finding, key: shareKey(service), kind: 'partial', sameAs, lingersMs: LINGERS_MS } }
-  })
-  const ofProblems = problems.map(({ kind, finding }) => {
-    const same = kind === 'pool_unreliable' && { sameAs: [shareKey(finding.service)], lingersMs: LINGERS_MS }
-    return { kind, finding: same ? { ...finding, ...same } : finding }
-  })
-  return [...ofAlarms, ...ofProblems]
-}
-
-/** The clients of a service reach the limit one after the other, by chance. They share a key, so that a receiver is paged once. */
-function shareKey(service: string): string {
-  return harmKey(service, 'partial', 'requests')
-}
-
-/** A share, unlike a single probe, takes minutes to show a repair. */
-const LINGERS_MS = 180_000
-
-function ofAlarm({ service, family, area = '', clients, message, isFiring, isFailing }: Alarm): Finding {
-  const key = harmKey(service, 'no_address', `${family} ${area}`)
-  return {
-    ...WHOLE,
-    key,
-    sameAs: [key],
-    kind: 'no_address',
-    service,
-    about: { services: [service] },
-    clients,
-    message,
-    isDue: isFiring && isFailing,
   }
 }
 

@@ -1,0 +1,68 @@
+import type { Kind } from '@windrose/api'
+import type { Alarm } from '../alarm/describe-alarms.ts'
+import type { Finding } from './alert.ts'
+import { harmKey } from './harms.ts'
+
+export interface Found {
+  readonly kind: Kind
+  readonly finding: Finding
+}
+
+/** A high failed share often has an unreliable pool as its cause. Whichever of the two pages comes first speaks for both. */
+export class AlarmFindings {
+  /** By service: the pools that the page of its share has named. Another pool has other users. */
+  #named: ReadonlyMap<string, readonly string[]> = new Map()
+
+  /** Returns the findings of the alarms, and those of the problems. */
+  join(alarms: readonly Alarm[], problems: readonly Found[]): readonly Found[] {
+    const unreliable = problems.flatMap(({ kind, finding }) => (kind === 'pool_unreliable' ? finding : []))
+    this.#noteNamed(
+      alarms.filter(({ kind }) => kind === 'requests_failing'),
+      unreliable,
+    )
+    const keyOfPool = new Map(unreliable.filter(({ isDue }) => isDue).map(({ clients, key }) => [clients, key]))
+    const ofAlarms = alarms.map((alarm): Found => {
+      const { kind, service, pools = [] } = alarm
+      const finding = ofAlarm(alarm)
+      if (kind === 'answers_failing') return { kind, finding }
+      const sameAs = [finding.key, ...pools.flatMap((pool) => keyOfPool.get(pool) ?? [])]
+      return { kind, finding: { ...finding, key: shareKey(service), kind: 'partial', sameAs, lingersMs: LINGERS_MS } }
+    })
+    const ofProblems = problems.map(({ kind, finding }) => {
+      const isNamed = kind === 'pool_unreliable' && this.#named.get(finding.service)?.includes(finding.clients)
+      const same = isNamed && { sameAs: [shareKey(finding.service)], lingersMs: LINGERS_MS }
+      return { kind, finding: same ? { ...finding, ...same } : finding }
+    })
+    return [...ofAlarms, ...ofProblems]
+  }
+
+  #noteNamed(alarms: readonly Alarm[], unreliable: readonly Finding[]): void {
+    const present = new Set([...alarms, ...unreliable].map(({ service }) => service))
+    const named = new Map([...this.#named].filter(([service]) => present.has(service)))
+    for (const { service, pools = [] } of alarms) if (!named.get(service)?.length) named.set(service, pools)
+    this.#named = named
+  }
+}
+
+/** The clients of a service reach the limit one after the other, by chance. They share a key, so that a receiver is paged once. */
+function shareKey(service: string): string {
+  return harmKey(service, 'partial', 'requests')
+}
+
+/** A share, unlike a single probe, takes minutes to show a repair. */
+const LINGERS_MS = 180_000
+
+function ofAlarm({ service, family, area = '', clients, message, isFiring, isFailing }: Alarm): Finding {
+  const key = harmKey(service, 'no_address', `${family} ${area}`)
+  return {
+    key,
+    sameAs: [key],
+    kind: 'no_address',
+    service,
+    about: { services: [service] },
+    clients,
+    message,
+    isOver: false,
+    isDue: isFiring && isFailing,
+  }
+}
