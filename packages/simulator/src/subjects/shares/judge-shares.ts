@@ -7,7 +7,7 @@ import type { World } from '../../world/world.ts'
 import { statusOf } from '../health/truth.ts'
 import { type Notice, namesService, noticesOf, openPages, RANK_MS } from '../notices/notice.ts'
 import type { Estimates } from './estimates.ts'
-import { FAILS_AT, repairedAt, type Staged } from './scene.ts'
+import { CHECKS, FAILS_AT, repairedAt, type Staged } from './scene.ts'
 import type { Users } from './users.ts'
 
 /** A service with its true share, and with what the servers make of it. */
@@ -78,7 +78,7 @@ class ShareJudge {
       if (errors.some(({ kind }) => kind === KIND || kind === 'answers_failing')) this.#errorAt.set(server, now)
       const flaw = errors.some(({ kind }) => kind === KIND) && `${server.name} has the error ${KIND} for ${name}`
       if (isQuiet) world.rule('A9 quiet', brokenBy(flaw))
-      else if (now >= this.#repairedAt + endedMs(world.layout))
+      else if (now >= this.#repairedAt + endedMs(world.layout, this.#service.intervalMs))
         world.rule('A9 ends', brokenBy(flaw && `${flaw}, long after the repair`))
     }
     this.#standing = this.#standing.filter(
@@ -138,13 +138,13 @@ export function tellsOfErrors(notice: Notice, name: string): boolean {
 }
 
 /** The error is gone so long after the repair. A vantage of 0.5.0 counts by its score, which takes minutes to show a repair. */
-function endedMs({ agents }: Layout): number {
-  return ENDED_MS + (agents.some(({ countsNoProbes }) => countsNoProbes) ? OLD_SCORE_MS : 0)
+function endedMs({ agents }: Layout, intervalMs: number): number {
+  return ENDED_MS + CALM_PROBES * intervalMs + (agents.some(({ countsNoProbes }) => countsNoProbes) ? OLD_SCORE_MS : 0)
 }
 
-/** The alert is resolved so long after the repair, even by the last server. */
+/** The alert is resolved so long after the repair, even by the last server. No scene with a slower check pages. */
 export function resolvedMs(layout: Layout): number {
-  return endedMs(layout) + 2 * RANK_MS
+  return endedMs(layout, CHECKS.default.intervalMs) + 2 * RANK_MS
 }
 
 /** `12.5 %`. */
@@ -167,6 +167,7 @@ const NOISE = 0.02
 const CAUSE_MS = 600_000
 /** A server that restarts has heard the others by then. */
 const START_MS = 45_000
-const ENDED_MS = 360_000
+const ENDED_MS = 180_000
+const CALM_PROBES = 36
 const OLD_SCORE_MS = 300_000
 const EVERY_MS = 10_000

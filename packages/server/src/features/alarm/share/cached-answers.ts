@@ -5,6 +5,7 @@ interface Replaced {
   readonly parts: Answer['parts']
   /** The share of the caches that had it when it was replaced. */
   readonly held: number
+  readonly at: number
   readonly goneAt: number
   readonly spanMs: number
 }
@@ -24,7 +25,13 @@ export class CachedAnswers {
     const { parts, ttlMs } = this.#present
     if (isSame(answer, this.#present)) return
     const held = this.#replaced.reduce((rest, one) => rest - heldAt(one, now), 1)
-    const replaced = { parts, held, goneAt: now + ttlMs, spanMs: Math.max(1, Math.min(ttlMs, now - this.#since)) }
+    const replaced = {
+      parts,
+      held,
+      at: now,
+      goneAt: now + ttlMs,
+      spanMs: Math.max(1, Math.min(ttlMs, now - this.#since)),
+    }
     this.#replaced = [...this.#replaced, replaced]
       .filter(({ goneAt }) => goneAt > now)
       .sort((a, b) => heldAt(b, now) - heldAt(a, now))
@@ -35,6 +42,11 @@ export class CachedAnswers {
 
   isAnswered(endpoint: string): boolean {
     return this.#present.parts.has(endpoint)
+  }
+
+  /** Whether an answer with this endpoint was replaced after that time. */
+  hasLeftSince(endpoint: string, time: number): boolean {
+    return this.#replaced.some(({ parts, at }) => at >= time && parts.has(endpoint))
   }
 
   /** The share of the requests that try this endpoint first. */

@@ -1,4 +1,4 @@
-import type { AddressFailure } from './address-meter.ts'
+import type { AddressFailure, Excuses } from './address-meter.ts'
 import { CachedAnswers } from './cached-answers.ts'
 import { type Answer, type Client, EMPTY } from './client-answers.ts'
 import { MINUTE_MS, type ShareTimer, smooth, stepShareTimer } from './share-timer.ts'
@@ -27,8 +27,8 @@ export class ClientMeter {
   timer: ShareTimer | undefined
   /** By endpoint: its part in the share of the last minutes. */
   readonly causes: Map<string, number> = new Map()
-  /** The endpoints that have failed after they had left the answers. */
-  readonly #falls = new Map<string, { readonly isFirst: boolean; isOver: boolean; seenAt: number }>()
+  /** The endpoints that have failed and left the answers. */
+  readonly #falls = new Map<string, { readonly isFirst: boolean; readonly at: number; isOver: boolean }>()
 
   constructor(client: Client, answer: Answer, timer: ShareTimer | undefined) {
     this.client = client
@@ -39,41 +39,46 @@ export class ClientMeter {
   /** Returns the share that fails at each endpoint, or by EMPTY answers. Undefined if most requests go to unknown addresses. */
   step({ failing, unknown, kept }: Addresses, { now, elapsedMs }: Moment): ReadonlyMap<string, number> | undefined {
     const lost = new Map<string, number>()
+    const known = unknown.reduce((rest, id) => rest - this.caches.weightOf(id, now), 1)
     // An empty answer is either on purpose (EA7), or pages through A5.
     const empty = this.caches.weightOf(EMPTY, now)
     if (empty > 0) lost.set(EMPTY, empty)
-    const paging = { share: 0, proof: 0 }
+    const paging = { share: 0, proof: 0, chanceMs: 0 }
     this.#age(failing, { now, elapsedMs })
     for (const [id, { failed, excuses }] of failing) {
       const weight = this.caches.weightOf(id, now)
       const share = failed * weight
       if (share === 0) continue
-      lost.set(id, share)
-      if (this.#isFailover(id, now) || kept.has(id)) continue
+      lost.set(id, share / known)
+      if (this.#isFailover(id, now, excuses) || kept.has(id)) continue
       paging.share += share
       // Four addresses get four times the probes of one, which halves the effect of chance.
-      paging.proof += (share * elapsedMs) / Math.max(excuses.restartMs, excuses.chanceMs * Math.sqrt(weight))
+      const chanceMs = excuses.chanceMs * Math.sqrt(weight)
+      paging.proof += (share * elapsedMs) / Math.max(excuses.restartMs, chanceMs)
+      paging.chanceMs = Math.max(paging.chanceMs, chanceMs)
       this.causes.set(id, (this.causes.get(id) ?? 0) + smooth(0, share, elapsedMs, CAUSES_MS))
     }
-    const isKnown = unknown.reduce((sum, id) => sum + this.caches.weightOf(id, now), 0) <= 0.5
     // A lack of results is no repair.
-    if (isKnown || !this.timer?.isFiring) this.timer = stepShareTimer(this.timer, paging, elapsedMs)
-    return isKnown ? lost : undefined
+    const isBlind = unknown.some((id) => this.causes.has(id) && this.caches.isAnswered(id))
+    if (!this.timer?.isFiring || (known >= 0.5 && !isBlind)) this.timer = stepShareTimer(this.timer, paging, elapsedMs)
+    return known >= 0.5 ? lost : undefined
   }
 
   /** Steering has done its part, and nobody can empty the caches. With a long TTL, each failover would otherwise page. */
-  #isFailover(id: string, now: number): boolean {
+  #isFailover(id: string, now: number, { restartMs }: Excuses): boolean {
     if (this.caches.isAnswered(id)) return false
     const last = this.#falls.get(id)
-    const isFirst = last === undefined || (last.isFirst && !last.isOver)
-    this.#falls.set(id, { isFirst, isOver: false, seenAt: now })
-    return isFirst
+    if (last !== undefined && !last.isOver) return last.isFirst
+    // It has left for another reason, as under the drain of a deploy.
+    if (!this.caches.hasLeftSince(id, now - restartMs)) return true
+    this.#falls.set(id, { isFirst: last === undefined, at: now, isOver: false })
+    return last === undefined
   }
 
   #age(failing: Addresses['failing'], { now, elapsedMs }: Moment): void {
     for (const [id, fall] of this.#falls) {
       fall.isOver ||= this.caches.isAnswered(id) && !failing.has(id)
-      if (now - fall.seenAt > RELAPSE_MS) this.#falls.delete(id)
+      if (now - fall.at > RELAPSE_MS) this.#falls.delete(id)
     }
     if (this.timer === undefined) this.causes.clear()
     const left = smooth(1, 0, elapsedMs, CAUSES_MS)

@@ -65,3 +65,8 @@ test.each([
 test.each(['all', 'any'])('the failures of three checks do not add up or cancel out under "%s"', (word) => {
   expect(play({ share: 0.2, checks: 3, word, forMs: 600 * MINUTE_MS }).estimate).toBeCloseTo(0.2, 1)
 })
+
+test.each([10_000, 30_000])('a steady share of 12 %% seldom ends by chance with an interval of %i ms', (intervalMs) => {
+  const { pages } = play({ share: 0.12, check: { ...PLAIN, intervalMs }, forMs: 1440 * MINUTE_MS })
+  expect([1, 2, 3, 4, 5]).toContain(pages.length)
+})

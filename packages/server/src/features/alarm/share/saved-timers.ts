@@ -15,6 +15,7 @@ const TIMER = z.object({
   mean: amount,
   meanMs: amount,
   calmMs: amount,
+  chanceMs: amount,
   isFiring: z.boolean(),
 })
 const isSaved = guardOf<{ readonly at: number; readonly timers: SavedTimers }>(

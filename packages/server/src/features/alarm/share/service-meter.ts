@@ -116,6 +116,7 @@ export class ServiceMeter {
   ): ReadonlyMap<string, number> | undefined {
     const { name } = service
     const served = this.clients.filter(({ client }) => step.clients.wasServed(name, client))
+    if (served.length === 0 && this.clients.length > 0) return undefined
     const losses = served.map((meter) => {
       const wasFiring = meter.timer?.isFiring === true
       const lost = meter.step(addresses.seenBy(meter.client.viewer), step)

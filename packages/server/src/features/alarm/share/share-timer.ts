@@ -9,6 +9,8 @@ export interface ShareTimer {
   readonly meanMs: number
   /** For how long the share has been low without a break. */
   readonly calmMs: number
+  /** That of the last failure: see `Excuses`. */
+  readonly chanceMs: number
   readonly isFiring: boolean
 }
 
@@ -29,7 +31,7 @@ const RULES = [
 /** `share` and `proof` are those of the last `elapsedMs`. Undefined if there is nothing to remember. */
 export function stepShareTimer(
   before: ShareTimer | undefined,
-  { share, proof }: { readonly share: number; readonly proof: number },
+  { share, proof, chanceMs }: Pick<ShareTimer, 'proof' | 'chanceMs'> & { readonly share: number },
   elapsedMs: number,
 ): ShareTimer | undefined {
   if (before === undefined && share === 0) return undefined
@@ -41,13 +43,26 @@ export function stepShareTimer(
   })
   const calmMs = windows[0]!.share < CALM ? last.calmMs + elapsedMs : 0
   const isHigh = last.isFiring || windows.some(({ highMs }) => highMs > 0)
-  if (last.isFiring ? calmMs >= ENDS_MS : !isHigh && windows[1]!.share < FORGOTTEN && share === 0) return undefined
+  if (last.isFiring ? calmMs >= endsMs(last) : !isHigh && windows[1]!.share < FORGOTTEN && share === 0) return undefined
   const proven = proof + (isHigh ? last.proof : smooth(last.proof, 0, elapsedMs, 5 * MINUTE_MS))
   const meanMs = elapsedMs + (isHigh ? Math.min(last.meanMs, 5 * MINUTE_MS) : 0)
   const mean = last.mean + ((share - last.mean) * elapsedMs) / meanMs
   // The windows stay high for a while after a repair, and that must page nobody.
   const isDue = proven >= 1 && RULES.some(({ limit, lastsMs }, i) => share >= limit && windows[i]!.highMs >= lastsMs)
-  return { windows, proof: proven, mean, meanMs, calmMs, isFiring: last.isFiring || isDue }
+  return {
+    windows,
+    proof: proven,
+    mean,
+    meanMs,
+    calmMs,
+    chanceMs: chanceMs || last.chanceMs,
+    isFiring: last.isFiring || isDue,
+  }
+}
+
+/** At 12 %, twenty probes in a row often pass. The fewer probes there are, the longer a repair takes to prove. */
+function endsMs({ chanceMs }: ShareTimer): number {
+  return Math.max(3 * MINUTE_MS, Math.min(5 * chanceMs, 30 * MINUTE_MS))
 }
 
 /** Whether requests have failed too lately to suppose a repair. */
@@ -67,8 +82,6 @@ export function smooth(mean: number, value: number, elapsedMs: number, windowMs:
 }
 
 const CALM = 0.05
-/** At 12 %, two minutes often pass without a failed probe. */
-const ENDS_MS = 3 * MINUTE_MS
 const FORGOTTEN = 0.002
 const NEW: ShareTimer = {
   windows: RULES.map(() => ({ share: 0, highMs: 0 })),
@@ -76,5 +89,6 @@ const NEW: ShareTimer = {
   mean: 0,
   meanMs: 0,
   calmMs: 0,
+  chanceMs: 0,
   isFiring: false,
 }

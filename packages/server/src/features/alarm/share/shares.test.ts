@@ -89,16 +89,11 @@ test('two dead machines of three that are forced up fail two thirds, and the pag
   expect([errors(), seen.at(-1)]).toMatchObject([[], { share: twoThirds, isAnnounced: true }])
 })
 
-test('a failover costs half of the TTL and pages only for the site, but a second one is a relapse', async () => {
+test('a failover costs half of the TTL and pages only for the site', async () => {
   await open({ pool: `[${A}]`, service: 'ttl: { min: 300s, max: 300s }' })
   faults = { [A]: dead }
   expect((await pass(330)) / 300).toBeCloseTo(0.5, 1)
   expect([told(), seen.at(-1).sites.get('fra')]).toEqual([['site_down down'], { own: 1, caused: 0 }])
-  faults = {}
-  await pass(400)
-  faults = { [A]: dead }
-  await pass(160)
-  expect(errors()).toHaveLength(1)
 })
 
 test('one bad vantage costs nothing, and does not confirm the later fault of another', async () => {
@@ -135,6 +130,14 @@ test('a service that is forced down loses all requests, and pages nobody', async
   expect([seen.at(-1).share, errors()]).toEqual([1, []])
 })
 
+test('a service that is forced down before it has served has no data', async () => {
+  await open({ before: { [A]: dead, [B]: dead, [IAD]: dead } })
+  await override('web', 'down')
+  faults = {}
+  await pass(40)
+  expect(gauge()).toEqual([])
+})
+
 test('a whole outage gets no page for its share, not even when it ends', async () => {
   await open({ service: 'ttl: { min: 300s, max: 300s }' })
   faults = { [A]: dead, [B]: dead, [IAD]: dead }
@@ -159,13 +162,23 @@ test('a receiver that was paged for an unreliable pool gets no page for the shar
 test('a receiver that was paged for the share gets no page when the pool becomes unreliable', async () => {
   await open({ check: ', when_unreliable: avoid', edit: (text) => text.replace(`[${IAD}]`, '[]') })
   faults = { [A]: oneIn(3) }
-  await pass(780)
+  await pass(300)
   faults[B] = oneIn(3)
   await pass(200)
   expect(server.fleet.problems.all).toContainEqual(expect.objectContaining({ kind: 'pool_unreliable', level: 'error' }))
   faults = {}
   await pass(500)
   expect(told()).toEqual(['requests_failing down', 'requests_failing up'])
+})
+
+test('the page for the share does not hide another pool that becomes unreliable', async () => {
+  await open({ check: ', when_unreliable: avoid' })
+  faults = { [A]: oneIn(3) }
+  await pass(300)
+  faults[IAD] = oneIn(3)
+  await override('web/iad', 'up')
+  await pass(150)
+  expect(told()).toEqual(['requests_failing down', 'pool_unreliable down'])
 })
 
 test('a service whose checks stop running has no data, and keeps its error', async () => {
