@@ -93,7 +93,7 @@ export class Observations {
     return [...this.#unreliable]
   }
 
-  /** Undefined while all is well. Readers then take this prober for one of version 0.5.0, which makes no difference. */
+  /** Undefined while all is well, so that a healthy fleet sends nothing. */
   counted(): CountedProbes | undefined {
     if (this.#troubled.size + this.#unreliable.size === 0) return undefined
     if (this.#counted !== undefined) return this.#counted

@@ -1,4 +1,5 @@
 import {
+  type CountedProbes,
   type DetailLookup,
   findUnreliable,
   listTargets,
@@ -37,6 +38,8 @@ export interface Peer {
   readonly body: ServerBody
   /** Its check results, by position of the target. */
   readonly states: Uint8Array
+  /** Undefined until this process sends any. Version 0.5.0 never does. */
+  readonly counted?: CountedProbes | undefined
   /** Its votes on the targets of sources are older than its beat, and are left out of `states`. */
   readonly isBehind?: boolean
   /** Its beat has votes for a list of targets that has not arrived yet, and it has no recent others. They are left out of `states`. */
@@ -64,6 +67,7 @@ interface Votes {
   /** When its beat last had a known list, in milliseconds of LivedClock. */
   placedAt: number
   isBehind: boolean
+  hasCounted?: boolean
 }
 
 /**
@@ -107,6 +111,7 @@ export class Peers {
       const { body, declared } = this.#readBody(key, one.body)
       if (body.left) return []
       const votes = this.#readVotes(one, declared, ageMs < SILENCE_MS && !body.cut, now)
+      votes.hasCounted ||= body.counted !== undefined
       return {
         key,
         kind: one.kind,
@@ -118,6 +123,7 @@ export class Peers {
         knownMs: now - one.since,
         body,
         states: body.cut ? new Uint8Array(this.#all.ids.length) : votes.row.of(this.#all),
+        counted: body.counted ?? (votes.hasCounted ? AS_STATES : undefined),
         isBehind: votes.isBehind,
         lacksList: votes.declared.lacksList === true,
       }
@@ -265,6 +271,7 @@ export function packedStates(list: TargetList, states: Uint8Array): Readonly<Rec
 }
 
 const OLD_LISTS = 4
+const AS_STATES: CountedProbes = { failed: [], passed: [] }
 
 /** A process votes while its beats arrive and it is not cut off. */
 export function isVoting({ isAlive, body }: Peer): boolean {

@@ -34,7 +34,7 @@ export interface Voter extends Vote {
   readonly unreliable: () => readonly string[]
 }
 
-type Connected = Pick<Voter, 'key' | 'vantage' | 'name' | 'states'> & { readonly body?: Peer['body'] }
+type Connected = Pick<Voter, 'key' | 'vantage' | 'name' | 'states'> & Pick<Peer, 'counted'>
 
 interface FleetState {
   readonly endpointIndex: EndpointIndex
@@ -154,8 +154,8 @@ export class VoteCounter {
   /** All processes that vote now, this server first. */
   voters(endpointIndex: EndpointIndex, contact: Contact): readonly Voter[] {
     return this.#connected(endpointIndex, contact).map((one) => {
-      const { key, vantage, name, states: reported, body } = one
-      const counted = key === undefined ? this.#prober.counted?.() : body?.counted
+      const { key, vantage, name, states: reported } = one
+      const counted = key === undefined ? this.#prober.counted?.() : one.counted
       const unreliable = (): readonly string[] =>
         key === undefined ? this.#prober.unreliable() : this.#reader.unreliable(key)
       return { key, vantage, name, states: this.#named.votesOf(one), reported, counted, unreliable }

@@ -12,6 +12,8 @@ export interface Found {
 export class AlarmFindings {
   /** By service: the pools that the page of its share has named. Another pool has other users. */
   #named: ReadonlyMap<string, readonly string[]> = new Map()
+  /** By pool: the key of its page. A share may outlast the pool's problem. */
+  #keyOfPool: ReadonlyMap<string, string> = new Map()
 
   /** Returns the findings of the alarms, and those of the problems. */
   join(alarms: readonly Alarm[], problems: readonly Found[]): readonly Found[] {
@@ -20,17 +22,21 @@ export class AlarmFindings {
       alarms.filter(({ kind }) => kind === 'requests_failing'),
       unreliable,
     )
-    const keyOfPool = new Map(unreliable.filter(({ isDue }) => isDue).map(({ clients, key }) => [clients, key]))
+    const alarmed = new Set(alarms.map(({ service }) => service))
+    this.#keyOfPool = new Map([
+      ...[...this.#keyOfPool].filter(([pool]) => alarmed.has(pool.split('/')[0]!)),
+      ...unreliable.filter(({ isDue }) => isDue).map(({ clients, key }) => [clients, key] as const),
+    ])
     const ofAlarms = alarms.map((alarm): Found => {
       const { kind, service, pools = [] } = alarm
       const finding = ofAlarm(alarm)
       if (kind === 'answers_failing') return { kind, finding }
-      const sameAs = [finding.key, ...pools.flatMap((pool) => keyOfPool.get(pool) ?? [])]
-      return { kind, finding: { ...finding, key: shareKey(service), kind: 'partial', sameAs, lingersMs: LINGERS_MS } }
+      const sameAs = [finding.key, ...pools.flatMap((pool) => this.#keyOfPool.get(pool) ?? [])]
+      return { kind, finding: { ...finding, key: shareKey(service), kind: 'partial', sameAs, isAverage: true } }
     })
     const ofProblems = problems.map(({ kind, finding }) => {
       const isNamed = kind === 'pool_unreliable' && this.#named.get(finding.service)?.includes(finding.clients)
-      const same = isNamed && { sameAs: [shareKey(finding.service)], lingersMs: LINGERS_MS }
+      const same = isNamed && { sameAs: [shareKey(finding.service)], isAverage: true }
       return { kind, finding: same ? { ...finding, ...same } : finding }
     })
     return [...ofAlarms, ...ofProblems]
@@ -48,9 +54,6 @@ export class AlarmFindings {
 function shareKey(service: string): string {
   return harmKey(service, 'partial', 'requests')
 }
-
-/** A share, unlike a single probe, takes minutes to show a repair. */
-const LINGERS_MS = 180_000
 
 function ofAlarm({ service, family, area = '', clients, message, isFiring, isFailing }: Alarm): Finding {
   const key = harmKey(service, 'no_address', `${family} ${area}`)

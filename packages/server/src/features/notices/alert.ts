@@ -22,8 +22,8 @@ export interface Finding extends Harm {
   readonly isDue: boolean
   /** The keys of harms that say the same. A receiver whose open page has one of them is not told again. */
   readonly sameAs?: readonly string[]
-  /** It may outlast those harms by this long after a repair, and is no news until then. */
-  readonly lingersMs?: number
+  /** It is an average over minutes, so it outlasts those harms, and bridges the gaps of those that flap. */
+  readonly isAverage?: boolean
   /** When it began, in epoch milliseconds, if that is known. */
   readonly since?: number
   readonly site?: string

@@ -28,7 +28,7 @@ export function describeFindings(alert: Required<Alert>, titleOf: (site: string)
     case 'requests_failing': {
       const services = printFirst(distinct(findings.map(({ service }) => service)), NAMED)
       if (isOver)
-        return `the failed share of ${services || 'the reported services'} is low again, unless an operator has announced an outage`
+        return 'the failed share of all reported services is low again, unless an operator has announced an outage'
       return messages.length === 1 ? messages[0]! : `requests fail for ${services}. For example, ${messages[0]}`
     }
     case 'isolated': {

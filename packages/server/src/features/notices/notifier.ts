@@ -140,10 +140,10 @@ export class Notifier {
   #choose(channel: Channel, findings: readonly Finding[]): readonly Finding[] {
     const { target, about, topic, siblings, sent, sender } = channel
     topic.read(sent, sender.now)
-    const isCovered = ({ sameAs, lingersMs, site }: Finding): boolean =>
+    const isCovered = ({ sameAs, isAverage, site }: Finding): boolean =>
       sameAs !== undefined &&
       (site === undefined ? [...siblings.values()] : [siblings.get(site)]).some(
-        (other) => other !== topic && sameAs.some((key) => other?.harms.covers(key, sender.now, lingersMs)),
+        (other) => other !== topic && sameAs.some((key) => other?.harms.covers(key, sender.now, isAverage)),
       )
     return findings
       .filter((one) => receivesFinding(target, about.kind, one, this.#configuration))

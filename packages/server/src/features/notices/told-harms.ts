@@ -58,8 +58,11 @@ export class ToldHarms {
   }
 
   /** Whether the open alert has a harm that this server sees, or saw a moment ago. Another alert need not repeat it. */
-  covers(key: string, now: number, lingersMs: number = COVERED_MS): boolean {
-    return now - (this.#byKey.get(key)?.coveredAt ?? Number.NEGATIVE_INFINITY) < lingersMs
+  covers(key: string, now: number, isAverage = false): boolean {
+    const told = this.#byKey.get(key)
+    if (told === undefined) return false
+    const flappedAt = isAverage && told.times >= FLAPPING_TIMES ? Math.min(told.openAt, told.presentAt) : undefined
+    return now - (flappedAt ?? told.coveredAt ?? Number.NEGATIVE_INFINITY) < (isAverage ? AVERAGE_MS : COVERED_MS)
   }
 
   /** Some server has sent a notice with these harms. */
@@ -126,6 +129,8 @@ export class ToldHarms {
 
 /** The alarm may see a recovery this much later than the verdicts. */
 const COVERED_MS = 12_000
+/** The same for a finding that `isAverage`. */
+const AVERAGE_MS = 180_000
 const FLAPPING_TIMES = 3
 const FLAPPING_MS = 900_000
 /** Another server may see harm, or its end, this much earlier. */
