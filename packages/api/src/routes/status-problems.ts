@@ -1,6 +1,6 @@
 import * as z from 'zod'
 import { type BodyOf, named } from '../route.ts'
-import { count, time } from './fields.ts'
+import { count, share, time } from './fields.ts'
 
 export type About = BodyOf<typeof About>
 const About = named('About', () =>
@@ -29,6 +29,9 @@ export const problem = () =>
         .optional()
         .describe('the team, if the subject is one of its rollouts, receivers or sources, or if its probes are late'),
       about: About().optional(),
+      failedShare: share
+        .optional()
+        .describe('only for requests_failing: that of the worst clients, estimated from probes'),
       message: z.string(),
       since: time,
     })
@@ -46,7 +49,7 @@ export const note = () =>
 export type CauseBody = BodyOf<typeof CauseBody>
 export const CauseBody = named('CauseBody', () =>
   problem()
-    .omit({ service: true, team: true, about: true })
+    .omit({ service: true, team: true, about: true, failedShare: true })
     .extend({
       kind: z.string().describe('site_lost: no endpoint of the site is up, and its servers and agents are unreachable'),
       subject: z.string().describe('the site'),

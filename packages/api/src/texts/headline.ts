@@ -98,9 +98,8 @@ export function statusHeadline(status: Summary): Headline {
     const effect = `users of ${printList(neverUp.map(({ name }) => name))} may get errors: no endpoint has ever been up`
     return afterOutage(status, effect, 'DNS answers with all of them. Make sure that the health checks are right.')
   }
-  const unreliable = [...ofKind('requests_failing'), ...ofKind('pool_unreliable')].filter(
-    ({ level }) => level === 'error',
-  )
+  const shares = [...ofKind('requests_failing')].sort((a, b) => (b.failedShare ?? 0) - (a.failedShare ?? 0))
+  const unreliable = [...shares, ...ofKind('pool_unreliable')].filter(({ level }) => level === 'error')
   if (unreliable.length > 0) {
     const services = new Set(unreliable.map(({ subject, service = subject }) => service))
     return afterOutage(status, `users of ${printList([...services])} may get errors`, describeProblem(unreliable[0]!))

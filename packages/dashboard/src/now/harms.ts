@@ -19,10 +19,10 @@ const OF_SERVICES = [
 ]
 const HARMS = [...OF_ZONES, ...OF_SERVICES]
 
-/** Higher is worse: 0 for a warning, 1 for an error, and more for an error that reaches users. */
-export function severityOf({ kind, level }: Pick<Problem, 'kind' | 'level'>): number {
+/** Higher is worse: 0 for a warning, 1 for an error, and more for an error that reaches users. A share ranks only within its kind. */
+export function severityOf({ kind, level, failedShare = 0 }: Pick<Problem, 'kind' | 'level' | 'failedShare'>): number {
   if (level === 'warn') return 0
-  return HARMS.includes(kind) ? 1 + HARMS.length - HARMS.indexOf(kind) : 1
+  return HARMS.includes(kind) ? 1 + HARMS.length - HARMS.indexOf(kind) + failedShare / 2 : 1
 }
 
 /** The harms to services, the worst first. */

@@ -40,7 +40,7 @@ const RELOAD_FAILED = 'The previous revision is still active. Fix the file, then
 
 type Ranked = ProblemLine & { readonly severity: number }
 
-function lineOf({ level, kind, subject, message, since, about }: StatusBody['problems'][number]): Ranked {
+function lineOf({ level, kind, subject, message, since, about, failedShare }: StatusBody['problems'][number]): Ranked {
   return {
     key: `${kind} ${subject}`,
     label: level === 'error' ? 'Critical' : 'Warning',
@@ -49,7 +49,7 @@ function lineOf({ level, kind, subject, message, since, about }: StatusBody['pro
     since,
     remedy: remedyOf(kind),
     service: about?.services?.length === 1 ? about.services[0] : undefined,
-    severity: severityOf({ kind, level }),
+    severity: severityOf({ kind, level, failedShare }),
   }
 }
 

@@ -1,4 +1,4 @@
-import type { ServiceBody, ServicesBody } from '@windrose/api'
+import type { ServiceBody, ServicesBody, StatusBody } from '@windrose/api'
 import { printCount, printList, printNumber } from '@windrose/text'
 
 /** Describes which sites serve a service, and what is unusual about its endpoints. */
@@ -9,6 +9,7 @@ export function serviceHeadline(
     endpoints,
   }: Pick<ServiceBody, 'service' | 'endpoints'> & Pick<ServicesBody['services'][number], 'sites'>,
   titleOf: (site: string) => string,
+  problems: StatusBody['problems'] = [],
 ): { heading: string; lead: string } {
   if (sites.length === 0 && endpoints.length === 0) {
     return { heading: `${service} has no endpoints of its own.`, lead: 'The configuration and the sources list none.' }
@@ -29,6 +30,11 @@ export function serviceHeadline(
       return `${titleOf(site)} ${target} cannot be reached from ${vantages}, but still counts as up.`
     }),
   ]
+  const share = problems.find(({ kind, subject }) => kind === 'requests_failing' && subject === service)?.failedShare
+  if (share !== undefined && serving.length > 0) {
+    const estimate = `About ${Math.round(100 * share)} % fail for the worst-hit clients, as estimated from probes.`
+    return { heading: `Some requests to ${service} fail.`, lead: [estimate, ...sentences].join(' ') }
+  }
   return {
     heading:
       serving.length === 0

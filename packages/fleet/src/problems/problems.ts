@@ -17,6 +17,8 @@ export interface FleetProblem {
   readonly isSymptom?: boolean
   /** The servers and agents whose lost vote the message names, as `vantage/name`. */
   readonly notVoting?: readonly string[]
+  /** Only for `requests_failing`: the share that the message names. */
+  readonly failedShare?: number
   readonly message: string
 }
 

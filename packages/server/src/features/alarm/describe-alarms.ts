@@ -1,6 +1,6 @@
 import type { FoundNote, FoundProblem } from '@windrose/fleet'
 import type { rankOverrides } from '@windrose/health'
-import { groupBy } from '@windrose/system'
+import { groupBy, maxOf } from '@windrose/system'
 import { printFirst } from '@windrose/text'
 import { clientsOf, type FailingGroup } from './failing-clients.ts'
 import type { ClientGroup, GroupReading, ServiceReading } from './read-answers.ts'
@@ -15,6 +15,7 @@ export interface Alarm extends Pick<GroupReading, 'family' | 'area'> {
   readonly message: string
   /** Only for A9: the pools at which most requests fail, as `service/site`. */
   readonly pools?: readonly string[]
+  readonly failedShare?: number
   /** They have failed for long enough, and no exception applies. */
   readonly isFiring: boolean
   /** They still fail by the latest probes. */
@@ -89,10 +90,12 @@ const NAMED = 3
 export function listProblems(alarms: readonly Alarm[]): readonly FoundProblem[] {
   const firing = alarms.filter(({ isFiring }) => isFiring)
   return [...groupBy(firing, ({ service }) => service)].map(([subject, own]) => {
+    const failedShare = maxOf(own.map((one) => one.failedShare ?? 0))
     return {
       level: 'error',
       subject,
       about: { services: [subject] },
+      ...(failedShare > 0 && { failedShare }),
       message: [...new Set(own.map(({ message }) => message))].slice(0, NAMED).join('; '),
     }
   })

@@ -36,6 +36,7 @@ export function describeShares(
         clients,
         message,
         pools,
+        failedShare: causes.length > 0 ? percent / 100 : 0,
         isFiring: true,
         isFailing: causes.length > 0,
       },

@@ -19,6 +19,8 @@ export interface ServiceStep extends AddressStep {
   readonly previous: EndpointIndex | undefined
   readonly readings: ReadonlyMap<string, ServiceReading>
   readonly clients: Pick<FailingClients, 'hasServed' | 'wasServed' | 'isFiring'>
+  /** Some override forces endpoints down. Answers may then be empty although every probe passes. */
+  readonly hasForcedDown: boolean
   readonly announced: ReadonlySet<string>
   readonly countAnswers: CountAnswers
 }
@@ -89,6 +91,7 @@ export class ServiceMeter {
       this.#decide(previous.configuration.services[service.index]!, previous, now)
     const mayFail =
       addresses.doubtful.size > 0 ||
+      step.hasForcedDown ||
       this.#recalled !== undefined ||
       readings.get(service.name)?.groups.some(({ state }) => state === 'withheld' || state === 'removed')
     if (this.clients.length > 0 ? !isNew : !mayFail) return

@@ -79,6 +79,7 @@ test('two dead machines of three that are forced up fail two thirds, and the pag
   faults = { [A]: dead, [B]: dead }
   await pass(150)
   expect(errors()[0].message).toMatch(/^about 67 % .* \(forced up by alice\).* \(forced up by alice\)$/)
+  expect(errors()[0].failedShare).toBe(0.67)
   const twoThirds = expect.closeTo(2 / 3)
   expect(Object.fromEntries(seen.at(-1).sites)).toEqual({
     fra: { own: twoThirds, caused: twoThirds },
@@ -130,12 +131,12 @@ test('a service that is forced down loses all requests, and pages nobody', async
   expect([seen.at(-1).share, errors()]).toEqual([1, []])
 })
 
-test('a service that is forced down before it has served has no data', async () => {
+test('a service that was forced down before its first results loses all requests too', async () => {
   await open({ before: { [A]: dead, [B]: dead, [IAD]: dead } })
   await override('web', 'down')
   faults = {}
   await pass(40)
-  expect(gauge()).toEqual([])
+  expect(seen.at(-1).share).toBe(1)
 })
 
 test('a whole outage gets no page for its share, not even when it ends', async () => {
@@ -188,6 +189,16 @@ test('a service whose checks stop running has no data, and keeps its error', asy
   fleet.resultOf = () => ({ outcome: 'inconclusive' })
   await pass(330)
   expect([gauge(), errors().length]).toEqual([[], 1])
+})
+
+test('a peer that has counted probes is not taken for one of 0.5.0 when all is well again', async () => {
+  await open()
+  faults = { [A]: dead }
+  await pass(10)
+  faults = {}
+  await pass(40)
+  expect([...server.fleet.replicator.received.values()].map(({ body }) => body.counted)).toEqual([undefined, undefined])
+  expect(server.fleet.voters().at(-1).counted).toEqual({ failed: [], passed: [] })
 })
 
 test('the error outlives a restart', async () => {

@@ -1,4 +1,4 @@
-import { copyTable, type EndpointIndex } from '@windrose/fleet'
+import { copyTable, type EndpointIndex, type Fleet } from '@windrose/fleet'
 import type { Service } from '@windrose/steering'
 import { type Clock, TimeSlice, Value } from '@windrose/system'
 import { listReports, type Watched } from '../reports.ts'
@@ -9,7 +9,7 @@ import type { ServiceShare, ShareStep } from './share-step.ts'
 import { MINUTE_MS } from './share-timer.ts'
 
 export interface SharesOptions extends Pick<ServiceStep, 'readings' | 'clients' | 'isOnTrial' | 'countAnswers'> {
-  readonly fleet: Watched
+  readonly fleet: Watched & Pick<Fleet, 'overrides'>
   readonly clock: Clock
   readonly recalled: RecalledTimers
 }
@@ -75,7 +75,16 @@ export class Shares {
     const { previous, present } = this.#copyTable(fleet.endpointIndex)
     const results = new CountedResults(present, listReports(fleet), isOnTrial)
     const elapsedMs = now - this.#steppedAt
-    const step: ServiceStep = { ...this.#options, results, previous, now, elapsedMs, announced: this.#announced }
+    const hasForcedDown = fleet.overrides.inForce.some(({ action }) => action === 'down')
+    const step: ServiceStep = {
+      ...this.#options,
+      results,
+      previous,
+      now,
+      elapsedMs,
+      hasForcedDown,
+      announced: this.#announced,
+    }
     const [due, changed, slice] = [this.#listDue(results, previous), this.#due, new TimeSlice(clock)]
     this.#due = new Set()
     const shares = new Map<string, ServiceShare | undefined>()
