@@ -8,9 +8,10 @@ import type { Server } from '../../core/server.ts'
 import { type Alarm, describeGroups, listNotes, listProblems } from './describe-alarms.ts'
 import { FailingClients } from './failing-clients.ts'
 import { Readings } from './readings.ts'
-import { describeShares, isFiring } from './share/describe-shares.ts'
+import { describeShares } from './share/describe-shares.ts'
 import type { CountAnswers } from './share/service-meter.ts'
 import type { ShareStep } from './share/share-step.ts'
+import { mayFire } from './share/share-timer.ts'
 import type { Shares } from './share/shares.ts'
 import { startShares } from './share/start-shares.ts'
 
@@ -69,7 +70,7 @@ const SAVE_MS = 5000
 
 function listAlarms({ fleet }: Server, readings: Readings, clients: FailingClients, shares: Shares): readonly Alarm[] {
   const lasting = clients.all.filter(({ timer }) => timer.isFiring || timer.state !== 'passing')
-  const high = [...shares.meters].filter(([, meter]) => meter.clients.some(isFiring))
+  const high = [...shares.meters].filter(([, meter]) => meter.clients.some(({ timer }) => mayFire(timer)))
   if (lasting.length + high.length === 0) return []
   const overrideOf = rankOverrides(
     fleet.overrides.inForce,

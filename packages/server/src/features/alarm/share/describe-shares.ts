@@ -11,6 +11,7 @@ export function describeShares(
   meters: readonly ClientMeter[],
   overrideOf: OverrideOf,
 ): readonly Alarm[] {
+  if (!meters.some(isFiring)) return [describePending(service)]
   const groups = [...groupBy(meters, ({ client }) => clientsOf(client)).values()]
   const served = groups.flatMap((group) => (group.some(isFiring) ? [] : group[0]!.client))
   return groups.flatMap((group): Alarm[] => {
@@ -44,7 +45,22 @@ export function describeShares(
   })
 }
 
-export function isFiring({ timer }: ClientMeter): boolean {
+/** It sends nothing. Without it, this server would forget the page of a quicker one, and send its own. */
+function describePending(service: string): Alarm {
+  const [clients, message] = [service, `requests to ${service} have failed lately`]
+  return {
+    kind: 'requests_failing',
+    service,
+    family: 'ipv4',
+    area: undefined,
+    clients,
+    message,
+    isFiring: false,
+    isFailing: false,
+  }
+}
+
+function isFiring({ timer }: ClientMeter): boolean {
   return timer?.isFiring === true
 }
 

@@ -65,6 +65,12 @@ function endsMs({ chanceMs }: ShareTimer): number {
   return Math.max(3 * MINUTE_MS, Math.min(5 * chanceMs, 30 * MINUTE_MS))
 }
 
+/** Whether this timer fires, or that of another server may. Servers sample at different moments, and can be a minute apart. */
+export function mayFire(timer: ShareTimer | undefined): boolean {
+  if (timer === undefined) return false
+  return timer.isFiring || (timer.calmMs < endsMs(timer) && timer.windows.some(({ highMs }) => highMs > 0))
+}
+
 /** Whether requests have failed too lately to suppose a repair. */
 export function isFailing({ calmMs }: ShareTimer): boolean {
   return calmMs < MINUTE_MS
