@@ -71,3 +71,9 @@ test('a connected server sends a page by its deadline, whatever keeps happening'
   })
   fc.assert(fc.property(anything, (facts) => assert(ask(SINCE + DEADLINE_MS + facts.rank * 30_000, facts).isNews)))
 })
+
+test('a server that has just started sends an end only when the others have had time to report theirs', () => {
+  const change = { kind: 'end', since: 1000 }
+  const sent = [ask(3000, { change }), ask(6000, { change }), ask(3000, { change, isOnlyServer: true })]
+  expect(sent).toEqual([undefined, { isNews: true }, { isNews: true }])
+})

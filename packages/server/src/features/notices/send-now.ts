@@ -74,6 +74,7 @@ export function sendNow(draft: Draft, sender: Sender): Sending | undefined {
   if (change === undefined) return repetition
 
   const turnMs = draft.isMerged || isAboutSender ? 0 : sender.rank * RANK_MS
+  if (change.kind === 'end' && !sender.isOnlyServer && now < HEARD_MS) return repetition
   if (change.kind === 'end') return now >= change.since + turnMs ? { isNews: true } : repetition
 
   // A minority cannot tell a dead site from a broken link. It sends `isolated` instead.
@@ -104,6 +105,8 @@ function whenSure({ kind, isRecalled, removedAt }: Grounds, { contact, recoveryM
 export const DEADLINE_MS = 130_000
 /** Each server waits so long for each one that ranks before it. */
 export const RANK_MS = 30_000
+/** A server often returns with its site. Another one that has not heard it yet sends the same end, and reports that by this time. */
+const HEARD_MS = 6000
 /** The services of a site that dies fail one after the other. This much time lies between the messages about them. */
 const UPDATE_MS = 20_000
 /** Where the clients went is known a moment after a site goes down. */
