@@ -199,8 +199,9 @@ test('clients that always get one dead address are paged for, but not if each ad
   await pass(4)
   await fail(FRA, 30)
   await pass(20)
-  expect(told()).toEqual(['answers_failing down', 'answers_failing up'])
-  expect(notices[0].text).toMatch(/^New: some clients of web get addresses/)
+  // By now a quarter of all requests has failed for three minutes (A9).
+  expect(told()).toEqual(['requests_failing down', 'answers_failing down', 'answers_failing up'])
+  expect(notices[1].text).toMatch(/^New: some clients of web get addresses/)
 })
 
 test('an announcement ends the alarm of a check that is wrong', async () => {

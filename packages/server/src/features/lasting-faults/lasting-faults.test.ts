@@ -161,7 +161,9 @@ test(
     expect(notes('endpoint_stays_down')).toHaveLength(1)
     for (const last of [2, 3, 4]) failing.add(`192.0.2.${last}`)
     await pass(3)
-    expect([...told(), ...notes('endpoint_stays_down')]).toEqual(['answers_failing page down'])
+    // The first dead machine has failed enough requests for a page of A9, which may come first.
+    const others = told().filter((one) => one !== 'requests_failing page down')
+    expect([...others, ...notes('endpoint_stays_down')]).toEqual(['answers_failing page down'])
   },
   SLOW_MS,
 )

@@ -45,6 +45,7 @@ class Prober {
   wholeLists = 0
   revision = 0
   isCut = false
+  counted(): undefined {}
   takeTurn(): void {}
   takeDoubts(): readonly string[] {
     return []
