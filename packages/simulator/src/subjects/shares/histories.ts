@@ -12,7 +12,7 @@ import { Users } from './users.ts'
 /** An `old` agent sends no counted probes, like one of 0.5.0. */
 export type Agents = readonly ('new' | 'old')[]
 
-/** Three vantages, the last of which have these agents instead of servers. The history ends with the repair. */
+/** A fleet with three vantages. Each of `kinds` replaces one server with an agent. The history ends with the repair. */
 export function shareFleet(seed: number, failingMs: number, kinds: Agents = []): History {
   const history = initFleet(seed, FAILS_AT - WARM_MS + failingMs)
   const { layout } = history
