@@ -36,6 +36,7 @@ export const VALUES = [
   [/\.vantage$/, () => SITE_NAMES],
   [/^guarantees\.clients$/, () => ['all', ...AREAS]],
   [/\.within$/, () => ['1000km', '7000km', '11000km']],
+  [/\.nearest\.tolerance$/, () => ['1000km', '7000km', '7000km']],
   [/\.(survives|lost)$/, () => [0, 1, 1, 1, 2]],
   [/\.(load|capacity|capacity\.value)$/, () => [10, 100, 1000]],
   [/\.bias\.\*$/, () => [-90, 50, 99]],

@@ -69,7 +69,7 @@ export function compileConfiguration(
     learnt: learnt?.map,
     databases: opened,
   })
-  const databases = compileDatabases(compilation, opened, { sites, mapSpecs })
+  const databases = compileDatabases(compilation, opened, { sites, services, mapSpecs })
   const { zones, transfers, updates } = compileZones(compilation, services)
   const templates = compileTemplates(compilation, services)
   reportCircles(compilation, services, zones)

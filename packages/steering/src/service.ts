@@ -61,7 +61,8 @@ export interface Pool {
  * - `failover` splits each tier by the listed order: `tiers` holds groups of pool indexes, most preferred first; pools in no
  *   group come last, in file order. `trickle` is the share of answers that come from the next tier that could serve, which shows
  *   that it works.
- * - `nearest` splits each tier into one tier a pool, in the order of the client's class.
+ * - `nearest` splits each tier into one tier a pool, in the order of the client's class. `neighbours` holds groups of two or
+ *   more site indexes: the pools of a group form one tier, which ranks as the nearest of them.
  * - `latency` splits each tier by the round trip from the client's vantage: pools within the tolerance of the best form a tier,
  *   then those within the tolerance of the best remaining one, and so on; pools without data come last, by distance.
  *
@@ -75,7 +76,7 @@ export interface Pool {
 export type Step =
   | { readonly kind: 'geo'; readonly table: number; readonly areas: readonly GeoArea[] }
   | { readonly kind: 'failover'; readonly tiers: readonly (readonly number[])[]; readonly trickle: number }
-  | { readonly kind: 'nearest' }
+  | { readonly kind: 'nearest'; readonly neighbours?: readonly (readonly number[])[] }
   | { readonly kind: 'latency'; readonly tolerance: LatencyTolerance }
   | { readonly kind: DrawKind }
 

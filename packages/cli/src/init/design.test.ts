@@ -150,3 +150,11 @@ test.each([
   const designed = design({ ...BASE, site: [...BASE.site, `sin=${address}`], check: 'https://www.example.com/' })
   expect(printSingleFile(designed).includes('vantages: all')).toBe(isWritten)
 })
+
+test.each([
+  [['fra1=192.0.2.1', 'fra2=192.0.2.2', 'iad=192.0.2.3'], 'policy: { nearest: { tolerance: 50km } }'],
+  [['one@50.04,8.56=192.0.2.1', 'two@50.11,8.74=192.0.2.2'], 'policy: { nearest: { tolerance: 50km } }'],
+  [['fra=192.0.2.1', 'ams=192.0.2.2'], 'policy: nearest\n'],
+])('init writes a tolerance only for sites in one city: %s', (site, policy) => {
+  expect(printSingleFile(design({ ...BASE, site }))).toContain(policy)
+})

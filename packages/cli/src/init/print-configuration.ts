@@ -1,3 +1,5 @@
+import { CITY_KM, NEAREST_CITY } from '@windrose/config'
+import { greatCircleKm } from '@windrose/geo'
 import { isPrivateAddress, readAddress } from '@windrose/ip'
 import { FLEET_FILE } from '../config/pulled-header.ts'
 import type { Design, DesignedServer, DesignedSite } from './design.ts'
@@ -43,6 +45,10 @@ function printSteering({ zone, sites, check }: Design): string {
   const keys = Object.entries(check ?? {}).map(([key, value]) => `${key}: ${scalar(value)}`)
   // A private address may be reachable only from its own site.
   const isPrivate = sites.some(({ addresses }) => addresses.some((one) => isPrivateAddress(readAddress(one)!)))
+  const sharesCity = sites.some(({ at }, i) =>
+    sites.slice(0, i).some((other) => greatCircleKm(at, other.at) <= CITY_KM),
+  )
+  const policy = sharesCity ? `${NEAREST_CITY}   # The sites of one city share their clients.` : 'nearest'
   return [
     `sites:\n${sites.map(printSite).join('\n')}`,
     ...(check === undefined
@@ -55,7 +61,7 @@ function printSteering({ zone, sites, check }: Design): string {
         ]),
     `services:
   web:
-    policy: nearest${check === undefined ? '' : '\n    checks: [web]'}
+    policy: ${policy}${check === undefined ? '' : '\n    checks: [web]'}
     pools:
 ${sites.map(({ name, addresses }) => `      ${scalar(name)}: ${list(addresses)}`).join('\n')}`,
     `zones:

@@ -5,13 +5,12 @@ import {
   type Database,
   defaultDatabase,
   isDefaultDatabase,
-  type MapSpec,
   missingFamilies,
   openDatabase,
 } from '@windrose/geo'
 import { type Compilation, report, reportError, reportUnchecked } from '../compilation.ts'
-import type { Site } from '../configuration.ts'
 import { relativeFile } from '../files/relative-file.ts'
+import { type SitesInUse, warnOfIdleSites } from '../warnings/idle-sites.ts'
 import { warnOfNearSites } from '../warnings/sites.ts'
 import type { DocumentPath } from '../yaml/document-path.ts'
 import { listsSites, reportLines } from './read-network-csv.ts'
@@ -30,12 +29,14 @@ export function openDatabases(compilation: Compilation, updated: string): Databa
 export function compileDatabases(
   compilation: Compilation,
   databases: readonly Database[] | undefined,
-  { sites, mapSpecs }: { readonly sites: readonly Site[]; readonly mapSpecs: readonly MapSpec[] },
+  inUse: SitesInUse,
 ): string[] {
+  const { mapSpecs } = inUse
   // A plan needs some database for its client maps.
   if (databases === undefined) return compilation.isOffServer ? [openIncluded(compilation)?.path ?? []].flat() : []
   if (mapSpecs.some(asksForPlaces)) warnOfMissingFamilies(compilation, databases)
-  if (mapSpecs.some(({ sites: chosen }) => chosen.length > 0)) warnOfNearSites(compilation, sites, databases)
+  if (mapSpecs.some(({ sites: chosen }) => chosen.length > 0))
+    warnOfIdleSites(compilation, inUse, warnOfNearSites(compilation, inUse, databases))
   return databases.map(({ path }) => resolve(path))
 }
 

@@ -1,9 +1,8 @@
 import * as z from 'zod'
-import { integerBetween, nameSchema, serviceReferenceSchema, textSchema } from '../schema/name.ts'
+import { integerBetween, kilometresSchema, nameSchema, serviceReferenceSchema, textSchema } from '../schema/name.ts'
 
 const LOST_MAX = 1000
 const GUARANTEES_MAX = 100
-const DISTANCE = 'expected a distance in kilometres\nfor example 4000km'
 
 const guaranteeSchema = z.strictObject({
   clients: z
@@ -26,10 +25,7 @@ const guaranteeSchema = z.strictObject({
     .describe(
       'Guarantees that the clients get only addresses of these sites. In each guarantee, set exactly one of the keys `served_by`, `within` and `survives`. Default: none.',
     ),
-  within: z
-    .string({ error: DISTANCE })
-    .regex(/^[1-9][0-9]{0,4} ?km$/, { error: DISTANCE })
-    .transform((text) => Number.parseInt(text, 10))
+  within: kilometresSchema('4000km')
     .optional()
     .describe('Guarantees that the clients get only sites within this distance, such as `4000km`. Default: none.'),
   lost: integerBetween(0, LOST_MAX)

@@ -58,3 +58,12 @@ export const switchSchema = z
   .union([z.boolean(), z.enum(['on', 'off'])], { error: 'expected on or off' })
   .transform((value) => value === true || value === 'on')
   .meta({ title: 'switch' })
+
+/** A distance in whole kilometres. `example` is shown with an error. */
+export function kilometresSchema(example: string): z.ZodType<number> {
+  const error = `expected a distance in kilometres\nfor example ${example}`
+  return z
+    .string({ error })
+    .regex(/^[1-9][0-9]{0,4} ?km$/, { error })
+    .transform((text) => Number.parseInt(text, 10))
+}

@@ -2,7 +2,7 @@ import * as z from 'zod'
 import { durationBetween } from './duration.ts'
 import { type Distance, distanceSchema } from './geo.ts'
 import { type GeoStepSettings, geoStepSchema } from './geo-step.ts'
-import { integerBetween, nameSchema } from './name.ts'
+import { integerBetween, kilometresSchema, nameSchema } from './name.ts'
 
 /** One step of a policy, as written in the file. */
 export type StepSettings = StepName | StepOptions
@@ -15,7 +15,11 @@ export interface StepOptions {
   /** Tiers of sites, most preferred first, or that and more. */
   readonly failover?: z.infer<typeof failoverSchema> | undefined
   readonly nearest?:
-    | { readonly bias: Readonly<Record<string, number>>; readonly distance?: Distance | undefined }
+    | {
+        readonly bias: Readonly<Record<string, number>>
+        readonly distance?: Distance | undefined
+        readonly tolerance?: number | undefined
+      }
     | undefined
   readonly latency?: z.infer<typeof latencySchema> | undefined
 }
@@ -107,6 +111,11 @@ const stepOptionsSchema = z
           .prefault({})
           .describe(
             'Makes sites seem nearer or farther away than they are. With `{ fra: 50 }`, the site `fra` seems half as far away. With `{ fra: -50 }`, it seems twice as far away.',
+          ),
+        tolerance: kilometresSchema('50km')
+          .optional()
+          .describe(
+            'Sites that are at most this far from each other, such as `50km`, count as equally near and share their clients. See docs/configuration.md#two-sites-in-one-city. Default: none, so the nearest site gets all of its clients.',
           ),
       })
       .optional()

@@ -1,12 +1,14 @@
 import type { AreaTable, Database } from '@windrose/geo'
 import type { DrawKind, Step } from '@windrose/steering'
 import { type Compilation, reportError } from '../compilation.ts'
+import type { Site } from '../configuration.ts'
 import type { Distance } from '../schema/geo.ts'
 import type { StepOptions, StepSettings } from '../schema/policy.ts'
 import type { DocumentPath } from '../yaml/document-path.ts'
 import { valueAt } from '../yaml/source-document.ts'
 import { compileGeoStep, type NamedArea } from './compile-geo-step.ts'
 import { compileTiers, type NamedPools, poolAt } from './compile-tiers.ts'
+import { findNeighbours } from './find-neighbours.ts'
 
 /** A service's policy: its steps, and the bias of each site for steps that choose the nearest. */
 export interface CompiledPolicy {
@@ -27,6 +29,7 @@ export interface CompiledPolicy {
 interface PolicySource {
   readonly service: string
   readonly pools: NamedPools
+  readonly sites: readonly Site[]
   readonly policy: readonly StepSettings[]
   /** The databases that locate clients; undefined if they could not be opened. */
   readonly databases: readonly Database[] | undefined
@@ -54,7 +57,8 @@ function compileSteps(compilation: Compilation, { source, compiled, policy, path
     const kind = typeof settings === 'string' ? settings : (Object.keys(settings)[0] as keyof StepOptions)
     const position = stepPath(compilation, path, i)
     refuseUseless(compilation, kind, { before, path: position })
-    before = kind
+    // With a tolerance, the next step chooses among neighbours.
+    before = options.nearest?.tolerance === undefined ? kind : undefined
     return compileStep(compilation, kind, { source, options, path: position, compiled })
   })
 }
@@ -90,11 +94,15 @@ function compileStep(
           : compileTiers(compilation, source.pools, { tiers, path: tiersPath(compilation, path) })
       return { kind, tiers: listed, trickle }
     }
-    case 'nearest':
-      if (options.nearest === undefined) return { kind }
-      if (options.nearest.distance) compiled.distances = [...(compiled.distances ?? []), options.nearest.distance]
-      addBias(compilation, options.nearest.bias, { source, compiled, path: [...path, 'nearest', 'bias'] })
-      return { kind }
+    case 'nearest': {
+      const { distance, bias = {}, tolerance } = options.nearest ?? {}
+      if (distance) compiled.distances = [...(compiled.distances ?? []), distance]
+      addBias(compilation, bias, { source, compiled, path: [...path, 'nearest', 'bias'] })
+      if (tolerance === undefined) return { kind }
+      const indexes = source.pools.map(({ siteName }) => source.sites.findIndex(({ name }) => name === siteName))
+      const neighbours = findNeighbours(source.sites, indexes, tolerance)
+      return neighbours.length === 0 ? { kind } : { kind, neighbours }
+    }
     case 'latency': {
       const { tolerance = 10, tolerance_percent = 10 } = options.latency ?? {}
       return { kind, tolerance: { milliseconds: tolerance, percent: tolerance_percent } }

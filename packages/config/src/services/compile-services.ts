@@ -68,7 +68,13 @@ export function compileServices(
       }
       const pools = compilePools(compilation, { name, index, settings: service }, inventory)
       refuseWeightlessFamilies(compilation, [...path, 'pools'], pools)
-      const policy = compilePolicy(compilation, { service: name, pools, policy: service.policy, databases })
+      const policy = compilePolicy(compilation, {
+        service: name,
+        pools,
+        sites: inventory.sites,
+        policy: service.policy,
+        databases,
+      })
       policies.push(policy)
       const whenDown = service.on_all_down
       const isWord = whenDown === 'serve_all' || whenDown === 'nodata' || whenDown === 'servfail'

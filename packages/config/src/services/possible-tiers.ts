@@ -6,8 +6,14 @@ export interface PossibleTier {
   readonly draw: DrawKind
 }
 
-/** The tiers that a policy can make, for any client. `latency` can join any pools, so it splits none here. */
-export function possibleTiers({ pools, steps: policy }: Service): readonly PossibleTier[] {
+/**
+ * The tiers that a policy can make, for any client. `latency` can join any pools, so it splits none here. `onNearest` gets each tier
+ * that a step `nearest` splits, with the neighbours that it keeps together.
+ */
+export function possibleTiers(
+  { pools, steps: policy }: Service,
+  onNearest?: (tier: readonly Pool[], neighbours: readonly Indexes[]) => void,
+): readonly PossibleTier[] {
   const all = pools.flatMap(({ isLastResort }, pool) => (isLastResort ? [] : pool))
   const unlisted = (groups: readonly Indexes[]): Indexes => all.filter((pool) => !groups.flat().includes(pool))
   const found = new Map<string, PossibleTier>()
@@ -18,8 +24,16 @@ export function possibleTiers({ pools, steps: policy }: Service): readonly Possi
         .filter((tier) => tier.length > 0)
     if (step === undefined) {
       for (const tier of tiers) found.set(`${draw} ${tier}`, { pools: tier.map((pool) => pools[pool]!), draw })
-    } else if (step.kind === 'nearest') follow(split(all.map((pool) => [pool])), following, draw)
-    else if (step.kind === 'failover') {
+    } else if (step.kind === 'nearest') {
+      const { neighbours = [] } = step
+      for (const tier of tiers)
+        onNearest?.(
+          tier.map((pool) => pools[pool]!),
+          neighbours,
+        )
+      const joined = neighbours.map((sites) => all.filter((pool) => sites.includes(pools[pool]!.site)))
+      follow(split([...joined, ...unlisted(joined).map((pool) => [pool])]), following, draw)
+    } else if (step.kind === 'failover') {
       follow(split([...step.tiers, ...unlisted(step.tiers).map((pool) => [pool])]), following, draw)
     } else if (step.kind === 'geo') {
       for (const { tiers: listed, fence, steps } of step.areas)

@@ -1,43 +1,51 @@
 import { CELL_KM, type Coordinates, countryAt, countryCoordinates, type Database, greatCircleKm } from '@windrose/geo'
 import { type Compilation, report, reportAtKey } from '../compilation.ts'
 import type { Site } from '../configuration.ts'
+import { kmBetween } from '../services/find-neighbours.ts'
+import { areNeighbours, type SitesInUse } from './idle-sites.ts'
 
-/** Warns of two sites in one country if the geo data cannot tell which of them is nearer to a client. */
+/** Warns of two sites in one country if the geo data cannot tell which of them is nearer to a client. Returns the names of the sites with a warning. */
 export function warnOfNearSites(
   compilation: Compilation,
-  sites: readonly Site[],
+  inUse: SitesInUse,
   databases: readonly Database[],
-): void {
+): ReadonlySet<string> {
+  const { sites } = inUse
+  const warned = new Set<string>()
   // A geofeed places few clients.
   const placing = databases.filter(
     ({ schema, feedProblems }) => schema.precision === 'city' && feedProblems === undefined,
   )
-  const warn = (name: string, message: string, hint: string): void =>
-    reportAtKey(compilation, { severity: 'warning', path: ['sites', name], message, hint })
+  const warn = (site: Site, other: Site, message: string, hint: string): void => {
+    if (areNeighbours(inUse, site, other)) return
+    warned.add(site.name)
+    reportAtKey(compilation, { severity: 'warning', path: ['sites', site.name], message, hint })
+  }
   if (placing.length === 0) {
     // All clients of a country are at one point, so one of its sites is never the nearest.
-    for (const [{ name }, first, country] of sharingCountries(sites, countryOf)) {
+    for (const [site, first, country] of sharingCountries(sites, countryOf)) {
       const message = `is in ${country} like "${first.name}", and the geo data has only countries: it cannot tell which of the two is nearer`
-      warn(name, message, `name a City database in geo.databases, or ${OTHER_POLICY}`)
+      warn(site, first, message, `name a City database in geo.databases, or ${OTHER_POLICY}`)
     }
-    return
+    return warned
   }
   const unplaced = sites.filter(({ name }) => compilation.settings.sites[name]?.at === undefined)
-  for (const [{ name }, first, country] of sharingCountries(unplaced, (site) => site.country)) {
+  for (const [site, first, country] of sharingCountries(unplaced, ({ country }) => country)) {
     const message = `is in ${country} like "${first.name}", and neither has coordinates: both are at the same point`
-    warn(name, message, `give each "at: [latitude, longitude]", or ${OTHER_POLICY}`)
+    warn(site, first, message, `give each "at: [latitude, longitude]", or ${OTHER_POLICY}`)
   }
-  if (!placing.every(({ schema }) => schema.hasCells)) return
+  if (!placing.every(({ schema }) => schema.hasCells)) return warned
   const placed = sites.filter((site) => !unplaced.includes(site))
   for (const [i, site] of placed.entries()) {
     const near = placed.slice(0, i).find((other) => sharesCell(site, other))
     if (near === undefined) continue
     const message = `is ${Math.round(kmBetween(site, near))} km from "${near.name}", and the geo data has cells of ${CELL_KM} km: it cannot tell which of the two is nearer`
-    warn(site.name, message, `name a City database in geo.databases, or ${OTHER_POLICY}`)
+    warn(site, near, message, `name a City database in geo.databases, or ${OTHER_POLICY}`)
   }
+  return warned
 }
 
-const OTHER_POLICY = 'let failover or weighted choose between the two'
+const OTHER_POLICY = 'give "nearest" a tolerance that covers both, or let failover choose between the two'
 
 /** Each site that has the country of an earlier one, with that site and the country. */
 function* sharingCountries(
@@ -54,7 +62,7 @@ function* sharingCountries(
   }
 }
 
-/** Cells end at borders. Sites at the very same point were put there on purpose. */
+/** Cells end at borders. Sites at the very same point get the warning of an idle site. */
 function sharesCell(site: Site, other: Site): boolean {
   const km = kmBetween(site, other)
   return km > 0 && km < CELL_KM / 2 && countryOf(site) === countryOf(other)
@@ -62,11 +70,6 @@ function sharesCell(site: Site, other: Site): boolean {
 
 function countryOf({ country, latitude, longitude }: Site): string | undefined {
   return country ?? (latitude === undefined || longitude === undefined ? undefined : countryAt({ latitude, longitude }))
-}
-
-function kmBetween(site: Site, other: Site): number {
-  const pointOf = ({ latitude = 0, longitude = 0 }: Site) => ({ latitude, longitude })
-  return greatCircleKm(pointOf(site), pointOf(other))
 }
 
 /** Warns of coordinates that are far from the site's country: the longitude came first, or a minus was lost. */

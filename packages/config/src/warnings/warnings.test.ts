@@ -95,7 +95,7 @@ zones:
     `windrose.yaml:3:3: warning: sites.ber: is in DE like "fra", and neither has coordinates: both are at the same point
     ber: { country: DE }
     ^^^
-    give each "at: [latitude, longitude]", or let failover or weighted choose between the two`,
+    give each "at: [latitude, longitude]", or give "nearest" a tolerance that covers both, or let failover choose between the two`,
   ],
   [
     'a rate that is too small for so many endpoints',

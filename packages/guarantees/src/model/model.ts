@@ -66,7 +66,7 @@ export const MODEL: readonly Row[] = [
     keys: {
       geo: 'databases areas distance preferred_sites',
       'sites.*': 'at country',
-      'services.*': 'ecs policy.nearest policy.nearest.distance policy.nearest.bias',
+      'services.*': 'ecs policy.nearest policy.nearest.distance policy.nearest.bias policy.nearest.tolerance',
       server: 'ecs',
     },
     state: { snapshot: 'maps settings' },

@@ -1,3 +1,4 @@
+import type { PoolState } from '../pools/pool-state.ts'
 import type { Step } from '../service.ts'
 import type { StepRule, Tier } from './tier.ts'
 
@@ -8,10 +9,27 @@ import type { StepRule, Tier } from './tier.ts'
  * great-circle, with bias). Sites that the class does not list follow in the configuration's order. A client that could not be
  * placed gets that order alone: it is never placed at 0 degrees, 0 degrees. A site without coordinates is in no class, so it
  * serves only after the listed ones.
+ *
+ * Neighbours share a tier. They are the same for all clients, so they add no class and change no scope. A client in `geo.networks`
+ * keeps the order that is written there.
  */
 export const nearest: StepRule<Extract<Step, { kind: 'nearest' }>> = {
   readsClient: true,
-  split: (tier, _step, { client }) => bySites(tier, client.sites),
+  split(tier, { neighbours }, { client }) {
+    const ordered = bySites(tier, client.sites)
+    return neighbours === undefined || client.rule >= 0 ? ordered : joinNeighbours(ordered, neighbours)
+  },
+}
+
+/** Moves each pool into the tier of its first neighbour. */
+function joinNeighbours(ordered: readonly Tier[], neighbours: readonly (readonly number[])[]): readonly Tier[] {
+  const tiers = new Map<object, PoolState[]>()
+  for (const alone of ordered) {
+    const state = alone[0]!
+    const group = neighbours.find((sites) => sites.includes(state.pool.site)) ?? state
+    tiers.set(group, [...(tiers.get(group) ?? []), state])
+  }
+  return [...tiers.values()].map((tier) => tier.sort((a, b) => a.position - b.position))
 }
 
 /** One tier for each pool, in the order of `sites`; pools at other sites follow in the configuration's order. */

@@ -241,6 +241,15 @@ export function anyService(kinds: readonly Step['kind'][]): fc.Arbitrary<Service
       circumstances: fc.record({
         trickle: fc.constantFrom(0, 0, 0.05, 0.5),
         fence: fc.boolean(),
+        neighbours: fc.constantFrom<StepWords['neighbours']>(
+          undefined,
+          undefined,
+          [[0, 1]],
+          [
+            [0, 2, 4],
+            [1, 3],
+          ],
+        ),
         own: fc.constantFrom<readonly SimpleKind[]>([], [], ['nearest', 'consistent'], ['latency'], ['all']),
       }),
       capacity: fc.boolean(),
@@ -296,6 +305,7 @@ interface StepWords {
   readonly pools: number
   readonly trickle: number
   readonly fence: boolean
+  readonly neighbours: readonly (readonly number[])[] | undefined
   /** The steps of the area that has its own. */
   readonly own: readonly SimpleKind[]
 }
@@ -307,7 +317,7 @@ type SimpleKind = Exclude<Step['kind'], 'geo' | 'failover'>
  * steps.
  */
 function stepOf(kind: Step['kind'], words: StepWords): Step {
-  const { groups, pools, trickle, fence, own } = words
+  const { groups, pools, trickle, fence, neighbours, own } = words
   const tiers = groupPools(groups, pools)
   switch (kind) {
     case 'failover':
@@ -321,6 +331,8 @@ function stepOf(kind: Step['kind'], words: StepWords): Step {
       }))
       return { kind, table: 0, areas }
     }
+    case 'nearest':
+      return { kind, ...(neighbours && { neighbours }) }
     case 'latency':
       return { kind, tolerance: { milliseconds: 5, percent: 10 } }
     default:

@@ -77,7 +77,9 @@ function separatesSites({ steps, pools }: Service): boolean {
   // An area with its own steps skips those of the service.
   if (allSteps(steps).length > steps.length) return false
   return steps.some(
-    (step) => step.kind === 'nearest' || (step.kind === 'failover' && step.tiers.length === pools.length),
+    (step) =>
+      (step.kind === 'nearest' && step.neighbours === undefined) ||
+      (step.kind === 'failover' && step.tiers.length === pools.length),
   )
 }
 
