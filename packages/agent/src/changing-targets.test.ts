@@ -2,6 +2,7 @@ import { CHECK_DEFAULTS, makeProbeTarget, TargetState } from '@windrose/health'
 import { realClock } from '@windrose/system'
 import { Reporter } from './reporter.ts'
 import { Scheduler } from './schedule/scheduler.ts'
+import { Scores } from './scores.ts'
 
 const check = { ...CHECK_DEFAULTS, name: 'c', type: 'tcp', port: 80, intervalMs: 60_000, timeoutMs: 1000, fall: 1 }
 const [a, b, c] = ['192.0.2.1', '192.0.2.2', '192.0.2.3'].map((address) => makeProbeTarget(address, 'ipv4', check))
@@ -12,6 +13,7 @@ test('a target that is added later is probed at once, and one that is gone never
   jest.useFakeTimers()
   const probed: string[] = []
   const scheduler = new Scheduler({
+    scores: new Scores(realClock),
     clock: realClock,
     ...{ agent: 'a', random: () => 0, maxRunning: 9, isCongested: () => false, isInTransition: () => false },
     probe: async ({ address }) => ({ outcome: 'success', reason: `${probed.push(address)}`, durationMs: 1 }),

@@ -1,6 +1,8 @@
 import {
   COUNTED_MAX,
   type CountedProbes,
+  EARLY_MAX,
+  type EarlyScores,
   StateRow,
   type TargetDetail,
   type TargetIds,
@@ -14,6 +16,8 @@ export interface Observation {
   readonly detail: TargetDetail | undefined
   /** How its counted probe has ended. Undefined for a target that simply passes, or has no state. */
   readonly counted?: keyof CountedProbes | undefined
+  /** Its entry in `EarlyScores`. */
+  readonly early?: number | undefined
 }
 
 /** What a prober sees of its targets, by id. */
@@ -22,6 +26,8 @@ export class Observations {
   readonly #unreliable = new Set<string>()
   readonly #troubled = new Map<string, Observation>()
   #counted: CountedProbes | undefined
+  readonly #earlyById = new Map<string, number>()
+  #early: EarlyScores | undefined
   #isCut = false
   #revision = 0
   readonly #row = new StateRow((id) => this.#byId.get(id)?.state ?? TargetState.none)
@@ -71,6 +77,7 @@ export class Observations {
     if (observation.counted === undefined) this.#troubled.delete(id)
     else this.#troubled.set(id, observation)
     this.#counted = undefined
+    this.#setEarly(id, observation.early)
     this.#revision++
   }
 
@@ -79,6 +86,7 @@ export class Observations {
     for (const id of this.#byId.keys()) this.#byId.set(id, NO_OBSERVATION)
     this.#unreliable.clear()
     this.#troubled.clear()
+    this.#earlyById.clear()
     this.#row.touchAll()
     this.#revision++
   }
@@ -106,7 +114,22 @@ export class Observations {
     return lists
   }
 
+  /** Undefined while all is well. Verdicts come first, if the list has no room for all. */
+  early(): EarlyScores | undefined {
+    if (this.#earlyById.size === 0) return undefined
+    this.#early ??= Object.fromEntries([...this.#earlyById].sort(([, a], [, b]) => b - a).slice(0, EARLY_MAX))
+    return this.#early
+  }
+
+  #setEarly(id: string, early: number | undefined): void {
+    if (this.#earlyById.get(id) === early) return
+    if (early === undefined) this.#earlyById.delete(id)
+    else this.#earlyById.set(id, early)
+    this.#early = undefined
+  }
+
   #delete(id: string): void {
+    this.#setEarly(id, undefined)
     if (this.#troubled.delete(id)) this.#counted = undefined
     this.#byId.delete(id)
     this.#unreliable.delete(id)

@@ -1,8 +1,8 @@
 import {
-  addToScore,
   type Check,
   type CountedProbes,
-  type FailureScore,
+  type EarlyScores,
+  earlyScoreOf,
   findPredecessors,
   fromPublishedTarget,
   type ProbeResult,
@@ -29,6 +29,7 @@ import { type DurationCounts, DurationHistogram } from './schedule/duration-hist
 import { discountPause, LostTime } from './schedule/lost-time.ts'
 import { Scheduler, type SchedulerStats } from './schedule/scheduler.ts'
 import type { Turn } from './schedule/turns.ts'
+import { Scores, type ScoresMemory } from './scores.ts'
 
 /** Probes targets until it is stopped, and keeps what this agent sees of them. */
 export interface Prober {
@@ -59,6 +60,8 @@ export interface Prober {
   unreliable(): readonly string[]
   /** The counted probes that the states do not show. `onStateChange` announces them. */
   counted(): CountedProbes | undefined
+  /** What quick samples have found; undefined if nothing. `onStateChange` announces it. */
+  early(): EarlyScores | undefined
   /** Grows when the result of `states`, `detail` or `isCut` changes. */
   readonly revision: number
   /** State for the next start, as plain JSON; undefined if there is none yet. */
@@ -68,10 +71,7 @@ export interface Prober {
   stop(): Promise<void>
 }
 
-export interface ProberMemory extends ReporterMemory {
-  /** By the id of the target. Clean targets have none. */
-  readonly scores?: Readonly<Record<string, FailureScore>> | undefined
-}
+export interface ProberMemory extends ReporterMemory, ScoresMemory {}
 
 export interface ProberOptions {
   /**
@@ -131,7 +131,7 @@ export function startProber(
   const counters = new CounterRates()
   const handshakes = new HandshakeGate()
   const details = new Map<string, DetailState>()
-  const scores = new Map(Object.entries(options.memory?.scores ?? {}))
+  const scores = new Scores(clock, options.memory)
   const failures = new CountedFailures(clock, (id) => show(targets.get(id)!))
   const durations = new Map<Check['type'], DurationHistogram>()
   const localFiles = openCheckFiles(localDir)
@@ -160,9 +160,10 @@ export function startProber(
     if (before === undefined) return
     const hasFailed = failures.has(id) || known?.results.success === undefined
     const counted = check.isAuxiliary ? undefined : countedAs(state, hasFailed)
-    const isNews = before.state !== state || before.counted !== counted
+    const early = earlyScoreOf(scores.get(id))
+    const isNews = before.state !== state || before.counted !== counted || before.early !== early
     if (!isNews && before.detail === updated?.reported) return
-    const observation = { state, detail: updated?.reported, counted }
+    const observation = { state, detail: updated?.reported, counted, early }
     observations.set(id, observation)
     onObservation?.(id, observation)
     // The first answers of a server wait for the first results.
@@ -178,7 +179,7 @@ export function startProber(
 
   const forget = (id: string): void => {
     details.delete(id)
-    scores.delete(id)
+    scores.forget(id)
     failures.forget(id)
   }
 
@@ -230,21 +231,18 @@ export function startProber(
       doubts.push(id)
       onStateChange()
     },
-    probe: async (target, signal, hooks) => {
+    probe: async (target, signal, hooks, pace) => {
       const [lostBefore, busyBefore, previous] = [lost.ms, lost.busyMs, details.get(target.id)?.latest]
       const result = await host.probe(target, surroundings, signal, hooks)
       const counted = discountPause(result, lost.ms - lostBefore, target.check, previous, lost.busyMs - busyBefore)
+      if (pace === 'quick') return counted
       const { downAfterMs, intervalMs } = target.check
       return counters.convert(target.id, counted, clock.monotonicMs(), downAfterMs === undefined ? 0 : intervalMs / 2)
     },
     lostMs: () => lost.ms,
-    onSample: (target, sample) => {
-      const before = scores.get(target.id)
-      const score = addToScore(before, sample)
-      if (score === before) return
-      if (score === undefined) scores.delete(target.id)
-      else scores.set(target.id, score)
-      show(target)
+    scores,
+    onSample: (target, sample, pace) => {
+      if (scores.add(target.id, sample, pace)) show(target)
     },
     onCounted: ({ id }, hasFailed, durationMs) => failures.take(id, hasFailed, durationMs),
     onResult: (target, result) => {
@@ -266,7 +264,7 @@ export function startProber(
       const ofEndpoints = probed.filter(isOfEndpoint)
       for (const [id, earlier] of findPredecessors([...targets.values()], ofEndpoints)) {
         reporter.inherit(id, earlier)
-        if (scores.has(earlier)) scores.set(id, scores.get(earlier)!)
+        scores.inherit(id, earlier)
         if (details.has(earlier)) details.set(id, structuredClone(details.get(earlier)!))
       }
       targets = new Map(probed.map((target) => [target.id, target]))
@@ -308,10 +306,8 @@ export function startProber(
     detail: (id) => observations.get(id)?.detail,
     unreliable: () => observations.unreliable(),
     counted: () => observations.counted(),
-    memory: () => {
-      const scored = [...scores].filter(([id]) => targets.has(id))
-      return { ...reporter.memory(), ...(scored.length > 0 && { scores: Object.fromEntries(scored) }) }
-    },
+    early: () => observations.early(),
+    memory: () => ({ ...reporter.memory(), ...scores.memory(targets) }),
     stats: () => ({
       ...scheduler.stats,
       isCut: reporter.isCut,

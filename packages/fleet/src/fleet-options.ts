@@ -74,4 +74,4 @@ export type FleetProber = Pick<
   'setTargets' | 'states' | 'detail' | 'unreliable' | 'isCut' | 'revision' | 'memory' | 'stop' | 'stats'
 > &
   DoubtingProber &
-  Partial<Pick<Prober, 'changeTargets' | 'doubtClock' | 'counted'>>
+  Partial<Pick<Prober, 'changeTargets' | 'doubtClock' | 'counted' | 'early'>>

@@ -4,13 +4,20 @@
  */
 export interface FailureScore {
   readonly points: number
-  /** The points have reached UNRELIABLE. This lasts until they are used up. */
+  /** The points have reached UNRELIABLE by regular samples. This lasts until they are used up. */
   readonly isUnreliable: boolean
   /** The counts since the target was clean. Old probes weigh less. */
   readonly probes: number
   readonly failures: number
   /** The percentage that had failed when the points last rose, and at least 1. So it still describes the trouble after a repair. */
   readonly percent: number
+  /** Quick samples have had a part in the points. */
+  readonly isQuick?: true | undefined
+  /**
+   * Present from an early verdict on: the percentage at which quick samples reached UNRELIABLE. A burst does that too, and so does a
+   * rate limit. So the points go back to UNCONFIRMED, and regular samples then either confirm the verdict or use them up.
+   */
+  readonly earlyPercent?: number | undefined
 }
 
 /**
@@ -19,21 +26,49 @@ export interface FailureScore {
  */
 export type Sample = 'passed' | 'stalled' | 'failed'
 
-const POINTS: Readonly<Record<Sample, number>> = { passed: -8, stalled: 60, failed: 100 }
+/** Whether a sample is one of the schedule, or an extra one while its target is in doubt. */
+export type Pace = 'regular' | 'quick'
+
+/** Quick samples are many, so chance and one short trouble must spoil more of them. */
+const POINTS: Readonly<Record<Pace, Readonly<Record<Sample, number>>>> = {
+  regular: { passed: -8, stalled: 60, failed: 100 },
+  quick: { passed: -8, stalled: 48, failed: 80 },
+}
 const UNRELIABLE = 300
+const UNCONFIRMED = 120
 const POINTS_MAX = 350
 /** The counts reach back about fifty probes. */
 const KEPT = 0.98
 
 /** After this many successes in a row, any target is clean. */
-export const PROBES_TO_CLEAN: number = Math.ceil(POINTS_MAX / -POINTS.passed)
+export const PROBES_TO_CLEAN: number = Math.ceil(POINTS_MAX / -POINTS.regular.passed)
 
-export function addToScore(score: FailureScore | undefined, sample: Sample): FailureScore | undefined {
-  const points = Math.min(POINTS_MAX, (score?.points ?? 0) + POINTS[sample])
+/** Returns undefined if the target is clean. After a verdict, quick samples that were still running change nothing. */
+export function addToScore(
+  score: FailureScore | undefined,
+  sample: Sample,
+  pace: Pace = 'regular',
+): FailureScore | undefined {
+  if (pace === 'quick' && hasVerdict(score)) return score
+  const points = Math.min(POINTS_MAX, (score?.points ?? 0) + POINTS[pace][sample])
   if (points <= 0) return undefined
+  const quick = pace === 'quick' && ({ isQuick: true } as const)
   // No score begins with a success, so counting its first probe would overstate the share.
-  if (score === undefined) return { points, isUnreliable: false, probes: 0, failures: 0, percent: 1 }
+  if (score === undefined) return { points, isUnreliable: false, probes: 0, failures: 0, percent: 1, ...quick }
   const [probes, failures] = [score.probes * KEPT + 1, score.failures * KEPT + Number(sample === 'failed')]
   const percent = sample === 'passed' ? score.percent : Math.max(1, Math.ceil((100 * failures) / probes))
-  return { points, isUnreliable: score.isUnreliable || points >= UNRELIABLE, probes, failures, percent }
+  const added = { ...score, points, probes, failures, percent, ...quick }
+  if (points < UNRELIABLE) return added
+  const isEarly = added.isQuick === true && !hasVerdict(score)
+  return isEarly ? { ...added, points: UNCONFIRMED, earlyPercent: percent } : { ...added, isUnreliable: true }
+}
+
+/** Whether the prober finds the target unreliable, early or for certain. */
+export function hasVerdict(score: FailureScore | undefined): boolean {
+  return score !== undefined && (score.isUnreliable || score.earlyPercent !== undefined)
+}
+
+/** Whether the score is more than one stray failure explains. */
+export function isSuspect(score: FailureScore | undefined): boolean {
+  return score !== undefined && score.points > POINTS.regular.failed
 }

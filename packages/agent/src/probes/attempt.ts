@@ -14,6 +14,8 @@ export class Attempt {
   waitingFor = 'no connection'
   /** While the agent's resolver is asked and may itself be silent, a passed deadline reveals nothing about the target. */
   isResolving = false
+  /** The target has asked for fewer requests. */
+  isRateLimited = false
   readonly timeoutMs: number
   #settle: (result: ProbeResult) => void = () => undefined
   #over = false
@@ -154,7 +156,8 @@ export class Attempt {
     for (const release of this.#onEnd.splice(0)) release()
     const exchange = this.#exchangeFrom !== undefined && { exchangeMs: durationMs - this.#exchangeFrom }
     const wait = outcome === 'failure' && waitedMs > 0 && { waitedMs }
-    this.#settle({ outcome, reason, degraded, durationMs, ...exchange, ...wait, ...more })
+    const limit = this.isRateLimited && ({ isRateLimited: true } as const)
+    this.#settle({ outcome, reason, degraded, durationMs, ...exchange, ...wait, ...limit, ...more })
   }
 }
 

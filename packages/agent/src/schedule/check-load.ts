@@ -32,6 +32,11 @@ export class CheckLoad {
     return this.#allowance < 1 ? 'max_rate' : undefined
   }
 
+  /** Whether the limits are so far from reached that one more probe makes no other wait. Call `refuse` first. */
+  hasSpareRoom({ maxConcurrent = Number.POSITIVE_INFINITY, maxRate = 0 }: Check): boolean {
+    return this.#running + 1 <= maxConcurrent / 4 && this.#allowance >= Math.max(2, maxRate)
+  }
+
   begin({ type }: Check): void {
     this.#type = type
     this.#running++

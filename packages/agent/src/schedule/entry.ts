@@ -26,6 +26,8 @@ export interface Entry {
   abort: ProbeAbort | undefined
   /** The slot of its last counted probe. Undefined if that has proved nothing, so that the next probe counts. */
   countedSlot: number | undefined
+  /** So many of its next scheduled probes leave a kept connection, because a quick sample has failed on a new one. */
+  newConnections: number
   /** A sample and a counted probe run to their end, unless the target is removed. */
   readonly sampler: Sampler
   readonly removed: ProbeAbort

@@ -12,6 +12,11 @@ export class OwnerCounts {
     return this.#total
   }
 
+  /** The number of owners that have some. */
+  get size(): number {
+    return this.#counts.size
+  }
+
   /** Whether more than one owner has some. */
   get isShared(): boolean {
     return this.#counts.size > 1

@@ -1,5 +1,6 @@
 import { CHECK_DEFAULTS, type Check, makeProbeTarget, type ProbeTarget } from '@windrose/health'
 import { realClock } from '@windrose/system'
+import { Scores } from '../scores.ts'
 import { Scheduler } from './scheduler.ts'
 
 let scheduler: Scheduler
@@ -7,6 +8,7 @@ let scheduler: Scheduler
 beforeEach(() => {
   jest.useFakeTimers({ now: 0 })
   scheduler = new Scheduler({
+    scores: new Scores(realClock),
     clock: realClock,
     agent: 'eu-1',
     random: () => 0.5,

@@ -1,4 +1,4 @@
-import { type Check, type ProbeResult, type ProbeTarget, type Sample, usesTls } from '@windrose/health'
+import { type Check, type Pace, type ProbeResult, type ProbeTarget, type Sample, usesTls } from '@windrose/health'
 import type { Timing } from '@windrose/system'
 import { ProbeAbort, type ProbeSignal } from '../probes/probe-signal.ts'
 import type { ProbeHooks, Reuse } from '../probes/probing.ts'
@@ -13,10 +13,10 @@ import { type Lane, StartQueue } from './start-queue.ts'
 export interface RunnerOptions {
   readonly clock: Timing
   /** Never rejects, and ends soon after the signal aborts. */
-  readonly probe: (target: ProbeTarget, signal: ProbeSignal, hooks: ProbeHooks) => Promise<ProbeResult>
+  readonly probe: (target: ProbeTarget, signal: ProbeSignal, hooks: ProbeHooks, pace?: Pace) => Promise<ProbeResult>
   readonly onResult: (target: ProbeTarget, result: ProbeResult) => void
   /** Called for the probes that a `Sampler` picks, also if another probe has overtaken them. */
-  readonly onSample?: (target: ProbeTarget, sample: Sample) => void
+  readonly onSample?: (target: ProbeTarget, sample: Sample, pace: Pace) => void
   /** The same for the counted probes: the first one in each interval, whatever came before. */
   readonly onCounted?: (target: ProbeTarget, hasFailed: boolean, durationMs: number) => void
   /** The milliseconds for which this process could not run so far. */
@@ -165,12 +165,34 @@ export class ProbeRunner {
     return this.loadOf(check).refuse(check, this.#options.clock.monotonicMs())
   }
 
+  /** Whether a quick sample would take nothing from the probes that find a dead target. */
+  hasSpareRoom(entry: Entry): boolean {
+    const { check, owner } = entry.target
+    if (this.#doubts.isCrowded || this.#options.isCongested(owner) || this.#queue.hasWaiting(owner)) return false
+    return this.refuse(entry, true) === undefined && this.loadOf(check).hasSpareRoom(check)
+  }
+
+  /** Takes a quick sample, on a connection of its own. Ask `hasSpareRoom` first. */
+  async sampleQuickly(entry: Entry): Promise<ProbeResult> {
+    const { target } = entry
+    const load = this.#occupy(target)
+    const { result, connectMs } = await this.#probeTimed(entry, {}, 'quick')
+    this.#release(target, load, entry.removed.aborted ? undefined : result)
+    const sample = entry.removed.aborted ? undefined : entry.sampler.takeQuick(result, connectMs)
+    // The regular probes must confirm this failure, and an old connection may not show it.
+    if (sample !== undefined && sample !== 'passed') entry.newConnections = CONFIRMING_PROBES
+    if (sample !== undefined) this.#options.onSample?.(entry.target, sample, 'quick')
+    this.#admit(load)
+    return result
+  }
+
   /** Ask `refuse` first. */
   async start(entry: Entry, isExtra: boolean): Promise<void> {
     const { target } = entry
     entry.abort ??= new ProbeAbort()
     const signal = entry.abort
-    const load = this.loadOf(target.check)
+    if (!isExtra && entry.newConnections > 0 && this.hasSpareRoom(entry)) this.#connections.close(target.id)
+    if (!isExtra && entry.newConnections > 0) entry.newConnections--
     const watch = this.#doubts.watch(target.id, this.#connections.hasIdle(target))
     entry.startedAt = this.#options.clock.monotonicMs()
     const isSample = !isExtra && entry.sampler.isDue(target.check, entry.startedAt)
@@ -189,16 +211,13 @@ export class ProbeRunner {
       entry.refusals = 0
     }
     entry.running++
-    this.#running.add(target.owner, 1)
-    load.begin(target.check)
+    const load = this.#occupy(target)
     const ended = await (target.check.keepConnectionMs === undefined
       ? run()
       : this.#connections.probe(target, signal, run))
     const result = signal.aborted ? undefined : ended
     entry.running--
-    this.#running.add(target.owner, -1)
-    load.end(result)
-    this.#forgetIfUnused(load)
+    this.#release(target, load, result)
     this.#connections.closeInTurn(this.#queue.isBehind || this.#doubts.isCrowded)
     if (!isExtra) entry.isRunning = false
     // One pause of this process spoils all probes that overlap, and must count as one inconclusive result.
@@ -209,18 +228,34 @@ export class ProbeRunner {
     // The others could only repeat this result, each with a handshake.
     if (result?.outcome === 'success') this.#abort(entry)
     this.#onEnd(entry, isExtra, ended === undefined && !signal.aborted)
+    this.#admit(load)
+  }
+
+  #occupy({ owner, check }: ProbeTarget): CheckLoad {
+    const load = this.loadOf(check)
+    this.#running.add(owner, 1)
+    load.begin(check)
+    return load
+  }
+
+  #release({ owner }: ProbeTarget, load: CheckLoad, result: ProbeResult | undefined): void {
+    this.#running.add(owner, -1)
+    load.end(result)
+    this.#forgetIfUnused(load)
+  }
+
+  #admit(load: CheckLoad): void {
     this.#limits.get(load)?.admit()
     this.#queue.admit()
   }
 
-  /** A sample or counted probe that a follow-up overtakes may be about to time out. So it goes on, but changes no state. */
-  async #runToEnd(
+  /** Runs a probe that only the removal of its target ends. `connectMs` is the time that this process ran until it had connected. */
+  async #probeTimed(
     entry: Entry,
-    overtaken: ProbeSignal,
     hooks: ProbeHooks,
-    { isSample, isCounted }: Purpose,
-  ): Promise<ProbeResult> {
-    const { clock, probe, onSample, onCounted, lostMs } = this.#options
+    pace: Pace,
+  ): Promise<{ readonly result: ProbeResult; readonly connectMs: number | undefined }> {
+    const { clock, probe, lostMs } = this.#options
     const { family, connectTo } = entry.target
     const ranMs = (): number => clock.monotonicMs() - (lostMs?.() ?? 0)
     const startedAt = ranMs()
@@ -230,12 +265,24 @@ export class ProbeRunner {
       if (family !== 'name' || connectTo !== undefined) connectMs ??= Math.max(0, ranMs() - startedAt)
       hooks.onConnect?.()
     }
-    const result = await probe(entry.target, entry.removed, { onConnect, reuse: hooks.reuse })
+    const result = await probe(entry.target, entry.removed, { onConnect, reuse: hooks.reuse }, pace)
+    return { result, connectMs }
+  }
+
+  /** A sample or counted probe that a follow-up overtakes may be about to time out. So it goes on, but changes no state. */
+  async #runToEnd(
+    entry: Entry,
+    overtaken: ProbeSignal,
+    hooks: ProbeHooks,
+    { isSample, isCounted }: Purpose,
+  ): Promise<ProbeResult> {
+    const { clock, onSample, onCounted } = this.#options
+    const { result, connectMs } = await this.#probeTimed(entry, hooks, 'regular')
     const { idle, left } = hooks.reuse ?? {}
     const kept = idle === undefined ? 'none' : left === undefined ? 'lost' : 'open'
     const course = { kept, isOvertaken: overtaken.aborted, isOnlyCounted: !isSample, connectMs } as const
     const sample = entry.removed.aborted ? undefined : entry.sampler.take(result, course, clock.monotonicMs())
-    if (sample !== undefined && isSample) onSample?.(entry.target, sample)
+    if (sample !== undefined && isSample) onSample?.(entry.target, sample, 'regular')
     if (sample !== undefined && isCounted) onCounted?.(entry.target, sample === 'failed', result.durationMs)
     else if (isCounted) entry.countedSlot = undefined
     return overtaken.aborted ? { ...result, outcome: 'inconclusive' } : result
@@ -261,6 +308,8 @@ export class ProbeRunner {
 
 /** Kept connections leave a quarter of the descriptors to running probes, and at least so many. */
 const RUNNING_MIN = 1000
+/** As many as decide on an early verdict, most of the time. */
+const CONFIRMING_PROBES = 15
 /** Extra probes leave the rest of the room to those of the schedule. */
 const EXTRA_SHARE = 3 / 4
 /** Probes that hang keep their descriptors for seconds. So an owner takes only this share of the room that the others leave. */

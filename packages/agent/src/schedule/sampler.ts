@@ -11,10 +11,34 @@ export class Sampler {
   /** The last sample on a kept connection got a response, so no firewall drops the connections while they are idle. */
   #survivesIdle = false
   #fastestConnectMs = Number.POSITIVE_INFINITY
+  #fastestMs: number | undefined
+  /** The quick samples that have failed since the last success. */
+  #quickFailures = 0
 
-  /** Call it with the result of any probe. */
-  see({ outcome }: ProbeResult): void {
+  /** Whether the last probe that changes the target's state has passed. */
+  get isPassing(): boolean {
+    return this.#isPassing
+  }
+
+  /** The duration of the fastest probe that has passed; 0 before the first. */
+  get fastestMs(): number {
+    return this.#fastestMs ?? 0
+  }
+
+  /** Call it with the result of any probe but a quick sample. */
+  see({ outcome, durationMs }: ProbeResult): void {
     if (outcome !== 'inconclusive') this.#isPassing = outcome === 'success'
+    if (outcome !== 'success') return
+    this.#fastestMs = Math.min(this.#fastestMs ?? durationMs, durationMs)
+    this.#quickFailures = 0
+  }
+
+  /** How a quick sample counts. No follow-up tells bad luck from an outage here, so only the first failures of a run count. */
+  takeQuick(result: ProbeResult, connectMs: number | undefined): Sample | undefined {
+    if (result.outcome === 'inconclusive' || result.isRateLimited) return undefined
+    this.#quickFailures = result.outcome === 'success' ? 0 : this.#quickFailures + 1
+    if (result.outcome === 'success') return this.#gradeSuccess(connectMs)
+    return this.#isPassing && this.#quickFailures <= RUN_MAX ? 'failed' : undefined
   }
 
   /** Whether a scheduled probe that begins now is a sample. */
@@ -34,7 +58,10 @@ export class Sampler {
     if (kept !== 'none') this.#survivesIdle = !isLost
     if (isStale && !isOvertaken) return undefined
     if (!course.isOnlyCounted) this.#sampledAt = now - durationMs
-    if (outcome === 'failure' && !isStale) return 'failed'
+    return outcome === 'failure' && !isStale ? 'failed' : this.#gradeSuccess(connectMs)
+  }
+
+  #gradeSuccess(connectMs: number | undefined): Sample {
     if (connectMs === undefined) return 'passed'
     this.#fastestConnectMs = Math.min(this.#fastestConnectMs, connectMs)
     return connectMs - this.#fastestConnectMs >= RETRANSMISSION_MS ? 'stalled' : 'passed'
@@ -53,3 +80,5 @@ interface Course {
 
 /** TCP repeats a lost SYN after a second (RFC 6298 section 2.1). The rest allows for short delays of this process. */
 const RETRANSMISSION_MS = 750
+/** With the failure of a regular sample, these stay below a verdict. */
+const RUN_MAX = 2

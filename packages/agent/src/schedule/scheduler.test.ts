@@ -1,5 +1,6 @@
 import { CHECK_DEFAULTS, type Check, makeProbeTarget, type ProbeResult, type ProbeTarget } from '@windrose/health'
 import { realClock } from '@windrose/system'
+import { Scores } from '../scores.ts'
 import { Scheduler, type SchedulerOptions } from './scheduler.ts'
 
 const INTERVAL_MS = 10_000
@@ -26,6 +27,7 @@ function start(durationMs: number, change: Partial<SchedulerOptions> = {}) {
   const aborted: string[] = []
   const results: string[] = []
   const scheduler = new Scheduler({
+    scores: new Scores(realClock),
     clock: realClock,
     agent: 'eu-1',
     random: () => 0.5,

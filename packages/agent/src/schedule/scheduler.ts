@@ -5,6 +5,7 @@ import type { CheckStats, ProbeCounts, SkipReason } from './check-load.ts'
 import { Doubts, type DoubtsOptions } from './doubts.ts'
 import { type Entry, slotFrom } from './entry.ts'
 import { ProbeRunner, type RunnerOptions } from './probe-runner.ts'
+import { type QuickOptions, QuickSamples } from './quick-samples.ts'
 import { type Behind, RealIntervals } from './real-intervals.ts'
 import { Sampler } from './sampler.ts'
 import { fractionOf, type Turn, Turns } from './turns.ts'
@@ -18,6 +19,7 @@ import { fractionOf, type Turn, Turns } from './turns.ts'
  *             agents that were started together do not probe together, and delays do not add up. Each start is delayed by a
  *             random part of the jitter. With `down_after`, `Turns` sets the offset, and `Doubts` adds probes
  *   faster    at the check's fast interval, if it has one, while the latest results contradict the target's verdict
+ *   quick     `QuickSamples` adds probes that only count for the score, while that is in doubt
  *   skipped   if the target's last probe is still running, too many probes are running, or the check has reached its limit.
  *             The next probe gives the same information
  *
@@ -38,6 +40,7 @@ export class Scheduler {
   readonly #intervals: RealIntervals
   readonly #turns = new Turns()
   readonly #doubts: Doubts
+  readonly #quick: QuickSamples
 
   constructor(options: SchedulerOptions) {
     this.#options = options
@@ -47,7 +50,21 @@ export class Scheduler {
       probeNow: (id, mustConnect) => this.#runner.enqueueExtra(this.#entries.get(id)!, mustConnect),
     })
     this.#origin = this.#now()
-    this.#runner = new ProbeRunner(options, this.#doubts, this.#onEnd)
+    this.#quick = new QuickSamples({
+      ...options,
+      hasSpareRoom: (entry) => this.#runner.hasSpareRoom(entry),
+      start: async (entry) => this.#quick.seeResult(entry.target, await this.#runner.sampleQuickly(entry)),
+      onSuspicion: (id) => options.onDoubt(`${SUSPICION}${id}`),
+    })
+    const onResult: RunnerOptions['onResult'] = (target, result) => {
+      this.#quick.seeResult(target, result)
+      options.onResult(target, result)
+    }
+    const onSample: RunnerOptions['onSample'] = (target, sample, pace) => {
+      if (pace === 'regular') this.#quick.see(this.#entries.get(target.id)!, sample)
+      options.onSample?.(target, sample, pace)
+    }
+    this.#runner = new ProbeRunner({ ...options, onResult, onSample }, this.#doubts, this.#onEnd)
     this.#intervals = new RealIntervals(this.#origin)
   }
 
@@ -76,7 +93,11 @@ export class Scheduler {
 
   /** Looks at targets that another place doubts. */
   hearDoubts(ids: readonly string[]): void {
-    for (const id of ids) this.#doubts.hear(id)
+    for (const id of ids) {
+      const suspected = id.startsWith(SUSPICION) ? this.#entries.get(id.slice(SUSPICION.length)) : undefined
+      if (suspected === undefined) this.#doubts.hear(id)
+      else this.#quick.hear(suspected)
+    }
   }
 
   /** Stops all timers and running probes. Their results are dropped. */
@@ -121,6 +142,7 @@ export class Scheduler {
       running: 0,
       abort: undefined,
       countedSlot: undefined,
+      newConnections: 0,
       sampler: new Sampler(),
       removed: new ProbeAbort(),
       start: (waitedFor) => this.#fire(entry, waitedFor),
@@ -142,6 +164,7 @@ export class Scheduler {
     this.#runner.count(entry.target, -1)
     this.#runner.remove(entry)
     this.#doubts.remove(entry.target.id)
+    this.#quick.end(entry)
   }
 
   /** With many targets, the probes of a moment start together: waking up costs as much as a probe. */
@@ -242,7 +265,10 @@ export class Scheduler {
   }
 }
 
-export interface SchedulerOptions extends RunnerOptions, Pick<DoubtsOptions, 'mayFall' | 'onDoubt'> {
+export interface SchedulerOptions
+  extends RunnerOptions,
+    Pick<DoubtsOptions, 'mayFall' | 'onDoubt'>,
+    Pick<QuickOptions, 'scores'> {
   /** The agent's name. */
   readonly agent: string
   readonly clock: Timing & Pick<Clock, 'wallMs'>
@@ -258,6 +284,9 @@ export interface SchedulerStats extends ProbeCounts {
   readonly checks: readonly CheckStats[]
   readonly behind?: Behind | undefined
 }
+
+/** Marks a doubt that asks only for quick samples. Version 0.5.0 takes it for the id of an unknown target. */
+const SUSPICION = '?'
 
 /** On average one first probe starts per millisecond, within these limits. */
 const FIRST_SPREAD_MIN_MS = 250

@@ -45,6 +45,11 @@ export class StartQueue {
     return waiting > STARTS_IN_A_TURN
   }
 
+  hasWaiting(owner: Owner): boolean {
+    const lanes = this.#lines.get(owner)?.lanes
+    return lanes !== undefined && ORDER.some((lane) => lanes[lane].size > 0)
+  }
+
   /** Usually calls `start` at once. */
   add(start: () => void, lane: Lane, owner?: Owner): void {
     if (!this.#lines.has(owner))

@@ -80,6 +80,7 @@ function compileCommon(compilation: Compilation, name: string, check: CheckSetti
     initialDelayMs: check.initial_delay,
     vantages: compileVoters(compilation, name, check),
     whenUnreliable: check.when_unreliable === 'avoid' ? check.when_unreliable : undefined,
+    quickSamples: check.quick_samples === false ? ('off' as const) : undefined,
     withoutData: check.without_data === 'keep' ? check.without_data : undefined,
     fastIntervalMs: fast_interval,
     sourceAddress: source_address,

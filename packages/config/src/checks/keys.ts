@@ -83,6 +83,7 @@ export const KEY_TYPES: Readonly<Record<string, readonly CheckType[]>> = {
   initial_delay: PROBED,
   vantages: PROBED,
   when_unreliable: PROBED,
+  quick_samples: PROBED,
   without_data: PROBED,
   fast_interval: PROBED,
   max_concurrent: PROBED,

@@ -272,6 +272,11 @@ const checkSchema = z.strictObject({
     .describe(
       'What happens when a pool stays up, but a steady share of its probes fails. With `note`, `windrose status` has a note. With `avoid`, somebody is paged, and the clients move to a pool whose probes pass. See docs/checks.md#when_unreliable. Default: `note`.',
     ),
+  quick_samples: switchSchema
+    .optional()
+    .describe(
+      'With `when_unreliable: avoid` and a `fast_interval`, a failed probe starts extra probes at that interval, so clients leave an unreliable endpoint within seconds. Write `off` if the health page allows only a few requests. See docs/checks.md#quick-samples. Default: `on`.',
+    ),
   without_data: z
     .enum(['unknown', 'keep'])
     .optional()

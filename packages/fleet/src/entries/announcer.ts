@@ -16,7 +16,7 @@ import type { ServerBody } from './server-body.ts'
 type Listeners = Pick<Replicator, 'publish' | 'publishPart' | 'received'>
 type About = Pick<FleetOptions, 'self' | 'version' | 'commit' | 'queryRates'>
 type OwnStates = Pick<Prober, 'isCut' | 'states' | 'detail' | 'revision' | 'stats'> &
-  Pick<FleetProber, 'counted'> &
+  Pick<FleetProber, 'counted' | 'early'> &
   DoubtingProber
 
 /** Sends this server's check results and the digest of its verdicts to the others. */
@@ -54,7 +54,8 @@ export class Announcer {
     const own = this.#prober.states(list)
     const states = isCut ? {} : packedStates(common, own.subarray(0, common.ids.length))
     const counted = isCut ? undefined : this.#prober.counted?.()
-    const text = `${isCut} ${Object.values(states)} ${JSON.stringify(counted)}`
+    const early = isCut ? undefined : this.#prober.early?.()
+    const text = `${isCut} ${Object.values(states)} ${JSON.stringify([counted, early])}`
     const { version, commit, queryRates } = this.#about
     const queries = queryRates === undefined ? {} : { queries: queryRates() }
     const { revision, bareRevision } = configuration
@@ -69,6 +70,7 @@ export class Announcer {
       cut: isCut,
       words: states,
       counted,
+      early,
       version,
       commit,
       ...report,

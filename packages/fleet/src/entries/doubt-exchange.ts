@@ -6,11 +6,11 @@ import { fieldsOf } from './fields-of.ts'
 export type DoubtingProber = Pick<Prober, 'takeDoubts' | 'hearDoubts' | 'takeTurn'>
 
 /**
- * What probers tell each other for checks with `down_after`, in two fields of their beats. Neither changes a vote, so a process
+ * What probers tell each other for `down_after` and quick samples, in two fields of their beats. Neither changes a vote, so a process
  * that lies or does not know them only moves probes in time. An agent reads only servers, and hears of another agent's doubt when a
  * server shares it.
  *
- *   doubts   the ids of the targets that it has begun to doubt in the last beat
+ *   doubts   the ids of the targets that it has begun to doubt in the last beat. With `?` before it, an id asks for quick samples
  *   places   only of servers: the vantages that vote, in the order of their turns
  */
 export class DoubtExchange {
@@ -66,7 +66,7 @@ function textsIn(value: unknown, max: number): readonly string[] {
   return Array.isArray(value) ? value.slice(0, max).filter((one) => typeof one === 'string') : []
 }
 
-const DOUBTS_MAX = 32
+const DOUBTS_MAX = 48
 const PLACES_MAX = 100
 /** An agent reads each server at least once a minute. */
 const HEARD_MS = 90_000

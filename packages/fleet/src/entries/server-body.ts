@@ -1,5 +1,5 @@
 import type { Behind } from '@windrose/agent'
-import { COUNTED_MAX, type CountedProbes } from '@windrose/health'
+import { COUNTED_MAX, type CountedProbes, EARLY_MAX, type EarlyScores } from '@windrose/health'
 import { printableText } from '@windrose/text'
 import * as z from 'zod'
 import type { SiteFlow } from '../capacity/step-capacity.ts'
@@ -37,6 +37,8 @@ export interface ServerBody {
   readonly words: Readonly<Record<string, string>>
   /** Absent while all its targets pass. Version 0.5.0 does not send it. */
   readonly counted?: CountedProbes | undefined
+  /** Absent unless quick samples have found something. */
+  readonly early?: EarlyScores | undefined
   /** The version of windrose. */
   readonly version: string
   /** Release b7b9a8c8 does not send it. */
@@ -101,6 +103,9 @@ const SERVER_BODY = z.object({
       failed: z.array(z.string()).max(COUNTED_MAX.failed),
       passed: z.array(z.string()).max(COUNTED_MAX.passed),
     }),
+  ),
+  early: ifValid(
+    z.record(z.string(), z.number().min(0).max(100)).refine((all) => Object.keys(all).length <= EARLY_MAX),
   ),
   version: TEXT,
   commit: PRINTABLE.optional().catch(''),

@@ -51,6 +51,8 @@ const SCORE = z.object({
   probes: z.number(),
   failures: z.number(),
   percent: z.number(),
+  isQuick: z.literal(true).optional(),
+  earlyPercent: z.number().optional(),
 })
 
 const SAVED_FLEET = z.object({
@@ -70,6 +72,7 @@ const SAVED_FLEET = z.object({
       words: z.string().catch(''),
       down: TEXTS.optional(),
       scores: goodFields(SCORE).optional(),
+      paused: TEXTS.optional(),
     })
     .optional()
     .catch(undefined),

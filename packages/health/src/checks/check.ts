@@ -120,6 +120,8 @@ export interface CheckCommon {
   readonly vantages?: 'all' | readonly string[]
   /** A pool that this check finds unreliable is paged, and loses its clients. Default: a note. Does not affect the probe. */
   readonly whenUnreliable?: 'avoid'
+  /** Default: a check that avoids unreliable pools takes extra samples at its fast interval while a target is in doubt. */
+  readonly quickSamples?: 'off'
   /** While nobody can run the check, its last "up" keeps its rank. Default: it ranks as unknown. Does not affect the probe. */
   readonly withoutData?: 'keep'
   /** Delay of the first probe after the agent has started or the check was added. Default: none. */

@@ -26,6 +26,8 @@ export interface ProbeResult {
   readonly exchangeMs?: number
   /** With `keep_connection`: the failure is a complete response, and its connection stays open. */
   readonly isAnswered?: boolean
+  /** The response had status 429, whether or not the check accepts that. */
+  readonly isRateLimited?: true
   /** The target's load, if the check reads it and the probe succeeded. */
   readonly load?: LoadFigure
 }

@@ -31,8 +31,8 @@ export const SEVERAL_TEAMS = '*'
 
 /**
  * Makes a target and its id: the first 16 octets of the SHA-256 of address and check. The id does not cover the check's name, what
- * servers make of its results, `keepConnectionMs` or its limits on the agent's resources, so that a check keeps its verdicts when
- * these change. A push check is known by its name alone: endpoints push to that name, whatever its `ttl`.
+ * servers make of its results, `keepConnectionMs`, `quickSamples` or its limits on the agent's resources, so that a check keeps its
+ * verdicts when these change. A push check is known by its name alone: endpoints push to that name, whatever its `ttl`.
  */
 export function makeProbeTarget(
   address: string,
@@ -61,6 +61,7 @@ export function definitionText(check: Check, via: Pick<ProbeTarget, 'connectTo'>
     maxRate: _rate,
     withoutData: _rank,
     whenUnreliable: _reaction,
+    quickSamples: _quick,
     keepConnectionMs: _kept,
     ...definition
   } = check

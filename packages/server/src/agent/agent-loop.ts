@@ -20,7 +20,7 @@ interface AgentLoopOptions {
   readonly stores: readonly Pick<Store, 'label' | 'deniedUser'>[]
   readonly prober: Pick<
     Prober,
-    'setTargets' | 'changeTargets' | 'states' | 'detail' | 'counted' | 'isCut' | 'revision' | 'stats'
+    'setTargets' | 'changeTargets' | 'states' | 'detail' | 'counted' | 'early' | 'isCut' | 'revision' | 'stats'
   > &
     DoubtingProber
   /** External DNS servers that show whether this agent is cut off. */
@@ -122,7 +122,8 @@ export class AgentLoop {
       ? {}
       : Object.fromEntries((this.#lists?.lists ?? []).map((list) => [list.hash, packStates(prober.states(list))]))
     const counted = prober.isCut ? undefined : prober.counted()
-    const body = { cut: prober.isCut, words: states, counted, version: build.version, commit: build.commit }
+    const early = prober.isCut ? undefined : prober.early()
+    const body = { cut: prober.isCut, words: states, counted, early, version: build.version, commit: build.commit }
     const text = JSON.stringify(body)
     const report = this.#report.make(
       this.#allTargets(),

@@ -38,6 +38,7 @@ function ask(probing: Probing, check: HttpCheck | HttpsCheck, request: HttpReque
       keep,
       onHead: (received) => {
         head = received
+        attempt.isRateLimited = head.status === TOO_MANY_REQUESTS
         if (dates !== undefined) {
           const checked = dates.checkAgainst(Date.parse(headerText(head, 'date') ?? ''))
           if (!acceptDates(attempt, checked)) return false
@@ -55,6 +56,9 @@ function ask(probing: Probing, check: HttpCheck | HttpsCheck, request: HttpReque
     })
   })
 }
+
+/** RFC 6585 section 4. */
+const TOO_MANY_REQUESTS = 429
 
 interface UnwantedAnswer {
   readonly request: HttpRequest

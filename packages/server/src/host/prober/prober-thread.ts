@@ -1,7 +1,7 @@
 import { Worker } from 'node:worker_threads'
 import { ALONE, Observations, type Prober, type ProberMemory, type ProberStats, type Turn } from '@windrose/agent'
 import { descriptorLimit, descriptorsForProbes } from '@windrose/answering'
-import type { CountedProbes, ProbeTarget, TargetDetail, TargetIds } from '@windrose/health'
+import type { CountedProbes, EarlyScores, ProbeTarget, TargetDetail, TargetIds } from '@windrose/health'
 import { keptFile } from '@windrose/system'
 import type { ProberOptions } from '../../core/host.ts'
 import { type ProberMessage, type ProberOrder, type ProberThreadData, STATE_MS } from './prober-messages.ts'
@@ -120,6 +120,10 @@ class ProberThread implements Prober {
 
   counted(): CountedProbes | undefined {
     return this.#observations.counted()
+  }
+
+  early(): EarlyScores | undefined {
+    return this.#observations.early()
   }
 
   /** The state of a few seconds ago. */

@@ -1,0 +1,139 @@
+import {
+  type Check,
+  hasVerdict,
+  isSuspect,
+  type ProbeResult,
+  type ProbeTarget,
+  type Sample,
+  usesTls,
+} from '@windrose/health'
+import type { Cancel, Timing } from '@windrose/system'
+import type { Scores } from '../scores.ts'
+import { Allowance } from './allowance.ts'
+import type { Entry } from './entry.ts'
+import { type Owner, OwnerCounts } from './owner-counts.ts'
+
+export interface QuickOptions {
+  readonly clock: Timing
+  readonly scores: Pick<Scores, 'get' | 'pause' | 'isPaused'>
+  /** Whether more failures could take the target down. */
+  readonly mayFall: (id: string) => boolean
+  /** Whether a probe would only take room that no other one needs. */
+  readonly hasSpareRoom: (entry: Entry) => boolean
+  readonly start: (entry: Entry) => void
+  /** Called with a target that the other places should sample too. */
+  readonly onSuspicion: (id: string) => void
+}
+
+/**
+ * Takes extra samples of a target that is in doubt: it has a score but no verdict, or another place suspects it. They come at the fast
+ * interval and on new connections. They change only the score, so they can neither take a target down nor keep it up.
+ *
+ * Each target has a budget, and the owners share that of the prober evenly. Stray failures get only the upper half of an owner's
+ * budget, so noise cannot use up what a sick target needs.
+ */
+export class QuickSamples {
+  readonly #options: QuickOptions
+  readonly #doubted = new Map<Entry, Doubted>()
+  readonly #owners = new OwnerCounts()
+  readonly #ofOwners = new Map<Owner, Allowance>()
+  readonly #ofTargets = new WeakMap<Entry, Allowance>()
+  readonly #reports = new Allowance(REPORTS_BURST, 1000 / REPORTS_PER_SECOND)
+
+  constructor(options: QuickOptions) {
+    this.#options = options
+  }
+
+  /** Call it with each regular sample, before that is added to the score. */
+  see(entry: Entry, sample: Sample): void {
+    const { clock, scores, onSuspicion } = this.#options
+    const { id } = entry.target
+    const isClean = scores.get(id) === undefined
+    if ((isClean && sample === 'passed') || !this.#maySample(entry)) return
+    if (isClean && this.#reports.tryTake(clock.monotonicMs())) onSuspicion(id)
+    this.#begin(entry)
+  }
+
+  /** Call it with the result of any probe. */
+  seeResult({ id, check }: ProbeTarget, { isRateLimited }: ProbeResult): void {
+    if (isRateLimited && samplesQuickly(check)) this.#options.scores.pause(id)
+  }
+
+  /** Samples a target that another place suspects. */
+  hear(entry: Entry): void {
+    if (this.#maySample(entry)) this.#begin(entry).asked = ASKED
+  }
+
+  end(entry: Entry): void {
+    const doubted = this.#doubted.get(entry)
+    if (doubted === undefined) return
+    doubted.cancel()
+    this.#doubted.delete(entry)
+    this.#owners.add(doubted.owner, -1)
+  }
+
+  #begin(entry: Entry): Doubted {
+    const known = this.#doubted.get(entry)
+    if (known !== undefined) return known
+    const { owner } = entry.target
+    const doubted = { owner, asked: 0, cancel: this.#options.clock.after(FIRST_MS, () => this.#sample(entry)) }
+    this.#doubted.set(entry, doubted)
+    this.#owners.add(owner, 1)
+    return doubted
+  }
+
+  #maySample({ target: { id, check } }: Entry): boolean {
+    const { scores, mayFall } = this.#options
+    return samplesQuickly(check) && !hasVerdict(scores.get(id)) && !scores.isPaused(id) && mayFall(id)
+  }
+
+  #sample(entry: Entry): void {
+    const { clock, scores, hasSpareRoom, start } = this.#options
+    const { id, check } = entry.target
+    const doubted = this.#doubted.get(entry)!
+    const isAsked = doubted.asked-- > 0
+    if (!this.#maySample(entry) || (!isAsked && scores.get(id) === undefined)) return void this.end(entry)
+    // An origin that serves one request at a time must not get them faster than it can answer.
+    doubted.cancel = clock.after(Math.max(check.fastIntervalMs!, entry.sampler.fastestMs), () => this.#sample(entry))
+    if (entry.sampler.isPassing && hasSpareRoom(entry) && this.#takeBudget(entry, doubted.owner)) start(entry)
+  }
+
+  #takeBudget(entry: Entry, owner: Owner): boolean {
+    const { id, check } = entry.target
+    const now = this.#options.clock.monotonicMs()
+    const ofTarget = this.#ofTargets.get(entry) ?? new Allowance(TARGET_BURST, check.intervalMs)
+    const ofOwner = this.#ofOwners.get(owner) ?? new Allowance(PROBER_BURST, 1000 / PROBER_PER_SECOND)
+    this.#ofTargets.set(entry, ofTarget)
+    this.#ofOwners.set(owner, ofOwner)
+    if (!ofOwner.has(now, isSuspect(this.#options.scores.get(id)) ? 0 : 1 / 2) || !ofTarget.tryTake(now)) return false
+    ofOwner.take(now, this.#owners.size * (usesTls(check) || check.type === 'command' ? 1 : CHEAP))
+    return true
+  }
+}
+
+interface Doubted {
+  readonly owner: Owner
+  /** The samples that the suspicion of another place still asks for. */
+  asked: number
+  /** Ends the timer of the next sample. */
+  cancel: Cancel
+}
+
+function samplesQuickly({ whenUnreliable, fastIntervalMs, quickSamples }: Check): boolean {
+  return whenUnreliable === 'avoid' && fastIntervalMs !== undefined && quickSamples !== 'off'
+}
+
+/** After a failure, its follow-ups have found a success by then. */
+const FIRST_MS = 300
+/** As many as clear one failure. */
+const ASKED = 12
+/** After these, a target gets one quick sample in each interval. */
+const TARGET_BURST = 60
+/** In TLS handshakes or programs started. Forty handshakes a second take about a fifth of a core. */
+const PROBER_PER_SECOND = 40
+const PROBER_BURST = 400
+/** The cost of any other probe. */
+const CHEAP = 1 / 5
+/** Each report makes every other process read a store. */
+const REPORTS_BURST = 16
+const REPORTS_PER_SECOND = 2

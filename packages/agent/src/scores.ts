@@ -1,0 +1,63 @@
+import { addToScore, type FailureScore, type Pace, type Sample } from '@windrose/health'
+import type { Timing } from '@windrose/system'
+
+export interface ScoresMemory {
+  /** By the id of the target. Clean targets have none. */
+  readonly scores?: Readonly<Record<string, FailureScore>> | undefined
+  /** The ids of the targets whose quick samples are paused. After a restart, the pause begins again. */
+  readonly paused?: readonly string[] | undefined
+}
+
+/** The failure scores of a prober's targets, and the targets that quick samples may have harmed. */
+export class Scores {
+  readonly #clock: Timing
+  readonly #scores: Map<string, FailureScore>
+  readonly #pausedAt: Map<string, number>
+
+  constructor(clock: Timing, { scores = {}, paused = [] }: ScoresMemory = {}) {
+    this.#clock = clock
+    this.#scores = new Map(Object.entries(scores))
+    this.#pausedAt = new Map(paused.map((id) => [id, clock.monotonicMs()]))
+  }
+
+  get(id: string): FailureScore | undefined {
+    return this.#scores.get(id)
+  }
+
+  /** Returns whether the score has changed. */
+  add(id: string, sample: Sample, pace: Pace): boolean {
+    const before = this.#scores.get(id)
+    const score = addToScore(before, sample, pace)
+    if (score !== undefined) this.#scores.set(id, score)
+    else if (this.#scores.delete(id) && before!.earlyPercent !== undefined && !before!.isUnreliable) this.pause(id)
+    return score !== before
+  }
+
+  /** For a target that limits its rate: it has said so, or regular samples have not confirmed what quick ones found. */
+  pause(id: string): void {
+    this.#pausedAt.set(id, this.#clock.monotonicMs())
+  }
+
+  isPaused(id: string): boolean {
+    return this.#clock.monotonicMs() - (this.#pausedAt.get(id) ?? Number.NEGATIVE_INFINITY) < PAUSE_MS
+  }
+
+  /** For a target whose check has only become more patient. */
+  inherit(id: string, earlier: string): void {
+    if (this.#scores.has(earlier)) this.#scores.set(id, this.#scores.get(earlier)!)
+    if (this.#pausedAt.has(earlier)) this.#pausedAt.set(id, this.#pausedAt.get(earlier)!)
+  }
+
+  forget(id: string): void {
+    this.#scores.delete(id)
+    this.#pausedAt.delete(id)
+  }
+
+  memory(targets: ReadonlyMap<string, unknown>): ScoresMemory {
+    const scored = [...this.#scores].filter(([id]) => targets.has(id))
+    const paused = [...this.#pausedAt.keys()].filter((id) => targets.has(id) && this.isPaused(id))
+    return { ...(scored.length > 0 && { scores: Object.fromEntries(scored) }), ...(paused.length > 0 && { paused }) }
+  }
+}
+
+const PAUSE_MS = 3_600_000
