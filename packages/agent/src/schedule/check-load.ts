@@ -1,4 +1,5 @@
 import type { Check, ProbeResult } from '@windrose/health'
+import { ProbeAbort, type ProbeSignal } from '../probes/probe-signal.ts'
 import { OwnerCounts } from './owner-counts.ts'
 
 /** The activity of one check in an agent: running probes, and the numbers of finished and skipped ones since the start. */
@@ -13,6 +14,7 @@ export class CheckLoad {
   /** Number of probes that `maxRate` allows now. What was not used in the last second is kept. */
   #allowance = Number.POSITIVE_INFINITY
   #allowedAt = 0
+  #spare: ProbeAbort | undefined
 
   constructor({ name, type }: Check) {
     this.#name = name
@@ -37,10 +39,22 @@ export class CheckLoad {
     return this.#running + 1 <= maxConcurrent / 4 && this.#allowance >= Math.max(2, maxRate)
   }
 
-  begin({ type }: Check): void {
+  /** For the probes that run in spare room. It ends them before others need that room. */
+  get spare(): ProbeSignal {
+    this.#spare ??= new ProbeAbort()
+    return this.#spare
+  }
+
+  endSpare(): void {
+    this.#spare?.abort()
+    this.#spare = undefined
+  }
+
+  begin({ type, maxConcurrent = Number.POSITIVE_INFINITY }: Check): void {
     this.#type = type
     this.#running++
     this.#allowance--
+    if (this.#running > maxConcurrent / 2) this.endSpare()
   }
 
   /** `result` is undefined if the probe was aborted. */

@@ -176,9 +176,10 @@ export class ProbeRunner {
   async sampleQuickly(entry: Entry): Promise<ProbeResult> {
     const { target } = entry
     const load = this.#occupy(target)
-    const { result, connectMs } = await this.#probeTimed(entry, {}, 'quick')
-    this.#release(target, load, entry.removed.aborted ? undefined : result)
-    const sample = entry.removed.aborted ? undefined : entry.sampler.takeQuick(result, connectMs)
+    const signal = load.spare
+    const { result, connectMs } = await this.#probeTimed(target, signal, {}, 'quick')
+    this.#release(target, load, signal.aborted ? undefined : result)
+    const sample = signal.aborted || entry.removed.aborted ? undefined : entry.sampler.takeQuick(result, connectMs)
     // The regular probes must confirm this failure, and an old connection may not show it.
     if (sample !== undefined && sample !== 'passed') entry.newConnections = CONFIRMING_PROBES
     if (sample !== undefined) this.#options.onSample?.(entry.target, sample, 'quick')
@@ -249,14 +250,15 @@ export class ProbeRunner {
     this.#queue.admit()
   }
 
-  /** Runs a probe that only the removal of its target ends. `connectMs` is the time that this process ran until it had connected. */
+  /** `connectMs` is the time that this process ran until the probe had connected. */
   async #probeTimed(
-    entry: Entry,
+    target: ProbeTarget,
+    signal: ProbeSignal,
     hooks: ProbeHooks,
     pace: Pace,
   ): Promise<{ readonly result: ProbeResult; readonly connectMs: number | undefined }> {
     const { clock, probe, lostMs } = this.#options
-    const { family, connectTo } = entry.target
+    const { family, connectTo } = target
     const ranMs = (): number => clock.monotonicMs() - (lostMs?.() ?? 0)
     const startedAt = ranMs()
     let connectMs: number | undefined
@@ -265,7 +267,7 @@ export class ProbeRunner {
       if (family !== 'name' || connectTo !== undefined) connectMs ??= Math.max(0, ranMs() - startedAt)
       hooks.onConnect?.()
     }
-    const result = await probe(entry.target, entry.removed, { onConnect, reuse: hooks.reuse }, pace)
+    const result = await probe(target, signal, { onConnect, reuse: hooks.reuse }, pace)
     return { result, connectMs }
   }
 
@@ -277,7 +279,7 @@ export class ProbeRunner {
     { isSample, isCounted }: Purpose,
   ): Promise<ProbeResult> {
     const { clock, onSample, onCounted } = this.#options
-    const { result, connectMs } = await this.#probeTimed(entry, hooks, 'regular')
+    const { result, connectMs } = await this.#probeTimed(entry.target, entry.removed, hooks, 'regular')
     const { idle, left } = hooks.reuse ?? {}
     const kept = idle === undefined ? 'none' : left === undefined ? 'lost' : 'open'
     const course = { kept, isOvertaken: overtaken.aborted, isOnlyCounted: !isSample, connectMs } as const
@@ -292,6 +294,7 @@ export class ProbeRunner {
   remove(entry: Entry): void {
     entry.withdraw?.()
     entry.removed.abort()
+    this.#loads.get(entry.target.check.name)?.endSpare()
     this.#abort(entry)
     this.#connections.remove(entry.target.id)
   }

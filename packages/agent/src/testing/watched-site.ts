@@ -22,19 +22,26 @@ export async function watchSites(sizes, timing = {}, options = {}, nameOf = (_nu
       owner: options.ownerOf?.(number),
       number,
     }))
-  const world = { origin: (_number, _isKept) => WELL, connects: [], open: new Set(), falls: 0, rounds: 0 }
-  const probe = async ({ number, site }, _surroundings, _signal, { onConnect, reuse }) => {
+  const world = { origin: options.origin ?? (() => WELL), connects: [], open: new Set(), falls: 0, rounds: 0 }
+  const probe = async ({ number, site }, _surroundings, signal, { onConnect, reuse }) => {
     const openedAt = reuse?.idle?.openedAt ?? clock.monotonicMs()
-    const { outcome, afterMs, connects, connectMs, answers } = world.origin(number, reuse?.idle !== undefined, openedAt)
+    const { outcome, afterMs, connects, connectMs, answers, isRateLimited } = world.origin(
+      number,
+      reuse?.idle !== undefined,
+      openedAt,
+    )
     if (reuse?.idle === undefined) world.connects.push({ number, site })
     if (reuse?.idle === undefined && connects) onConnect?.()
     if (connectMs !== undefined) clock.after(connectMs, () => onConnect?.())
-    await new Promise((resolve) => clock.after(afterMs, resolve))
+    await new Promise((resolve) => {
+      clock.after(afterMs, resolve)
+      if (options.endsAborted) signal.addEventListener('abort', resolve)
+    })
     if (reuse !== undefined && answers) {
       reuse.left = reuse.idle ?? { isOpen: true, openedAt, close: () => world.open.delete(reuse.left) }
       world.open.add(reuse.left)
     }
-    return { outcome, reason: outcome, degraded: false, durationMs: afterMs }
+    return { outcome, reason: outcome, degraded: false, durationMs: afterMs, isRateLimited }
   }
   const silence = () => !world.isControlRefused && new Promise((resolve) => clock.after(1000, () => resolve(false)))
   const onObservation = (_id, { state }) => {

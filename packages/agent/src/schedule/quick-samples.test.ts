@@ -1,0 +1,171 @@
+import { ERRING, REFUSED, SILENT, WELL, watchSites } from '../testing/watched-site.ts'
+
+const AVOIDING = { whenUnreliable: 'avoid', keepConnectionMs: undefined }
+const earlyOf = ({ prober, list }, number = 0) => prober.early()?.[list.ids[number]]
+const percentOf = ({ prober, list }) => prober.detail(list.ids[0]).failedPercent
+const suspect = ({ prober, list }, ids = list.ids) => prober.hearDoubts(ids.map((id) => `?${id}`))
+
+/** Every second probe of each target fails. */
+function failHalf(world, failure = ERRING) {
+  const counts = new Map()
+  world.origin = (number) => (counts.set(number, (counts.get(number) ?? 0) + 1).get(number) % 2 === 1 ? failure : WELL)
+}
+
+/** The next probe fails, and no other. */
+function failOnce(world) {
+  let count = 0
+  world.origin = () => (count++ === 0 ? ERRING : WELL)
+}
+
+test('a healthy target gets no quick sample', async () => {
+  const world = await watchSites([1], AVOIDING)
+  expect(await world.pass(100_000)).toHaveLength(20)
+})
+
+test('quick samples give an early verdict within 15 s, and regular ones confirm it later', async () => {
+  const world = await watchSites([1], AVOIDING)
+  failHalf(world)
+  await world.pass(15_000)
+  expect([earlyOf(world) > 0, percentOf(world)]).toEqual([true, 0])
+  await world.pass(20_000)
+  expect([earlyOf(world) > 0, percentOf(world) > 0, world.falls]).toEqual([true, true, 0])
+})
+
+test('a stray failure is cleared by a dozen quick samples, and the other places hear of it once', async () => {
+  const world = await watchSites([1], AVOIDING)
+  failOnce(world)
+  expect((await world.pass(20_000)).length).toBe(4 + 1 + 11)
+  expect([percentOf(world), world.prober.takeDoubts()]).toEqual([undefined, [`?${world.list.ids[0]}`]])
+})
+
+test('the suspicion of another place asks for twelve samples of that target alone', async () => {
+  const world = await watchSites([2], AVOIDING)
+  suspect(world, [world.list.ids[0], 'unknown'])
+  const connects = await world.pass(20_000)
+  expect([0, 1].map((one) => connects.filter(({ number }) => number === one).length)).toEqual([4 + 12, 4])
+})
+
+test.each([
+  ['only notes unreliable pools', { whenUnreliable: undefined }],
+  ['has no fast interval', { fastIntervalMs: undefined }],
+  ['turns them off', { quickSamples: 'off' }],
+  ['allows one probe a second', { maxRate: 1 }],
+  ['allows three probes at a time', { maxConcurrent: 3 }],
+])('a check that %s takes no quick sample', async (_, keys) => {
+  const world = await watchSites([1], { ...AVOIDING, ...keys })
+  suspect(world)
+  expect(await world.pass(20_000)).toHaveLength(4)
+})
+
+test('quick samples use only what the regular probes leave of max_rate', async () => {
+  const world = await watchSites([25], { ...AVOIDING, maxRate: 10 })
+  const skipped = world.prober.stats().skipped.max_rate
+  suspect(world)
+  const { length } = await world.pass(10_000)
+  expect(length).toBeGreaterThan(50)
+  expect(length).toBeLessThanOrEqual(110)
+  expect(world.prober.stats().skipped.max_rate).toBe(skipped)
+})
+
+test('an origin gets no quick samples faster than it answers', async () => {
+  const world = await watchSites([1], AVOIDING, { origin: () => ({ ...WELL, afterMs: 2000 }) })
+  suspect(world)
+  expect(await world.pass(10_000)).toHaveLength(2 + 5)
+})
+
+test('a restart during quick samples gives no verdict', async () => {
+  const world = await watchSites([1], { ...AVOIDING, downAfterMs: undefined })
+  suspect(world)
+  world.origin = () => REFUSED
+  await world.pass(20_000)
+  world.origin = () => WELL
+  await world.pass(8000)
+  expect(Object.values(world.prober.memory().scores)).toMatchObject([{ isUnreliable: false, isQuick: true }])
+  expect(earlyOf(world)).toBe(0)
+})
+
+test.each([
+  ['with max_rate', { maxRate: 30 }, 60],
+  ['with max_concurrent', { maxConcurrent: 100 }, 60],
+  ['of a thousand endpoints', { keepConnectionMs: 600_000 }, 1000],
+])('quick samples do not delay the fall of a dead site %s', async (_, keys, size) => {
+  const times = []
+  for (const quickSamples of [undefined, 'off']) {
+    const world = await watchSites([size], { ...AVOIDING, ...keys, quickSamples }, { endsAborted: true })
+    suspect(world)
+    await world.pass(3000)
+    world.origin = () => SILENT
+    times.push(await world.msUntilDown(size))
+  }
+  // The last quick samples before the failure have taken a few starts of `max_rate`.
+  expect(times[0]).toBeLessThanOrEqual(times[1] + ('maxRate' in keys ? 200 : 0))
+})
+
+test.each([
+  ['fails', { ...ERRING, isRateLimited: true }],
+  ['accepts', { ...WELL, isRateLimited: true }],
+])('status 429 that the check %s ends the quick samples for an hour, and does not count', async (_, limited) => {
+  const world = await watchSites([1], AVOIDING)
+  let count = 0
+  world.origin = () => (count++ === 0 ? limited : WELL)
+  suspect(world)
+  expect([(await world.pass(20_000)).length, percentOf(world)]).toEqual([4 + 1, undefined])
+  suspect(world)
+  expect(await world.pass(20_000)).toHaveLength(4)
+})
+
+test('an early verdict that regular probes do not confirm ends, and pauses the quick samples over a restart', async () => {
+  const world = await watchSites([1], AVOIDING)
+  failHalf(world)
+  while (!(earlyOf(world) > 0)) await world.pass(100)
+  world.origin = () => WELL
+  await world.pass(80_000)
+  expect([earlyOf(world), percentOf(world)]).toEqual([undefined, undefined])
+  const restarted = await watchSites([1], AVOIDING, { memory: JSON.parse(JSON.stringify(world.prober.memory())) })
+  for (const one of [world, restarted]) {
+    suspect(one)
+    expect(await one.pass(20_000)).toHaveLength(4)
+  }
+})
+
+test('failures of new connections are confirmed, although the kept connection works', async () => {
+  const world = await watchSites([1], { whenUnreliable: 'avoid' }, { renewalsPerSecond: 0.001 })
+  let count = 0
+  world.origin = (_, isKept) => (!isKept && count++ % 2 === 0 ? REFUSED : WELL)
+  suspect(world)
+  await world.pass(45_000)
+  expect(percentOf(world)).toBeGreaterThan(0)
+})
+
+test('a target that stays in doubt gets one quick sample in each interval, after a burst', async () => {
+  const world = await watchSites([1], AVOIDING)
+  let connects = 0
+  for (let i = 0; i < 20; i++) {
+    suspect(world)
+    connects += (await world.pass(10_000)).length
+  }
+  expect(connects).toBeLessThanOrEqual(40 + 60 + 40)
+})
+
+test('noise at thousands of targets stays within the budget, and leaves room for a sick one', async () => {
+  const world = await watchSites([500], AVOIDING)
+  suspect(world)
+  expect((await world.pass(10_000)).length).toBeLessThanOrEqual(1000 + 200 + 400)
+  let count = 0
+  world.origin = (number) => (number === 499 && count++ % 2 === 0 ? ERRING : WELL)
+  for (let i = 0; i < 4; i++) {
+    suspect(world)
+    await world.pass(5000)
+  }
+  expect(earlyOf(world, 499)).toBeGreaterThan(0)
+})
+
+test("a team with hundreds of sick endpoints does not use up another owner's quick samples", async () => {
+  const world = await watchSites([401], AVOIDING, { ownerOf: (number) => (number < 400 ? 'shop' : undefined) })
+  const counts = new Map()
+  const fails = (number) => counts.set(number, (counts.get(number) ?? 0) + 1).get(number) % 12 === 1
+  world.origin = (number) => (number < 400 && fails(number) ? ERRING : WELL)
+  await world.pass(20_000)
+  suspect(world, [world.list.ids[400]])
+  expect((await world.pass(15_000)).filter(({ number }) => number === 400)).toHaveLength(3 + 12)
+})
