@@ -24,6 +24,9 @@ export interface Observation {
 export class Observations {
   readonly #byId = new Map<string, Observation>()
   readonly #unreliable = new Set<string>()
+  readonly #passive = new Set<string>()
+  /** A copy, so that a caller can compare it with an earlier one. */
+  #passiveCopy: ReadonlySet<string> | undefined
   readonly #troubled = new Map<string, Observation>()
   #counted: CountedProbes | undefined
   readonly #earlyById = new Map<string, number>()
@@ -78,6 +81,7 @@ export class Observations {
     else this.#troubled.set(id, observation)
     this.#counted = undefined
     this.#setEarly(id, observation.early)
+    this.#setPassive(id, observation.detail?.isPassive === true)
     this.#revision++
   }
 
@@ -85,6 +89,8 @@ export class Observations {
   forget(): void {
     for (const id of this.#byId.keys()) this.#byId.set(id, NO_OBSERVATION)
     this.#unreliable.clear()
+    this.#passive.clear()
+    this.#passiveCopy = undefined
     this.#troubled.clear()
     this.#earlyById.clear()
     this.#row.touchAll()
@@ -99,6 +105,12 @@ export class Observations {
   /** The ids of the targets with a steady share of failed probes. */
   unreliable(): readonly string[] {
     return [...this.#unreliable]
+  }
+
+  /** The ids of the passive targets. Returns the same set as long as nothing changes. */
+  passive(): ReadonlySet<string> {
+    this.#passiveCopy ??= new Set(this.#passive)
+    return this.#passiveCopy
   }
 
   /** Undefined while all is well, so that a healthy fleet sends nothing. */
@@ -128,7 +140,14 @@ export class Observations {
     this.#early = undefined
   }
 
+  #setPassive(id: string, isPassive: boolean): void {
+    if (this.#passive.has(id) === isPassive) return
+    if (!this.#passive.delete(id)) this.#passive.add(id)
+    this.#passiveCopy = undefined
+  }
+
   #delete(id: string): void {
+    this.#setPassive(id, false)
     this.#setEarly(id, undefined)
     if (this.#troubled.delete(id)) this.#counted = undefined
     this.#byId.delete(id)

@@ -23,7 +23,7 @@ import type { ProbeSurroundings } from './probes/probing.ts'
 import { createNameResolver } from './probes/resolve-name.ts'
 import { HandshakeGate } from './probes/tls/handshake-gate.ts'
 import { createTrustStore } from './probes/tls/trust-store.ts'
-import { addResult, type DetailState, reportDetail } from './reported-detail.ts'
+import { addResult, type DetailState, isPassive, reportDetail } from './reported-detail.ts'
 import { Reporter, type ReporterMemory } from './reporter.ts'
 import { type DurationCounts, DurationHistogram } from './schedule/duration-histogram.ts'
 import { discountPause, LostTime } from './schedule/lost-time.ts'
@@ -58,6 +58,8 @@ export interface Prober {
   detail(id: string): TargetDetail | undefined
   /** The ids of the targets that this prober finds unreliable. The cost does not depend on the other targets. */
   unreliable(): readonly string[]
+  /** The ids of the targets that are "down" because they are passive. The same set as long as nothing changes. */
+  passive(): ReadonlySet<string>
   /** The counted probes that the states do not show. `onStateChange` announces them. */
   counted(): CountedProbes | undefined
   /** What quick samples have found; undefined if nothing. `onStateChange` announces it. */
@@ -154,14 +156,18 @@ export function startProber(
   const show = ({ id, check }: ProbeTarget): void => {
     const before = observations.get(id)
     const known = details.get(id)
-    const state = check.isAuxiliary ? STATE_AFTER[known?.latest.outcome ?? 'inconclusive'] : reporter.stateOf(id)
-    const updated = known && reportDetail(known, state, check, clock.monotonicMs(), scores.get(id))
+    const alive = check.isAuxiliary ? STATE_AFTER[known?.latest.outcome ?? 'inconclusive'] : reporter.stateOf(id)
+    const updated = known && reportDetail(known, alive, check, clock.monotonicMs(), scores.get(id))
     if (updated !== undefined) details.set(id, updated)
     if (before === undefined) return
-    const hasFailed = failures.has(id) || known?.results.success === undefined
+    // Requests that reach a passive target fail, and so it counts for votes and for the failed share.
+    const passive = isPassive(known, alive)
+    const state = passive ? TargetState.down : alive
+    const hasFailed = passive || failures.has(id) || known?.results.success === undefined
     const counted = check.isAuxiliary ? undefined : countedAs(state, hasFailed)
     const early = earlyScoreOf(scores.get(id))
-    const isNews = before.state !== state || before.counted !== counted || before.early !== early
+    const hasTurned = before.state !== state || before.detail?.isPassive !== updated?.reported?.isPassive
+    const isNews = hasTurned || before.counted !== counted || before.early !== early
     if (!isNews && before.detail === updated?.reported) return
     const observation = { state, detail: updated?.reported, counted, early }
     observations.set(id, observation)
@@ -305,6 +311,7 @@ export function startProber(
     states: (list) => observations.states(list),
     detail: (id) => observations.get(id)?.detail,
     unreliable: () => observations.unreliable(),
+    passive: () => observations.passive(),
     counted: () => observations.counted(),
     early: () => observations.early(),
     memory: () => ({ ...reporter.memory(), ...scores.memory(targets) }),

@@ -48,9 +48,14 @@ export function addResult(
   }
 }
 
+/** A passive response counts for `rise` and `fall` as any success does. The latest success tells the role of a target that is alive. */
+export function isPassive(known: DetailState | undefined, state: TargetState): boolean {
+  return isUpState(state) && known?.results.success?.isPassive === true
+}
+
 /**
  * Updates the reported details if the change is worth reporting: a new reason at once, a latency that differs by a quarter after
- * 30 s, a load that differs by 2 % after 5 s.
+ * 30 s, a load that differs by 2 % after 5 s. `state` is that of the `Reporter`, so it is "up" for a passive target.
  */
 export function reportDetail(
   known: DetailState,
@@ -62,23 +67,27 @@ export function reportDetail(
   const { results, latest, latencyMs, reported, reportedAt } = known
   // A "down" from before a start has no reason yet. Servers would take that of an inconclusive probe for a sign of life.
   if (state === TargetState.down && results.failure === undefined && latest.outcome === 'inconclusive') return known
-  const isUp = isUpState(state)
+  const isAlive = isUpState(state)
+  const isUp = isAlive && !isPassive(known, state)
   // The latest result that agrees with the state.
   const { reason, degraded, isExpiring, kind } =
-    (state === TargetState.none ? undefined : results[isUp ? 'success' : 'failure']) ?? latest
+    (state === TargetState.none ? undefined : results[isAlive ? 'success' : 'failure']) ?? latest
   const load = loadOf(known, check, now)
   const detail: TargetDetail = {
     isUp,
     reason,
+    ...(isAlive && !isUp ? { isPassive: true } : {}),
     ...(kind === 'silent' ? { isSilent: true } : {}),
     ...(state === TargetState.none && latest.outcome === 'failure' ? { hasFailed: true } : {}),
     ...(state === TargetState.none && latest.outcome === 'inconclusive' ? { isBlind: true } : {}),
-    ...((state === TargetState.down || state === TargetState.failing) && latest.outcome === 'success'
+    ...((state === TargetState.down || state === TargetState.failing) &&
+    latest.outcome === 'success' &&
+    !latest.isPassive
       ? { isRecovering: true }
       : {}),
     ...(known.times.failedAt === undefined ? {} : known.times),
     ...(isUp && degraded ? { degraded } : {}),
-    ...(isUp && isExpiring ? { isExpiring } : {}),
+    ...(isAlive && isExpiring ? { isExpiring } : {}),
     ...(score === undefined ? {} : { failedPercent: score.isUnreliable ? score.percent : 0 }),
     ...(latencyMs === undefined ? {} : { latencyMs }),
     ...(load === undefined ? {} : { load }),
@@ -100,7 +109,7 @@ function isWorthReporting(reported: TargetDetail, detail: TargetDetail, agoMs: n
     return true
   if (reported.hasFailed !== detail.hasFailed || reported.isBlind !== detail.isBlind) return true
   if (reported.isRecovering !== detail.isRecovering || isPassing(reported) !== isPassing(detail)) return true
-  if (reported.failedPercent !== detail.failedPercent) return true
+  if (reported.failedPercent !== detail.failedPercent || reported.isPassive !== detail.isPassive) return true
   if (agoMs >= LOAD_MS && isOtherLoad(reported.load, detail.load)) return true
   const { latencyMs: before = 0 } = reported
   return agoMs >= LATENCY_MS && Math.abs((detail.latencyMs ?? 0) - before) > Math.max(before / 4, 1)

@@ -145,10 +145,12 @@ export { reportSummary } from './texts/report-summary.ts'
 export { type ReportTable, reportTables } from './texts/report-tables.ts'
 export {
   actionWords,
+  countAlive,
   drainedWords,
   failingNotes,
   listLosses,
   nextLosses,
+  passiveWords,
   repeatsIncident,
   rolloutOutcome,
   shownCounts,

@@ -104,9 +104,9 @@ function listHits(text: string, found: FoundBody | undefined): readonly Hit[] {
       text: one.name.replace(/\.$/, ''),
       link: linkTo('explain', { name: one.name }),
     })),
-    ...(found?.endpoints ?? []).map(({ id, verdict, isDown }) => ({
+    ...(found?.endpoints ?? []).map(({ id, verdict, isDown, isPassive }) => ({
       kind: 'endpoint',
-      text: `${id}, ${isDown ? 'down' : verdict}`,
+      text: `${id}, ${isPassive ? 'passive' : isDown ? 'down' : verdict}`,
       link: linkTo('service', { name: id.split('/')[0]!, endpoint: id }),
     })),
   ]

@@ -12,7 +12,8 @@ import type { SavedRoster } from './state/roster.ts'
 import type { SavedUnreliable } from './unreliable/unreliable-pools.ts'
 import type { SavedNewcomers } from './verdicts/newcomers.ts'
 import type { SavedPools } from './verdicts/pool-history.ts'
-import type { SavedVerdicts, VerdictChange } from './verdicts/verdicts.ts'
+import type { VerdictChange } from './verdicts/verdict-change.ts'
+import type { SavedVerdicts } from './verdicts/verdicts.ts'
 
 /** State that survives a restart, in one file. */
 export interface SavedFleet extends SavedInstructions {
@@ -74,4 +75,4 @@ export type FleetProber = Pick<
   'setTargets' | 'states' | 'detail' | 'unreliable' | 'isCut' | 'revision' | 'memory' | 'stop' | 'stats'
 > &
   DoubtingProber &
-  Partial<Pick<Prober, 'changeTargets' | 'doubtClock' | 'counted' | 'early'>>
+  Partial<Pick<Prober, 'changeTargets' | 'doubtClock' | 'counted' | 'passive' | 'early'>>

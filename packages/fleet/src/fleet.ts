@@ -35,10 +35,9 @@ import { Roster } from './state/roster.ts'
 import { StateSaver } from './state/state-saver.ts'
 import { TableUpdater } from './table/table-updater.ts'
 import type { EndpointIndex } from './verdicts/endpoint-index.ts'
-import type { CountedVotes } from './verdicts/named-vantages.ts'
 import { type Peer, Peers } from './verdicts/peers.ts'
 import { Verdicts } from './verdicts/verdicts.ts'
-import { countTargets, VoteCounter, type Voter } from './verdicts/vote-counter.ts'
+import { countTargets, type FleetVotes, VoteCounter, type Voter } from './verdicts/vote-counter.ts'
 
 /**
  * The health of everything that this server answers with, from its own checks and those of others. There is no leader: all
@@ -308,7 +307,7 @@ export class Fleet {
   get contact(): Contact {
     return this.#contact
   }
-  get votes(): CountedVotes {
+  get votes(): FleetVotes {
     return this.#voteCounter.votes
   }
   get hasStores(): boolean {

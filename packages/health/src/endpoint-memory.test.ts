@@ -107,3 +107,14 @@ test('a saved memory keeps its times, and is recalled until the first vote', () 
     ])
   }
 })
+
+test('a change of role is no fall, the death of a passive endpoint is one, and a restart keeps the role', () => {
+  const turn = (memory, role) =>
+    remember(memory, role === 'active' ? TargetState.up : TargetState.down, START, undefined, role === 'passive')
+  const passive = ['passive', 'active', 'passive', 'active', 'passive'].reduce(turn, NO_MEMORY)
+  expect(passive).toMatchObject({ passive: 'now', falls: 0, steppedDownAt: START })
+  const dead = turn(passive, 'dead')
+  expect(dead).toMatchObject({ passive: 'before', falls: 1, steppedDownAt: undefined })
+  expect([passive, dead].map((one) => loadMemory(saveMemory(one, START), 0).passive)).toEqual(['now', 'before'])
+  expect(turn(dead, 'active').passive).toBeUndefined()
+})

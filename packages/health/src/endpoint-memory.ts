@@ -19,6 +19,10 @@ export interface EndpointMemory {
   readonly isRecalled: boolean
   /** A probe has failed while the verdict was recalled. This outlasts the probe's result, which a changed check discards. */
   readonly isContradicted?: true
+  /** Of the verdict "down". `now`: the endpoint is alive, but passive. `before`: it was passive when it died. */
+  readonly passive?: 'now' | 'before' | undefined
+  /** When it turned from up to passive, as long as it stays so. This is not saved. */
+  readonly steppedDownAt?: number | undefined
 }
 
 export const NO_MEMORY: EndpointMemory = {
@@ -33,7 +37,7 @@ export const NO_MEMORY: EndpointMemory = {
 
 /**
  * Adds the present state of an endpoint. Returns the same object if nothing changed. An endpoint is flapping from its second fall
- * within 20 minutes: for 15 s, then 30 s, and so on up to 10 minutes.
+ * within 20 minutes: for 15 s, then 30 s, and so on up to 10 minutes. To become passive is no fall.
  *
  * Without a vote, `staleAt` is asked once when the verdict becomes stale. Must not be called while this server is cut off.
  */
@@ -42,6 +46,7 @@ export function remember(
   state: TargetState,
   now: number,
   staleAt: () => number = () => Number.POSITIVE_INFINITY,
+  isPassive = false,
 ): EndpointMemory {
   const hadVote = memory.staleAt === Number.POSITIVE_INFINITY
   if (state === TargetState.none) {
@@ -51,12 +56,28 @@ export function remember(
   const verdict = isUpState(state) ? TargetState.up : state
   const confirmed =
     hadVote && !memory.isRecalled ? memory : { ...memory, staleAt: NO_MEMORY.staleAt, isRecalled: false }
-  if (verdict === memory.verdict) return confirmed
-  const turned = { ...confirmed, verdict, turnedAt: now }
-  if (memory.verdict !== TargetState.up) return turned
+  if (verdict === memory.verdict && isPassive === (memory.passive === 'now')) return confirmed
+  const turned = { ...confirmed, ...nextRole(memory, verdict, isPassive, now), verdict, turnedAt: now }
+  if (!isAlive(memory) || isAlive(turned)) return turned
   const falls = now - memory.fellAt > WINDOW_MS ? 1 : memory.falls + 1
   const flapsForMs = falls < 2 ? 0 : Math.min(FIRST_MS * 2 ** (falls - 2), LONGEST_MS)
   return { ...turned, falls, fellAt: now, flapsUntil: now + flapsForMs }
+}
+
+function nextRole(
+  before: EndpointMemory,
+  verdict: TargetState,
+  isPassive: boolean,
+  now: number,
+): Pick<EndpointMemory, 'passive' | 'steppedDownAt'> {
+  if (isPassive) return { passive: 'now', steppedDownAt: before.verdict === TargetState.up ? now : undefined }
+  if (before.passive === undefined) return {}
+  return { passive: verdict === TargetState.down ? 'before' : undefined, steppedDownAt: undefined }
+}
+
+/** Whether the endpoint works by its last verdict: it is up or passive. */
+export function isAlive({ verdict, passive }: EndpointMemory): boolean {
+  return verdict === TargetState.up || passive === 'now'
 }
 
 /** For an endpoint that has just fallen while an operator works on it. It gets a ramp, but comes no nearer to flapping. */
@@ -92,7 +113,8 @@ export type SavedMemory = readonly [
   fell: number,
   flapsFor: number,
   unused: 0 | 1,
-  stale?: 1,
+  stale?: 0 | 1,
+  passive?: 'now' | 'before',
 ]
 
 export function saveMemory(memory: EndpointMemory, now: number): SavedMemory {
@@ -100,11 +122,12 @@ export function saveMemory(memory: EndpointMemory, now: number): SavedMemory {
   const age = (at: number): number => Math.min(MAX_MS, Math.round(now - at))
   const flapsFor = Math.max(0, Math.round(flapsUntil - now))
   const saved = [verdict, age(turnedAt), falls, age(fellAt), flapsFor, 0] as const
+  if (memory.passive !== undefined) return [...saved, isStale(memory, now) ? 1 : 0, memory.passive]
   return isStale(memory, now) ? [...saved, 1] : saved
 }
 
 export function loadMemory(saved: SavedMemory, now: number): EndpointMemory {
-  const [verdict, turned, falls, fell, flapsFor, , stale] = saved
+  const [verdict, turned, falls, fell, flapsFor, , stale, passive] = saved
   const staleAt = stale === 1 ? now : NO_MEMORY.staleAt
   const at = (age: number): number => (age >= MAX_MS ? Number.NEGATIVE_INFINITY : now - age)
   const flapsUntil = flapsFor > 0 ? now + flapsFor : Number.NEGATIVE_INFINITY
@@ -116,6 +139,7 @@ export function loadMemory(saved: SavedMemory, now: number): EndpointMemory {
     flapsUntil,
     staleAt,
     isRecalled: true,
+    ...(passive !== undefined && { passive }),
   }
 }
 

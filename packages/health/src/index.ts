@@ -55,9 +55,10 @@ export {
   markUnready,
   unmarked,
 } from './checks/check-rule.ts'
-export { checkTimeMs, renewalWaitMs, riseTimeMs } from './checks/check-time.ts'
+export { checkTimeMs, hasRoles, renewalWaitMs, riseTimeMs, switchoverMs } from './checks/check-time.ts'
 export {
   type EndpointMemory,
+  isAlive,
   isForgotten,
   isStale,
   loadMemory,

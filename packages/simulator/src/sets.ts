@@ -5,6 +5,7 @@ import { firewallHistory, grayHistory } from './subjects/gray/histories.ts'
 import { severalFaults, singleFault } from './subjects/health/histories.ts'
 import { WRITTEN } from './subjects/health/written.ts'
 import { standbyHistory } from './subjects/notices/standby.ts'
+import { rolesHistory } from './subjects/roles/roles.ts'
 import { shareHistory } from './subjects/shares/histories.ts'
 
 /** Histories that are not drawn from all subjects, by the name of their set and a seed. */
@@ -17,5 +18,6 @@ export const SETS: Readonly<Record<string, (seed: number) => History>> = {
   gray: grayHistory,
   firewalls: firewallHistory,
   shares: shareHistory,
+  roles: (seed) => rolesHistory(seed),
   written: (seed) => ({ ...Object.values(WRITTEN)[seed % Object.keys(WRITTEN).length]!(), seed }),
 }

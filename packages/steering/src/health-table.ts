@@ -10,7 +10,7 @@ import type { RampStep } from './pools/ramp.ts'
  *   bit  5     by result. Down: disputed, some place sees it up. Unknown: stale, it was up when somebody last saw it. Up: warming,
  *              its ramp is that of a new endpoint
  *   bits 6-7   by result. Up: the ramp of a new or recovered one; 0 all clients may be sent there, 1 a tenth, 2 a quarter, 3 half of
- *              them. Otherwise bit 6: absent
+ *              them. Otherwise 1: absent. Down also 2: passive, 3: passive since a moment, while its successor is awaited
  *   bits 8-24  stability: seconds before checks can change the verdict; all ones when they never can
  *   bits 25-31 percentage of the clients for which the endpoint is drained; 0 without a partial drain; all ones if manual
  *              failback has made the drain
@@ -53,6 +53,11 @@ export const STALE: number = DISPUTED
 export const WARMING: number = DISPUTED
 /** No machine seems to be there. Unknown: it has failed every probe. Down: it is silent, and others responded. */
 export const ABSENT: number = 1 << 6
+
+/** Of an endpoint that is down: it is alive, and leaves the work to another one, as a replica does. */
+export const PASSIVE: number = 1 << 7
+/** It has just become passive, so the checks may not have seen its successor yet. */
+export const STEPPING_DOWN: number = PASSIVE | ABSENT
 
 export const RAMP_SHIFT = 6
 const PARTIAL_SHIFT = 25
@@ -98,7 +103,25 @@ export function cellResult(cell: number): Verdict {
 }
 
 export function isAbsentCell(cell: number): boolean {
-  return (cell & (Verdict.up | ABSENT)) === ABSENT
+  return (cell & (Verdict.up | ABSENT)) === ABSENT && !isPassiveCell(cell)
+}
+
+export function isPassiveCell(cell: number): boolean {
+  return (cell & (RESULT_MASK | PASSIVE)) === (Verdict.down | PASSIVE)
+}
+
+export function isSteppingDownCell(cell: number): boolean {
+  return isPassiveCell(cell) && (cell & ABSENT) !== 0
+}
+
+/** Whether an endpoint works: it is up or passive. */
+export function isAliveCell(cell: number): boolean {
+  return cellResult(cell) === Verdict.up || isPassiveCell(cell)
+}
+
+/** Whether an endpoint is down, and not passive. */
+export function isDeadCell(cell: number): boolean {
+  return cellResult(cell) === Verdict.down && !isPassiveCell(cell)
 }
 
 export function isHeldCell(cell: number): boolean {

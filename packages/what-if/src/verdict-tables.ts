@@ -1,7 +1,16 @@
 import { type Configuration, teamsIn } from '@windrose/config'
 import { createTable, underOverride, viewsOf } from '@windrose/fleet'
 import { differInShare, matchesOverride, type Override, type OverrideTarget, rankOverrides } from '@windrose/health'
-import { cellStability, FORCED, type HealthTable, healthCell, STABILITY_MAX, Verdict } from '@windrose/steering'
+import {
+  cellStability,
+  FORCED,
+  type HealthTable,
+  healthCell,
+  isPassiveCell,
+  PASSIVE,
+  STABILITY_MAX,
+  Verdict,
+} from '@windrose/steering'
 
 /** The parts of a configuration that tables of verdicts depend on. */
 export type VerdictTable = Pick<
@@ -22,6 +31,13 @@ export function allUp(configuration: VerdictTable): CheckedEndpoints {
   const { health } = createTable(configuration)
   health.cells.fill(UP)
   return { configuration, health }
+}
+
+/** All endpoints are up, but for those that are passive now. */
+export function allAlive(configuration: VerdictTable, health: HealthTable): HealthTable {
+  return mapCells(configuration, health, (cell) =>
+    isPassiveCell(cell) ? healthCell(Verdict.down, PASSIVE, STABILITY_MAX) : UP,
+  )
 }
 
 /**
@@ -58,14 +74,15 @@ function viewRows(from: VerdictTable, to: VerdictTable): readonly number[] {
   return [0, ...viewsOf(to.health).map((vantage) => known.indexOf(vantage) + 1)]
 }
 
-/** Replaces the verdicts of some endpoints, by id. */
+/** Replaces the verdicts of some endpoints, by id. Those in `passive` must be down. */
 export function withVerdicts(
   { configuration, health }: CheckedEndpoints,
   verdicts: ReadonlyMap<string, Verdict>,
+  passive?: ReadonlySet<string>,
 ): CheckedEndpoints {
   const cellOf = (cell: number, id: string): number => {
     const verdict = verdicts.get(id)
-    return verdict === undefined ? cell : healthCell(verdict, 0, cellStability(cell))
+    return verdict === undefined ? cell : healthCell(verdict, passive?.has(id) ? PASSIVE : 0, cellStability(cell))
   }
   return { configuration, health: mapCells(configuration, health, cellOf) }
 }

@@ -57,7 +57,7 @@ export class Attempt {
     return this.#over
   }
 
-  succeed(reason: string, degraded = false, more?: Pick<ProbeResult, 'load' | 'isExpiring'>): void {
+  succeed(reason: string, degraded = false, more?: Pick<ProbeResult, 'load' | 'isExpiring' | 'isPassive'>): void {
     this.#end('success', reason, degraded, more)
   }
 
@@ -146,7 +146,7 @@ export class Attempt {
     outcome: ProbeResult['outcome'],
     reason: string,
     degraded: boolean,
-    more?: Pick<ProbeResult, 'load' | 'kind' | 'isExpiring'>,
+    more?: Pick<ProbeResult, 'load' | 'kind' | 'isExpiring' | 'isPassive'>,
   ): void {
     if (this.#over) return
     this.#over = true

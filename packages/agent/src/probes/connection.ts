@@ -65,7 +65,7 @@ export function succeedWith(
   attempt: Attempt,
   reason: string,
   { concern }: Pick<Connection, 'concern'>,
-  { degraded = false, ...more }: Partial<Pick<ProbeResult, 'degraded' | 'load'>> = {},
+  { degraded = false, ...more }: Partial<Pick<ProbeResult, 'degraded' | 'load' | 'isPassive'>> = {},
 ): void {
   if (concern === undefined) attempt.succeed(reason, degraded, more)
   else attempt.succeed(`${reason}; ${concern.text}`, true, concern.isExpiring ? { isExpiring: true, ...more } : more)

@@ -25,7 +25,7 @@ export async function watchSites(sizes, timing = {}, options = {}, nameOf = (_nu
   const world = { origin: options.origin ?? (() => WELL), connects: [], open: new Set(), falls: 0, rounds: 0 }
   const probe = async ({ number, site }, _surroundings, signal, { onConnect, reuse }) => {
     const openedAt = reuse?.idle?.openedAt ?? clock.monotonicMs()
-    const { outcome, afterMs, connects, connectMs, answers, isRateLimited } = world.origin(
+    const { outcome, afterMs, connects, connectMs, answers, isRateLimited, isPassive } = world.origin(
       number,
       reuse?.idle !== undefined,
       openedAt,
@@ -41,7 +41,7 @@ export async function watchSites(sizes, timing = {}, options = {}, nameOf = (_nu
       reuse.left = reuse.idle ?? { isOpen: true, openedAt, close: () => world.open.delete(reuse.left) }
       world.open.add(reuse.left)
     }
-    return { outcome, reason: outcome, degraded: false, durationMs: afterMs, isRateLimited }
+    return { outcome, reason: outcome, degraded: false, durationMs: afterMs, isRateLimited, isPassive }
   }
   const silence = () => !world.isControlRefused && new Promise((resolve) => clock.after(1000, () => resolve(false)))
   const onObservation = (_id, { state }) => {

@@ -113,6 +113,8 @@ export const TransitionBody = named('TransitionBody', () =>
       endpoint: z.string(),
       from: VerdictBody(),
       to: VerdictBody(),
+      wasPassive: z.literal(true).exactOptional().describe('present if "from" is down only because it was passive'),
+      isPassive: z.literal(true).exactOptional().describe('present if "to" is down only because it is passive'),
       reason: z.string(),
     })
     .describe('A change in the health of an endpoint.'),

@@ -14,11 +14,15 @@ const check = () =>
     rise: z.number().describe('consecutive successes before an endpoint is up again'),
   })
 
+const isPassive = () =>
+  z.literal(true).exactOptional().describe('present if the verdict is down only because it is passive')
+
 const sight = () =>
   z.object({
     vantage: z.string(),
     name: z.string(),
     verdict: VerdictBody(),
+    isPassive: isPassive(),
     reason: z.string(),
     latencyMs: z.number().nullable(),
     beats: z.string().describe('the last ten minutes in steps of 15 s, oldest first: + success, - failure, . no data'),
@@ -39,6 +43,7 @@ const site = () =>
     endpoints: count,
     up: count.describe('endpoints that are up by the present votes, and not drained'),
     down: count,
+    passive: count.optional().describe('they do not count as down; absent if there are none'),
     isAvoided: z.literal(true).exactOptional().describe('present if the pool is unreliable, and clients get others'),
   })
 const sites = () => z.array(site()).describe('the sites where the service has endpoints')
@@ -110,6 +115,7 @@ export const FoundBody = named('FoundBody', () =>
           id: z.string(),
           verdict: VerdictBody(),
           isDown: z.boolean().optional().describe('true also if it is flapping, and down now'),
+          isPassive: isPassive(),
         }),
       ),
     })

@@ -163,6 +163,9 @@ const endpointCounts = () =>
       flappingDown: count.optional().describe('the flapping endpoints that are down now; absent if there are none'),
       unknown: count,
       down: count,
+      passive: count
+        .optional()
+        .describe('those that are alive, but passive. They do not count as down; absent if there are none'),
       drained: count,
       failing: count
         .optional()
@@ -205,6 +208,7 @@ export const EndpointBody = named('EndpointBody', () =>
     weight: z.number(),
     verdict: VerdictBody().describe('the health that steering uses, including overrides'),
     checks: VerdictBody().describe('the health according to the checks alone'),
+    isPassive: z.literal(true).exactOptional().describe('present if its verdict is down only because it is passive'),
     flags: z.array(z.enum(['drained', 'forced', 'degraded'])),
     since: time.nullable(),
     reason: z.string(),

@@ -6,7 +6,7 @@ import type { SiteBody, StatusBody } from '../routes/status.ts'
 import { clock } from './clock.ts'
 import { extentWords, isLost, presentExtent, stagesOf, stageWords, worstIncidentsFirst } from './incident-extent.ts'
 import { largestMove, ongoingServices } from './incident-text.ts'
-import { drainedWords, failingNotes, shownCounts, titlesOf } from './status-words.ts'
+import { countAlive, drainedWords, failingNotes, shownCounts, titlesOf } from './status-words.ts'
 import { WEIGHT_WORDS } from './traffic-words.ts'
 
 /** The answer to "are users affected?". */
@@ -88,7 +88,7 @@ export function statusHeadline(status: Summary): Headline {
     const effect = `users of ${printList(failing.map(({ subject }) => subject))} get failing answers`
     return afterOutage(status, effect, describeProblem(failing[0]!))
   }
-  if (status.basis === 'nobody' || total.up + total.flapping === 0) {
+  if (status.basis === 'nobody' || countAlive(total) + total.flapping === 0) {
     return hurt(
       'Status unknown: no health check reaches any endpoint.',
       'DNS answers from the last known health. Check the network of this server, and the agents that report to it.',
@@ -133,6 +133,7 @@ function calmHeadline({ sites, problems, notes, overrides, config, now, team }: 
   const total = sumEndpoints(sites.map((site) => ({ ...site, endpoints: shownCounts(site.endpoints) })))
   const used = sites.filter(({ endpoints }) => team === undefined || endpoints.total > 0)
   const others = [
+    ['passive', total.passive],
     ['down', total.down],
     ['flapping', total.flapping],
     ['unknown', total.unknown],
@@ -157,7 +158,7 @@ function calmHeadline({ sites, problems, notes, overrides, config, now, team }: 
   if (team !== undefined && total.total === 0) return calm(`Team ${team} has no endpoints.`, attention.trim())
   return {
     ...calm(`All users${team === undefined ? '' : ` of team ${team}`} reach a healthy site.`, `${lead}${attention}`),
-    isHealthy: open === 0 && total.up === total.total,
+    isHealthy: open === 0 && countAlive(total) === total.total,
   }
 }
 
@@ -279,11 +280,18 @@ function capitalize(text: string): string {
   return `${text[0]!.toUpperCase()}${text.slice(1)}`
 }
 
-type Counted = 'total' | 'up' | 'down' | 'flapping' | 'unknown'
+type Counted = 'total' | 'up' | 'passive' | 'down' | 'flapping' | 'unknown'
 
 function sumEndpoints(sites: readonly SiteBody[]): Record<Counted, number> {
-  const sum = (key: Counted): number => sites.reduce((all, { endpoints }) => all + endpoints[key], 0)
-  return { total: sum('total'), up: sum('up'), down: sum('down'), flapping: sum('flapping'), unknown: sum('unknown') }
+  const sum = (key: Counted): number => sites.reduce((all, { endpoints }) => all + (endpoints[key] ?? 0), 0)
+  return {
+    total: sum('total'),
+    up: sum('up'),
+    passive: sum('passive'),
+    down: sum('down'),
+    flapping: sum('flapping'),
+    unknown: sum('unknown'),
+  }
 }
 
 function calm(heading: string, lead: string): Headline {

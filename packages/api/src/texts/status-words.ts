@@ -1,4 +1,4 @@
-import { printList, printWholePercent } from '@windrose/text'
+import { printList, printNumber, printWholePercent } from '@windrose/text'
 import type { RolloutBody } from '../routes/changes/rollouts.ts'
 import type { OverrideBody } from '../routes/overrides.ts'
 import type { EndpointBody, SiteBody, StatusBody } from '../routes/status.ts'
@@ -26,9 +26,24 @@ export function titlesOf(sites: readonly Pick<SiteBody, 'name' | 'title'>[]): (s
   return (site) => titles.get(site) ?? site
 }
 
-/** The verdict that people read. JSON and metrics call an endpoint flapping even while it is down. */
-export function shownVerdict({ verdict, checks }: Pick<EndpointBody, 'verdict' | 'checks'>): EndpointBody['verdict'] {
+/** The verdict that people read. JSON and metrics call an endpoint flapping even while it is down. JSON calls a passive one down. */
+export function shownVerdict({
+  verdict,
+  checks,
+  isPassive,
+}: Pick<EndpointBody, 'verdict' | 'checks' | 'isPassive'>): EndpointBody['verdict'] | 'passive' {
+  if (isPassive) return 'passive'
   return verdict === 'flapping' && checks === 'down' ? 'down' : verdict
+}
+
+/** The endpoints that are as they should be: up or passive. */
+export function countAlive({ up, passive = 0 }: Pick<SiteBody['endpoints'], 'up' | 'passive'>): number {
+  return up + passive
+}
+
+/** `, 2 passive`, to follow a number of endpoints that are up. Empty if none is passive. */
+export function passiveWords({ passive = 0 }: Pick<SiteBody['endpoints'], 'passive'>): string {
+  return passive === 0 ? '' : `, ${printNumber(passive)} passive`
 }
 
 /** The endpoints of a site or service, counted by `shownVerdict`. */

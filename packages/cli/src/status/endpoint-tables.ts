@@ -31,7 +31,10 @@ export function endpointTable({ endpoints, endpointsLeftOut, now }: StatusBody):
   const rows = shown.map(({ id, source, verdict, flags, since, latencyMs, reason, disagreeing, checkAddress }) => [
     id,
     ...(hasSources ? [source ?? 'configuration'] : []),
-    paint(verdict === 'up' ? 'green' : verdict === 'down' ? 'red' : 'yellow', [verdict, ...flags].join(' ')),
+    paint(
+      verdict === 'up' || verdict === 'passive' ? 'green' : verdict === 'down' ? 'red' : 'yellow',
+      [verdict, ...flags].join(' '),
+    ),
     since === null ? '-' : age(since, now),
     latencyMs === null ? '-' : `${latencyMs < 10 ? latencyMs.toFixed(1) : latencyMs.toFixed(0)} ms`,
     [

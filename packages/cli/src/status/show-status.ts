@@ -48,9 +48,16 @@ export async function showStatus(input: InputOf<typeof STATUS>): Promise<ExitCod
     const moved = down ? '' : movedLines(status, service, site).join('\n')
     print([moved, ...before, endpoints, ...after].filter((text) => text !== '').join('\n\n'))
   }
+  const lacksActive = status.problems.some(
+    (one) =>
+      one.kind === 'service_unhealthy' &&
+      status.endpoints.some(({ service, isPassive }) => isPassive && one.about?.services?.includes(service)),
+  )
   // Scripts rely on the exit code, which is the same as with `--json`.
   const isHealthy = isFiltered
-    ? status.endpoints.every(({ verdict }) => verdict === 'up' || (down && verdict === 'flapping'))
+    ? status.endpoints.every(
+        ({ verdict, isPassive }) => verdict === 'up' || (isPassive && !lacksActive) || (down && verdict === 'flapping'),
+      )
     : wrongLines(status).length === 0
   return check && !isHealthy ? ExitCode.refused : ExitCode.done
 }

@@ -1,5 +1,14 @@
-import type { CauseBody, StatusBody } from '@windrose/api'
-import { listLosses, nextLosses, repeatsIncident, seeRemedies, shownNotes, worstIncidentsFirst } from '@windrose/api'
+import {
+  type CauseBody,
+  countAlive,
+  listLosses,
+  nextLosses,
+  repeatsIncident,
+  type StatusBody,
+  seeRemedies,
+  shownNotes,
+  worstIncidentsFirst,
+} from '@windrose/api'
 import { age, paint } from '../output.ts'
 import { incidentLine } from './incident-rows.ts'
 
@@ -19,7 +28,7 @@ export function wrongLines(status: StatusBody): readonly string[] {
     lines.push(paint('yellow', `restart needed to apply ${config.restartNeeded.join(', ')}`))
   }
   const total = services.reduce((sum, { endpoints }) => sum + endpoints.total, 0)
-  const unwell = services.reduce((sum, { endpoints }) => sum - endpoints.up, total)
+  const unwell = services.reduce((sum, { endpoints }) => sum - countAlive(endpoints), total)
   if (unwell > 0) lines.push(paint('yellow', `${unwell} of ${total} endpoints are not up`))
   return lines
 }

@@ -1,5 +1,13 @@
-import type { OverridesBody, SiteBody, StatusBody } from '@windrose/api'
-import { actionWords, isDown, printBuild } from '@windrose/api'
+import {
+  actionWords,
+  countAlive,
+  isDown,
+  type OverridesBody,
+  passiveWords,
+  printBuild,
+  type SiteBody,
+  type StatusBody,
+} from '@windrose/api'
 import { printSpan, printWholePercent } from '@windrose/text'
 import { age, paint, table } from '../output.ts'
 import { printTime } from '../times.ts'
@@ -65,15 +73,19 @@ function printLastHeard(secondsAgo: number | null): string {
 export function siteTable(sites: readonly SiteBody[]): readonly string[] {
   const rows = sites
     .filter(({ endpoints }) => endpoints.total > 0)
-    .sort((a, b) => a.endpoints.up / a.endpoints.total - b.endpoints.up / b.endpoints.total)
-    .map(({ name, endpoints }) => [name, siteState(endpoints), `${endpoints.up} of ${endpoints.total}`])
+    .sort((a, b) => countAlive(a.endpoints) / a.endpoints.total - countAlive(b.endpoints) / b.endpoints.total)
+    .map(({ name, endpoints }) => [
+      name,
+      siteState(endpoints),
+      `${endpoints.up} of ${endpoints.total}${passiveWords(endpoints)}`,
+    ])
   return rows.length === 0 ? [] : [table(['SITE', 'STATUS', 'ENDPOINTS UP'], rows)]
 }
 
 function siteState(endpoints: SiteBody['endpoints']): string {
   const { total, up, unknown, drained } = endpoints
   const drain = drained === 0 ? '' : paint('yellow', drained === total ? ', drained' : ', partly drained')
-  if (up === total) return paint('green', 'up') + drain
+  if (countAlive(endpoints) === total) return paint('green', up === 0 ? 'passive' : 'up') + drain
   if (isDown({ endpoints })) return paint('red', 'down') + drain
   return paint('yellow', unknown === total ? 'unknown' : 'degraded') + drain
 }

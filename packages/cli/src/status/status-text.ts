@@ -43,8 +43,8 @@ export function statusText(status: StatusBody): string {
 const ENDPOINTS_SHOWN = 10
 
 /** A drain is on purpose, and has its row among the overrides. */
-function needsAttention({ verdict, flags, disagreeing }: EndpointBody): boolean {
-  return verdict !== 'up' || flags.includes('degraded') || disagreeing.length > 0
+function needsAttention({ verdict, isPassive, flags, disagreeing }: EndpointBody): boolean {
+  return (verdict !== 'up' && !isPassive) || flags.includes('degraded') || disagreeing.length > 0
 }
 
 function urgencyOf(endpoint: EndpointBody): number {

@@ -20,7 +20,7 @@ export function compileHttp(compilation: Compilation, common: PortCheck, check: 
   const path = ['checks', common.name]
   const { expect = {}, degraded_when } = check
   refuseBadPattern(compilation, [...path, 'expect', 'body_matches'], expect.body_matches)
-  return withoutUndefined({
+  const compiled: HttpRequestCheck = withoutUndefined({
     ...common,
     version: check.version === '2' ? ('2' as const) : undefined,
     method: check.method ?? HTTP_DEFAULTS.method,
@@ -43,6 +43,40 @@ export function compileHttp(compilation: Compilation, common: PortCheck, check: 
     bodyLimit: expect.body_limit ?? HTTP_DEFAULTS.bodyLimit,
     redirects: check.redirects === 0 ? undefined : check.redirects,
   })
+  return check.passive_when === undefined
+    ? compiled
+    : { ...compiled, passiveWhen: compilePassive(compilation, compiled, check.passive_when) }
+}
+
+function compilePassive(
+  compilation: Compilation,
+  { name, method, expectStatus, degradedStatus = [] }: HttpRequestCheck,
+  { status: written, body, body_matches: bodyMatches }: NonNullable<CheckSettings['passive_when']>,
+): NonNullable<HttpRequestCheck['passiveWhen']> {
+  const path = ['checks', name, 'passive_when']
+  const status = written === undefined ? undefined : compileStatuses(compilation, [...path, 'status'], written)
+  refuseBadPattern(compilation, [...path, 'body_matches'], bodyMatches)
+  if (body !== undefined || bodyMatches !== undefined) {
+    if (method === 'HEAD')
+      reportError(compilation, path, `"${name}" uses HEAD, so there is no body to read`, 'use only "status", or GET')
+  } else if (status === undefined)
+    reportError(compilation, path, 'expected "status", "body" or "body_matches"', 'for example { status: [429, 473] }')
+  else if ([...expectStatus, ...degradedStatus].every((range) => isCovered(range, status))) {
+    const hint = 'list only the statuses of a passive endpoint, or add "body"'
+    reportError(
+      compilation,
+      [...path, 'status'],
+      'every expected status is passive, so no endpoint can be active',
+      hint,
+    )
+  }
+  return withoutUndefined({ status, body, bodyMatches })
+}
+
+function isCovered([first, last]: StatusRange, ranges: readonly StatusRange[]): boolean {
+  for (let status = first; status <= last; status++)
+    if (!ranges.some(([from, to]) => from <= status && status <= to)) return false
+  return true
 }
 
 function compileStatuses(compilation: Compilation, path: DocumentPath, status: StatusSettings): readonly StatusRange[] {

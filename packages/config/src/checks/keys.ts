@@ -91,6 +91,7 @@ export const KEY_TYPES: Readonly<Record<string, readonly CheckType[]>> = {
   source_address: [...CONNECTED, 'icmp'],
   degraded_when: PROBED,
   'degraded_when.status': HTTP,
+  passive_when: HTTP,
 }
 
 /** Does not look below a mapping that is refused as a whole. */

@@ -318,6 +318,18 @@ const checkSchema = z.strictObject({
     .describe(
       'The conditions under which a successful probe marks the endpoint as degraded. A degraded endpoint stays up, with a warning. Default: none.',
     ),
+  passive_when: z
+    .strictObject({
+      status: statusesSchema.optional().describe('The HTTP statuses of a passive endpoint. Default: any status.'),
+      body: textSchema.optional().describe('Text that the body of a passive endpoint contains. Default: any body.'),
+      body_matches: textSchema
+        .optional()
+        .describe('A regular expression that the body of a passive endpoint matches. Default: any body.'),
+    })
+    .optional()
+    .describe(
+      'The response of an endpoint that is alive, but passive, such as a replica. It must meet all of these conditions, and `expect` does not apply to it. A passive endpoint is not in the answers while another is active, and raises no alert. Default: none.',
+    ),
 })
 
 export type CheckSettings = z.infer<typeof checkSchema>

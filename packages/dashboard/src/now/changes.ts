@@ -62,7 +62,7 @@ export function listChanges({ transitions, actions, sources = [], incidents }: H
 
 interface Group {
   readonly site: string
-  readonly to: TransitionBody['to']
+  readonly to: TransitionBody['to'] | 'passive'
   readonly at: number
   readonly endpoints: Set<string>
   readonly reason: string
@@ -70,8 +70,9 @@ interface Group {
 
 function groupTransitions(transitions: readonly TransitionBody[]): readonly Group[] {
   const groups: Group[] = []
-  for (const { endpoint, from, to, at, reason } of [...transitions].sort((a, b) => a.sequence - b.sequence)) {
-    if (from === 'unknown' && to === 'up') continue
+  for (const { endpoint, from, at, reason, ...turn } of [...transitions].sort((a, b) => a.sequence - b.sequence)) {
+    const to = turn.isPassive ? 'passive' : turn.to
+    if (from === 'unknown' && (to === 'up' || to === 'passive')) continue
     const site = endpoint.split('/')[1] ?? ''
     const time = Date.parse(at)
     const group = groups.findLast((one) => one.site === site && one.to === to && time - one.at < TOGETHER_MS)

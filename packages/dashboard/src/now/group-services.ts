@@ -1,4 +1,4 @@
-import { failingNotes, type ServicesBody, type StatusBody, shownCounts } from '@windrose/api'
+import { countAlive, failingNotes, type ServicesBody, type StatusBody, shownCounts } from '@windrose/api'
 import { type Harm, listHarms } from './harms.ts'
 
 type Listed = ServicesBody['services'][number]
@@ -19,7 +19,7 @@ export interface Situation {
 /** Services in the same situation, with the sums of their endpoints. */
 export interface ServiceGroup extends Situation {
   readonly members: Listed[]
-  readonly endpoints: Record<'up' | 'down' | 'total', number>
+  readonly endpoints: Record<'up' | 'passive' | 'down' | 'total', number>
 }
 
 /** The worst first. */
@@ -52,11 +52,11 @@ export function groupServices(
     if (service === undefined) continue
     const situation = situationOf(one, service, harms, failing.get(one.service))
     const key = listed.length <= FEW_SERVICES ? one.service : JSON.stringify(situation)
-    const group = groups.get(key) ?? { ...situation, members: [], endpoints: { up: 0, down: 0, total: 0 } }
+    const group = groups.get(key) ?? { ...situation, members: [], endpoints: { up: 0, passive: 0, down: 0, total: 0 } }
     groups.set(key, group)
     group.members.push(one)
-    for (const count of ['up', 'down', 'total'] as const)
-      group.endpoints[count] += shownCounts(service.endpoints)[count]
+    for (const count of ['up', 'passive', 'down', 'total'] as const)
+      group.endpoints[count] += shownCounts(service.endpoints)[count] ?? 0
   }
   for (const { members } of groups.values()) members.sort((a, b) => a.service.localeCompare(b.service))
   return [...groups.values()].sort((a, b) => a.state - b.state)
@@ -69,18 +69,19 @@ function situationOf(
   noted: string | undefined,
 ): Situation {
   const serving = sites.flatMap(({ site, up, isAvoided }) => (up > 0 && !isAvoided ? site : []))
-  const missing = sites.flatMap(({ site, up, isAvoided }) => (up > 0 && !isAvoided ? [] : site))
+  const missing = sites.flatMap((one) => (countAlive(one) > 0 && !one.isAvoided ? [] : one.site))
   const own = harms.filter(({ service }) => service === name)
   const unserved = own.flatMap(({ kind, subject }) => (kind === 'service_unhealthy' ? subject : []))
   let harm = ''
   if (endpoints.up === 0 && endpoints.unknown > 0) harm = 'health unknown'
-  else if (missing.length > 0 && sites.every(({ up }) => up === 0))
+  else if (endpoints.up === 0 && countAlive(endpoints) > 0) harm = 'no active endpoint'
+  else if (serving.length < sites.length && sites.every(({ up }) => up === 0))
     harm = endpoints.up > 0 ? 'only drained endpoints' : 'no healthy endpoint'
   else if (unserved.length > 0) harm = `no healthy address for ${unserved.join(', ')}`
   else if (own.some(({ kind }) => kind === 'requests_failing')) harm = 'some requests fail'
   else if (noted === 'unreliable') harm = 'has unreliable endpoints'
   else if (noted === 'path_broken') harm = 'some locations cannot reach an address'
   else if (noted !== undefined) harm = 'answers with a failing address'
-  const state = [harm !== '', missing.length > 0, endpoints.up < endpoints.total, true].indexOf(true)
+  const state = [harm !== '', missing.length > 0, countAlive(endpoints) < endpoints.total, true].indexOf(true)
   return { state, serving, missing, isInOrder: policy.includes('failover'), harm }
 }

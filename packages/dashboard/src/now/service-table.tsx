@@ -1,4 +1,4 @@
-import type { StatusBody } from '@windrose/api'
+import { countAlive, passiveWords, type StatusBody } from '@windrose/api'
 import { printCount, printList, printNumber } from '@windrose/text'
 import type { JSX } from 'preact'
 import { useResponse } from '../client/use-response.ts'
@@ -26,7 +26,9 @@ export function ServiceTable({ status, mark, colours }: ServiceTableProps): JSX.
     `${mark} ${status.now.slice(0, 16)}`,
   )
   const listed = new Set(body?.services.map(({ service }) => service))
-  const ill = status.services.filter(({ name, endpoints }) => endpoints.up < endpoints.total && !listed.has(name))
+  const ill = status.services.filter(
+    ({ name, endpoints }) => countAlive(endpoints) < endpoints.total && !listed.has(name),
+  )
   const groups = groupServices(body?.services ?? [], status)
   const [shown, more] = useFirstRows(groups, Math.max(SHOWN, groups.filter(({ harm }) => harm !== '').length), 'rows')
   const countIn = (state: number): number => groups.flatMap((one) => (one.state === state ? one.members : [])).length
@@ -95,6 +97,7 @@ function GroupRow({ members, endpoints, ...situation }: ServiceGroup & Coloured)
       </td>
       <td class={endpoints.down > 0 ? 'n harm' : 'n'} data-label="Endpoints up">
         {printNumber(endpoints.up)} of {printNumber(endpoints.total)}
+        {passiveWords(endpoints)}
       </td>
     </tr>
   )

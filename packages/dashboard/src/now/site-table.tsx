@@ -1,5 +1,4 @@
-import type { SiteBody, StatusBody } from '@windrose/api'
-import { isDown, shownCounts } from '@windrose/api'
+import { isDown, passiveWords, type SiteBody, type StatusBody, shownCounts } from '@windrose/api'
 import { printCount, printNumber, printPercent, printRoughDuration, printWholePercent } from '@windrose/text'
 import type { JSX } from 'preact'
 import { markOf, useResponse } from '../client/use-response.ts'
@@ -106,7 +105,7 @@ function SiteState({ site, status, since }: SiteStateProps): JSX.Element {
   if (up === total) return <small>{printCount(total, 'endpoint')} up</small>
   return (
     <small class={down > 0 ? 'harm' : ''}>
-      {up} of {total} up
+      {up} of {total} up{passiveWords(site.endpoints)}
     </small>
   )
 }

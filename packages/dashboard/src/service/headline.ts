@@ -16,6 +16,7 @@ export function serviceHeadline(
   }
   const serving = sites.filter(({ up, isAvoided }) => up > 0 && !isAvoided).map(({ site }) => titleOf(site))
   const down = sites.reduce((sum, site) => sum + site.down, 0)
+  const passive = sites.reduce((sum, site) => sum + (site.passive ?? 0), 0)
   const places = sites.flatMap((site) => (site.down > 0 ? titleOf(site.site) : []))
   const doubted = endpoints.filter(({ verdict, disagreeing }) => verdict === 'up' && disagreeing.length > 0)
   const degraded = endpoints.filter(({ flags }) => flags.includes('degraded'))
@@ -24,6 +25,7 @@ export function serviceHeadline(
     down === 0
       ? 'No endpoint is down.'
       : `${printCount(down, 'endpoint')} at ${printList(places)} ${down === 1 ? 'is' : 'are'} down.`,
+    ...(passive === 0 ? [] : [`${printCount(passive, 'endpoint')} ${passive === 1 ? 'is' : 'are'} passive.`]),
     ...degraded.slice(0, 2).map(({ site, target, reason }) => `${titleOf(site)} ${target} is degraded (${reason}).`),
     ...doubted.slice(0, 2).map(({ site, target, disagreeing }) => {
       const vantages = printList([...new Set(disagreeing.map(({ vantage }) => vantage))])
@@ -38,7 +40,7 @@ export function serviceHeadline(
   return {
     heading:
       serving.length === 0
-        ? `${service} has ${isDrained ? 'only drained endpoints' : 'no healthy endpoint'}.`
+        ? `${service} has ${isDrained ? 'only drained endpoints' : passive > 0 ? 'no active endpoint' : 'no healthy endpoint'}.`
         : `${service} is served from ${printList(serving)}.`,
     lead: sentences.join(' '),
   }

@@ -1,5 +1,4 @@
-import type { ServiceBody, StatusBody } from '@windrose/api'
-import { clock, shownVerdict, titlesOf } from '@windrose/api'
+import { clock, countAlive, type ServiceBody, type StatusBody, shownVerdict, titlesOf } from '@windrose/api'
 import { printCount, printList, printNumber } from '@windrose/text'
 import type { JSX } from 'preact'
 import { ServiceAvailability } from '../availability/service-availability.tsx'
@@ -52,7 +51,7 @@ export function ServiceView({ status, asked }: ServiceViewProps): JSX.Element {
             mayOverride={mayOverride}
             body={body}
             colours={colours}
-            notUp={counts ? counts.total - counts.up : 0}
+            notUp={counts ? counts.total - countAlive(counts) : 0}
           />
           <ServiceAvailability service={name} colours={colours} mark={tick} />
           <div class="halves">
@@ -98,7 +97,7 @@ function Endpoints({ body, colours, notUp, mayOverride }: EndpointsProps): JSX.E
         </thead>
         <tbody>
           {worstFirst(endpoints, ({ verdict, disagreeing }) =>
-            verdict === 'down' ? 3 : verdict === 'up' ? disagreeing.length > 0 : 2,
+            verdict === 'down' ? 3 : verdict === 'up' || verdict === 'passive' ? disagreeing.length > 0 : 2,
           ).map((endpoint) => (
             <EndpointRow
               mayOverride={mayOverride}
@@ -114,7 +113,7 @@ function Endpoints({ body, colours, notUp, mayOverride }: EndpointsProps): JSX.E
         <p class="note">
           {describeRest(
             printCount(body.endpointsLeftOut, 'more endpoint'),
-            notUp - body.endpoints.filter(({ verdict }) => verdict !== 'up').length,
+            notUp - body.endpoints.filter(({ verdict, isPassive }) => verdict !== 'up' && !isPassive).length,
             'not up',
           )}{' '}
           Search for an address to find one.
@@ -125,7 +124,7 @@ function Endpoints({ body, colours, notUp, mayOverride }: EndpointsProps): JSX.E
 }
 
 interface EndpointRowProps extends Pick<Rights, 'mayOverride'> {
-  readonly endpoint: Endpoint
+  readonly endpoint: Omit<Endpoint, 'verdict'> & { readonly verdict: ReturnType<typeof shownVerdict> }
   readonly vantages: readonly string[]
   readonly colour: string | undefined
 }
@@ -172,13 +171,15 @@ function EndpointRow({ endpoint, vantages, colour, mayOverride }: EndpointRowPro
 /** The result of a vantage; if it has several processes, that of the one with most problems. */
 function VantageCell({ seen }: Pick<Endpoint, 'seen'>): JSX.Element {
   const worst =
-    seen.find(({ verdict }) => verdict === 'down') ?? seen.find(({ verdict }) => verdict === 'up') ?? seen[0]
+    seen.find(({ verdict, isPassive }) => verdict === 'down' && !isPassive) ??
+    seen.find(({ verdict }) => verdict !== 'unknown') ??
+    seen[0]
   if (worst === undefined) return <small>no data</small>
   const { verdict, reason, latencyMs, beats, probes = beats } = worst
   return (
     <>
       <Beats beats={probes} />
-      <small class={verdict === 'down' ? 'harm' : ''}>
+      <small class={verdict === 'down' && !worst.isPassive ? 'harm' : ''}>
         {verdict === 'up' && latencyMs !== null ? `${Math.round(latencyMs)} ms` : reason}
       </small>
     </>

@@ -108,9 +108,12 @@ interface Downtime {
 function downtimes(transitions: readonly TransitionBody[], start: number): readonly Downtime[] {
   const fellAt = new Map<string, number>()
   const times: Downtime[] = []
-  for (const { endpoint, from, to, at } of [...transitions].sort((a, b) => a.sequence - b.sequence)) {
-    if (from === 'down') times.push({ endpoint, from: fellAt.get(endpoint) ?? start, to: Date.parse(at) })
-    if (to === 'down') fellAt.set(endpoint, Date.parse(at))
+  for (const { endpoint, from, to, at, wasPassive, isPassive } of [...transitions].sort(
+    (a, b) => a.sequence - b.sequence,
+  )) {
+    if (from === 'down' && !wasPassive)
+      times.push({ endpoint, from: fellAt.get(endpoint) ?? start, to: Date.parse(at) })
+    if (to === 'down' && !isPassive) fellAt.set(endpoint, Date.parse(at))
     else fellAt.delete(endpoint)
   }
   return [...times, ...[...fellAt].map(([endpoint, from]) => ({ endpoint, from }))]

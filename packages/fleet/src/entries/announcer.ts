@@ -10,13 +10,14 @@ import { comparableCells, comparedBits } from '../table/comparable-cells.ts'
 import type { EndpointIndex } from '../verdicts/endpoint-index.ts'
 import { packedStates } from '../verdicts/peers.ts'
 import { DoubtExchange, type DoubtingProber } from './doubt-exchange.ts'
+import { NO_MARKS, packMarks } from './passive-marks.ts'
 import { SelfReport } from './self-report.ts'
 import type { ServerBody } from './server-body.ts'
 
 type Listeners = Pick<Replicator, 'publish' | 'publishPart' | 'received'>
 type About = Pick<FleetOptions, 'self' | 'version' | 'commit' | 'queryRates'>
 type OwnStates = Pick<Prober, 'isCut' | 'states' | 'detail' | 'revision' | 'stats'> &
-  Pick<FleetProber, 'counted' | 'early'> &
+  Pick<FleetProber, 'counted' | 'early' | 'passive'> &
   DoubtingProber
 
 /** Sends this server's check results and the digest of its verdicts to the others. */
@@ -55,7 +56,8 @@ export class Announcer {
     const states = isCut ? {} : packedStates(common, own.subarray(0, common.ids.length))
     const counted = isCut ? undefined : this.#prober.counted?.()
     const early = isCut ? undefined : this.#prober.early?.()
-    const text = `${isCut} ${Object.values(states)} ${JSON.stringify([counted, early])}`
+    const passive = isCut ? undefined : packMarks([common], this.#prober.passive?.() ?? NO_MARKS)
+    const text = `${isCut} ${Object.values(states)} ${JSON.stringify([passive, counted, early])}`
     const { version, commit, queryRates } = this.#about
     const queries = queryRates === undefined ? {} : { queries: queryRates() }
     const { revision, bareRevision } = configuration
@@ -69,6 +71,7 @@ export class Announcer {
     const body = {
       cut: isCut,
       words: states,
+      passive,
       counted,
       early,
       version,

@@ -5,6 +5,7 @@ import * as z from 'zod'
 import type { SiteFlow } from '../capacity/step-capacity.ts'
 import { fieldsOf } from './fields-of.ts'
 import { AMOUNT, goodFields, TIME } from './foreign-data.ts'
+import type { PackedMarks } from './passive-marks.ts'
 
 /** Queries a second of one server, as the mean of the last minute. */
 export interface QueryRates {
@@ -35,6 +36,8 @@ export interface ServerBody {
   readonly cut: boolean
   /** Its check results, packed, by the hash of the target list. */
   readonly words: Readonly<Record<string, string>>
+  /** The passive targets among its "down". Absent if there are none. */
+  readonly passive?: PackedMarks | undefined
   /** Absent while all its targets pass. Version 0.5.0 does not send it. */
   readonly counted?: CountedProbes | undefined
   /** Absent unless quick samples have found something. */
@@ -98,6 +101,7 @@ const SERVER_BODY = z.object({
   left: FLAG,
   cut: FLAG,
   words: goodFields(z.string()),
+  passive: ifValid(z.record(z.string(), z.string())),
   counted: ifValid(
     z.object({
       failed: z.array(z.string()).max(COUNTED_MAX.failed),

@@ -9,10 +9,11 @@ import {
   TargetState,
 } from '@windrose/health'
 import type { Replicator } from '@windrose/store'
+import { NO_MARKS } from '../entries/passive-marks.ts'
 import { type KeyedEntries, KeyedReader } from './keyed-reader.ts'
 import { KeyedWriter } from './keyed-writer.ts'
 
-type Results = Pick<Prober, 'states' | 'detail' | 'revision'>
+type Results = Pick<Prober, 'states' | 'detail' | 'revision'> & Partial<Pick<Prober, 'passive'>>
 
 /**
  * Publishes the results of targets that only endpoints of sources have. The id of a target has `[state]`, or
@@ -25,6 +26,7 @@ export class VotesWriter {
   /** The details that were sent, by target. */
   readonly #details = new Map<string, TargetDetail | undefined>()
   #published: { readonly list: TargetIds; readonly first: number; readonly states: Uint8Array }
+  #passive = NO_MARKS
   #detailed = { revision: -1, at: Number.NEGATIVE_INFINITY }
 
   constructor(replicator: Pick<Replicator, 'publishPart'>, prober: Results) {
@@ -39,12 +41,16 @@ export class VotesWriter {
     if (ids.length === first && this.#details.size === 0) return
     const states = this.#prober.states(list)
     const published = this.#published
-    if (published.list === list && published.states === states) return
+    const [were, passive] = [this.#passive, this.#prober.passive?.() ?? NO_MARKS]
+    if (published.list === list && published.states === states && were === passive) return
+    this.#passive = passive
     this.#published = { list, first, states }
     for (const id of goneFrom(published.list, list)) this.#withdraw(id)
     const known = published.first === first ? published.list.ids : []
     for (let i = 0; i < ids.length; i++) {
-      if (ids[i] === known[i] && (i < first || states[i] === published.states[i])) continue
+      // A passive target that dies keeps its state.
+      const hasOtherMark = were !== passive && were.has(ids[i]!) !== passive.has(ids[i]!)
+      if (ids[i] === known[i] && (i < first || (states[i] === published.states[i] && !hasOtherMark))) continue
       if (i < first) this.#withdraw(ids[i]!)
       else this.#publishVote(ids[i]!, states[i]!)
     }
@@ -93,6 +99,8 @@ export class VotesReader {
   #isCurrent = false
   /** The targets that the writer finds unreliable. */
   readonly unreliable: Set<string> = new Set()
+  /** The targets that the writer finds passive. */
+  readonly passive: Set<string> = new Set()
 
   /**
    * Whether the votes are as recent as the beats. Beats come first, and release b7b9a8c8 carries them to other stores without
@@ -115,6 +123,8 @@ export class VotesReader {
       const vote = this.#reader.get(id)
       if (Array.isArray(vote) && vote[FAILED_PERCENT] > 0) this.unreliable.add(id)
       else this.unreliable.delete(id)
+      if (Array.isArray(vote) && vote[IS_PASSIVE] === true) this.passive.add(id)
+      else this.passive.delete(id)
     }
     return changed
   }
@@ -133,6 +143,7 @@ export class VotesReader {
 }
 
 const STATES: readonly unknown[] = Object.values(TargetState)
-/** The position of that flag in a vote. */
+/** The positions of these flags in a vote. */
 const FAILED_PERCENT = 8
+const IS_PASSIVE = 9
 const DETAIL_MS = 5000

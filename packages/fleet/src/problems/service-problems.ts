@@ -9,6 +9,8 @@ import {
   healthCell,
   isAbsentCell,
   isCandidate,
+  isPassiveCell,
+  isSteppingDownCell,
   poolHealth,
   type Service,
   Verdict,
@@ -87,7 +89,7 @@ function goOn(before: Followed | undefined, found: Found, now: number): Followed
 
 /**
  * An endpoint without a vote is not reported here: it is new, or `endpoints_unconfirmed` names it. The service of `on_all_down` is no
- * help, since it answers only during an outage.
+ * help, since it answers only during an outage. One that has just become passive stands for its successor, which is not seen yet.
  */
 function findProblems(service: Service, { table: { health }, maps }: EndpointIndex, doubtsAbsent: boolean): Found {
   const isUnvoted = (cell: number): boolean =>
@@ -98,7 +100,7 @@ function findProblems(service: Service, { table: { health }, maps }: EndpointInd
       maps,
       familiesOf: neededBy,
       assume: (cell, _, { isLastResort }) => {
-        const isUp = !isLastResort && (cellResult(cell) === Verdict.up || isUnvoted(cell))
+        const isUp = !isLastResort && (cellResult(cell) === Verdict.up || isUnvoted(cell) || isSteppingDownCell(cell))
         return healthCell(isUp ? Verdict.up : Verdict.down, cell & drains, 0)
       },
     }).filter((group, _, all) => !usesIpv4(group, all, health))
@@ -156,7 +158,9 @@ function describe(
     const effect = area === undefined ? `, ${printAnswered(own, health)}` : `: its fence allows only ${sites}`
     const results = pools.flatMap((pool) => pool[family].map(({ index }) => cellResult(health.cells[index]!)))
     const isNew = level === 'error' && results.length > 0 && results.every((result) => result === Verdict.unknown)
-    const message = `service ${subject} has ${has}${effect}`
+    const hasPassive = pools.some((pool) => pool[family].some(({ index }) => isPassiveCell(health.cells[index]!)))
+    const lack = level === 'error' && hasPassive ? 'passive endpoints, but no active one' : has
+    const message = `service ${subject} has ${lack}${effect}`
     const part = subject === service.name ? {} : { service: service.name }
     problems.set(subject, {
       level,

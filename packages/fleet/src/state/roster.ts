@@ -3,6 +3,7 @@ import { type FleetKeys, readWriterKey, writerKey } from '@windrose/system'
 import * as z from 'zod'
 import { goodFields, TIME } from '../entries/foreign-data.ts'
 import type { SharedPart, Sharing } from '../entries/part-sharing.ts'
+import { NO_MARKS } from '../entries/passive-marks.ts'
 import { readServerBody } from '../entries/server-body.ts'
 import type { Peer } from '../verdicts/peers.ts'
 
@@ -116,7 +117,17 @@ export class Roster {
 }
 
 function silentPeer(key: string, ageMs: number, knownMs: number): Peer {
-  return { ...readWriterKey(key)!, key, start: 0, isAlive: false, ageMs, knownMs, body: NO_BODY, states: NO_STATES }
+  return {
+    ...readWriterKey(key)!,
+    key,
+    start: 0,
+    isAlive: false,
+    ageMs,
+    knownMs,
+    body: NO_BODY,
+    states: NO_STATES,
+    passive: NO_MARKS,
+  }
 }
 
 const NO_BODY = readServerBody({})

@@ -7,7 +7,8 @@ import type { FleetSet } from '../instructions/fleet-set.ts'
 import type { EndpointIndex } from '../verdicts/endpoint-index.ts'
 import { FailbackPools } from '../verdicts/failback-pools.ts'
 import { ManualFailback } from '../verdicts/manual-failback.ts'
-import type { VerdictChange, Verdicts } from '../verdicts/verdicts.ts'
+import type { VerdictChange } from '../verdicts/verdict-change.ts'
+import type { Verdicts } from '../verdicts/verdicts.ts'
 import type { VoteCounter } from '../verdicts/vote-counter.ts'
 import type { Situation } from './write-table.ts'
 
@@ -86,7 +87,7 @@ export class TableUpdater {
     const isFirst = ({ endpoint, from }: VerdictChange): boolean =>
       from === Verdict.unknown && endpointIndex.configuration.endpoints[endpoint.index]!.endpoint.source !== undefined
     return {
-      changes: changes.filter(({ from, to }) => from !== to),
+      changes: changes.filter(({ from, to, wasPassive, isPassive }) => from !== to || wasPassive !== isPassive),
       mustSave: !changes.every(isFirst) || drainsChanged,
     }
   }

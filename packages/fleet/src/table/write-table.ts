@@ -2,27 +2,32 @@ import {
   type Check,
   type DetailLookup,
   type EndpointMemory,
+  hasRoles,
   isStale,
   isUnready,
   isUpState,
   type Override,
+  switchoverMs,
   TargetState,
   unmarked,
   upForMs,
 } from '@windrose/health'
 import { type Endpoint, STABILITY_MAX } from '@windrose/steering'
-import { minOf } from '@windrose/system'
+import { maxOf, minOf } from '@windrose/system'
 import { type Contact, lacksContact } from '../contact.ts'
 import type { ScoreReport } from '../unreliable/score-votes.ts'
 import { endpointCell } from '../verdicts/endpoint-cell.ts'
 import { type EndpointIndex, type IndexedEndpoint, stateOn } from '../verdicts/endpoint-index.ts'
 import type { FirstFailures } from '../verdicts/first-failures.ts'
+import { isPassiveOn } from '../verdicts/passive-votes.ts'
 import type { PoolHistory } from '../verdicts/pool-history.ts'
 
 /** The data that the table is computed from. */
 export interface Situation {
   /** The results by position of the target: first the common ones, then those of each vantage with a view. */
   readonly states: readonly Uint8Array[]
+  /** By view: the ids of the targets that are passive if `states` has them as down. */
+  readonly passive: readonly ReadonlySet<string>[]
   /** By position: "up" if any place sees the target up. */
   readonly seenUp: Uint8Array
   /** Whether this server's latest probe of a target has failed, although it has no vote on it yet. False while it is cut off. */
@@ -59,7 +64,7 @@ export interface EndpointFacts {
 export function writeEndpoint(
   endpointIndex: EndpointIndex,
   endpoint: IndexedEndpoint,
-  { states, seenUp, hasFailed, contact, now, timeMs }: Situation,
+  { states, passive, seenUp, hasFailed, contact, now, timeMs }: Situation,
   { memories, override, planned, failures, isNewcomer, isAbsent, pools, unreliable }: EndpointFacts,
 ): { readonly isNew: boolean; readonly dueAt: number } {
   const { configuration, targets } = endpointIndex
@@ -81,6 +86,8 @@ export function writeEndpoint(
       const { id, check } = targets[i]!
       const failingMs = row[i] === TargetState.failing ? failures.lastedMs(id, now) : Number.POSITIVE_INFINITY
       stability = Math.min(stability, steadySeconds(check, row[i]!, failingMs))
+      // The next probe can change a role.
+      if (hasRoles(check)) stability = Math.min(stability, check.intervalMs / 1000)
       dueAt = Math.min(dueAt, now + shrinksInMs(check, failingMs))
     }
     const state = stateOn(endpoint, row)
@@ -97,6 +104,11 @@ export function writeEndpoint(
       isSeenUp,
       isUnconfirmed,
       isAbsent,
+      isPassive: isPassiveOn(endpoint, row, passive[view]!),
+      awaitsSuccessorUntil:
+        memory.steppedDownAt === undefined
+          ? undefined
+          : memory.steppedDownAt + longestSwitchoverMs(endpointIndex, endpoint),
       poolSettlesAt: () => pools.settlesAt(endpointIndex, endpoint.index, view),
       avoidedUntil,
       stability,
@@ -120,6 +132,16 @@ export function writeEndpoint(
     health.changesAt[endpoint.index] = Math.ceil(at / 1000) * 1000
   }
   return { isNew, dueAt }
+}
+
+function longestSwitchoverMs({ targets }: EndpointIndex, { counting }: IndexedEndpoint): number {
+  return maxOf([
+    0,
+    ...counting
+      .map((i) => targets[i]!.check)
+      .filter(hasRoles)
+      .map(switchoverMs),
+  ])
 }
 
 /** Seconds before probes can change a result; 0 if there is none. `failingMs` is the time since the first failure. */

@@ -15,12 +15,14 @@ import {
   FULL_RAMP,
   HELD,
   healthCell,
+  PASSIVE,
   partlyDrained,
   RAMP_SHIFT,
   type RampStep,
   REJOINED,
   STABILITY_MAX,
   STALE,
+  STEPPING_DOWN,
   Verdict,
   WARMING,
 } from '@windrose/steering'
@@ -39,6 +41,10 @@ export interface CellSource {
   readonly isUnconfirmed: boolean
   /** No machine seems to be at its address. */
   readonly isAbsent: boolean
+  /** `state` is down only because it is passive. */
+  readonly isPassive?: boolean
+  /** If it has turned from up to passive: until when its successor may be unseen, in milliseconds of LivedClock. */
+  readonly awaitsSuccessorUntil?: number | undefined
   /** When its pool is over its last failure, in milliseconds of LivedClock. */
   readonly poolSettlesAt: () => number
   /** Until when its pool is avoided as unreliable, in milliseconds of LivedClock. That ranks and ends as flapping does. */
@@ -65,7 +71,9 @@ export interface EndpointCell {
 export function endpointCell(source: CellSource): EndpointCell {
   const { state, memory, isCut, isSeenUp, isUnconfirmed, stability, override, rampMs, isNewcomer, now } = source
   const { avoidedUntil = LONG_AGO } = source
-  const known = verdictOfState(isCut && state !== TargetState.none ? state : memory.verdict)
+  const isByState = isCut && state !== TargetState.none
+  if (isByState ? source.isPassive : memory.passive === 'now') return passiveCell(source)
+  const known = verdictOfState(isByState ? state : memory.verdict)
   const isStale = known === Verdict.up && isUnconfirmed
   const result = isStale ? Verdict.unknown : known
   const isUp = result === Verdict.up
@@ -93,6 +101,17 @@ export function endpointCell(source: CellSource): EndpointCell {
     cell: underOverride(healthCell(result, flags, stability), override),
     changesInMs,
     dueAt: Math.min(plannedAt, unconfirmedAt(memory, now)),
+  }
+}
+
+/** A passive endpoint is as it should be, so its earlier falls and the disputes of a switchover do not show. */
+function passiveCell({ memory, stability, override, awaitsSuccessorUntil = LONG_AGO, now }: CellSource): EndpointCell {
+  const isAwaiting = now < awaitsSuccessorUntil
+  return {
+    cell: underOverride(healthCell(Verdict.down, isAwaiting ? STEPPING_DOWN : PASSIVE, stability), override),
+    // The end of the wait changes no answer.
+    changesInMs: Number.POSITIVE_INFINITY,
+    dueAt: Math.min(isAwaiting ? awaitsSuccessorUntil : Number.POSITIVE_INFINITY, unconfirmedAt(memory, now)),
   }
 }
 

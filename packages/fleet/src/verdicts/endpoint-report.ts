@@ -15,6 +15,7 @@ import { printSpan } from '@windrose/text'
 import type { Fleet } from '../fleet.ts'
 import { verdictOfState } from './endpoint-cell.ts'
 import { type IndexedEndpoint, stateOn } from './endpoint-index.ts'
+import { isPassiveOn } from './passive-votes.ts'
 
 /** The state of an endpoint, for people. */
 export interface EndpointReport {
@@ -49,6 +50,7 @@ export interface Disagreement {
 
 /** An endpoint as one process sees it. */
 export interface ReportedState extends Disagreement {
+  readonly isPassive?: true
   readonly latencyMs: number | undefined
 }
 
@@ -62,9 +64,10 @@ export function createReporter(fleet: Fleet): (endpoint: IndexedEndpoint) => End
     const details = fleet.details(voter.key)
     /** Undefined if the newest detail belongs to an earlier result. */
     const detailOf = (position: number): TargetDetail | undefined => {
-      const { check } = endpointIndex.targets[position]!
+      const { id, check } = endpointIndex.targets[position]!
       const detail = mayVote(voter.vantage, check) ? details(position) : undefined
-      return detail?.isUp === isUpState(voter.states[position]!) ? detail : undefined
+      const hasSameRole = (detail?.isPassive === true) === voter.passive.has(id)
+      return hasSameRole && detail?.isUp === isUpState(voter.states[position]!) ? detail : undefined
     }
     return { ...voter, detailOf }
   })
@@ -82,7 +85,10 @@ export function createReporter(fleet: Fleet): (endpoint: IndexedEndpoint) => End
     const deciding = leaves.find(
       ({ target }) => evaluateRule(endpoint.rule, () => row[endpoint.positions.get(target)!] as TargetState) === state,
     )
-    const leaf = deciding ?? leaves[0]!
+    // The check that fails says more than one that is passive.
+    const down = leaves.filter(({ target }) => row[endpoint.positions.get(target)!] === TargetState.down)
+    const isHidden = deciding !== undefined && votes.passive.has(deciding.target)
+    const leaf = (isHidden && down.find(({ target }) => !votes.passive.has(target))) || (deciding ?? leaves[0]!)
     const reason = detailOf(endpoint.positions.get(leaf.target)!) ?? NO_RESULT
     return leaves.length === 1 ? reason : `${leaf.check}: ${reason}`
   }
@@ -103,9 +109,10 @@ export function createReporter(fleet: Fleet): (endpoint: IndexedEndpoint) => End
   }
 
   const seeAll = (endpoint: IndexedEndpoint): readonly ReportedState[] =>
-    voters.map(({ vantage, name, states: published, detailOf }) => ({
+    voters.map(({ vantage, name, states: published, passive, detailOf }) => ({
       vantage,
       name,
+      ...(isPassiveOn(endpoint, published, passive) && { isPassive: true }),
       verdict: verdictOfState(stateOn(endpoint, published)),
       reason: explain(
         endpoint,
@@ -130,7 +137,9 @@ export function createReporter(fleet: Fleet): (endpoint: IndexedEndpoint) => End
       }
       const verdict = verdictOfState(states[position] as TargetState)
       const agreeing = voters.filter(
-        ({ states: published }) => verdictOfState(published[position] as TargetState) === verdict,
+        ({ states: published, passive }) =>
+          verdictOfState(published[position] as TargetState) === verdict &&
+          (verdict !== Verdict.down || passive.has(id) === votes.passive.has(id)),
       )
       for (const { detailOf } of agreeing) {
         const detail = detailOf(position)
@@ -152,7 +161,8 @@ export function createReporter(fleet: Fleet): (endpoint: IndexedEndpoint) => End
     const reason = unreliable ?? explain(endpoint, reasonAt, states)
     const observed = leavesOf(endpoint.rule).flatMap(({ check, target, observe }) => {
       const position = endpoint.positions.get(target)!
-      if (!observe || verdictOfState(states[position] as TargetState) !== Verdict.down) return []
+      if (!observe || verdictOfState(states[position] as TargetState) !== Verdict.down || votes.passive.has(target))
+        return []
       return `; observed check ${check} fails: ${detailAt(position)?.reason ?? NO_RESULT}`
     })
     const isKept = published !== verdictOfState(memory.verdict) && endpoint.counting.length > 0

@@ -6,7 +6,9 @@ import {
   type Endpoint,
   type Family,
   type HealthTable,
+  isAliveCell,
   isCandidate,
+  isDeadCell,
   isKeptOutCell,
   type Pool,
   poolFailure,
@@ -66,7 +68,7 @@ export class FailbackPools {
           const state = presentState({ service, family, view: 0, health }, position)
           const own = pool.endpoints.filter((endpoint) => isCandidate(endpoint, family))
           const key = `${name} ${family}`
-          const hasUp = own.some(({ index }) => cellResult(health.cells[index]!) === Verdict.up)
+          const hasUp = own.some(({ index }) => isAliveCell(health.cells[index]!))
           const isStarting = own.length === 0 || (state !== 'ok' && this.#isStillStarting(key, hasUp))
           if (isStarting) starting.set(key, hasUp)
           const hasFailed =
@@ -104,7 +106,7 @@ export class FailbackPools {
   #isExcused(pool: Pool, { cells }: HealthTable): boolean {
     const endpoints = pool.endpoints.filter(({ weight }) => weight > 0)
     if (endpoints.length > 0 && endpoints.every(({ index }) => isKeptOutCell(cells[index]!))) return true
-    const down = endpoints.filter(({ index }) => cellResult(cells[index]!) === Verdict.down)
+    const down = endpoints.filter(({ index }) => isDeadCell(cells[index]!))
     return down.length > 0 && down.every(this.#isInMaintenance)
   }
 

@@ -16,6 +16,7 @@ import {
 import type { PeerEntry } from '@windrose/store'
 import { writerKey } from '@windrose/system'
 import { fieldsOf } from '../entries/fields-of.ts'
+import { unpackMarks } from '../entries/passive-marks.ts'
 import { readPublished } from '../entries/published-checks.ts'
 import { readServerBody, type ServerBody } from '../entries/server-body.ts'
 import { VotesReader } from '../keyed/keyed-votes.ts'
@@ -38,6 +39,8 @@ export interface Peer {
   readonly body: ServerBody
   /** Its check results, by position of the target. */
   readonly states: Uint8Array
+  /** The ids of the targets that it finds passive. */
+  readonly passive: ReadonlySet<string>
   /** Undefined until this process sends any. Version 0.5.0 never does. */
   readonly counted?: CountedProbes | undefined
   /** Its votes on the targets of sources are older than its beat, and are left out of `states`. */
@@ -54,6 +57,7 @@ interface Declared {
   readonly states: Uint8Array
   /** By id, if they were sent for other lists. */
   readonly byId?: ReadonlyMap<string, number>
+  readonly passive: ReadonlySet<string>
   /** None of these lists is known. */
   readonly lacksList?: boolean
 }
@@ -123,6 +127,7 @@ export class Peers {
         knownMs: now - one.since,
         body,
         states: body.cut ? new Uint8Array(this.#all.ids.length) : votes.row.of(this.#all),
+        passive: marksOf(votes),
         counted: body.counted ?? (votes.hasCounted ? AS_STATES : undefined),
         isBehind: votes.isBehind,
         lacksList: votes.declared.lacksList === true,
@@ -198,17 +203,18 @@ export class Peers {
     const known = this.#read.get(key)
     if (known !== undefined && known.from === from) return known
     const body = readServerBody(from)
-    const isSame = known !== undefined && JSON.stringify(known.body.words) === JSON.stringify(body.words)
+    const isSame = known !== undefined && printResults(known.body) === printResults(body)
     const read = { from, body, declared: isSame ? known.declared : this.#unpack(body) }
     this.#read.set(key, read)
     return read
   }
 
-  #unpack({ words }: ServerBody): Declared {
+  #unpack({ words, passive: marks }: ServerBody): Declared {
+    const passive = unpackMarks(marks, (hash) => this.#listOf(hash))
     const [list] = this.#lists
     const { hash: own, ids } = list
     if (words[own] !== undefined)
-      return { list, states: unpackStates(words[own], ids.length) ?? new Uint8Array(ids.length) }
+      return { list, states: unpackStates(words[own], ids.length) ?? new Uint8Array(ids.length), passive }
     const byId = new Map<string, number>()
     for (const [hash, packed] of Object.entries(words)) {
       const other = this.#listOf(hash)
@@ -216,7 +222,7 @@ export class Peers {
       for (const [i, state] of unpacked?.entries() ?? []) byId.set(other!.ids[i]!, state)
     }
     const lacksList = byId.size === 0 && Object.keys(words).some((hash) => this.#listOf(hash) === undefined)
-    return { list, states: Uint8Array.from(ids, (id) => byId.get(id) ?? TargetState.none), byId, lacksList }
+    return { list, states: Uint8Array.from(ids, (id) => byId.get(id) ?? TargetState.none), byId, passive, lacksList }
   }
 
   /** Reorders values from another target list to the one of this server. */
@@ -263,6 +269,14 @@ function openVotes(start: number, declared: Declared): Votes {
   })
   const votes: Votes = { start, keyed, row, declared, placedAt: Number.NEGATIVE_INFINITY, isBehind: false }
   return votes
+}
+
+function marksOf({ declared, keyed }: Votes): ReadonlySet<string> {
+  return keyed.passive.size === 0 ? declared.passive : new Set([...declared.passive, ...keyed.passive])
+}
+
+function printResults({ words, passive }: ServerBody): string {
+  return JSON.stringify([words, passive])
 }
 
 /** The check results of a peer in the form in which it sends them. */

@@ -2,6 +2,7 @@ import { teamsIn } from '@windrose/config'
 import {
   changedPositions,
   type EndpointMemory,
+  isAlive,
   isUnready,
   isUpState,
   loadMemory,
@@ -17,7 +18,7 @@ import {
   withoutDoubts,
   withoutFall,
 } from '@windrose/health'
-import { cellResult, cellVerdict, type HealthTable, type Verdict } from '@windrose/steering'
+import type { HealthTable } from '@windrose/steering'
 import { lacksContact } from '../contact.ts'
 import { type EndpointFacts, type Situation, watchPlannedChanges, writeEndpoint } from '../table/write-table.ts'
 import { type SavedUnreliable, UnreliablePools } from '../unreliable/unreliable-pools.ts'
@@ -28,15 +29,10 @@ import { findFormerIds } from './former-ids.ts'
 import { HeldVerdicts } from './held-verdicts.ts'
 import { findKeptOut, Maintenance } from './maintenance.ts'
 import { Newcomers, type SavedNewcomers } from './newcomers.ts'
+import { findRemarked, isPassiveOn, settledStateOn } from './passive-votes.ts'
 import { PoolHistory, poolsOfVerdicts, type SavedPools } from './pool-history.ts'
 import { UnvotedEndpoints } from './unvoted-endpoints.ts'
-
-/** A change of an endpoint's global verdict. Both are `flapping` if only its present result has turned. */
-export interface VerdictChange {
-  readonly endpoint: IndexedEndpoint
-  readonly from: Verdict
-  readonly to: Verdict
-}
+import { findChange, type VerdictChange } from './verdict-change.ts'
 
 /** What is remembered, by view (the name of the global one is empty) and endpoint id. */
 export type SavedVerdicts = Readonly<Record<string, Readonly<Record<string, SavedMemory>>>>
@@ -100,11 +96,11 @@ export class Verdicts {
       const memories = held
         ? this.#recall(id, endpointIndex)
         : this.#learn(endpoint, endpointIndex, situation, isKeptOut)
-      this.absent.note(endpoint, memories[0]!.verdict, situation.now)
+      const isUp = isAlive(memories[0]!)
+      this.absent.note(endpoint, isUp ? TargetState.up : memories[0]!.verdict, situation.now)
       const facts = this.#factsOf(id, memories, override, plannedOf(id))
       const written = writeEndpoint(endpointIndex, held ?? endpoint, situation, facts)
       this.#unvoted.note(held ?? endpoint, memories[0]!, situation)
-      const isUp = isUpState(memories[0]!.verdict)
       const hasTurned = this.maintenance.note(endpoint, { isUp, isKeptOut }, endpointIndex, situation)
       this.#dueAt[index] = Math.min(written.dueAt, this.maintenance.endsAt.get(id) ?? NEVER)
       if (!written.isNew && !hasTurned) return
@@ -113,8 +109,8 @@ export class Verdicts {
         configured,
         memories.some(({ verdict }) => verdict === TargetState.down),
       )
-      const [from, to] = [cellVerdict(was), cellVerdict(cells[index]!)]
-      if (from !== to || cellResult(was) !== cellResult(cells[index]!)) changes.push({ endpoint, from, to })
+      const change = findChange(endpoint, was, cells[index]!)
+      if (change !== undefined) changes.push(change)
     }
     for (const endpoint of this.#due(endpointIndex, situation)) write(endpoint)
     // These three depend on the new results of other endpoints. What a server sees while it is cut off is not remembered.
@@ -303,7 +299,7 @@ export class Verdicts {
     return Object.fromEntries(views)
   }
 
-  #due({ endpoints, endpointsOf }: EndpointIndex, situation: Situation): Iterable<IndexedEndpoint> {
+  #due({ endpoints, endpointsOf, list }: EndpointIndex, situation: Situation): Iterable<IndexedEndpoint> {
     const before = this.#before
     const isOther =
       before === undefined ||
@@ -320,6 +316,8 @@ export class Verdicts {
         if (states[i] !== known[i]) for (const endpoint of endpointsOf[i]!) due.add(endpoint)
       }
     }
+    for (const position of findRemarked(before.passive, situation.passive, list))
+      for (const endpoint of endpointsOf[position]!) due.add(endpoint)
     return due
   }
 
@@ -330,13 +328,13 @@ export class Verdicts {
   #learn(
     endpoint: IndexedEndpoint,
     endpointIndex: EndpointIndex,
-    { states, seenUp, hasFailed, contact, now }: Situation,
+    { states, passive, seenUp, hasFailed, contact, now }: Situation,
     isKeptOut: boolean,
   ): readonly EndpointMemory[] {
     const learn = (memory: EndpointMemory, view: number): EndpointMemory => {
       // A server that is cut off and sees nothing learns nothing, not even that votes are missing.
       if (contact.phase === 'blind') return withoutDoubts(memory, now)
-      const state = stateOn(endpoint, states[view]!)
+      const state = settledStateOn(endpoint, states[view]!, passive[view]!)
       if (contact.phase === 'cut' && state !== TargetState.none) return memory
       // Peers whose beats have not arrived yet may outvote the first ones.
       const isChange =
@@ -344,8 +342,9 @@ export class Verdicts {
         memory.verdict !== TargetState.none &&
         isUpState(state) !== isUpState(memory.verdict)
       if (contact.awaitsPeers && isChange && isUpState(stateOn(endpoint, seenUp))) return memory
-      const next = remember(memory, state, now, () => this.#unvoted.staleAt(endpoint, endpointIndex, this.#before, now))
-      if (isKeptOut && isUpState(memory.verdict) && !isUpState(next.verdict)) return withoutFall(next, memory)
+      const staleAt = (): number => this.#unvoted.staleAt(endpoint, endpointIndex, this.#before, now)
+      const next = remember(memory, state, now, staleAt, isPassiveOn(endpoint, states[view]!, passive[view]!))
+      if (isKeptOut && isAlive(memory) && !isAlive(next)) return withoutFall(next, memory)
       const isContradicted = next.isRecalled && !next.isContradicted && endpoint.counting.some(hasFailed)
       return isContradicted ? { ...next, isContradicted } : next
     }

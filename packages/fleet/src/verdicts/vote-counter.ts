@@ -4,27 +4,29 @@ import {
   countVotes,
   type DetailLookup,
   type EndpointMemory,
+  isAlive,
   isUpState,
   mayVote,
   type ProbeTarget,
   seenUpAnywhere,
   TargetState,
-  type Vote,
   vantageView,
 } from '@windrose/health'
 import type { Contact } from '../contact.ts'
+import { NO_MARKS } from '../entries/passive-marks.ts'
 import type { FleetOptions, FleetProber } from '../fleet-options.ts'
 import type { Pushes } from '../instructions/pushes.ts'
 import type { Situation } from '../table/write-table.ts'
 import type { ScoreReport } from '../unreliable/score-votes.ts'
 import type { EndpointIndex } from './endpoint-index.ts'
 import { type CountedVotes, type Evidence, NamedVantages } from './named-vantages.ts'
+import { countMarks, type MarkedVote } from './passive-votes.ts'
 import { hearsMost, isVoting, type Peer, type Peers } from './peers.ts'
 import { ReturningPeers } from './returning-peers.ts'
 import type { Verdicts } from './verdicts.ts'
 
 /** A process that votes. This server has no key. */
-export interface Voter extends Vote {
+export interface Voter extends MarkedVote {
   readonly key: string | undefined
   readonly name: string
   /** Its states before the `vantages` of checks were applied. */
@@ -34,7 +36,12 @@ export interface Voter extends Vote {
   readonly unreliable: () => readonly string[]
 }
 
-type Connected = Pick<Voter, 'key' | 'vantage' | 'name' | 'states'> & Pick<Peer, 'counted'>
+export interface FleetVotes extends CountedVotes {
+  /** The ids of the targets that are passive if `global` has them as down. */
+  readonly passive: ReadonlySet<string>
+}
+
+type Connected = Pick<Voter, 'key' | 'vantage' | 'name' | 'states' | 'passive'> & Pick<Peer, 'counted'>
 
 interface FleetState {
   readonly endpointIndex: EndpointIndex
@@ -51,7 +58,7 @@ export class VoteCounter {
   readonly #returning = new ReturningPeers()
   readonly #named = new NamedVantages()
   #peers: readonly Peer[] = []
-  #votes: CountedVotes = { ...countVotes([], new Uint8Array()), undecided: new Set() }
+  #votes: FleetVotes = { ...countVotes([], new Uint8Array()), undecided: new Set(), passive: NO_MARKS }
   #hasSeenHealth = false
 
   constructor(self: FleetOptions['self'], prober: FleetProber, reader: Peers) {
@@ -64,7 +71,7 @@ export class VoteCounter {
     return this.#peers
   }
 
-  get votes(): CountedVotes {
+  get votes(): FleetVotes {
     return this.#votes
   }
 
@@ -77,7 +84,7 @@ export class VoteCounter {
     { endpointIndex, pushes, verdicts, contact }: FleetState,
     peers: readonly Peer[],
     now: number,
-  ): Pick<Situation, 'states' | 'seenUp' | 'hasFailed' | 'failureOf' | 'scores'> {
+  ): Pick<Situation, 'states' | 'passive' | 'seenUp' | 'hasFailed' | 'failureOf' | 'scores'> {
     const { list, table, targets } = endpointIndex
     this.#peers = peers
     this.#returning.see(peers, endpointIndex, now, contact)
@@ -87,9 +94,16 @@ export class VoteCounter {
     const heard = this.voters(endpointIndex, contact)
     const isFirstAlone = contact.phase === 'starting' && heard.length === 1 && heard[0]!.key === undefined
     const voters = isFirstAlone ? [this.#withoutOutvoted(heard[0]!, endpointIndex, verdicts)] : heard
-    const own = this.#named.votesOf(this.#own(endpointIndex))
-    const votes = this.#named.count(this.#returning.withhold(voters, endpointIndex), own, evidence)
-    this.#votes = votes
+    const self = this.#own(endpointIndex)
+    const own = this.#named.votesOf(self)
+    const counting = this.#returning.withhold(voters, endpointIndex)
+    const votes = this.#named.count(counting, own, evidence)
+    const passive = countMarks(
+      votes.basis === 'own' ? [{ ...self, states: own }] : counting,
+      list,
+      table.health.vantages,
+    )
+    this.#votes = { ...votes, passive: passive[0]! }
     pushes.hear(endpointIndex, peers, now, contact)
     const global = pushes.overlay(endpointIndex, votes.global, now, verdicts)
     if (!this.#hasSeenHealth) {
@@ -98,6 +112,7 @@ export class VoteCounter {
     }
     return {
       states: [global, ...table.health.vantages.map((vantage) => vantageView(votes, vantage, global))],
+      passive,
       seenUp: seenUpAnywhere([global, ...votes.vantages.values()], global.length),
       hasFailed: (position) =>
         contact.trustsOwnResults &&
@@ -122,8 +137,9 @@ export class VoteCounter {
    * fails, that is no reason to change the verdict.
    */
   #withoutOutvoted(own: Voter, { list, endpointsOf }: EndpointIndex, verdicts: Verdicts): Voter {
-    const wasUp = ({ isRecalled, verdict }: EndpointMemory): boolean => isRecalled && isUpState(verdict)
+    const wasUp = (memory: EndpointMemory): boolean => memory.isRecalled && isAlive(memory)
     const isOutvoted = (position: number): boolean =>
+      !own.passive.has(list.ids[position]!) &&
       this.#prober.detail(list.ids[position]!)?.failedAt === undefined &&
       endpointsOf[position]!.some(({ id }) => wasUp(verdicts.memoryOf(id)))
     const states = own.states.map((state, i) =>
@@ -154,11 +170,11 @@ export class VoteCounter {
   /** All processes that vote now, this server first. */
   voters(endpointIndex: EndpointIndex, contact: Contact): readonly Voter[] {
     return this.#connected(endpointIndex, contact).map((one) => {
-      const { key, vantage, name, states: reported } = one
+      const { key, vantage, name, states: reported, passive } = one
       const counted = key === undefined ? this.#prober.counted?.() : one.counted
       const unreliable = (): readonly string[] =>
         key === undefined ? this.#prober.unreliable() : this.#reader.unreliable(key)
-      return { key, vantage, name, states: this.#named.votesOf(one), reported, counted, unreliable }
+      return { key, vantage, name, states: this.#named.votesOf(one), reported, passive, counted, unreliable }
     })
   }
 
@@ -167,7 +183,12 @@ export class VoteCounter {
   }
 
   #own({ list }: EndpointIndex): Connected {
-    return { ...this.#self, key: undefined, states: this.#prober.states(list) }
+    return {
+      ...this.#self,
+      key: undefined,
+      states: this.#prober.states(list),
+      passive: this.#prober.passive?.() ?? NO_MARKS,
+    }
   }
 
   #evidenceOf(

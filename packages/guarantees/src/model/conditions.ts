@@ -1,5 +1,5 @@
 import { basename } from 'node:path'
-import { leavesOf } from '@windrose/health'
+import { hasRoles, leavesOf } from '@windrose/health'
 import { allSteps, type Endpoint, type Pool, type Service } from '@windrose/steering'
 import { printList } from '@windrose/text'
 import { noticesFailure } from '../loss/loss.ts'
@@ -119,6 +119,23 @@ export function doubtVantages({
     if (orphan) return `without ${printList(vantages, 5)}, no vantage of check ${name} would vote on ${orphan.id}`
   }
   return false
+}
+
+/** A proof takes every endpoint that works for active. Only what follows from fences holds whatever the roles are. */
+export function doubtRoles({ guarantee, configuration, tree, endpoints, restsOnOrder }: ProofCase): string | false {
+  if (guarantee.claim.kind !== 'survives' && !restsOnOrder) return false
+  const names = new Set(configuration.checks.filter(hasRoles).map(({ name }) => name))
+  if (names.size === 0) return false
+  const rules = [
+    ...endpoints.map(({ index }) => configuration.endpoints[index]!.rule),
+    ...tree.flatMap((one) =>
+      one.pools.some((pool) => isFed(configuration, one, pool)) ? configuration.joinRules[one.index]!.rule : [],
+    ),
+  ]
+  const leaf = rules.flatMap(leavesOf).find(({ check, observe }) => names.has(check) && !observe)
+  return (
+    leaf !== undefined && `check ${leaf.check} has "passive_when", and a passive endpoint takes no clients from another`
+  )
 }
 
 export function assumeChecks({ guarantee: { claim, lost }, configuration, endpoints }: ProofCase): (string | false)[] {

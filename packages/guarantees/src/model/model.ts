@@ -7,6 +7,7 @@ import {
   doubtChecks,
   doubtNames,
   doubtReturns,
+  doubtRoles,
   doubtSources,
   doubtSpill,
   doubtVantages,
@@ -117,6 +118,12 @@ export const MODEL: readonly Row[] = [
     assumes: assumeChecks,
   },
   { treatment: 'not proven', keys: { 'checks.*': 'vantages' }, doubt: doubtVantages },
+  {
+    treatment: 'not proven',
+    keys: { 'checks.*': 'passive_when passive_when.status passive_when.body passive_when.body_matches' },
+    state: { cell: 'PASSIVE STEPPING_DOWN' },
+    doubt: doubtRoles,
+  },
   {
     treatment: 'not proven',
     keys: { 'services.*.policy': 'latency latency.tolerance latency.tolerance_percent' },

@@ -25,6 +25,16 @@ export function checkTimeMs(check: Check): readonly [min: number, max: number] {
   return [failingMs, failingMs + lateMs + intervalMs * (1 + jitter)]
 }
 
+/** Whether the targets of a check can be passive. One response then changes their role, without `rise` or `fall`. */
+export function hasRoles(check: Check): boolean {
+  return 'passiveWhen' in check
+}
+
+/** The time in which the successor of a target that has become passive must be seen. A cluster gets 10 s to elect one. */
+export function switchoverMs({ intervalMs, jitter, timeoutMs }: Check): number {
+  return 10_000 + intervalMs * (1 + jitter) + timeoutMs
+}
+
 /** What a kept connection competes with for its renewal. */
 export interface RenewalRivals {
   readonly sites: number

@@ -302,6 +302,12 @@ export interface HttpRequestCheck extends PortCheck {
   readonly expectStatus: readonly StatusRange[]
   /** A status in one of these ranges is also a success, but reported as degraded. */
   readonly degradedStatus?: readonly StatusRange[]
+  /** A response that meets all these conditions shows that the target is alive, but passive. This comes before the expectations. */
+  readonly passiveWhen?: {
+    readonly status?: readonly StatusRange[]
+    readonly body?: string
+    readonly bodyMatches?: string
+  }
   /** Must occur, as UTF-8 octets, in the first `bodyLimit` octets of the body. */
   readonly expectBody?: string
   /** A regular expression that must match in the first `bodyLimit` octets of the body, read as UTF-8. */

@@ -18,6 +18,8 @@ export interface ProbeResult {
   readonly degraded: boolean
   /** It is degraded because a certificate of its chain expires soon. */
   readonly isExpiring?: true
+  /** Of a success: the target is alive, but leaves the work to another one. Its reporter votes "down", with a mark. */
+  readonly isPassive?: true
   /** From the start of the probe to its end. */
   readonly durationMs: number
   /** Of a failure: how long its open connection waited for the turn of its handshake. `durationMs` leaves this out. */

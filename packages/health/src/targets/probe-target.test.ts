@@ -80,3 +80,12 @@ test('an agent that does not know down_after gets a fall that takes as long, and
   expect(toPublishedTarget(target)).toMatchObject({ id: target.id, check: { fall: 5, fastIntervalMs: 2500 } })
   expect(fromPublishedTarget(toPublishedTarget(target))).toEqual(target)
 })
+
+test.each([[{}], [{ proxyProtocol: 'v1' }]])(
+  'agents of 0.5.0 get a check with passive_when and %j as a type that they do not know',
+  (more) => {
+    const target = makeProbeTarget('192.0.2.1', 'ipv4', { ...http, ...more, passiveWhen: { body: 'replica' } })
+    expect(toPublishedTarget(target).check.type).toMatch(/^http .*with passive_when$/)
+    expect(fromPublishedTarget(toPublishedTarget(target))).toEqual(target)
+  },
+)

@@ -1,4 +1,5 @@
 import { type Check, probesToCover } from '../checks/check.ts'
+import { hasRoles } from '../checks/check-time.ts'
 import type { ProbeTarget } from './probe-target.ts'
 
 /**
@@ -8,14 +9,16 @@ import type { ProbeTarget } from './probe-target.ts'
  *              type that it does not know, and abstains from
  *   3ca5e60c   does not know `down_after`. It gets a timing that takes about as long for refusals and for silence, and others
  *              read `ownTiming`
+ *   937e9205   does not know `passive_when`. It would take a passive target for dead or for active, so it gets an unknown type too
  */
 export function toPublishedTarget(target: ProbeTarget): ProbeTarget {
   const { check } = target
   const { type, fall, downAfterMs = 0, intervalMs, timeoutMs, fastIntervalMs } = check
   const isTooQuick = probesToCover(downAfterMs, fastIntervalMs ?? intervalMs) > fall
   const stepMs = Math.max(fastIntervalMs ?? intervalMs, timeoutMs)
+  const suffix = `${type !== 'tcp' && 'proxyProtocol' in check ? WITH_PROXY : ''}${hasRoles(check) ? WITH_ROLES : ''}`
   const changes = {
-    ...(type !== 'tcp' && 'proxyProtocol' in check && { type: `${type}${WITH_PROXY}` }),
+    ...(suffix !== '' && { type: `${type}${suffix}` }),
     ...(isTooQuick && {
       fall: Math.max(fall, probesToCover(downAfterMs, stepMs)),
       ...(fastIntervalMs !== undefined && { fastIntervalMs: stepMs }),
@@ -27,9 +30,14 @@ export function toPublishedTarget(target: ProbeTarget): ProbeTarget {
 
 /** Undoes `toPublishedTarget`. */
 export function fromPublishedTarget(target: ProbeTarget): ProbeTarget {
-  if (!target.check.type.endsWith(WITH_PROXY) && !('ownTiming' in target.check)) return target
+  if (!target.check.type.endsWith(WITH_PROXY) && !hasRoles(target.check) && !('ownTiming' in target.check))
+    return target
   const { type, ownTiming, ...rest } = target.check as Check & { readonly ownTiming?: object }
-  return { ...target, check: { type: type.replace(WITH_PROXY, ''), ...rest, ...ownTiming } as Check }
+  return {
+    ...target,
+    check: { type: type.replace(WITH_PROXY, '').replace(WITH_ROLES, ''), ...rest, ...ownTiming } as Check,
+  }
 }
 
 const WITH_PROXY = ' with proxy_protocol'
+const WITH_ROLES = ' with passive_when'

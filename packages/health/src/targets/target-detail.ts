@@ -30,6 +30,8 @@ export interface TargetDetail {
    * it.
    */
   readonly failedPercent?: number
+  /** The state is "down", because the target responds as a passive one. */
+  readonly isPassive?: true
   /** Smoothed duration of successful probes. */
   readonly latencyMs?: number
   /** The target's load, if the check reads it. */
@@ -53,7 +55,13 @@ export interface PackedDetails {
   readonly loads: readonly (readonly [position: number, load: LoadFigure])[]
 }
 
-type Flags = [isSilent: boolean, isRecovering?: boolean, isExpiring?: boolean, failedPercent?: number]
+type Flags = [
+  isSilent: boolean,
+  isRecovering?: boolean,
+  isExpiring?: boolean,
+  failedPercent?: number | null,
+  isPassive?: true,
+]
 
 /** 0: not up, 1: up, 2: degraded, 3: `hasFailed`, which version 0.3.0 reads as 0. */
 type UpState = 0 | 1 | 2 | 3
@@ -65,7 +73,7 @@ export function packDetails(details: readonly (TargetDetail | undefined)[]): Pac
     if (detail === undefined) return 0
     const { isUp, reason, hasFailed, degraded = false, latencyMs = 0, load } = detail
     const state = isUp ? (degraded ? 2 : 1) : hasFailed ? 3 : 0
-    const key = `${state} ${detail.isSilent} ${detail.isRecovering} ${detail.isExpiring} ${detail.failedPercent} ${reason}`
+    const key = `${state} ${detail.isSilent} ${detail.isRecovering} ${detail.isExpiring} ${detail.failedPercent} ${detail.isPassive} ${reason}`
     const known = reasons.get(key)
     if (known === undefined) reasons.set(key, [reason, state, [position], ...flagsOf(detail)])
     else known[2].push(position)
@@ -78,6 +86,7 @@ export function packDetails(details: readonly (TargetDetail | undefined)[]): Pac
 /** The later flags are left out if they are not set. */
 function flagsOf(detail: TargetDetail): Flags {
   const { isSilent = false, isRecovering = false, isExpiring = false, failedPercent } = detail
+  if (detail.isPassive) return [isSilent, isRecovering, isExpiring, failedPercent ?? null, true]
   if (failedPercent !== undefined) return [isSilent, isRecovering, isExpiring, failedPercent]
   if (isExpiring) return [isSilent, isRecovering, true]
   return isRecovering ? [isSilent, true] : [isSilent]
@@ -92,7 +101,7 @@ export function readDetails(packed: unknown, count: number): DetailLookup {
   const published: TargetDetail[] = []
   const reasonOf = new Uint32Array(count)
   for (const [reason, state, positions, ...more] of listOf(reasons).map(listOf)) {
-    const [isSilent, isRecovering, isExpiring, failedPercent] = more
+    const [isSilent, isRecovering, isExpiring, failedPercent, isPassive] = more
     if (typeof reason !== 'string') continue
     const isUp = state === 1 || state === 2
     const flags = state === 2 ? { degraded: true } : state === 3 ? ({ hasFailed: true } as const) : {}
@@ -104,6 +113,7 @@ export function readDetails(packed: unknown, count: number): DetailLookup {
       ...silence,
       ...(isRecovering === true && { isRecovering }),
       ...(isExpiring === true && { isExpiring }),
+      ...(isPassive === true && { isPassive }),
       ...(isFigure(failedPercent) && { failedPercent: Math.min(100, failedPercent) }),
     })
     for (const position of listOf(positions)) if (typeof position === 'number') reasonOf[position] = published.length

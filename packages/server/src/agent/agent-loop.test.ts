@@ -60,6 +60,7 @@ class Fleet {
         states: ({ ids }) => new Uint8Array(ids.length).fill(this.state),
         detail: () => ({ isUp: this.state === 1, reason: `word ${this.state}` }),
         counted: () => undefined,
+        passive: () => new Set(),
         early: () => undefined,
         isCut: this.isCut,
         revision: this.revision,

@@ -3,6 +3,7 @@ import {
   DoubtExchange,
   type DoubtingProber,
   EXPIRING_MAX,
+  packMarks,
   SelfReport,
   type ServerBody,
   VotesWriter,
@@ -20,7 +21,16 @@ interface AgentLoopOptions {
   readonly stores: readonly Pick<Store, 'label' | 'deniedUser'>[]
   readonly prober: Pick<
     Prober,
-    'setTargets' | 'changeTargets' | 'states' | 'detail' | 'counted' | 'early' | 'isCut' | 'revision' | 'stats'
+    | 'setTargets'
+    | 'changeTargets'
+    | 'states'
+    | 'detail'
+    | 'counted'
+    | 'passive'
+    | 'early'
+    | 'isCut'
+    | 'revision'
+    | 'stats'
   > &
     DoubtingProber
   /** External DNS servers that show whether this agent is cut off. */
@@ -123,7 +133,16 @@ export class AgentLoop {
       : Object.fromEntries((this.#lists?.lists ?? []).map((list) => [list.hash, packStates(prober.states(list))]))
     const counted = prober.isCut ? undefined : prober.counted()
     const early = prober.isCut ? undefined : prober.early()
-    const body = { cut: prober.isCut, words: states, counted, early, version: build.version, commit: build.commit }
+    const passive = prober.isCut ? undefined : packMarks(this.#lists?.lists ?? [], prober.passive())
+    const body = {
+      cut: prober.isCut,
+      words: states,
+      passive,
+      counted,
+      early,
+      version: build.version,
+      commit: build.commit,
+    }
     const text = JSON.stringify(body)
     const report = this.#report.make(
       this.#allTargets(),

@@ -1,7 +1,7 @@
 import type { KnownAgentBody, SiteBody } from '@windrose/api'
 import { type Configuration, hasSameSettings } from '@windrose/config'
 import { type Fleet, type Peer, sourcesDiffer } from '@windrose/fleet'
-import { cellResult, cellVerdict, DRAINED, isAbsentCell, Verdict } from '@windrose/steering'
+import { cellResult, cellVerdict, DRAINED, isAbsentCell, isDeadCell, isPassiveCell, Verdict } from '@windrose/steering'
 import { LastResult } from '@windrose/system'
 import { VERDICT_WORDS } from './transition-log.ts'
 
@@ -53,15 +53,18 @@ function countCells(
   by: 'service' | 'site',
 ): readonly EndpointCounts[] {
   const none = { total: 0, up: 0, flapping: 0, unknown: 0, down: 0, drained: 0, failing: 0 }
-  const counts = configuration[`${by}s`].map((): typeof none & { flappingDown?: number } => ({ ...none }))
+  const counts = configuration[`${by}s`].map((): typeof none & { flappingDown?: number; passive?: number } => ({
+    ...none,
+  }))
   const groups = groupsOf(endpoints, by)
   for (let row = 0; row < groups.length; row++) {
     const cell = cells[row]!
     const count = counts[groups[row]!]!
     count.total++
-    count[VERDICT_WORDS[cellVerdict(cell)]!]++
+    if (isPassiveCell(cell)) count.passive = (count.passive ?? 0) + 1
+    else count[VERDICT_WORDS[cellVerdict(cell)]!]++
     if ((cell & DRAINED) !== 0) count.drained++
-    if (cellResult(cell) === Verdict.down || isAbsentCell(cell)) count.failing++
+    if (isDeadCell(cell) || isAbsentCell(cell)) count.failing++
     if (cellVerdict(cell) === Verdict.flapping && cellResult(cell) === Verdict.down)
       count.flappingDown = (count.flappingDown ?? 0) + 1
   }

@@ -85,11 +85,14 @@ function logVerdictChanges(
 ): void {
   const report = createReporter(fleet)
   for (const change of changes) {
+    const { wasPassive, isPassive } = change
+    const roles = { ...(wasPassive && { wasPassive }), ...(isPassive && { isPassive }) }
     const { id: endpoint } = change.endpoint
     const { reason } = report(change.endpoint)
     const [from, to] = [VERDICT_WORDS[change.from]!, VERDICT_WORDS[change.to]!]
-    transitions.add({ endpoint, from, to, at: host.clock.wallMs(), reason })
-    log.info({ event: `endpoint_${to}`, endpoint, from, to, reason }, `endpoint ${to}: ${endpoint}: ${reason}`)
+    transitions.add({ endpoint, from, to, ...roles, at: host.clock.wallMs(), reason })
+    const word = isPassive ? 'passive' : to
+    log.info({ event: `endpoint_${word}`, endpoint, from, to, reason }, `endpoint ${word}: ${endpoint}: ${reason}`)
   }
 }
 

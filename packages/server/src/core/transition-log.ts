@@ -4,6 +4,9 @@ export interface Transition {
   readonly endpoint: string
   readonly from: VerdictWord
   readonly to: VerdictWord
+  /** The "down" of `from` or of `to` is that of a passive endpoint. */
+  readonly wasPassive?: true
+  readonly isPassive?: true
   /** Epoch milliseconds. */
   readonly at: number
   readonly reason: string

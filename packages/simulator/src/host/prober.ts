@@ -1,5 +1,5 @@
 import { type ProbeHooks, type Prober, type ProberHost, startProber } from '@windrose/agent'
-import type { Check, ProbeResult, ProbeTarget } from '@windrose/health'
+import { type Check, hasRoles, type ProbeResult, type ProbeTarget } from '@windrose/health'
 import type { ProberOptions } from '@windrose/server'
 import { OUTSIDE } from '../world/layout.ts'
 import { lossyProbe } from '../world/lossy-probe.ts'
@@ -74,7 +74,9 @@ async function probe(
   if (reuse !== undefined && Math.max(connectMs, endMs) < timeoutMs)
     reuse.left = { isOpen: true, close: () => undefined }
   const result = endMs < timeoutMs ? ended : connectMs < timeoutMs ? NO_ANSWER : NO_CONNECTION
-  return { ...result, degraded: false, durationMs: clock.monotonicMs() - startedAt }
+  const isPassive =
+    result.outcome === 'success' && hasRoles(target.check) && network.origins.passive.has(target.address)
+  return { ...result, ...(isPassive && PASSIVE), degraded: false, durationMs: clock.monotonicMs() - startedAt }
 }
 
 function sleepUnlessAborted({ clock }: SimulatedProcess, ms: number, signal: Signal): Promise<void> {
@@ -144,6 +146,7 @@ const RESET: ProbeResult = {
 }
 const RESET_SHARE = 0.1
 const PASSED = { outcome: 'success', reason: 'connected' } as const
+const PASSIVE = { reason: 'status 429, passive', isPassive: true } as const
 const ABORTED = { outcome: 'inconclusive', reason: 'the prober is stopping' } as const
 const ERROR = { outcome: 'failure', reason: 'status 503' } as const
 const NO_ANSWER = { outcome: 'failure', reason: 'no answer' } as const

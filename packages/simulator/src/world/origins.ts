@@ -20,6 +20,8 @@ interface Spell {
 
 /** The conditions of all origins until now, by address. */
 export class Origins {
+  /** The addresses that respond as a replica does. Only a check with `passive_when` sees that. */
+  readonly passive: Set<string> = new Set()
   readonly #timeline: Timeline
   readonly #spells = new Map<string, Spell[]>()
 

@@ -30,7 +30,7 @@ export interface Members {
  *   unknown       the first tier with an endpoint that is not probed yet, or stale; then those on standby
  *   drained       the first tier with a drained endpoint that is not down: up before flapping before unknown
  *   disputed      the first tier with an endpoint that is down by the votes, although some place sees it up
- *   all-down      the first tier with an endpoint that is down
+ *   all-down      the first tier with an endpoint that is passive; then with one that is down
  *   unreachable   the same for those that send no packet back, although others did
  *   never-up      the same for those that have failed every probe. From `disputed` on, standby and drained ones come last
  *   none          every candidate is forced down, or there is none
@@ -67,6 +67,8 @@ interface Level {
   readonly basis: Basis
   /** It has the pools that manual failback holds. */
   readonly isHeld?: true
+  /** A nested service does not serve here, because its basis does not tell whether its endpoints are passive. */
+  readonly isOwn?: true
   readonly serve: (state: PoolState) => readonly Endpoint[]
 }
 
@@ -86,7 +88,9 @@ export function chooseLevel(choice: Choice, level: number): Choice {
 function serveLevel(level: Level, tier: Tier): Members | undefined {
   // For a single pool this must stay the same list object: answers are cached by it.
   const endpoints = tier.length === 1 ? level.serve(tier[0]!) : tier.flatMap(level.serve)
-  const nested = tier.flatMap((state) => (state.nested?.decision.basis === level.basis ? state.nested : []))
+  const nested = tier.flatMap((state) =>
+    state.nested?.decision.basis === level.basis && !level.isOwn ? state.nested : [],
+  )
   const serves = endpoints.length > 0 || nested.length > 0
   return serves ? { endpoints, nested: nested.filter(({ decision }) => decision.variants.length > 0) } : undefined
 }
@@ -110,6 +114,7 @@ const LEVELS: readonly Level[] = [
   },
   ...drainedLevels('drained', 'unknown'),
   ...failedLevels('disputed', 'disputed'),
+  ...failedLevels('all-down', 'passive').map((level): Level => ({ ...level, isOwn: true })),
   ...failedLevels('all-down', 'down'),
   ...failedLevels('unreachable', 'unreachable'),
   ...failedLevels('never-up', 'neverUp'),

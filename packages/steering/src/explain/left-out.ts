@@ -1,7 +1,7 @@
 import { serveAlike } from '../answers/choice.ts'
 import { targetKey } from '../answers/variants.ts'
 import type { Decision, LeftOut } from '../decision.ts'
-import { cellAt, cellResult, DRAINED, FORCED, Verdict } from '../health-table.ts'
+import { cellAt, DRAINED, FORCED, isDeadCell } from '../health-table.ts'
 import { getsNothing } from '../policies/geo.ts'
 import { type PoolState, servesFamily } from '../pools/pool-state.ts'
 import type { Endpoint, Family, Pool, Service } from '../service.ts'
@@ -176,7 +176,7 @@ class Reasons {
 }
 
 function stateOfCell(cell: number): LeftOut['state'] {
-  const isDown = cellResult(cell) === Verdict.down
+  const isDown = isDeadCell(cell)
   if (isDown && (cell & FORCED) !== 0) return 'forced-down'
   if ((cell & DRAINED) !== 0) return 'drained'
   return isDown ? 'down' : undefined

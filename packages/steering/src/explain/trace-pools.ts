@@ -9,6 +9,7 @@ import {
   FORCED,
   type HealthTable,
   isAbsentCell,
+  isPassiveCell,
   Verdict,
 } from '../health-table.ts'
 import { isTooFew, type PoolState, servesFamily, sumWeights } from '../pools/pool-state.ts'
@@ -114,7 +115,7 @@ function remarkOn(cell: number): string {
 export function describeCell(cell: number): string {
   const verdict = cellVerdict(cell)
   const isForced = (cell & FORCED) !== 0
-  const word = `${isForced ? 'forced ' : ''}${WORDS[verdict]}`
+  const word = `${isForced ? 'forced ' : ''}${isPassiveCell(cell) ? 'passive' : WORDS[verdict]}`
   const flags = [verdict === Verdict.flapping ? `${WORDS[cellResult(cell)]} now` : '', qualify(cell)]
   const shown = flags.filter((flag) => flag !== '')
   const state = shown.length > 0 ? `${word} (${shown.join(', ')})` : word
@@ -161,7 +162,8 @@ export function nameThreshold({ pool, healthy, nested }: PoolState): string {
 }
 
 function explainCondition({ pool, healthy, condition, inService, nested }: PoolState, panic: number): string {
-  const { up } = inService
+  const up = [...inService.up, ...inService.passive]
+  const well = inService.passive.length === 0 ? 'up' : 'up or passive'
   const known = allOf({ ...inService, unknown: [], neverUp: [] })
   switch (condition) {
     case 'ok':
@@ -171,10 +173,12 @@ function explainCondition({ pool, healthy, condition, inService, nested }: PoolS
         return `is service ${nested.service.name}, in which no pool has enough up: it is skipped while another pool has enough`
       const weights = `weight ${sumWeights(up)} of ${sumWeights(known)} < ${panic}`
       const has = isTooFew(pool, healthy)
-        ? `${healthy} up (min_healthy is ${pool.minHealthy})`
-        : `${up.length} of ${known.length} up (${weights})`
+        ? `${healthy} ${well} (min_healthy is ${pool.minHealthy})`
+        : `${up.length} of ${known.length} ${well} (${weights})`
       return `has ${has}: it is skipped while another pool has enough`
     }
+    case 'passive':
+      return 'is passive: it ranks below every pool with an active endpoint, even a drained one'
     case 'unsure':
       if (nested?.decision.basis === 'flapping')
         return `is service ${nested.service.name}, which is flapping: it ranks below every pool with an endpoint up`

@@ -173,6 +173,7 @@ const BASES: Readonly<Record<Choice['basis'], string>> = {
 function listConditions(tier: Tier): string {
   const words = {
     ok: 'without IPv6, which another site has up',
+    passive: 'passive',
     unsure: 'no endpoint up',
     down: 'all down',
     aside: 'out of service',

@@ -13,7 +13,7 @@ export interface PoolHealth {
    *   failed      too little of it is up by the present results
    *   avoided     it works, but its clients are sent elsewhere if possible, mostly because it flaps
    *   undecided   too little is up, but it may have enough when all endpoints have a verdict. It has neither failed nor recovered
-   *   ok          the checks keep no client away. This includes a pool that is drained, or that stands for another service
+   *   ok          the checks keep no client away. This includes a pool that is drained or passive, or that stands for another service
    */
   readonly state: 'failed' | 'avoided' | 'undecided' | 'ok'
   /** Present if it is below its `minHealthy`, and not down or drained as a whole. An empty pool has no `family`. */
@@ -48,7 +48,7 @@ export type PoolFailure = 'down' | 'small'
  */
 export function presentState(question: Omit<PoolQuestion, 'ramped'>, position: number): PoolFailure | 'ok' | undefined {
   const state = readPresent(question, position)
-  if (state === undefined || state.condition === 'ok') return state && 'ok'
+  if (state === undefined || state.condition === 'ok' || state.condition === 'passive') return state && 'ok'
   const { pool, healthy, inService, drained, forcedDown } = state
   const byShare = poolCondition(inService, question.service.panic)
   if (byShare === 'down' || (byShare === 'panic' && !mayHaveShare(state, question.service))) return 'down'
@@ -60,7 +60,8 @@ export function presentState(question: Omit<PoolQuestion, 'ramped'>, position: n
 
 /** Whether a pool would have enough of its weight up if the endpoints without a verdict were up. */
 function mayHaveShare({ inService }: PoolState, { panic }: Service): boolean {
-  return poolCondition({ ...inService, up: [...inService.up, ...inService.unknown] }, panic) === 'ok'
+  const condition = poolCondition({ ...inService, up: [...inService.up, ...inService.unknown] }, panic)
+  return condition === 'ok' || condition === 'passive'
 }
 
 /** The worst failure of a pool, by the `presentState` of each family. */

@@ -10,7 +10,7 @@ export interface PoolState extends Sorted {
   readonly position: number
   /** Endpoints of the family with a weight above 0, in the order of the file. */
   readonly candidates: readonly Endpoint[]
-  /** How many of `considered` are up by their own verdicts. */
+  /** How many of `considered` are up or passive by their own verdicts. */
   readonly healthy: number
   readonly condition: Condition
   /** The decision of the nested service that the pool stands for, for the same client. */
@@ -27,11 +27,12 @@ export interface NestedDecision {
  * - `ok`: enough of it is up; it serves its up endpoints.
  * - `panic`: something is up, but too little of its weight, or fewer than `minHealthy`: the policy moves on to the next pool that
  *   has enough. If there is none, what is up serves.
+ * - `passive`: enough of it is passive, and nothing is up. It has not failed, but it takes no clients.
  * - `unsure`: nothing is up, and not all of it is down.
  * - `down`: all of it is down, but for endpoints that have never been up.
  * - `aside`: it has candidates, but all are drained, forced down or on standby.
  */
-export type Condition = 'ok' | 'panic' | 'unsure' | 'down' | 'aside'
+export type Condition = 'ok' | 'panic' | 'passive' | 'unsure' | 'down' | 'aside'
 
 /** Decides for the service that a pool stands for, with the family and the client of the question. */
 export type NestedDecider = (service: Service) => Decision
@@ -104,7 +105,7 @@ export function readPresent(
 function readPool(whole: PoolState, { panic }: Service, reading: Reading): PoolState {
   const { pool, candidates } = whole
   const sorted = sortByHealth(candidates, reading)
-  const healthy = sorted.inService.up.length
+  const healthy = sorted.inService.up.length + sorted.inService.passive.length
   const inService = pool.allWhileAnyUp ? allOrNone(sorted) : sorted.inService
   const condition = healthy > 0 && isTooFew(pool, healthy) ? 'panic' : poolCondition(inService, panic)
   return { ...whole, ...sorted, inService, healthy, condition }
@@ -221,24 +222,28 @@ export function sumWeights(endpoints: readonly Endpoint[]): number {
 }
 
 function allOrNone({ inService, considered }: Sorted): ByHealth {
-  return inService.up.length === 0 ? inService : { ...NOTHING, up: considered }
+  const { up, passive } = inService
+  if (up.length === 0) return inService
+  const spared = new Set(passive)
+  return { ...NOTHING, up: spared.size === 0 ? considered : considered.filter((one) => !spared.has(one)), passive }
 }
 
 /**
  * Endpoints that are unknown or have never been up do not count, or growing a pool would fail it over. A share that is just enough
  * is enough: two of four equal endpoints, two of three. The tolerance is there because 0.55 * 100 is 55.00000000000001 in floating
- * point, and 55 of 100 must satisfy 0.55.
+ * point, and 55 of 100 must satisfy 0.55. Passive endpoints count as healthy, because they are as they should be.
  */
 export function poolCondition(
-  { up, flapping, unknown, disputed, down, unreachable, neverUp }: ByHealth,
+  { up, flapping, unknown, disputed, passive, down, unreachable, neverUp }: ByHealth,
   panic: number,
 ): Condition {
   const dead = disputed.length + down.length + unreachable.length
-  if (up.length > 0) {
-    if (flapping.length + dead === 0) return 'ok'
-    const upWeight = sumWeights(up)
+  if (up.length + passive.length > 0) {
+    const enough = up.length > 0 ? 'ok' : 'passive'
+    if (flapping.length + dead === 0) return enough
+    const upWeight = sumWeights(up) + sumWeights(passive)
     const whole = upWeight + sumWeights(flapping) + sumWeights(disputed) + sumWeights(down) + sumWeights(unreachable)
-    return upWeight < panic * whole * (1 - 1e-12) ? 'panic' : 'ok'
+    return upWeight < panic * whole * (1 - 1e-12) ? 'panic' : enough
   }
   if (flapping.length + unknown.length > 0) return 'unsure'
   if (dead > 0) return 'down'

@@ -9,6 +9,7 @@ import {
   type HealthTable,
   isAbsentCell,
   isHeldCell,
+  isPassiveCell,
   REJOINED,
   Verdict,
   WARMING,
@@ -25,6 +26,8 @@ export interface ByHealth {
   readonly unknown: readonly Endpoint[]
   /** Down by the votes, although some place sees it up. */
   readonly disputed: readonly Endpoint[]
+  /** Alive, but it leaves the work to another one. */
+  readonly passive: readonly Endpoint[]
   readonly down: readonly Endpoint[]
   /** Down, and it sends no packet back, although other endpoints did. */
   readonly unreachable: readonly Endpoint[]
@@ -38,13 +41,15 @@ export const NOTHING: ByHealth = {
   flapping: NOBODY,
   unknown: NOBODY,
   disputed: NOBODY,
+  passive: NOBODY,
   down: NOBODY,
   unreachable: NOBODY,
   neverUp: NOBODY,
 }
 
-export function allOf({ up, flapping, unknown, disputed, down, unreachable, neverUp }: ByHealth): readonly Endpoint[] {
-  return [...up, ...flapping, ...unknown, ...disputed, ...down, ...unreachable, ...neverUp]
+export function allOf(sorted: ByHealth): readonly Endpoint[] {
+  const { up, flapping, unknown, disputed, passive, down, unreachable, neverUp } = sorted
+  return [...up, ...flapping, ...unknown, ...disputed, ...passive, ...down, ...unreachable, ...neverUp]
 }
 
 /**
@@ -122,6 +127,7 @@ export function rankOf(cell: number, ramped: number): keyof ByHealth {
       if (cellRamp(cell) === FULL_RAMP || rampPercent(cellRamp(cell)) > ramped) return 'up'
       return (cell & WARMING) === 0 ? 'down' : 'unknown'
     case Verdict.down:
+      if (isPassiveCell(cell)) return 'passive'
       if ((cell & DISPUTED) !== 0) return 'disputed'
       return isAbsentCell(cell) ? 'unreachable' : 'down'
     default:

@@ -11,6 +11,7 @@ import {
   HELD,
   type HealthTable,
   healthCell,
+  PASSIVE,
   RAMP_SHIFT,
   REJOINED,
   STABILITY_MAX,
@@ -121,18 +122,18 @@ export function makeEndpoint({ siteName, ...words }: EndpointWords): Endpoint {
 }
 
 function readEndpoint(text: string): { cell: number } & Pick<Endpoint, 'kind' | 'weight' | 'standby' | 'group'> {
-  const [, marks, letter, seconds, rest] = /^([!~=+]*)([UDFLNX?])(?:\/(\d+))?(.*)$/.exec(text) ?? []
+  const [, marks, letter, seconds, rest] = /^([!~=+]*)([UDFLNXP?])(?:\/(\d+))?(.*)$/.exec(text) ?? []
   if (marks === undefined || letter === undefined) throw new Error(`no endpoint: ${text}`)
   const group = / g(\d+)/.exec(rest!)?.[1]
   const { up, down, flapping, unknown } = Verdict
-  const verdict = { U: up, D: down, F: flapping, L: down, N: unknown, X: down, '?': unknown }[letter]!
+  const verdict = { U: up, D: down, F: flapping, L: down, N: unknown, X: down, P: down, '?': unknown }[letter]!
   const ramp = (Number(/ [rn](\d)/.exec(rest!)?.[1] ?? 0) << RAMP_SHIFT) | (/ n\d/.test(rest!) ? WARMING : 0)
   const flags =
     (marks.includes('!') ? FORCED : 0) |
     (marks.includes('~') ? DRAINED : 0) |
     (marks.includes('=') ? HELD : 0) |
     (/ j\b/.test(rest!) ? REJOINED : 0) |
-    ({ L: FLAPPING, N: ABSENT, X: ABSENT }[letter] ?? 0) |
+    ({ L: FLAPPING, N: ABSENT, X: ABSENT, P: PASSIVE }[letter] ?? 0) |
     ramp
   return {
     cell: healthCell(verdict, flags, seconds === undefined ? STABILITY_MAX : Number(seconds)),
@@ -174,7 +175,7 @@ const anyCell: fc.Arbitrary<number> = fc
     ),
     flags: fc.constantFrom(0, 0, 0, 0, DRAINED, FORCED, DRAINED | FORCED, DISPUTED, DISPUTED, FLAPPING, HELD),
     isRejoined: fc.constantFrom(false, false, true),
-    // Of an endpoint that is not up, an odd ramp is ABSENT.
+    // Of an endpoint that is not up, an odd ramp is ABSENT. Of one that is down, a ramp of 2 or 3 is PASSIVE.
     ramp: fc.constantFrom(0, 0, 0, 0, 0, 1, 2, 3),
     stability: fc.oneof(fc.nat(400), fc.constant(STABILITY_MAX)),
   })

@@ -11,6 +11,7 @@ import {
   DRAINED,
   FLAPPING,
   FORCED,
+  PASSIVE,
   RAMP_SHIFT,
   REJOINED,
   RESULT_MASK,
@@ -73,7 +74,7 @@ export function obeysPolicyLaws(name: string, kinds: fc.Arbitrary<readonly Step[
     })
 
     holds(
-      'serves the best there is: up, standby, flapping, unknown, drained, disputed, down, unreachable, never up',
+      'serves the best there is: up, standby, flapping, unknown, drained, disputed, passive, down, unreachable, never up',
       ({ decision, rows }) => {
         const best = Math.min(...rows.filter((row) => !row.isForcedDown).map(({ rank }) => rank))
         expect(servedRows(decision, rows).filter(({ rank }) => rank !== best)).toEqual([])
@@ -87,7 +88,11 @@ export function obeysPolicyLaws(name: string, kinds: fc.Arbitrary<readonly Step[
           const own = rows.filter((row) => row.pool === pool && row.isEligible && row.verdict !== Verdict.unknown)
           const weigh = (some: readonly Row[]) => some.reduce((sum, { endpoint }) => sum + endpoint.weight, 0)
           const up = own.filter(({ verdict }) => verdict === Verdict.up)
-          return up.length >= (service.pools[pool]!.minHealthy ?? 1) && weigh(up) + 1e-9 >= service.panic * weigh(own)
+          const alive = [...up, ...own.filter(({ rank }) => rank === RANKS.passive)]
+          if (up.length === 0) return false
+          return (
+            alive.length >= (service.pools[pool]!.minHealthy ?? 1) && weigh(alive) + 1e-9 >= service.panic * weigh(own)
+          )
         }
         if (decision.basis === 'panic') expect(rows.some((row) => hasEnough(row.pool))).toBe(false)
         // Clients that wait for endpoints to come back are answered as if these were down: pools may have less for them.
@@ -111,7 +116,7 @@ export function obeysPolicyLaws(name: string, kinds: fc.Arbitrary<readonly Step[
         } else {
           expect(decision.basis).toBe('all-down')
           expect(service.onAllDown).toBe(decision.empty)
-          expect(servable.every((row) => row.rank >= RANKS.down)).toBe(true)
+          expect(servable.every((row) => row.rank >= RANKS.passive)).toBe(true)
         }
       },
     )
@@ -326,12 +331,23 @@ function readFacts({ fixture, ...question }: Question): Facts {
   return { ...question, service, health, rows, lacksFamily, isRamping, decision }
 }
 
-const RANKS = { up: 0, flapping: 2, unknown: 3, drained: 4, disputed: 5, down: 6, unreachable: 7, neverUp: 8 }
+const RANKS = {
+  up: 0,
+  flapping: 2,
+  unknown: 3,
+  drained: 4,
+  disputed: 5,
+  passive: 6,
+  down: 7,
+  unreachable: 8,
+  neverUp: 9,
+}
 
 function rankOf(verdict: number, cell: number): number {
   const isAbsent = (cell & ABSENT) !== 0
   if (verdict === Verdict.unknown) return isAbsent ? RANKS.neverUp : RANKS.unknown
   if (verdict !== Verdict.down) return verdict === Verdict.up ? RANKS.up : RANKS.flapping
+  if ((cell & PASSIVE) !== 0) return RANKS.passive
   return (cell & DISPUTED) !== 0 ? RANKS.disputed : isAbsent ? RANKS.unreachable : RANKS.down
 }
 

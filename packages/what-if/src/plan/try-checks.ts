@@ -3,12 +3,13 @@ import type { Configuration } from '@windrose/config'
 import {
   evaluateRule,
   findPredecessors,
+  isUpState,
   mayVote,
   type ProbeResult,
   type ProbeTarget,
   TargetState,
 } from '@windrose/health'
-import { cellResult, Verdict } from '@windrose/steering'
+import { isDeadCell, isPassiveCell, Verdict } from '@windrose/steering'
 import { printableText } from '@windrose/text'
 import { type CheckedEndpoints, withVerdicts } from '../verdict-tables.ts'
 
@@ -54,10 +55,13 @@ export async function tryChecks(
   const chosen =
     whyNotRun === undefined ? takeInTurns(groups.filter(([first]) => countsHere(first!))) : new Set<ProbeTarget>()
   const results = chosen.size === 0 ? new Map<string, ProbeResult>() : await probeTargets([...chosen])
-  const stateOf = ({ target }: { readonly target: string }): TargetState =>
+  const aliveStateOf = ({ target }: { readonly target: string }): TargetState =>
     STATES[results.get(target)?.outcome ?? 'inconclusive'] ??
     ((states?.get(earlier.get(target) ?? target) ?? TargetState.none) as TargetState)
+  const stateOf = (leaf: { readonly target: string }): TargetState =>
+    results.get(leaf.target)?.isPassive ? TargetState.down : aliveStateOf(leaf)
 
+  const passive = new Set<string>()
   const rules = new Map(before.endpoints.map(({ endpoint, rule }) => [endpoint.id, rule]))
   const verdicts = new Map<string, Verdict>()
   const users = new Map<string, { readonly endpoint: string; readonly isDownNow: boolean }>()
@@ -65,7 +69,12 @@ export async function tryChecks(
     if (JSON.stringify(rules.get(endpoint.id)) === JSON.stringify(rule)) continue
     const state = evaluateRule(rule, stateOf)
     if (state !== TargetState.none) verdicts.set(endpoint.id, state === TargetState.down ? Verdict.down : Verdict.up)
-    const isDownNow = cellResult(carried.health.cells[endpoint.index]!) === Verdict.down
+    const cell = carried.health.cells[endpoint.index]!
+    // The present states have a passive target as down, so only a new failure shows that a passive endpoint is dead.
+    const staysPassive = isPassiveCell(cell) && !targets.some((id) => results.get(id)?.outcome === 'failure')
+    if (state === TargetState.down && (staysPassive || isUpState(evaluateRule(rule, aliveStateOf))))
+      passive.add(endpoint.id)
+    const isDownNow = isDeadCell(cell)
     for (const id of targets)
       if (users.get(id)?.isDownNow !== false) users.set(id, { endpoint: endpoint.id, isDownNow })
   }
@@ -93,7 +102,7 @@ export async function tryChecks(
       failures: failures.sort((a, b) => Number(a.isDownNow) - Number(b.isDownNow)),
     }
   })
-  return { checks: checks.sort((a, b) => b.failed - a.failed), checked: withVerdicts(carried, verdicts) }
+  return { checks: checks.sort((a, b) => b.failed - a.failed), checked: withVerdicts(carried, verdicts, passive) }
 }
 
 const STATES = { success: TargetState.up, failure: TargetState.down, inconclusive: undefined } as const

@@ -1,7 +1,9 @@
 import type { ClientsBody, ClientsRequest } from '@windrose/api'
 import { Geographies } from '@windrose/snapshot'
+import { isPassiveCell } from '@windrose/steering'
 import { realMachine } from '@windrose/system'
 import { compareStates, type PresentState, type WhatIfRefusal } from '../compare-states.ts'
+import { allAlive } from '../verdict-tables.ts'
 import type { Census, CountedFamilies } from './census.ts'
 import { compareServices } from './compared-services.ts'
 import { mapRegions } from './map-regions.ts'
@@ -22,7 +24,7 @@ export interface CountedClients {
 }
 
 /**
- * Compares the present sites of a service's clients with those if everything were up and no override in force. With `drain`,
+ * Compares the present sites of a service's clients with those if nothing had failed and no override in force. With `drain`,
  * compares the sites during that drain with the present ones; with `only`, the drain covers this service alone. Without `known`
  * clients it reads the databases and counts them.
  */
@@ -41,7 +43,16 @@ export async function runClients(
   const now = await compareStates(present, undefined, requested, geographies)
   if (!('before' in now)) return now
   const { compiled, aliases, nowMs } = present
-  const allWell: PresentState = { compiled, nowMs, overrides: [], ...(aliases === undefined ? {} : { aliases }) }
+  const roles = present.health?.cells.some(isPassiveCell) && {
+    health: allAlive(compiled.configuration, present.health),
+  }
+  const allWell: PresentState = {
+    compiled,
+    nowMs,
+    overrides: [],
+    ...(aliases === undefined ? {} : { aliases }),
+    ...roles,
+  }
   const usual = drain === undefined ? await compareStates(allWell, undefined, undefined, geographies) : now
   if (!('before' in usual)) return usual
   const numbers = new SiteNumbers()

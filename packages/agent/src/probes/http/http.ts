@@ -45,16 +45,32 @@ function ask(probing: Probing, check: HttpCheck | HttpsCheck, request: HttpReque
           concern = { text: checked.reason }
         }
         // A connection can be kept only after the whole response, also a failing one.
-        if (keep !== undefined || isIn(head.status, wantedStatuses(check))) return true
+        if (keep !== undefined || isIn(head.status, wantedStatuses(check)) || mayBePassive(check, head)) return true
         followOrFail(probing, check, { request, head, redirectsLeft })
         return false
       },
-      onBody: (body) =>
-        isIn(head.status, wantedStatuses(check))
-          ? checkResponse(probing, check, { head, body, concern })
-          : followOrFail(probing, check, { request, head, redirectsLeft }),
+      onBody: (body) => {
+        if (isPassive(attempt, check, head, body)) {
+          // A standby of Vault responds with 429, and does not ask for fewer requests by that.
+          attempt.isRateLimited = false
+          succeedWith(attempt, `status ${head.status}, passive`, { concern }, { isPassive: true })
+        } else if (isIn(head.status, wantedStatuses(check))) checkResponse(probing, check, { head, body, concern })
+        else if (!attempt.isOver) followOrFail(probing, check, { request, head, redirectsLeft })
+      },
     })
   })
+}
+
+function mayBePassive({ passiveWhen }: HttpRequestCheck, { status }: HttpHead): boolean {
+  return passiveWhen !== undefined && (passiveWhen.status === undefined || isIn(status, passiveWhen.status))
+}
+
+/** Ends the attempt if the pattern takes too long. */
+function isPassive(attempt: Attempt, check: HttpRequestCheck, head: HttpHead, body: Buffer): boolean {
+  if (!mayBePassive(check, head)) return false
+  const { body: text, bodyMatches } = check.passiveWhen!
+  if (text !== undefined && !body.includes(text)) return false
+  return bodyMatches === undefined || matchPattern(attempt, bodyMatches, body.toString('utf8'), 'the body')
 }
 
 /** RFC 6585 section 4. */

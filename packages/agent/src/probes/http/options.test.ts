@@ -351,3 +351,29 @@ describe('the source address', () => {
     })
   })
 })
+
+const VAULT = {
+  status: [
+    [429, 429],
+    [472, 473],
+  ],
+}
+const PATRONI = { status: [[503, 503]], bodyMatches: '"state": "running".*"role": "replica"' }
+
+test.each([
+  [VAULT, 200, '', 'active'],
+  [VAULT, 429, '', 'passive'],
+  [VAULT, 473, '', 'passive'],
+  [VAULT, 503, '', 'failure'],
+  [PATRONI, 200, '{"state": "running", "role": "primary"}', 'active'],
+  [PATRONI, 503, '{"state": "running", "role": "replica"}', 'passive'],
+  [PATRONI, 503, '{"state": "stopped", "role": "replica"}', 'failure'],
+  [PATRONI, 500, '{"state": "running", "role": "replica"}', 'failure'],
+  [{ body: 'standby' }, 200, 'a standby', 'passive'],
+  [{ body: 'standby' }, 200, 'the leader', 'active'],
+])('with passive_when %j, status %d and the body "%s" are %s', async (passiveWhen, status, body, expected) => {
+  const port = await serveHttp((_, response) => response.writeHead(status).end(body))
+  const { outcome, isPassive, isRateLimited } = await runProbe({ type: 'http', port, passiveWhen })
+  expect(outcome === 'success' ? (isPassive ? 'passive' : 'active') : outcome).toBe(expected)
+  expect(isRateLimited).toBeUndefined()
+})

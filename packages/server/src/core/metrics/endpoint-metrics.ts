@@ -1,5 +1,14 @@
 import type { EndpointIndex } from '@windrose/fleet'
-import { cellVerdict, DRAINED, FLAPPING, FORCED, RESULT_MASK, Verdict } from '@windrose/steering'
+import {
+  cellVerdict,
+  DRAINED,
+  FLAPPING,
+  FORCED,
+  isPassiveCell,
+  PASSIVE,
+  RESULT_MASK,
+  Verdict,
+} from '@windrose/steering'
 import type { Server } from '../server.ts'
 import { VERDICT_WORDS } from '../transition-log.ts'
 import type { Metric } from './metric.ts'
@@ -12,11 +21,14 @@ import { printLabels } from './print-metrics.ts'
 export const ENDPOINT_METRICS: readonly Metric<Server>[] = [
   perEndpoint(
     'windrose_endpoint_up',
-    '1 while the verdict of an endpoint is up, overrides included; 0 while it is flapping or down.',
+    '1 while the verdict of an endpoint is up, overrides included; 0 while it is flapping, passive or down.',
     (labels, cell) =>
       cellVerdict(cell) === Verdict.unknown
         ? ''
         : `windrose_endpoint_up{${labels}} ${cellVerdict(cell) === Verdict.up ? 1 : 0}\n`,
+  ),
+  perEndpoint('windrose_endpoint_passive', '1 for an endpoint that is alive, but passive.', (labels, cell) =>
+    isPassiveCell(cell) ? `windrose_endpoint_passive{${labels}} 1\n` : '',
   ),
   perEndpoint(
     'windrose_endpoint_override',
@@ -61,7 +73,7 @@ interface Block {
 
 const BLOCK = 512
 
-const SHOWN = RESULT_MASK | FLAPPING | DRAINED | FORCED
+const SHOWN = RESULT_MASK | FLAPPING | DRAINED | FORCED | PASSIVE
 
 function printsSame(before: Uint32Array, present: Uint32Array): boolean {
   for (let i = 0; i < before.length; i++) if (((before[i]! ^ present[i]!) & SHOWN) !== 0) return false

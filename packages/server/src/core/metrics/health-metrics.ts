@@ -47,7 +47,10 @@ function countByVerdict({ fleet: { endpointIndex }, served }: Server, by: 'servi
   const { configuration } = served.current.compiled
   const counts = countEndpoints(configuration, endpointIndex.table.health.cells, by)
   return configuration[`${by}s`].flatMap(({ name }, i) =>
-    VERDICT_WORDS.map((verdict) => ({ labels: { [by]: name, verdict }, value: counts[i]![verdict] })),
+    [...VERDICT_WORDS, 'passive' as const].flatMap((verdict) => {
+      const value = counts[i]![verdict]
+      return value === undefined ? [] : { labels: { [by]: name, verdict }, value }
+    }),
   )
 }
 

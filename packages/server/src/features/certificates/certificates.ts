@@ -23,14 +23,16 @@ type Warnings = ReadonlyMap<string, { readonly position: number; readonly reason
 /** A target that is down keeps its warning: its certificate may have expired. */
 function readWarnings(fleet: Fleet, before: Warnings): Warnings {
   const { targets } = fleet.endpointIndex
-  const voters = fleet.voters().map(({ key, states }) => ({ states, detailAt: fleet.details(key) }))
+  const voters = fleet.voters().map(({ key, states, passive }) => ({ states, passive, detailAt: fleet.details(key) }))
   const warnings = new Map<string, { position: number; reason: string }>()
   for (let position = 0; position < targets.length; position++) {
     const { id, check } = targets[position]!
     if (!usesTls(check)) continue
     // All vantages get the same certificate, so the first one that reaches the target is enough.
-    const detail = voters.find(({ states }) => isUpState(states[position]!))?.detailAt(position)
-    const reason = detail?.isUp ? detail.isExpiring && detail.reason : before.get(id)?.reason
+    const detail = voters
+      .find(({ states, passive }) => isUpState(states[position]!) || passive.has(id))
+      ?.detailAt(position)
+    const reason = detail?.isUp || detail?.isPassive ? detail.isExpiring && detail.reason : before.get(id)?.reason
     if (reason) warnings.set(id, { position, reason })
   }
   return warnings

@@ -12,6 +12,7 @@ import {
   type Family,
   type HealthTable,
   isAllDown,
+  isPassiveCell,
   Verdict,
 } from '@windrose/steering'
 import { printFirst } from '@windrose/text'
@@ -97,6 +98,7 @@ function explain({ service, area, families, pools }: Dependants, family: Family,
     if (override !== undefined && override.action !== 'up') return `${pool} ${describe(override)}`
     const result = cellResult(checked.cells[index]!)
     if (result === Verdict.up) return []
+    if (isPassiveCell(checked.cells[index]!)) return `${id} is passive`
     return `${id} ${result === Verdict.down ? 'is down' : 'has no check result'}`
   })
   const clients = `${service.name}${family === families[0] ? '' : ' over IPv6'}${area === undefined ? '' : ` in ${area}`}`

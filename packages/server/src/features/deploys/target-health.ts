@@ -2,12 +2,12 @@ import { teamsIn } from '@windrose/config'
 import type { Fleet } from '@windrose/fleet'
 import { FAMILIES } from '@windrose/guarantees'
 import { BEAT_MS, checkTimeMs, compileTarget, isGlob, type Override, printOverrideTarget } from '@windrose/health'
-import { cellResult, type Endpoint, poolFailure, presentState, Verdict } from '@windrose/steering'
+import { type Endpoint, isAliveCell, poolFailure, presentState } from '@windrose/steering'
 import { maxOf } from '@windrose/system'
 import type { DrainedTarget } from './drained-target.ts'
 
 /**
- * What must be up before a deploy ends its drain. That is the pool or endpoint that it names, and whatever is new or worked before it
+ * What must be up or passive before a deploy ends its drain. That is the pool or endpoint that it names, and whatever is new or worked before it
  * began. So a machine that has been dead for a week does not fail every deploy of its pool.
  */
 export function listSick(
@@ -20,7 +20,7 @@ export function listSick(
   const drain = overrides.inForce.find((one) => one.deploy && printOverrideTarget(one.target) === name) ?? latest
   const beganAt = clock.now() - (clock.timeMs() - drain.createdAt)
   const ids = [...target.rows].flatMap((row) =>
-    cellResult(target.checked.cells[row]!) === Verdict.up ? [] : target.index.endpoints[row]!.id,
+    isAliveCell(target.checked.cells[row]!) ? [] : target.index.endpoints[row]!.id,
   )
   const endpoints = ids.filter((id) => id === name || verdicts.memoryOf(id).fellAt >= beganAt)
   // A machine that restarts may leave its source, and register again later.
@@ -34,7 +34,7 @@ export function listIdle(drain: Override, target: DrainedTarget): readonly strin
   const { index, rows, nearby, checked } = target
   const endpointsIn = (some: Iterable<number>): Endpoint[] =>
     [...some].map((row) => index.configuration.endpoints[row]!.endpoint)
-  const isUp = (one: Endpoint): boolean => cellResult(checked.cells[one.index]!) === Verdict.up
+  const isUp = (one: Endpoint): boolean => isAliveCell(checked.cells[one.index]!)
   // If no vantage has IPv6, no IPv6 endpoint will ever be up.
   const kinds = new Set(endpointsIn(nearby).flatMap((one) => (isUp(one) ? one.kind : [])))
   const listed = endpointsIn(rows).filter((one) => !isUp(one) && one.source !== undefined && kinds.has(one.kind))
@@ -52,7 +52,7 @@ function listSickPools({ target }: Override, { index: { configuration }, checked
       if (pool.nested !== undefined || !matches({ service: service.name, site: pool.siteName, endpoint: '' })) return []
       const states = FAMILIES.map((family) => presentState({ service, family, view: 0, health: checked }, position))
       // A pool whose weights are all 0 has no state.
-      const hasUp = pool.endpoints.some(({ index }) => cellResult(checked.cells[index]!) === Verdict.up)
+      const hasUp = pool.endpoints.some(({ index }) => isAliveCell(checked.cells[index]!))
       return hasUp && poolFailure(pool, states) === undefined ? [] : `${service.name}/${pool.siteName}`
     }),
   )

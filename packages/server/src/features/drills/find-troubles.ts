@@ -1,6 +1,6 @@
 import type { Fleet } from '@windrose/fleet'
 import { printUse } from '@windrose/guarantees'
-import { cellResult, DRAINED, poolHealth, Verdict } from '@windrose/steering'
+import { DRAINED, isDeadCell, poolHealth } from '@windrose/steering'
 import { printList } from '@windrose/text'
 
 /** Why a site cannot be spared now, in sentences: pools of other sites that are down or drained, and other sites that are full. */
@@ -18,7 +18,7 @@ export function findTroubles(
       const cells = endpoints.flatMap(({ index, weight }) => (weight > 0 ? health.cells[index]! : []))
       if (cells.length === 0) continue
       // A pool that is forced down is out of service, not troubled.
-      const isDown = pools[position]!.state !== 'ok' || cells.every((cell) => cellResult(cell) === Verdict.down)
+      const isDown = pools[position]!.state !== 'ok' || cells.every(isDeadCell)
       if (isDown) down.push(`${service.name}/${siteName}`)
       else if (cells.every((cell) => (cell & DRAINED) !== 0)) drained.push(`${service.name}/${siteName}`)
     }

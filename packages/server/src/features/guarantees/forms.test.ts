@@ -302,3 +302,15 @@ test.each([
   }
   expect(await prove({ survives: 1 }, {}, {}, {}, { ...more, ...zoneWith() })).toMatchObject(proof)
 })
+
+test.each([
+  [
+    { service: 'web', survives: 1 },
+    'nearest',
+    { result: 'unproven', message: expect.stringContaining('"passive_when"') },
+  ],
+  [EUROPE, FENCED, { result: 'proven' }],
+])('with passive endpoints, only a fence proves a guarantee: %j', async (guarantee, policy, proof) => {
+  const checks = { up: { type: 'http', passive_when: { status: [429] } } }
+  expect(await prove(guarantee, { policy }, {}, {}, { checks })).toMatchObject(proof)
+})

@@ -12,7 +12,8 @@ export function findDeadEndpoints({ endpointIndex, verdicts, votes }: Fleet): re
     const [isDown, isForced] = [cellResult(cell) === Verdict.down, (cell & FORCED) !== 0]
     if (!isDown && !isForced) continue
     const { id, rule, counting } = endpoints[row]!
-    if (verdicts.memoryOf(id).verdict !== TargetState.down) continue
+    const { verdict, passive } = verdicts.memoryOf(id)
+    if (verdict !== TargetState.down || passive === 'now') continue
     // A source can also report an endpoint as not ready that has never served.
     if (isUnready(rule) && !counting.some((position) => votes.global[position] === TargetState.down)) continue
     const isTakenOut =

@@ -1,6 +1,6 @@
 import { KINDS, type Kind } from '@windrose/api'
 import type { Fleet } from '@windrose/fleet'
-import { isUpState, TargetState } from '@windrose/health'
+import { isAlive, isUpState, TargetState } from '@windrose/health'
 import { minOf } from '@windrose/system'
 import { type Evidence, endpointsOf, findEvidence, findIsolatedPlaces } from '../incidents/evidence.ts'
 import type { Incident } from '../incidents/incident.ts'
@@ -97,7 +97,10 @@ export class AlertWatch {
         return services.every((service) => {
           const pool = endpointsAt(service, subject)
           if (pool?.some((one) => verdicts.unreliable.avoidedFor(one) !== undefined)) return false
-          if (pool === undefined || pool.some(({ id }) => isUpState(verdicts.memoryOf(id).verdict))) return true
+          const memories = pool?.map(({ id }) => verdicts.memoryOf(id))
+          if (memories === undefined || memories.some(({ verdict }) => isUpState(verdict))) return true
+          // A passive pool is well if its clients have an active endpoint elsewhere.
+          if (memories.some(isAlive) && this.#fleet.unservedOf(service).length === 0) return true
           return sent.harms !== undefined && !told.has(harmKey(service.name, 'partial'))
         })
       }

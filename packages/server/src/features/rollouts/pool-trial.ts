@@ -24,12 +24,12 @@ export class PoolTrial {
   }
 
   /** `results` are by row. Only endpoints that the revision has added or changed are `onTrial`. */
-  poll(results: readonly TrialResult[], onTrial: ReadonlySet<number>): TrialLosses {
+  poll(results: readonly TrialResult[], onTrial: ReadonlySet<number>, passive: ReadonlySet<number>): TrialLosses {
     const views = [...this.#fleet.votes.vantages.values()]
     const losses: TrialLosses['losses'][number][] = []
     let isWaiting = false
     for (const [name, pool] of this.#namedPools()) {
-      if (pool.some(({ index }) => results[index] === 'healthy')) continue
+      if (pool.some(({ index }) => results[index] === 'healthy' || passive.has(index))) continue
       const tried = pool.filter(({ index }) => onTrial.has(index))
       // A new pool that nobody reaches has only spares.
       const isReached = tried.some((one) => views.some((states) => isUpState(stateOn(one, states))))

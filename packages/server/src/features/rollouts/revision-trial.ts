@@ -1,5 +1,4 @@
-import type { Fleet } from '@windrose/fleet'
-import { type IndexedEndpoint, stateOn } from '@windrose/fleet'
+import { aliveStateOn, type Fleet, type IndexedEndpoint, isPassiveOn, stateOn } from '@windrose/fleet'
 import { findPredecessors, isUnready, isUpState, type ProbeTarget, TargetState } from '@windrose/health'
 import { cellVerdict, FORCED, Verdict } from '@windrose/steering'
 import { maxOf } from '@windrose/system'
@@ -102,6 +101,7 @@ export class RevisionTrial {
     const passing: IndexedEndpoint[] = []
     const results: TrialResult[] = []
     const onTrial = new Set<number>()
+    const passive = new Set<number>()
     const { endpoints, configuration } = fleet.endpointIndex
     let isWaiting = false
     for (const endpoint of endpoints) {
@@ -109,18 +109,20 @@ export class RevisionTrial {
       const isSame =
         before !== undefined && (this.#failsOnlyAsBefore(endpoint, before) || this.#isOverruled(endpoint.id))
       results.push(this.#resultOf(endpoint, state, isSame))
+      // A passive endpoint is not broken. If no active one is left, the trial of the clients finds that.
+      if (isPassiveOn(endpoint, states, fleet.votes.passive)) passive.add(endpoint.index)
       // A source may add an endpoint at any time.
       const isListed = before === undefined && configuration.endpoints[endpoint.index]!.endpoint.source !== undefined
       if (!isSame && !isListed) onTrial.add(endpoint.index)
       if (isSame && before.wasHealthy && stateOn(endpoint, fleet.votes.global) === TargetState.down)
         fallen.push(endpoint)
       if (isSame || !before?.wasHealthy || this.#isRollback) continue
-      const found = before.wasSeenHere ? stateOn(endpoint, ownStates) : state
+      const found = aliveStateOn(endpoint, before.wasSeenHere ? ownStates : states, fleet.votes.passive)
       if (found === TargetState.none) isWaiting = true
       else if (isUpState(found)) passing.push(endpoint)
       else faults.push({ text: `${endpoint.id} was healthy, and fails its changed check`, endpoints: [endpoint] })
     }
-    const polled = [this.#clients?.poll(fleet.endpointIndex, results), this.#pools?.poll(results, onTrial)]
+    const polled = [this.#clients?.poll(fleet.endpointIndex, results), this.#pools?.poll(results, onTrial, passive)]
     for (const { text, rows } of polled.flatMap((one) => one?.losses ?? []))
       faults.push({ text, endpoints: rows.map((row) => endpoints[row]!) })
     return { faults, fallen, passing, isWaiting: isWaiting || polled.some((one) => one?.isWaiting) }

@@ -30,7 +30,9 @@ export class BeatLog {
   watch(): void {
     const { ids } = this.#fleet.endpointIndex.list
     const last = this.#beats.at(-1)
-    for (const { vantage, name, states, counted } of this.#fleet.voters()) {
+    for (const voter of this.#fleet.voters()) {
+      const { vantage, name, counted } = voter
+      const states = this.#statesOf(voter)
       const key = `${vantage}/${name}`
       const failed = this.#failed.get(key) ?? new Set()
       this.#failed.set(key, failed)
@@ -49,8 +51,8 @@ export class BeatLog {
   take(): void {
     const last = this.#beats.at(-1)?.states
     const states = new Map<string, Uint8Array>()
-    for (const { vantage, name, states: published } of this.#fleet.voters()) {
-      const key = `${vantage}/${name}`
+    for (const voter of this.#fleet.voters()) {
+      const [key, published] = [`${voter.vantage}/${voter.name}`, this.#statesOf(voter)]
       const before = last?.get(key)
       states.set(key, before !== undefined && Buffer.compare(before, published) === 0 ? before : published.slice())
     }
@@ -58,6 +60,13 @@ export class BeatLog {
     this.#beats.push({ list: common.hash, ids: list.ids, states, failed: this.#failed })
     this.#failed = new Map()
     if (this.#beats.length > KEPT) this.#beats.shift()
+  }
+
+  /** The probes of a passive target are good ones. */
+  #statesOf({ states, passive }: ReturnType<Fleet['voters']>[number]): Uint8Array {
+    if (passive.size === 0) return states
+    const { ids } = this.#fleet.endpointIndex.list
+    return states.map((state, i) => (state === TargetState.down && passive.has(ids[i]!) ? TargetState.up : state))
   }
 
   /**

@@ -1,7 +1,7 @@
 import type { EndpointBody, StatusBody } from '@windrose/api'
 import { type Configuration, teamOfService } from '@windrose/config'
 import { createReporter, type EndpointReport } from '@windrose/fleet'
-import { cellStability, cellVerdict, FORCED, Verdict } from '@windrose/steering'
+import { cellStability, cellVerdict, FORCED, isPassiveCell, Verdict } from '@windrose/steering'
 import { printTime } from '../../control/print-values.ts'
 import type { ServiceChoice } from '../../core/choose-services.ts'
 import { countEndpoints } from '../../core/fleet-summary.ts'
@@ -36,10 +36,11 @@ export function listEndpoints(
   // There may be a hundred thousand endpoints: compute only those that are listed.
   for (let index = 0; index < endpoints.length; index++) {
     const present = cellVerdict(cells[index]!)
-    if (wanted >= 0 && present !== wanted) continue
+    const isPassive = isPassiveCell(cells[index]!)
+    if (wanted >= 0 && (present !== wanted || isPassive)) continue
     if (!isAll && !isListed[configuration.endpoints[index]!.service]) continue
     matching++
-    const same = present === Verdict.up && endpoints[index]!.id !== id ? up : others
+    const same = (present === Verdict.up || isPassive) && endpoints[index]!.id !== id ? up : others
     if (same.length < limit) same.push(index)
   }
   const chosen = [...others, ...up].slice(0, limit)
@@ -73,6 +74,7 @@ function endpointBody(
     weight: endpoint.weight,
     verdict: wordFor(verdict),
     checks: wordFor(checks),
+    ...(isPassiveCell(cell) && { isPassive: true }),
     flags: [
       ...(report.isDrained ? (['drained'] as const) : []),
       ...(isForced ? (['forced'] as const) : []),

@@ -1,4 +1,4 @@
-import type { CauseBody, StatusBody } from '@windrose/api'
+import { type CauseBody, countAlive, type StatusBody } from '@windrose/api'
 import type { FleetProblem } from '@windrose/fleet'
 import { maxOf } from '@windrose/system'
 import { printList } from '@windrose/text'
@@ -22,7 +22,7 @@ export function findCauses({ problems, incidents, sites, servers, agents }: Fact
   const taken = new Set<Problem>()
   return sites.flatMap(({ name: site, endpoints }): CauseBody[] => {
     const there = peers.filter(({ vantage }) => vantage === site)
-    if (endpoints.up > 0 || there.some(({ state }) => state !== 'silent')) return []
+    if (countAlive(endpoints) > 0 || there.some(({ state }) => state !== 'silent')) return []
     const names = there.map(({ name }) => `${site}/${name}`)
     const silences = problems.filter(({ kind, subject }) => kind === 'witness_lost' && names.includes(subject))
     const incident = incidents.find((one) => one.site === site)

@@ -4,7 +4,7 @@ import { createReporter, type EndpointIndex } from '@windrose/fleet'
 import { isHealthy } from '@windrose/guarantees'
 import { BEAT_MS } from '@windrose/health'
 import { namesByService, steeredNames } from '@windrose/snapshot'
-import { cellResult, cellVerdict, Verdict } from '@windrose/steering'
+import { cellVerdict, isDeadCell, isPassiveCell } from '@windrose/steering'
 import { LastResult, TimeSlice } from '@windrose/system'
 import { ApiError } from '../../core/api-error.ts'
 import { chooseServices } from '../../core/choose-services.ts'
@@ -65,9 +65,10 @@ function listServices(server: Server, answerRates: AnswerRates, team: string | u
 
 /** The share of a service's endpoints that are not up; 2 if none is up and some are down. */
 function severity(pools: ServiceSites): number {
-  const sum = (key: 'endpoints' | 'up' | 'down'): number => pools.reduce((all, pool) => all + pool[key], 0)
-  if (sum('up') === 0 && sum('down') > 0) return 2
-  return (sum('endpoints') - sum('up')) / Math.max(1, sum('endpoints'))
+  const sum = (key: 'endpoints' | 'up' | 'down' | 'passive'): number =>
+    pools.reduce((all, pool) => all + (pool[key] ?? 0), 0)
+  if (sum('up') === 0 && sum('down') + sum('passive') > 0) return 2
+  return (sum('endpoints') - sum('up') - sum('passive')) / Math.max(1, sum('endpoints'))
 }
 
 /** The rates of the last minute together; null before the first minute is over. */
@@ -104,14 +105,17 @@ function countPools(
   cells: Uint32Array,
   avoided: ReadonlySet<string>,
 ): readonly ServiceSites[] {
-  const pools = services.map(() => new Map<number, { site: string; endpoints: number; up: number; down: number }>())
+  const pools = services.map(
+    () => new Map<number, { site: string; endpoints: number; up: number; down: number; passive?: number }>(),
+  )
   for (const { endpoint, service, site } of endpoints) {
     const cell = cells[endpoint.index]!
     const pool = pools[service]!.get(site) ?? { site: sites[site]!.name, endpoints: 0, up: 0, down: 0 }
     pools[service]!.set(site, pool)
     pool.endpoints++
     if (isHealthy(cell)) pool.up++
-    if (cellResult(cell) === Verdict.down) pool.down++
+    if (isDeadCell(cell)) pool.down++
+    if (isPassiveCell(cell)) pool.passive = (pool.passive ?? 0) + 1
   }
   return pools.map((own, i) =>
     [...own.values()].map((pool) =>
@@ -197,7 +201,8 @@ async function find({ host, served, fleet }: Server, text: string, signal: Abort
     endpoints: (await take(slice, endpoints, ({ endpoint }) => fits({ name: endpoint.label }))).map(({ endpoint }) => ({
       id: endpoint.id,
       verdict: VERDICT_WORDS[cellVerdict(cells[endpoint.index]!)]!,
-      isDown: cellResult(cells[endpoint.index]!) === Verdict.down,
+      isDown: isDeadCell(cells[endpoint.index]!),
+      ...(isPassiveCell(cells[endpoint.index]!) && { isPassive: true }),
     })),
   }
 }

@@ -118,6 +118,10 @@ class ProberThread implements Prober {
     return this.#observations.unreliable()
   }
 
+  passive(): ReadonlySet<string> {
+    return this.#observations.passive()
+  }
+
   counted(): CountedProbes | undefined {
     return this.#observations.counted()
   }

@@ -6,6 +6,9 @@ import {
   DRAINED,
   type Endpoint,
   type HealthTable,
+  isAliveCell,
+  isDeadCell,
+  isPassiveCell,
   type PoolHealth,
   poolHealth,
   type Service,
@@ -172,18 +175,21 @@ function describePool(
   const cellOf = ({ index }: Endpoint): number => endpointIndex.table.health.cells[index]!
   const cells = endpoints.filter(({ weight }) => weight > 0).map(cellOf)
   const failures = endpoints
-    .filter((one) => cellResult(cellOf(one)) === Verdict.down)
+    .filter((one) => isDeadCell(cellOf(one)))
     .map((endpoint) => ({ endpoint, at: turns.firstFailureOf(endpoint) }))
     .sort((a, b) => a.at - b.at)
   // An endpoint that was down for days is not the start of this incident.
   const first = failures.find((one) => at - one.at < TOGETHER_MS)
-  const failure = cells.some((cell) => cellResult(cell) === Verdict.up) ? 'partial' : 'down'
+  // Passive endpoints are no help to clients that have no address.
+  const failure = cells.some((cell) => (unserved.length === 0 ? isAliveCell(cell) : cellResult(cell) === Verdict.up))
+    ? 'partial'
+    : 'down'
   const siteIndex = indexOfSite(site, reading)
   return {
     service: service.name,
     site,
     isKeptOut,
-    isPartial: isPartial(cells),
+    isPartial: isPartial(cells) || (failure === 'partial' && cells.some(isPassiveCell)),
     failure: hasFailed ? failure : undefined,
     firstFailureAt: first?.at ?? at,
     began: turns.failureOf(endpoints),
@@ -191,6 +197,8 @@ function describePool(
     get cause() {
       const failed = first ?? failures.at(-1)
       if (failed !== undefined) return causeOf(failed.endpoint)
+      if (hasFailed && cells.some(isPassiveCell))
+        return { reason: 'its endpoints are passive, and no other is active', awaitsReason: false }
       const successor = hasFailed && endpoints.find((one) => isNeverUp(cellOf(one)))
       if (successor)
         return {
@@ -226,7 +234,7 @@ function isPartial(cells: readonly number[]): boolean {
 }
 
 export function isIll(cell: number): boolean {
-  return cellVerdict(cell) === Verdict.down || cellVerdict(cell) === Verdict.flapping
+  return isDeadCell(cell) || cellVerdict(cell) === Verdict.flapping
 }
 
 const TOGETHER_MS = 300_000

@@ -1,16 +1,17 @@
 import { hasSameSettings, teamsIn } from '@windrose/config'
 import { type Contact, createReporter, type Fleet, findKeptOut, lacksContact } from '@windrose/fleet'
 import { leafPools } from '@windrose/guarantees'
-import { announcedOutages, isUpState } from '@windrose/health'
+import { announcedOutages, isAlive } from '@windrose/health'
 import {
-  cellResult,
   DRAINED,
   type Endpoint,
   FORCED,
   HELD,
   type HealthTable,
   healthCell,
+  isAliveCell,
   isHeldCell,
+  PASSIVE,
   type Service,
   Verdict,
 } from '@windrose/steering'
@@ -139,9 +140,10 @@ export class IncidentInputsReader {
 }
 
 function tablesOf(
-  { endpointIndex: { configuration, table, endpoints }, overrides, verdicts: { maintenance } }: Fleet,
+  { endpointIndex: { configuration, table, endpoints }, overrides, verdicts }: Fleet,
   at: number,
 ): Pick<Reading, 'unheld' | 'unforced' | 'repaired'> {
+  const { maintenance } = verdicts
   const { health } = table
   const changed = (change: (cell: number, row: number) => number): (() => HealthTable) => {
     let made = overrides.inForce.length + maintenance.endsAt.size === 0 ? health : undefined
@@ -154,10 +156,14 @@ function tablesOf(
     return isHeldCell(cell) && !isKeptOut(id) ? cell & ~HELD : cell
   }
   const bySite = new Map<number, HealthTable>()
+  const wellCell = (row: number): number =>
+    verdicts.memoryOf(endpoints[row]!.id).passive === undefined
+      ? healthCell(Verdict.up, 0, 0)
+      : healthCell(Verdict.down, PASSIVE, 0)
   const repaired = (site: number): HealthTable => {
     const repair = (cell: number, row: number): number =>
       isIll(cell) && configuration.endpoints[row % health.endpoints]?.site === site
-        ? healthCell(Verdict.up, 0, 0)
+        ? wellCell(row % health.endpoints)
         : cell
     if (!bySite.has(site)) bySite.set(site, { ...health, cells: health.cells.map(repair) })
     return bySite.get(site)!
@@ -177,10 +183,9 @@ function stateOfEndpoints(
   endpoints: readonly Endpoint[],
 ): 'up' | 'unknown' | 'forced' {
   const { cells } = endpointIndex.table.health
-  const up = endpoints.filter(({ index }) => cellResult(cells[index]!) === Verdict.up)
+  const up = endpoints.filter(({ index }) => isAliveCell(cells[index]!))
   if (up.length === 0) return 'unknown'
-  const isSeen = ({ index, id }: Endpoint): boolean =>
-    (cells[index]! & FORCED) === 0 || isUpState(verdicts.memoryOf(id).verdict)
+  const isSeen = ({ index, id }: Endpoint): boolean => (cells[index]! & FORCED) === 0 || isAlive(verdicts.memoryOf(id))
   return up.some(isSeen) ? 'up' : 'forced'
 }
 

@@ -1,5 +1,5 @@
 import type { Fleet } from '@windrose/fleet'
-import { BEAT_MS, type Check, isUpState, SILENCE_MS, TargetState } from '@windrose/health'
+import { BEAT_MS, type Check, isAlive, SILENCE_MS, TargetState } from '@windrose/health'
 import type { Endpoint } from '@windrose/steering'
 import { maxOf, minOf } from '@windrose/system'
 import type { Bounds } from '../periods.ts'
@@ -40,7 +40,7 @@ export class TurnTimes {
   /** When the first one recovered, of those endpoints that have just come up. */
   recoveryOf(endpoints: readonly Endpoint[]): Bounds {
     const { verdicts } = this.#fleet
-    const risen = endpoints.filter((one) => isUpState(verdicts.memoryOf(one.id).verdict) && this.#hasJustTurned(one))
+    const risen = endpoints.filter((one) => isAlive(verdicts.memoryOf(one.id)) && this.#hasJustTurned(one))
     const failures = risen.map((endpoint) => {
       const targets = this.#targetsOf(endpoint)
       const own = maxOf(targets.map(({ passedAt, failedAt }) => (passedAt > failedAt ? failedAt : NEVER)))

@@ -1,0 +1,33 @@
+import { packStates, positionsIn, type TargetList, TargetState, unpackStates } from '@windrose/health'
+
+/** The marks that travel in a beat beside the states: by the hash of a target list, packed as states, with "up" for a mark. */
+export type PackedMarks = Readonly<Record<string, string>>
+
+export const NO_MARKS: ReadonlySet<string> = new Set()
+
+/** `passive` are the ids of targets. Undefined if the lists have none of them, so that other fleets send nothing. */
+export function packMarks(lists: readonly TargetList[], passive: ReadonlySet<string>): PackedMarks | undefined {
+  const packed = lists.flatMap((list) => {
+    const positions = [...passive].flatMap((id) => positionsIn(list).get(id) ?? [])
+    if (positions.length === 0) return []
+    const marks = new Uint8Array(list.ids.length)
+    for (const position of positions) marks[position] = TargetState.up
+    return [[list.hash, packStates(marks)] as const]
+  })
+  return packed.length === 0 ? undefined : Object.fromEntries(packed)
+}
+
+/** The ids of the passive targets. Skips unknown lists and malformed marks. */
+export function unpackMarks(
+  packed: PackedMarks | undefined,
+  listOf: (hash: string) => TargetList | undefined,
+): ReadonlySet<string> {
+  if (packed === undefined) return NO_MARKS
+  return new Set(
+    Object.entries(packed).flatMap(([hash, text]) => {
+      const ids = listOf(hash)?.ids ?? []
+      const marks = unpackStates(text, ids.length)
+      return ids.filter((_, position) => marks?.[position] === TargetState.up)
+    }),
+  )
+}

@@ -1,0 +1,22 @@
+import { cellResult, cellVerdict, isPassiveCell, type Verdict } from '@windrose/steering'
+import type { IndexedEndpoint } from './endpoint-index.ts'
+
+/**
+ * A change of an endpoint's global verdict. Both are `flapping` if only its present result has turned, and `down` if it has turned
+ * between passive and dead.
+ */
+export interface VerdictChange {
+  readonly endpoint: IndexedEndpoint
+  readonly from: Verdict
+  readonly to: Verdict
+  readonly wasPassive?: true
+  readonly isPassive?: true
+}
+
+/** Compares two cells of an endpoint. Undefined if they have the same result and verdict. */
+export function findChange(endpoint: IndexedEndpoint, before: number, after: number): VerdictChange | undefined {
+  const [from, to] = [cellVerdict(before), cellVerdict(after)]
+  const [wasPassive, isPassive] = [isPassiveCell(before), isPassiveCell(after)]
+  if (from === to && cellResult(before) === cellResult(after) && wasPassive === isPassive) return undefined
+  return { endpoint, from, to, ...(wasPassive && { wasPassive }), ...(isPassive && { isPassive }) }
+}
