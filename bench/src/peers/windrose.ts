@@ -103,9 +103,12 @@ state_dir: state
   writeFileSync(join(folder, 'windrose.yaml'), `${settings}${yaml}`)
 }
 
-/** The check that `init` writes for a URL, as YAML. `folder` must not exist. */
+/** The check that `init` writes for a URL, with the keys that it inherits, as YAML. `folder` must not exist. */
 export function checkOfInit(folder: string, url: string, command: string = COMMAND): string {
   const answers = ['--zone', ZONE, '--site', 'fra=192.0.2.1', '--site', 'iad=192.0.2.2']
   execFileSync(process.execPath, [command, 'init', '--dir', folder, ...answers, '--check', url], { stdio: 'pipe' })
-  return /^ {2}web: (\{ type: .*\})$/m.exec(readFileSync(join(folder, 'windrose.yaml'), 'utf8'))![1]!
+  const written = readFileSync(join(folder, 'windrose.yaml'), 'utf8')
+  // Earlier releases write all keys into the check.
+  const defaults = /^check_defaults:\n(?: .*\n)+/m.exec(written)?.[0].match(/(?<=^ {2})\w.*/gm) ?? []
+  return `{ ${[/^ {2}web: \{ (type: .*) \}$/m.exec(written)![1]!, ...defaults].join(', ')} }`
 }

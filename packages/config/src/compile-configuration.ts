@@ -2,6 +2,7 @@ import { join } from 'node:path'
 import { printName } from '@windrose/dns'
 import { isChallenge } from '@windrose/zone'
 import { compileChecks } from './checks/compile-checks.ts'
+import { findInheritingVantages } from './checks/inherit-defaults.ts'
 import type { Compilation, ConfigurationOptions } from './compilation.ts'
 import type { Configuration, ZoneSummary } from './configuration.ts'
 import type { ConfiguredZone } from './dnssec/sign-zone.ts'
@@ -60,7 +61,8 @@ export function compileConfiguration(
   const rules = compileNetworks(compilation, sites, vantages, opened)
   const views = compileViews(compilation, vantages, rules)
   const checks = compileChecks(compilation)
-  const inventory: Inventory = { sites, checks, endpoints: [], probeTargets: new Map() }
+  const inheriting = findInheritingVantages(settings)
+  const inventory: Inventory = { sites, checks, ...inheriting, endpoints: [], probeTargets: new Map() }
   const learnt = compileLearnt(compilation, sites, opened)
   const { services, joinRules, mapSpecs, namedAreas } = compileServices(compilation, {
     inventory,
@@ -94,6 +96,7 @@ export function compileConfiguration(
     ...(proxyProtocol && { proxyProtocol }),
     sites: sitesWithLoad,
     checks,
+    ...inheriting,
     services,
     ...findWaysToServices({ services, templates, transfers }, zones),
     endpoints: withServedBy(inventory.endpoints, services),

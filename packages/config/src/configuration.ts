@@ -38,6 +38,8 @@ export interface Configuration {
   /** In file order; steering and client maps refer to sites by index. */
   readonly sites: readonly Site[]
   readonly checks: readonly Check[]
+  /** The names of the checks whose `vantages` come from `check_defaults`. See `checkForAddress`. */
+  readonly inheritingVantages?: readonly string[]
   readonly services: readonly Service[]
   /** The indexes of the services that no name is steered to. They have clients only as part of another service. */
   readonly unsteered: readonly number[]

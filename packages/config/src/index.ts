@@ -5,6 +5,7 @@
  * `revision/` packs fleet settings and joins them with those of a machine. Most other folders compile one subject.
  */
 
+export { checkForAddress } from './checks/inherit-defaults.ts'
 export { changedServices } from './compare/changed-services.ts'
 export { compareSettings } from './compare/compare-settings.ts'
 export type {

@@ -1,5 +1,6 @@
 import {
   type Configuration,
+  checkForAddress,
   findOtherTeam,
   isUndeclared,
   teamOfService,
@@ -179,7 +180,8 @@ function compileAdded(
   } as const
   const probes: ProbeTarget[] = []
   const own = mapLeaves(rule, (leaf) => {
-    const check = withLoadField(checks.find((one) => one.name === leaf.check)!, sites[site]?.capacity)
+    const named = checks.find((one) => one.name === leaf.check)!
+    const check = withLoadField(checkForAddress(configuration, named, address), sites[site]?.capacity)
     const probe = makeProbeTarget(address, kind, withHost(check, host))
     probes.push(probe)
     return { ...leaf, target: probe.id }

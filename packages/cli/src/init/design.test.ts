@@ -1,4 +1,5 @@
 import fc from 'fast-check'
+import { readWritten } from '../../../config/src/testing/written-configuration.ts'
 import { CommandFailure } from '../exit-code.ts'
 import { askQuestions } from './ask-questions.ts'
 import { design } from './design.ts'
@@ -157,4 +158,15 @@ test.each([
   [['fra=192.0.2.1', 'ams=192.0.2.2'], 'policy: nearest\n'],
 ])('init writes a tolerance only for sites in one city: %s', (site, policy) => {
   expect(printSingleFile(design({ ...BASE, site }))).toContain(policy)
+})
+
+test.each([
+  ['https://www.example.com/healthz', { keepConnectionMs: 600_000 }],
+  ['tcp:443', {}],
+])('the check of init for %s inherits the advice of the defaults', async (check, kept) => {
+  const text = printSingleFile(design({ ...BASE, check }))
+  expect(text).not.toMatch(/web: \{.*interval/)
+  const { configuration } = await readWritten(text.slice(0, text.indexOf('zones:')))
+  const advice = { intervalMs: 5000, fastIntervalMs: 1000, downAfterMs: 2000, whenUnreliable: 'avoid', vantages: 'all' }
+  expect(configuration.checks).toMatchObject([{ ...advice, ...kept }])
 })

@@ -51,14 +51,16 @@ function printSteering({ zone, sites, check }: Design): string {
   const policy = sharesCity ? `${NEAREST_CITY}   # The sites of one city share their clients.` : 'nearest'
   return [
     `sites:\n${sites.map(printSite).join('\n')}`,
-    ...(check === undefined
-      ? []
-      : [
-          `checks:
+    `# For all checks, also those of teams. A check with a timing key of its own inherits no timing key.
+check_defaults:
   # An endpoint is down when it has failed for 2 s. A failed or slow probe is followed up at once, from all places.
+  interval: 5s
+  fast_interval: 1s
+  down_after: 2s
+  keep_connection: 10m
   # Clients also leave a pool that stays up, but fails a steady share of its probes.
-  web: { ${keys.join(', ')}, interval: 5s, fast_interval: 1s, down_after: 2s${check.type.startsWith('http') ? ', keep_connection: 10m' : ''}, when_unreliable: avoid${isPrivate ? '' : ', vantages: all'} }`,
-        ]),
+  when_unreliable: avoid${isPrivate ? '' : '\n  vantages: all'}`,
+    ...(check === undefined ? [] : [`checks:\n  web: { ${keys.join(', ')} }`]),
     `services:
   web:
     policy: ${policy}${check === undefined ? '' : '\n    checks: [web]'}

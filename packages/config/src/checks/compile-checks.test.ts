@@ -357,7 +357,7 @@ describe('a check is refused', () => {
     ['{ type: icmp, vantages: [fra] }', 'give it an entry in "health.vantages"'],
     ['{ type: icmp, vantages: [frra] }\nhealth: { vantages: { fra: {} } }', 'did you mean "fra"?'],
     ['{ type: icmp, vantages: [all] }', 'without brackets'],
-    ['{ type: icmp, vantages: fra }', 'expected "all" or a list of vantages'],
+    ['{ type: icmp, vantages: fra }', 'expected "all", "reached" or a list of vantages'],
     ['{ type: icmp, vantages: [] }', 'needs at least one entry'],
     ['{ type: push, ttl: 30s, vantages: all }', '"vantages" is for http'],
     ['{ type: icmp, tolerant: 0 }', 'must be at least 1'],

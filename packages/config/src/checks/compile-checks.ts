@@ -18,27 +18,52 @@ import { type Compilation, reportAtKey, reportError } from '../compilation.ts'
 import { localFile } from '../files/local-file.ts'
 import { suggest } from '../problems/hint.ts'
 import type { CheckSettings } from '../schema/check.ts'
+import type { CheckDefaults } from '../schema/check-defaults.ts'
 import { asciiHost } from '../values/ascii-host.ts'
 import { withoutUndefined } from '../values/without-undefined.ts'
+import type { DocumentPath } from '../yaml/document-path.ts'
 import { entriesInOrder } from '../yaml/source-document.ts'
 import { warnOfConnectionHeader } from './connection-header.ts'
 import { compileHttp } from './http.ts'
+import { inheritDefaults } from './inherit-defaults.ts'
 import { refuseWrongKeys } from './keys.ts'
 import { refuseBadPattern } from './pattern.ts'
 
 /** The checks in the order of the file, with all defaults filled in. */
 export function compileChecks(compilation: Compilation): Check[] {
   const { document, settings } = compilation
-  return entriesInOrder(document, ['checks'], settings.checks).map(([name, check]) => {
-    refuseWrongKeys(compilation, name, check)
+  const defaults = usableDefaults(compilation)
+  return entriesInOrder(document, ['checks'], settings.checks).map(([name, own]) => {
+    refuseWrongKeys(compilation, name, own)
+    const check = inheritDefaults(own, defaults)
     warnOfConnectionHeader(compilation, name, check)
-    const common = check.type === 'push' ? { name, ...PUSH_TIMING } : compileCommon(compilation, name, check)
+    const common =
+      check.type === 'push'
+        ? { name, ...PUSH_TIMING }
+        : { name, ...compileCommon(compilation, ['checks', name], check) }
     return compileCheck(compilation, common, check)
   })
 }
 
-function compileCommon(compilation: Compilation, name: string, check: CheckSettings): CheckCommon {
-  const path = ['checks', name]
+/** Defaults with an error are not inherited, so that it is reported once, and not in the file of a team. */
+function usableDefaults(compilation: Compilation): CheckDefaults {
+  const {
+    settings: { check_defaults: defaults = {} },
+    problems,
+  } = compilation
+  const { length } = problems
+  compileCommon(compilation, ['check_defaults'], {
+    ...defaults,
+    keep_connection: defaults.keep_connection || undefined,
+  })
+  return problems.length === length ? defaults : {}
+}
+
+function compileCommon(
+  compilation: Compilation,
+  path: DocumentPath,
+  check: Omit<CheckSettings, 'type'>,
+): Omit<CheckCommon, 'name'> {
   const {
     interval = CHECK_DEFAULTS.intervalMs,
     timeout = defaultTimeoutMs(interval),
@@ -68,7 +93,6 @@ function compileCommon(compilation: Compilation, name: string, check: CheckSetti
   if (source_address !== undefined && readAddress(source_address) === undefined)
     reportError(compilation, [...path, 'source_address'], 'not an IPv4 or IPv6 address')
   return withoutUndefined({
-    name,
     intervalMs: interval,
     timeoutMs: timeout,
     rise: check.rise ?? CHECK_DEFAULTS.rise,
@@ -78,7 +102,7 @@ function compileCommon(compilation: Compilation, name: string, check: CheckSetti
     keepConnectionMs: check.keep_connection,
     tolerant: check.tolerant,
     initialDelayMs: check.initial_delay,
-    vantages: compileVoters(compilation, name, check),
+    vantages: compileVoters(compilation, path, check.vantages),
     whenUnreliable: check.when_unreliable === 'avoid' ? check.when_unreliable : undefined,
     quickSamples: check.quick_samples === false ? ('off' as const) : undefined,
     withoutData: check.without_data === 'keep' ? check.without_data : undefined,
@@ -91,16 +115,21 @@ function compileCommon(compilation: Compilation, name: string, check: CheckSetti
 }
 
 /** Nobody would vote for a misspelt name. Only `health.vantages` is the same on all servers, so the names must stand there. */
-function compileVoters(compilation: Compilation, name: string, { vantages }: CheckSettings): CheckCommon['vantages'] {
+function compileVoters(
+  compilation: Compilation,
+  path: DocumentPath,
+  vantages: CheckSettings['vantages'],
+): CheckCommon['vantages'] {
+  if (vantages === 'reached') return undefined
   if (!Array.isArray(vantages)) return vantages
   const known = Object.keys(compilation.settings.health.vantages)
   for (const [i, vantage] of vantages.entries()) {
     if (known.includes(vantage) || compilation.leftOut.has('health')) continue
     const hint =
-      vantage === 'all'
-        ? 'write "vantages: all", without brackets'
+      vantage === 'all' || vantage === 'reached'
+        ? `write "vantages: ${vantage}", without brackets`
         : suggest(vantage, () => known, 'give it an entry in "health.vantages"')
-    reportError(compilation, ['checks', name, 'vantages', i], `there is no vantage "${vantage}"`, hint)
+    reportError(compilation, [...path, 'vantages', i], `there is no vantage "${vantage}"`, hint)
   }
   return [...new Set(vantages)].sort()
 }

@@ -10,7 +10,14 @@ export function warnOfConnectionHeader(compilation: Compilation, name: string, c
     // RFC 9113 section 8.2.2.
     if (check.type === 'grpc' || check.version === '2')
       warn('HTTP/2 forbids this header, so no probe can be sent', 'remove the header, or check over HTTP/1.1')
-    else if (check.keep_connection !== undefined && /\bclose\b/i.test(value))
+    else if (check.keep_connection !== undefined && CLOSE.test(value))
       warn('this header closes each connection, so "keep_connection" has no effect', 'remove one of the two')
   }
 }
+
+/** Whether a header of the check asks the endpoint to close each connection. */
+export function closesConnection({ headers = {} }: CheckSettings): boolean {
+  return Object.entries(headers).some(([header, value]) => header.toLowerCase() === 'connection' && CLOSE.test(value))
+}
+
+const CLOSE = /\bclose\b/i

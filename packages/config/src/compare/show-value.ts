@@ -36,4 +36,4 @@ function isPublic(path: DocumentPath, text: string): boolean {
 }
 
 const PUBLIC =
-  /^(sites|services|zones|geo|guarantees|listen|server|log|health (ramp|vantages|views))( |$)|^checks \S+ (type|path|host|method)$/
+  /^(sites|check_defaults|services|zones|geo|guarantees|listen|server|log|health (ramp|vantages|views))( |$)|^checks \S+ (type|path|host|method)$/

@@ -58,6 +58,7 @@ const OWNERS: Owners<Omit<Settings, Split>> & { readonly [Key in Split]: Owners<
   revisions: 'machine',
   guarantees: 'fleet',
   teams: 'fleet',
+  check_defaults: 'fleet',
 }
 
 type Mapping = Readonly<Record<string, unknown>>

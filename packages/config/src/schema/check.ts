@@ -248,10 +248,13 @@ const checkSchema = z.strictObject({
     .describe(
       'How long an endpoint must keep failing before it counts as down. In addition, `fall` probes in a row must have failed. If you set this key, windrose repeats a failed or slow probe at once, and so finds a dead site within seconds. See docs/checks.md#down_after. Default: none.',
     ),
-  keep_connection: durationBetween(1000, 3_600_000)
+  keep_connection: z
+    .union([durationBetween(1000, 3_600_000), z.literal('off').transform(() => 0)], {
+      error: 'expected a duration or "off"\nfor example 10m',
+    })
     .optional()
     .describe(
-      'How long probes may reuse one connection. Reuse saves TLS handshakes. `keep_connection` must be longer than `interval`. You cannot combine this key with `redirects`. See docs/checks.md#keep_connection. Default: none, so each probe opens a new connection.',
+      'How long probes may reuse one connection. Reuse saves TLS handshakes. `keep_connection` must be longer than `interval`. You cannot combine this key with `redirects`. `off` turns off the value of `check_defaults`. See docs/checks.md#keep_connection. Default: none, so each probe opens a new connection.',
     ),
   tolerant: integerBetween(1, 100)
     .optional()
@@ -259,12 +262,12 @@ const checkSchema = z.strictObject({
       'Raise this value to take down an endpoint that fails only some of its probes. windrose counts the failed probes, and the endpoint goes down when the count reaches `fall`. `tolerant` says how many probes in a row must succeed to reset the count to 0. For example, suppose that `fall` is 3, and that every other probe fails. With `tolerant: 1`, each success resets the count, so the endpoint stays up. With `tolerant: 10`, the failures add up, and the endpoint goes down. A value above 1 cannot be used with `down_after`. Default: `1`.',
     ),
   vantages: z
-    .union([z.literal('all'), z.array(nameSchema).min(1).max(100)], {
-      error: 'expected "all" or a list of vantages\nfor example [fra, iad]',
+    .union([z.enum(['all', 'reached']), z.array(nameSchema).min(1).max(100)], {
+      error: 'expected "all", "reached" or a list of vantages\nfor example [fra, iad]',
     })
     .optional()
     .describe(
-      'The vantages that vote on this check: `all`, or up to 100 names from `health.vantages`. They also vote against an address that they have never reached, so an address that only a minority reaches is down. See docs/checks.md#vantages. Default: each vantage votes on the addresses that it has reached before.',
+      'The vantages that vote on this check: `all`, or up to 100 names from `health.vantages`. They also vote against an address that they have never reached, so an address that only a minority reaches is down. See docs/checks.md#vantages. Default: `reached`, so each vantage votes on the addresses that it has reached before.',
     ),
   when_unreliable: z
     .enum(['note', 'avoid'])
@@ -337,7 +340,9 @@ export type CheckSettings = z.infer<typeof checkSchema>
 export const checksSchema = z
   .record(nameSchema, checkSchema)
   .prefault({})
-  .describe('The checks, by name. Services refer to them by these names.')
+  .describe(
+    'The checks, by name. Services refer to them by these names. `check_defaults` can replace the defaults below.',
+  )
 
 /** One of these texts. YAML reads 1.2 as a number: that is understood as well. */
 function numeralSchema<const Words extends readonly string[]>(words: Words): z.ZodType<Words[number]> {

@@ -2,6 +2,7 @@ import * as z from 'zod'
 import { guaranteesSchema } from '../guarantees/guarantee-settings.ts'
 import { teamsSchema } from '../teams/team-settings.ts'
 import { checksSchema } from './check.ts'
+import { checkDefaultsSchema } from './check-defaults.ts'
 import { durationBetween } from './duration.ts'
 import { geoSchema } from './geo.ts'
 import { healthSchema } from './health.ts'
@@ -52,6 +53,7 @@ export const configurationSchema = z.strictObject({
     ),
   geo: geoSchema,
   sites: z.record(nameSchema, siteSchema).prefault({}).describe('The data centres, by name.'),
+  check_defaults: checkDefaultsSchema,
   checks: checksSchema,
   services: servicesSchema,
   sources: z

@@ -3,9 +3,10 @@ import { type Check, type CheckLeaf, leavesOf, makeProbeTarget, type ProbeTarget
 import { printAddress, readAddress } from '@windrose/ip'
 import type { Endpoint, Pool } from '@windrose/steering'
 import { printFirst } from '@windrose/text'
+import { checkForAddress } from '../checks/inherit-defaults.ts'
 import { compileCheckRules, refuseBadChecks } from '../checks/rules.ts'
 import { type Compilation, isKnown, reportAtKey, reportError } from '../compilation.ts'
-import type { ConfiguredEndpoint, Site, SiteCapacity } from '../configuration.ts'
+import type { Configuration, ConfiguredEndpoint, Site, SiteCapacity } from '../configuration.ts'
 import { suggest } from '../problems/hint.ts'
 import type { CheckRuleSettings } from '../schema/check-rule.ts'
 import type { EndpointSettings, NestedSettings, ServiceSettings } from '../schema/service.ts'
@@ -16,7 +17,7 @@ import { entriesInOrder } from '../yaml/source-document.ts'
 import { groupSites } from './group-sites.ts'
 
 /** What all services share: the rows of the health table and the targets that are probed. */
-export interface Inventory {
+export interface Inventory extends Pick<Configuration, 'inheritingVantages'> {
   readonly sites: readonly Site[]
   readonly checks: readonly Check[]
   readonly endpoints: ConfiguredEndpoint[]
@@ -132,7 +133,10 @@ function addEndpoint(inventory: Inventory, added: NewEndpoint): Endpoint {
   const checkOf = (name: string): CheckLeaf | undefined => {
     const known = inventory.checks.find((candidate) => candidate.name === name)
     if (known === undefined) return undefined
-    const check = withLoadField(known, inventory.sites[site]?.capacity)
+    const check = withLoadField(
+      checkForAddress(inventory, known, checkAddress ?? text),
+      inventory.sites[site]?.capacity,
+    )
     const probe = makeProbeTarget(text.replace(/\.$/, ''), kind, check, checkAddress)
     // Checks that differ only in `keep_connection` share their probes, and the shorter time holds.
     const shared = inventory.probeTargets.get(probe.id) ?? probe

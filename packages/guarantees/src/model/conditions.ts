@@ -1,4 +1,5 @@
 import { basename } from 'node:path'
+import { checkForAddress } from '@windrose/config'
 import { hasRoles, leavesOf } from '@windrose/health'
 import { allSteps, type Endpoint, type Pool, type Service } from '@windrose/steering'
 import { printList } from '@windrose/text'
@@ -105,15 +106,17 @@ export function doubtVantages({
 }: ProofCase): string | false {
   if (claim.kind !== 'survives' && !restsOnOrder) return false
   const sites = configuration.sites.map(({ name }) => name)
-  for (const { name, vantages } of configuration.checks) {
+  for (const named of configuration.checks) {
+    const { name, vantages } = named
     if (
       !Array.isArray(vantages) ||
       vantages.length > (lost ?? sites.length) ||
       !vantages.every((one) => sites.includes(one))
     )
       continue
-    const orphan = endpoints.find(({ index }) => {
-      const { rule, site } = configuration.endpoints[index]!
+    const orphan = endpoints.find(({ index, label }) => {
+      const { rule, site, checkAddress = label } = configuration.endpoints[index]!
+      if (checkForAddress(configuration, named, checkAddress).vantages === undefined) return false
       return !vantages.includes(sites[site]) && leavesOf(rule).some(({ check, observe }) => check === name && !observe)
     })
     if (orphan) return `without ${printList(vantages, 5)}, no vantage of check ${name} would vote on ${orphan.id}`

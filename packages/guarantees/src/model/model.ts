@@ -117,7 +117,7 @@ export const MODEL: readonly Row[] = [
     doubt: doubtChecks,
     assumes: assumeChecks,
   },
-  { treatment: 'not proven', keys: { 'checks.*': 'vantages' }, doubt: doubtVantages },
+  { treatment: 'not proven', keys: { 'checks.*': 'vantages', check_defaults: 'vantages' }, doubt: doubtVantages },
   {
     treatment: 'not proven',
     keys: { 'checks.*': 'passive_when passive_when.status passive_when.body passive_when.body_matches' },
@@ -184,6 +184,7 @@ export const MODEL: readonly Row[] = [
         'expect_matches proxy_protocol transport qname qtype recursion_desired service user password must_not_exist ' +
         'database command env ttl interval timeout jitter rise fall down_after keep_connection tolerant initial_delay fast_interval ' +
         'when_unreliable max_concurrent max_rate source_address degraded_when degraded_when.slower_than degraded_when.status',
+      check_defaults: 'interval timeout jitter rise fall down_after fast_interval keep_connection when_unreliable',
       'checks.*.auth': 'user password token',
       'checks.*.expect':
         'status body body_matches body_limit headers headers.*.matches headers.*.present rcodes answers',
@@ -191,7 +192,7 @@ export const MODEL: readonly Row[] = [
       health: 'stores namespace vantage name control keys signing_key local_dir',
       'health.stores':
         'url username password_file ca_file cert_file key_file server_name sentinel_username sentinel_password_file',
-      '': 'sources sources.grace',
+      '': 'check_defaults sources sources.grace',
     },
   },
   {

@@ -93,7 +93,7 @@ export class AliasEndpoints {
       else if (addresses === undefined) this.#last.set(row, { alias, addresses: [], probes: [], mark })
       else
         this.#last.set(row, {
-          ...expandAlias(alias, addresses, (id) => this.#probes.get(id)!),
+          ...expandAlias(alias, addresses, (id) => this.#probes.get(id)!, this.configuration),
           ...(outside && { outside }),
           mark,
         })

@@ -1,4 +1,4 @@
-import type { Configuration } from '@windrose/config'
+import { type Configuration, checkForAddress } from '@windrose/config'
 import { type CheckLeaf, type CheckRule, leavesOf, makeProbeTarget, type ProbeTarget } from '@windrose/health'
 import { printAddress } from '@windrose/ip'
 import type { AliasAddresses } from '@windrose/nameserver'
@@ -27,6 +27,7 @@ export function expandAlias(
   configured: CompiledEndpoint,
   { ipv4, ipv6, ttl }: AliasAddresses,
   probeOf: (id: string) => ProbeTarget,
+  configuration: Configuration,
 ): ExpandedAlias {
   if (ipv4.length + ipv6.length === 0) {
     return { alias: { ...configured, rule: NO_ADDRESS, targets: [] }, addresses: [], probes: [] }
@@ -41,7 +42,7 @@ export function expandAlias(
       const { address, family, check, connectTo } = probeOf(leaf.target)
       // A push and a `check_address` speak for the whole alias.
       if (check.type === 'push' || connectTo !== undefined) return leaf
-      const probe = makeProbeTarget(address, family, check, text)
+      const probe = makeProbeTarget(address, family, checkForAddress(configuration, check, text, leaf.check), text)
       probes.push(probe)
       return { ...leaf, target: probe.id }
     })

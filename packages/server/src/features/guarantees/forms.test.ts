@@ -314,3 +314,16 @@ test.each([
   const checks = { up: { type: 'http', passive_when: { status: [429] } } }
   expect(await prove(guarantee, { policy }, {}, {}, { checks })).toMatchObject(proof)
 })
+
+test.each([
+  ['192.0.2.2', 'unproven'],
+  ['10.0.0.2', 'proven'],
+])('with the vantage of a lost site in the defaults, a guarantee for %s is %s', async (address, result) => {
+  const more = {
+    health: { vantages: { fra: {} } },
+    check_defaults: { vantages: ['fra'] },
+    checks: { up: { type: 'tcp', port: 80 } },
+    services: { web: { policy: 'nearest', checks: ['up'], pools: { fra: ['192.0.2.1'], ams: [address] } } },
+  }
+  expect(await prove({ service: 'web', survives: 1 }, {}, {}, {}, more)).toMatchObject({ result })
+})

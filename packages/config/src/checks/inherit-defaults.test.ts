@@ -1,0 +1,120 @@
+import { findPredecessors } from '@windrose/health'
+import { changedServices } from '../compare/changed-services.ts'
+import { compareSettings } from '../compare/compare-settings.ts'
+import { PLATFORM, readWithTeams, SHOP } from '../testing/teams.ts'
+import { listProblems, readWritten, ZONE_FILE } from '../testing/written-configuration.ts'
+
+const TIMING = 'interval: 5s, fast_interval: 1s, down_after: 2s'
+const KEEP = 'keep_connection: 10m'
+const GRAY = 'when_unreliable: avoid, vantages: all'
+const ADVICE = `${TIMING}, ${KEEP}, ${GRAY}`
+
+function filesOf(defaults, check, pool = '192.0.2.1') {
+  return {
+    'windrose.yaml': `${defaults === undefined ? '' : `check_defaults: { ${defaults} }`}
+checks: { c: { ${check} } }
+health: { vantages: { fra: {} } }
+sites: { fra: { country: DE } }
+services: { web: { policy: all, checks: [c], pools: { fra: [${pool}] } } }
+zones: { example.org: { records: org.zone, steer: { www: web } } }
+`,
+    'org.zone': ZONE_FILE,
+  }
+}
+
+async function compiled(...args) {
+  const { configuration, problems } = await readWritten(filesOf(...args))
+  expect(problems).toEqual([])
+  return configuration
+}
+
+test.each([
+  ['type: https', `type: https, ${ADVICE}`],
+  ['type: grpc, port: 1', `type: grpc, port: 1, ${ADVICE}`],
+  ['type: http, initial_delay: 3s, tolerant: 1', `type: http, initial_delay: 3s, tolerant: 1, ${ADVICE}`],
+  ['type: tcp, port: 1', `type: tcp, port: 1, ${TIMING}, ${GRAY}`],
+  ['type: http, redirects: 1', `type: http, redirects: 1, ${TIMING}, ${GRAY}`],
+  ['type: http, headers: { connection: Close }', `type: http, headers: { connection: Close }, ${TIMING}, ${GRAY}`],
+  ['type: http, interval: 10m', `type: http, interval: 10m, ${GRAY}`],
+  ['type: http, tolerant: 2', `type: http, tolerant: 2, interval: 5s, fast_interval: 1s, ${KEEP}, ${GRAY}`],
+  ['type: push, ttl: 1m', 'type: push, ttl: 1m'],
+  ['type: http, keep_connection: off, when_unreliable: note, vantages: reached', `type: http, ${TIMING}`],
+  [
+    'type: http, keep_connection: 1m, vantages: [fra]',
+    `type: http, ${TIMING}, keep_connection: 1m, when_unreliable: avoid, vantages: [fra]`,
+  ],
+  ...['interval: 9s', 'timeout: 1s', 'jitter: 0', 'rise: 1', 'fall: 1', 'down_after: 9s', 'fast_interval: 2s'].map(
+    (key) => [`type: http, ${key}`, `type: http, ${key}, ${KEEP}, ${GRAY}`],
+  ),
+])('with defaults, the check { %s } has the targets of { %s } without them', async (short, long) => {
+  const [inheriting, written] = [await compiled(ADVICE, short), await compiled(undefined, long)]
+  expect(inheriting.checks).toStrictEqual(written.checks)
+  expect(inheriting.probeTargets).toStrictEqual(written.probeTargets)
+})
+
+test('private addresses inherit no vantages, but get those that their check names', async () => {
+  const pool = `192.0.2.1, 10.0.0.1, "fd00::1", { address: 192.0.2.2, check_address: 10.0.0.2 },
+    { address: 10.0.0.3, check_address: 192.0.2.3 }`
+  const vantagesOf = async (check) =>
+    (await compiled(ADVICE, check, pool)).probeTargets.map((one) => one.check.vantages)
+  expect(await vantagesOf('type: http')).toEqual(['all', undefined, undefined, undefined, 'all'])
+  expect(await vantagesOf('type: http, vantages: all')).toEqual(Array(5).fill('all'))
+})
+
+test.each([
+  ['interval: 1s, timeout: 2s', 'check_defaults.timeout: 2s is not below the interval of 1s'],
+  ['fast_interval: 10s', 'check_defaults.fast_interval: 10s is not below the interval of 10s'],
+  ['keep_connection: 5s', 'check_defaults.keep_connection: 5s is not above the interval of 10s'],
+  ['keep_connection: 5', 'check_defaults.keep_connection: expected a duration'],
+  ['keep_connection: 2h', 'check_defaults.keep_connection: must be at most 1h'],
+  ['vantages: [fro]', 'there is no vantage "fro"'],
+  ['port: 80', 'unknown key'],
+  ['quick_samples: off', 'unknown key'],
+])('the defaults { %s } are refused once, at their own line', async (defaults, message) => {
+  const { configuration, problems } = await readWritten(filesOf(defaults, 'type: http'))
+  expect(configuration).toBeUndefined()
+  expect(problems).toMatchObject([{ severity: 'error', position: { line: 1 } }])
+  expect(problems[0].message).toContain(message)
+})
+
+test('a key of the check that does not fit the inherited interval is refused at the check', async () => {
+  expect(await listProblems(filesOf('interval: 1m', 'type: http, keep_connection: 30s'))).toMatch(
+    /^windrose.yaml:2:\d+: checks.c.keep_connection: 30s is not above the interval of 1m/,
+  )
+})
+
+test('a change of the defaults is another revision, is listed, and can make a check more patient', async () => {
+  const before = await compiled(ADVICE, 'type: http')
+  const after = await compiled(ADVICE.replace('2s', '9s').replace('avoid', 'note'), 'type: http')
+  expect(after.revision).not.toBe(before.revision)
+  expect(compareSettings(before.settings, after.settings)).toEqual([
+    'check_defaults.down_after is 9s, was 2s',
+    'check_defaults.when_unreliable is note, was avoid',
+  ])
+  expect(changedServices(before.settings, after.settings)).toBeUndefined()
+  expect([...findPredecessors(before.probeTargets, after.probeTargets)]).toEqual([
+    [after.probeTargets[0].id, before.probeTargets[0].id],
+  ])
+})
+
+describe('teams', () => {
+  const platform = `check_defaults: { ${ADVICE} }\n${PLATFORM}`
+  const read = (text) => readWithTeams({ platform, teams: { shop: { files: { 'team.yaml': text } } }, sentBy: 'shop' })
+
+  test("a team's check inherits the defaults of the revision", async () => {
+    const { configuration } = await read(`checks: { own: { type: http } }\n${SHOP.replace('open', 'own')}`)
+    expect(configuration.checks.find(({ name }) => name === 'own')).toMatchObject({
+      intervalMs: 5000,
+      downAfterMs: 2000,
+      keepConnectionMs: 600_000,
+      whenUnreliable: 'avoid',
+      vantages: 'all',
+    })
+  })
+
+  test("a team's file with defaults is refused", async () => {
+    const { configuration, problems } = await read(`check_defaults: { interval: 1s }\n${SHOP}`)
+    expect(configuration).toBeUndefined()
+    expect(problems).toMatchObject([{ severity: 'error', message: expect.stringContaining('check_defaults') }])
+  })
+})

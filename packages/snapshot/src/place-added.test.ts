@@ -1,0 +1,33 @@
+import { nameKey, readName } from '@windrose/dns'
+import { readAddress } from '@windrose/ip'
+import { linkZones } from '@windrose/zone'
+import { readWritten } from '../../config/src/testing/written-configuration.ts'
+import { AliasEndpoints } from './alias/alias-endpoints.ts'
+import { mergeEndpoints } from './merge-endpoints.ts'
+
+test.each([
+  ['inherits', undefined],
+  ['names', 'all'],
+])(
+  'private addresses of sources and aliases get vantages only from the check itself: it %s them',
+  async (check, ofPrivate) => {
+    const { configuration } = await readWritten(`sites: { ams: { country: NL } }
+check_defaults: { vantages: all }
+checks: { inherits: { type: http }, names: { type: http, vantages: all } }
+services: { web: { policy: all, checks: [${check}], pools: { ams: [{ alias: group.example }] } } }
+`)
+    const added = ['10.0.0.1', '192.0.2.1'].map((address) => ({ service: 'web', site: 'ams', source: 'api', address }))
+    const addresses = { ipv4: ['10.0.0.2', '192.0.2.2'].map((text) => readAddress(text)), ipv6: [], ttl: 7 }
+    const resolved = new Map([[nameKey(readName('group.example.')), addresses]])
+    const aliases = new AliasEndpoints(configuration).expand(linkZones([]), resolved)
+    const { probeTargets, endpoints } = mergeEndpoints(configuration, added, aliases).configuration
+    const targets = [...probeTargets, ...endpoints.flatMap(({ probes = [] }) => probes)]
+    const vantages = Object.fromEntries(targets.map((one) => [one.connectTo ?? one.address, one.check.vantages]))
+    expect(vantages).toMatchObject({
+      '10.0.0.1': ofPrivate,
+      '10.0.0.2': ofPrivate,
+      '192.0.2.1': 'all',
+      '192.0.2.2': 'all',
+    })
+  },
+)
