@@ -1,4 +1,4 @@
-import { mean, median, medianInterval, ratios, standardError } from './statistics.ts'
+import { geometricMean, mean, median, medianInterval, ratioOfMeans, ratios, standardError } from './statistics.ts'
 
 test.each([
   [[3], 3],
@@ -29,4 +29,15 @@ test('ratios are taken round by round', () => {
 
 test('the standard error of a mean comes from the variance of the sample', () => {
   expect([mean([1, 1, 1, 9]), standardError([1, 1, 1, 9]), standardError([1])]).toEqual([3, 2, Number.NaN])
+})
+
+test('a ratio of means has no error from what the pairs have in common', () => {
+  expect(ratioOfMeans([1, 2, 6], [2, 4, 12])).toEqual({ value: 0.5, error: 0 })
+  expect(ratioOfMeans([1, 1, 1, 9], [4, 4, 4, 4])).toEqual({ value: 0.75, error: 0.5 })
+})
+
+test('the geometric mean of four estimates has half of their relative error', () => {
+  const { value, error } = geometricMean([1, 4, 1, 4].map((value) => ({ value, error: value / 10 })))
+  expect(value).toBeCloseTo(2)
+  expect(error).toBeCloseTo(0.1)
 })

@@ -9,6 +9,24 @@ export function standardError(values: readonly number[]): number {
   return Math.sqrt(mean(values.map((value) => (value - centre) ** 2)) / (values.length - 1))
 }
 
+/** A measured value with its standard error. */
+export interface Estimate {
+  readonly value: number
+  readonly error: number
+}
+
+/** Divides the means of values that come in independent pairs. The error is a linear approximation (the delta method). */
+export function ratioOfMeans(values: readonly number[], others: readonly number[]): Estimate {
+  const value = mean(values) / mean(others)
+  return { value, error: standardError(values.map((one, i) => one - value * others[i]!)) / mean(others) }
+}
+
+/** The geometric mean of independent, positive estimates. The error is a linear approximation too. */
+export function geometricMean(estimates: readonly Estimate[]): Estimate {
+  const value = Math.exp(mean(estimates.map((one) => Math.log(one.value))))
+  return { value, error: (value * Math.hypot(...estimates.map((one) => one.error / one.value))) / estimates.length }
+}
+
 /** The median; NaN without values. */
 export function median(values: readonly number[]): number {
   const sorted = [...values].sort((a, b) => a - b)

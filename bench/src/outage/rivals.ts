@@ -90,8 +90,9 @@ export class Rivals {
     return this.#behindResolver({ title, path, places: 3, port: ports[0]! })
   }
 
-  /** `settings` are those of its check that differ from the defaults. */
-  async gdnsd(title: string, settings: Readonly<Record<string, number>> = {}): Promise<Rival> {
+  /** `settings` are those of its check that differ from the defaults. Without `ttlS`, gdnsd varies the TTL. */
+  async gdnsd(title: string, settings: Readonly<Record<string, number>> = {}, ttlS?: number): Promise<Rival> {
+    const path = ['/gdnsd', ...Object.values(settings)].join('-')
     const more = Object.entries(settings).map(([key, value]) => `, ${key} => ${value}`)
     const resources = this.#sites.map(
       ({ name, addresses, spare }) =>
@@ -102,36 +103,41 @@ export class Rivals {
       writeFileSync(
         join(folder, 'config'),
         `options => { listen => 127.0.0.1:${port}, run_dir => ${folder}, state_dir => ${folder} }
-service_types => { web => { plugin => http_status, port => ${ORIGIN_PORT}, url_path => /gdnsd${more.join('')} } }
+service_types => { web => { plugin => http_status, port => ${ORIGIN_PORT}, url_path => ${path}${more.join('')} } }
 plugins => { metafo => { resources => { ${resources.join('\n')} } } }\n`,
       )
       writeFileSync(
         join(folder, 'zones', ZONE),
-        zoneWith(this.#sites, ({ name }) => `DYNA metafo!${name}`),
+        zoneWith(this.#sites, ({ name }) => `${ttlS === undefined ? TTL_S : `${ttlS}/${ttlS}`} DYNA metafo!${name}`),
       )
       return { program: 'gdnsd', args: ['-c', folder, 'start'] }
     })
-    return this.#behindResolver({ title, path: '/gdnsd', places: 1, port })
+    return this.#behindResolver({ title, path, places: 1, port })
   }
 
-  async powerdns(): Promise<Rival> {
+  /** With `tuning`, it also answers with all healthy addresses of a pool, as the others do. */
+  async powerdns(tuning?: { readonly intervalS: number; readonly ttlS: number }): Promise<Rival> {
+    const [ttlS, options] = tuning === undefined ? [TTL_S, ''] : [tuning.ttlS, ", {selector='all'}"]
     const url = `http://${ZONE}:${ORIGIN_PORT}/powerdns`
     const port = await this.#start('powerdns', (folder, port) => {
       writeFileSync(
         join(folder, 'zone'),
         zoneWith(
           this.#sites,
-          ({ addresses, spare }) => `LUA A "ifurlup('${url}', {{'${addresses.join("','")}'}, {'${spare.address}'}})"`,
+          ({ addresses, spare }) =>
+            `${ttlS} LUA A "ifurlup('${url}', {{'${addresses.join("','")}'}, {'${spare.address}'}}${options})"`,
         ),
       )
       writeFileSync(join(folder, 'named.conf'), `zone "${ZONE}" { type master; file "${folder}/zone"; };`)
       const settings = [
         ...['no-config', 'launch=bind', `bind-config=${folder}/named.conf`, `socket-dir=${folder}`],
         ...['enable-lua-records=shared', 'cache-ttl=0', 'security-poll-suffix=', `local-address=127.0.0.1:${port}`],
+        ...(tuning === undefined ? [] : [`lua-health-checks-interval=${tuning.intervalS}`]),
       ]
       return { program: 'pdns_server', args: settings.map((one) => `--${one}`) }
     })
-    return this.#behindResolver({ title: 'PowerDNS `ifurlup`, defaults', path: '/powerdns', places: 1, port })
+    const title = `PowerDNS \`ifurlup\`${tuning === undefined ? ', defaults' : ''}`
+    return this.#behindResolver({ title, path: '/powerdns', places: 1, port })
   }
 
   async stop(): Promise<void> {

@@ -1,88 +1,173 @@
-import { mean, standardError } from '../measure/statistics.ts'
-import { type Rival, TTL_S } from '../outage/rivals.ts'
+import { type Estimate, geometricMean, mean, ratioOfMeans, standardError } from '../measure/statistics.ts'
 import type { Goal, Section } from '../report/section.ts'
-import { FAULT_NAMES, type FaultName, REPETITIONS } from './faulty-origins.ts'
-import { type Outcome, VISIT_MS } from './play-trials.ts'
-import { PATIENCE_MS, type Visit } from './user.ts'
+import { countMoves, exposedShare, secondsUntilLeft } from './figures.ts'
+import { type Outcome, type Seen, VISIT_MS } from './play-trials.ts'
+import { SCENES, type Scene } from './scenes.ts'
+import { PATIENCE_MS } from './user.ts'
 
-/** The balancers of a run. `other` is another version of windrose; `tuned` is a gdnsd that needs as few failures as windrose. */
-export type Field = Readonly<Record<'own' | 'powerdns' | 'gdnsd' | 'tuned', Rival> & { other?: Rival }>
+/** The titles of the balancers that are compared with each other. */
+export const OWN = 'windrose'
+export const OTHER = 'the other version'
+export const gdnsdTitle = (downThresh: number): string => `gdnsd, \`down_thresh\` ${downThresh}`
+const TUNED = gdnsdTitle(3)
 
-/** `seconds` is the length of each fault. `stallMs` is the longest time for which the users waited for a processor. */
-export function reportTrials(field: Field, outcomes: readonly Outcome[], seconds: number, stallMs: number): Section {
-  const rivals = Object.values(field)
+export interface Run {
+  readonly outcomes: readonly Outcome[]
+  /** The epoch milliseconds of the probes of an address. */
+  readonly probesOf: (address: string, path: string) => readonly number[]
+  /** The length of a lasting fault. */
+  readonly seconds: number
+  readonly intervalS: number
+  /** The longest time for which the users waited for a processor. */
+  readonly stallMs: number
+  /** The share of the time in which the machine's cores were not idle, from 0 to 1. */
+  readonly busyShare: number
+}
+
+/** One value for each trial of a scene that a balancer has watched. */
+type Figure = (title: string, scene: Scene) => readonly number[]
+
+/** The table of a run, and its goals. */
+export function reportTrials({ outcomes: all, probesOf, seconds, intervalS, stallMs, busyShare }: Run): Section {
+  const outcomes = all.filter(({ isSpoiled }) => !isSpoiled)
+  const titles = all[0]!.seen.map(({ rival }) => rival.title)
+  const trialsOf = (scene: Scene): readonly Outcome[] => outcomes.filter(({ trial }) => trial.scene === scene)
   const each =
-    (measure: (outcome: Outcome) => number): Figure =>
-    (rival, fault) =>
-      outcomes.filter((one) => one.rival === rival && one.fault === fault).map(measure)
-  const failed = each(({ visits }) => 100 * mean(visits.map(({ hasFailed }) => Number(hasFailed))))
-  const left = each(({ leftAfter }) => leftAfter ?? seconds)
-  const stayed = each(({ leftAfter }) => Number(leftAfter === undefined))
-  const moves = each(({ visits }) => countMoves(visits))
-  const rows = (what: string, print: (rival: Rival, fault: FaultName) => string): string[][] =>
-    FAULT_NAMES.map((fault) => [`${what}: ${fault}`, ...rivals.map((rival) => print(rival, fault))])
-  const strays = outcomes.flatMap(({ visits }) => visits.filter(({ site, hasFailed }) => hasFailed && site !== 'first'))
+    (measure: (outcome: Outcome, seen: Seen) => number): Figure =>
+    (title, scene) =>
+      trialsOf(scene).flatMap((one) =>
+        one.seen.flatMap((seen) => (seen.rival.title === title ? measure(one, seen) : [])),
+      )
+  const failing = new Map(
+    HARMFUL.map((scene) => [scene, 100 * mean(trialsOf(scene).flatMap(({ served }) => served.map((one) => +!one)))]),
+  )
+  const exposed = each(exposedShare)
+  const failed: Figure = (title, scene) => exposed(title, scene).map((share) => share * failing.get(scene)!)
+  const left = each((outcome, seen) => secondsUntilLeft(outcome, seen) ?? seconds)
+  const stayed = each((outcome, seen) => Number(secondsUntilLeft(outcome, seen) === undefined))
+  const moves = each(({ trial }, { visits }) => sum(Object.values(countMoves(trial, visits))))
+  const needless = each(({ trial }, { looks }) => countMoves(trial, looks).away)
+  const probes = each(({ trial, startedAt }, { rival }) => {
+    const times = probesOf(trial.addresses[0]!, rival.path)
+    return (
+      (60 * times.filter((at) => at >= startedAt && at < startedAt + 1000 * seconds).length) / seconds / rival.places
+    )
+  })
+  const ratioOf = (scene: Scene): Estimate => ratioOfMeans(exposed(OWN, scene), exposed(TUNED, scene))
+  const ratios = PARTIAL.map(ratioOf)
+  const [overall, worst] = [geometricMean(ratios), ratios.toSorted((a, b) => b.value - a.value)[0]!]
+  const leaving = (title: string): Estimate => {
+    const means = PARTIAL.map((scene) => estimate(left(title, scene)))
+    return {
+      value: mean(means.map(({ value }) => value)),
+      error: Math.hypot(...means.map(({ error }) => error)) / means.length,
+    }
+  }
+  const seenOf = (title: string): readonly Seen[] =>
+    all.flatMap(({ seen }) => seen.filter(({ rival }) => rival.title === title))
+  const lost = sum(
+    titles.flatMap(seenOf).map(({ looks, visits }) => [...looks, ...visits].filter((one) => !one).length),
+  )
+  const spoiled = all.length - outcomes.length
+  const rows = (what: string, scenes: readonly Scene[], print: (title: string, scene: Scene) => string): string[][] =>
+    scenes.map((scene) => [
+      `${what}: ${scene.title}`,
+      ...titles.map((title) => print(title, scene)),
+      String(trialsOf(scene).length),
+      print === printFailed ? printEstimate(ratioOf(scene), 2) : '',
+    ])
+  const printFailed = (title: string, scene: Scene): string => printEstimate(estimate(failed(title, scene)), 2)
   return {
     title: 'How many requests fail',
-    text: `Each fault hits ${REPETITIONS} sites for ${seconds} s. A site has one endpoint, one name and a healthy spare site. Every ${VISIT_MS / 1000} s a user resolves
-each name through an unbound, and sends an HTTP request on a new connection. It fails without status 200 within ${PATIENCE_MS / 1000} s. All
-balancers probe every 5 s, and have a TTL of at most ${TTL_S} s. [The method](README.md#unreliable-sites) has their settings, and its limits.
+    text: `A fault lasts ${seconds} s, unless its name says otherwise. Each trial has a site, a name and a spare site. All balancers probe every ${intervalS} s.
+Every ${VISIT_MS / 1000} s a user resolves each name through an unbound. A request fails without status 200 within ${PATIENCE_MS / 1000} s.
+[The method](README.md#unreliable-sites) has the settings, and the limits of the figures.
 
-Figures are means over the sites, ± one standard error. A site that was never left counts as ${seconds} s, and the number of such sites is
-in brackets. In this run, ${strays.length} requests failed at a resolver or a spare site, and the users' process stalled for at most ${stallMs.toFixed(0)} ms.`,
-    columns: ['figure', ...rivals.map(({ title }) => title)],
+Over the ${PARTIAL.length} partial failures of a whole site, windrose compares with ${TUNED} as follows:
+
+* The ratios of failed requests have a geometric mean of ${printEstimate(overall, 2)}.
+* The worst ratio is ${printEstimate(worst, 2)}, at ${PARTIAL[ratios.indexOf(worst)]!.title}.
+* The site is left after ${printEstimate(leaving(OWN), 1)} s on average, against ${printEstimate(leaving(TUNED), 1)} s.
+
+Figures are means over the trials, ± one standard error. Needless moves are sums. A machine that was never left counts as ${seconds} s, and the number
+of such trials is in brackets. In this run, ${lost} queries got no address, and the users' process stalled for at most ${stallMs.toFixed(0)} ms.
+${spoiled} trials do not count, because a balancer had left the machine before its fault. The machine was ${(100 * busyShare).toFixed(0)} % busy.`,
+    columns: ['figure', ...titles, 'trials', `${OWN} / \`down_thresh\` 3`],
     rows: [
-      ...rows('% of requests that fail', (rival, fault) => printMean(failed(rival, fault))),
-      ...rows('seconds until first left', (rival, fault) => {
-        const never = stayed(rival, fault).filter(Boolean).length
-        return `${printMean(left(rival, fault))}${never > 0 ? ` (${never})` : ''}`
+      ...rows('% of requests that fail', HARMFUL, printFailed),
+      ...rows('seconds until first left', HARMFUL, (title, scene) => {
+        const never = sum(stayed(title, scene))
+        return `${printEstimate(estimate(left(title, scene)), 1)}${never > 0 ? ` (${never})` : ''}`
       }),
-      ...rows('moves of the users', (rival, fault) => mean(moves(rival, fault)).toFixed(1)),
+      ...rows('moves of the users', HARMFUL, (title, scene) => mean(moves(title, scene)).toFixed(1)),
+      ...rows('needless moves', HARMLESS, (title, scene) => String(sum(needless(title, scene)))),
+      ...rows('probes a minute from each place', STEADY, (title, scene) =>
+        printEstimate(estimate(probes(title, scene)), 1),
+      ),
+      ['TTLs of the answers, s', ...titles.map((title) => printTtls(seenOf(title)))],
     ],
     goals: [
-      ...listGoals(field, failed, left),
-      { what: 'requests that failed at a resolver or a spare site', value: strays.length, max: 0, unit: '' },
+      { what: `failed requests / ${TUNED}: geometric mean`, value: overall.value, max: 0.6, unit: '×' },
+      { what: `failed requests / ${TUNED}: the worst`, value: worst.value, max: 1, unit: '×' },
+      ...Object.entries(LEAVING_MAX_S).map(([title, max]) => ({
+        what: `leaving a site with ${title}`,
+        value: mean(left(OWN, sceneOf(title))),
+        max,
+        unit: ' s',
+      })),
+      ...(titles.includes(OTHER)
+        ? [
+            noMoreThanOther('leaving a dead site, later than the other version', left, 'dead', ' s'),
+            noMoreThanOther(
+              'probes of a healthy site in a minute, more than the other version',
+              probes,
+              'no fault',
+              '',
+            ),
+          ]
+        : []),
+      { what: 'queries without an address', value: lost, max: 0, unit: '' },
+      { what: 'trials whose machine was left before its fault', value: spoiled, max: 0, unit: '' },
       { what: 'longest stall of the users', value: stallMs, max: 1000, unit: ' ms' },
     ],
   }
 }
 
-/** One value for each repetition. */
-type Figure = (rival: Rival, fault: FaultName) => readonly number[]
+const PARTIAL = SCENES.filter(({ group }) => group === 'partial')
+const HARMFUL = SCENES.filter(({ group }) => group !== 'harmless')
+const HARMLESS = SCENES.filter(({ group }) => group === 'harmless')
+/** The scenes whose probes are counted. */
+export const STEADY: readonly Scene[] = HARMLESS.filter(({ burstMs }) => burstMs === undefined)
+const LEAVING_MAX_S = { '50 % errors': 18, '20 % errors': 45, '40 % packet loss': 20, '25 % packet loss': 32 }
 
-function listGoals({ own, other, powerdns, gdnsd, tuned }: Field, failed: Figure, left: Figure): readonly Goal[] {
-  const leaving = (fault: FaultName, max: number): Goal => ({
-    what: `leaving a site with ${fault}`,
-    value: mean(left(own, fault)),
-    max,
-    unit: ' s',
-  })
-  const failing = (title: string, peers: readonly Rival[]): readonly Goal[] =>
-    (['25 % packet loss', '40 % packet loss'] as const).map((fault) => ({
-      what: `failed requests at ${fault} / ${title}`,
-      value: mean(failed(own, fault)) / Math.min(...peers.map((peer) => mean(failed(peer, fault)))),
-      max: 0.5,
-      unit: '×',
-    }))
-  const goals = [
-    leaving('50 % errors', 60),
-    leaving('20 % errors', 180),
-    ...failing('the better of PowerDNS and gdnsd', [powerdns, gdnsd]),
-    ...failing(tuned.title, [tuned]),
-  ]
-  if (other === undefined) return goals
-  const before = left(other, 'dead')
-  const delays = left(own, 'dead').map((seconds, i) => seconds - before[i]!)
-  // A difference within two standard errors cannot be told from chance.
-  const max = Number((2 * standardError(delays)).toFixed(2))
-  return [...goals, { what: 'leaving a dead site, later than the other version', value: mean(delays), max, unit: ' s' }]
+function sceneOf(title: string): Scene {
+  return SCENES.find((scene) => scene.title === title)!
 }
 
-function countMoves(visits: readonly Visit[]): number {
-  const sites = visits.flatMap(({ site }) => site ?? [])
-  return sites.filter((site, i) => site !== (sites[i - 1] ?? 'first')).length
+/** A difference within two standard errors cannot be told from chance. */
+function noMoreThanOther(what: string, figure: Figure, title: string, unit: string): Goal {
+  const [own, other] = [estimate(figure(OWN, sceneOf(title))), estimate(figure(OTHER, sceneOf(title)))]
+  return {
+    what,
+    value: own.value - other.value,
+    max: Number((2 * Math.hypot(own.error, other.error)).toFixed(2)),
+    unit,
+  }
 }
 
-function printMean(values: readonly number[]): string {
-  return `${mean(values).toFixed(1)} ± ${standardError(values).toFixed(1)}`
+function sum(values: readonly number[]): number {
+  return values.reduce((total, value) => total + value, 0)
+}
+
+function estimate(values: readonly number[]): Estimate {
+  return { value: mean(values), error: standardError(values) }
+}
+
+function printEstimate({ value, error }: Estimate, digits: number): string {
+  return `${value.toFixed(digits)} ± ${error.toFixed(digits)}`
+}
+
+function printTtls(seen: readonly Seen[]): string {
+  const ttls = new Set(seen.flatMap(({ looks }) => looks.flatMap((answer) => answer?.ttl ?? [])))
+  return ttls.size === 1 ? String(...ttls) : `${Math.min(...ttls)} to ${Math.max(...ttls)}`
 }

@@ -1,41 +1,76 @@
+import { constants, cpus, getPriority, setPriority } from 'node:os'
 import { join } from 'node:path'
 import { monitorEventLoopDelay } from 'node:perf_hooks'
 import { setTimeout as pause } from 'node:timers/promises'
-import { Rivals } from '../outage/rivals.ts'
-import { commandIn } from '../peers/windrose.ts'
+import { machineTime } from '../measure/machine-time.ts'
+import { type Rival, Rivals } from '../outage/rivals.ts'
+import { checkOfInit, commandIn } from '../peers/windrose.ts'
 import type { Suite } from '../suites/bench.ts'
-import { FaultyOrigins, TRIALS } from './faulty-origins.ts'
-import { playTrials } from './play-trials.ts'
-import { type Field, reportTrials } from './report-trials.ts'
-import { visit } from './user.ts'
+import { ZONE } from '../world/world.ts'
+import { FaultyOrigins } from './faulty-origins.ts'
+import { type Batch, playTrials } from './play-trials.ts'
+import { gdnsdTitle, OTHER, OWN, reportTrials, STEADY } from './report-trials.ts'
+import { BATCHES, type Trial } from './scenes.ts'
+import { Lookups } from './user.ts'
 
-/** What share of the users' requests fails while a site half works. All balancers watch the same origins at the same time. */
+/** What share of the users' requests fails while a site half works, and how often users move without need. */
 export const unreliableSites: Suite = async ({ folder, against, soakSeconds, say }) => {
-  const [origins, rivals] = [new FaultyOrigins(join(folder, 'faulty-origins')), new Rivals(folder, TRIALS)]
+  const counted = BATCHES.flat().flatMap(({ scene, addresses }) => (STEADY.includes(scene) ? addresses : []))
+  const [origins, lookups] = [new FaultyOrigins(join(folder, 'faulty-origins'), counted), new Lookups()]
+  const programs = BATCHES.map((trials) => new Rivals(folder, trials))
+  const intervalS = intervalOfInit(join(folder, 'unreliable-init'))
+  const ttlOf = async ({ port }: Rival, [trial]: readonly Trial[]): Promise<number | undefined> =>
+    (await lookups.ask(port, trial!.name))?.ttl
+  const startBatch = async (starter: Rivals, trials: readonly Trial[]): Promise<Batch> => {
+    const rivals = [await starter.windrose(OWN, '/healthz', { servers: 1 })]
+    // A fleet takes more processor time than all peers together, so the other version has only one.
+    if (against !== undefined && trials === BATCHES[0])
+      rivals.push(await starter.windrose(OTHER, '/other', { servers: 1, command: commandIn(against) }))
+    const ttlS = await ttlOf(rivals[0]!, trials)
+    if (ttlS === undefined) throw new Error('windrose gave no address after its start: use an idle machine')
+    const powerdns = await starter.powerdns({ intervalS, ttlS })
+    // PowerDNS starts to check an address when it is first asked for it.
+    for (const { name } of trials) await lookups.ask(powerdns.port, name)
+    rivals.push(powerdns)
+    for (const failures of [1, 2, 3])
+      rivals.push(await starter.gdnsd(gdnsdTitle(failures), { interval: intervalS, down_thresh: failures }, ttlS))
+    return { trials, rivals }
+  }
+  const priority = getPriority()
   await origins.start()
   try {
-    const field: Field = {
-      own: await rivals.windrose('windrose', '/healthz', { servers: 1 }),
-      ...(against && {
-        other: await rivals.windrose('the other version', '/healthz', { servers: 1, command: commandIn(against) }),
-      }),
-      powerdns: await rivals.powerdns(),
-      gdnsd: await rivals.gdnsd('gdnsd', { interval: 5 }),
-      tuned: await rivals.gdnsd('gdnsd, `down_thresh` 3', { interval: 5, down_thresh: 3 }),
-    }
-    // PowerDNS starts to check an address when it is first asked for it.
-    for (const { name } of TRIALS) await visit(field.powerdns.port, name)
+    const batches: Batch[] = []
+    for (const [i, trials] of BATCHES.entries()) batches.push(await startBatch(programs[i]!, trials))
     await pause(SETTLE_MS)
-    say(`the caches fill for a minute, then ${TRIALS.length} sites fail for ${soakSeconds} s`)
+    const ttls = await Promise.all(batches.flatMap(({ trials, rivals }) => rivals.map((rival) => ttlOf(rival, trials))))
+    const [ttlS] = ttls
+    if (ttlS === undefined || ttls.some((other) => other !== ttlS))
+      throw new Error(`the balancers answer with the TTLs ${ttls.join(', ')}: expected the same from all`)
+    say(`${BATCHES.flat().length} trials begin within 90 s, and last ${soakSeconds} s`)
+    // One thread plays all users, and must not wait behind the dozens of threads of the balancers.
+    setPriority(constants.priority.PRIORITY_HIGHEST)
     const delay = monitorEventLoopDelay()
     delay.enable()
-    const outcomes = await playTrials(origins, Object.values(field), 1000 * soakSeconds)
+    const [busyBefore, from] = [machineTime(), performance.now()]
+    const outcomes = await playTrials(batches, { origins, lookups, spanMs: 1000 * soakSeconds, ttlMs: 1000 * ttlS })
     delay.disable()
-    return reportTrials(field, outcomes, soakSeconds, delay.max / 1e6)
+    const busyShare = (machineTime() - busyBefore) / 1e6 / (performance.now() - from) / cpus().length
+    const [probesOf, stallMs] = [origins.readProbes(), delay.max / 1e6]
+    return reportTrials({ outcomes, probesOf, seconds: soakSeconds, intervalS, stallMs, busyShare })
   } finally {
-    await rivals.stop()
+    setPriority(priority)
+    lookups.close()
+    await Promise.all(programs.map((rivals) => rivals.stop()))
     await origins.stop()
   }
 }
 
-const SETTLE_MS = 15_000
+const SETTLE_MS = 10_000
+
+/** In seconds. */
+function intervalOfInit(folder: string): number {
+  const check = checkOfInit(folder, `http://${ZONE}/`)
+  const seconds = /\binterval: (\d+)s\b/.exec(check)?.[1]
+  if (seconds === undefined) throw new Error(`init wrote the check ${check}: expected an interval in whole seconds`)
+  return Number(seconds)
+}

@@ -2,52 +2,71 @@ import { createSocket } from 'node:dgram'
 import { connect } from 'node:net'
 import { parseMessage } from '@windrose/dns'
 import { addressQuery } from '../outage/move-watch.ts'
-import { ORIGIN_PORT, SPARE_NETWORK } from '../outage/origins.ts'
+import { ORIGIN_PORT } from '../outage/origins.ts'
 import { ZONE } from '../world/world.ts'
 
-/** How long a user waits for the resolver, and then for the origin. */
+/** How long a user waits for a name server or an origin. */
 export const PATIENCE_MS = 3000
 
-/** What became of one request. */
-export interface Visit {
-  /** Undefined if the resolver gave no address. */
-  readonly site: 'first' | 'spare' | undefined
-  readonly hasFailed: boolean
+/** At least one address, and the TTL in seconds. */
+export interface Answer {
+  readonly addresses: readonly string[]
+  readonly ttl: number
 }
 
-/** Resolves a name, and sends a request on a new connection to the first address. It does not try again. */
-export async function visit(resolverPort: number, label: string): Promise<Visit> {
-  const address = await resolveLabel(resolverPort, label)
-  if (address === undefined) return { site: undefined, hasFailed: true }
-  return { site: address.startsWith(SPARE_NETWORK) ? 'spare' : 'first', hasFailed: !(await isServed(address)) }
+/** Asks name servers on loopback. Node's resolver is not used, because some of its versions have a cache of their own. */
+export class Lookups {
+  readonly #socket = createSocket({ type: 'udp4', recvBufferSize: 1 << 22 })
+  readonly #queries = new Map<string, Uint8Array>()
+  /** By the id of the query. */
+  readonly #waiting = new Map<number, (answer?: Answer) => void>()
+  #sent = 0
+
+  constructor() {
+    this.#socket.on('error', () => undefined).on('message', (octets) => this.#read(octets))
+  }
+
+  /** Undefined if no address arrives in time. */
+  ask(port: number, label: string): Promise<Answer | undefined> {
+    if (!this.#queries.has(label)) this.#queries.set(label, addressQuery(label, 0))
+    const [id, query] = [this.#sent++ & 0xffff, Buffer.from(this.#queries.get(label)!)]
+    query.writeUInt16BE(id)
+    this.#socket.send(query, port, '127.0.0.1')
+    return new Promise((resolve) => {
+      const end = (answer?: Answer): void => {
+        clearTimeout(timer)
+        this.#waiting.delete(id)
+        resolve(answer)
+      }
+      const timer = setTimeout(end, PATIENCE_MS)
+      this.#waiting.set(id, end)
+    })
+  }
+
+  close(): void {
+    this.#socket.close()
+  }
+
+  #read(octets: Buffer): void {
+    const response = parseMessage(octets)
+    if ('malformed' in response) return
+    const { id, answers } = response
+    const addresses = answers.map(({ rdata }) => rdata.join('.'))
+    this.#waiting.get(id)?.(answers[0] && { addresses, ttl: answers[0].ttl })
+  }
 }
 
-/** Node's resolver is not used, because some of its versions have a cache of their own. */
-async function resolveLabel(port: number, label: string): Promise<string | undefined> {
-  const socket = createSocket('udp4')
-  socket.send(addressQuery(label, 0), port, '127.0.0.1')
-  const octets = await firstOctets(socket, 'message')
-  socket.close()
-  const response = octets && parseMessage(octets)
-  return response === undefined || 'malformed' in response ? undefined : response.answers[0]?.rdata.join('.')
-}
-
-/** The whole response fits in one packet. */
-async function isServed(address: string): Promise<boolean> {
-  const socket = connect(ORIGIN_PORT, address)
-  socket.write(`GET / HTTP/1.1\r\nHost: ${ZONE}\r\nConnection: close\r\n\r\n`)
-  const octets = await firstOctets(socket, 'data')
-  socket.destroy()
-  return octets?.toString().startsWith('HTTP/1.1 200') ?? false
-}
-
-function firstOctets(socket: NodeJS.EventEmitter, event: string): Promise<Buffer | undefined> {
+/** Sends a request on a new connection, and does not try again. The whole response fits in one packet. */
+export function isServed(address: string): Promise<boolean> {
   return new Promise((resolve) => {
+    const socket = connect(ORIGIN_PORT, address)
     const end = (octets?: Buffer): void => {
       clearTimeout(timer)
-      resolve(octets)
+      socket.destroy()
+      resolve(octets?.toString().startsWith('HTTP/1.1 200') ?? false)
     }
     const timer = setTimeout(end, PATIENCE_MS)
-    socket.once(event, end).on('error', () => end())
+    socket.once('data', end).on('error', () => end())
+    socket.write(`GET / HTTP/1.1\r\nHost: ${ZONE}\r\nConnection: close\r\n\r\n`)
   })
 }
