@@ -22,7 +22,7 @@ export const TEST_FILES = listFiles('packages', 'bench/src', 'test').filter((fil
 
 /** The tests of modules, of the rules and of the main job. */
 const MODULES = /^(packages\/(?!simulator\/)|bench\/|test\/[^/]+$)/
-const IMPORTS_WHOLE_SERVER = /\/testing\/(server|control-api|teams)\.ts'/
+const IMPORTS_WHOLE_SERVER = /\/testing\/(server|control-api|teams|sick-fleet)\.ts'/
 
 /** The part of MODULES that belongs to the slow suite. */
 export const HEAVY_FILES = [

@@ -13,6 +13,7 @@ const OWN_RULES = {
   site_down: 'WindroseSiteDown',
   credential_expires: 'WindroseCredentialExpires',
   path_broken: 'WindroseWitnessesDisagree',
+  endpoint_unreliable: 'WindroseEndpointAvoided',
   endpoint_stays_down: 'WindroseEndpointDown',
 }
 

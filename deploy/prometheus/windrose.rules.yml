@@ -53,6 +53,12 @@ groups:
         for: 5m
         labels: { severity: ticket }
         annotations: { summary: "{{ $value }} endpoints of {{ $labels.service }} are down: see windrose status --down" }
+      - alert: WindroseEndpointAvoided
+        expr: windrose_service_endpoints{verdict="flapping"} > 0
+        for: 15m
+        labels: { severity: ticket }
+        annotations:
+          { summary: "{{ $value }} endpoints of {{ $labels.service }} are unreliable or keep failing: see windrose status" }
       - alert: WindroseEndpointFlapping
         expr: windrose_service_endpoints{verdict="flapping"} > 0
         labels: { severity: info }

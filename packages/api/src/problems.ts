@@ -218,6 +218,8 @@ export const PROBLEMS = {
 /** A working installation may have these on purpose, so they change no exit code. */
 const NOTES = {
   unreliable: UNSENT,
+  endpoint_unreliable: TICKET,
+  clients_shared: UNSENT,
   failing_addresses: UNSENT,
   credential_expires: TICKET,
   path_broken: { ...TICKET, delayMs: 900_000, togetherMs: 600_000 },

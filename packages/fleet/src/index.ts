@@ -56,6 +56,7 @@ export {
 export { findUnreachedAddresses } from './problems/unreached-addresses.ts'
 export { type RestoredFleet, readSavedFleet } from './state/read-saved-fleet.ts'
 export { copyTable, createTable, type Table, viewsOf } from './table/table.ts'
+export type { Overload } from './unreliable/overloads.ts'
 export type { UnreliablePool } from './unreliable/unreliable-pools.ts'
 export { underOverride } from './verdicts/endpoint-cell.ts'
 export type { IndexedEndpoint } from './verdicts/endpoint-index.ts'

@@ -24,7 +24,8 @@ was judged and excused. Exits with 1 if one breaks.
   --subjects A,B     only these: ${SUBJECTS.map(({ name }) => name).join(', ')}
   --set NAME         histories of health alone: single (each fault in turn), several, or written;
                      of the alarm alone: outages, or company (each seed is an hour without an outage);
-                     of sites that half work: gray, or firewalls; of the share of requests that fail: shares;
+                     of sites that half work: gray, bursts, overloads or firewalls;
+                     of the share of requests that fail: shares;
                      of alerts that end while a pool stays down: standby
   --without PART     plant a fault that the alarm must survive: incidents (switched off), or verdicts (frozen)
   --history NAME     the written history that triggers a planted fault; planted-faults.json has the names

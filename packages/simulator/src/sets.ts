@@ -1,7 +1,7 @@
 import type { History } from './history.ts'
 import { outageAlone } from './subjects/alarm/alarm.ts'
 import { companyHour } from './subjects/alarm/company.ts'
-import { firewallHistory, grayHistory } from './subjects/gray/histories.ts'
+import { burstHistory, firewallHistory, grayHistory, overloadHistory } from './subjects/gray/histories.ts'
 import { severalFaults, singleFault } from './subjects/health/histories.ts'
 import { WRITTEN } from './subjects/health/written.ts'
 import { standbyHistory } from './subjects/notices/standby.ts'
@@ -16,6 +16,8 @@ export const SETS: Readonly<Record<string, (seed: number) => History>> = {
   company: companyHour,
   standby: (seed) => standbyHistory(seed),
   gray: grayHistory,
+  bursts: burstHistory,
+  overloads: (seed) => overloadHistory(seed),
   firewalls: firewallHistory,
   shares: shareHistory,
   roles: (seed) => rolesHistory(seed),

@@ -2,8 +2,9 @@ import { beginHistory, faultStep, type History, type Step, WARM_MS } from './his
 import { brokenBy } from './ruling.ts'
 import { addOutage } from './subjects/alarm/mistakes.ts'
 import { AMS, FENCE, ORD, shopHistory, spell } from './subjects/clients/shop.ts'
-import { addGray, behindFirewalls } from './subjects/gray/histories.ts'
+import { addGray, behindFirewalls, burstHistory, overloadHistory } from './subjects/gray/histories.ts'
 import { initFleet } from './subjects/gray/init-fleet.ts'
+import { SURGES } from './subjects/gray/surges.ts'
 import { healthHistory, lasting } from './subjects/health/histories.ts'
 import { addWeb } from './subjects/health/services.ts'
 import { FORGOTTEN_MS, lostMember } from './subjects/members/lost-member.ts'
@@ -142,6 +143,8 @@ export const TRIGGERS: Readonly<Record<string, () => History>> = {
     for (const plot of ['bad machine', 'deploys'] as const) addGray(history, { plot, sizes: [2, 1] })
     return { ...history, endMs: 80_000 }
   },
+  burst: () => burstHistory(1),
+  overload: () => overloadHistory(1, SURGES['2 sites shed']),
   'private-address': () => behindFirewalls(1, [{ kind: 'private', at: 'ams' }], ['ams']),
   'errors-after-a-fire': () => shopHistory({}, 20_000, () => [spell([AMS], 'off', 1), spell([ORD], 'erring', 5)]),
   'fire-after-errors': () => shopHistory({}, 50_000, () => [spell([ORD], 'erring', 1), spell([AMS], 'off', 5)]),

@@ -8,7 +8,7 @@ import type { RampStep } from './pools/ramp.ts'
  *   bit  3     forced: an operator's override made the verdict; forced down is never served
  *   bit  4     flapping: it has fallen repeatedly. People see this in place of the result
  *   bit  5     by result. Down: disputed, some place sees it up. Unknown: stale, it was up when somebody last saw it. Up: warming,
- *              its ramp is that of a new endpoint
+ *              its ramp is that of a new endpoint; or, without a ramp, sharing
  *   bits 6-7   by result. Up: the ramp of a new or recovered one; 0 all clients may be sent there, 1 a tenth, 2 a quarter, 3 half of
  *              them. Otherwise 1: absent. Down also 2: passive, 3: passive since a moment, while its successor is awaited
  *   bits 8-24  stability: seconds before checks can change the verdict; all ones when they never can
@@ -51,6 +51,8 @@ export const FLAPPING: number = 1 << 4
 export const DISPUTED: number = 1 << 5
 export const STALE: number = DISPUTED
 export const WARMING: number = DISPUTED
+/** Of an endpoint that is up and has no ramp: its pool shares the clients of others that have this flag. */
+export const SHARING: number = DISPUTED
 /** No machine seems to be there. Unknown: it has failed every probe. Down: it is silent, and others responded. */
 export const ABSENT: number = 1 << 6
 
@@ -122,6 +124,10 @@ export function isAliveCell(cell: number): boolean {
 /** Whether an endpoint is down, and not passive. */
 export function isDeadCell(cell: number): boolean {
   return cellResult(cell) === Verdict.down && !isPassiveCell(cell)
+}
+
+export function isSharingCell(cell: number): boolean {
+  return (cell & (Verdict.up | SHARING)) === (Verdict.up | SHARING) && cellRamp(cell) === 0
 }
 
 export function isHeldCell(cell: number): boolean {

@@ -51,6 +51,7 @@ export {
   RAMP_SHIFT,
   REJOINED,
   RESULT_MASK,
+  SHARING,
   STABILITY_MAX,
   STALE,
   STEPPING_DOWN,
@@ -58,6 +59,7 @@ export {
   WARMING,
 } from './health-table.ts'
 export { poolsAfter, reachPools } from './policies/fences.ts'
+export { canSpare } from './pools/can-spare.ts'
 export { COHORT_SEED } from './pools/partial-drain.ts'
 export {
   type PoolHealth,

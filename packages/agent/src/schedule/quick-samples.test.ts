@@ -73,6 +73,17 @@ test('an origin gets no quick samples faster than it answers', async () => {
   expect(await world.pass(10_000)).toHaveLength(2 + 5)
 })
 
+test('a dead target gets no quick sample, and one that is down but passes again does', async () => {
+  const world = await watchSites([1], { ...AVOIDING, rise: 100 })
+  world.origin = () => REFUSED
+  await world.pass(20_000)
+  suspect(world)
+  expect(await world.pass(20_000)).toHaveLength(4)
+  world.origin = () => WELL
+  await world.pass(25_000)
+  expect(percentOf(world)).toBeUndefined()
+})
+
 test('a restart during quick samples gives no verdict', async () => {
   const world = await watchSites([1], { ...AVOIDING, downAfterMs: undefined })
   suspect(world)

@@ -82,9 +82,11 @@ export class QuickSamples {
     return doubted
   }
 
-  #maySample({ target: { id, check } }: Entry): boolean {
+  /** With heavy loss a target can be down for this prober alone, and its score must keep up with those of the others. */
+  #maySample({ target: { id, check }, sampler }: Entry): boolean {
     const { scores, mayFall } = this.#options
-    return samplesQuickly(check) && !hasVerdict(scores.get(id)) && !scores.isPaused(id) && mayFall(id)
+    if (!samplesQuickly(check) || hasVerdict(scores.get(id)) || scores.isPaused(id)) return false
+    return sampler.isPassing || mayFall(id)
   }
 
   #sample(entry: Entry): void {

@@ -1,5 +1,5 @@
 import { BEAT_MS } from '@windrose/health'
-import { cellVerdict, type Endpoint, Verdict, WARMING } from '@windrose/steering'
+import type { Endpoint } from '@windrose/steering'
 import { comparableCells, comparedBits } from '../table/comparable-cells.ts'
 import type { EndpointIndex } from '../verdicts/endpoint-index.ts'
 
@@ -28,10 +28,7 @@ export class SourceDigest {
       // Earlier releases have no standby endpoints of sources. Ramps are not compared.
       if (endpoint.source === undefined || endpoint.standby) continue
       const cell = table.health.cells[row]!
-      sums[service % GROUPS]! += mix(
-        hashOf(endpoint),
-        comparedBits(cellVerdict(cell) === Verdict.up ? cell & ~WARMING : cell),
-      )
+      sums[service % GROUPS]! += mix(hashOf(endpoint), comparedBits(cell))
     }
     const words = [...sums].map((sum, group) => {
       if (sum !== this.#sums[group]) this.#changedAt[group] = now

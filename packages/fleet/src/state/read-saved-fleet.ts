@@ -44,6 +44,16 @@ const EPISODE = z.object({
   memory: z.custom<SavedMemory>(Array.isArray),
   reaction: z.enum(REACTIONS),
   percent: z.number(),
+  isEarly: z.literal(true).optional(),
+})
+const MACHINE = z.object({ memory: z.custom<SavedMemory>(Array.isArray), isOut: z.boolean() })
+const OVERLOAD = z.object({
+  taker: z.string(),
+  left: z.string(),
+  isFollowed: z.boolean(),
+  pools: TEXTS,
+  dropped: TEXTS,
+  since: z.number(),
 })
 const SCORE = z.object({
   points: z.number(),
@@ -60,7 +70,12 @@ const SAVED_FLEET = z.object({
   newcomers: goodFields(z.number()).optional(),
   pools: goodFields(VIEW).optional(),
   unreliable: z
-    .object({ pools: goodFields(EPISODE), excused: goodFields(z.number()) })
+    .object({
+      pools: goodFields(EPISODE),
+      excused: goodFields(z.number()),
+      machines: goodFields(goodFields(MACHINE)).optional(),
+      overloads: goodFields(OVERLOAD).optional(),
+    })
     .optional()
     .catch(undefined),
   absent: TEXTS.optional(),

@@ -13,12 +13,13 @@ export function comparableCells({ configuration: { endpoints }, table: { health 
 }
 
 /**
- * What servers compare of a cell: its verdict, drained, forced, and one bit that qualifies the verdict. For a flapping endpoint that
- * bit means "not up now". Neighbouring releases compare these numbers, so they must not change.
+ * What servers compare of a cell: its verdict, drained, forced, and one bit that qualifies an endpoint that is not up. A flapping
+ * one always has that bit. Neighbouring releases compare these numbers, so they must not change.
  */
 export function comparedBits(cell: number): number {
   const verdict = cellVerdict(cell)
-  const qualifier = verdict !== Verdict.flapping ? cell & DISPUTED : cellResult(cell) === Verdict.up ? 0 : DISPUTED
+  const isUp = cellResult(cell) === Verdict.up
+  const qualifier = isUp ? 0 : verdict === Verdict.flapping ? DISPUTED : cell & DISPUTED
   return verdict | (cell & (DRAINED | FORCED)) | qualifier
 }
 

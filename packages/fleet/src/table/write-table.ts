@@ -36,6 +36,8 @@ export interface Situation {
   readonly failureOf: DetailLookup
   /** The failure scores of all who vote; empty if they are no evidence. Undefined between two counts of the votes. */
   readonly scores?: (() => readonly ScoreReport[]) | undefined
+  /** Whether quick samples have found a target unreliable, so that the scores are urgent. */
+  readonly hasEarlyVerdicts?: boolean
   readonly overrides: readonly Override[]
   /** Overrides that begin later. When they change, `overrides` is a new list, too. */
   readonly planned: readonly Override[]
@@ -57,7 +59,7 @@ export interface EndpointFacts {
   readonly isNewcomer: boolean
   readonly isAbsent: boolean
   readonly pools: PoolHistory
-  readonly unreliable: { avoidedUntil(endpoint: Endpoint): number }
+  readonly unreliable: { avoidedUntil(endpoint: Endpoint): number; isSharing(endpoint: Endpoint): boolean }
 }
 
 /** Writes all views of an endpoint. From `dueAt` on, in milliseconds of LivedClock, time alone may have changed them. */
@@ -75,7 +77,8 @@ export function writeEndpoint(
   // Passing checks dispute the report of a source, which may be gone. So the endpoint is still preferred to a dead one.
   const probed =
     isUnready(endpoint.rule) && counting.length > 0 ? { ...endpoint, rule: unmarked(endpoint.rule) } : endpoint
-  const avoidedUntil = unreliable.avoidedUntil(configuration.endpoints[endpoint.index]!.endpoint)
+  const configured = configuration.endpoints[endpoint.index]!.endpoint
+  const [avoidedUntil, isSharing] = [unreliable.avoidedUntil(configured), unreliable.isSharing(configured)]
   let isNew = false
   let dueAt = Number.POSITIVE_INFINITY
   let changesInMs = Number.POSITIVE_INFINITY
@@ -111,6 +114,7 @@ export function writeEndpoint(
           : memory.steppedDownAt + longestSwitchoverMs(endpointIndex, endpoint),
       poolSettlesAt: () => pools.settlesAt(endpointIndex, endpoint.index, view),
       avoidedUntil,
+      isSharing,
       stability,
       override,
       rampMs,

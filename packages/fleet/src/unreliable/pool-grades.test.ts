@@ -5,7 +5,7 @@ test.each([
   ['its only endpoint is bad', ['U'], 1, true],
   ['its only endpoint beside a spare is bad', ['U', '?'], 1, true],
   ['one of two is bad', ['U', 'U'], 1, false],
-  ['one is bad while its neighbour restarts', ['U', 'D'], 1, false],
+  ['one is bad while its neighbour restarts', ['U', 'D'], 1, true],
   ['both are bad, and one of them is down', ['U', 'D'], 2, true],
   ['two of four are bad', ['U', 'U', 'U', 'U'], 2, false],
   ['two of three are bad', ['U', 'U', 'U'], 2, true],
@@ -13,7 +13,8 @@ test.each([
 ])('whether a pool is unreliable if %s', (_, fra, bad, expected) => {
   const { service, health } = fixture({ fra })
   const gradeOf = ({ index }) => (index < bad ? 'unreliable' : 'clean')
-  expect(new PoolGrades({ table: { health } }).hasBecomeUnreliable(service.pools[0].endpoints, gradeOf)).toBe(expected)
+  const grades = new PoolGrades({ table: { health } })
+  expect(grades.hasBecomeUnreliable(grades.serving(service.pools[0].endpoints), gradeOf)).toBe(expected)
 })
 
 test.each([
@@ -24,7 +25,8 @@ test.each([
 ])('whether a pool has recovered if %s', (_, fra, bad, expected) => {
   const { service, health } = fixture({ fra })
   const gradeOf = ({ index }) => (index < bad ? 'unreliable' : 'clean')
-  expect(new PoolGrades({ table: { health } }).hasRecovered(service.pools[0].endpoints, gradeOf)).toBe(expected)
+  const [grades, { endpoints }] = [new PoolGrades({ table: { health } }), service.pools[0]]
+  expect(grades.hasRecovered(endpoints, grades.serving(endpoints), gradeOf)).toBe(expected)
 })
 
 test.each([

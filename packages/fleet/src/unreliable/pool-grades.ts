@@ -1,12 +1,12 @@
-import { classesOf, kindsOf, listDependants, takesLoad } from '@windrose/guarantees'
+import { classesOf, isHealthy, listDependants, takesLoad } from '@windrose/guarantees'
 import {
+  canSpare,
   cellResult,
-  decide,
   type Endpoint,
-  type Family,
-  type HealthTable,
-  healthCell,
+  FLAPPING,
+  FORCED,
   isCandidate,
+  isDeadCell,
   isKeptOutCell,
   presentState,
   type Service,
@@ -25,6 +25,12 @@ export function keyOf(endpoint: Endpoint): string {
   return `${poolOf(endpoint.id)} ${familyOf(endpoint)}`
 }
 
+/** The steered services that answer with a pool. */
+export function servicesOf({ configuration }: EndpointIndex, [first]: Members): readonly Service[] {
+  const { endpoints, services, unsteered = [] } = configuration
+  return endpoints[first!.index]!.servedBy.flatMap((index) => (unsteered.includes(index) ? [] : services[index]!))
+}
+
 /** Reads pools from the health table and the scores of one moment. */
 export class PoolGrades {
   readonly #index: EndpointIndex
@@ -37,6 +43,7 @@ export class PoolGrades {
 
   /** The pools that have these keys. */
   find(keys: ReadonlySet<string>): ReadonlyMap<string, Members> {
+    if (keys.size === 0) return new Map()
     const names = new Set([...keys].map((key) => key.slice(0, key.indexOf('/'))))
     const found = new Map<string, Endpoint[]>()
     for (const { pools } of this.#index.configuration.services.filter(({ name }) => names.has(name))) {
@@ -56,20 +63,43 @@ export class PoolGrades {
     return [undrained.filter(({ standby }) => standby !== true), undrained].find(({ length }) => length > 0) ?? up
   }
 
-  /** One bad machine is not enough, even while its neighbours restart. Spare addresses are no neighbours. */
-  hasBecomeUnreliable(members: Members, gradeOf: (endpoint: Endpoint) => Grade): boolean {
-    const isBad = (one: Endpoint): boolean => gradeOf(one) === 'unreliable'
+  /** Those that serve, or would if they were not down. */
+  working(members: Members): Members {
+    const fallen = members.filter((one) => isDeadCell(this.#cellOf(one)))
+    const serving = this.serving(members)
+    return serving.length > 0 ? serving : fallen
+  }
+
+  /** Whether the rest of their pool can serve without these endpoints. */
+  canSpare(spared: Members): boolean {
+    const { question, position } = this.#locate(spared)
+    return !spared.some((one) => (this.#cellOf(one) & FORCED) !== 0) && canSpare(question, position, spared)
+  }
+
+  /** `answered` are the endpoints that the pool hands out. */
+  hasBecomeUnreliable(answered: Members, gradeOf: (endpoint: Endpoint) => Grade): boolean {
+    return isMost(answered, (one) => gradeOf(one) === 'unreliable')
+  }
+
+  /** Whether a pool of several machines has at most one bad one. Spare addresses are no machines. */
+  hasOneBadMachine(members: Members, gradeOf: (endpoint: Endpoint) => Grade): boolean {
     const machines = members.filter((one) => one.standby !== true && cellResult(this.#cellOf(one)) !== Verdict.unknown)
-    return isMost(this.serving(members), isBad) && members.filter(isBad).length >= Math.min(2, machines.length)
+    return machines.length > 1 && members.filter((one) => gradeOf(one) === 'unreliable').length < 2
   }
 
   /** It is no recovery if some of the bad machines go down. */
-  hasRecovered(members: Members, gradeOf: (endpoint: Endpoint) => Grade): boolean {
-    const serving = this.serving(members)
+  hasRecovered(members: Members, answered: Members, gradeOf: (endpoint: Endpoint) => Grade): boolean {
     const isBad = (one: Endpoint): boolean => ['open', 'unreliable'].includes(gradeOf(one))
-    if (!serving.some(isBad)) return serving.length > 0
-    const fallen = members.filter((one) => cellResult(this.#cellOf(one)) === Verdict.down && isBad(one))
-    return !isMost([...serving, ...fallen], isBad)
+    if (!answered.some(isBad)) return answered.length > 0
+    const fallen = members.filter((one) => isDeadCell(this.#cellOf(one)) && isBad(one))
+    return !isMost([...answered, ...fallen], isBad)
+  }
+
+  /** The other pools of the same service and family. */
+  siblings(own: Members): readonly Members[] {
+    const { service, family } = this.#locate(own).question
+    const pools = service.pools.map(({ endpoints }) => endpoints.filter((one) => isCandidate(one, family)))
+    return pools.filter(([first]) => first !== undefined && keyOf(first) !== keyOf(own[0]!))
   }
 
   /** For each group of clients that may use a pool: the other pools that could take them. Only fences set groups apart. */
@@ -77,48 +107,53 @@ export class PoolGrades {
     const { maps } = this.#index
     const [family, key] = [familyOf(own[0]!), keyOf(own[0]!)]
     const isOwn = (members: Members): boolean => members.length > 0 && keyOf(members[0]!) === key
-    return this.#servicesOf(own)
+    return servicesOf(this.#index, own)
       .flatMap((service) => listDependants(service, classesOf(service, maps)))
       .map(({ pools }) => pools.filter(({ isLastResort }) => !isLastResort).map((pool) => pool[family]))
       .filter((pools) => pools.some(isOwn))
-      .map((pools) => pools.filter((one) => !isOwn(one) && this.#takesClients(one, family)))
-  }
-
-  /** Whether some clients get the pool `taker` only because the pool `left` is avoided. An idle pool gives and takes none. */
-  hasTakenClients(taker: Members, left: Members): boolean {
-    const { configuration, maps, table } = this.#index
-    const repaired = { ...table.health, cells: table.health.cells.slice() }
-    for (const { index } of left) repaired.cells[index] = healthCell(Verdict.up, 0, 0)
-    const sites = [left, taker].map(([first]) => configuration.endpoints[first!.index]!.site)
-    return this.#servicesOf(left).some((service) =>
-      kindsOf(service, maps).some((kind) => {
-        const gets = ([first]: Members, health: HealthTable): boolean =>
-          decide(service, familyOf(first!), { ...kind, view: 0, sites }, health).variants.some(({ endpoints }) =>
-            endpoints.some((one) => keyOf(one) === keyOf(first!)),
-          )
-        return gets(left, repaired) && gets(taker, table.health)
-      }),
-    )
+      .map((pools) => pools.filter((one) => !isOwn(one) && one.length > 0 && this.takesClients(one)))
   }
 
   /** Half is enough, or one bad machine in a pair would keep the clients of all other pools from moving. */
-  isClean(members: Members): boolean {
-    return !isMost(this.serving(members), ({ index }) => this.#votes.gradeOf(index) !== 'clean')
+  isClean(serving: Members): boolean {
+    return !isMost(serving, ({ index }) => this.#votes.gradeOf(index) !== 'clean')
   }
 
-  /** The steered services that answer with a pool. */
-  #servicesOf([first]: Members): readonly Service[] {
-    const { endpoints, services, unsteered = [] } = this.#index.configuration
-    return endpoints[first!.index]!.servedBy.flatMap((index) => (unsteered.includes(index) ? [] : services[index]!))
+  /** Whether enough of a pool is up and undrained, even if it is avoided. */
+  isUp(members: Members): boolean {
+    return this.#stateOf(members) === 'ok' && members.some((one) => isHealthy(this.#cellOf(one)))
   }
 
-  #takesClients(members: Members, family: Family): boolean {
-    if (!members.some((one) => takesLoad(this.#cellOf(one)))) return false
+  /** Whether a pool has failed, or an operator keeps it out. */
+  isLost(members: Members): boolean {
+    return (this.#stateOf(members) ?? 'ok') !== 'ok' || members.every((one) => isKeptOutCell(this.#cellOf(one)))
+  }
+
+  /** Whether most of a pool has fallen repeatedly. */
+  flaps(members: Members): boolean {
+    return isMost(members, (one) => (this.#cellOf(one) & FLAPPING) !== 0)
+  }
+
+  takesClients(members: Members): boolean {
+    return members.some((one) => takesLoad(this.#cellOf(one))) && (this.#stateOf(members) ?? 'ok') === 'ok'
+  }
+
+  /** For how long resolvers may keep the pool's addresses. */
+  ttlMs(members: Members): number {
+    return this.#locate(members).question.service.ttl.max * 1000
+  }
+
+  #stateOf(members: Members): ReturnType<typeof presentState> {
+    const { question, position } = this.#locate(members)
+    return presentState(question, position)
+  }
+
+  #locate([first]: Members): { readonly question: Parameters<typeof presentState>[0]; readonly position: number } {
     const { configuration, table } = this.#index
-    const configured = configuration.endpoints[members[0]!.index]!
+    const configured = configuration.endpoints[first!.index]!
     const service = configuration.services[configured.service]!
     const position = service.pools.findIndex(({ site, nested }) => site === configured.site && nested === undefined)
-    return (presentState({ service, family, view: 0, health: table.health }, position) ?? 'ok') === 'ok'
+    return { question: { service, family: familyOf(first!), view: 0, health: table.health }, position }
   }
 
   #cellOf({ index }: Endpoint): number {

@@ -9,9 +9,14 @@ const report = (vantage, percents, state = up) => ({
   details: () => (position) => percents && { failedPercent: percents[position] },
 })
 
-function gradeOf(rule, reports, global = [up, up]) {
+function gradeOf(rule, reports, global = [up, up], verdicts = 'early') {
   const endpoints = [{ rule, positions: new Map(Object.entries({ x: 0, y: 1 })) }]
-  return new ScoreVotes({ endpoints, targets: [{ check: {} }, { check: {} }] }, reports, global).gradeOf(0)
+  return new ScoreVotes(
+    { endpoints, list: { ids: ['x', 'y'] }, targets: [{ check: {} }, { check: {} }] },
+    reports,
+    global,
+    verdicts,
+  ).gradeOf(0)
 }
 
 test.each([
@@ -34,4 +39,12 @@ test.each([
   ['needs either check, and the other is down', { word: 'any', of: [leaf('x'), leaf('y')] }, down, 'unreliable'],
 ])('the grade of an endpoint with one unreliable check that %s', (_, rule, other, grade) => {
   expect(gradeOf({ kind: 'group', least: 1, ...rule }, [report('a', [30])], [up, other])).toBe(grade)
+})
+
+test.each([
+  ['an early verdict', 40, 'early', 'unreliable'],
+  ['an early verdict', 40, 'confirmed', 'reliable'],
+  ['a suspect', 0, 'early', 'reliable'],
+])('%s (%d) in the beats outweighs older details: with %s verdicts the target is %s', (_, x, verdicts, grade) => {
+  expect(gradeOf(leaf('x'), [{ ...report('a', []), early: { x } }], undefined, verdicts)).toBe(grade)
 })

@@ -1,4 +1,13 @@
-import { type CheckLeaf, type DetailLookup, evaluateRule, positionsIn, TargetState, unmarked } from '@windrose/health'
+import {
+  type CheckLeaf,
+  type CountedProbes,
+  type DetailLookup,
+  type EarlyScores,
+  evaluateRule,
+  positionsIn,
+  TargetState,
+  unmarked,
+} from '@windrose/health'
 import { groupBy, maxOf } from '@windrose/system'
 import type { EndpointIndex, IndexedEndpoint } from '../verdicts/endpoint-index.ts'
 
@@ -11,6 +20,8 @@ export interface ScoreReport {
   readonly details: () => DetailLookup
   /** The ids of the targets that it finds unreliable. */
   readonly unreliable: readonly string[]
+  readonly early: EarlyScores | undefined
+  readonly counted: CountedProbes | undefined
 }
 
 /**
@@ -34,11 +45,18 @@ export class ScoreVotes {
   readonly #index: EndpointIndex
   readonly #reports: readonly ScoreReport[]
   readonly #global: Uint8Array
+  readonly #verdicts: 'early' | 'confirmed'
   readonly #counted = new Map<number, Vote>()
   #byVantage: readonly (readonly ((position: number) => readonly Vote[])[])[] | undefined
 
-  /** `global` has the common states of the targets. */
-  constructor(index: EndpointIndex, reports: readonly ScoreReport[], global: Uint8Array) {
+  /** `global` has the common states of the targets. `verdicts` says whether those of quick samples count. */
+  constructor(
+    index: EndpointIndex,
+    reports: readonly ScoreReport[],
+    global: Uint8Array,
+    verdicts: 'early' | 'confirmed',
+  ) {
+    this.#verdicts = verdicts
     this.#index = index
     this.#reports = reports
     this.#global = global
@@ -55,8 +73,7 @@ export class ScoreVotes {
     const places = [...groupBy(this.#reports, ({ vantage }) => vantage).values()]
     const counts = new Map<string, number>()
     for (const reports of places)
-      for (const id of new Set(reports.flatMap(({ unreliable }) => unreliable)))
-        counts.set(id, (counts.get(id) ?? 0) + 1)
+      for (const id of new Set(reports.flatMap(listVerdicts))) counts.set(id, (counts.get(id) ?? 0) + 1)
     const voting = (position: number): number =>
       places.filter((reports) => reports.some(({ states }) => states[position] !== TargetState.none)).length
     return new Set(
@@ -85,11 +102,25 @@ export class ScoreVotes {
     return maxOf([0, ...this.#index.endpoints[row]!.counting.map((position) => this.#count(position).percent)])
   }
 
+  /** By vantage: the share of these targets whose regular probe of this interval has failed. */
+  failingShares(positions: readonly number[]): ReadonlyMap<string, number> {
+    const { ids } = this.#index.list
+    const shares = this.#reports.flatMap(({ vantage, states, counted }) => {
+      const probed = positions.filter((one) => states[one] !== TargetState.none)
+      const hasFailed = (one: number): boolean =>
+        states[one] === TargetState.up ? isAmong(counted?.failed, ids[one]!) : !isAmong(counted?.passed, ids[one]!)
+      return probed.length === 0 ? [] : [[vantage, probed.filter(hasFailed).length / probed.length] as const]
+    })
+    return new Map(shares)
+  }
+
   #count(position: number): Vote {
     if (this.#index.targets[position]!.check.type === 'push') return CLEAN
     const known = this.#counted.get(position)
     if (known !== undefined) return known
-    this.#byVantage ??= [...groupBy(this.#reports, ({ vantage }) => vantage).values()].map((all) => all.map(readerOf))
+    this.#byVantage ??= [...groupBy(this.#reports, ({ vantage }) => vantage).values()].map((all) =>
+      all.map((report) => readerOf(report, this.#index.list.ids, this.#verdicts === 'early')),
+    )
     const vantages = this.#byVantage.map((readers) => readers.flatMap((read) => read(position)))
     const vote = majorityOf(vantages.filter((votes) => votes.length > 0).map(majorityOf))
     this.#counted.set(position, vote)
@@ -108,14 +139,31 @@ const RANKED: Readonly<Record<Grade, TargetState>> = {
   unreliable: TargetState.down,
 }
 
+function listVerdicts({ unreliable, early = {} }: ScoreReport): readonly string[] {
+  return [...unreliable, ...Object.keys(early).filter((id) => early[id]! > 0)]
+}
+
+function isAmong(ids: readonly string[] | undefined, id: string): boolean {
+  if (ids === undefined) return false
+  if (!SETS.has(ids)) SETS.set(ids, new Set(ids))
+  return SETS.get(ids)!.has(id)
+}
+
+/** A list may have thousands of ids, and hundreds of pools ask. */
+const SETS = new WeakMap<readonly string[], ReadonlySet<string>>()
+
 /** A process abstains if it has no state for a target. */
-function readerOf({ states, details }: ScoreReport): (position: number) => readonly Vote[] {
+function readerOf(
+  { states, details, early }: ScoreReport,
+  ids: readonly string[],
+  countsEarly: boolean,
+): (position: number) => readonly Vote[] {
   const detailAt = details()
   return (position) => {
     if (states[position] === TargetState.none) return []
-    const detail = detailAt(position)
-    if (detail === undefined) return [{ grade: 'open', percent: 0 }]
-    const percent = detail.failedPercent
+    const [detail, quick] = [detailAt(position), early?.[ids[position]!]]
+    if (detail === undefined && quick === undefined) return [{ grade: 'open', percent: 0 }]
+    const percent = quick === undefined ? detail?.failedPercent : detail?.failedPercent || (countsEarly ? quick : 0)
     return [percent === undefined ? CLEAN : { grade: percent > 0 ? 'unreliable' : 'reliable', percent }]
   }
 }

@@ -20,6 +20,7 @@ import {
   RAMP_SHIFT,
   type RampStep,
   REJOINED,
+  SHARING,
   STABILITY_MAX,
   STALE,
   STEPPING_DOWN,
@@ -47,8 +48,10 @@ export interface CellSource {
   readonly awaitsSuccessorUntil?: number | undefined
   /** When its pool is over its last failure, in milliseconds of LivedClock. */
   readonly poolSettlesAt: () => number
-  /** Until when its pool is avoided as unreliable, in milliseconds of LivedClock. That ranks and ends as flapping does. */
+  /** Until when it or its pool is avoided as unreliable, in milliseconds of LivedClock. That ranks and ends as flapping does. */
   readonly avoidedUntil?: number
+  /** Its pool shares the clients of others, so it has no ramp, and the pool's falls keep no client away (C11). */
+  readonly isSharing?: boolean
   /** Seconds before checks can change the result. */
   readonly stability: number
   readonly override: Override | undefined
@@ -70,7 +73,7 @@ export interface EndpointCell {
 /** Computes the verdict that steering uses, with its flags. */
 export function endpointCell(source: CellSource): EndpointCell {
   const { state, memory, isCut, isSeenUp, isUnconfirmed, stability, override, rampMs, isNewcomer, now } = source
-  const { avoidedUntil = LONG_AGO } = source
+  const { avoidedUntil = LONG_AGO, isSharing = false } = source
   const isByState = isCut && state !== TargetState.none
   if (isByState ? source.isPassive : memory.passive === 'now') return passiveCell(source)
   const known = verdictOfState(isByState ? state : memory.verdict)
@@ -81,10 +84,10 @@ export function endpointCell(source: CellSource): EndpointCell {
   const flaps = now < flapsUntil
   const returnsAt = Math.max(returnedAt(memory), avoidedUntil)
   const isFirstUp = isNewcomer && memory.verdict === TargetState.up && returnsAt === LONG_AGO
-  const ramp = isUp && !flaps ? rampAt(now - (isFirstUp ? memory.turnedAt : returnsAt), rampMs) : NO_RAMP
+  const ramp = isUp && !flaps && !isSharing ? rampAt(now - (isFirstUp ? memory.turnedAt : returnsAt), rampMs) : NO_RAMP
   const isAvoided = isUp && (flaps || (ramp !== NO_RAMP && !isFirstUp))
   const rejoinsInMs = isAvoided
-    ? Math.max(source.poolSettlesAt(), avoidedUntil + rampLengthMs(rampMs)) - now
+    ? Math.max(isSharing ? LONG_AGO : source.poolSettlesAt(), avoidedUntil + rampLengthMs(rampMs)) - now
     : Number.POSITIVE_INFINITY
   const flags =
     (flaps ? FLAPPING : 0) |
@@ -93,6 +96,7 @@ export function endpointCell(source: CellSource): EndpointCell {
     (result === Verdict.down && isSeenUp ? DISPUTED : 0) |
     (!isUp && source.isAbsent ? ABSENT : 0) |
     (isFirstUp && ramp !== NO_RAMP ? WARMING : 0) |
+    (isUp && isSharing ? SHARING : 0) |
     (ramp.step << RAMP_SHIFT)
   const endsInMs = flaps ? flapsUntil - now : ramp.endsInMs
   const changesInMs = rejoinsInMs > 0 ? Math.min(endsInMs, rejoinsInMs) : endsInMs

@@ -196,7 +196,7 @@ export function createReporter(fleet: Fleet): (endpoint: IndexedEndpoint) => End
 function explainUnreliable({ verdicts, endpointIndex }: Fleet, { id, index }: IndexedEndpoint): string | undefined {
   const own = verdicts.unreliable.endpoints.get(id)
   if (own !== undefined) return `unreliable: ${describeFailures(own)}`
-  const ofPool = verdicts.unreliable.avoidedFor(endpointIndex.configuration.endpoints[index]!.endpoint)
+  const ofPool = verdicts.unreliable.avoidedFor(endpointIndex.configuration.endpoints[index]!.endpoint, 'early')
   return ofPool === undefined ? undefined : `its pool is unreliable: ${describeFailures(ofPool)}`
 }
 

@@ -109,6 +109,7 @@ export class Verdicts {
         configured,
         memories.some(({ verdict }) => verdict === TargetState.down),
       )
+      this.unreliable.noteChange(configured.endpoint, was, cells[index]!)
       const change = findChange(endpoint, was, cells[index]!)
       if (change !== undefined) changes.push(change)
     }
@@ -118,8 +119,11 @@ export class Verdicts {
     for (const { index } of lacksContact(situation.contact) ? [] : this.pools.step(endpointIndex, situation.now)) {
       if (this.#dueAt[index] !== NEVER) write(endpointIndex.endpoints[index]!)
     }
-    for (const { index } of this.unreliable.look(endpointIndex, situation, (id) => this.#held.has(id)))
+    for (const { index } of this.unreliable.look(endpointIndex, situation, (id) => this.#held.has(id))) {
       write(endpointIndex.endpoints[index]!)
+      // Incidents follow the epochs, and a confirmation changes no cell.
+      for (const service of endpointIndex.configuration.endpoints[index]!.servedBy) moved.add(service)
+    }
     watchPlannedChanges(endpointIndex, situation.timeMs, moved)
     this.#before = { ...situation, scores: undefined }
     return isFirst ? [] : changes

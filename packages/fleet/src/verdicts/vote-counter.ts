@@ -3,6 +3,7 @@ import {
   type CountedProbes,
   countVotes,
   type DetailLookup,
+  type EarlyScores,
   type EndpointMemory,
   isAlive,
   isUpState,
@@ -32,6 +33,7 @@ export interface Voter extends MarkedVote {
   /** Its states before the `vantages` of checks were applied. */
   readonly reported: Uint8Array
   readonly counted: CountedProbes | undefined
+  readonly early: EarlyScores | undefined
   /** The ids of the targets that it finds unreliable. */
   readonly unreliable: () => readonly string[]
 }
@@ -41,7 +43,8 @@ export interface FleetVotes extends CountedVotes {
   readonly passive: ReadonlySet<string>
 }
 
-type Connected = Pick<Voter, 'key' | 'vantage' | 'name' | 'states' | 'passive'> & Pick<Peer, 'counted'>
+type Connected = Pick<Voter, 'key' | 'vantage' | 'name' | 'states' | 'passive'> &
+  Partial<Pick<Peer, 'counted' | 'body'>>
 
 interface FleetState {
   readonly endpointIndex: EndpointIndex
@@ -84,7 +87,7 @@ export class VoteCounter {
     { endpointIndex, pushes, verdicts, contact }: FleetState,
     peers: readonly Peer[],
     now: number,
-  ): Pick<Situation, 'states' | 'passive' | 'seenUp' | 'hasFailed' | 'failureOf' | 'scores'> {
+  ): Pick<Situation, 'states' | 'passive' | 'seenUp' | 'hasFailed' | 'failureOf' | 'scores' | 'hasEarlyVerdicts'> {
     const { list, table, targets } = endpointIndex
     this.#peers = peers
     this.#returning.see(peers, endpointIndex, now, contact)
@@ -119,6 +122,7 @@ export class VoteCounter {
         detailOf(position)?.hasFailed === true &&
         mayVote(this.#self.vantage, targets[position]!.check),
       failureOf: this.#findFailures(voters, targets, global, detailOf),
+      hasEarlyVerdicts: voters.some(({ early = {} }) => Object.values(early).some((percent) => percent > 0)),
       scores: () => {
         // A server behind a bad link loses its peers, and finds all other sites unreliable.
         const hasEvidence = contact.phase === 'connected' && hearsMost({ ...this.#self, peers })
@@ -127,9 +131,9 @@ export class VoteCounter {
     }
   }
 
-  #scoresOf({ key, vantage, states, unreliable }: Voter, own: DetailLookup): ScoreReport {
+  #scoresOf({ key, vantage, states, unreliable, early, counted }: Voter, own: DetailLookup): ScoreReport {
     const details = (): DetailLookup => (key === undefined ? own : this.#reader.details(key))
-    return { vantage, states, details, unreliable: unreliable() }
+    return { vantage, states, details, unreliable: unreliable(), early, counted }
   }
 
   /**
@@ -172,9 +176,10 @@ export class VoteCounter {
     return this.#connected(endpointIndex, contact).map((one) => {
       const { key, vantage, name, states: reported, passive } = one
       const counted = key === undefined ? this.#prober.counted?.() : one.counted
+      const early = key === undefined ? this.#prober.early?.() : one.body?.early
       const unreliable = (): readonly string[] =>
         key === undefined ? this.#prober.unreliable() : this.#reader.unreliable(key)
-      return { key, vantage, name, states: this.#named.votesOf(one), reported, passive, counted, unreliable }
+      return { key, vantage, name, states: this.#named.votesOf(one), reported, passive, counted, early, unreliable }
     })
   }
 

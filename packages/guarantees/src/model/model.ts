@@ -45,7 +45,7 @@ export const MODEL: readonly Row[] = [
     // An endpoint that is up beats every one that is not, whatever their past.
     treatment: 'modelled',
     keys: { 'services.*': 'on_all_down' },
-    state: { cell: 'DISPUTED STALE ABSENT FLAPPING REJOINED' },
+    state: { cell: 'DISPUTED STALE ABSENT FLAPPING REJOINED SHARING' },
   },
   {
     // A server proves again with the overrides in force, and counts each in full.
@@ -183,7 +183,7 @@ export const MODEL: readonly Row[] = [
         'type port version path host method headers body auth redirects expect tls send send_hex expect_text expect_hex ' +
         'expect_matches proxy_protocol transport qname qtype recursion_desired service user password must_not_exist ' +
         'database command env ttl interval timeout jitter rise fall down_after keep_connection tolerant initial_delay fast_interval ' +
-        'when_unreliable max_concurrent max_rate source_address degraded_when degraded_when.slower_than degraded_when.status',
+        'when_unreliable quick_samples max_concurrent max_rate source_address degraded_when degraded_when.slower_than degraded_when.status',
       check_defaults: 'interval timeout jitter rise fall down_after fast_interval keep_connection when_unreliable',
       'checks.*.auth': 'user password token',
       'checks.*.expect':

@@ -3,7 +3,8 @@ import { addCompanyRoutine } from '../subjects/alarm/company.ts'
 import { addInitService, GRAY_KEYS, grayStep, initFleet } from '../subjects/gray/init-fleet.ts'
 import { type GrayFailure, printGrayFailure } from '../world/gray-failure.ts'
 import { playForPages, printSpread, watchMoves } from './moves.ts'
-import { overloadFigures } from './overload.ts'
+import { noiseFigures } from './noise.ts'
+import { OVERLOAD_FIGURES } from './overload.ts'
 import { SHARE_FIGURES } from './shares.ts'
 
 type Figures = (seed: number, forMs: number) => AsyncGenerator<string>
@@ -11,10 +12,12 @@ type Figures = (seed: number, forMs: number) => AsyncGenerator<string>
 /** What clients go through when sites half work, under the check of `init`. Each gives lines of text. */
 export const GRAY_FIGURES: Readonly<Record<string, Figures>> = {
   errors: leavingFigures('errors', [0.5, 0.2], 20),
-  loss: leavingFigures('loss', [0.4, 0.25, 0.1], 5),
+  loss: leavingFigures('loss', [0.4, 0.25, 0.1], 20),
   link: stayingFigures({ effect: 'loss', share: 0.4, from: 'sin' }, 2),
   everywhere: stayingFigures({ effect: 'errors', share: 0.2 }, 4),
-  overload: overloadFigures,
+  bursts: burstFigures,
+  noise: noiseFigures,
+  ...OVERLOAD_FIGURES,
   company: companyFigures,
   ...SHARE_FIGURES,
 }
@@ -74,6 +77,30 @@ function stayingFigures(failure: GrayFailure, count: number): Figures {
     yield `${printGrayFailure(failure)} at all sites, ${count} services: ${pages.length} pages; moves of a service, summed over the clients of three sites: ${spread}`
   }
 }
+
+/** Each burst has a fleet of its own, because the pools of a site would share one page. */
+async function* burstFigures(seed: number): AsyncGenerator<string> {
+  for (const [share, forMs] of BURSTS) {
+    let [moved, pages] = [0, 0]
+    for (let i = 0; i < BURST_COUNT; i++) {
+      const history = initFleet(seed * BURST_COUNT + i, AFTER_BURST_MS)
+      const { name, pools } = addInitService(history, { sizes: [1, 1] })
+      history.steps.push(grayStep(pools[0]!, { effect: 'errors', share }, WARM_MS + 250 * i, forMs))
+      const moves = watchMoves(history, name, 'ams')
+      pages += (await playForPages(history)).length
+      moved += Number(moves.length > 0)
+    }
+    yield `${BURST_COUNT} bursts of ${100 * share} % errors for ${forMs / 1000} s: ${moved} move the clients, ${pages} pages`
+  }
+}
+
+const BURSTS = [
+  [1, 1000],
+  [0.5, 5000],
+  [0.5, 10_000],
+] as const
+const BURST_COUNT = 20
+const AFTER_BURST_MS = 90_000
 
 /** The services of examples/company keep their types of check, and get the timing and the keys of `init`. */
 async function* companyFigures(seed: number, forMs: number): AsyncGenerator<string> {

@@ -1,45 +1,41 @@
-import { type History, WARM_MS } from '../history.ts'
-import { addInitService, type InitKeys, type InitService, initFleet } from '../subjects/gray/init-fleet.ts'
-import { type GrayFailure, printGrayFailure } from '../world/gray-failure.ts'
-import { ask } from '../world/user.ts'
-import { playForPages, watchMoves } from './moves.ts'
+import { WARM_MS } from '../history.ts'
+import { SURGE_AT } from '../subjects/gray/crowd.ts'
+import { type InitKeys, initFleet } from '../subjects/gray/init-fleet.ts'
+import { addSurge, COINCIDENCES, fire, type Scene, SURGES } from '../subjects/gray/surges.ts'
+import { playForPages } from './moves.ts'
 
-/** The clients at the first site are too many for any pool. Their load follows the answers after LAG_MS, as through caches. */
-function addCrowd({ judges }: History, { name, pools }: InitService, failure: GrayFailure): void {
-  let answered: string | undefined
-  judges.push((world) => {
-    const { timeline, network, servers } = world
-    if (timeline.now < WARM_MS) return
-    const { addresses } = ask(world, servers[0]!, name)!
-    if (addresses.join() === answered) return
-    answered = addresses.join()
-    timeline.after(LAG_MS, () => {
-      for (const address of pools.flat()) network.grayFailures.delete(address)
-      for (const address of addresses) network.grayFailures.set(address, failure)
-    })
-  })
+type Row = readonly [title: string, scene: Scene, keys?: InitKeys]
+type Figures = (seed: number, forMs: number) => AsyncGenerator<string>
+
+/** The share of requests that fail while pools fail by their load. The rows of a figure are services of one fleet. */
+export const OVERLOAD_FIGURES: Readonly<Record<string, Figures>> = {
+  overload: failedShares(Object.entries(SURGES)),
+  tiers: failedShares(
+    Object.entries(SURGES).map(([title, scene]) => [
+      `${title}, failover`,
+      { ...scene, demand: [1.4] },
+      { policy: 'failover' },
+    ]),
+  ),
+  fire: failedShares(
+    [1.5, 1.7].flatMap((capacity): Row[] => [
+      [`a fire at ${capacity} times the usual load`, fire(capacity)],
+      ['  the same without "avoid"', fire(capacity), { check: { when_unreliable: 'note' } }],
+    ]),
+  ),
+  coincidences: failedShares(Object.entries(COINCIDENCES)),
 }
 
-const OVERLOADS: readonly GrayFailure[] = [
-  { effect: 'silence', share: 1 },
-  { effect: 'timeouts', share: 1 },
-  { effect: 'errors', share: 0.5 },
-  { effect: 'errors', share: 0.2 },
-]
-const POLICIES: readonly InitKeys[] = [{ policy: 'failover', sizes: [1, 1] }, { policy: 'nearest' }]
-/** Half of the default TTL. */
-const LAG_MS = 15_000
-
-/** Counts the moves of a crowd that overloads whichever pool it gets. Each combination is a service of one fleet. */
-export async function* overloadFigures(seed: number, forMs: number): AsyncGenerator<string> {
-  const history = initFleet(seed, forMs)
-  const rows = OVERLOADS.flatMap((failure) =>
-    POLICIES.map((keys) => {
-      const service = addInitService(history, keys)
-      addCrowd(history, service, failure)
-      return { title: `${printGrayFailure(failure)}, ${keys.policy}`, moves: watchMoves(history, service.name, 'ams') }
-    }),
-  )
-  await playForPages(history)
-  for (const { title, moves } of rows) yield `overload with ${title}: ${moves.length} moves`
+function failedShares(rows: readonly Row[]): Figures {
+  return async function* (seed, forMs) {
+    const history = initFleet(seed, SURGE_AT - WARM_MS + forMs)
+    const crowds = rows.map(([, scene, keys]) => addSurge(history, scene, keys).crowd)
+    await playForPages(history)
+    const percent = (share: number): string => `${(100 * share).toFixed(1)} %`
+    for (const [i, crowd] of crowds.entries()) {
+      const starts = Array.from({ length: forMs / 10_000 - 5 }, (_, step) => step * 10_000)
+      const worst = Math.max(...starts.map((from) => crowd.failedShare(from, from + 60_000)))
+      yield `${rows[i]![0]}: ${percent(crowd.failedShare())} of the requests fail, ${percent(worst)} in the worst minute`
+    }
+  }
 }

@@ -4,6 +4,7 @@ import { failover } from './failover.ts'
 import { areaOf, geo } from './geo.ts'
 import { latency } from './latency.ts'
 import { nearest } from './nearest.ts'
+import { shareClients } from './share-clients.ts'
 import type { Circumstances, StepRule, Tier } from './tier.ts'
 
 /** All pools in order of preference, how answers are drawn, and whether another client could get another order. */
@@ -57,7 +58,15 @@ export function splitTiers(policy: readonly Step[], pools: readonly PoolState[],
     if (area.steps !== undefined) queue.splice(0, queue.length, ...area.steps)
   }
   const readsVerdicts = steps.some(({ kind }) => kind === 'latency')
-  return { tiers, dependsOnClient, steps, draw, trickle, readsVerdicts, areas }
+  return {
+    tiers: shareClients(tiers, steps, circumstances),
+    dependsOnClient,
+    steps,
+    draw,
+    trickle,
+    readsVerdicts,
+    areas,
+  }
 }
 
 function isDraw(step: Step): step is Extract<Step, { kind: DrawKind }> {

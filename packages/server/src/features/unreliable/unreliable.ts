@@ -3,6 +3,7 @@ import {
   type Fleet,
   type FoundNote,
   type FoundProblem,
+  type Overload,
   poolOf,
   type UnreliablePool,
 } from '@windrose/fleet'
@@ -10,23 +11,36 @@ import { leafPools } from '@windrose/guarantees'
 import { BEAT_MS } from '@windrose/health'
 import type { Service } from '@windrose/steering'
 import { groupBy } from '@windrose/system'
+import { printList } from '@windrose/text'
 import type { Metric } from '../../core/metrics/metric.ts'
 import type { Server } from '../../core/server.ts'
 
-/** Tells people of pools and endpoints that fail a steady share of their probes (C8). The package `fleet` finds them. */
+/** Tells people of pools and endpoints that fail a steady share of their probes (C8, C11). The package `fleet` finds them. */
 export function startUnreliable({ fleet, host, notes, metrics }: Server): void {
-  const report = (): void => fleet.problems.set('pool_unreliable', listPools(fleet).flatMap(problemOf))
+  const report = (): void => fleet.problems.set('pool_unreliable', listProblems(fleet))
   report()
   host.clock.every(BEAT_MS, report)
-  notes.add('unreliable', () => listNotes(fleet))
+  const { unreliable } = fleet.verdicts
+  notes.add('unreliable', () => toNotes(describeUnreliable(fleet)))
+  notes.add(
+    'endpoint_unreliable',
+    () => toNotes(describeEndpoints(fleet, true)),
+    () => toNotes(describeEndpoints(fleet, true, unreliable.confirmed)),
+  )
+  notes.add('clients_shared', () => toNotes(describeOverloads(unreliable.overloads)))
   metrics.add(UNRELIABLE_METRICS, fleet)
 }
 
-/** One sentence for each pool of a service that is unreliable, or has an endpoint that is. */
+/** One sentence for each pool of a service that is unreliable, has an endpoint that is, or was overloaded. */
 export function explainUnreliable(fleet: Fleet, service: Service): readonly string[] {
   const own = new Set(leafPools(service).flatMap(({ endpoints: [first] }) => (first ? poolOf(first.id) : [])))
   const pools = listPools(fleet).map((pool) => [pool.name, describePool(pool)] as const)
-  return [...new Map([...describeEndpoints(fleet), ...pools])].flatMap(([name, text]) => (own.has(name) ? text : []))
+  const remarks = [
+    ...new Map([...describeEndpoints(fleet, false), ...pools]),
+    ...describeEndpoints(fleet, true),
+    ...describeOverloads(fleet.verdicts.unreliable.overloads),
+  ]
+  return remarks.flatMap(([name, text]) => (own.has(name) ? text : []))
 }
 
 /** The unreliable pools whose clients get other pools, as `service/site`. */
@@ -53,12 +67,16 @@ function listPools({ verdicts, endpointIndex: { configuration } }: Fleet): reado
 }
 
 /** Undefined if they have left, or the check does not ask for that. */
-function whyClientsStay({ reaction, isNeeded, isForcedUp, waitsFor }: UnreliablePool): string | undefined {
+function whyClientsStay(pool: UnreliablePool): string | undefined {
+  const { reaction, isNeeded, isForcedUp, waitsFor, isSharing } = pool
   if (reaction === 'noted') return undefined
   if (isForcedUp) return 'its clients stay, because it is forced up'
-  if (reaction === 'followed') return 'its clients stay, because the failures followed them when they last moved'
+  if (isSharing) return `it shares its clients with other pools; ${ADVICE}`
+  if (reaction === 'followed')
+    return `its clients stay, because the failures followed them when they last moved; ${ADVICE}`
   if (isNeeded) return `${reaction === 'avoided' ? 'some of ' : ''}its clients stay, because they have no reliable pool`
-  return waitsFor && `its clients stay, because probes of ${poolOf(waitsFor[0]!.id)} have failed too`
+  if (waitsFor !== undefined) return `its clients stay, because probes of ${poolOf(waitsFor[0]!.id)} have failed too`
+  return reaction === 'waiting' ? 'its clients stay until regular probes confirm this' : undefined
 }
 
 function isLeft(pool: UnreliablePool): boolean {
@@ -72,34 +90,74 @@ function describePool(pool: NamedPool): string {
   return `pool ${name} is unreliable: ${describeFailures(percent)}${isIpv6Only ? ' over IPv6' : ''}; ${whyClientsStay(pool) ?? effect}`
 }
 
-/** By the name of the pool. */
-function describeEndpoints({ verdicts }: Fleet): ReadonlyMap<string, string> {
-  const byPool = groupBy([...verdicts.unreliable.endpoints], ([id]) => poolOf(id))
+/** By the name of the pool. With `isOut`, those that have left the answers, and otherwise those that have not. */
+function describeEndpoints(
+  { verdicts }: Fleet,
+  isOut: boolean,
+  only?: ReadonlySet<string>,
+): ReadonlyMap<string, string> {
+  const { endpoints, leftOut } = verdicts.unreliable
+  const some = [...endpoints].filter(([id]) => leftOut.has(id) === isOut && only?.has(id) !== false)
   return new Map(
-    [...byPool].map(([name, [first, ...others]]) => {
+    [...groupBy(some, ([id]) => poolOf(id))].map(([name, [first, ...others]]) => {
       const [id, percent] = first!
       const more = others.length === 0 ? '' : ` (and ${others.length} more of this pool)`
-      return [name, `endpoint ${id} is unreliable: ${describeFailures(percent)}${more}`]
+      const effect = isOut ? '; clients get the rest of the pool' : ''
+      return [name, `endpoint ${id} is unreliable: ${describeFailures(percent)}${more}${effect}`]
     }),
   )
 }
 
-/** If the clients have left, the incident of the site pages. */
-function problemOf(pool: NamedPool): readonly FoundProblem[] {
-  if (pool.reaction === 'noted') return []
-  const [isSymptom, { service }] = [isLeft(pool), labelsOf(pool.name)]
-  const level = isSymptom ? 'warn' : 'error'
+/** By the name of the pool that was overloaded. */
+function describeOverloads(overloads: readonly Overload[]): ReadonlyMap<string, string> {
+  return new Map(
+    overloads.map(({ taker, left, pools }) => [
+      taker,
+      `pool ${taker} failed when it got the clients of ${left}, so ${printList(pools)} share their clients; ${ADVICE}`,
+    ]),
+  )
+}
+
+const ADVICE = 'if this is overload, set "capacity" for the sites'
+
+/** A pool may recover as soon as it shares, and people must hear of the overload all the same. */
+function listProblems(fleet: Fleet): readonly FoundProblem[] {
+  const now = fleet.clock.now()
+  const fresh = fleet.verdicts.unreliable.overloads.filter(
+    ({ isFollowed, since }) => isFollowed && now - since < PAGE_MS,
+  )
+  const shared = describeOverloads(fresh)
+  const told = new Set(fresh.flatMap(({ pools }) => pools))
   return [
-    { level, subject: pool.name, service, about: { services: [service] }, isSymptom, message: describePool(pool) },
+    ...[...shared].map(([name, message]) => ({ ...aboutPool(name, message), level: 'warn' as const })),
+    ...listPools(fleet).flatMap((pool) => (told.has(pool.name) ? [] : problemOf(pool))),
   ]
 }
 
-function listNotes(fleet: Fleet): readonly FoundNote[] {
-  const messages = new Map(describeEndpoints(fleet))
+const PAGE_MS = 300_000
+
+/** If the clients have left, the incident of the site pages. */
+function problemOf(pool: NamedPool): readonly FoundProblem[] {
+  if (pool.reaction === 'noted' || pool.isEarly) return []
+  const isSymptom = isLeft(pool)
+  return [{ ...aboutPool(pool.name, describePool(pool)), level: isSymptom ? 'warn' : 'error', isSymptom }]
+}
+
+function aboutPool(subject: string, message: string): Pick<FoundProblem, 'subject' | 'service' | 'about' | 'message'> {
+  const { service } = labelsOf(subject)
+  return { subject, service, about: { services: [service] }, message }
+}
+
+function describeUnreliable(fleet: Fleet): ReadonlyMap<string, string> {
+  const messages = new Map(describeEndpoints(fleet, false))
   for (const pool of listPools(fleet)) {
-    if (isLeft(pool)) messages.delete(pool.name)
+    if (isLeft(pool) && !pool.isEarly) messages.delete(pool.name)
     else messages.set(pool.name, describePool(pool))
   }
+  return messages
+}
+
+function toNotes(messages: ReadonlyMap<string, string>): readonly FoundNote[] {
   return [...messages].map(([name, message]) => ({
     subject: name,
     about: { services: [labelsOf(name).service] },
@@ -117,6 +175,9 @@ const UNRELIABLE_METRICS: readonly Metric<Fleet>[] = [
     name: 'windrose_pool_unreliable_ratio',
     type: 'gauge',
     help: 'Fraction of failed probes of an unreliable pool. Other pools have no sample.',
-    collect: (fleet) => listPools(fleet).map(({ name, percent }) => ({ labels: labelsOf(name), value: percent / 100 })),
+    collect: (fleet) =>
+      listPools(fleet).flatMap(({ name, percent, isEarly }) =>
+        isEarly ? [] : { labels: labelsOf(name), value: percent / 100 },
+      ),
   },
 ]

@@ -5,9 +5,13 @@ import type { GrayFailure } from '../../world/gray-failure.ts'
 import { spellStep } from '../clients/routine.ts'
 import { crashStep } from '../health/steps.ts'
 import { SETTLE_ALL_MS } from '../health/truth.ts'
+import { SURGE_AT } from './crowd.ts'
 import { addInitService, grayStep, type InitKeys, initFleet } from './init-fleet.ts'
+import { judgeBurst } from './judge-burst.ts'
+import { judgeApart, judgeSharing, SHARED_MS, WINDOW_MS } from './judge-overload.ts'
 import { type GrayService, UnreliableJudge } from './judge-unreliable.ts'
 import { judgeVantages } from './judge-vantages.ts'
+import { addSurge, COINCIDENCES, fire, type Scene, SURGES } from './surges.ts'
 
 /** What can happen to a service, by name. Each lasts for `forMs`. */
 const PLOTS: Readonly<
@@ -90,6 +94,35 @@ const FAILURES: readonly GrayFailure[] = [
   { effect: 'silence', share: 0.4 },
   { effect: 'loss', share: 0.4 },
 ]
+
+/** C8: two services fail most of their requests for ten seconds. The second has `failback: manual`. */
+export function burstHistory(seed: number): History {
+  const history = initFleet(seed, 60_000)
+  for (const isManual of [false, true]) {
+    const policy = [{ failover: { failback: isManual ? 'manual' : 'auto' } }]
+    const service = addInitService(history, { policy, sizes: [1, 1] })
+    history.steps.push(grayStep(service.pools[0]!, { effect: 'errors', share: 0.6 }, WARM_MS, 10_000))
+    history.judges.push((world) => judgeBurst(world, service, isManual))
+  }
+  return { ...history, endMs: WARM_MS + history.busyMs }
+}
+
+/** C11: one crowd that its pools can share, and two that they must not. */
+export function overloadHistory(seed: number, chosen?: Scene): History {
+  const draw = new Draw(seed)
+  const scene = chosen ?? draw.pick<Scene>([...Object.values(SURGES), fire(1.7)])
+  const history = initFleet(seed, 0)
+  const shared = addSurge(history, scene)
+  const tiers = addSurge(history, draw.pick([SURGES['2 sites shed']!, SURGES['2 sites collapse']!]), {
+    policy: 'failover',
+  })
+  const spare = addSurge(history, COINCIDENCES['the spare fails 50 %, then the first site 15 %']!)
+  history.judges.push((world) => {
+    judgeSharing(world, shared, scene.faults !== undefined)
+    for (const service of [tiers, spare]) judgeApart(world, service)
+  })
+  return { ...history, endMs: SURGE_AT + SHARED_MS + WINDOW_MS }
+}
 
 /** C9: three services behind firewalls. Their checks name no vantages, all, and `some`. */
 export function behindFirewalls(seed: number, firewalls: readonly Fault[], some: readonly string[]): History {

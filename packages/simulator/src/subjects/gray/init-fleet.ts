@@ -24,7 +24,7 @@ export interface InitService {
 
 /** What differs from `nearest`, with one endpoint at each site. */
 export interface InitKeys {
-  readonly policy?: 'nearest' | 'failover'
+  readonly policy?: 'nearest' | 'failover' | readonly object[]
   /** The number of endpoints at the first sites. */
   readonly sizes?: readonly number[]
   readonly check?: object

@@ -28,8 +28,8 @@ export class UnreliableJudge {
   readonly #service: GrayService
   /** By pool. */
   readonly #stretches: (Stretch | undefined)[]
-  /** Most vantages have seen one of its machines fail by chance. */
-  #hasBadMachine = false
+  /** By address: the same for each machine. */
+  readonly #machines = new Map<string, Stretch>()
 
   constructor(service: GrayService) {
     this.#service = service
@@ -58,13 +58,14 @@ export class UnreliableJudge {
     const witnessesOf = (address: string) => layout.servers.filter((one) => network.grayFailureFor(one, address))
     for (const [i, addresses] of pools.entries()) {
       const failing = addresses.filter((address) => isMost(witnessesOf(address), layout.servers))
-      this.#hasBadMachine ||= failing.length > 0
-      if (!isMost(failing, addresses)) continue
-      const { effect, share } = network.grayFailures.get(failing[0]!)!
-      // TCP repairs most losses in time.
-      const probes = FAILURES / (effect === 'loss' ? share ** 2 : share)
-      const stretch = this.#stretches[i] ?? { from: now, knownAt: now + probes * intervalMs + HEARD_MS }
-      this.#stretches[i] = { ...stretch, to: now }
+      for (const address of failing) {
+        const { effect, share } = network.grayFailures.get(address)!
+        // TCP repairs most losses in time.
+        const probes = FAILURES / (effect === 'loss' ? share ** 2 : share)
+        const stretch = this.#machines.get(address) ?? { from: now, knownAt: now + probes * intervalMs + HEARD_MS }
+        this.#machines.set(address, { ...stretch, to: now })
+      }
+      if (isMost(failing, addresses)) this.#stretches[i] = this.#machines.get(failing[0]!)
     }
   }
 
@@ -90,6 +91,9 @@ export class UnreliableJudge {
       pools[0]!.some((one) => world.calledDown.has(`${name}/${world.layout.sites[0]}/${one}`))
     const mustStay = (line: Line, why: string): void =>
       world.rule(line, isAway && mayFlap ? 'EC3' : brokenBy(isAway && `${gives} ${why}`))
+    const bad = addresses.find((one) => this.#machines.get(one)?.to === now && now >= this.#machines.get(one)!.knownAt)
+    if (own === undefined && avoids && this.#machines.size > 0)
+      world.rule('C8 machine', brokenBy(bad && `${gives} ${bad} is unreliable, and its neighbours are clean`))
     if (own === undefined) mustStay('C8 stays', 'its first pool is reliable')
     else if (!avoids) mustStay('C8 stays', 'its check asks only for a note')
     else if (isUnreliable === false) mustStay('C8 returns', 'its first pool has long been repaired')
@@ -126,9 +130,9 @@ export class UnreliableJudge {
     const names = (notice: Notice): boolean => namesService(notice, name)
     const isClean = this.#stretches.every((one) => one === undefined)
     if (isClean || !avoids) {
-      // A9: one bad machine moves nobody, so its users keep failing.
+      // A9: without the key a bad machine stays in the answers, so its users keep failing.
       const isFalse = ({ kind }: Notice): boolean =>
-        kind === 'requests_failing' ? !this.#hasBadMachine : isClean || kind === 'pool_unreliable'
+        kind === 'requests_failing' ? avoids || this.#machines.size === 0 : isClean || kind === 'pool_unreliable'
       const page = noticesOf(world).find((one) => names(one) && isFalse(one))
       world.rule('C8 pages', brokenBy(page && `${name} needs no page, but ${page.from.name} sends "${page.text}"`))
     } else if (this.#isUnreliable(world, PAGED_MS)) {

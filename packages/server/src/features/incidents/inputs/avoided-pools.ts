@@ -72,9 +72,12 @@ export function findAvoided(service: Service, addresses: LastAddresses, reading:
 
 /** A pool that is avoided as unreliable has failed in part. Its score does not tell when the failures began. */
 function withUnreliable(pool: AvoidedPool, endpoints: readonly Endpoint[], { fleet, at }: Reading): AvoidedPool {
-  const percent = endpoints.map((one) => fleet.verdicts.unreliable.avoidedFor(one)).find((one) => one !== undefined)
-  if (percent === undefined) return pool
-  const cause = { reason: describeFailures(percent), awaitsReason: false }
+  const { unreliable } = fleet.verdicts
+  const avoided = endpoints.find((one) => unreliable.avoidedFor(one, 'early') !== undefined)
+  if (avoided === undefined) return pool
+  const cause = { reason: describeFailures(unreliable.avoidedFor(avoided, 'early')!), awaitsReason: false }
+  // It may be a burst, which is worth a record and no page.
+  if (unreliable.avoidedFor(avoided) === undefined) return { ...pool, cause }
   const began = { earliest: null, latest: at }
   return { ...pool, failure: 'partial', isPartial: true, isUnreliable: true, hasDead: true, cause, began }
 }

@@ -1,0 +1,40 @@
+import { brokenBy } from '../../ruling.ts'
+import { ask } from '../../world/user.ts'
+import type { World } from '../../world/world.ts'
+import { namesService, noticesOf } from '../notices/notice.ts'
+import { type Crowd, SURGE_AT } from './crowd.ts'
+import type { InitService } from './init-fleet.ts'
+
+/** C11, for a crowd that its pools can serve together. The judge knows what fails for the users, and nothing of scores. */
+export function judgeSharing(
+  world: World,
+  { name, crowd }: InitService & { readonly crowd: Crowd },
+  isFire: boolean,
+): void {
+  const sinceMs = world.timeline.now - SURGE_AT
+  if (sinceMs < SHARED_MS + WINDOW_MS || sinceMs % 10_000 !== 0) return
+  const failed = crowd.failedShare(sinceMs - WINDOW_MS)
+  world.rule(
+    'C11',
+    brokenBy(failed > FAILED_MAX && `${Math.round(100 * failed)} % of the requests to ${name} still fail`),
+  )
+  // The fire has its own page, and `status` has the advice.
+  if (isFire) return
+  const isAdvised = noticesOf(world).some((one) => namesService(one, name) && one.text.includes('"capacity"'))
+  world.rule('C11 page', brokenBy(!isAdvised && `no page recommends a capacity for ${name}`))
+}
+
+/** C11, for the tiers of `failover`, and for a spare that fails without clients. */
+export function judgeApart(world: World, { name, pools }: InitService): void {
+  for (const server of world.servers) {
+    const { addresses = [] } = ask(world, server, name) ?? {}
+    const isMixed = pools.filter((pool) => pool.some((one) => addresses.includes(one))).length > 1
+    world.rule('C11 apart', brokenBy(isMixed && `${server.name} answers ${name} with [${addresses.join(' ')}]`))
+  }
+}
+
+/** The clients have left their pool, overloaded the next one, and settled. */
+export const SHARED_MS = 150_000
+export const WINDOW_MS = 60_000
+/** Without sharing, at least a sixth fails. */
+const FAILED_MAX = 0.08

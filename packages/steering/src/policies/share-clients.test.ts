@@ -1,0 +1,38 @@
+import { decide } from '../decide.ts'
+import { SHARING } from '../health-table.ts'
+import { fixture, placedAt, probabilities, served } from '../testing/fixtures.ts'
+
+const NEAREST = { kind: 'nearest' }
+const failover = (...tiers) => ({ kind: 'failover', tiers, trickle: 0 })
+const geo = (...areas) => ({ kind: 'geo', table: 0, areas: areas.map((one) => ({ label: '', fence: false, ...one })) })
+
+/** The pools `a`, `b` and `c`, of which those in `sharing` have the mark. */
+function decideFor(steps, sharing, client = placedAt(0, 1, 2), pools = { a: ['U'], b: ['U'], c: ['U'] }) {
+  const { service, health } = fixture(pools, { steps })
+  for (const { endpoints } of service.pools.filter(({ siteName }) => sharing.includes(siteName)))
+    for (const { index } of endpoints) health.cells[index] |= SHARING
+  return decide(service, 'ipv4', client, health)
+}
+
+test.each([
+  ['the marked pools', [NEAREST], 'ac', ['a1', 'c1']],
+  ['a pool that is the only one with the mark', [NEAREST], 'a', ['a1']],
+  ['an unmarked pool that comes first', [NEAREST], 'bc', ['a1']],
+  ['only the first tier of failover', [failover([0], [1], [2])], 'abc', ['a1']],
+  ['only pools of one tier of failover', [failover([0, 2], [1]), NEAREST], 'abc', ['a1', 'c1']],
+  ['pools that are first in some area', [geo({ tiers: [[0], [1], [2]] }, { tiers: [[2]] })], 'abc', ['a1', 'c1']],
+  ['no pool outside their fence', [geo({ tiers: [[0]], fence: true }, { tiers: [[1]] })], 'abc', ['a1']],
+  ['pools that their area does not order', [geo({ tiers: [] }), NEAREST], 'ab', ['a1', 'b1']],
+])('while pools share, clients get %s', (_, steps, sharing, labels) => {
+  expect(served(decideFor(steps, sharing))).toEqual(labels)
+})
+
+test('pools share their clients by weight, and one that is down takes none', () => {
+  const pools = { a: ['U'], b: ['D'], c: ['U w3'] }
+  const decision = decideFor([NEAREST, { kind: 'weighted' }], 'abc', undefined, pools)
+  expect(probabilities(decision, 'first')).toEqual({ a1: 0.25, c1: 0.75 })
+})
+
+test('a pool that flaps shares once it has rejoined', () => {
+  expect(served(decideFor([NEAREST], 'ab', undefined, { a: ['F j'], b: ['U'] }))).toEqual(['a1', 'b1'])
+})

@@ -1,0 +1,42 @@
+import { cellAt, isSharingCell } from '../health-table.ts'
+import type { PoolState } from '../pools/pool-state.ts'
+import type { Step } from '../service.ts'
+import { areaOf } from './geo.ts'
+import type { Circumstances, Tier } from './tier.ts'
+
+/**
+ * Pools that are marked as sharing their clients join the tier of the first one (C11), if they serve at the same time anyway. The
+ * tiers of `failover` never do, and neither does a pool that `geo` lists only as a spare. Fences have dropped their pools already.
+ *
+ * `steps` are those that have made the tiers. Returns the same list if nothing changes.
+ */
+export function shareClients(
+  tiers: readonly Tier[],
+  steps: readonly Step[],
+  circumstances: Circumstances,
+): readonly Tier[] {
+  const { client, health } = circumstances
+  const isSharing = ({ inService: { up } }: PoolState): boolean =>
+    up.length > 0 && isSharingCell(cellAt(health, client.view, up[0]!.index))
+  const at = tiers.findIndex((tier) => tier.some(isSharing))
+  if (at < 0) return tiers
+  const first = tiers[at]!.find(isSharing)!
+  const joins = (state: PoolState): boolean =>
+    isSharing(state) && steps.every((step) => mayServeTogether(step, [first.position, state.position], circumstances))
+  const later = tiers.slice(at + 1)
+  const joining = later.flatMap((tier) => tier.filter(joins))
+  if (joining.length === 0) return tiers
+  const joined = [...tiers[at]!, ...joining].sort((a, b) => a.position - b.position)
+  const rest = later.map((tier) => tier.filter((state) => !joining.includes(state)))
+  return [...tiers.slice(0, at), joined, ...rest.filter(({ length }) => length > 0)]
+}
+
+function mayServeTogether(step: Step, positions: readonly number[], { client }: Circumstances): boolean {
+  const hasAll = (group: readonly number[]): boolean => positions.every((one) => group.includes(one))
+  if (step.kind === 'failover') return step.tiers.some(hasAll)
+  if (step.kind !== 'geo') return true
+  const { tiers } = areaOf(step, client)
+  const areUnlisted = !tiers.some((group) => positions.some((one) => group.includes(one)))
+  const isFirstSomewhere = (position: number): boolean => step.areas.some((area) => area.tiers[0]?.includes(position))
+  return areUnlisted || tiers.some(hasAll) || positions.every(isFirstSomewhere)
+}
