@@ -17,12 +17,12 @@ const RESPONSES = {
 const roles = { [A]: 'primary', [B]: 'replica', [C]: 'replica' }
 let [fleet, agent, server, origins, port, pages] = []
 
-const settings = (path = '/primary', pattern = '"state": "running".*"role": "replica"') => `
+const settings = (path = '/primary', status = 'status: [503], ') => `
 sites: { fra: { country: DE }, iad: { country: US } }
 checks:
   leader:
     { type: http, port: ${port}, path: ${path}, interval: 2s, fast_interval: 200ms, timeout: 1900ms, rise: 2,
-      keep_connection: 1m, passive_when: { status: [503], body_matches: '${pattern}' } }
+      keep_connection: 1m, passive_when: { ${status}body: '"state": "running"' } }
 services: { db: { policy: failover, checks: [leader], ttl: 1s, pools: { fra: [${A}, ${B}], iad: [${C}] } } }
 zones: { gslb.example: { records: zone, steer: { db: db } } }
 `
@@ -48,7 +48,7 @@ beforeAll(async () => {
     zone: ZONE,
     'laptop/zone': ZONE,
     'laptop/new.yaml': settings('/read-write'),
-    'laptop/wrong.yaml': settings('/primary', 'running').replace('status: [503], ', ''),
+    'laptop/wrong.yaml': settings('/primary', ''),
   })
   agent = fleet.startAgent('sin')
 })

@@ -40,7 +40,7 @@ export function describeGroups(
       family,
       area,
       clients,
-      message: `${pinnedTo === undefined ? '' : 'some '}clients of ${clients} ${describeAnswers(state, failing)}`,
+      message: `${pinnedTo === undefined ? '' : 'some '}clients of ${clients} ${describeAnswers(state, failing, reading)}`,
       isFiring: timer.isFiring && wasServed,
       isFailing: timer.state === 'failing',
     }
@@ -63,9 +63,10 @@ export function nameClients(
     .join(' ')
 }
 
-function describeAnswers(state: GroupReading['state'], failing: string): string {
+function describeAnswers(state: GroupReading['state'], failing: string, { arePassive }: ServiceReading): string {
   if (state === 'passing' || state === 'unknown') return 'got failing answers, and their recovery is not confirmed yet'
   if (state === 'removed' || failing === '') return 'get no address'
+  if (arePassive) return `get no active endpoint, only passive ones: ${failing}`
   return `get addresses that fail their probes: ${failing}`
 }
 

@@ -5,6 +5,7 @@ import {
   type DetailLookup,
   evaluateRule,
   hasFamily,
+  hasRoles,
   mayVote,
   TargetState,
   unmarked,
@@ -82,6 +83,13 @@ export class ProbeResults {
     const checks = counting.map((i) => targets[i]!.check).sort((a, b) => a.intervalMs - b.intervalMs)
     const check = checks.find(({ intervalMs }) => stateUpTo(intervalMs) === TargetState.down)
     return { check, wasReached: [...results.values()].includes('fails') }
+  }
+
+  /** Whether some process finds an endpoint passive. Such an endpoint fails like any other, so only texts need this. */
+  isPassive(row: number): boolean {
+    return this.#index.endpoints[row]!.counting.some(
+      (i) => hasRoles(this.#index.targets[i]!.check) && this.#reports.some(({ details }) => details(i)?.isPassive),
+    )
   }
 
   /** How the latest probe of one process counts. */

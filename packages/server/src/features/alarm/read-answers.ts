@@ -36,6 +36,8 @@ export interface ServiceReading {
   readonly failingShare: number
   /** The failing addresses that are in any answer. */
   readonly failing: readonly Endpoint[]
+  /** All of them are passive. */
+  readonly arePassive?: true
   /** It holds until the answers change, or the state of one of their targets. */
   readonly isStable: boolean
 }
@@ -78,7 +80,9 @@ export function readAnswers(service: Service, index: EndpointIndex, results: Pro
     }
   }
   const isStable = unsound.size + failing.size === 0
-  return { groups, failingShare: failed / Math.max(1, total), failing: [...failing], isStable }
+  const arePassive = failing.size > 0 && [...failing].every((endpoint) => results.isPassive(endpoint.index))
+  const failingShare = failed / Math.max(1, total)
+  return { groups, failingShare, failing: [...failing], ...(arePassive && { arePassive }), isStable }
 }
 
 type ResultOf = (endpoint: Endpoint) => ReturnType<ProbeResults['of']>
