@@ -75,8 +75,7 @@ describe('configurations in the documents', () => {
       }
       const checks = SCHEMA.properties.checks.additionalProperties
       const known: string[] = checks.properties.type.enum
-      // The example for https is the one for http.
-      expect([...types, 'http'].sort()).toEqual([...known].sort())
+      expect([...new Set(types)].sort()).toEqual([...known].sort())
     } finally {
       rmSync(folder, { recursive: true })
     }

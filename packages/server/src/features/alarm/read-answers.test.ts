@@ -10,7 +10,11 @@ function read({ service, health }, failing, { classes = [UNPLACED], unknown = []
   for (const pool of service.pools) for (const { index } of pool.endpoints) endpoints[index] = { site: pool.site }
   const index = { configuration: { endpoints }, table: { health, shares }, maps: [{ classes }] }
   const of = (row) => (failing.includes(row) ? { wasReached: true } : unknown.includes(row) ? 'unknown' : 'passes')
-  return readAnswers({ ...service, clientMap: 0 }, index, { of, isSound: (row) => of(row) === 'passes' })
+  return readAnswers({ ...service, clientMap: 0 }, index, {
+    of,
+    isPassive: () => false,
+    isSound: (row) => of(row) === 'passes',
+  })
 }
 
 const FAILOVER = { steps: [{ kind: 'failover', tiers: [[0], [1]], trickle: 0 }], answers: 1 }

@@ -37,7 +37,7 @@ function openWorld(endpoints, results, isRollback = false, overruled = []) {
     pushes: { overlay: (_index, states) => states },
     get votes() {
       const global = Uint8Array.from(fleet.endpointIndex.targets, (_, i) => resultAt(i)?.state ?? TargetState.none)
-      return { global, vantages: new Map() }
+      return { global, vantages: new Map(), passive: new Set() }
     },
     contact: world,
     peers: [],

@@ -9,7 +9,7 @@ test('the beat log has the last forty results of each process, and starts again 
   const states = new Uint8Array(1)
   let list = listTargets(['a'])
   const log = new BeatLog({
-    voters: () => [{ vantage: 'fra', name: 'ns1', key: undefined, states }],
+    voters: () => [{ vantage: 'fra', name: 'ns1', passive: new Set(), key: undefined, states }],
     get endpointIndex() {
       return { list, common: list } as never
     },
@@ -29,7 +29,10 @@ test('the beat log has the last forty results of each process, and starts again 
 
 test('the beat log follows a target of a source that comes and moves', () => {
   const now = { states: Uint8Array.of(TargetState.up), list: { ids: ['b'] }, common: listTargets([]) }
-  const log = new BeatLog({ voters: () => [{ vantage: 'fra', name: 'ns1', states: now.states }], endpointIndex: now })
+  const log = new BeatLog({
+    voters: () => [{ vantage: 'fra', name: 'ns1', passive: new Set(), states: now.states }],
+    endpointIndex: now,
+  })
   log.take()
   Object.assign(now, { states: Uint8Array.of(TargetState.up, TargetState.down), list: { ids: ['b', 'a'] } })
   log.take()
@@ -45,7 +48,7 @@ test.each([
   ['nothing of another target', { counted: { failed: ['b'] } }, '+++'],
 ])('between two good moments, the beat log shows %s', (_, failure, bars) => {
   const list = listTargets(['a'])
-  const healthy = { vantage: 'fra', name: 'ns1', states: Uint8Array.of(TargetState.up) }
+  const healthy = { vantage: 'fra', name: 'ns1', passive: new Set(), states: Uint8Array.of(TargetState.up) }
   let voter = healthy
   const log = new BeatLog({ voters: () => [voter, { ...healthy, name: 'ns2' }], endpointIndex: { list, common: list } })
   for (const between of [{}, failure, {}]) {
