@@ -66,6 +66,7 @@ const FAULTS: Readonly<Record<string, readonly [alert: string, metrics: Series]>
   'one store': ['WindroseStoreDown', { 'windrose_store_up{store="redis.fra"}': ALWAYS(0) }],
   'a share of the requests to a site, as with packet loss': ['WindrosePoolsUnreliable', problem('pool_unreliable')],
   'a share of the requests to some machines of a pool': ['WindroseRequestsFailing', problem('requests_failing')],
+  'a site under too many users': ['WindrosePoolsUnreliable', problem('pool_unreliable')],
   'all stores': ['WindroseProblem', problem('stores_lost')],
   'a store takes seconds for each command': ['WindroseProblem', problem('witness_lost')],
   'the host names of the stores do not resolve': [
