@@ -19,3 +19,20 @@ test('an unreliable target keeps its share until it is clean, however long it ha
   expect(scoreOf(sick + '.'.repeat(PROBES_TO_CLEAN - 1))).toMatchObject({ isUnreliable: true, percent: 51 })
   expect(scoreOf(sick + '.'.repeat(PROBES_TO_CLEAN))).toBeUndefined()
 })
+
+const add = (score, results, pace) =>
+  [...results].reduce((one, result) => addToScore(one, SAMPLES[result], pace), score)
+
+test('quick samples give only an early verdict, and then count no more', () => {
+  const early = add(scoreOf('x'), 'x.x.x', 'quick')
+  expect(early).toMatchObject({ isUnreliable: false, earlyPercent: 61 })
+  expect(add(early, 'xxxxxxxx', 'quick')).toBe(early)
+})
+
+test.each([
+  ['confirm it', 'x.x', true],
+  ['leave it open', 'x...x', false],
+  ['end it', '.'.repeat(15), undefined],
+])('regular samples after an early verdict can %s', (_, results, isUnreliable) => {
+  expect(add(add(scoreOf('x'), 'x.x.x', 'quick'), results, 'regular')?.isUnreliable).toBe(isUnreliable)
+})

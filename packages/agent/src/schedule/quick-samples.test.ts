@@ -180,3 +180,8 @@ test("a team with hundreds of sick endpoints does not use up another owner's qui
   suspect(world, [world.list.ids[400]])
   expect((await world.pass(15_000)).filter(({ number }) => number === 400)).toHaveLength(3 + 12)
 })
+
+test('status 429 from a passive endpoint does not pause its quick samples', async () => {
+  const world = await watchSites([1], AVOIDING, { origin: () => ({ ...WELL, isRateLimited: true, isPassive: true }) })
+  expect(world.prober.memory().paused).toBeUndefined()
+})

@@ -55,8 +55,9 @@ export class QuickSamples {
   }
 
   /** Call it with the result of any probe. */
-  seeResult({ id, check }: ProbeTarget, { isRateLimited }: ProbeResult): void {
-    if (isRateLimited && samplesQuickly(check)) this.#options.scores.pause(id)
+  seeResult({ id, check }: ProbeTarget, { isRateLimited, isPassive }: ProbeResult): void {
+    // A standby of Vault answers with status 429, and means no limit.
+    if (isRateLimited && !isPassive && samplesQuickly(check)) this.#options.scores.pause(id)
   }
 
   /** Samples a target that another place suspects. */

@@ -1,4 +1,4 @@
-import type { ProbeTarget } from '@windrose/health'
+import { type ProbeTarget, SUSPICION } from '@windrose/health'
 import type { Clock, Timing } from '@windrose/system'
 import { ProbeAbort } from '../probes/probe-signal.ts'
 import type { CheckStats, ProbeCounts, SkipReason } from './check-load.ts'
@@ -284,9 +284,6 @@ export interface SchedulerStats extends ProbeCounts {
   readonly checks: readonly CheckStats[]
   readonly behind?: Behind | undefined
 }
-
-/** Marks a doubt that asks only for quick samples. Version 0.5.0 takes it for the id of an unknown target. */
-const SUSPICION = '?'
 
 /** On average one first probe starts per millisecond, within these limits. */
 const FIRST_SPREAD_MIN_MS = 250

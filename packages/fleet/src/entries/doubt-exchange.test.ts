@@ -49,6 +49,13 @@ test('a beat has only the latest 32 doubts', () => {
   expect(exchange.tell(0).fields.doubts).toEqual(many.slice(8))
 })
 
+test('a suspicion displaces no doubt from a full beat', () => {
+  const { prober, exchange } = open()
+  const many = Array.from({ length: 32 }, (_, i) => `t${i}`)
+  prober.own.push(...many, '?a')
+  expect(exchange.tell(0).fields.doubts).toEqual(many)
+})
+
 test('an agent keeps its turn while it hears no server', () => {
   const { prober, exchange } = open()
   exchange.followTurns([{ key: 'server:a', receivedAt: 0, body: { places: ['ams'] } }], 90_000)

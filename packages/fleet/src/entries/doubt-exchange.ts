@@ -1,5 +1,5 @@
 import type { Prober } from '@windrose/agent'
-import { BEAT_MS } from '@windrose/health'
+import { BEAT_MS, SUSPICION } from '@windrose/health'
 import type { PeerEntry } from '@windrose/store'
 import { fieldsOf } from './fields-of.ts'
 
@@ -27,7 +27,10 @@ export class DoubtExchange {
   /** The field for the next beat, and whether the others should hear of it at once. `now` is in milliseconds of LivedClock. */
   tell(now: number): { readonly fields: { readonly doubts?: readonly string[] }; readonly isUrgent: boolean } {
     const added = this.#prober.takeDoubts().map((id) => ({ id, at: now }))
-    this.#own = [...this.#own.filter(({ at }) => now - at < BEAT_MS), ...added].slice(-DOUBTS_MAX)
+    const all = [...this.#own.filter(({ at }) => now - at < BEAT_MS), ...added]
+    // A suspicion must not displace a doubt, which may be about a dead site.
+    const rank = ({ id }: { readonly id: string }): number => Number(!id.startsWith(SUSPICION))
+    this.#own = all.sort((a, b) => rank(a) - rank(b)).slice(-DOUBTS_MAX)
     const doubts = this.#own.map(({ id }) => id)
     return { fields: doubts.length === 0 ? {} : { doubts }, isUrgent: added.length > 0 }
   }
@@ -66,7 +69,7 @@ function textsIn(value: unknown, max: number): readonly string[] {
   return Array.isArray(value) ? value.slice(0, max).filter((one) => typeof one === 'string') : []
 }
 
-const DOUBTS_MAX = 48
+const DOUBTS_MAX = 32
 const PLACES_MAX = 100
 /** An agent reads each server at least once a minute. */
 const HEARD_MS = 90_000

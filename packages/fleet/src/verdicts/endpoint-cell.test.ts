@@ -8,6 +8,7 @@ import {
   healthCell,
   RAMP_SHIFT,
   REJOINED,
+  SHARING,
   STALE,
   Verdict,
   WARMING,
@@ -40,6 +41,8 @@ test.each([
   ['flaps in a pool that settles soon', FLAPS, { poolSettlesAt: () => NOW + 4000 }, 'up', FLAPPING | FULL, 4000],
   ['flaps in a pool that has settled', FLAPS, { poolSettlesAt: () => NOW }, 'up', FLAPPING | REJOINED | FULL, 9000],
   ['flaps, but is not ready,', { ...FLAPS, ...DOWN, flapsUntil: NOW + 1 }, { isUnready: true }, 'down', FULL, NEVER],
+  ['flaps in a pool that shares', FLAPS, { isSharing: true }, 'up', FLAPPING | REJOINED | SHARING, 9000],
+  ['has just recovered in a pool that shares', recovered(0), { isSharing: true }, 'up', SHARING, NEVER],
   ['has just recovered', recovered(0), {}, 'up', step(1), 10_000],
   [
     'recovered 25 s ago in a settled pool',

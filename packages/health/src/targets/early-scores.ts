@@ -13,3 +13,6 @@ export const EARLY_MAX = 1000
 export function earlyScoreOf(score: FailureScore | undefined): number | undefined {
   return score?.earlyPercent ?? (score?.isQuick && isSuspect(score) ? 0 : undefined)
 }
+
+/** Stands before the id in a doubt that asks only for quick samples. Version 0.5.0 takes that for an unknown target. */
+export const SUSPICION = '?'

@@ -193,6 +193,7 @@ describe('expectations of an http check', () => {
       runProbe({ type: 'http', port, path, degradedStatus: [[429, 429]], ...more })
     expect(await ask('/200')).toMatchObject({ ...good, reason: 'status 200' })
     expect(await ask('/429')).toMatchObject({ outcome: 'success', degraded: true, reason: 'status 429' })
+    expect([(await ask('/429')).isRateLimited, (await ask('/430')).isRateLimited]).toEqual([true, undefined])
     expect(await ask('/430')).toMatchObject({ outcome: 'failure', reason: 'status 430, expected 200-299, 429' })
     expect(await ask('/200', { slowerThanMs: 30 })).toMatchObject({
       outcome: 'success',
