@@ -50,7 +50,9 @@ const MACHINE = z.object({ memory: z.custom<SavedMemory>(Array.isArray), isOut: 
 const OVERLOAD = z.object({
   taker: z.string(),
   left: z.string(),
+  family: z.enum(['ipv4', 'ipv6']),
   isFollowed: z.boolean(),
+  isLasting: z.boolean(),
   pools: TEXTS,
   dropped: TEXTS,
   since: z.number(),

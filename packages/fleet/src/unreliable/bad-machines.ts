@@ -12,7 +12,7 @@ import type { Endpoint } from '@windrose/steering'
 import { rampLengthMs } from '../verdicts/endpoint-cell.ts'
 import { STEADY } from '../verdicts/pool-history.ts'
 import type { Look } from './look.ts'
-import { keyOf, type Members } from './pool-grades.ts'
+import { isMost, keyOf, type Members } from './pool-grades.ts'
 
 /** An endpoint that has left the answers lately. Its memory is "down" while it is unreliable, so a relapse is damped. */
 interface Machine<Memory = EndpointMemory> {
@@ -55,6 +55,11 @@ export class BadMachines {
     return machine?.isOut ? endOf(machine.memory) : Number.NEGATIVE_INFINITY
   }
 
+  /** Whether the pool of an endpoint has such a machine. */
+  hasAny(endpoint: Endpoint): boolean {
+    return this.#pools.size > 0 && this.#pools.has(keyOf(endpoint))
+  }
+
   forget(key: string): void {
     this.#pools.delete(key)
   }
@@ -78,8 +83,9 @@ export class BadMachines {
     // If the whole pool is sick or overloaded, one machine gets its verdict first by chance. The others are not clean then.
     const bad = serving.filter(isBad)
     const mayLeave = bad.every(wasOut) || grades.isClean(serving.filter((one) => !isBad(one)))
-    const wanted = mayLeave ? bad : bad.filter(wasOut)
-    const out = new Set(wanted.length > 0 && grades.canSpare(wanted) ? wanted : [])
+    // If most are bad, the pool is. Leaving some of them out would hide that.
+    const choices = isMost(serving, isBad) ? [] : [...(mayLeave ? [bad] : []), bad.filter(wasOut)]
+    const out = new Set(choices.find((some) => some.length > 0 && grades.canSpare(some)))
     const isServing = new Set(serving)
     const machines = [...memories].flatMap(([one, memory]) => {
       // One that is down or drained keeps its place, so that it does not return for a moment when it is up again.

@@ -1,6 +1,6 @@
 import { FAMILIES } from '@windrose/guarantees'
-import type { Endpoint } from '@windrose/steering'
-import { poolOf } from '../verdicts/pool-history.ts'
+import type { Endpoint, Family } from '@windrose/steering'
+import { familyOf, poolOf } from '../verdicts/pool-history.ts'
 import { ClientMoves } from './client-moves.ts'
 import type { Look } from './look.ts'
 import { keyOf, type Members } from './pool-grades.ts'
@@ -8,15 +8,19 @@ import { RecentFailures } from './recent-failures.ts'
 
 /** Pools of one service that share their clients. Pools are named `service/site`. */
 export interface Overload {
-  /** The pool that failed under the clients of another, and that other one. */
+  /** The pool that failed under the clients of another, that other one, and the family of these clients. */
   readonly taker: string
   readonly left: string
+  readonly family: Family
   /** The pool `left` works without its clients. Otherwise it is dead or drained, and the sharing ends with its return. */
   readonly isFollowed: boolean
+  /** Two bursts in a row look like overload. So pools first share for some minutes, and longer only if the failures then return. */
+  readonly isLasting: boolean
+  /** Empty if they have shared until `since`. */
   readonly pools: readonly string[]
   /** The pools that have gone on failing alone, and have left. One that then had to share again stays. */
   readonly dropped: readonly string[]
-  /** When a pool last joined, in milliseconds of LivedClock. In the state file, its age. */
+  /** When the pools last changed, in milliseconds of LivedClock. In the state file, its age. */
   readonly since: number
 }
 
@@ -27,8 +31,8 @@ export type SavedOverloads = Readonly<Record<string, Overload>>
 export interface PoolFacts {
   /** Whether it would lose its clients if it did not share them. */
   readonly isAvoidable: (pool: Members) => boolean
-  /** Whether it has gone on failing although it had no clients. */
-  readonly failsIdle: (pool: Members) => boolean
+  /** Whether an avoided pool is seen to work without its clients. */
+  readonly worksIdle: (pool: Members) => boolean
 }
 
 /**
@@ -73,24 +77,33 @@ export class Overloads {
     const out = siblings.filter((one) => isAvoided(one) || (kind === 'unreliable' && grades.isLost(one)))
     const givers = out.filter((one) => moves.hasTakenClients(taker, one))
     if (givers.length === 0) return
-    const relieved = givers.filter((one) => isAvoided(one) && !facts.failsIdle(one) && moves.canShare(one, taker))
+    const relieved = givers.filter((one) => isAvoided(one) && facts.worksIdle(one) && moves.canShare(one, taker))
     const partners = relieved.length > 0 || kind === 'down' ? relieved : findPartners([taker], look)
     if (partners.length === 0) return
-    const cause = { taker: nameOf(taker), left: nameOf(relieved[0] ?? givers[0]!), isFollowed: relieved.length > 0 }
-    this.#join(cause, [taker, ...partners], look)
+    const known = this.#overloads.get(serviceOf(nameOf(taker)))
+    const { pools = [], dropped = [], isLasting = false } = known ?? {}
+    const isFollowed = relieved.length > 0 || (pools.length > 0 && known!.isFollowed)
+    const cause = { taker: nameOf(taker), left: nameOf(relieved[0] ?? givers[0]!), family: familyOf(taker[0]!) }
+    this.#join({ ...cause, isFollowed, isLasting, pools, dropped, since: look.now }, [taker, ...partners])
   }
 
   /** `pools` has those of `keys` that exist. */
   step(pools: ReadonlyMap<string, Members>, facts: PoolFacts, look: Look): void {
+    const { grades, now } = look
+    const find = (name: string): readonly Members[] =>
+      FAMILIES.map((family) => pools.get(`${name} ${family}`)).filter((one) => one !== undefined)
     for (const [service, overload] of [...this.#overloads]) {
-      const find = (name: string): readonly Members[] =>
-        FAMILIES.flatMap((family) => [pools.get(`${name} ${family}`) ?? []]).filter(({ length }) => length > 0)
       const sharing = overload.pools.flatMap(find)
-      const isRelieved = !overload.isFollowed && find(overload.left).some((one) => look.grades.takesClients(one))
+      const left = pools.get(`${overload.left} ${overload.family}`)
+      const isRelieved = !overload.isFollowed && left !== undefined && grades.takesClients(left)
       const isAllowed =
         sharing.every((one) => mayShare(one, look)) && overload.pools.every((one) => find(one).length > 0)
-      if (look.now - overload.since >= SHARE_MS || isRelieved || !isAllowed) this.#end(service)
-      else if (sharing.length > 0) this.#judge(overload, sharing, facts, look)
+      const ageMs = now - overload.since
+      if (isRelieved || !isAllowed || (sharing.length === 0 && ageMs >= RETURN_MS)) this.#end(service)
+      else if (sharing.length === 0) continue
+      else if (ageMs < (overload.isLasting ? LASTING_MS : TRIAL_MS + grades.ttlMs(sharing[0]!)))
+        this.#judge(overload, sharing, facts, look)
+      else this.#set({ ...overload, isLasting: true, pools: [], dropped: [], since: now })
     }
   }
 
@@ -98,10 +111,10 @@ export class Overloads {
   #judge(overload: Overload, sharing: readonly Members[], facts: PoolFacts, look: Look): void {
     const isFailing = (pool: Members): boolean => {
       const key = keyOf(pool[0]!)
-      const failures = this.#failures.get(key) ?? new RecentFailures(look.now + look.grades.ttlMs(pool))
+      const failures = this.#failures.get(key) ?? new RecentFailures(look.now, look.grades.ttlMs(pool))
       this.#failures.set(key, failures)
       failures.step(look.grades.working(pool), look)
-      return failures.fails(INTERVALS) === true && facts.isAvoidable(pool)
+      return failures.fails && facts.isAvoidable(pool)
     }
     const failing = sharing.filter(isFailing)
     if (failing.length === 0) return
@@ -110,17 +123,16 @@ export class Overloads {
     const dropped = [...names].filter((name) => !overload.dropped.includes(name))
     if (others.length === 0) {
       const partners = findPartners([...failing, ...sharing], look)
-      if (partners.length > 0) this.#join(overload, partners, look)
+      if (partners.length > 0) this.#join({ ...overload, isLasting: true, since: look.now }, partners)
     } else if (dropped.length > 0 && others.every((one) => look.grades.isClean(look.grades.serving(one)))) {
       const rest = overload.pools.filter((name) => !dropped.includes(name))
-      this.#set({ ...overload, pools: rest.length > 1 ? rest : [], dropped: [...overload.dropped, ...dropped] })
+      const ended = rest.length < 2 && { pools: [], since: look.now }
+      this.#set({ ...overload, pools: rest, dropped: [...overload.dropped, ...dropped], ...ended })
     }
   }
 
-  #join({ taker, left, isFollowed }: Cause, joining: readonly Members[], { now }: Look): void {
-    const { pools = [], dropped = [] } = this.#overloads.get(serviceOf(taker)) ?? {}
-    const all = [...new Set([...pools, ...joining.map(nameOf)])].sort()
-    this.#set({ taker, left, isFollowed, pools: all, dropped, since: now })
+  #join(overload: Overload, joining: readonly Members[]): void {
+    this.#set({ ...overload, pools: [...new Set([...overload.pools, ...joining.map(nameOf)])].sort() })
   }
 
   /** The load of every pool changes with this, so the measurements begin again. */
@@ -143,8 +155,6 @@ export class Overloads {
     return Object.fromEntries(saved)
   }
 }
-
-type Cause = Pick<Overload, 'taker' | 'left' | 'isFollowed'>
 
 /** The clean pools that would get the clients of the first of these, and may serve beside it. */
 function findPartners(pools: readonly Members[], look: Look): readonly Members[] {
@@ -173,7 +183,9 @@ function serviceOf(name: string): string {
   return name.slice(0, name.indexOf('/'))
 }
 
-/** Then each pool gets its own clients again. If they are still too many, requests fail for about a minute. */
-const SHARE_MS = 30 * 60_000
-/** So many regular probes show whether the sharing has helped a pool. */
-const INTERVALS = 5
+/** Then each pool gets its own clients again. If they are still too many, requests fail for some minutes. */
+const LASTING_MS = 30 * 60_000
+/** The scores of the first failures have decayed by then, so no pool is avoided for these. */
+const TRIAL_MS = 5 * 60_000
+/** Overload that lasts returns within this time after the sharing has ended. */
+const RETURN_MS = 10 * 60_000

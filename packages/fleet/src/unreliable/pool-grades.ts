@@ -87,6 +87,10 @@ export class PoolGrades {
     return machines.length > 1 && members.filter((one) => gradeOf(one) === 'unreliable').length < 2
   }
 
+  hasKeptOut(members: Members): boolean {
+    return members.some((one) => isKeptOutCell(this.#cellOf(one)))
+  }
+
   /** It is no recovery if some of the bad machines go down. */
   hasRecovered(members: Members, answered: Members, gradeOf: (endpoint: Endpoint) => Grade): boolean {
     const isBad = (one: Endpoint): boolean => ['open', 'unreliable'].includes(gradeOf(one))
@@ -161,6 +165,6 @@ export class PoolGrades {
   }
 }
 
-function isMost(endpoints: Members, holds: (endpoint: Endpoint) => boolean): boolean {
+export function isMost(endpoints: Members, holds: (endpoint: Endpoint) => boolean): boolean {
   return 2 * sumWeights(endpoints.filter(holds)) > sumWeights(endpoints)
 }

@@ -8,7 +8,7 @@ import {
   saveMemory,
   TargetState,
 } from '@windrose/health'
-import { cellResult, type Endpoint, FORCED, isDeadCell, isKeptOutCell, Verdict } from '@windrose/steering'
+import { cellResult, type Endpoint, FORCED, isDeadCell, isKeptOutCell, isSameState, Verdict } from '@windrose/steering'
 import type { Situation } from '../table/write-table.ts'
 import type { EndpointIndex } from '../verdicts/endpoint-index.ts'
 import { STEADY } from '../verdicts/pool-history.ts'
@@ -149,14 +149,14 @@ export class UnreliablePools {
   /** Call it with the old and the new cell of an endpoint. Overload can take a pool down before it has a score. */
   noteChange(endpoint: Endpoint, was: number, is: number): void {
     if (cellResult(was) === Verdict.up && isDeadCell(is)) this.#fallen.add(keyOf(endpoint))
+    // A machine that is left out must return in the same step in which its neighbour leaves.
+    if (!isSameState(was, is) && this.#machines.hasAny(endpoint)) this.#restsUntil = this.#dueAt = 0
   }
 
   /** Counts the scores, about once in a beat. Returns the endpoints whose cells may have changed by that. */
   look(index: EndpointIndex, situation: Situation, isOnTrial: (id: string) => boolean): Members {
     const { scores, states, now } = situation
-    // A machine that is left out must return in the same step in which its neighbour falls.
-    const isUrgent = situation.hasEarlyVerdicts === true || this.#machines.keys.length > 0
-    if (scores === undefined || now < this.#restsUntil || (now < this.#dueAt && !isUrgent)) return []
+    if (scores === undefined || now < this.#restsUntil || (now < this.#dueAt && !situation.hasEarlyVerdicts)) return []
     const look = openLook({ index, reports: scores(), global: states[0]!, excuses: this.#excuses, isOnTrial, now })
     const { cells } = index.table.health
     const bad = [...look.votes.listSuspects('most')]
@@ -177,13 +177,17 @@ export class UnreliablePools {
     for (const key of keys) if (!pools.has(key)) this.#forget(key)
     const before = new Map([...pools].map(([key, members]) => [key, this.#effectOn(members)]))
     const facts: PoolFacts = {
-      isAvoidable: (pool) => isOpen(this.#episodes.get(keyOf(pool[0]!))) || grades.flaps(pool),
-      failsIdle: (pool) => this.#episodes.get(keyOf(pool[0]!))?.whileIdle?.fails(IDLE_INTERVALS) === true,
+      isAvoidable: (pool) => isOpen(this.#episodeOf(pool[0]!)) || grades.flaps(pool),
+      worksIdle: ([one]) => !isOpen(this.#episodeOf(one!)) || this.#episodeOf(one!)!.whileIdle?.haveEnded === true,
     }
     const answered = new Map([...pools].map(([key, members]) => [key, this.#machines.step(key, members, look)]))
     const failed = [...pools].filter(([key, members]) => this.#follow(key, members, answered.get(key)!, look))
     this.#overloads.step(pools, facts, look)
-    for (const [, members] of failed) this.#overloads.seeFailure(members, 'unreliable', facts, look)
+    // A stray failure may have hidden that the first pool works, until it has recovered.
+    const followed = [...pools].filter(
+      ([key]) => isOpen(this.#episodes.get(key)) && this.#episodes.get(key)!.followedAt === look.now,
+    )
+    for (const [, members] of [...failed, ...followed]) this.#overloads.seeFailure(members, 'unreliable', facts, look)
     for (const members of grades.find(this.#fallen).values())
       if (grades.isLost(members)) this.#overloads.seeFailure(members, 'down', facts, look)
     this.#fallen.clear()
@@ -223,7 +227,7 @@ export class UnreliablePools {
     }
     if (isForgotten(episode.memory, now - index.configuration.health.rampMs)) this.#episodes.delete(key)
     if (now >= endOfAvoidance(episode)) episode.whileIdle = undefined
-    else episode.whileIdle ??= new RecentFailures(now + grades.ttlMs(members))
+    else episode.whileIdle ??= new RecentFailures(now, grades.ttlMs(members))
     episode.whileIdle?.step(answered, look)
     if (!isOpen(episode)) return false
     if (episode.isEarly && isConfirmed(episode, members, answered, look)) episode.isEarly = undefined
@@ -286,11 +290,12 @@ export class UnreliablePools {
   }
 }
 
-/** A pool that is left with one bad machine may only wait for the restart of its neighbour. */
+/** A pool that is left with one bad machine may only wait for the restart or the deploy of its neighbour. */
 function isConfirmed({ memory }: Episode, members: Members, answered: Members, look: Look): boolean {
   const { grades, confirmed, now } = look
   if (!grades.hasBecomeUnreliable(answered, confirmed)) return false
-  return now - memory.fellAt >= RESTART_MS || !grades.hasOneBadMachine(members, confirmed)
+  const waitMs = grades.hasKeptOut(members) ? DEPLOY_MS : RESTART_MS
+  return now - memory.fellAt >= waitMs || !grades.hasOneBadMachine(members, confirmed)
 }
 
 function isOpen(episode: Episode | undefined): boolean {
@@ -309,5 +314,4 @@ const REST_MS = 0.2
 /** A look also passes over all endpoints. So many take as long as one score. */
 const ENDPOINTS_IN_A_READ = 20
 const RESTART_MS = 30_000
-/** So many regular probes show that a pool fails without clients. */
-const IDLE_INTERVALS = 2
+const DEPLOY_MS = 600_000

@@ -77,3 +77,29 @@ test('the restart of the only good machine moves the clients meanwhile, and page
   expect((await sicken({ [A]: 0.4 }).watch(60)).at(-1)).toBe(B)
   expect(world.told().filter((one) => one.includes('page'))).toEqual([])
 })
+
+test('a second bad machine that the pool cannot spare does not bring the first one back', async () => {
+  const [D, E] = ['192.0.2.14', '192.0.2.15']
+  await open(`{ endpoints: [${[A, B, C, D, E]}], min_healthy: 4 }`, { [A]: 0.5 })
+  await world.pass(30)
+  expect(await sicken({ [A]: 0.5, [B]: 0.3 }).watch(60)).toEqual([[B, C, D, E].join(' ')])
+  expect(world.server.fleet.verdicts.unreliable.endpoints.size).toBe(2)
+})
+
+test('the deploy of the only good machine pages nobody, and causes no manual failover', async () => {
+  await open(`[${A}, ${B}]`, { [A]: 0.3 }, (text) => text.replace('failover,', '[{ failover: { failback: manual } }],'))
+  await world.pass(90)
+  const { fleet } = world.server
+  const target = { kind: 'endpoint', service: 'web', site: 'fra', endpoint: B }
+  await fleet.override({
+    id: 'deploy',
+    target,
+    action: 'drain',
+    reason: '',
+    author: 'ci',
+    createdAt: fleet.clock.timeMs(),
+  })
+  expect(await world.watch(60)).toEqual([A])
+  await fleet.clear({ id: 'deploy', by: 'ci', at: fleet.clock.timeMs() })
+  expect([(await world.watch(20)).at(-1), world.told().filter((one) => one.includes('page'))]).toEqual([B, []])
+})

@@ -10,31 +10,56 @@ afterEach(() => world.close())
 
 /** The clients near fra overload any answer that has fewer addresses than they need. `faults` have other causes. */
 function crowd({ needs = 2, share = 0.5, faults = {} } = {}) {
+  const idleAt = new Map()
   world.share = (address) => {
-    const answer = world.answer()
-    return faults[address] ?? (answer.length < needs && answer.includes(address) ? share : 0)
+    const [answer, now] = [world.answer(), world.server.fleet.clock.now()]
+    if (!answer.includes(address)) idleAt.set(address, now)
+    // Behind caches, the clients take some time to arrive.
+    const isLoaded = now - (idleAt.get(address) ?? 0) >= 12_000
+    return faults[address] ?? (answer.length < needs && isLoaded ? share : 0)
   }
   return world
 }
 const noteOf = async (kind) => (await world.status()).notes.find((one) => one.kind === kind)?.message
 
-test('if the failures follow the clients, the two pools share them for half an hour, and a page recommends a capacity', async () => {
+test('if the failures follow the clients, two pools share them for five minutes, and then for half an hour with a page', async () => {
   world = await openSickFleet(`policy: nearest, ${THREE}`)
-  expect(await crowd().watch(90)).toEqual([FRA, IAD, BOTH])
-  expect([world.answer([1, 0, 2]), world.answer([2, 0, 1])]).toEqual([[FRA, IAD], [SIN]])
+  expect(await crowd().watch(300)).toEqual([FRA, IAD, BOTH])
+  expect([world.answer([1, 0, 2]), world.answer([2, 0, 1]), world.told()]).toEqual([[FRA, IAD], [SIN], []])
+  expect(await world.watch(240)).toEqual([BOTH, FRA, IAD, BOTH])
   const text = 'pool web/iad failed when it got the clients of web/fra, so web/fra and web/iad share their clients'
-  expect(world.told()).toEqual(['pool_unreliable page down'])
-  expect(world.notices[0].text).toContain(`${text}; if this is overload, set "capacity"`)
+  const page = world.notices.find(({ kind }) => kind === 'pool_unreliable')
+  expect(page.text).toContain(`${text}; if this is overload, set "capacity"`)
   const { unreliable } = readSavedFleet(JSON.parse(JSON.stringify(world.server.fleet.state)))
-  expect(unreliable.overloads.web.pools).toEqual(['web/fra', 'web/iad'])
-  expect(await crowd({ needs: 1 }).watch(1700)).toEqual([BOTH])
+  expect(unreliable.overloads.web).toMatchObject({ pools: ['web/fra', 'web/iad'], isLasting: true })
+  expect(await crowd({ needs: 1 }).watch(1600)).toEqual([BOTH])
   expect([(await world.status()).problems, await noteOf('clients_shared')]).toEqual([[], expect.stringContaining(text)])
-  expect([await world.watch(60), await noteOf('clients_shared')]).toEqual([[BOTH, FRA], undefined])
+  expect([await world.watch(200), await noteOf('clients_shared')]).toEqual([[BOTH, FRA], undefined])
+})
+
+test('bursts at two sites in a row page nobody, and their clients share only for some minutes', async () => {
+  world = await openSickFleet(`policy: nearest, ${THREE}`)
+  for (const site of [FRA, IAD]) {
+    await crowd({ needs: 1, faults: { [site]: 0.5 } }).pass(12)
+    await crowd({ needs: 1 }).pass(20)
+  }
+  expect([await world.watch(340), world.told()]).toEqual([[BOTH, FRA], []])
+})
+
+test('if the pool that took the clients of a sick one dies, they get a clean pool', async () => {
+  world = await openSickFleet(`policy: nearest, ttl: 300s, ${THREE}`)
+  await crowd({ needs: 1, faults: { [FRA]: 0.5 } }).pass(25)
+  expect(await crowd({ needs: 1, faults: { [FRA]: 0.5, [IAD]: 1 } }).watch(60)).toEqual([IAD, SIN])
+})
+
+test('the sharing goes on while only one family of the burnt pool is lost', async () => {
+  const pools = THREE.replace(FRA, `${FRA}, "2001:db8::1"`)
+  world = await openSickFleet(`policy: nearest, missing_family: next_site, ${pools}`)
+  expect(await crowd({ faults: { [FRA]: 1 } }).watch(120)).toEqual([FRA, IAD, `${IAD} ${SIN}`])
 })
 
 test('pools that overload takes down share their clients too', async () => {
-  // As behind caches, the next pool fails only after the first has recovered.
-  world = await openSickFleet(`policy: nearest, ${PAIR}`, (text) => text.replace('avoid', 'avoid, fall: 12'))
+  world = await openSickFleet(`policy: nearest, ${PAIR}`)
   await crowd({ share: 1 }).pass(120)
   expect(await world.watch(120)).toEqual([BOTH])
 })
@@ -56,6 +81,9 @@ test('a pool that goes on failing alone stops sharing, and is avoided', async ()
   await crowd({ needs: 1, faults: { [FRA]: 1 } }).pass(20)
   const seen = await crowd({ needs: 1, faults: { [FRA]: 1, [IAD]: 0.5 } }).watch(100)
   expect(seen).toEqual([IAD, `${IAD} ${SIN}`, SIN])
+  // A burst at its refuge is no reason to return to it.
+  await crowd({ needs: 1, faults: { [FRA]: 1, [IAD]: 0.5, [SIN]: 0.5 } }).pass(12)
+  expect((await crowd({ needs: 1, faults: { [FRA]: 1, [IAD]: 0.5 } }).watch(120)).at(-1)).toBe(SIN)
 })
 
 test('a pool that fails without clients gets none', async () => {

@@ -123,9 +123,7 @@ const ADVICE = 'if this is overload, set "capacity" for the sites'
 /** A pool may recover as soon as it shares, and people must hear of the overload all the same. */
 function listProblems(fleet: Fleet): readonly FoundProblem[] {
   const now = fleet.clock.now()
-  const fresh = fleet.verdicts.unreliable.overloads.filter(
-    ({ isFollowed, since }) => isFollowed && now - since < PAGE_MS,
-  )
+  const fresh = fleet.verdicts.unreliable.overloads.filter(({ isLasting, since }) => isLasting && now - since < PAGE_MS)
   const shared = describeOverloads(fresh)
   const told = new Set(fresh.flatMap(({ pools }) => pools))
   return [

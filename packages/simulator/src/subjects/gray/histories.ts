@@ -8,7 +8,7 @@ import { SETTLE_ALL_MS } from '../health/truth.ts'
 import { SURGE_AT } from './crowd.ts'
 import { addInitService, grayStep, type InitKeys, initFleet } from './init-fleet.ts'
 import { judgeBurst } from './judge-burst.ts'
-import { judgeApart, judgeSharing, SHARED_MS, WINDOW_MS } from './judge-overload.ts'
+import { judgeApart, judgeSharing, ROUNDS_MS } from './judge-overload.ts'
 import { type GrayService, UnreliableJudge } from './judge-unreliable.ts'
 import { judgeVantages } from './judge-vantages.ts'
 import { addSurge, COINCIDENCES, fire, type Scene, SURGES } from './surges.ts'
@@ -107,7 +107,7 @@ export function burstHistory(seed: number): History {
   return { ...history, endMs: WARM_MS + history.busyMs }
 }
 
-/** C11: one crowd that its pools can share, and two that they must not. */
+/** C11: one crowd that its pools can share, and two that they must not. A `chosen` one is played only until they first share. */
 export function overloadHistory(seed: number, chosen?: Scene): History {
   const draw = new Draw(seed)
   const scene = chosen ?? draw.pick<Scene>([...Object.values(SURGES), fire(1.7)])
@@ -118,10 +118,10 @@ export function overloadHistory(seed: number, chosen?: Scene): History {
   })
   const spare = addSurge(history, COINCIDENCES['the spare fails 50 %, then the first site 15 %']!)
   history.judges.push((world) => {
-    judgeSharing(world, shared, scene.faults !== undefined)
+    judgeSharing(world, shared)
     for (const service of [tiers, spare]) judgeApart(world, service)
   })
-  return { ...history, endMs: SURGE_AT + SHARED_MS + WINDOW_MS }
+  return { ...history, endMs: SURGE_AT + ROUNDS_MS[chosen === undefined ? 1 : 0] }
 }
 
 /** C9: three services behind firewalls. Their checks name no vantages, all, and `some`. */

@@ -6,20 +6,15 @@ import { type Crowd, SURGE_AT } from './crowd.ts'
 import type { InitService } from './init-fleet.ts'
 
 /** C11, for a crowd that its pools can serve together. The judge knows what fails for the users, and nothing of scores. */
-export function judgeSharing(
-  world: World,
-  { name, crowd }: InitService & { readonly crowd: Crowd },
-  isFire: boolean,
-): void {
+export function judgeSharing(world: World, { name, crowd }: InitService & { readonly crowd: Crowd }): void {
   const sinceMs = world.timeline.now - SURGE_AT
-  if (sinceMs < SHARED_MS + WINDOW_MS || sinceMs % 10_000 !== 0) return
+  if (!ROUNDS_MS.includes(sinceMs)) return
   const failed = crowd.failedShare(sinceMs - WINDOW_MS)
   world.rule(
     'C11',
     brokenBy(failed > FAILED_MAX && `${Math.round(100 * failed)} % of the requests to ${name} still fail`),
   )
-  // The fire has its own page, and `status` has the advice.
-  if (isFire) return
+  if (sinceMs === ROUNDS_MS[0]) return
   const isAdvised = noticesOf(world).some((one) => namesService(one, name) && one.text.includes('"capacity"'))
   world.rule('C11 page', brokenBy(!isAdvised && `no page recommends a capacity for ${name}`))
 }
@@ -33,8 +28,8 @@ export function judgeApart(world: World, { name, pools }: InitService): void {
   }
 }
 
-/** The clients have left their pool, overloaded the next one, and settled. */
-export const SHARED_MS = 150_000
-export const WINDOW_MS = 60_000
+/** By then the clients have left their pool, overloaded the next one, and settled: for the first time, and after the trial. */
+export const ROUNDS_MS: readonly [number, number] = [210_000, 900_000]
+const WINDOW_MS = 60_000
 /** Without sharing, at least a sixth fails. */
 const FAILED_MAX = 0.08
