@@ -14,6 +14,7 @@ import { standbyHistory } from './subjects/notices/standby.ts'
 import { deployStep } from './subjects/pipelines/deploy.ts'
 import { addTeam } from './subjects/pipelines/pipelines.ts'
 import { trespassStep } from './subjects/pipelines/trespass.ts'
+import { rolesHistory } from './subjects/roles/roles.ts'
 import { addRemovals, addRollouts } from './subjects/rollouts/rollouts.ts'
 import { shareFleet, withRecovery, withScenes } from './subjects/shares/histories.ts'
 import { DEAD, withStandby } from './subjects/shares/written.ts'
@@ -152,6 +153,7 @@ export const TRIGGERS: Readonly<Record<string, () => History>> = {
     ...healthHistory(1, layoutOf(['ams', 'ord'], { isSigned: false }), [lasting({ kind: 'dead', at: 'ord' }, 12_000)]),
     endMs: 70_000,
   }),
+  'cluster-switches-over': () => ({ ...rolesHistory(2, ['switches over twice']), endMs: 200_000 }),
   'pool-stays-down': () => ({ ...standbyHistory(3, 0), endMs: 300_000 }),
   'half-of-the-requests-fail': () =>
     withRecovery(

@@ -80,3 +80,12 @@ test('a drill of a passive site may begin, and one of the active site may not', 
   expect(await refusals('fra')).toEqual(['no other site can serve all clients of web'])
   expect(await refusals('iad')).toEqual([])
 })
+
+test('an active endpoint that half works makes its pool unreliable, and keeps its clients', async () => {
+  await open({ check: ', when_unreliable: avoid' })
+  let probes = 0
+  faults = { [A]: () => ++probes % 4 === 0 }
+  await pass(300)
+  expect(kinds()).toContain('pool_unreliable')
+  expect(kinds()).not.toContain('service_unhealthy')
+})

@@ -11,13 +11,13 @@ type Act = (world: World, cluster: Cluster, draw: Draw) => unknown
 export const ACT_MS = 240_000
 
 export const ACTS: Readonly<Record<string, Act>> = {
-  'switches over three times': async (world, cluster, draw) => {
-    for (let i = 0; i < 3; i++) {
+  'switches over twice': async (world, cluster, draw) => {
+    for (let i = 0; i < 2; i++) {
       const successor = cluster.passiveAt(draw.between(0, 3))
       cluster.elect(world, undefined)
       await world.timeline.sleep(draw.pick([0, 1000, 8000]))
       cluster.elect(world, successor)
-      await world.timeline.sleep(draw.between(25_000, 60_000))
+      await world.timeline.sleep(draw.between(90_000, 110_000))
     }
   },
   'has its active machine drained': async (world, cluster) => {
