@@ -58,7 +58,9 @@ groups:
         for: 15m
         labels: { severity: ticket }
         annotations:
-          { summary: "{{ $value }} endpoints of {{ $labels.service }} are unreliable or keep failing: see windrose status" }
+          {
+            summary: "{{ $value }} endpoints of {{ $labels.service }} are unreliable or keep failing: see windrose status",
+          }
       - alert: WindroseEndpointFlapping
         expr: windrose_service_endpoints{verdict="flapping"} > 0
         labels: { severity: info }

@@ -141,7 +141,8 @@ export const TRIGGERS: Readonly<Record<string, () => History>> = {
   'no-reason-to-leave': () => {
     const history = initFleet(1, 65_000)
     for (const plot of ['bad link', 'no refuge'] as const) addGray(history, { plot, sizes: [1, 1] })
-    for (const plot of ['bad machine', 'deploys'] as const) addGray(history, { plot, sizes: [2, 1] })
+    addGray(history, { plot: 'bad machine', sizes: [2, 1], failure: { effect: 'errors', share: 0.45 } })
+    addGray(history, { plot: 'deploys', sizes: [2, 1] })
     return { ...history, endMs: 80_000 }
   },
   burst: () => burstHistory(1),
