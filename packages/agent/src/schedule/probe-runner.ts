@@ -173,7 +173,7 @@ export class ProbeRunner {
   }
 
   /** Takes a quick sample, on a connection of its own. Ask `hasSpareRoom` first. */
-  async sampleQuickly(entry: Entry): Promise<ProbeResult> {
+  async sampleQuickly(entry: Entry): Promise<void> {
     const { target } = entry
     const load = this.#occupy(target)
     const signal = load.spare
@@ -184,7 +184,6 @@ export class ProbeRunner {
     if (sample !== undefined && sample !== 'passed') entry.newConnections = CONFIRMING_PROBES
     if (sample !== undefined) this.#options.onSample?.(entry.target, sample, 'quick')
     this.#admit(load)
-    return result
   }
 
   /** Ask `refuse` first. */

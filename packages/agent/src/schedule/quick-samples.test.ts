@@ -1,4 +1,5 @@
 import { ERRING, REFUSED, SILENT, WELL, watchSites } from '../testing/watched-site.ts'
+import { QuickSamples } from './quick-samples.ts'
 
 const AVOIDING = { whenUnreliable: 'avoid', keepConnectionMs: undefined }
 const earlyOf = ({ prober, list }, number = 0) => prober.early()?.[list.ids[number]]
@@ -184,4 +185,34 @@ test("a team with hundreds of sick endpoints does not use up another owner's qui
 test('status 429 from a passive endpoint does not pause its quick samples', async () => {
   const world = await watchSites([1], AVOIDING, { origin: () => ({ ...WELL, isRateLimited: true, isPassive: true }) })
   expect(world.prober.memory().paused).toBeUndefined()
+})
+
+test('a rate limit that quick samples have used up fails no regular probe, but a lasting one does', async () => {
+  const world = await watchSites([1], AVOIDING)
+  suspect(world)
+  await world.pass(3000)
+  world.origin = () => ({ ...ERRING, isRateLimited: true })
+  await world.pass(5000)
+  expect([world.prober.stats().results.failure, world.falls]).toEqual([0, 0])
+  await world.pass(15_000)
+  expect(world.falls).toBeGreaterThan(0)
+})
+
+test('a thread whose timers come late takes no quick samples', () => {
+  const [timers, starts] = [[], []]
+  let now = 0
+  const quick = new QuickSamples({
+    clock: { monotonicMs: () => now, after: (ms, run) => timers.push([now + ms, run]) },
+    scores: { get: () => undefined, isPaused: () => false },
+    hasSpareRoom: () => true,
+    start: () => starts.push(now),
+  })
+  const check = { whenUnreliable: 'avoid', intervalMs: 5000, fastIntervalMs: 1000 }
+  quick.hear({ target: { id: 'a', check }, sampler: { isPassing: true, fastestMs: 0 } })
+  for (const lateMs of [100, 101, 0]) {
+    const [at, run] = timers.pop()
+    now = at + lateMs
+    run()
+  }
+  expect(starts).toEqual([400, 2501])
 })

@@ -1,12 +1,4 @@
-import {
-  type Check,
-  hasVerdict,
-  isSuspect,
-  type ProbeResult,
-  type ProbeTarget,
-  type Sample,
-  usesTls,
-} from '@windrose/health'
+import { type Check, hasVerdict, isSuspect, type ProbeResult, type Sample, usesTls } from '@windrose/health'
 import type { Cancel, Timing } from '@windrose/system'
 import type { Scores } from '../scores.ts'
 import { Allowance } from './allowance.ts'
@@ -37,7 +29,7 @@ export class QuickSamples {
   readonly #doubted = new Map<Entry, Doubted>()
   readonly #owners = new OwnerCounts()
   readonly #ofOwners = new Map<Owner, Allowance>()
-  readonly #ofTargets = new WeakMap<Entry, Allowance>()
+  readonly #ofTargets = new WeakMap<Entry, { readonly budget: Allowance; sampledAt?: number }>()
   readonly #reports = new Allowance(REPORTS_BURST, 1000 / REPORTS_PER_SECOND)
 
   constructor(options: QuickOptions) {
@@ -54,10 +46,15 @@ export class QuickSamples {
     this.#begin(entry)
   }
 
-  /** Call it with the result of any probe. */
-  seeResult({ id, check }: ProbeTarget, { isRateLimited, isPassive }: ProbeResult): void {
+  /** Call it with the result of any probe. A rate limit that quick samples may have used up proves nothing about the target. */
+  review(entry: Entry, result: ProbeResult): ProbeResult {
+    const { id, check } = entry.target
     // A standby of Vault answers with status 429, and means no limit.
-    if (isRateLimited && !isPassive && samplesQuickly(check)) this.#options.scores.pause(id)
+    if (!result.isRateLimited || result.isPassive || !samplesQuickly(check)) return result
+    const { clock, scores } = this.#options
+    scores.pause(id)
+    const agoMs = clock.monotonicMs() - (this.#ofTargets.get(entry)?.sampledAt ?? Number.NEGATIVE_INFINITY)
+    return result.outcome === 'failure' && agoMs <= check.intervalMs ? { ...result, outcome: 'inconclusive' } : result
   }
 
   /** Samples a target that another place suspects. */
@@ -77,7 +74,7 @@ export class QuickSamples {
     const known = this.#doubted.get(entry)
     if (known !== undefined) return known
     const { owner } = entry.target
-    const doubted = { owner, asked: 0, cancel: this.#options.clock.after(FIRST_MS, () => this.#sample(entry)) }
+    const doubted = { owner, asked: 0, cancel: this.#sampleAfter(entry, FIRST_MS) }
     this.#doubted.set(entry, doubted)
     this.#owners.add(owner, 1)
     return doubted
@@ -90,25 +87,35 @@ export class QuickSamples {
     return sampler.isPassing || mayFall(id)
   }
 
-  #sample(entry: Entry): void {
-    const { clock, scores, hasSpareRoom, start } = this.#options
+  /** A timer that comes late shows that this thread is short of time, which the other probes need. */
+  #sampleAfter(entry: Entry, ms: number): Cancel {
+    const { clock } = this.#options
+    const dueAt = clock.monotonicMs() + ms
+    return clock.after(ms, () => this.#sample(entry, clock.monotonicMs() - dueAt > LATE_MS))
+  }
+
+  #sample(entry: Entry, isLate: boolean): void {
+    const { scores, hasSpareRoom, start } = this.#options
     const { id, check } = entry.target
     const doubted = this.#doubted.get(entry)!
     const isAsked = doubted.asked-- > 0
     if (!this.#maySample(entry) || (!isAsked && scores.get(id) === undefined)) return void this.end(entry)
     // An origin that serves one request at a time must not get them faster than it can answer.
-    doubted.cancel = clock.after(Math.max(check.fastIntervalMs!, entry.sampler.fastestMs), () => this.#sample(entry))
-    if (entry.sampler.isPassing && hasSpareRoom(entry) && this.#takeBudget(entry, doubted.owner)) start(entry)
+    doubted.cancel = this.#sampleAfter(entry, Math.max(check.fastIntervalMs!, entry.sampler.fastestMs))
+    if (!isLate && entry.sampler.isPassing && hasSpareRoom(entry) && this.#takeBudget(entry, doubted.owner))
+      start(entry)
   }
 
   #takeBudget(entry: Entry, owner: Owner): boolean {
     const { id, check } = entry.target
     const now = this.#options.clock.monotonicMs()
-    const ofTarget = this.#ofTargets.get(entry) ?? new Allowance(TARGET_BURST, check.intervalMs)
+    const ofTarget = this.#ofTargets.get(entry) ?? { budget: new Allowance(TARGET_BURST, check.intervalMs) }
     const ofOwner = this.#ofOwners.get(owner) ?? new Allowance(PROBER_BURST, 1000 / PROBER_PER_SECOND)
     this.#ofTargets.set(entry, ofTarget)
     this.#ofOwners.set(owner, ofOwner)
-    if (!ofOwner.has(now, isSuspect(this.#options.scores.get(id)) ? 0 : 1 / 2) || !ofTarget.tryTake(now)) return false
+    if (!ofOwner.has(now, isSuspect(this.#options.scores.get(id)) ? 0 : 1 / 2) || !ofTarget.budget.tryTake(now))
+      return false
+    ofTarget.sampledAt = now
     ofOwner.take(now, this.#owners.size * (usesTls(check) || check.type === 'command' ? 1 : CHEAP))
     return true
   }
@@ -128,6 +135,7 @@ function samplesQuickly({ whenUnreliable, fastIntervalMs, quickSamples }: Check)
 
 /** After a failure, its follow-ups have found a success by then. */
 const FIRST_MS = 300
+const LATE_MS = 100
 /** As many as clear one failure. */
 const ASKED = 12
 /** After these, a target gets one quick sample in each interval. */

@@ -53,18 +53,19 @@ export class Scheduler {
     this.#quick = new QuickSamples({
       ...options,
       hasSpareRoom: (entry) => this.#runner.hasSpareRoom(entry),
-      start: async (entry) => this.#quick.seeResult(entry.target, await this.#runner.sampleQuickly(entry)),
+      start: (entry) => void this.#runner.sampleQuickly(entry),
       onSuspicion: (id) => options.onDoubt(`${SUSPICION}${id}`),
     })
-    const onResult: RunnerOptions['onResult'] = (target, result) => {
-      this.#quick.seeResult(target, result)
-      options.onResult(target, result)
+    const probe: RunnerOptions['probe'] = async (target, signal, hooks, pace) => {
+      const result = await options.probe(target, signal, hooks, pace)
+      const entry = this.#entries.get(target.id)
+      return entry === undefined ? result : this.#quick.review(entry, result)
     }
     const onSample: RunnerOptions['onSample'] = (target, sample, pace) => {
       if (pace === 'regular') this.#quick.see(this.#entries.get(target.id)!, sample)
       options.onSample?.(target, sample, pace)
     }
-    this.#runner = new ProbeRunner({ ...options, onResult, onSample }, this.#doubts, this.#onEnd)
+    this.#runner = new ProbeRunner({ ...options, probe, onSample }, this.#doubts, this.#onEnd)
     this.#intervals = new RealIntervals(this.#origin)
   }
 
