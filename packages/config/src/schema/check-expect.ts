@@ -8,7 +8,8 @@ const statusSchema = z
 
 export const statusesSchema = z
   .union([statusSchema, z.array(z.union([integerBetween(100, 599), statusSchema])).min(1)], {
-    error: 'expected statuses\nfor example "200-299" or [200, 204, "300-399"]',
+    error:
+      'expected a list of statuses, or one status or range in quotes\nfor example "200-299" or [200, 204, "300-399"]',
   })
   .meta({ title: 'statuses' })
 

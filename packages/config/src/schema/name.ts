@@ -61,7 +61,7 @@ export const switchSchema = z
 
 /** A distance in whole kilometres. `example` is shown with an error. */
 export function kilometresSchema(example: string): z.ZodType<number> {
-  const error = `expected a distance in kilometres\nfor example ${example}`
+  const error = `expected a distance in kilometres, whole and above 0\nfor example ${example}`
   return z
     .string({ error })
     .regex(/^[1-9][0-9]{0,4} ?km$/, { error })

@@ -43,3 +43,13 @@ test('a service whose only endpoint is drained is not called unhealthy', () => {
 test('a service without endpoints says so', () => {
   expect(serviceHeadline({ service: 'web', sites: [], endpoints: [] }, String).heading).toContain('has no endpoints')
 })
+
+test('the page of a service says that its pools share their clients', () => {
+  const body = { service: 'web', sites: [{ site: 'fra', endpoints: 1, up: 1, down: 0 }], endpoints: [] }
+  const notes = ['api', 'web'].map((service) => ({
+    kind: 'clients_shared',
+    service,
+    message: `pools of ${service} share`,
+  }))
+  expect(serviceHeadline(body, String, [], notes).lead).toBe('No endpoint is down. Pools of web share.')
+})

@@ -10,6 +10,7 @@ export function serviceHeadline(
   }: Pick<ServiceBody, 'service' | 'endpoints'> & Pick<ServicesBody['services'][number], 'sites'>,
   titleOf: (site: string) => string,
   problems: StatusBody['problems'] = [],
+  notes: StatusBody['notes'] = [],
 ): { heading: string; lead: string } {
   if (sites.length === 0 && endpoints.length === 0) {
     return { heading: `${service} has no endpoints of its own.`, lead: 'The configuration and the sources list none.' }
@@ -26,6 +27,10 @@ export function serviceHeadline(
       ? 'No endpoint is down.'
       : `${printCount(down, 'endpoint')} at ${printList(places)} ${down === 1 ? 'is' : 'are'} down.`,
     ...(passive === 0 ? [] : [`${printCount(passive, 'endpoint')} ${passive === 1 ? 'is' : 'are'} passive.`]),
+    ...[...problems, ...notes]
+      .filter((one) => one.service === service && ['pool_unreliable', 'clients_shared'].includes(one.kind))
+      .slice(0, 1)
+      .map(({ message }) => `${message[0]!.toUpperCase()}${message.slice(1)}.`),
     ...degraded.slice(0, 2).map(({ site, target, reason }) => `${titleOf(site)} ${target} is degraded (${reason}).`),
     ...doubted.slice(0, 2).map(({ site, target, disagreeing }) => {
       const vantages = printList([...new Set(disagreeing.map(({ vantage }) => vantage))])

@@ -35,7 +35,7 @@ export function ServiceView({ status, asked }: ServiceViewProps): JSX.Element {
   const headline =
     body === undefined
       ? { heading: `Service ${name}`, lead: error ?? 'Loading …' }
-      : serviceHeadline(body, titlesOf(status.sites), status.problems)
+      : serviceHeadline(body, titlesOf(status.sites), status.problems, status.notes)
   const counts = status.services.find((one) => one.name === name)?.endpoints
   const { mayOverride } = useRights(status)
   const colours = colourSites(status.sites)

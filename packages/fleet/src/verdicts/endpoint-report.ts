@@ -194,9 +194,11 @@ export function createReporter(fleet: Fleet): (endpoint: IndexedEndpoint) => End
 }
 
 function explainUnreliable({ verdicts, endpointIndex }: Fleet, { id, index }: IndexedEndpoint): string | undefined {
+  const { endpoint } = endpointIndex.configuration.endpoints[index]!
   const own = verdicts.unreliable.endpoints.get(id)
-  if (own !== undefined) return `unreliable: ${describeFailures(own)}`
-  const ofPool = verdicts.unreliable.avoidedFor(endpointIndex.configuration.endpoints[index]!.endpoint, 'early')
+  const effect = verdicts.unreliable.leftOut.has(id) ? '; left out of the answers' : ''
+  if (own !== undefined) return `unreliable: ${describeFailures(own)}${effect}`
+  const ofPool = verdicts.unreliable.avoidedFor(endpoint, 'early')
   return ofPool === undefined ? undefined : `its pool is unreliable: ${describeFailures(ofPool)}`
 }
 

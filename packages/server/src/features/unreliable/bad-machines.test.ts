@@ -15,7 +15,8 @@ test('a bad machine of a pair leaves the answers with a ticket, and returns afte
   await open(`[${A}, ${B}]`, { [A]: 0.5 })
   expect(await world.watch(15)).toEqual([`${A} ${B}`, B])
   await world.pass(120)
-  const { problems, notes } = await world.status()
+  const { problems, notes, endpoints } = await world.status()
+  expect(endpoints[0].reason).toMatch(/; left out of the answers$/)
   expect([problems, world.told()]).toEqual([[], ['endpoint_unreliable ticket down']])
   expect(notes.find(({ kind }) => kind === 'endpoint_unreliable').message).toMatch(
     /^endpoint web\/fra\/192.0.2.11 is unreliable: about \d+ % of its probes fail; clients get the rest of the pool$/,

@@ -33,8 +33,8 @@ test('if the failures follow the clients, two pools share them for five minutes,
   const { unreliable } = readSavedFleet(JSON.parse(JSON.stringify(world.server.fleet.state)))
   expect(unreliable.overloads.web).toMatchObject({ pools: ['web/fra', 'web/iad'], isLasting: true })
   expect(await crowd({ needs: 1 }).watch(1600)).toEqual([BOTH])
-  expect([(await world.status()).problems, await noteOf('clients_shared')]).toEqual([[], expect.stringContaining(text)])
-  expect([await world.watch(200), await noteOf('clients_shared')]).toEqual([[BOTH, FRA], undefined])
+  expect((await world.status()).problems).toMatchObject([{ level: 'warn', message: expect.stringContaining(text) }])
+  expect([await world.watch(200), (await world.status()).problems]).toEqual([[BOTH, FRA], []])
 })
 
 test('bursts at two sites in a row page nobody, and their clients share only for some minutes', async () => {
@@ -43,6 +43,7 @@ test('bursts at two sites in a row page nobody, and their clients share only for
     await crowd({ needs: 1, faults: { [site]: 0.5 } }).pass(12)
     await crowd({ needs: 1 }).pass(20)
   }
+  expect(await noteOf('clients_shared')).toContain('web/fra and web/iad share their clients')
   expect([await world.watch(340), world.told()]).toEqual([[BOTH, FRA], []])
 })
 

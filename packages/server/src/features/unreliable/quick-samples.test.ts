@@ -11,8 +11,8 @@ const sicken = (share) => Object.assign(world, { share: (address) => (address ==
 test('clients leave a pool that fails half of its probes within 15 s, and the page waits for regular probes', async () => {
   world = await openSickFleet(`policy: failover, ${POOLS}`)
   await sicken(0.5).pass(15)
-  const { problems, notes } = await world.status()
-  expect([world.answer(), problems, world.told()]).toEqual([[IAD], [], []])
+  const { problems, notes, incidents } = await world.status()
+  expect([world.answer(), problems, incidents, world.told()]).toEqual([[IAD], [], [], []])
   expect(notes.map(({ message }) => message)).toContainEqual(
     expect.stringMatching(/^pool web\/fra is unreliable: .*; clients get other pools$/),
   )

@@ -27,7 +27,9 @@ export function startUnreliable({ fleet, host, notes, metrics }: Server): void {
     () => toNotes(describeEndpoints(fleet, true)),
     () => toNotes(describeEndpoints(fleet, true, unreliable.confirmed)),
   )
-  notes.add('clients_shared', () => toNotes(describeOverloads(unreliable.overloads)))
+  notes.add('clients_shared', () =>
+    toNotes(describeOverloads(unreliable.overloads.filter(({ isLasting }) => !isLasting))),
+  )
   metrics.add(UNRELIABLE_METRICS, fleet)
 }
 
@@ -122,17 +124,14 @@ const ADVICE = 'if this is overload, set "capacity" for the sites'
 
 /** A pool may recover as soon as it shares, and people must hear of the overload all the same. */
 function listProblems(fleet: Fleet): readonly FoundProblem[] {
-  const now = fleet.clock.now()
-  const fresh = fleet.verdicts.unreliable.overloads.filter(({ isLasting, since }) => isLasting && now - since < PAGE_MS)
-  const shared = describeOverloads(fresh)
-  const told = new Set(fresh.flatMap(({ pools }) => pools))
+  const lasting = fleet.verdicts.unreliable.overloads.filter(({ isLasting }) => isLasting)
+  const shared = describeOverloads(lasting)
+  const told = new Set(lasting.flatMap(({ pools }) => pools))
   return [
     ...[...shared].map(([name, message]) => ({ ...aboutPool(name, message), level: 'warn' as const })),
     ...listPools(fleet).flatMap((pool) => (told.has(pool.name) ? [] : problemOf(pool))),
   ]
 }
-
-const PAGE_MS = 300_000
 
 /** If the clients have left, the incident of the site pages. */
 function problemOf(pool: NamedPool): readonly FoundProblem[] {

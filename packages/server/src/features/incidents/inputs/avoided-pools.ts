@@ -72,12 +72,9 @@ export function findAvoided(service: Service, addresses: LastAddresses, reading:
 
 /** A pool that is avoided as unreliable has failed in part. Its score does not tell when the failures began. */
 function withUnreliable(pool: AvoidedPool, endpoints: readonly Endpoint[], { fleet, at }: Reading): AvoidedPool {
-  const { unreliable } = fleet.verdicts
-  const avoided = endpoints.find((one) => unreliable.avoidedFor(one, 'early') !== undefined)
-  if (avoided === undefined) return pool
-  const cause = { reason: describeFailures(unreliable.avoidedFor(avoided, 'early')!), awaitsReason: false }
-  // It may be a burst, which is worth a record and no page.
-  if (unreliable.avoidedFor(avoided) === undefined) return { ...pool, cause }
+  const percent = endpoints.map((one) => fleet.verdicts.unreliable.avoidedFor(one)).find((one) => one !== undefined)
+  if (percent === undefined) return pool
+  const cause = { reason: describeFailures(percent), awaitsReason: false }
   const began = { earliest: null, latest: at }
   return { ...pool, failure: 'partial', isPartial: true, isUnreliable: true, hasDead: true, cause, began }
 }
@@ -128,6 +125,7 @@ function findOwnTroubles(service: Service, { fleet, unheld, unforced }: Reading)
   const isDrained = ({ index }: Endpoint): boolean => (unheld().cells[index]! & DRAINED) !== 0
   for (const [position, { siteName, endpoints }] of ill) {
     const pool = byChecks[position]!
+    if (pool.state === 'avoided' && isOnlySuspected(endpoints, fleet)) continue
     const { state } = inService[position]!
     // A pool is also avoided if only drains have left it below its `min_healthy`.
     const flaps = endpoints.some((one) => cellVerdict(cells[one.index]!) === Verdict.flapping && !isDrained(one))
@@ -137,6 +135,14 @@ function findOwnTroubles(service: Service, { fleet, unheld, unforced }: Reading)
     if (isTroubled(pool) && !isServing) troubles.set(siteName, { hasFailed: pool.state === 'failed', isKeptOut })
   }
   return troubles
+}
+
+/** Clients that leave on an early verdict may leave a mere burst. That is no incident until regular probes confirm it. */
+function isOnlySuspected(endpoints: readonly Endpoint[], { verdicts, clock }: Fleet): boolean {
+  const now = clock.now()
+  if (endpoints.some(({ id }) => now < verdicts.memoryOf(id).flapsUntil)) return false
+  const avoided = endpoints.filter((one) => now < verdicts.unreliable.avoidedUntil(one))
+  return avoided.length > 0 && avoided.every((one) => verdicts.unreliable.isEarly(one))
 }
 
 function isTroubled({ state }: PoolHealth): boolean {
