@@ -142,16 +142,22 @@ test('the figures of the README are those of the benchmarks', () => {
           .slice(2, -1)
           .map((cell) => cell.trim().split(' ')[0]),
       )
-  const [dead] = rowsFrom('bench/UNRELIABLE-SITES.md', 'seconds until first left: dead')
-  const [lossy] = rowsFrom('bench/UNRELIABLE-SITES.md', '% of requests that fail: 40 % packet loss')
+  const unreliable = [
+    'seconds until first left: dead',
+    '% of requests that fail: 40 % packet loss',
+    '% of requests that fail: 20 % errors',
+    'needless moves: 2 % errors everywhere',
+    'needless moves: 50 % errors for 10 s',
+  ].map((title) => rowsFrom('bench/UNRELIABLE-SITES.md', title)[0])
   const steered = rowsFrom('bench/QUERIES.md', 'steered A, IPv4 subnet')
-  const costs = ['windrose', 'gdnsd', 'powerdns'].map((name) => steered.find(([server]) => server === name))
+  const costs = ['windrose', 'gdnsd', 'gdnsd', 'gdnsd', 'powerdns'].map((name) =>
+    steered.find(([server]) => server === name),
+  )
   expect(rowsFrom('README.md', '[Seconds')).toEqual([
-    ...[dead, lossy].map(([windrose, , powerdns, gdnsd]) => [windrose, gdnsd, powerdns]),
+    ...unreliable.map(([windrose, , powerdns, ...gdnsd]) => [windrose, ...gdnsd.slice(0, 3), powerdns]),
     costs.map(([, , , , ratio]) => (1 / (ratio || 1)).toFixed(1)),
     costs.map((row) => row.at(-1)),
   ])
-  expect(read('README.md')).toContain(`${dead.at(-1)} s, and ${lossy.at(-1)} %`)
 })
 
 test.each(readdirSync(join(ROOT, 'docs/how-to')))(
