@@ -4,6 +4,8 @@ import { ProbingFleet } from '../../../testing/probing-fleet.ts'
 import { CONFIG, startAgain } from '../../../testing/server.ts'
 
 const [A, B, C, IAD] = ['192.0.2.1', '192.0.2.11', '192.0.2.12', '192.0.2.2']
+/** Its bad machine stays in the answers. */
+const NEEDS_BOTH = `{ endpoints: [${A}, ${B}], min_healthy: 2 }`
 let [fleet, server, api, notices, faults, seen] = []
 
 /** `faults` has a function for each bad address, which gets the vantage and tells whether a probe fails now. */
@@ -161,7 +163,7 @@ test('a receiver that was paged for an unreliable pool gets no page for the shar
 })
 
 test('a receiver that was paged for the share gets no page when the pool becomes unreliable', async () => {
-  await open({ check: ', when_unreliable: avoid', edit: (text) => text.replace(`[${IAD}]`, '[]') })
+  await open({ pool: NEEDS_BOTH, check: ', when_unreliable: avoid', edit: (text) => text.replace(`[${IAD}]`, '[]') })
   faults = { [A]: oneIn(3) }
   await pass(300)
   faults[B] = oneIn(3)
@@ -173,7 +175,7 @@ test('a receiver that was paged for the share gets no page when the pool becomes
 })
 
 test('the page for the share does not hide another pool that becomes unreliable', async () => {
-  await open({ check: ', when_unreliable: avoid' })
+  await open({ pool: NEEDS_BOTH, check: ', when_unreliable: avoid' })
   faults = { [A]: oneIn(3) }
   await pass(300)
   faults[IAD] = oneIn(3)
