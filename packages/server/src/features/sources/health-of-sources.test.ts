@@ -11,6 +11,7 @@ import { MemoryStore, SharedMemory } from '../../../../store/src/testing/memory-
 import { AgentLoop } from '../../agent/agent-loop.ts'
 import { CONFIG, openFixture } from '../../testing/server.ts'
 
+const NO_PASSIVE = new Set()
 const LOADED = CONFIG.replace('capacity: 4000', 'capacity: { value: 9, source: { check: load, header: X } }')
   .replace('checks:\n', 'checks:\n  load: { type: http }\n  kept: { type: http, port: 81, keep_connection: 1m }\n')
   .replace(
@@ -46,6 +47,8 @@ class Prober {
   revision = 0
   isCut = false
   counted(): undefined {}
+  early(): undefined {}
+  passive = () => NO_PASSIVE
   takeTurn(): void {}
   takeDoubts(): readonly string[] {
     return []
