@@ -121,9 +121,9 @@ describe('primary and secondary', () => {
   })
 
   test('the other family does not shorten the TTL, because an answer has only one family. (gdnsd takes the lower TTL of both.)', () => {
-    const day = fixture({ p: ['D/86399', 'U v6'], s: ['U', 'U v6'] }, { ttl: { max: 86400, min: 10 } })
+    const day = fixture({ p: ['D/43200', 'U v6'], s: ['U', 'U v6'] }, { ttl: { max: 86400, min: 10 } })
     expect([served(ask(day, 'ipv6')), ask(day, 'ipv6').ttl]).toEqual([['p2'], 86400])
-    expect([served(ask(day)), ask(day).ttl]).toEqual([['s1'], 86399])
+    expect([served(ask(day)), ask(day).ttl]).toEqual([['s1'], 43200])
   })
 
   test('the TTL depends on the verdicts of both pools', () => {

@@ -87,6 +87,7 @@ class ExplainedDecision implements Decision {
   readonly buckets: Decision['buckets']
   readonly cohorts: Decision['cohorts']
   readonly basis: Decision['basis']
+  readonly level: number
   readonly ttl: number
   readonly dependsOnClient: boolean
   readonly validUntil: number
@@ -101,6 +102,7 @@ class ExplainedDecision implements Decision {
     this.buckets = outcome.buckets
     this.cohorts = outcome.cohorts
     this.basis = outcome.basis
+    this.level = findings.choice.level
     this.ttl = outcome.ttl
     this.dependsOnClient = outcome.dependsOnClient
     this.validUntil = outcome.validUntil

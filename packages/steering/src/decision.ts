@@ -84,6 +84,8 @@ export interface Decision {
    */
   readonly cohorts?: readonly Cohort[] | undefined
   readonly basis: Basis
+  /** The level of its `Choice`, which is finer than the basis. A service that nests this one compares drains by it. */
+  readonly level: number
   /** Seconds, within the service's bounds. */
   readonly ttl: number
   /** Whether another client class could get another decision. If not, the ECS scope is 0. */

@@ -11,7 +11,8 @@ import type { RampStep } from './pools/ramp.ts'
  *              its ramp is that of a new endpoint; or, without a ramp, sharing
  *   bits 6-7   by result. Up: the ramp of a new or recovered one; 0 all clients may be sent there, 1 a tenth, 2 a quarter, 3 half of
  *              them. Otherwise 1: absent. Down also 2: passive, 3: passive since a moment, while its successor is awaited
- *   bits 8-24  stability: seconds before checks can change the verdict; all ones when they never can
+ *   bits 8-23  stability: seconds before checks can change the verdict; all ones when they never can
+ *   bit  24    the drain, full or partial, is a team's: it gives way before the platform's
  *   bits 25-31 percentage of the clients for which the endpoint is drained; 0 without a partial drain; all ones if manual
  *              failback has made the drain
  *
@@ -62,12 +63,14 @@ export const PASSIVE: number = 1 << 7
 export const STEPPING_DOWN: number = PASSIVE | ABSENT
 
 export const RAMP_SHIFT = 6
+/** The drain is a team's. This is a bit of its own, because a partial drain has an owner too. */
+export const BY_TEAM: number = 1 << 24
 const PARTIAL_SHIFT = 25
 /** Drained by manual failback. */
 export const HELD: number = DRAINED | (0x7f << PARTIAL_SHIFT)
 
 /** Largest stability that a cell can hold. It also means that checks can never change the verdict. */
-export const STABILITY_MAX = 0x1ffff
+export const STABILITY_MAX = 0xffff
 
 /**
  * The word of a cell. `stability` is in seconds: larger values saturate, fractions are rounded down so that a TTL is never too

@@ -25,6 +25,7 @@ export {
 } from './decision.ts'
 export {
   ABSENT,
+  BY_TEAM,
   cellAt,
   cellDrainedPercent,
   cellRamp,

@@ -1,6 +1,7 @@
 import {
   type EndpointMemory,
   isDrainAfterFall,
+  isOfPlatform,
   isUpState,
   type Override,
   returnedAt,
@@ -8,6 +9,7 @@ import {
 } from '@windrose/health'
 import {
   ABSENT,
+  BY_TEAM,
   DISPUTED,
   DRAINED,
   FLAPPING,
@@ -138,9 +140,11 @@ export function verdictOfState(state: TargetState): Verdict {
 /** Applies an override to a cell. */
 export function underOverride(cell: number, override: Override | undefined): number {
   if (override === undefined) return cell
-  if (override.action === 'drain' && override.percent !== undefined) return partlyDrained(cell, override.percent)
-  if (override.action === 'drain') return (cell | (isDrainAfterFall(override) ? HELD : DRAINED)) >>> 0
-  return healthCell(override.action === 'up' ? Verdict.up : Verdict.down, FORCED, STABILITY_MAX)
+  const { action, percent } = override
+  if (action !== 'drain') return healthCell(action === 'up' ? Verdict.up : Verdict.down, FORCED, STABILITY_MAX)
+  if (isDrainAfterFall(override)) return (cell | HELD) >>> 0
+  const owned = isOfPlatform(override) ? cell : cell | BY_TEAM
+  return percent === undefined ? (owned | DRAINED) >>> 0 : partlyDrained(owned, percent)
 }
 
 /** The share of its clients that a new or recovered endpoint gets, in four steps of equal length. */

@@ -1,5 +1,15 @@
 import { type CheckRule, evaluateRule, TargetState, unmarked } from '@windrose/health'
-import { cellResult, DRAINED, FLAPPING, FORCED, healthCell, REJOINED, STABILITY_MAX, Verdict } from '@windrose/steering'
+import {
+  BY_TEAM,
+  cellResult,
+  DRAINED,
+  FLAPPING,
+  FORCED,
+  healthCell,
+  REJOINED,
+  STABILITY_MAX,
+  Verdict,
+} from '@windrose/steering'
 
 /** Endpoints that go out of service together. */
 export interface Loss {
@@ -23,7 +33,7 @@ export function isTaken({ sites, rows, spared }: Loss, site: number, row: number
 export function cellAfter({ how }: Pick<Loss, 'how'>, cell: number): number {
   if (how === 'drain') return (cell | DRAINED) >>> 0
   if (how === 'down') return healthCell(Verdict.down, FORCED, STABILITY_MAX)
-  return (cell & FORCED) === 0 ? healthCell(Verdict.down, cell & DRAINED, STABILITY_MAX) : cell
+  return (cell & FORCED) === 0 ? healthCell(Verdict.down, cell & (DRAINED | BY_TEAM), STABILITY_MAX) : cell
 }
 
 /** Up by the present votes, even if it is flapping, and not drained. */

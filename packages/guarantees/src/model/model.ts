@@ -51,9 +51,9 @@ export const MODEL: readonly Row[] = [
     // A server proves again with the overrides in force, and counts each in full.
     treatment: 'modelled',
     state: {
-      override: 'target action percent startsAt expiresAt',
+      override: 'target action percent author startsAt expiresAt',
       health: 'drainedFrom',
-      cell: 'DRAINED FORCED HELD PARTIAL_SHIFT',
+      cell: 'BY_TEAM DRAINED FORCED HELD PARTIAL_SHIFT',
     },
   },
   {
@@ -231,7 +231,7 @@ export const MODEL: readonly Row[] = [
       'notify.headers.*': 'file',
       server: 'query_log query_log.file query_log.one_in check_delegation check_ds check_name_servers',
     },
-    state: { override: 'id deploy drill outage alerts reason author createdAt' },
+    state: { override: 'id deploy drill outage alerts reason createdAt' },
   },
   {
     // Only for `distinct_by`: the sites of a group are lost one by one.

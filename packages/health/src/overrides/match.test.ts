@@ -258,3 +258,16 @@ test("no overrides of a team give an endpoint more traffic than the platform's a
     { numRuns: 1000 },
   )
 })
+
+test.each([
+  [undefined, undefined, 'sre'],
+  [25, 25, 'sre'],
+  [25, undefined, 'ci (team shop)'],
+])(
+  "of the platform's drain with the percentage %s and a team's narrower one with %s, that of %s applies",
+  (wide, narrow, author) => {
+    const platform = override('fra', { action: 'drain', percent: wide, author: 'sre' })
+    const team = override('web/fra', { action: 'drain', percent: narrow, author: 'ci (team shop)' })
+    expect(rankOverrides([team, platform], 0)('web/fra/192.0.2.10').author).toBe(author)
+  },
+)

@@ -8,7 +8,7 @@ import type { Override, OverrideTarget, TeamOf } from './override.ts'
  * Finds the override that applies to an endpoint (`service/site/target`) at this time. The narrowest one wins: endpoint before
  * pool, service and site. Among equally narrow ones the strongest wins: down before drain before up. A drain does not hide a
  * wider down or the hold of manual failback, nor a partial drain a larger one. A team cannot force up what the platform keeps
- * out (T6). Creation times do not matter.
+ * out, and its drain does not hide an equally large one of the platform (T6). Creation times do not matter.
  */
 export function rankOverrides(
   overrides: readonly Override[],
@@ -37,7 +37,9 @@ function choose(ranked: readonly Override[]): Override | undefined {
   let largest = narrowest
   for (const override of ranked) {
     if (override === forced) break
-    if (percentOf(override) > percentOf(largest) || isDrainAfterFall(override)) largest = override
+    if (isDrainAfterFall(override)) return override
+    const excess = percentOf(override) - percentOf(largest)
+    if (excess > 0 || (excess === 0 && isOfPlatform(override) && !isOfPlatform(largest))) largest = override
   }
   return largest
 }

@@ -1,4 +1,4 @@
-import type { Basis } from '../decision.ts'
+import type { Basis, Decision } from '../decision.ts'
 import type { Tier } from '../policies/tier.ts'
 import type { NestedDecision, PoolState } from '../pools/pool-state.ts'
 import type { ByHealth } from '../pools/sort-by-health.ts'
@@ -38,6 +38,9 @@ export interface Members {
  * A better basis in a later tier beats a worse one in an earlier tier: a far site that works is better than a near one that does
  * not. A nested service serves on the basis of its own decision.
  *
+ * Among drained endpoints that are equally healthy, a team's come before the platform's. Otherwise a team could send its clients
+ * to a site that the platform keeps them out of, by draining its other pools (T6).
+ *
  * Pools that manual failback holds come after other drained ones, and the last tier first. That one took over from the others,
  * and its clients must not fall back to them.
  */
@@ -67,6 +70,8 @@ interface Level {
   readonly basis: Basis
   /** It has the pools that manual failback holds. */
   readonly isHeld?: true
+  /** It has the endpoints that only a team has drained. */
+  readonly isByTeam?: true
   /** A nested service does not serve here, because its basis does not tell whether its endpoints are passive. */
   readonly isOwn?: true
   readonly serve: (state: PoolState) => readonly Endpoint[]
@@ -89,10 +94,20 @@ function serveLevel(level: Level, tier: Tier): Members | undefined {
   // For a single pool this must stay the same list object: answers are cached by it.
   const endpoints = tier.length === 1 ? level.serve(tier[0]!) : tier.flatMap(level.serve)
   const nested = tier.flatMap((state) =>
-    state.nested?.decision.basis === level.basis && !level.isOwn ? state.nested : [],
+    state.nested !== undefined && servesNested(level, state.nested.decision) ? state.nested : [],
   )
   const serves = endpoints.length > 0 || nested.length > 0
   return serves ? { endpoints, nested: nested.filter(({ decision }) => decision.variants.length > 0) } : undefined
+}
+
+/**
+ * The basis `drained` tells neither whose drain it is nor how healthy the endpoints are, so the level has to match too. Holds are
+ * the exception: they order only the pools of their own service.
+ */
+function servesNested(level: Level, decision: Decision): boolean {
+  if (decision.basis !== level.basis || level.isOwn) return false
+  if (level.basis !== 'drained') return true
+  return isAmongHeld(decision) ? !level.isByTeam : level === LEVELS[decision.level]
 }
 
 const UP: Level = { basis: 'up', serve: ({ condition, inService }) => (condition === 'ok' ? inService.up : []) }
@@ -105,8 +120,8 @@ const LEVELS: readonly Level[] = [
   { basis: 'flapping', serve: ({ standby }) => standby.flapping },
   { basis: 'unknown', serve: ({ inService }) => inService.unknown },
   { basis: 'unknown', serve: ({ standby }) => standby.unknown },
-  { basis: 'drained', serve: ({ drained, isHeld }) => (isHeld ? [] : drained.up) },
-  { basis: 'drained', serve: ({ drained, isHeld }) => (isHeld ? [] : drained.flapping) },
+  ...unheldLevels('drained', 'up'),
+  ...unheldLevels('drained', 'flapping'),
   {
     basis: 'drained',
     isHeld: true,
@@ -130,12 +145,24 @@ function failedLevels(basis: Basis, rank: keyof ByHealth): readonly Level[] {
 
 function drainedLevels(basis: Basis, rank: keyof ByHealth): readonly Level[] {
   return [
-    { basis, serve: ({ drained, isHeld }) => (isHeld ? [] : drained[rank]) },
+    ...unheldLevels(basis, rank),
     { basis, isHeld: true, serve: ({ drained, isHeld }) => (isHeld ? drained[rank] : []) },
   ]
 }
 
+function unheldLevels(basis: Basis, rank: keyof ByHealth): readonly Level[] {
+  return [
+    { basis, isByTeam: true, serve: ({ drainedByTeam, isHeld }) => (isHeld ? [] : drainedByTeam[rank]) },
+    { basis, serve: ({ drained, isHeld }) => (isHeld ? [] : drained[rank]) },
+  ]
+}
+
+/** Whether a choice was made among the endpoints that only a team has drained. */
+export function isAmongTeamDrains({ level }: Choice): boolean {
+  return LEVELS[level]?.isByTeam === true
+}
+
 /** Whether a choice was made among the pools that manual failback holds. */
-export function isAmongHeld({ level }: Choice): boolean {
+export function isAmongHeld({ level }: Pick<Choice, 'level'>): boolean {
   return LEVELS[level]?.isHeld === true
 }

@@ -1,5 +1,5 @@
 import { printMore, printNumber, printPrecisePercent } from '@windrose/text'
-import { type Choice, isAmongHeld } from '../answers/choice.ts'
+import { type Choice, isAmongHeld, isAmongTeamDrains } from '../answers/choice.ts'
 import { answerLength } from '../answers/circle.ts'
 import { BUCKETS } from '../answers/client-bucket.ts'
 import type { Filled } from '../answers/fill-up.ts'
@@ -66,7 +66,7 @@ export interface Findings {
 }
 
 /** A decision without its explanation. */
-export type BareDecision = Omit<Decision, 'trace' | 'leftOut'>
+export type BareDecision = Omit<Decision, 'level' | 'trace' | 'leftOut'>
 
 /** The explanation of a decision: every stage in order, in sentences, from the values that the decision was made from. */
 export function writeTrace(
@@ -134,9 +134,8 @@ function traceTiers(service: Service, findings: Findings): TraceLine[] {
   else {
     const passed = choice.basis === 'up' ? tiers.slice(0, choice.tier) : []
     lines.push(...passed.map((tier, i) => `tier ${i + 1} is skipped: ${listConditions(tier)}`))
-    lines.push(
-      `tier ${choice.tier + 1} (${listSites(serving)}) serves: ${isAmongHeld(choice) ? HELD : BASES[choice.basis]}`,
-    )
+    lines.push(`tier ${choice.tier + 1} (${listSites(serving)}) serves: ${explainChoice(choice)}`)
+    if (isAmongTeamDrains(choice)) lines.push("a team's drain gives way before the platform's")
     if (isAllDown(choice.basis) && service.onAllDown !== 'serve_all') {
       lines.push(`on_all_down is ${service.onAllDown}: nothing is answered`)
     }
@@ -153,6 +152,12 @@ function explainFollowing({ plan, choice }: Findings, { pools }: Findings): stri
   return `IPv6 follows IPv4 to the same site (missing_family: same_site)${has}`
 }
 
+function explainChoice(choice: Choice): string {
+  if (isAmongHeld(choice)) return HELD
+  return choice.basis === 'drained' && isAmongTeamDrains(choice) ? BY_TEAM : BASES[choice.basis]
+}
+
+const BY_TEAM = 'nothing else is healthy; it is the first with healthy endpoints that only a team has drained'
 const HELD = 'nothing else is healthy; of the best pools that wait for a manual failback, it is the last'
 
 const BASES: Readonly<Record<Choice['basis'], string>> = {

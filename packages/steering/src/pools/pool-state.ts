@@ -138,6 +138,7 @@ function wellPool(service: string, pool: Pool, position: number): WellPool {
     const rest = {
       standby: NOTHING,
       drained: NOTHING,
+      drainedByTeam: NOTHING,
       forcedDown: NOBODY,
       reserve: 0,
       isHeld: false,
@@ -181,6 +182,7 @@ export function emptyState(pool: Pool, position: number, nested?: NestedDecision
     inService: NOTHING,
     standby: NOTHING,
     drained: NOTHING,
+    drainedByTeam: NOTHING,
     forcedDown: [],
     reserve: 0,
     isHeld: false,

@@ -1,4 +1,5 @@
 import {
+  BY_TEAM,
   cellAt,
   cellRamp,
   cellResult,
@@ -66,6 +67,8 @@ export interface Sorted {
   readonly inService: ByHealth
   readonly standby: ByHealth
   readonly drained: ByHealth
+  /** The part of `drained` that only a team has drained. */
+  readonly drainedByTeam: ByHealth
   readonly forcedDown: readonly Endpoint[]
   /** The weight of the rejoined endpoints in service that do not count as up, because they flap or have a ramp. */
   readonly reserve: number
@@ -90,7 +93,7 @@ export interface Reading {
 export function sortByHealth(candidates: readonly Endpoint[], reading: Reading): Sorted {
   const { view, health, ramped, warmed, usesReserve, ignored } = reading
   const considered: Endpoint[] = []
-  const sorted = { inService: NOTHING, standby: NOTHING, drained: NOTHING }
+  const sorted = { inService: NOTHING, standby: NOTHING, drained: NOTHING, drainedByTeam: NOTHING }
   const forcedDown: Endpoint[] = []
   let reserve = 0
   let isHeld = false
@@ -108,6 +111,8 @@ export function sortByHealth(candidates: readonly Endpoint[], reading: Reading):
     if (place === 'inService') considered.push(endpoint)
     isHeld ||= isHeldCell(cell)
     sorted[place] = withEndpoint(sorted[place], isReserve && usesReserve ? 'up' : rank, endpoint)
+    if (place === 'drained' && (cell & BY_TEAM) !== 0)
+      sorted.drainedByTeam = withEndpoint(sorted.drainedByTeam, rank, endpoint)
   }
   return { considered, ...sorted, forcedDown, reserve, isHeld }
 }

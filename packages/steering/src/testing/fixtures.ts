@@ -4,6 +4,7 @@ import type { ClientClass } from '../client-map.ts'
 import type { Decision } from '../decision.ts'
 import {
   ABSENT,
+  BY_TEAM,
   DISPUTED,
   DRAINED,
   FLAPPING,
@@ -28,7 +29,7 @@ export interface Fixture {
 }
 
 /**
- * A fixture from a short text: sites with their endpoints, each written as `[!][~][=][+]VERDICT[/STABILITY] [KIND] [wWEIGHT] [gGROUP]
+ * A fixture from a short text: sites with their endpoints, each written as `[!][~][^][=][+]VERDICT[/STABILITY] [KIND] [wWEIGHT] [gGROUP]
  * [rSTEP]`.
  *
  *   U       up for ever            D/40  down, up in 40 s at the soonest      ?     unknown
@@ -37,7 +38,7 @@ export interface Fixture {
  *   F       flapping, up now       U g2  of group 2
  *   L       flapping, down now     U r1  came back, first step of its ramp
  *   U n1    new, first step        F j   rejoined: its pool has not failed    =U    held by manual failback
- *   N       never up               X     down and unreachable
+ *   N       never up               X     down and unreachable                 ~^U   drained by a team
  *
  * The endpoints of site `p` are called p1, p2, ... Site indexes are positions.
  */
@@ -122,7 +123,7 @@ export function makeEndpoint({ siteName, ...words }: EndpointWords): Endpoint {
 }
 
 function readEndpoint(text: string): { cell: number } & Pick<Endpoint, 'kind' | 'weight' | 'standby' | 'group'> {
-  const [, marks, letter, seconds, rest] = /^([!~=+]*)([UDFLNXP?])(?:\/(\d+))?(.*)$/.exec(text) ?? []
+  const [, marks, letter, seconds, rest] = /^([!~^=+]*)([UDFLNXP?])(?:\/(\d+))?(.*)$/.exec(text) ?? []
   if (marks === undefined || letter === undefined) throw new Error(`no endpoint: ${text}`)
   const group = / g(\d+)/.exec(rest!)?.[1]
   const { up, down, flapping, unknown } = Verdict
@@ -131,6 +132,7 @@ function readEndpoint(text: string): { cell: number } & Pick<Endpoint, 'kind' | 
   const flags =
     (marks.includes('!') ? FORCED : 0) |
     (marks.includes('~') ? DRAINED : 0) |
+    (marks.includes('^') ? BY_TEAM : 0) |
     (marks.includes('=') ? HELD : 0) |
     (/ j\b/.test(rest!) ? REJOINED : 0) |
     ({ L: FLAPPING, N: ABSENT, X: ABSENT, P: PASSIVE }[letter] ?? 0) |
@@ -173,7 +175,20 @@ const anyCell: fc.Arbitrary<number> = fc
       Verdict.unknown,
       ...[Verdict.flapping, Verdict.flapping],
     ),
-    flags: fc.constantFrom(0, 0, 0, 0, DRAINED, FORCED, DRAINED | FORCED, DISPUTED, DISPUTED, FLAPPING, HELD),
+    flags: fc.constantFrom(
+      0,
+      0,
+      0,
+      0,
+      DRAINED,
+      FORCED,
+      DRAINED | FORCED,
+      DISPUTED,
+      DISPUTED,
+      FLAPPING,
+      HELD,
+      DRAINED | BY_TEAM,
+    ),
     isRejoined: fc.constantFrom(false, false, true),
     // Of an endpoint that is not up, an odd ramp is ABSENT. Of one that is down, a ramp of 2 or 3 is PASSIVE.
     ramp: fc.constantFrom(0, 0, 0, 0, 0, 1, 2, 3),

@@ -12,15 +12,17 @@ export function trespassStep(atMs: number, name: string): Step {
     const { process } = server
     const address = addressOf(world.layout, site, UNCHECKED.hosts[0])
     const target = `${UNCHECKED.service}/${site}/${address}`
-    const set = (action: string): Request => ({
+    const set = (action: string, what = target): Request => ({
       method: 'POST',
       path: 'overrides',
-      body: { target, action, reason: 'repairs' },
+      body: { target: what, action, reason: 'repairs' },
     })
     const clear = (what: string): Request => ({ method: 'DELETE', path: `overrides/${what}` })
     const made = await call<OverrideMadeBody>(world, server, set('drain'))
     if (made?.status !== 201) return
-    for (const request of [clear(made.body.override.id), set('drain'), clear(target), set('up')]) {
+    const requests = [clear(made.body.override.id), set('drain'), clear(target), set('up')]
+    // At last the team drains its whole service, so that one of the drains has to give way.
+    for (const request of [...requests, set('drain', `service:${UNCHECKED.service}`)]) {
       await call(world, server, { ...request, token: TEAM })
       const answer = ask(world, server, UNCHECKED.label)
       // The subject `instructions` judges what outlasts a restart.
