@@ -2,7 +2,7 @@ import { describeAsRoot } from '../support/veth.ts'
 import { followSteps } from './lab/follow-steps.ts'
 import { PARENT } from './lab/internet.ts'
 import { Lab, SERVERS } from './lab/lab.ts'
-import { readSteps, testHowTo } from './lab/page.ts'
+import { type Reader, readSteps, testHowTo } from './lab/page.ts'
 
 const LONDON = 'www.gslb.example.com +subnet=81.2.69.0/24'
 const inOneLine = (text: string) => text.replaceAll(/\s*\\\n\s*/g, ' ').trim()
@@ -20,9 +20,9 @@ testHowTo(
       .read('NEXT-STEPS.txt')
       .split('Later, ')[0]
       .match(/(?<=^ {5})(?!.* IN ).*/gm)
-    const shown = readSteps('set-up-a-fleet').flatMap(({ text }) =>
-      / IN |--no-store/.test(text) ? [] : inOneLine(text),
-    )
+    const texts = readSteps('set-up-a-fleet').map(({ text }) => inOneLine(text))
+    const end = texts.findIndex((text) => text.includes('--no-store'))
+    const shown = texts.slice(0, end).filter((text) => !text.includes(' IN '))
     expect([shown.length, shown.slice(1)]).toEqual([10, printed])
 
     expect(await page.through('setup ns1')).toContain('note: cannot use the store rediss://198.51.100.53:6380')
@@ -46,9 +46,36 @@ testHowTo(
     )
     await lab.setFailing('192.0.2.10', true)
     await lab.untilAnswered(LONDON, '198.51.100.10')
+    await lab.setFailing('192.0.2.10', false)
+    await lab.untilAnswered(LONDON, '192.0.2.10')
+    await addStores(lab, page)
   },
   { hasFleet: false },
 )
+
+/** The servers keep a drain, an endpoint of a source, a token and their revisions. */
+async function addStores(lab: Lab, page: Reader) {
+  const operator = lab.on('operator')
+  for (const name of SERVERS) await lab.on(name).run('windrose drain fra --reason "keep out"')
+  await lab.on('ns2').run('windrose endpoint add web/fra/192.0.2.12 --for 1h')
+  await lab.on('ns1').run('windrose keys token web1 --role acme > web1.token')
+  await lab.add('agent-sin')
+  await page.upTo('setup ns1')
+  lab.nameControlServer('fleet')
+  for (const name of SERVERS) {
+    await page.through(`setup ${name}`)
+    expect(await lab.on(name).run('windrose override list')).toContain('keep out')
+    await lab.untilAnswered(LONDON, '198.51.100.10')
+  }
+  await lab.untilShown('ns1', 'windrose source list', /192.0.2.12/)
+  expect((await page.through('override list')).match(/keep out/g)).toHaveLength(2)
+  expect(await lab.on('ns1').run('windrose keys tokens')).toContain('web1')
+  await lab.untilAnswered('applied.gslb.example.com TXT', 'twice')
+  await lab.on('ns2').run('windrose endpoint remove web/fra/192.0.2.12')
+  await operator.run('windrose undrain fra')
+  await lab.untilAnswered(LONDON, '192.0.2.10')
+  await lab.untilShown('operator', 'windrose status', /all healthy/)
+}
 
 describeAsRoot('windrose setup', () => {
   let lab: Lab

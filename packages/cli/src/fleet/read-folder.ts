@@ -49,7 +49,7 @@ export function readFolder(dir: string): Fleet {
   const record = readMembers(file, existsSync(file) ? readTextFile(file) : '')
   if (record.servers.length > 0 && record.servers.every(({ name }) => has(name, OWN_FILE) && !has(name, KEY_FILE))) {
     throw new CommandFailure(
-      `${dir} was made with --no-store, so its servers share nothing: run init again in another folder, with all machines`,
+      `${dir} was made with --no-store, so its servers share nothing: run init again in another folder, with all machines. "Add stores later" in the how-to "Set up a fleet" has the steps that keep drains and tokens`,
     )
   }
   const recorded = [...record.servers.map(({ name }) => name), ...record.agents.map(agentAt).map(machineOf)]

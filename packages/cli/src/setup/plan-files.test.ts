@@ -104,10 +104,22 @@ test.each([
   expect(plan).toThrow(message)
 })
 
-test('a server without a store refuses the folder of a fleet that has stores', () => {
+const WITH_STORE = { 'windrose/windrose.yaml': 'health: { name: ns1, stores: ["redis://192.0.2.53"] }' }
+
+test('a server gets its first stores from another init, but only by replacing its key, and only once', () => {
   const { 'windrose/fleet.key': _, ...small } = server('ns1')
   setUp({ ...small, 'windrose/ns1.key': 'small' })
-  write('folder', { ...server('ns1', 'b'), 'windrose/ns1.key': 'large' })
+  write('folder', { ...server('ns1', 'b'), ...WITH_STORE, 'windrose/ns1.key': 'large' })
+  expect(actions()).toMatchObject({ 'windrose/ns1.key': 'conflict', 'windrose/fleet.key': 'install' })
+  setUp({})
+  write('folder', { ...server('ns1', 'c'), ...WITH_STORE })
+  expect(plan).toThrow('another fleet')
+})
+
+test('a server without a store refuses the folder of another init that has none either', () => {
+  const { 'windrose/fleet.key': _, ...small } = server('ns1')
+  setUp({ ...small, 'windrose/ns1.key': 'small' })
+  write('folder', { 'windrose/ca.crt': 'other', 'windrose/ns1.key': 'other' })
   expect(plan).toThrow('another fleet')
 })
 

@@ -3,6 +3,7 @@ import { existsSync, readFileSync } from 'node:fs'
 import { basename, join } from 'node:path'
 import { CommandFailure } from '../exit-code.ts'
 import { OWN_FILE } from '../fleet/change-machine.ts'
+import { parseSettings, storesOf } from '../fleet/edits.ts'
 import { readAgentFile } from '../init/agent-file.ts'
 import { AGENT_PATH, type FolderFile, identityOf, type MachineFolder, Unit } from './machine-folder.ts'
 import type { SetupRecord } from './setup-record.ts'
@@ -69,6 +70,8 @@ function describeOther(folder: MachineFolder, planned: readonly PlannedFile[], p
     return isServer ? `a name server, with its own ${ownFile}` : undefined
   }
   if (present !== name) return present
+  // A server gets its first stores from another `init`, and must keep its state. Its key is in conflict, so this takes `--replace`.
+  if (!hasStores(ownFile) && hasStores(join(folder.dir, OWN_FILE))) return undefined
   // A fleet may replace its authority, or the key of a machine, but a folder of another `init` has both.
   const find = (file: string): PlannedFile | undefined => planned.find(({ path }) => path === `windrose/${file}`)
   // A server without a store has only the key of its certificate.
@@ -76,6 +79,10 @@ function describeOther(folder: MachineFolder, planned: readonly PlannedFile[], p
   const [key, authority] = [signing ?? find(`${name}.key`), find('ca.crt')]
   const isForeign = key?.action === 'conflict' && (authority?.action === 'install' || authority?.action === 'conflict')
   return isForeign ? `${name} of another fleet, with other keys` : undefined
+}
+
+function hasStores(ownFile: string): boolean {
+  return existsSync(ownFile) && storesOf(parseSettings(ownFile)).length > 0
 }
 
 /** Undefined if there is no such file. */
