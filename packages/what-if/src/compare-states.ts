@@ -46,6 +46,8 @@ export interface PresentState {
   readonly aliases?: Snapshot['aliases']
   /** The endpoints of sources, to add to another configuration. `compiled` has them already. */
   readonly added?: readonly AddedEndpoint[]
+  /** Who would make the assumed drains, because a team's drain gives way first; absent: the platform. */
+  readonly author?: string
   /** For a plan; absent without a running server. */
   readonly referrers?: Referrers
   /** Epoch milliseconds. */
@@ -115,7 +117,7 @@ export async function compareStates(
   if ('refusal' in read) return read
   const listed = (await trials?.sources(read.configuration)) ?? added
   const other = candidate === undefined ? read : withAliases(read, present.aliases, listed)
-  const tried = requested === undefined ? NO_CHANGES : readChanges(requested, other.configuration)
+  const tried = requested === undefined ? NO_CHANGES : readChanges(requested, other.configuration, present.author)
   if ('problem' in tried) return tried
   const known = checkedOf(present)
   const carried = other === compiled ? { ...known, unknown: [] } : carryOver(known, other.configuration)

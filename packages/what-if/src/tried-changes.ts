@@ -25,6 +25,7 @@ export type RequestedChanges = Pick<WhatIf, 'kill' | 'drain' | 'set'>
 export function readChanges(
   { kill, drain, set }: RequestedChanges,
   configuration: Configuration,
+  author = '',
 ): TriedChanges | { readonly problem: string } {
   const known = knownNames(configuration)
   const assumed: AssumedVerdict[] = []
@@ -49,7 +50,7 @@ export function readChanges(
     if ('problem' in read) return read
     if (read.warning !== undefined) warnings.push(read.warning)
     changes.push(change)
-    if (state === 'drained') drains.push({ ...drainOf(read.target), ...(percent < 100 && { percent }) })
+    if (state === 'drained') drains.push({ ...drainOf(read.target, author), ...(percent < 100 && { percent }) })
     else assumed.push({ target: read.target, verdict: Verdict[state] })
   }
   return { assumed, drains, changes, warnings }
@@ -69,6 +70,6 @@ function readDrain(text: string): Change {
 }
 
 /** The override as if it were made now, after all existing ones. */
-function drainOf(target: OverrideTarget): Override {
-  return { id: 'what-if', target, action: 'drain', reason: '', author: '', createdAt: Number.POSITIVE_INFINITY }
+function drainOf(target: OverrideTarget, author: string): Override {
+  return { id: 'what-if', target, action: 'drain', reason: '', author, createdAt: Number.POSITIVE_INFINITY }
 }

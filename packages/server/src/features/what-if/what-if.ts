@@ -9,6 +9,7 @@ import {
   type Referrers,
   type WhatIfTask,
 } from '@windrose/what-if'
+import { authorOf } from '../../control/access/caller.ts'
 import { whoAsks } from '../../control/access/limit-callers.ts'
 import { orThrow } from '../../control/or-throw.ts'
 import { printTime } from '../../control/print-values.ts'
@@ -70,6 +71,7 @@ export function startWhatIf(server: Server, { history, traffic, added, referrers
         : await admitCandidate(host.disk, whatIf.config, files, call.caller, compiled)
     const weighed = {
       ...(other === undefined ? present() : withAdded()),
+      author: authorOf(call.caller, undefined),
       recent: recentQueries(traffic, compiled.configuration.services),
     }
     const result = await run({ kind: 'simulate', present: weighed, whatIf, candidate: other?.files }, call)
