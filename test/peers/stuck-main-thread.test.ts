@@ -80,7 +80,7 @@ describe.each([
   )
 })
 
-test('the watchdog is fed after an upgrade, and is off while a release without heartbeats runs', async () => {
+test('the watchdog stays on through an upgrade, and is off while a release without heartbeats runs', async () => {
   const systemd = new SupervisorSocket((await loadLibc()) as Libc)
   const hearing = setInterval(() => systemd.hear(), 20)
   const untilFed = (): Promise<boolean> => {
@@ -96,7 +96,7 @@ test('the watchdog is fed after an upgrade, and is off while a release without h
     await untilFed()
     await upgradeTo(EARLIER)
     systemd.hear()
-    expect(systemd.timeouts).toEqual([400_000, 0, 400_000, 0])
+    expect(systemd.timeouts).toEqual([400_000, 0])
     await upgradeTo('today')
     await untilFed()
     expect(systemd.timeouts.at(-1)).toBe(400_000)

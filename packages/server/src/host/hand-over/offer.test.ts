@@ -1,3 +1,5 @@
+import { spawn } from 'node:child_process'
+import { once } from 'node:events'
 import { mkdtempSync, rmSync } from 'node:fs'
 import { connect } from 'node:net'
 import { tmpdir } from 'node:os'
@@ -90,4 +92,32 @@ test('an upgrade fails if its new process dies before it has the last state', as
   await stop()
   rmSync(stateDir, { recursive: true })
   expect(outcome).toEqual({ problem: expect.stringMatching(/died or hangs, .*restart the server$/) })
+})
+
+test.each([
+  ['stays on', '0.5.0', 'an upgrade'],
+  ['stays on', '0.10.0', 'an upgrade'],
+  ['goes off', '0.4.0', 'an upgrade'],
+  ['goes off', '0.5.0', 'a person'],
+])('the watchdog %s for version %s if %s has started it', async (watchdog, version, starter) => {
+  const stateDir = mkdtempSync(join(tmpdir(), 'windrose-offer-'))
+  const [leaveTo, args] = [jest.fn(async () => ({})), [join(stateDir, 'takeover')]]
+  const [libc, log] = [await loadLibc(), await createLog({ level: 'fatal' })]
+  const stop = await offerHandOver({
+    libc,
+    stateDir,
+    log,
+    sockets: () => [0],
+    state: () => ({}),
+    leaveTo,
+    args,
+    upgradeMs: 180_000,
+  })
+  const successor = `require('node:net').connect(process.argv[1]).resume()
+    .end('{"ask":"sockets","pid":' + process.pid + ',"version":"${version}"}\\n{"ask":"end"}\\n')`
+  if (starter === 'a person') await once(spawn(process.execPath, ['-e', successor, ...args]), 'close')
+  else await requestUpgrade(stateDir, [process.execPath, '-e', successor], process.pid)
+  await stop()
+  rmSync(stateDir, { recursive: true })
+  expect(leaveTo.mock.calls).toEqual([[expect.any(Number), watchdog === 'stays on']])
 })

@@ -25,7 +25,7 @@ interface Offer {
   readonly xdp?: readonly XdpAttachment[]
   readonly state: () => SavedFleet
   /** Called when the process `pid` answers queries. Resolves to the last state; then this process stops by itself. */
-  readonly leaveTo: (pid: number) => Promise<SavedFleet>
+  readonly leaveTo: (pid: number, feedsWatchdog: boolean) => Promise<SavedFleet>
   /** The arguments of this process, for a program that replaces it; undefined if it cannot be replaced. */
   readonly args: readonly string[] | undefined
   /** How long an upgrade may take until the new process answers. */
@@ -41,6 +41,8 @@ export async function offerHandOver(offer: Offer): Promise<() => Promise<void>> 
   /** The process that has the sockets, but does not answer yet. */
   let next: ({ readonly pid: number; readonly socket: Socket } & Build) | undefined
   let upgrade: { readonly reply: (outcome: UpgradeOutcome) => void; readonly fail: (why: string) => void } | undefined
+  /** The process that the last upgrade has started. */
+  let startedPid: number | undefined
   let isReplaced = false
   let lastSent: Promise<boolean | undefined> | undefined
 
@@ -64,7 +66,9 @@ export async function offerHandOver(offer: Offer): Promise<() => Promise<void>> 
     if (next?.socket !== socket) return
     const { pid, version, commit } = next
     isReplaced = true
-    lastSent = offer.leaveTo(pid).then((last) => within(realClock, SEND_MS, send(socket, last)))
+    // A process that somebody has started by hand lacks the environment of the unit, so it cannot reach systemd.
+    const feedsWatchdog = pid === startedPid && !WITHOUT_HEARTBEATS.test(version)
+    lastSent = offer.leaveTo(pid, feedsWatchdog).then((last) => within(realClock, SEND_MS, send(socket, last)))
     if (!(await lastSent)) {
       const problem = `the new process (pid ${pid}) died or hangs, and the old one has already left; restart the server`
       upgrade?.reply({ problem })
@@ -104,6 +108,7 @@ export async function offerHandOver(offer: Offer): Promise<() => Promise<void>> 
       fail(`the new version does not start: ${(error as Error).message}`)
       return
     }
+    startedPid = program.pid
     putBehind(program.pid)
     const latest = performance.now() + offer.upgradeMs
     const watch = setInterval(() => {
@@ -193,6 +198,8 @@ function refuse(socket: Socket, problem: string): void {
   socket.end(`${JSON.stringify({ problem } satisfies HandOverState)}\n`)
 }
 
+/** The versions before 0.5.0 do not feed systemd's watchdog. */
+const WITHOUT_HEARTBEATS = /^0\.[0-4]\./
 const POLL_MS = 50
 /** This process answers with its last verdicts while it waits, so a successor that hangs must not keep it. */
 const SEND_MS = 30_000

@@ -127,8 +127,8 @@ export function runProcess(run: ServerRun, options: StartOptions, claimed: Claim
     const libc = await loadLibc()
     if ('problem' in libc) return
     const { replacedBy } = await supervisor
-    const leaveTo = (pid: number): Promise<SavedFleet> => {
-      replacedBy(pid)
+    const leaveTo = (pid: number, feedsWatchdog: boolean): Promise<SavedFleet> => {
+      replacedBy(pid, feedsWatchdog)
       passLock(stateDir, pid)
       // What comes from now on is for the next process, which has the same sockets: a drain that came here would be lost.
       void control.close()

@@ -56,14 +56,17 @@ test.each(['', '0', '-1', 'soon'])('no heartbeats are sent if WATCHDOG_USEC is "
   expect(receivedAfter(60_000)).toEqual(['READY=1'])
 })
 
-test('a server sends heartbeats until it is replaced, and then turns the watchdog off', async () => {
+test.each([
+  ['leaves the watchdog on for a successor that feeds it', true, 'WATCHDOG=1'],
+  ['turns the watchdog off for any other successor', false, 'WATCHDOG_USEC=0'],
+])('a server sends heartbeats until it is replaced, and %s', async (_, feedsWatchdog, last) => {
   listen({ WATCHDOG_USEC: '60000000' })
   const supervisor = await findSupervisor()
   expect(receivedAfter(4000)).toEqual([])
   supervisor.feedWatchdog()
   expect(receivedAfter(4000)).toEqual([HEARTBEAT, HEARTBEAT, HEARTBEAT])
-  supervisor.replacedBy(4711)
-  expect(receivedAfter(4000)).toEqual(['MAINPID=4711\nWATCHDOG_USEC=0'])
+  supervisor.replacedBy(4711, feedsWatchdog)
+  expect(receivedAfter(4000)).toEqual([`MAINPID=4711\n${last}`])
 })
 
 test('heartbeats are dropped while systemd reads none, and arrive again afterwards', async () => {

@@ -13,8 +13,8 @@ export interface Supervisor {
   /** The reload is over. */
   reloaded(): void
   stopping(): void
-  /** Another process continues in place of this one. */
-  replacedBy(pid: number): void
+  /** Another process continues in place of this one. The watchdog stays on only if that process is known to feed it. */
+  replacedBy(pid: number, feedsWatchdog: boolean): void
 }
 
 export async function findSupervisor(): Promise<Supervisor> {
@@ -37,10 +37,10 @@ export async function findSupervisor(): Promise<Supervisor> {
     reloading: () => notify(`RELOADING=1\nMONOTONIC_USEC=${process.hrtime.bigint() / 1000n}`),
     reloaded: () => notify('READY=1'),
     stopping: () => notify('STOPPING=1'),
-    replacedBy: (pid) => {
+    replacedBy: (pid, feedsWatchdog) => {
       clearInterval(heartbeats)
-      // The next process may be of a release that sends no heartbeats. One that sends them turns the watchdog on again.
-      notify(`MAINPID=${pid}\nWATCHDOG_USEC=0`)
+      // A last heartbeat gives the next process the whole timeout. Its own heartbeats turn the watchdog on in any case.
+      notify(`MAINPID=${pid}\n${feedsWatchdog ? 'WATCHDOG=1' : 'WATCHDOG_USEC=0'}`)
     },
   }
 }
