@@ -132,6 +132,23 @@ test.each([
   expect((await watch(history, firewall(0), apply(...change))).outcome).toMatch(outcome)
 })
 
+test.each([
+  ['a firewalled address, at its own site', 'ns1', [OPEN], [OPEN, NEW], [`web/ams/${NEW}`]],
+  ['a firewalled address, at another site', 'ns2', [OPEN], [OPEN, NEW], [`web/ams/${NEW}`]],
+  ['no spare', 'ns1', [OPEN], [OPEN, NOWHERE], undefined],
+  ['no open address, and none that was there before', 'ns1', [AMS], [AMS, OPEN], undefined],
+])('from its end on, a rollout lists as unreached %s', async (_, at, before, after, unreached) => {
+  const seen = []
+  const polls = Array.from({ length: 250 }, (_, i) =>
+    step(WARM_MS + 200 + i * 100, async (world) => {
+      const { settled, rollouts } = (await read(world, world.server(at), 'GET /api/v1/rollouts')).body
+      if (settled && rollouts[0]?.phase === 'done') seen.push(String(rollouts[0].unreached))
+    }),
+  )
+  await watch(historyOf('all', before), firewall(0), apply(at, 'all', after), ...polls)
+  expect([...new Set(seen)]).toEqual([String(unreached)])
+})
+
 test('one faulty agent neither aborts a rollout nor keeps its new address out', async () => {
   const history = historyOf('all', [AMS], { layout: layoutOf(['ams', 'ord'], { agents: ['nrt'] }) })
   const { outcome, answers } = await watch(

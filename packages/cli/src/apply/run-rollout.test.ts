@@ -140,3 +140,20 @@ test("the command waits for the first probes of all vantages, and names the owne
   )
   expect([result, output.match(/warning: .*/g)]).toEqual([0, ['warning: about cart']])
 })
+
+const AGREED = { ...DONE, servers: [{ server: 'fra/ns1', state: 'agrees' }] }
+const UNREACHED = { unreached: ['cart/fra/192.0.2.9'] }
+const WARNING = 'warning: no majority of the named vantages has reached cart/fra/192.0.2.9'
+
+test.each([
+  ['is done', [{ phase: 'rest' }, {}], ['checks agree']],
+  ['is aborted later', [{ phase: 'rest' }, { phase: 'aborted', aborted: { by: 'iad/ns2', why: 'down' } }], null],
+  ['adds an address that most vantages reach late', [UNREACHED, {}], ['checks agree']],
+  ['adds an address that most vantages never reach', [UNREACHED], [WARNING]],
+])('the command says "checks agree" only when that is known, for a rollout that %s', async (_, polls, said) => {
+  const steps = polls.map(
+    (one) => (response) => response.end(JSON.stringify({ ...BODY, rollouts: [{ ...AGREED, ...one }] })),
+  )
+  const { output } = await rollOut(await listen(answer, ...steps))
+  expect(output.match(/checks agree|warning: [^;]*/g)).toEqual(said)
+})

@@ -1,7 +1,7 @@
 import { createInterface } from 'node:readline'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { type Input, type PlanBody, type RolloutBody, type RolloutsBody, rolloutOutcome } from '@windrose/api'
-import { printCount, printList } from '@windrose/text'
+import { printCount, printFirst, printList } from '@windrose/text'
 import { userName } from '../client/api-options.ts'
 import type { ControlClient } from '../client/control-client.ts'
 import { ResponseLost } from '../client/request-failures.ts'
@@ -116,6 +116,7 @@ export function runRollout<Key extends StartKey>(
       if (begun.id !== ends) printNote(`rollout ${begun.id} started on ${begun.first}`)
       progress('waiting for the servers and their checks')
       const { rollout, fleet } = await followRollout(client, begun, signal)
+      if (rollout.phase === 'done') printAgreement(rollout)
       warnOfServers(fleet)
       const notes = fleet.notes?.filter(({ team }) => team === rollout.team) ?? []
       for (const { message } of notes) printNote(`warning: ${message}`)
@@ -168,11 +169,11 @@ export async function followRollout(
     missed = 0
     heardAt = performance.now()
     for (const { server, state } of rollout.servers) {
-      const text = STATES[state]
+      const text = state === 'agrees' && !isRunning(rollout) ? undefined : STATES[state]
       if (text !== undefined && shown.get(server) !== state) printNote(`  ${server}: ${text}`)
       shown.set(server, state)
     }
-    const isKnown = fleet.settled && !fleet.awaitsVantages
+    const isKnown = fleet.settled && !fleet.awaitsVantages && rollout.unreached === undefined
     if (!isRunning(rollout) && (isKnown || ++afterEnd > SETTLING_POLLS)) return { rollout, fleet }
   }
   throw new CommandFailure(`rollout ${id} is still running: ${GOES_ON}`, ExitCode.unreachable)
@@ -180,9 +181,19 @@ export async function followRollout(
 
 const STATES: Partial<Record<RolloutBody['servers'][number]['state'], string>> = {
   checking: 'serves it, waiting for its checks',
-  agrees: 'serves it, checks agree',
+  agrees: 'serves it, waiting for the other servers',
   refused: 'refuses it',
   lost: 'unreachable',
+}
+
+/** A server probes new addresses only while it serves them, so nobody knows before the end whether most vantages reach them. */
+function printAgreement({ servers, unreached }: RolloutBody): void {
+  if (unreached !== undefined) {
+    const remedy = 'open the firewall, or change "vantages" in the check'
+    printNote(`warning: no majority of the named vantages has reached ${printFirst(unreached, 3)}; ${remedy}`)
+    return
+  }
+  for (const { server, state } of servers) if (state === 'agrees') printNote(`  ${server}: serves it, checks agree`)
 }
 
 function isTakenBack({ phase }: RolloutBody, { servers }: RolloutsBody): boolean {

@@ -39,6 +39,10 @@ export const RolloutBody = () =>
         .enum(['first', 'rest', 'done', 'aborted', 'lost'])
         .describe('first: only the first server serves it; rest: all do, and check it; lost: another rollout has won'),
       aborted: z.object({ by: server(), why: z.string() }).exactOptional().describe('in the phases aborted and lost'),
+      unreached: z
+        .array(z.string())
+        .optional()
+        .describe('in the list of rollouts: its new endpoints that some of the named vantages reach now, but not most'),
       servers: z
         .array(
           z.object({

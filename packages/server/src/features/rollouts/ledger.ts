@@ -40,7 +40,7 @@ export interface Rollout extends RolloutFacts {
 
 /** Facts are added and never taken back, so servers can merge them in any order. */
 interface RolloutFacts {
-  /** The servers that serve it, and whose checks agree. When the first server is among them, the rest follow. */
+  /** The servers that serve it, and whose trial has found no fault. When the first server is among them, the rest follow. */
   readonly agreed: readonly string[]
   /** When a server saw that all living servers agree. */
   readonly doneAt?: number | undefined

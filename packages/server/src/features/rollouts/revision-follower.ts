@@ -4,6 +4,7 @@ import { printableText } from '@windrose/text'
 import type { Server } from '../../core/server.ts'
 import { causeOfSwitch } from './cause-of-switch.ts'
 import { headOf, type Rollout, type RolloutLedger, runningOf, wantedBy } from './ledger.ts'
+import { NewAddresses } from './new-addresses.ts'
 import { OwnSettings } from './own-settings.ts'
 import { hashOf, type PackedRevision } from './revision-cache.ts'
 import { RevisionTrial } from './revision-trial.ts'
@@ -15,6 +16,7 @@ type Obtain = (hash: string) => Promise<PackedRevision | undefined>
 /** Makes this server serve what the ledger wants, and puts the running rollout on trial. */
 export class RevisionFollower {
   readonly own: OwnSettings
+  readonly newAddresses: NewAddresses
   readonly #server: Server
   readonly #obtain: Obtain
   /** What this server serves while the ledger has no head. After the loss of the ledger, that is the revision on the disk. */
@@ -33,6 +35,7 @@ export class RevisionFollower {
     this.#server = server
     this.#obtain = obtain
     this.own = new OwnSettings(server)
+    this.newAddresses = new NewAddresses(server.fleet)
     this.#atStart = this.serving
     // The operator may have repaired what made this server refuse, also by an edit that fails the reload because it is hidden.
     server.loader.reloader.follow(
@@ -128,9 +131,11 @@ export class RevisionFollower {
     await served.joined()
     // A server that has gone blind meanwhile compares with what it knew before the compilation.
     if (RevisionTrial.canBegin(fleet)) this.#beginTrial(rollout)
+    const before = fleet.endpointIndex
     const outcome = serve()
     // The revision itself may remove a source.
     await served.joined()
+    this.newAddresses.record(rollout.id, before)
     this.#trial?.trial.poll()
     return outcome
   }

@@ -133,6 +133,11 @@ export class RolloutDriver {
     return describeRollouts(this.#ledger, [self, ...this.#peers.all], unavailable, host.clock.wallMs())
   }
 
+  /** By rollout: the endpoints that it has added, and that too few of the named vantages reach. */
+  findUnreached(): ReadonlyMap<string, readonly string[]> {
+    return this.#follower.newAddresses.findUnreached()
+  }
+
   /** A revision from this server's memory or disk, or from another server. */
   async obtain(hash: string): Promise<PackedRevision | undefined> {
     const known = this.#cache.peek(hash)

@@ -31,7 +31,9 @@ export function startRollouts(server: Server, makePlan: Planner): RolloutDriver 
       const team = teamOfService(server.served.current.compiled.configuration, note.subject)
       return { ...noteBody({ ...note, kind: 'unreached_addresses' }), team: team?.name }
     })
-    return { ...body, notes: owned, awaitsVantages }
+    const unreached = rollouts.findUnreached()
+    const listed = body.rollouts.map((one) => ({ ...one, unreached: unreached.get(one.id) }))
+    return { ...body, rollouts: listed, notes: owned, awaitsVantages }
   })
 
   addPlatformRoutes(server, rollouts, makePlan)
