@@ -1,4 +1,4 @@
-import { readdirSync } from 'node:fs'
+import { readdirSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { openBrowser } from '../../bench/src/measure/open-browser.ts'
 import { findBarriers, keepPicture, textOf } from '../support/browser.ts'
@@ -78,3 +78,33 @@ zones: { gslb.example: { records: gslb.example.zone, steer: { www: web } } }
     await server.stop()
   }
 })
+
+test("a plan from a folder that was never pulled names the colleague's change that it undoes", async () => {
+  const server = await startServer({
+    'windrose.yaml': `revisions: on\nhealth: { control: [] }${fleet('192.0.2.1')}`,
+    'gslb.example.zone': ZONE,
+    'bob/gslb.example.zone': ZONE,
+    'ann/gslb.example.zone': `${ZONE}\nproof 60 TXT "ann"\n`,
+  })
+  const run = async (verb: string, who: string, pool: string, ...more: string[]): Promise<string> => {
+    const file = join(server.folder, who, 'gslb.yaml')
+    writeFileSync(file, fleet(pool))
+    const result = await server.verb(verb, file, ...more)
+    expect(result).toMatchObject({ code: 0 })
+    return result.output
+  }
+  const canary =
+    /undoes changes of apply \w+ by .+: canary \(from .*bob.gslb.yaml\)\n +endpoint web.fra.192.0.2.2 removed/
+  try {
+    expect(await run('apply', 'bob', '192.0.2.1, 192.0.2.2', '--yes', '--reason', 'canary')).toContain('checks agree')
+    expect(await run('plan', 'bob', '192.0.2.1')).not.toContain('undoes')
+    expect(await run('plan', 'ann', '192.0.2.1, 192.0.2.2, 192.0.2.3')).not.toContain('undoes')
+    expect(await run('plan', 'ann', '192.0.2.1, 192.0.2.3', '--markdown')).toMatch(canary)
+    expect(await run('apply', 'ann', '192.0.2.1', '--yes', '--reason', 'proof')).toMatch(canary)
+    expect(await run('plan', 'bob', '192.0.2.1')).toMatch(/undoes .*: proof .*\n +record proof.* TXT 60 "ann" removed/)
+    await server.verb('rollback', '--yes')
+    expect(await run('plan', 'ann', '192.0.2.1')).toContain('undoes changes of rollback')
+  } finally {
+    await server.stop()
+  }
+}, 600_000)

@@ -67,7 +67,7 @@ export interface ComparedStates {
   /** The warnings of the candidate. */
   readonly warnings: readonly Problem[]
   /** What the candidate was compiled to, without the endpoints of sources. */
-  readonly compiled: ServedParts
+  readonly compiled: ServedParts & Partial<Pick<Compiled, 'kept'>>
   /** Empty for a state that locates no clients. */
   readonly databases: readonly [before: readonly DatabaseSummary[], after: readonly DatabaseSummary[]]
 }

@@ -18,7 +18,7 @@ export function runWhatIf(task: WhatIfTask, readSource?: ReadSource): Promise<Wh
     case 'clients':
       return runClients(task.present, task.asked, task.counted)
     case 'plan':
-      return runPlan(task.present, task.candidate, task.trial, CLOCK, undefined, readSource)
+      return runPlan(task.present, task.candidate, task.trial, CLOCK, undefined, readSource, task.earlier)
     case 'prove':
       return Promise.resolve(proveServed(task))
     case 'replay':

@@ -27,6 +27,8 @@ export type WhatIfTask =
       readonly present: PresentState
       readonly candidate: ConfigurationFiles
       readonly trial: CheckTrial
+      /** The files before the latest change. */
+      readonly earlier?: ConfigurationFiles | undefined
     }
   | ProofTask
   | ({ readonly kind: 'replay'; readonly present: PresentState; readonly request: ReplayRequest } & Candidate)

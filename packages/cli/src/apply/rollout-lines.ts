@@ -2,7 +2,13 @@ import type { RolloutBody } from '@windrose/api'
 import { foreignLines } from '../output.ts'
 
 /** `apply 3f2a829e by alice: new site` */
-export function rolloutTitle({ kind, id, team, author, reason }: RolloutBody): string {
+export function rolloutTitle({
+  kind,
+  id,
+  team,
+  author,
+  reason,
+}: Pick<RolloutBody, 'kind' | 'id' | 'team' | 'author' | 'reason'>): string {
   return `${kind} ${id}${team === undefined ? '' : ` of team ${team}`}${author === '' ? '' : ` by ${author}`}${reason === '' ? '' : `: ${reason}`}`
 }
 

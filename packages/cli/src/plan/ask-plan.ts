@@ -3,7 +3,9 @@ import type { PlanBody, PlanRequest } from '@windrose/api'
 import { mainFileBeside, outlineFile, packRevision, packTeam, TEAM_FILE, type TeamTexts } from '@windrose/config'
 import type { Problem } from '@windrose/dns'
 import { ConfigurationRefused } from '@windrose/snapshot'
+import { originOf } from '../apply/refuse-undoing.ts'
 import { reportProblems } from '../check/report-problems.ts'
+import { userName } from '../client/api-options.ts'
 import type { ControlClient } from '../client/control-client.ts'
 import { FilesRefused } from '../client/request-failures.ts'
 import { WHAT_IF_TIMEOUT_MS } from '../client/waits.ts'
@@ -37,7 +39,19 @@ export async function askPlan(
   const leftOut = notesMachineSettings && 'revision' in request ? await findMachineChanges(client, file) : []
   const note = `a revision has no machine settings, so these were left out, and may differ from the server's: ${leftOut.join(', ')}`
   const uncompared = leftOut.length > 0 && { comparedAll: false, notes: [...body.notes, note] }
-  return { ...body, after: { ...body.after, file }, ...uncompared }
+  return {
+    ...withoutOwnUndoing(body, outlineFile(file)?.fleetFile ?? file),
+    after: { ...body.after, file },
+    ...uncompared,
+  }
+}
+
+/** People need no warning when they take back their own edit. Logins and tokens may be shared, so the file must be the same too. */
+function withoutOwnUndoing(body: PlanBody, file: string): PlanBody {
+  const { undoes, ...rest } = body
+  if (undoes === undefined) return body
+  const { rollout, caller = userName() } = undoes
+  return rollout.author === caller && rollout.origin === originOf(file) ? rest : body
 }
 
 /** The keys that the file sets, unless the server says that it has the same values. */
@@ -76,7 +90,12 @@ export async function askTeamPlan(
     { timeoutMs: WHAT_IF_TIMEOUT_MS, nameFile, isReadOnly: true },
   )
   const warnings = body.warnings.map((warning) => ({ ...warning, file: nameFile(warning.file) }))
-  return { ...body, warnings, before: { ...body.before, file: `team ${team}` }, after: { ...body.after, file } }
+  return {
+    ...withoutOwnUndoing(body, file),
+    warnings,
+    before: { ...body.before, file: `team ${team}` },
+    after: { ...body.after, file },
+  }
 }
 
 /** Prints the problems of a team's file, and throws a CommandFailure, if it has any. */

@@ -12,6 +12,7 @@ import type {
 } from '@windrose/api'
 import { WEIGHT_WORDS } from '@windrose/api'
 import { printAlignedPercent, printCount, printLargeNumber, printList } from '@windrose/text'
+import { rolloutTitle } from '../apply/rollout-lines.ts'
 import { printSite, shareAt } from '../what-if/print-shares.ts'
 import { isOver } from './plan-headline.ts'
 
@@ -43,6 +44,7 @@ export function planSections(body: PlanBody, max: number): readonly PlanSection[
   const orphans = (body.orphans ?? []).map(({ message }): PlanLine => ({ mark: '!', text: message }))
   return [
     ...section('Chain of trust', (body.chains ?? []).map(chainLine)),
+    ...section('Undone', body.undoes === undefined ? [] : [undoneLine(body.undoes)]),
     ...section('Names', body.names.map(nameLine), body.leftOut.names),
     ...section('Failing checks', failing.map(checkLine)),
     ...section('Sources', (body.sources ?? []).map(sourceLine)),
@@ -64,6 +66,14 @@ function markOf(setting: string): PlanLine['mark'] {
   if (setting.endsWith('no longer signed')) return '!'
   return setting.endsWith(' added') ? '+' : setting.endsWith(' removed') ? '-' : '~'
 }
+
+function undoneLine({ rollout, changes }: NonNullable<PlanBody['undoes']>): PlanLine {
+  const from = rollout.origin === undefined ? '' : ` (from ${rollout.origin})`
+  const details = [...changes.slice(0, UNDONE_MAX), ...(changes.length > UNDONE_MAX ? ['and more: see --json'] : [])]
+  return { mark: '!', text: `this undoes changes of ${rolloutTitle(rollout)}${from}`, details }
+}
+
+const UNDONE_MAX = 5
 
 function chainLine({ outcome, message }: PlannedChainBody): PlanLine {
   return { mark: outcome === 'breaks' ? '!' : outcome === 'unknown' ? '?' : '~', text: message }

@@ -23,6 +23,7 @@ import { planRecords } from './plan-records.ts'
 import { planRemovals } from './plan-removals.ts'
 import { comparesMachine, planSettings } from './plan-settings.ts'
 import { planShifts } from './plan-shifts.ts'
+import { planUndone } from './plan-undone.ts'
 import { type CheckTrial, type ProbeTargets, TRIAL_LIMITS, tryChecks } from './try-checks.ts'
 import { type ReadSource, type TriedSources, trySources } from './try-sources.ts'
 
@@ -30,6 +31,8 @@ import { type ReadSource, type TriedSources, trySources } from './try-sources.ts
 export type ComputedPlan = Omit<PlanBody, 'warnings' | 'chains'> & {
   readonly warnings: readonly Problem[]
   readonly chainRisks: readonly ChainRisk[]
+  /** What the candidate takes back of the latest change. Left out unless the files before that change are given. */
+  readonly undone?: readonly string[]
 }
 
 /** The most names, record sets, orphans and settings that a plan lists, of each. */
@@ -37,7 +40,7 @@ export const LISTED_MAX = 1000
 
 /**
  * Finds what a candidate changes, compared with the present state of a server, or with another configuration file with every
- * endpoint up. Unless `trial` forbids it, this probes endpoints and reads sources.
+ * endpoint up. Unless `trial` forbids it, this probes endpoints and reads sources. `earlier` are the files before the latest change.
  */
 export async function runPlan(
   from: PresentState | string,
@@ -46,6 +49,7 @@ export async function runPlan(
   clock: Clock,
   probeTargets?: ProbeTargets,
   readSource?: ReadSource,
+  earlier?: ConfigurationFiles,
 ): Promise<ComputedPlan | WhatIfRefusal> {
   const startedAt = clock.seconds()
   const geographies = new Geographies(realMachine)
@@ -83,6 +87,7 @@ export async function runPlan(
     },
   })
   if (!('before' in states)) return states
+  const undone = earlier && (await planUndone(earlier, present, states))
   return orRefusal(() => {
     const pairs = pairNames(states.before, states.after)
     const { settings, uncompared } = planSettings(states, candidate, isTrusted)
@@ -96,6 +101,7 @@ export async function runPlan(
       ...describeSides(states, present.health === undefined),
       ...differences,
       ...tried,
+      ...(undone && { undone: undone.slice(0, LISTED_MAX) }),
       comparedAll: uncompared.length === 0,
       knowsMoves: doubts.length === 0,
       failingChecks: checks.flatMap(({ failures }) => failures).filter(({ isDownNow }) => !isDownNow).length,

@@ -5,7 +5,7 @@ import { ProblemBody } from '../errors.ts'
 import { count, share, Weight } from '../fields.ts'
 import { compared, PopulationBody } from '../simulation.ts'
 import { PlannedChainBody } from './chain-fields.ts'
-import { overrule, rollbackTarget } from './rollouts.ts'
+import { overrule, RolloutBody, rollbackTarget } from './rollouts.ts'
 
 export type PlannedNameBody = BodyOf<typeof PlannedNameBody>
 export const PlannedNameBody = () =>
@@ -144,6 +144,14 @@ export const PlanBody = () =>
       .describe('what was set at run time and loses what it names; tokens need the role administer'),
     records: z.array(PlannedRecordsBody()).describe('static records, removed ones first'),
     settings: z.array(z.string()).describe('each setting that differs, by its path, and each changed file, in words'),
+    undoes: z
+      .object({
+        rollout: RolloutBody().pick({ id: true, kind: true, team: true, author: true, reason: true, origin: true }),
+        changes: z.array(z.string()).describe('the first 1,000 differences that take it back, in words'),
+        caller: z.string().optional().describe("the author that the caller's token stands for, if it has a name"),
+      })
+      .optional()
+      .describe("the owner's latest change, if the candidate takes back all or a part of it"),
     leftOut: z
       .object({
         names: count,

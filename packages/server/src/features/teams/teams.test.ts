@@ -445,3 +445,20 @@ describe('guarantees', () => {
     expect(refusal(await post('rollouts', platform(changed)))).toMatch(/^422 .*service shop/)
   })
 })
+
+test("a plan names the latest change of its owner if it undoes it, and never another owner's", async () => {
+  await put('shop', textOf('shop', 'old'))
+  await post('rollouts', platform(PLATFORM.replace('60s', '61s'), { author: 'ann' }))
+  await put('shop', textOf('shop', 'new'), { author: 'bob' })
+  await put('mail', textOf('mail', 'one'), { author: 'eve' })
+  const ofTeam = async (team, files) => (await post(`teams/${team}/plan`, { files })).json().undoes
+  const ofPlatform = async (text) => (await post('plan', { revision: { files: platform(text).files } })).json().undoes
+  expect((await ofTeam('shop', textOf('shop', 'old'))).rollout).toMatchObject({ author: 'bob', team: 'shop' })
+  expect((await ofTeam('mail', { 'team.yaml': '{}' })).rollout.author).toBe('eve')
+  expect(await ofTeam('shop', textOf('shop', 'new"\nshop 60 TXT "more'))).toBeUndefined()
+  expect(await ofPlatform(PLATFORM)).toMatchObject({
+    rollout: { author: 'ann' },
+    changes: ['services.plain.ttl is 60s, was 61s'],
+  })
+  expect(await ofPlatform(PLATFORM.replace('60s', '62s'))).toBeUndefined()
+})

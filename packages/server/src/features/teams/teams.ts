@@ -12,6 +12,7 @@ import type { Server } from '../../core/server.ts'
 import { ownRollouts } from '../rollouts/owners.ts'
 import { findLostEntries, refuseEarlierReleases } from '../rollouts/requests/guard-teams.ts'
 import { refuseRemovedNames } from '../rollouts/requests/keep-names.ts'
+import { findLatestChange } from '../rollouts/requests/latest-change.ts'
 import { packOwn } from '../rollouts/requests/pack-own.ts'
 import { planRollback, type WayBack } from '../rollouts/requests/plan-rollback.ts'
 import { orThrowRefusal } from '../rollouts/requests/refusals.ts'
@@ -101,10 +102,11 @@ export function startTeams(server: Server, rollouts: RolloutDriver, makePlan: Pl
     return filesOfTeam(base.teams, team)?.previous ?? {}
   }
 
-  function plan(team: string, revision: RevisionFiles, isSent: boolean, call: Call): ReturnType<Planner> {
+  async function plan(team: string, revision: RevisionFiles, isSent: boolean, call: Call): ReturnType<Planner> {
     return makePlan(
       admitTeamRevision(revision, { team, isSent }, served.current.compiled, (all) => problemsFor(team, all)),
       call,
+      isSent ? await findLatestChange(server, rollouts, team) : undefined,
     )
   }
 

@@ -1,10 +1,10 @@
 import type { PlanBody } from '@windrose/api'
 import type { Fleet } from '@windrose/fleet'
 import { countVotes } from '@windrose/health'
-import type { AddedEndpoint } from '@windrose/snapshot'
+import type { AddedEndpoint, ConfigurationFiles } from '@windrose/snapshot'
 import type { Source } from '@windrose/system'
 import { presentState, type Referrers } from '@windrose/what-if'
-import { administersFleet } from '../../control/access/caller.ts'
+import { administersFleet, authorOf } from '../../control/access/caller.ts'
 import { whoAsks } from '../../control/access/limit-callers.ts'
 import { flattenWarning } from '../../control/print-values.ts'
 import type { Call } from '../../core/routes.ts'
@@ -15,18 +15,24 @@ import type { Traffic } from '../traffic/traffic-meter.ts'
 import { admitCandidate, admitRevision, type Candidate, isOnDisk, orThrowConcealed } from './candidate.ts'
 
 /** Makes the plan of a candidate. Only an administrator's request runs its checks, reads its sources and sees tokens. Throws an ApiError. */
-export type Planner = (candidate: Candidate, call: Call) => Promise<PlanBody>
+export type Planner = (candidate: Candidate, call: Call, latest?: LatestChange) => Promise<PlanBody>
 
-/** Adds the route that shows what a candidate would change. */
-export function addPlanRoute(
+/** The rollout that has brought an owner's present files, and the configuration without it. */
+export interface LatestChange {
+  readonly rollout: NonNullable<PlanBody['undoes']>['rollout']
+  readonly earlier: ConfigurationFiles
+}
+
+/** Plans against what the server serves at the time of each call. */
+export function createPlanner(
   server: Server,
   traffic: Traffic,
   added: Source<readonly AddedEndpoint[]>,
   referrers: () => Referrers,
 ): Planner {
-  const { host, routes, served, fleet } = server
-  const { clock, disk, whatIf } = host
-  const plan: Planner = async (candidate, { caller, signal, request }) => {
+  const { host, served, fleet } = server
+  const { clock, whatIf } = host
+  return async (candidate, { caller, signal, request }, latest) => {
     const isAdministrator = administersFleet(caller)
     const { keys, configuration } = served.current.compiled
     const state = presentState(served.current, fleet, clock.wallMs())
@@ -46,24 +52,36 @@ export function addPlanRoute(
       ...(mayTry ? {} : { whyNotRun: NEEDS_ROLE }),
     }
     const files = { ...candidate.files, inForce: server.loader.reloader.inForce }
-    const task = { kind: 'plan', present, candidate: files, trial } as const
-    const { chainRisks, ...body } = await orThrowConcealed(await whatIf.run(task, whoAsks(request), signal), candidate)
+    const task = { kind: 'plan', present, candidate: files, trial, earlier: latest?.earlier } as const
+    const {
+      chainRisks,
+      undone = [],
+      ...body
+    } = await orThrowConcealed(await whatIf.run(task, whoAsks(request), signal), candidate)
     const selected = candidate.select?.(body.warnings) ?? body.warnings
     const concealed = await Promise.all(selected.map(candidate.conceal))
     // A warning without its text would only alarm.
     const warnings = selected.filter((warning, i) => concealed[i] === warning).map(flattenWarning)
-    return { ...body, chains: await judgeChains(server, chainRisks), warnings }
+    const named = caller?.name ? authorOf(caller, undefined) : undefined
+    const undoes = latest && undone.length > 0 && { rollout: latest.rollout, changes: undone, caller: named }
+    return { ...body, ...(undoes && { undoes }), chains: await judgeChains(server, chainRisks), warnings }
   }
+}
 
+/** Adds the route that shows what a candidate would change. */
+export function addPlanRoute(
+  { host: { disk }, routes, served }: Server,
+  plan: Planner,
+  findLatest: () => Promise<LatestChange | undefined>,
+): void {
   routes.add('POST /api/v1/plan', async ({ config, files, revision, overrule }, call) => {
     const { caller } = call
     // Read from the disk, a candidate has its keys and databases too.
     const isHere = administersFleet(caller) && files !== undefined && (await isOnDisk(disk, files))
     const { compiled } = served.current
-    if (config === undefined) return plan(admitRevision(revision, caller, compiled, overrule), call)
+    if (config === undefined) return plan(admitRevision(revision, caller, compiled, overrule), call, await findLatest())
     return plan(await admitCandidate(disk, config, isHere ? undefined : files, caller, compiled), call)
   })
-  return plan
 }
 
 const NEEDS_ROLE = 'needs the role administer'

@@ -22,7 +22,7 @@ import { recentQueries, servicesBySize } from '../traffic/client-shares.ts'
 import type { Traffic } from '../traffic/traffic-meter.ts'
 import { explainUnreliable } from '../unreliable/unreliable.ts'
 import { admitCandidate, orThrowConcealed } from './candidate.ts'
-import { addPlanRoute, type Planner } from './plan-route.ts'
+import { createPlanner, type Planner } from './plan-route.ts'
 
 interface Needs {
   readonly history: History
@@ -84,7 +84,7 @@ export function startWhatIf(server: Server, { history, traffic, added, referrers
     return orThrowConcealed(result, other)
   })
 
-  return addPlanRoute(server, traffic, added, referrers)
+  return createPlanner(server, traffic, added, referrers)
 }
 
 /** A name of the largest service that has one. Throws an ApiError if no name is steered. */

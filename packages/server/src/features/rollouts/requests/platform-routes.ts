@@ -8,12 +8,13 @@ import type { Call } from '../../../core/routes.ts'
 import type { Server } from '../../../core/server.ts'
 import { judgeChains, refuseBrokenChain } from '../../delegation/judge-chains.ts'
 import { admitWayBack } from '../../what-if/candidate.ts'
-import type { Planner } from '../../what-if/plan-route.ts'
+import { addPlanRoute, type Planner } from '../../what-if/plan-route.ts'
 import { adviseOverruling, withTeamsOf } from '../../what-if/with-teams.ts'
 import { lostRollouts } from '../ledger.ts'
 import type { RolloutDriver } from '../rollout-driver.ts'
 import { guardTeams, refuseEarlierReleases, withoutFormerTeams } from './guard-teams.ts'
 import { refuseRemovedNames } from './keep-names.ts'
+import { findLatestChange } from './latest-change.ts'
 import { packOwn } from './pack-own.ts'
 import { planRollback, type WayBack } from './plan-rollback.ts'
 import { orThrowRefusal } from './refusals.ts'
@@ -23,6 +24,8 @@ import { bodyOf, type Change, compress, obtainOf, type PreparedChange, refuseUnl
 export function addPlatformRoutes(server: Server, rollouts: RolloutDriver, makePlan: Planner): void {
   const { host, routes, served } = server
   const { reloader } = server.loader
+
+  addPlanRoute(server, makePlan, () => findLatestChange(server, rollouts))
 
   routes.add('POST /api/v1/rollouts', async (input, call) => {
     const { caller, reply } = call
