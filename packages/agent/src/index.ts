@@ -6,7 +6,14 @@
 
 export { type Observation, Observations } from './observations.ts'
 export { probeOnce } from './probe-once.ts'
-export { type Prober, type ProberHost, type ProberMemory, type ProberStats, startProber } from './prober.ts'
+export {
+  type Prober,
+  type ProberHost,
+  type ProberMemory,
+  type ProberStats,
+  type SampleListener,
+  startProber,
+} from './prober.ts'
 export type { ProbeHooks } from './probes/probing.ts'
 export { type Authority, readAuthorities } from './probes/tls/authorities.ts'
 export { buildChain, commonNameOf, readSent } from './probes/tls/certificate-chain.ts'

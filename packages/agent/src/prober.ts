@@ -50,6 +50,11 @@ export interface Prober {
   takeDoubts(): readonly string[]
   /** Probes targets at once that another place doubts. */
   hearDoubts(ids: readonly string[]): void
+  /**
+   * Takes a quick sample of each target whose check and budget allow one. Until the next call, `listener` gets the results of all quick
+   * samples.
+   */
+  sample(ids: readonly string[], listener: SampleListener | undefined): void
   /** Cut off: neither a control server nor another site responds, so this prober must not vote. */
   readonly isCut: boolean
   /** The `TargetState` for each position of the list, even while cut off. */
@@ -72,6 +77,8 @@ export interface Prober {
   /** Ends all probes, timers and connections. */
   stop(): Promise<void>
 }
+
+export type SampleListener = (id: string, hasFailed: boolean) => void
 
 export interface ProberMemory extends ReporterMemory, ScoresMemory {}
 
@@ -149,6 +156,7 @@ export function startProber(
   }
   let targets = new Map<string, ProbeTarget>()
   const doubts: string[] = []
+  let onQuickSample: SampleListener | undefined
   let isClockDoubted = false
   let isAsking = false
   let isStopped = false
@@ -249,6 +257,7 @@ export function startProber(
     scores,
     onSample: (target, sample, pace) => {
       if (scores.add(target.id, sample, pace)) show(target)
+      if (pace === 'quick') onQuickSample?.(target.id, sample === 'failed')
     },
     onCounted: ({ id }, hasFailed, durationMs) => failures.take(id, hasFailed, durationMs),
     onResult: (target, result) => {
@@ -302,6 +311,10 @@ export function startProber(
     takeTurn: (turn) => scheduler.takeTurn(turn),
     takeDoubts: () => doubts.splice(0),
     hearDoubts: (ids) => scheduler.hearDoubts(ids),
+    sample: (ids, listener) => {
+      onQuickSample = listener
+      scheduler.sample(ids)
+    },
     get isCut() {
       return observations.isCut
     },

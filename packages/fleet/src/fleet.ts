@@ -1,4 +1,3 @@
-import type { Prober } from '@windrose/agent'
 import {
   type AlertEnd,
   type Challenge,
@@ -333,7 +332,7 @@ export class Fleet {
     return this.#serviceProblems.unservedOf(index)
   }
   /** The prober of this server. */
-  get prober(): Pick<Prober, 'isCut' | 'states' | 'stats'> {
+  get prober(): Pick<FleetProber, 'isCut' | 'states' | 'stats' | 'sample'> {
     return this.#prober
   }
   /** Number of exchanges with the stores since the start, including failed ones. */

@@ -40,6 +40,9 @@ const POINTS_MAX = 350
 /** The counts reach back about fifty probes. */
 const KEPT = 0.98
 
+/** So many successes make up for one failure. */
+export const PASSES_FOR_A_FAILURE: number = POINTS.regular.failed / -POINTS.regular.passed
+
 /** After this many successes in a row, any target is clean. */
 export const PROBES_TO_CLEAN: number = Math.ceil(POINTS_MAX / -POINTS.regular.passed)
 

@@ -75,6 +75,7 @@ export {
   type FailureScore,
   hasVerdict,
   isSuspect,
+  PASSES_FOR_A_FAILURE,
   type Pace,
   PROBES_TO_CLEAN,
   type Sample,

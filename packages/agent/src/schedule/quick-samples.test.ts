@@ -56,6 +56,23 @@ test.each([
   const world = await watchSites([1], { ...AVOIDING, ...keys })
   suspect(world)
   expect(await world.pass(20_000)).toHaveLength(4)
+  expect(await askTwiceASecond(world, 2)).toEqual([])
+})
+
+async function askTwiceASecond(world, seconds) {
+  const results = []
+  for (let i = 0; i < 2 * seconds; i++) {
+    world.prober.sample(world.list.ids, (_, hasFailed) => results.push(hasFailed))
+    await world.pass(500)
+  }
+  return results
+}
+
+test('samples on request keep to the fast interval, and to the budget of their target', async () => {
+  const world = await watchSites([1], AVOIDING)
+  expect(await askTwiceASecond(world, 10)).toEqual(Array(10).fill(false))
+  await askTwiceASecond(world, 80)
+  expect(await askTwiceASecond(world, 50)).toHaveLength(10)
 })
 
 test('quick samples use only what the regular probes leave of max_rate', async () => {

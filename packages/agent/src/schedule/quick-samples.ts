@@ -62,6 +62,15 @@ export class QuickSamples {
     if (this.#maySample(entry)) this.#begin(entry).asked = ASKED
   }
 
+  /** Takes one sample whatever the score is, if the check and the budgets allow it. */
+  takeOne(entry: Entry): void {
+    const { clock, scores, hasSpareRoom, start } = this.#options
+    const { id, check, owner } = entry.target
+    if (!samplesQuickly(check) || scores.isPaused(id) || !entry.sampler.isPassing) return
+    const agoMs = clock.monotonicMs() - (this.#ofTargets.get(entry)?.sampledAt ?? Number.NEGATIVE_INFINITY)
+    if (agoMs >= paceMs(entry) - LATE_MS && hasSpareRoom(entry) && this.#takeBudget(entry, owner)) start(entry)
+  }
+
   end(entry: Entry): void {
     const doubted = this.#doubted.get(entry)
     if (doubted === undefined) return
@@ -96,12 +105,11 @@ export class QuickSamples {
 
   #sample(entry: Entry, isLate: boolean): void {
     const { scores, hasSpareRoom, start } = this.#options
-    const { id, check } = entry.target
+    const { id } = entry.target
     const doubted = this.#doubted.get(entry)!
     const isAsked = doubted.asked-- > 0
     if (!this.#maySample(entry) || (!isAsked && scores.get(id) === undefined)) return void this.end(entry)
-    // An origin that serves one request at a time must not get them faster than it can answer.
-    doubted.cancel = this.#sampleAfter(entry, Math.max(check.fastIntervalMs!, entry.sampler.fastestMs))
+    doubted.cancel = this.#sampleAfter(entry, paceMs(entry))
     if (!isLate && entry.sampler.isPassing && hasSpareRoom(entry) && this.#takeBudget(entry, doubted.owner))
       start(entry)
   }
@@ -116,7 +124,7 @@ export class QuickSamples {
     if (!ofOwner.has(now, isSuspect(this.#options.scores.get(id)) ? 0 : 1 / 2) || !ofTarget.budget.tryTake(now))
       return false
     ofTarget.sampledAt = now
-    ofOwner.take(now, this.#owners.size * (usesTls(check) || check.type === 'command' ? 1 : CHEAP))
+    ofOwner.take(now, Math.max(1, this.#owners.size) * (usesTls(check) || check.type === 'command' ? 1 : CHEAP))
     return true
   }
 }
@@ -127,6 +135,11 @@ interface Doubted {
   asked: number
   /** Ends the timer of the next sample. */
   cancel: Cancel
+}
+
+/** An origin that serves one request at a time must not get them faster than it can answer. */
+function paceMs({ target, sampler }: Entry): number {
+  return Math.max(target.check.fastIntervalMs!, sampler.fastestMs)
 }
 
 function samplesQuickly({ whenUnreliable, fastIntervalMs, quickSamples }: Check): boolean {

@@ -101,6 +101,11 @@ export class Scheduler {
     }
   }
 
+  /** Takes a quick sample of each of these targets, as far as there is room. */
+  sample(ids: readonly string[]): void {
+    for (const entry of ids.flatMap((id) => this.#entries.get(id) ?? [])) this.#quick.takeOne(entry)
+  }
+
   /** Stops all timers and running probes. Their results are dropped. */
   stop(): void {
     this.setTargets([])

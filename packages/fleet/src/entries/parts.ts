@@ -24,6 +24,7 @@ export type PartName =
   | 'horizon'
   | 'readings'
   | 'missed'
+  | 'renewals'
   | LevelName<'lists' | 'wants' | 'votes'>
 
 interface PartKind {
@@ -79,6 +80,8 @@ export const PARTS: Readonly<Record<PartName, PartKind>> = {
   readings: { writers: 'servers', maxOctets: 32 * MIB },
   // The members that the server remembers, and the stores do not.
   missed: { writers: 'servers', maxOctets: MIB },
+  // How often the commands of deploys have renewed their drains.
+  renewals: { writers: 'servers', maxOctets: MIB },
   // The lists of sources, the targets that only their endpoints have, and the results of these.
   ...levelParts('lists', { writers: 'servers', maxOctets: 32 * MIB }),
   ...levelParts('wants', { writers: 'servers', ...AGENT_PARTS.wantsa }),

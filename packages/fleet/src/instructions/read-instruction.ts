@@ -40,7 +40,7 @@ export const isOverride: TypeGuard<Override> = guardOf(
     action: z.enum(['drain', 'down', 'up']),
     percent: z.number().int().min(1).max(99).optional(),
     drill: z.boolean().optional(),
-    deploy: z.object({ sick: z.array(z.string()) }).optional(),
+    deploy: z.object({ sick: z.array(z.string()), failing: z.record(z.string(), z.number()).optional() }).optional(),
     outage: z.array(z.string()).optional(),
     alerts: z.object({ version: z.int(), replaces: z.array(z.string()), firing: ALERTS, resolved: ALERTS }).optional(),
     reason: z.string(),

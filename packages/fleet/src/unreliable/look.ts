@@ -36,7 +36,7 @@ interface Evidence extends Pick<Look, 'index' | 'now'> {
 /** Also brings the `excuses` up to date. Scores are read only when somebody asks for a grade. */
 export function openLook({ index, reports, global, excuses, isOnTrial, now }: Evidence): Look {
   const votes = new ScoreVotes(index, reports, global, 'early')
-  excuses.step(index, votes.listSuspects('any'), now)
+  excuses.step(index, votes, now)
   const { checks = [] } = index.configuration
   let avoiding: ReadonlySet<string> | undefined
   const isAvoiding = (check: string): boolean => {

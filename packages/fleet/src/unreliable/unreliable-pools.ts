@@ -89,6 +89,11 @@ export class UnreliablePools {
     return this.#overloads.isSharing(endpoint)
   }
 
+  /** Whether the score of an endpoint may come from work under a drain. */
+  isExcused(id: string): boolean {
+    return this.#excuses.has(id)
+  }
+
   /** Prepares for another configuration. */
   reset(): void {
     this.#restsUntil = 0

@@ -9,8 +9,8 @@ export interface Override extends Instruction {
   readonly percent?: number
   /** The drain of a site is a drill: any server clears it when another site is in trouble. */
   readonly drill?: boolean
-  /** Only of the drain of a deploy. `sick` has the pools, and the endpoints of sources, that did not work before it. */
-  readonly deploy?: { readonly sick: readonly string[] }
+  /** Only of the drain of a deploy. */
+  readonly deploy?: BeforeDeploy
   /** The services whose outage is announced: while the override is in force, their failing answers page nobody. */
   readonly outage?: readonly string[]
   /**
@@ -21,6 +21,14 @@ export interface Override extends Instruction {
   readonly reason: string
   /** The override belongs to the team that this names (`teamOfAuthor`), or else to the platform. */
   readonly author: string
+}
+
+/** What was wrong in the target of a deploy before it began. */
+interface BeforeDeploy {
+  /** The pools and the endpoints of sources that did not work, and the machines that their pools left out. */
+  readonly sick: readonly string[]
+  /** By pool: the percentage of its probes that failed. Version 0.5.0 does not write it. */
+  readonly failing?: Readonly<Record<string, number>>
 }
 
 /** An override never changes, so the drain of a target is replaced by its next version whenever its alerts change. */

@@ -20,6 +20,7 @@ export type ProberOrder =
   | { readonly kind: 'clock'; readonly isDoubted: boolean }
   | { readonly kind: 'turn'; readonly turn: Turn }
   | { readonly kind: 'doubts'; readonly ids: readonly string[] }
+  | { readonly kind: 'sample'; readonly ids: readonly string[]; readonly hasListener: boolean }
   | { readonly kind: 'stop' }
 
 /** Messages from the thread. */
@@ -30,6 +31,7 @@ export type ProberMessage =
       readonly updates: readonly (readonly [string, Observation])[]
       readonly doubts: readonly string[]
     }
+  | { readonly kind: 'sample'; readonly id: string; readonly hasFailed: boolean }
   /** Sent at intervals, as a heartbeat. `memory` is JSON that is parsed only when needed. */
   | { readonly kind: 'state'; readonly stats: ProberStats; readonly memory: string | undefined }
 

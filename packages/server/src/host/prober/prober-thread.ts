@@ -1,5 +1,13 @@
 import { Worker } from 'node:worker_threads'
-import { ALONE, Observations, type Prober, type ProberMemory, type ProberStats, type Turn } from '@windrose/agent'
+import {
+  ALONE,
+  Observations,
+  type Prober,
+  type ProberMemory,
+  type ProberStats,
+  type SampleListener,
+  type Turn,
+} from '@windrose/agent'
 import { descriptorLimit, descriptorsForProbes } from '@windrose/answering'
 import type { CountedProbes, EarlyScores, ProbeTarget, TargetDetail, TargetIds } from '@windrose/health'
 import { keptFile } from '@windrose/system'
@@ -39,6 +47,7 @@ class ProberThread implements Prober {
   #isClockDoubted = false
   #turn = ALONE
   readonly #doubts: string[] = []
+  #onSample: SampleListener | undefined
   #restartTimer: NodeJS.Timeout | undefined
   #isStopping = false
 
@@ -96,6 +105,11 @@ class ProberThread implements Prober {
 
   hearDoubts(ids: readonly string[]): void {
     this.#post({ kind: 'doubts', ids })
+  }
+
+  sample(ids: readonly string[], listener: SampleListener | undefined): void {
+    this.#onSample = listener
+    this.#post({ kind: 'sample', ids, hasListener: listener !== undefined })
   }
 
   get isCut(): boolean {
@@ -208,7 +222,8 @@ class ProberThread implements Prober {
       for (const [id, observation] of report.updates) this.#observations.set(id, observation)
       for (const id of report.doubts) this.#doubts.push(id)
       this.#notifySoon()
-    } else {
+    } else if (report.kind === 'sample') this.#onSample?.(report.id, report.hasFailed)
+    else {
       this.#stats = report.stats
       this.#memory = report.memory ?? this.#memory
     }

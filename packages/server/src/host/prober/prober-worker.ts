@@ -9,6 +9,7 @@ const POST_MS = 250
 /** The entry point of the thread that probes for a server. */
 const port = parentPort!
 const post = (report: ProberMessage) => port.postMessage(report)
+const postSample = (id: string, hasFailed: boolean): void => post({ kind: 'sample', id, hasFailed })
 let updates = new Map<string, Observation>()
 let isPostDue = false
 let postedRevision = -1
@@ -59,6 +60,8 @@ port.on('message', (order: ProberOrder) => {
       return prober.takeTurn(order.turn)
     case 'doubts':
       return prober.hearDoubts(order.ids)
+    case 'sample':
+      return prober.sample(order.ids, order.hasListener ? postSample : undefined)
     case 'stop':
       clearInterval(rhythm)
       void prober.stop()

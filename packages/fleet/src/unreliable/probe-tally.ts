@@ -1,0 +1,83 @@
+import { PASSES_FOR_A_FAILURE } from '@windrose/health'
+import type { EndpointIndex } from '../verdicts/endpoint-index.ts'
+import type { ScoreVotes } from './score-votes.ts'
+
+interface Count {
+  probes: number
+  failed: number
+}
+
+/**
+ * Counts the probes of some targets from one moment on. A prober's score cannot do that, because it still has the failures from before.
+ *
+ * Each vantage earns a credit: one for a probe that passes, and less for a failure at the rate of a score. So the credit shrinks if a steady
+ * share fails. A prober's results of a target count from its first success, which leaves out the end of a restart.
+ */
+export class ProbeTally {
+  readonly #vantages = new Map<string, Count & { credit: number }>()
+  readonly #begun = new Set<string>()
+
+  /** Adds the counted probes that the vantages report now, as those of the last `elapsedMs`. */
+  addCounted({ targets }: EndpointIndex, votes: ScoreVotes, positions: Iterable<number>, elapsedMs: number): void {
+    const counts = new Map<string, Count>()
+    for (const position of positions) {
+      const { id, check } = targets[position]!
+      // Only the latest probe is reported, however short the interval is.
+      const part = Math.min(1, elapsedMs / check.intervalMs)
+      for (const [vantage, share] of votes.failingShares([position])) {
+        if (!this.#hasBegun(`${vantage} ${id}`, share > 0)) continue
+        const { probes = 0, failed = 0 } = counts.get(vantage) ?? {}
+        counts.set(vantage, { probes: probes + part, failed: failed + share * part })
+      }
+    }
+    for (const [vantage, count] of counts) this.#add(vantage, count)
+  }
+
+  /** Adds a quick sample of the target with this id. */
+  addSample(vantage: string, id: string, hasFailed: boolean): void {
+    if (this.#hasBegun(id, hasFailed)) this.#add(vantage, { probes: 1, failed: Number(hasFailed) })
+  }
+
+  /** The credit of the best majority of the vantages. One bad link does not lower it. */
+  get credit(): number {
+    const credits = [...this.#vantages.values()].map(({ credit }) => credit).sort((a, b) => b - a)
+    return credits.slice(0, Math.floor(credits.length / 2) + 1).reduce((sum, credit) => sum + credit, 0)
+  }
+
+  /** The probes of all vantages. */
+  get total(): Readonly<Count> {
+    const sum = (field: keyof Count): number => [...this.#vantages.values()].reduce((all, one) => all + one[field], 0)
+    return { probes: sum('probes'), failed: sum('failed') }
+  }
+
+  /** Whether most vantages have seen no steady share fail, and all of them together only a stray failure or two. */
+  get isQuiet(): boolean {
+    return this.credit >= 0 && this.total.failed < STRAY_FAILURES
+  }
+
+  /** Whether most vantages see a steady share fail. Among many `tallies`, chance gives some of them more failures. */
+  fails(tallies: number): boolean {
+    const indebted = [...this.#vantages.values()].filter(({ credit }) => credit < 0)
+    return 2 * indebted.length > this.#vantages.size && this.total.failed > STRAY_FAILURES + Math.log10(tallies)
+  }
+
+  #hasBegun(source: string, hasFailed: boolean): boolean {
+    if (!hasFailed) this.#begun.add(source)
+    return this.#begun.has(source)
+  }
+
+  #add(vantage: string, added: Count): void {
+    const { probes = 0, failed = 0, credit = 0 } = this.#vantages.get(vantage) ?? {}
+    const earned = added.probes - (1 + PASSES_FOR_A_FAILURE) * added.failed
+    this.#vantages.set(vantage, {
+      probes: probes + added.probes,
+      failed: failed + added.failed,
+      credit: Math.max(-CREDIT_MAX, Math.min(CREDIT_MAX, credit + earned)),
+    })
+  }
+}
+
+/** The limit lets a bad start be made up for, and a later fault show. */
+const CREDIT_MAX = 2 * PASSES_FOR_A_FAILURE
+/** Two failures, with room for the jitter of their intervals. */
+const STRAY_FAILURES = 2.5
