@@ -12,6 +12,7 @@ const RULES = parse(readFileSync(join(ROOT, 'deploy/prometheus/windrose.rules.ym
 const OWN_RULES = {
   site_down: 'WindroseSiteDown',
   credential_expires: 'WindroseCredentialExpires',
+  deploy_abandoned: 'WindroseDeployAbandoned',
   path_broken: 'WindroseWitnessesDisagree',
   endpoint_unreliable: 'WindroseEndpointAvoided',
   endpoint_stays_down: 'WindroseEndpointDown',

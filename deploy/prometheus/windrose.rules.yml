@@ -65,6 +65,10 @@ groups:
         expr: windrose_service_endpoints{verdict="flapping"} > 0
         labels: { severity: info }
         annotations: { summary: "{{ $value }} endpoints of {{ $labels.service }} are flapping" }
+      - alert: WindroseDeployAbandoned
+        expr: windrose_deploys_abandoned > 0
+        labels: { severity: ticket }
+        annotations: { summary: "{{ $value }} deploys have left their drains in force: see windrose status" }
       - alert: WindroseStoreDown
         expr: windrose_store_up == 0
         for: 1m

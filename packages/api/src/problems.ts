@@ -219,6 +219,8 @@ export const PROBLEMS = {
 const NOTES = {
   unreliable: UNSENT,
   endpoint_unreliable: TICKET,
+  /** The drain has waited for its renewal already. */
+  deploy_abandoned: { ...TICKET, delayMs: 0, groupBy: 'subject' },
   clients_shared: UNSENT,
   failing_addresses: UNSENT,
   credential_expires: TICKET,

@@ -52,7 +52,6 @@ export function startFeatures(options: ServerOptions): { readonly run: ServerRun
 
   // What is answered.
   const overrides = startOverrides(server) // drains, and forced up or down
-  startDeploys(server, overrides) // a drain that is made only if its clients can leave
   startReload(server, referrers) // reads the configuration again
   startZones(server) // transfers zones from primaries, and notifies secondaries
   startAliases(server, savedAliases) // keeps the addresses of names in other zones
@@ -76,12 +75,13 @@ export function startFeatures(options: ServerOptions): { readonly run: ServerRun
   startAvailability(server, { shares, incidents, costs }) // 13 months of the share of requests that fail
   startLastingFaults(server, incidents) // dead machines and broken paths that move no client
   const status = startStatus(server, incidents, readEnds) // the status, and the views of the dashboard
-  startNameServers(server, status.dashboards, traffic) // queries the name servers from all vantages
+  const lostServers = startNameServers(server, status.dashboards, traffic) // queries the name servers from all vantages
   const notifier = startNotices(server, { incidents, recorder, alarms, history, status }) // pages and webhooks
   startHeartbeats(server, notifier) // calls dead man's switches
 
   // What operators try and change.
   const plan = startWhatIf(server, { history, traffic, added: sources.registry, referrers }) // explain, simulate, replay and plan
+  startDeploys(server, overrides, lostServers) // a drain that harms no client, and ends when its target works
   startDrills(server, clientShares) // a drain that ends at the first trouble
   const rollouts = startRollouts(server, plan) // apply and rollback, on all servers
   startTeams(server, rollouts, plan) // the same for the files of each team

@@ -30,7 +30,13 @@ const alert = (target: string) => ({
 })
 
 /** For each route that touches services or names: a request for a service, an address of it and a name. */
-const requestsFor = (service: string, address: string, name: string, pushed: string) => ({
+const requestsFor = (service: string, address: string, name: string, pushed: string, id: string) => ({
+  ...Object.fromEntries(
+    ['renew', 'survey', 'check', 'take-over'].map((step) => [
+      `POST /api/v1/deploys/{id}/${step}`,
+      [`/deploys/${id}/${step}`, {}],
+    ]),
+  ),
   'POST /api/v1/overrides': ['/overrides', { target: `${service}/fra`, action: 'drain', reason: 'test' }],
   'DELETE /api/v1/overrides/{target}': [`/overrides/${service}/fra`],
   'POST /api/v1/deploys': [
@@ -64,10 +70,10 @@ const requestsFor = (service: string, address: string, name: string, pushed: str
 })
 
 test("no route of the table lets a team's token change what is not the team's", async () => {
-  await drain('own', 'web/fra')
+  const ids = [await drain('own', 'web/fra'), await drain('shop-ci', 'shop/fra')].map((one) => one.json().override.id)
   await teams.send('own', 'PUT /services/web/pools/fra/sources/web', { endpoints: ['192.0.2.77'] })
-  const foreign = requestsFor('web', '198.51.100.7', 'www.gslb.example.com', '198.51.100.9')
-  const own = requestsFor('shop', '198.51.100.7', 'shop.gslb.example.com', '198.51.100.8')
+  const foreign = requestsFor('web', '198.51.100.7', 'www.gslb.example.com', '198.51.100.9', ids[0])
+  const own = requestsFor('shop', '198.51.100.7', 'shop.gslb.example.com', '198.51.100.8', ids[1])
   const isHandled = (key: string) => ['services', 'names'].includes(ROUTES[key].touches)
   expect(Object.keys(ROUTES).filter(isHandled).sort()).toEqual(Object.keys(foreign).sort())
   const harmless: string[] = []

@@ -52,6 +52,8 @@ test.each([
   ['app/fra', '10.0.2.1 down, app/iad up', 'app/iad/10.0.2.1 is down'],
   ['db/iad', '10.0.1.4 down, 10.0.1.4 up', 'db/fra awaits "windrose failback"'],
   ['web/fra', '2001:db8::1 up', 'clients of web over IPv6 cannot leave: web/iad/2001:db8::2 has no check result'],
+  ['app/iad', '10.0.2.1 down, app/iad up, app/fra down', 'app/fra is forced down'],
+  ['app/fra', '10.0.1.1 down, 10.0.1.2 down, 10.0.2.1 down', 'app/iad/10.0.2.1 is down'],
   ['plain/sin', '', 'clients of outer cannot leave'],
   ['app', '', 'no other endpoint can take them'],
   ['sin', '', '--outage tax,outer --for'],
@@ -69,6 +71,9 @@ test.each([
   ['app/iad', '10.0.2.1 down'],
   ['db/fra', '10.0.1.4 down, 10.0.1.4 up'],
   ['app/fra', 'app up, app/fra drain'],
+  ['db/fra', '10.0.1.4 down, 10.0.2.4 down'],
+  ['tax/sin', '10.0.3.1 down'],
+  ['app/iad', '10.0.2.1 down, fra drain'],
 ])('the deploy of %s after "%s" is admitted', async (target, steps) => {
   const { play, deploy, look } = await open()
   await play(steps)
@@ -116,6 +121,7 @@ test.each([
   ['app/fra', '10.0.1.1 down', '', []],
   ['app/fra/10.0.1.1', '10.0.1.1 down', '', ['app/fra/10.0.1.1']],
   ['app/iad', '10.0.2.1 down', '', ['app/iad']],
+  ['tax', '10.0.3.1 down', '', ['tax/sin']],
   ['iad', '10.0.2.1 down', '10.0.2.4 down', ['db/iad', 'db/iad/10.0.2.4']],
   ['app/iad', '', '10.0.2.1 down, app/iad/10.0.2.1 up', ['app/iad', 'app/iad/10.0.2.1']],
 ])('the deploy of %s with "%s" before it and "%s" during it waits for %j', async (target, before, during, sick) => {
@@ -127,6 +133,15 @@ test.each([
   await clock.advance(1000)
   await play(during)
   expect(await look(made)).toMatchObject({ sick, checkSeconds: expect.any(Number) })
+})
+
+test('a deploy names the pools and machines that were dead before it', async () => {
+  const clock = new TestClock()
+  const { play, deploy, api } = await open({ clock })
+  await play('10.0.1.1 down, 10.0.1.4 down')
+  await clock.advance(1000)
+  const { sick, excused } = (await api.post(`/api/v1/deploys/${(await deploy('fra')).json().override.id}/check`)).json()
+  expect([sick, excused.map((text) => text.split(' ')[0])]).toEqual([[], ['db/fra', 'app/fra/10.0.1.1']])
 })
 
 test('a second attempt waits for what the first has broken', async () => {

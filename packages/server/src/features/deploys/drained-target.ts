@@ -1,7 +1,8 @@
 import { teamsIn } from '@windrose/config'
 import type { EndpointIndex, Fleet } from '@windrose/fleet'
 import { compileTarget, type OverrideTarget, splitEndpointId } from '@windrose/health'
-import type { HealthTable, Service } from '@windrose/steering'
+import type { Endpoint, HealthTable, Service } from '@windrose/steering'
+import { Reliability } from './reliability.ts'
 
 /** The target of a drain at one moment. */
 export interface DrainedTarget {
@@ -14,10 +15,12 @@ export interface DrainedTarget {
   readonly nearby: ReadonlySet<number>
   /** In the `nearby` rows, it has the verdicts of the checks without any override. */
   readonly checked: HealthTable
+  readonly reliability: Reliability
 }
 
 /** Pipelines ask every second, so it reads only the services that the target concerns. */
-export function readTarget({ endpointIndex: index, verdicts }: Fleet, target: OverrideTarget): DrainedTarget {
+export function readTarget(fleet: Fleet, target: OverrideTarget): DrainedTarget {
+  const { endpointIndex: index, verdicts } = fleet
   const { configuration, table } = index
   const matches = compileTarget(target, teamsIn(configuration))
   const matched = configuration.endpoints.filter(({ endpoint }) => matches(splitEndpointId(endpoint.id)))
@@ -31,5 +34,10 @@ export function readTarget({ endpointIndex: index, verdicts }: Fleet, target: Ov
   verdicts.writeChecked(index, nearby, checked)
   for (const service of configuration.unsteered ?? []) concerned.delete(service)
   const services = [...concerned].map((service) => configuration.services[service]!)
-  return { index, rows: new Set(matched.map(({ endpoint }) => endpoint.index)), services, nearby, checked }
+  const rows = new Set(matched.map(({ endpoint }) => endpoint.index))
+  return { index, rows, services, nearby, checked, reliability: new Reliability(fleet) }
+}
+
+export function endpointsIn({ index }: DrainedTarget, rows: Iterable<number>): readonly Endpoint[] {
+  return [...rows].map((row) => index.configuration.endpoints[row]!.endpoint)
 }

@@ -6,11 +6,14 @@ import { isDrainAfterFall, isOfPlatform, type Override, rankOverrides } from '@w
 import {
   cellAt,
   cellResult,
+  DISPUTED,
   DRAINED,
   decide,
   type Endpoint,
   type Family,
+  FORCED,
   type HealthTable,
+  isAbsentCell,
   isAllDown,
   isPassiveCell,
   Verdict,
@@ -24,20 +27,34 @@ interface Situation extends DrainedTarget {
   /** The winning override may hide these. */
   readonly platformsOf: Ranking
   readonly deployOf: Ranking
+  readonly forcedUpOf: Ranking
+  readonly deploy: Deploying | undefined
+}
+
+interface Deploying {
+  /** Whether the command of another deploy has stopped. */
+  readonly isAbandoned: (drain: Override) => boolean
 }
 
 type Ranking = ReturnType<typeof rankOverrides>
 
 export type Staying = DrainBody['staying'][number] & {
-  /** Another deploy has drained an endpoint that these clients might get. */
-  readonly hasRival: boolean
+  /** Another deploy that has drained an endpoint that these clients might get. */
+  readonly rival: Override | undefined
 }
 
 /**
  * Finds the services with clients that would still get the target under these overrides, or no working address in its place.
  * It asks the code that answers, so it needs no list of the reasons why a drain may not work.
+ *
+ * For a `deploy` it finds the clients that would be worse off than at the target.
  */
-export function findStaying(target: DrainedTarget, overrides: readonly Override[], timeMs: number): readonly Staying[] {
+export function findStaying(
+  target: DrainedTarget,
+  overrides: readonly Override[],
+  timeMs: number,
+  deploy?: Deploying,
+): readonly Staying[] {
   const { index, checked } = target
   const rank = (some: readonly Override[]): Ranking => rankOverrides(some, timeMs, teamsIn(index.configuration))
   const overrideOf = rank(overrides)
@@ -49,30 +66,39 @@ export function findStaying(target: DrainedTarget, overrides: readonly Override[
   const situation = {
     ...target,
     health: { ...checked, cells },
+    deploy,
     overrideOf,
     platformsOf: rank(overrides.filter(isOfPlatform)),
+    forcedUpOf: rank(overrides.filter(({ action }) => action === 'up')),
     deployOf: rank(overrides.filter(({ deploy }) => deploy !== undefined)),
   }
   return target.services.flatMap((service) => {
     const groups = [...listDependants(service, classesOf(service, index.maps))].flatMap((dependants) => {
-      const family = dependants.families.find((one) => !canLeave(dependants, one, situation))
+      const family = dependants.families.find((one) => !isSpared(dependants, one, situation))
       return family === undefined ? [] : explain(dependants, family, situation)
     })
     // An announced outage excuses a fence, but neither of these.
-    return groups.find((one) => one.defeatsPlatform) ?? groups.find((one) => one.hasRival) ?? groups[0] ?? []
+    return groups.find((one) => one.defeatsPlatform) ?? groups.find((one) => one.rival !== undefined) ?? groups[0] ?? []
   })
 }
 
 /** Each kind of client is asked as if the target were its nearest site, which saves a decision for every order of the sites. */
-function canLeave({ service, clients, pools }: Dependants, family: Family, situation: Situation): boolean {
-  const { index, rows, health, checked } = situation
+function isSpared({ service, clients, pools }: Dependants, family: Family, situation: Situation): boolean {
+  const { index, rows, health, checked, deploy, reliability } = situation
   const isTarget = (endpoint: Endpoint): boolean => rows.has(endpoint.index)
+  const all = pools.flatMap((reached) => reached[family])
   const sites = pools.flatMap((reached) => (reached[family].some(isTarget) ? reached.pool.site : []))
   // If no vantage has IPv6, all IPv6 endpoints serve without a result.
-  const isUnchecked = pools.every((reached) =>
-    reached[family].every((one) => cellResult(checked.cells[one.index]!) === Verdict.unknown),
-  )
-  return kindsOf(service, index.maps)
+  const isUnchecked = all.every((one) => cellResult(checked.cells[one.index]!) === Verdict.unknown)
+  const isSound = (one: Endpoint): boolean =>
+    cellResult(health.cells[one.index]!) === Verdict.up && reliability.isClean(one)
+  let hasSound: boolean | undefined
+  const isWorse = (one: Endpoint): boolean => {
+    if (deploy === undefined || !reliability.isUnreliable(one)) return false
+    hasSound ??= all.filter(isTarget).some(isSound)
+    return hasSound
+  }
+  const canLeave = kindsOf(service, index.maps)
     .filter((kind) => clients.includes(kind))
     .flatMap((kind) => sites.map((site) => ({ ...kind, sites: [site] })))
     .every((client) => {
@@ -81,23 +107,49 @@ function canLeave({ service, clients, pools }: Dependants, family: Family, situa
         (isUnchecked || cellResult(cellAt(checked, client.view, row)) === Verdict.up)
       const { variants, basis } = decide(service, family, client, health, index.table.shares)
       if (variants.length === 0) return !isAllDown(basis)
+      if (variants.every(({ endpoints }) => endpoints.every(isWorse))) return false
       return variants.every(({ endpoints }) => !endpoints.some(isTarget) && endpoints.some(works))
     })
+  return canLeave || (deploy !== undefined && !isUnchecked && hasNothingToLose(all, deploy, situation))
+}
+
+/** Whether the target is dead, or half works just like another endpoint that stays in service. `all` are those that a client can get. */
+function hasNothingToLose(all: readonly Endpoint[], { isAbandoned }: Deploying, situation: Situation): boolean {
+  const { rows, health, reliability, deployOf, forcedUpOf } = situation
+  const cellOf = ({ index }: Endpoint): number => health.cells[index]!
+  const others = all.filter(({ index }) => !rows.has(index))
+  // The checks may be wrong about a whole service, so its sites are repaired one at a time.
+  if (others.some(({ id }) => deployOf(id) !== undefined && !isAbandoned(deployOf(id)!))) return false
+  // An operator knows better than the checks.
+  if (all.some(({ id, index }) => rows.has(index) && forcedUpOf(id) !== undefined)) return false
+  const living = all.filter((one) => rows.has(one.index) && !isDead(cellOf(one)))
+  const halfWorks = (one: Endpoint): boolean => (cellOf(one) & FORCED) === 0 && reliability.halfWorks(one, cellOf(one))
+  // An endpoint that fails most probes is down for minutes. Beside a better target, it may as well have died.
+  const isEqual = (one: Endpoint): boolean =>
+    halfWorks(one) && (reliability.showsLife(one, cellOf(one)) || living.every((own) => reliability.failsMost(own)))
+  const inService = others.filter((one) => (cellOf(one) & DRAINED) === 0)
+  return living.length === 0 || (living.every(halfWorks) && inService.some(isEqual))
+}
+
+/** No vantage sees it up, or none ever has. */
+function isDead(cell: number): boolean {
+  return cellResult(cell) === Verdict.down ? (cell & DISPUTED) === 0 : isAbsentCell(cell)
 }
 
 function explain({ service, area, families, pools }: Dependants, family: Family, situation: Situation): Staying {
-  const { rows, checked, overrideOf, platformsOf, deployOf } = situation
+  const { rows, checked, overrideOf, platformsOf, deployOf, reliability } = situation
   const endpoints = pools.flatMap((reached) => reached[family])
   const others = endpoints.filter(({ index }) => !rows.has(index))
   const lastResorts = others.filter(
     ({ id, index }) => cellResult(checked.cells[index]!) === Verdict.up && isFullDrain(overrideOf(id)),
   )
-  const reasons = endpoints.flatMap(({ id, index }) => {
+  const reasons = endpoints.flatMap((endpoint) => {
+    const { id, index } = endpoint
     const [override, pool] = [overrideOf(id), poolOf(id)]
     if (rows.has(index)) return override?.action === 'up' ? `${pool} ${describe(override)}` : []
     if (override !== undefined && override.action !== 'up') return `${pool} ${describe(override)}`
     const result = cellResult(checked.cells[index]!)
-    if (result === Verdict.up) return []
+    if (result === Verdict.up) return reliability.isUnreliable(endpoint) ? `${id} is unreliable` : []
     if (isPassiveCell(checked.cells[index]!)) return `${id} is passive`
     return `${id} ${result === Verdict.down ? 'is down' : 'has no check result'}`
   })
@@ -108,7 +160,7 @@ function explain({ service, area, families, pools }: Dependants, family: Family,
     service: service.name,
     message: `clients of ${clients} ${verb}: ${why}`,
     defeatsPlatform: lastResorts.some(({ id }) => isFullDrain(platformsOf(id))),
-    hasRival: others.some(({ id }) => deployOf(id) !== undefined),
+    rival: others.flatMap(({ id }) => deployOf(id) ?? [])[0],
   }
 }
 

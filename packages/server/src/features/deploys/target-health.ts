@@ -1,43 +1,90 @@
 import { teamsIn } from '@windrose/config'
-import type { Fleet } from '@windrose/fleet'
+import { type Fleet, findKeptOut, poolOf } from '@windrose/fleet'
 import { FAMILIES } from '@windrose/guarantees'
 import { BEAT_MS, checkTimeMs, compileTarget, isGlob, type Override, printOverrideTarget } from '@windrose/health'
-import { type Endpoint, isAliveCell, poolFailure, presentState } from '@windrose/steering'
-import { maxOf } from '@windrose/system'
-import type { DrainedTarget } from './drained-target.ts'
+import { type Endpoint, isAliveCell, isDeadCell, poolFailure, presentState } from '@windrose/steering'
+import { groupBy, maxOf } from '@windrose/system'
+import { type DrainedTarget, endpointsIn } from './drained-target.ts'
+
+/** What is wrong in a target before its deploy. */
+export function readBefore(fleet: Fleet, drain: Override, target: DrainedTarget): NonNullable<Override['deploy']> {
+  const endpoints = endpointsIn(target, target.rows)
+  const leftOut = endpoints.flatMap(({ id }) => (fleet.verdicts.unreliable.leftOut.has(id) ? id : []))
+  const failing = [...groupBy(endpoints, ({ id }) => poolOf(id))]
+    .map(([pool, members]) => [pool, target.reliability.percentOf(members, target.checked.cells)] as const)
+    .filter(([, percent]) => percent > 0)
+  return {
+    sick: [...listIdle(drain, target), ...leftOut].slice(0, REMEMBERED_MAX),
+    ...(failing.length > 0 && { failing: Object.fromEntries(failing.slice(0, REMEMBERED_MAX)) }),
+  }
+}
+
+/** The lists travel with the drain. What does not fit is not excused. */
+const REMEMBERED_MAX = 100
+
+/** A second attempt must also repair what the first has broken, so it is judged by the drain of that one. */
+export function firstAttempt({ overrides }: Fleet, latest: Override): Override {
+  const name = printOverrideTarget(latest.target)
+  return overrides.inForce.find((one) => one.deploy && printOverrideTarget(one.target) === name) ?? latest
+}
 
 /**
- * What must be up or passive before a deploy ends its drain. That is the pool or endpoint that it names, and whatever is new or worked before it
- * began. So a machine that has been dead for a week does not fail every deploy of its pool.
+ * `sick` must be up or passive before a deploy ends its drain. That is the pool or endpoint that it names, and whatever is new or worked
+ * before it began. So a machine that has been dead for a week is `excused`, as long as something else in the target is up (T10).
  */
-export function listSick(
-  { verdicts, clock, overrides }: Fleet,
+export function readHealth(
+  fleet: Fleet,
   latest: Override,
   target: DrainedTarget,
-): readonly string[] {
-  const name = printOverrideTarget(latest.target)
-  // A second attempt must also repair what the first has broken.
-  const drain = overrides.inForce.find((one) => one.deploy && printOverrideTarget(one.target) === name) ?? latest
-  const beganAt = clock.now() - (clock.timeMs() - drain.createdAt)
-  const ids = [...target.rows].flatMap((row) =>
-    isAliveCell(target.checked.cells[row]!) ? [] : target.index.endpoints[row]!.id,
-  )
-  const endpoints = ids.filter((id) => id === name || verdicts.memoryOf(id).fellAt >= beganAt)
+): { readonly sick: readonly string[]; readonly excused: readonly string[] } {
+  const { verdicts, clock } = fleet
+  const [name, drain] = [printOverrideTarget(latest.target), firstAttempt(fleet, latest)]
   // A machine that restarts may leave its source, and register again later.
-  const isGone = drain.target.kind === 'endpoint' && !isGlob(name) && target.rows.size === 0
-  const idle = listIdle(drain, target).filter((one) => one === name || !drain.deploy?.sick.includes(one))
-  return isGone ? [`${name} (no longer listed)`] : [...new Set([...idle, ...endpoints])]
+  if (drain.target.kind === 'endpoint' && !isGlob(name) && target.rows.size === 0)
+    return { sick: [`${name} (no longer listed)`], excused: [] }
+  const beganAt = clock.now() - (clock.timeMs() - drain.createdAt)
+  const all = endpointsIn(target, target.rows)
+  const idsWith = (test: (cell: number) => boolean): string[] =>
+    all.flatMap(({ id, index }) => (test(target.checked.cells[index]!) ? id : []))
+  const [notUp, idle] = [idsWith((cell) => !isAliveCell(cell)), listIdle(drain, target)]
+  const sick = new Set([
+    ...idle.filter((one) => one === name || !drain.deploy?.sick.includes(one)),
+    ...notUp.filter((id) => id === name || verdicts.memoryOf(id).fellAt >= beganAt),
+  ])
+  if (sick.size === 0 && notUp.length === all.length) return { sick: idle.length > 0 ? idle : notUp, excused: [] }
+  const dead = new Set([...idle, ...idsWith(isDeadCell).filter((id) => !idle.includes(poolOf(id)))])
+  const returning = new Set(listReturning(fleet, latest, target).map(({ id }) => id))
+  const unreliable = idsWith(isAliveCell).filter((id) => drain.deploy?.sick.includes(id) && !returning.has(id))
+  const excused = [
+    ...[...dead].flatMap((one) => (sick.has(one) ? [] : `${one} does not work, as before the deploy`)),
+    ...unreliable.map((id) => `${id} was failing before the deploy, so its probes do not count`),
+  ]
+  return { sick: [...sick], excused }
+}
+
+/**
+ * The endpoints whose probes tell whether the target works. A machine that was out of the answers already gets no clients back, so it counts
+ * only if its pool has no other one in the target.
+ */
+export function listReturning(fleet: Fleet, drain: Override, target: DrainedTarget): readonly Endpoint[] {
+  const ofMachines = fleet.overrides.inForce.filter((one) => one.target.kind === 'endpoint' && one.deploy === undefined)
+  const isKeptOut = findKeptOut(ofMachines, fleet.clock.timeMs(), teamsIn(target.index.configuration))
+  const wasOut = new Set(firstAttempt(fleet, drain).deploy?.sick)
+  return [...groupBy(endpointsIn(target, target.rows), ({ id }) => poolOf(id)).values()].flatMap((members) => {
+    const answered = members.filter(({ id, weight }) => weight > 0 && !wasOut.has(id) && !isKeptOut(id))
+    return answered.length > 0 ? answered : members
+  })
 }
 
 /** What does not work, and may have no fall that tells since when: whole pools, and new endpoints of sources. */
-export function listIdle(drain: Override, target: DrainedTarget): readonly string[] {
-  const { index, rows, nearby, checked } = target
-  const endpointsIn = (some: Iterable<number>): Endpoint[] =>
-    [...some].map((row) => index.configuration.endpoints[row]!.endpoint)
+function listIdle(drain: Override, target: DrainedTarget): readonly string[] {
+  const { rows, nearby, checked } = target
   const isUp = (one: Endpoint): boolean => isAliveCell(checked.cells[one.index]!)
   // If no vantage has IPv6, no IPv6 endpoint will ever be up.
-  const kinds = new Set(endpointsIn(nearby).flatMap((one) => (isUp(one) ? one.kind : [])))
-  const listed = endpointsIn(rows).filter((one) => !isUp(one) && one.source !== undefined && kinds.has(one.kind))
+  const kinds = new Set(endpointsIn(target, nearby).flatMap((one) => (isUp(one) ? one.kind : [])))
+  const listed = endpointsIn(target, rows).filter(
+    (one) => !isUp(one) && one.source !== undefined && kinds.has(one.kind),
+  )
   return [...listSickPools(drain, target), ...listed.map(({ id }) => id)]
 }
 
@@ -66,4 +113,4 @@ export function checkSeconds({ index: { endpoints, targets }, rows }: DrainedTar
 }
 
 /** An hourly check of a certificate must not hold up a deploy for hours. */
-const CHECK_SECONDS_MAX = 120
+export const CHECK_SECONDS_MAX = 120

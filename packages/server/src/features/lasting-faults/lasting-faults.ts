@@ -1,8 +1,8 @@
-import { isDeepStrictEqual } from 'node:util'
 import type { NoteKind } from '@windrose/api'
 import { type FoundNote, lacksContact } from '@windrose/fleet'
 import { groupBy, TimeSlice } from '@windrose/system'
 import { printFirst } from '@windrose/text'
+import { openSavedValue } from '../../core/saved-value.ts'
 import type { Server } from '../../core/server.ts'
 import type { IncidentTracker } from '../incidents/incident-tracker.ts'
 import { BrokenPaths } from './broken-paths.ts'
@@ -14,10 +14,9 @@ import type { EndpointFault } from './endpoint-fault.ts'
  * vantages have lost. If they last, the feature `notices` sends them as tickets.
  */
 export function startLastingFaults(server: Server, incidents: IncidentTracker): void {
-  const { fleet, host, lifecycle, log } = server
-  const file = server.stateFile('broken-paths.json', 1)
-  const paths = new BrokenPaths(file.load(log)?.['paths'])
-  let saved: BrokenPaths['saved'] | undefined = paths.saved
+  const { fleet, host, lifecycle } = server
+  const file = openSavedValue(server, 'broken-paths.json', 'paths')
+  const paths = new BrokenPaths(file.loaded)
   const reportDead = addNotes(server, incidents, 'endpoint_stays_down')
   const reportPaths = addNotes(server, incidents, 'path_broken')
 
@@ -26,14 +25,7 @@ export function startLastingFaults(server: Server, incidents: IncidentTracker): 
     if (lacksContact(fleet.contact)) return
     reportDead(findDeadEndpoints(fleet))
     reportPaths(await paths.find(fleet, new TimeSlice(host.clock)))
-    if (!lifecycle.ownsState.current || isDeepStrictEqual(paths.saved, saved)) return
-    saved = paths.saved
-    // The problem `state_not_saved` reports a bad disk, and the next scan tries again.
-    file
-      .save(() => ({ paths: paths.saved }))
-      .catch(() => {
-        saved = undefined
-      })
+    file.save(paths.saved)
   }
 
   const repeat = (): void => void scan().finally(() => host.clock.after(SCAN_MS, repeat))

@@ -23,24 +23,17 @@ export function followNameServers(server: Server, onChange: (sets: readonly Name
     refreshMs: [REFRESH_MS, REFRESH_MS],
     retryMs: [RETRY_MS, REFRESH_MS],
     atOnce: 4,
-    lookUp: (last, name) => {
-      const addresses = resolverAddresses(host.dns, served.current.compiled.configuration.server.resolvers)
-      return resolveHost(readName(name) as Name, new Resolvers(host.dns, addresses, { timeoutMs: RESOLVER_MS })).then(
+    lookUp: (last, name) =>
+      resolveAddresses(server, name).then(
         (known) => ({ known, ttl: REFRESH_MS / 1000 }),
         () => ({ known: last }),
-      )
-    },
+      ),
     onResult: announce,
   })
 
-  function servedAddresses(name: string): readonly string[] {
-    const { zones } = served.current.compiled
-    return [Rtype.A, Rtype.AAAA].flatMap((rtype) => addressesIn(recordsAt(zones, readName(name) as Name, rtype)))
-  }
-
   function announce(): void {
     const withAddresses = (name: string): NameServerSet['hosts'] => {
-      const addresses = outside.get(name) ?? servedAddresses(name)
+      const addresses = outside.get(name) ?? servedAddresses(server, name)
       return addresses.length === 0 ? [] : [{ name, addresses }]
     }
     onChange(groups.map(({ zones, names }) => ({ zones, hosts: names.flatMap(withAddresses) })))
@@ -49,7 +42,7 @@ export function followNameServers(server: Server, onChange: (sets: readonly Name
   function readZones(): void {
     groups = served.current.compiled.configuration.server.checksNameServers ? groupZones(server) : []
     const unknown = [...new Set(groups.flatMap(({ names }) => names))].filter(
-      (name) => servedAddresses(name).length === 0,
+      (name) => servedAddresses(server, name).length === 0,
     )
     outside.follow(new Map(unknown.slice(0, LOOKUPS_MAX).map((name) => [name, []])))
     announce()
@@ -60,12 +53,29 @@ export function followNameServers(server: Server, onChange: (sets: readonly Name
   readZones()
 }
 
+/** The addresses of a name server, from a served zone or else, if it `mayResolve`, from the resolvers. Empty if the lookup fails. */
+export async function addressesOfHost(server: Server, name: string, mayResolve: boolean): Promise<readonly string[]> {
+  const served = servedAddresses(server, name)
+  return served.length > 0 || !mayResolve ? served : resolveAddresses(server, name).catch(() => [])
+}
+
+function servedAddresses({ served }: Server, name: string): readonly string[] {
+  const { zones } = served.current.compiled
+  return [Rtype.A, Rtype.AAAA].flatMap((rtype) => addressesIn(recordsAt(zones, readName(name) as Name, rtype)))
+}
+
+function resolveAddresses({ host, served }: Server, name: string): Promise<readonly string[]> {
+  const addresses = resolverAddresses(host.dns, served.current.compiled.configuration.server.resolvers)
+  return resolveHost(readName(name) as Name, new Resolvers(host.dns, addresses, { timeoutMs: RESOLVER_MS }))
+}
+
 interface ZoneGroup {
   readonly zones: string[]
   readonly names: readonly string[]
 }
 
-function groupZones({ served }: Server): readonly ZoneGroup[] {
+/** The zones, grouped by the hosts of their NS records. */
+export function groupZones({ served }: Server): readonly ZoneGroup[] {
   const { zones, configuration } = served.current.compiled
   const groups = new Map<string, ZoneGroup>()
   for (const { apex } of configuration.zones) {

@@ -9,6 +9,7 @@ import { type Dashboards, dnsAddresses } from '../status/dashboard-url.ts'
 import type { Traffic } from '../traffic/traffic-meter.ts'
 import { Arrivals } from './arrivals.ts'
 import { followNameServers, type NameServerSet } from './follow-name-servers.ts'
+import { LostServers } from './lost-servers.ts'
 import { type AddressResults, isIpv6, Reachability } from './reachability.ts'
 
 /** One address of a name server. It is queried for one zone, however many it serves. */
@@ -23,12 +24,16 @@ interface Queried {
  * address that most cannot reach, and `name_servers_unreachable` for zones that have no other. `reachability.ts` counts the votes.
  * If no other vantage is heard, only the queries of resolvers show that this server can be reached: see `arrivals.ts`.
  */
-export function startNameServers(server: Server, dashboards: Dashboards, traffic: Traffic): void {
+export function startNameServers(server: Server, dashboards: Dashboards, traffic: Traffic): LostServers {
   const { fleet, host, lifecycle, self } = server
   const reachability = new Reachability()
   const arrivals = new Arrivals(server)
   let sets: readonly NameServerSet[] = []
   let queried: readonly Queried[] = []
+  const lost = new LostServers(server, dashboards, () => ({
+    hosts: sets.flatMap(({ hosts }) => hosts),
+    results: gatherResults(),
+  }))
 
   function gatherResults(): readonly AddressResults[] {
     const listeners = [
@@ -67,6 +72,7 @@ export function startNameServers(server: Server, dashboards: Dashboards, traffic
   function report(): void {
     const results = gatherResults()
     reachability.update(results, fleet.clock.now())
+    lost.update(results)
     if (queried.length > 0 && !lacksContact(fleet.contact)) arrivals.step(INTERVAL_MS)
     const unproven = listUnproven(results)
     const isLost = ({ addresses }: NameServerSet['hosts'][number]): boolean => {
@@ -101,6 +107,7 @@ export function startNameServers(server: Server, dashboards: Dashboards, traffic
     traffic.samples.follow(countArrivals)
     host.clock.every(INTERVAL_MS, report)
   })
+  return lost
 }
 
 /** An address keeps its zone, because secondaries may not have a new one yet. */

@@ -49,7 +49,7 @@ const OWNERS = [
   [SERVICE, 'pager platform shop', 'shop', 'pool_unreliable lapsed_endpoints_answered dropped_endpoints_answered'],
   [SERVICE, 'platform shop', 'shop', 'service_unresolved service_drained pool_too_small alias_failing source_failing'],
   [SERVICE, 'platform shop', 'shop', 'outside_networks certificate_expires guarantee_broken guarantee_unproven'],
-  [SERVICE, 'platform shop', 'shop', 'path_broken endpoint_stays_down endpoint_unreliable'],
+  [SERVICE, 'platform shop', 'shop', 'path_broken endpoint_stays_down endpoint_unreliable deploy_abandoned'],
   [{ services: ['b.apps.shop.gslb.example.com'] }, 'platform shop', 'shop', 'host_left_out'],
   [SERVICE, '', 'shop', 'service_unhealthy unreliable clients_shared failing_addresses unreached_addresses'],
   [TEAM, 'platform shop', 'shop', 'revision_lost orphaned team_overruled credential_expires'],

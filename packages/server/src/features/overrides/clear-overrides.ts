@@ -36,7 +36,9 @@ export async function clearOverrides(
   const cleared = isPassedOver ? [] : meant.filter((_, i) => refusals[i] === undefined)
   if (cleared.length === 0 && !isPassedOver) throw new ApiError(403, refusals[0]!)
   const { affected, ttlSeconds } = effectOf(server, meant)
-  const areKept = cleared.map((override) => endOverride(server, override, by))
+  const areKept = cleared
+    .filter(({ id }) => !isTakenOver(fleet.overrides.set, id))
+    .map((override) => endOverride(server, override, by))
   const hasThem = (known: GrowingSet<Override>): boolean => cleared.every(({ id }) => isCleared(known, id))
   const [servers] = await Promise.all([awaitServers(server, fleet.overrides, hasThem), ...areKept])
   const warnings = [...warnOfRemaining(server, affected.endpoints), ...warnOfDisk(server)]
@@ -48,6 +50,13 @@ export function endOverride({ host, fleet, log }: Server, override: Override, by
   const isKept = fleet.clear({ id: override.id, by, at: host.clock.wallMs() })
   logCleared(log, override, by)
   return isKept
+}
+
+/** Who ends an abandoned drain, in the audit. */
+export const TAKEN_OVER = 'windrose, because a later deploy has succeeded'
+
+function isTakenOver({ cleared }: GrowingSet<Override>, id: string): boolean {
+  return cleared.get(id)?.by === TAKEN_OVER
 }
 
 /** An operator names an override by its id, or by its target with or without `site:`. */
@@ -65,6 +74,9 @@ function findMeant(
       (one.id === target || names.includes(printOverrideTarget(one.target))) && one.author === (author ?? one.author),
   )
   if (meant.length > 0) return meant
+  // The pipelines of 0.5.0 end the drain of a failed deploy themselves, after a successful second attempt.
+  const { set } = fleet.overrides
+  if (isTakenOver(set, target) && set.made.has(target)) return [set.made.get(target)!]
   const whose = author === undefined ? '' : ` by ${author.slice(0, 100)}`
   throw new ApiError(404, `no override${whose} with the id or target "${target.slice(0, 100)}"`)
 }
@@ -73,7 +85,11 @@ function findMeant(
  * A team ends its own overrides, also those of a service that it no longer has (T6). In its services it ends the holds too, and what
  * an earlier team has left there.
  */
-function findRefusal(configuration: Configuration, caller: Caller | undefined, override: Override): string | undefined {
+export function findRefusal(
+  configuration: Configuration,
+  caller: Caller | undefined,
+  override: Override,
+): string | undefined {
   const touched = touchedBy(override.target)
   if (caller?.team === undefined || isDrainAfterFall(override)) return findExcess(configuration, caller, touched)
   const owner = teamOfAuthor(override.author)

@@ -20,7 +20,8 @@ export function refuseTeamOveruse(
     if (teamOfAuthor(one.author) === undefined || isAlertDrain(one)) continue
     if (standing.has(one.id)) usage.add(ACTIVE.what, one.author, 1)
     if (one.expiresAt !== undefined) usage.add(KEPT.what, one.author, Buffer.byteLength(JSON.stringify(one)))
-    else if (one.deploy !== undefined) usage.add(KEPT.what, one.author, one.deploy.sick.join().length)
+    else if (one.deploy !== undefined)
+      usage.add(KEPT.what, one.author, [...one.deploy.sick, ...Object.entries(one.deploy.failing ?? {})].join().length)
   }
   const active = usage.findOveruse(ACTIVE.what, author, 1 - replaced, ACTIVE.max)
   if (active !== undefined) throw new ApiError(429, `${active}; clear some, or drain whole pools`)

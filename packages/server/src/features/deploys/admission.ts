@@ -1,0 +1,146 @@
+import type { DrainBody } from '@windrose/api'
+import { teamsIn } from '@windrose/config'
+import { type Fleet, lacksContact } from '@windrose/fleet'
+import { findUnmatched, isOfPlatform, listInForce, type Override, printOverrideTarget } from '@windrose/health'
+import { printFirst } from '@windrose/text'
+import { listServers } from '../../control/await-servers.ts'
+import { ApiError } from '../../core/api-error.ts'
+import type { Server } from '../../core/server.ts'
+import type { LostServers } from '../name-servers/lost-servers.ts'
+import { endOverride } from '../overrides/clear-overrides.ts'
+import { type DrainedTarget, readTarget } from './drained-target.ts'
+import { findStaying, type Staying } from './find-staying.ts'
+import type { Renewals } from './renewals.ts'
+
+/** Admits a deploy if it makes no client worse off, on any name server that may still answer (T7). */
+export class Admission {
+  readonly #server: Server
+  readonly #lost: LostServers
+  readonly #renewals: Renewals
+
+  constructor(server: Server, lost: LostServers, renewals: Renewals) {
+    this.#server = server
+    this.#lost = lost
+    this.#renewals = renewals
+  }
+
+  /** Throws an ApiError for what is known before any client is moved. */
+  refuseEarly(drain: Override, target: DrainedTarget): void {
+    const obstacle = this.#findSilent() ?? this.#findHarm(drain, target, this.#server.fleet.overrides.inForce)
+    if (obstacle !== undefined) throw refusal(drain, obstacle)
+  }
+
+  /**
+   * Waits until the servers have the drain, and it still harms no client. Otherwise it ends the drain, and throws an ApiError.
+   *
+   * A server confirms a drain by publishing all its overrides. So of two deploys that begin at once on different servers, each sees the
+   * other before it is admitted. The later one gives way, and the earlier one waits for that.
+   */
+  async confirm(drain: Override): Promise<void> {
+    const { host, fleet } = this.#server
+    const isLater = ({ deploy, createdAt, id }: Override): boolean =>
+      deploy !== undefined && (createdAt === drain.createdAt ? id > drain.id : createdAt > drain.createdAt)
+    const advice = drain.target.kind === 'team' ? 'if it runs 0.4.0, deploy each pool by itself' : undefined
+    for (const endsAt = fleet.clock.now() + CONFIRM_MS; ; await host.clock.sleep(POLL_MS)) {
+      const target = readTarget(fleet, drain.target)
+      const harm = this.#findHarm(drain, target, inForceAnywhere(fleet))
+      const obstacle = harm ?? printUnreached(this.serversWith(drain).servers.missing, advice)
+      if (obstacle === undefined) return
+      const earlier = fleet.overrides.inForce.filter((one) => !isLater(one))
+      const isFinal = harm !== undefined && this.#findHarm(drain, target, earlier) !== undefined
+      if (!isFinal && fleet.clock.now() < endsAt) continue
+      await endOverride(this.#server, drain, REFUSED)
+      throw refusal(drain, obstacle)
+    }
+  }
+
+  /** How far the clients of any drain have moved. */
+  progressOf(drain: Override, target: DrainedTarget): Omit<DrainBody, 'override' | 'sick' | 'checkSeconds'> {
+    const { fleet } = this.#server
+    const isInForce = fleet.overrides.inForce.some(({ id }) => id === drain.id)
+    const staying = isInForce ? this.#findStaying(drain, target, inForceAnywhere(fleet)) : []
+    return {
+      isInForce,
+      ...this.serversWith(drain),
+      staying: staying.map(({ service, message, defeatsPlatform }) => ({ service, message, defeatsPlatform })),
+      retreats: countRetreats(fleet, target),
+    }
+  }
+
+  serversWith({ id, deploy }: Override): Pick<DrainBody, 'servers'> & { readonly lostServers: readonly string[] } {
+    const { have, missing } = listServers(this.#server, this.#server.fleet.overrides, ({ made }) => made.has(id))
+    const lostServers = deploy === undefined ? [] : missing.filter((one) => this.#lost.has(one))
+    return { servers: { have, missing: missing.filter((one) => !lostServers.includes(one)) }, lostServers }
+  }
+
+  /** A silent server may still answer queries, also after months. If it has only just gone silent, `confirm` waits for the evidence. */
+  #findSilent(): string | undefined {
+    const { roster, hasCaughtUp, contact } = this.#server.fleet
+    if (!hasCaughtUp || lacksContact(contact)) return 'this server has no contact with the fleet; see "windrose status"'
+    const silent = roster.members.flatMap(({ kind, isAlive, ageMs, vantage, name }) =>
+      kind === 'server' && !isAlive && ageMs >= CONFIRM_MS ? `${vantage}/${name}` : [],
+    )
+    return printUnreached(
+      silent.filter((one) => !this.#lost.has(one)),
+      this.#server.served.current.compiled.configuration.server.checksNameServers
+        ? undefined
+        : 'without server.check_name_servers, nothing shows whether it answers queries',
+    )
+  }
+
+  #findStaying(drain: Override, target: DrainedTarget, overrides: readonly Override[]): readonly Staying[] {
+    const deploy = drain.deploy && { isAbandoned: (one: Override): boolean => this.#renewals.isAbandoned(one) }
+    return findStaying(target, overrides, this.#server.fleet.clock.timeMs(), deploy)
+  }
+
+  #findHarm(drain: Override, target: DrainedTarget, overrides: readonly Override[]): string | undefined {
+    const staying = this.#findStaying(drain, target, [...overrides, drain])
+    // A team may accept the outage of its service, but not send clients where the platform keeps them out (T6).
+    const forbidden = isOfPlatform(drain) ? undefined : staying.find(({ defeatsPlatform }) => defeatsPlatform)
+    if (forbidden !== undefined)
+      return `${forbidden.message}. Wait until the platform ends its drain, or ask it to deploy`
+    const { message, rival } = staying.find((one) => one.rival !== undefined) ?? {}
+    if (rival !== undefined) {
+      return this.#renewals.isAbandoned(rival)
+        ? `${message}. That deploy has stopped: repeat it, or run "windrose deploy end ${rival.id}"`
+        : `${message}. Wait until the other deploy is over, or end its drain`
+    }
+    const stranded = staying.filter(({ service }) => !drain.outage?.includes(service))
+    if (stranded.length === 0) return undefined
+    const messages = stranded.slice(0, NAMED).map(({ message }) => message)
+    if (stranded.length > NAMED) messages.push(`and the clients of ${stranded.length - NAMED} more`)
+    const services = staying.length > 4 * NAMED ? 'SERVICES' : staying.map(({ service }) => service).join()
+    return `${messages.join('; ')}. To deploy anyway, accept their outage: --outage ${services} --for DURATION`
+  }
+}
+
+/**
+ * A write may need 5 s to reach the other servers (ES1), and their confirmation as long. The vantages need a little more to find that a
+ * server is gone.
+ */
+const CONFIRM_MS = 15_000
+const POLL_MS = 100
+const NAMED = 5
+const REFUSED = 'windrose, because the deploy was refused'
+
+/** Until the later of two rivals gives way, all pools may be drained. That can be over between two looks of a third deploy. */
+function countRetreats({ overrides: { set } }: Fleet, { index, nearby }: DrainedTarget): number {
+  const refused = [...set.cleared.values()].flatMap(({ id, by }) => (by === REFUSED ? (set.made.get(id) ?? []) : []))
+  const ids = [...nearby].map((row) => index.endpoints[row]!.id)
+  return refused.length - findUnmatched(refused, ids, teamsIn(index.configuration)).length
+}
+
+/** A server that has not heard of the end of an override still answers by it. */
+function inForceAnywhere({ overrides, peers, clock }: Fleet): readonly Override[] {
+  const theirs = peers.flatMap(({ key, isAlive }) => (isAlive ? listInForce(overrides.at(key), clock.timeMs()) : []))
+  return [...overrides.inForce, ...theirs.filter(({ id }) => overrides.set.cleared.has(id))]
+}
+
+function printUnreached(servers: readonly string[], advice = 'see "windrose status"'): string | undefined {
+  if (servers.length === 0) return undefined
+  return `the drain does not reach ${printFirst(servers, 5)}, which may go on sending clients there; ${advice}`
+}
+
+function refusal({ target }: Override, obstacle: string): ApiError {
+  return new ApiError(409, `the deploy of ${printOverrideTarget(target)} is refused: ${obstacle}`)
+}

@@ -1,0 +1,175 @@
+import type { DeployCheckBody } from '@windrose/api'
+import { type Fleet, ProbeTally, poolOf } from '@windrose/fleet'
+import { BEAT_MS, type Check, evaluateRule, type Override, TargetState, unmarked } from '@windrose/health'
+import { cellResult, DRAINED, type Endpoint, FLAPPING, isKeptOutCell, Verdict } from '@windrose/steering'
+import { groupBy } from '@windrose/system'
+import { type DrainedTarget, endpointsIn } from './drained-target.ts'
+import { CHECK_SECONDS_MAX, checkSeconds, firstAttempt, listReturning } from './target-health.ts'
+
+export type Findings = Pick<DeployCheckBody, 'unproven' | 'excused'>
+
+interface PoolProbes {
+  /** By the name of the check. */
+  readonly tallies: Map<string, ProbeTally>
+  /** From then on, it is enough that no steady share has failed. */
+  readonly settlesAt: number
+}
+
+/**
+ * Finds out whether the pools in the target of one deploy fail a steady share of their probes (T10). It counts the regular probes of all
+ * vantages, and quick samples of this server. Times are in milliseconds of LivedClock.
+ */
+export class Observation {
+  readonly drain: Override
+  readonly #fleet: Fleet
+  readonly #beganAt: number
+  #countedAt: number
+  readonly #pools = new Map<string, PoolProbes>()
+  /** By the id of an endpoint that was not up at some time: whether it has come up since. */
+  readonly #hasRisen = new Map<string, boolean>()
+  /** By the id of a target: the tallies that want its quick samples. */
+  #sampled = new Map<string, readonly ProbeTally[]>()
+  #turn = 0
+
+  constructor(fleet: Fleet, drain: Override) {
+    this.drain = drain
+    this.#fleet = fleet
+    this.#beganAt = this.#countedAt = fleet.clock.now()
+  }
+
+  /** Counts the probes since the last step. Returns the ids of the targets to sample now. */
+  step(target: DrainedTarget): readonly string[] {
+    const { endpoints, targets } = target.index
+    const now = this.#fleet.clock.now()
+    this.#sampled = new Map()
+    for (const [, members, probes] of this.#listPools(target)) {
+      const positions = new Set(members.flatMap(({ index }) => endpoints[index]!.counting))
+      for (const group of groupBy(positions, (position) => targets[position]!.check.name).values()) {
+        const { check } = targets[group[0]!]!
+        const tally = tallyOf(probes, check)
+        if (tally === undefined || check.type === 'push') continue
+        // Until then, a vantage may report a probe of the former release.
+        if (now - this.#beganAt >= check.intervalMs + BEAT_MS)
+          tally.addCounted(target.index, target.reliability.votes, group, now - this.#countedAt)
+        if (tally.credit >= PROVING_CREDIT || now >= probes.settlesAt) continue
+        for (const { id } of group.map((position) => targets[position]!))
+          this.#sampled.set(id, [...(this.#sampled.get(id) ?? []), tally])
+      }
+    }
+    this.#countedAt = now
+    const ids = [...this.#sampled.keys()]
+    return Array.from({ length: Math.min(SAMPLES_MAX, ids.length) }, () => ids[this.#turn++ % ids.length]!)
+  }
+
+  addSample(vantage: string, id: string, hasFailed: boolean): void {
+    for (const tally of this.#sampled.get(id) ?? []) tally.addSample(vantage, id, hasFailed)
+  }
+
+  judge(target: DrainedTarget): Findings {
+    const [unproven, excused]: [Findings['unproven'][number][], string[]] = [[], []]
+    const pools = this.#listPools(target)
+    for (const [pool, members, probes] of pools) {
+      const isSettled = this.#fleet.clock.now() >= probes.settlesAt
+      const tally = findUnproven(members, probes, target, isSettled)
+      if (tally === undefined) continue
+      const { probes: count, failed } = tally.total
+      const message = `${pool} fails ${Math.round(failed)} of ${Math.round(count)} probes`
+      const excuse = tally.isQuiet ? undefined : this.#findExcuse(pool, members, tally, target)
+      if (excuse !== undefined && isSettled) excused.push(`${message}, ${excuse}`)
+      else unproven.push({ pool, message, fails: excuse === undefined && tally.fails(pools.length) })
+    }
+    return { unproven, excused }
+  }
+
+  /** A command may end before its restart does. So the count of a pool begins again when an endpoint is back from an early fall. */
+  #listPools(target: DrainedTarget): readonly (readonly [string, readonly Endpoint[], PoolProbes])[] {
+    const returning = listReturning(this.#fleet, this.drain, target)
+    for (const { id, index } of returning) {
+      const isUp = cellResult(target.checked.cells[index]!) === Verdict.up
+      const isEarly = this.#fleet.clock.now() < (this.#pools.get(poolOf(id))?.settlesAt ?? Number.POSITIVE_INFINITY)
+      if (!isUp && isEarly && !this.#hasRisen.has(id)) this.#hasRisen.set(id, false)
+      if (!isUp || this.#hasRisen.get(id) !== false) continue
+      this.#hasRisen.set(id, true)
+      this.#pools.delete(poolOf(id))
+    }
+    const settlesAt = Math.max(this.#beganAt + checkSeconds(target) * 1000, this.#fleet.clock.now()) + OBSERVE_MS
+    const started = returning.filter(({ id }) => this.#hasRisen.get(id) !== false)
+    return [...groupBy(started, ({ id }) => poolOf(id))].map(([pool, members]) => {
+      if (!this.#pools.has(pool)) this.#pools.set(pool, { tallies: new Map(), settlesAt })
+      return [pool, members, this.#pools.get(pool)!]
+    })
+  }
+
+  /** Failures that the pool had before, and that the serving pools have too, do not come from this release. */
+  #findExcuse(
+    pool: string,
+    members: readonly Endpoint[],
+    tally: ProbeTally,
+    target: DrainedTarget,
+  ): string | undefined {
+    const before = firstAttempt(this.#fleet, this.drain).deploy?.failing?.[pool] ?? 0
+    if (!isNoWorse(tally, before)) return undefined
+    const reason = `but not more than before the deploy (${before} %)`
+    const serving = listServing(members[0]!, target)
+    if (serving.length === 0) return reason
+    const elsewhere = target.reliability.percentOf(serving, target.checked.cells)
+    return isNoWorse(tally, elsewhere) ? `${reason} or in the pools that serve now (${elsewhere} %)` : undefined
+  }
+}
+
+/** Undefined for a check that has no probes to count within a deploy. */
+function tallyOf({ tallies }: PoolProbes, check: Check): ProbeTally | undefined {
+  if (check.type === 'push' || check.intervalMs > CHECK_SECONDS_MAX * 1000) return undefined
+  if (!tallies.has(check.name)) tallies.set(check.name, new ProbeTally())
+  return tallies.get(check.name)
+}
+
+/** The worst tally of a pool, unless the checks whose tallies pass are enough to keep all its endpoints up. */
+function findUnproven(
+  members: readonly Endpoint[],
+  probes: PoolProbes,
+  { index: { endpoints, targets } }: DrainedTarget,
+  isSettled: boolean,
+): ProbeTally | undefined {
+  const isProven = members.every(({ index }) => {
+    const { rule, positions } = endpoints[index]!
+    const state = evaluateRule(unmarked(rule), ({ target }) => {
+      const tally = tallyOf(probes, targets[positions.get(target)!]!.check)
+      const passes = tally === undefined || tally.credit >= PROVING_CREDIT || (isSettled && tally.isQuiet)
+      return passes ? TargetState.up : TargetState.down
+    })
+    return state === TargetState.up
+  })
+  return isProven ? undefined : [...probes.tallies.values()].sort((a, b) => a.credit - b.credit)[0]
+}
+
+/** The endpoints that stand in for one of the target. Clients avoid those that rank as flapping, if they can. */
+function listServing({ index: row }: Endpoint, target: DrainedTarget): readonly Endpoint[] {
+  const { configuration, table } = target.index
+  const { servedBy } = configuration.endpoints[row]!
+  const others = endpointsIn(target, target.nearby).filter(
+    ({ index, weight }) =>
+      weight > 0 &&
+      !isKeptOutCell(table.health.cells[index]!) &&
+      configuration.endpoints[index]!.servedBy.some((service) => servedBy.includes(service)),
+  )
+  const preferred = others.filter(({ index }) => {
+    const cell = table.health.cells[index]!
+    return cellResult(cell) === Verdict.up && (cell & (FLAPPING | DRAINED)) === 0
+  })
+  return preferred.length > 0 ? preferred : others
+}
+
+/** Both shares are estimates, so the counted one may be higher by two standard errors and a margin. */
+function isNoWorse({ total: { probes, failed } }: ProbeTally, percent: number): boolean {
+  const share = percent / 100
+  return share > 0 && failed / probes <= share + 2 * Math.sqrt((share * (1 - share)) / probes) + SHARE_MARGIN
+}
+
+/** A pool that fails 30 % of its probes passes so many in a row once in a thousand times. */
+const PROVING_CREDIT = 20
+/** The longest that a pool without failures delays its deploy. */
+const OBSERVE_MS = 35_000
+const SHARE_MARGIN = 0.05
+/** For one deploy, in each step. */
+const SAMPLES_MAX = 10

@@ -1,0 +1,62 @@
+import { type Fleet, ScoreVotes } from '@windrose/fleet'
+import { cellResult, DISPUTED, type Endpoint, FLAPPING, isAliveCell, Verdict } from '@windrose/steering'
+
+/** What the failure scores of the vantages say about endpoints at one moment. It reads them only when it is asked. */
+export class Reliability {
+  readonly #fleet: Fleet
+  #votes: ScoreVotes | undefined
+
+  constructor(fleet: Fleet) {
+    this.#fleet = fleet
+  }
+
+  get votes(): ScoreVotes {
+    const fleet = this.#fleet
+    this.#votes ??= new ScoreVotes(
+      fleet.endpointIndex,
+      fleet.voters().map((one) => ({ ...one, details: () => fleet.details(one.key), unreliable: one.unreliable() })),
+      fleet.votes.global,
+      'early',
+    )
+    return this.#votes
+  }
+
+  /** Whether `status` calls it unreliable. */
+  isUnreliable({ id }: Endpoint): boolean {
+    return this.#fleet.verdicts.unreliable.endpoints.has(id)
+  }
+
+  /** Whether most vantages have seen no probe fail lately. */
+  isClean({ index }: Endpoint): boolean {
+    return this.votes.gradeOf(index) === 'clean'
+  }
+
+  /** Whether it has failed many probes, but not all. Such an endpoint is up at one moment and down at the next. */
+  halfWorks({ index }: Endpoint, cell: number): boolean {
+    const grade = this.votes.gradeOf(index)
+    return grade === 'unreliable' || (grade !== 'clean' && (cell & FLAPPING) !== 0)
+  }
+
+  failsMost({ index }: Endpoint): boolean {
+    return this.votes.percentOf(index) > 50
+  }
+
+  /** Whether some vantage sees it up, or most did a moment ago. A score does not change once all probes fail. */
+  showsLife({ id }: Endpoint, cell: number): boolean {
+    const { verdicts, clock } = this.#fleet
+    const isSeenUp = cellResult(cell) === Verdict.up || (cell & DISPUTED) !== 0
+    return isSeenUp || clock.now() - verdicts.memoryOf(id).fellAt < LATELY_MS
+  }
+
+  /** The percentage of the probes that fail at the living ones among these endpoints; 100 if all are dead. */
+  percentOf(endpoints: readonly Endpoint[], cells: Uint32Array): number {
+    const percents = endpoints
+      .filter(({ index }) => isAliveCell(cells[index]!))
+      .map((one) =>
+        this.#fleet.verdicts.unreliable.isExcused(one.id) || this.isClean(one) ? 0 : this.votes.percentOf(one.index),
+      )
+    return percents.length === 0 ? 100 : Math.round(percents.reduce((sum, one) => sum + one) / percents.length)
+  }
+}
+
+const LATELY_MS = 60_000

@@ -1,0 +1,84 @@
+import { goodFields, type Peer } from '@windrose/fleet'
+import * as z from 'zod'
+import { openSavedValue, type SavedValue } from '../../core/saved-value.ts'
+import type { Server } from '../../core/server.ts'
+import { type Dashboards, dnsAddresses } from '../status/dashboard-url.ts'
+import type { NameServerSet } from './follow-name-servers.ts'
+import type { AddressResults } from './reachability.ts'
+
+type Host = NameServerSet['hosts'][number]
+
+/** The name servers of the zones, and the latest results of the queries to them. */
+interface Evidence {
+  readonly hosts: readonly Host[]
+  readonly results: readonly AddressResults[]
+}
+
+const REACHED_BY = goodFields(z.array(z.string()))
+
+/**
+ * Tells which servers of the fleet are known to answer no queries (T7). Such a server is not heard, no vantage gets an answer from it, and
+ * most vantages that once got one report that. The two sides of a partition cannot both have that majority.
+ */
+export class LostServers {
+  readonly #server: Server
+  readonly #dashboards: Dashboards
+  readonly #read: () => Evidence
+  readonly #file: SavedValue
+  /** By address. It is saved, because a restart during a fire must not stop the deploys. */
+  #reachedBy: Readonly<Record<string, readonly string[]>>
+
+  constructor(server: Server, dashboards: Dashboards, read: () => Evidence) {
+    this.#server = server
+    this.#dashboards = dashboards
+    this.#read = read
+    this.#file = openSavedValue(server, 'name-servers.json', 'reachedBy')
+    this.#reachedBy = REACHED_BY.parse(this.#file.loaded)
+  }
+
+  /** Remembers which vantages get answers. */
+  update(all: readonly AddressResults[]): void {
+    if (all.length === 0) return
+    this.#reachedBy = Object.fromEntries(
+      all.map(({ address, results }) => {
+        const passing = [...results.keys()].filter((vantage) => results.get(vantage))
+        return [address, [...new Set([...(this.#reachedBy[address] ?? []), ...passing])]]
+      }),
+    )
+    this.#file.save(this.#reachedBy)
+  }
+
+  /** `id` is `vantage/name`. */
+  has(id: string): boolean {
+    const { fleet, self } = this.#server
+    const { members } = fleet.roster
+    const member = members.find(({ kind, vantage, name }) => kind === 'server' && `${vantage}/${name}` === id)
+    if (member === undefined || member.isAlive) return false
+    const { hosts, results: all } = this.#read()
+    const addresses = this.#suspectedHosts(member, hosts).flatMap((host) => host.addresses)
+    const own = all.filter(({ address }) => addresses.includes(address))
+    if (own.some(({ results }) => [...results.values()].includes(true))) return false
+    const vantages = new Set([self, ...members].map(({ vantage }) => vantage))
+    const once = own.flatMap(({ address }) => this.#reachedBy[address] ?? []).filter((one) => vantages.has(one))
+    const witnesses = new Set(once.filter((vantage) => own.some(({ results }) => results.has(vantage))))
+    // Behind NAT a server cannot query itself, but its vantage would be the other side of a partition.
+    return 2 * witnesses.size > new Set([...once, member.vantage]).size
+  }
+
+  /** If a server's hosts are not known, it may be any host that does not belong to a server that is heard. */
+  #suspectedHosts(member: Peer, hosts: readonly Host[]): readonly Host[] {
+    const { fleet, self } = this.#server
+    const ofPeer = ({ key, name }: Peer): readonly Host[] => hostsOf(name, this.#dashboards.of(key)?.addresses, hosts)
+    if (ofPeer(member).length > 0) return ofPeer(member)
+    const heard = fleet.peers.filter(({ kind, isAlive }) => kind === 'server' && isAlive).flatMap(ofPeer)
+    const taken = [...heard, ...hostsOf(self.name, dnsAddresses(this.#server).addresses, hosts)]
+    return hosts.filter((host) => !taken.includes(host))
+  }
+}
+
+/** The addresses of a server do not help behind NAT, and the stores forget them after a day. Then its name does. */
+function hostsOf(name: string, listening: readonly string[] | undefined, hosts: readonly Host[]): readonly Host[] {
+  const isNamed = (host: Host): boolean => host.name.startsWith(`${name.toLowerCase()}.`)
+  const byAddress = hosts.filter(({ addresses }) => addresses.some((address) => listening?.includes(address)))
+  return byAddress.length > 0 ? byAddress : hosts.filter(isNamed)
+}
