@@ -49,9 +49,10 @@ export async function measureDeploys(company: Company, operator: string, usesDra
   return { pools: pipelines.flatMap(({ pools }) => pools).length, seconds, ...requests, failedDeploys, pages }
 }
 
-function redundantPools({ inventory }: Company, name: string): readonly string[] {
-  const installed = inventory.endpoints.filter(
-    ({ service, address }) => service === name && address !== NEVER_INSTALLED,
+function redundantPools(company: Company, name: string): readonly string[] {
+  const installed = company.inventory.endpoints.filter(
+    ({ service, address }) =>
+      service === name && address !== NEVER_INSTALLED && company.conditionAt(address) !== 'burnt',
   )
   const pools = [...new Set(installed.map(({ pool }) => pool))]
   return pools.length < 2 ? [] : pools.filter((pool) => pool !== FENCED)

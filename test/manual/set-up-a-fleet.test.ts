@@ -48,10 +48,20 @@ testHowTo(
     await lab.untilAnswered(LONDON, '198.51.100.10')
     await lab.setFailing('192.0.2.10', false)
     await lab.untilAnswered(LONDON, '192.0.2.10')
+    await deployOnBoth(lab)
     await addStores(lab, page)
   },
   { hasFleet: false },
 )
+
+async function deployOnBoth(lab: Lab) {
+  const ask = `for ns in 192.0.2.53 198.51.100.53; do dig +short @$ns ${LONDON}; done`
+  const deploy = `windrose drain web/fra --reason release -- sh -c '${ask}' 2>&1; echo "exit $?"`
+  expect(await lab.on('operator').run(deploy)).toMatch(/still in the answers of ns2.*exit 1/s)
+  expect(await lab.on('operator').run(`WINDROSE_API_FALLBACKS=https://198.51.100.53:8053 ${deploy}`)).toMatch(
+    /running sh\n198.51.100.10\n198.51.100.10\n.*exit 0/s,
+  )
+}
 
 /** The servers keep a drain, an endpoint of a source, a token and their revisions. */
 async function addStores(lab: Lab, page: Reader) {

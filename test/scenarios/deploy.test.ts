@@ -73,7 +73,10 @@ test.each([
 test.each([
   ['slow/fra -- echo ran', '3600 s', 'SIGTERM', 'its drain has ended'],
   ['slow/fra -- echo ran', '3600 s', 'SIGHUP', 'its drain has ended'],
-  ['web/fra -- ./missing', undefined, 1, 'cannot run ./missing (ENOENT)'],
+  ['slow/fra -- ./missing', undefined, 1, 'cannot run ./missing (ENOENT)'],
+  ['slow/fra -- no-such-program', undefined, 1, 'cannot run no-such-program (ENOENT)'],
+  ['slow/fra -- ./package.json', undefined, 1, '(EACCES)'],
+  ['slow/fra -- /', undefined, 1, '(EACCES)'],
   ['web -- echo ran', undefined, 1, 'clients of web cannot leave'],
   ['web/fra --dry-run -- echo ran', undefined, 0, ''],
   ['web/fra echo ran', undefined, 2, 'too many arguments'],
@@ -91,6 +94,16 @@ test.each([
   })
   expect(await drains()).toEqual([])
 })
+
+test('a second attempt ends the drain of a failed deploy, and the printed command still succeeds', async () => {
+  const { stderr } = await drain(['web/fra', '--', 'false'])
+  expect(await drain(['web/fra', '--', 'true'])).toMatchObject({
+    end: 0,
+    stderr: expect.stringContaining('ended the abandoned drain'),
+  })
+  expect(await drains()).toEqual([])
+  expect((await server.verb(.../windrose (deploy end \w+)/.exec(stderr)[1].split(' '))).code).toBe(0)
+}, 120_000)
 
 test('a deploy whose notes nobody reads still ends its drain', async () => {
   const child = spawn(process.execPath, [

@@ -13,6 +13,7 @@ import {
 } from '@windrose/api'
 import { findExposure, isLoopback } from '@windrose/config'
 import { readText } from '@windrose/system'
+import { printAge } from '@windrose/text'
 import { CommandFailure, ExitCode } from '../exit-code.ts'
 import { printNote, withForeignTexts } from '../output.ts'
 import { surroundings } from '../surroundings.ts'
@@ -20,16 +21,8 @@ import { readApiAddress } from './api-addresses.ts'
 import { chooseServer } from './choose-server.ts'
 import { outlastRestart } from './outlast-restart.ts'
 import { readServerToken } from './read-server-token.ts'
-import {
-  explainFailure,
-  FilesRefused,
-  Forbidden,
-  NotConnected,
-  NotFound,
-  NotReady,
-  ResponseLost,
-  reasonOf,
-} from './request-failures.ts'
+import { explainFailure, failureOf, NotConnected, ResponseLost, reasonOf, Unauthorized } from './request-failures.ts'
+import { readTokenEnd } from './token-end.ts'
 
 /** How a command reaches the control API of a running server. */
 interface ControlOptions {
@@ -68,6 +61,9 @@ export class ControlClient {
   readonly #apis: readonly string[]
   #api: string
   #choice: Promise<void> | undefined
+  /** The path that the server has reported. Asking for it costs a whole status. */
+  #reportedTokenFile: string | undefined
+  #lastToken = ''
 
   constructor(options: ControlOptions) {
     const { api, fallbacks = [] } = options
@@ -89,6 +85,21 @@ export class ControlClient {
   /** Lets the next request go to another server. Only for a verb whose requests do not depend on each other. */
   forgetServer(): void {
     this.#choice = undefined
+    this.#reportedTokenFile = undefined
+  }
+
+  /** A client for each of the servers, the one in use first. */
+  split(): readonly { readonly api: string; readonly client: ControlClient }[] {
+    if (this.#apis.length === 1) return [{ api: this.#api, client: this }]
+    return [...new Set([this.#api, ...this.#apis])].map((api) => ({
+      api: readApiAddress(api),
+      client: new ControlClient({ ...this.#options, api, fallbacks: [] }),
+    }))
+  }
+
+  /** The time that the token of the last request has left, if it says so. Otherwise Infinity. */
+  tokenEndsInMs(): number {
+    return readTokenEnd(this.#lastToken) - Date.now()
   }
 
   async #choose(signal: AbortSignal | undefined): Promise<void> {
@@ -117,14 +128,28 @@ export class ControlClient {
     const signal = options.ignoresCtrlC ? undefined : (options.signal ?? surroundings().signal)
     const api = await this.server({ signal })
     const needsToken = request.method !== 'GET' || options.needsToken === true || this.#options.tokenFile !== undefined
-    const token = needsToken ? await this.#token({ signal, ignoresCtrlC: signal === undefined }) : undefined
+    const readToken = (): Promise<string> => this.#token({ signal, ignoresCtrlC: signal === undefined })
     const isReadOnly = options.isReadOnly ?? request.method === 'GET'
-    return outlastRestart(() => this.#request(api, request, token, { ...options, signal }), isReadOnly, signal)
+    const sendWith = (token: string | undefined): Promise<unknown> => {
+      this.#lastToken = token ?? this.#lastToken
+      return outlastRestart(() => this.#request(api, request, token, { ...options, signal }), isReadOnly, signal)
+    }
+    const token = needsToken ? await readToken() : undefined
+    return sendWith(token).catch(async (error: unknown) => {
+      // Another program may have renewed the file meanwhile. A pipe is empty the second time.
+      const renewed = error instanceof Unauthorized ? await readToken().catch(() => '') : ''
+      if (renewed === '' || renewed === token) throw error
+      return sendWith(renewed)
+    })
   }
 
   async #token(options: RequestOptions): Promise<string> {
     const { tokenFile } = this.#options
-    const file = tokenFile ?? (await this.call('GET /api/v1/status', { endpoints: 'off' }, options)).tokenFile
+    const file =
+      tokenFile ??
+      this.#reportedTokenFile ??
+      (await this.call('GET /api/v1/status', { endpoints: 'off' }, options)).tokenFile
+    if (tokenFile === undefined) this.#reportedTokenFile = file
     let token: string | undefined
     try {
       token = tokenFile === undefined ? readServerToken(file) : readText(file)
@@ -187,12 +212,14 @@ export class ControlClient {
     if (status === 401 && this.#options.tokenFile === undefined) {
       throw new CommandFailure(`${url.host} needs a token: name its file with --token-file`, ExitCode.unreachable)
     }
-    const code = status === 503 ? ExitCode.unreachable : ExitCode.refused
-    const detail = answer.detail ?? `the server answered with status ${status}`
-    if (status === 503 && detail.startsWith(NOT_READY)) throw new NotReady(detail, code)
-    if (status === 422) throw new FilesRefused(detail, problems)
-    if (status === 404) throw new NotFound(detail)
-    throw status === 403 ? new Forbidden(detail, code) : new CommandFailure(detail, code)
+    throw failureOf(status, status === 401 ? this.#explainRefusal(answer.detail) : answer.detail, problems)
+  }
+
+  /** A proxy that checks tokens does not say what is wrong. */
+  #explainRefusal(detail = 'a proxy has refused the token, which may have expired (status 401)'): string {
+    const agoMs = -this.tokenEndsInMs()
+    const what = agoMs >= 0 ? `the token expired ${printAge(agoMs)} ago` : detail
+    return `${what}: put a valid token into ${this.#options.tokenFile}`
   }
 
   /** Does not use `fetch`, which cannot trust a private authority. */
@@ -213,9 +240,6 @@ export class ControlClient {
     })
   }
 }
-
-/** Only the text distinguishes this 503 from those after which a change may go on, also in earlier releases. */
-const NOT_READY = 'this server is starting or stopping'
 
 /** Bad Gateway and Gateway Timeout: the server may have got the request. */
 const GATEWAY_FAILURES = [502, 504]

@@ -3,6 +3,9 @@ import type { ProblemBody } from '@windrose/api'
 import { isLoopback } from '@windrose/config'
 import { CommandFailure, ExitCode } from '../exit-code.ts'
 
+/** The token is wrong, expired or revoked. */
+export class Unauthorized extends CommandFailure {}
+
 /** The token is known, and its role is not enough. */
 export class Forbidden extends CommandFailure {}
 
@@ -37,6 +40,23 @@ export class FilesRefused extends CommandFailure {
     this.problems = problems
   }
 }
+
+/** The failure for a response that is no success. */
+export function failureOf(
+  status: number,
+  detail: string = `the server answered with status ${status}`,
+  problems: readonly ProblemBody[] = [],
+): CommandFailure {
+  if (status === 401) return new Unauthorized(detail)
+  if (status === 403) return new Forbidden(detail)
+  if (status === 404) return new NotFound(detail)
+  if (status === 422) return new FilesRefused(detail, problems)
+  if (status !== 503) return new CommandFailure(detail)
+  return new (detail.startsWith(NOT_READY) ? NotReady : CommandFailure)(detail, ExitCode.unreachable)
+}
+
+/** Only the text distinguishes this 503 from those after which a change may go on, also in earlier releases. */
+const NOT_READY = 'this server is starting or stopping'
 
 export function reasonOf({ code, message }: NodeJS.ErrnoException): string {
   return code ?? message

@@ -1,31 +1,32 @@
-import type { DrainBody, OverrideMadeBody } from '@windrose/api'
+import type { DeployCheckBody } from '@windrose/api'
 import { printFirst } from '@windrose/text'
-import type { ControlClient } from '../client/control-client.ts'
+import { NotFound } from '../client/request-failures.ts'
 import { CommandFailure, ExitCode } from '../exit-code.ts'
-import { printNote } from '../output.ts'
 import { describeObstacles } from '../overrides/obstacles.ts'
 import { progress } from '../progress/progress.ts'
+import type { DrainHandle, Pipeline } from './pipeline.ts'
 
-/** What the waits of a deploy need. All of it rejects when the deploy is interrupted. */
-export interface Following {
-  readonly client: Pick<ControlClient, 'call' | 'forgetServer'>
-  readonly signal: AbortSignal
-  readonly nowMs: () => number
-  readonly sleep: (ms: number) => Promise<void>
-}
-
-/** Waits until the clients have been away for a whole TTL. Throws a CommandFailure as soon as some would return. */
-export async function awaitCaches(following: Following, { override, ttlSeconds }: OverrideMadeBody): Promise<void> {
-  const { nowMs, sleep } = following
-  let retreats = Number.POSITIVE_INFINITY
+/** Waits until the clients have been away for a whole TTL. Throws a CommandFailure as soon as some would be worse off. */
+export async function awaitCaches(
+  pipeline: Pipeline,
+  drains: readonly DrainHandle[],
+  ttlSeconds: number,
+): Promise<void> {
+  const { nowMs, sleep, signal, note } = pipeline
+  note(`waiting about ${ttlSeconds} s for cached answers to expire`)
+  let known = Number.POSITIVE_INFINITY
   for (let leftAt = nowMs(); ; await sleep(POLL_MS)) {
-    const { drain, hadGap } = await look(following, override.id)
-    const obstacles = describeObstacles(drain, override.outage ?? [])
+    const { bodies, hadGap } = await lookAt(pipeline, drains, ({ id, client }) =>
+      client.call('GET /api/v1/drains/{id}', { id }, { signal }),
+    )
+    const obstacles = distinct(bodies.flatMap((one) => describeObstacles(one, one.override.outage ?? [])))
     if (obstacles.length > 0)
-      throw new CommandFailure(`the deploy of ${override.target} is refused: ${obstacles.join('; ')}`)
+      throw new CommandFailure(`the deploy of ${bodies[0]!.override.target} is refused: ${obstacles.join('; ')}`)
+    // A server that was taken for lost may have answered queries before it got the drain.
+    const lapses = bodies.reduce((sum, { retreats, servers }) => sum + retreats + servers.have.length, 0)
     // Clients may have been sent there while nobody looked.
-    if (hadGap || drain.retreats > retreats) leftAt = nowMs()
-    retreats = drain.retreats
+    if (hadGap || lapses > known) leftAt = nowMs()
+    known = lapses
     const seconds = Math.ceil(ttlSeconds + ROUNDING_SECONDS - (nowMs() - leftAt) / 1000)
     if (seconds <= 0) return
     progress(`cached answers expire in ${seconds} s`)
@@ -35,44 +36,96 @@ export async function awaitCaches(following: Following, { override, ttlSeconds }
 /** A resolver counts in whole seconds, and so does the cache behind it. */
 const ROUNDING_SECONDS = 2
 
-/** Waits until checks that began after the deploy find the target healthy. Throws a CommandFailure after `timeoutMs`. */
-export async function awaitHealth(following: Following, id: string, timeoutMs: number): Promise<DrainBody> {
-  const { nowMs, sleep } = following
+export interface Healthy {
+  /** Such as `web/fra is healthy`. */
+  readonly summary: string
+  readonly excused: readonly string[]
+}
+
+/** Waits until the probes since the command show that the target works (T10). Throws a CommandFailure after `timeoutMs`. */
+export async function awaitHealth(
+  pipeline: Pipeline,
+  drains: readonly DrainHandle[],
+  timeoutMs: number,
+): Promise<Healthy> {
+  const { nowMs, sleep, note } = pipeline
   const beganAt = nowMs()
+  let failing: DeployCheckBody['unproven'] = []
+  let failingBeforeGap = failing
   // The other servers may reach their verdicts a moment later, so one look is not enough.
   for (let healthyLooks = 0, isFirst = true; ; isFirst = false) {
-    const { drain } = await look(following, id)
-    const { override, sick, checkSeconds } = drain
+    const { bodies, hadGap } = await lookAt(pipeline, drains, (one) => check(pipeline, one, isFirst))
+    const { override, checkSeconds } = bodies[0]!
     if (isFirst)
-      printNote(`waiting until ${override.target} is healthy, and at least ${checkSeconds} s for new check results`)
+      note(`waiting until ${override.target} is healthy, and at least ${checkSeconds} s for new check results`)
     const waitedMs = nowMs() - beganAt
-    healthyLooks = sick.length === 0 ? healthyLooks + 1 : 0
-    if (healthyLooks > 1 && waitedMs >= checkSeconds * 1000) return drain
-    if (sick.length > 0 && waitedMs >= timeoutMs)
-      throw new CommandFailure(`not healthy after ${Math.round(waitedMs / 1000)} s: ${printFirst(sick, 5)}`)
+    const [sick, unproven] = [bodies.flatMap((one) => one.sick), bodies.flatMap((one) => one.unproven)]
+    // After a gap the count may begin again, too late to find the failures a second time.
+    if (hadGap) failingBeforeGap = failing
+    failing = unproven.flatMap((one) => (one.fails ? one : failingBeforeGap.filter(({ pool }) => pool === one.pool)))
+    const faults = distinct(sick.length > 0 ? sick : failing.map(({ message }) => message))
+    const isLate = waitedMs >= timeoutMs
+    if (isLate && faults.length > 0)
+      throw new CommandFailure(`not healthy after ${Math.round(waitedMs / 1000)} s: ${printFirst(faults, 5)}`)
+    healthyLooks = sick.length === 0 && (isLate || unproven.length === 0) ? healthyLooks + 1 : 0
+    // An earlier deploy that has been silent all this time will soon either renew its drain or have abandoned it (T11).
+    const awaitsEarlier = bodies.some((one) => one.silentSeconds.some((s) => s * 1000 >= waitedMs - TRAVEL_MS))
+    if (healthyLooks > 1 && waitedMs >= checkSeconds * 1000 && !awaitsEarlier) return describeHealthy(bodies)
     progress(sick.length === 0 ? 'waiting for new check results' : 'waiting for the target to be healthy')
     await sleep(POLL_MS)
   }
 }
 
-/** The deploy may restart the name server of its site. Any server can follow a drain. */
-async function look(
-  { client, signal, nowMs, sleep }: Following,
-  id: string,
-): Promise<{ readonly drain: DrainBody; readonly hadGap: boolean }> {
+function describeHealthy(bodies: readonly DeployCheckBody[]): Healthy {
+  const { override, checkSeconds } = bodies[0]!
+  const unproven = bodies.flatMap((one) =>
+    one.unproven.map(({ message }) => `${message}; --timeout leaves no time for more`),
+  )
+  const excused = distinct([...bodies.flatMap((one) => one.excused), ...unproven])
+  const state = checkSeconds === 0 ? 'has no checks' : `is healthy${excused.length > 0 ? ' apart from that' : ''}`
+  return { summary: `${override.target} ${state}`, excused }
+}
+
+async function check({ signal }: Pipeline, { id, client }: DrainHandle, isFirst: boolean): Promise<DeployCheckBody> {
+  try {
+    return await client.call('POST /api/v1/deploys/{id}/check', { id, isFirst }, { signal, isReadOnly: true })
+  } catch (error) {
+    if (!(error instanceof NotFound)) throw error
+    const drain = await client.call('GET /api/v1/drains/{id}', { id }, { signal })
+    return {
+      ...drain,
+      unproven: [],
+      excused: ['this server runs 0.5.0, which counts no failed probes'],
+      silentSeconds: [],
+    }
+  }
+}
+
+/** The deploy may restart the name server of its site. Any server of a fleet can follow a drain. */
+async function lookAt<Body>(
+  { nowMs, sleep, note }: Pipeline,
+  drains: readonly DrainHandle[],
+  ask: (drain: DrainHandle) => Promise<Body>,
+): Promise<{ readonly bodies: readonly Body[]; readonly hadGap: boolean }> {
   const beganAt = nowMs()
   for (let hadGap = false; ; hadGap = true) {
     try {
-      return { drain: await client.call('GET /api/v1/drains/{id}', { id }, { signal }), hadGap }
+      return { bodies: await Promise.all(drains.map(ask)), hadGap }
     } catch (error) {
       const isUnreachable = error instanceof CommandFailure && error.code === ExitCode.unreachable
       if (!isUnreachable || nowMs() - beganAt >= SILENCE_MS) throw error
-      if (!hadGap) printNote(`warning: ${error.message}; trying again for ${SILENCE_MS / 1000} s`)
+      if (!hadGap) note(`warning: ${error.message}; trying again for ${SILENCE_MS / 1000} s`)
     }
-    client.forgetServer()
+    for (const { client } of drains) client.forgetServer()
     await sleep(POLL_MS)
   }
 }
 
+function distinct(texts: readonly string[]): readonly string[] {
+  return [...new Set(texts)]
+}
+
 const POLL_MS = 1000
 const SILENCE_MS = 60_000
+/** A renewal may take this long to reach another server (ES1). */
+const TRAVEL_MS = 5000

@@ -1,5 +1,7 @@
 import { spawn } from 'node:child_process'
 import { once } from 'node:events'
+import { accessSync, constants, statSync } from 'node:fs'
+import { delimiter, join } from 'node:path'
 import { CommandFailure } from '../exit-code.ts'
 import { endProgress } from '../progress/progress.ts'
 import { Interrupted, surroundings } from '../surroundings.ts'
@@ -8,6 +10,26 @@ import { Interrupted, surroundings } from '../surroundings.ts'
 export interface Running {
   /** Rejects with a CommandFailure if the command fails, or with the reason of the signal. */
   readonly ended: Promise<void>
+}
+
+/** Throws a CommandFailure if there is no such program. It searches as execvp does. */
+export function refuseMissing(file: string): void {
+  const folders = (process.env['PATH'] ?? '/usr/bin:/bin').split(delimiter)
+  const codes = (file.includes('/') ? [file] : folders.map((folder) => join(folder, file))).map(findDenial)
+  if (!codes.includes(undefined)) throw cannotRun(file, codes.includes('EACCES') ? 'EACCES' : codes[0])
+}
+
+function findDenial(path: string): string | undefined {
+  try {
+    accessSync(path, constants.X_OK)
+    return statSync(path).isFile() ? undefined : 'EACCES'
+  } catch (error) {
+    return (error as NodeJS.ErrnoException).code
+  }
+}
+
+function cannotRun(file: string, code: string | undefined): CommandFailure {
+  return new CommandFailure(`cannot run ${file} (${code}): check its path and that it is executable`)
 }
 
 /** Starts a command without a shell. With `isJson`, its output goes to standard error. Throws a CommandFailure if it cannot start. */
@@ -20,7 +42,7 @@ export async function startCommand(
   endProgress()
   const child = spawn(file, args, { stdio: [0, isJson ? 2 : 1, 2] })
   await once(child, 'spawn').catch(({ code }: NodeJS.ErrnoException) => {
-    throw new CommandFailure(`cannot run ${file} (${code}): check its path and that it is executable`)
+    throw cannotRun(file, code)
   })
   const forward = (): void => {
     const name = signal.reason instanceof Interrupted ? signal.reason.signal : 'SIGINT'

@@ -98,7 +98,7 @@ export async function setOverride(
 }
 
 /** Throws the error of a request for an override, and says if the server may have made it all the same. */
-export function noteLostResponse(error: unknown): never {
+function noteLostResponse(error: unknown): never {
   if (error instanceof ResponseLost) printNote('the override may be in force: see "windrose override list"')
   throw error
 }

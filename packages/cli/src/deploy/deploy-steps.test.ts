@@ -1,0 +1,100 @@
+import { TestClock } from '../../../system/src/testing/test-clock.ts'
+import { failureOf, NotConnected } from '../client/request-failures.ts'
+import { begin, deploy } from './deploy-steps.ts'
+
+const REQUEST = { target: 'web/fra', reason: 'release' }
+
+/**
+ * Runs a command of 20 s. With several `names`, the servers share no store. `differ` gets each request as `SERVER STEP` with its second, and
+ * may throw, or return fields of the response.
+ */
+async function play(names, differ = () => ({}), { steps = deploy, tokenMs = Infinity } = {}) {
+  const [clock, done, notes, renewals] = [new TestClock(), [], [], []]
+  const beganAt = clock.monotonicMs()
+  const nowMs = () => clock.monotonicMs() - beganAt
+  const sleep = (ms) => new Promise((resolve) => clock.after(ms, resolve))
+  const clientOf = (name) => ({
+    call: async (key, input) => {
+      const step = key.startsWith('DELETE') ? 'clear' : key.split('/').at(-1)
+      const fields = differ(`${name} ${step}`, nowMs() / 1000)
+      if (['deploys', 'clear'].includes(step)) done.push(`${name} ${step}`)
+      if (step === 'renew') renewals.push(input.isLast)
+      const lists = 'warnings staying sick unproven excused silentSeconds cleared'.split(' ').map((one) => [one, []])
+      return {
+        ...Object.fromEntries(lists),
+        ...{ isAlone: names.length > 1, isInForce: true, ttlSeconds: 3, retreats: 0, checkSeconds: 1 },
+        override: { id: `id-${name}`, target: 'web/fra', expiresAt: null },
+        servers: step === 'survey' ? [] : { have: [name], missing: [] },
+        ...fields,
+      }
+    },
+    forgetServer() {},
+    tokenEndsInMs: () => tokenMs - nowMs(),
+    split: () => names.map((api) => ({ api, client: clientOf(api) })),
+  })
+  const start = async () => done.push('command') && { ended: sleep(20_000) }
+  const pipeline = { client: clientOf(names[0]), note: (text) => notes.push(text), nowMs, sleep, after: clock.after }
+  const ending = steps(pipeline, REQUEST, { name: 'sh', start }, 10_000).then(
+    () => 'done',
+    ({ message }) => message,
+  )
+  for (let i = 0; i < 120; i++) await new Promise(setImmediate).then(() => clock.advance(1000))
+  return { end: await ending, done: done.join(', '), notes: notes.join('\n'), renewals }
+}
+
+const throwing =
+  (pattern, error, from = 0) =>
+  (request, seconds) => {
+    if (pattern.test(request) && seconds >= from) throw error
+  }
+const surveying =
+  (state, from = 0) =>
+  (request, seconds) =>
+    request.endsWith('survey') && seconds >= from && { servers: [{ name: 'ns3', state }] }
+
+const WITHDRAWN = 'a deploys, b deploys, a clear, b clear'
+const DEPLOYED = 'a deploys, b deploys, command, a clear, b clear'
+
+test.each([
+  ['all is well', undefined, DEPLOYED, /^done/],
+  ['a third one hands out the target', surveying('handing_out'), WITHDRAWN, /^.*refused: .* answers of ns3/],
+  ['a third one returns', surveying('handing_out', 2), WITHDRAWN, /^.*refused: .* answers of ns3/],
+  ['there is a secondary', surveying('secondary'), DEPLOYED, /^done.*warning: ns3 still hands out/s],
+  ['an address is silent', surveying('silent'), DEPLOYED, /^done.*warning: ns3 does not answer/s],
+  ['the second refuses', throwing(/^b/, failureOf(409, 'no')), 'a deploys, a clear', /^no/],
+  ['the second is gone', throwing(/^b/, new NotConnected('no server')), 'a deploys, command, a clear', /has no drain/],
+  [
+    'the second sees a fault',
+    (one) => one === 'b check' && { sick: ['x'] },
+    'a deploys, b deploys, command',
+    /end id-a --api a.*end id-b --api b/s,
+  ],
+])('a deploy on two servers without a store takes the right steps if %s', async (_, differ, steps, text) => {
+  const { end, done, notes } = await play(['a', 'b'], differ)
+  expect([done, `${end}\n${notes}`]).toEqual([steps, expect.stringMatching(text)])
+})
+
+test('"deploy begin" drains one server, only warns of the others, and renews nothing', async () => {
+  expect(await play(['a', 'b'], surveying('handing_out'), { steps: begin })).toEqual({
+    end: 'done',
+    done: 'a deploys',
+    notes: expect.stringContaining('warning: ns3 shares no store'),
+    renewals: [],
+  })
+})
+
+test('a deploy renews its drain until it ends, and says when its token is about to expire', async () => {
+  expect((await play(['a'], undefined, { tokenMs: 73_000 })).renewals).toEqual([false, false, false, true, true, true])
+})
+
+test.each([
+  ['it cannot renew its drain', throwing(/renew/, failureOf(503)), 'cannot renew the drain id-a'],
+  ['its server runs 0.5.0', throwing(/renew|check|take-over/, failureOf(404)), 'counts no failed probes'],
+])('a deploy goes on if %s, and says so', async (_, differ, text) => {
+  expect(await play(['a'], differ)).toMatchObject({ end: 'done', notes: expect.stringContaining(text) })
+})
+
+test('a token that expires is reported while the command runs, and then with the way to finish', async () => {
+  const { end, notes } = await play(['a'], throwing(/./, failureOf(401, 'expired'), 10))
+  expect([end, notes]).toEqual(['expired', expect.stringMatching(/goes on: expired\n.*new token, .*deploy end id-a$/)])
+})

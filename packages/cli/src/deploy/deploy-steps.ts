@@ -1,0 +1,179 @@
+import type { DeployMadeBody, Input, OverridesClearedBody } from '@windrose/api'
+import type { Cancel } from '@windrose/system'
+import { Forbidden, NotConnected, NotFound, ResponseLost, Unauthorized } from '../client/request-failures.ts'
+import { CommandFailure } from '../exit-code.ts'
+import { progress } from '../progress/progress.ts'
+import { printTimeHere } from '../times.ts'
+import { awaitCaches, awaitHealth, type Healthy } from './follow-drain.ts'
+import { refuseUndrained, warnOfUndrained } from './other-servers.ts'
+import type { DeployClient, DrainHandle, Pipeline } from './pipeline.ts'
+import { keepRenewing } from './renew-drain.ts'
+import type { Running } from './run-command.ts'
+
+/* A deploy that fails before its command has begun ends its drains. After that the target may be broken, so they stay. */
+
+type Request = Input<'POST /api/v1/deploys'>
+type Ended = OverridesClearedBody & Pick<Healthy, 'excused'>
+
+/** All steps of a deploy, around its command. Throws a CommandFailure. */
+export async function deploy(
+  pipeline: Pipeline,
+  request: Request,
+  command: { readonly name: string; readonly start: () => Promise<Running> },
+  timeoutMs: number,
+): Promise<DeployMadeBody & Pick<Ended, 'cleared' | 'excused'>> {
+  const made = await drain(pipeline, pipeline.client, request)
+  const servers = made.isAlone ? pipeline.client.split() : []
+  const [drains, bodies, renewals]: [DrainHandle[], DeployMadeBody[], Cancel[]] = [[], [], []]
+  const hold = (server: Omit<DrainHandle, 'id'>, body: DeployMadeBody): void => {
+    drains.push({ ...server, id: body.override.id })
+    bodies.push(body)
+    renewals.push(keepRenewing(pipeline, drains.at(-1)!))
+  }
+  hold(servers.length > 1 ? servers[0]! : { client: pipeline.client }, made)
+  try {
+    const { ended } = await orWithdraw(pipeline, drains, async () => {
+      for (const server of servers.slice(1)) {
+        const body = await drain(pipeline, server.client, request).catch((error) => skipAbsent(pipeline, error))
+        if (body !== undefined) hold(server, body)
+      }
+      if (made.isAlone) await refuseUndrained(pipeline, drains[0]!, made.override.target)
+      await awaitCaches(pipeline, drains, Math.max(...bodies.map(({ ttlSeconds }) => ttlSeconds)))
+      // A server that was silent may have returned meanwhile.
+      if (made.isAlone) await refuseUndrained({ ...pipeline, note: () => undefined }, drains[0]!, made.override.target)
+      pipeline.note(`cached answers have expired; running ${command.name}`)
+      return command.start()
+    })
+    const { cleared, excused, warnings } = await finish(pipeline, drains, timeoutMs, ended)
+    return { ...made, cleared, excused, warnings: [...bodies.flatMap((one) => one.warnings), ...warnings] }
+  } finally {
+    for (const cancel of renewals) cancel()
+  }
+}
+
+/** The steps before the command, on one server or fleet. Throws a CommandFailure. */
+export async function begin(pipeline: Pipeline, request: Request): Promise<DeployMadeBody> {
+  const made = await drain(pipeline, pipeline.client, request)
+  if (request.dryRun) return made
+  const { id, target } = made.override
+  const drains = [{ id, client: pipeline.client }]
+  await orWithdraw(pipeline, drains, async () => {
+    if (made.isAlone) await warnOfUndrained(pipeline, drains[0]!, target)
+    await awaitCaches(pipeline, drains, made.ttlSeconds)
+  })
+  pipeline.note(`cached answers have expired; after the deploy, run: windrose deploy end ${id}`)
+  return made
+}
+
+/** The steps after the command. Throws a CommandFailure. */
+export function end(pipeline: Pipeline, id: string, timeoutMs: number): Promise<Ended> {
+  return finish(pipeline, [{ id, client: pipeline.client }], timeoutMs)
+}
+
+async function drain({ note }: Pipeline, client: DeployClient, request: Request): Promise<DeployMadeBody> {
+  progress('moving the clients on all servers')
+  // Only the response tells which drain to end after Ctrl-C.
+  const made = await client
+    .call('POST /api/v1/deploys', request, { ignoresCtrlC: true, timeoutMs: 30_000 })
+    .catch((error: unknown) => {
+      if (error instanceof ResponseLost) note('the override may be in force: see "windrose override list"')
+      throw error instanceof NotFound
+        ? new CommandFailure('this server runs a release without deploys: upgrade it')
+        : error
+    })
+  for (const warning of made.warnings) note(`warning: ${warning}`)
+  if (request.dryRun) return made
+  const { id, target, expiresAt, outage } = made.override
+  const until = expiresAt === null ? '' : `, until ${printTimeHere(expiresAt)} at the latest`
+  note(`drain ${id} of ${target} is in force at ${made.servers.have.join(', ')}${until}`)
+  if (outage) note(`announced outage, which pages nobody: ${outage.join(', ')}`)
+  return made
+}
+
+/** If such a server still answers queries, the survey of the name servers finds it. */
+function skipAbsent({ note }: Pipeline, error: unknown): undefined {
+  if (!(error instanceof NotConnected)) throw error
+  note(`warning: ${error.message.split(': ')[0]}, so it has no drain`)
+  return undefined
+}
+
+async function orWithdraw<T>(pipeline: Pipeline, drains: readonly DrainHandle[], work: () => Promise<T>): Promise<T> {
+  try {
+    return await work()
+  } catch (error) {
+    for (const one of drains) {
+      const outcome = await clear(pipeline, one).then(
+        () => 'its drain has ended',
+        (failure) =>
+          failure instanceof NotFound
+            ? 'its drain had ended'
+            : `its drain is still in force; end it with: windrose override clear ${argumentsFor(one)}`,
+      )
+      pipeline.note(`the deploy has not begun, and ${outcome}`)
+    }
+    throw error
+  }
+}
+
+async function finish(
+  pipeline: Pipeline,
+  drains: readonly DrainHandle[],
+  timeoutMs: number,
+  command?: Promise<void>,
+): Promise<Ended> {
+  const ends: OverridesClearedBody[] = []
+  try {
+    await command
+    const healthy = await awaitHealth(pipeline, drains, timeoutMs)
+    for (const text of healthy.excused) pipeline.note(`excused: ${text}`)
+    for (const one of drains) ends.push(await giveBack(pipeline, one, healthy))
+    const [cleared, warnings] = [ends.flatMap((one) => one.cleared), ends.flatMap((one) => one.warnings)]
+    return { ...ends[0]!, cleared, warnings, excused: healthy.excused }
+  } catch (error) {
+    const isAboutId = error instanceof NotFound || error instanceof Forbidden
+    if (!isAboutId || drains.length > 1)
+      for (const one of drains.slice(ends.length)) await adviseOn(pipeline, one, error)
+    throw error
+  }
+}
+
+async function giveBack(pipeline: Pipeline, own: DrainHandle, healthy: Healthy): Promise<OverridesClearedBody> {
+  const [{ note }, { id, client }] = [pipeline, own]
+  const { cleared: earlier } = await client
+    .call('POST /api/v1/deploys/{id}/take-over', { id }, { ignoresCtrlC: true })
+    .catch((error: unknown) => {
+      // A server of 0.5.0 does not have the route.
+      if (error instanceof NotFound) return { cleared: [] }
+      throw error
+    })
+  for (const one of earlier) note(`ended the abandoned drain ${one.id} (${one.author}: ${one.reason})`)
+  const ended = await clear(pipeline, own)
+  for (const warning of ended.warnings) note(`warning: ${warning}`)
+  note(`${healthy.summary}, and the drain ${id} has ended`)
+  return { ...ended, cleared: [...ended.cleared, ...earlier] }
+}
+
+async function adviseOn({ note }: Pipeline, own: DrainHandle, error: unknown): Promise<void> {
+  const now = await own.client
+    .call('GET /api/v1/drains/{id}', { id: own.id }, { ignoresCtrlC: true })
+    .catch(() => undefined)
+  if (now?.isInForce === false)
+    return note(`the drain has ended already: drain ${now.override.target} again to keep clients away`)
+  if (error instanceof Unauthorized)
+    return note(`the drain stays; with a new token, finish the deploy with: windrose deploy end ${argumentsFor(own)}`)
+  note(`the drain stays; after a repair, end it with: windrose deploy end ${argumentsFor(own)}`)
+  note(`to end it without waiting for the checks: windrose override clear ${argumentsFor(own)}`)
+}
+
+function argumentsFor({ id, api }: DrainHandle): string {
+  return api === undefined ? id : `${id} --api ${api}`
+}
+
+function clear({ user }: Pipeline, { id, client }: DrainHandle): Promise<OverridesClearedBody> {
+  return client
+    .call('DELETE /api/v1/overrides/{target}', { target: id, by: user }, { ignoresCtrlC: true })
+    .catch((error: unknown) => {
+      if (!(error instanceof NotFound)) throw error
+      throw new NotFound(`the target is healthy, but the drain ${id} had ended already: "windrose history" shows when`)
+    })
+}
