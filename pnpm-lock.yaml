@@ -616,6 +616,9 @@ importers:
       '@windrose/api':
         specifier: workspace:*
         version: link:../api
+      '@windrose/cli':
+        specifier: workspace:*
+        version: link:../cli
       '@windrose/config':
         specifier: workspace:*
         version: link:../config

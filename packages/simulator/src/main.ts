@@ -26,6 +26,7 @@ was judged and excused. Exits with 1 if one breaks.
                      of the alarm alone: outages, or company (each seed is an hour without an outage);
                      of sites that half work: gray, bursts, overloads or firewalls;
                      of the share of requests that fail: shares;
+                     of deploys on a bad day: deploys;
                      of alerts that end while a pool stays down: standby
   --without PART     plant a fault that the alarm must survive: incidents (switched off), or verdicts (frozen)
   --history NAME     the written history that triggers a planted fault; planted-faults.json has the names

@@ -5,6 +5,7 @@ import { burstHistory, firewallHistory, grayHistory, overloadHistory } from './s
 import { severalFaults, singleFault } from './subjects/health/histories.ts'
 import { WRITTEN } from './subjects/health/written.ts'
 import { standbyHistory } from './subjects/notices/standby.ts'
+import { badDay } from './subjects/pipelines/bad-days.ts'
 import { rolesHistory } from './subjects/roles/roles.ts'
 import { shareHistory } from './subjects/shares/histories.ts'
 
@@ -21,5 +22,6 @@ export const SETS: Readonly<Record<string, (seed: number) => History>> = {
   firewalls: firewallHistory,
   shares: shareHistory,
   roles: (seed) => rolesHistory(seed),
+  deploys: (seed) => badDay(seed),
   written: (seed) => ({ ...Object.values(WRITTEN)[seed % Object.keys(WRITTEN).length]!(), seed }),
 }

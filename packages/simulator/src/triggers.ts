@@ -11,7 +11,9 @@ import { FORGOTTEN_MS, lostMember } from './subjects/members/lost-member.ts'
 import { NoticeJudge } from './subjects/notices/judge-notices.ts'
 import { type Notice, PAGED_MS } from './subjects/notices/notice.ts'
 import { standbyHistory } from './subjects/notices/standby.ts'
+import { badDay } from './subjects/pipelines/bad-days.ts'
 import { deployStep } from './subjects/pipelines/deploy.ts'
+import { checkNameServers } from './subjects/pipelines/name-servers.ts'
 import { addTeam } from './subjects/pipelines/pipelines.ts'
 import { trespassStep } from './subjects/pipelines/trespass.ts'
 import { rolesHistory } from './subjects/roles/roles.ts'
@@ -75,6 +77,14 @@ export const TRIGGERS: Readonly<Record<string, () => History>> = {
     )
     return history
   },
+  'deploy-beside-an-unheard-server': () => {
+    const history = beginHistory(1, layoutOf(['ams', 'ord', 'sin'], { isSigned: true }), 0)
+    checkNameServers(history)
+    const judge = addTeam(history)
+    history.steps.push(faultStep({ kind: 'uplink', at: 'ns3' }, 20_000), deployStep(judge, 40_000, 'ns1', 'ams'))
+    return history
+  },
+  'killed-runner': () => badDay(1, 'a runner is killed'),
   'outage-after-a-deploy': () =>
     withNotices(
       shopHistory({ ams: { addresses: [AMS, '10.1.1.2'] } }, 60_000, () => [

@@ -2,6 +2,7 @@ import { WARM_MS } from '../history.ts'
 import { addCompanyRoutine } from '../subjects/alarm/company.ts'
 import { addInitService, GRAY_KEYS, grayStep, initFleet } from '../subjects/gray/init-fleet.ts'
 import { type GrayFailure, printGrayFailure } from '../world/gray-failure.ts'
+import { deployFigures } from './deploys.ts'
 import { playForPages, printSpread, watchMoves } from './moves.ts'
 import { noiseFigures } from './noise.ts'
 import { OVERLOAD_FIGURES } from './overload.ts'
@@ -19,6 +20,7 @@ export const GRAY_FIGURES: Readonly<Record<string, Figures>> = {
   noise: noiseFigures,
   ...OVERLOAD_FIGURES,
   company: companyFigures,
+  deploys: deployFigures,
   ...SHARE_FIGURES,
 }
 

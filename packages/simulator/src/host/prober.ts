@@ -101,6 +101,13 @@ interface Course extends Pick<ProbeResult, 'outcome' | 'reason' | 'kind'> {
 
 function drawCourse({ chance, network, member }: SimulatedProcess, target: ProbeTarget, isConnected: boolean): Course {
   const { address, family, connectTo, check } = target
+  if (check.isAuxiliary) {
+    const server = network.findNameServer(address)
+    const isAnswered = server !== undefined && network.reaches(member, server)
+    return isAnswered
+      ? { ...PASSED, endMs: 2 * network.delayMs(member, server, chance) }
+      : { ...NO_CONNECTION, endMs: NEVER }
+  }
   const host = connectTo ?? (family === 'name' ? network.findHost(address, member) : undefined) ?? address
   const port = 'port' in check ? check.port : undefined
   const outcome = network.probe(member, host, port)

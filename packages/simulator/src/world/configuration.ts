@@ -4,7 +4,7 @@ import { type Grant, hashToken } from '@windrose/config'
 import { printFleetKeys, writerKey } from '@windrose/system'
 import { STATE_DIR } from '../host/machine.ts'
 import { urlOf } from '../host/store.ts'
-import { addressAt, type Layout, type Member } from './layout.ts'
+import { addressAt, type Layout, type Member, nameServerAddress } from './layout.ts'
 
 /** Clients are placed by `geo.networks`, so the smallest database will do. The simulator runs in the root of the workspace. */
 const DATABASE = resolve('geo-data/test.mmdb')
@@ -25,6 +25,8 @@ export interface Settings {
   readonly more: Record<string, unknown>
   /** `health.ramp`. Only the judges of sources allow for it. */
   rampMs?: number
+  /** `server.check_name_servers`. Set it with `checkNameServers`. */
+  checksNameServers?: boolean
   /** `health.vantages`. */
   vantages?: Readonly<Record<string, object>>
   /** Further files beside windrose.yaml, by name. */
@@ -70,25 +72,28 @@ export function filesOf(member: Member, layout: Layout, settings: Settings): Rea
     ...settings.files,
     'windrose.yaml': JSON.stringify(configurationOf(member, layout, settings), undefined, 1),
     'tokens.yaml': JSON.stringify(Object.fromEntries(tokens)),
-    'records.zone': zoneFileOf(settings),
+    'records.zone': zoneFileOf(layout, settings),
   }
 }
 
 /** The files of a revision with these settings. */
 export function revisionOf(layout: Layout, settings: Settings): Readonly<Record<string, string>> {
   const keys = Object.entries(sharedKeysOf(layout, settings)).filter(([key]) => key !== 'sources')
-  return { 'windrose.yaml': JSON.stringify(Object.fromEntries(keys)), 'records.zone': zoneFileOf(settings) }
+  return { 'windrose.yaml': JSON.stringify(Object.fromEntries(keys)), 'records.zone': zoneFileOf(layout, settings) }
 }
 
-function zoneFileOf({ records }: Settings): string {
-  return ['$TTL 300', '@ SOA ns1 hostmaster 1 3600 900 604800 30', '@ NS ns1', 'ns1 A 192.0.2.53', ...records, ''].join(
-    '\n',
-  )
+function zoneFileOf(layout: Layout, { records, checksNameServers }: Settings): string {
+  const hosts = checksNameServers
+    ? layout.servers.flatMap((one) => [`@ NS ${one.name}`, `${one.name} A ${nameServerAddress(layout, one)}`])
+    : ['@ NS ns1', 'ns1 A 192.0.2.53']
+  return ['$TTL 300', '@ SOA ns1 hostmaster 1 3600 900 604800 30', ...hosts, ...records, ''].join('\n')
 }
 
-function configurationOf({ name, site }: Member, layout: Layout, settings: Settings): object {
+function configurationOf(member: Member, layout: Layout, settings: Settings): object {
+  const { name, site } = member
   return {
-    listen: ['192.0.2.53:53'],
+    listen: [`${settings.checksNameServers ? nameServerAddress(layout, member) : '192.0.2.53'}:53`],
+    ...(settings.checksNameServers && { server: { check_name_servers: 'on' } }),
     state_dir: STATE_DIR,
     control: { tokens: 'tokens.yaml' },
     health: {

@@ -81,6 +81,11 @@ export function addressAt(layout: Layout, site: string, subnet: number, host: nu
   return `10.${layout.sites.indexOf(site) + 1}.${subnet}.${host}`
 }
 
+/** Where a server answers queries, if the vantages check that. */
+export function nameServerAddress(layout: Layout, server: Member): string {
+  return addressAt(layout, server.site, 254, 1 + layout.servers.findIndex(({ name }) => name === server.name))
+}
+
 /** The first site has 10.1.0.0/16 and 2001:db8:1::/48. */
 export function siteOf(layout: Layout, address: string): string {
   const number = address.includes(':') ? address.split(':')[2] : address.split('.')[1]

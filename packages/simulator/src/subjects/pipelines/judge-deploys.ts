@@ -9,6 +9,8 @@ export class DeployJudge {
   readonly sites: readonly string[]
   /** When any server last answered with an address. */
   readonly #answeredAt = new Map<string, number>()
+  /** The same for the servers that the vantages of other sites cannot query. */
+  readonly #hiddenAt = new Map<string, number>()
   #hasDeployed = false
 
   constructor(sites: readonly string[]) {
@@ -16,8 +18,13 @@ export class DeployJudge {
   }
 
   judge(world: World): void {
-    for (const address of world.servers.flatMap((server) => ask(world, server, TEAM)?.addresses ?? []))
-      this.#answeredAt.set(address, world.timeline.now)
+    const { network, machines, timeline } = world
+    for (const server of world.servers) {
+      const away = machines.filter(({ member }) => member.site !== server.member.site)
+      const isHidden = !away.some(({ member }) => network.reaches(member, server.member))
+      const times = isHidden ? this.#hiddenAt : this.#answeredAt
+      for (const address of ask(world, server, TEAM)?.addresses ?? []) times.set(address, timeline.now)
+    }
     // After a fault, the judges of notices decide whether a page is true.
     if (!this.#hasDeployed || world.network.episodes.length > 0) return
     const page = noticesOf(world).find(({ harms }) => harms.some(({ service }) => service === TEAM))
@@ -30,7 +37,17 @@ export class DeployJudge {
     this.#hasDeployed = true
     const other = addressOf(layout, this.sites.find((one) => one !== site)!)
     world.rule('T7 race', brokenBy(network.origins.isFailing(other) && 'two deploys take the last pools'))
-    const ageMs = timeline.now - (this.#answeredAt.get(addressOf(layout, site)) ?? 0)
-    world.rule('T7 clients', brokenBy(ageMs < TTL_MS && `${site} is deployed ${ageMs} ms after an answer with it`))
+    const address = addressOf(layout, site)
+    // A dead pool has no client to lose.
+    if (network.statesSince(timeline.now - RISE_MS).some((past) => !past.isUp(address))) return
+    const ageMs = timeline.now - (this.#answeredAt.get(address) ?? 0)
+    const isExcused = ageMs >= TTL_MS && timeline.now - (this.#hiddenAt.get(address) ?? 0) < TTL_MS
+    world.rule(
+      'T7 clients',
+      isExcused ? 'ET10' : brokenBy(ageMs < TTL_MS && `${site} is deployed ${ageMs} ms after an answer with it`),
+    )
   }
 }
+
+/** The check finds within this time that a pool works again, and the answers from before then expire. */
+const RISE_MS = 12_000 + TTL_MS

@@ -3,10 +3,11 @@ import { ZONE } from '../../world/configuration.ts'
 import { call } from '../../world/user.ts'
 import { deployStep } from './deploy.ts'
 import { DeployJudge } from './judge-deploys.ts'
+import { checkNameServers } from './name-servers.ts'
 import { addressOf, TEAM, teamFile } from './team.ts'
 import { trespassStep } from './trespass.ts'
 
-/** The pipelines of a team deploy with drains, and race each other: T6 and T7. It uses subnet 81. */
+/** The pipelines of a team deploy with drains, and race each other: T6, T7 and T11. It uses subnet 81. */
 export const PIPELINES: Subject = {
   name: 'pipelines',
   share: 0.05,
@@ -17,6 +18,7 @@ export const PIPELINES: Subject = {
   add: (history, draw) => {
     const { layout, steps, busyMs } = history
     const judge = addTeam(history)
+    if (draw.fork('name servers').chance(0.7)) checkNameServers(history)
     const server = (): string => draw.pick(layout.servers).name
     for (let atMs = WARM_MS; atMs < WARM_MS + busyMs + 20_000; atMs += draw.between(10_000, 35_000)) {
       for (const site of draw.some(judge.sites, draw.pick([1, 2])))

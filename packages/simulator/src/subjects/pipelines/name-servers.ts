@@ -1,0 +1,11 @@
+import type { History } from '../../history.ts'
+import { nameServerAddress } from '../../world/layout.ts'
+
+/** Gives each server an address and an NS record of its own, and has all vantages query them, as `init` does. */
+export function checkNameServers({ layout, settings, preparations }: History): void {
+  settings.checksNameServers = true
+  preparations.push(({ network, servers }) => {
+    network.findNameServer = (address) =>
+      servers.find(({ member, dns }) => dns !== undefined && nameServerAddress(layout, member) === address)?.member
+  })
+}
