@@ -50,9 +50,7 @@ export const DeployCheckBody = named('DeployCheckBody', () =>
         z.object({
           pool: z.string(),
           message: z.string(),
-          fails: z
-            .boolean()
-            .describe('most vantages see a steady share fail; otherwise there are too few probes to tell'),
+          fails: z.boolean().describe('a steady share of the probes fails; otherwise there are too few probes to tell'),
         }),
       )
       .describe('the pools whose probes since the command do not show yet that they work'),

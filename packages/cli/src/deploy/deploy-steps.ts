@@ -1,5 +1,5 @@
 import type { DeployMadeBody, Input, OverridesClearedBody } from '@windrose/api'
-import type { Cancel } from '@windrose/system'
+import { type Cancel, maxOf } from '@windrose/system'
 import { Forbidden, NotConnected, NotFound, ResponseLost, Unauthorized } from '../client/request-failures.ts'
 import { CommandFailure } from '../exit-code.ts'
 import { progress } from '../progress/progress.ts'
@@ -38,7 +38,7 @@ export async function deploy(
         if (body !== undefined) hold(server, body)
       }
       if (made.isAlone) await refuseUndrained(pipeline, drains[0]!, made.override.target)
-      await awaitCaches(pipeline, drains, Math.max(...bodies.map(({ ttlSeconds }) => ttlSeconds)))
+      await awaitCaches(pipeline, drains, maxOf(bodies.map(({ ttlSeconds }) => ttlSeconds)))
       // A server that was silent may have returned meanwhile.
       if (made.isAlone) await refuseUndrained({ ...pipeline, note: () => undefined }, drains[0]!, made.override.target)
       pipeline.note(`cached answers have expired; running ${command.name}`)
@@ -147,7 +147,7 @@ async function giveBack(pipeline: Pipeline, own: DrainHandle, healthy: Healthy):
       throw error
     })
   for (const one of earlier) note(`ended the abandoned drain ${one.id} (${one.author}: ${one.reason})`)
-  const ended = await clear(pipeline, own)
+  const ended = await clear(pipeline, own, healthy.authors.get(id))
   for (const warning of ended.warnings) note(`warning: ${warning}`)
   note(`${healthy.summary}, and the drain ${id} has ended`)
   return { ...ended, cleared: [...ended.cleared, ...earlier] }
@@ -169,9 +169,10 @@ function argumentsFor({ id, api }: DrainHandle): string {
   return api === undefined ? id : `${id} --api ${api}`
 }
 
-function clear({ user }: Pipeline, { id, client }: DrainHandle): Promise<OverridesClearedBody> {
+/** Without its `author`, a server may pass over another caller's drain, for the sake of the `undrain` of 0.4.0. */
+function clear({ user }: Pipeline, { id, client }: DrainHandle, author?: string): Promise<OverridesClearedBody> {
   return client
-    .call('DELETE /api/v1/overrides/{target}', { target: id, by: user }, { ignoresCtrlC: true })
+    .call('DELETE /api/v1/overrides/{target}', { target: id, author, by: user }, { ignoresCtrlC: true })
     .catch((error: unknown) => {
       if (!(error instanceof NotFound)) throw error
       throw new NotFound(`the target is healthy, but the drain ${id} had ended already: "windrose history" shows when`)

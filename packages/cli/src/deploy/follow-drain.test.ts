@@ -64,6 +64,12 @@ const unproven = (fails) => ({ unproven: [{ pool: 'web/fra', message: 'it fails 
 test.each([
   ['is proven after failures', unproven(true), 40, /^41 done $/],
   ['fails a share', unproven(true), 99, /^60 not healthy after 60 s: it fails 3/],
+  [
+    'fails a share until its drain expires',
+    (s) => (s < 30 ? unproven(true) : { isInForce: false }),
+    99,
+    /^30 not healthy/,
+  ],
   ['has too few probes', unproven(false), 99, /^61 done it fails 3; --timeout/],
   ['fails a share until its server changes', (s) => (s === 58 ? 'silence' : unproven(s < 58)), 99, /^60 not healthy/],
   ['has the drain of a killed deploy', (s) => ({ silentSeconds: [s + 2] }), 28, /^28 done/],

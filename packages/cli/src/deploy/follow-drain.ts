@@ -39,6 +39,8 @@ const ROUNDING_SECONDS = 2
 export interface Healthy {
   /** Such as `web/fra is healthy`. */
   readonly summary: string
+  /** The author of each drain, by its id. */
+  readonly authors: ReadonlyMap<string, string>
   readonly excused: readonly string[]
 }
 
@@ -60,6 +62,9 @@ export async function awaitHealth(
       note(`waiting until ${override.target} is healthy, and at least ${checkSeconds} s for new check results`)
     const waitedMs = nowMs() - beganAt
     const [sick, unproven] = [bodies.flatMap((one) => one.sick), bodies.flatMap((one) => one.unproven)]
+    // The servers count no probes for a drain that has ended.
+    if (failing.length > 0 && bodies.some((one) => !one.isInForce))
+      throw new CommandFailure(`not healthy when the drain ended: ${failing[0]!.message}`)
     // After a gap the count may begin again, too late to find the failures a second time.
     if (hadGap) failingBeforeGap = failing
     failing = unproven.flatMap((one) => (one.fails ? one : failingBeforeGap.filter(({ pool }) => pool === one.pool)))
@@ -83,7 +88,8 @@ function describeHealthy(bodies: readonly DeployCheckBody[]): Healthy {
   )
   const excused = distinct([...bodies.flatMap((one) => one.excused), ...unproven])
   const state = checkSeconds === 0 ? 'has no checks' : `is healthy${excused.length > 0 ? ' apart from that' : ''}`
-  return { summary: `${override.target} ${state}`, excused }
+  const authors = new Map(bodies.map((one) => [one.override.id, one.override.author]))
+  return { summary: `${override.target} ${state}`, authors, excused }
 }
 
 async function check({ signal }: Pipeline, { id, client }: DrainHandle, isFirst: boolean): Promise<DeployCheckBody> {

@@ -11,31 +11,33 @@ interface Count {
  * Counts the probes of some targets from one moment on. A prober's score cannot do that, because it still has the failures from before.
  *
  * Each vantage earns a credit: one for a probe that passes, and less for a failure at the rate of a score. So the credit shrinks if a steady
- * share fails. A prober's results of a target count from its first success, which leaves out the end of a restart.
+ * share fails. The results of a vantage count from its first success, which leaves out the end of a restart.
  */
 export class ProbeTally {
   readonly #vantages = new Map<string, Count & { credit: number }>()
   readonly #begun = new Set<string>()
+  #hasPassedSample = false
 
   /** Adds the counted probes that the vantages report now, as those of the last `elapsedMs`. */
   addCounted({ targets }: EndpointIndex, votes: ScoreVotes, positions: Iterable<number>, elapsedMs: number): void {
     const counts = new Map<string, Count>()
     for (const position of positions) {
-      const { id, check } = targets[position]!
+      const { check } = targets[position]!
       // Only the latest probe is reported, however short the interval is.
       const part = Math.min(1, elapsedMs / check.intervalMs)
       for (const [vantage, share] of votes.failingShares([position])) {
-        if (!this.#hasBegun(`${vantage} ${id}`, share > 0)) continue
+        if (share === 0) this.#begun.add(vantage)
         const { probes = 0, failed = 0 } = counts.get(vantage) ?? {}
         counts.set(vantage, { probes: probes + part, failed: failed + share * part })
       }
     }
-    for (const [vantage, count] of counts) this.#add(vantage, count)
+    for (const [vantage, count] of counts) if (this.#begun.has(vantage)) this.#add(vantage, count)
   }
 
-  /** Adds a quick sample of the target with this id. */
-  addSample(vantage: string, id: string, hasFailed: boolean): void {
-    if (this.#hasBegun(id, hasFailed)) this.#add(vantage, { probes: 1, failed: Number(hasFailed) })
+  /** Adds a quick sample. */
+  addSample(vantage: string, hasFailed: boolean): void {
+    this.#hasPassedSample ||= !hasFailed
+    if (this.#hasPassedSample) this.#add(vantage, { probes: 1, failed: Number(hasFailed) })
   }
 
   /** The credit of the best majority of the vantages. One bad link does not lower it. */
@@ -55,15 +57,15 @@ export class ProbeTally {
     return this.credit >= 0 && this.total.failed < STRAY_FAILURES
   }
 
-  /** Whether most vantages see a steady share fail. Among many `tallies`, chance gives some of them more failures. */
+  /**
+   * Whether most vantages see a steady share fail, or some do and the others have too few probes to contradict them. Among many `tallies`,
+   * chance gives some of them more failures.
+   */
   fails(tallies: number): boolean {
-    const indebted = [...this.#vantages.values()].filter(({ credit }) => credit < 0)
-    return 2 * indebted.length > this.#vantages.size && this.total.failed > STRAY_FAILURES + Math.log10(tallies)
-  }
-
-  #hasBegun(source: string, hasFailed: boolean): boolean {
-    if (!hasFailed) this.#begun.add(source)
-    return this.#begun.has(source)
+    const credits = [...this.#vantages.values()].flatMap(({ credit }) => (credit < 0 ? [] : credit))
+    const { size } = this.#vantages
+    const isContradicted = 2 * credits.length >= size && credits.reduce((sum, one) => sum + one, 0) >= CONTRADICTING
+    return credits.length < size && !isContradicted && this.total.failed > STRAY_FAILURES + Math.log10(tallies)
   }
 
   #add(vantage: string, added: Count): void {
@@ -81,3 +83,5 @@ export class ProbeTally {
 const CREDIT_MAX = 2 * PASSES_FOR_A_FAILURE
 /** Two failures, with room for the jitter of their intervals. */
 const STRAY_FAILURES = 2.5
+/** At 30 % errors, so many probes in a row pass in one of 25 cases. */
+const CONTRADICTING = 9

@@ -18,6 +18,7 @@ const SCENES: Readonly<Record<string, Scene>> = {
   '30 % errors': { share: 0.3 },
   '30 % errors, two vantages': { share: 0.3, sites: ['ams', 'ord'] },
   '30 % errors, an interval of 10 s without quick samples': { share: 0.3, check: { ...PLAIN, interval: '10s' } },
+  '30 % errors, 30 endpoints, an interval of 30 s': { share: 0.3, endpoints: 30, check: { interval: '30s' } },
   '15 % errors': { share: 0.15 },
   'no errors': { share: 0 },
   '1 % errors': { share: 0.01 },

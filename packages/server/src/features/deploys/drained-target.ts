@@ -21,7 +21,20 @@ export interface DrainedTarget {
 /** Pipelines ask every second, so it reads only the services that the target concerns. */
 export function readTarget(fleet: Fleet, target: OverrideTarget): DrainedTarget {
   const { endpointIndex: index, verdicts } = fleet
-  const { configuration, table } = index
+  if (!SCOPES.has(index)) SCOPES.set(index, new WeakMap())
+  const scope = SCOPES.get(index)!.get(target) ?? findScope(index, target)
+  SCOPES.get(index)!.set(target, scope)
+  const { health } = index.table
+  const checked = { ...health, cells: health.cells.slice(), changesAt: health.changesAt.slice() }
+  verdicts.writeChecked(index, scope.nearby, checked)
+  return { ...scope, index, checked, reliability: new Reliability(fleet) }
+}
+
+type Scope = Pick<DrainedTarget, 'rows' | 'services' | 'nearby'>
+
+const SCOPES = new WeakMap<EndpointIndex, WeakMap<OverrideTarget, Scope>>()
+
+function findScope({ configuration }: EndpointIndex, target: OverrideTarget): Scope {
   const matches = compileTarget(target, teamsIn(configuration))
   const matched = configuration.endpoints.filter(({ endpoint }) => matches(splitEndpointId(endpoint.id)))
   const concerned = new Set(matched.flatMap(({ servedBy }) => servedBy))
@@ -30,12 +43,10 @@ export function readTarget(fleet: Fleet, target: OverrideTarget): DrainedTarget 
       servedBy.some((service) => concerned.has(service)) ? endpoint.index : [],
     ),
   )
-  const checked = { ...table.health, cells: table.health.cells.slice(), changesAt: table.health.changesAt.slice() }
-  verdicts.writeChecked(index, nearby, checked)
   for (const service of configuration.unsteered ?? []) concerned.delete(service)
   const services = [...concerned].map((service) => configuration.services[service]!)
   const rows = new Set(matched.map(({ endpoint }) => endpoint.index))
-  return { index, rows, services, nearby, checked, reliability: new Reliability(fleet) }
+  return { rows, services, nearby }
 }
 
 export function endpointsIn({ index }: DrainedTarget, rows: Iterable<number>): readonly Endpoint[] {

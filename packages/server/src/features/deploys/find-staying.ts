@@ -27,6 +27,7 @@ interface Situation extends DrainedTarget {
   /** The winning override may hide these. */
   readonly platformsOf: Ranking
   readonly deployOf: Ranking
+  readonly runningOf: Ranking
   readonly forcedUpOf: Ranking
   readonly deploy: Deploying | undefined
 }
@@ -69,6 +70,7 @@ export function findStaying(
     deploy,
     overrideOf,
     platformsOf: rank(overrides.filter(isOfPlatform)),
+    runningOf: rank(overrides.filter((one) => one.deploy !== undefined && !deploy?.isAbandoned(one))),
     forcedUpOf: rank(overrides.filter(({ action }) => action === 'up')),
     deployOf: rank(overrides.filter(({ deploy }) => deploy !== undefined)),
   }
@@ -90,14 +92,8 @@ function isSpared({ service, clients, pools }: Dependants, family: Family, situa
   const sites = pools.flatMap((reached) => (reached[family].some(isTarget) ? reached.pool.site : []))
   // If no vantage has IPv6, all IPv6 endpoints serve without a result.
   const isUnchecked = all.every((one) => cellResult(checked.cells[one.index]!) === Verdict.unknown)
-  const isSound = (one: Endpoint): boolean =>
-    cellResult(health.cells[one.index]!) === Verdict.up && reliability.isClean(one)
-  let hasSound: boolean | undefined
-  const isWorse = (one: Endpoint): boolean => {
-    if (deploy === undefined || !reliability.isUnreliable(one)) return false
-    hasSound ??= all.filter(isTarget).some(isSound)
-    return hasSound
-  }
+  const serving = all.filter((one) => isTarget(one) && cellResult(health.cells[one.index]!) === Verdict.up)
+  const isWorse = (one: Endpoint): boolean => deploy !== undefined && reliability.isWorse(one, serving)
   const canLeave = kindsOf(service, index.maps)
     .filter((kind) => clients.includes(kind))
     .flatMap((kind) => sites.map((site) => ({ ...kind, sites: [site] })))
@@ -110,16 +106,16 @@ function isSpared({ service, clients, pools }: Dependants, family: Family, situa
       if (variants.every(({ endpoints }) => endpoints.every(isWorse))) return false
       return variants.every(({ endpoints }) => !endpoints.some(isTarget) && endpoints.some(works))
     })
-  return canLeave || (deploy !== undefined && !isUnchecked && hasNothingToLose(all, deploy, situation))
+  return canLeave || (deploy !== undefined && !isUnchecked && hasNothingToLose(all, situation))
 }
 
 /** Whether the target is dead, or half works just like another endpoint that stays in service. `all` are those that a client can get. */
-function hasNothingToLose(all: readonly Endpoint[], { isAbandoned }: Deploying, situation: Situation): boolean {
-  const { rows, health, reliability, deployOf, forcedUpOf } = situation
+function hasNothingToLose(all: readonly Endpoint[], situation: Situation): boolean {
+  const { rows, health, reliability, runningOf, forcedUpOf } = situation
   const cellOf = ({ index }: Endpoint): number => health.cells[index]!
   const others = all.filter(({ index }) => !rows.has(index))
   // The checks may be wrong about a whole service, so its sites are repaired one at a time.
-  if (others.some(({ id }) => deployOf(id) !== undefined && !isAbandoned(deployOf(id)!))) return false
+  if (others.some(({ id }) => runningOf(id) !== undefined)) return false
   // An operator knows better than the checks.
   if (all.some(({ id, index }) => rows.has(index) && forcedUpOf(id) !== undefined)) return false
   const living = all.filter((one) => rows.has(one.index) && !isDead(cellOf(one)))
@@ -137,7 +133,7 @@ function isDead(cell: number): boolean {
 }
 
 function explain({ service, area, families, pools }: Dependants, family: Family, situation: Situation): Staying {
-  const { rows, checked, overrideOf, platformsOf, deployOf, reliability } = situation
+  const { rows, checked, overrideOf, platformsOf, deployOf, runningOf, reliability } = situation
   const endpoints = pools.flatMap((reached) => reached[family])
   const others = endpoints.filter(({ index }) => !rows.has(index))
   const lastResorts = others.filter(
@@ -160,7 +156,7 @@ function explain({ service, area, families, pools }: Dependants, family: Family,
     service: service.name,
     message: `clients of ${clients} ${verb}: ${why}`,
     defeatsPlatform: lastResorts.some(({ id }) => isFullDrain(platformsOf(id))),
-    rival: others.flatMap(({ id }) => deployOf(id) ?? [])[0],
+    rival: others.flatMap(({ id }) => runningOf(id) ?? deployOf(id) ?? [])[0],
   }
 }
 

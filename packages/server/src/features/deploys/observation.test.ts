@@ -47,6 +47,13 @@ test('a release that fails a share is not proven, also at the second attempt, bu
   expect(await check(first)).toMatchObject({ unproven: [], excused: [] })
 })
 
+test('the observation ends before the drain expires, and says so', async () => {
+  await open()
+  const made = (await world.api.post('/api/v1/deploys', { target: 'web/fra', reason: 'x', for: '50s' })).json()
+  await world.pass(35)
+  expect(await check(made)).toMatchObject({ isInForce: true, excused: [expect.stringContaining('leaves no time')] })
+})
+
 test('a restart that begins after the command has ended counts as no failure', async () => {
   await open()
   const made = await deploy()

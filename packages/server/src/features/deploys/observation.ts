@@ -62,12 +62,13 @@ export class Observation {
   }
 
   addSample(vantage: string, id: string, hasFailed: boolean): void {
-    for (const tally of this.#sampled.get(id) ?? []) tally.addSample(vantage, id, hasFailed)
+    for (const tally of this.#sampled.get(id) ?? []) tally.addSample(vantage, hasFailed)
   }
 
   judge(target: DrainedTarget): Findings {
     const [unproven, excused]: [Findings['unproven'][number][], string[]] = [[], []]
     const pools = this.#listPools(target)
+    const isEnding = (this.drain.expiresAt ?? Number.POSITIVE_INFINITY) - this.#fleet.clock.timeMs() <= ENDING_MS
     for (const [pool, members, probes] of pools) {
       const isSettled = this.#fleet.clock.now() >= probes.settlesAt
       const tally = findUnproven(members, probes, target, isSettled)
@@ -75,24 +76,27 @@ export class Observation {
       const { probes: count, failed } = tally.total
       const message = `${pool} fails ${Math.round(failed)} of ${Math.round(count)} probes`
       const excuse = tally.isQuiet ? undefined : this.#findExcuse(pool, members, tally, target)
+      const fails = excuse === undefined && tally.fails(pools.length)
       if (excuse !== undefined && isSettled) excused.push(`${message}, ${excuse}`)
-      else unproven.push({ pool, message, fails: excuse === undefined && tally.fails(pools.length) })
+      else if (isEnding && !fails) excused.push(`${message}; the end of the drain leaves no time for more`)
+      else unproven.push({ pool, message, fails })
     }
     return { unproven, excused }
   }
 
   /** A command may end before its restart does. So the count of a pool begins again when an endpoint is back from an early fall. */
   #listPools(target: DrainedTarget): readonly (readonly [string, readonly Endpoint[], PoolProbes])[] {
+    const [now, checkedAt] = [this.#fleet.clock.now(), this.#beganAt + checkSeconds(target) * 1000]
     const returning = listReturning(this.#fleet, this.drain, target)
     for (const { id, index } of returning) {
       const isUp = cellResult(target.checked.cells[index]!) === Verdict.up
-      const isEarly = this.#fleet.clock.now() < (this.#pools.get(poolOf(id))?.settlesAt ?? Number.POSITIVE_INFINITY)
+      const isEarly = now < checkedAt + OBSERVE_MS || !this.#pools.has(poolOf(id))
       if (!isUp && isEarly && !this.#hasRisen.has(id)) this.#hasRisen.set(id, false)
       if (!isUp || this.#hasRisen.get(id) !== false) continue
       this.#hasRisen.set(id, true)
       this.#pools.delete(poolOf(id))
     }
-    const settlesAt = Math.max(this.#beganAt + checkSeconds(target) * 1000, this.#fleet.clock.now()) + OBSERVE_MS
+    const settlesAt = Math.max(checkedAt, now) + OBSERVE_MS
     const started = returning.filter(({ id }) => this.#hasRisen.get(id) !== false)
     return [...groupBy(started, ({ id }) => poolOf(id))].map(([pool, members]) => {
       if (!this.#pools.has(pool)) this.#pools.set(pool, { tallies: new Map(), settlesAt })
@@ -170,6 +174,8 @@ function isNoWorse({ total: { probes, failed } }: ProbeTally, percent: number): 
 const PROVING_CREDIT = 20
 /** The longest that a pool without failures delays its deploy. */
 const OBSERVE_MS = 35_000
+/** The command needs this long to end a drain before it expires. */
+const ENDING_MS = 5000
 const SHARE_MARGIN = 0.05
 /** For one deploy, in each step. */
 const SAMPLES_MAX = 10

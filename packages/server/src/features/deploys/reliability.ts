@@ -26,8 +26,16 @@ export class Reliability {
     return this.#fleet.verdicts.unreliable.endpoints.has(id)
   }
 
+  /** Whether an endpoint is unreliable, and one of the `others` is clearly better. */
+  isWorse(one: Endpoint, others: readonly Endpoint[]): boolean {
+    const percentOf = ({ index }: Endpoint): number => this.votes.percentOf(index)
+    const isBetter = (other: Endpoint): boolean =>
+      this.#isClean(other) || percentOf(other) + CLEAR_PERCENT < percentOf(one)
+    return this.isUnreliable(one) && others.some(isBetter)
+  }
+
   /** Whether most vantages have seen no probe fail lately. */
-  isClean({ index }: Endpoint): boolean {
+  #isClean({ index }: Endpoint): boolean {
     return this.votes.gradeOf(index) === 'clean'
   }
 
@@ -53,10 +61,13 @@ export class Reliability {
     const percents = endpoints
       .filter(({ index }) => isAliveCell(cells[index]!))
       .map((one) =>
-        this.#fleet.verdicts.unreliable.isExcused(one.id) || this.isClean(one) ? 0 : this.votes.percentOf(one.index),
+        this.#fleet.verdicts.unreliable.isExcused(one.id) || this.#isClean(one) ? 0 : this.votes.percentOf(one.index),
       )
     return percents.length === 0 ? 100 : Math.round(percents.reduce((sum, one) => sum + one) / percents.length)
   }
 }
 
-const LATELY_MS = 60_000
+/** This is shorter than a usual TTL, so a deploy notices before its command that the other pool has died. */
+const LATELY_MS = 15_000
+/** A score rests on few probes, so those of equal pools can differ by nearly this much. */
+const CLEAR_PERCENT = 25

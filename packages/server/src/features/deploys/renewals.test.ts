@@ -34,16 +34,14 @@ test('a drain is a ticket 30 s after its last renewal, and the next deploy takes
   expect(tickets()).toMatchObject([
     { about: { services: ['shop'] }, message: expect.stringContaining(`deploy end ${first}`) },
   ])
-  expect((await post('ci', '/deploys', { target: 'shop/iad', reason: 'v2' })).detail).toContain(
-    'That deploy has stopped',
-  )
   expect([await takeOver(retry), tickets()]).toEqual([[first], []])
   expect((await teams.send('ci', `DELETE /overrides/${first}`)).json().cleared).toMatchObject([{ id: first }])
 })
 
-test('a renewal that comes late ends the ticket', async () => {
+test('a renewal that comes late ends the ticket, which other deploys are told of', async () => {
   const id = await renewed()
   await clock.advance(40_000)
+  expect((await post('ci', '/deploys', { target: 'shop/iad', reason: 'v2' })).detail).toContain('has stopped')
   await post('ci', `/deploys/${id}/renew`)
   expect([tickets(), await takeOver(await begin())]).toEqual([[], []])
 })
@@ -90,5 +88,8 @@ test('the repair of a dead service waits for a running deploy, but not for an ab
   const repair = () => post('ci', '/deploys', { target: 'shop/iad', reason: 'v1' })
   expect((await repair()).detail).toContain('Wait until the other deploy is over')
   await clock.advance(30_000)
+  const retry = await renewed()
+  expect((await repair()).detail).toContain('Wait until the other deploy is over')
+  await teams.send('ci', `DELETE /overrides/${retry}`)
   expect(await repair()).toHaveProperty('override')
 })
