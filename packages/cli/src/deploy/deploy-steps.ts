@@ -160,7 +160,9 @@ async function adviseOn({ note }: Pipeline, own: DrainHandle, error: unknown): P
   if (now?.isInForce === false)
     return note(`the drain has ended already: drain ${now.override.target} again to keep clients away`)
   if (error instanceof Unauthorized)
-    return note(`the drain stays; with a new token, finish the deploy with: windrose deploy end ${argumentsFor(own)}`)
+    return note(
+      `the token has expired or was revoked, so the drain stays; with a new token, run: windrose deploy end ${argumentsFor(own)}`,
+    )
   note(`the drain stays; after a repair, end it with: windrose deploy end ${argumentsFor(own)}`)
   note(`to end it without waiting for the checks: windrose override clear ${argumentsFor(own)}`)
 }

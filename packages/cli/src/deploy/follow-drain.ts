@@ -83,10 +83,9 @@ export async function awaitHealth(
 
 function describeHealthy(bodies: readonly DeployCheckBody[]): Healthy {
   const { override, checkSeconds } = bodies[0]!
-  const unproven = bodies.flatMap((one) =>
-    one.unproven.map(({ message }) => `${message}; --timeout leaves no time for more`),
-  )
-  const excused = distinct([...bodies.flatMap((one) => one.excused), ...unproven])
+  const unproven = bodies.flatMap((one) => one.unproven.map(({ message }) => message))
+  const untold = unproven.length === 0 ? [] : [`${printFirst(unproven, 5)}; --timeout leaves no time for more`]
+  const excused = distinct([...bodies.flatMap((one) => one.excused), ...untold])
   const state = checkSeconds === 0 ? 'has no checks' : `is healthy${excused.length > 0 ? ' apart from that' : ''}`
   const authors = new Map(bodies.map((one) => [one.override.id, one.override.author]))
   return { summary: `${override.target} ${state}`, authors, excused }

@@ -27,3 +27,12 @@ test('the first probes of a large pool count with their failures', () => {
   tally.addCounted({ targets }, votes, targets.keys(), 1000)
   expect([tally.total, tally.fails(1)]).toEqual([{ probes: 100, failed: 30 }, true])
 })
+
+test('tallies with one failure each fail together, unless many clean ones outweigh them', () => {
+  const [bad, clean] = [Array(10).fill(tallyOf('.x..')), Array(50).fill(tallyOf('....'))]
+  expect([bad[0], ProbeTally.join(bad), ProbeTally.join([...clean, ...bad])].map((one) => one.fails(1))).toEqual([
+    false,
+    true,
+    false,
+  ])
+})

@@ -1,4 +1,5 @@
 import { PASSES_FOR_A_FAILURE } from '@windrose/health'
+import { groupBy } from '@windrose/system'
 import type { EndpointIndex } from '../verdicts/endpoint-index.ts'
 import type { ScoreVotes } from './score-votes.ts'
 
@@ -17,6 +18,15 @@ export class ProbeTally {
   readonly #vantages = new Map<string, Count & { credit: number }>()
   readonly #begun = new Set<string>()
   #hasPassedSample = false
+
+  /** One tally of all their probes. Each pool of a large site may have too few to tell. */
+  static join(tallies: readonly ProbeTally[]): ProbeTally {
+    const joined = new ProbeTally()
+    const counts = tallies.flatMap((one) => [...one.#vantages])
+    for (const [vantage, own] of groupBy(counts, ([name]) => name))
+      joined.#add(vantage, sumOf(own.map(([, count]) => count)))
+    return joined
+  }
 
   /** Adds the counted probes that the vantages report now, as those of the last `elapsedMs`. */
   addCounted({ targets }: EndpointIndex, votes: ScoreVotes, positions: Iterable<number>, elapsedMs: number): void {
@@ -48,8 +58,7 @@ export class ProbeTally {
 
   /** The probes of all vantages. */
   get total(): Readonly<Count> {
-    const sum = (field: keyof Count): number => [...this.#vantages.values()].reduce((all, one) => all + one[field], 0)
-    return { probes: sum('probes'), failed: sum('failed') }
+    return sumOf([...this.#vantages.values()])
   }
 
   /** Whether most vantages have seen no steady share fail, and all of them together only a stray failure or two. */
@@ -77,6 +86,11 @@ export class ProbeTally {
       credit: Math.max(-CREDIT_MAX, Math.min(CREDIT_MAX, credit + earned)),
     })
   }
+}
+
+function sumOf(counts: readonly Count[]): Count {
+  const sum = (field: keyof Count): number => counts.reduce((all, one) => all + one[field], 0)
+  return { probes: sum('probes'), failed: sum('failed') }
 }
 
 /** The limit lets a bad start be made up for, and a later fault show. */

@@ -103,7 +103,7 @@ export class Admission {
     if (rival !== undefined) {
       return this.#renewals.isAbandoned(rival)
         ? `${message}. That deploy has stopped: repeat it, or run "windrose deploy end ${rival.id}"`
-        : `${message}. Wait until the other deploy is over, or end its drain`
+        : `${message}. Wait until the other deploy is over, or end its drain ${rival.id}`
     }
     const stranded = staying.filter(({ service }) => !drain.outage?.includes(service))
     if (stranded.length === 0) return undefined

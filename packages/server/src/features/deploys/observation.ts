@@ -68,6 +68,7 @@ export class Observation {
   judge(target: DrainedTarget): Findings {
     const [unproven, excused]: [Findings['unproven'][number][], string[]] = [[], []]
     const pools = this.#listPools(target)
+    const failsAsAWhole = ProbeTally.join(pools.flatMap(([, , { tallies }]) => [...tallies.values()])).fails(1)
     const isEnding = (this.drain.expiresAt ?? Number.POSITIVE_INFINITY) - this.#fleet.clock.timeMs() <= ENDING_MS
     for (const [pool, members, probes] of pools) {
       const isSettled = this.#fleet.clock.now() >= probes.settlesAt
@@ -76,7 +77,7 @@ export class Observation {
       const { probes: count, failed } = tally.total
       const message = `${pool} fails ${Math.round(failed)} of ${Math.round(count)} probes`
       const excuse = tally.isQuiet ? undefined : this.#findExcuse(pool, members, tally, target)
-      const fails = excuse === undefined && tally.fails(pools.length)
+      const fails = excuse === undefined && (tally.fails(pools.length) || (failsAsAWhole && failed >= 0.5))
       if (excuse !== undefined && isSettled) excused.push(`${message}, ${excuse}`)
       else if (isEnding && !fails) excused.push(`${message}; the end of the drain leaves no time for more`)
       else unproven.push({ pool, message, fails })

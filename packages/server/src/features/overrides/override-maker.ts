@@ -170,10 +170,11 @@ function warnOfPlatform({ fleet }: Server, made: Override, { affected }: Preview
 /** Release b7b9a8c8, the one that sends no commit, ignores partial drains. This can go when it can no longer be in a fleet. */
 function warnOfEarlierReleases(
   { fleet }: Server,
-  { percent, target }: Override,
+  { percent, target, deploy }: Override,
   missing: readonly string[],
 ): readonly string[] {
-  if (target.kind === 'team' && missing.length > 0)
+  // A deploy is refused if a server ignores its target.
+  if (target.kind === 'team' && deploy === undefined && missing.length > 0)
     return [`if ${printFirst(missing, 5)} runs 0.4.0 or earlier, it ignores this target: name each pool instead`]
   if (percent === undefined) return []
   return fleet.peers
