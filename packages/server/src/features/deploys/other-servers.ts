@@ -65,8 +65,8 @@ async function surveyAddress(asking: Asking, surveys: readonly Survey[]): Promis
 }
 
 /**
- * Whether a drain could change the answers of a server. windrose does not tell its name, but every release refuses a transfer over UDP as
- * "prohibited". Other programs call that query malformed or not implemented. A windrose server may also be a listed secondary.
+ * Whether a drain could change the answers of a server. windrose does not tell its name, but it refuses a transfer over UDP as
+ * "prohibited". Knot and BIND respond with other codes. A windrose server may also be a listed secondary.
  */
 async function steers(asking: Asking, qname: Name): Promise<boolean> {
   const { copies = [] } = asking.server.served.current.snapshot
