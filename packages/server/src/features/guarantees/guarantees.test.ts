@@ -121,7 +121,7 @@ test('a dry run warns of a drain after which the present load would not survive 
     await setLoads(server, { 'plain/fra': 100 })
     await server.report('192.0.2.5', Verdict.up)
     expect(await problems()).toEqual([])
-    const drain = { id: 'a', action: 'drain', target: { kind: 'site', site: 'iad' }, createdAt: 0 }
+    const drain = { id: 'a', action: 'drain', target: { kind: 'site', site: 'iad' }, author: 'sre', createdAt: 0 }
     expect(await warnOfGuarantees(server, drain)).toEqual([expect.stringContaining('when fra is down: sin lacks room')])
   }))
 
