@@ -13,6 +13,8 @@ export interface DrainedTarget {
   readonly services: readonly Service[]
   /** The rows of all endpoints of the target's services, and of those that can answer with it. */
   readonly nearby: ReadonlySet<number>
+  /** The same rows, by the index of each service that can answer with them. */
+  readonly nearbyOf: ReadonlyMap<number, readonly number[]>
   /** In the `nearby` rows, it has the verdicts of the checks without any override. */
   readonly checked: HealthTable
   readonly reliability: Reliability
@@ -30,7 +32,7 @@ export function readTarget(fleet: Fleet, target: OverrideTarget): DrainedTarget 
   return { ...scope, index, checked, reliability: new Reliability(fleet) }
 }
 
-type Scope = Pick<DrainedTarget, 'rows' | 'services' | 'nearby'>
+type Scope = Pick<DrainedTarget, 'rows' | 'services' | 'nearby' | 'nearbyOf'>
 
 const SCOPES = new WeakMap<EndpointIndex, WeakMap<OverrideTarget, Scope>>()
 
@@ -38,15 +40,18 @@ function findScope({ configuration }: EndpointIndex, target: OverrideTarget): Sc
   const matches = compileTarget(target, teamsIn(configuration))
   const matched = configuration.endpoints.filter(({ endpoint }) => matches(splitEndpointId(endpoint.id)))
   const concerned = new Set(matched.flatMap(({ servedBy }) => servedBy))
-  const nearby = new Set(
-    configuration.endpoints.flatMap(({ endpoint, servedBy }) =>
-      servedBy.some((service) => concerned.has(service)) ? endpoint.index : [],
-    ),
-  )
+  const nearby = new Set<number>()
+  const nearbyOf = new Map([...concerned].map((service): [number, number[]] => [service, []]))
+  for (const { endpoint, servedBy } of configuration.endpoints) {
+    for (const service of servedBy.filter((one) => concerned.has(one))) {
+      nearby.add(endpoint.index)
+      nearbyOf.get(service)!.push(endpoint.index)
+    }
+  }
   for (const service of configuration.unsteered ?? []) concerned.delete(service)
   const services = [...concerned].map((service) => configuration.services[service]!)
   const rows = new Set(matched.map(({ endpoint }) => endpoint.index))
-  return { rows, services, nearby }
+  return { rows, services, nearby, nearbyOf }
 }
 
 export function endpointsIn({ index }: DrainedTarget, rows: Iterable<number>): readonly Endpoint[] {

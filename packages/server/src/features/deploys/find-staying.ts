@@ -85,15 +85,14 @@ export function findStaying(
 }
 
 /** Each kind of client is asked as if the target were its nearest site, which saves a decision for every order of the sites. */
-function isSpared({ service, clients, pools }: Dependants, family: Family, situation: Situation): boolean {
-  const { index, rows, health, checked, deploy, reliability } = situation
+function isSpared(dependants: Dependants, family: Family, situation: Situation): boolean {
+  const { service, clients, pools } = dependants
+  const { index, rows, health, checked, deploy } = situation
   const isTarget = (endpoint: Endpoint): boolean => rows.has(endpoint.index)
   const all = pools.flatMap((reached) => reached[family])
   const sites = pools.flatMap((reached) => (reached[family].some(isTarget) ? reached.pool.site : []))
   // If no vantage has IPv6, all IPv6 endpoints serve without a result.
   const isUnchecked = all.every((one) => cellResult(checked.cells[one.index]!) === Verdict.unknown)
-  const serving = all.filter((one) => isTarget(one) && cellResult(health.cells[one.index]!) === Verdict.up)
-  const isWorse = (one: Endpoint): boolean => deploy !== undefined && reliability.isWorse(one, serving)
   const canLeave = kindsOf(service, index.maps)
     .filter((kind) => clients.includes(kind))
     .flatMap((kind) => sites.map((site) => ({ ...kind, sites: [site] })))
@@ -103,10 +102,31 @@ function isSpared({ service, clients, pools }: Dependants, family: Family, situa
         (isUnchecked || cellResult(cellAt(checked, client.view, row)) === Verdict.up)
       const { variants, basis } = decide(service, family, client, health, index.table.shares)
       if (variants.length === 0) return !isAllDown(basis)
-      if (variants.every(({ endpoints }) => endpoints.every(isWorse))) return false
       return variants.every(({ endpoints }) => !endpoints.some(isTarget) && endpoints.some(works))
     })
-  return canLeave || (deploy !== undefined && !isUnchecked && hasNothingToLose(all, situation))
+  if (deploy === undefined) return canLeave
+  return (
+    (canLeave && !movesToWorse(dependants, family, situation)) || (!isUnchecked && hasNothingToLose(all, situation))
+  )
+}
+
+/** Whether clients of the target would get only endpoints that are less reliable. That depends on their order of the sites. */
+function movesToWorse({ service, clients, pools }: Dependants, family: Family, situation: Situation): boolean {
+  const { index, rows, health, checked, reliability } = situation
+  const all = pools.flatMap((reached) => reached[family])
+  const serving = all.filter((one) => rows.has(one.index) && cellResult(health.cells[one.index]!) === Verdict.up)
+  const worse = new Set(all.flatMap((one) => (reliability.isWorse(one, serving) ? one.index : [])))
+  if (worse.size === 0) return false
+  const undrained = { ...health, cells: health.cells.slice() }
+  for (const one of serving)
+    for (let at = one.index; at < health.cells.length; at += health.endpoints) undrained.cells[at] = checked.cells[at]!
+  return clients.some((client) => {
+    const answered = (table: HealthTable): readonly Endpoint[] =>
+      decide(service, family, client, table, index.table.shares).variants.flatMap(({ endpoints }) => endpoints)
+    const after = answered(health)
+    const isWorse = after.length > 0 && after.every((one) => worse.has(one.index))
+    return isWorse && answered(undrained).some((one) => rows.has(one.index))
+  })
 }
 
 /** Whether the target is dead, or half works just like another endpoint that stays in service. `all` are those that a client can get. */
@@ -156,7 +176,7 @@ function explain({ service, area, families, pools }: Dependants, family: Family,
     service: service.name,
     message: `clients of ${clients} ${verb}: ${why}`,
     defeatsPlatform: lastResorts.some(({ id }) => isFullDrain(platformsOf(id))),
-    rival: others.flatMap(({ id }) => runningOf(id) ?? deployOf(id) ?? [])[0],
+    rival: [runningOf, deployOf].flatMap((rivalOf) => others.flatMap(({ id }) => rivalOf(id) ?? []))[0],
   }
 }
 

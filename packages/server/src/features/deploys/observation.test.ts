@@ -99,6 +99,21 @@ test('a deploy does not move clients from a sound pool to an unreliable one, but
   expect(await deploy('web/iad')).toHaveProperty('override')
 })
 
+test.each([
+  [IAD, undefined],
+  ['10.0.3.1', 409],
+])('with %s unreliable, the refusal of a deploy is %s, by where its clients really go', async (sick, status) => {
+  // The file lists iad first, but sin is the neighbour of fra.
+  const edit = (config) =>
+    config
+      .replace(/( {2}fra: .*\n)( {2}iad: .*\n)/, '$2$1')
+      .replace(', when_unreliable: avoid', '')
+      .replace('[1.35, 103.99], country: SG', '[50.11, 8.68], country: DE')
+  world = await openSickFleet(`policy: nearest, pools: { iad: [${IAD}], fra: [${FRA}], sin: [10.0.3.1] }`, edit)
+  await fail({ [sick]: 0.4 }, 240)
+  expect((await deploy()).status).toBe(status)
+})
+
 test('a pool that half works is not deployed while the other one is dead', async () => {
   await open()
   await fail({ [FRA]: 0.4, [IAD]: 1 }, 40)

@@ -151,12 +151,9 @@ function findUnproven(
 /** The endpoints that stand in for one of the target. Clients avoid those that rank as flapping, if they can. */
 function listServing({ index: row }: Endpoint, target: DrainedTarget): readonly Endpoint[] {
   const { configuration, table } = target.index
-  const { servedBy } = configuration.endpoints[row]!
-  const others = endpointsIn(target, target.nearby).filter(
-    ({ index, weight }) =>
-      weight > 0 &&
-      !isKeptOutCell(table.health.cells[index]!) &&
-      configuration.endpoints[index]!.servedBy.some((service) => servedBy.includes(service)),
+  const rows = new Set(configuration.endpoints[row]!.servedBy.flatMap((service) => target.nearbyOf.get(service) ?? []))
+  const others = endpointsIn(target, rows).filter(
+    ({ index, weight }) => weight > 0 && !isKeptOutCell(table.health.cells[index]!),
   )
   const preferred = others.filter(({ index }) => {
     const cell = table.health.cells[index]!
