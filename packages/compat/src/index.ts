@@ -22,6 +22,7 @@ export {
   withPlace,
 } from './command-line.ts'
 export { translateConfiguration } from './configuration.ts'
+export { EARLIER_EXAMPLES } from './examples.ts'
 export { earlierLogFields } from './log-components.ts'
 export { isSiteFullEntry, serviceOfSubject } from './problems.ts'
 export { readEarlierContent, readEarlierOverrides, readEarlierVerdicts } from './state/earlier-files.ts'

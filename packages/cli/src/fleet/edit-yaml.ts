@@ -1,14 +1,5 @@
-import {
-  isCollection,
-  isMap,
-  isNode,
-  isPair,
-  type Node,
-  type Pair,
-  parseDocument,
-  type YAMLMap,
-  type YAMLSeq,
-} from 'yaml'
+import { readDocument } from '@windrose/config'
+import { isCollection, isMap, isNode, isPair, type Node, type Pair, type YAMLMap, type YAMLSeq } from 'yaml'
 
 /*
  * Changes to a YAML text that leave all else as its author wrote it, which printing the document again would not. New values are given
@@ -18,7 +9,7 @@ import {
 type Path = readonly (string | number)[]
 
 export function replaceValue(text: string, path: Path, value: string): string {
-  const node = parseDocument(text).getIn(path, true)
+  const node = nodeAt(text, path)
   if (!isNode(node)) return text
   const [start, end] = spanOf(text, node)
   // A block sequence may begin in the column of its key, which another value must not.
@@ -60,8 +51,12 @@ export function removeKey(text: string, path: Path): string {
   return removeItem(text, path.slice(0, -1), index)
 }
 
+function nodeAt(text: string, path: Path): unknown {
+  return readDocument('', text).document?.yaml.getIn(path, true)
+}
+
 function collectionAt(text: string, path: Path): YAMLMap | YAMLSeq | undefined {
-  const node = parseDocument(text).getIn(path, true)
+  const node = nodeAt(text, path)
   return isCollection(node) ? node : undefined
 }
 

@@ -1,6 +1,6 @@
 import { existsSync, statSync } from 'node:fs'
+import { readDocument } from '@windrose/config'
 import { reasonOf, replaceFileSync } from '@windrose/system'
-import { parse } from 'yaml'
 import { CommandFailure } from '../exit-code.ts'
 import { readTextFile } from '../read-text-file.ts'
 
@@ -64,14 +64,12 @@ export interface WrittenSettings {
   readonly zones?: Readonly<Record<string, { readonly records?: unknown } | null>>
 }
 
+/** Reads within the limits of the configuration. Throws a CommandFailure. */
 export function parseSettings(file: string, text: string = readTextFile(file)): WrittenSettings {
-  try {
-    return parse(text, { logLevel: 'error' }) ?? {}
-  } catch (error) {
-    throw new CommandFailure(
-      `${file}: ${(error as Error).message.split('\n')[0]} Correct it first; nothing has changed`,
-    )
-  }
+  const { document, problems } = readDocument(file, text)
+  if (document !== undefined && problems.length === 0) return document.value ?? {}
+  const { message, position } = problems[0]!
+  throw new CommandFailure(`${file}: ${message}, at line ${position.line}. Correct it first; nothing has changed`)
 }
 
 export function storesOf({ health }: WrittenSettings): readonly string[] {

@@ -1,6 +1,7 @@
 import { chownSync, existsSync, mkdirSync, readFileSync, rmSync, statSync } from 'node:fs'
 import { dirname, join } from 'node:path'
 import { replaceFileSync } from '@windrose/system'
+import { installable } from './file-content.ts'
 import { AGENT_PATH } from './machine-folder.ts'
 import type { PlannedFile } from './plan-files.ts'
 
@@ -44,7 +45,7 @@ export function installFiles(files: readonly PlannedFile[], { etc, backup, owner
         file.path === AGENT_PATH
           ? { ...SELF, mode: 0o644 }
           : { ...ownerOf(file), mode: file.isExecutable ? 0o700 : 0o600 }
-      write(target, readFileSync(file.source), access)
+      write(target, installable(file.path, readFileSync(file.source), file.isExecutable), access)
     }
     return undo
   } catch (error) {

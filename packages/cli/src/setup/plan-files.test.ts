@@ -2,6 +2,7 @@ import { mkdirSync, mkdtempSync, readFileSync, rmSync, symlinkSync, truncateSync
 import { tmpdir } from 'node:os'
 import { dirname, join } from 'node:path'
 import { refuseMisplaced } from './check-server.ts'
+import { hashOctets, installable } from './file-content.ts'
 import { FOLDER_LIMITS, readMachineFolder } from './machine-folder.ts'
 import { planFiles } from './plan-files.ts'
 import { readRecord, writeRecord } from './setup-record.ts'
@@ -168,4 +169,44 @@ test('a server needs one of its addresses on the machine, and a state directory 
   await check('listen: [192.0.2.53:53, 127.0.0.1:53]')
   await expect(check('listen: [192.0.2.53:53]')).rejects.toThrow('192.0.2.53, which this machine does not have')
   await expect(check('state_dir: state')).rejects.toThrow('as for a trial')
+})
+
+test.each([
+  ['CRLF', (text) => text.replaceAll('\n', '\r\n')],
+  ['a byte order mark', (text) => `\ufeff${text}`],
+  ['UTF-16', (text) => Buffer.from(`\ufeff${text}`, 'utf16le')],
+])('a folder that has got %s is the same folder, and Redis gets plain text', (_, convert) => {
+  const files = Object.entries(server('ns1')).map(([path, text]) => [path, `${text} and more\n`.replace('\n ', ' #')])
+  setUp(Object.fromEntries(files))
+  write('folder', Object.fromEntries(files.map(([path, text]) => [path, convert(text)])))
+  expect(actions()).toEqual({})
+  const converted = Buffer.from(convert('port 0\n'))
+  expect(String(installable('redis/redis-windrose.conf', converted, false))).toBe('port 0\n')
+  expect(installable('windrose/request.txt', converted, false)).toEqual(converted)
+})
+
+test('a binary key keeps the octets that look like a line end', () => {
+  for (const key of [Buffer.of(200, 13, 10, 1), Buffer.of(255, 254, 13, 10)])
+    expect(installable('windrose/a.key', key, false)).toEqual(key)
+})
+
+test('an edit stays on a machine where 0.5.0 has recorded a file with CRLF', () => {
+  setUp({ ...server('ns1'), 'windrose/tokens.yaml': 'one\r\n' })
+  writeRecord(etc(), { digests: { 'windrose/tokens.yaml': hashOctets(Buffer.from('one\r\n')) }, toRestart: [] })
+  write('etc', { 'windrose/tokens.yaml': 'two' })
+  expect(actions()).toEqual({ 'windrose/tokens.yaml': 'keep' })
+})
+
+test.each([server('ns1'), AGENT])('the unedited example of 0.4.0 is not in the way', (files) => {
+  const example = readFileSync('deploy/debian/windrose.yaml', 'utf8')
+    .replace(/addresses, (sites.*then) restart windrose\./, '$1: systemctl reload windrose')
+    .replace('"127.0.0.1:53"', '"0.0.0.0:53", "[::]:53"')
+  write('folder', files)
+  write('etc', { 'windrose/windrose.yaml': example })
+  expect(new Set(Object.values(actions()))).toEqual(new Set(['install']))
+})
+
+test("a server's own file is read within the limits of the configuration", () => {
+  write('folder', { 'windrose/windrose.yaml': `health: { name: ns1 }\na: ${'['.repeat(101)}${']'.repeat(101)}` })
+  expect(folder).toThrow('more than 100 nested brackets, at line 2')
 })

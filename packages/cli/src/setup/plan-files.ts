@@ -1,10 +1,11 @@
-import { createHash } from 'node:crypto'
 import { existsSync, readFileSync } from 'node:fs'
 import { basename, join } from 'node:path'
+import { EARLIER_EXAMPLES } from '@windrose/compat'
 import { CommandFailure } from '../exit-code.ts'
 import { OWN_FILE } from '../fleet/change-machine.ts'
 import { parseSettings, storesOf } from '../fleet/edits.ts'
 import { readAgentFile } from '../init/agent-file.ts'
+import { digestOf, hashOctets } from './file-content.ts'
 import { AGENT_PATH, type FolderFile, identityOf, type MachineFolder, Unit } from './machine-folder.ts'
 import type { SetupRecord } from './setup-record.ts'
 
@@ -33,8 +34,9 @@ export interface PlannedFile extends FolderFile {
  */
 export function planFiles(folder: MachineFolder, places: Places, record: SetupRecord | undefined): PlannedFile[] {
   const planned = folder.files.map((file): PlannedFile => {
-    const digest = digestOf(file.source)!
-    return { ...file, digest, action: chooseAction(file.path, digest, record?.digests[file.path], places) }
+    const digest = readDigest(file.source)!
+    const last = asDigest(record?.digests[file.path], [file.source, join(places.etc, file.path)])
+    return { ...file, digest, action: chooseAction(file.path, digest, last, places) }
   })
   const present = describeOther(folder, planned, places)
   if (present === undefined) return planned
@@ -45,8 +47,14 @@ export function planFiles(folder: MachineFolder, places: Places, record: SetupRe
   )
 }
 
+/** 0.5.0 recorded the hash of the octets, which is another one for a file with CRLF. */
+function asDigest(recorded: string | undefined, files: readonly string[]): string | undefined {
+  const same = recorded && files.find((file) => existsSync(file) && hashOctets(readFileSync(file)) === recorded)
+  return same ? readDigest(same) : recorded
+}
+
 function chooseAction(path: string, digest: string, last: string | undefined, places: Places): PlannedFile['action'] {
-  const installed = digestOf(join(places.etc, path))
+  const installed = readDigest(join(places.etc, path))
   if (installed === digest) return 'same'
   if (installed === undefined || isAsPackaged(path, places)) return 'install'
   if (digest === last) return 'keep'
@@ -55,7 +63,8 @@ function chooseAction(path: string, digest: string, last: string | undefined, pl
 }
 
 function isAsPackaged(path: string, { etc, example }: Places): boolean {
-  if (path !== AGENT_PATH) return digestOf(join(etc, path)) === digestOf(join(example, basename(path)))
+  if (path !== AGENT_PATH)
+    return [readDigest(join(example, basename(path))), ...EARLIER_EXAMPLES].includes(readDigest(join(etc, path)))
   const { options, variables } = readAgentFile(readFileSync(join(etc, path), 'utf8'))
   return options === '' && variables.length === 0
 }
@@ -86,6 +95,6 @@ function hasStores(ownFile: string): boolean {
 }
 
 /** Undefined if there is no such file. */
-function digestOf(file: string): string | undefined {
-  return existsSync(file) ? createHash('sha256').update(readFileSync(file)).digest('hex') : undefined
+function readDigest(file: string): string | undefined {
+  return existsSync(file) ? digestOf(readFileSync(file)) : undefined
 }

@@ -1,5 +1,6 @@
 import { execFile } from 'node:child_process'
 import { CommandFailure, ExitCode } from '../exit-code.ts'
+import { pause } from '../surroundings.ts'
 import type { Owner } from './install-files.ts'
 import type { Unit } from './machine-folder.ts'
 
@@ -27,11 +28,18 @@ export async function hasRedis(): Promise<boolean> {
 /** The rules of an agent's user have selectors. */
 const REDIS_MIN = 7
 
+/** A new machine installs its updates, and holds the locks of apt meanwhile. */
+const LOCK_SECONDS = 600
+export const WAIT_FOR_APT: string = `-oDPkg::Lock::Timeout=${LOCK_SECONDS}`
+
 /** Throws a CommandFailure. */
 export async function installRedis(): Promise<void> {
   // A new machine may have no lists of packages. One broken source must not stop the installation.
-  await run('apt-get', 'update')
-  const { isDone, output } = await run('apt-get', 'install', '--yes', 'redis-server')
+  // apt does not wait for the lock of its lists.
+  const deadline = performance.now() + LOCK_SECONDS * 1000
+  while ((await run('apt-get', 'update')).output.includes('/lists/lock') && performance.now() < deadline)
+    await pause(2000)
+  const { isDone, output } = await run('apt-get', 'install', '--yes', WAIT_FOR_APT, 'redis-server')
   if (!isDone) throw failure('cannot install redis-server. Install it yourself, and run this again', output)
   // The package has started a Redis without a password, which nobody has asked for.
   await systemctl('disable', '--now', 'redis-server')
