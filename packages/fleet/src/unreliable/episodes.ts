@@ -166,12 +166,17 @@ export class Episodes {
     if (episode === undefined) return undefined
     const isSharing = this.#isSharing(members[0]!)
     if (isSharing && episode.reaction !== 'noted') episode.reaction = 'waiting'
-    const cells = grades.serving(members).map((one) => index.table.health.cells[one.index]!)
+    const serving = grades.serving(members)
+    const cells = serving.map((one) => index.table.health.cells[one.index]!)
     if (!isOpen(episode) || cells.every(isKeptOutCell)) return undefined
-    const isForcedUp = cells.every((cell) => (cell & FORCED) !== 0)
+    const forced = serving.filter((_, i) => (cells[i]! & FORCED) !== 0)
+    // A bad machine that is forced up keeps the clients. Avoiding its neighbours would give it all of them.
+    const isPinned = forced.length < serving.length && !grades.isClean(forced)
+    if (isPinned && episode.reaction === 'avoided') episode.reaction = 'waiting'
+    const isForcedUp = isPinned || forced.length === serving.length
     const groups = grades.alternatives(members).map((pools) => pools.filter((one) => !this.#isLeaving(one)))
     const targets = groups.flat()
-    const isWaiting = episode.reaction === 'waiting' && !isSharing
+    const isWaiting = episode.reaction === 'waiting' && !isSharing && !isPinned
     const waitsFor = isWaiting ? targets.find((one) => !grades.isClean(grades.serving(one))) : undefined
     const isEarly = episode.isEarly === true
     // Nothing takes a manual failover back, so a burst must not cause one.

@@ -27,6 +27,14 @@ test('a bad machine of a pair leaves the answers with a ticket, and returns afte
   expect(world.told().at(-1)).toBe('endpoint_unreliable ticket up')
 })
 
+test('a bad machine that is forced up does not get the clients of its good neighbour', async () => {
+  await open(`[{ address: ${A}, weight: 9 }, ${B}]`, { [A]: 0.5 })
+  expect(await world.watch(20)).toEqual([`${A} ${B}`, IAD])
+  await world.api.post('/api/v1/overrides', { target: `web/fra/${A}`, action: 'up', reason: 'x' })
+  await world.pass(3)
+  expect(await world.watch(10)).toEqual([`${A} ${B}`])
+})
+
 test('a burst at one machine makes no ticket', async () => {
   await open(`[${A}, ${B}]`, { [A]: 0.5 })
   await world.pass(12)

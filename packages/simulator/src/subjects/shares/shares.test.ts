@@ -34,7 +34,11 @@ test.each([
   ['two vantages of 0.5.0', ['old', 'old']],
 ])('with %s, each written scene that keeps failing 12 percent is paged', async (_, agents) => {
   const history = shareFleet(1, 900_000, agents)
-  const services = Object.entries(SCENES).map(([title, scene]) => ({ title, ...observe(history, scene) }))
+  // With the check of init, the clients would leave most of these machines.
+  const services = Object.entries(SCENES).map(([title, scene]) => ({
+    title,
+    ...observe(history, { ...scene, check: 'noting' }),
+  }))
   judgeShares(history, services)
   const notices = []
   history.preparations.push(({ outside }) => Object.assign(outside, { onNotice: ({ body }) => notices.push(body) }))
