@@ -38,12 +38,17 @@ mkdir -p /etc/windrose /etc/systemd/system
 cp -rT /run/lab/checkout/deploy/drop-ins /usr/share/windrose
 install -d -m 700 -o windrose -g windrose /var/lib/windrose
 
-# In place of sshd. No other machine can enter the processes of this one.
-jobs=/run/lab/shared/$name.jobs
-rm -f "$jobs" && mkfifo "$jobs"
-while read -r job; do
-  (set +e; cd; bash "$job/command" < /dev/null > "$job/stdout" 2> "$job/stderr"; echo $? > "$job/code") &
-done <> "$jobs" > /dev/null &
+# apt and dpkg know nothing of the real machine.
+rm -rf /etc/apt/{sources.list,sources.list.d,apt.conf.d} /var/lib/dpkg/{status,updates/*,triggers/*}
+touch /var/lib/dpkg/status
+
+# All machines have one key, for logins and as their host key. ssh.ts writes it.
+sed -i 's|^root:.*|root:x:0:0::/run/lab/home:/bin/bash|' /etc/passwd
+sed -i 's/^root:[^:]*/root:*/' /etc/shadow
+ln -sf /run/lab/shared/ssh_config /etc/ssh/ssh_config
+mkdir /run/sshd
+/usr/sbin/sshd -f /run/lab/shared/sshd_config -E /run/lab/sshd.log \
+  -o "SetEnv \"PATH=$PATH\" \"NODE_OPTIONS=$NODE_OPTIONS\" SSL_CERT_FILE=$SSL_CERT_FILE"
 
 ln -sfn "/run/lab/proc/$outer_pid/root" "/run/lab/shared/$name.root"
 echo "$outer_pid"

@@ -1,3 +1,4 @@
+import { setTimeout as pause } from 'node:timers/promises'
 import { typeAsShown } from '../../support/transcript.ts'
 import type { Lab } from './lab.ts'
 
@@ -22,4 +23,25 @@ export async function followSteps(lab: Lab, printed: string, skipped: readonly s
     }
   }
   return commands
+}
+
+/**
+ * Runs `windrose fleet sync` until it ends by itself, and kills it and its ssh after each step on a machine that it has not done before.
+ * Returns those steps, and the output of the last run.
+ */
+export async function syncWithKills(lab: Lab, options = ''): Promise<{ steps: string[]; output: string }> {
+  const [operator, steps] = [lab.on('operator'), new Set<string>()]
+  for (;;) {
+    await operator.run(
+      `: > ~/sync.log; { setsid sh -c 'windrose fleet sync --yes ${options}; echo "exit $?"' > ~/sync.log 2>&1 & } 2> /dev/null`,
+    )
+    for (const known = steps.size; steps.size === known; await pause(100)) {
+      const output = operator.read('sync.log')
+      if (/^exit 0$/m.test(output)) return { steps: [...steps], output }
+      if (/^exit \d/m.test(output)) throw new Error(`after ${[...steps].join('; ')}:\n${output}`)
+      for (const [, title, lines] of output.matchAll(/^\[\d+\/\d+\] (.*)\n((?: +\S+: done .*\n)+)/gm))
+        for (const [name] of lines.matchAll(/\S+(?=: done)/g)) steps.add(`${name}: ${title}`)
+    }
+    await operator.shell('kill -KILL -- -$!; wait $!')
+  }
 }

@@ -60,3 +60,14 @@ export async function connect(internet: Machine, name: string, machine: Machine,
     `ip link set eth0 up && ip address add ${address} peer ${RESOLVER} dev eth0 && ip route add default via ${RESOLVER}`,
   )
 }
+
+/** Puts a machine behind NAT. Nobody else reaches its private address, and it does not reach its own public one. */
+export async function translate(internet: Machine, name: string, outer: string, inner: string): Promise<void> {
+  await internet.run(`nft 'table ip nat_${name.replaceAll('-', '_')} {
+    chain arriving { type filter hook prerouting priority raw;
+      ip daddr ${inner} drop; iifname ${name} ip daddr ${outer} drop; ip daddr ${outer} ip daddr set ${inner}; }
+    chain sent { type route hook output priority raw; ip daddr ${outer} ip daddr set ${inner}; }
+    chain received { type filter hook input priority raw; ip saddr ${inner} ip saddr set ${outer}; }
+    chain leaving { type filter hook postrouting priority raw; ip saddr ${inner} ip saddr set ${outer}; }
+  }' && ip route add ${outer} dev ${name}`)
+}

@@ -3,8 +3,9 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { eventually } from '../../support/processes.ts'
 import { programIn } from '../../support/release-build.ts'
-import { bootInternet, connect, PARENT, PARENT_ZONE, restartParent } from './internet.ts'
+import { bootInternet, connect, PARENT, PARENT_ZONE, restartParent, translate } from './internet.ts'
 import { bootMachine, type Machine } from './machine.ts'
+import { nameHost, prepareSsh } from './ssh.ts'
 
 export const ADDRESSES = {
   operator: '203.0.113.7',
@@ -29,6 +30,7 @@ export class Lab {
   async boot(addresses: Readonly<Record<string, string>> = ADDRESSES): Promise<void> {
     chmodSync(this.folder, 0o755)
     mkdirSync(join(this.folder, 'disk'))
+    prepareSsh(this.folder)
     this.machines.set('internet', await bootInternet(this.folder))
     for (const [name, address] of Object.entries({ operator: ADDRESSES.operator, ...addresses }))
       await this.add(name, address)
@@ -40,11 +42,14 @@ export class Lab {
     return machine
   }
 
-  /** Starts an empty machine. It replaces one of the same name. */
+  /** Starts an empty machine. It replaces one of the same name. With the address `PUBLIC/PRIVATE` it is behind NAT. */
   async add(name: string, address: string = ADDRESSES[name]): Promise<Machine> {
     await this.machines.get(name)?.destroy()
     this.machines.set(name, await bootMachine(name, this.folder, this.#warmUp))
-    await connect(this.on('internet'), name, this.on(name), address)
+    const [outer, inner] = address.split('/')
+    await connect(this.on('internet'), name, this.on(name), inner ?? outer)
+    if (inner !== undefined) await translate(this.on('internet'), name, outer, inner)
+    nameHost(this.folder, name, outer)
     return this.on(name)
   }
 
@@ -79,6 +84,34 @@ export class Lab {
   async installRelease(name: string, tree: string): Promise<void> {
     await this.on(name).run(`mkdir /run/lab/earlier && mount --bind -o ro '${tree}' /run/lab/earlier &&
       ln -sf ${programIn('/run/lab/earlier')} /run/lab/bin/windrose`)
+  }
+
+  /**
+   * Builds a Debian package in the operator's home. In place of files it has a link to a built source tree, and it replaces the running
+   * processes as the real one does. `script` runs before that.
+   */
+  async makePackage(file: string, version: string, { tree = '/run/lab/checkout', script = '' } = {}): Promise<void> {
+    const [operator, home] = [this.on('operator'), `/run/lab/windrose-${version}`]
+    operator.write(
+      '/srv/package/DEBIAN/control',
+      `Package: windrose\nVersion: ${version}\nArchitecture: all\nMaintainer: lab\nDescription: lab\n`,
+    )
+    operator.write(
+      '/srv/package/DEBIAN/postinst',
+      `#!/bin/sh -e
+      PATH=/run/lab/bin:$PATH
+      mkdir -p ${home} && mount --bind -o ro '${tree}' ${home} && ln -sf ${programIn(home)} /run/lab/bin/windrose
+      ${script}
+      if systemctl is-active windrose; then windrose upgrade || true; fi
+      if systemctl is-active windrose-agent; then systemctl restart windrose-agent || true; fi\n`,
+    )
+    await operator.run(`chmod -R 755 /srv/package && dpkg-deb --build /srv/package ~/${file}`)
+  }
+
+  /** Installs a package of `makePackage` on the machines of the manual. */
+  async installPackage(file: string): Promise<void> {
+    for (const name of [...SERVERS, 'agent-sin'])
+      await this.on(name).run(`scp operator:${file} . && dpkg --install ${file}`)
   }
 
   /** Undoes `installRelease`. */

@@ -78,6 +78,6 @@ export function testHowTo(
       }
       await watch(lab, { upTo, through: (text) => upTo(text).then(() => steps.shift()!.run(lab)) })
       for (const step of steps) await step.run(lab)
-    }, 900_000)
+    }, 1_800_000)
   })
 }
