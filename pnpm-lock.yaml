@@ -263,6 +263,9 @@ importers:
       commander:
         specifier: 14.0.3
         version: 14.0.3
+      modern-tar:
+        specifier: 0.8.7
+        version: 0.8.7
       reflect-metadata:
         specifier: 0.2.2
         version: 0.2.2
@@ -2862,6 +2865,10 @@ packages:
   mmdb-lib@3.0.3:
     resolution: {integrity: sha512-xQPoBXcNjjHiOvOraFBKtA++uNWF6aCVHL9dRKFXEov8eI3QJwtgiw3qApsonFT5SpoqsEVISUTg3HIDs2DiXw==}
     engines: {node: '>=10', npm: '>=6'}
+
+  modern-tar@0.8.7:
+    resolution: {integrity: sha512-q17gyzLiCw2wf/Rcl5c3EA5ynB2hOHb5+qMpbaILOQBaTiBx9bumfXC5sMk0wQrVoLtlBhW77dJTnLArlczsGg==}
+    engines: {node: '>=18.0.0'}
 
   ms@2.1.3:
     resolution: {integrity: sha512-6FlzubTLZG3J2a/NVCAleEhjzq5oxgHyaCU9yYXvcLsvoVaHJq/s5xXI6/XXP6tz7R9xAOtHnSO/tXtF3WRTlA==}
@@ -5486,6 +5493,8 @@ snapshots:
   minipass@7.1.3: {}
 
   mmdb-lib@3.0.3: {}
+
+  modern-tar@0.8.7: {}
 
   ms@2.1.3: {}
 

@@ -1,116 +1,40 @@
-import { setTimeout as pause } from 'node:timers/promises'
-import { buildRelease } from '../support/release-build.ts'
-import { describeAsRoot } from '../support/veth.ts'
 import { followSteps } from './lab/follow-steps.ts'
-import { PARENT_ZONE } from './lab/internet.ts'
-import { Lab, SERVERS } from './lab/lab.ts'
+import { keepAsking } from './lab/keep-asking.ts'
 import { testHowTo } from './lab/page.ts'
 
-const pidsOfStores = (lab) => SERVERS.map((name) => lab.on(name).read('/run/lab/redis-server@windrose.pid'))
-
-/** Asks each server that the parent zone names, until the function that it returns is called. That lists the lost queries. */
-function keepAsking(lab) {
-  const [lost, client] = [[], lab.on('client')]
-  const delegated = () =>
-    lab
-      .on('internet')
-      .read(PARENT_ZONE)
-      .match(/(?<=^ns\d\.gslb\S+ 300 IN A ).*/gm) ?? []
-  let isOver = false
-  const asking = (async () => {
-    for (; !isOver; await pause(100)) {
-      for (const address of delegated()) {
-        const { output } = await client.shell(`dig @${address} +short +tries=1 +time=20 www.gslb.example.com`)
-        if (!/^[\d.]+\s*$/.test(output) && delegated().includes(address)) lost.push(`${address}: ${output}`)
-      }
-    }
-  })()
-  return async () => {
-    isOver = true
-    await asking
-    return lost
-  }
-}
+const SKIPPED = ['check --production']
 
 testHowTo('add-a-server', async (lab, page) => {
   const operator = lab.on('operator')
-  await Promise.all([
-    lab.add('ns3', '203.0.113.53'),
-    lab.add('agent-syd', '203.0.113.41'),
-    lab.add('client', '203.0.113.9'),
-  ])
-  await lab.on('ns1').run('windrose keys token late --role read --file /etc/windrose/tokens.yaml > late.token')
-  await lab.on('ns1').run('scp /etc/windrose/tokens.yaml ns2:/etc/windrose/ && scp late.token operator:')
-  for (const name of SERVERS)
-    lab.on(name).merge('/etc/windrose/windrose.yaml', { notify: [{ url: 'https://hooks.example.com/oncall' }] })
-  await operator.run('scp ns1:/etc/windrose/windrose.yaml ns1/windrose/ && ssh ns1 systemctl reload windrose')
-  const [stores, stopAsking] = [pidsOfStores(lab), keepAsking(lab)]
+  const machines = { ns3: '203.0.113.53', ns4: '192.0.2.54', 'agent-syd': '203.0.113.41', client: '203.0.113.9' }
+  for (const [name, address] of Object.entries(machines)) await lab.add(name, address)
+  await lab.makePackage('windrose.deb', '1')
+  await lab.installPackage('windrose.deb')
+  const stopAsking = keepAsking(lab)
 
-  expect(1 + (await followSteps(lab, await page.through('--server'))).length).toBeLessThanOrEqual(10)
-  await lab.untilShown('operator', 'dig @203.0.113.53 applied.gslb.example.com TXT', /"once"/)
-  await operator.run('windrose status --api https://203.0.113.53:8053 --token-file late.token')
-  await followSteps(lab, await page.through('--agent'))
-  await lab.untilShown('operator', 'windrose status --all --api https://203.0.113.53:8053', /^syd\/agent +voting/m)
-  expect(pidsOfStores(lab)).toEqual(stores)
+  await followSteps(lab, await page.through('fleet sync'), SKIPPED)
+  await lab.untilShown('ns3', 'windrose status --all', /^syd\/agent +voting/m)
 
-  // A second store, so that ns2 can go with its own.
-  await lab.add('ns4', '198.51.100.54')
-  await followSteps(lab, await operator.run('windrose fleet add --server iad=198.51.100.54 --store'))
-  await operator.run('windrose drain iad --reason "set by ns2" --api https://198.51.100.53:8053')
-  await followSteps(lab, await page.through('remove ns2'), ['check --production'])
-  await followSteps(lab, await page.through('remove agent-sin'), ['check --production'])
-  expect(await stopAsking()).toEqual([])
-  const status = await lab.untilShown(
-    'operator',
-    'windrose status --all',
-    /^(?!.*(iad\/ns2 |sin\/agent|198.51.100.53))(?=.*iad\/ns4 +voting)/s,
-  )
-  expect(status.match(/^rediss:\S+ +up /gm)).toHaveLength(2)
-  expect(status).toContain('set by ns2')
-  await operator.run('windrose undrain iad')
-  await lab.untilShown('operator', 'windrose check --production', /ns1: ready for production/)
+  // ns1 is stolen, and goes on running.
+  await followSteps(lab, await page.through('fleet sync'), SKIPPED)
+  await lab.untilShown('ns1', 'windrose status --all', /(^rediss:\S+ +(?!up| ).*\n){2}/m)
+  await lab.untilShown('client', 'dig @192.0.2.54 applied.gslb.example.com TXT', /"once"/)
 
-  // The removed agent can neither log in, nor be heard with the password of another.
-  await lab.on('agent-sin').run('systemctl start windrose-agent')
-  await lab.untilShown('agent-sin', 'cat /run/lab/windrose-agent.log', /WRONGPASS|refused/)
-  await lab
-    .on('ns2')
-    .run(
-      `scp ns1:/etc/windrose/redis.password /etc/windrose/ && sed -i s/windrose-ns2/windrose-ns1/ /etc/windrose/windrose.yaml`,
-    )
-  await lab.on('ns2').run('systemctl start windrose')
-  await lab.untilShown('ns2', 'windrose status --all', /^rediss:\/\/192.0.2.53\S+ +up /m)
-  await lab.on('ns2').shell('windrose drain fra --reason stolen')
-  await lab.untilShown('ns2', 'windrose override list', /stolen/)
-  // This one reaches the same store later, so the first would have been read by now.
-  await operator.run('windrose drain iad --share 10% --reason later --api https://203.0.113.53:8053')
-  expect(await lab.untilShown('ns1', 'windrose status --all', /later/)).not.toMatch(/stolen|iad\/ns2 /)
-})
+  await followSteps(lab, await page.through('fleet sync'), SKIPPED)
+  await page.through('fleet sync')
+  await lab.untilShown('client', 'dig @198.51.100.53 +short gslb.example.com NS | sort | xargs', /^ns3\S+ ns4\S+$/m)
+  const progress = JSON.parse(operator.read('ns2.removed/sync.json'))
+  expect(progress.forgottenAt - Date.now()).toBeGreaterThan(3_000_000)
+  operator.write('ns2.removed/sync.json', JSON.stringify({ ...progress, forgottenAt: Date.now() }))
+  await page.through('fleet sync')
 
-describeAsRoot('a folder that bcc11872 made', () => {
-  let lab: Lab
-  afterEach(() => lab.close())
-  test('grows by a server after one restart of each store, and then by an agent without one', async () => {
-    lab = new Lab()
-    await lab.boot()
-    await Promise.all([
-      lab.add('ns3', '203.0.113.53'),
-      lab.add('agent-syd', '203.0.113.41'),
-      lab.add('client', '203.0.113.9'),
-    ])
-    const operator = lab.on('operator')
-    await lab.installRelease('operator', buildRelease('bcc11872'))
-    await lab.startFleet()
-    await lab.installCheckout('operator')
-    const [before, stopAsking] = [pidsOfStores(lab), keepAsking(lab)]
-    const commands = await followSteps(lab, await operator.run('windrose fleet add --server sin=203.0.113.53'), [
-      'check --production',
-    ])
-    expect(commands.length).toBeLessThanOrEqual(10)
-    const restarted = pidsOfStores(lab)
-    expect(restarted.filter((pid, i) => pid === before[i])).toEqual([])
-    await followSteps(lab, await operator.run('windrose fleet add --agent syd'))
-    await lab.untilShown('operator', 'windrose status --all', /^(?=.*sin\/ns3 +voting)(?=.*syd\/agent +voting)/s)
-    expect([pidsOfStores(lab), await stopAsking()]).toEqual([restarted, []])
-  }, 900_000)
+  expect(await lab.on('ns2').run('pgrep --uid windrose,redis || echo none')).toBe('none')
+  expect(
+    lab
+      .on('agent-syd')
+      .read('/etc/windrose/fleet.yaml')
+      .match(/\w+\/\w+(?=:)/g),
+  ).toEqual(['fra/ns4', 'sin/ns3', 'syd/agent'])
+  expect([await operator.run('windrose fleet sync'), await stopAsking()]).toEqual(['nothing to do on the machines', []])
+  await lab.untilShown('operator', 'windrose status', /all healthy/)
 })

@@ -1,9 +1,9 @@
-import { followSteps } from './lab/follow-steps.ts'
 import { testHowTo } from './lab/page.ts'
 
 testHowTo('run-agents', async (lab, page) => {
   await lab.add('agent-syd', '203.0.113.41')
-  await followSteps(lab, await page.through('fleet add'))
+  await lab.makePackage('windrose.deb', '1')
+  await lab.installPackage('windrose.deb')
   await page.through('status --all')
 
   // Its own probes reach both servers: it alone cannot reach an endpoint, and so has one disagreement among two targets.

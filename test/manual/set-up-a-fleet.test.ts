@@ -13,19 +13,13 @@ testHowTo(
     const operator = lab.on('operator')
     await page.through('windrose init')
     lab.nameControlServer('.')
-    await operator.run('touch windrose.deb')
+    await lab.makePackage('windrose.deb', '1')
 
-    // The page has the same commands as the file, and there are ten.
-    const printed = operator
-      .read('NEXT-STEPS.txt')
-      .split('Later, ')[0]
-      .match(/(?<=^ {5})(?!.* IN ).*/gm)
+    // The page has the commands that sync prints.
+    const printed = (await page.through('fleet sync')).match(/(?<=^ {5})(export|windrose) .*/gm)
     const texts = readSteps('set-up-a-fleet').map(({ text }) => inOneLine(text))
     const end = texts.findIndex((text) => text.includes('--no-store'))
-    const shown = texts.slice(0, end).filter((text) => !text.includes(' IN '))
-    expect([shown.length, shown.slice(1)]).toEqual([10, printed])
-
-    expect(await page.through('setup ns1')).toContain('note: cannot use the store rediss://198.51.100.53:6380')
+    expect(texts.slice(2, end).filter((text) => !text.includes(' IN '))).toEqual(printed)
     await page.through('--api https://198.51.100.53')
     await lab.untilAnswered(LONDON, '192.0.2.10')
     expect(await lab.on('ns1').run('stat -c "%U %a" /etc/windrose/fleet.key /etc/redis/windrose.key | xargs')).toBe(
@@ -39,7 +33,7 @@ testHowTo(
     await operator.run('cd small && unset WINDROSE_API_FALLBACKS && touch windrose.deb')
     await followSteps(lab, operator.read('small/NEXT-STEPS.txt'), ['windrose apply'])
     await operator.run(`echo 'applied IN TXT "twice"' >> gslb/gslb.example.com.zone`)
-    await followSteps(lab, operator.read('small/NEXT-STEPS.txt').split('\n\n').at(-1))
+    await followSteps(lab, operator.read('small/NEXT-STEPS.txt').split('\n\n').at(-2))
     await lab.untilAnswered('applied.gslb.example.com TXT', 'twice')
     expect(await lab.untilShown('operator', 'windrose status', /all healthy/)).toContain(
       'cannot see the other name servers',
@@ -122,7 +116,7 @@ describeAsRoot('windrose setup', () => {
     await lab.untilShown('ns1', 'ss -ltn', /192.0.2.53:53/)
     expect(await refusal('windrose setup ns1', 3)).toMatch(/windrose did not start.*192.0.2.53:53/s)
     await ns1.run('kill $OTHER; wait')
-    await ns1.run('windrose setup ns1')
+    expect(await ns1.run('windrose setup ns1')).toContain('note: cannot use the store rediss://198.51.100.53:6380')
     const first = await pids()
     ns1.merge(installed, { server: { nsid: 'machine' } })
     expect(await ns1.run('windrose setup ns1')).toContain(`kept the edited ${installed}`)

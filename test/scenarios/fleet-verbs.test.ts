@@ -281,6 +281,19 @@ test.each([
     ['add', '--server', 'sin=203.0.113.53'],
     () => edit('gslb/gslb.example.zone', /$/, 'ns3 A 203.0.113.9\n'),
   ],
+  ['invalid private address "24"', ['add', '--server', 'sin=203.0.113.53/24'], none],
+  ['PUBLIC/PRIVATE of one family', ['add', '--server', 'sin=203.0.113.53/fd00::1'], none],
+  ['PUBLIC/PRIVATE of one family', ['add', '--server', 'sin=203.0.113.53/0.0.0.0'], none],
+  ['PUBLIC/PRIVATE of one family', ['add', '--server', 'sin=203.0.113.53/127.0.0.1'], none],
+  ['not a Debian package', ['sync', '--package', 'package.json'], none],
+  ['expected a file of at most 512 MiB', ['sync', '--package', '.'], none],
+  ['sync.json .unknown phase', ['sync'], () => writeFileSync(join(dir, 'ns1/sync.json'), '{ "phase": "x" }')],
+  ['is a trial', ['sync'], () => edit(RECORD, '192.0.2.53', '127.0.0.1')],
+  ['is a trial', ['renew'], () => edit(RECORD, '192.0.2.53', '127.0.0.1')],
+  ['has no authority that windrose has made', ['renew'], () => rmSync(join(dir, 'operator/ca.crt'))],
+  ['has a damaged certificate', ['renew'], () => edit('operator/ca.crt', /\nMII.*/, '')],
+  ['invalid server', ['recover', 'ns1;x'], none],
+  ['invalid server', ['recover', 'ns1', '--lost', 'ns1'], none],
   ['invalid machine', ['distrust', 'server:sin/N.3'], none],
   ['invalid member', ['distrust', 'ns3'], none],
   ['invalid store', ['distrust', 'server:sin/ns3', '--store', 'rediss://a"b'], none],
@@ -294,6 +307,22 @@ test.each([
   const { code, output } = await fleet(...args)
   expect([code > 0, output]).toEqual([true, expect.stringMatching(message)])
   expect(readAll()).toEqual(before)
+})
+
+test('behind NAT, each server uses its private address for itself alone, and its files tell both addresses', async () => {
+  await init('fra=192.0.2.53/10.0.1.5,fra=2001:db8::53,iad=198.51.100.53')
+  expect((await fleet('add', '--server', 'sin=203.0.113.53/10.0.3.5', '--store')).output).not.toMatch(
+    /10\.0\.|NAT|login/,
+  )
+  const addressesIn = (path) => [...new Set(read(path).match(/\b(?!127)\d+(\.\d+){3}/g))].sort()
+  expect(addressesIn('ns1/windrose/windrose.yaml')).toEqual(['10.0.1.5', '198.51.100.53', '203.0.113.53'])
+  expect(addressesIn('ns3/windrose/windrose.yaml')).toEqual(['10.0.3.5', '192.0.2.53', '198.51.100.53'])
+  expect(addressesIn('ns3/redis/redis-windrose.conf')).toEqual(['10.0.3.5'])
+  expect(read('gslb/gslb.example.zone') + read('agent-sin/windrose-agent')).not.toContain('10.0.')
+  const recorded = read(RECORD)
+  forgetRecord()
+  await fleet('remove', 'agent-sin')
+  expect(read(RECORD)).toBe(recorded.replace('[sin]', '[]'))
 })
 
 test('a fleet has at most 13 servers', async () => {

@@ -1,11 +1,12 @@
 // @ts-check
 import { execFile, execFileSync, spawn } from 'node:child_process'
 import { once } from 'node:events'
-import { existsSync, mkdtempSync, readFileSync } from 'node:fs'
+import { cpSync, existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { promisify } from 'node:util'
+import { ROOT } from '../../run.mjs'
 
 /** The guest, this side of its link, and the endpoints of two sites, which are on this side too. */
 export const ADDRESS = { guest: '192.0.2.53', host: '192.0.2.1', fra: '192.0.2.10', iad: '192.0.2.11' }
@@ -74,6 +75,26 @@ export class Guest {
    */
   async copy(...paths) {
     await promisify(execFile)('scp', [...this.#sshOptions(), '-r', ...paths, `root@${ADDRESS.guest}:`])
+  }
+
+  /**
+   * Runs this tree's `windrose fleet sync` for ns1 alone, because the other members have no machine here.
+   * @param {string} dir The folder of `init`.
+   * @param {string} deb
+   * @returns {Promise<string>} Its output.
+   */
+  async sync(dir, deb) {
+    const own = join(dir, 'only-ns1')
+    if (!existsSync(own)) {
+      for (const name of ['gslb', 'ns1', 'operator']) cpSync(join(dir, name), join(own, name), { recursive: true })
+      rmSync(join(own, 'operator/members.yaml'), { force: true })
+      const options = [...this.#sshOptions(), '-o', `HostName=${ADDRESS.guest}`].map((word) => `'${word}'`)
+      writeFileSync(join(own, 'ssh'), `#!/bin/sh\nexec /usr/bin/ssh ${options.join(' ')} "$@"\n`, { mode: 0o755 })
+    }
+    const args = [join(ROOT, 'packages/cli/bin/windrose.js'), 'fleet', 'sync', '--package', deb, '--yes']
+    const env = { ...process.env, PATH: `${own}:${process.env['PATH']}` }
+    const { stdout, stderr } = await promisify(execFile)(process.execPath, args, { cwd: own, env })
+    return stdout + stderr
   }
 
   /**

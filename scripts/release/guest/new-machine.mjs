@@ -17,11 +17,12 @@ const guest = new Guest(image)
 await guest.play(async () => {
   startSecondStore(dir)
   await guest.copy(deb, join(dir, 'ns1'), join(dir, 'agent-sin'))
-  await install()
   await setUpServer()
   await rebootWithLateNetwork()
   await hangMainThread()
   await purge('a server')
+  await install()
+  await guest.run('apt purge --yes windrose')
   await installWithPortTaken()
   await setUpAgent()
   await purge('an agent')
@@ -29,18 +30,20 @@ await guest.play(async () => {
 
 async function install() {
   const said = await guest.run(`systemctl is-active systemd-resolved; ${INSTALL}`)
-  claim('the first installation beside systemd-resolved reports no trouble', !/not start|could not/i.test(said), said)
+  claim('an installation beside systemd-resolved reports no trouble', !/not start|could not/i.test(said), said)
   const answer = await guest.run('windrose query www.gslb.example --server 127.0.0.1:53')
   claim('the example answers', answer.includes('IN A 192.0.2.10'), answer)
-  await checkKernelSettings('after the installation')
 }
 
 async function setUpServer() {
-  await guest.run('windrose setup ns1')
+  await guest.sync(dir, deb)
   await untilServerWorks(dir)
-  claimEqual('setup installs Redis, and starts the store', await stateOf(STORE), 'active enabled')
+  await checkKernelSettings('after the installation')
+  claimEqual('sync installs Redis, and starts the store', await stateOf(STORE), 'active enabled')
   const readPids = async () => `${await guest.show('windrose', 'MainPID')} ${await guest.show(STORE, 'MainPID')}`
   const pids = await readPids()
+  const again = await guest.sync(dir, deb)
+  claim('a second sync finds nothing to do', again.includes('nothing to do'), again)
   await guest.run('windrose setup ns1')
   claimEqual('a second setup restarts nothing', await readPids(), pids)
   // The download fails, because nothing listens at its source.

@@ -17,7 +17,6 @@ const guest = new Guest(image)
 await guest.play(async () => {
   startSecondStore(dir)
   await setUpEarlier()
-  await guest.copy(deb)
   await underQueries(upgrade)
   await guest.run('windrose setup ns1')
   claim("setup takes the earlier release's folder", (await untilServerWorks(dir)).overrides.length === 1)
@@ -47,8 +46,8 @@ async function upgrade() {
     guest.run('stat -c "%n %U %a %i %z" /etc/windrose/* /etc/redis/*windrose* /etc/default/windrose*')
   const [files, pid] = [await listFiles(), await guest.show('windrose', 'MainPID')]
   // Without input, dpkg fails at a prompt.
-  const said = await guest.run('apt install --yes ./windrose.deb')
-  claim('the upgrade asks nothing, and the new server takes over', said.includes('upgraded from'), said)
+  const said = await guest.sync(dir, deb)
+  claim('sync upgrades the machine, and dpkg asks nothing', said.includes('1 step done'), said)
   claimEqual('the upgrade touches no file of the machine', await listFiles(), files)
   claimEqual('the upgrade starts the failed store', await guest.show(STORE, 'ActiveState'), 'active')
   const values = await guest.run('sysctl --values net.core.rmem_max net.ipv4.ping_group_range vm.swappiness | xargs')

@@ -69,7 +69,7 @@ export async function checkLive(input: InputOf<typeof CHECK>): Promise<ExitCode>
 
 /** Whom to ask for a delegation. Throws a usage error for an invalid address. */
 export function surroundingsOf(
-  { resolver, parent }: InputOf<typeof CHECK>,
+  { resolver, parent }: Pick<InputOf<typeof CHECK>, 'resolver' | 'parent'>,
   configured: readonly string[] = [],
 ): Surroundings {
   return {

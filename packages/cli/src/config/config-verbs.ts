@@ -87,7 +87,7 @@ async function askConfig(
   }
 }
 
-function layOut(body: ConfigBody): LaidOutRevision {
+export function layOut(body: ConfigBody): LaidOutRevision {
   return layOutRevision(orInvalid(readRevisionFiles(textsOf(body))))
 }
 

@@ -1,6 +1,6 @@
 import type { KeyObject } from 'node:crypto'
 import { join } from 'node:path'
-import { readFleetKeys, readWriterKey, writerKey } from '@windrose/system'
+import { type FleetKeys, readFleetKeys, readWriterKey, writerKey } from '@windrose/system'
 import { CommandFailure } from '../exit-code.ts'
 import { AGENT_FILE } from '../init/agent-file.ts'
 import { printKeyFile } from '../init/machine-files.ts'
@@ -20,6 +20,7 @@ export interface Change {
 }
 
 export const KEY_FILE = 'windrose/fleet.yaml'
+export const CA_FILE = 'windrose/ca.crt'
 export const OWN_FILE = 'windrose/windrose.yaml'
 
 /**
@@ -37,7 +38,7 @@ export function changeMachine(edits: Edits, dir: string, change: Change): void {
   })
   edits.change(own, (text) => changeStores(own, text, change))
   for (const file of [AGENT_FILE, `default/${AGENT_FILE}`])
-    edits.change(join(dir, file), (text) => changeOptions(text, change))
+    edits.change(join(dir, file), (text) => changeOptions(text, change.store, change.joins !== undefined))
 }
 
 /** The rules of a user in redis.conf. */
@@ -45,10 +46,15 @@ export function findUser(text: string, user: string): string | undefined {
   return new RegExp(`^user ${user} (.*)`, 'm').exec(text)?.[1]
 }
 
-export function changeKeys(file: string, text: string, { member, joins }: Change): string {
+/** Reads a file in the format of fleet.yaml. Throws a CommandFailure. */
+export function parseKeys(file: string, text: string): FleetKeys {
   const read = readFleetKeys(text)
   if ('problem' in read) throw new CommandFailure(`${file}: ${read.problem}. Correct it first; nothing has changed`)
-  const [keys, writer] = [new Map(read), writerKey(member)]
+  return read
+}
+
+export function changeKeys(file: string, text: string, { member, joins }: Change): string {
+  const [keys, writer] = [new Map(parseKeys(file, text)), writerKey(member)]
   // The two would share a Redis user.
   const namesake = [...keys.keys()].find(
     (one) => one !== writer && machineOf(readWriterKey(one)!) === machineOf(member),
@@ -85,9 +91,9 @@ export function changeStores(file: string, text: string, { joins, store }: Chang
   return index < 0 && name !== undefined ? addItem(text, ['health', 'stores'], printStore(store, name)) : text
 }
 
-function changeOptions(text: string, { joins, store }: Change): string {
+export function changeOptions(text: string, store: string | undefined, isAdded: boolean): string {
   if (store === undefined) return text
   const option = `--store ${store} `
-  if (joins === undefined) return text.replace(option, '')
+  if (!isAdded) return text.replace(option, '')
   return text.includes(option) ? text : text.replace(/^[^#\n]*?(?=--store )/m, (before) => before + option)
 }

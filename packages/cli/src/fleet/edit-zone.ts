@@ -1,4 +1,5 @@
 import { type FileRr, type Name, printName, printRr, Rtype, readMasterFile, readName } from '@windrose/dns'
+import { printAddress } from '@windrose/ip'
 import type { DesignedServer } from '../init/design.ts'
 
 /** A name server that joins or leaves, and one that stays. Host names have no final dot. */
@@ -27,6 +28,13 @@ export function editZone(apex: string, text: string, change: ServerChange, isSha
 
 export function hasServer(apex: string, text: string, host: string): boolean {
   return readRecords(apex, text)?.some((record) => isDelegation(record, host) || isAddress(record, host)) ?? false
+}
+
+/** The addresses that a zone file has for a host. */
+export function findAddresses(apex: string, text: string, host: string): readonly string[] {
+  return (readRecords(apex, text) ?? []).flatMap((record) =>
+    isAddress(record, host) ? printAddress(record.rdata) : [],
+  )
 }
 
 type Edited = readonly [text: string, records: readonly string[]]

@@ -12,6 +12,11 @@ export class Edits {
     return [...this.#texts.keys()]
   }
 
+  /** The new text of one of `files`. */
+  textOf(file: string): string {
+    return this.#texts.get(file)!.text
+  }
+
   /** Does nothing if the file does not exist, or if `edit` returns the same text. */
   change(file: string, edit: (text: string) => string): void {
     if (!existsSync(file)) return
@@ -47,8 +52,9 @@ export interface WrittenSettings {
   readonly geo?: { readonly networks?: unknown }
   readonly server?: { readonly nsid?: unknown; readonly proxy_protocol?: { readonly listen?: unknown } }
   readonly listen?: readonly string[]
+  readonly revisions?: unknown
   readonly state_dir?: unknown
-  readonly control?: { readonly cert_file?: string; readonly key_file?: string }
+  readonly control?: { readonly tokens?: string; readonly cert_file?: string; readonly key_file?: string }
   readonly health?: {
     readonly signing_key?: string
     readonly vantage?: string

@@ -1,8 +1,7 @@
 import { existsSync, readdirSync, readFileSync, statSync } from 'node:fs'
-import { join, relative, resolve } from 'node:path'
+import { dirname, join, relative, resolve } from 'node:path'
 import { isLoopback, readSocketAddress } from '@windrose/config'
 import { isWildcard } from '@windrose/ip'
-import { CommandFailure } from '../exit-code.ts'
 import {
   AGENT_FILE,
   agentOptions,
@@ -12,17 +11,17 @@ import {
   withIdentity,
   withoutOption,
 } from '../init/agent-file.ts'
-import { openPrivateAuthority, type PrivateAuthority } from '../init/authority.ts'
 import { agentFile, certificateFiles } from '../init/machine-files.ts'
 import { type Member, machineOf } from '../init/member.ts'
-import { INSTALLED, ownValues, userOf } from '../init/print-configuration.ts'
+import { fromInside, INSTALLED, ownValues, storeUrl, userOf } from '../init/print-configuration.ts'
 import { STORE_FILE, storeFiles } from '../init/store-files.ts'
 import type { NewFile } from '../init/write-new-files.ts'
 import { readTextFile } from '../read-text-file.ts'
 import { SETUP_FOLDER } from '../setup/setup-record.ts'
+import { readAuthority } from './authorities.ts'
 import { type Change, changeKeys, changeStores, changeUsers, KEY_FILE, OWN_FILE } from './change-machine.ts'
 import { removeKey, replaceValue } from './edit-yaml.ts'
-import { parseSettings } from './edits.ts'
+import { parseSettings, storesOf } from './edits.ts'
 import { type Fleet, type FolderServer, storesOfInit } from './read-folder.ts'
 
 /** The folder of a new machine, without its secrets. */
@@ -32,10 +31,21 @@ export interface NewFolder {
   readonly leftOut: readonly string[]
 }
 
-/** What the first server has in /etc/windrose for itself alone. All else there is the same on every server. */
-export function ownFilesOf({ dir, servers }: Fleet): readonly string[] {
-  const { name } = servers[0]!
-  const { control, health } = parseSettings(join(dir, name, OWN_FILE))
+/** A server whose files a new one gets, and the text of its windrose.yaml. */
+export interface Model {
+  readonly server: FolderServer
+  readonly file: string
+  readonly text: string
+}
+
+export function modelIn(folder: string, server: FolderServer): Model {
+  const file = join(folder, OWN_FILE)
+  return { server, file, text: readTextFile(file) }
+}
+
+/** What a server has in /etc/windrose for itself alone. All else there is the same on every server. */
+export function ownFilesOf({ server: { name }, file, text }: Model): readonly string[] {
+  const { control, health } = parseSettings(file, text)
   const logins = (health?.stores ?? []).flatMap((store) =>
     typeof store === 'object' ? [store.password_file, store.cert_file, store.key_file] : [],
   )
@@ -43,16 +53,15 @@ export function ownFilesOf({ dir, servers }: Fleet): readonly string[] {
     relative(INSTALLED, resolve(INSTALLED, String(path ?? ''))),
   )
   const own = ['windrose.yaml', 'fleet.key', 'redis.password', `${name}.crt`, `${name}.key`, SETUP_FOLDER, ...renamed]
-  // They go into a command.
-  return [...new Set(own.filter((one) => one !== '').map((one) => one.replaceAll(/[^\w./-]/g, '?')))]
+  return [...new Set(own.filter((one) => one !== ''))]
 }
 
 /** A new server gets the files of the first server, with what was edited there. */
 export async function serverFiles(fleet: Fleet, server: FolderServer, change: Change): Promise<NewFolder> {
   const { dir, zone, isTrial } = fleet
-  const model = fleet.servers[0]!.name
-  const from = join(dir, model, 'windrose')
-  const own = [...ownFilesOf(fleet), 'fleet.yaml']
+  const model = modelIn(join(dir, fleet.servers[0]!.name), fleet.servers[0]!)
+  const from = dirname(model.file)
+  const own = [...ownFilesOf(model), 'fleet.yaml']
   const shared = readdirSync(from, { recursive: true, encoding: 'utf8' }).flatMap((path): NewFile[] => {
     // A server of a trial keeps its state here.
     if (own.includes(path) || path.startsWith('state/')) return []
@@ -67,7 +76,11 @@ export async function serverFiles(fleet: Fleet, server: FolderServer, change: Ch
     ]
   })
   const authority = await readAuthority(dir)
-  const { text, leftOut } = printOwnFile(fleet, server, change)
+  const { text, leftOut } = adaptOwnFile(
+    { ...model, text: changeStores(model.file, model.text, change) },
+    server,
+    isTrial,
+  )
   const files = [
     ...shared,
     keyFile(fleet, change),
@@ -120,13 +133,12 @@ function keyFile({ dir, servers }: Fleet, change: Change): NewFile {
   return { path: `${machineOf(change.member)}/${KEY_FILE}`, text: changeKeys(file, readTextFile(file), change) }
 }
 
-function printOwnFile(
-  { dir, servers, isTrial }: Fleet,
+/** The model's windrose.yaml, made into that of `server`. */
+export function adaptOwnFile(
+  { server: model, file, text }: Model,
   server: FolderServer,
-  change: Change,
+  isTrial: boolean,
 ): { readonly text: string; readonly leftOut: readonly string[] } {
-  const file = join(dir, servers[0]!.name, OWN_FILE)
-  let text = readTextFile(file)
   const values = {
     ...ownValues(server, isTrial),
     'health.signing_key': 'fleet.key',
@@ -139,19 +151,26 @@ function printOwnFile(
     ['control', 'url'],
     ['server', 'chaos', 'id'],
   ]
-  if (settings.server?.nsid === servers[0]!.name) text = replaceValue(text, ['server', 'nsid'], server.name)
+  if (settings.server?.nsid === model.name) text = replaceValue(text, ['server', 'nsid'], server.name)
   else ofModel.push(['server', 'nsid'])
   if ([settings.server?.proxy_protocol?.listen ?? []].flat().some(isOfOneMachine))
     ofModel.push(['server', 'proxy_protocol'])
+  // A server reaches its own store at its private address.
+  const urls = new Map([
+    [storeUrl(fromInside(model)), storeUrl(model)],
+    [storeUrl(server), storeUrl(fromInside(server))],
+  ])
   for (const [i, store] of (settings.health?.stores ?? []).entries()) {
+    const url = urls.get(storesOf(settings)[i]!)
+    if (url !== undefined) text = replaceValue(text, ['health', 'stores', i, 'url'], `"${url}"`)
     text = replaceValue(text, ['health', 'stores', i, 'password_file'], 'redis.password')
-    if (typeof store === 'object' && store.username === userOf(servers[0]!.name))
+    if (typeof store === 'object' && store.username === userOf(model.name))
       text = replaceValue(text, ['health', 'stores', i, 'username'], userOf(server.name))
     ofModel.push(['health', 'stores', i, 'cert_file'], ['health', 'stores', i, 'key_file'])
   }
   const leftOut = ofModel.filter((path) => removeKey(text, path) !== text)
   return {
-    text: changeStores(file, leftOut.reduce(removeKey, text), change),
+    text: leftOut.reduce(removeKey, text),
     leftOut: leftOut.map((path) => path.join('.').replace(/\.(\d+)/, '[$1]')),
   }
 }
@@ -160,16 +179,4 @@ function printOwnFile(
 function isOfOneMachine(text: unknown): boolean {
   const read = readSocketAddress(String(text))
   return 'problem' in read || !(isLoopback(read) || isWildcard(read.address))
-}
-
-async function readAuthority(dir: string): Promise<PrivateAuthority> {
-  const [cert, key] = [join(dir, 'operator/ca.crt'), join(dir, 'operator/ca.key')]
-  const files = { cert: readTextFile(cert), key: readTextFile(key) }
-  try {
-    return await openPrivateAuthority(files, new Date())
-  } catch (error) {
-    throw new CommandFailure(
-      `cannot issue a certificate with ${cert} and ${key} (${(error as Error).message}): restore the files that init made`,
-    )
-  }
 }

@@ -1,16 +1,16 @@
 import { X509Certificate } from 'node:crypto'
 import { existsSync, readdirSync } from 'node:fs'
-import { join } from 'node:path'
+import { basename, join } from 'node:path'
 import { isLoopback, readSocketAddress, type SocketAddress } from '@windrose/config'
 import { printAddress, readAddress } from '@windrose/ip'
-import { readFleetKeys, writerKey } from '@windrose/system'
+import { groupBy, readFleetKeys, writerKey } from '@windrose/system'
 import { printList } from '@windrose/text'
 import { CommandFailure } from '../exit-code.ts'
 import type { DesignedServer } from '../init/design.ts'
 import { AGENT_PREFIX, agentAt, type Member, machineOf } from '../init/member.ts'
-import { MEMBERS_FILE, type RecordedServer, readMembers } from '../init/members-file.ts'
-import { storeUrl } from '../init/print-configuration.ts'
-import { readLabel, readZone, withPort } from '../init/read-answers.ts'
+import { MEMBERS_FILE, printMembers, type RecordedServer, readMembers } from '../init/members-file.ts'
+import { fromInside, storeUrl } from '../init/print-configuration.ts'
+import { readLabel, readZone, type ServerAddress, withPort } from '../init/read-answers.ts'
 import { ADMINISTRATOR_FILE, STORE_FILE } from '../init/store-files.ts'
 import { readTextFile } from '../read-text-file.ts'
 import { KEY_FILE, OWN_FILE } from './change-machine.ts'
@@ -21,6 +21,9 @@ export interface FolderServer extends DesignedServer {
   /** The URL of the store beside it. */
   readonly store: string | undefined
 }
+
+/** A server with its addresses, or an agent. */
+export type FolderMember = FolderServer | (Member & { readonly addresses?: undefined; readonly store?: undefined })
 
 /** The fleet that a folder of `init --servers` describes. */
 export interface Fleet {
@@ -34,6 +37,8 @@ export interface Fleet {
   readonly otherStores: readonly string[]
   /** The servers whose store was made by 0.3.0 or earlier, and cannot change its users while it runs. */
   readonly withoutAdministrator: readonly string[]
+  /** Whether it was made with `--no-store`. */
+  readonly sharesNothing: boolean
   readonly isTrial: boolean
   /** What the record does not have, and was taken from other files, in sentences. */
   readonly assumptions: readonly string[]
@@ -47,14 +52,11 @@ export function readFolder(dir: string): Fleet {
   const has = (name: string, file: string): boolean => existsSync(join(dir, name, file))
   const file = join(dir, MEMBERS_FILE)
   const record = readMembers(file, existsSync(file) ? readTextFile(file) : '')
-  if (record.servers.length > 0 && record.servers.every(({ name }) => has(name, OWN_FILE) && !has(name, KEY_FILE))) {
-    throw new CommandFailure(
-      `${dir} was made with --no-store, so its servers share nothing: run init again in another folder, with all machines. "Add stores later" in the how-to "Set up a fleet" has the steps that keep drains and tokens`,
-    )
-  }
+  const sharesNothing =
+    record.servers.length > 0 && record.servers.every(({ name }) => has(name, OWN_FILE) && !has(name, KEY_FILE))
   const recorded = [...record.servers.map(({ name }) => name), ...record.agents.map(agentAt).map(machineOf)]
   const lost = recorded.find((name) => !has(name, KEY_FILE))
-  if (lost !== undefined)
+  if (lost !== undefined && !sharesNothing)
     throw new CommandFailure(
       `${file} lists ${lost}, but ${join(dir, lost, KEY_FILE)} is missing: restore that folder, or delete ${lost} from the list if it has left the fleet`,
     )
@@ -62,15 +64,15 @@ export function readFolder(dir: string): Fleet {
   const others = (existsSync(join(dir, 'operator')) ? readdirSync(dir) : [])
     .filter((name) => /^[a-z][a-z\d-]*$/.test(name) && has(name, KEY_FILE) && !recorded.includes(name))
     .sort((a, b) => a.localeCompare(b, 'en', { numeric: true }))
-  const otherServers = others.filter((name) => !name.startsWith(AGENT_PREFIX)).map((name) => readServer(dir, name))
+  const otherServers = others
+    .filter((name) => !name.startsWith(AGENT_PREFIX))
+    .map((name) => readServer(join(dir, name), name))
   const otherAgents = others.flatMap((name) => (name.startsWith(AGENT_PREFIX) ? readAgent(dir, name) : []))
-  const servers = [...record.servers, ...otherServers].map(
-    (server): FolderServer => ({ ...server, kind: 'server', store: server.hasStore ? storeUrl(server) : undefined }),
-  )
+  const servers = [...record.servers, ...otherServers].map(asFolderServer)
   const [first] = servers
   if (first === undefined) {
     throw new CommandFailure(
-      `${dir} is not a folder of "windrose init --servers", with operator/ and a folder for each server: run this in that folder, or pass --dir`,
+      `${dir} is not a folder of "windrose init --servers", with operator/ and a folder for each server: run this in that folder, or pass --dir. If that folder is lost, see "windrose fleet recover --help"`,
     )
   }
   const zone = record.zone ?? guessZone(dir, servers)
@@ -80,11 +82,12 @@ export function readFolder(dir: string): Fleet {
     servers,
     agents: [...record.agents, ...otherAgents].map(agentAt),
     otherStores: storesOf(parseSettings(join(dir, first.name, OWN_FILE))).filter(
-      (url) => !servers.some(({ store }) => store === url),
+      (url) => !servers.some(({ store }) => store === url) && url !== storeUrl(fromInside(first)),
     ),
     withoutAdministrator: servers.flatMap(({ name, store }) =>
       store === undefined || has(name, ADMINISTRATOR_FILE) ? [] : name,
     ),
+    sharesNothing,
     isTrial: first.addresses.every(isLoopback),
     assumptions: [
       ...(record.zone === undefined ? [`the servers have their names in the zone ${zone}`] : []),
@@ -97,13 +100,47 @@ export function readFolder(dir: string): Fleet {
   }
 }
 
+/** `readFolder` for the verbs that change the members. */
+export function readChangeableFolder(dir: string): Fleet {
+  const fleet = readFolder(dir)
+  if (!fleet.sharesNothing) return fleet
+  throw new CommandFailure(
+    `${dir} was made with --no-store, so its servers share nothing: run init again in another folder, with all machines. "Add stores later" in the how-to "Set up a fleet" has the steps that keep drains and tokens`,
+  )
+}
+
+export function asFolderServer(server: RecordedServer): FolderServer {
+  return { ...server, kind: 'server', store: server.hasStore ? storeUrl(server) : undefined }
+}
+
+export function isServer(member: FolderMember): member is FolderServer {
+  return member.kind === 'server'
+}
+
+export function membersOf({ servers, agents }: Pick<Fleet, 'servers' | 'agents'>): readonly FolderMember[] {
+  return [...servers, ...agents]
+}
+
+/** The text of members.yaml. */
+export function printRecord(zone: string, members: readonly FolderMember[]): string {
+  return printMembers({
+    zone,
+    servers: members.filter(isServer).map((one) => ({ ...one, hasStore: one.store !== undefined })),
+    agents: members.flatMap((one) => (isServer(one) ? [] : one.vantage)),
+  })
+}
+
 /** A certificate may have further names, such as that of the dashboard. */
-function guessZone(dir: string, servers: readonly FolderServer[]): string {
-  const zones = servers.flatMap(({ name }) =>
-    (certificateOf(dir, name)?.hosts ?? []).flatMap((host) =>
+export function certifiedZones(dir: string, servers: readonly DesignedServer[]): string[] {
+  return servers.flatMap(({ name }) =>
+    (certificateOf(join(dir, name), name)?.hosts ?? []).flatMap((host) =>
       host.startsWith(`${name}.`) ? host.slice(name.length + 1) : [],
     ),
   )
+}
+
+function guessZone(dir: string, servers: readonly DesignedServer[]): string {
+  const zones = certifiedZones(dir, servers)
   if (new Set(zones).size === 1) return readZone(zones[0]!)
   throw new CommandFailure(
     `the certificates of the servers do not tell their zone: write "zone: NAME" into ${join(dir, MEMBERS_FILE)}`,
@@ -122,26 +159,43 @@ function readAgent(dir: string, name: string): string {
   throw new CommandFailure(`${file} has no key for an agent at ${vantage}: correct it, or move ${name}/ away`)
 }
 
-function readServer(dir: string, name: string): RecordedServer {
-  const file = join(dir, name, OWN_FILE)
-  const { health, listen = [] } = parseSettings(file)
-  // Behind NAT, only the certificate has the addresses that others use.
-  const texts = certificateOf(dir, name)?.addresses.map((address) => withPort(address, 53)) ?? []
-  const addresses = [texts.length > 0 ? texts : listen].flat().map((text) => readSocketAddress(String(text)))
-  const readable = addresses.filter((one): one is SocketAddress => !('problem' in one))
-  if (health?.name !== name || health.vantage === undefined || readable.length === 0)
+/** Reads a server from its own files. */
+export function readServer(folder: string, name: string): RecordedServer {
+  const file = join(folder, OWN_FILE)
+  const { health, listen } = parseSettings(file)
+  const read = (texts: unknown): SocketAddress[] =>
+    [texts ?? []]
+      .flat()
+      .map((text) => readSocketAddress(String(text)))
+      .flatMap((one) => ('problem' in one ? [] : one))
+  const listening = read(listen)
+  // Behind NAT, only the certificate has the addresses that others use. There, a private one follows its public one.
+  const certified = read(certificateOf(folder, name)?.addresses.map((address) => withPort(address, 53)))
+  const socketOf = ({ address }: SocketAddress): SocketAddress | undefined =>
+    listening.find((one) => one.address === address)
+  const addresses = [...groupBy(certified, ({ family }) => family).values()].flatMap(
+    (group): readonly ServerAddress[] => {
+      const inner = group.length === 2 && socketOf(group[0]!) === undefined ? socketOf(group[1]!) : undefined
+      if (inner === undefined) return group.map((one) => socketOf(one) ?? one)
+      return [{ ...inner, address: group[0]!.address, private: inner.address }]
+    },
+  )
+  if (health?.name !== name || health.vantage === undefined || addresses.length + listening.length === 0)
     throw new CommandFailure(
-      `${file} lacks listen, health.vantage or "health.name: ${name}": correct it, or move ${name}/ away`,
+      `${file} lacks listen, health.vantage or "health.name: ${name}": correct it, or move ${basename(folder)}/ away`,
     )
   const vantage = readLabel('vantage', String(health.vantage))
-  return { name, vantage, addresses: readable, hasStore: existsSync(join(dir, name, STORE_FILE)) }
+  return {
+    name,
+    vantage,
+    addresses: addresses.length > 0 ? addresses : listening,
+    hasStore: existsSync(join(folder, STORE_FILE)),
+  }
 }
 
 /** The servers of a trial have a certificate only for their stores. */
-function certificateOf(dir: string, name: string): CertifiedNames | undefined {
-  return (
-    readCertificate(join(dir, name, `windrose/${name}.crt`)) ?? readCertificate(join(dir, name, 'redis/windrose.crt'))
-  )
+function certificateOf(folder: string, name: string): CertifiedNames | undefined {
+  return readCertificate(join(folder, `windrose/${name}.crt`)) ?? readCertificate(join(folder, 'redis/windrose.crt'))
 }
 
 interface CertifiedNames {
@@ -154,11 +208,15 @@ export function readCertificate(file: string): CertifiedNames | undefined {
   if (!existsSync(file)) return undefined
   const text = readTextFile(file)
   try {
-    const names = new X509Certificate(text).subjectAltName?.split(', ') ?? []
-    const ofKind = (kind: string): string[] =>
-      names.flatMap((one) => (one.startsWith(kind) ? one.slice(kind.length) : []))
-    return { hosts: ofKind('DNS:'), addresses: ofKind('IP Address:').map((one) => printAddress(readAddress(one)!)) }
+    return certifiedNames(new X509Certificate(text))
   } catch {
     throw new CommandFailure(`${file} is not a certificate in PEM: replace it; nothing has changed`)
   }
+}
+
+export function certifiedNames({ subjectAltName }: X509Certificate): CertifiedNames {
+  const names = subjectAltName?.split(', ') ?? []
+  const ofKind = (kind: string): string[] =>
+    names.flatMap((one) => (one.startsWith(kind) ? one.slice(kind.length) : []))
+  return { hosts: ofKind('DNS:'), addresses: ofKind('IP Address:').map((one) => printAddress(readAddress(one)!)) }
 }

@@ -14,6 +14,7 @@ import type { FLEET_DISTRUST, FLEET_TRUST } from '../verbs/fleet.ts'
 import { type Change, changeMachine, findUser, KEY_FILE } from './change-machine.ts'
 import { Edits } from './edits.ts'
 import { readCertificate } from './read-folder.ts'
+import { changeRemoved } from './removed-keys.ts'
 
 /** `windrose fleet trust`. */
 export function trust(input: InputOf<typeof FLEET_TRUST>): Promise<void> {
@@ -42,6 +43,7 @@ async function changeThisMachine(
       `cannot find ${join(dir, KEY_FILE)}: run this as root on a server or agent, or name its folder with --dir`,
     )
   const edits = new Edits()
+  changeRemoved(edits, dir, { member, joins })
   changeMachine(edits, dir, { member, joins, store })
   edits.write()
   for (const file of edits.files) print(`wrote ${file}`)

@@ -11,12 +11,15 @@ export interface Certified {
 
 /** A private certificate authority for one installation. */
 export interface PrivateAuthority extends Certified {
-  /** Makes the certificate of a TLS server with this host name and these addresses. */
-  issue(host: string, addresses: readonly string[]): Promise<Certified>
+  /** Makes the certificate of a TLS server with these host names and addresses. */
+  issue(hosts: readonly string[], addresses: readonly string[]): Promise<Certified>
 }
 
-/** Nothing renews these certificates, and expired ones would cut every server off from all stores on the same day. */
+/** Only `fleet renew` renews these certificates, and expired ones would cut every server off from all stores on the same day. */
 export const CERTIFICATE_YEARS = 10
+
+/** The start of the subject of each authority that windrose has made. */
+export const AUTHORITY_NAME = 'CN=windrose authority'
 
 const DAY_MS = 86_400_000
 const P256 = { name: 'ECDSA', namedCurve: 'P-256', hash: 'SHA-256' }
@@ -25,7 +28,8 @@ export async function createPrivateAuthority(now: Date): Promise<PrivateAuthorit
   const keys = await makeKeys()
   const own = await x509.X509CertificateGenerator.createSelfSigned({
     ...termsOf(now),
-    name: 'CN=windrose authority',
+    // Clients that have two authorities of one name may try only the first.
+    name: `${AUTHORITY_NAME} ${now.toISOString()}`,
     keys,
     extensions: [
       new x509.BasicConstraintsExtension(true, 0, true),
@@ -51,11 +55,11 @@ export async function openPrivateAuthority({ cert, key }: Certified, now: Date):
     false,
     ['sign'],
   )
-  const issue = async (host: string, addresses: readonly string[]): Promise<Certified> => {
+  const issue = async (hosts: readonly string[], addresses: readonly string[]): Promise<Certified> => {
     const { publicKey, privateKey } = await makeKeys()
     const cert = await x509.X509CertificateGenerator.create({
       ...termsOf(now),
-      subject: `CN=${host.split('.')[0]}`,
+      subject: `CN=${hosts[0]?.split('.')[0] ?? 'windrose'}`,
       issuer: subjectName,
       publicKey,
       signingKey,
@@ -65,7 +69,7 @@ export async function openPrivateAuthority({ cert, key }: Certified, now: Date):
         new x509.ExtendedKeyUsageExtension([x509.ExtendedKeyUsage.serverAuth]),
         await x509.AuthorityKeyIdentifierExtension.create(authorityKey),
         new x509.SubjectAlternativeNameExtension([
-          { type: 'dns', value: host },
+          ...hosts.map((value) => ({ type: 'dns' as const, value })),
           ...addresses.map((value) => ({ type: 'ip' as const, value })),
         ]),
       ],

@@ -1,4 +1,4 @@
-import { isLoopback, type SocketAddress } from '@windrose/config'
+import { isLoopback } from '@windrose/config'
 import { containsAddress, maskAddress, readAddress } from '@windrose/ip'
 import { CommandFailure, ExitCode } from '../exit-code.ts'
 import { AGENT_PREFIX } from './member.ts'
@@ -13,6 +13,7 @@ import {
   readServers,
   readSite,
   readZone,
+  type ServerAddress,
 } from './read-answers.ts'
 
 /** The flags of `windrose init`, or the answers to its questions. */
@@ -36,7 +37,7 @@ export interface DesignedServer {
   readonly name: string
   readonly vantage: string
   /** Other machines reach its store and its control API at the first one. */
-  readonly addresses: readonly SocketAddress[]
+  readonly addresses: readonly ServerAddress[]
 }
 
 /** The installation that `windrose init` writes. */

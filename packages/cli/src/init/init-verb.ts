@@ -3,6 +3,7 @@ import { createInterface } from 'node:readline'
 import { readConfiguration } from '@windrose/config'
 import { reportProblems } from '../check/report-problems.ts'
 import { CommandFailure, ExitCode } from '../exit-code.ts'
+import { STEPS_FILE } from '../fleet/steps/step.ts'
 import { print, printJson, printNote } from '../output.ts'
 import { surroundings } from '../surroundings.ts'
 import type { InputOf } from '../verbs/define-verb.ts'
@@ -24,7 +25,7 @@ export async function init({ dir, json = false, ...flags }: InputOf<typeof INIT>
     ...(servers.length === 0
       ? configurationFiles(designed, 'windrose.yaml', printSingleFile(designed))
       : await machineFiles(designed, resolve(dir), await createPrivateAuthority(new Date()))),
-    { path: 'NEXT-STEPS.txt', text: `${steps}\n` },
+    { path: STEPS_FILE, text: `${steps}\n` },
   ]
   const undo = writeNewFiles(dir, files)
   const first = files.find(({ path }) => path.endsWith('windrose.yaml'))!
@@ -55,7 +56,7 @@ const WITHOUT_STORE = [
 ]
 
 const OF_MACHINES = [
-  'each server has its address on an interface; behind NAT, put its private one into both "listen" keys, "metrics", and "bind" of Redis',
+  'each server has its address on an interface, unless you gave it as PUBLIC/PRIVATE for NAT',
   `you have no certificate authority, so operator/ has a new one; all certificates are valid for ${CERTIFICATE_YEARS} years`,
 ]
 

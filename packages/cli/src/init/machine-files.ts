@@ -88,8 +88,8 @@ export async function certificateFiles(
   stem: string,
 ): Promise<NewFile[]> {
   const { cert, key } = await authority.issue(
-    `${name}.${zone}`,
-    addresses.map(({ address }) => address),
+    [`${name}.${zone}`],
+    addresses.flatMap((one) => [one.address, ...(one.private === undefined ? [] : [one.private])]),
   )
   return [
     { path: `${name}/${stem}.crt`, text: cert },

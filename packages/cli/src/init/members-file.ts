@@ -3,7 +3,7 @@ import { parse } from 'yaml'
 import { CommandFailure } from '../exit-code.ts'
 import type { DesignedServer } from './design.ts'
 import { list, scalar } from './print-configuration.ts'
-import { invalid, readLabel, readZone, withPort } from './read-answers.ts'
+import { invalid, readLabel, readZone, withPort, withPrivate } from './read-answers.ts'
 
 /** In the folder of `init`. */
 export const MEMBERS_FILE = 'operator/members.yaml'
@@ -26,7 +26,10 @@ const CHARACTERS_MAX = 65_536
 export function printMembers({ zone, servers, agents }: Members & { readonly zone: string }): string {
   const lines = servers.map(({ name, vantage, addresses, hasStore }) => {
     const texts = list(addresses.map(({ address, port }) => withPort(address, port)))
-    return `\n  ${scalar(name)}: { vantage: ${scalar(vantage)}, addresses: ${texts}, store: ${hasStore} }`
+    // It has a key of its own, which 0.5.0 skips.
+    const inner = addresses.flatMap((one) => one.private ?? [])
+    const behindNat = inner.length === 0 ? '' : `, private: ${list(inner)}`
+    return `\n  ${scalar(name)}: { vantage: ${scalar(vantage)}, addresses: ${texts}${behindNat}, store: ${hasStore} }`
   })
   return `# The machines of the fleet, with the addresses that others use. "windrose fleet add" and "windrose fleet remove" rewrite this file.
 zone: ${scalar(zone)}
@@ -52,7 +55,7 @@ export function readMembers(file: string, text: string): Members {
 }
 
 function readServer(name: string, keys: unknown): RecordedServer {
-  const { vantage = '', addresses = [], store } = mappingOf(name, keys)
+  const { vantage = '', addresses = [], private: inner = [], store } = mappingOf(name, keys)
   const texts = [addresses].flat().map(String)
   if (texts.length === 0 || typeof store !== 'boolean')
     throw invalid('server', name, 'expected "addresses", and "store" with true or false')
@@ -62,7 +65,8 @@ function readServer(name: string, keys: unknown): RecordedServer {
     addresses: texts.map((text) => {
       const address = readSocketAddress(text)
       if ('problem' in address) throw invalid('address', text, 'expected ADDRESS:PORT, such as 192.0.2.53:53')
-      return address
+      const isOfFamily = (one: string): boolean => one.includes(':') === (address.family === 6)
+      return withPrivate(address, [inner].flat().map(String).find(isOfFamily))
     }),
     hasStore: store,
   }

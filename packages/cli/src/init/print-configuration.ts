@@ -101,7 +101,7 @@ export function printOwnFile({ servers, stores, receiver, isTrial }: Design, ser
   const sharing = `  keys: fleet.yaml
   signing_key: fleet.key
   stores:
-${stores.map((store) => `    - ${printStore(storeUrl(store), server.name)}\n`).join('')}`
+${stores.map((store) => `    - ${printStore(storeUrl(store === server ? fromInside(store) : store), server.name)}\n`).join('')}`
   return `# Made by "windrose init". The settings of this machine. After a change: windrose check, then windrose reload.
 # For sites, checks, services and zones, edit and apply ${FLEET_FOLDER}/${FLEET_FILE}. This is a copy of it for the first start:
 include: ${FLEET_FILE}
@@ -124,7 +124,8 @@ ${stores.length > 0 ? sharing : ''}`
 }
 
 /** The values of a server's own file that name the server, as YAML, by their keys. */
-export function ownValues(server: DesignedServer, isTrial: boolean) {
+export function ownValues(designed: DesignedServer, isTrial: boolean) {
+  const server = fromInside(designed)
   const api = apiOf(server)
   return {
     listen: list(server.addresses.map(({ address, port }) => withPort(address, port))),
@@ -174,6 +175,11 @@ function addressRecords(design: Zone, owner: (name: string) => string): string[]
 
 function nameServers({ servers }: Zone): readonly (DesignedServer | (typeof EXAMPLE_SERVERS)[number])[] {
   return servers.length > 0 ? servers : EXAMPLE_SERVERS
+}
+
+/** A server as it sees itself. Behind NAT it listens on its private addresses, and may not reach its public ones. */
+export function fromInside(server: DesignedServer): DesignedServer {
+  return { ...server, addresses: server.addresses.map((one) => ({ ...one, address: one.private ?? one.address })) }
 }
 
 /** The address at which other machines reach a server's store and control API. */

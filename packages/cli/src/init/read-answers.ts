@@ -1,6 +1,6 @@
 import { domainToASCII } from 'node:url'
-import { readSocketAddress, type SocketAddress } from '@windrose/config'
-import { printAddress, readAddress } from '@windrose/ip'
+import { isLoopback, readSocketAddress, type SocketAddress } from '@windrose/config'
+import { isWildcard, printAddress, readAddress } from '@windrose/ip'
 import { CommandFailure, ExitCode } from '../exit-code.ts'
 
 /*
@@ -15,12 +15,18 @@ export interface GivenSite {
   readonly addresses: readonly string[]
 }
 
+/** The address at which others reach a name server. */
+export interface ServerAddress extends SocketAddress {
+  /** Behind NAT, the address that the machine has on its interface. */
+  readonly private?: string
+}
+
 /** A name server as it was given: `192.0.2.53`, `fra=192.0.2.53`, `ns1=192.0.2.53` or `ns1@fra=192.0.2.53:5300`. */
 export interface GivenServer {
   /** A site or the server's name. */
   readonly label: string | undefined
   readonly site: string | undefined
-  readonly address: SocketAddress
+  readonly address: ServerAddress
 }
 
 /** The keys of a check in windrose.yaml. */
@@ -80,14 +86,32 @@ export function readSite(text: string): GivenSite {
 /** Reads servers that are separated by commas or spaces. */
 export function readServers(text: string): GivenServer[] {
   return words(text).map((one) => {
-    const [, label, site, written = ''] = /^(?:([^@=]+)(?:@([^=]+))?=)?(.*)$/s.exec(one)!
+    const [, label, site, written = '', inner] = /^(?:([^@=]+)(?:@([^=]+))?=)?([^/]*)(?:\/(.*))?$/s.exec(one)!
     const bare = readAddress(written)
     const address = readSocketAddress(bare === undefined ? written : withPort(printAddress(bare), 53))
     if ('problem' in address || address.port === 0 || /^(?:0\.0\.0\.0|::)$/.test(address.address)) {
       throw invalid('server', one, "expected SITE=ADDRESS with the machine's own address, such as fra=192.0.2.53")
     }
-    return { label: label && readLabel('server name', label), site: site && readLabel('site name', site), address }
+    return {
+      label: label && readLabel('server name', label),
+      site: site && readLabel('site name', site),
+      address: withPrivate(address, inner),
+    }
   })
+}
+
+/** Reads what follows the slash in `192.0.2.53/10.0.0.5`. */
+export function withPrivate(outer: SocketAddress, text: string | undefined): ServerAddress {
+  if (text === undefined) return outer
+  const inner = readSocketAddress(withPort(text, outer.port))
+  if (
+    'problem' in inner ||
+    inner.family !== outer.family ||
+    isWildcard(inner.address) ||
+    [inner, outer].some(isLoopback)
+  )
+    throw invalid('private address', text, 'expected PUBLIC/PRIVATE of one family, such as 192.0.2.53/10.0.0.5')
+  return inner.address === outer.address ? outer : { ...outer, private: inner.address }
 }
 
 /** Reads `tcp:443`, a URL, or `none`, which gives undefined. */

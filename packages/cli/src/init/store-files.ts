@@ -3,7 +3,7 @@ import { WRITTEN_BY_AGENTS } from '@windrose/fleet'
 import { ADMINISTRATOR_ACL, agentAcl, STORE_LIMITS, STORE_MEMORY, serverAcl } from '@windrose/store'
 import type { DesignedServer } from './design.ts'
 import { hashPassword, type Member, machineOf, randomSecret } from './member.ts'
-import { addressOf, STORE_PORT, userOf } from './print-configuration.ts'
+import { addressOf, fromInside, STORE_PORT, userOf } from './print-configuration.ts'
 import type { NewFile } from './write-new-files.ts'
 
 /** Paths in a machine's folder, which are also those below /etc. */
@@ -41,7 +41,7 @@ export function printAdministrator(password: string): string {
 function printRedis(server: DesignedServer, users: readonly string[], trialFolder: string | undefined): string {
   const pathOf = (name: string): string => JSON.stringify(join(trialFolder ?? '/etc/redis', name))
   return `# A store for windrose, for Redis 7 or Valkey. Made by "windrose init".
-bind ${addressOf(server)}
+bind ${addressOf(fromInside(server))}
 
 # TLS only. Clients log in with a password.
 port 0

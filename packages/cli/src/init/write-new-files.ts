@@ -24,7 +24,7 @@ export function writeNewFiles(dir: string, files: readonly NewFile[]): () => voi
     const taken = [...tops].filter((path) => lstatSync(path, { throwIfNoEntry: false }) !== undefined)
     if (taken.length > 0) {
       throw new CommandFailure(
-        `nothing written, because init never overwrites ${taken.join(', ')}: choose another folder with --dir`,
+        `nothing written, because this command never overwrites ${taken.join(', ')}: choose another folder with --dir`,
       )
     }
     for (const { path, text, isSecret } of files) {

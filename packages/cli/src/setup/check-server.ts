@@ -7,8 +7,9 @@ import { reportProblems } from '../check/report-problems.ts'
 import { CommandFailure } from '../exit-code.ts'
 import { OWN_FILE } from '../fleet/change-machine.ts'
 import { parseSettings } from '../fleet/edits.ts'
-import { STORE_FILE } from '../init/store-files.ts'
 import type { MachineFolder } from './machine-folder.ts'
+
+export const BEHIND_NAT = 'Behind NAT, give "init" or "fleet add" both addresses, as in fra=192.0.2.53/10.0.0.5'
 
 /** Throws a CommandFailure if the folder of a server was made for a trial, or for a machine with other addresses. */
 export async function refuseMisplaced({ dir, name }: MachineFolder): Promise<void> {
@@ -25,8 +26,7 @@ export async function refuseMisplaced({ dir, name }: MachineFolder): Promise<voi
   if (addresses.length === 0 || (await Promise.all(addresses.map(hasAddress))).includes(true)) return
   throw new CommandFailure(
     `${name} listens on ${printList(addresses)}, which this machine does not have. Nothing has changed.\n` +
-      `Is ${dir} the folder of this machine? Behind NAT, put the private address into "listen", "control.listen" and\n` +
-      `"control.metrics" of ${OWN_FILE}, and into "bind" of ${STORE_FILE} if there is one.`,
+      `Is ${dir} the folder of this machine? ${BEHIND_NAT}.`,
   )
 }
 

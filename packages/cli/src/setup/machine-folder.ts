@@ -3,7 +3,7 @@ import { join } from 'node:path'
 import { printList } from '@windrose/text'
 import { CommandFailure } from '../exit-code.ts'
 import { OWN_FILE } from '../fleet/change-machine.ts'
-import { parseSettings } from '../fleet/edits.ts'
+import { parseSettings, type WrittenSettings } from '../fleet/edits.ts'
 import { AGENT_FILE, readAgentFile, valuesOf } from '../init/agent-file.ts'
 import { AGENT_PREFIX } from '../init/member.ts'
 import { STORE_FILE } from '../init/store-files.ts'
@@ -54,9 +54,16 @@ export function readMachineFolder(dir: string): MachineFolder {
 
 /** The name of the machine that has these two files, if one of them exists and names it. */
 export function identityOf(ownFile: string, agentFile: string): string | undefined {
-  const server = existsSync(ownFile) ? parseSettings(ownFile).health?.name : undefined
-  if (server !== undefined) return String(server)
-  const { options } = readAgentFile(existsSync(agentFile) ? readTextFile(agentFile) : '')
+  return identityIn(
+    existsSync(ownFile) ? parseSettings(ownFile) : {},
+    existsSync(agentFile) ? readTextFile(agentFile) : '',
+  )
+}
+
+/** The same, by their contents. */
+export function identityIn({ health }: WrittenSettings, agentText: string): string | undefined {
+  if (health?.name !== undefined) return String(health.name)
+  const { options } = readAgentFile(agentText)
   const vantage = valuesOf(options, 'vantage').at(-1)
   return vantage === undefined ? undefined : AGENT_PREFIX + vantage
 }
@@ -88,4 +95,9 @@ function notAMachine(dir: string): CommandFailure {
       ? `${dir} has the secrets of all machines: copy only one of ${printList(machines)} to this machine, and name that`
       : `${dir} is not the folder of a machine: expected ${OWN_FILE} with health.name, or ${AGENT_FILE}, as "windrose init --servers" writes them`,
   )
+}
+
+/** Where a machine's folder has the file for a path below /etc. */
+export function sourceOf(dir: string, path: string): string {
+  return join(dir, path === AGENT_PATH ? AGENT_FILE : path)
 }

@@ -16,7 +16,7 @@ export interface SetupRecord {
 
 /** Undefined on a machine where the command has not run. Throws a CommandFailure. */
 export function readRecord(etc: string): SetupRecord | undefined {
-  const file = fileIn(etc)
+  const file = recordFileIn(etc)
   if (!existsSync(file)) return undefined
   try {
     const { digests, toRestart } = JSON.parse(readFileSync(file, 'utf8'))
@@ -27,10 +27,10 @@ export function readRecord(etc: string): SetupRecord | undefined {
 }
 
 export function writeRecord(etc: string, record: SetupRecord): void {
-  mkdirSync(dirname(fileIn(etc)), { recursive: true, mode: 0o700 })
-  replaceFileSync(fileIn(etc), `${JSON.stringify(record, null, 2)}\n`, { mode: 0o600 })
+  mkdirSync(dirname(recordFileIn(etc)), { recursive: true, mode: 0o700 })
+  replaceFileSync(recordFileIn(etc), `${JSON.stringify(record, null, 2)}\n`, { mode: 0o600 })
 }
 
-function fileIn(etc: string): string {
+export function recordFileIn(etc: string): string {
   return join(etc, 'windrose', SETUP_FOLDER, 'installed.json')
 }

@@ -9,7 +9,8 @@ export const FLEET_ADD = defineVerb({
   name: 'add',
   description: 'write the folder of a new server or agent, and print the steps that bring it into the fleet',
   options: {
-    '--server <site=address...>': 'a name server: sin=203.0.113.53 or NAME@SITE=ADDRESS, once for each address family',
+    '--server <site=address...>':
+      'a name server: sin=203.0.113.53 or NAME@SITE=ADDRESS, once for each address family; behind NAT, SITE=PUBLIC/PRIVATE',
     '--store': { help: 'with --server: run a store beside it', conflicts: ['agent'] },
     '--agent <vantage>': { help: 'an agent at this vantage', conflicts: ['server'] },
     ...FOLDER_OPTION,
@@ -22,8 +23,50 @@ export const FLEET_REMOVE = defineVerb({
   name: 'remove',
   description: 'take a server or agent out of the files, and print the steps that retire it',
   arguments: { '<machine>': 'the name of its folder' },
+  options: {
+    '--lost': 'it is dead or stolen: distrust it first, and never contact it',
+    ...FOLDER_OPTION,
+    ...JSON_OPTION,
+  },
+  examples: ['ns3', 'agent-syd', 'ns1 --lost'],
+})
+
+export const FLEET_SYNC = defineVerb({
+  name: 'sync',
+  description: 'set up, change and upgrade the machines over ssh, until they are what the folder records',
+  options: {
+    '--package <file>': 'the Debian package for machines that have none, or an older one',
+    '--allow-downgrade': 'install the package also over a newer version',
+    '--clients-trust-ca': 'confirm that all clients of the APIs have the new operator/ca.crt, and finish the renewal',
+    '--dry-run': 'look at the machines, show the steps, and change nothing',
+    '--yes': 'do not ask; needed without a terminal',
+    '--resolver <address:port>':
+      'resolver that finds the parent zones when a server leaves (default: the system resolver)',
+    ...FOLDER_OPTION,
+    ...JSON_OPTION,
+  },
+  examples: ['--package windrose.deb', '--dry-run'],
+})
+
+export const FLEET_RECOVER = defineVerb({
+  name: 'recover',
+  description: 'rebuild a lost folder from the running machines, with a new certificate authority and a new token',
+  arguments: {
+    '<server...>': { help: 'a running server, as ssh knows it; without stores, name each server', as: 'server' },
+  },
+  options: {
+    '--lost <machine...>': 'a member that is dead or stolen, as with "fleet remove --lost"',
+    '--dir <dir>': { help: 'where to write; no file is ever overwritten', default: '.' },
+    ...JSON_OPTION,
+  },
+  examples: ['ns1', 'ns2 --lost ns1'],
+})
+
+export const FLEET_RENEW = defineVerb({
+  name: 'renew',
+  description: 'make a new certificate authority, with which "fleet sync" renews the certificates of all machines',
   options: { ...FOLDER_OPTION, ...JSON_OPTION },
-  examples: ['ns3', 'agent-syd'],
+  examples: [''],
 })
 
 const MEMBER_ARGUMENT = { '<member>': 'server:VANTAGE/NAME or agent:VANTAGE/agent' } as const

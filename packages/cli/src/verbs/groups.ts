@@ -38,10 +38,13 @@ const NOTIFY: Verb = {
 
 const FLEET: Verb = {
   name: 'fleet',
-  description: 'add and remove servers and agents',
+  description: 'set up, upgrade, add and remove servers and agents',
   verbs: [
+    runs(fleet.FLEET_SYNC, async () => (await import('../fleet/sync/sync-verb.ts')).sync),
     runs(fleet.FLEET_ADD, async () => (await import('../fleet/add-verb.ts')).addMachine),
     runs(fleet.FLEET_REMOVE, async () => (await import('../fleet/remove-verb.ts')).removeMachine),
+    runs(fleet.FLEET_RECOVER, async () => (await import('../fleet/recover/recover-verb.ts')).recover),
+    runs(fleet.FLEET_RENEW, async () => (await import('../fleet/renew-verb.ts')).renew),
     runs(fleet.FLEET_TRUST, async () => (await import('../fleet/trust-verbs.ts')).trust),
     runs(fleet.FLEET_DISTRUST, async () => (await import('../fleet/trust-verbs.ts')).distrust),
   ],

@@ -50,7 +50,7 @@ export const INIT = defineVerb({
       'or the address, or from NAME@CITY=ADDRESSES',
     '--check <check>': 'health check: a URL, tcp:PORT or none (default: tcp:443)',
     '--servers <site=address...>':
-      'name servers: fra=192.0.2.53,iad=198.51.100.53. Each gets a folder with its keys, Redis configuration and tokens',
+      'name servers: fra=192.0.2.53,iad=198.51.100.53; behind NAT, fra=PUBLIC/PRIVATE. Each gets a folder with its keys, Redis configuration and tokens',
     '--agent <vantage...>': 'with --servers: also write a folder for an agent at this vantage',
     '--no-store': {
       help: 'with --servers: the smallest set-up, without Redis or agents. The servers then share nothing',

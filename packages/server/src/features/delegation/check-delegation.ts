@@ -24,6 +24,8 @@ export interface DelegationReport {
   readonly findings: readonly DelegationFinding[]
   /** All that were asked, as `HOST ADDRESS`. */
   readonly servers: readonly string[]
+  /** For how many seconds a resolver may remember the name servers. Absent if the zone is not delegated. */
+  readonly ttl?: number
   /** Where the parent sends resolvers. Absent if the zone is not delegated. */
   readonly delegated?: readonly { readonly host: string; readonly address: string }[]
 }
@@ -64,6 +66,7 @@ export async function checkDelegation(
   )
   return {
     servers: states.map(({ host, address }) => `${printName(host)} ${address}`),
+    ttl: Math.max(delegation.ttl, own[0]?.ttl ?? 0),
     delegated: states
       .filter((state) => isDelegated(delegation, apex, state))
       .map(({ host, address }) => ({ host: printName(host), address })),

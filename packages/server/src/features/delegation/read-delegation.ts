@@ -5,6 +5,8 @@ import { addressesIn, hostsIn } from './find-parent.ts'
 /** The parent's records for a zone. */
 export interface Delegation {
   readonly hosts: readonly Name[]
+  /** The longest TTL of the NS records and the glue, in seconds. */
+  readonly ttl: number
   /** The addresses of a host in the referral. Undefined if the parent's server also serves the zone, and so sends no referral. */
   readonly glueOf: ((host: Name) => readonly string[]) | undefined
   readonly ds: readonly Uint8Array[]
@@ -20,6 +22,10 @@ export async function readDelegation(dns: DnsClient, apex: Name, parent: ServerA
   const isOwn = hostsIn(referral.answers, apex).length > 0
   return {
     hosts: hostsIn([...referral.answers, ...referral.authorities], apex),
+    ttl: [...referral.answers, ...referral.authorities, ...additionals].reduce(
+      (max, { rtype, ttl }) => (OF_REFERRAL.has(rtype) ? Math.max(max, ttl) : max),
+      0,
+    ),
     glueOf: isOwn ? undefined : (host) => addressesIn(additionals.filter(({ owner }) => equalNames(owner, host))),
     ds: answers.filter((record) => isDsOf(record, apex)).map(({ rdata }) => rdata),
   }
@@ -35,4 +41,5 @@ function isDsOf({ rtype, owner }: Rr, apex: Name): boolean {
   return rtype === Rtype.DS && equalNames(owner, apex)
 }
 
+const OF_REFERRAL: ReadonlySet<number> = new Set([Rtype.NS, Rtype.A, Rtype.AAAA])
 const PARENT_MS = 3000

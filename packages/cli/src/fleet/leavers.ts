@@ -1,0 +1,37 @@
+import { existsSync, readdirSync } from 'node:fs'
+import { join } from 'node:path'
+import { replaceFileSync } from '@windrose/system'
+import { AGENT_PREFIX, agentAt } from '../init/member.ts'
+import { readMembers } from '../init/members-file.ts'
+import { readTextFile } from '../read-text-file.ts'
+import { KEY_FILE } from './change-machine.ts'
+import { writeProgress } from './machine-progress.ts'
+import { asFolderServer, type FolderMember, printRecord, readServer } from './read-folder.ts'
+
+/** A machine, and its folder. */
+export interface Filed {
+  readonly member: FolderMember
+  readonly folder: string
+}
+
+/** In the folder of a removed machine. It has what members.yaml had about it. */
+const MEMBER_FILE = 'member.yaml'
+
+/** The machines that `fleet remove` has taken out of a folder. Of two with one name, the later comes last. */
+export function readLeavers(dir: string): Filed[] {
+  const entries = readdirSync(dir).sort((a, b) => a.localeCompare(b, 'en', { numeric: true }))
+  return entries.flatMap((entry): Filed[] => {
+    const [folder, name] = [join(dir, entry), /^([a-z][a-z\d-]*)\.removed(?:-\d+)?$/.exec(entry)?.[1]]
+    if (name === undefined || !existsSync(join(folder, KEY_FILE))) return []
+    if (name.startsWith(AGENT_PREFIX)) return [{ folder, member: agentAt(name.slice(AGENT_PREFIX.length)) }]
+    // 0.5.0 wrote no such file.
+    const file = join(folder, MEMBER_FILE)
+    const [server] = readMembers(file, existsSync(file) ? readTextFile(file) : '').servers
+    return [{ folder, member: asFolderServer(server ?? readServer(folder, name)) }]
+  })
+}
+
+export function recordLeaver({ member, folder }: Filed, zone: string, isLost: boolean): void {
+  replaceFileSync(join(folder, MEMBER_FILE), printRecord(zone, [member]))
+  writeProgress(folder, { phase: isLost ? 'lost' : 'leaving', forgottenAt: undefined })
+}

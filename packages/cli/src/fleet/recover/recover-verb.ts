@@ -1,0 +1,153 @@
+import { chmodSync } from 'node:fs'
+import { join } from 'node:path'
+import { hashToken, octetsOfText, printTokens, readTokens } from '@windrose/config'
+import { replaceFileSync } from '@windrose/system'
+import { writeBase } from '../../config/folder-base.ts'
+import { CommandFailure } from '../../exit-code.ts'
+import { AGENT_PREFIX, agentAt, type Member, machineOf, randomSecret } from '../../init/member.ts'
+import { MEMBERS_FILE } from '../../init/members-file.ts'
+import { FLEET_FOLDER, storeUrl } from '../../init/print-configuration.ts'
+import { readServers } from '../../init/read-answers.ts'
+import { type NewFile, writeNewFiles } from '../../init/write-new-files.ts'
+import { progress } from '../../progress/progress.ts'
+import { digestOf } from '../../setup/file-content.ts'
+import { sourceOf } from '../../setup/machine-folder.ts'
+import type { InputOf } from '../../verbs/define-verb.ts'
+import type { FLEET_RECOVER } from '../../verbs/fleet.ts'
+import { beginRenewal, isAmong } from '../authorities.ts'
+import { changeFolder } from '../change-folder.ts'
+import { KEY_FILE } from '../change-machine.ts'
+import { storesOf } from '../edits.ts'
+import { recordLeaver } from '../leavers.ts'
+import { writeProgress } from '../machine-progress.ts'
+import {
+  asFolderServer,
+  certifiedZones,
+  type Fleet,
+  type FolderMember,
+  isServer,
+  printRecord,
+  readFolder,
+  readServer,
+} from '../read-folder.ts'
+import { report } from '../report.ts'
+import { nameServersFirst } from '../steps/publishing-steps.ts'
+import { step, TOKEN_FILE } from '../steps/step.ts'
+import { RENEWAL_STEPS } from '../steps/upkeep-steps.ts'
+import { pathOf } from '../sync/look.ts'
+import { trustedBy } from '../sync/renewal.ts'
+import { textIn } from '../sync/transfer.ts'
+import { type Copy, findHost, type Gathered, gather } from './gather.ts'
+
+/** `windrose fleet recover`. It changes no machine: `fleet sync` brings them the new authority and the new token. */
+export async function recover({ server, lost = [], dir, json }: InputOf<typeof FLEET_RECOVER>): Promise<void> {
+  progress('copying the files of the machines')
+  const gathered = await gather(server, lost)
+  const { machines, revision, leftOut } = gathered
+  const [token, tokenName] = [randomSecret(), `admin-${new Date().toISOString().slice(0, 19).replaceAll(/\D/g, '')}`]
+  const trusted = machines.flatMap(trustedBy).filter((one, i, all) => !isAmong(one, all.slice(0, i)))
+  const files: NewFile[] = [
+    ...(await beginRenewal(trusted)),
+    { path: TOKEN_FILE, text: `${token}\n`, isSecret: true },
+    ...[...revision.texts].map(([path, text]) => ({ path: `${FLEET_FOLDER}/${path}`, text: octetsOfText(text) })),
+    ...machines.flatMap(({ name, files }) =>
+      [...files].map(([path, { content }]) => ({ path: sourceOf(name, path), text: content, isSecret: true })),
+    ),
+    ...gathered.lost.map((one) => ({
+      path: `${machineOf(one)}.removed/${KEY_FILE}`,
+      text: textIn(machines[0]!.files, KEY_FILE),
+    })),
+  ]
+  const undo = writeNewFiles(dir, files)
+  try {
+    const fleet = record(dir, gathered)
+    for (const machine of machines) addToken(join(dir, machine.name), machine, tokenName, token)
+    const steps = [
+      ...RENEWAL_STEPS,
+      nameServersFirst(fleet),
+      step(
+        `The new token is called ${tokenName}. If somebody else may have the lost folder, revoke its token, and replace the keys and\n` +
+          'passwords of all machines. The manual\'s page "Rotate secrets" has the steps.',
+      ),
+    ]
+    const assumptions = leftOut.map(
+      ({ vantage, name }) => `the agent ${vantage}/${name} was set up by hand, and gets no folder`,
+    )
+    const folders = new Set(files.map(({ path }) => path.replace(/\/.*/s, '/')))
+    const written = [...files.map(({ path }) => path), MEMBERS_FILE].map((path) => join(dir, path))
+    report({ ...fleet, assumptions }, json, {
+      headline: `Wrote ${[...folders].sort().join(', ')}`,
+      written,
+      changed: [],
+      steps,
+    })
+  } catch (error) {
+    undo()
+    throw error
+  }
+}
+
+/** Writes what `init` and `fleet` would have recorded of these machines. */
+function record(dir: string, gathered: Gathered): Fleet {
+  const { machines, lost, revision } = gathered
+  const members = machines
+    .toSorted((a, b) => a.name.localeCompare(b.name, 'en', { numeric: true }))
+    .map(
+      ({ name }): FolderMember =>
+        name.startsWith(AGENT_PREFIX)
+          ? agentAt(name.slice(AGENT_PREFIX.length))
+          : asFolderServer(readServer(join(dir, name), name)),
+    )
+  const servers = members.filter(isServer)
+  const zone = findZone(dir, servers, gathered)
+  replaceFileSync(join(dir, MEMBERS_FILE), printRecord(zone, members))
+  const { server, rollout, content } = revision.body
+  writeBase(join(dir, FLEET_FOLDER), { server, rollout: rollout && { ...rollout, content } })
+  for (const { name, files } of machines) {
+    for (const [path, { isExecutable }] of files) if (isExecutable) chmodSync(sourceOf(join(dir, name), path), 0o700)
+    writeProgress(join(dir, name), {
+      agreed: Object.fromEntries([...files].map(([path, file]) => [path, digestOf(file.content)])),
+    })
+  }
+  for (const member of lost.map((one) => describeLost(one, gathered))) {
+    changeFolder(readFolder(dir), { member, store: member.store }, member).write()
+    recordLeaver({ member, folder: join(dir, `${machineOf(member)}.removed`) }, zone, true)
+  }
+  return readFolder(dir)
+}
+
+/** Certificates of a company's own authority may have other names than the zone's. */
+function findZone(dir: string, servers: Fleet['servers'], { revision, machines }: Gathered): string {
+  const served = machines[0]!.sight.status!.zones.map(({ apex }) => apex.replace(/\.$/, ''))
+  const zone = certifiedZones(dir, servers).find((one) => served.includes(one)) ?? findHost(revision, servers[0]!)?.zone
+  if (zone !== undefined) return zone
+  throw new CommandFailure(
+    `nothing written: no certificate or zone file has the host name of ${servers[0]!.name}. Add its address record first`,
+  )
+}
+
+function describeLost(member: Member, { revision, machines }: Gathered): FolderMember {
+  if (member.kind === 'agent') return member
+  const addresses = readServers(findHost(revision, member)?.addresses.join() ?? '').map(({ address }) => address)
+  if (addresses.length === 0)
+    throw new CommandFailure(
+      `nothing written: no zone file has the address of ${member.name}. Run "windrose fleet distrust" for it on each machine, and leave out --lost`,
+    )
+  const stores = storesOf(machines[0]!.sight.settings)
+  const ofStore = addresses.filter((one) => stores.includes(storeUrl({ ...member, addresses: [one] })))
+  return asFolderServer({
+    ...member,
+    addresses: [...new Set([...ofStore, ...addresses])],
+    hasStore: ofStore.length > 0,
+  })
+}
+
+/** This is an edit of the folder like any other, which `fleet sync` installs. */
+function addToken(folder: string, { name: machine, sight, files }: Copy, name: string, token: string): void {
+  const path = pathOf(sight.settings.control?.tokens)
+  if (path === undefined || !files.has(path)) return
+  const kept = readTokens(textIn(files, path))
+  if ('problem' in kept)
+    throw new CommandFailure(`nothing written: /etc/${path} on ${machine}: ${kept.problem}. Correct it first`)
+  replaceFileSync(join(folder, path), printTokens([...kept, { name, role: 'administer', sha256: hashToken(token) }]))
+}

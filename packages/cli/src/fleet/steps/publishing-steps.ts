@@ -1,0 +1,94 @@
+import { printFirst, printList } from '@windrose/text'
+import { FALLBACKS_MAX } from '../../client/api-addresses.ts'
+import { FLEET_FILE } from '../../config/pulled-header.ts'
+import { machineOf } from '../../init/member.ts'
+import { apiOf, FLEET_FOLDER, parentRecords } from '../../init/print-configuration.ts'
+import { type Fleet, type FolderServer, isServer } from '../read-folder.ts'
+import { type Step, step, stepFor, TOKEN_FILE } from './step.ts'
+import type { PublishedMove, Work } from './work.ts'
+
+/* The steps that tell resolvers and operators which servers there are. */
+
+/** Lets the operator's commands use the servers. */
+export function nameServers(fleet: Fleet, work: Work): Step[] {
+  if (work.isFounding) return [nameServersFirst(fleet)]
+  const isNeeded = !fleet.isTrial && work.moves.some(({ member, needsApply }) => isServer(member) && needsApply)
+  return isNeeded ? [step('Name the servers for your commands, here and in your scripts:', exportApis(fleet))] : []
+}
+
+export function nameServersFirst(fleet: Fleet): Step {
+  const login = `WINDROSE_CA_FILE="$PWD/operator/ca.crt" WINDROSE_TOKEN_FILE="$PWD/${TOKEN_FILE}"`
+  return step(
+    'On your own computer, in this folder, name the servers for all commands:',
+    `${exportApis(fleet)} ${login}`,
+  )
+}
+
+function exportApis({ servers, sharesNothing }: Fleet): string {
+  const [first, ...rest] = servers.slice(0, 1 + FALLBACKS_MAX).map((server) => `https://${apiOf(server)}`)
+  // A server that shares nothing cannot stand in for another.
+  return `export WINDROSE_API="${first}"${sharesNothing ? '' : ` WINDROSE_API_FALLBACKS="${rest.join()}"`}`
+}
+
+export function publish({ zone, servers, isTrial }: Fleet, work: Work): Step[] {
+  const byHand = work.moves.flatMap(({ member, isJoining, zonesByHand }) => {
+    const [verb, where] = isJoining ? ['Add', 'to'] : ['Remove', 'from']
+    const text = `${verb} the NS record and the addresses of ${member.name}.${zone}. ${where} ${printList(zonesByHand, Infinity)} yourself: this command could not.`
+    return zonesByHand.length === 0 ? [] : step(text)
+  })
+  const moves = work.moves.filter(({ needsApply }) => needsApply)
+  if (moves.length === 0) return byHand
+  const reason = printFirst(
+    moves.map(({ member, isJoining }) => `${isJoining ? 'add' : 'remove'} ${machineOf(member)}`),
+    4,
+  )
+  const title = `Change the zones and the list of vantages: ${reason}.`
+  if (work.lacksRevisions)
+    return [...byHand, step(`${title}\nThe servers take no revisions, so deploy ${FLEET_FOLDER}/ with your own tools.`)]
+  const text = `${title}\nFirst make sure that ${FLEET_FOLDER}/ has the changes of your colleagues:`
+  const line = `windrose apply ${FLEET_FOLDER}/${FLEET_FILE} --reason "${reason}"`
+  if (isTrial) return [...byHand, step(text, `${line} --api http://${apiOf(servers[0]!)} --token-file ${TOKEN_FILE}`)]
+  return [
+    ...byHand,
+    ...stepFor({ kind: 'publish', machines: [work.model ?? servers[0]!], moves, reason }, text, [line]),
+  ]
+}
+
+export function changeParents({ zone }: Fleet, moves: readonly PublishedMove[]): Step[] {
+  return moves.flatMap(({ member, isJoining, zones }) => {
+    if (!isServer(member)) return []
+    const [verb, where] = isJoining ? ['Add', 'to'] : ['Remove', 'from']
+    return zones.map((apex) =>
+      apex === zone
+        ? step(`${verb} these records ${where} the parent of ${zone}:`, ...parentRecords({ zone, servers: [member] }))
+        : step(
+            `${verb} this record ${where} the parent of ${apex}, if the fleet is delegated there:`,
+            `${apex}. 300 IN NS ${member.name}.${zone}.`,
+          ),
+    )
+  })
+}
+
+export function checkResult(fleet: Fleet, work: Work): Step[] {
+  const { zone, servers, isTrial, sharesNothing } = fleet
+  const at = (server: FolderServer): string => (server === servers[0] ? '' : ` --api https://${apiOf(server)}`)
+  if (work.isFounding) {
+    const checks = sharesNothing
+      ? [`windrose check --live ${zone}`, ...servers.map((server) => `windrose status${at(server)}`)]
+      : servers.map((server) => `windrose check --production${at(server)}`)
+    return [
+      step(`Add these records to the parent of ${zone}, unless it has them:`, ...parentRecords(fleet)),
+      step('Before you send real traffic, check the delegation, and ask each server what is still missing:', ...checks),
+    ]
+  }
+  if (isTrial || work.moves.length === 0) return []
+  const moved = work.moves.filter(({ member, isJoining }) => isServer(member) || !isJoining)
+  const asked = servers.find((one) => moved.some(({ member }) => member === one)) ?? servers[0]!
+  return [
+    ...(moved.length === 0
+      ? []
+      : [step('Check the delegation, and what the fleet still lacks:', `windrose check --production${at(asked)}`)]),
+    // An older backup would bring back the former keys and Redis users.
+    step(`Commit ${FLEET_FOLDER}/. Make a new backup of each server, and of this folder.`),
+  ]
+}

@@ -1,0 +1,64 @@
+import { groupBy } from '@windrose/system'
+import { printList } from '@windrose/text'
+import { machineOf } from '../../init/member.ts'
+import { AUTHORITY } from '../authorities.ts'
+import { namesOf, PACKAGE, type Step, step, stepFor } from './step.ts'
+import type { Work } from './work.ts'
+
+/* The steps that change no member: versions, stopped services, edited files and certificates. */
+
+export function install({ installs }: Work): Step[] {
+  return [...groupBy(installs, ({ from, to }) => `${from} with ${to}`)].flatMap(([versions, group]) => {
+    const machines = group.map(({ member }) => member)
+    const lines = machines
+      .map(machineOf)
+      .map((name) => `scp ${PACKAGE} root@${name}: && ssh root@${name} apt install -y ./${PACKAGE}`)
+    return stepFor({ kind: 'install', machines }, `Replace windrose ${versions} on ${namesOf(machines)}:`, lines)
+  })
+}
+
+export function start({ stopped }: Work): Step[] {
+  return stepFor({ kind: 'start', machines: stopped }, `Start the stopped services of ${namesOf(stopped)}.`)
+}
+
+export function update({ edited }: Work): Step[] {
+  return edited.flatMap(({ member, paths }) =>
+    stepFor(
+      { kind: 'update', machines: [member], paths },
+      `Give ${machineOf(member)} the edited ${printList(paths)} of its folder.`,
+    ),
+  )
+}
+
+export function addAuthority({ renewal: { untrusting: machines } }: Work): Step[] {
+  return stepFor(
+    { kind: 'add authority', machines },
+    `Let ${namesOf(machines)} trust the new certificate authority too.`,
+  )
+}
+
+export function renewCertificates({ renewal: { stores, apis, trustingOld } }: Work): Step[] {
+  return [
+    ...stepFor(
+      { kind: 'renew store', machines: stores },
+      `Restart the store of ${namesOf(stores)} with a new certificate.`,
+    ),
+    ...stepFor({ kind: 'renew api', machines: apis }, `Give the API of ${namesOf(apis)} a new certificate.`),
+    ...stepFor(
+      { kind: 'drop authority', machines: trustingOld },
+      `Remove the old certificate authority from ${namesOf(trustingOld)}.`,
+    ),
+  ]
+}
+
+export const TELL_CLIENTS: Step = step(
+  `Give ${AUTHORITY.cert} to every client of the APIs, such as pipelines, browsers and Kubernetes. It has both authorities.\n` +
+    'The APIs keep their certificates until you confirm that:',
+  'windrose fleet sync --clients-trust-ca',
+)
+
+/** What follows `fleet renew` and `fleet recover`. */
+export const RENEWAL_STEPS: readonly Step[] = [
+  step('Bring the new certificate authority to the machines, beside the old one:', 'windrose fleet sync'),
+  TELL_CLIENTS,
+]

@@ -1,0 +1,25 @@
+import { CommandFailure, ExitCode } from '../../exit-code.ts'
+
+/** What a look at the fleet has to say besides its steps. Each finding holds back only the steps that it concerns. */
+export class Findings {
+  /** Why the machines cannot become what the folder records. */
+  readonly obstacles: CommandFailure[] = []
+  /** These change no exit code. */
+  readonly notes: string[] = []
+  /** Whether a machine is not well, as for some seconds after a start. */
+  hasUnwell = false
+
+  block(message: string, code: ExitCode = ExitCode.refused): void {
+    this.obstacles.push(new CommandFailure(message, code))
+  }
+
+  get exitCode(): ExitCode {
+    return this.obstacles.reduce<number>((worst, { code }) => Math.max(worst, code), ExitCode.done) as ExitCode
+  }
+}
+
+/** For `catch`: returns an expected failure, and throws anything else. */
+export function asFailure(error: unknown): CommandFailure {
+  if (error instanceof CommandFailure) return error
+  throw error
+}

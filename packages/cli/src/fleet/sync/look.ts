@@ -1,0 +1,92 @@
+import { posix } from 'node:path'
+import type { StatusBody } from '@windrose/api'
+import type { FleetKeys } from '@windrose/system'
+import { INSTALLED } from '../../init/print-configuration.ts'
+import { STORE_FILE } from '../../init/store-files.ts'
+import { withForeignTexts } from '../../output.ts'
+import { AGENT_PATH, identityIn, Unit } from '../../setup/machine-folder.ts'
+import { CA_FILE, KEY_FILE, OWN_FILE, parseKeys } from '../change-machine.ts'
+import { parseSettings, type WrittenSettings } from '../edits.ts'
+import type { FolderMember } from '../read-folder.ts'
+import { REMOVED_FILE } from '../removed-keys.ts'
+import type { Shell } from './ssh.ts'
+import { type Files, fetchFiles, textIn } from './transfer.ts'
+
+/** What a machine has now. Looking needs only sh, tar and the verbs of 0.5.0, so a bad day does not begin with an upgrade. */
+export interface Sight {
+  readonly shell: Shell
+  /** Such as `ns1`. Undefined if the machine is not set up. */
+  readonly identity: string | undefined
+  readonly files: Files
+  /** Its windrose.yaml. */
+  readonly settings: WrittenSettings
+  readonly keys: FleetKeys
+  readonly addresses: readonly string[]
+  /** The output of `windrose --version`. Empty without the program. */
+  readonly program: string
+  readonly activeUnits: readonly string[]
+  readonly awaitsRestart: boolean
+  /** Undefined unless a server runs and responds. */
+  readonly status: StatusBody | undefined
+}
+
+/** It exists from a change of the list of stores until the next restart, so that a later run finishes what an interrupted one began. */
+export const RESTART_MARK = '/run/windrose-sync.restart'
+
+/** `paths` are further files to fetch. Rejects with a CommandFailure. */
+export async function look(shell: Shell, paths: readonly string[]): Promise<Sight> {
+  const script = `echo $(hostname -I; ip -o address | tr / ' ')
+echo $(windrose --version 2> /dev/null)
+echo $(for unit in ${Object.values(Unit).join(' ')}; do ! systemctl --quiet is-active $unit || echo $unit; done)
+[ ! -e ${RESTART_MARK} ] || echo marked`
+  const [addresses = '', program = '', units = '', mark] = String(await shell.read(script)).split('\n')
+  const wanted = [...new Set([OWN_FILE, AGENT_PATH, KEY_FILE, CA_FILE, REMOVED_FILE, STORE_FILE, ...paths])]
+  const files = await fetchFiles(shell, wanted)
+  const settings = parseSettings(`/etc/${OWN_FILE}`, textIn(files, OWN_FILE))
+  const certificate = pathOf(settings.control?.cert_file)
+  const renamed =
+    certificate === undefined || wanted.includes(certificate) ? [] : await fetchFiles(shell, [certificate])
+  return {
+    shell,
+    identity: identityIn(settings, textIn(files, AGENT_PATH)),
+    files: new Map([...files, ...renamed]),
+    settings,
+    keys: parseKeys(`/etc/${KEY_FILE}`, textIn(files, KEY_FILE)),
+    addresses: addresses.split(' '),
+    program,
+    activeUnits: units.split(' '),
+    awaitsRestart: mark === 'marked',
+    status: settings.health?.name === undefined ? undefined : await readStatus(shell),
+  }
+}
+
+/** Undefined if the server or its machine does not respond. */
+export async function readStatus(shell: Shell): Promise<StatusBody | undefined> {
+  try {
+    const status = JSON.parse(String(await shell.read('windrose status --json || true')))
+    return [status.problems, status.stores, status.agents].every(Array.isArray) ? withForeignTexts(status) : undefined
+  } catch {
+    return undefined
+  }
+}
+
+/** The path below /etc of a file that windrose.yaml names. Undefined if it is outside /etc/windrose. */
+export function pathOf(named: string | undefined): string | undefined {
+  const file = posix.resolve(INSTALLED, String(named ?? ''))
+  return file.startsWith(`${INSTALLED}/`) ? posix.relative('/etc', file) : undefined
+}
+
+/** In the order in which they start. */
+export function unitsOf({ kind, store }: FolderMember): readonly Unit[] {
+  return store === undefined ? [Unit[kind]] : [Unit.store, Unit[kind]]
+}
+
+/** Works on several items at once, but not on so many that a jump host would refuse the connections. */
+export async function sideBySide<T, R>(items: readonly T[], work: (item: T) => Promise<R>): Promise<R[]> {
+  const [results, waiting] = [new Array<R>(items.length), items.entries()]
+  const takeNext = async (): Promise<void> => {
+    for (const [i, item] of waiting) results[i] = await work(item)
+  }
+  await Promise.all(Array.from({ length: 8 }, takeNext))
+  return results
+}

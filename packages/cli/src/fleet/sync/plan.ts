@@ -1,0 +1,127 @@
+import type { Member } from '../../init/member.ts'
+import type { Move } from '../change-settings.ts'
+import { writeProgress } from '../machine-progress.ts'
+import { type FolderServer, isServer, membersOf } from '../read-folder.ts'
+import { listSteps } from '../steps/list-steps.ts'
+import { type Step, step } from '../steps/step.ts'
+import { TELL_CLIENTS } from '../steps/upkeep-steps.ts'
+import type { PublishedMove } from '../steps/work.ts'
+import { compareFiles } from './edited-files.ts'
+import { asFailure, Findings } from './findings.ts'
+import { type MemberPlan, type Permits, planMembers } from './plan-members.ts'
+import { planUpkeep } from './plan-upkeep.ts'
+import { AuthorityChange } from './renewal.ts'
+import type { ZoneServers } from './resolvers.ts'
+import { editRevision, fetchRevision } from './revision.ts'
+import type { Survey } from './survey.ts'
+
+/** What one look at the fleet has found to do. */
+export interface Plan extends Survey, MemberPlan {
+  readonly steps: readonly Step[]
+  readonly findings: Findings
+  readonly authority: AuthorityChange | undefined
+  /** All members after the steps, also those without a folder. */
+  readonly staying: readonly Member[]
+  /** Writes into the folder what is finished. It is for a plan without tasks. */
+  remember(): void
+}
+
+/** It changes nothing. */
+export async function makePlan(
+  survey: Survey,
+  permits: Permits,
+  askZones: (apexes: readonly string[]) => Promise<readonly ZoneServers[]>,
+): Promise<Plan> {
+  const { fleet } = survey
+  const [findings, authority] = [new Findings(), AuthorityChange.of(fleet.dir)]
+  const context = { ...permits, fleet, findings, authority, askZones }
+  const plan = await planMembers(survey, context)
+  const { renewalState, ...upkeep } = planUpkeep(plan, context)
+  const { model, bare, departures } = plan
+  const staying = [...membersOf(fleet), ...plan.unknown]
+  const moves = await findMoves(plan, fleet.zone, staying).catch((error: unknown) => {
+    findings.block(`the zones stay as they are: on ${model!.name}, ${asFailure(error).message}`)
+    return []
+  })
+  const founders = [
+    ...bare.filter(({ phase }) => phase !== 'joining'),
+    ...plan.running.filter(({ phase }) => phase === 'founding'),
+  ]
+  const steps = listSteps(fleet, {
+    ...upkeep,
+    model: model?.member as FolderServer | undefined,
+    bare: bare.map(({ member }) => member),
+    isFounding: founders.some(({ member }) => isServer(member)),
+    unknown: plan.unknown,
+    trusted: plan.trusted,
+    leaving: departures.flatMap(({ leaving }) => leaving ?? []),
+    moves,
+    lacksRevisions: !['on', true].includes(model?.sight.settings.revisions as string),
+  })
+  if (renewalState === 'awaits clients') steps.push(TELL_CLIENTS)
+  if (renewalState === 'done') steps.push(endRenewal(fleet.otherStores))
+  if (fleet.sharesNothing && model !== undefined && bare.length > 0)
+    steps.push(
+      step('These servers share nothing. Repeat your last apply, and your drains, on each one that was set up now.'),
+    )
+  const remember = (): void => {
+    rememberProgress(survey, plan, moves)
+    if (renewalState === 'done') authority?.finish()
+  }
+  return { ...survey, ...plan, steps, findings, authority, staying, remember }
+}
+
+async function findMoves(
+  { running, bare, departures, model }: MemberPlan,
+  zone: string,
+  staying: readonly Member[],
+): Promise<readonly PublishedMove[]> {
+  const joining = [...running, ...bare].filter(({ phase }) => phase === 'joining')
+  const leaving = departures.filter(
+    ({ machine: { name, phase }, isReplaced }) =>
+      phase !== 'retired' && (!isReplaced || joining.some((one) => one.name === name)),
+  )
+  const moves: Move[] = [
+    ...joining.map(({ member }) => ({ member, isJoining: true })),
+    ...leaving.map(({ machine: { member } }) => ({ member, isJoining: false })),
+  ]
+  if (model === undefined || moves.length === 0) return []
+  return editRevision(await fetchRevision(model.sight.shell), zone, moves, staying).moves.map((move) => {
+    const departure = leaving.find(({ machine }) => machine.member === move.member)
+    const isForgotten = departure?.machine.forgottenAt !== undefined
+    return { ...move, zones: departure?.memory?.parents ?? (isForgotten ? [] : move.zones) }
+  })
+}
+
+function endRenewal(otherStores: readonly string[]): Step {
+  const kept =
+    '\nYour own Redis may have a certificate of the old authority. So remove that authority from the machines yourself, when nothing needs it.'
+  return step(
+    `The certificates are new. Let the clients of the APIs drop the old authority, and back up this folder and each server.${otherStores.length === 0 ? '' : kept}`,
+  )
+}
+
+/** A machine has joined or left when the zones and all members know it. */
+function rememberProgress(
+  { members }: Survey,
+  { running, skipped, departures }: MemberPlan,
+  moves: readonly PublishedMove[],
+): void {
+  const isKnown = (member: Member): boolean => skipped.length === 0 && moves.some((move) => move.member === member)
+  for (const machine of running) {
+    const { member, folder, phase } = machine
+    writeProgress(folder, {
+      agreed: compareFiles(machine).agreed,
+      phase: phase === 'joining' && !isKnown(member) ? phase : undefined,
+    })
+  }
+  for (const { machine, leaving, memory, isReplaced } of departures) {
+    const isOver =
+      isKnown(machine.member) ||
+      (isReplaced && !members.some(({ name, phase }) => name === machine.name && phase === 'joining'))
+    writeProgress(machine.folder, {
+      phase: leaving !== undefined && isOver ? 'retired' : machine.phase,
+      ...(memory && { forgottenAt: memory.forgottenAt }),
+    })
+  }
+}

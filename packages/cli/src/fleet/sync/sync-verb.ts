@@ -1,0 +1,106 @@
+import { printAge } from '@windrose/text'
+import { confirm } from '../../apply/run-rollout.ts'
+import { surroundingsOf } from '../../check/check-live.ts'
+import { CommandFailure, type ExitCode } from '../../exit-code.ts'
+import { machineOf } from '../../init/member.ts'
+import { printNote } from '../../output.ts'
+import { progress } from '../../progress/progress.ts'
+import { pause } from '../../surroundings.ts'
+import type { InputOf } from '../../verbs/define-verb.ts'
+import type { FLEET_SYNC } from '../../verbs/fleet.ts'
+import { readFolder } from '../read-folder.ts'
+import { type Step, titleOf } from '../steps/step.ts'
+import { readPackage } from './debian-package.ts'
+import { asFailure } from './findings.ts'
+import { makePlan, type Plan } from './plan.ts'
+import { askZones } from './resolvers.ts'
+import { surveyFleet, visitBySsh } from './survey.ts'
+import { printOutcome, printPlan } from './sync-report.ts'
+import { TaskRunner } from './task-runner.ts'
+import { STEADY_MS } from './until-back.ts'
+
+/**
+ * `windrose fleet sync`. It keeps no journal: each look finds what is left to do, so a run that was interrupted needs only another one.
+ * It looks again after its steps, and ends when that finds no task. Returns the exit code.
+ */
+export async function sync(input: InputOf<typeof FLEET_SYNC>): Promise<ExitCode> {
+  const fleet = readFolder(input.dir)
+  if (fleet.isTrial)
+    throw new CommandFailure(`${input.dir} is a trial on this computer, without machines: follow its NEXT-STEPS.txt`)
+  const [offered, asked] = [input.package === undefined ? undefined : readPackage(input.package), surroundingsOf(input)]
+  const passed: Step[] = []
+  const look = async (retries = input.dryRun ? 0 : 2): Promise<Plan> => {
+    progress('looking at the machines')
+    const plan = await makePlan(await surveyFleet(fleet, visitBySsh(offered)), input, (apexes) =>
+      askZones(apexes, asked),
+    )
+    // An interrupted run may have restarted a machine a moment ago.
+    const mayHeal = retries > 0 && plan.findings.hasUnwell && !hasTasks(plan)
+    return mayHeal ? pause(STEADY_MS).then(() => look(retries - 1)) : plan
+  }
+  for (let round = 0; ; round++) {
+    const plan = await look()
+    const { steps, findings } = plan
+    if (!hasTasks(plan)) {
+      printOutcome([...passed, ...steps], findings, input)
+      // Last, so that an interruption does not lose the user's steps.
+      if (!input.dryRun) plan.remember()
+      return findings.exitCode
+    }
+    printPlan(plan, input)
+    if (input.dryRun) return findings.exitCode
+    if (round === 0) await confirm('Go on?', input)
+    const refusal = round === 0 ? undefined : await refuseRound(round, input)
+    const failures = refusal
+      ? [new CommandFailure(refusal)]
+      : await carryOut(plan, new TaskRunner(plan, offered), passed)
+    if (failures.length === 0) continue
+    findings.obstacles.push(...failures)
+    printOutcome(passed, findings, input)
+    return findings.exitCode
+  }
+}
+
+function hasTasks({ steps }: Plan): boolean {
+  return steps.some(({ task }) => task !== undefined)
+}
+
+/** Some steps become due only when others are done, such as an upgrade after a repair. */
+const ROUNDS_MAX = 4
+
+async function refuseRound(round: number, input: InputOf<typeof FLEET_SYNC>): Promise<string | undefined> {
+  if (round >= ROUNDS_MAX) return 'these steps keep coming back. Does another tool manage the machines?'
+  return confirm('These steps are due now. Go on?', input).then(
+    () => undefined,
+    () => 'cancelled; the earlier steps are done',
+  )
+}
+
+/** Adds the steps to `passed` until one fails, and returns the failures. */
+async function carryOut({ steps }: Plan, runner: TaskRunner, passed: Step[]): Promise<readonly CommandFailure[]> {
+  const tasks = steps.filter(({ task }) => task !== undefined)
+  const failures: CommandFailure[] = []
+  for (const step of steps) {
+    const { task } = step
+    // One machine that fails must not keep a stolen key valid on the rest.
+    const isDistrust = task?.kind === 'tell' && task.telling.change.joins === undefined
+    if (task !== undefined && failures.length > 0 && !isDistrust) break
+    if (task !== undefined) printNote(`[${tasks.indexOf(step) + 1}/${tasks.length}] ${titleOf(step)}`)
+    for (const member of task?.machines ?? []) {
+      const [name, startedAt] = [machineOf(member), performance.now()]
+      progress(`working on ${name}`)
+      try {
+        await runner.carryOut(task!, member)
+        printNote(`      ${name}: done in ${printAge(performance.now() - startedAt)}`)
+      } catch (error) {
+        const { message, code } = asFailure(error)
+        failures.push(
+          new CommandFailure(`stopped at ${name}: ${message}\n  Correct the cause, and run this again.`, code),
+        )
+        if (!isDistrust) return failures
+      }
+    }
+    if (task === undefined || failures.length === 0) passed.push(step)
+  }
+  return failures
+}
