@@ -1,3 +1,4 @@
+import { programIn } from '../support/release-build.ts'
 import { followSteps } from './lab/follow-steps.ts'
 import { keepAsking } from './lab/keep-asking.ts'
 import { testHowTo } from './lab/page.ts'
@@ -12,13 +13,29 @@ testHowTo('add-a-server', async (lab, page) => {
   await lab.installPackage('windrose.deb')
   const stopAsking = keepAsking(lab)
 
+  await page.upTo('fleet sync')
+  const refusal = () => operator.run('! windrose fleet sync --package windrose.deb --yes')
+  await lab
+    .on('ns3')
+    .run(`nft 'table ip closed { chain packets { type filter hook input priority 0; udp dport 53 reject; }; }'`)
+  expect(await refusal()).toContain('no answer from 203.0.113.53:53: open that port')
+  await lab.on('ns3').run('nft delete table ip closed')
+
+  // A colleague applies after sync has read the zone, and before it pulls.
+  const program = programIn('/run/lab/checkout')
+  const colleague = `${program} config pull /srv/other && echo 'colleague IN TXT "kept"' >> /srv/other/gslb.example.com.zone && ${program} apply /srv/other/gslb.yaml --yes`
+  lab.on('ns1').write('racing', `#!/bin/sh\nif [ "$2" = pull ]; then (${colleague}) >&2; fi\nexec ${program} "$@"\n`)
+  await lab.on('ns1').run('chmod +x racing && ln -sf ~/racing /run/lab/bin/windrose')
+  expect(await refusal()).toContain('another apply came in between')
+  await lab.installCheckout('ns1')
+
   await followSteps(lab, await page.through('fleet sync'), SKIPPED)
   await lab.untilShown('ns3', 'windrose status --all', /^syd\/agent +voting/m)
 
   // ns1 is stolen, and goes on running.
   await followSteps(lab, await page.through('fleet sync'), SKIPPED)
   await lab.untilShown('ns1', 'windrose status --all', /(^rediss:\S+ +(?!up| ).*\n){2}/m)
-  await lab.untilShown('client', 'dig @192.0.2.54 applied.gslb.example.com TXT', /"once"/)
+  await lab.untilShown('client', 'dig @192.0.2.54 colleague.gslb.example.com TXT', /"kept"/)
 
   await followSteps(lab, await page.through('fleet sync'), SKIPPED)
   await page.through('fleet sync')

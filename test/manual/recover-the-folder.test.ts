@@ -17,6 +17,13 @@ testHowTo('recover-the-folder', async (lab, page) => {
   )
   ns2.write('/etc/windrose/fleet.yaml', keys)
 
+  for (const [words, text] of Object.entries({
+    'agent-sin': 'no server runs on',
+    client: 'is not set up',
+    'ns1 --lost ns9': 'invalid lost machine',
+  }))
+    expect(await operator.run(`! windrose fleet recover ${words}`)).toContain(text)
+
   await page.through('fleet recover')
   expect(operator.read('operator/members.yaml')).toBe(members)
   await syncWithKills(lab)

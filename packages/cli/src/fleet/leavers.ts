@@ -12,6 +12,8 @@ import { asFolderServer, type FolderMember, printRecord, readServer } from './re
 export interface Filed {
   readonly member: FolderMember
   readonly folder: string
+  /** Whether it was removed with `--lost`. */
+  readonly isLost?: boolean
 }
 
 /** In the folder of a removed machine. It has what members.yaml had about it. */
@@ -23,15 +25,17 @@ export function readLeavers(dir: string): Filed[] {
   return entries.flatMap((entry): Filed[] => {
     const [folder, name] = [join(dir, entry), /^([a-z][a-z\d-]*)\.removed(?:-\d+)?$/.exec(entry)?.[1]]
     if (name === undefined || !existsSync(join(folder, KEY_FILE))) return []
-    if (name.startsWith(AGENT_PREFIX)) return [{ folder, member: agentAt(name.slice(AGENT_PREFIX.length)) }]
     // 0.5.0 wrote no such file.
     const file = join(folder, MEMBER_FILE)
-    const [server] = readMembers(file, existsSync(file) ? readTextFile(file) : '').servers
-    return [{ folder, member: asFolderServer(server ?? readServer(folder, name)) }]
+    const text = existsSync(file) ? readTextFile(file) : ''
+    const member = name.startsWith(AGENT_PREFIX)
+      ? agentAt(name.slice(AGENT_PREFIX.length))
+      : asFolderServer(readMembers(file, text).servers[0] ?? readServer(folder, name))
+    return [{ folder, member, isLost: /^lost: true/m.test(text) }]
   })
 }
 
 export function recordLeaver({ member, folder }: Filed, zone: string, isLost: boolean): void {
-  replaceFileSync(join(folder, MEMBER_FILE), printRecord(zone, [member]))
+  replaceFileSync(join(folder, MEMBER_FILE), `${printRecord(zone, [member])}lost: ${isLost}\n`)
   writeProgress(folder, { phase: isLost ? 'lost' : 'leaving', forgottenAt: undefined })
 }

@@ -16,17 +16,20 @@ export interface Progress {
   readonly forgottenAt: number | undefined
   /** The digest that each file of the folder had at the last sync, by its path below /etc. */
   readonly agreed: Readonly<Record<string, string>>
+  /** The same for edited files that were sent since, and may have arrived. */
+  readonly sent: Readonly<Record<string, string>>
 }
 
 /** Throws a CommandFailure. */
 export function readProgress(folder: string): Progress {
   const file = join(folder, PROGRESS_FILE)
   try {
-    const { phase, forgottenAt, agreed = {} } = JSON.parse(existsSync(file) ? readText(file) : '{}')
+    const { phase, forgottenAt, agreed = {}, sent = {} } = JSON.parse(existsSync(file) ? readText(file) : '{}')
     if (![undefined, ...PHASES].includes(phase)) throw new Error('unknown phase')
     return {
       phase,
       forgottenAt: Number.isNaN(new Date(forgottenAt ?? '').getTime()) ? undefined : new Date(forgottenAt).getTime(),
+      sent: Object.fromEntries(Object.entries<string>(sent)),
       agreed: Object.fromEntries(Object.entries<string>(agreed)),
     }
   } catch (error) {

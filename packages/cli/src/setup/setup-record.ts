@@ -34,3 +34,6 @@ export function writeRecord(etc: string, record: SetupRecord): void {
 export function recordFileIn(etc: string): string {
   return join(etc, 'windrose', SETUP_FOLDER, 'installed.json')
 }
+
+/** A line of the record until the first `setup` of a machine has enabled its units. */
+export const UNFINISHED = '"digests": {}'

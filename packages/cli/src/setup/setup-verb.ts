@@ -90,11 +90,11 @@ async function carryOut(plan: Plan): Promise<void> {
   // If this process is killed, the next run finds the files in place, and must still check them and restart.
   writeRecord(ETC, { digests: record?.digests ?? {}, toRestart })
   await installAndStart(plan)
-  writeRecord(ETC, { digests: Object.fromEntries(files.map(({ path, digest }) => [path, digest])), toRestart: [] })
 
   // The package has started a name server with its example.
   if (isAgent) await systemctl('disable', '--now', Unit.server, GEO_TIMER)
   await systemctl('enable', ...folder.units)
+  writeRecord(ETC, { digests: Object.fromEntries(files.map(({ path, digest }) => [path, digest])), toRestart: [] })
   for (const unit of folder.units) print(`${unit} runs, and starts at boot`)
 
   progress('waiting until the machine works')

@@ -62,3 +62,18 @@ export const RENEWAL_STEPS: readonly Step[] = [
   step('Bring the new certificate authority to the machines, beside the old one:', 'windrose fleet sync'),
   TELL_CLIENTS,
 ]
+
+/** `needingOld` may have certificates of the old authority that `fleet sync` cannot renew. */
+export function endRenewal(needingOld: readonly string[]): Step {
+  const next =
+    needingOld.length === 0
+      ? 'Let the clients of the APIs drop the old authority.'
+      : `Renew those of ${printList(needingOld, Infinity)} yourself, if they are from the old authority. Then remove that from each ca.crt.`
+  return step(`The certificates are renewed. Back up this folder and each server.\n${next}`)
+}
+
+/** For a server that has no other to learn from. */
+export const CATCH_UP: Step = step(
+  'A new server starts with the configuration and the tokens of its folder. Before resolvers learn of it, give it your DNSSEC keys,\n' +
+    'apply gslb/ to it, and repeat your drains and your changes to tokens.',
+)

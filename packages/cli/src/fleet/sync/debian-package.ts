@@ -3,6 +3,7 @@ import { reasonOf } from '@windrose/system'
 import { CommandFailure } from '../../exit-code.ts'
 import { hashOctets } from '../../setup/file-content.ts'
 import { WAIT_FOR_APT } from '../../setup/system-programs.ts'
+import { asFailure } from './findings.ts'
 import { type Shell, SSH_LIMITS } from './ssh.ts'
 
 /** Throws a CommandFailure. */
@@ -34,27 +35,25 @@ export interface Offer {
 export async function offerPackage(shell: Shell, content: Uint8Array): Promise<Offer> {
   const script = `file=$(mktemp); trap 'rm -f "$file"' EXIT; cat > "$file"
 set -- $(dpkg-deb --show --showformat='\${Package} \${Architecture} \${Version}' "$file") "$(dpkg --print-architecture)"
-[ $# = 4 ] || exit 0
+[ $# = 4 ]
 set -- "$@" $(dpkg-query --show --showformat='\${db:Status-Status} \${Version}' windrose 2> /dev/null || true)
 if dpkg --compare-versions "$3" lt "$6"; then echo downgrade "$@"; else echo upgrade "$@"; fi`
-  const words = String(await shell.read(script, content.subarray(0, 2 ** 18)))
-    .trim()
-    .split(' ')
-  const [direction, name, architecture, version = '', own, state, installed = ''] = words
+  // A machine that cannot take a package must still learn of a lost member.
+  const said = await shell.read(script, content.subarray(0, 2 ** 18)).catch(asFailure)
+  if (said instanceof CommandFailure)
+    return {
+      version: '',
+      installed: '',
+      effect: 'upgrade',
+      problem: `dpkg cannot read the package there: ${said.message}`,
+    }
+  const [direction, name, architecture, version = '', own, state, installed = ''] = String(said).trim().split(' ')
   const misfit = [own, 'all'].includes(architecture)
     ? undefined
     : `it needs the package for ${own}, not ${architecture}`
-  return {
-    version,
-    installed,
-    effect: state === 'installed' && version === installed ? 'none' : direction === 'downgrade' ? direction : 'upgrade',
-    problem:
-      name === 'windrose'
-        ? misfit
-        : name === undefined
-          ? 'dpkg cannot read the package there'
-          : `the package is ${name}, not windrose`,
-  }
+  const problem = name === 'windrose' ? misfit : `the package is ${name}, not windrose`
+  if (state === 'installed' && version === installed) return { version, installed, effect: 'none', problem }
+  return { version, installed, effect: direction === 'downgrade' ? direction : 'upgrade', problem }
 }
 
 /** The package's scripts replace the running processes. Returns the end of apt's output. */

@@ -1,8 +1,10 @@
 import { readFileSync } from 'node:fs'
 import { digestOf } from '../../setup/file-content.ts'
 import { KEY_FILE } from '../change-machine.ts'
+import { writeProgress } from '../machine-progress.ts'
 import { REMOVED_FILE } from '../removed-keys.ts'
 import { comparedFiles, type SeenMachine } from './survey.ts'
+import type { Files } from './transfer.ts'
 
 /** How the files of a machine's folder differ from the machine's. Paths are those below /etc. */
 export interface Comparison {
@@ -25,13 +27,17 @@ export function compareFiles(machine: SeenMachine): Comparison {
     // Only `fleet trust` and `fleet distrust` change these.
     if (path === KEY_FILE || path === REMOVED_FILE) continue
     const installed = machine.sight.files.get(path)
-    const [ours, theirs, last] = [
-      digestOf(readFileSync(source)),
-      installed && digestOf(installed.content),
-      agreed[path],
-    ]
+    const [ours, theirs] = [digestOf(readFileSync(source)), installed && digestOf(installed.content)]
+    if (theirs !== undefined && theirs === machine.sent[path]) agreed[path] = theirs
+    const last = agreed[path]
     if (ours === theirs || isFirst) agreed[path] = ours
     if (ours !== theirs && ours !== last) (theirs === last && !isFirst ? edited : unclear).push(path)
   }
   return { edited, unclear, agreed }
+}
+
+/** Call it before edited files are sent. If one does harm and stops the run, the operator can take it back in the folder. */
+export function noteSending(machine: SeenMachine, files: Files): void {
+  const sent = Object.fromEntries([...files].map(([path, { content }]) => [path, digestOf(content)]))
+  writeProgress(machine.folder, { agreed: compareFiles(machine).agreed, sent })
 }

@@ -1,4 +1,5 @@
 import { CommandFailure, ExitCode } from '../../exit-code.ts'
+import type { Member } from '../../init/member.ts'
 
 /** What a look at the fleet has to say besides its steps. Each finding holds back only the steps that it concerns. */
 export class Findings {
@@ -6,8 +7,8 @@ export class Findings {
   readonly obstacles: CommandFailure[] = []
   /** These change no exit code. */
   readonly notes: string[] = []
-  /** Whether a machine is not well, as for some seconds after a start. */
-  hasUnwell = false
+  /** The members that are set up, but do not work. */
+  readonly unwell: Member[] = []
 
   block(message: string, code: ExitCode = ExitCode.refused): void {
     this.obstacles.push(new CommandFailure(message, code))

@@ -11,10 +11,11 @@ import { parseSettings, storesOf } from '../edits.ts'
 import { adaptOwnFile, modelIn, ownFilesOf } from '../new-folder.ts'
 import { type FolderServer, isServer } from '../read-folder.ts'
 import { REMOVED_FILE } from '../removed-keys.ts'
+import { compareFiles } from './edited-files.ts'
 import { pathOf } from './look.ts'
 import type { Plan } from './plan.ts'
-import type { SeenMachine } from './survey.ts'
-import { type CarriedFile, type Files, fetchFiles, fetchInstalled, fileOf, textIn } from './transfer.ts'
+import { comparedFiles, type SeenMachine } from './survey.ts'
+import { type CarriedFile, type Files, fetchFiles, fetchInstalled, fileOf, loadFiles, textIn } from './transfer.ts'
 
 /** These say whom the fleet trusts, so no folder has a say in them. */
 const OF_FLEET = [KEY_FILE, CA_FILE, REMOVED_FILE]
@@ -24,9 +25,14 @@ export async function fetchShared(machine: SeenMachine, files: Files, plan: Plan
   const [{ member }, { model }] = [machine, plan]
   if (model === undefined) return new Map()
   const [{ shell }, server] = [model.sight, model.member as FolderServer]
+  // An edit that the model is about to get, such as a revoked token, must reach the new machine too.
+  const due = compareFiles(model).edited.filter((path) =>
+    isServer(member) ? path.startsWith('windrose/') : path === CA_FILE,
+  )
   const installed = new Map([
     ...(isServer(member) ? await fetchInstalled(shell) : []),
     ...(await fetchFiles(shell, [OWN_FILE, ...OF_FLEET])),
+    ...loadFiles(comparedFiles(model).filter(({ path }) => due.includes(path))),
   ])
   const living = { server, file: `/etc/${OWN_FILE} on ${model.name}`, text: textIn(installed, OWN_FILE) }
   const settings = parseSettings(living.file, living.text)

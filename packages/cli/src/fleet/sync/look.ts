@@ -25,6 +25,7 @@ export interface Sight {
   /** The output of `windrose --version`. Empty without the program. */
   readonly program: string
   readonly activeUnits: readonly string[]
+  readonly enabledUnits: readonly string[]
   readonly awaitsRestart: boolean
   /** Undefined unless a server runs and responds. */
   readonly status: StatusBody | undefined
@@ -37,9 +38,11 @@ export const RESTART_MARK = '/run/windrose-sync.restart'
 export async function look(shell: Shell, paths: readonly string[]): Promise<Sight> {
   const script = `echo $(hostname -I; ip -o address | tr / ' ')
 echo $(windrose --version 2> /dev/null)
-echo $(for unit in ${Object.values(Unit).join(' ')}; do ! systemctl --quiet is-active $unit || echo $unit; done)
+for test in is-active is-enabled; do
+  echo $(for unit in ${Object.values(Unit).join(' ')}; do ! systemctl --quiet $test $unit || echo $unit; done)
+done
 [ ! -e ${RESTART_MARK} ] || echo marked`
-  const [addresses = '', program = '', units = '', mark] = String(await shell.read(script)).split('\n')
+  const [addresses = '', program = '', active = '', enabled = '', mark] = String(await shell.read(script)).split('\n')
   const wanted = [...new Set([OWN_FILE, AGENT_PATH, KEY_FILE, CA_FILE, REMOVED_FILE, STORE_FILE, ...paths])]
   const files = await fetchFiles(shell, wanted)
   const settings = parseSettings(`/etc/${OWN_FILE}`, textIn(files, OWN_FILE))
@@ -54,7 +57,8 @@ echo $(for unit in ${Object.values(Unit).join(' ')}; do ! systemctl --quiet is-a
     keys: parseKeys(`/etc/${KEY_FILE}`, textIn(files, KEY_FILE)),
     addresses: addresses.split(' '),
     program,
-    activeUnits: units.split(' '),
+    activeUnits: active.split(' '),
+    enabledUnits: enabled.split(' '),
     awaitsRestart: mark === 'marked',
     status: settings.health?.name === undefined ? undefined : await readStatus(shell),
   }

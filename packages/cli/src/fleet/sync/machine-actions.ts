@@ -2,7 +2,7 @@ import { INSTALLED } from '../../init/print-configuration.ts'
 import { ADMINISTRATOR_FILE, STORE_FILE } from '../../init/store-files.ts'
 import { digestOf } from '../../setup/file-content.ts'
 import { AGENT_PATH, readMachineFolder, sourceOf, Unit } from '../../setup/machine-folder.ts'
-import { recordFileIn, SETUP_FOLDER, type SetupRecord } from '../../setup/setup-record.ts'
+import { recordFileIn, SETUP_FOLDER, type SetupRecord, UNFINISHED } from '../../setup/setup-record.ts'
 import { CA_FILE } from '../change-machine.ts'
 import { writeProgress } from '../machine-progress.ts'
 import { type FolderMember, isServer } from '../read-folder.ts'
@@ -42,7 +42,8 @@ export async function setUpMachine(machine: SeenMachine, plan: Plan): Promise<vo
   // With this record, a later `setup` of the folder takes the shared files for edits of the machine, and keeps them.
   files.set('record', fileOf(JSON.stringify({ digests, toRestart: [] } satisfies SetupRecord)))
   const script = `code=0; windrose setup "$dir" || code=$?
-! cmp -s "$dir/${CA_FILE}" /etc/${CA_FILE} || mv "$dir/record" ${recordFileIn('/etc')}
+record=${recordFileIn('/etc')}
+if cmp -s "$dir/${CA_FILE}" /etc/${CA_FILE} && ! grep -qF ${quote(UNFINISHED)} $record; then mv "$dir/record" $record; fi
 exit $code`
   await changeWith(machine.sight.shell, files, script)
 }

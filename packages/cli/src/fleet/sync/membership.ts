@@ -20,25 +20,25 @@ export class Membership {
   /** The identities that some machine lists as removed. */
   readonly #removed: ReadonlySet<string>
   /** The machines whose lists count. */
-  readonly #listers: readonly SeenMachine[]
+  readonly listers: readonly SeenMachine[]
   readonly #leaving = new Map<Machine, readonly string[]>()
 
   constructor(survey: Survey) {
     this.#survey = survey
     const setUp = [...survey.members, ...survey.leavers].filter(isSetUp)
     this.#removed = new Set(setUp.flatMap(({ sight }) => readRemoved(textIn(sight.files, REMOVED_FILE))))
-    this.#listers = setUp.filter((one) => !this.#isRemoved(one))
+    this.listers = setUp.filter((one) => !this.#isRemoved(one))
     for (const leaver of survey.leavers) this.#leaving.set(leaver, this.#identify(leaver))
   }
 
   /** The members that the machines trust, and of which the folder knows nothing. */
   get unknown(): readonly Member[] {
     const known = new Set(this.#survey.members.map(({ member }) => writerKey(member)))
-    const writers = new Set(this.#listers.flatMap(({ sight }) => [...sight.keys.keys()]))
+    const writers = new Set(this.listers.flatMap(({ sight }) => [...sight.keys.keys()]))
     return [...writers]
       .filter((writer) => !known.has(writer))
       .map((writer) => readWriterKey(writer)!)
-      .filter((member) => this.#listers.some((lister) => this.#staying(member, lister).length > 0))
+      .filter((member) => this.listers.some((lister) => this.#staying(member, lister).length > 0))
   }
 
   /** Why a member of the folder must be left alone. */
@@ -46,7 +46,8 @@ export class Membership {
     const { name, member, phase } = machine
     if (this.#survey.fleet.sharesNothing) return undefined
     const outdated = `Get the present folder from your colleagues, or rebuild it with "windrose fleet recover"`
-    const others = this.#listers.filter((one) => one !== machine)
+    const all = this.listers.filter((one) => one !== machine)
+    const others = all.every((one) => this.isBehind(one)) ? all : all.filter((one) => !this.isBehind(one))
     const lacking = others.filter((one) => this.#staying(member, one).length === 0)
     if (machine.identities.some((one) => this.#removed.has(one)))
       return `${name} was removed from the fleet, and this folder still has it. ${outdated}`
@@ -54,7 +55,7 @@ export class Membership {
       return `ssh leads to the former ${name}. Correct ~/.ssh/config, or delete that machine's keys and state with "apt purge windrose"`
     if (phase !== 'joining' && lacking.length > 0 && 2 * lacking.length >= others.length) {
       const names = namesOf(lacking.map((one) => one.member))
-      return `${name} is not trusted on ${names}, so it may have been removed. ${outdated}. If it shall join, follow ${name}/NEXT-STEPS.txt`
+      return `${name} is not trusted on ${names}, so it may have been removed. ${outdated}. If it is a member, run the "fleet trust" of ${name}/NEXT-STEPS.txt there`
     }
     if (machine.sight === undefined) return undefined
     const hasOtherKey = others.some((one) => {
@@ -87,13 +88,21 @@ export class Membership {
     return { change, identities, machines: trusting.map((one) => one.member) }
   }
 
+  /** Whether a machine has missed a removal, as one from an old backup has. */
+  isBehind({ sight: { keys } }: SeenMachine): boolean {
+    return [...this.#removed].some((identity) => {
+      const member = readWriterKey(identity.split(' ')[0]!)
+      return member !== undefined && identitiesOf(member, keys).includes(identity)
+    })
+  }
+
   isTrustedOn(leaver: Machine, { sight }: SeenMachine): boolean {
     return identitiesOf(leaver.member, sight.keys).some((one) => this.#leaving.get(leaver)!.includes(one))
   }
 
   /** Whether the fleet has another machine of the leaver's name by now. */
   isReplaced({ name }: Machine): boolean {
-    return this.#listers.some((one) => this.#stayingByName(name, one).length > 0)
+    return this.listers.some((one) => this.#stayingByName(name, one).length > 0)
   }
 
   /** Until a removal has begun, an unknown key under the leaver's name is one that it has rotated to. Later it is a successor's. */
@@ -101,7 +110,7 @@ export class Membership {
     const { members, leavers } = this.#survey
     const hasBegun = phase === 'retired' || identities.some((one) => this.#removed.has(one))
     const filed = [...members, ...leavers].flatMap((one) => one.identities)
-    const listed = this.#listers.flatMap(({ sight }) => identitiesOf(member, sight.keys))
+    const listed = this.listers.flatMap(({ sight }) => identitiesOf(member, sight.keys))
     const rotated = listed.filter((one) => !filed.includes(one) && (!hasBegun || this.#removed.has(one)))
     return [...new Set([...identities, ...rotated])]
   }
@@ -126,7 +135,7 @@ export class Membership {
 
   /** The hash of a member's password, if a store knows it. */
   #hashOf(member: Member): string | undefined {
-    const rules = this.#listers
+    const rules = this.listers
       .filter((one) => this.#staying(member, one).length > 0)
       .map(({ sight }) => findUser(textIn(sight.files, STORE_FILE), userOf(machineOf(member))))
     return /#([\da-f]{64})\b/.exec(rules.join(' '))?.[1]

@@ -60,8 +60,9 @@ export async function planMembers(survey: Survey, context: Context): Promise<Mem
   const answering = survey.leavers.filter(isSetUp).filter((one) => one.sight.status && membership.isTrustedOn(one, one))
   const serving = [...running, ...answering]
   const models = serving.filter(({ sight }) => sight.status !== undefined)
-  const model = models.find(({ sight, phase }) => sight.status?.ready && phase !== 'joining') ?? models[0]
-  const departures = await planDepartures(survey, membership, { running, serving, model }, context)
+  const model =
+    models.find((one) => one.sight.status?.ready && one.phase !== 'joining' && !membership.isBehind(one)) ?? models[0]
+  const departures = await planDepartures(survey, membership, { running, model }, context)
   const bare = accepted.filter((machine) => {
     if (running.includes(machine)) return false
     const obstacle =
@@ -91,26 +92,26 @@ export async function planMembers(survey: Survey, context: Context): Promise<Mem
 async function planDepartures(
   { fleet, leavers }: Survey,
   membership: Membership,
-  { running, serving, model }: Pick<MemberPlan, 'running' | 'serving' | 'model'>,
+  { running, model }: Pick<MemberPlan, 'running' | 'model'>,
   { findings, askZones }: Context,
 ): Promise<Departure[]> {
   const departures: Departure[] = []
   let zones: readonly ZoneServers[] | undefined
   for (const machine of leavers) {
     const { member, name, phase, sight } = machine
-    const telling = membership.findDistrust(machine, phase === 'leaving' ? running : serving)
+    const telling = membership.findDistrust(machine, phase === 'leaving' ? running : membership.listers)
     if (phase === 'retired' && telling.machines.length === 0) continue
-    const active = isSetUp(machine) && membership.isTrustedOn(machine, machine) ? machine.sight.activeUnits : []
+    // A unit that is enabled may only be restarting.
+    const isItself = isSetUp(machine) && membership.isTrustedOn(machine, machine)
+    const active = isItself ? [...machine.sight.activeUnits, ...machine.sight.enabledUnits] : []
     const isOutOfReach = phase === 'leaving' && sight === undefined && telling.machines.length > 0
     let memory: Memory | undefined
     if (isServer(member) && (isOutOfReach || active.includes(Unit.server))) {
       zones ??= await askZones(model?.sight.status?.zones.map(({ apex }) => apex) ?? [fleet.zone])
       memory = judgeMemory(machine, fleet.zone, zones, Date.now())
     }
-    const reason =
-      memory &&
-      (memory.reason ??
-        (canTakeOver(running, machine, fleet.otherStores) ? undefined : 'no other server and store are ready'))
+    const isNeeded = isServer(member) && (isOutOfReach || isItself) && !canTakeOver(running, machine, fleet.otherStores)
+    const reason = memory?.reason ?? (isNeeded ? 'no other server and store are ready' : undefined)
     if (reason !== undefined) findings.notes.push(`${name} stays in the fleet for now: ${reason}`)
     if (isOutOfReach)
       findings.notes.push(
@@ -151,7 +152,7 @@ function findPackageObstacle(
 
 function findJoinObstacle(
   { name, member }: SeenMachine,
-  { fleet, members }: Survey,
+  { fleet, members, leavers }: Survey,
   { model, departures }: Pick<MemberPlan, 'model' | 'departures'>,
 ): string | undefined {
   const sharesAddress = ({ member: other }: Machine): boolean =>
@@ -166,11 +167,13 @@ function findJoinObstacle(
   if (former !== undefined) return `the former ${former.machine.name} has its name or address, and must leave first`
   if (model === undefined) {
     // A machine that starts from the folder alone would bring back the first configuration and tokens.
-    const unasked = members.filter((one) => isServer(one.member) && (one.sight === undefined || isSetUp(one)))
+    const unasked = [...members, ...leavers.filter(({ phase }) => phase === 'leaving')].filter(
+      (one) => isServer(one.member) && (one.sight === undefined || isSetUp(one)),
+    )
     const names = printList(unasked.map((one) => one.name))
     return unasked.length === 0
       ? undefined
-      : `${names} may have newer tokens and keys than this folder, and must respond first`
+      : `${names} may have newer tokens and keys than this folder, and must respond first, or be removed with --lost`
   }
   const isTrusted = readCertificates(join(fleet.dir, AUTHORITY.cert)).some((one) => isAmong(one, trustedBy(model)))
   return isTrusted || !isServer(member)

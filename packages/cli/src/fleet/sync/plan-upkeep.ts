@@ -1,4 +1,5 @@
 import { printBuild } from '@windrose/api'
+import { withoutPassword } from '@windrose/system'
 import { printFirst, printList } from '@windrose/text'
 import { machineOf } from '../../init/member.ts'
 import { STORE_FILE } from '../../init/store-files.ts'
@@ -10,7 +11,7 @@ import { compareFiles } from './edited-files.ts'
 import type { Findings } from './findings.ts'
 import { unitsOf } from './look.ts'
 import type { MemberPlan, Permits } from './plan-members.ts'
-import { type AuthorityChange, renewedPaths } from './renewal.ts'
+import { type AuthorityChange, keepsCertificateElsewhere, renewedPaths } from './renewal.ts'
 import type { Machine, SeenMachine } from './survey.ts'
 
 interface Context extends Permits {
@@ -22,6 +23,8 @@ interface Context extends Permits {
 export interface Upkeep extends Pick<Work, 'installs' | 'stopped' | 'outdated' | 'edited' | 'renewal'> {
   /** How far a renewal is after these steps. */
   readonly renewalState: 'open' | 'awaits clients' | 'done'
+  /** What may have a certificate of the old authority that is not renewed. */
+  readonly needingOld: readonly string[]
 }
 
 /** Finds the work on the members that run. While one machine is unwell, those that work keep their program and their files. */
@@ -32,7 +35,7 @@ export function planUpkeep(plan: MemberPlan, context: Context): Upkeep {
     const trouble = findTrouble(machine, model)
     if (trouble === undefined) continue
     unwell.push(machine)
-    findings.hasUnwell = true
+    findings.unwell.push(machine.member)
     findings.block(`${machine.name} ${trouble}`)
   }
   const wanted = running.map((machine) => ({
@@ -133,11 +136,18 @@ function planRenewal(
   plan: MemberPlan,
   unwell: readonly Machine[],
   context: Context,
-): Pick<Upkeep, 'renewal' | 'renewalState'> {
+): Pick<Upkeep, 'renewal' | 'renewalState' | 'needingOld'> {
   const { fleet, findings, authority, clientsTrustCa } = context
+  const needingOld = [
+    ...fleet.otherStores.map(withoutPassword),
+    ...[...plan.unknown.filter(({ kind }) => kind === 'server'), ...plan.serving.filter(keepsCertificateElsewhere)].map(
+      ({ name }) => name,
+    ),
+  ]
   const only = (stages: Partial<Renewal>, renewalState: Upkeep['renewalState'] = 'open') => ({
     renewal: { ...NO_WORK.renewal, ...stages },
     renewalState,
+    needingOld,
   })
   if (authority === undefined) return only({})
   const overtaken = plan.serving.find((one) => authority.isOvertaken(one))
@@ -154,7 +164,7 @@ function planRenewal(
   if (missing.size > 0 || plan.bare.length > 0 || plan.departures.some(({ leaving }) => leaving?.isRunning))
     return only({ untrusting })
   if (clientsTrustCa)
-    return only({ untrusting, stores, apis, trustingOld: fleet.otherStores.length === 0 ? trustingOld : [] }, 'done')
+    return only({ untrusting, stores, apis, trustingOld: needingOld.length === 0 ? trustingOld : [] }, 'done')
   if (plan.unknown.length === 0) return only({ untrusting, stores }, 'awaits clients')
   findings.notes.push(
     `the stores keep their certificates too: add operator/ca.crt to the ca.crt of ${printList(plan.unknown.map(machineOf))} before you confirm`,

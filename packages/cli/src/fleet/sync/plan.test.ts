@@ -16,6 +16,7 @@ import { removeMachine } from '../remove-verb.ts'
 import { changeRemoved, keysIn } from '../removed-keys.ts'
 import { renew } from '../renew-verb.ts'
 import { titleOf } from '../steps/step.ts'
+import { noteSending } from './edited-files.ts'
 import { makePlan } from './plan.ts'
 import { surveyFleet } from './survey.ts'
 import { loadFiles } from './transfer.ts'
@@ -67,6 +68,7 @@ function sightOf(name) {
     keys: keysIn(folder),
     program: '1 (a)',
     activeUnits: Object.values(Unit),
+    enabledUnits: Object.values(Unit),
     status: isServer ? STATUS : undefined,
   }
 }
@@ -131,6 +133,7 @@ test('a lost server is not contacted, and is replaced before the upgrade, with o
   rotate(NS1)
   await quietly(removeMachine, { machine: 'ns1' })
   await quietly(removeMachine, { machine: 'ns1', lost: true })
+  erase(join(dir, 'ns1.removed/sync.json'))
   await addServer({ store: true })
   const rest = 'ns2,agent-sin'
   expect(await plan({ offer: OFFER })).toMatchObject({
@@ -157,17 +160,18 @@ test("a stale folder does not remove the successor that has a lost server's name
 test('a machine that was restored from an old backup learns who has joined and who has left', async () => {
   await addServer()
   await quietly(removeMachine, { machine: 'agent-sin', lost: true })
-  await quietly(addMachine, { agent: 'syd' })
+  tell(['ns2'], { member: { kind: 'agent', vantage: 'sin', name: 'agent' } })
   copy(dir, etc)
   ;(await plan()).remember()
   copy(join(made, 'ns1'), join(etc, 'ns1'))
-  expect(await plan()).toMatchObject({ tasks: ['tell ns1', 'tell ns1', 'tell ns1'], errors: '' })
+  expect(await plan()).toMatchObject({ tasks: ['tell ns1', 'tell ns1'], errors: '' })
 })
 
 test.each([
   ['NS records of gslb.example name it', { zone: { anywhere: ['198.51.100.53'] } }],
   ['are unknown .timeout', { zone: { problem: 'timeout' } }],
   ['may remember it until', {}],
+  ['may remember it until', { sights: { ns2: { activeUnits: [], status: undefined } } }],
   ['may remember it until.*--lost', { sights: { ns2: null } }],
   ['no other server and store are ready', { zone: { ttl: 0 }, sights: { ns1: null } }],
 ])('a server that leaves is neither stopped nor distrusted: "%s"', async (text, situation) => {
@@ -296,4 +300,40 @@ test('the stores get new certificates only when all members can trust them, and 
   expect((await plan({ clientsTrustCa: true, sights: { 'agent-sin': null } })).tasks).toEqual(['add authority ns1,ns2'])
   tell(ALL, { member: NS3, joins: newKey() })
   expect((await plan()).tasks).toEqual(stages.slice(0, 1))
+  expect((await plan({ clientsTrustCa: true })).tasks).toEqual(stages.slice(0, 3))
+})
+
+test('an edit that has stopped a run can be taken back in the folder', async () => {
+  const own = 'ns1/windrose/windrose.yaml'
+  ;(await plan()).remember()
+  appendFileSync(join(dir, own), '# harmful')
+  noteSending((await plan()).running[0], loadFiles(readMachineFolder(join(dir, 'ns1')).files))
+  copy(join(dir, own), join(etc, own))
+  copy(join(made, own), join(dir, own))
+  expect((await plan()).tasks).toEqual(['update ns1'])
+})
+
+test('a member that is left alone still learns of a lost one', async () => {
+  tell(['ns2'], { member: NS1 })
+  forgetRemovals()
+  await quietly(removeMachine, { machine: 'agent-sin', lost: true })
+  expect((await plan()).tasks[0]).toBe('tell ns1,ns2')
+})
+
+test('a server starts from its folder alone only if all others are lost, and the user is told what it lacks', async () => {
+  await addServer({ store: true })
+  for (const machine of ['ns1', 'ns2']) await quietly(removeMachine, { machine })
+  expect((await plan({ sights: { ns1: null, ns2: null } })).errors).toContain('ns1 and ns2 may have newer tokens')
+  for (const machine of ['ns1', 'ns2']) await quietly(removeMachine, { machine, lost: true })
+  const { tasks, steps } = await plan()
+  expect([tasks.includes('set up ns3'), steps[0].text]).toEqual([true, expect.stringContaining('apply gslb/')])
+})
+
+test('a setup that a loss of power has cut short is repeated', async () => {
+  await addServer()
+  copy(dir, etc)
+  const files = sightOf('ns3').files.set('windrose/.setup/installed.json', {
+    content: Buffer.from('{\n  "digests": {},'),
+  })
+  expect((await plan({ sights: { ns3: { files } } })).tasks).toEqual(['set up ns3', 'await ns3'])
 })

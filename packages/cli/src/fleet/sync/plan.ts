@@ -3,8 +3,8 @@ import type { Move } from '../change-settings.ts'
 import { writeProgress } from '../machine-progress.ts'
 import { type FolderServer, isServer, membersOf } from '../read-folder.ts'
 import { listSteps } from '../steps/list-steps.ts'
-import { type Step, step } from '../steps/step.ts'
-import { TELL_CLIENTS } from '../steps/upkeep-steps.ts'
+import type { Step } from '../steps/step.ts'
+import { CATCH_UP, endRenewal, TELL_CLIENTS } from '../steps/upkeep-steps.ts'
 import type { PublishedMove } from '../steps/work.ts'
 import { compareFiles } from './edited-files.ts'
 import { asFailure, Findings } from './findings.ts'
@@ -36,7 +36,7 @@ export async function makePlan(
   const [findings, authority] = [new Findings(), AuthorityChange.of(fleet.dir)]
   const context = { ...permits, fleet, findings, authority, askZones }
   const plan = await planMembers(survey, context)
-  const { renewalState, ...upkeep } = planUpkeep(plan, context)
+  const { renewalState, needingOld, ...upkeep } = planUpkeep(plan, context)
   const { model, bare, departures } = plan
   const staying = [...membersOf(fleet), ...plan.unknown]
   const moves = await findMoves(plan, fleet.zone, staying).catch((error: unknown) => {
@@ -59,14 +59,12 @@ export async function makePlan(
     lacksRevisions: !['on', true].includes(model?.sight.settings.revisions as string),
   })
   if (renewalState === 'awaits clients') steps.push(TELL_CLIENTS)
-  if (renewalState === 'done') steps.push(endRenewal(fleet.otherStores))
-  if (fleet.sharesNothing && model !== undefined && bare.length > 0)
-    steps.push(
-      step('These servers share nothing. Repeat your last apply, and your drains, on each one that was set up now.'),
-    )
+  if (renewalState === 'done') steps.push(endRenewal(needingOld))
+  const startsFromFolder = fleet.sharesNothing ? model !== undefined : model === undefined && departures.length > 0
+  if (startsFromFolder && bare.some(({ member }) => isServer(member))) steps.unshift(CATCH_UP)
   const remember = (): void => {
     rememberProgress(survey, plan, moves)
-    if (renewalState === 'done') authority?.finish()
+    if (renewalState === 'done') authority?.finish(needingOld.length > 0)
   }
   return { ...survey, ...plan, steps, findings, authority, staying, remember }
 }
@@ -93,14 +91,6 @@ async function findMoves(
   })
 }
 
-function endRenewal(otherStores: readonly string[]): Step {
-  const kept =
-    '\nYour own Redis may have a certificate of the old authority. So remove that authority from the machines yourself, when nothing needs it.'
-  return step(
-    `The certificates are new. Let the clients of the APIs drop the old authority, and back up this folder and each server.${otherStores.length === 0 ? '' : kept}`,
-  )
-}
-
 /** A machine has joined or left when the zones and all members know it. */
 function rememberProgress(
   { members }: Survey,
@@ -112,6 +102,7 @@ function rememberProgress(
     const { member, folder, phase } = machine
     writeProgress(folder, {
       agreed: compareFiles(machine).agreed,
+      sent: {},
       phase: phase === 'joining' && !isKnown(member) ? phase : undefined,
     })
   }

@@ -65,9 +65,9 @@ export class AuthorityChange {
     return keep(machine, { [certFile!]: cert, [keyFile!]: key })
   }
 
-  finish(): void {
+  finish(keepsOld: boolean): void {
     const file = join(this.#dir, AUTHORITY.cert)
-    replaceFileSync(file, withoutCertificates(readTextFile(file), this.#retiring))
+    if (!keepsOld) replaceFileSync(file, withoutCertificates(readTextFile(file), this.#retiring))
     for (const path of [AUTHORITY.retiringKey, AUTHORITY.retiring]) rmSync(join(this.#dir, path), { force: true })
   }
 }
@@ -75,6 +75,11 @@ export class AuthorityChange {
 /** The files that a renewal replaces. */
 export function renewedPaths(machine: SeenMachine): readonly string[] {
   return [CA_FILE, ...pathsOf(machine, 'store'), ...pathsOf(machine, 'api')]
+}
+
+/** Whether a server has the certificate of its API where a renewal does not replace it. */
+export function keepsCertificateElsewhere(machine: SeenMachine): boolean {
+  return machine.sight.settings.control?.cert_file !== undefined && pathsOf(machine, 'api').length === 0
 }
 
 export function trustedBy({ name, sight }: Pick<SeenMachine, 'name' | 'sight'>): readonly X509Certificate[] {

@@ -58,7 +58,7 @@ export function judgeMemory(leaver: Machine, zone: string, zones: readonly ZoneS
   }
   const unasked = zones.find(({ problem }) => problem !== undefined)
   if (unasked !== undefined) {
-    const advice = 'Try --resolver, or stop that server yourself when no resolver asks it'
+    const advice = 'Try --resolver. Or, when no resolver asks it, run "systemctl disable --now windrose" there'
     return {
       parents,
       forgottenAt: leaver.forgottenAt,

@@ -1,4 +1,5 @@
 import { execFile } from 'node:child_process'
+import { lookup } from 'node:dns/promises'
 import { CommandFailure, ExitCode } from '../../exit-code.ts'
 import { endProgress } from '../../progress/progress.ts'
 import { surroundings } from '../../surroundings.ts'
@@ -56,7 +57,7 @@ export class Shell {
 export async function openShell(hosts: readonly string[], forbidden: readonly string[] = []): Promise<Shell> {
   let reason = `your configuration of ssh leads ${hosts[0]} to a lost machine`
   for (const host of hosts) {
-    if (forbidden.length > 0 && forbidden.includes(await hostNameOf(host))) continue
+    if (forbidden.length > 0 && (await addressesOf(host)).some((one) => forbidden.includes(one))) continue
     const tried = await logIn(host, ['-oBatchMode=yes'])
     const mayAsk = typeof tried === 'string' && NEEDS_ANSWER.test(tried) && surroundings().stdin.isTTY
     const shell = mayAsk ? await inTurn(() => logIn(host, [])) : tried
@@ -98,13 +99,16 @@ function inTurn<T>(ask: () => Promise<T>): Promise<T> {
   return turn
 }
 
-async function hostNameOf(host: string): Promise<string> {
-  return /^hostname (.*)/m.exec(String((await runSsh(['-G', '--', host])).stdout))?.[1] ?? host
+/** Empty for a name that only a jump host can resolve. */
+async function addressesOf(host: string): Promise<readonly string[]> {
+  const name = /^hostname (.*)/m.exec(String((await runSsh(['-G', '--', host])).stdout))?.[1] ?? host
+  return (await lookup(name, { all: true }).catch(() => [])).map(({ address }) => address)
 }
 
 /** The lock lets a new run wait for the last step of one that was killed. A login script may print something before the mark. */
 function asRoot(script: string): string {
-  const withSudo = '[ "$(id -u)" = 0 ] || set -- sudo -n "$@"; exec "$@"'
+  // Any user who can read the lock's file could hold it.
+  const withSudo = 'umask 077; [ "$(id -u)" = 0 ] || set -- sudo -n "$@"; exec "$@"'
   const start = `echo ${MARK}; cd /; umask 022; unset WINDROSE_API WINDROSE_TOKEN WINDROSE_TOKEN_FILE`
   return `sh -c ${quote(withSudo)} sh flock -o -w 120 -E ${LOCKED} /run/windrose-sync.lock sh -ec ${quote(`${start}\n${script}`)}`
 }

@@ -8,6 +8,7 @@ import { CommandFailure } from '../../exit-code.ts'
 import { machineOf } from '../../init/member.ts'
 import { BEHIND_NAT } from '../../setup/check-server.ts'
 import { type FolderFile, readMachineFolder } from '../../setup/machine-folder.ts'
+import { recordFileIn, UNFINISHED } from '../../setup/setup-record.ts'
 import { AUTHORITY, isAmong, isOurs, readCertificates } from '../authorities.ts'
 import { CA_FILE, KEY_FILE, OWN_FILE } from '../change-machine.ts'
 import { parseSettings } from '../edits.ts'
@@ -66,22 +67,31 @@ export async function surveyFleet(fleet: Fleet, visitor: Visitor): Promise<Surve
   const leavers = readLeavers(fleet.dir).map(readMachine)
   const taken = members.flatMap(hostsOf)
   const ownHosts = (leaver: Machine): string[] => hostsOf(leaver).filter((host) => !taken.includes(host))
-  const forbidden = leavers.filter(({ phase }) => phase === 'lost').flatMap(ownHosts)
+  const addressesOf = ({ member }: Machine): string[] =>
+    (member.addresses ?? []).flatMap((one) => [one.address, one.private ?? one.address])
+  const forbidden = leavers
+    .filter(({ isLost }) => isLost)
+    .flatMap(addressesOf)
+    .filter((one) => !members.flatMap(addressesOf).includes(one))
   const visit = async (machine: Machine, hosts: readonly string[]): Promise<Machine> => {
     try {
       const paths = comparedFiles(machine).map(({ path }) => path)
-      const { sight, offer } = await visitor(hosts, forbidden, paths)
+      const { sight, offer } = await visitor(hosts, forbidden, [...paths, recordFileIn('')])
       refuseStranger(fleet, machine, sight)
-      return { ...machine, sight, offer }
+      // The machine may have lost its power during `setup`.
+      const isNew = machine.phase === 'founding' || machine.phase === 'joining'
+      const isUnfinished = isNew && textIn(sight.files, recordFileIn('')).includes(UNFINISHED)
+      return { ...machine, sight: isUnfinished ? { ...sight, identity: undefined } : sight, offer }
     } catch (error) {
       return { ...machine, failure: asFailure(error) }
     }
   }
   const seen = await sideBySide(members, (one) => visit(one, hostsOf(one)))
   // 0.5.0 did not record whether the steps of a removal were done.
-  const phaseOf = ({ phase, member, identities }: Machine): Progress['phase'] => {
+  const phaseOf = ({ phase, member, identities, isLost }: Machine): Progress['phase'] => {
     const listed = seen.filter(isSetUp).flatMap(({ sight }) => identitiesOf(member, sight.keys))
     if (phase === 'leaving' || phase === 'lost' || phase === 'retired') return phase
+    if (isLost) return 'lost'
     return identities.some((one) => listed.includes(one)) ? 'leaving' : 'retired'
   }
   const phased = leavers.map((one) => ({ ...one, phase: phaseOf(one) }))
@@ -94,10 +104,10 @@ export async function surveyFleet(fleet: Fleet, visitor: Visitor): Promise<Surve
   }
 }
 
-function readMachine({ member, folder }: Filed): Machine {
+function readMachine(filed: Filed): Machine {
+  const { member, folder } = filed
   return {
-    member,
-    folder,
+    ...filed,
     name: machineOf(member),
     identities: identitiesOf(member, keysIn(folder)),
     ...readProgress(folder),

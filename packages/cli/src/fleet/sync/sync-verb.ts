@@ -1,17 +1,14 @@
-import { printAge } from '@windrose/text'
 import { confirm } from '../../apply/run-rollout.ts'
 import { surroundingsOf } from '../../check/check-live.ts'
 import { CommandFailure, type ExitCode } from '../../exit-code.ts'
-import { machineOf } from '../../init/member.ts'
-import { printNote } from '../../output.ts'
 import { progress } from '../../progress/progress.ts'
 import { pause } from '../../surroundings.ts'
 import type { InputOf } from '../../verbs/define-verb.ts'
 import type { FLEET_SYNC } from '../../verbs/fleet.ts'
 import { readFolder } from '../read-folder.ts'
-import { type Step, titleOf } from '../steps/step.ts'
+import type { Step } from '../steps/step.ts'
 import { readPackage } from './debian-package.ts'
-import { asFailure } from './findings.ts'
+import { followPlan } from './follow-plan.ts'
 import { makePlan, type Plan } from './plan.ts'
 import { askZones } from './resolvers.ts'
 import { surveyFleet, visitBySsh } from './survey.ts'
@@ -35,7 +32,7 @@ export async function sync(input: InputOf<typeof FLEET_SYNC>): Promise<ExitCode>
       askZones(apexes, asked),
     )
     // An interrupted run may have restarted a machine a moment ago.
-    const mayHeal = retries > 0 && plan.findings.hasUnwell && !hasTasks(plan)
+    const mayHeal = retries > 0 && plan.findings.unwell.length > 0 && !hasTasks(plan)
     return mayHeal ? pause(STEADY_MS).then(() => look(retries - 1)) : plan
   }
   for (let round = 0; ; round++) {
@@ -53,7 +50,7 @@ export async function sync(input: InputOf<typeof FLEET_SYNC>): Promise<ExitCode>
     const refusal = round === 0 ? undefined : await refuseRound(round, input)
     const failures = refusal
       ? [new CommandFailure(refusal)]
-      : await carryOut(plan, new TaskRunner(plan, offered), passed)
+      : await followPlan(plan, new TaskRunner(plan, offered), passed)
     if (failures.length === 0) continue
     findings.obstacles.push(...failures)
     printOutcome(passed, findings, input)
@@ -68,39 +65,11 @@ function hasTasks({ steps }: Plan): boolean {
 /** Some steps become due only when others are done, such as an upgrade after a repair. */
 const ROUNDS_MAX = 4
 
-async function refuseRound(round: number, input: InputOf<typeof FLEET_SYNC>): Promise<string | undefined> {
+/** Why a further round of steps is not done. */
+export async function refuseRound(round: number, input: InputOf<typeof FLEET_SYNC>): Promise<string | undefined> {
   if (round >= ROUNDS_MAX) return 'these steps keep coming back. Does another tool manage the machines?'
   return confirm('These steps are due now. Go on?', input).then(
     () => undefined,
     () => 'cancelled; the earlier steps are done',
   )
-}
-
-/** Adds the steps to `passed` until one fails, and returns the failures. */
-async function carryOut({ steps }: Plan, runner: TaskRunner, passed: Step[]): Promise<readonly CommandFailure[]> {
-  const tasks = steps.filter(({ task }) => task !== undefined)
-  const failures: CommandFailure[] = []
-  for (const step of steps) {
-    const { task } = step
-    // One machine that fails must not keep a stolen key valid on the rest.
-    const isDistrust = task?.kind === 'tell' && task.telling.change.joins === undefined
-    if (task !== undefined && failures.length > 0 && !isDistrust) break
-    if (task !== undefined) printNote(`[${tasks.indexOf(step) + 1}/${tasks.length}] ${titleOf(step)}`)
-    for (const member of task?.machines ?? []) {
-      const [name, startedAt] = [machineOf(member), performance.now()]
-      progress(`working on ${name}`)
-      try {
-        await runner.carryOut(task!, member)
-        printNote(`      ${name}: done in ${printAge(performance.now() - startedAt)}`)
-      } catch (error) {
-        const { message, code } = asFailure(error)
-        failures.push(
-          new CommandFailure(`stopped at ${name}: ${message}\n  Correct the cause, and run this again.`, code),
-        )
-        if (!isDistrust) return failures
-      }
-    }
-    if (task === undefined || failures.length === 0) passed.push(step)
-  }
-  return failures
 }

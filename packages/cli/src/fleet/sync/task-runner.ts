@@ -5,6 +5,7 @@ import { readMachineFolder, Unit } from '../../setup/machine-folder.ts'
 import { type FolderMember, isServer } from '../read-folder.ts'
 import type { Task } from '../steps/step.ts'
 import { installPackage } from './debian-package.ts'
+import { noteSending } from './edited-files.ts'
 import { pathOf, readStatus } from './look.ts'
 import {
   RESTART_STORE,
@@ -119,7 +120,9 @@ export class TaskRunner {
   }
 
   get #stores(): readonly string[] {
-    return this.#running.flatMap(({ member }) => member.store ?? [])
+    return this.#running.flatMap(({ member }) =>
+      this.#plan.findings.unwell.includes(member) ? [] : (member.store ?? []),
+    )
   }
 
   async #view(machine: SeenMachine): Promise<View> {
@@ -145,5 +148,7 @@ function update(machine: SeenMachine, paths: readonly string[]): Promise<void> {
     ...(units.includes(Unit.store) ? [RESTART_STORE] : []),
     units.includes(Unit[member.kind]) ? restartCommand(member) : startCommand(member),
   ]
-  return replaceFiles(machine, loadFiles(files), commands)
+  const loaded = loadFiles(files)
+  noteSending(machine, loaded)
+  return replaceFiles(machine, loaded, commands)
 }
