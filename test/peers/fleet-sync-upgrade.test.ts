@@ -63,7 +63,10 @@ describeAsRoot('on the folder and the machines of 937e9205, "fleet sync"', () =>
       .run(`{ perl -MFcntl -e 'open $f, ">", "/var/lib/dpkg/lock-frontend"; fcntl $f, F_SETLK, $l = pack("s x62", F_WRLCK) or die;
       sleep 1 until \`pgrep -f "^apt-get install --yes"\`; sleep 3' & } 2> /dev/null`)
     const { steps } = await syncWithKills(lab, '--package new.deb')
-    expect([steps.map((step) => step.split(':')[0]), await versions()]).toEqual([MACHINES, ['2', '2', '2']])
+    expect([steps.flatMap((step) => /^(.*): Replace/.exec(step)?.[1] ?? []), await versions()]).toEqual([
+      MACHINES,
+      ['2', '2', '2'],
+    ])
     await lab.untilShown('operator', 'windrose status --all', /^(?!.*937e9205).*all healthy/s)
     expect(await sync('--package old.deb')).toMatchObject({
       code: 1,
@@ -84,6 +87,16 @@ describeAsRoot('on the folder and the machines of 937e9205, "fleet sync"', () =>
       output: expect.stringContaining('Start the stopped services of agent-sin'),
     })
     expect(await lab.on('ns2').run('dig @198.51.100.53 gslb.example.com SOA +nsid')).toContain('"edited"')
+  }, 900_000)
+
+  test('keeps a harmful edit from the next server, also at a retry, until it is taken back', async () => {
+    const edit = (from, to) =>
+      lab.on('operator').run(`sed -i 's/password_file: ${from}/password_file: ${to}/' ns?/windrose/windrose.yaml`)
+    await edit('redis.password', 'tokens.yaml')
+    expect(await sync()).toMatchObject({ code: 1, output: expect.stringMatching(/stopped at ns1.*take an edit back/s) })
+    expect((await sync('--dry-run')).output).toContain('for ns2 yet: first repair or remove ns1')
+    await edit('tokens.yaml', 'redis.password')
+    expect(await sync()).toMatchObject({ code: 0, output: expect.stringContaining('Give ns1 the edited') })
   }, 900_000)
 
   test('goes back when it is asked to, and has lost no query', async () => {

@@ -47,7 +47,8 @@ sed -i 's|^root:.*|root:x:0:0::/run/lab/home:/bin/bash|' /etc/passwd
 sed -i 's/^root:[^:]*/root:*/' /etc/shadow
 ln -sf /run/lab/shared/ssh_config /etc/ssh/ssh_config
 mkdir /run/sshd
-/usr/sbin/sshd -f /run/lab/shared/sshd_config -E /run/lab/sshd.log \
+# The router needs port 22 for endpoints.
+[ "$name" = internet ] || /usr/sbin/sshd -f /run/lab/shared/sshd_config -E /run/lab/sshd.log \
   -o "SetEnv \"PATH=$PATH\" \"NODE_OPTIONS=$NODE_OPTIONS\" SSL_CERT_FILE=$SSL_CERT_FILE"
 
 ln -sfn "/run/lab/proc/$outer_pid/root" "/run/lab/shared/$name.root"

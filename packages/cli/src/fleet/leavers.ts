@@ -5,7 +5,7 @@ import { AGENT_PREFIX, agentAt } from '../init/member.ts'
 import { readMembers } from '../init/members-file.ts'
 import { readTextFile } from '../read-text-file.ts'
 import { KEY_FILE } from './change-machine.ts'
-import { writeProgress } from './machine-progress.ts'
+import { readProgress, writeProgress } from './machine-progress.ts'
 import { asFolderServer, type FolderMember, printRecord, readServer } from './read-folder.ts'
 
 /** A machine, and its folder. */
@@ -37,5 +37,8 @@ export function readLeavers(dir: string): Filed[] {
 
 export function recordLeaver({ member, folder }: Filed, zone: string, isLost: boolean): void {
   replaceFileSync(join(folder, MEMBER_FILE), `${printRecord(zone, [member])}lost: ${isLost}\n`)
-  writeProgress(folder, { phase: isLost ? 'lost' : 'leaving', forgottenAt: undefined })
+  // Resolvers have not learnt of a server that `fleet sync` has begun to add, unless a look still finds it in a zone.
+  const { phase, agreed } = readProgress(folder)
+  const isUnpublished = phase === 'joining' && Object.keys(agreed).length > 0
+  writeProgress(folder, { phase: isLost ? 'lost' : 'leaving', forgottenAt: isUnpublished ? 0 : undefined })
 }

@@ -15,9 +15,17 @@ import { printSteps, STEPS_FILE, type Step, step } from './steps/step.ts'
 import { NO_WORK } from './steps/work.ts'
 
 /** `windrose fleet remove`. The machine's folder is renamed, so that no key is lost by a slip. */
-export function removeMachine({ machine: name, dir, lost = false, json }: InputOf<typeof FLEET_REMOVE>): void {
+export function removeMachine({ machine, dir, lost = false, json }: InputOf<typeof FLEET_REMOVE>): void {
   const fleet = readChangeableFolder(dir)
-  const { member, folder } = findMachine(fleet, name, lost)
+  const { member, folder } = findMachine(fleet, machine, lost)
+  const name = machineOf(member)
+  if (basename(folder) !== name && membersOf(fleet).some((one) => machineOf(one) === name)) {
+    // The files and the printed steps go by the name, which its successor has now.
+    recordLeaver({ member, folder }, fleet.zone, true)
+    const steps = [step('Distrust it:', 'windrose fleet sync')]
+    report(fleet, json, { headline: `Recorded the former ${name} as lost`, written: [], changed: [], steps })
+    return
+  }
   const others = {
     ...fleet,
     servers: fleet.servers.filter((one) => one !== member),
@@ -48,7 +56,7 @@ export function removeMachine({ machine: name, dir, lost = false, json }: InputO
 /** A machine may turn out to be lost after it was removed. */
 function findMachine(fleet: Fleet, name: string, isLost: boolean): Filed {
   const members = membersOf(fleet).map((member) => ({ member, folder: join(fleet.dir, machineOf(member)) }))
-  const isNamed = ({ member }: Filed): boolean => machineOf(member) === name
+  const isNamed = ({ member, folder }: Filed): boolean => [machineOf(member), basename(folder)].includes(name)
   const found = members.find(isNamed) ?? (isLost ? readLeavers(fleet.dir).findLast(isNamed) : undefined)
   if (found !== undefined) return found
   throw new CommandFailure(

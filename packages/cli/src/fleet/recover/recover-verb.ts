@@ -73,6 +73,8 @@ export async function recover({ server, lost = [], dir, json }: InputOf<typeof F
     const assumptions = leftOut.map(
       ({ vantage, name }) => `the agent ${vantage}/${name} was set up by hand, and gets no folder`,
     )
+    if (fleet.sharesNothing)
+      assumptions.push('you have named all servers; without a store, they do not know each other')
     const folders = new Set(files.map(({ path }) => path.replace(/\/.*/s, '/')))
     const written = [...files.map(({ path }) => path), MEMBERS_FILE].map((path) => join(dir, path))
     report({ ...fleet, assumptions }, json, {

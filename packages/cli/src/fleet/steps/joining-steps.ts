@@ -2,6 +2,7 @@ import { join } from 'node:path'
 import { agentOptions } from '../../init/agent-file.ts'
 import { agentAt, machineOf } from '../../init/member.ts'
 import { API_PORT, apiOf, METRICS_PORT, STORE_PORT } from '../../init/print-configuration.ts'
+import { withPort } from '../../init/read-answers.ts'
 import { STORE_FILE } from '../../init/store-files.ts'
 import { OWN_FILE } from '../change-machine.ts'
 import { modelIn, ownFilesOf } from '../new-folder.ts'
@@ -78,6 +79,17 @@ function trialCommands(fleet: Fleet, { kind, name, vantage, store }: FolderMembe
 export function trialAgentCommand(vantage: string, stores: readonly string[]): string {
   const folder = `${machineOf(agentAt(vantage))}/windrose`
   return `windrose agent ${agentOptions(vantage, stores, folder)} --state-dir ${folder}/state --no-control`
+}
+
+/** A wrong address or a closed firewall must show before the others restart. */
+export function reachNew({ zone, isTrial }: Fleet, { moves }: Work): Step[] {
+  const machines = moves.flatMap(({ member, isJoining, needsApply }) =>
+    isJoining && needsApply && !isTrial && isServer(member) ? member : [],
+  )
+  const lines = machines.map(
+    ({ addresses: [first] }) => `windrose query ${zone} SOA --server '${withPort(first!.address, first!.port)}'`,
+  )
+  return stepFor({ kind: 'reach', machines }, `Query ${namesOf(machines)} from outside:`, lines)
 }
 
 /** A new server must have the revision in force before resolvers learn of it. */

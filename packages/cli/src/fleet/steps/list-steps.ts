@@ -1,10 +1,10 @@
 import { type Fleet, isServer } from '../read-folder.ts'
-import { awaitNew, openPorts, setUp } from './joining-steps.ts'
+import { awaitNew, openPorts, reachNew, setUp } from './joining-steps.ts'
 import { replaceSecrets, retireAgent, retireServer } from './leaving-steps.ts'
 import { changeParents, checkResult, nameServers, publish } from './publishing-steps.ts'
 import type { Step } from './step.ts'
 import { restart, tell, tellUnknown, toRestartFor } from './trust-steps.ts'
-import { addAuthority, install, renewCertificates, start, update } from './upkeep-steps.ts'
+import { addAuthority, confirmEarlier, install, renewCertificates, start, update } from './upkeep-steps.ts'
 import type { Work } from './work.ts'
 
 /**
@@ -34,6 +34,7 @@ export function listSteps(fleet: Fleet, work: Work): Step[] {
     ...work.trusted.flatMap((one) => tell(fleet, one)),
     ...start(work),
     ...setUp(fleet, work),
+    ...reachNew(fleet, work),
     ...restart(fleet, restarting),
     ...update(work),
     ...awaitNew(fleet, work),
@@ -45,6 +46,7 @@ export function listSteps(fleet: Fleet, work: Work): Step[] {
     ),
     ...servers.flatMap((one) => retireServer(fleet, one)),
     ...installsLast,
+    ...confirmEarlier(work),
     ...renewCertificates(work),
     ...checkResult(fleet, work),
   ]

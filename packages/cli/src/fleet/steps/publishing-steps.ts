@@ -54,18 +54,22 @@ export function publish({ zone, servers, isTrial }: Fleet, work: Work): Step[] {
   ]
 }
 
-export function changeParents({ zone }: Fleet, moves: readonly PublishedMove[]): Step[] {
+export function changeParents({ zone, servers }: Fleet, moves: readonly PublishedMove[]): Step[] {
+  const recordsOf = (apex: string, server: FolderServer): string[] =>
+    apex === zone ? parentRecords({ zone, servers: [server] }) : [`${apex}. 300 IN NS ${server.name}.${zone}.`]
   return moves.flatMap(({ member, isJoining, zones }) => {
     if (!isServer(member)) return []
     const [verb, where] = isJoining ? ['Add', 'to'] : ['Remove', 'from']
-    return zones.map((apex) =>
-      apex === zone
-        ? step(`${verb} these records ${where} the parent of ${zone}:`, ...parentRecords({ zone, servers: [member] }))
-        : step(
-            `${verb} this record ${where} the parent of ${apex}, if the fleet is delegated there:`,
-            `${apex}. 300 IN NS ${member.name}.${zone}.`,
-          ),
-    )
+    return zones.flatMap((apex) => {
+      // A successor may have the name of a server that leaves.
+      const needed = isJoining ? [] : servers.flatMap((one) => recordsOf(apex, one))
+      const records = recordsOf(apex, member).filter((one) => !needed.includes(one))
+      const text =
+        apex === zone
+          ? `${verb} these records ${where} the parent of ${zone}:`
+          : `${verb} this record ${where} the parent of ${apex}, if the fleet is delegated there:`
+      return records.length === 0 ? [] : step(text, ...records)
+    })
   })
 }
 
@@ -78,7 +82,10 @@ export function checkResult(fleet: Fleet, work: Work): Step[] {
       : servers.map((server) => `windrose check --production${at(server)}`)
     return [
       step(`Add these records to the parent of ${zone}, unless it has them:`, ...parentRecords(fleet)),
-      step('Before you send real traffic, check the delegation, and ask each server what is still missing:', ...checks),
+      step(
+        `Before you send real traffic, apply ${FLEET_FOLDER}/ if you have edited it. Then check the delegation, and ask each server:`,
+        ...checks,
+      ),
     ]
   }
   if (isTrial || work.moves.length === 0) return []

@@ -21,6 +21,10 @@ export function start({ stopped }: Work): Step[] {
   return stepFor({ kind: 'start', machines: stopped }, `Start the stopped services of ${namesOf(stopped)}.`)
 }
 
+export function confirmEarlier({ unconfirmed: machines }: Work): Step[] {
+  return stepFor({ kind: 'confirm', machines }, `See that the last change has done no harm on ${namesOf(machines)}.`)
+}
+
 export function update({ edited }: Work): Step[] {
   return edited.flatMap(({ member, paths }) =>
     stepFor(

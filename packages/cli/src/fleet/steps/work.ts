@@ -26,6 +26,8 @@ export interface Work {
   readonly stopped: readonly FolderMember[]
   /** The machines whose process has an earlier program or list of stores than their files. */
   readonly outdated: readonly FolderMember[]
+  /** The machines that an earlier run has changed, and not seen come back. */
+  readonly unconfirmed: readonly FolderMember[]
   /** The files that were edited in the folder alone, by their paths below /etc. */
   readonly edited: readonly { readonly member: FolderMember; readonly paths: readonly string[] }[]
   readonly renewal: Renewal
@@ -67,6 +69,7 @@ export const NO_WORK: Work = {
   installs: [],
   stopped: [],
   outdated: [],
+  unconfirmed: [],
   edited: [],
   renewal: { untrusting: [], stores: [], apis: [], trustingOld: [] },
 }

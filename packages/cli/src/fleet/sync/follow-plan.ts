@@ -43,7 +43,7 @@ export async function followPlan(
   return [...failures.values()]
 }
 
-const FOR_JOINING: readonly Task['kind'][] = ['tell', 'start', 'set up', 'restart', 'await', 'publish']
+const FOR_JOINING: readonly Task['kind'][] = ['tell', 'start', 'set up', 'reach', 'restart', 'await', 'publish']
 
 async function attempt(
   runner: Pick<TaskRunner, 'carryOut'>,

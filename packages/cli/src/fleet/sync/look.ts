@@ -27,12 +27,19 @@ export interface Sight {
   readonly activeUnits: readonly string[]
   readonly enabledUnits: readonly string[]
   readonly awaitsRestart: boolean
+  /** How it was before a change from which it was not seen to come back. */
+  readonly baseline: Baseline | undefined
   /** Undefined unless a server runs and responds. */
   readonly status: StatusBody | undefined
 }
 
 /** It exists from a change of the list of stores until the next restart, so that a later run finishes what an interrupted one began. */
 export const RESTART_MARK = '/run/windrose-sync.restart'
+
+/** It exists from a change until the machine is back, so that a retry from any folder does not carry a harmful change to the next one. */
+export const BASELINE_FILE = '/run/windrose-sync.before'
+
+export type Baseline = Pick<StatusBody, 'problems' | 'stores' | 'agents'>
 
 /** `paths` are further files to fetch. Rejects with a CommandFailure. */
 export async function look(shell: Shell, paths: readonly string[]): Promise<Sight> {
@@ -41,8 +48,11 @@ echo $(windrose --version 2> /dev/null)
 for test in is-active is-enabled; do
   echo $(for unit in ${Object.values(Unit).join(' ')}; do ! systemctl --quiet $test $unit || echo $unit; done)
 done
-[ ! -e ${RESTART_MARK} ] || echo marked`
-  const [addresses = '', program = '', active = '', enabled = '', mark] = String(await shell.read(script)).split('\n')
+echo $([ ! -e ${RESTART_MARK} ] || echo marked)
+[ ! -e ${BASELINE_FILE} ] || cat ${BASELINE_FILE}`
+  const [addresses = '', program = '', active = '', enabled = '', mark, baseline = ''] = String(
+    await shell.read(script),
+  ).split('\n')
   const wanted = [...new Set([OWN_FILE, AGENT_PATH, KEY_FILE, CA_FILE, REMOVED_FILE, STORE_FILE, ...paths])]
   const files = await fetchFiles(shell, wanted)
   const settings = parseSettings(`/etc/${OWN_FILE}`, textIn(files, OWN_FILE))
@@ -60,15 +70,20 @@ done
     activeUnits: active.split(' '),
     enabledUnits: enabled.split(' '),
     awaitsRestart: mark === 'marked',
+    baseline: parseStatus(baseline),
     status: settings.health?.name === undefined ? undefined : await readStatus(shell),
   }
 }
 
 /** Undefined if the server or its machine does not respond. */
 export async function readStatus(shell: Shell): Promise<StatusBody | undefined> {
+  return withForeignTexts(parseStatus(String(await shell.read('windrose status --json || true').catch(() => ''))))
+}
+
+function parseStatus(text: string): StatusBody | undefined {
   try {
-    const status = JSON.parse(String(await shell.read('windrose status --json || true')))
-    return [status.problems, status.stores, status.agents].every(Array.isArray) ? withForeignTexts(status) : undefined
+    const status = JSON.parse(text)
+    return [status.problems, status.stores, status.agents].every(Array.isArray) ? status : undefined
   } catch {
     return undefined
   }

@@ -1,5 +1,6 @@
-import { join } from 'node:path'
+import { basename, join } from 'node:path'
 import { printList } from '@windrose/text'
+import { ExitCode } from '../../exit-code.ts'
 import { type Member, machineOf } from '../../init/member.ts'
 import { Unit } from '../../setup/machine-folder.ts'
 import { AUTHORITY, isAmong, readCertificates } from '../authorities.ts'
@@ -56,12 +57,22 @@ export async function planMembers(survey: Survey, context: Context): Promise<Mem
     else if (failure !== undefined) findings.block(`${name} is left out: ${failure.message}`, failure.code)
     return objection === undefined && failure === undefined
   })
+  if (
+    !survey.fleet.sharesNothing &&
+    survey.members.some(({ failure, phase }) => failure?.code === ExitCode.unreachable && phase === undefined) &&
+    accepted.some(isSetUp)
+  )
+    findings.notes.push(
+      'if a machine that cannot be reached is dead or stolen, run "windrose fleet remove NAME --lost"',
+    )
   const running = accepted.filter(isSetUp)
   const answering = survey.leavers.filter(isSetUp).filter((one) => one.sight.status && membership.isTrustedOn(one, one))
   const serving = [...running, ...answering]
   const models = serving.filter(({ sight }) => sight.status !== undefined)
   const model =
-    models.find((one) => one.sight.status?.ready && one.phase !== 'joining' && !membership.isBehind(one)) ?? models[0]
+    models.find(
+      (one) => one.sight.status?.ready && !one.sight.baseline && one.phase !== 'joining' && !membership.isBehind(one),
+    ) ?? models[0]
   const departures = await planDepartures(survey, membership, { running, model }, context)
   const bare = accepted.filter((machine) => {
     if (running.includes(machine)) return false
@@ -99,7 +110,10 @@ async function planDepartures(
   let zones: readonly ZoneServers[] | undefined
   for (const machine of leavers) {
     const { member, name, phase, sight } = machine
-    const telling = membership.findDistrust(machine, phase === 'leaving' ? running : membership.listers)
+    const telling = membership.findDistrust(
+      machine,
+      phase === 'leaving' && isServer(member) ? running : membership.listers,
+    )
     if (phase === 'retired' && telling.machines.length === 0) continue
     // A unit that is enabled may only be restarting.
     const isItself = isSetUp(machine) && membership.isTrustedOn(machine, machine)
@@ -115,7 +129,7 @@ async function planDepartures(
     if (reason !== undefined) findings.notes.push(`${name} stays in the fleet for now: ${reason}`)
     if (isOutOfReach)
       findings.notes.push(
-        `${name} cannot be reached, so stop it yourself. If it is dead or stolen, run "windrose fleet remove ${name} --lost"`,
+        `${name} cannot be reached, so stop it yourself. If it is dead or stolen, run "windrose fleet remove ${basename(machine.folder)} --lost"`,
       )
     const isRunning = unitsOf(member).some((unit) => active.includes(unit))
     const leaving = { ...telling, member, isLost: phase !== 'leaving', isRunning, mustWait: false }
@@ -173,7 +187,7 @@ function findJoinObstacle(
     const names = printList(unasked.map((one) => one.name))
     return unasked.length === 0
       ? undefined
-      : `${names} may have newer tokens and keys than this folder, and must respond first, or be removed with --lost`
+      : `${names} may have newer tokens and keys than this folder, and must not be left out`
   }
   const isTrusted = readCertificates(join(fleet.dir, AUTHORITY.cert)).some((one) => isAmong(one, trustedBy(model)))
   return isTrusted || !isServer(member)

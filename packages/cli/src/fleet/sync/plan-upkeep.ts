@@ -20,7 +20,7 @@ interface Context extends Permits {
   readonly authority: AuthorityChange | undefined
 }
 
-export interface Upkeep extends Pick<Work, 'installs' | 'stopped' | 'outdated' | 'edited' | 'renewal'> {
+export interface Upkeep extends Pick<Work, 'installs' | 'stopped' | 'outdated' | 'unconfirmed' | 'edited' | 'renewal'> {
   /** How far a renewal is after these steps. */
   readonly renewalState: 'open' | 'awaits clients' | 'done'
   /** What may have a certificate of the old authority that is not renewed. */
@@ -29,10 +29,10 @@ export interface Upkeep extends Pick<Work, 'installs' | 'stopped' | 'outdated' |
 
 /** Finds the work on the members that run. While one machine is unwell, those that work keep their program and their files. */
 export function planUpkeep(plan: MemberPlan, context: Context): Upkeep {
-  const [{ running, skipped, model }, { findings }] = [plan, context]
+  const [{ running, skipped }, { findings }] = [plan, context]
   const unwell: Machine[] = skipped.filter(({ member, phase }) => isServer(member) && phase !== 'joining')
   for (const machine of running) {
-    const trouble = findTrouble(machine, model)
+    const trouble = findTrouble(machine, plan)
     if (trouble === undefined) continue
     unwell.push(machine)
     findings.unwell.push(machine.member)
@@ -60,6 +60,7 @@ export function planUpkeep(plan: MemberPlan, context: Context): Upkeep {
   return {
     installs,
     edited,
+    unconfirmed: untouched.flatMap((one) => (one.sight.baseline && running.includes(one) ? one.member : [])),
     stopped: untouched.filter(isStopped).map(({ member }) => member),
     outdated: plan.serving
       .filter((one) => one.sight.awaitsRestart || (untouched.includes(one) && runsEarlierProgram(one)))
@@ -68,17 +69,19 @@ export function planUpkeep(plan: MemberPlan, context: Context): Upkeep {
   }
 }
 
-function findTrouble(machine: SeenMachine, model: SeenMachine | undefined): string | undefined {
+function findTrouble(machine: SeenMachine, { serving }: MemberPlan): string | undefined {
   const {
     member,
     sight: { status, program },
   } = machine
   if (isStopped(machine)) return 'has a service that does not run'
+  if (machine.sight.baseline !== undefined) return 'was not seen to come back from its last change'
   if (!isServer(member)) {
-    const isHeard = model?.sight.status?.agents.some(
-      ({ vantage, state }) => vantage === member.vantage && state !== 'silent',
+    const views = serving.flatMap(({ sight }) => sight.status ?? [])
+    const isHeard = views.some(({ agents }) =>
+      agents.some(({ vantage, state }) => vantage === member.vantage && state !== 'silent'),
     )
-    return isHeard === false ? `is not heard by ${model!.name}: see "journalctl -u windrose-agent" there` : undefined
+    return isHeard || views.length === 0 ? undefined : 'is heard by no server: see "journalctl -u windrose-agent" there'
   }
   if (status === undefined) return 'does not respond to "windrose status"'
   if (!status.ready) return `is not ready: it waits for ${printFirst(status.waitingFor, 3)}`

@@ -124,7 +124,7 @@ test('a fleet that matches its folder needs no step, also after a rotation of a 
 test('the steps of sync are those that "fleet add" has printed', async () => {
   await addServer({ store: true })
   const { steps, tasks } = await plan()
-  expect(tasks).toEqual([`tell ${ALL}`, 'set up ns3', `restart ${ALL}`, 'await ns3', 'publish ns1'])
+  expect(tasks).toEqual([`tell ${ALL}`, 'set up ns3', 'reach ns3', `restart ${ALL}`, 'await ns3', 'publish ns1'])
   const printed = readFileSync(join(dir, 'ns3/NEXT-STEPS.txt'), 'utf8').match(/(?<=^\d+\. ).*/gm)
   expect(steps.map(titleOf)).toEqual(printed.map((text) => titleOf({ text })))
 })
@@ -142,6 +142,7 @@ test('a lost server is not contacted, and is replaced before the upgrade, with o
       `tell ${rest}`,
       `tell ${rest}`,
       'set up ns3',
+      'reach ns3',
       `restart ${rest}`,
       'await ns3',
       'publish ns2',
@@ -245,7 +246,7 @@ test.each([
     { sights: { ns2: { status: { ...STATUS, ready: false, waitingFor: ['x'] } } } },
   ],
   ['ns2 does not respond', none, { sights: { ns2: { status: undefined } } }],
-  ['agent-sin is not heard by ns1', none, { sights: { ns1: { status: { ...STATUS, agents: [] } } } }],
+  ['agent-sin is heard by no server', none, { sights: { ns2: null, ns1: { status: { ...STATUS, agents: [] } } } }],
   [
     'authority from another folder',
     inTurn(
@@ -336,4 +337,37 @@ test('a setup that a loss of power has cut short is repeated', async () => {
     content: Buffer.from('{\n  "digests": {},'),
   })
   expect((await plan({ sights: { ns3: { files } } })).tasks).toEqual(['set up ns3', 'await ns3'])
+})
+
+test('a retry takes no change to the next machine until the last one was seen to come back', async () => {
+  const { tasks } = await plan({ offer: OFFER, sights: { ns2: { baseline: {} } } })
+  expect([tasks, (await plan({ sights: { ns2: { baseline: {} } } })).tasks]).toEqual([['install ns2'], ['confirm ns2']])
+})
+
+test('a lost server in an included file stays an error until that is corrected', async () => {
+  await quietly(removeMachine, { machine: 'ns1', lost: true })
+  copy(dir, etc)
+  appendFileSync(join(etc, 'gslb/gslb.example.zone'), '$INCLUDE servers.zone\n')
+  writeFileSync(join(etc, 'gslb/servers.zone'), '@ NS ns1.gslb.example.\n')
+  ;(await plan()).remember()
+  expect((await plan()).errors).toContain('ns1 still has an NS record in servers.zone')
+})
+
+test('a server with a mistyped address leaves at once, and its successor keeps its records', async () => {
+  await addServer({ server: ['sin=203.0.113.35'] })
+  for (const name of ALL) copy(join(dir, name), join(etc, name))
+  writeFileSync(join(dir, 'ns3/sync.json'), JSON.stringify({ phase: 'joining', agreed: { a: 'b' } }))
+  await quietly(removeMachine, { machine: 'ns3' })
+  await addServer({ server: ['ns3@sin=203.0.113.53'] })
+  const sights = { '203.0.113.35': null }
+  expect(await plan({ sights })).toMatchObject({
+    tasks: [`tell ${ALL}`],
+    notes: expect.stringContaining('remove ns3.removed --lost'),
+  })
+  await quietly(removeMachine, { machine: 'ns3.removed', lost: true })
+  const { tasks, steps } = await plan({ sights })
+  expect([tasks.includes('set up ns3'), steps.find(({ text }) => text.startsWith('Remove these')).lines]).toEqual([
+    true,
+    ['ns3.gslb.example. 300 IN A 203.0.113.35'],
+  ])
 })

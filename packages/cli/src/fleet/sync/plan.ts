@@ -1,3 +1,4 @@
+import { printList } from '@windrose/text'
 import type { Member } from '../../init/member.ts'
 import type { Move } from '../change-settings.ts'
 import { writeProgress } from '../machine-progress.ts'
@@ -39,7 +40,7 @@ export async function makePlan(
   const { renewalState, needingOld, ...upkeep } = planUpkeep(plan, context)
   const { model, bare, departures } = plan
   const staying = [...membersOf(fleet), ...plan.unknown]
-  const moves = await findMoves(plan, fleet.zone, staying).catch((error: unknown) => {
+  const moves = await findMoves(plan, fleet.zone, staying, findings).catch((error: unknown) => {
     findings.block(`the zones stay as they are: on ${model!.name}, ${asFailure(error).message}`)
     return []
   })
@@ -63,7 +64,8 @@ export async function makePlan(
   const startsFromFolder = fleet.sharesNothing ? model !== undefined : model === undefined && departures.length > 0
   if (startsFromFolder && bare.some(({ member }) => isServer(member))) steps.unshift(CATCH_UP)
   const remember = (): void => {
-    rememberProgress(survey, plan, moves)
+    // While something is wrong, the next run must look at the zones again.
+    rememberProgress(survey, plan, findings.obstacles.length === 0 ? moves : [])
     if (renewalState === 'done') authority?.finish(needingOld.length > 0)
   }
   return { ...survey, ...plan, steps, findings, authority, staying, remember }
@@ -73,6 +75,7 @@ async function findMoves(
   { running, bare, departures, model }: MemberPlan,
   zone: string,
   staying: readonly Member[],
+  findings: Findings,
 ): Promise<readonly PublishedMove[]> {
   const joining = [...running, ...bare].filter(({ phase }) => phase === 'joining')
   const leaving = departures.filter(
@@ -84,7 +87,13 @@ async function findMoves(
     ...leaving.map(({ machine: { member } }) => ({ member, isJoining: false })),
   ]
   if (model === undefined || moves.length === 0) return []
-  return editRevision(await fetchRevision(model.sight.shell), zone, moves, staying).moves.map((move) => {
+  const edited = editRevision(await fetchRevision(model.sight.shell), zone, moves, staying)
+  for (const { member, files } of edited.remnants) {
+    findings.block(
+      `${member.name} still has an NS record in ${printList(files)}, because sync edits no included file or zone. Correct the name servers there and in the parents, and apply that`,
+    )
+  }
+  return edited.moves.map((move) => {
     const departure = leaving.find(({ machine }) => machine.member === move.member)
     const isForgotten = departure?.machine.forgottenAt !== undefined
     return { ...move, zones: departure?.memory?.parents ?? (isForgotten ? [] : move.zones) }
@@ -94,10 +103,10 @@ async function findMoves(
 /** A machine has joined or left when the zones and all members know it. */
 function rememberProgress(
   { members }: Survey,
-  { running, skipped, departures }: MemberPlan,
+  { running, departures }: MemberPlan,
   moves: readonly PublishedMove[],
 ): void {
-  const isKnown = (member: Member): boolean => skipped.length === 0 && moves.some((move) => move.member === member)
+  const isKnown = (member: Member): boolean => moves.some((move) => move.member === member)
   for (const machine of running) {
     const { member, folder, phase } = machine
     writeProgress(folder, {

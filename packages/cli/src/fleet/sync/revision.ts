@@ -41,6 +41,8 @@ interface Edited {
   readonly moves: readonly PublishedMove[]
   /** The new texts. */
   readonly changed: ReadonlyMap<string, string>
+  /** The servers that leave, with the files that still have their NS records. */
+  readonly remnants: readonly { readonly member: Member; readonly files: readonly string[] }[]
 }
 
 /** `staying` are all members after these moves. */
@@ -71,7 +73,18 @@ export function editRevision(
   const changed = new Map(
     [...edited].filter(([file, text]) => text !== texts.get(file) && linesOf(text) !== linesOf(texts.get(file)!)),
   )
-  return { changed, moves: published.map((move) => ({ ...move, needsApply: move.needsApply && changed.size > 0 })) }
+  const remnants = moves
+    .filter((move) => rankOf(move) === 2 && move.member.kind === 'server')
+    .flatMap(({ member }) => {
+      const record = new RegExp(`\\bNS[ \\t]+${`${member.name}.${zone}.`.replaceAll('.', '\\.')}(?!\\S)`, 'i')
+      const files = [...edited].flatMap(([file, text]) => (record.test(text.replaceAll(/;.*/g, '')) ? file : []))
+      return files.length === 0 ? [] : { member, files }
+    })
+  return {
+    changed,
+    remnants,
+    moves: published.map((move) => ({ ...move, needsApply: move.needsApply && changed.size > 0 })),
+  }
 }
 
 interface Publication {

@@ -139,7 +139,10 @@ function refuseStranger(
       .map((text) => readSocketAddress(String(text)))
       .flatMap((one) => ('problem' in one || isLoopback(one) ? [] : one.address))
     if (own.length === 0 || own.some((one) => isWildcard(one) || addresses.includes(one))) return
-    throw refusal(`a machine that does not have ${printList(own)}`, BEHIND_NAT)
+    throw refusal(
+      `a machine that does not have ${printList(own)}`,
+      `${BEHIND_NAT}.\n  The certificates have the address too. To correct it, run "init" again, or remove ${name} and add it again`,
+    )
   }
   const purge = 'To give a machine a new identity, delete its keys and its state with "apt purge windrose"'
   if (identity !== name) throw refusal(JSON.stringify(identity), purge)

@@ -1,3 +1,4 @@
+import { basename } from 'node:path'
 import { printCount } from '@windrose/text'
 import { print, printJson, printNote, table } from '../../output.ts'
 import { printSteps, type Step, stepBody, titleOf } from '../steps/step.ts'
@@ -21,7 +22,7 @@ export function printPlan({ members, departures, steps, findings }: Plan, { json
   show(
     table(
       ['machine', 'version', 'state'],
-      machines.map((one) => [one.name, one.sight?.program || '-', stateOf(one)]),
+      machines.map((one) => [basename(one.folder), one.sight?.program || '-', stateOf(one)]),
     ),
   )
   const before = steps.filter(({ isPreparation }) => isPreparation)
@@ -30,7 +31,7 @@ export function printPlan({ members, departures, steps, findings }: Plan, { json
   const tasks = steps.filter(({ task }) => task !== undefined)
   show(`\nSteps, on one machine at a time:\n${tasks.map((one, i) => `  ${i + 1}. ${titleOf(one)}`).join('\n')}\n`)
   if (dryRun) printUsersSteps(steps)
-  printFindings(findings, 'warning')
+  printFindings(findings, dryRun ? 'error' : 'warning')
 }
 
 /** Shows what is left after these steps. */

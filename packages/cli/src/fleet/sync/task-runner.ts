@@ -2,11 +2,13 @@ import { printBuild } from '@windrose/api'
 import { CommandFailure } from '../../exit-code.ts'
 import { withPort } from '../../init/read-answers.ts'
 import { readMachineFolder, Unit } from '../../setup/machine-folder.ts'
+import { writeProgress } from '../machine-progress.ts'
 import { type FolderMember, isServer } from '../read-folder.ts'
 import type { Task } from '../steps/step.ts'
 import { installPackage } from './debian-package.ts'
 import { noteSending } from './edited-files.ts'
-import { pathOf, readStatus } from './look.ts'
+import { asFailure } from './findings.ts'
+import { BASELINE_FILE, type Baseline, pathOf, readStatus } from './look.ts'
 import {
   RESTART_STORE,
   replaceFiles,
@@ -21,6 +23,8 @@ import { quote } from './ssh.ts'
 import type { SeenMachine } from './survey.ts'
 import { loadFiles } from './transfer.ts'
 import { listFaults, STEADY_MS, untilBack, type View } from './until-back.ts'
+
+const REACH_MS = 30_000
 
 /** Does the tasks of one plan. */
 export class TaskRunner {
@@ -47,7 +51,14 @@ export class TaskRunner {
         return this.#setUp(machine)
       case 'await':
         return this.#await(machine)
+      case 'reach':
+        return untilBack(() => this.#queryFromOutside(machine), 0, REACH_MS)
+      case 'confirm':
+        return this.#confirm(machine, machine.sight.baseline)
       case 'publish':
+        // Resolvers may learn of a server from the zone until now.
+        for (const { folder } of leavers.filter((one) => task.moves.some((move) => move.member === one.member)))
+          writeProgress(folder, { forgottenAt: undefined })
         return publishMoves(shell, fleet, { ...task, staying })
       case 'start':
         return shell.change(startCommand(member))
@@ -93,9 +104,23 @@ export class TaskRunner {
 
   /** Changes a running machine, and waits until it is as well as before. */
   async #disturb(machine: SeenMachine, change: () => Promise<unknown>): Promise<void> {
-    const expected = { member: machine.member, before: (await this.#view(machine)).own, stores: this.#stores }
+    const { shell, baseline } = machine.sight
+    const before = baseline ?? (await this.#view(machine)).own
+    const { problems = [], stores = [], agents = [] } = before ?? {}
+    await shell.change(`cat > ${BASELINE_FILE}`, Buffer.from(JSON.stringify({ problems, stores, agents })))
     await change()
-    await untilBack(async () => listFaults(await this.#view(machine), expected), STEADY_MS)
+    await this.#confirm(machine, before)
+  }
+
+  async #confirm(machine: SeenMachine, before: Baseline | undefined): Promise<void> {
+    const expected = { member: machine.member, before, stores: this.#stores }
+    await untilBack(async () => listFaults(await this.#view(machine), expected), STEADY_MS).catch((error: unknown) => {
+      throw new CommandFailure(
+        `${asFailure(error).message}\n  It keeps the change. You can take an edit back in the folder, or a version with --allow-downgrade.\n` +
+          `  To accept it as it is, delete ${BASELINE_FILE} on ${machine.name}.`,
+      )
+    })
+    await machine.sight.shell.change(`rm -f ${BASELINE_FILE}`)
   }
 
   #await(machine: SeenMachine): Promise<void> {
@@ -103,8 +128,7 @@ export class TaskRunner {
     return untilBack(async () => {
       const view = await this.#view(machine)
       // The servers of a new fleet have nobody to be compared with.
-      if (machine.phase !== 'joining') return listFaults({ ...view, other: undefined }, expected)
-      return [...listFaults(view, expected), ...(await this.#queryFromOutside(machine))]
+      return listFaults(machine.phase === 'joining' ? view : { ...view, other: undefined }, expected)
     }, 0)
   }
 
@@ -116,7 +140,9 @@ export class TaskRunner {
     const address = withPort(first.address, first.port)
     const query = `windrose query ${this.#plan.fleet.zone} SOA --server ${quote(address)} || true`
     for (const { sight } of others) if (/NOERROR, flags.* aa/.test(String(await sight.shell.read(query)))) return []
-    return [`the other machines get no answer from ${address}: open that port`]
+    return [
+      `the other machines get no answer from ${address}: open that port. If the address is wrong, remove ${machine.name} and add it again`,
+    ]
   }
 
   get #stores(): readonly string[] {

@@ -4,6 +4,7 @@ import { fromInside, storeUrl } from '../../init/print-configuration.ts'
 import { listLost } from '../../setup/until-working.ts'
 import { pause } from '../../surroundings.ts'
 import { type FolderMember, isServer } from '../read-folder.ts'
+import type { Baseline } from './look.ts'
 
 /** How a machine is doing. Each status is undefined if its server does not respond. */
 export interface View {
@@ -16,7 +17,7 @@ export interface View {
 interface Expectation {
   readonly member: FolderMember
   /** Its status before the step. A server without one is compared with the other server. */
-  readonly before: StatusBody | undefined
+  readonly before: Baseline | undefined
   /** The stores that are known to run. */
   readonly stores: readonly string[]
 }
@@ -28,7 +29,7 @@ const OF_DELEGATION = ['delegation', 'name_server_unreachable']
 export function listFaults({ own, other }: View, { member, before, stores }: Expectation): string[] {
   if (own === undefined) return [isServer(member) ? 'it does not respond to "windrose status"' : 'no server responds']
   const problems = own.problems.filter(({ kind, subject, service, about }) => {
-    const isIn = (status: StatusBody | undefined): boolean =>
+    const isIn = (status: Baseline | undefined): boolean =>
       status?.problems.some((one) => one.kind === kind && one.subject === subject) ?? false
     if (OF_DELEGATION.includes(kind) || isIn(before)) return false
     if (!isServer(member)) return subject.includes(`${member.vantage}/${member.name}`)
@@ -38,7 +39,7 @@ export function listFaults({ own, other }: View, { member, before, stores }: Exp
   })
   const messages = problems.map(({ kind, message }) => `new problem ${kind}: ${message}`)
   if (!isServer(member)) {
-    const stateIn = (status: StatusBody | undefined): string =>
+    const stateIn = (status: Baseline | undefined): string =>
       status?.agents.find(({ vantage, name }) => vantage === member.vantage && name === member.name)?.state ?? 'silent'
     const isBack = stateIn(own) === 'voting' || (stateIn(own) === 'cut off' && stateIn(before) !== 'voting')
     return isBack ? messages : [`the servers see it as ${stateIn(own)}`, ...messages]
@@ -71,7 +72,7 @@ export async function untilBack(
     if (wellSince !== undefined && askedAt - wellSince >= steadyMs) return
     if (wellSince === undefined && askedAt >= deadline)
       throw new CommandFailure(
-        `it does not work after ${waitMs / 1000} s:${faults
+        `it is not well after ${waitMs / 1000} s:${faults
           .slice(0, 20)
           .map((fault) => `\n  ${fault}`)
           .join('')}`,

@@ -197,7 +197,16 @@ function checkAddresses(
   const missing = own.filter((address) => !glue.includes(address))
   if (wrong.length > 0) {
     const message = `the parent sends resolvers to ${wrong.join(', ')} for ${name}, the zone file has ${own.join(', ') || 'no address'}`
-    return [{ level: 'error', message, hint: `correct the glue there: ${glueLines(zone, [host]).join('; ')}` }]
+    return [
+      {
+        level: 'error',
+        message,
+        hint:
+          own.length === 0
+            ? 'remove the NS record and the glue there'
+            : `correct the glue there: ${glueLines(zone, [host]).join('; ')}`,
+      },
+    ]
   }
   if (missing.length === 0) return []
   const message = `the parent lacks an address of ${name}: ${missing.join(', ')}`
