@@ -15,10 +15,16 @@ export async function awaitCaches(
   const { nowMs, sleep, signal, note } = pipeline
   note(`waiting about ${ttlSeconds} s for cached answers to expire`)
   let known = Number.POSITIVE_INFINITY
-  for (let leftAt = nowMs(); ; await sleep(POLL_MS)) {
+  for (let leftAt = nowMs(), reachedAt = leftAt; ; await sleep(POLL_MS)) {
     const { bodies, hadGap } = await lookAt(pipeline, drains, ({ id, client }) =>
       client.call('GET /api/v1/drains/{id}', { id }, { signal }),
     )
+    // After an upgrade, the server that is asked needs a moment to hear the others again.
+    if (bodies.every(({ servers }) => servers.missing.length === 0)) reachedAt = nowMs()
+    else if (nowMs() - reachedAt < 2 * TRAVEL_MS) {
+      known = Number.NEGATIVE_INFINITY
+      continue
+    }
     const obstacles = distinct(bodies.flatMap((one) => describeObstacles(one, one.override.outage ?? [])))
     if (obstacles.length > 0)
       throw new CommandFailure(`the deploy of ${bodies[0]!.override.target} is refused: ${obstacles.join('; ')}`)
