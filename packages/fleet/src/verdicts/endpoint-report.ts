@@ -157,7 +157,7 @@ export function createReporter(fleet: Fleet): (endpoint: IndexedEndpoint) => End
       awaitsReason = detail?.awaitsReason === true
       return detail?.reason
     }
-    const unreliable = published === Verdict.up ? explainUnreliable(fleet, endpoint) : undefined
+    const unreliable = published === Verdict.up ? explainUnreliable({ verdicts, endpointIndex }, endpoint) : undefined
     const reason = unreliable ?? explain(endpoint, reasonAt, states)
     const observed = leavesOf(endpoint.rule).flatMap(({ check, target, observe }) => {
       const position = endpoint.positions.get(target)!
@@ -193,7 +193,11 @@ export function createReporter(fleet: Fleet): (endpoint: IndexedEndpoint) => End
   }
 }
 
-function explainUnreliable({ verdicts, endpointIndex }: Fleet, { id, index }: IndexedEndpoint): string | undefined {
+/** A long report outlasts changes of the endpoints, so this needs the index that the report began with. */
+function explainUnreliable(
+  { verdicts, endpointIndex }: Pick<Fleet, 'verdicts' | 'endpointIndex'>,
+  { id, index }: IndexedEndpoint,
+): string | undefined {
   const { endpoint } = endpointIndex.configuration.endpoints[index]!
   const own = verdicts.unreliable.endpoints.get(id)
   const effect = verdicts.unreliable.leftOut.has(id) ? '; left out of the answers' : ''
