@@ -54,7 +54,8 @@ describe.each(['mmsg', 'dgram'] as const)('the query log over %s', (transport) =
       const { code, output } = await server.verb('replay', path('queries.jsonl'), '-c', path('candidate.yaml'))
       expect([code, output]).toEqual([1, expect.stringContaining('1 of 2 queries')])
       const simulated = await server.verb('simulate', '--kill', 'fra', '--queries', path('queries.jsonl'))
-      expect(simulated.output).toMatch(/^fra +1 +0$/m)
+      // The last table has rates in place of counts if the two queries were a second apart.
+      expect(simulated.output).toMatch(/^fra .* 50\.0 % +0 %$[\s\S]*^Recorded queries: 2/m)
     })
   }
 

@@ -107,7 +107,7 @@ test('a removal warns of what remains, names every zone, keeps a vantage that ma
   )
   edit('gslb/gslb.yaml', 'zones:\n', 'include: more.yaml\nzones:\n  b.example: { records: b.zone }\n')
   expect((await fleet('remove', 'ns2')).output).toMatch(
-    /needs two servers, two stores and three vantages.*parent of b.example.*zones of included files.*FAILED/s,
+    /needs two servers, two stores and three vantages.*zones of included files.*parent of b.example.*FAILED/s,
   )
   expect([read('gslb/b.zone').includes('ns2'), read('gslb/gslb.yaml').includes('iad: {}')]).toEqual([false, true])
   expect((await fleet('add', '--server', 'sin=203.0.113.53')).output).toContain('Wrote ns3/')
