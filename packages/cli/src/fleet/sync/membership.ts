@@ -31,7 +31,7 @@ export class Membership {
     for (const leaver of survey.leavers) this.#leaving.set(leaver, this.#identify(leaver))
   }
 
-  /** The members that the machines trust, and of which the folder knows nothing. */
+  /** The members that the machines trust, but that the folder does not list. */
   get unknown(): readonly Member[] {
     const known = new Set(this.#survey.members.map(({ member }) => writerKey(member)))
     const writers = new Set(this.listers.flatMap(({ sight }) => [...sight.keys.keys()]))
