@@ -7,6 +7,7 @@
  * Rows that can be compared stand together: `respond` does all that a name server does (parse, look up, decide, compose),
  * dns2 only parses the query and writes a response that was made in advance of the question's content.
  */
+import '../scripts/bench-node.mjs'
 import { createRequire } from 'node:module'
 import { cpus } from 'node:os'
 import {

@@ -1,5 +1,5 @@
 /** Builds, and replaces a server again and again under load; arguments go to it. */
-import './build.mjs'
+import './bench-node.mjs'
 import { run } from './run.mjs'
 
 // Its own garbage collection would wait for helpers of a low priority, and the answers with it.

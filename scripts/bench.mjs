@@ -1,5 +1,5 @@
 /** Builds, and runs the benchmark; arguments go to it. It says which programs of others it wants, and installs none. */
-import './build.mjs'
+import './bench-node.mjs'
 import { run } from './run.mjs'
 
 run(process.execPath, ['bench/dist/main.js', ...process.argv.slice(2)])
