@@ -4,7 +4,8 @@ import { createServer } from 'node:http'
 import { promisify } from 'node:util'
 import { WITH_SBIN } from '../network/own-network.ts'
 
-export const FAILURES = ['silence', 'refused connections', 'status 503'] as const
+/** The suite `unreliable` measures a site that does not answer at all. */
+export const FAILURES = ['refused connections', 'status 503'] as const
 export type Failure = (typeof FAILURES)[number]
 
 /** A site has two endpoints, and fails in one way. Its names then go to the spare site. */
@@ -27,7 +28,7 @@ export const ORIGIN_PORT = 8080
 /** The agent probes from this address, so that it can be shown something else than the servers. */
 export const AGENT_ADDRESS = '127.0.0.3'
 
-/** The web servers of all sites. Silence and refusals are rules of the packet filter, so they need root. */
+/** The web servers of all sites. Refusals are rules of the packet filter, so they need root. */
 export class Origins {
   /** The number of probes by path. */
   readonly probes: Map<string, number> = new Map()
@@ -43,11 +44,9 @@ export class Origins {
 
   async start(): Promise<void> {
     await nft(`table ip outage {
-      set silent { type ipv4_addr; flags timeout; }
       set refusing { type ipv4_addr; flags timeout; }
       chain input {
         type filter hook input priority 0
-        ip daddr @silent drop
         ip daddr @refusing tcp dport ${ORIGIN_PORT} reject with tcp reset
       }
     }`)
@@ -63,7 +62,7 @@ export class Origins {
       return
     }
     const elements = addresses.map((address) => (forMs === undefined ? address : `${address} timeout ${forMs}ms`))
-    await nft(`add element ip outage ${failure === 'silence' ? 'silent' : 'refusing'} { ${elements} }`)
+    await nft(`add element ip outage refusing { ${elements} }`)
   }
 
   async stop(): Promise<void> {

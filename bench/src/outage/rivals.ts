@@ -35,6 +35,14 @@ interface FleetOptions {
   readonly servers?: 1 | 2
 }
 
+/** The column of a check that has only its target. */
+export const WITH_DEFAULTS = 'windrose, defaults'
+
+/** Removes what a check of `init` inherits from `check_defaults`, which begins with the interval. */
+export function withoutAdvice(check: string): string {
+  return check.replace(/, interval: .*/, ' }')
+}
+
 /** Starts programs in a folder, and remembers how to stop them. */
 export class Rivals {
   readonly #folder: string

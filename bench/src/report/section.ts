@@ -6,6 +6,8 @@ export interface Section {
   readonly rows: readonly (readonly string[])[]
   /** The goals for the figures. */
   readonly goals: readonly Goal[]
+  /** Why the run is broken, and what to do. Its table is then only for the terminal. */
+  readonly flaw?: string | undefined
 }
 
 /** A figure with the limit that the project has set for it. */

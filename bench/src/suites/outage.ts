@@ -4,11 +4,11 @@ import { SeededRandom } from '../load/seeded-random.ts'
 import { mean } from '../measure/statistics.ts'
 import { MoveWatch } from '../outage/move-watch.ts'
 import { FAILURES, type Failure, Origins, SITES, SITES_EACH, type Site, SPARE_NETWORK } from '../outage/origins.ts'
-import { type Rival, Rivals, TTL_S } from '../outage/rivals.ts'
+import { type Rival, Rivals, TTL_S, WITH_DEFAULTS, withoutAdvice } from '../outage/rivals.ts'
 import type { Goal, Section } from '../report/section.ts'
 import type { Bench, Suite } from './bench.ts'
 
-/** How long users are sent to a site that has died. All balancers watch the same origins at the same time. */
+/** How long users are sent to a site whose service has stopped. All balancers watch the same origins at the same time. */
 export const outage: Suite = async (bench) => {
   const sites = SITES.map((site) => ({ ...site, labels: labelsOf(site), spare: SPARE }))
   const [origins, rivals] = [new Origins(), new Rivals(bench.folder, sites)]
@@ -17,10 +17,10 @@ export const outage: Suite = async (bench) => {
   try {
     for (const rival of [
       await rivals.windrose('windrose, as `init` writes it', '/init'),
-      await rivals.windrose('the same without `down_after`', '/plain', {
-        edit: (check) => check.replace(/, down_after: \w+/, ''),
-      }),
+      await rivals.windrose(WITH_DEFAULTS, '/plain', { edit: withoutAdvice }),
       await rivals.powerdns(),
+      // The check of `init` also probes every 5 s, and needs three failures.
+      await rivals.gdnsd('gdnsd, `interval` 5, `down_thresh` 3', { interval: 5, down_thresh: 3 }),
       await rivals.gdnsd('gdnsd, defaults'),
     ]) {
       const [direct, cached] = [new MoveWatch(rival.port, DIRECT_MS), new MoveWatch(rival.resolverPort, CACHED_MS)]
@@ -150,11 +150,11 @@ async function measure(bench: Bench, origins: Origins, watched: readonly Watched
 }
 
 function report(all: readonly Figures[]): Section {
-  const [init, plain, powerdns] = all as [Figures, Figures, Figures]
+  const [init, , powerdns] = all as [Figures, Figures, Figures]
   const goal = (what: string, value: number, max: number, unit = '×'): Goal => ({ what, value, max, unit })
   const row = (title: string, cell: (figures: Figures) => string): string[] => [title, ...all.map(cell)]
   return {
-    title: 'How long users are sent to a dead site',
+    title: 'A service that stops',
     text: `${SITES_EACH} sites for each kind of failure, with two endpoints each, die at random times, and their names fail over to a spare
 site. All balancers probe the same origins over loopback, in the same run. windrose has two servers and an agent, and needs two of
 these three places. Each server is asked every ${DIRECT_MS} ms. An unbound in front of it is asked every ${CACHED_MS} ms for ${NAMES_EACH} names of each site,
@@ -172,9 +172,14 @@ The lying place gets status 503 from all sites for ${LIE_MS / 1000} s.`,
       row('sites that were left before they died, and are not in the means', ({ early }) => String(early)),
     ],
     goals: [
-      goal('a silent site is out of the answers, against PowerDNS', init.out('silence') / powerdns.out('silence'), 1),
-      goal('users behind a cache leave it, against PowerDNS', init.cached('silence') / powerdns.cached('silence'), 0.7),
-      goal('probes while all is well, against a check without down_after', init.probes / plain.probes, 1.1),
+      ...FAILURES.map((failure) =>
+        goal(
+          `${failure}: users behind a cache leave, against PowerDNS`,
+          init.cached(failure) / powerdns.cached(failure),
+          0.7,
+        ),
+      ),
+      goal('probes while all is well, against PowerDNS', init.probes / powerdns.probes, 1.1),
       goal(
         'sites that lose their users for one second of failure, for a liar, or for nothing',
         init.byBlip + init.byLie! + init.early,

@@ -48,21 +48,25 @@ interface Stage {
   readonly lookups: Lookups
   /** The length of a lasting fault. */
   readonly spanMs: number
-  /** The TTL of the answers. */
-  readonly ttlMs: number
+  /** The TTL of each balancer's answers. */
+  readonly ttlsMs: ReadonlyMap<Rival, number>
 }
 
 /** Plays all trials with all balancers at once. */
 export function playTrials(batches: readonly Batch[], stage: Stage): Promise<readonly Outcome[]> {
   const random = new SeededRandom(1)
-  const { lookups, spanMs, ttlMs } = stage
+  const { lookups, spanMs, ttlsMs } = stage
   const play = async (trial: Trial, rivals: readonly Rival[]): Promise<Outcome> => {
     const from = performance.now()
-    const faultMs = ttlMs + onsetMs(trial, spanMs, random)
+    const faultMs = Math.max(...ttlsMs.values()) + onsetMs(trial, spanMs, random)
     // The users arrive up to one TTL before the fault, so their cached answers have random ages.
-    const cachedMs = random.below(ttlMs)
-    await until(from + faultMs - cachedMs)
-    const cached = Promise.all(rivals.map(({ resolverPort }) => lookups.ask(resolverPort, trial.name)))
+    const age = random.below(1000) / 1000
+    const cached = Promise.all(
+      rivals.map(async (rival) => {
+        await until(from + faultMs - age * ttlsMs.get(rival)!)
+        return lookups.ask(rival.resolverPort, trial.name)
+      }),
+    )
     await until(from + faultMs)
     const before = [...(await Promise.all(rivals.map(({ port }) => lookups.ask(port, trial.name)))), ...(await cached)]
     return { ...(await watchFault(trial, rivals, stage)), isSpoiled: before.some((one) => hasLeft(trial, one)) }

@@ -1,4 +1,5 @@
 import { type Estimate, geometricMean, mean, ratioOfMeans, standardError } from '../measure/statistics.ts'
+import { WITH_DEFAULTS } from '../outage/rivals.ts'
 import type { Goal, Section } from '../report/section.ts'
 import { countMoves, exposedShare, secondsUntilLeft } from './figures.ts'
 import { type Outcome, type Seen, VISIT_MS } from './play-trials.ts'
@@ -79,7 +80,8 @@ export function reportTrials({ outcomes: all, probesOf, seconds, intervalS, stal
   const printFailed = (title: string, scene: Scene): string => printEstimate(estimate(failed(title, scene)), 2)
   return {
     title: 'How many requests fail',
-    text: `A fault lasts ${seconds} s, unless its name says otherwise. Each trial has a site, a name and a spare site. All balancers probe every ${intervalS} s.
+    text: `A fault lasts ${seconds} s, unless its name says otherwise. Each trial has a site, a name and a spare site. All balancers probe every ${intervalS} s,
+except \`${WITH_DEFAULTS}\`. The column \`${OWN}\` has the check that \`init\` writes.
 Every ${VISIT_MS / 1000} s a user resolves each name through an unbound. A request fails without status 200 within ${PATIENCE_MS / 1000} s.
 [The method](README.md#unreliable-sites) has the settings, and the limits of the figures.
 
@@ -128,11 +130,12 @@ ${spoiled} trials do not count, because a balancer had left the machine before i
         : []),
       { what: 'queries without an address', value: lost, max: 0, unit: '' },
       { what: 'trials whose machine was left before its fault', value: spoiled, max: 0, unit: '' },
-      { what: 'longest stall of the users', value: stallMs, max: 1000, unit: ' ms' },
     ],
+    flaw: stallMs > STALL_MAX_MS ? `the users stalled for ${stallMs.toFixed(0)} ms: use an idle machine` : undefined,
   }
 }
 
+const STALL_MAX_MS = 1000
 const PARTIAL = SCENES.filter(({ group }) => group === 'partial')
 const HARMFUL = SCENES.filter(({ group }) => group !== 'harmless')
 const HARMLESS = SCENES.filter(({ group }) => group === 'harmless')

@@ -3,7 +3,7 @@ import { join } from 'node:path'
 import { monitorEventLoopDelay } from 'node:perf_hooks'
 import { setTimeout as pause } from 'node:timers/promises'
 import { machineTime } from '../measure/machine-time.ts'
-import { type Rival, Rivals } from '../outage/rivals.ts'
+import { type Rival, Rivals, WITH_DEFAULTS, withoutAdvice } from '../outage/rivals.ts'
 import { checkOfInit, commandIn } from '../peers/windrose.ts'
 import type { Suite } from '../suites/bench.ts'
 import { ZONE } from '../world/world.ts'
@@ -19,15 +19,19 @@ export const unreliableSites: Suite = async ({ folder, against, soakSeconds, say
   const [origins, lookups] = [new FaultyOrigins(join(folder, 'faulty-origins'), counted), new Lookups()]
   const programs = BATCHES.map((trials) => new Rivals(folder, trials))
   const intervalS = intervalOfInit(join(folder, 'unreliable-init'))
-  const ttlOf = async ({ port }: Rival, [trial]: readonly Trial[]): Promise<number | undefined> =>
-    (await lookups.ask(port, trial!.name))?.ttl
+  const ttlOf = async ({ title, port }: Rival, [trial]: readonly Trial[]): Promise<number> => {
+    const answer = await lookups.ask(port, trial!.name)
+    if (answer === undefined) throw new Error(`${title} gave no address after its start: use an idle machine`)
+    return answer.ttl
+  }
   const startBatch = async (starter: Rivals, trials: readonly Trial[]): Promise<Batch> => {
     const rivals = [await starter.windrose(OWN, '/healthz', { servers: 1 })]
-    // A fleet takes more processor time than all peers together, so the other version has only one.
+    // A fleet takes more processor time than all peers together, so the further ones watch only one batch.
+    if (trials === BATCHES[0])
+      rivals.push(await starter.windrose(WITH_DEFAULTS, '/defaults', { servers: 1, edit: withoutAdvice }))
     if (against !== undefined && trials === BATCHES[0])
       rivals.push(await starter.windrose(OTHER, '/other', { servers: 1, command: commandIn(against) }))
     const ttlS = await ttlOf(rivals[0]!, trials)
-    if (ttlS === undefined) throw new Error('windrose gave no address after its start: use an idle machine')
     const powerdns = await starter.powerdns({ intervalS, ttlS })
     // PowerDNS starts to check an address when it is first asked for it.
     for (const { name } of trials) await lookups.ask(powerdns.port, name)
@@ -42,17 +46,19 @@ export const unreliableSites: Suite = async ({ folder, against, soakSeconds, say
     const batches: Batch[] = []
     for (const [i, trials] of BATCHES.entries()) batches.push(await startBatch(programs[i]!, trials))
     await pause(SETTLE_MS)
-    const ttls = await Promise.all(batches.flatMap(({ trials, rivals }) => rivals.map((rival) => ttlOf(rival, trials))))
-    const [ttlS] = ttls
-    if (ttlS === undefined || ttls.some((other) => other !== ttlS))
+    const ttlsMs = new Map<Rival, number>()
+    for (const { trials, rivals } of batches)
+      for (const rival of rivals) ttlsMs.set(rival, 1000 * (await ttlOf(rival, trials)))
+    const ttls = [...ttlsMs].flatMap(([{ title }, ms]) => (title === WITH_DEFAULTS ? [] : ms / 1000))
+    if (new Set(ttls).size > 1)
       throw new Error(`the balancers answer with the TTLs ${ttls.join(', ')}: expected the same from all`)
-    say(`${BATCHES.flat().length} trials begin within 90 s, and last ${soakSeconds} s`)
+    say(`${BATCHES.flat().length} trials begin within two minutes, and last ${soakSeconds} s`)
     // One thread plays all users, and must not wait behind the dozens of threads of the balancers.
     setPriority(constants.priority.PRIORITY_HIGHEST)
     const delay = monitorEventLoopDelay()
     delay.enable()
     const [busyBefore, from] = [machineTime(), performance.now()]
-    const outcomes = await playTrials(batches, { origins, lookups, spanMs: 1000 * soakSeconds, ttlMs: 1000 * ttlS })
+    const outcomes = await playTrials(batches, { origins, lookups, spanMs: 1000 * soakSeconds, ttlsMs })
     delay.disable()
     const busyShare = (machineTime() - busyBefore) / 1e6 / (performance.now() - from) / cpus().length
     const [probesOf, stallMs] = [origins.readProbes(), delay.max / 1e6]
