@@ -1,15 +1,15 @@
 import { spawnSync } from 'node:child_process'
-import { existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join, resolve } from 'node:path'
-import { fileURLToPath } from 'node:url'
 import { parseArgs } from 'node:util'
 import { GeneratorProcess } from './load/generator-process.ts'
 import { enterOwnNetwork, WITH_SBIN } from './network/own-network.ts'
 import { type ListedSuite, PAGES } from './pages.ts'
-import { printReport } from './report/print-report.ts'
-import { printGoals } from './report/print-section.ts'
-import type { Section } from './report/section.ts'
+import { describeRun } from './report/describe-run.ts'
+import { printGoals, printSection } from './report/print-section.ts'
+import { findFlaw, replaceSection } from './report/publish.ts'
+import type { Goal } from './report/section.ts'
 import type { Bench } from './suites/bench.ts'
 import { writeCountryDatabase } from './world/country-database.ts'
 
@@ -19,35 +19,32 @@ const OPTIONAL: ReadonlyMap<string, string> = new Map([
   ['kubernetes', 'kube-apiserver'],
   ['terraform', 'tofu'],
 ])
-/** The results of the last run so far. */
-const PROGRESS = fileURLToPath(new URL('progress.json', import.meta.url))
+const DEFAULTS = { rounds: '15', slice: '500', soak: '600', changes: '100' } as const
 
 const USAGE = `Usage: npm run bench [-- OPTIONS]
 
-Measures windrose beside gdnsd, Knot and PowerDNS, on this machine, in network namespaces of its own. About an hour.
-The suites outage, unreliable, large, main, xdp and flood need root.
+Measures windrose beside gdnsd, Knot and PowerDNS, on this machine, in network namespaces of its own. About two hours.
+The suites outage, unreliable, large, main, probes, xdp and flood need root.
 On the PATH, kubernetes needs kube-apiserver and etcd, and terraform needs tofu.
 
   --only SUITE,...   only these: ${[...SUITES.keys()].join(', ')}
-  --rounds N         rounds of each comparison (15)
-  --slice MS         length of one load (500)
-  --soak SECONDS     length of the soak test, and of the failures in the suite unreliable (600)
-  --changes N        reloads, rollouts and changes of health under load (100)
+  --rounds N         rounds of each comparison (${DEFAULTS.rounds})
+  --slice MS         length of one load (${DEFAULTS.slice})
+  --soak SECONDS     length of the soak test, and of the failures in the suite unreliable (${DEFAULTS.soak})
+  --changes N        reloads, rollouts and changes of health under load (${DEFAULTS.changes})
   --against FOLDER   a built checkout of another version, for the suites cold, pool, proof, losses, unreliable, large, main, probes, fleet, watching and teams
-  --resume           go on with the last run, if it had the same options: run only the suites that it lacks
-  --write            replace each page in bench/ whose suites have all run
+  --write            replace each suite's section of its page in bench/, as soon as it has run; not with --against
 `
 
 async function main(): Promise<number> {
   const { values } = parseArgs({
     options: {
       only: { type: 'string' },
-      rounds: { type: 'string', default: '15' },
-      slice: { type: 'string', default: '500' },
-      soak: { type: 'string', default: '600' },
-      changes: { type: 'string', default: '100' },
+      rounds: { type: 'string', default: DEFAULTS.rounds },
+      slice: { type: 'string', default: DEFAULTS.slice },
+      soak: { type: 'string', default: DEFAULTS.soak },
+      changes: { type: 'string', default: DEFAULTS.changes },
       against: { type: 'string' },
-      resume: { type: 'boolean', default: false },
       write: { type: 'boolean', default: false },
       help: { type: 'boolean', default: false },
     },
@@ -55,6 +52,10 @@ async function main(): Promise<number> {
   if (values.help) {
     console.log(USAGE)
     return 0
+  }
+  if (values.write && values.against !== undefined) {
+    console.error('cannot use --write with --against: the pages show only this version. Leave out one of them')
+    return 2
   }
   const wanted =
     values.only?.split(',') ?? [...SUITES.keys()].filter((name) => !OPTIONAL.has(name) || isOnPath(OPTIONAL.get(name)!))
@@ -84,14 +85,13 @@ async function main(): Promise<number> {
   const [rounds, sliceMs, soakSeconds, changes] = numbers as [number, number, number, number]
   const database = join(folder, 'country.mmdb')
   const say = (line: string): void => console.error(`  ${line}`)
-  const args = process.argv.slice(2).filter((argument) => argument !== '--write' && argument !== '--resume')
-  const command = ['npm run bench', ...(args.length > 0 ? ['--', ...args] : [])].join(' ')
-  const saved = values.resume && existsSync(PROGRESS) ? JSON.parse(readFileSync(PROGRESS, 'utf8')) : {}
-  const measured = new Map<string, Section>(saved[command])
-  const left = names.filter((name) => !measured.has(name))
+  const options = (['rounds', 'slice', 'soak', 'changes'] as const).flatMap((key) =>
+    values[key] === DEFAULTS[key] ? [] : `--${key} ${values[key]}`,
+  )
+  const goals: Goal[] = []
   const failed: string[] = []
   try {
-    const needsDatabase = left.some((name) => !SUITES.get(name)!.skipsDatabase)
+    const needsDatabase = names.some((name) => !SUITES.get(name)!.skipsDatabase)
     const ipv6Blocks = needsDatabase ? writeCountryDatabase(database, IPV6_BLOCKS) : []
     const bench: Bench = {
       generator,
@@ -106,11 +106,10 @@ async function main(): Promise<number> {
       against: values.against === undefined ? undefined : resolve(values.against),
       say,
     }
-    for (const name of left) {
+    for (const name of names) {
       console.error(`${new Date().toISOString().slice(11, 19)} ${name}`)
       try {
-        measured.set(name, await SUITES.get(name)!.run(bench))
-        writeFileSync(PROGRESS, JSON.stringify({ [command]: [...measured] }))
+        goals.push(...(await runSuite(name, bench, options, values.write)))
       } catch (error) {
         // The other suites still run.
         console.error(error)
@@ -121,11 +120,8 @@ async function main(): Promise<number> {
     generator.stop()
     rmSync(folder, { recursive: true, force: true })
   }
-  // The pages are read on other machines.
-  const printed = command.replace(/--against[ =]\S+/, '--against FOLDER')
-  report(printed, measured, values.write)
-  console.log(printGoals([...measured.values()].flatMap(({ goals }) => goals)))
-  if (failed.length > 0) console.error(`\nfailed, and not in the report: ${failed.join(', ')}`)
+  console.log(printGoals(goals))
+  if (failed.length > 0) console.error(`some suites failed: repeat them with --only ${failed.join(',')}`)
   return failed.length > 0 ? 1 : 0
 }
 
@@ -134,18 +130,29 @@ const GENERATOR_CORE = '1'
 /** IPv6 blocks of the clients. */
 const IPV6_BLOCKS = 8192
 
-/** A page is written only as a whole, so that its figures are from one run. */
-function report(command: string, measured: ReadonlyMap<string, Section>, mustWrite: boolean): void {
-  for (const { file, title, suites } of PAGES) {
-    const sections = Object.keys(suites).flatMap((name) => measured.get(name) ?? [])
-    if (sections.length === 0) continue
-    const text = printReport(title, command, sections)
-    console.log(text)
-    if (!mustWrite) continue
-    const lacking = Object.keys(suites).filter((name) => !measured.has(name))
-    if (lacking.length === 0) writeFileSync(new URL(`../${file}`, import.meta.url), text)
-    else console.error(`bench/${file} not written: it also needs the suites ${lacking.join(', ')}`)
+/** Prints the suite's section, and returns its goals. Throws if the run is broken, and then writes nothing. */
+async function runSuite(
+  name: string,
+  bench: Bench,
+  options: readonly string[],
+  mustWrite: boolean,
+): Promise<readonly Goal[]> {
+  const { run, programs = [] } = SUITES.get(name)!
+  const command = ['npm run bench -- --only', name, ...options].join(' ')
+  const note = describeRun(
+    command,
+    programs.map(({ program }) => program),
+  )
+  const section = await run(bench)
+  const text = `${printSection(section)}\n${note}`
+  console.log(text)
+  const flaw = findFlaw(section)
+  if (flaw !== undefined) throw new Error(`the run of ${name} does not count: ${flaw}`)
+  if (mustWrite) {
+    const page = new URL(`../${PAGES.find(({ suites }) => name in suites)!.file}`, import.meta.url)
+    writeFileSync(page, replaceSection(readFileSync(page, 'utf8'), name, text))
   }
+  return section.goals
 }
 
 function isOnPath(program: string): boolean {

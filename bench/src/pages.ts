@@ -63,7 +63,6 @@ export interface ListedSuite {
 
 interface Page {
   readonly file: string
-  readonly title: string
   /** By their names in `--only`. */
   readonly suites: Readonly<Record<string, ListedSuite>>
 }
@@ -87,7 +86,6 @@ const skipsDatabase = true
 export const PAGES: readonly Page[] = [
   {
     file: 'QUERIES.md',
-    title: 'Queries',
     suites: {
       cost: {
         run: costPerQuery,
@@ -108,13 +106,7 @@ export const PAGES: readonly Page[] = [
     },
   },
   {
-    file: 'COLD-START.md',
-    title: 'The first seconds',
-    suites: { cold: { run: coldStart, programs: GDNSD } },
-  },
-  {
     file: 'LARGE-SITES.md',
-    title: 'Large sites',
     suites: {
       large: {
         run: largeSites,
@@ -122,18 +114,12 @@ export const PAGES: readonly Page[] = [
         needsRoot: true,
         skipsDatabase,
       },
+      main: { run: mainThread, programs: ESTATE, needsRoot: true, skipsDatabase },
     },
   },
   {
-    file: 'MAIN-THREAD.md',
-    title: 'The main thread',
-    suites: { main: { run: mainThread, programs: ESTATE, needsRoot: true, skipsDatabase } },
-  },
-  {
     file: 'FLEET.md',
-    title: 'Failures, health and sources',
     suites: {
-      outage: { run: outage, programs: RIVALS, needsRoot: true, skipsDatabase },
       hang: { run: hang },
       capacity: { run: async ({ say }) => daySection(say), skipsDatabase },
       fleet: { run: fleetSize, programs: REDIS, skipsDatabase },
@@ -149,24 +135,24 @@ export const PAGES: readonly Page[] = [
   },
   {
     file: 'UNRELIABLE-SITES.md',
-    title: 'Unreliable sites',
-    suites: { unreliable: { run: unreliableSites, programs: [...RIVALS, NGINX], needsRoot: true, skipsDatabase } },
-  },
-  {
-    file: 'PROBE-FLOOD.md',
-    title: 'A flood of probes',
-    suites: { probes: { run: probeFlood, programs: ESTATE, needsRoot: true, skipsDatabase } },
+    suites: {
+      unreliable: { run: unreliableSites, programs: [...RIVALS, NGINX], needsRoot: true, skipsDatabase },
+      outage: { run: outage, programs: RIVALS, needsRoot: true, skipsDatabase },
+    },
   },
   {
     file: 'TEAMS.md',
-    title: 'Teams and Terraform',
-    suites: { teams: { run: teams, programs: REDIS, skipsDatabase }, terraform: { run: terraform, skipsDatabase } },
+    suites: {
+      teams: { run: teams, programs: REDIS, skipsDatabase },
+      terraform: { run: terraform, skipsDatabase },
+      probes: { run: probeFlood, programs: ESTATE, needsRoot: true, skipsDatabase },
+    },
   },
   {
     file: 'CHANGES.md',
-    title: 'Starts, memory and changes',
     suites: {
       start: { run: startUp },
+      cold: { run: coldStart, programs: GDNSD },
       memory: { run: memory, programs: GDNSD },
       loading: { run: loading, programs: [...GDNSD, knot.from!] },
       stall: { run: stall, skipsDatabase },

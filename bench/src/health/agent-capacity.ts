@@ -8,7 +8,10 @@ import type { Goal, Section } from '../report/section.ts'
 import type { AgentFigures, AgentOrder } from './agent-process.ts'
 import { freePort } from './redis-process.ts'
 
-const TARGETS = 10_000
+/** One core cannot make 1,000 TLS handshakes a second, at the origin or at the agent. They would queue until all probes time out. */
+const TARGETS = { tcp: 10_000, http: 10_000, https: 1000 } as const
+/** The share of the due probes that must pass. Jitter moves a few across the ends of the measurement. */
+const PASSED_MIN = 0.98
 const INTERVAL_MS = 10_000
 const SETTLE_S = 15
 const MEASURE_S = 30
@@ -20,17 +23,22 @@ export async function agentCapacity(say: (line: string) => void): Promise<Sectio
   const folder = mkdtempSync(join(tmpdir(), 'windrose-bench-agent-'))
   const rows: string[][] = []
   const goals: Goal[] = []
+  let flaw: string | undefined
   try {
     for (const kind of ['tcp', 'http', 'https'] as const) {
-      say(`${TARGETS.toLocaleString('en')} ${kind} checks every ${INTERVAL_MS / 1000} s`)
+      const endpoints = TARGETS[kind].toLocaleString('en')
+      say(`${endpoints} ${kind} checks every ${INTERVAL_MS / 1000} s`)
       const figures = await measure(folder, kind)
       const cpu = (figures.cpuSeconds / MEASURE_S) * 100
+      const due = (TARGETS[kind] * MEASURE_S * 1000) / INTERVAL_MS
+      flaw ??= flawOfProbes(kind, due, figures)
       rows.push([
         kind,
+        endpoints,
         `${cpu.toFixed(0)} %`,
         `${((figures.cpuSeconds / figures.probes) * 1e6).toFixed(0)} us`,
         figures.residentMegabytes.toFixed(0),
-        String((TARGETS * MEASURE_S * 1000) / INTERVAL_MS),
+        String(due),
         String(figures.probes),
         String(figures.failures),
         String(figures.skipped),
@@ -44,12 +52,24 @@ export async function agentCapacity(say: (line: string) => void): Promise<Sectio
   }
   return {
     title: 'An agent with many checks',
-    text: `${TARGETS.toLocaleString('en')} endpoints, each checked every ${INTERVAL_MS / 1000} s, for ${MEASURE_S} s; every probe on a fresh connection, https with a whole
+    text: `Each endpoint is checked every ${INTERVAL_MS / 1000} s, for ${MEASURE_S} s; every probe on a fresh connection, https with a whole
 handshake (P-256). CPU is of the agent's process, in percent of one core.`,
-    columns: ['check', 'CPU', 'CPU a probe', 'resident MB', 'due', 'probes', 'failed', 'skipped'],
+    columns: ['check', 'endpoints', 'CPU', 'CPU a probe', 'resident MB', 'due', 'probes', 'failed', 'skipped'],
     rows,
     goals,
+    flaw,
   }
+}
+
+/** All origins are healthy, so failed or missing probes mean that the run has measured an overload. */
+export function flawOfProbes(
+  kind: AgentOrder['kind'],
+  due: number,
+  { probes, failures }: AgentFigures,
+): string | undefined {
+  const passed = probes - failures
+  if (passed >= PASSED_MIN * due) return undefined
+  return `only ${passed} of ${due} due ${kind} probes passed, so the origin or the agent fell behind: use an idle machine`
 }
 
 async function measure(folder: string, kind: AgentOrder['kind']): Promise<AgentFigures> {
@@ -57,7 +77,7 @@ async function measure(folder: string, kind: AgentOrder['kind']): Promise<AgentF
   const origin = await startOrigin(folder, kind, port)
   const agent = pinned('./agent-process.js', [], AGENT_CORE)
   try {
-    const order: AgentOrder = { kind, port, targets: TARGETS, intervalMs: INTERVAL_MS }
+    const order: AgentOrder = { kind, port, targets: TARGETS[kind], intervalMs: INTERVAL_MS }
     agent.send(order)
     await pause(SETTLE_S * 1000)
     const before = await figuresOf(agent)

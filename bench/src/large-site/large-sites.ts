@@ -10,10 +10,12 @@ import { startHaproxy, startWindrose, type Watcher } from './watchers.ts'
 export const largeSites: Suite = async (bench) => {
   const estate = new Estate(join(bench.folder, 'estate'), ORIGIN_CORE)
   const rows: string[][] = []
+  let flaw: string | undefined
   const run = async (title: string, size: Size, start: (size: Size) => Watcher, extras?: Extras): Promise<Figures> => {
     const figures = await measureWatcher(start(size), estate, size, extras)
     rows.push([`${countEndpoints(size).toLocaleString('en')} ${size.scheme}`, title, ...printFigures(figures)])
     bench.say(rows.at(-1)!.join(' | '))
+    if (figures.dueShare === 0) flaw ??= `nginx got no probe from ${title}: check that both programs start`
     return figures
   }
   const own = (size: Size): Watcher => startWindrose(bench, estate, size, COMMAND)
@@ -72,7 +74,7 @@ export const largeSites: Suite = async (bench) => {
     'closed s',
     'peak MB',
   ]
-  return { title: 'Checking thousands of endpoints', text: TEXT, columns, rows, goals }
+  return { title: 'Checking thousands of endpoints', text: TEXT, columns, rows, goals, flaw }
 }
 
 const ORIGIN_CORE = '1'

@@ -41,12 +41,12 @@ export const coldStart: Suite = async (bench) => {
   return {
     title: 'A start under load',
     text: `Each server starts on one core, ${bench.rounds} times in turn. From its first right answer on, it gets ${rate.toLocaleString('en')} steered queries a second for
-${FIRST_MS / 1000} s. That is half of what gdnsd could answer in this run. The figures are medians, and the ratio is taken within each round.`,
+${FIRST_MS / 1000} s. That is half of what gdnsd could answer in this run. The figures are medians${isCompared ? ', and the ratio is taken within each round' : ''}.`,
     columns: ['server', 'lost %', 'worst start, lost %', 'first answer s', '/ the other version'],
     rows: peers.map(({ name }, i) => [
       name,
       ...[median(losses[i]!), Math.max(...losses[i]!), median(times[i]!)].map((value) => value.toFixed(2)),
-      isCompared ? timeRatio(i).toFixed(2) : '-',
+      isCompared ? timeRatio(i).toFixed(2) : '',
     ]),
     goals,
   }

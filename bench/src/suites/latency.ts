@@ -11,6 +11,7 @@ import { STEERED } from './workloads.ts'
 const LONGER = 4
 /** The maximum delay of the generator in a slice that counts. */
 const BEHIND_MAX_NS = 1e6
+const CALM_MIN = 3
 
 /** Measures latency at half the maximum rate of the slower server, at an open pace. */
 export const latency: Suite = (bench) => {
@@ -36,7 +37,7 @@ export const latency: Suite = (bench) => {
     const all = await alternate(bench.generator, contenders, bench.rounds)
     const isCalm = (round: number): boolean => all.every((own) => own[round]!.result.behind < BEHIND_MAX_NS)
     const calm = all[0]!.map((_, round) => round).filter(isCalm)
-    const rounds = calm.length >= 3 ? calm : all[0]!.map((_, round) => round)
+    const rounds = calm.length >= CALM_MIN ? calm : all[0]!.map((_, round) => round)
     const samples = all.map((own) => rounds.map((round) => own[round]!))
     const tails = samples.map((own) => own.map(({ result }) => result.latency.p999))
     const rows = servers.map(({ peer }, i) => {
@@ -75,6 +76,10 @@ ${BEHIND_MAX_NS / 1e6} ms behind.`,
         'lost',
       ],
       rows,
+      flaw:
+        calm.length < CALM_MIN
+          ? `the generator kept its pace in ${calm.length} rounds, expected at least ${CALM_MIN}: use an idle machine, or more --rounds`
+          : undefined,
       goals: [
         {
           what: 'p99.9 latency at half the peak, windrose / gdnsd',

@@ -35,7 +35,7 @@ export const startUp: Suite = async (bench) => {
   return {
     title: 'Start',
     text: `From \`windrose serve\` to the first right answer of a steered name, with the country database and this number of names of each
-kind; ${STARTS} starts each.`,
+kind; ${STARTS} starts each, on both cores.`,
     columns: ['names', 'median s', 'slowest s', 'resident MB then'],
     rows,
     goals,

@@ -55,7 +55,7 @@ export const probeFlood: Suite = async (bench) => {
   const ratioOf = (one: typeof calm): number =>
     median(valuesOf(one, 'failoverSeconds')) / median(valuesOf(calm, 'failoverSeconds'))
   return {
-    title: "The platform's failover",
+    title: 'A flood of probes',
     text: `One server runs on one core, and nginx stands for all endpoints on the other. The platform has one service with ten endpoints at each
 of three sites, and the HTTPS check that \`init\` writes, but without \`keep_connection\`: so its probes compete for handshakes.
 In a flood, a source of one team lists ${POOL.toLocaleString('en')} endpoints at each site.

@@ -30,9 +30,8 @@ TXT record and the addresses of its service, which the servers must probe. Half 
 ended, each server is asked over DNS for each change.
 
 **One change ${among}.** Each team has ${SERVICES / TEAMS} services, which share three addresses. One team gives one service new
-addresses, or changes one TXT record. The other version has the same services in one file, and takes the same change as a rollout without
-a plan. Each version has one server, which does the work of a rollout's first server. They take turns, and ratios are those within a round.
-CPU is that of all threads, from the request until ${AFTER_MS / 1000} s after the rollout is done. The idle work of the same time is subtracted.`,
+addresses, or changes one TXT record. One server does the work of a rollout's first server.
+CPU is that of all threads, from the request until ${AFTER_MS / 1000} s after the rollout is done. The idle work of the same time is subtracted.${other === undefined ? '' : OTHER_TEXT}`,
     columns: ['figure', 'windrose', 'the other version', 'ratio'],
     rows: [
       ['at once: requests', `${TEAMS * rounds.length}`],
@@ -46,12 +45,16 @@ CPU is that of all threads, from the request until ${AFTER_MS / 1000} s after th
     goals: [
       goal(`${TEAMS} teams apply at once: conflicts and other failures`, total('failed'), 0),
       goal(`${TEAMS} teams apply at once: changes that are not in force`, total('missing'), 0),
-      ...(['service', 'record'] as const).map((key) =>
+      ...(other === undefined ? [] : (['service', 'record'] as const)).map((key) =>
         goal(`a team changes one ${key} ${among}: CPU against the other version`, median(ratiosOf(key)), 0.4),
       ),
     ],
   }
 }
+
+const OTHER_TEXT = `
+The other version has the same services in one file, and takes the same change as a rollout without a plan. The versions take turns, and
+ratios are those within a round.`
 
 /** The median, with the range in brackets. */
 export function printSpread(values: readonly number[], digits: number): string {
