@@ -10,7 +10,6 @@ import { FLEET_FOLDER, storeUrl } from '../../init/print-configuration.ts'
 import { readServers } from '../../init/read-answers.ts'
 import { type NewFile, writeNewFiles } from '../../init/write-new-files.ts'
 import { progress } from '../../progress/progress.ts'
-import { digestOf } from '../../setup/file-content.ts'
 import { sourceOf } from '../../setup/machine-folder.ts'
 import type { InputOf } from '../../verbs/define-verb.ts'
 import type { FLEET_RECOVER } from '../../verbs/fleet.ts'
@@ -36,7 +35,7 @@ import { step, TOKEN_FILE } from '../steps/step.ts'
 import { RENEWAL_STEPS } from '../steps/upkeep-steps.ts'
 import { pathOf } from '../sync/look.ts'
 import { trustedBy } from '../sync/renewal.ts'
-import { textIn } from '../sync/transfer.ts'
+import { digestsOf, textIn } from '../sync/transfer.ts'
 import { type Copy, findHost, type Gathered, gather } from './gather.ts'
 
 /** `windrose fleet recover`. It changes no machine: `fleet sync` brings them the new authority and the new token. */
@@ -107,9 +106,7 @@ function record(dir: string, gathered: Gathered): Fleet {
   writeBase(join(dir, FLEET_FOLDER), { server, rollout: rollout && { ...rollout, content } })
   for (const { name, files } of machines) {
     for (const [path, { isExecutable }] of files) if (isExecutable) chmodSync(sourceOf(join(dir, name), path), 0o700)
-    writeProgress(join(dir, name), {
-      agreed: Object.fromEntries([...files].map(([path, file]) => [path, digestOf(file.content)])),
-    })
+    writeProgress(join(dir, name), { agreed: digestsOf(files) })
   }
   for (const member of lost.map((one) => describeLost(one, gathered))) {
     changeFolder(readFolder(dir), { member, store: member.store }, member).write()

@@ -4,7 +4,7 @@ import { KEY_FILE } from '../change-machine.ts'
 import { writeProgress } from '../machine-progress.ts'
 import { REMOVED_FILE } from '../removed-keys.ts'
 import { comparedFiles, type SeenMachine } from './survey.ts'
-import type { Files } from './transfer.ts'
+import { digestsOf, type Files } from './transfer.ts'
 
 /** How the files of a machine's folder differ from the machine's. Paths are those below /etc. */
 export interface Comparison {
@@ -38,6 +38,5 @@ export function compareFiles(machine: SeenMachine): Comparison {
 
 /** Call it before edited files are sent. If one does harm and stops the run, the operator can take it back in the folder. */
 export function noteSending(machine: SeenMachine, files: Files): void {
-  const sent = Object.fromEntries([...files].map(([path, { content }]) => [path, digestOf(content)]))
-  writeProgress(machine.folder, { agreed: compareFiles(machine).agreed, sent })
+  writeProgress(machine.folder, { agreed: compareFiles(machine).agreed, sent: digestsOf(files) })
 }

@@ -39,7 +39,16 @@ export const RESTART_MARK = '/run/windrose-sync.restart'
 /** It exists from a change until the machine is back, so that a retry from any folder does not carry a harmful change to the next one. */
 export const BASELINE_FILE = '/run/windrose-sync.before'
 
-export type Baseline = Pick<StatusBody, 'problems' | 'stores' | 'agents'>
+export interface Baseline extends Pick<StatusBody, 'problems' | 'stores' | 'agents'> {
+  /** The server did not respond, so the empty lists do not mean that all was well. */
+  readonly isUnknown?: boolean
+}
+
+/** What to keep of a status, or of the lack of one. */
+export function baselineOf(status: StatusBody | undefined): Baseline {
+  const { problems = [], stores = [], agents = [] } = status ?? {}
+  return { problems, stores, agents, isUnknown: status === undefined }
+}
 
 /** `paths` are further files to fetch. Rejects with a CommandFailure. */
 export async function look(shell: Shell, paths: readonly string[]): Promise<Sight> {

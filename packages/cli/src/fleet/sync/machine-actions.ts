@@ -1,6 +1,5 @@
 import { INSTALLED } from '../../init/print-configuration.ts'
 import { ADMINISTRATOR_FILE, STORE_FILE } from '../../init/store-files.ts'
-import { digestOf } from '../../setup/file-content.ts'
 import { AGENT_PATH, readMachineFolder, sourceOf, Unit } from '../../setup/machine-folder.ts'
 import { recordFileIn, SETUP_FOLDER, type SetupRecord, UNFINISHED } from '../../setup/setup-record.ts'
 import { CA_FILE } from '../change-machine.ts'
@@ -14,7 +13,7 @@ import { RESTART_MARK, unitsOf } from './look.ts'
 import type { Plan } from './plan.ts'
 import { quote } from './ssh.ts'
 import type { SeenMachine } from './survey.ts'
-import { changeWith, type Files, fileOf, loadFiles } from './transfer.ts'
+import { changeWith, digestsOf, type Files, fileOf, loadFiles } from './transfer.ts'
 
 /* What `fleet sync` does on one machine. Each action is one script, which runs to its end even if the command is killed. */
 
@@ -37,7 +36,7 @@ export async function setUpMachine(machine: SeenMachine, plan: Plan): Promise<vo
   const files = new Map(
     [...own, ...(await fetchShared(machine, own, plan))].map(([path, file]) => [sourceOf('', path), file]),
   )
-  const digests = Object.fromEntries([...own].map(([path, { content }]) => [path, digestOf(content)]))
+  const digests = digestsOf(own)
   writeProgress(machine.folder, { agreed: digests, phase: machine.phase ?? 'founding' })
   // With this record, a later `setup` of the folder takes the shared files for edits of the machine, and keeps them.
   files.set('record', fileOf(JSON.stringify({ digests, toRestart: [] } satisfies SetupRecord)))

@@ -1,5 +1,5 @@
 import { join } from 'node:path'
-import { readWriterKey, writerKey } from '@windrose/system'
+import { readWriterKey, secretOf, writerKey } from '@windrose/system'
 import { hashPassword, type Member, machineOf } from '../../init/member.ts'
 import { userOf } from '../../init/print-configuration.ts'
 import { STORE_FILE } from '../../init/store-files.ts'
@@ -7,6 +7,7 @@ import { readTextFile } from '../../read-text-file.ts'
 import { findUser } from '../change-machine.ts'
 import { identitiesOf, keysIn, REMOVED_FILE, readRemoved } from '../removed-keys.ts'
 import { namesOf } from '../steps/step.ts'
+import { trustCommand } from '../steps/trust-steps.ts'
 import type { Telling } from '../steps/work.ts'
 import { isSetUp, type Machine, type SeenMachine, type Survey } from './survey.ts'
 import { textIn } from './transfer.ts'
@@ -21,6 +22,7 @@ export class Membership {
   readonly #removed: ReadonlySet<string>
   /** The machines whose lists count. */
   readonly listers: readonly SeenMachine[]
+  readonly #behind: ReadonlySet<Machine>
   readonly #leaving = new Map<Machine, readonly string[]>()
 
   constructor(survey: Survey) {
@@ -28,6 +30,7 @@ export class Membership {
     const setUp = [...survey.members, ...survey.leavers].filter(isSetUp)
     this.#removed = new Set(setUp.flatMap(({ sight }) => readRemoved(textIn(sight.files, REMOVED_FILE))))
     this.listers = setUp.filter((one) => !this.#isRemoved(one))
+    this.#behind = new Set(setUp.filter((one) => this.#trustsRemoved(one)))
     for (const leaver of survey.leavers) this.#leaving.set(leaver, this.#identify(leaver))
   }
 
@@ -55,7 +58,9 @@ export class Membership {
       return `ssh leads to the former ${name}. Correct ~/.ssh/config, or delete that machine's keys and state with "apt purge windrose"`
     if (phase !== 'joining' && lacking.length > 0 && 2 * lacking.length >= others.length) {
       const names = namesOf(lacking.map((one) => one.member))
-      return `${name} is not trusted on ${names}, so it may have been removed. ${outdated}. If it is a member, run the "fleet trust" of ${name}/NEXT-STEPS.txt there`
+      const trust = this.findTrust(machine, lacking)
+      const advice = trust === undefined ? '' : `. If it is a member, run this there: ${trustCommand(trust.change)}`
+      return `${name} is not trusted on ${names}, so it may have been removed. ${outdated}${advice}`
     }
     if (machine.sight === undefined) return undefined
     const hasOtherKey = others.some((one) => {
@@ -89,7 +94,11 @@ export class Membership {
   }
 
   /** Whether a machine has missed a removal, as one from an old backup has. */
-  isBehind({ sight: { keys } }: SeenMachine): boolean {
+  isBehind(machine: SeenMachine): boolean {
+    return this.#behind.has(machine)
+  }
+
+  #trustsRemoved({ sight: { keys } }: SeenMachine): boolean {
     return [...this.#removed].some((identity) => {
       const member = readWriterKey(identity.split(' ')[0]!)
       return member !== undefined && identitiesOf(member, keys).includes(identity)
@@ -147,5 +156,5 @@ function ownIdentities(machine: Machine): readonly string[] {
 }
 
 function hashInFolder({ folder }: Machine): string {
-  return hashPassword(readTextFile(join(folder, 'windrose/redis.password')).replace(/\n+$/, ''))
+  return hashPassword(secretOf(readTextFile(join(folder, 'windrose/redis.password'))))
 }

@@ -213,6 +213,7 @@ const takeAuthority = () => ALL.map((name) => copy(join(other, 'operator/ca.crt'
 test.each([
   ['ns1 was removed from the fleet', inTurn(distrustNs1, bare('ns1')), {}],
   ['ns1 is not trusted on ns2 and agent-sin', inTurn(distrustNs1, forgetRemovals), {}],
+  ['run this there: windrose fleet trust server:', inTurn(distrustNs1, forgetRemovals), {}],
   ['ns1 is not trusted on ns2,', inTurn(() => tell(['ns2'], { member: NS1 }), forgetRemovals), {}],
   [
     'has another ns3 already',

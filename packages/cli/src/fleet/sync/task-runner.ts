@@ -8,7 +8,7 @@ import type { Task } from '../steps/step.ts'
 import { installPackage } from './debian-package.ts'
 import { noteSending } from './edited-files.ts'
 import { asFailure } from './findings.ts'
-import { BASELINE_FILE, type Baseline, pathOf, readStatus } from './look.ts'
+import { BASELINE_FILE, type Baseline, baselineOf, pathOf, readStatus } from './look.ts'
 import {
   RESTART_STORE,
   replaceFiles,
@@ -105,9 +105,8 @@ export class TaskRunner {
   /** Changes a running machine, and waits until it is as well as before. */
   async #disturb(machine: SeenMachine, change: () => Promise<unknown>): Promise<void> {
     const { shell, baseline } = machine.sight
-    const before = baseline ?? (await this.#view(machine)).own
-    const { problems = [], stores = [], agents = [] } = before ?? {}
-    await shell.change(`cat > ${BASELINE_FILE}`, Buffer.from(JSON.stringify({ problems, stores, agents })))
+    const before = baseline ?? baselineOf((await this.#view(machine)).own)
+    await shell.change(`cat > ${BASELINE_FILE}`, Buffer.from(JSON.stringify(before)))
     await change()
     await this.#confirm(machine, before)
   }

@@ -4,7 +4,7 @@ import { decodeText } from '@windrose/system'
 import { packTar, unpackTar } from 'modern-tar'
 import { CommandFailure } from '../../exit-code.ts'
 import { INSTALLED } from '../../init/print-configuration.ts'
-import { installable } from '../../setup/file-content.ts'
+import { digestOf, installable } from '../../setup/file-content.ts'
 import { FOLDER_LIMITS, type FolderFile } from '../../setup/machine-folder.ts'
 import { SETUP_FOLDER } from '../../setup/setup-record.ts'
 import type { Shell } from './ssh.ts'
@@ -26,6 +26,11 @@ export function fileOf(text: string): CarriedFile {
 /** Empty if there is no such file. */
 export function textIn(files: Files, path: string): string {
   return decodeText(files.get(path)?.content ?? new Uint8Array())
+}
+
+/** The hash of each file, by its path. */
+export function digestsOf(files: Files): Record<string, string> {
+  return Object.fromEntries([...files].map(([path, { content }]) => [path, digestOf(content)]))
 }
 
 export function loadFiles(files: readonly FolderFile[]): Map<string, CarriedFile> {

@@ -1,3 +1,4 @@
+import { baselineOf } from './look.ts'
 import { listFaults, untilBack } from './until-back.ts'
 
 const SERVER = { kind: 'server', name: 'ns1', vantage: 'fra', addresses: [{ address: '192.0.2.53' }] }
@@ -24,6 +25,8 @@ test.each([
   ['a server that did not have that store before', true, SERVER, NO_STORE, NO_STORE, WELL],
   ['a new server without a running store', false, SERVER, undefined, NO_STORE, WELL],
   ["a new server with the fleet's problem", true, SERVER, undefined, OWN, OWN],
+  ["a server that did not respond before, with the fleet's problem", true, SERVER, baselineOf(undefined), OWN, OWN],
+  ['a server that did not respond before, with its own problem', false, SERVER, baselineOf(undefined), OWN, WELL],
   [
     'a new server without the revision',
     false,

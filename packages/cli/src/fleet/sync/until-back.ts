@@ -33,7 +33,8 @@ export function listFaults({ own, other }: View, { member, before, stores }: Exp
       status?.problems.some((one) => one.kind === kind && one.subject === subject) ?? false
     if (OF_DELEGATION.includes(kind) || isIn(before)) return false
     if (!isServer(member)) return subject.includes(`${member.vantage}/${member.name}`)
-    if (before === undefined) return kind === 'revision_not_served' || (other !== undefined && !isIn(other))
+    if (before === undefined || before.isUnknown)
+      return kind === 'revision_not_served' || (other !== undefined && !isIn(other))
     // A service may fail at any time. If another server sees that too, the step is not the cause.
     return !(isIn(other) && (service ?? about?.services ?? about?.site) !== undefined)
   })
