@@ -30,6 +30,7 @@ const WORDS: readonly (readonly [RegExp, string])[] = [
   [/\bwhen made\b/i, 'the time'],
   [/\{\} too much\b/i, 'over'],
   [/\bnone of \{\} \S+ gets\b/i, '0 of N'],
+  [/\b(release|version) [\da-f]{7,}\b/i, 'the version, such as 0.5.0'],
 ]
 
 const listTexts = (...packages: string[]): string[] =>

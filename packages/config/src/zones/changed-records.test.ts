@@ -1,7 +1,7 @@
 import { readWritten, ZONE_FILE } from '../testing/written-configuration.ts'
 
 const YAML = 'zones: { example.org: { records: zone } }\n'
-const CHANGED = /^this record has changed its meaning since release b7b9a8c8: it is now /
+const CHANGED = /^this record has changed its meaning since version 0.1.0: it is now /
 
 /** The warnings of changed records, as `FILE:LINE RECORD`. The text begins in line 8. */
 async function changesIn(text, more = '') {

@@ -66,6 +66,6 @@ function warningOf(record: FileRr): Problem {
   const hint = text.includes('xn--')
     ? 'a name in Unicode gets its xn-- form: write that form, or keep the former name with escapes such as \\195\\188'
     : 'a no-break space now counts as a space, a zero-width space is dropped, and a lone CR ends a line: remove it, or put the text in quotes'
-  const message = `this record has changed its meaning since release b7b9a8c8: it is now ${text}`
+  const message = `this record has changed its meaning since version 0.1.0: it is now ${text}`
   return { severity: 'warning', position: record.position, message, hint }
 }
