@@ -10,6 +10,13 @@ testHowTo('production', async (lab, page) => {
   expect(await operator.run('curl -fs http://192.0.2.53:9153/metrics')).toContain('windrose_problems')
   expect(await operator.run('stat -c %a operator/ns1.tar.gz')).toBe('600')
 
+  await operator.run('scp root@ns1:bob.token .')
+  await lab.untilShown(
+    'operator',
+    'windrose config show --api https://198.51.100.53:8053 --token-file bob.token',
+    /services:/,
+  )
+
   // The backup does not have this token, key and record.
   await lab.on('ns2').run('windrose keys token later --role read > later.token')
   await operator.run('scp root@ns2:later.token .')
