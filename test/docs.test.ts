@@ -9,6 +9,7 @@ import { parse, stringify } from 'yaml'
 import { allCommands, createProgram } from '../packages/cli/src/program.ts'
 import { readSteps } from './manual/lab/page.ts'
 import { ROOT } from './source-files.ts'
+import { windrose } from './support/processes.ts'
 
 type Command = ReturnType<typeof createProgram>
 
@@ -57,6 +58,20 @@ describe('configurations in the documents', () => {
       const { configuration, problems } = await readConfiguration(join(folder, 'windrose.yaml'))
       expect(printProblems(problems, { color: false })).toBe('')
       expect(configuration).toBeDefined()
+    } finally {
+      rmSync(folder, { recursive: true })
+    }
+  })
+
+  test('windrose check accepts the configuration of the README, with no other files than it shows', async () => {
+    const folder = mkdtempSync(join(tmpdir(), 'windrose-docs-'))
+    try {
+      const settings = { ...examples.find(({ document }) => document === 'README.md')!, file: 'windrose.yaml' }
+      for (const { file, text } of [settings, ...zoneFilesOf('README.md')]) writeFileSync(join(folder, file), text)
+      expect(await windrose('check', join(folder, settings.file))).toEqual({
+        code: 0,
+        output: expect.stringContaining('valid, 0 warnings'),
+      })
     } finally {
       rmSync(folder, { recursive: true })
     }
@@ -180,6 +195,17 @@ test('packages and images are always mentioned with the present version', () => 
     [...readFileSync(join(ROOT, file), 'utf8').matchAll(/windrose[-_:](\d+\.\d+\.\d+)/g)].map(([, found]) => found),
   )
   expect([...new Set(named)]).toEqual([version])
+})
+
+test('the manual names the commit of each frozen release only in the table of versions', () => {
+  const pages = DOCUMENTS.filter((page) => /^(docs\/|README|CHANGELOG)/.test(page))
+  const lines = pages.flatMap((page) => readFileSync(join(ROOT, page), 'utf8').split('\n'))
+  for (const commit of readdirSync(join(ROOT, 'test/releases')).filter((name) => /^[\da-f]+$/.test(name))) {
+    expect([commit, ...lines.filter((line) => line.includes(commit))]).toEqual([
+      commit,
+      expect.stringMatching(/^\| \d+\.\d+\.\d+/),
+    ])
+  }
 })
 
 test('CONTRIBUTING.md names every Debian package that npm test unpacks', () => {
