@@ -119,6 +119,38 @@ test('the search takes a question, other forms of a word, a typo, an unfinished 
   }
 })
 
+test('the first result answers the questions of a new operator, as keywords or as a sentence', async () => {
+  await openPlainSearch()
+  const questions = {
+    'production.html#add-another-administrator': ['second administrator', 'How do I give a colleague admin access?'],
+    'troubleshooting.html#a-ddos-attack': ['DDoS', 'We are being flooded with DNS queries'],
+    'recover-the-folder.html#re': ['lost folder', 'I lost the directory of init'],
+    'add-a-server.html#change-a-name-server': ["a server's new address", 'How do I change the IP of a nameserver?'],
+    'troubleshooting.html#a-drain-is-stuck': ['stuck drain', "The drain won't go away"],
+    'report-availability.html#report': ['uptime report', 'Where are the monthly SLA numbers?'],
+    'deploy-without-errors.html#deploy-during': ['deploy with a dead server'],
+    'configuration.html#add-a-zone': ['second zone'],
+    'configuration.html#change-the-ttl': ['TTL'],
+    'configuration.html#sticky-sessions': ['persistence'],
+    'configuration.html#when-all-endpoints-are-down': ['sorry page'],
+    'ports.html#ports': ['ports', 'Which ports must I open?'],
+  }
+  const missed = []
+  for (const [link, wordings] of Object.entries(questions)) {
+    for (const words of wordings) {
+      const [first] = await search(words)
+      if (!first.includes(link)) missed.push(`${words}: ${first}`)
+    }
+  }
+  expect(missed).toEqual([])
+}, 600_000)
+
+test('the navigation begins with the first week, and the other groups are closed', async () => {
+  await open('docs/concepts.html')
+  const titles = await page.locator('.VPSidebarItem.level-0:not(.collapsed) h2').allTextContents()
+  expect(titles).toEqual(['The first week'])
+})
+
 test('an unknown address gets status 404, and a page with the search', async () => {
   await open('docs/no-such-page.html')
   await untilHeading(page, 'page not found')

@@ -47,7 +47,10 @@ function readSidebar(): DefaultTheme.SidebarItem[] {
   return sections.map((section, i) => ({
     text: section.split('\n')[0]!,
     collapsed: i > 0,
-    items: [...section.matchAll(/^(?:\*|\d+\.) \[(.+?)\]\((.+?)\)/gm)].map(([, text, link]) => ({ text: text!, link: link! })),
+    items: [...section.matchAll(/^(?:\*|\d+\.) \[(.+?)\]\((.+?)\)/gm)].map(([, text, link]) => ({
+      text: text!,
+      link: link!,
+    })),
   }))
 }
 
