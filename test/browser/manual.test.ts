@@ -131,7 +131,7 @@ test('the first result answers the questions of a new operator, as keywords or a
     'deploy-without-errors.html#deploy-during': ['deploy with a dead server'],
     'configuration.html#add-a-zone': ['second zone'],
     'configuration.html#change-the-ttl': ['TTL'],
-    'configuration.html#sticky-sessions': ['persistence'],
+    'configuration.html#sticky-sessions': ['persistence', 'Keep a user on the same backend'],
     'configuration.html#when-all-endpoints-are-down': ['sorry page'],
     'ports.html#ports': ['ports', 'Which ports must I open?'],
   }

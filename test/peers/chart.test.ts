@@ -244,7 +244,7 @@ test('Kubernetes refuses files of more than 1 MiB, as docs/how-to/install.md say
 })
 
 test('a pod has the keys of a signed zone from the Secret that docs/how-to/install.md makes', async () => {
-  const page = readFileSync(join(ROOT, 'docs/how-to/install.md'), 'utf8').split('### Sign zones')[1]!
+  const page = readFileSync(join(ROOT, 'docs/how-to/install.md'), 'utf8').split('### A Secret for the signing keys')[1]!
   const [commands, values] = [...page.matchAll(/^```\w[^\n]*\n(.*?)^```$/gms)].map(([, text]) => text!)
   await cluster.run('sh', ['-ec', commands!.replace(/^\$ /gm, '')])
 

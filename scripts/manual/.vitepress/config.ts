@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs'
 import { type DefaultTheme, defineConfig, type MarkdownRenderer } from 'vitepress'
 import { version } from '../../../package.json'
 import { slugOf } from '../markdown.mjs'
-import { SEARCH } from './search.ts'
+import { searchWith } from './search.ts'
 
 const ICON = `data:image/svg+xml,${encodeURIComponent(
   '<svg xmlns="http://www.w3.org/2000/svg" viewBox="0 0 16 16"><path d="M8 0l2 6 6 2-6 2-2 6-2-6-6-2 6-2z" fill="#0072b2"/></svg>',
@@ -35,15 +35,19 @@ export default defineConfig({
     ],
     sidebar: readSidebar(),
     outline: [2, 3],
-    search: { provider: 'local', options: SEARCH },
+    search: { provider: 'local', options: searchWith(readPage('subjects')) },
   },
   // The warnings are about the comments of libraries, and about the size of the index, which only a search loads.
   vite: { logLevel: 'error', build: { license: { fileName: 'LICENSES.txt' } } },
 })
 
+function readPage(name: string): string {
+  return readFileSync(new URL(`../dist/pages/docs/${name}.md`, import.meta.url), 'utf8')
+}
+
 /** The navigation is docs/README.md: its headings, and the link that begins each item of its lists. */
 function readSidebar(): DefaultTheme.SidebarItem[] {
-  const [, ...sections] = readFileSync(new URL('../dist/pages/docs/index.md', import.meta.url), 'utf8').split('\n## ')
+  const [, ...sections] = readPage('index').split('\n## ')
   return sections.map((section, i) => ({
     text: section.split('\n')[0]!,
     collapsed: i > 0,

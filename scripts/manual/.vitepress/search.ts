@@ -12,12 +12,19 @@ interface Section {
 type SearchOptions = NonNullable<NonNullable<DefaultTheme.LocalSearchOptions['miniSearch']>['searchOptions']>
 type Hit = Parameters<NonNullable<SearchOptions['filter']>>[0]
 
-export const SEARCH: DefaultTheme.LocalSearchOptions = {
+/** `subjects` is docs/subjects.md, with the links of the site. */
+export const searchWith = (subjects: string): DefaultTheme.LocalSearchOptions => ({
   detailedView: true,
   miniSearch: {
-    options: { extractField: fieldOf, tokenize: termsOf },
+    options: {
+      // Only the build calls this one.
+      extractField: (section, field) => fieldOf(section, field, subjects),
+      tokenize: termsOf,
+      // VitePress passes this on, although its type lacks it.
+      ...{ fields: ['title', 'titles', 'subjects', 'text'] },
+    },
     searchOptions: {
-      boost: { text: 1, title: 0.2, titles: 0.01 },
+      boost: { text: 1, title: 0.2, subjects: 0.1, titles: 0.01 },
       bm25: { k: 3, b: 0.6, d: 0 },
       weights: { prefix: 0.1, fuzzy: 0.1 },
       boostTerm: importanceOf,
@@ -28,16 +35,19 @@ export const SEARCH: DefaultTheme.LocalSearchOptions = {
       fuzzy: (term) => (/^[~=]/.test(term) ? false : term.length > 7 ? 2 : term.length > 4 ? 1 : false),
     },
   },
-}
+})
 
 /**
- * The heading and the opening of a section count as repeated text. A high boost of the field `title` would overrate common words that are
- * rare in headings.
+ * A section's heading, its opening and its entries among the subjects count as repeated text. A high boost of the field `title` would
+ * overrate common words that are rare in headings.
  */
-function fieldOf(section: Section, field: string): string {
-  if (field !== 'text') return section[field as keyof Section] as string
+function fieldOf(section: Section, field: string, subjects: string): string {
+  if (field !== 'text' && field !== 'subjects') return section[field as keyof Section] as string
   const opening = /^.{0,200}\S*/s.exec(section.text)![0]
-  return [...Array(4).fill(section.title), ...section.titles, opening, section.text].join(' ')
+  const link = `](${section.id.replace('/#', '/index.html#').replace('.html#', '.md#')})`
+  const entries = subjects.split('\n').flatMap((line) => (line.endsWith(link) ? line.slice(0, -link.length) : []))
+  if (field === 'subjects') return entries.join(' ')
+  return [...Array(4).fill([section.title, ...entries].join(' ')), ...section.titles, opening, section.text].join(' ')
 }
 
 /**
@@ -57,12 +67,12 @@ function termsOf(text: string, field?: string): string[] {
     geo geoip geolocation geodns geographic, kubernetes k8s, container docker podman, dashboard ui gui, memory ram, cpu processor,
     log logfile journal, availability uptime sla slo, page alert alarm notify notification, silence mute suppress snooze, steer route,
     answer response reply, ddos flood, add create onboard, remove delete retire decommission, change edit modify, rollback revert undo,
-    rotate rollover, restart reboot, validate verify lint, migrate migration import convert, deploy deployment,
+    rotate rollover, restart reboot, validate valid verify lint, migrate migration import convert, deploy deployment,
     lower reduce shorten decrease, raise increase, another second third additional, several multiple,
     down dead die died dies crash offline unhealthy, lost lose forgot forgotten, stolen hacked compromised leaked,
     stuck hang hung frozen, differ different inconsistent disagree, wrong incorrect bad, refuse reject, fail failure broken,
     expire expiry expiration, sticky stickiness affinity persistence, share percent percentage, fast faster quick quickly speed,
-    limit maximum max restrict, show see view, automatic automatically auto, manual manually, command cli, minimum min,
+    limit maximum max restrict cap, show see view, automatic automatically auto, manual manually, command cli, minimum min,
     auth authentication authorization, keep kept, leave left, send sent, slow slowly, install installation, service application app,
     cancel abort, nearest closest, restore rebuild, transfer axfr, ipv6 aaaa, full fill, uneven unbalanced imbalance,
     drill exercise rehearse, machine vm instance, large big huge, spill overflow spillover, allowlist whitelist,
@@ -97,10 +107,11 @@ function termsOf(text: string, field?: string): string[] {
     .replace(/\bip address/g, 'address')
     .replace(/\b(web|app|real|backend|origin) server|\bpool member/g, 'backend')
     .replace(/operating system/g, 'os')
-    .replace(/\b(mov|switch)(e|ing)? from\b/g, 'migrate')
+    .replace(/\b(mov|switch)(e|ing)? (from|off)\b/g, 'migrate')
     .replace(/\bout of service\b/g, 'out of rotation')
     .replace(/\bupdate (?=windrose|the fleet)/g, 'upgrade ')
     .replace(/\bup and down\b/g, 'flapping')
+    .replace(/single sign[ -]on/g, 'sso')
     .replace(/license/g, 'licence')
     .replace(/\b(\w+n['’]t|cannot)\b/g, 'not')
     .split(/[^\p{L}\p{N}_]+/u)
@@ -114,25 +125,32 @@ function termsOf(text: string, field?: string): string[] {
   return field === undefined ? [...new Set(terms)] : [...terms, ...grouped]
 }
 
-/** Rarity alone misjudges two kinds of term. What a question is about occurs on most pages, and vague words are rare in a manual. */
+/** Vague words are rare in a manual, so their rarity alone would overrate them. */
 function importanceOf(term: string): number {
   if (term.startsWith('=')) return 0.3
-  if (/^(~(site|server|endpoint|check|zone|configuration|service)|drain|token|agent)$/.test(term)) return 1.6
-  const vague = `~another ~differ ~keep ~send ~show after alread current currentl exist giv go goe handl happen just know last let mak manag
-    mean need new now one other possibl put run safel setup stop support tak use windros work`
-  return vague.split(/\s+/).includes(term) ? 0.5 : 1
+  const vague = `
+    after alread current currentl exist find giv go goe handl happen just know last less let mak manag mark mean mor need new now old
+    one other own possibl put run safel setup someon specific stop support tak than use whether windros work ~another ~differ ~keep
+    ~send ~show`
+  return vague.split(/\s+/).includes(term) ? 0.25 : 1
 }
 
 /**
  * MiniSearch multiplies a score by the number of matching terms, near misses included, which favours long sections. This softens that, and
- * favours a heading that has little but the words of the question. The filter is the only hook before the results are sorted.
+ * favours a heading that has several words of the question, and few others.
+ * The filter is the only hook before the results are sorted.
  */
 function rescore(hit: Hit): boolean {
   const words = hit.queryTerms.filter((term) => !term.startsWith('=') && Object.hasOwn(hit.match, term))
-  const inHeading = words.filter((word) => hit.match[word]!.includes('title')).length
+  const inHeading = words.filter((word) =>
+    hit.match[word]!.some((field) => field === 'title' || field === 'subjects'),
+  ).length
   const headingLength = hit['title'].match(/[^ ._]{3,}/g)?.length ?? 0
   hit.score *= Math.sqrt(words.length || 1) / hit.queryTerms.length
-  hit.score *= 1 + Math.min(1, inHeading / (headingLength + 1))
+  hit.score *= 1 + inHeading / (headingLength + 3) + 0.2 * Math.max(0, inHeading - 1)
+  // A kind of problem, typed as `status` prints it, leads to its remedy.
+  if (words.length === 1 && hit.id.includes('/troubleshooting.') && inHeading === 1 && /^[a-z]+$/.test(hit['title']))
+    hit.score *= 2
   // VitePress highlights these.
   hit.match = Object.fromEntries(Object.entries(hit.match).map(([term, fields]) => [term.replace(/^[~=]/, ''), fields]))
   return true
@@ -140,11 +158,9 @@ function rescore(hit: Hit): boolean {
 
 /** Most readers run windrose. They want today's steps before the past, the internals and the fine print. */
 function weightOf(page: string): number {
+  if (page.startsWith('/docs/subjects.')) return 0.1
   if (/^\/(CHANGELOG|CONTRIBUTING|test\/)|\/(decisions\/|architecture|upgrade-from-older)|^\/docs\/#/.test(page))
     return 0.4
   if (/^\/bench\/|\/(promises|configuration-keys|checks-from-others|tutorial)/.test(page)) return 0.6
-  // A question about one of these subjects names it, and that word is rare enough to win.
-  if (/\/(kubernetes|dns-update|hidden-primary|xdp|anycast|migrate|sign-in|limits|coming-from-f5)\.html/.test(page))
-    return 0.8
   return /\/how-to\/(?!upgrade)|\/configuration\.html/.test(page) ? 1.15 : 1
 }
