@@ -17,7 +17,6 @@ export {
   DNS_DEFAULTS,
   type DnsCheck,
   defaultTimeoutMs,
-  detectionMs,
   EXPIRY_CONCERN_DAYS,
   FOLLOW_UP_MS,
   type GrpcCheck,
@@ -42,7 +41,6 @@ export {
   type StatusRange,
   type TcpCheck,
   type TlsOptions,
-  upForMs,
   usesTls,
 } from './checks/check.ts'
 export {
@@ -55,7 +53,19 @@ export {
   markUnready,
   unmarked,
 } from './checks/check-rule.ts'
-export { checkTimeMs, hasRoles, renewalWaitMs, riseTimeMs, switchoverMs } from './checks/check-time.ts'
+export {
+  checkTimeMs,
+  detectionMs,
+  hasRoles,
+  renewalWaitMs,
+  riseAfterCutMs,
+  riseTimeMs,
+  secondResultMs,
+  switchoverMs,
+  turnMs,
+  upForMs,
+  voteLagMs,
+} from './checks/check-time.ts'
 export {
   type EndpointMemory,
   isAlive,

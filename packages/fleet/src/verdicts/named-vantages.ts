@@ -1,12 +1,12 @@
 import {
   BEAT_MS,
-  type Check,
   countVotes,
   type DetailLookup,
   hasFamily,
   isUpState,
   mayVote,
   type ProbeTarget,
+  secondResultMs,
   TargetState,
   type Vote,
   type Votes,
@@ -126,7 +126,7 @@ function findUnreached(
     // A process that cannot run the check abstains.
     if (detail === undefined ? !willProbe : !detail.hasFailed) continue
     const from = before?.since.get(id) ?? now
-    const lateMs = now - from - nextResultMs(check)
+    const lateMs = now - from - secondResultMs(check)
     // The time begins after a trial. A fall before the abort would page, and would outlast it with manual failback.
     since.set(id, hasTrial && lateMs < 0 ? now : from)
     if (detail?.hasFailed && (lateMs >= 0 || isAllDown(verdictsOn(i)))) against.push(i)
@@ -137,11 +137,6 @@ function findUnreached(
 
 /** A success is reported at once, but a failed first probe only with the details, which can be this late. */
 const DETAILS_MS = 12_000
-
-/** The second probe of a target starts up to two intervals after the first. */
-function nextResultMs({ intervalMs, jitter, timeoutMs }: Check): number {
-  return (2 + jitter) * intervalMs + timeoutMs + BEAT_MS
-}
 
 /** Such endpoints cannot fall, so nobody needs more time. That keeps them down across a restart. */
 function isAllDown(verdicts: readonly TargetState[]): boolean {

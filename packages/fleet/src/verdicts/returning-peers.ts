@@ -1,4 +1,12 @@
-import { BEAT_MS, type Check, isUpState, positionsIn, type TargetIds, TargetState, type Vote } from '@windrose/health'
+import {
+  BEAT_MS,
+  isUpState,
+  positionsIn,
+  riseAfterCutMs,
+  type TargetIds,
+  TargetState,
+  type Vote,
+} from '@windrose/health'
 import { LastResult } from '@windrose/system'
 import { type Contact, steadyMs } from '../contact.ts'
 import type { EndpointIndex } from './endpoint-index.ts'
@@ -45,7 +53,7 @@ export class ReturningPeers {
       const failed = isFirstHearing
         ? []
         : targets.filter(({ id }, i) => peer.states[i]! & TargetState.down && !reported.has(id))
-      const rises = failed.map(({ id, check }) => [id, now + riseMs(check)] as const)
+      const rises = failed.map(({ id, check }) => [id, now + riseAfterCutMs(check)] as const)
       return { start: peer.start, outdated: new Map(rises), awaited, last }
     }
     this.#presences = new Map(peers.map((peer) => [peer.key, presenceOf(peer)]))
@@ -87,9 +95,4 @@ function withoutOutdated(
     else if (rows.some((row, other) => row[i] === TargetState.down && !all[other]?.has(id))) outdated.delete(id)
   }
   return states
-}
-
-/** The first success may take two intervals, because the probe that was under way at the repair may still fail. */
-function riseMs({ rise, intervalMs, fastIntervalMs = intervalMs, timeoutMs }: Check): number {
-  return 2 * intervalMs + (rise - 1) * Math.min(intervalMs, Math.max(fastIntervalMs, timeoutMs)) + timeoutMs
 }

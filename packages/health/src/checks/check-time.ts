@@ -1,4 +1,10 @@
+import { BEAT_MS, SILENCE_MS } from '../beat.ts'
 import { type Check, FOLLOW_UP_MS, OVERDUE_MIN_MS, RENEWALS_PER_SECOND } from './check.ts'
+
+/*
+ * How long a check takes. The answers differ on purpose: `checkTimeMs` and `riseTimeMs` are what users are promised, and the others
+ * are the longer times for which a server waits before it draws a conclusion from a missing result.
+ */
 
 /** The longest time until a target that works again is up. */
 export function riseTimeMs({ intervalMs, fastIntervalMs = intervalMs, timeoutMs, rise, jitter }: Check): number {
@@ -23,6 +29,46 @@ export function checkTimeMs(check: Check): readonly [min: number, max: number] {
   const lateMs = 2 * OVERDUE_MIN_MS + (followedMs < downAfterMs ? Math.min(downAfterMs / 4, intervalMs) : 0)
   const failingMs = Math.max(followedMs, downAfterMs)
   return [failingMs, failingMs + lateMs + intervalMs * (1 + jitter)]
+}
+
+/** The longest time from the death of a target until a reporter reports it, if every probe waits for its regular turn. */
+export function detectionMs(check: Check): number {
+  if (check.type === 'push') return check.ttlMs
+  const { intervalMs, fall, timeoutMs, downAfterMs = 0 } = check
+  // The silence of a kept connection is no failure.
+  const onKept = check.keepConnectionMs === undefined ? 0 : 1
+  return intervalMs * (onKept + Math.max(fall, probesToCover(downAfterMs, intervalMs))) + timeoutMs
+}
+
+/** The time for which a target that is up stays so, whatever happens to it. It limits the TTL. */
+export function upForMs({ intervalMs, fall, downAfterMs }: Check): number {
+  return downAfterMs ?? intervalMs * fall
+}
+
+/** How many probes at an interval it takes until the first and the last are `spanMs` apart. */
+export function probesToCover(spanMs: number, intervalMs: number): number {
+  return 1 + Math.ceil(spanMs / intervalMs)
+}
+
+/** The longest rise after the repair of a link. The probe that was under way may still fail, so the first success may take two intervals. */
+export function riseAfterCutMs({ rise, intervalMs, fastIntervalMs = intervalMs, timeoutMs }: Check): number {
+  return 2 * intervalMs + (rise - 1) * Math.min(intervalMs, Math.max(fastIntervalMs, timeoutMs)) + timeoutMs
+}
+
+/** The longest time until others have the second result of a new target. That probe starts up to two intervals after the first. */
+export function secondResultMs({ intervalMs, jitter, timeoutMs }: Check): number {
+  return (2 + jitter) * intervalMs + timeoutMs + BEAT_MS
+}
+
+/** The longest time until the votes show so many probes. The vote of a place that is lost counts for a while. */
+export function voteLagMs(check: Check, probes: number): number {
+  return (check.type === 'push' ? check.ttlMs : probes * check.intervalMs + check.timeoutMs) + SILENCE_MS
+}
+
+/** The longest time until probes have changed a result, either way. Pushes are no probes. */
+export function turnMs(check: Check): number {
+  const { type, rise, fall, intervalMs, timeoutMs } = check
+  return type === 'push' ? 0 : Math.max((Math.max(rise, fall) + 1) * intervalMs + timeoutMs, detectionMs(check))
 }
 
 /** Whether the targets of a check can be passive. One response then changes their role, without `rise` or `fall`. */

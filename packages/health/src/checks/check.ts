@@ -58,15 +58,6 @@ export function defaultTimeoutMs(intervalMs: number): number {
   return Math.min(intervalMs / 2, 3000)
 }
 
-/** The longest time from the death of a target until a reporter reports it. */
-export function detectionMs(check: Check): number {
-  if (check.type === 'push') return check.ttlMs
-  const { intervalMs, fall, timeoutMs, downAfterMs = 0 } = check
-  // The silence of a kept connection is no failure.
-  const onKept = check.keepConnectionMs === undefined ? 0 : 1
-  return intervalMs * (onKept + Math.max(fall, probesToCover(downAfterMs, intervalMs))) + timeoutMs
-}
-
 /** Whether a new connection of a check takes a TLS handshake. */
 export function usesTls(check: Check): boolean {
   return check.type === 'https' || check.type === 'tls' || ('tls' in check && check.tls !== undefined)
@@ -74,16 +65,6 @@ export function usesTls(check: Check): boolean {
 
 /** With `keep_connection`: a prober replaces so many connections a second, or one for each site if that is more. */
 export const RENEWALS_PER_SECOND = 20
-
-/** The time for which a target that is up stays so, whatever happens to it. It limits the TTL. */
-export function upForMs({ intervalMs, fall, downAfterMs }: Check): number {
-  return downAfterMs ?? intervalMs * fall
-}
-
-/** How many probes at an interval it takes until the first and the last are `spanMs` apart. */
-export function probesToCover(spanMs: number, intervalMs: number): number {
-  return 1 + Math.ceil(spanMs / intervalMs)
-}
 
 /** With `down_after`: the least time by which a probe must exceed the usual duration to start further ones. */
 export const OVERDUE_MIN_MS = 100

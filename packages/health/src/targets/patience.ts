@@ -1,4 +1,5 @@
-import { type Check, upForMs } from '../checks/check.ts'
+import type { Check } from '../checks/check.ts'
+import { upForMs } from '../checks/check-time.ts'
 import { definitionText, type ProbeTarget } from './probe-target.ts'
 
 /**

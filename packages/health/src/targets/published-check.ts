@@ -1,5 +1,5 @@
-import { type Check, probesToCover } from '../checks/check.ts'
-import { hasRoles } from '../checks/check-time.ts'
+import type { Check } from '../checks/check.ts'
+import { hasRoles, probesToCover } from '../checks/check-time.ts'
 import type { ProbeTarget } from './probe-target.ts'
 
 /**

@@ -1,5 +1,5 @@
 import type { Fleet } from '@windrose/fleet'
-import { BEAT_MS, detectionMs, type ProbeTarget, SILENCE_MS } from '@windrose/health'
+import { BEAT_MS, type ProbeTarget, SILENCE_MS, turnMs } from '@windrose/health'
 import { LastResult } from '@windrose/system'
 import { isInMinority } from '../incidents/evidence.ts'
 import { DEADLINE_MS, type Sender } from './send-now.ts'
@@ -30,10 +30,7 @@ const RECOVERY = new LastResult<number>()
 
 /** How long the slowest check takes to change its result either way, and others to receive that. */
 function recoveryMs(targets: readonly ProbeTarget[]): number {
-  const slowest = targets.reduce((most, { check }) => {
-    const changeMs = (Math.max(check.rise, check.fall) + 1) * check.intervalMs + check.timeoutMs
-    return check.type === 'push' ? most : Math.max(most, changeMs, detectionMs(check))
-  }, 0)
+  const slowest = targets.reduce((most, { check }) => Math.max(most, turnMs(check)), 0)
   // One check that runs hourly must not hold back the notices of all others.
   return Math.min(slowest + SILENCE_MS + BEAT_MS, DEADLINE_MS)
 }

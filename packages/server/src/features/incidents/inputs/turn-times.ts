@@ -1,5 +1,5 @@
 import type { Fleet } from '@windrose/fleet'
-import { BEAT_MS, type Check, isAlive, SILENCE_MS, TargetState } from '@windrose/health'
+import { BEAT_MS, type Check, isAlive, SILENCE_MS, TargetState, voteLagMs } from '@windrose/health'
 import type { Endpoint } from '@windrose/steering'
 import { maxOf, minOf } from '@windrose/system'
 import type { Bounds } from '../periods.ts'
@@ -30,7 +30,7 @@ export class TurnTimes {
       // Its source has called it not ready.
       if (failing.length === 0) return [this.#ifWatched(this.#turnOf(endpoint) - WRITE_MS), this.#turnOf(endpoint)]
       const passes = failing.map(({ check, failingSince, passedAt, failedAt }) =>
-        passedAt > NEVER && failedAt > passedAt ? passedAt : this.#ifWatched(failingSince! - lagMs(check, 1)),
+        passedAt > NEVER && failedAt > passedAt ? passedAt : this.#ifWatched(failingSince! - voteLagMs(check, 1)),
       )
       return [minOf(passes), maxOf(failing.map(({ failingSince }) => failingSince!))]
     })
@@ -44,7 +44,7 @@ export class TurnTimes {
     const failures = risen.map((endpoint) => {
       const targets = this.#targetsOf(endpoint)
       const own = maxOf(targets.map(({ passedAt, failedAt }) => (passedAt > failedAt ? failedAt : NEVER)))
-      const lag = maxOf([WRITE_MS, ...targets.map(({ check }) => lagMs(check, check.rise))])
+      const lag = maxOf([WRITE_MS, ...targets.map(({ check }) => voteLagMs(check, check.rise))])
       return own > NEVER ? own : this.#ifWatched(this.#at - lag)
     })
     return risen.length === 0 ? this.#changeByCaller() : this.#between(minOf(failures), this.#at)
@@ -94,11 +94,6 @@ interface ProbedTarget {
   /** By the probes of this server. */
   readonly passedAt: number
   readonly failedAt: number
-}
-
-/** The longest time until the votes show so many probes. The vote of a place that is lost counts for a while. */
-function lagMs(check: Check, probes: number): number {
-  return (check.type === 'push' ? check.ttlMs : probes * check.intervalMs + check.timeoutMs) + SILENCE_MS
 }
 
 const NEVER = Number.NEGATIVE_INFINITY
