@@ -1,4 +1,4 @@
-import { isUpState, SILENCE_MS, TargetState } from '@windrose/health'
+import { BEAT_MS, isUpState, SILENCE_MS, TargetState } from '@windrose/health'
 import { isVoting, type Peer } from './verdicts/peers.ts'
 
 /**
@@ -27,7 +27,18 @@ export interface Contact {
   readonly lastCut: { readonly from: number; readonly to: number }
   /** Since when each voting process has voted without a break, by its key. This server has the key SELF. */
   readonly votingSince: ReadonlyMap<string, number>
+  readonly vantages: VantageCounts
   readonly at: Moment
+}
+
+/** How many vantages a server hears. Its own counts as known, voting and punctual. */
+interface VantageCounts {
+  readonly known: number
+  readonly voting: number
+  /** Their beats are not late. Vantages that are lost together lose their votes up to a beat apart, but are late before that. */
+  readonly punctual: number
+  /** The known ones, without its own if nobody there can vote. */
+  readonly witnesses: number
 }
 
 interface Moment {
@@ -65,6 +76,7 @@ export function firstContact(at: Moment): Contact {
     steadySince: at,
     lastCut,
     votingSince: new Map(),
+    vantages: { known: 1, voting: 1, punctual: 1, witnesses: 1 },
     at,
   }
 }
@@ -86,17 +98,31 @@ export function nextContact(before: Contact, facts: ContactFacts): Contact {
   const hasPaused = Math.abs(timeMs - before.at.timeMs) > SILENCE_MS
   const { from, to } = before.lastCut
   const keys = [...(failsTest ? [] : [SELF]), ...voting.map(({ key }) => key)]
+  // If all its probes fail, they may be blocked too. Then its verdicts grow stale, which is paged.
+  const trustsOwnResults = !failsTest || (isTestBlocked && facts.ownStates.some(isUpState))
   return {
     phase,
     awaitsPeers: phase === 'starting' && (!facts.hasReadStores || peers.some(({ isAlive }) => !isAlive)),
-    // If all its probes fail, they may be blocked too. Then its verdicts grow stale, which is paged.
-    trustsOwnResults: !failsTest || (isTestBlocked && facts.ownStates.some(isUpState)),
+    trustsOwnResults,
     allFailSince,
     steadySince: hasContact && !hasPaused ? before.steadySince : at,
     lastCut: hasContact ? before.lastCut : { from: now - to < CATCH_UP_MS ? from : now, to: now },
     votingSince: new Map(keys.map((key) => [key, before.votingSince.get(key) ?? now])),
+    vantages: {
+      known: countVantages([facts, ...peers]),
+      voting: countVantages([facts, ...voting]),
+      punctual: countVantages([facts, ...peers.filter(({ ageMs }) => ageMs < LATE_MS)]),
+      witnesses: countVantages(trustsOwnResults ? [facts, ...peers] : peers),
+    },
     at,
   }
+}
+
+const LATE_MS = 2.5 * BEAT_MS
+
+/** The processes of one vantage count once. */
+export function countVantages(processes: readonly { readonly vantage: string }[]): number {
+  return new Set(processes.map(({ vantage }) => vantage)).size
 }
 
 /** By default each machine is a vantage of its own, even in one building. A vantage that names a site was set on purpose. */
@@ -112,6 +138,21 @@ function phaseOf({ now, hasStores, ownStates }: ContactFacts, hasContact: boolea
 /** Whether a server is cut off, and hears nobody. Then its verdicts are no evidence about the sites. */
 export function lacksContact({ phase }: Pick<Contact, 'phase'>): boolean {
   return phase === 'cut' || phase === 'blind'
+}
+
+/** Whether more than half of the known vantages vote. */
+export function hearsMost({ vantages }: Contact): boolean {
+  return 2 * vantages.voting > vantages.known
+}
+
+/** Whether a server hears fewer than half of the known vantages (A6). Exactly half is neither this nor `hearsMost`. */
+export function isInMinority({ vantages }: Contact): boolean {
+  return 2 * vantages.punctual < vantages.known
+}
+
+/** Whether these vantages can speak for the fleet. */
+export function areMostWitnesses(names: readonly string[], { vantages }: Contact): boolean {
+  return 2 * names.length > vantages.witnesses
 }
 
 /** For how many milliseconds a server has run without a pause or a cut. */

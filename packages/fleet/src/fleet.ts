@@ -61,6 +61,7 @@ export class Fleet {
   readonly #saver: StateSaver
   readonly #stepAfterPush: () => void
   readonly #onCaughtUp: (() => void)[] = []
+  readonly vantage: string
   readonly clock: ProblemClock
   readonly overrides: FleetSet<Override>
   readonly challenges: FleetSet<Challenge>
@@ -84,6 +85,7 @@ export class Fleet {
     const lived = new LivedClock(clock.monotonicMs)
     const [now, timeMs] = [() => lived.now(), clock.wallMs]
     const timing = { monotonicMs: now, after: clock.after }
+    this.vantage = self.vantage
     this.clock = { now, timeMs }
     this.#options = options
     this.#contact = firstContact({ now: now(), timeMs: timeMs() })
@@ -252,7 +254,7 @@ export class Fleet {
   #updateContact(peers: readonly Peer[], now: number, timeMs: number): Contact {
     const stores = { hasStores: this.hasStores, hasReadStores: this.#replicator.hasReadStores }
     const own = { failsTest: this.#prober.isCut, ownStates: this.#prober.states(this.#endpointIndex.list) }
-    const place = { vantage: this.#options.self.vantage, sites: this.#endpointIndex.configuration.sites }
+    const place = { vantage: this.vantage, sites: this.#endpointIndex.configuration.sites }
     this.#contact = nextContact(this.#contact, { ...stores, ...own, ...place, peers, now, timeMs })
     return this.#contact
   }

@@ -14,7 +14,7 @@ export {
   type SiteFlow,
   stepCapacity,
 } from './capacity/step-capacity.ts'
-export { type Contact, lacksContact, SELF, votingMs } from './contact.ts'
+export { areMostWitnesses, type Contact, isInMinority, lacksContact, SELF, votingMs } from './contact.ts'
 export { DoubtExchange, type DoubtingProber } from './entries/doubt-exchange.ts'
 export { type ForeignFields, fieldsOf } from './entries/fields-of.ts'
 export { goodFields, guardOf, TIME, type TypeGuard } from './entries/foreign-data.ts'

@@ -76,8 +76,7 @@ export class TableUpdater {
     const changes = writeVerdicts()
     const hasChanged = this.#moved.size > 0 || overrides.inForce !== this.#knownOverrides
     // A pool with manual failback is drained in the same update in which it fails.
-    const { vantage } = self
-    const drainsChanged = this.#failback.step({ ...situation, peers, endpointIndex, vantage, hasChanged })
+    const drainsChanged = this.#failback.step({ ...situation, peers, endpointIndex, hasChanged })
     if (drainsChanged) writeVerdicts()
     const servers = peers.filter(({ kind, isAlive }) => kind === 'server' && isAlive)
     for (const service of capacity.step(fleet, self, servers, now)) this.#moved.add(service)

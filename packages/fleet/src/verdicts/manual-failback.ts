@@ -1,16 +1,15 @@
 import { BEAT_MS, drainAfterFall, type Override, printOverrideTarget, SILENCE_MS } from '@windrose/health'
 import type { Log } from '@windrose/system'
-import { type Contact, lacksContact, steadyMs, votingMs } from '../contact.ts'
+import { type Contact, hearsMost, lacksContact, steadyMs, votingMs } from '../contact.ts'
 import type { FleetSet } from '../instructions/fleet-set.ts'
 import { EQUAL_MS } from '../instructions/peer-uptimes.ts'
 import type { EndpointIndex } from './endpoint-index.ts'
 import type { FailbackPools, FailedPool } from './failback-pools.ts'
-import { hearsMost, type Peer } from './peers.ts'
+import type { Peer } from './peers.ts'
 
 /** What this server knows of the others at one step. */
 export interface FailbackSituation {
   readonly endpointIndex: EndpointIndex
-  readonly vantage: string
   readonly peers: readonly Peer[]
   readonly contact: Contact
   /** Whether verdicts or overrides have changed. */
@@ -62,7 +61,7 @@ export class ManualFailback {
     // A drain outlasts the verdict that causes it, so a fall at the start counts only if the others let it stand.
     const waits = contact.phase === 'starting' && this.#failed !== undefined
     const fresh = this.#hasChanged && !waits ? this.#drainFallen(situation) : []
-    const shared = fresh.flatMap(({ drain, isDisputed }) => (!isDisputed && hearsMost(situation) ? [drain] : []))
+    const shared = fresh.flatMap(({ drain, isDisputed }) => (!isDisputed && hearsMost(contact) ? [drain] : []))
     const doubtful = fresh.flatMap(({ drain }) => (shared.includes(drain) ? [] : [drain]))
     const candidates = [...this.#adopted(situation), ...doubtful, ...before.values()]
     const hearsAll = situation.peers.every(({ key }) => votingMs(contact, key) >= SILENCE_MS)

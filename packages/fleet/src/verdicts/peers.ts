@@ -291,9 +291,3 @@ const AS_STATES: CountedProbes = { failed: [], passed: [] }
 export function isVoting({ isAlive, body }: Peer): boolean {
   return isAlive && !body.cut
 }
-
-/** Whether more than half of all known vantages vote. `vantage` is that of this server. */
-export function hearsMost({ vantage, peers }: { readonly vantage: string; readonly peers: readonly Peer[] }): boolean {
-  const count = (some: readonly Peer[]): number => new Set([vantage, ...some.map((one) => one.vantage)]).size
-  return 2 * count(peers.filter(isVoting)) > count(peers)
-}

@@ -13,7 +13,7 @@ import {
   TargetState,
   vantageView,
 } from '@windrose/health'
-import type { Contact } from '../contact.ts'
+import { type Contact, hearsMost } from '../contact.ts'
 import { NO_MARKS } from '../entries/passive-marks.ts'
 import type { FleetOptions, FleetProber } from '../fleet-options.ts'
 import type { Pushes } from '../instructions/pushes.ts'
@@ -22,7 +22,7 @@ import type { ScoreReport } from '../unreliable/score-votes.ts'
 import type { EndpointIndex } from './endpoint-index.ts'
 import { type CountedVotes, type Evidence, NamedVantages } from './named-vantages.ts'
 import { countMarks, type MarkedVote } from './passive-votes.ts'
-import { hearsMost, isVoting, type Peer, type Peers } from './peers.ts'
+import { isVoting, type Peer, type Peers } from './peers.ts'
 import { ReturningPeers } from './returning-peers.ts'
 import type { Verdicts } from './verdicts.ts'
 
@@ -125,7 +125,7 @@ export class VoteCounter {
       hasEarlyVerdicts: voters.some(({ early = {} }) => Object.values(early).some((percent) => percent > 0)),
       scores: () => {
         // A server behind a bad link loses its peers, and finds all other sites unreliable.
-        const hasEvidence = contact.phase === 'connected' && hearsMost({ ...this.#self, peers })
+        const hasEvidence = contact.phase === 'connected' && hearsMost(contact)
         return hasEvidence ? voters.map((voter) => this.#scoresOf(voter, detailOf)) : []
       },
     }

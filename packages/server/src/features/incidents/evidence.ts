@@ -1,5 +1,5 @@
-import type { Fleet } from '@windrose/fleet'
-import { BEAT_MS, isUpState, TargetState } from '@windrose/health'
+import { areMostWitnesses, type Fleet } from '@windrose/fleet'
+import { isUpState, TargetState } from '@windrose/health'
 import type { Endpoint } from '@windrose/steering'
 import type { Incident } from './incident.ts'
 import { endpointsAt } from './inputs/avoided-pools.ts'
@@ -25,12 +25,11 @@ export function findEvidence(fleet: Fleet, incident: Incident): Evidence | undef
   }
   if (down.every(isUnfounded)) return undefined
   const places = [...votes.vantages]
-  const known = countKnownPlaces(fleet)
   let best: Evidence = { seenFrom: [], isDisputed: false }
   for (const position of down.flatMap(({ index }) => endpointIndex.endpoints[index]!.counting)) {
     if (votes.global[position] !== TargetState.down) continue
     const seenFrom = places.flatMap(([place, states]) => (states[position] === TargetState.down ? [place] : [])).sort()
-    if (2 * seenFrom.length > known) return { seenFrom: [], isDisputed: false }
+    if (areMostWitnesses(seenFrom, fleet.contact)) return { seenFrom: [], isDisputed: false }
     const isDisputed = places.some(([, states]) => isUpState(states[position]!))
     if (seenFrom.length > best.seenFrom.length || (best.isDisputed && !isDisputed)) best = { seenFrom, isDisputed }
   }
@@ -48,20 +47,5 @@ export function endpointsOf({ endpointIndex }: Fleet, { site, services }: Incide
 /** The places that vote, if they are half of the known places or fewer; otherwise empty. */
 export function findIsolatedPlaces(fleet: Fleet): readonly string[] {
   const places = [...fleet.votes.vantages.keys()].sort()
-  return 2 * places.length > countKnownPlaces(fleet) ? [] : places
-}
-
-/**
- * Whether this server hears fewer than half of the known places (A6). Places that are lost together lose their votes up to a beat
- * apart, so one that is late does not count.
- */
-export function isInMinority({ peers }: Fleet, vantage: string): boolean {
-  const count = (some: Fleet['peers']): number => new Set([vantage, ...some.map((one) => one.vantage)]).size
-  return 2 * count(peers.filter(({ ageMs }) => ageMs < LATE_MS)) < count(peers)
-}
-
-const LATE_MS = 2.5 * BEAT_MS
-
-function countKnownPlaces({ votes, peers }: Fleet): number {
-  return new Set([...votes.vantages.keys(), ...peers.map(({ vantage }) => vantage)]).size
+  return areMostWitnesses(places, fleet.contact) ? [] : places
 }

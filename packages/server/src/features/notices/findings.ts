@@ -1,10 +1,9 @@
 import { KINDS } from '@windrose/api'
-import { type Fleet, SELF, THIS_SERVER, votingMs } from '@windrose/fleet'
+import { type Fleet, isInMinority, SELF, THIS_SERVER, votingMs } from '@windrose/fleet'
 import { announcedOutages, SILENCE_MS } from '@windrose/health'
 import { groupBy, minOf } from '@windrose/system'
 import type { Note } from '../../core/notes.ts'
 import type { Alarm } from '../alarm/describe-alarms.ts'
-import { isInMinority } from '../incidents/evidence.ts'
 import type { Incident } from '../incidents/incident.ts'
 import { AlarmFindings, type Found } from './alarm-findings.ts'
 import { type Finding, topicOf } from './alert.ts'
@@ -36,8 +35,7 @@ export class Findings {
     notes: readonly Note[],
   ): ReadonlyMap<string, readonly Finding[]> {
     const [fleet, server] = [this.#fleet, this.#server]
-    const vantage = server.split('/')[0]!
-    const isMinority = isInMinority(fleet, vantage)
+    const isMinority = isInMinority(fleet.contact)
     const unreached = isMinority ? incidents.flatMap(ofIsolation) : []
     const topics = new Map<string, Finding[]>()
     for (const { kind, finding } of this.#alarms.join(alarms, this.#ofProblems(notes))) {
@@ -51,7 +49,7 @@ export class Findings {
     // One endpoint that answers again ends a cut, and the control servers may still contradict that.
     const cut = topicOf({ kind: 'cut_off', subject: server })
     if (!topics.has(cut) && votingMs(fleet.contact, SELF) < SILENCE_MS) topics.set(cut, [{ ...WHOLE, isDue: false }])
-    const isolated = { kind: 'isolated', subject: vantage } as const
+    const isolated = { kind: 'isolated', subject: fleet.vantage } as const
     const isDue = this.#isolation.step(unreached.length > 0 ? [isolated] : [], fleet.clock.now()).has(isolated)
     if (unreached.length > 0)
       topics.set(

@@ -1,13 +1,11 @@
-import type { Fleet } from '@windrose/fleet'
+import { type Fleet, isInMinority } from '@windrose/fleet'
 import { BEAT_MS, type ProbeTarget, SILENCE_MS, turnMs } from '@windrose/health'
 import { LastResult } from '@windrose/system'
-import { isInMinority } from '../incidents/evidence.ts'
 import { DEADLINE_MS, type Sender } from './send-now.ts'
 
 /** `server` is the name of this one: `vantage/name`. `canSend` tells by its key whether another one would send the alert. */
 export function describeSender(fleet: Fleet, server: string, canSend: (key: string) => boolean = () => true): Sender {
   const { peers, prober, contact, clock, endpointIndex } = fleet
-  const vantage = server.split('/')[0]!
   const others = peers.filter(({ kind, key }) => kind === 'server' && canSend(key))
   // A server that fails its connectivity test may not reach the receivers either, so it comes after all that pass.
   const ahead = others.filter(
@@ -18,8 +16,8 @@ export function describeSender(fleet: Fleet, server: string, canSend: (key: stri
   return {
     now: clock.now(),
     contact,
-    vantage,
-    isInMinority: isInMinority(fleet, vantage),
+    vantage: fleet.vantage,
+    isInMinority: isInMinority(contact),
     rank: ahead.length,
     isOnlyServer: others.length === 0,
     recoveryMs: RECOVERY.of(targets, [], () => recoveryMs(targets)),

@@ -1,11 +1,12 @@
 import { isDeepStrictEqual } from 'node:util'
+import { isInMinority } from '@windrose/fleet'
 import { minOf, type StateFile } from '@windrose/system'
 import { printableText } from '@windrose/text'
 import { countedLoad } from '../../../core/query-rates.ts'
 import type { Server } from '../../../core/server.ts'
 import type { HistoryLine } from '../../history/history-files.ts'
 import type { History } from '../../history/recorder.ts'
-import { findEvidence, isInMinority } from '../evidence.ts'
+import { findEvidence } from '../evidence.ts'
 import type { Incident } from '../incident.ts'
 import { TRACKED } from '../incident-tracker.ts'
 import { type Archive, type KeptRecord, keep, recordOf } from './archive.ts'
@@ -105,7 +106,7 @@ export class IncidentRecorder {
         record: {
           ...newRecord(self, incident, 0),
           seenFrom: findEvidence(fleet, incident)?.seenFrom ?? [],
-          ...(isInMinority(fleet, this.#vantage) && { wasIsolated: true }),
+          ...(isInMinority(fleet.contact) && { wasIsolated: true }),
         },
         saved: undefined,
         comparedAt: 0,
@@ -158,16 +159,12 @@ export class IncidentRecorder {
     return [...this.#drafts.values()].filter(({ record }) => record.incident.upAt === undefined)
   }
 
-  get #vantage(): string {
-    return this.#server.id.split('/')[0]!
-  }
-
   /** If these servers have no record of an incident, they contradict it: see `isContradicted`. */
   #addWatchers(): void {
     const { fleet } = this.#server
-    if (isInMinority(fleet, this.#vantage)) this.#isolatedAt = this.#beats
+    if (isInMinority(fleet.contact)) this.#isolatedAt = this.#beats
     if (this.#beats - this.#isolatedAt !== REJOIN_BEATS) return
-    const others = fleet.peers.filter((one) => one.kind === 'server' && one.isAlive && one.vantage !== this.#vantage)
+    const others = fleet.peers.filter((one) => one.kind === 'server' && one.isAlive && one.vantage !== fleet.vantage)
     for (const draft of this.#drafts.values()) {
       const { wasIsolated, watchers, incident } = draft.record
       if (!wasIsolated || watchers !== undefined) continue
