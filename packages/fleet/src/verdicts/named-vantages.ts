@@ -12,6 +12,7 @@ import {
   type Votes,
 } from '@windrose/health'
 import { LastResult } from '@windrose/system'
+import { stanceOf } from './named-tally.ts'
 
 interface Process extends Vote {
   /** This server has none. */
@@ -123,13 +124,13 @@ function findUnreached(
     if (!isReached || !hasFamily(states, targets, i)) continue
     details ??= detailsOf(key)
     const detail = details(i)
-    // A process that cannot run the check abstains.
-    if (detail === undefined ? !willProbe : !detail.hasFailed) continue
+    const fails = stanceOf(states, detail, targets, i) === 'fails'
+    if (detail === undefined ? !willProbe : !fails) continue
     const from = before?.since.get(id) ?? now
     const lateMs = now - from - secondResultMs(check)
     // The time begins after a trial. A fall before the abort would page, and would outlast it with manual failback.
     since.set(id, hasTrial && lateMs < 0 ? now : from)
-    if (detail?.hasFailed && (lateMs >= 0 || isAllDown(verdictsOn(i)))) against.push(i)
+    if (fails && (lateMs >= 0 || isAllDown(verdictsOn(i)))) against.push(i)
     else if (lateMs < DETAILS_MS) awaited.push(i)
   }
   return { since, against: Uint32Array.from(against), awaited: Uint32Array.from(awaited) }

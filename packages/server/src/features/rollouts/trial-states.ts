@@ -1,5 +1,5 @@
-import type { Fleet } from '@windrose/fleet'
-import { type DetailLookup, hasFamily, isUpState, mayVote, TargetState } from '@windrose/health'
+import { type Fleet, tallyNamed } from '@windrose/fleet'
+import { type DetailLookup, isUpState, mayVote, TargetState } from '@windrose/health'
 
 /** Whether this server's own probes of a target count. Otherwise it goes by the results of the others. */
 function countsHere(fleet: Fleet): (position: number) => boolean {
@@ -37,30 +37,25 @@ function namedStates(fleet: Fleet, isAhead: boolean): (position: number) => numb
   return (i) => {
     const state = votes.undecided.has(i) ? TargetState.none : votes.global[i]!
     if (isUpState(state)) return state
-    const named = voters.filter(({ vantage }) => mayVote(vantage, endpointIndex.targets[i]!.check))
-    const probing = named.filter(({ key }) => !behind.has(key) || fleet.details(key)(i) !== undefined)
-    const lacking = probing.filter(({ states }) => !isUpState(states[i]!))
-    const isReached = lacking.length < probing.length
+    const witnesses = voters.map((one) => ({
+      ...one,
+      detail: fleet.details(one.key)(i),
+      isBehind: behind.has(one.key),
+    }))
+    const count = tallyNamed(witnesses, endpointIndex.targets, i)
+    const [named, lacking] = [count('reaches', 'behind', ...LACKING), count(...LACKING)]
+    const isReached = count('reaches') > 0
     // The other servers probe a new target only after this one has agreed. If they can make a majority, their trials decide.
-    const mayPass = probing.length < named.length && 2 * countVantages(lacking) < countVantages(named)
-    if (mayPass && (isReached || probing.length === 0)) return TargetState.up
-    const failing = lacking.filter(({ key }) => fleet.details(key)(i)?.isUp === false)
-    if (!isReached) return failing.length > 0 || named.length === 0 ? TargetState.down : state
+    const mayPass = count('behind') > 0 && 2 * lacking < named
+    if (mayPass && (isReached || lacking === 0)) return TargetState.up
+    if (!isReached) return count('fails', 'abstains') > 0 || named === 0 ? TargetState.down : state
     if (!votes.undecided.has(i)) return state
     // During a trial these failures do not become votes, so they are counted here.
-    const against = failing.filter(
-      ({ key, states, reported }) =>
-        states[i] === TargetState.down ||
-        (fleet.details(key)(i)!.hasFailed && hasFamily(reported, endpointIndex.targets, i)),
-    )
-    const all = named.filter((one) => against.includes(one) || !failing.includes(one))
-    return 2 * countVantages(against) >= countVantages(all) ? TargetState.down : state
+    return 2 * count('fails') >= count('reaches', 'behind', 'fails', 'open') ? TargetState.down : state
   }
 }
 
-function countVantages(voters: readonly { readonly vantage: string }[]): number {
-  return new Set(voters.map(({ vantage }) => vantage)).size
-}
+const LACKING = ['fails', 'abstains', 'open'] as const
 
 /** A server does not vote on a target that it has never seen up, so the vote of the first server alone would pass a new check. */
 export function withOwnResults(fleet: Fleet, states: Uint8Array): Uint8Array {
