@@ -1,5 +1,6 @@
 import {
   applyResult,
+  type Check,
   detectionMs,
   isInTransition,
   isUpState,
@@ -136,42 +137,57 @@ export class Reporter {
   /** Adds the result of a probe that has just ended. */
   take({ id, check }: ProbeTarget, { outcome, durationMs, kind }: TakenResult, now: number): void {
     const tracked = this.#tracked.get(id)
-    if (tracked === undefined) return
-    const { address } = tracked
-    const { downAfterMs } = check
     const startedAt = now - durationMs
-    // Follow-ups overlap. One that was under way when another succeeded counts neither for `fall` nor for `rise`.
-    const isOvertaken = downAfterMs !== undefined && startedAt < tracked.succeededAt
-    if (isOvertaken && (outcome !== 'success' || tracked.riseFall.state === TargetState.down)) return
-    if (outcome === 'success') {
-      tracked.succeededAt = now
-      this.#seenUp.add(address)
-      if (this.#isCut && this.#troubled.has(id)) this.#noteRecovery(tracked, now)
-      // "Down" was never reported, so one success is enough.
-      if (this.#isDoubted(tracked)) tracked.riseFall = UNSEEN
-    }
-    if (outcome === 'success' || (outcome === 'failure' && kind !== 'silent')) tracked.reachedAt = startedAt
+    if (tracked === undefined || isOvertaken(tracked, check, outcome, startedAt)) return
+    if (outcome === 'success') this.#noteSuccess(id, tracked, startedAt, now)
     if (outcome === 'failure') {
+      if (kind !== 'silent') tracked.reachedAt = startedAt
       // The probe started while the network was down, so its failure proves nothing.
       if (startedAt < this.#healedAt) return
-      const isFirst = tracked.riseFall.failures === 0 && tracked.riseFall.state !== TargetState.down
-      if (isFirst) tracked.failedAt = now
-      tracked.failingSince = isFirst ? startedAt : Math.min(tracked.failingSince, startedAt)
-      if (isFirst && this.#seenUp.has(address)) this.#changedAt = now
-      // A probe that began before the control server answered may have been lost in this side's own network.
-      const isConfirmed = tracked.failedAt <= this.#clearedAt && startedAt >= this.#clearedAt
-      tracked.isBorneOut = this.#controls.isEmpty || (!isFirst && (tracked.isBorneOut || isConfirmed))
+      this.#noteFailure(tracked, startedAt, now)
     }
-    const hasLasted = now - tracked.failingSince >= (downAfterMs ?? 0)
-    tracked.riseFall = applyResult(tracked.riseFall, outcome, check, hasLasted && this.#seenUp.has(address))
-    const wasWaiting = this.#undecided.size > 0
-    if (outcome === 'success' || !isUpState(tracked.riseFall.state)) this.#undecided.delete(id)
-    this.#review(id, tracked)
+    const hasLasted = now - tracked.failingSince >= (check.downAfterMs ?? 0)
+    tracked.riseFall = applyResult(tracked.riseFall, outcome, check, hasLasted && this.#seenUp.has(tracked.address))
     if (this.#isDoubted(tracked)) this.#doubtedAt = Math.max(this.#doubtedAt, tracked.failedAt)
+    if (this.#isCut) this.#reviewDuringCut({ id, check }, tracked, outcome, now)
+    else this.#review(id, tracked)
+  }
+
+  #noteSuccess(id: string, tracked: Tracked, startedAt: number, now: number): void {
+    this.#seenUp.add(tracked.address)
+    if (this.#isCut && this.#troubled.has(id)) this.#noteRecovery(tracked, now)
+    // "Down" was never reported, so one success is enough.
+    if (this.#isDoubted(tracked)) tracked.riseFall = UNSEEN
+    tracked.succeededAt = now
+    tracked.reachedAt = startedAt
+  }
+
+  #noteFailure(tracked: Tracked, startedAt: number, now: number): void {
+    const isFirst = tracked.riseFall.failures === 0 && tracked.riseFall.state !== TargetState.down
+    if (isFirst) {
+      Object.assign(tracked, { failedAt: now, failingSince: startedAt, isBorneOut: this.#controls.isEmpty })
+      if (this.#seenUp.has(tracked.address)) this.#changedAt = now
+      return
+    }
+    tracked.failingSince = Math.min(tracked.failingSince, startedAt)
+    // A probe that began before the control server answered may have been lost in this side's own network.
+    const isConfirmed = tracked.failedAt <= this.#clearedAt && startedAt >= this.#clearedAt
+    tracked.isBorneOut ||= isConfirmed || this.#controls.isEmpty
+  }
+
+  /** A "down" is shown when no target is undecided any more. */
+  #reviewDuringCut(
+    { id, check }: Pick<ProbeTarget, 'id' | 'check'>,
+    tracked: Tracked,
+    outcome: TakenResult['outcome'],
+    now: number,
+  ): void {
+    const { state } = tracked.riseFall
+    const isDecided = (outcome === 'success' || !isUpState(state)) && this.#undecided.delete(id)
+    this.#review(id, tracked)
     // A much slower check must not hold back the others.
-    const isLate = tracked.riseFall.state === TargetState.down && now - this.#cutAt >= detectionMs(check)
-    if (isLate) tracked.shown = this.#isCut ? TargetState.down : tracked.shown
-    if (wasWaiting && this.#undecided.size === 0) this.#reviewAll()
+    if (state === TargetState.down && now - this.#cutAt >= detectionMs(check)) tracked.shown = TargetState.down
+    if (isDecided && this.#undecided.size === 0) this.#reviewAll()
   }
 
   /**
@@ -289,6 +305,12 @@ export class Reporter {
     const states = list.hash === memory.list ? unpackStates(memory.words, list.ids.length) : undefined
     return new Set(list.ids.filter((_, position) => states?.[position] === TargetState.down))
   }
+}
+
+/** Follow-ups overlap. One that was under way when another succeeded counts neither for `fall` nor for `rise`. */
+function isOvertaken(tracked: Tracked, check: Check, outcome: TakenResult['outcome'], startedAt: number): boolean {
+  if (check.downAfterMs === undefined || startedAt >= tracked.succeededAt) return false
+  return outcome !== 'success' || tracked.riseFall.state === TargetState.down
 }
 
 /** The state that is kept for the next start, as plain JSON. */
