@@ -88,28 +88,23 @@ export class ToldHarms {
     const present = harms.filter(({ isOver }) => !isOver)
     const keys = new Set(present.map(({ key }) => key))
     // The previous process may have seen the end of what it had told.
-    for (const { key } of this.#seenAt === undefined && keys.size > 0 ? harms : present)
-      this.#of(key, now).isPresent = true
-    for (const { key } of canSend ? this.news : [])
-      this.#of(key, now).waitedMs += this.#of(key, now).isKnown ? 0 : now - this.#seenAt!
+    const seen = this.#seenAt === undefined && keys.size > 0 ? harms : present
+    for (const { key } of seen) this.#of(key, now).isPresent = true
+    if (canSend) this.#ageNews(now)
     for (const [key, told] of this.#byKey) {
-      if (isInAlert(key)) told.openAt = now
-      if (keys.has(key)) {
-        told.presentAt = now
-        if (isInAlert(key) && told.isKnown) told.coveredAt = now
-        // Another server has sent the end, perhaps of an incident that lacked this harm.
-        if (now - told.openAt > AGREE_MS) told.isKnown = false
-        continue
-      }
-      if (told.isPresent || !isInAlert(key) || (isSettled && now - told.presentAt > AGREE_MS)) told.isKnown = false
-      told.isPresent = false
-      if (!told.isKnown && now - told.presentAt >= FLAPPING_MS) this.#byKey.delete(key)
+      const sight = { now, isSettled, isInAlert: isInAlert(key) }
+      if (sight.isInAlert) told.openAt = now
+      if (keys.has(key)) seePresent(told, sight)
+      else seeAbsent(told, sight)
+      if (hasCalmedDown(told, now)) this.#byKey.delete(key)
     }
-    this.news = present.filter(({ key }) => {
-      const { isKnown, times, toldAt } = this.#of(key, now)
-      return !isKnown && !(isInAlert(key) && times >= FLAPPING_TIMES && now - toldAt < FLAPPING_MS)
-    })
+    this.news = present.filter(({ key }) => isNews(this.#of(key, now), isInAlert(key), now))
     this.#seenAt = now
+  }
+
+  #ageNews(now: number): void {
+    for (const told of this.news.map(({ key }) => this.#of(key, now)))
+      if (!told.isKnown) told.waitedMs += now - this.#seenAt!
   }
 
   #of(key: string, now: number): Told {
@@ -125,6 +120,36 @@ export class ToldHarms {
       })
     return this.#byKey.get(key)!
   }
+}
+
+interface Sight {
+  readonly now: number
+  readonly isSettled: boolean
+  /** The receiver has an open alert with this harm. */
+  readonly isInAlert: boolean
+}
+
+function seePresent(told: Told, { now, isInAlert }: Sight): void {
+  told.presentAt = now
+  if (isInAlert && told.isKnown) told.coveredAt = now
+  // Another server has sent the end, perhaps of an incident that lacked this harm.
+  if (now - told.openAt > AGREE_MS) told.isKnown = false
+}
+
+/** A harm that only another server has seen stays known for a moment, because this one may be about to see it. */
+function seeAbsent(told: Told, { now, isSettled, isInAlert }: Sight): void {
+  const hasNotCome = isSettled && now - told.presentAt > AGREE_MS
+  if (told.isPresent || !isInAlert || hasNotCome) told.isKnown = false
+  told.isPresent = false
+}
+
+function hasCalmedDown({ isKnown, presentAt }: Told, now: number): boolean {
+  return !isKnown && now - presentAt >= FLAPPING_MS
+}
+
+function isNews({ isKnown, times, toldAt }: Told, isInAlert: boolean, now: number): boolean {
+  const isDamped = isInAlert && times >= FLAPPING_TIMES && now - toldAt < FLAPPING_MS
+  return !isKnown && !isDamped
 }
 
 /** The alarm may see a recovery this much later than the verdicts. */
