@@ -1,4 +1,4 @@
-import type { About, ProblemKind } from '@windrose/api'
+import { type About, KINDS, type Kind, type ProblemKind } from '@windrose/api'
 import type { Log } from '@windrose/system'
 
 /** A condition that an operator should know about while it lasts. */
@@ -36,17 +36,21 @@ export interface FoundProblem extends Omit<FleetProblem, 'kind'> {
 /** A condition that a working installation may have on purpose. */
 export type FoundNote = Pick<FleetProblem, 'subject' | 'about' | 'message' | 'isSymptom'>
 
-interface ListedProblem extends FleetProblem {
+interface ListedProblem<K extends Kind> extends Omit<FleetProblem, 'kind'> {
+  readonly kind: K
   /** Epoch milliseconds. */
   readonly since: number
 }
 
-interface Known {
+/** A problem passes two thresholds: it is reported after its `afterMs`, and due for a message after the `delayMs` of its kind. */
+interface Known<K extends Kind> {
   readonly found: FoundProblem
-  readonly problem: ListedProblem
+  readonly problem: ListedProblem<K>
   /** Milliseconds of LivedClock, so that a change of the machine's time does not make a problem look old. */
   readonly foundAt: number
   readonly isReported: boolean
+  /** When the delay of its message began, on the same clock. Undefined while it is no reason for one. */
+  delay: { readonly since: number; isOver: boolean } | undefined
   /** Problems of the same millisecond are listed in the order in which they were found. */
   readonly order: number
 }
@@ -59,24 +63,24 @@ export interface ProblemClock {
 }
 
 /** Problems are logged when they begin and when they end, and listed while they last. */
-export class Problems {
-  readonly #log: Log
+export class Problems<K extends Kind = ProblemKind> {
+  readonly #log: Log | undefined
   readonly #clock: ProblemClock
   /** By kind and subject. Most kinds are set at every step, while thousands of services may have a problem of another. */
-  readonly #known = new Map<ProblemKind, Map<string, Known>>()
-  #listed: readonly ListedProblem[] | undefined
+  readonly #known = new Map<K, Map<string, Known<K>>>()
+  #listed: readonly ListedProblem<K>[] | undefined
   #count = 0
 
-  constructor(log: Log, clock: ProblemClock) {
+  constructor(log: Log | undefined, clock: ProblemClock) {
     this.#log = log
     this.#clock = clock
   }
 
   /** Sets all present problems of a kind; those that are missing have ended. */
-  set(kind: ProblemKind, found: readonly FoundProblem[]): void {
+  set(kind: K, found: readonly FoundProblem[]): void {
     const now = this.#clock.now()
     const subjects = new Set(found.map(({ subject }) => subject))
-    const ofKind = this.#known.get(kind) ?? new Map<string, Known>()
+    const ofKind = this.#known.get(kind) ?? new Map<string, Known<K>>()
     this.#known.set(kind, ofKind)
     for (const [subject, { problem, foundAt, isReported }] of ofKind) {
       if (subjects.has(subject)) continue
@@ -84,7 +88,7 @@ export class Problems {
       if (!isReported) continue
       this.#listed = undefined
       const seconds = Math.round((now - foundAt) / 1000)
-      this.#log.info(
+      this.#log?.info(
         { event: `${kind}_resolved`, subject: problem.subject, seconds },
         `resolved after ${seconds} s: ${problem.message}`,
       )
@@ -97,19 +101,39 @@ export class Problems {
       const problem = { ...shown, kind, since: known?.problem.since ?? this.#clock.timeMs() }
       const foundAt = known?.foundAt ?? now
       const isReported = now - foundAt >= afterMs
-      ofKind.set(one.subject, { found: one, problem, foundAt, isReported, order: before?.order ?? this.#count++ })
+      const order = before?.order ?? this.#count++
+      ofKind.set(one.subject, { found: one, problem, foundAt, isReported, delay: known?.delay, order })
       if (isReported || before?.isReported) this.#listed = undefined
       if (isReported && known?.isReported !== true)
-        this.#log[one.level]({ event: kind, subject: one.subject }, one.message)
+        this.#log?.[one.level]({ event: kind, subject: one.subject }, one.message)
     }
   }
 
-  setAll(found: ReadonlyMap<ProblemKind, readonly FoundProblem[]>): void {
+  setAll(found: ReadonlyMap<K, readonly FoundProblem[]>): void {
     for (const [kind, problems] of found) this.set(kind, problems)
   }
 
+  /** Call it at every beat. The delays run for the reported problems that are a reason for a message. */
+  passDelays(isReason: (problem: ListedProblem<K>) => boolean): void {
+    const now = this.#clock.now()
+    for (const [kind, ofKind] of this.#known) {
+      const { delayMs, togetherMs = 0 } = KINDS[kind]
+      for (const known of ofKind.values())
+        known.delay =
+          known.isReported && isReason(known.problem) ? (known.delay ?? { since: now, isOver: false }) : undefined
+      const running = [...ofKind.values()].flatMap(({ delay }) => (delay?.isOver === false ? delay : []))
+      if (!running.some(({ since }) => now >= since + delayMs)) continue
+      // Those that would follow soon join the same message.
+      for (const delay of running) delay.isOver = now >= delay.since + delayMs - togetherMs
+    }
+  }
+
+  isDue(kind: K, subject: string): boolean {
+    return this.#known.get(kind)?.get(subject)?.delay?.isOver === true
+  }
+
   /** The worst problems first. All readers share the list until a problem changes. */
-  get all(): readonly ListedProblem[] {
+  get all(): readonly ListedProblem<K>[] {
     this.#listed ??= [...this.#known.values()]
       .flatMap((ofKind) => [...ofKind.values()].filter(({ isReported }) => isReported))
       .sort(worstFirst)
@@ -118,7 +142,7 @@ export class Problems {
   }
 }
 
-function worstFirst(a: Known, b: Known): number {
+function worstFirst(a: Known<Kind>, b: Known<Kind>): number {
   if (a.problem.level !== b.problem.level) return a.problem.level === 'error' ? -1 : 1
   return a.problem.since - b.problem.since || a.order - b.order
 }

@@ -1,5 +1,5 @@
-import { KINDS } from '@windrose/api'
-import { type Fleet, isInMinority, SELF, THIS_SERVER, votingMs } from '@windrose/fleet'
+import { KINDS, NOTE_KINDS, type NoteKind } from '@windrose/api'
+import { type Fleet, isInMinority, Problems, SELF, THIS_SERVER, votingMs } from '@windrose/fleet'
 import { announcedOutages, SILENCE_MS } from '@windrose/health'
 import { groupBy, minOf } from '@windrose/system'
 import type { Note } from '../../core/notes.ts'
@@ -7,7 +7,6 @@ import type { Alarm } from '../alarm/describe-alarms.ts'
 import type { Incident } from '../incidents/incident.ts'
 import { AlarmFindings, type Found } from './alarm-findings.ts'
 import { type Finding, topicOf } from './alert.ts'
-import { Delays } from './delays.ts'
 import { harmKey, harmsOf, unreliableKey } from './harms.ts'
 
 type Problem = Fleet['problems']['all'][number]
@@ -17,8 +16,9 @@ export class Findings {
   readonly #fleet: Fleet
   readonly #server: string
   readonly #alarms = new AlarmFindings()
-  readonly #delays = new Delays()
-  readonly #isolation = new Delays()
+  /** These wait as problems do, but are neither logged nor listed. */
+  readonly #notes: Problems<NoteKind>
+  readonly #isolation: Problems<'isolated'>
   /** By unreliable pool: when its clients first had to stay, in epoch milliseconds. */
   #stuckAt: ReadonlyMap<string, number | undefined> = new Map()
 
@@ -26,6 +26,8 @@ export class Findings {
   constructor(fleet: Fleet, server: string) {
     this.#fleet = fleet
     this.#server = server
+    this.#notes = new Problems(undefined, fleet.clock)
+    this.#isolation = new Problems(undefined, fleet.clock)
   }
 
   /** By topic. Call it at every beat. `incidents` are the open ones. */
@@ -50,7 +52,12 @@ export class Findings {
     const cut = topicOf({ kind: 'cut_off', subject: server })
     if (!topics.has(cut) && votingMs(fleet.contact, SELF) < SILENCE_MS) topics.set(cut, [{ ...WHOLE, isDue: false }])
     const isolated = { kind: 'isolated', subject: fleet.vantage } as const
-    const isDue = this.#isolation.step(unreached.length > 0 ? [isolated] : [], fleet.clock.now()).has(isolated)
+    this.#isolation.set(
+      'isolated',
+      unreached.slice(0, 1).map((one) => ({ ...one, ...isolated, level: 'error' })),
+    )
+    this.#isolation.passDelays(() => true)
+    const isDue = this.#isolation.isDue('isolated', isolated.subject)
     if (unreached.length > 0)
       topics.set(
         topicOf(isolated),
@@ -61,23 +68,25 @@ export class Findings {
 
   /** The problems of the alarm are left out: its own list names the clients. */
   #ofProblems(notes: readonly Note[]): readonly Found[] {
-    const { problems, overrides, clock } = this.#fleet
+    const { problems, overrides } = this.#fleet
     const announced = announcedOutages(overrides.inForce)
     const isAnnounced = ({ about }: Problem | Note): boolean =>
       about.services?.every((one) => announced.has(one)) === true
     // An announced outage ends its pages. Its tickets stay open, but there are no new ones.
-    const sent = [...problems.all, ...notes].filter((one) => {
+    const isSent = (one: Problem | Note): boolean => {
       const { message } = KINDS[one.kind]
       const isAlarm = one.kind === 'answers_failing' || one.kind === 'requests_failing'
       return message === 'ticket' || (message === 'page' && !isAlarm && !isAnnounced(one))
-    })
-    const due = this.#delays.step(
-      sent.filter(({ isSymptom }) => !isSymptom),
-      clock.now(),
-    )
+    }
+    const isReason = (one: Problem | Note): boolean => isSent(one) && !one.isSymptom
+    const byKind = groupBy(notes.filter(isReason), ({ kind }) => kind)
+    for (const kind of NOTE_KINDS)
+      this.#notes.set(kind, byKind.get(kind)?.map((one) => ({ ...one, level: 'warn' })) ?? [])
+    for (const list of [problems, this.#notes]) list.passDelays(isReason)
     const keyOfPool = this.#keysOfUnreliable()
-    return sent.map((one) => {
-      const finding = ofProblem(one, this.#server, due.has(one) && !isAnnounced(one))
+    return [...problems.all, ...notes].filter(isSent).map((one) => {
+      const isDue = 'since' in one ? problems.isDue(one.kind, one.subject) : this.#notes.isDue(one.kind, one.subject)
+      const finding = ofProblem(one, this.#server, isDue && isReason(one) && !isAnnounced(one))
       return { kind: one.kind, finding: one.kind === 'pool_unreliable' ? { ...finding, key: keyOfPool(one) } : finding }
     })
   }
