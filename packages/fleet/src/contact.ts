@@ -1,11 +1,20 @@
-import { BEAT_MS, isUpState, SILENCE_MS, TargetState } from '@windrose/health'
+import {
+  BEAT_MS,
+  earlierOf,
+  elapsedMs,
+  isUpState,
+  type LivedTime,
+  LONG_AGO,
+  type Moment,
+  NO_END,
+  SILENCE_MS,
+  TargetState,
+} from '@windrose/health'
 import { isVoting, type Peer } from './verdicts/peers.ts'
 
 /**
  * How far a server can trust what it sees. `Fleet.step` computes it for verdicts, pushes, incidents and pages. These readers
  * follow one rule: without evidence, nothing begins and nothing ends.
- *
- * Times are in milliseconds since the process started (LivedClock).
  */
 export interface Contact {
   /**
@@ -19,14 +28,14 @@ export interface Contact {
   readonly awaitsPeers: boolean
   /** Its own results count in its verdicts. */
   readonly trustsOwnResults: boolean
-  /** Since when it hears another place, although everybody fails the connectivity test. Infinity otherwise. */
-  readonly allFailSince: number
+  /** Since when it hears another place, although everybody fails the connectivity test. NO_END otherwise. */
+  readonly allFailSince: LivedTime
   /** The end of the last start, cut or pause. A jump of the time of day counts as a pause. */
   readonly steadySince: Moment
   /** The last time that it was cut or blind. Cuts that are less than CATCH_UP_MS apart are one. */
-  readonly lastCut: { readonly from: number; readonly to: number }
+  readonly lastCut: { readonly from: LivedTime; readonly to: LivedTime }
   /** Since when each voting process has voted without a break, by its key. This server has the key SELF. */
-  readonly votingSince: ReadonlyMap<string, number>
+  readonly votingSince: ReadonlyMap<string, LivedTime>
   readonly vantages: VantageCounts
   readonly at: Moment
 }
@@ -39,12 +48,6 @@ interface VantageCounts {
   readonly punctual: number
   /** The known ones, without its own if nobody there can vote. */
   readonly witnesses: number
-}
-
-interface Moment {
-  readonly now: number
-  /** Epoch milliseconds. */
-  readonly timeMs: number
 }
 
 export interface ContactFacts extends Moment {
@@ -67,12 +70,12 @@ export const CATCH_UP_MS: number = 2 * SILENCE_MS
 
 /** The contact of a server before its first step. */
 export function firstContact(at: Moment): Contact {
-  const lastCut = { from: Number.NEGATIVE_INFINITY, to: Number.NEGATIVE_INFINITY }
+  const lastCut = { from: LONG_AGO, to: LONG_AGO }
   return {
     phase: 'starting',
     awaitsPeers: true,
     trustsOwnResults: true,
-    allFailSince: Number.POSITIVE_INFINITY,
+    allFailSince: NO_END,
     steadySince: at,
     lastCut,
     votingSince: new Map(),
@@ -90,12 +93,12 @@ export function nextContact(before: Contact, facts: ContactFacts): Contact {
   )
   const allFail =
     failsTest && !hearsVotes && peers.some((peer) => peer.isAlive && peer.body.cut && isElsewhere(peer, facts))
-  const allFailSince = allFail ? Math.min(before.allFailSince, now) : Number.POSITIVE_INFINITY
+  const allFailSince = allFail ? earlierOf(before.allFailSince, now) : NO_END
   // The beginning and the end of a real cut can look the same for a moment. If it lasts, the test itself is blocked.
-  const isTestBlocked = now - allFailSince >= CATCH_UP_MS
+  const isTestBlocked = elapsedMs(allFailSince, now) >= CATCH_UP_MS
   const hasContact = !failsTest || hearsVotes || isTestBlocked
   const phase = phaseOf(facts, hasContact)
-  const hasPaused = Math.abs(timeMs - before.at.timeMs) > SILENCE_MS
+  const hasPaused = Math.abs(elapsedMs(before.at.timeMs, timeMs)) > SILENCE_MS
   const { from, to } = before.lastCut
   const keys = [...(failsTest ? [] : [SELF]), ...voting.map(({ key }) => key)]
   // If all its probes fail, they may be blocked too. Then its verdicts grow stale, which is paged.
@@ -106,7 +109,7 @@ export function nextContact(before: Contact, facts: ContactFacts): Contact {
     trustsOwnResults,
     allFailSince,
     steadySince: hasContact && !hasPaused ? before.steadySince : at,
-    lastCut: hasContact ? before.lastCut : { from: now - to < CATCH_UP_MS ? from : now, to: now },
+    lastCut: hasContact ? before.lastCut : { from: elapsedMs(to, now) < CATCH_UP_MS ? from : now, to: now },
     votingSince: new Map(keys.map((key) => [key, before.votingSince.get(key) ?? now])),
     vantages: {
       known: countVantages([facts, ...peers]),
@@ -157,10 +160,10 @@ export function areMostWitnesses(names: readonly string[], { vantages }: Contact
 
 /** For how many milliseconds a server has run without a pause or a cut. */
 export function steadyMs({ at, steadySince }: Contact): number {
-  return Math.round(at.now - steadySince.now)
+  return Math.round(elapsedMs(steadySince.now, at.now))
 }
 
 /** For how many milliseconds a process has voted without a break. */
 export function votingMs({ at, votingSince }: Contact, key: string): number {
-  return at.now - (votingSince.get(key) ?? at.now)
+  return elapsedMs(votingSince.get(key) ?? at.now, at.now)
 }

@@ -1,5 +1,6 @@
 import type { KeyObject } from 'node:crypto'
 import type { Prober, ProberMemory } from '@windrose/agent'
+import type { LivedTime, WallTime } from '@windrose/health'
 import type { ReplicatorMemory, Store, StoreProblem } from '@windrose/store'
 import type { Clock, FleetKeys, Log } from '@windrose/system'
 import type { CountedAnswers } from './capacity/counted-answers.ts'
@@ -9,23 +10,16 @@ import type { SavedInstructions } from './instructions/instructions.ts'
 import type { SavedPushes } from './instructions/pushes.ts'
 import type { RestoredFleet } from './state/read-saved-fleet.ts'
 import type { SavedRoster } from './state/roster.ts'
-import type { SavedUnreliable } from './unreliable/unreliable-pools.ts'
-import type { SavedNewcomers } from './verdicts/newcomers.ts'
-import type { SavedPools } from './verdicts/pool-history.ts'
+import type { SavedOverloads } from './unreliable/overloads.ts'
+import type { SavedRecords } from './verdicts/records/saved-records.ts'
 import type { VerdictChange } from './verdicts/verdict-change.ts'
-import type { SavedVerdicts } from './verdicts/verdicts.ts'
 
 /** State that survives a restart, in one file. */
-export interface SavedFleet extends SavedInstructions {
-  readonly verdicts: SavedVerdicts
-  readonly newcomers: SavedNewcomers
-  readonly pools: SavedPools
-  /** The ids of the endpoints at which no machine seems to be. */
-  readonly absent: readonly string[]
+export interface SavedFleet extends SavedInstructions, SavedRecords {
   readonly pushes: SavedPushes
   /** The shares of clients that full sites keep and take. */
   readonly shares: unknown
-  readonly unreliable: SavedUnreliable
+  readonly unreliable: SavedRecords['unreliable'] & { readonly overloads: SavedOverloads }
   readonly prober: ProberMemory | undefined
   readonly exchange: ReplicatorMemory | undefined
   readonly roster: SavedRoster
@@ -76,3 +70,8 @@ export type FleetProber = Pick<
 > &
   DoubtingProber &
   Partial<Pick<Prober, 'changeTargets' | 'doubtClock' | 'counted' | 'passive' | 'early' | 'sample'>>
+
+export interface FleetClock {
+  now(): LivedTime
+  timeMs(): WallTime
+}

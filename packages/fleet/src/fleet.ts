@@ -6,10 +6,12 @@ import {
   type Instruction,
   isUnready,
   LivedClock,
+  type Moment,
   type Override,
   type ProbeTarget,
   type Push,
   type Revocation,
+  type WallTime,
 } from '@windrose/health'
 import { Replicator } from '@windrose/store'
 import { Throttle } from '@windrose/system'
@@ -20,13 +22,13 @@ import { Announcer, digestOf } from './entries/announcer.ts'
 import { SharedParts, type Sharing } from './entries/part-sharing.ts'
 import { PARTS } from './entries/parts.ts'
 import { TargetDistributor } from './entries/target-distributor.ts'
-import type { FleetOptions, FleetProber, SavedFleet } from './fleet-options.ts'
+import type { FleetClock, FleetOptions, FleetProber, SavedFleet } from './fleet-options.ts'
 import type { FleetSet, SetChange } from './instructions/fleet-set.ts'
 import { Instructions } from './instructions/instructions.ts'
 import { PeerUptimes } from './instructions/peer-uptimes.ts'
 import { Pushes, PushSharing } from './instructions/pushes.ts'
 import { findProblems } from './problems/find-problems.ts'
-import { type ProblemClock, Problems } from './problems/problems.ts'
+import { Problems } from './problems/problems.ts'
 import { ServiceProblems, type UnservedSubject } from './problems/service-problems.ts'
 import { makeSavedFleet } from './state/make-saved-fleet.ts'
 import type { RestoredFleet } from './state/read-saved-fleet.ts'
@@ -62,7 +64,7 @@ export class Fleet {
   readonly #stepAfterPush: () => void
   readonly #onCaughtUp: (() => void)[] = []
   readonly vantage: string
-  readonly clock: ProblemClock
+  readonly clock: FleetClock
   readonly overrides: FleetSet<Override>
   readonly challenges: FleetSet<Challenge>
   readonly revoked: FleetSet<Revocation>
@@ -83,7 +85,7 @@ export class Fleet {
   constructor(options: FleetOptions, endpointIndex: EndpointIndex) {
     const { saved, clock, log, self, namespace, stores, sign, trust, onStoreProblem } = options
     const lived = new LivedClock(clock.monotonicMs)
-    const [now, timeMs] = [() => lived.now(), clock.wallMs]
+    const [now, timeMs] = [() => lived.now(), clock.wallMs as () => WallTime]
     const timing = { monotonicMs: now, after: clock.after }
     this.vantage = self.vantage
     this.clock = { now, timeMs }
@@ -100,7 +102,7 @@ export class Fleet {
       problems: this.problems,
       state: () => makeSavedFleet(this, this.#instructions, this.#prober, this.#replicator),
     })
-    this.verdicts = new Verdicts(saved?.verdicts ?? {}, now(), saved)
+    this.verdicts = new Verdicts(endpointIndex, saved ?? {}, now())
     // When a site with thousands of endpoints fails, its results arrive one after the other, and a step reads all of them.
     const soon = (run: () => void): (() => void) => {
       const throttle = new Throttle(timing, STEP_MS, run)
@@ -227,7 +229,7 @@ export class Fleet {
     this.#parts.step()
     this.#instructions.passTime(timeMs, this.#options.log)
     const peers = this.#peers.all(now)
-    const contact = this.#updateContact(peers, now, timeMs)
+    const contact = this.#updateContact(peers, { now, timeMs })
     const situation = { ...this.#voteCounter.count(this, peers, now), contact, now, timeMs }
     const { changes, mustSave } = this.#table.update(this, situation)
     // Answers follow the new table from here on. The rest informs the disk, the operators and the other servers.
@@ -236,26 +238,19 @@ export class Fleet {
     else if (changes.length > 0) this.#saver.noteMinorChange()
     if (changes.length > 0) this.#options.onVerdictChanges?.(changes)
     this.#findServiceProblems()
-    const body = this.#announcer.publish(
-      endpointIndex,
-      [...this.votes.vantages.keys()],
-      {
-        ...this.capacity.published,
-        uptime: Math.round(this.#options.clock.monotonicMs()),
-        steady: steadyMs(contact),
-      },
-      situation,
-    )
+    const uptime = Math.round(this.#options.clock.monotonicMs())
+    const figures = { ...this.capacity.published, uptime, steady: steadyMs(contact) }
+    const body = this.#announcer.publish(endpointIndex, [...this.votes.vantages.keys()], figures, situation)
     const found = findProblems(this, this.#options, body)
     this.problems.setAll(found)
     this.#prober.doubtClock?.(found.get('clock_wrong')!.some(({ subject }) => subject === ''))
   }
 
-  #updateContact(peers: readonly Peer[], now: number, timeMs: number): Contact {
+  #updateContact(peers: readonly Peer[], at: Moment): Contact {
     const stores = { hasStores: this.hasStores, hasReadStores: this.#replicator.hasReadStores }
     const own = { failsTest: this.#prober.isCut, ownStates: this.#prober.states(this.#endpointIndex.list) }
     const place = { vantage: this.vantage, sites: this.#endpointIndex.configuration.sites }
-    this.#contact = nextContact(this.#contact, { ...stores, ...own, ...place, peers, now, timeMs })
+    this.#contact = nextContact(this.#contact, { ...stores, ...own, ...place, ...at, peers })
     return this.#contact
   }
 

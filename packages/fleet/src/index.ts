@@ -64,10 +64,19 @@ export { underOverride } from './verdicts/endpoint-cell.ts'
 export type { IndexedEndpoint } from './verdicts/endpoint-index.ts'
 export { type EndpointIndex, indexEndpoints, reindexChanged, stateOn } from './verdicts/endpoint-index.ts'
 export { createReporter, describeFailures, type EndpointReport } from './verdicts/endpoint-report.ts'
-export { findKeptOut } from './verdicts/maintenance.ts'
+export { findKeptOut } from './verdicts/kept-out.ts'
 export { tallyNamed } from './verdicts/named-tally.ts'
 export { aliveStateOn, isPassiveOn } from './verdicts/passive-votes.ts'
 export type { Peer } from './verdicts/peers.ts'
 export { isVoting } from './verdicts/peers.ts'
-export { poolOf } from './verdicts/pool-history.ts'
+export {
+  avoidedUntil,
+  type EndpointRecord,
+  episodeOf,
+  isInMaintenance,
+  isKeptOut,
+} from './verdicts/records/endpoint-record.ts'
+export { type FamilyRecord, isEarly, type PoolRecord } from './verdicts/records/pool-record.ts'
+export { poolOf, type Records } from './verdicts/records/records.ts'
+export { isNeverUp } from './verdicts/records/update-pool.ts'
 export type { VerdictChange } from './verdicts/verdict-change.ts'

@@ -16,7 +16,7 @@ export {
 } from './loss/loss-predictor.ts'
 export type { MeasuredLoads } from './loss/measured-load.ts'
 export { printOverload, printPossibleOverload, printUse } from './loss/print-overload.ts'
-export { leafPools, shapeOf } from './pools.ts'
+export { leafPools, shapeOf, treeOf } from './pools.ts'
 export { underPresentLoad } from './proof/present-load.ts'
 export { type GuaranteeProof, problemsOf } from './proof/proof.ts'
 export { proveGuarantees } from './proof/prove.ts'

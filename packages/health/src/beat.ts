@@ -1,3 +1,5 @@
+import type { LivedTime } from './time.ts'
+
 /** How often every process writes its state to the stores, and reads that of others. */
 export const BEAT_MS = 2000
 /** A process that has written nothing new for this long counts as lost and has no vote. */
@@ -19,11 +21,11 @@ export class LivedClock {
   }
 
   /** Must be called at least once per beat. */
-  now(): number {
+  now(): LivedTime {
     const seen = this.#monotonic()
     this.#lived += Math.min(BEAT_MS, Math.max(0, seen - this.#seen))
     this.#seen = seen
-    return this.#lived
+    return this.#lived as LivedTime
   }
 }
 

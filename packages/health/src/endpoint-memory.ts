@@ -1,20 +1,18 @@
 import { isUpState, TargetState } from './target-state.ts'
+import { addMs, elapsedMs, type LivedTime, LONG_AGO, laterOf, NO_END } from './time.ts'
 
-/**
- * The history of one endpoint as seen from one vantage. It survives changed checks, reloads and restarts. Times are milliseconds
- * of a LivedClock.
- */
+/** The history of one endpoint as seen from one vantage. It survives changed checks, reloads and restarts. */
 export interface EndpointMemory {
   /** The last known verdict: up, down, or none before the first. */
   readonly verdict: TargetState
-  readonly turnedAt: number
+  readonly turnedAt: LivedTime
   /** Number of changes from up to down, each within WINDOW_MS of the one before. */
   readonly falls: number
-  readonly fellAt: number
+  readonly fellAt: LivedTime
   /** The endpoint counts as flapping until then, whatever the checks report. */
-  readonly flapsUntil: number
-  /** Nobody votes on the endpoint, so its verdict is stale from then on. Infinity while somebody votes. */
-  readonly staleAt: number
+  readonly flapsUntil: LivedTime
+  /** Nobody votes on the endpoint, so its verdict is stale from then on. NO_END while somebody votes. */
+  readonly staleAt: LivedTime
   /** The verdict is from before the start of this process, and nobody has voted since. */
   readonly isRecalled: boolean
   /** A probe has failed while the verdict was recalled. This outlasts the probe's result, which a changed check discards. */
@@ -22,16 +20,16 @@ export interface EndpointMemory {
   /** Of the verdict "down". `now`: the endpoint is alive, but passive. `before`: it was passive when it died. */
   readonly passive?: 'now' | 'before' | undefined
   /** When it turned from up to passive, as long as it stays so. This is not saved. */
-  readonly steppedDownAt?: number | undefined
+  readonly steppedDownAt?: LivedTime | undefined
 }
 
 export const NO_MEMORY: EndpointMemory = {
   verdict: TargetState.none,
-  turnedAt: Number.NEGATIVE_INFINITY,
+  turnedAt: LONG_AGO,
   falls: 0,
-  fellAt: Number.NEGATIVE_INFINITY,
-  flapsUntil: Number.NEGATIVE_INFINITY,
-  staleAt: Number.POSITIVE_INFINITY,
+  fellAt: LONG_AGO,
+  flapsUntil: LONG_AGO,
+  staleAt: NO_END,
   isRecalled: false,
 }
 
@@ -44,31 +42,30 @@ export const NO_MEMORY: EndpointMemory = {
 export function remember(
   memory: EndpointMemory,
   state: TargetState,
-  now: number,
-  staleAt: () => number = () => Number.POSITIVE_INFINITY,
+  now: LivedTime,
+  staleAt: () => LivedTime = () => NO_END,
   isPassive = false,
 ): EndpointMemory {
-  const hadVote = memory.staleAt === Number.POSITIVE_INFINITY
+  const hadVote = memory.staleAt === NO_END
   if (state === TargetState.none) {
     const at = hadVote ? staleAt() : memory.staleAt
     return at === memory.staleAt ? memory : { ...memory, staleAt: at }
   }
   const verdict = isUpState(state) ? TargetState.up : state
-  const confirmed =
-    hadVote && !memory.isRecalled ? memory : { ...memory, staleAt: NO_MEMORY.staleAt, isRecalled: false }
+  const confirmed = hadVote && !memory.isRecalled ? memory : { ...memory, staleAt: NO_END, isRecalled: false }
   if (verdict === memory.verdict && isPassive === (memory.passive === 'now')) return confirmed
   const turned = { ...confirmed, ...nextRole(memory, verdict, isPassive, now), verdict, turnedAt: now }
   if (!isAlive(memory) || isAlive(turned)) return turned
-  const falls = now - memory.fellAt > WINDOW_MS ? 1 : memory.falls + 1
+  const falls = elapsedMs(memory.fellAt, now) > WINDOW_MS ? 1 : memory.falls + 1
   const flapsForMs = falls < 2 ? 0 : Math.min(FIRST_MS * 2 ** (falls - 2), LONGEST_MS)
-  return { ...turned, falls, fellAt: now, flapsUntil: now + flapsForMs }
+  return { ...turned, falls, fellAt: now, flapsUntil: addMs(now, flapsForMs) }
 }
 
 function nextRole(
   before: EndpointMemory,
   verdict: TargetState,
   isPassive: boolean,
-  now: number,
+  now: LivedTime,
 ): Pick<EndpointMemory, 'passive' | 'steppedDownAt'> {
   if (isPassive) return { passive: 'now', steppedDownAt: before.verdict === TargetState.up ? now : undefined }
   if (before.passive === undefined) return {}
@@ -86,23 +83,23 @@ export function withoutFall(memory: EndpointMemory, before: EndpointMemory): End
 }
 
 /** For a server that finds itself cut off: the missing votes and failed probes of the last moments were its own fault. */
-export function withoutDoubts(memory: EndpointMemory, now: number): EndpointMemory {
-  const staleAt = isStale(memory, now) ? memory.staleAt : NO_MEMORY.staleAt
+export function withoutDoubts(memory: EndpointMemory, now: LivedTime): EndpointMemory {
+  const staleAt = isStale(memory, now) ? memory.staleAt : NO_END
   return staleAt === memory.staleAt && !memory.isRecalled ? memory : { ...memory, staleAt, isRecalled: false }
 }
 
-export function isStale({ staleAt }: EndpointMemory, now: number): boolean {
+export function isStale({ staleAt }: EndpointMemory, now: LivedTime): boolean {
   return now >= staleAt
 }
 
-/** Whether it has been up for so long that its next fall counts as the first. */
-export function isForgotten({ verdict, turnedAt }: EndpointMemory, now: number): boolean {
-  return verdict === TargetState.up && now - turnedAt > WINDOW_MS
+/** Whether it has been up for so long that its next fall counts as the first, and its ramp is long over. */
+export function isForgotten({ verdict, turnedAt }: EndpointMemory, now: LivedTime, rampMs = 0): boolean {
+  return verdict === TargetState.up && elapsedMs(turnedAt, now) > WINDOW_MS + rampMs
 }
 
-/** When the endpoint recovered from its last fall, for the ramp-up; -Infinity if it never fell. */
-export function returnedAt({ turnedAt, fellAt, flapsUntil }: EndpointMemory): number {
-  return fellAt === Number.NEGATIVE_INFINITY ? fellAt : Math.max(turnedAt, flapsUntil)
+/** When the endpoint recovered from its last fall, for the ramp-up; LONG_AGO if it never fell. */
+export function returnedAt({ turnedAt, fellAt, flapsUntil }: EndpointMemory): LivedTime {
+  return fellAt === LONG_AGO ? fellAt : laterOf(turnedAt, flapsUntil)
 }
 
 /** The format on disk. Times are ages, because the LivedClock starts at 0 in each process. */
@@ -117,20 +114,20 @@ export type SavedMemory = readonly [
   passive?: 'now' | 'before',
 ]
 
-export function saveMemory(memory: EndpointMemory, now: number): SavedMemory {
+export function saveMemory(memory: EndpointMemory, now: LivedTime): SavedMemory {
   const { verdict, turnedAt, falls, fellAt, flapsUntil } = memory
-  const age = (at: number): number => Math.min(MAX_MS, Math.round(now - at))
-  const flapsFor = Math.max(0, Math.round(flapsUntil - now))
+  const age = (at: LivedTime): number => Math.min(MAX_MS, Math.round(elapsedMs(at, now)))
+  const flapsFor = Math.max(0, Math.round(elapsedMs(now, flapsUntil)))
   const saved = [verdict, age(turnedAt), falls, age(fellAt), flapsFor, 0] as const
   if (memory.passive !== undefined) return [...saved, isStale(memory, now) ? 1 : 0, memory.passive]
   return isStale(memory, now) ? [...saved, 1] : saved
 }
 
-export function loadMemory(saved: SavedMemory, now: number): EndpointMemory {
+export function loadMemory(saved: SavedMemory, now: LivedTime): EndpointMemory {
   const [verdict, turned, falls, fell, flapsFor, , stale, passive] = saved
-  const staleAt = stale === 1 ? now : NO_MEMORY.staleAt
-  const at = (age: number): number => (age >= MAX_MS ? Number.NEGATIVE_INFINITY : now - age)
-  const flapsUntil = flapsFor > 0 ? now + flapsFor : Number.NEGATIVE_INFINITY
+  const staleAt = stale === 1 ? now : NO_END
+  const at = (age: number): LivedTime => (age >= MAX_MS ? LONG_AGO : addMs(now, -age))
+  const flapsUntil = flapsFor > 0 ? addMs(now, flapsFor) : LONG_AGO
   return {
     verdict,
     turnedAt: at(turned),

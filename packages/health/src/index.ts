@@ -111,7 +111,6 @@ export {
   compileTarget,
   differInShare,
   findUnmatched,
-  isOfPlatform,
   matchesOverride,
   matchOverrides,
   printOverrideTarget,
@@ -125,6 +124,7 @@ export {
   type OverrideTarget,
   type TeamOf,
 } from './overrides/override.ts'
+export { isOfPlatform, ownerOf } from './overrides/owner.ts'
 export { type OverridableNames, readOverrideTarget } from './overrides/target.ts'
 export { explainPush, PUSH_STATUSES, type Push, type PushStatus, stateOfPush } from './push.ts'
 export { applyResult, isInTransition, type RiseFall, UNSEEN } from './rise-fall.ts'
@@ -153,4 +153,18 @@ export {
   type TargetList,
 } from './targets/target-list.ts'
 export { hasFamily, mayVote } from './targets/vantages.ts'
+export {
+  addMs,
+  earlierOf,
+  elapsedMs,
+  type LivedTime,
+  LONG_AGO,
+  laterOf,
+  livedTimeOf,
+  type Moment,
+  NO_END,
+  PROCESS_START,
+  trueUntil,
+  type WallTime,
+} from './time.ts'
 export { countVotes, seenUpAnywhere, type Vote, type Votes, vantageView } from './vote.ts'

@@ -63,6 +63,7 @@ export { poolsAfter, reachPools } from './policies/fences.ts'
 export { canSpare } from './pools/can-spare.ts'
 export { COHORT_SEED } from './pools/partial-drain.ts'
 export {
+  type PoolFailure,
   type PoolHealth,
   poolFailure,
   poolHealth,

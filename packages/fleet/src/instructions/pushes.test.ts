@@ -5,7 +5,6 @@ import { SharedParts } from '../entries/part-sharing.ts'
 import { createTable } from '../table/table.ts'
 import { configurationFor, passTogether, TestServer } from '../testing/fleet.ts'
 import { indexEndpoints } from '../verdicts/endpoint-index.ts'
-import { Verdicts } from '../verdicts/verdicts.ts'
 import { Pushes, PushSharing } from './pushes.ts'
 
 const TTL_MS = 30_000
@@ -16,7 +15,7 @@ const { id } = endpointIndex.targets[0]!
 
 /** The result of the target: 0 none, 1 up, 2 down. */
 const stateAt = (pushes: Pushes, now: number): number =>
-  pushes.overlay(endpointIndex, new Uint8Array(1), now, new Verdicts({}, 0))[0]!
+  pushes.overlay(endpointIndex, new Uint8Array(1), now, { memoryOf: () => NO_MEMORY })[0]!
 
 test('a target that pushes has the state that it pushed last, and is down when that expires', () => {
   const pushes = new Pushes()

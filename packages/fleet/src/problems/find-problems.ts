@@ -38,7 +38,7 @@ export function findProblems(
   const unconfirmed = findUnconfirmed(endpointIndex, {
     stale: verdicts.stale(endpointIndex),
     states: votes.global,
-    hasVerdict: (id) => verdicts.memoryOf(id).verdict !== TargetState.none && !verdicts.absent.has(id),
+    hasVerdict: (id) => verdicts.memoryOf(id).verdict !== TargetState.none && !verdicts.records.find(id)?.absence,
     detailOf: fleet.details(),
     peers,
     strandedAt: (target) => fleet.pushes.strandedAt(target),

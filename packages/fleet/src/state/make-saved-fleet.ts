@@ -1,15 +1,15 @@
 import type { Replicator } from '@windrose/store'
 import type { LoadSharing } from '../capacity/load-sharing.ts'
-import type { FleetProber, SavedFleet } from '../fleet-options.ts'
+import type { FleetClock, FleetProber, SavedFleet } from '../fleet-options.ts'
 import type { Instructions } from '../instructions/instructions.ts'
 import type { Pushes } from '../instructions/pushes.ts'
-import type { ProblemClock } from '../problems/problems.ts'
 import type { EndpointIndex } from '../verdicts/endpoint-index.ts'
+import { saveRecords } from '../verdicts/records/saved-records.ts'
 import type { Verdicts } from '../verdicts/verdicts.ts'
 import type { Roster } from './roster.ts'
 
 interface FleetView {
-  readonly clock: ProblemClock
+  readonly clock: FleetClock
   readonly verdicts: Verdicts
   readonly pushes: Pushes
   readonly capacity: LoadSharing
@@ -19,7 +19,7 @@ interface FleetView {
   readonly hasHeard: boolean
 }
 
-/** Makes the content of the state file in short steps. All but the verdicts is read in the last step, so it is up to date. */
+/** Makes the content of the state file in short steps. All but the records is read in the last step, so it is up to date. */
 export function* makeSavedFleet(
   fleet: FleetView,
   instructions: Instructions,
@@ -27,13 +27,10 @@ export function* makeSavedFleet(
   replicator: Replicator,
 ): Generator<void, SavedFleet> {
   const now = fleet.clock.now()
-  const verdicts = yield* fleet.verdicts.save(now)
+  const records = yield* saveRecords(fleet.verdicts.records, now)
   return {
-    verdicts,
-    newcomers: fleet.verdicts.newcomers.saved,
-    pools: fleet.verdicts.pools.save(now, fleet.endpointIndex.configuration.health.rampMs),
-    unreliable: fleet.verdicts.unreliable.save(now),
-    absent: fleet.verdicts.absent.saved,
+    ...records,
+    unreliable: { ...records.unreliable, overloads: fleet.verdicts.unreliable.saveOverloads(now) },
     ...instructions.saved,
     pushes: fleet.pushes.save(fleet.endpointIndex, now),
     shares: fleet.capacity.state,

@@ -4,19 +4,11 @@ import type { ReplicatorMemory } from '@windrose/store'
 import * as z from 'zod'
 import { fieldsOf } from '../entries/fields-of.ts'
 import { goodFields } from '../entries/foreign-data.ts'
-import { REACTIONS } from '../unreliable/episodes.ts'
-import type { SavedUnreliable } from '../unreliable/unreliable-pools.ts'
-import type { SavedNewcomers } from '../verdicts/newcomers.ts'
-import type { SavedPools } from '../verdicts/pool-history.ts'
-import type { SavedVerdicts } from '../verdicts/verdicts.ts'
+import { REACTIONS } from '../verdicts/records/pool-record.ts'
+import type { RestoredVerdicts } from '../verdicts/verdicts.ts'
 
 /** A SavedFleet that another release may have written. Any field may be missing; those that are `unknown` are checked when used. */
-export interface RestoredFleet {
-  readonly verdicts?: SavedVerdicts
-  readonly newcomers?: SavedNewcomers | undefined
-  readonly pools?: SavedPools | undefined
-  readonly unreliable?: SavedUnreliable | undefined
-  readonly absent?: readonly string[] | undefined
+export interface RestoredFleet extends RestoredVerdicts {
   readonly prober?: ProberMemory | undefined
   readonly exchange?: ReplicatorMemory | undefined
   readonly overrides?: unknown
@@ -37,7 +29,7 @@ const UNCHECKED = z.unknown().optional()
 const VIEW = z
   .unknown()
   .refine(
-    (view): view is SavedVerdicts[string] =>
+    (view): view is Record<string, SavedMemory> =>
       fieldsOf(view) === view && Object.values(fieldsOf(view)).every(Array.isArray),
   )
 

@@ -5,7 +5,6 @@ import type { LoadPeers, LoadSharing } from '../capacity/load-sharing.ts'
 import type { FleetOptions } from '../fleet-options.ts'
 import type { FleetSet } from '../instructions/fleet-set.ts'
 import type { EndpointIndex } from '../verdicts/endpoint-index.ts'
-import { FailbackPools } from '../verdicts/failback-pools.ts'
 import { ManualFailback } from '../verdicts/manual-failback.ts'
 import type { VerdictChange } from '../verdicts/verdict-change.ts'
 import type { Verdicts } from '../verdicts/verdicts.ts'
@@ -38,11 +37,7 @@ export class TableUpdater {
 
   constructor(sources: Sources) {
     this.#sources = sources
-    const pools = new FailbackPools(
-      (endpoint) => sources.verdicts.unreliable.avoidedFor(endpoint) !== undefined,
-      ({ id }) => sources.verdicts.maintenance.has(id),
-    )
-    this.#failback = new ManualFailback(sources.overrides, sources.log, pools)
+    this.#failback = new ManualFailback(sources.overrides, sources.log, sources.verdicts.records)
   }
 
   /** Switches to another configuration. The next update fills its table. */

@@ -15,7 +15,7 @@ test.each([
   const sites = Array.from({ length: 101 }, (_, i) => `s${i}`)
   const server = new TestServer('ns1', [], { sites, check: SLOW, rampMs: 60_000 })
   for (const state of states) server.see('up', ...Array(100).fill(state))
-  const writes = jest.spyOn(server.fleet.verdicts.absent, 'note')
+  const writes = jest.spyOn(server.fleet.verdicts.unreliable, 'isSharing')
   for (let i = 0; i < 10; i++) server.stepAfter(50)
   server.see('down')
   expect(writes.mock.calls.map(([{ index }]) => index)).toEqual([0])

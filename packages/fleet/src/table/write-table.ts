@@ -1,29 +1,35 @@
 import {
+  addMs,
   type Check,
   type DetailLookup,
-  type EndpointMemory,
+  earlierOf,
   hasRoles,
   isStale,
   isUnready,
   isUpState,
+  type LivedTime,
+  type Moment,
+  NO_END,
   type Override,
   switchoverMs,
   TargetState,
   unmarked,
   upForMs,
+  type WallTime,
 } from '@windrose/health'
-import { type Endpoint, STABILITY_MAX } from '@windrose/steering'
+import { STABILITY_MAX } from '@windrose/steering'
 import { maxOf, minOf } from '@windrose/system'
 import { type Contact, lacksContact } from '../contact.ts'
 import type { ScoreReport } from '../unreliable/score-votes.ts'
-import { endpointCell } from '../verdicts/endpoint-cell.ts'
+import { endpointCell, rampLengthMs } from '../verdicts/endpoint-cell.ts'
 import { type EndpointIndex, type IndexedEndpoint, stateOn } from '../verdicts/endpoint-index.ts'
 import type { FirstFailures } from '../verdicts/first-failures.ts'
 import { isPassiveOn } from '../verdicts/passive-votes.ts'
-import type { PoolHistory } from '../verdicts/pool-history.ts'
+import { avoidedUntil, type EndpointRecord, memoryIn } from '../verdicts/records/endpoint-record.ts'
+import { GLOBAL, returnsAt } from '../verdicts/records/pool-record.ts'
 
 /** The data that the table is computed from. */
-export interface Situation {
+export interface Situation extends Moment {
   /** The results by position of the target: first the common ones, then those of each vantage with a view. */
   readonly states: readonly Uint8Array[]
   /** By view: the ids of the targets that are passive if `states` has them as down. */
@@ -42,33 +48,25 @@ export interface Situation {
   /** Overrides that begin later. When they change, `overrides` is a new list, too. */
   readonly planned: readonly Override[]
   readonly contact: Contact
-  /** Milliseconds of LivedClock. */
-  readonly now: number
-  /** Epoch milliseconds. */
-  readonly timeMs: number
 }
 
 /** What is known of one endpoint besides the present votes. */
 export interface EndpointFacts {
-  /** By view. */
-  readonly memories: readonly EndpointMemory[]
+  readonly record: EndpointRecord
   readonly override: Override | undefined
   readonly planned: readonly Override[]
   readonly failures: FirstFailures
-  /** A source has added it, and clients are to wait for it. */
-  readonly isNewcomer: boolean
-  readonly isAbsent: boolean
-  readonly pools: PoolHistory
-  readonly unreliable: { avoidedUntil(endpoint: Endpoint): number; isSharing(endpoint: Endpoint): boolean }
+  /** Its pool shares the clients of others. */
+  readonly isSharing: boolean
 }
 
-/** Writes all views of an endpoint. From `dueAt` on, in milliseconds of LivedClock, time alone may have changed them. */
+/** Writes all views of an endpoint. From `dueAt` on, time alone may have changed them. */
 export function writeEndpoint(
   endpointIndex: EndpointIndex,
   endpoint: IndexedEndpoint,
   { states, passive, seenUp, hasFailed, contact, now, timeMs }: Situation,
-  { memories, override, planned, failures, isNewcomer, isAbsent, pools, unreliable }: EndpointFacts,
-): { readonly isNew: boolean; readonly dueAt: number } {
+  { record, override, planned, failures, isSharing }: EndpointFacts,
+): { readonly isNew: boolean; readonly dueAt: LivedTime } {
   const { configuration, targets } = endpointIndex
   const { health } = endpointIndex.table
   const { counting } = endpoint
@@ -77,13 +75,11 @@ export function writeEndpoint(
   // Passing checks dispute the report of a source, which may be gone. So the endpoint is still preferred to a dead one.
   const probed =
     isUnready(endpoint.rule) && counting.length > 0 ? { ...endpoint, rule: unmarked(endpoint.rule) } : endpoint
-  const configured = configuration.endpoints[endpoint.index]!.endpoint
-  const [avoidedUntil, isSharing] = [unreliable.avoidedUntil(configured), unreliable.isSharing(configured)]
   let isNew = false
-  let dueAt = Number.POSITIVE_INFINITY
+  let dueAt = NO_END
   let changesInMs = Number.POSITIVE_INFINITY
-  for (const [view, memory] of memories.entries()) {
-    const row = states[view]!
+  for (const [view, name] of [GLOBAL, ...health.vantages].entries()) {
+    const [row, memory] = [states[view]!, memoryIn(record, name)]
     let stability = STABILITY_MAX
     for (const i of counting) {
       const { id, check } = targets[i]!
@@ -91,7 +87,7 @@ export function writeEndpoint(
       stability = Math.min(stability, steadySeconds(check, row[i]!, failingMs))
       // The next probe can change a role.
       if (hasRoles(check)) stability = Math.min(stability, check.intervalMs / 1000)
-      dueAt = Math.min(dueAt, now + shrinksInMs(check, failingMs))
+      dueAt = earlierOf(dueAt, addMs(now, shrinksInMs(check, failingMs)))
     }
     const state = stateOn(endpoint, row)
     const { rampMs } = configuration.health
@@ -106,25 +102,25 @@ export function writeEndpoint(
       isUnready: isUnready(endpoint.rule),
       isSeenUp,
       isUnconfirmed,
-      isAbsent,
+      isAbsent: record.absence !== undefined,
       isPassive: isPassiveOn(endpoint, row, passive[view]!),
       awaitsSuccessorUntil:
         memory.steppedDownAt === undefined
           ? undefined
-          : memory.steppedDownAt + longestSwitchoverMs(endpointIndex, endpoint),
-      poolSettlesAt: () => pools.settlesAt(endpointIndex, endpoint.index, view),
-      avoidedUntil,
+          : addMs(memory.steppedDownAt, longestSwitchoverMs(endpointIndex, endpoint)),
+      poolSettlesAt: () => addMs(returnsAt(record.pool[record.family].falls?.get(name)), rampLengthMs(rampMs)),
+      avoidedUntil: avoidedUntil(record),
       isSharing,
       stability,
       override,
       rampMs,
-      isNewcomer,
+      isNewcomer: (record.warmBefore ?? 0) > 0,
       now,
     })
     const place = view * health.endpoints + endpoint.index
     isNew ||= health.cells[place] !== written.cell
     health.cells[place] = written.cell
-    dueAt = Math.min(dueAt, written.dueAt)
+    dueAt = earlierOf(dueAt, written.dueAt)
     changesInMs = Math.min(changesInMs, written.changesInMs)
   }
   const starts = planned.flatMap(({ startsAt }) => startsAt ?? [])
@@ -169,7 +165,11 @@ function shrinksInMs(check: Check, failingMs: number): number {
 }
 
 /** Runs at most twice a second. Services with a planned change get new answers, whose TTL ends before the change. */
-export function watchPlannedChanges({ table, configuration }: EndpointIndex, timeMs: number, moved: Set<number>): void {
+export function watchPlannedChanges(
+  { table, configuration }: EndpointIndex,
+  timeMs: WallTime,
+  moved: Set<number>,
+): void {
   const { changesAt, seenAt } = table.health
   if (seenAt === undefined || Math.abs(timeMs - seenAt[0]!) < 500) return
   seenAt[0] = timeMs

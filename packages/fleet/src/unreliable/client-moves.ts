@@ -10,7 +10,7 @@ import {
   Verdict,
 } from '@windrose/steering'
 import type { EndpointIndex } from '../verdicts/endpoint-index.ts'
-import { familyOf } from '../verdicts/pool-history.ts'
+import { familyOf } from '../verdicts/records/endpoint-record.ts'
 import { keyOf, type Members, servicesOf } from './pool-grades.ts'
 
 /** Asks steering where the clients of a pool go if some pools are in another state. */

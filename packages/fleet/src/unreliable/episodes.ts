@@ -1,51 +1,23 @@
-import {
-  type EndpointMemory,
-  isForgotten,
-  loadMemory,
-  remember,
-  type SavedMemory,
-  saveMemory,
-  TargetState,
-} from '@windrose/health'
+import { elapsedMs, isForgotten, type LivedTime, NO_END, PROCESS_START, remember, TargetState } from '@windrose/health'
 import { type Endpoint, FORCED, isKeptOutCell } from '@windrose/steering'
-import { STEADY } from '../verdicts/pool-history.ts'
-import { endOf } from './bad-machines.ts'
+import { episodeOf } from '../verdicts/records/endpoint-record.ts'
+import { type Episode, endOfAvoidance, STEADY } from '../verdicts/records/pool-record.ts'
+import type { Records } from '../verdicts/records/records.ts'
 import { ClientMoves } from './client-moves.ts'
 import type { GradeOf, Look } from './look.ts'
 import { NewTargets } from './new-targets.ts'
-import { keyOf, type Members } from './pool-grades.ts'
+import type { Members } from './pool-grades.ts'
 import { RecentFailures } from './recent-failures.ts'
 import { type Grade, meanPercent } from './score-votes.ts'
 
-/**
- * What is done about an unreliable pool:
- *
- *   noted      nothing, because its checks do not ask for more
- *   waiting    its clients stay until other pools are clean, or while it shares them
- *   avoided    it ranks as flapping
- *   followed   its clients stay, because the failures have followed them before
- */
-export const REACTIONS = ['noted', 'waiting', 'avoided', 'followed'] as const
-export type Reaction = (typeof REACTIONS)[number]
-
-/** A pool that is unreliable, or was so lately. */
-interface Episode<Memory = EndpointMemory> {
-  /** It is "down" while the pool is unreliable. So a pool that relapses is damped as one that falls. */
-  memory: Memory
-  reaction: Reaction
+/** What this process has seen of an episode. It is not saved. */
+interface Followed extends Episode {
   /** When the reaction became `followed`. After a restart, its time begins again. */
-  followedAt?: number
+  followedAt?: LivedTime
   newTargets?: NewTargets | undefined
-  /** Regular probes have not confirmed it yet. Its clients may move, but nobody is paged. */
-  isEarly?: true | undefined
   /** Present while it is avoided. */
   whileIdle?: RecentFailures | undefined
-  /** The percentage of its probes that fail. */
-  percent: number
 }
-
-/** By `service/site family`. */
-export type SavedEpisodes = Readonly<Record<string, Episode<SavedMemory>>>
 
 export interface UnreliablePool extends Readonly<Pick<Episode, 'reaction' | 'percent'>> {
   readonly members: Members
@@ -59,39 +31,20 @@ export interface UnreliablePool extends Readonly<Pick<Episode, 'reaction' | 'per
   readonly isSharing: boolean
 }
 
-/** Follows each pool from the time that it becomes unreliable, and decides whether its clients move. Times are those of LivedClock. */
+/** Follows each pool from the time that it becomes unreliable, and decides whether its clients move. */
 export class Episodes {
-  readonly #episodes = new Map<string, Episode>()
+  readonly #records: Records
   readonly #isSharing: (endpoint: Endpoint) => boolean
 
   /** A pool that `isSharing` its clients with others is not avoided. */
-  constructor(saved: SavedEpisodes, now: number, isSharing: (endpoint: Endpoint) => boolean) {
+  constructor(records: Records, isSharing: (endpoint: Endpoint) => boolean) {
+    this.#records = records
     this.#isSharing = isSharing
-    for (const [key, one] of Object.entries(saved))
-      this.#episodes.set(key, { ...one, memory: loadMemory(one.memory, now) })
-  }
-
-  get keys(): readonly string[] {
-    return [...this.#episodes.keys()]
   }
 
   /** Whether the pool of an endpoint is unreliable now. */
   isOpen(endpoint: Endpoint): boolean {
     return isOpen(this.#episodeOf(endpoint))
-  }
-
-  /** Infinity while the pool of an endpoint is unreliable and avoided; -Infinity if it was not avoided lately. */
-  avoidedUntil(endpoint: Endpoint): number {
-    return endOfAvoidance(this.#episodeOf(endpoint))
-  }
-
-  /** The percentage of failed probes for which the pool of an endpoint is avoided now. */
-  avoidedFor(endpoint: Endpoint): number | undefined {
-    return this.avoidedUntil(endpoint) === NEVER ? this.#episodeOf(endpoint)!.percent : undefined
-  }
-
-  isEarly(endpoint: Endpoint): boolean {
-    return this.#episodeOf(endpoint)?.isEarly === true
   }
 
   /** Whether the pool of an endpoint has recovered, or is seen to work since its clients have left. */
@@ -100,22 +53,23 @@ export class Episodes {
   }
 
   /** Whether it has turned out at this moment that the failures have followed the clients to the pool of an endpoint. */
-  wasFollowedAt(endpoint: Endpoint, now: number): boolean {
+  wasFollowedAt(endpoint: Endpoint, now: LivedTime): boolean {
     return this.isOpen(endpoint) && this.#episodeOf(endpoint)!.followedAt === now
   }
 
-  forget(key: string): void {
-    this.#episodes.delete(key)
+  #episodeOf(endpoint: Endpoint): Followed | undefined {
+    return episodeOf(this.#records.of(endpoint))
   }
 
-  #episodeOf(endpoint: Endpoint): Episode | undefined {
-    return this.#episodes.size === 0 ? undefined : this.#episodes.get(keyOf(endpoint))
+  #set([first]: Members, episode: Episode | undefined): void {
+    const { pool, family } = this.#records.of(first!)
+    pool[family] = { ...pool[family], episode }
   }
 
   /** Begins, updates or ends the episode of a pool, which hands out `answered`. Returns whether its clients now want to leave. */
-  follow(key: string, members: Members, answered: Members, look: Look): boolean {
+  follow(members: Members, answered: Members, look: Look): boolean {
     const { index, grades, votes, now } = look
-    const episode: Episode = this.#episodes.get(key) ?? { memory: STEADY, reaction: 'noted', percent: 0 }
+    const episode: Followed = this.#episodeOf(members[0]!) ?? { memory: STEADY, reaction: 'noted', percent: 0 }
     episode.newTargets = (isOpen(episode) && episode.newTargets) || new NewTargets()
     const unproven = episode.newTargets.step(index, members, now)
     const gradeOf: GradeOf = (endpoint, checks) => {
@@ -123,16 +77,16 @@ export class Episodes {
       return grade !== 'unreliable' && unproven.has(endpoint.index) ? 'open' : grade
     }
     const hasRecovered = isOpen(episode) && grades.hasRecovered(members, answered, gradeOf)
-    if (endOfAvoidance(episode) === NEVER) this.#judgeMove(episode, hasRecovered, members, look)
+    if (endOfAvoidance(episode) === NO_END) this.#judgeMove(episode, hasRecovered, members, look)
     if (hasRecovered) episode.memory = remember(episode.memory, TargetState.up, now)
     else if (!isOpen(episode) && grades.hasBecomeUnreliable(answered, gradeOf)) {
       const isRelapse = now < endOfAvoidance(episode)
       if (episode.reaction !== 'followed' && !isRelapse) episode.reaction = 'noted'
       if (!isRelapse) episode.isEarly = true
       episode.memory = remember(episode.memory, TargetState.down, now)
-      this.#episodes.set(key, episode)
+      this.#set(members, episode)
     }
-    if (isForgotten(episode.memory, now - index.configuration.health.rampMs)) this.#episodes.delete(key)
+    if (isForgotten(episode.memory, now, index.configuration.health.rampMs)) this.#set(members, undefined)
     if (now >= endOfAvoidance(episode)) episode.whileIdle = undefined
     else episode.whileIdle ??= new RecentFailures(now, grades.ttlMs(members))
     episode.whileIdle?.step(answered, look)
@@ -140,7 +94,8 @@ export class Episodes {
     if (episode.isEarly && isConfirmed(episode, members, answered, look)) episode.isEarly = undefined
     episode.percent = meanPercent(answered.map((one) => votes.percentOf(one.index))) || episode.percent
     const byAvoiding = (one: Endpoint): Grade => gradeOf(one, 'avoiding')
-    if (episode.reaction === 'followed' && now - (episode.followedAt ?? 0) >= RETRY_MS) episode.reaction = 'waiting'
+    if (episode.reaction === 'followed' && elapsedMs(episode.followedAt ?? PROCESS_START, now) >= RETRY_MS)
+      episode.reaction = 'waiting'
     if (grades.hasRecovered(members, answered, byAvoiding)) episode.reaction = 'noted'
     else if (episode.reaction === 'noted' && grades.hasBecomeUnreliable(answered, byAvoiding)) {
       episode.reaction = 'waiting'
@@ -152,7 +107,7 @@ export class Episodes {
   /** A move was no help if a pool that took the clients has become unreliable, while this one has recovered or is much better. */
   #judgeMove(episode: Episode, hasRecovered: boolean, members: Members, { grades, index, now }: Look): void {
     for (const taker of grades.alternatives(members).flat()) {
-      const other = this.#episodes.get(keyOf(taker[0]!))
+      const other = this.#episodeOf(taker[0]!)
       if (other?.reaction !== 'waiting' || !isOpen(other) || other.memory.fellAt < episode.memory.fellAt) continue
       if (this.#isSharing(taker[0]!) || (!hasRecovered && other.percent < 2 * episode.percent)) continue
       if (!new ClientMoves(index).hasTakenClients(taker, members)) continue
@@ -188,17 +143,9 @@ export class Episodes {
   }
 
   #isLeaving([first]: Members): boolean {
-    const episode = this.#episodes.get(keyOf(first!))
+    const episode = this.#episodeOf(first!)
     const wantsToLeave = episode?.reaction === 'waiting' || episode?.reaction === 'avoided'
     return isOpen(episode) && wantsToLeave && !this.#isSharing(first!)
-  }
-
-  save(now: number): SavedEpisodes {
-    const saved = [...this.#episodes].map(([key, { memory, reaction, percent, isEarly }]) => [
-      key,
-      { memory: saveMemory(memory, now), reaction, percent, isEarly },
-    ])
-    return Object.fromEntries(saved)
   }
 }
 
@@ -207,19 +154,14 @@ function isConfirmed({ memory }: Episode, members: Members, answered: Members, l
   const { grades, confirmed, now } = look
   if (!grades.hasBecomeUnreliable(answered, confirmed)) return false
   const waitMs = grades.hasKeptOut(members) ? DEPLOY_MS : RESTART_MS
-  return now - memory.fellAt >= waitMs || !grades.hasOneBadMachine(members, confirmed)
+  return elapsedMs(memory.fellAt, now) >= waitMs || !grades.hasOneBadMachine(members, confirmed)
 }
 
 function isOpen(episode: Episode | undefined): boolean {
   return episode?.memory.verdict === TargetState.down
 }
 
-function endOfAvoidance(episode: Episode | undefined): number {
-  return episode?.reaction === 'avoided' ? endOf(episode.memory) : Number.NEGATIVE_INFINITY
-}
-
 /** Two separate faults can look like overload. So after this time, the clients may move again. */
 const RETRY_MS = 3_600_000
-const NEVER = Number.POSITIVE_INFINITY
 const RESTART_MS = 30_000
 const DEPLOY_MS = 600_000

@@ -1,6 +1,7 @@
-import { leavesOf } from '@windrose/health'
+import { type LivedTime, leavesOf } from '@windrose/health'
 import type { Endpoint } from '@windrose/steering'
 import type { EndpointIndex } from '../verdicts/endpoint-index.ts'
+import type { Records } from '../verdicts/records/records.ts'
 import type { DrainExcuses } from './drain-excuses.ts'
 import { PoolGrades } from './pool-grades.ts'
 import { type Grade, type ScoreReport, ScoreVotes } from './score-votes.ts'
@@ -14,6 +15,7 @@ export type GradeOf = (endpoint: Endpoint, checks?: 'avoiding') => Grade
 /** What is known at one count of the scores. */
 export interface Look {
   readonly index: EndpointIndex
+  readonly records: Records
   readonly votes: ScoreVotes
   readonly grades: PoolGrades
   /** With the early verdicts of quick samples, and without. */
@@ -21,22 +23,20 @@ export interface Look {
   readonly confirmed: GradeOf
   /** Whether any check of an endpoint has `when_unreliable: avoid`. */
   readonly avoids: (endpoint: Endpoint) => boolean
-  /** Milliseconds of LivedClock. */
-  readonly now: number
+  readonly now: LivedTime
 }
 
-interface Evidence extends Pick<Look, 'index' | 'now'> {
+interface Evidence extends Pick<Look, 'index' | 'records' | 'now'> {
   readonly reports: readonly ScoreReport[]
   /** The common states of the targets. */
   readonly global: Uint8Array
   readonly excuses: DrainExcuses
-  readonly isOnTrial: (id: string) => boolean
 }
 
 /** Also brings the `excuses` up to date. Scores are read only when somebody asks for a grade. */
-export function openLook({ index, reports, global, excuses, isOnTrial, now }: Evidence): Look {
+export function openLook({ index, records, reports, global, excuses, now }: Evidence): Look {
   const votes = new ScoreVotes(index, reports, global, 'early')
-  excuses.step(index, votes, now)
+  excuses.step(index, records, votes, now)
   const { checks = [] } = index.configuration
   let avoiding: ReadonlySet<string> | undefined
   const isAvoiding = (check: string): boolean => {
@@ -45,12 +45,14 @@ export function openLook({ index, reports, global, excuses, isOnTrial, now }: Ev
   }
   const gradeBy =
     (counted: ScoreVotes): GradeOf =>
-    ({ id, index: row }, only) => {
-      const grade = isOnTrial(id) ? 'open' : counted.gradeOf(row, only && isAvoiding)
-      return grade === 'unreliable' && excuses.has(id) ? 'open' : grade
+    (endpoint, only) => {
+      const { isOnTrial, scoreExcusedUntil } = records.of(endpoint)
+      const grade = isOnTrial ? 'open' : counted.gradeOf(endpoint.index, only && isAvoiding)
+      return grade === 'unreliable' && scoreExcusedUntil !== undefined ? 'open' : grade
     }
   return {
     index,
+    records,
     votes,
     grades: new PoolGrades(index, votes),
     early: gradeBy(votes),

@@ -1,6 +1,7 @@
 import { FAMILIES } from '@windrose/guarantees'
 import type { Endpoint, Family } from '@windrose/steering'
-import { familyOf, poolOf } from '../verdicts/pool-history.ts'
+import { familyOf } from '../verdicts/records/endpoint-record.ts'
+import { poolOf } from '../verdicts/records/records.ts'
 import { ClientMoves } from './client-moves.ts'
 import type { Look } from './look.ts'
 import { keyOf, type Members } from './pool-grades.ts'

@@ -14,7 +14,8 @@ import {
   Verdict,
 } from '@windrose/steering'
 import type { EndpointIndex } from '../verdicts/endpoint-index.ts'
-import { familyOf, poolOf } from '../verdicts/pool-history.ts'
+import { familyOf } from '../verdicts/records/endpoint-record.ts'
+import { poolOf } from '../verdicts/records/records.ts'
 import type { Grade, ScoreVotes } from './score-votes.ts'
 
 /** The endpoints of one pool and family. There is at least one. */

@@ -1,33 +1,29 @@
-import { BEAT_MS } from '@windrose/health'
-import { cellResult, type Endpoint, isDeadCell, isSameState, Verdict } from '@windrose/steering'
+import { addMs, BEAT_MS, type LivedTime, LONG_AGO } from '@windrose/health'
+import { cellResult, type Endpoint, isCandidate, isDeadCell, isSameState, Verdict } from '@windrose/steering'
 import type { Situation } from '../table/write-table.ts'
 import type { EndpointIndex } from '../verdicts/endpoint-index.ts'
-import { BadMachines, type SavedMachines } from './bad-machines.ts'
-import { DrainExcuses, type SavedExcuses } from './drain-excuses.ts'
-import { Episodes, type SavedEpisodes, type UnreliablePool } from './episodes.ts'
+import { avoidedUntil, type EndpointRecord, episodeOf } from '../verdicts/records/endpoint-record.ts'
+import { avoidedFor, isEarly } from '../verdicts/records/pool-record.ts'
+import type { Records } from '../verdicts/records/records.ts'
+import { leaveOutBad } from './bad-machines.ts'
+import { DrainExcuses } from './drain-excuses.ts'
+import { Episodes, type UnreliablePool } from './episodes.ts'
 import { type Look, openLook } from './look.ts'
 import { type Overload, Overloads, type PoolFacts, type SavedOverloads } from './overloads.ts'
 import { keyOf, type Members } from './pool-grades.ts'
 
-export interface SavedUnreliable {
-  readonly pools: SavedEpisodes
-  readonly excused: SavedExcuses
-  readonly machines?: SavedMachines | undefined
-  readonly overloads?: SavedOverloads | undefined
-}
-
 /**
  * Finds what is up, but fails a steady share of its probes (C8, C11). See docs/decisions/a-steady-share-of-failures.md. Each look decides
- * three things, in this order. Times are in milliseconds of LivedClock.
+ * three things, in this order.
  *
- *   BadMachines   which endpoints a pool leaves out
+ *   leaveOutBad   which endpoints a pool leaves out
  *   Episodes      whether a pool is unreliable by what it still hands out, and whether its clients move
  *   Overloads     whether pools share their clients instead
  */
 export class UnreliablePools {
   readonly #episodes: Episodes
-  readonly #excuses: DrainExcuses
-  readonly #machines: BadMachines
+  readonly #records: Records
+  readonly #excuses = new DrainExcuses()
   readonly #overloads: Overloads
   /** The keys of the pools in which an endpoint has gone down since the last look. */
   readonly #fallen = new Set<string>()
@@ -35,14 +31,14 @@ export class UnreliablePools {
   #endpoints: ReadonlyMap<string, number> = new Map()
   #confirmed: ReadonlySet<string> = new Set()
   #leftOut: ReadonlySet<string> = new Set()
-  #restsUntil = 0
-  #dueAt = 0
+  #withBadMachines: ReadonlySet<EndpointRecord['pool']> = new Set()
+  #restsUntil = LONG_AGO
+  #dueAt = LONG_AGO
 
-  constructor(saved: SavedUnreliable | undefined, now: number) {
-    this.#excuses = new DrainExcuses(saved?.excused ?? {}, now)
-    this.#machines = new BadMachines(saved?.machines ?? {}, now)
-    this.#overloads = new Overloads(saved?.overloads ?? {}, now)
-    this.#episodes = new Episodes(saved?.pools ?? {}, now, (endpoint) => this.isSharing(endpoint))
+  constructor(records: Records, saved: SavedOverloads, now: LivedTime) {
+    this.#records = records
+    this.#overloads = new Overloads(saved, now)
+    this.#episodes = new Episodes(records, (endpoint) => this.isSharing(endpoint))
   }
 
   /** The unreliable pools that are neither down nor drained. */
@@ -69,19 +65,10 @@ export class UnreliablePools {
     return this.#overloads.all
   }
 
-  /** Infinity while an endpoint or its pool is unreliable and avoided; -Infinity if neither was avoided lately. */
-  avoidedUntil(endpoint: Endpoint): number {
-    return Math.max(this.#episodes.avoidedUntil(endpoint), this.#machines.outUntil(endpoint))
-  }
-
-  /** The percentage of failed probes for which the pool of an endpoint is avoided now. By default, only if that is confirmed. */
-  avoidedFor(endpoint: Endpoint, verdicts: 'early' | 'confirmed' = 'confirmed'): number | undefined {
-    return verdicts === 'confirmed' && this.isEarly(endpoint) ? undefined : this.#episodes.avoidedFor(endpoint)
-  }
-
-  /** Whether regular probes have not confirmed the last verdict on the pool of an endpoint. */
-  isEarly(endpoint: Endpoint): boolean {
-    return this.#episodes.isEarly(endpoint)
+  /** The percentage of failed probes for which the pool of an endpoint is avoided now. The endpoint may be gone. */
+  avoidedFor({ id }: Endpoint, verdicts?: 'early'): number | undefined {
+    const record = this.#records.find(id)
+    return record && avoidedFor(episodeOf(record), verdicts)
   }
 
   /** Whether the pool of an endpoint shares its clients with others. */
@@ -89,15 +76,9 @@ export class UnreliablePools {
     return this.#overloads.isSharing(endpoint)
   }
 
-  /** Whether the score of an endpoint may come from work under a drain. */
-  isExcused(id: string): boolean {
-    return this.#excuses.has(id)
-  }
-
   /** Prepares for another configuration. */
   reset(): void {
-    this.#restsUntil = 0
-    this.#dueAt = 0
+    this.#restsUntil = this.#dueAt = LONG_AGO
     this.#fallen.clear()
   }
 
@@ -105,39 +86,43 @@ export class UnreliablePools {
   noteChange(endpoint: Endpoint, was: number, is: number): void {
     if (cellResult(was) === Verdict.up && isDeadCell(is)) this.#fallen.add(keyOf(endpoint))
     // A machine that is left out must return in the same step in which its neighbour leaves.
-    if (!isSameState(was, is) && this.#machines.hasAny(endpoint)) this.#restsUntil = this.#dueAt = 0
+    if (!isSameState(was, is) && this.#withBadMachines.has(this.#records.of(endpoint).pool))
+      this.#restsUntil = this.#dueAt = LONG_AGO
   }
 
   /** Counts the scores, about once in a beat. Returns the endpoints whose cells may have changed by that. */
-  look(index: EndpointIndex, situation: Situation, isOnTrial: (id: string) => boolean): Members {
+  look(index: EndpointIndex, situation: Situation): Members {
     const { scores, states, now } = situation
     if (scores === undefined || now < this.#restsUntil || (now < this.#dueAt && !situation.hasEarlyVerdicts)) return []
-    const look = openLook({ index, reports: scores(), global: states[0]!, excuses: this.#excuses, isOnTrial, now })
+    const records = this.#records
+    const look = openLook({ index, records, reports: scores(), global: states[0]!, excuses: this.#excuses, now })
     const { cells } = index.table.health
     const bad = [...look.votes.listSuspects('most')]
       .map((one) => index.configuration.endpoints[one.index]!.endpoint)
       .filter((one) => cellResult(cells[one.index]!) === Verdict.up && look.early(one) === 'unreliable')
     this.#endpoints = new Map(bad.map(({ id, index: row }) => [id, look.votes.percentOf(row)]))
     this.#confirmed = new Set(bad.filter((one) => look.confirmed(one, 'avoiding') === 'unreliable').map(({ id }) => id))
-    const keys = new Set([...this.#episodes.keys, ...this.#machines.keys, ...this.#overloads.keys, ...bad.map(keyOf)])
+    const keys = new Set([...this.#findKnown(index), ...this.#overloads.keys, ...bad.map(keyOf)])
+    this.#pools = []
     const changed = keys.size + this.#fallen.size + this.#overloads.size === 0 ? [] : this.#step(keys, look)
-    this.#leftOut = this.#machines.out
-    this.#restsUntil = now + (look.votes.reads + index.endpoints.length / ENDPOINTS_IN_A_READ) * REST_MS
-    this.#dueAt = now + BEAT_MS
+    const machines = keys.size === 0 ? [] : records.rows.filter(({ unreliable }) => unreliable !== undefined)
+    this.#withBadMachines = new Set(machines.map(({ pool }) => pool))
+    this.#leftOut = new Set(machines.flatMap(({ id, unreliable }) => (unreliable?.isOut ? id : [])))
+    this.#restsUntil = addMs(now, (look.votes.reads + index.endpoints.length / ENDPOINTS_IN_A_READ) * REST_MS)
+    this.#dueAt = addMs(now, BEAT_MS)
     return changed
   }
 
   #step(keys: ReadonlySet<string>, look: Look): Members {
     const { grades } = look
     const pools = grades.find(keys)
-    for (const key of keys) if (!pools.has(key)) this.#forget(key)
     const before = new Map([...pools].map(([key, members]) => [key, this.#effectOn(members)]))
     const facts: PoolFacts = {
       isAvoidable: (pool) => this.#episodes.isOpen(pool[0]!) || grades.flaps(pool),
       worksIdle: (pool) => this.#episodes.worksIdle(pool[0]!),
     }
-    const answered = new Map([...pools].map(([key, members]) => [key, this.#machines.step(key, members, look)]))
-    const failed = [...pools].filter(([key, members]) => this.#episodes.follow(key, members, answered.get(key)!, look))
+    const answered = new Map([...pools].map(([key, members]) => [key, leaveOutBad(members, look)]))
+    const failed = [...pools].filter(([key, members]) => this.#episodes.follow(members, answered.get(key)!, look))
     this.#overloads.step(pools, facts, look)
     // A stray failure may have hidden that the first pool works, until it has recovered.
     const followed = [...pools].filter(([, [first]]) => this.#episodes.wasFollowedAt(first!, look.now))
@@ -150,19 +135,26 @@ export class UnreliablePools {
     return [...all].flatMap(([key, members]) => (this.#effectOn(members) === before.get(key) ? [] : members))
   }
 
-  #forget(key: string): void {
-    this.#episodes.forget(key)
-    this.#machines.forget(key)
+  /** The keys of the pools with an episode or a bad machine. */
+  #findKnown({ configuration }: EndpointIndex): readonly string[] {
+    const keys: string[] = []
+    for (const { endpoint } of configuration.endpoints) {
+      const record = this.#records.of(endpoint)
+      if ((record.unreliable ?? episodeOf(record)) === undefined) continue
+      if (isCandidate(endpoint, record.family)) keys.push(keyOf(endpoint))
+      else record.unreliable = undefined
+    }
+    return keys
   }
 
   /** All that cells and incidents take from here about a pool, as a text to compare. */
   #effectOn(members: Members): string {
-    return `${this.isSharing(members[0]!)} ${this.isEarly(members[0]!)} ${members.map((one) => this.avoidedUntil(one))}`
+    const records = members.map((one) => this.#records.of(one))
+    return `${this.isSharing(members[0]!)} ${isEarly(episodeOf(records[0]!))} ${records.map(avoidedUntil)}`
   }
 
-  save(now: number): SavedUnreliable {
-    const [machines, overloads] = [this.#machines.save(now), this.#overloads.save(now)]
-    return { pools: this.#episodes.save(now), excused: this.#excuses.save(now), machines, overloads }
+  saveOverloads(now: LivedTime): SavedOverloads {
+    return this.#overloads.save(now)
   }
 }
 

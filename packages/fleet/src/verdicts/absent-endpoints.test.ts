@@ -4,6 +4,7 @@ import { createTable } from '../table/table.ts'
 import { configurationFor, TCP } from '../testing/fleet.ts'
 import { AbsentEndpoints } from './absent-endpoints.ts'
 import { indexEndpoints } from './endpoint-index.ts'
+import { Records } from './records/records.ts'
 
 const SILENT = { isUp: false, reason: 'no connection within 500 ms', isSilent: true }
 const REFUSED = { isUp: false, reason: 'connection refused' }
@@ -13,7 +14,8 @@ const MARGIN = BEAT_MS + detectionMs(TCP)
 function isAbsentAfter(steps, check = TCP) {
   const configuration = configurationFor({ check })
   const index = indexEndpoints(configuration, createTable(configuration))
-  const absent = new AbsentEndpoints([])
+  const absent = new AbsentEndpoints()
+  const { rows } = new Records(configuration)
   const [fra, iad] = index.endpoints
   const rowOf = (state) => new Uint8Array(2).fill(TargetState[state])
   for (const [
@@ -22,13 +24,17 @@ function isAbsentAfter(steps, check = TCP) {
   ] of steps) {
     index.table.health.cells[1] = healthCell(Verdict[other], 0, 0)
     const endpoints = [isUnready ? { ...fra, rule: markUnready(fra.rule, 'not ready') } : fra, iad]
-    absent.note(fra, TargetState[verdict], now)
-    absent.look(
-      { ...index, endpoints },
-      { now, contact: { phase }, states: [rowOf(vote)], seenUp: rowOf(seen), failureOf: () => failure },
-    )
+    rows[0].memory = { verdict: TargetState[verdict] }
+    absent.note(fra, rows[0], now)
+    absent.look({ ...index, endpoints }, rows, {
+      now,
+      contact: { phase },
+      states: [rowOf(vote)],
+      seenUp: rowOf(seen),
+      failureOf: () => failure,
+    })
   }
-  return absent.has(fra.id)
+  return rows[0].absence !== undefined
 }
 
 const silent = (more = {}) => ({ failure: SILENT, ...more })
@@ -123,11 +129,4 @@ test('an endpoint that has never pushed is absent after its ttl', () => {
       { ...TCP, type: 'push', ttlMs: 60_000 },
     )
   expect([isAbsentAt(60_999), isAbsentAt(61_000)]).toEqual([false, true])
-})
-
-test('an absent endpoint is forgotten when it is no longer in the configuration', () => {
-  const absent = new AbsentEndpoints(['saved', 'watched'])
-  absent.note({ id: 'watched', index: 0 }, TargetState.down, 0)
-  absent.look({ endpoints: [] }, { now: 0 })
-  expect(absent.saved).toEqual([])
 })

@@ -1,24 +1,32 @@
 import { leafPools } from '@windrose/guarantees'
-import { BEAT_MS, detectionMs, evaluateRule, isUnready, isUpState, TargetState, unmarked } from '@windrose/health'
+import {
+  BEAT_MS,
+  detectionMs,
+  elapsedMs,
+  evaluateRule,
+  isAlive,
+  isUnready,
+  isUpState,
+  type LivedTime,
+  LONG_AGO,
+  TargetState,
+  unmarked,
+} from '@windrose/health'
 import { cellResult, type Endpoint, type Family, isCandidate, Verdict } from '@windrose/steering'
 import { maxOf } from '@windrose/system'
 import { lacksContact } from '../contact.ts'
 import type { Situation } from '../table/write-table.ts'
 import type { EndpointIndex, IndexedEndpoint } from './endpoint-index.ts'
-import { familyOf } from './pool-history.ts'
+import { type EndpointRecord, familyOf } from './records/endpoint-record.ts'
 
 interface Watched {
   row: number
-  /** Down, or none before the first verdict. */
-  verdict: TargetState
-  /** Since when it has not been up, in milliseconds of LivedClock. */
-  readonly since: number
+  /** Since when it has not been up. */
+  readonly since: LivedTime
   /** Undefined while the reason of its failure has not arrived. */
   isSilent?: boolean | undefined
   /** Since when it has been silent while another endpoint responds. */
-  aloneSince?: number | undefined
-  /** It is left out, but the others may have fallen silent with it, and only be slower to show that. */
-  isProvisional?: boolean
+  aloneSince?: LivedTime | undefined
 }
 
 /**
@@ -31,75 +39,63 @@ interface Watched {
  * clients from site to site. It stays out until it responds.
  */
 export class AbsentEndpoints {
-  /** The endpoints that are not up, by id. */
-  readonly #watched = new Map<string, Watched>()
-  readonly #absent: Set<string>
-  #lookedAt = Number.NEGATIVE_INFINITY
-
-  constructor(saved: readonly string[]) {
-    this.#absent = new Set(saved)
-  }
-
-  get saved(): readonly string[] {
-    return [...this.#absent].filter((id) => this.#watched.get(id)?.isProvisional !== true)
-  }
-
-  has(id: string): boolean {
-    return this.#absent.has(id)
-  }
-
-  forget(id: string): void {
-    this.#watched.delete(id)
-    this.#absent.delete(id)
-  }
+  /** The endpoints that are not up. */
+  readonly #watched = new Map<EndpointRecord, Watched>()
+  #lookedAt = LONG_AGO
 
   /** Call it whenever an endpoint may have another verdict or row. */
-  note({ id, index: row }: IndexedEndpoint, verdict: TargetState, now: number): void {
-    const watched = this.#watched.get(id)
-    if (verdict === TargetState.up) this.forget(id)
-    else if (watched !== undefined) Object.assign(watched, { row, verdict })
-    else this.#watched.set(id, { row, verdict, since: now })
+  note({ index: row }: IndexedEndpoint, record: EndpointRecord, now: LivedTime): void {
+    if (isAlive(record.memory)) {
+      record.absence = undefined
+      this.#watched.delete(record)
+    } else this.#watched.set(record, { since: now, ...this.#watched.get(record), row })
   }
 
   /** Reads the reasons of failures. Returns the endpoints that have become absent, or no longer are. */
-  look(endpointIndex: EndpointIndex, situation: Situation): readonly IndexedEndpoint[] {
+  look(
+    endpointIndex: EndpointIndex,
+    rows: readonly EndpointRecord[],
+    situation: Situation,
+  ): readonly IndexedEndpoint[] {
     const { size } = this.#watched
-    if (size > FEW && situation.now - this.#lookedAt < size * REST_MS) return []
+    if (size > FEW && elapsedMs(this.#lookedAt, situation.now) < size * REST_MS) return []
     this.#lookedAt = situation.now
-    for (const id of this.#absent) if (!this.#watched.has(id)) this.#absent.delete(id)
-    for (const [id, watched] of this.#watched) {
-      const endpoint = endpointIndex.endpoints[watched.row]
-      if (endpoint?.id === id) watched.isSilent = isSilent(endpoint, situation)
-      else this.forget(id)
+    const { endpoints } = endpointIndex
+    for (const [record, watched] of this.#watched) {
+      if (rows[watched.row] === record) watched.isSilent = isSilent(endpoints[watched.row]!, situation)
+      else this.#watched.delete(record)
     }
-    const responds = (id: string): boolean => this.#watched.get(id)?.isSilent !== true && !this.has(id)
+    const responds = (row: number): boolean => !this.#watched.get(rows[row]!)?.isSilent && !rows[row]!.absence
     const look = { endpointIndex, situation, responderFor: findResponders(endpointIndex, responds) }
-    const changed = [...this.#watched].flatMap(([id, watched]) => {
-      const endpoint = endpointIndex.endpoints[watched.row]!
-      return this.#isAbsent(endpoint, watched, look) === this.has(id) ? [] : endpoint
-    })
-    for (const { id } of changed) if (!this.#absent.delete(id)) this.#absent.add(id)
-    return changed
+    // All are judged by what the others were before this look.
+    const found = [...this.#watched].map(([record, watched]) => ({
+      record,
+      row: watched.row,
+      absence: findAbsence(record, watched, look),
+    }))
+    const changed = found.filter(({ record, absence }) => !absence !== !record.absence)
+    for (const { record, absence } of found) record.absence = absence
+    return changed.map(({ row }) => endpoints[row]!)
   }
+}
 
-  #isAbsent(endpoint: IndexedEndpoint, watched: Watched, look: Look): boolean {
-    const { contact, now } = look.situation
-    const wasAbsent = this.has(endpoint.id)
-    if (watched.verdict === TargetState.none) return wasAbsent || failsUnvoted(endpoint, watched, look)
-    // The report of a source makes an endpoint down that has never been up, and without votes it stays so.
-    if ((wasAbsent || isUnready(endpoint.rule)) && failsUnvoted(endpoint, watched, look)) return true
-    if (watched.isSilent === undefined) return wasAbsent
-    const isCut = lacksContact(contact)
-    const responder = watched.isSilent && !isCut ? look.responderFor(endpoint) : undefined
-    if (responder === undefined) {
-      watched.aloneSince = undefined
-      // If all fall silent together, the probes are probably blocked, and clients should keep their usual sites.
-      return wasAbsent && watched.isSilent && watched.isProvisional !== true
-    }
-    watched.aloneSince ??= now
-    if (!wasAbsent || watched.isProvisional) watched.isProvisional = now - watched.aloneSince < responder.lagMs
-    return wasAbsent || responder.isUp || now - watched.aloneSince >= SILENT_MS
-  }
+function findAbsence({ memory, absence }: EndpointRecord, watched: Watched, look: Look): EndpointRecord['absence'] {
+  const { contact, now } = look.situation
+  const endpoint = look.endpointIndex.endpoints[watched.row]!
+  if (memory.verdict === TargetState.none)
+    return absence ?? (failsUnvoted(endpoint, watched, look) ? 'sure' : undefined)
+  // The report of a source makes an endpoint down that has never been up, and without votes it stays so.
+  if ((absence || isUnready(endpoint.rule)) && failsUnvoted(endpoint, watched, look)) return absence ?? 'sure'
+  if (watched.isSilent === undefined) return absence
+  const responder = watched.isSilent && !lacksContact(contact) ? look.responderFor(endpoint) : undefined
+  watched.aloneSince = responder && (watched.aloneSince ?? now)
+  if (watched.isSilent && absence === 'sure') return absence
+  // If all fall silent together, the probes are probably blocked, and clients should keep their usual sites.
+  if (responder === undefined) return undefined
+  const aloneMs = elapsedMs(watched.aloneSince ?? now, now)
+  const isAbsent = absence || responder.isUp || aloneMs >= SILENT_MS
+  if (!isAbsent) return undefined
+  return aloneMs < responder.lagMs ? 'provisional' : 'sure'
 }
 
 const SILENT_MS = 30_000
@@ -133,7 +129,7 @@ function failsUnvoted({ rule, positions }: IndexedEndpoint, { since }: Watched, 
     const position = positions.get(target)!
     const { check } = look.endpointIndex.targets[position]!
     if (states[0]![position] !== TargetState.none) return TargetState.none
-    const fails = check.type === 'push' ? now - since >= check.ttlMs : failureOf(position) !== undefined
+    const fails = check.type === 'push' ? elapsedMs(since, now) >= check.ttlMs : failureOf(position) !== undefined
     return fails ? TargetState.down : TargetState.none
   })
   return state === TargetState.down
@@ -142,7 +138,7 @@ function failsUnvoted({ rule, positions }: IndexedEndpoint, { since }: Watched, 
 /** Finds an endpoint of the same family and of a common service that is up, or else one that is down and `responds`. */
 function findResponders(
   { configuration, endpoints, targets, table }: EndpointIndex,
-  responds: (id: string) => boolean,
+  responds: (row: number) => boolean,
 ): Look['responderFor'] {
   const known = { ipv4: new Map<number, Responder[]>(), ipv6: new Map<number, Responder[]>() }
   const resultOf = ({ index }: Endpoint): Verdict => cellResult(table.health.cells[index]!)
@@ -151,7 +147,7 @@ function findResponders(
       pool.endpoints.filter((one) => isCandidate(one, family)),
     )
     const up = all.find((one) => resultOf(one) === Verdict.up)
-    const found = up ?? all.find((one) => resultOf(one) === Verdict.down && responds(one.id))
+    const found = up ?? all.find((one) => resultOf(one) === Verdict.down && responds(one.index))
     if (found === undefined) return []
     const times = endpoints[found.index]!.counting.map((i) => detectionMs(targets[i]!.check))
     return [{ isUp: up !== undefined, lagMs: BEAT_MS + maxOf([0, ...times]) }]

@@ -1,9 +1,15 @@
 import {
+  addMs,
   type EndpointMemory,
-  isDrainAfterFall,
-  isOfPlatform,
+  earlierOf,
+  elapsedMs,
   isUpState,
+  type LivedTime,
+  LONG_AGO,
+  laterOf,
+  NO_END,
   type Override,
+  ownerOf,
   returnedAt,
   TargetState,
 } from '@windrose/health'
@@ -14,13 +20,11 @@ import {
   DRAINED,
   FLAPPING,
   FORCED,
-  FULL_RAMP,
   HELD,
   healthCell,
   PASSIVE,
   partlyDrained,
   RAMP_SHIFT,
-  type RampStep,
   REJOINED,
   SHARING,
   STABILITY_MAX,
@@ -46,12 +50,12 @@ export interface CellSource {
   readonly isAbsent: boolean
   /** `state` is down only because it is passive. */
   readonly isPassive?: boolean
-  /** If it has turned from up to passive: until when its successor may be unseen, in milliseconds of LivedClock. */
-  readonly awaitsSuccessorUntil?: number | undefined
-  /** When its pool is over its last failure, in milliseconds of LivedClock. */
-  readonly poolSettlesAt: () => number
-  /** Until when it or its pool is avoided as unreliable, in milliseconds of LivedClock. That ranks and ends as flapping does. */
-  readonly avoidedUntil?: number
+  /** If it has turned from up to passive: until when its successor may be unseen. */
+  readonly awaitsSuccessorUntil?: LivedTime | undefined
+  /** When its pool is over its last failure. */
+  readonly poolSettlesAt: () => LivedTime
+  /** Until when it or its pool is avoided as unreliable. That ranks and ends as flapping does. */
+  readonly avoidedUntil?: LivedTime
   /** Its pool shares the clients of others, so it has no ramp, and the pool's falls keep no client away (C11). */
   readonly isSharing?: boolean
   /** Seconds before checks can change the result. */
@@ -60,54 +64,71 @@ export interface CellSource {
   readonly rampMs: number
   /** It has a ramp from its first "up", too. */
   readonly isNewcomer: boolean
-  /** Milliseconds of LivedClock. */
-  readonly now: number
+  readonly now: LivedTime
 }
 
 export interface EndpointCell {
   readonly cell: number
   /** Milliseconds until it changes without a new check result; Infinity if it does not. */
   readonly changesInMs: number
-  /** When to compute it again even if no check result changes, in milliseconds of LivedClock; Infinity if never. */
-  readonly dueAt: number
+  /** When to compute it again even if no check result changes. */
+  readonly dueAt: LivedTime
 }
 
 /** Computes the verdict that steering uses, with its flags. */
 export function endpointCell(source: CellSource): EndpointCell {
-  const { state, memory, isCut, isSeenUp, isUnconfirmed, stability, override, rampMs, isNewcomer, now } = source
-  const { avoidedUntil = LONG_AGO, isSharing = false } = source
-  const isByState = isCut && state !== TargetState.none
+  const { state, memory, stability, override, now } = source
+  const isByState = source.isCut && state !== TargetState.none
   if (isByState ? source.isPassive : memory.passive === 'now') return passiveCell(source)
+
   const known = verdictOfState(isByState ? state : memory.verdict)
-  const isStale = known === Verdict.up && isUnconfirmed
+  const isStale = known === Verdict.up && source.isUnconfirmed
   const result = isStale ? Verdict.unknown : known
-  const isUp = result === Verdict.up
-  const flapsUntil = Math.max(isCut || source.isUnready ? LONG_AGO : memory.flapsUntil, isUp ? avoidedUntil : LONG_AGO)
-  const flaps = now < flapsUntil
-  const returnsAt = Math.max(returnedAt(memory), avoidedUntil)
-  const isFirstUp = isNewcomer && memory.verdict === TargetState.up && returnsAt === LONG_AGO
-  const ramp = isUp && !flaps && !isSharing ? rampAt(now - (isFirstUp ? memory.turnedAt : returnsAt), rampMs) : NO_RAMP
-  const isAvoided = isUp && (flaps || (ramp !== NO_RAMP && !isFirstUp))
-  const rejoinsInMs = isAvoided
-    ? Math.max(isSharing ? LONG_AGO : source.poolSettlesAt(), avoidedUntil + rampLengthMs(rampMs)) - now
-    : Number.POSITIVE_INFINITY
-  const flags =
-    (flaps ? FLAPPING : 0) |
-    (rejoinsInMs <= 0 ? REJOINED : 0) |
-    (isStale ? STALE : 0) |
-    (result === Verdict.down && isSeenUp ? DISPUTED : 0) |
-    (!isUp && source.isAbsent ? ABSENT : 0) |
-    (isFirstUp && ramp !== NO_RAMP ? WARMING : 0) |
-    (isUp && isSharing ? SHARING : 0) |
-    (ramp.step << RAMP_SHIFT)
-  const endsInMs = flaps ? flapsUntil - now : ramp.endsInMs
-  const changesInMs = rejoinsInMs > 0 ? Math.min(endsInMs, rejoinsInMs) : endsInMs
-  const plannedAt = now + (Number.isFinite(changesInMs) ? Math.min(changesInMs, PLANNED_MS) : changesInMs)
+  const { flags, changesInMs } = result === Verdict.up ? whileUp(source) : whileNotUp(source, result)
+  const plannedAt = Number.isFinite(changesInMs) ? addMs(now, Math.min(changesInMs, PLANNED_MS)) : NO_END
   return {
-    cell: underOverride(healthCell(result, flags, stability), override),
+    cell: underOverride(healthCell(result, isStale ? flags | STALE : flags, stability), override),
     changesInMs,
-    dueAt: Math.min(plannedAt, unconfirmedAt(memory, now)),
+    dueAt: earlierOf(plannedAt, unconfirmedAt(memory, now)),
   }
+}
+
+/** The flags of a cell, and the milliseconds until time alone changes them. */
+interface Standing {
+  readonly flags: number
+  readonly changesInMs: number
+}
+
+/** An endpoint that has recovered first waits while it flaps or is avoided, then has a ramp, and then gets all its clients. */
+function whileUp(source: CellSource): Standing {
+  const { memory, avoidedUntil = LONG_AGO, isSharing, isNewcomer, rampMs, now } = source
+  const waitMs = elapsedMs(now, laterOf(flapsUntil(source), avoidedUntil))
+  if (waitMs > 0) return withPool({ flags: isSharing ? FLAPPING | SHARING : FLAPPING, changesInMs: waitMs }, source)
+  if (isSharing) return { ...SETTLED, flags: SHARING }
+
+  const returnsAt = laterOf(returnedAt(memory), avoidedUntil)
+  const isFirstUp = isNewcomer && memory.verdict === TargetState.up && returnsAt === LONG_AGO
+  const ramp = rampAt(elapsedMs(isFirstUp ? memory.turnedAt : returnsAt, now), rampMs)
+  if (ramp === undefined) return SETTLED
+  return isFirstUp ? { ...ramp, flags: ramp.flags | WARMING } : withPool(ramp, source)
+}
+
+/** Clients that avoid an endpoint leave its site only until its pool has settled. From then on they stay in the pool. */
+function withPool({ flags, changesInMs }: Standing, source: CellSource): Standing {
+  const { avoidedUntil = LONG_AGO, isSharing, rampMs, now } = source
+  const settlesAt = laterOf(isSharing ? LONG_AGO : source.poolSettlesAt(), addMs(avoidedUntil, rampLengthMs(rampMs)))
+  const leftMs = elapsedMs(now, settlesAt)
+  return leftMs > 0 ? { flags, changesInMs: Math.min(changesInMs, leftMs) } : { flags: flags | REJOINED, changesInMs }
+}
+
+function whileNotUp(source: CellSource, result: Verdict): Standing {
+  const flags = (result === Verdict.down && source.isSeenUp ? DISPUTED : 0) | (source.isAbsent ? ABSENT : 0)
+  const flapsMs = elapsedMs(source.now, flapsUntil(source))
+  return flapsMs > 0 ? { flags: flags | FLAPPING, changesInMs: flapsMs } : { ...SETTLED, flags }
+}
+
+function flapsUntil({ memory, isCut, isUnready }: CellSource): LivedTime {
+  return isCut || isUnready ? LONG_AGO : memory.flapsUntil
 }
 
 /** A passive endpoint is as it should be, so its earlier falls and the disputes of a switchover do not show. */
@@ -117,17 +138,17 @@ function passiveCell({ memory, stability, override, awaitsSuccessorUntil = LONG_
     cell: underOverride(healthCell(Verdict.down, isAwaiting ? STEPPING_DOWN : PASSIVE, stability), override),
     // The end of the wait changes no answer.
     changesInMs: Number.POSITIVE_INFINITY,
-    dueAt: Math.min(isAwaiting ? awaitsSuccessorUntil : Number.POSITIVE_INFINITY, unconfirmedAt(memory, now)),
+    dueAt: earlierOf(isAwaiting ? awaitsSuccessorUntil : NO_END, unconfirmedAt(memory, now)),
   }
 }
 
-const LONG_AGO = Number.NEGATIVE_INFINITY
+const SETTLED: Standing = { flags: 0, changesInMs: Number.POSITIVE_INFINITY }
 /** The table has the time of day of a planned change, and somebody may set that clock. So it is renewed this often. */
 const PLANNED_MS = 1000
 
 /** The earliest time at which a verdict without a vote can become unconfirmed. */
-function unconfirmedAt({ staleAt, isRecalled, verdict }: EndpointMemory, now: number): number {
-  if (!Number.isFinite(staleAt) || now >= staleAt) return Number.POSITIVE_INFINITY
+function unconfirmedAt({ staleAt, isRecalled, verdict }: EndpointMemory, now: LivedTime): LivedTime {
+  if (!Number.isFinite(staleAt) || now >= staleAt) return NO_END
   // One failed probe contradicts an "up" from the disk, and changes no vote.
   return isRecalled && verdict === TargetState.up ? now : staleAt
 }
@@ -142,21 +163,20 @@ export function underOverride(cell: number, override: Override | undefined): num
   if (override === undefined) return cell
   const { action, percent } = override
   if (action !== 'drain') return healthCell(action === 'up' ? Verdict.up : Verdict.down, FORCED, STABILITY_MAX)
-  if (isDrainAfterFall(override)) return (cell | HELD) >>> 0
-  const owned = isOfPlatform(override) ? cell : cell | BY_TEAM
+  const owner = ownerOf(override).kind
+  if (owner === 'hold') return (cell | HELD) >>> 0
+  const owned = owner === 'platform' ? cell : cell | BY_TEAM
   return percent === undefined ? (owned | DRAINED) >>> 0 : partlyDrained(owned, percent)
 }
 
 /** The share of its clients that a new or recovered endpoint gets, in four steps of equal length. */
-function rampAt(wellForMs: number, rampMs: number): { readonly step: RampStep; readonly endsInMs: number } {
-  if (rampMs === 0 || wellForMs >= rampLengthMs(rampMs)) return NO_RAMP
-  const quarter = Math.max(0, Math.floor((wellForMs * 4) / rampMs))
-  return { step: (quarter + 1) as RampStep, endsInMs: ((quarter + 1) * rampMs) / 4 - wellForMs }
+function rampAt(wellForMs: number, rampMs: number): Standing | undefined {
+  if (rampMs === 0 || wellForMs >= rampLengthMs(rampMs)) return undefined
+  const step = 1 + Math.max(0, Math.floor((wellForMs * 4) / rampMs))
+  return { flags: step << RAMP_SHIFT, changesInMs: (step * rampMs) / 4 - wellForMs }
 }
 
 /** The last step of a ramp has all clients. */
 export function rampLengthMs(rampMs: number): number {
   return (rampMs * 3) / 4
 }
-
-const NO_RAMP = { step: FULL_RAMP, endsInMs: Number.POSITIVE_INFINITY } as const

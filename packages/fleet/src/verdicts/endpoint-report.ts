@@ -173,7 +173,7 @@ export function createReporter(fleet: Fleet): (endpoint: IndexedEndpoint) => End
       since: Number.isFinite(memory.turnedAt) ? clock.timeMs() - (now - memory.turnedAt) : undefined,
       reason: isForced
         ? `forced ${override.action} by ${override.author}: ${override.reason}`
-        : `${isKept ? explainKept(reason, hasResult, verdicts.noDataSince(endpoint.id), now) : reason}${observed.join('')}`,
+        : `${isKept ? explainKept(reason, hasResult, verdicts.records.find(endpoint.id)?.unvotedSince, now) : reason}${observed.join('')}`,
       awaitsReason,
       isDrained: (cell & DRAINED) !== 0,
       override,

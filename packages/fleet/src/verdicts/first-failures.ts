@@ -1,8 +1,17 @@
-import { goneFrom, type TargetIds, TargetState } from '@windrose/health'
+import {
+  elapsedMs,
+  goneFrom,
+  type LivedTime,
+  LONG_AGO,
+  type Moment,
+  type TargetIds,
+  TargetState,
+  type WallTime,
+} from '@windrose/health'
 
 /** Remembers when each target began to fail. Its verdict changes only after several failures. */
 export class FirstFailures {
-  /** Start of the failures by target: in milliseconds of LivedClock, and in epoch milliseconds. */
+  /** Start of the failures by target. */
   readonly #since = new Map<string, Moment>()
   #before: { readonly list: TargetIds; readonly states: Uint8Array } = { list: { ids: [] }, states: new Uint8Array() }
 
@@ -21,18 +30,12 @@ export class FirstFailures {
     this.#before = { list, states }
   }
 
-  /** Epoch milliseconds. */
-  of(target: string): number | undefined {
+  of(target: string): WallTime | undefined {
     return this.#since.get(target)?.timeMs
   }
 
-  /** For how many milliseconds a target has failed; `now` is in milliseconds of LivedClock. */
-  lastedMs(target: string, now: number): number {
-    return now - (this.#since.get(target)?.now ?? Number.NEGATIVE_INFINITY)
+  /** For how many milliseconds a target has failed. */
+  lastedMs(target: string, now: LivedTime): number {
+    return elapsedMs(this.#since.get(target)?.now ?? LONG_AGO, now)
   }
-}
-
-interface Moment {
-  readonly now: number
-  readonly timeMs: number
 }

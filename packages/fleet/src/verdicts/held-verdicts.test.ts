@@ -1,25 +1,22 @@
 import { markUnready, TargetState } from '@windrose/health'
-import { HeldVerdicts } from './held-verdicts.ts'
+import { findHeld, putOnTrial } from './held-verdicts.ts'
 
-const memoryOf = (id) => ({ verdict: id.startsWith('up') ? TargetState.up : TargetState.down })
+const recordOf = ({ id }) => ({ memory: { verdict: id.startsWith('up') ? TargetState.up : TargetState.down } })
 const endpointsOf = (targets) =>
   Object.entries(targets).map(([id, target], index) => ({ id, index, rule: { kind: 'check', target } }))
 
 /** The endpoints of one service are given as `{ id: target }`, and their ids say their verdicts. */
-function heldAfter(before, after, held = new HeldVerdicts()) {
+function heldAfter(before, after) {
   const endpoints = endpointsOf(after)
   const configuration = { endpoints: endpoints.map(() => ({ servedBy: [0] })) }
-  held.begin()
-  held.compare({ endpoints, configuration }, endpointsOf(before), new Map(), memoryOf)
-  return endpoints.flatMap((endpoint) => held.find(endpoint, memoryOf)?.id ?? [])
+  const rows = endpoints.map(recordOf)
+  putOnTrial({ endpoints, configuration }, endpointsOf(before), new Map(), rows)
+  return endpoints.flatMap((endpoint, row) => findHeld(endpoint, rows[row])?.id ?? [])
 }
 
-test('endpoints with a changed check are held until the end, and new or unchanged ones are not', () => {
-  const held = new HeldVerdicts()
+test('endpoints with a changed check are held, and new or unchanged ones are not', () => {
   const after = { up: 'new', down: 'new', upSame: 'old', upNew: 'new' }
-  expect(heldAfter({ up: 'old', down: 'old', upSame: 'old' }, after, held)).toEqual(['up', 'down'])
-  expect(held.end(endpointsOf(after)).map(({ id }) => id)).toEqual(['up', 'down'])
-  expect(held.find(endpointsOf(after)[0], memoryOf)).toBeUndefined()
+  expect(heldAfter({ up: 'old', down: 'old', upSame: 'old' }, after)).toEqual(['up', 'down'])
 })
 
 test('a repaired check counts at once if the service has nothing else up', () => {
@@ -27,9 +24,9 @@ test('a repaired check counts at once if the service has nothing else up', () =>
 })
 
 test('a held endpoint goes down when its source reports it as not ready, and can return', () => {
-  const held = new HeldVerdicts()
-  expect(heldAfter({ up: 'old' }, { up: 'new' }, held)).toEqual(['up'])
   const [endpoint] = endpointsOf({ up: 'new' })
-  expect(held.find({ ...endpoint, rule: markUnready(endpoint.rule, 'not ready') }, memoryOf)).toBeUndefined()
-  expect(held.find(endpoint, memoryOf)).toBeUndefined()
+  const record = { ...recordOf(endpoint), isOnTrial: true }
+  expect(findHeld(endpoint, record)).toBeDefined()
+  expect(findHeld({ ...endpoint, rule: markUnready(endpoint.rule, 'not ready') }, record)).toBeUndefined()
+  expect(findHeld(endpoint, record)).toBeUndefined()
 })

@@ -1,23 +1,32 @@
-import { BEAT_MS, drainAfterFall, type Override, printOverrideTarget, SILENCE_MS } from '@windrose/health'
+import {
+  BEAT_MS,
+  drainAfterFall,
+  elapsedMs,
+  type LivedTime,
+  LONG_AGO,
+  laterOf,
+  livedTimeOf,
+  type Moment,
+  type Override,
+  printOverrideTarget,
+  SILENCE_MS,
+} from '@windrose/health'
 import type { Log } from '@windrose/system'
 import { type Contact, hearsMost, lacksContact, steadyMs, votingMs } from '../contact.ts'
 import type { FleetSet } from '../instructions/fleet-set.ts'
 import { EQUAL_MS } from '../instructions/peer-uptimes.ts'
 import type { EndpointIndex } from './endpoint-index.ts'
-import type { FailbackPools, FailedPool } from './failback-pools.ts'
+import { type FailedPool, findFailedPools } from './failback-pools.ts'
 import type { Peer } from './peers.ts'
+import type { Records } from './records/records.ts'
 
 /** What this server knows of the others at one step. */
-export interface FailbackSituation {
+export interface FailbackSituation extends Moment {
   readonly endpointIndex: EndpointIndex
   readonly peers: readonly Peer[]
   readonly contact: Contact
   /** Whether verdicts or overrides have changed. */
   readonly hasChanged: boolean
-  /** Milliseconds of LivedClock. */
-  readonly now: number
-  /** Epoch milliseconds. */
-  readonly timeMs: number
 }
 
 /**
@@ -33,15 +42,15 @@ export interface FailbackSituation {
 export class ManualFailback {
   readonly #log: Log
   readonly #overrides: FleetSet<Override>
-  /** When the drains of servers that are not heard were first seen, in milliseconds of LivedClock. */
-  readonly #seenAt = new WeakMap<Override, number>()
-  readonly #pools: FailbackPools
+  /** When the drains of servers that are not heard were first seen. */
+  readonly #seenAt = new WeakMap<Override, LivedTime>()
+  readonly #records: Records
   #failed: ReadonlyMap<string, FailedPool> | undefined
   /** Verdicts have changed since `#failed` was found. */
   #hasChanged = false
 
-  constructor(overrides: FleetSet<Override>, log: Log, pools: FailbackPools) {
-    this.#pools = pools
+  constructor(overrides: FleetSet<Override>, log: Log, records: Records) {
+    this.#records = records
     this.#overrides = overrides
     this.#log = log
   }
@@ -49,7 +58,6 @@ export class ManualFailback {
   /** After a new configuration: a pool that is down in it has not fallen just now. */
   reset(): void {
     this.#failed = undefined
-    this.#pools.reset()
   }
 
   /** Returns whether overrides have changed. */
@@ -89,7 +97,7 @@ export class ManualFailback {
     contact,
     timeMs,
   }: FailbackSituation): readonly { drain: Override; isDisputed: boolean }[] {
-    const failed = this.#pools.see(endpointIndex, timeMs)
+    const failed = findFailedPools(endpointIndex, this.#records)
     const before = this.#failed
     // A pool that is still down when its drain is cleared has not failed again.
     const fallen = [...failed].filter(([name]) => before?.has(name) === false)
@@ -107,12 +115,14 @@ export class ManualFailback {
   #adopted(situation: FailbackSituation): readonly Override[] {
     return situation.peers
       .flatMap((peer) => (peer.kind === 'server' ? this.#tentativeOf(peer, situation) : []))
-      .filter(
-        ({ target, createdAt }) =>
-          steadyMs(situation.contact) < situation.timeMs - createdAt ||
-          this.#pools.wasUnknownSince(printOverrideTarget(target), createdAt),
-      )
+      .filter((drain) => this.#mayHaveMissed(drain, situation))
       .filter((drain) => this.#findObjector(drain, situation) === undefined)
+  }
+
+  /** Whether this server was away, or lacked a verdict on the pool, at some time since a drain was made. */
+  #mayHaveMissed({ target, createdAt }: Override, situation: FailbackSituation): boolean {
+    const { unknownUntil = LONG_AGO } = this.#records.pools.get(printOverrideTarget(target)) ?? {}
+    return laterOf(situation.contact.steadySince.now, unknownUntil) > livedTimeOf(createdAt, situation)
   }
 
   /** The tentative drains of another server, with their times on the clock of this one. */
@@ -124,7 +134,7 @@ export class ManualFailback {
     // Its entry is old, or its clock is wrong: then it soon writes again. The first answers of a server cannot wait for that.
     return drains.filter((drain) => {
       if (!this.#seenAt.has(drain)) this.#seenAt.set(drain, now)
-      return steadyMs(contact) < SILENCE_MS || now - this.#seenAt.get(drain)! >= SILENCE_MS
+      return steadyMs(contact) < SILENCE_MS || elapsedMs(this.#seenAt.get(drain)!, now) >= SILENCE_MS
     })
   }
 

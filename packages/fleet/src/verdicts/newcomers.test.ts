@@ -1,5 +1,5 @@
 import { NO_MEMORY, TargetState } from '@windrose/health'
-import { Newcomers } from './newcomers.ts'
+import { endWarmUp, followNewcomers } from './newcomers.ts'
 
 /** One pool. Sources add the endpoints whose names begin with `new`. */
 function indexOf(names, rampMs) {
@@ -17,14 +17,22 @@ function indexOf(names, rampMs) {
 }
 
 function play(lists, rampMs = 40_000) {
-  const newcomers = new Newcomers({})
-  const indexes = lists.map((names) => indexOf(names, rampMs))
-  const ended = indexes.slice(1).map((index, i) => newcomers.follow(index, indexes[i], [0, 1, 2, 3, 4]))
-  return {
-    ramping: lists
-      .at(-1)
+  const records = Object.fromEntries(
+    lists
+      .join(' ')
       .split(' ')
-      .filter((id) => newcomers.isRamping(id)),
+      .map((id) => [id, { id, memory: NO_MEMORY }]),
+  )
+  const configurations = lists.map((names) => indexOf(names, rampMs).configuration)
+  const placed = configurations.map(({ endpoints }) =>
+    endpoints.map((configured) => ({ configured, record: records[configured.endpoint.id] })),
+  )
+  const rowsOf = (some) => some.map(({ record }) => record)
+  const ended = placed
+    .slice(1)
+    .map((are, i) => followNewcomers(configurations[i + 1], rowsOf(are), { were: placed[i], are }, 0))
+  return {
+    ramping: rowsOf(placed.at(-1)).flatMap(({ id, warmBefore }) => (warmBefore > 0 ? id : [])),
     ended: ended.at(-1),
   }
 }
@@ -47,19 +55,18 @@ test('without health.ramp no endpoint has one', () => {
   expect(play(['a', 'a new'], 0).ramping).toEqual([])
 })
 
-test('a newcomer is forgotten when it is warm, has fallen or is gone, or when the ramp is turned off', () => {
+test('a newcomer is warm when its ramp is over, when it has fallen, or when the ramp is turned off', () => {
   const up = { ...NO_MEMORY, verdict: TargetState.up }
   const memories = {
     unknown: NO_MEMORY,
     warming: { ...up, turnedAt: 70_001 },
     warm: { ...up, turnedAt: 70_000 },
     fallen: { ...up, turnedAt: 99_000, fellAt: 98_000 },
-    gone: NO_MEMORY,
   }
-  const newcomers = new Newcomers(Object.fromEntries(Object.keys(memories).map((id) => [id, 1])))
-  newcomers.forgetGone(indexOf('unknown warming warm fallen'))
-  newcomers.forgetWarm(40_000, (id) => memories[id], 100_000)
-  expect(newcomers.saved).toEqual({ unknown: 1, warming: 1 })
-  newcomers.forgetWarm(0, (id) => memories[id], 100_000)
-  expect(newcomers.saved).toEqual({})
+  const records = Object.entries(memories).map(([id, memory]) => ({ id, memory, warmBefore: 1 }))
+  const leftWith = (rampMs) => {
+    for (const record of records) endWarmUp(record, rampMs, 100_000)
+    return records.flatMap(({ id, warmBefore }) => (warmBefore === undefined ? [] : id))
+  }
+  expect([leftWith(40_000), leftWith(0)]).toEqual([['unknown', 'warming'], []])
 })

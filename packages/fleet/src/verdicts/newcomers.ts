@@ -1,77 +1,65 @@
-import { type EndpointMemory, returnedAt, TargetState } from '@windrose/health'
+import { elapsedMs, type LivedTime, LONG_AGO, returnedAt, TargetState } from '@windrose/health'
 import type { Endpoint } from '@windrose/steering'
+import { groupBy } from '@windrose/system'
 import { rampLengthMs } from './endpoint-cell.ts'
 import type { EndpointIndex } from './endpoint-index.ts'
+import type { EndpointRecord } from './records/endpoint-record.ts'
 
-/** By endpoint id: the number of warm endpoints that its pool had when it came; 0 if no client waits for it. */
-export type SavedNewcomers = Readonly<Record<string, number>>
-
-/**
- * The endpoints that sources have added and that are not warm yet. `health.ramp` runs for each from its first "up".
+/*
+ * A newcomer is an endpoint that a source has added, and that is not warm yet. `health.ramp` runs for it from its first "up".
  *
  * Clients that wait for a newcomer go to the warm endpoints of its pool. So it has no ramp if there were none, and its ramp ends when
  * fewer than half of them are left: then it replaces them.
  */
-export class Newcomers {
-  readonly #warmBefore: Map<string, number>
 
-  constructor(saved: SavedNewcomers) {
-    this.#warmBefore = new Map(Object.entries(saved))
+/** An endpoint in a row that has changed. */
+export interface Placed {
+  readonly configured: EndpointIndex['configuration']['endpoints'][number]
+  readonly record: EndpointRecord
+}
+
+/** A newcomer is warm when its ramp is over. One that has fallen since has the ramp of a recovery. */
+export function endWarmUp(record: EndpointRecord, rampMs: number, now: LivedTime): void {
+  const { memory } = record
+  const isOver = memory.verdict === TargetState.up && elapsedMs(memory.turnedAt, now) >= rampLengthMs(rampMs)
+  if (isOver || rampMs === 0 || returnedAt(memory) !== LONG_AGO) record.warmBefore = undefined
+}
+
+/** Follows a change of some rows, which `were` and `are` these endpoints. Returns the rows whose ramp has ended by it. */
+export function followNewcomers(
+  { services, health: { rampMs } }: EndpointIndex['configuration'],
+  rows: readonly EndpointRecord[],
+  { were, are }: Readonly<Record<'were' | 'are', readonly Placed[]>>,
+  now: LivedTime,
+): readonly number[] {
+  if (rampMs === 0) return []
+  const gone = new Set(were.map(({ record }) => record))
+  const came = new Set(
+    are.flatMap(({ record, configured }) => (!gone.delete(record) && configured.isNew ? record : [])),
+  )
+  const isWarm = (record: EndpointRecord): boolean => {
+    if (!came.has(record)) endWarmUp(record, rampMs, now)
+    return record.warmBefore === undefined
   }
-
-  get saved(): SavedNewcomers {
-    return Object.fromEntries(this.#warmBefore)
-  }
-
-  isRamping(id: string): boolean {
-    return (this.#warmBefore.get(id) ?? 0) > 0
-  }
-
-  /** Forgets the endpoints whose ramp is over. Those that have fallen since have the ramp of a recovery. */
-  forgetWarm(rampMs: number, memoryOf: (id: string) => EndpointMemory, now: number): void {
-    for (const id of this.#warmBefore.keys()) {
-      const memory = memoryOf(id)
-      const isOver = memory.verdict === TargetState.up && now - memory.turnedAt >= rampLengthMs(rampMs)
-      if (isOver || rampMs === 0 || Number.isFinite(returnedAt(memory))) this.#warmBefore.delete(id)
+  const warmGone = groupBy(
+    were.filter(({ record, configured }) => gone.has(record) && isWarm(record) && isServing(configured.endpoint)),
+    ({ record }) => record.pool,
+  )
+  for (const record of came) record.warmBefore = 0
+  const changed = new Set([...were, ...are].map(({ configured }) => services[configured.service]!))
+  const ended: number[] = []
+  for (const pool of [...changed].flatMap(({ pools }) => pools)) {
+    const serving = pool.endpoints.filter(isServing)
+    const warm = serving.filter(({ index }) => isWarm(rows[index]!)).length
+    for (const { index } of serving) {
+      const record = rows[index]!
+      if (came.has(record)) record.warmBefore = warm + (warmGone.get(record.pool)?.length ?? 0)
+      if (2 * warm >= (record.warmBefore ?? 0)) continue
+      record.warmBefore = 0
+      ended.push(index)
     }
   }
-
-  /** After a start or a reload, which warm up nothing. */
-  forgetGone({ endpoints }: EndpointIndex): void {
-    if (this.#warmBefore.size === 0) return
-    const ids = new Set(endpoints.map(({ id }) => id))
-    for (const id of this.#warmBefore.keys()) if (!ids.has(id)) this.#warmBefore.delete(id)
-  }
-
-  /** Follows a change of the endpoints in `rows`. Returns the rows whose ramp has ended by it. */
-  follow({ configuration }: EndpointIndex, before: EndpointIndex, rows: readonly number[]): readonly number[] {
-    if (configuration.health.rampMs === 0) return []
-    const were = rows.flatMap((row) => before.configuration.endpoints[row] ?? [])
-    const are = rows.flatMap((row) => configuration.endpoints[row] ?? [])
-    const gone = new Set(were.map(({ endpoint }) => endpoint.id))
-    const came = new Set<string>()
-    for (const { endpoint, isNew } of are) if (!gone.delete(endpoint.id) && isNew) came.add(endpoint.id)
-    const warmGone = new Map<string, number>()
-    for (const { endpoint, service, site } of were) {
-      if (!gone.has(endpoint.id) || this.#warmBefore.delete(endpoint.id) || !isServing(endpoint)) continue
-      warmGone.set(`${service} ${site}`, (warmGone.get(`${service} ${site}`) ?? 0) + 1)
-    }
-    for (const id of came) this.#warmBefore.set(id, 0)
-    const ended: number[] = []
-    for (const service of new Set([...were, ...are].map((one) => one.service))) {
-      for (const pool of configuration.services[service]!.pools) {
-        const serving = pool.endpoints.filter(isServing)
-        const warm = serving.filter(({ id }) => !this.#warmBefore.has(id)).length
-        for (const { id, index } of serving) {
-          if (came.has(id)) this.#warmBefore.set(id, warm + (warmGone.get(`${service} ${pool.site}`) ?? 0))
-          if (2 * warm >= (this.#warmBefore.get(id) ?? 0)) continue
-          this.#warmBefore.set(id, 0)
-          ended.push(index)
-        }
-      }
-    }
-    return ended
-  }
+  return ended
 }
 
 function isServing({ weight, standby }: Endpoint): boolean {

@@ -2,75 +2,71 @@ import { teamsIn } from '@windrose/config'
 import {
   changedPositions,
   type EndpointMemory,
+  earlierOf,
   isAlive,
   isUnready,
   isUpState,
-  loadMemory,
+  type LivedTime,
+  LONG_AGO,
   matchOverrides,
-  NO_MEMORY,
+  NO_END,
   type Override,
   rankOverrides,
   remember,
-  type SavedMemory,
-  saveMemory,
   type TargetIds,
   TargetState,
+  trueUntil,
   withoutDoubts,
   withoutFall,
 } from '@windrose/health'
-import type { HealthTable } from '@windrose/steering'
-import { lacksContact } from '../contact.ts'
+import type { Endpoint, HealthTable } from '@windrose/steering'
 import { type EndpointFacts, type Situation, watchPlannedChanges, writeEndpoint } from '../table/write-table.ts'
-import { type SavedUnreliable, UnreliablePools } from '../unreliable/unreliable-pools.ts'
+import type { SavedOverloads } from '../unreliable/overloads.ts'
+import { UnreliablePools } from '../unreliable/unreliable-pools.ts'
 import { AbsentEndpoints } from './absent-endpoints.ts'
 import { type EndpointIndex, type IndexedEndpoint, stateOn } from './endpoint-index.ts'
 import { FirstFailures } from './first-failures.ts'
-import { findFormerIds } from './former-ids.ts'
-import { HeldVerdicts } from './held-verdicts.ts'
-import { findKeptOut, Maintenance } from './maintenance.ts'
-import { Newcomers, type SavedNewcomers } from './newcomers.ts'
+import { findHeld, putOnTrial } from './held-verdicts.ts'
+import { findKeptOut, repairMs } from './kept-out.ts'
+import { endWarmUp, followNewcomers, type Placed } from './newcomers.ts'
 import { findRemarked, isPassiveOn, settledStateOn } from './passive-votes.ts'
-import { PoolHistory, poolsOfVerdicts, type SavedPools } from './pool-history.ts'
+import { ChangedPools } from './records/changed-pools.ts'
+import {
+  type EndpointRecord,
+  isInMaintenance,
+  isKeptOut,
+  memoryIn,
+  nextMaintenance,
+  setMemory,
+} from './records/endpoint-record.ts'
+import { GLOBAL } from './records/pool-record.ts'
+import type { Records } from './records/records.ts'
+import { loadRecords, type RestoredRecords } from './records/saved-records.ts'
 import { UnvotedEndpoints } from './unvoted-endpoints.ts'
 import { findChange, type VerdictChange } from './verdict-change.ts'
 
-/** What is remembered, by view (the name of the global one is empty) and endpoint id. */
-export type SavedVerdicts = Readonly<Record<string, Readonly<Record<string, SavedMemory>>>>
-
-interface SavedBeside {
-  readonly newcomers?: SavedNewcomers | undefined
-  readonly pools?: SavedPools | undefined
-  readonly unreliable?: SavedUnreliable | undefined
-  readonly absent?: readonly string[] | undefined
+/** Overloads are about several pools, so no record has them. */
+export type RestoredVerdicts = RestoredRecords & {
+  readonly unreliable?: { readonly overloads?: SavedOverloads | undefined } | undefined
 }
 
-/**
- * Turns check results into verdicts and writes them into the table. The memory of an endpoint is kept by its id, so it survives
- * changes of checks, reloads and restarts.
- */
+/** Turns check results into verdicts. It keeps the records of endpoints and pools up to date, and writes the table from them. */
 export class Verdicts {
+  readonly records: Records
   readonly failures: FirstFailures = new FirstFailures()
-  readonly maintenance: Maintenance = new Maintenance()
-  readonly newcomers: Newcomers
-  readonly pools: PoolHistory
   readonly unreliable: UnreliablePools
-  readonly absent: AbsentEndpoints
-  readonly #memories = new Map<string, Map<string, EndpointMemory>>()
-  readonly #held = new HeldVerdicts()
-  #before: Situation | undefined
-  /** By row: when to write an endpoint again although its results are the same, in milliseconds of LivedClock. */
-  readonly #dueAt: number[] = []
+  readonly #pools: ChangedPools
+  readonly #absent = new AbsentEndpoints()
   readonly #unvoted = new UnvotedEndpoints()
+  /** By row: when to write an endpoint again although its results are the same. */
+  readonly #dueAt: LivedTime[] = []
+  #before: Situation | undefined
+  #hasTrial = false
 
-  constructor(saved: SavedVerdicts, now: number, { newcomers = {}, pools, unreliable, absent = [] }: SavedBeside = {}) {
-    this.newcomers = new Newcomers(newcomers)
-    this.pools = new PoolHistory(pools ?? poolsOfVerdicts(saved[GLOBAL] ?? {}), now)
-    this.unreliable = new UnreliablePools(unreliable, now)
-    this.absent = new AbsentEndpoints(absent)
-    for (const [view, endpoints] of Object.entries(saved)) {
-      const memories = Object.entries(endpoints).map(([id, one]) => [id, loadMemory(one, now)] as const)
-      this.#memories.set(view, new Map(memories))
-    }
+  constructor({ configuration }: EndpointIndex, saved: RestoredVerdicts, now: LivedTime) {
+    this.records = loadRecords(configuration, saved, now)
+    this.#pools = new ChangedPools(this.records)
+    this.unreliable = new UnreliablePools(this.records, saved.unreliable?.overloads ?? {}, now)
   }
 
   /**
@@ -79,166 +75,111 @@ export class Verdicts {
    */
   step(endpointIndex: EndpointIndex, situation: Situation, moved: Set<number>): readonly VerdictChange[] {
     this.failures.see(endpointIndex.list, situation.states[0]!, situation)
-    const { cells } = endpointIndex.table.health
+    const { cells, vantages } = endpointIndex.table.health
     const isFirst = this.#before === undefined
     const changes: VerdictChange[] = []
     const teamOf = teamsIn(endpointIndex.configuration)
     const overrideOf = rankOverrides(situation.overrides, situation.timeMs, teamOf)
     const plannedOf = matchOverrides(situation.planned, teamOf)
     const keepsOut = findKeptOut(situation.overrides, situation.timeMs, teamOf)
-    const memoryOf = (id: string): EndpointMemory => this.memoryOf(id)
-    const write = (endpoint: IndexedEndpoint): void => {
-      const { id, index } = endpoint
-      const [was, configured] = [cells[index]!, endpointIndex.configuration.endpoints[index]!]
-      const held = this.#held.find(endpoint, memoryOf)
-      const override = overrideOf(id)
-      const isKeptOut = override !== undefined && keepsOut(id)
-      const memories = held
-        ? this.#recall(id, endpointIndex)
-        : this.#learn(endpoint, endpointIndex, situation, isKeptOut)
-      const isUp = isAlive(memories[0]!)
-      this.absent.note(endpoint, isUp ? TargetState.up : memories[0]!.verdict, situation.now)
-      const facts = this.#factsOf(id, memories, override, plannedOf(id))
-      const written = writeEndpoint(endpointIndex, held ?? endpoint, situation, facts)
-      this.#unvoted.note(held ?? endpoint, memories[0]!, situation)
-      const hasTurned = this.maintenance.note(endpoint, { isUp, isKeptOut }, endpointIndex, situation)
-      this.#dueAt[index] = Math.min(written.dueAt, this.maintenance.endsAt.get(id) ?? NEVER)
-      if (!written.isNew && !hasTurned) return
-      for (const service of configured.servedBy) moved.add(service)
-      this.pools.touch(
-        configured,
-        memories.some(({ verdict }) => verdict === TargetState.down),
+    const write = ({ id, index }: Pick<IndexedEndpoint, 'id' | 'index'>): void => {
+      const [endpoint, configured] = [endpointIndex.endpoints[index]!, endpointIndex.configuration.endpoints[index]!]
+      const record = this.records.of(endpoint)
+      const [was, wasInMaintenance, override] = [cells[index]!, isInMaintenance(record), overrideOf(id)]
+      const judged = this.#update(endpoint, override !== undefined && keepsOut(id), endpointIndex, situation)
+      const written = writeEndpoint(
+        endpointIndex,
+        judged,
+        situation,
+        this.#factsOf(configured.endpoint, override, plannedOf(id)),
       )
+      this.#dueAt[index] = earlierOf(written.dueAt, record.maintenanceUntil ?? NO_END)
+      if (!written.isNew && wasInMaintenance === isInMaintenance(record)) return
+      for (const service of configured.servedBy) moved.add(service)
+      const isDown = [GLOBAL, ...vantages].some((view) => memoryIn(record, view).verdict === TargetState.down)
+      this.#pools.touch(record.pool, configured, isDown)
       this.unreliable.noteChange(configured.endpoint, was, cells[index]!)
       const change = findChange(endpoint, was, cells[index]!)
       if (change !== undefined) changes.push(change)
     }
     for (const endpoint of this.#due(endpointIndex, situation)) write(endpoint)
-    // These three depend on the new results of other endpoints. What a server sees while it is cut off is not remembered.
-    for (const endpoint of this.absent.look(endpointIndex, situation)) write(endpoint)
-    for (const { index } of lacksContact(situation.contact) ? [] : this.pools.step(endpointIndex, situation.now)) {
-      if (this.#dueAt[index] !== NEVER) write(endpointIndex.endpoints[index]!)
-    }
-    for (const { index } of this.unreliable.look(endpointIndex, situation, (id) => this.#held.has(id))) {
-      write(endpointIndex.endpoints[index]!)
+    // These three depend on the new results of other endpoints.
+    for (const endpoint of this.#absent.look(endpointIndex, this.records.rows, situation)) write(endpoint)
+    for (const endpoint of this.#pools.step(endpointIndex, situation))
+      if (this.#dueAt[endpoint.index] !== NO_END) write(endpoint)
+    for (const endpoint of this.unreliable.look(endpointIndex, situation)) {
+      write(endpoint)
       // Incidents follow the epochs, and a confirmation changes no cell.
-      for (const service of endpointIndex.configuration.endpoints[index]!.servedBy) moved.add(service)
+      for (const service of endpointIndex.configuration.endpoints[endpoint.index]!.servedBy) moved.add(service)
     }
     watchPlannedChanges(endpointIndex, situation.timeMs, moved)
     this.#before = { ...situation, scores: undefined }
     return isFirst ? [] : changes
   }
 
-  #factsOf(
-    id: string,
-    memories: readonly EndpointMemory[],
-    override: Override | undefined,
-    planned: readonly Override[],
-  ): EndpointFacts {
-    const { failures, pools, unreliable, newcomers, absent } = this
-    return {
-      memories,
-      override,
-      planned,
-      failures,
-      pools,
-      unreliable,
-      isNewcomer: newcomers.isRamping(id),
-      isAbsent: absent.has(id),
-    }
+  /** Brings the record of an endpoint up to date. Returns the endpoint with the rule that counts for it now. */
+  #update(
+    endpoint: IndexedEndpoint,
+    keepsOut: boolean,
+    endpointIndex: EndpointIndex,
+    situation: Situation,
+  ): IndexedEndpoint {
+    const [record, { now }] = [this.records.of(endpoint), situation]
+    const { memory, keptOutUntil } = record
+    record.keptOutUntil = trueUntil(keepsOut, keptOutUntil, now)
+    const held = findHeld(endpoint, record)
+    if (held === undefined) this.#learn(endpoint, record, endpointIndex, situation)
+    record.maintenanceUntil = nextMaintenance(record, () => repairMs(endpoint, endpointIndex, situation), now)
+    this.#absent.note(endpoint, record, now)
+    this.#unvoted.note(held ?? endpoint, record, situation)
+    // An override may hide both changes in the cell.
+    if (record.memory.verdict !== memory.verdict || record.keptOutUntil !== keptOutUntil)
+      this.#pools.touch(record.pool, endpointIndex.configuration.endpoints[endpoint.index]!)
+    return held ?? endpoint
   }
 
-  /** Since when nobody votes on an endpoint, in milliseconds of LivedClock; undefined while somebody does. */
-  noDataSince(id: string): number | undefined {
-    return this.#unvoted.since.get(id)
+  #factsOf(endpoint: Endpoint, override: Override | undefined, planned: readonly Override[]): EndpointFacts {
+    const { records, failures, unreliable } = this
+    return { record: records.of(endpoint), override, planned, failures, isSharing: unreliable.isSharing(endpoint) }
   }
 
-  /**
-   * Prepares for another configuration, whose table the next step fills from memory. Removed endpoints may come back, so they are
-   * remembered, but only a limited number of them: in some networks addresses change every minute. If an address only has another
-   * service or site than `before`, because one of these was renamed, its verdicts stay.
-   */
+  /** Prepares for another configuration, whose table the next step fills from the records. */
   reset(endpointIndex: EndpointIndex, before: EndpointIndex): void {
-    const { endpoints } = endpointIndex
-    this.#forgetWarm(before)
-    this.newcomers.forgetGone(endpointIndex)
+    const { records } = this
+    if (this.#before !== undefined)
+      for (const record of records.rows) endWarmUp(record, before.configuration.health.rampMs, this.#before.now)
+    const former = records.reset(endpointIndex.configuration)
+    if (this.#hasTrial) putOnTrial(endpointIndex, before.endpoints, former, records.rows)
     this.#before = undefined
     this.#unvoted.stale.clear()
+    this.#pools.reset()
     this.unreliable.reset()
-    this.#followRenamed(endpointIndex, before.endpoints)
-    this.#forgetGone(endpoints)
-    this.#forgetUnlisted(endpointIndex, before, [...before.endpoints.keys()], [...endpoints.keys()])
-  }
-
-  /**
-   * An address that a source lists again is most often another machine, so it starts without a verdict. Endpoints are forgotten
-   * when they come, too: the state file may have some that went while this server did not run.
-   */
-  #forgetUnlisted(
-    endpointIndex: EndpointIndex,
-    before: EndpointIndex,
-    rowsBefore: readonly number[],
-    rows: readonly number[],
-  ): void {
-    const [were, are] = [endpointsAt(before, rowsBefore), endpointsAt(endpointIndex, rows)]
-    for (const [these, others] of [[were, are] as const, [are, were] as const]) {
-      for (const [id, source] of these) {
-        if (source === undefined || others.has(id)) continue
-        for (const memories of [...this.#memories.values(), this.#unvoted.since, this.maintenance.endsAt])
-          memories.delete(id)
-        this.absent.forget(id)
-      }
-    }
-  }
-
-  #forgetWarm({ configuration }: EndpointIndex): void {
-    if (this.#before === undefined) return
-    this.newcomers.forgetWarm(configuration.health.rampMs, (id) => this.memoryOf(id), this.#before.now)
-  }
-
-  #forgetGone(endpoints: readonly IndexedEndpoint[]): void {
-    for (const memories of [...this.#memories.values(), this.#unvoted.since, this.maintenance.endsAt]) {
-      if (memories.size <= 2 * endpoints.length + GONE_MAX) continue
-      const ids = new Set(endpoints.map(({ id }) => id))
-      for (const id of memories.keys()) if (!ids.has(id)) memories.delete(id)
-    }
-  }
-
-  #followRenamed(endpointIndex: EndpointIndex, before: readonly IndexedEndpoint[]): void {
-    const former = findFormerIds(
-      endpointIndex.endpoints.map(({ id }) => id),
-      before.map(({ id }) => id),
-    )
-    this.pools.reset(endpointIndex, former)
-    this.#held.compare(endpointIndex, before, former, (id) => this.memoryOf(id))
-    for (const memories of this.#memories.values()) {
-      for (const [id, formerId] of former) {
-        const memory = memories.get(formerId)
-        if (memory !== undefined && !memories.has(id)) memories.set(id, memory)
-      }
-    }
   }
 
   /** Switches to other endpoints of the same configuration in the `rows`. When this returns, new rows are filled. */
   follow(endpointIndex: EndpointIndex, before: EndpointIndex, rows: readonly number[], moved: Set<number>): void {
-    this.#forgetWarm(before)
-    const warmed = this.newcomers.follow(endpointIndex, before, rows)
-    this.#forgetUnlisted(endpointIndex, before, rows, rows)
+    const placedIn = ({ configuration }: EndpointIndex): readonly Placed[] =>
+      rows
+        .flatMap((row) => configuration.endpoints[row] ?? [])
+        .map((configured) => ({ configured, record: this.records.of(configured.endpoint) }))
+    const were = placedIn(before)
+    this.records.follow(endpointIndex.configuration, rows)
+    const are = placedIn(endpointIndex)
     if (this.#before === undefined) return
+    const warmed = followNewcomers(endpointIndex.configuration, this.records.rows, { were, are }, this.#before.now)
     for (const row of [...rows, ...warmed]) {
       const [was, is] = [before.endpoints[row], endpointIndex.endpoints[row]]
-      const isTimed = this.#dueAt[row] !== NEVER && isUnready(is?.rule) === isUnready(was?.rule)
-      this.#dueAt[row] = is?.id !== was?.id || isTimed ? AT_ONCE : NEVER
+      const isTimed = this.#dueAt[row] !== NO_END && isUnready(is?.rule) === isUnready(was?.rule)
+      this.#dueAt[row] = is?.id !== was?.id || isTimed ? AT_ONCE : NO_END
     }
     const states = this.#before.states.map((row) => placeStates(row, before.list, endpointIndex.list))
     const seenUp = placeStates(this.#before.seenUp, before.list, endpointIndex.list)
     this.#before = { ...this.#before, states, seenUp, hasFailed: () => false, failureOf: () => undefined }
-    for (const gone of rows.flatMap((row) => before.configuration.endpoints[row] ?? [])) this.pools.touch(gone, false)
+    for (const { record, configured } of [...were, ...are]) this.#pools.touch(record.pool, configured)
     this.step(endpointIndex, this.#before, moved)
     // A rule changes with the addresses of an alias, and with readiness. The next step reports the change of verdict, if any.
     for (const row of rows)
       if (endpointIndex.endpoints[row]?.rule !== before.endpoints[row]?.rule) this.#dueAt[row] = AT_ONCE
-    this.#forgetGone(endpointIndex.endpoints)
   }
 
   /** Writes the verdicts of the checks on some endpoints into another table, without overrides. */
@@ -247,35 +188,34 @@ export class Verdicts {
     const other = { ...endpointIndex, table: { ...endpointIndex.table, health } }
     const plannedOf = matchOverrides(this.#before.planned, teamsIn(endpointIndex.configuration))
     for (const index of indexes) {
-      const endpoint = endpointIndex.endpoints[index]!
-      const { id } = endpoint
-      writeEndpoint(
-        other,
-        endpoint,
-        this.#before,
-        this.#factsOf(id, this.#recall(id, endpointIndex), undefined, plannedOf(id)),
-      )
+      const { endpoint } = endpointIndex.configuration.endpoints[index]!
+      const facts = this.#factsOf(endpoint, undefined, plannedOf(endpoint.id))
+      writeEndpoint(other, endpointIndex.endpoints[index]!, this.#before, facts)
     }
   }
 
   /** Until `release`, endpoints keep their verdicts if a new configuration changes their checks. */
   holdChanged(): void {
-    this.#held.begin()
+    this.#hasTrial = true
   }
 
   get hasTrial(): boolean {
-    return this.#held.hasBegun
+    return this.#hasTrial
   }
 
   /** Whether an endpoint keeps its verdict because its checks are on trial. */
   isOnTrial(id: string): boolean {
-    return this.#held.has(id)
+    return this.records.find(id)?.isOnTrial === true
   }
 
   /** Lets the checks of all held endpoints count again, or `only` those of some. */
   release({ endpoints }: EndpointIndex, only?: readonly IndexedEndpoint[]): void {
-    const held = only?.filter((one) => this.#held.endOne(one)) ?? this.#held.end(endpoints)
-    for (const { index } of held) this.#dueAt[index] = AT_ONCE
+    if (!this.#hasTrial) return
+    this.#hasTrial = only !== undefined
+    for (const endpoint of (only ?? endpoints).filter((one) => this.records.of(one).isOnTrial)) {
+      this.records.of(endpoint).isOnTrial = false
+      this.#dueAt[endpoint.index] = AT_ONCE
+    }
   }
 
   /** The endpoints on which nobody has voted for too long. */
@@ -285,22 +225,7 @@ export class Verdicts {
 
   /** The memory of the global verdict. */
   memoryOf(id: string): EndpointMemory {
-    return this.#memories.get(GLOBAL)?.get(id) ?? NO_MEMORY
-  }
-
-  /** Returns what to remember, after steps of about a millisecond: the verdicts may change between two of them. */
-  *save(now: number): Generator<void, SavedVerdicts> {
-    const views: [string, SavedVerdicts[string]][] = []
-    for (const [view, memories] of this.#memories) {
-      const saved: Record<string, SavedMemory> = {}
-      let count = 0
-      for (const [id, memory] of memories) {
-        saved[id] = saveMemory(memory, now)
-        if (++count % STEP_ENDPOINTS === 0) yield
-      }
-      views.push([view, saved])
-    }
-    return Object.fromEntries(views)
+    return this.records.memoryOf(id)
   }
 
   #due({ endpoints, endpointsOf, list }: EndpointIndex, situation: Situation): Iterable<IndexedEndpoint> {
@@ -325,16 +250,12 @@ export class Verdicts {
     return due
   }
 
-  #recall(id: string, { table }: EndpointIndex): readonly EndpointMemory[] {
-    return [GLOBAL, ...table.health.vantages].map((view) => this.#memories.get(view)?.get(id) ?? NO_MEMORY)
-  }
-
   #learn(
     endpoint: IndexedEndpoint,
+    record: EndpointRecord,
     endpointIndex: EndpointIndex,
     { states, passive, seenUp, hasFailed, contact, now }: Situation,
-    isKeptOut: boolean,
-  ): readonly EndpointMemory[] {
+  ): void {
     const learn = (memory: EndpointMemory, view: number): EndpointMemory => {
       // A server that is cut off and sees nothing learns nothing, not even that votes are missing.
       if (contact.phase === 'blind') return withoutDoubts(memory, now)
@@ -346,20 +267,17 @@ export class Verdicts {
         memory.verdict !== TargetState.none &&
         isUpState(state) !== isUpState(memory.verdict)
       if (contact.awaitsPeers && isChange && isUpState(stateOn(endpoint, seenUp))) return memory
-      const staleAt = (): number => this.#unvoted.staleAt(endpoint, endpointIndex, this.#before, now)
+      const staleAt = (): LivedTime => this.#unvoted.staleAt(endpoint, endpointIndex, this.#before, now)
       const next = remember(memory, state, now, staleAt, isPassiveOn(endpoint, states[view]!, passive[view]!))
-      if (isKeptOut && isAlive(memory) && !isAlive(next)) return withoutFall(next, memory)
+      if (isKeptOut(record) && isAlive(memory) && !isAlive(next)) return withoutFall(next, memory)
       const isContradicted = next.isRecalled && !next.isContradicted && endpoint.counting.some(hasFailed)
       return isContradicted ? { ...next, isContradicted } : next
     }
-    return this.#recall(endpoint.id, endpointIndex).map((memory, view) => {
+    for (const [view, name] of [GLOBAL, ...endpointIndex.table.health.vantages].entries()) {
+      const memory = memoryIn(record, name)
       const learnt = learn(memory, view)
-      if (learnt === memory) return memory
-      const name = view === 0 ? GLOBAL : endpointIndex.table.health.vantages[view - 1]!
-      const known = this.#memories.get(name) ?? new Map<string, EndpointMemory>()
-      this.#memories.set(name, known.set(endpoint.id, learnt))
-      return learnt
-    })
+      if (learnt !== memory) setMemory(record, name, learnt)
+    }
   }
 }
 
@@ -374,18 +292,4 @@ function placeStates(states: Uint8Array, { ids }: TargetIds, to: TargetIds): Uin
   return placed
 }
 
-/** The endpoints in some rows: their sources by their ids. */
-function endpointsAt(
-  { configuration }: EndpointIndex,
-  rows: readonly number[],
-): ReadonlyMap<string, string | undefined> {
-  const endpoints = rows.flatMap((row) => configuration.endpoints[row]?.endpoint ?? [])
-  return new Map(endpoints.map(({ id, source }) => [id, source]))
-}
-
-const GLOBAL = ''
-const AT_ONCE = Number.NEGATIVE_INFINITY
-const NEVER = Number.POSITIVE_INFINITY
-const STEP_ENDPOINTS = 1000
-/** The number of removed endpoints that are still remembered. */
-const GONE_MAX = 1000
+const AT_ONCE = LONG_AGO

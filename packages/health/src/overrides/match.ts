@@ -1,8 +1,8 @@
-import { teamOfAuthor } from '@windrose/system'
 import { isExpired } from '../growing-set.ts'
 import { isDrainAfterFall } from './drain-after-fall.ts'
 import { compileGlob, isGlob } from './glob.ts'
 import type { Override, OverrideTarget, TeamOf } from './override.ts'
+import { isOfPlatform } from './owner.ts'
 
 /**
  * Finds the override that applies to an endpoint (`service/site/target`) at this time. The narrowest one wins: endpoint before
@@ -22,11 +22,6 @@ export function rankOverrides(
     const { action = 'up' } = ranked.find(isOfPlatform) ?? {}
     return choose(action === 'up' ? ranked : ranked.filter((one) => one.action !== 'up' || isOfPlatform(one)))
   }
-}
-
-/** A hold belongs to the owner of the service, who may force the pool up. */
-export function isOfPlatform(override: Override): boolean {
-  return teamOfAuthor(override.author) === undefined && !isDrainAfterFall(override)
 }
 
 function choose(ranked: readonly Override[]): Override | undefined {

@@ -8,7 +8,15 @@ import {
   readSavedFleet,
   type VerdictChange,
 } from '@windrose/fleet'
-import { BEAT_MS, evaluateRule, NO_MEMORY, NOT_BEFORE_MS, saveMemory, TargetState } from '@windrose/health'
+import {
+  BEAT_MS,
+  evaluateRule,
+  NO_MEMORY,
+  NOT_BEFORE_MS,
+  PROCESS_START,
+  saveMemory,
+  TargetState,
+} from '@windrose/health'
 import type { Store } from '@windrose/store'
 import { followKeys } from './follow-keys.ts'
 import type { ServerBase, ServerOptions } from './server.ts'
@@ -110,7 +118,7 @@ export function earlierState({ host, stateDir }: ServerBase, { endpoints }: Endp
   if (words.size === 0) return undefined
   const memories = endpoints.map(({ id, rule }) => {
     const verdict = evaluateRule(rule, ({ target }) => words.get(target) ?? TargetState.none)
-    return [id, saveMemory({ ...NO_MEMORY, verdict }, 0)] as const
+    return [id, saveMemory({ ...NO_MEMORY, verdict }, PROCESS_START)] as const
   })
   return { verdicts: { '': Object.fromEntries(memories) } }
 }

@@ -1,6 +1,6 @@
 import { teamsIn } from '@windrose/config'
 import { findUnreachedAddresses, lacksContact } from '@windrose/fleet'
-import { announcedOutages, BEAT_MS, matchGlob, type Override, rankOverrides } from '@windrose/health'
+import { addMs, announcedOutages, BEAT_MS, matchGlob, type Override, rankOverrides } from '@windrose/health'
 import { findMovedNames } from '@windrose/snapshot'
 import { groupBy, type Source, Value } from '@windrose/system'
 import type { Metric } from '../../core/metrics/metric.ts'
@@ -37,7 +37,7 @@ export function startAlarm(
   host.clock.every(BEAT_MS, async () => {
     await readings.refresh()
     const elapsedMs = fleet.clock.now() - steppedAt
-    steppedAt += elapsedMs
+    steppedAt = addMs(steppedAt, elapsedMs)
     if (!readings.isWhole || lacksContact(fleet.contact) || lifecycle.stopping.aborted) return
     const changed = readings.takeChanged()
     clients.step(readings.all, changed, elapsedMs, listExcused(fleet.overrides.inForce, readings))

@@ -61,7 +61,9 @@ export class Reliability {
     const percents = endpoints
       .filter(({ index }) => isAliveCell(cells[index]!))
       .map((one) =>
-        this.#fleet.verdicts.unreliable.isExcused(one.id) || this.#isClean(one) ? 0 : this.votes.percentOf(one.index),
+        this.#fleet.verdicts.records.find(one.id)?.scoreExcusedUntil !== undefined || this.#isClean(one)
+          ? 0
+          : this.votes.percentOf(one.index),
       )
     return percents.length === 0 ? 100 : Math.round(percents.reduce((sum, one) => sum + one) / percents.length)
   }

@@ -1,4 +1,4 @@
-import { describeFailures, type Fleet, type UnservedSubject } from '@windrose/fleet'
+import { avoidedUntil, describeFailures, episodeOf, type Fleet, isEarly, type UnservedSubject } from '@windrose/fleet'
 import { isHealthy, leafPools } from '@windrose/guarantees'
 import {
   cellResult,
@@ -27,7 +27,7 @@ export interface Reading {
   readonly turns: TurnTimes
   /** The services whose outage an operator has announced. */
   readonly announced: ReadonlySet<string>
-  /** The health table without the holds of manual failback, and with endpoints in `Maintenance` as drained. */
+  /** The health table without the holds of manual failback, and with endpoints in maintenance as drained. */
   readonly unheld: () => HealthTable
   /** The health table without any drain. Each table is made when it is first needed. */
   readonly unforced: () => HealthTable
@@ -140,9 +140,10 @@ function findOwnTroubles(service: Service, { fleet, unheld, unforced }: Reading)
 /** Clients that leave on an early verdict may leave a mere burst. That is no incident until regular probes confirm it. */
 function isOnlySuspected(endpoints: readonly Endpoint[], { verdicts, clock }: Fleet): boolean {
   const now = clock.now()
-  if (endpoints.some(({ id }) => now < verdicts.memoryOf(id).flapsUntil)) return false
-  const avoided = endpoints.filter((one) => now < verdicts.unreliable.avoidedUntil(one))
-  return avoided.length > 0 && avoided.every((one) => verdicts.unreliable.isEarly(one))
+  const records = endpoints.map((one) => verdicts.records.of(one))
+  if (records.some(({ memory }) => now < memory.flapsUntil)) return false
+  const avoided = records.filter((one) => now < avoidedUntil(one))
+  return avoided.length > 0 && avoided.map(episodeOf).every(isEarly)
 }
 
 function isTroubled({ state }: PoolHealth): boolean {

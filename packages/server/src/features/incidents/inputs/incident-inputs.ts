@@ -1,5 +1,5 @@
-import { hasSameSettings, teamsIn } from '@windrose/config'
-import { type Contact, createReporter, type Fleet, findKeptOut, lacksContact } from '@windrose/fleet'
+import { hasSameSettings } from '@windrose/config'
+import { type Contact, createReporter, type Fleet, isInMaintenance, isKeptOut, lacksContact } from '@windrose/fleet'
 import { leafPools } from '@windrose/guarantees'
 import { announcedOutages, isAlive } from '@windrose/health'
 import {
@@ -64,7 +64,7 @@ export class IncidentInputsReader {
     this.#contact = contact
     const turns = new TurnTimes(fleet, at)
     this.#report = undefined
-    const tables = tablesOf(fleet, at)
+    const tables = tablesOf(fleet)
     const announced = announcedOutages(fleet.overrides.inForce)
     this.#readServices({ fleet, at, turns, announced, ...tables, causeOf: this.#causeOf })
     const wereEmpty = this.#emptySince
@@ -139,25 +139,25 @@ export class IncidentInputsReader {
   }
 }
 
-function tablesOf(
-  { endpointIndex: { configuration, table, endpoints }, overrides, verdicts }: Fleet,
-  at: number,
-): Pick<Reading, 'unheld' | 'unforced' | 'repaired'> {
-  const { maintenance } = verdicts
+function tablesOf({
+  endpointIndex: { configuration, table },
+  overrides,
+  verdicts,
+}: Fleet): Pick<Reading, 'unheld' | 'unforced' | 'repaired'> {
+  const { rows } = verdicts.records
   const { health } = table
   const changed = (change: (cell: number, row: number) => number): (() => HealthTable) => {
-    let made = overrides.inForce.length + maintenance.endsAt.size === 0 ? health : undefined
-    return () => (made ??= { ...health, cells: health.cells.subarray(0, health.endpoints).map(change) })
+    let made: HealthTable | undefined
+    const make = (): HealthTable => ({ ...health, cells: health.cells.subarray(0, health.endpoints).map(change) })
+    return () => (made ??= overrides.inForce.length > 0 || rows.some(isInMaintenance) ? make() : health)
   }
-  const isKeptOut = findKeptOut(overrides.inForce, at, teamsIn(configuration))
   const unhold = (cell: number, row: number): number => {
-    const id = endpoints[row]?.id ?? ''
-    if (maintenance.has(id) && (cell & FORCED) === 0) return cell | DRAINED
-    return isHeldCell(cell) && !isKeptOut(id) ? cell & ~HELD : cell
+    if (isInMaintenance(rows[row]!) && (cell & FORCED) === 0) return cell | DRAINED
+    return isHeldCell(cell) && !isKeptOut(rows[row]!) ? cell & ~HELD : cell
   }
   const bySite = new Map<number, HealthTable>()
   const wellCell = (row: number): number =>
-    verdicts.memoryOf(endpoints[row]!.id).passive === undefined
+    verdicts.memoryOf(configuration.endpoints[row]!.endpoint.id).passive === undefined
       ? healthCell(Verdict.up, 0, 0)
       : healthCell(Verdict.down, PASSIVE, 0)
   const repaired = (site: number): HealthTable => {

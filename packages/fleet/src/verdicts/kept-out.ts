@@ -1,0 +1,34 @@
+import {
+  BEAT_MS,
+  isDrainAfterFall,
+  isUpState,
+  type Override,
+  rankOverrides,
+  riseTimeMs,
+  type TeamOf,
+} from '@windrose/health'
+import { maxOf } from '@windrose/system'
+import type { Situation } from '../table/write-table.ts'
+import type { EndpointIndex, IndexedEndpoint } from './endpoint-index.ts'
+
+/** Tells whether an operator keeps all clients off an endpoint. Its cell does not show a drain beside a hold of manual failback. */
+export function findKeptOut(overrides: readonly Override[], timeMs: number, teamOf: TeamOf): (id: string) => boolean {
+  let overrideOf: ReturnType<typeof rankOverrides> | undefined
+  return (id) => {
+    overrideOf ??= rankOverrides(
+      overrides.filter((one) => !isDrainAfterFall(one) && one.percent === undefined),
+      timeMs,
+      teamOf,
+    )
+    return (overrideOf(id)?.action ?? 'up') !== 'up'
+  }
+}
+
+/** The time that the checks of an endpoint need to see its repair. */
+export function repairMs({ counting }: IndexedEndpoint, { targets }: EndpointIndex, { states }: Situation): number {
+  const risesMs = counting.map((i) => (isUpState(states[0]![i]!) ? 0 : riseTimeMs(targets[i]!.check)))
+  return BEAT_MS + Math.min(maxOf([0, ...risesMs]), RISE_MAX_MS)
+}
+
+/** An hourly check must not hold back a page for hours. */
+const RISE_MAX_MS = 300_000

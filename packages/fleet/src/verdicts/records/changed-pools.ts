@@ -1,0 +1,62 @@
+import type { Endpoint, Service } from '@windrose/steering'
+import { lacksContact } from '../../contact.ts'
+import type { Situation } from '../../table/write-table.ts'
+import type { EndpointIndex, IndexedConfiguration } from '../endpoint-index.ts'
+import type { PoolRecord } from './pool-record.ts'
+import { hasFalls, type Records } from './records.ts'
+import { countFalls, type PoolSight, updatePool } from './update-pool.ts'
+
+type Configured = IndexedConfiguration['endpoints'][number]
+
+/** There may be a hundred thousand pools, so a step reads only those in which an endpoint has changed. */
+export class ChangedPools {
+  readonly #records: Records
+  /** Both have one endpoint of each pool, which may be gone. */
+  readonly #changed = new Map<PoolRecord, Configured>()
+  readonly #mayHaveTurned = new Map<PoolRecord, Configured>()
+  #isFirst = true
+
+  constructor(records: Records) {
+    this.#records = records
+  }
+
+  /** Prepares for another configuration. */
+  reset(): void {
+    this.#isFirst = true
+    this.#changed.clear()
+    this.#mayHaveTurned.clear()
+  }
+
+  /** Call it for an endpoint that has changed, come or gone. */
+  touch(pool: PoolRecord, configured: Configured, isDown = false): void {
+    if (!this.#isFirst) this.#changed.set(pool, configured)
+    if (isDown || hasFalls(pool)) this.#mayHaveTurned.set(pool, configured)
+  }
+
+  /** Updates their records from the table. Returns the endpoints of those that have fallen or recovered. */
+  step(
+    { configuration: { services }, table: { health } }: EndpointIndex,
+    { contact, now }: Situation,
+  ): readonly Endpoint[] {
+    const { rows } = this.#records
+    const sightOf = ({ site }: PoolRecord, service: Service): PoolSight => {
+      const position = service.pools.findIndex(({ siteName, nested }) => siteName === site && nested === undefined)
+      return { service, position, health, rows, now }
+    }
+    for (const service of this.#isFirst ? services.filter(({ name }) => !name.includes('/')) : []) {
+      for (const [position, { nested, siteName }] of service.pools.entries())
+        if (nested === undefined)
+          updatePool(this.#records.poolAt(service, siteName)!, { service, position, health, rows, now }, true)
+    }
+    this.#isFirst = false
+    for (const [pool, { service }] of this.#changed) updatePool(pool, sightOf(pool, services[service]!), false)
+    this.#changed.clear()
+    // What a server sees while it is cut off is no fall.
+    if (lacksContact(contact)) return []
+    const turned = [...this.#mayHaveTurned].flatMap(([pool, { service, manualFailback }]) =>
+      countFalls(pool, sightOf(pool, services[service]!), manualFailback === true),
+    )
+    this.#mayHaveTurned.clear()
+    return turned
+  }
+}

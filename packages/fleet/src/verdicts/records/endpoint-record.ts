@@ -1,0 +1,117 @@
+import {
+  addMs,
+  type EndpointMemory,
+  isAlive,
+  type LivedTime,
+  LONG_AGO,
+  laterOf,
+  NO_END,
+  NO_MEMORY,
+} from '@windrose/health'
+import type { Endpoint, Family } from '@windrose/steering'
+import { type Episode, endOfAvoidance, GLOBAL, type PoolRecord, returnsAt } from './pool-record.ts'
+
+/** The verdicts of an endpoint. They are kept for a while when it leaves the configuration. */
+export interface RememberedVerdicts {
+  /** Its global verdict, since when, and its falls. It has served if it is up or has ever fallen. */
+  memory: EndpointMemory
+  /** The same for each vantage with a view. */
+  views: ReadonlyMap<string, EndpointMemory> | undefined
+}
+
+/** All that a server remembers of one endpoint. With the present votes and overrides, it gives the cell (`../endpoint-cell.ts`). */
+export interface EndpointRecord extends RememberedVerdicts {
+  /** `service/site/target` */
+  readonly id: string
+  readonly pool: PoolRecord
+  readonly family: Family
+  /** Since when it has a verdict on which nobody votes. */
+  unvotedSince: LivedTime | undefined
+  /** No machine seems to be there. `provisional`: the others may have fallen silent with it, and only be slower to show that. */
+  absence: 'provisional' | 'sure' | undefined
+  /** A source has added it, and it is not warm yet: the number of warm endpoints that its pool had then. With 0 it has no ramp. */
+  warmBefore: number | undefined
+  /** A revision on trial has changed its checks, so it keeps its verdict. */
+  isOnTrial: boolean
+  unreliable: BadMachine | undefined
+  /**
+   * Until when an operator kept all clients off it, by a drain or by forcing it down. A hold of manual failback does not count. A fall
+   * before then brings it no nearer to flapping, and the next two times follow from this one.
+   */
+  keptOutUntil: LivedTime
+  /**
+   * It has not worked since it was kept out. Until this time that is no failure, so it makes no hold (C4) and no incident (T7). A deploy
+   * may end its drain before the checks have seen that the endpoint works again, so they get the time to see it.
+   */
+  maintenanceUntil: LivedTime | undefined
+  /** Its failure score may come from that work, and does not count until this time. */
+  scoreExcusedUntil: LivedTime | undefined
+}
+
+/** An endpoint has left the answers lately, because it fails a steady share of its probes while the rest of its pool works. */
+export interface BadMachine<Memory = EndpointMemory> {
+  /** It is "down" while the endpoint is unreliable, so a relapse is damped. */
+  readonly memory: Memory
+  /** False while the rest of its pool cannot do without it. */
+  readonly isOut: boolean
+}
+
+export function newEndpoint(endpoint: Endpoint, pool: PoolRecord, known?: RememberedVerdicts): EndpointRecord {
+  return {
+    id: endpoint.id,
+    pool,
+    family: familyOf(endpoint),
+    memory: known?.memory ?? NO_MEMORY,
+    views: known?.views,
+    unvotedSince: undefined,
+    absence: undefined,
+    warmBefore: undefined,
+    isOnTrial: false,
+    unreliable: undefined,
+    keptOutUntil: LONG_AGO,
+    maintenanceUntil: undefined,
+    scoreExcusedUntil: undefined,
+  }
+}
+
+/** A name counts with the IPv4 addresses. */
+export function familyOf({ kind }: Endpoint): Family {
+  return kind === 'ipv6' ? 'ipv6' : 'ipv4'
+}
+
+export function memoryIn({ memory, views }: RememberedVerdicts, view: string): EndpointMemory {
+  return view === GLOBAL ? memory : (views?.get(view) ?? NO_MEMORY)
+}
+
+export function setMemory(record: RememberedVerdicts, view: string, memory: EndpointMemory): void {
+  if (view === GLOBAL) record.memory = memory
+  else record.views = new Map(record.views).set(view, memory)
+}
+
+export function isKeptOut({ keptOutUntil }: EndpointRecord): boolean {
+  return keptOutUntil === NO_END
+}
+
+export function isInMaintenance({ maintenanceUntil }: EndpointRecord): boolean {
+  return maintenanceUntil !== undefined
+}
+
+/** The next `maintenanceUntil`. `riseMs` is the time that its checks need to see a repair. */
+export function nextMaintenance(record: EndpointRecord, riseMs: () => number, now: LivedTime): LivedTime | undefined {
+  const { memory, keptOutUntil, maintenanceUntil = LONG_AGO } = record
+  if (isAlive(memory)) return undefined
+  if (isKeptOut(record)) return NO_END
+  if (maintenanceUntil === NO_END) return addMs(keptOutUntil, riseMs())
+  return now < maintenanceUntil ? maintenanceUntil : undefined
+}
+
+/** The episode of its pool. */
+export function episodeOf({ pool, family }: EndpointRecord): Episode | undefined {
+  return pool[family].episode
+}
+
+/** Until when clients avoid it because it, or its pool, is unreliable. */
+export function avoidedUntil(record: EndpointRecord): LivedTime {
+  const { unreliable } = record
+  return laterOf(endOfAvoidance(episodeOf(record)), unreliable?.isOut ? returnsAt(unreliable.memory) : LONG_AGO)
+}

@@ -1,0 +1,154 @@
+import {
+  type EndpointMemory,
+  type LivedTime,
+  LONG_AGO,
+  NO_END,
+  NO_MEMORY,
+  PROCESS_START,
+  returnedAt,
+  TargetState,
+} from '@windrose/health'
+import type { Family, PoolFailure } from '@windrose/steering'
+
+/**
+ * All that a server remembers of the endpoints of one service at one site. `update-pool.ts` keeps it up to date.
+ *
+ * Clients leave a pool for one of these reasons, and only while another pool is better. Steering learns each from the cells of the
+ * endpoints (`../endpoint-cell.ts`):
+ *
+ *   it has failed         `state` is down or small                 too few cells are up
+ *   it has failed lately  `falls` flap, or their ramp runs         FLAPPING or a ramp, without REJOINED
+ *   it half works         its `episode` has the reaction avoided   the same
+ *   it is kept out        `keptOutUntil` has no end                DRAINED, or FORCED down
+ *   it awaits failback    an override, made when it failed         HELD
+ *   it is a replica       its endpoints are passive                PASSIVE
+ *   nobody knows          `state` is open or starting              too many cells are unknown, or STALE
+ *
+ * A pool that is well loses clients only by a partial drain, by the service's policy, or because its site is full.
+ */
+export interface PoolRecord extends Record<Family, FamilyRecord> {
+  /** `service/site` */
+  readonly name: string
+  readonly site: string
+  /** The worst of its families. `undersized`: it has been small since the configuration began, so it has lost no clients by that. */
+  failure: PoolFailure | 'undersized' | undefined
+  /** Until when a family was neither up nor failed, so that this server may have missed a fall. */
+  unknownUntil: LivedTime
+  /** Until when an operator kept clients off each of its endpoints. */
+  keptOutUntil: LivedTime
+  /** Some endpoints are dead, and all of these are in maintenance. */
+  isInMaintenance: boolean
+}
+
+/** The addresses of one family in a pool. The families fail separately. */
+export interface FamilyRecord {
+  /**
+   * By the present verdicts and overrides. A drain fails no pool.
+   *
+   *   empty      it has no address
+   *   starting   it was empty, and has not had enough up since. That is no failure, unless it loses all that worked
+   *   open       endpoints without a verdict, or that an operator keeps out, decide whether it has enough
+   *   ok         enough is up, or it is passive
+   *   small      it is below its `min_healthy`
+   *   down       too little of its weight is up
+   */
+  readonly state: 'empty' | 'starting' | 'open' | 'ok' | PoolFailure
+  readonly since: LivedTime
+  /** Until when it had an address that was up. LONG_AGO if this process has never seen one. */
+  readonly servedUntil: LivedTime
+  /** It stopped serving because an operator forced a working address down. */
+  readonly wasForcedDown: boolean
+  /** The best of its addresses. `never up`: all have failed every probe. */
+  readonly best: 'alive' | 'not up' | 'never up'
+  /** The checks call some address up, whatever an operator has forced. */
+  readonly passesChecks: boolean
+  /**
+   * Its recent falls by view, counted as those of an endpoint. A rolling restart makes every endpoint flap, but not their pool. A
+   * server that is cut off counts none.
+   */
+  readonly falls: ReadonlyMap<string, EndpointMemory> | undefined
+  readonly episode: Episode | undefined
+}
+
+/**
+ * What is done about an unreliable pool:
+ *
+ *   noted      nothing, because its checks do not ask for more
+ *   waiting    its clients stay until other pools are clean, or while it shares them
+ *   avoided    it ranks as flapping
+ *   followed   its clients stay, because the failures have followed them before
+ */
+export const REACTIONS = ['noted', 'waiting', 'avoided', 'followed'] as const
+
+/** A pool is up but fails a steady share of its probes, or did so lately. `unreliable/episodes.ts` writes this. */
+export interface Episode<Memory = EndpointMemory> {
+  /** It is "down" while the pool is unreliable. So a pool that relapses is damped as one that falls. */
+  memory: Memory
+  reaction: (typeof REACTIONS)[number]
+  /** Regular probes have not confirmed it yet. Its clients may move, but nobody is paged. */
+  isEarly?: true | undefined
+  /** The percentage of its probes that fail. */
+  percent: number
+}
+
+/** The name of the view of all vantages together. */
+export const GLOBAL = ''
+/** The memory of something that has not fallen lately. */
+export const STEADY: EndpointMemory = { ...NO_MEMORY, verdict: TargetState.up }
+
+/** A family before its first step. */
+export const UNSEEN_FAMILY: FamilyRecord = {
+  state: 'open',
+  since: PROCESS_START,
+  servedUntil: LONG_AGO,
+  wasForcedDown: false,
+  best: 'not up',
+  passesChecks: false,
+  falls: undefined,
+  episode: undefined,
+}
+
+export function newPool(name: string, site: string): PoolRecord {
+  return {
+    name,
+    site,
+    failure: undefined,
+    unknownUntil: LONG_AGO,
+    keptOutUntil: LONG_AGO,
+    isInMaintenance: false,
+    ipv4: UNSEEN_FAMILY,
+    ipv6: UNSEEN_FAMILY,
+  }
+}
+
+export function failureOf({ state }: FamilyRecord): PoolFailure | undefined {
+  return state === 'down' || state === 'small' ? state : undefined
+}
+
+/** Whether an operator's work explains why a pool does not serve. */
+export function isExcused({ keptOutUntil, isInMaintenance }: PoolRecord): boolean {
+  return keptOutUntil === NO_END || isInMaintenance
+}
+
+/** When something that has fallen, or was unreliable, begins to get its clients back. */
+export function returnsAt(memory: EndpointMemory = STEADY): LivedTime {
+  return memory.verdict === TargetState.down ? NO_END : returnedAt(memory)
+}
+
+export function endOfAvoidance(episode: Episode | undefined): LivedTime {
+  return episode?.reaction === 'avoided' ? returnsAt(episode.memory) : LONG_AGO
+}
+
+/** Whether only quick samples have found it unreliable, which may be a mere burst. */
+export function isEarly(episode: Episode | undefined): boolean {
+  return episode?.isEarly === true
+}
+
+/** The percentage of failed probes for which a pool is avoided now. By default, only if that is confirmed. */
+export function avoidedFor(
+  episode: Episode | undefined,
+  verdicts: 'early' | 'confirmed' = 'confirmed',
+): number | undefined {
+  if (verdicts === 'confirmed' && isEarly(episode)) return undefined
+  return endOfAvoidance(episode) === NO_END ? episode?.percent : undefined
+}

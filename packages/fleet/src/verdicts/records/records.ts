@@ -1,0 +1,173 @@
+import { FAMILIES, treeOf } from '@windrose/guarantees'
+import { type EndpointMemory, isForgotten, type LivedTime, NO_MEMORY } from '@windrose/health'
+import type { Service } from '@windrose/steering'
+import type { IndexedConfiguration } from '../endpoint-index.ts'
+import { type EndpointRecord, newEndpoint, type RememberedVerdicts } from './endpoint-record.ts'
+import { findFormerIds } from './former-ids.ts'
+import { newPool, type PoolRecord } from './pool-record.ts'
+
+type Configured = IndexedConfiguration['endpoints'][number]
+
+/**
+ * The records of all endpoints and pools. They are made, renamed and forgotten only here, and `saved-records.ts` saves them. A record
+ * stays the same object for as long as its id is in the configuration.
+ *
+ *   an endpoint's service or site is renamed   it gets a copy of its record, and a new pool gets one of the former pool's
+ *   an endpoint is removed                     only its verdicts are kept, because it may come back
+ *   a source removes or adds an endpoint       nothing is kept, because that address is most often another machine
+ *   a pool is removed                          nothing is kept
+ */
+export class Records {
+  /** The verdicts of endpoints that have left the configuration, by id. */
+  readonly removed: Map<string, RememberedVerdicts> = new Map()
+  readonly #endpoints = new Map<string, EndpointRecord>()
+  readonly #pools = new Map<string, PoolRecord>()
+  readonly #rows: EndpointRecord[] = []
+  #configuration: IndexedConfiguration
+
+  constructor(configuration: IndexedConfiguration) {
+    this.#configuration = { ...configuration, endpoints: [] }
+    this.reset(configuration)
+  }
+
+  /** By row of the health table. */
+  get rows(): readonly EndpointRecord[] {
+    return this.#rows
+  }
+
+  /** By `service/site`. */
+  get pools(): ReadonlyMap<string, PoolRecord> {
+    return this.#pools
+  }
+
+  /** The record of an endpoint of the present configuration. */
+  of({ index }: { readonly index: number }): EndpointRecord {
+    return this.#rows[index]!
+  }
+
+  find(id: string): EndpointRecord | undefined {
+    return this.#endpoints.get(id)
+  }
+
+  /** The global verdict, also of a removed endpoint. */
+  memoryOf(id: string): EndpointMemory {
+    return (this.#endpoints.get(id) ?? this.removed.get(id))?.memory ?? NO_MEMORY
+  }
+
+  /** Undefined for a pool that stands for another service. */
+  poolAt(service: Service, site: string): PoolRecord | undefined {
+    return this.#pools.get(poolName(service, site))
+  }
+
+  /** The pools of a service, and those of its nested services. */
+  poolsOf(service: Service): readonly PoolRecord[] {
+    return treeOf(service).flatMap((one) => ownSites(one).flatMap((site) => this.poolAt(one, site) ?? []))
+  }
+
+  /** Switches to another configuration. Returns the former ids of renamed endpoints. */
+  reset(configuration: IndexedConfiguration): ReadonlyMap<string, string> {
+    const before = this.#configuration
+    if (configuration === before) return NOT_RENAMED
+    const idsIn = ({ endpoints }: IndexedConfiguration): string[] => endpoints.map(({ endpoint }) => endpoint.id)
+    const former = findFormerIds(idsIn(configuration), idsIn(before))
+    this.#replace(configuration, before.endpoints, configuration.endpoints, former)
+    const present = new Set(
+      configuration.services.flatMap((one) => ownSites(one).map((site) => this.#openPool(one, site))),
+    )
+    for (const pool of this.#pools.values()) if (!present.has(pool)) this.#pools.delete(pool.name)
+    return former
+  }
+
+  /** Switches to other endpoints of the same configuration in some rows. */
+  follow(configuration: IndexedConfiguration, rows: readonly number[]): void {
+    const at = ({ endpoints }: IndexedConfiguration): Configured[] => rows.flatMap((row) => endpoints[row] ?? [])
+    this.#replace(configuration, at(this.#configuration), at(configuration), NOT_RENAMED)
+  }
+
+  /** Forgets the falls of pools that no longer make a difference. */
+  forgetOldFalls(now: LivedTime): void {
+    const { rampMs } = this.#configuration.health
+    for (const pool of this.#pools.values()) {
+      if (!hasFalls(pool)) continue
+      const memories = FAMILIES.flatMap((family) => [...(pool[family].falls?.values() ?? [])])
+      if (!memories.every((memory) => isForgotten(memory, now, rampMs))) continue
+      for (const family of FAMILIES) pool[family] = { ...pool[family], falls: undefined }
+    }
+  }
+
+  #replace(
+    configuration: IndexedConfiguration,
+    were: readonly Configured[],
+    are: readonly Configured[],
+    former: ReadonlyMap<string, string>,
+  ): void {
+    this.#configuration = configuration
+    // An endpoint that is renamed must find its pool missing, so it comes before the new ones.
+    for (const one of are) if (former.has(one.endpoint.id)) this.#add(one, this.find(former.get(one.endpoint.id)!))
+    this.#rows.length = configuration.endpoints.length
+    for (const one of are) this.#rows[one.endpoint.index] = this.find(one.endpoint.id) ?? this.#add(one)
+    const staying = new Set(are.map(({ endpoint }) => endpoint.id))
+    for (const one of were) if (!staying.has(one.endpoint.id)) this.#remove(one)
+    // In some networks, addresses change every minute.
+    if (this.removed.size > this.#rows.length + REMOVED_MAX) this.removed.clear()
+  }
+
+  #add({ endpoint, service, site }: Configured, former?: EndpointRecord): EndpointRecord {
+    const { services, sites } = this.#configuration
+    const { id, source } = endpoint
+    const pool = this.#openPool(services[service]!, sites[site]!.name, former?.pool)
+    const recall = (): EndpointRecord =>
+      former ? { ...former, id, pool } : newEndpoint(endpoint, pool, this.removed.get(id))
+    const record = source === undefined ? recall() : newEndpoint(endpoint, pool)
+    this.removed.delete(id)
+    this.#endpoints.set(id, record)
+    return record
+  }
+
+  #remove({ endpoint: { id, source } }: Configured): void {
+    const { memory, views } = this.find(id)!
+    if (source === undefined) this.removed.set(id, { memory, views })
+    this.#endpoints.delete(id)
+  }
+
+  #openPool(service: Service, site: string, former?: PoolRecord): PoolRecord {
+    const name = poolName(service, site)
+    const pool = this.#pools.get(name) ?? (former ? copyPool(former, name, site) : newPool(name, site))
+    this.#pools.set(name, pool)
+    return pool
+  }
+}
+
+/** Whether a pool has failed lately, in any family or view. */
+export function hasFalls({ ipv4, ipv6 }: PoolRecord): boolean {
+  return (ipv4.falls ?? ipv6.falls) !== undefined
+}
+
+/** `service/site` of the id of an endpoint that may have no record. */
+export function poolOf(id: string): string {
+  return id.slice(0, id.indexOf('/', id.indexOf('/') + 1))
+}
+
+/** The service `web/fra` stands for a pool of `web` that another service uses. */
+function poolName({ name }: Service, site: string): string {
+  return name.includes('/') ? name : `${name}/${site}`
+}
+
+function ownSites({ pools }: Service): readonly string[] {
+  return pools.flatMap(({ nested, siteName }) => (nested === undefined ? siteName : []))
+}
+
+/** The former pool may go on beside the new one, so they share nothing that changes. */
+function copyPool(former: PoolRecord, name: string, site: string): PoolRecord {
+  const pool = { ...former, name, site }
+  for (const family of FAMILIES) {
+    const { episode } = pool[family]
+    if (episode === undefined) continue
+    const { memory, reaction, percent, isEarly } = episode
+    pool[family] = { ...pool[family], episode: { memory, reaction, percent, isEarly } }
+  }
+  return pool
+}
+
+const NOT_RENAMED: ReadonlyMap<string, string> = new Map()
+const REMOVED_MAX = 1000

@@ -1,0 +1,149 @@
+import { FAMILIES } from '@windrose/guarantees'
+import {
+  addMs,
+  elapsedMs,
+  type LivedTime,
+  loadMemory,
+  NO_MEMORY,
+  PROCESS_START,
+  type SavedMemory,
+  saveMemory,
+} from '@windrose/health'
+import type { IndexedConfiguration } from '../endpoint-index.ts'
+import { type BadMachine, type EndpointRecord, type RememberedVerdicts, setMemory } from './endpoint-record.ts'
+import { type Episode, GLOBAL, type PoolRecord } from './pool-record.ts'
+import { poolOf, Records } from './records.ts'
+
+/**
+ * The records in the state file. Each field of a record has a section of its own, because earlier releases read them so. The first step
+ * of a process derives the other fields from these and from the overrides.
+ */
+export interface SavedRecords {
+  /** By view, then by the id of the endpoint. */
+  readonly verdicts: Record<string, Record<string, SavedMemory>>
+  /** `warmBefore`, by id. */
+  readonly newcomers: Record<string, number>
+  readonly absent: string[]
+  /** `falls` by `service/site`, then by `family` or `family view`. */
+  readonly pools: Record<string, Record<string, SavedMemory>>
+  readonly unreliable: {
+    /** By `service/site family`. */
+    readonly pools: Record<string, Episode<SavedMemory>>
+    /** By the same, then by id. */
+    readonly machines?: Record<string, Record<string, BadMachine<SavedMemory>>> | undefined
+    /** By id: the milliseconds until `scoreExcusedUntil`. */
+    readonly excused: Record<string, number>
+  }
+}
+
+/** An earlier release may have left out any section. */
+export type RestoredRecords = { readonly [Section in keyof SavedRecords]?: SavedRecords[Section] | undefined }
+
+/** Returns after steps of about a millisecond. The records may change between two of them. */
+export function* saveRecords(records: Records, now: LivedTime): Generator<void, SavedRecords> {
+  const unreliable = { pools: {}, excused: {}, machines: {} }
+  const saved: SavedRecords = { verdicts: {}, newcomers: {}, absent: [], pools: {}, unreliable }
+  let count = 0
+  for (const [id, verdicts] of records.removed) {
+    saveVerdicts(id, verdicts, saved, now)
+    if (++count % STEP_ENDPOINTS === 0) yield
+  }
+  // A source may move an endpoint to a row that was read already.
+  for (const record of [...records.rows]) {
+    saveEndpoint(record, saved, now)
+    if (++count % STEP_ENDPOINTS === 0) yield
+  }
+  records.forgetOldFalls(now)
+  for (const pool of records.pools.values()) savePool(pool, saved, now)
+  return saved
+}
+
+function saveVerdicts(id: string, { memory, views }: RememberedVerdicts, saved: SavedRecords, now: LivedTime): void {
+  if (memory !== NO_MEMORY) partOf(saved.verdicts, GLOBAL)[id] = saveMemory(memory, now)
+  for (const [view, one] of views ?? []) partOf(saved.verdicts, view)[id] = saveMemory(one, now)
+}
+
+function saveEndpoint(record: EndpointRecord, saved: SavedRecords, now: LivedTime): void {
+  const { id, pool, family, warmBefore, absence, scoreExcusedUntil, unreliable } = record
+  const { excused, machines = {} } = saved.unreliable
+  saveVerdicts(id, record, saved, now)
+  if (warmBefore !== undefined) saved.newcomers[id] = warmBefore
+  if (absence === 'sure') saved.absent.push(id)
+  if (scoreExcusedUntil !== undefined) excused[id] = Math.round(elapsedMs(now, scoreExcusedUntil))
+  if (unreliable !== undefined)
+    partOf(machines, `${pool.name} ${family}`)[id] = { ...unreliable, memory: saveMemory(unreliable.memory, now) }
+}
+
+function savePool(pool: PoolRecord, saved: SavedRecords, now: LivedTime): void {
+  for (const family of FAMILIES) {
+    const { falls = [], episode } = pool[family]
+    for (const [view, memory] of falls)
+      partOf(saved.pools, pool.name)[`${family} ${view}`.trimEnd()] = saveMemory(memory, now)
+    if (episode === undefined) continue
+    const { memory, reaction, percent, isEarly } = episode
+    saved.unreliable.pools[`${pool.name} ${family}`] = { memory: saveMemory(memory, now), reaction, percent, isEarly }
+  }
+}
+
+/** A vantage may be called `constructor`. */
+function partOf<T>(section: Record<string, Record<string, T>>, key: string): Record<string, T> {
+  if (!Object.hasOwn(section, key)) Object.defineProperty(section, key, { value: {}, enumerable: true })
+  return section[key]!
+}
+
+export function loadRecords(configuration: IndexedConfiguration, saved: RestoredRecords, now: LivedTime): Records {
+  const {
+    verdicts = {},
+    newcomers = {},
+    absent = [],
+    unreliable,
+    pools = poolsOfVerdicts(verdicts[GLOBAL] ?? {}),
+  } = saved
+  const records = new Records(configuration)
+  for (const [view, memories] of Object.entries(verdicts)) {
+    for (const [id, memory] of Object.entries(memories)) {
+      const known = records.find(id) ?? records.removed.get(id) ?? { memory: NO_MEMORY, views: undefined }
+      setMemory(known, view, loadMemory(memory, now))
+      if (!('id' in known)) records.removed.set(id, known)
+    }
+  }
+  const set = (id: string, fields: Partial<EndpointRecord>): unknown => Object.assign(records.find(id) ?? {}, fields)
+  for (const [id, warmBefore] of Object.entries(newcomers)) set(id, { warmBefore })
+  for (const id of absent) set(id, { absence: 'sure' })
+  for (const [id, leftMs] of Object.entries(unreliable?.excused ?? {}))
+    set(id, { scoreExcusedUntil: addMs(now, leftMs) })
+  for (const [id, { memory, isOut }] of Object.values(unreliable?.machines ?? {}).flatMap((some) =>
+    Object.entries(some),
+  ))
+    set(id, { unreliable: { memory: loadMemory(memory, now), isOut } })
+  for (const pool of records.pools.values()) loadPool(pool, { pools, unreliable }, now)
+  return records
+}
+
+function loadPool(pool: PoolRecord, { pools, unreliable }: RestoredRecords, now: LivedTime): void {
+  for (const family of FAMILIES) {
+    const falls = Object.entries(pools?.[pool.name] ?? {})
+      .filter(([key]) => key.startsWith(family))
+      .map(([key, memory]) => [key.slice(family.length + 1), loadMemory(memory, now)] as const)
+    if (falls.length > 0) pool[family] = { ...pool[family], falls: new Map(falls) }
+    const episode = unreliable?.pools[`${pool.name} ${family}`]
+    if (episode) pool[family] = { ...pool[family], episode: { ...episode, memory: loadMemory(episode.memory, now) } }
+  }
+}
+
+/**
+ * Up to version 0.3.0 only the falls of endpoints were saved. If all endpoints of a pool were flapping, the pool was avoided, so it
+ * gets the memory of the one that stops first.
+ */
+function poolsOfVerdicts(verdicts: Readonly<Record<string, SavedMemory>>): SavedRecords['pools'] {
+  const steadiest = new Map<string, SavedMemory>()
+  const flapsMs = (memory: SavedMemory): number => loadMemory(memory, PROCESS_START).flapsUntil
+  for (const [id, memory] of Object.entries(verdicts)) {
+    const known = steadiest.get(poolOf(id))
+    if (known === undefined || flapsMs(memory) < flapsMs(known)) steadiest.set(poolOf(id), memory)
+  }
+  const flapping = [...steadiest].filter(([, memory]) => flapsMs(memory) > 0)
+  return Object.fromEntries(flapping.map(([pool, memory]) => [pool, { ipv4: memory, ipv6: memory }]))
+}
+
+const STEP_ENDPOINTS = 1000

@@ -1,0 +1,127 @@
+import { FAMILIES } from '@windrose/guarantees'
+import { isUpState, type LivedTime, NO_END, remember, TargetState, trueUntil } from '@windrose/health'
+import {
+  allSteps,
+  cellResult,
+  type Endpoint,
+  type Family,
+  FORCED,
+  type HealthTable,
+  isAbsentCell,
+  isAliveCell,
+  isCandidate,
+  isDeadCell,
+  isHeldCell,
+  poolFailure,
+  presentState,
+  type Service,
+  Verdict,
+} from '@windrose/steering'
+import { type EndpointRecord, isInMaintenance } from './endpoint-record.ts'
+import { type FamilyRecord, failureOf, GLOBAL, type PoolRecord, STEADY, UNSEEN_FAMILY } from './pool-record.ts'
+
+/** One pool, after its endpoints were written. */
+export interface PoolSight {
+  readonly service: Service
+  readonly position: number
+  readonly health: HealthTable
+  /** The records of all endpoints, by row. */
+  readonly rows: readonly EndpointRecord[]
+  readonly now: LivedTime
+}
+
+type PresentState = ReturnType<typeof presentState>
+
+/** Decides whether a pool has failed, has served, and is excused. The first step of a configuration `isFirst`. */
+export function updatePool(record: PoolRecord, sight: PoolSight, isFirst: boolean): void {
+  const { service, position, health, rows, now } = sight
+  const pool = service.pools[position]!
+  const present = FAMILIES.map((family) => presentState({ service, family, view: 0, health }, position))
+  for (const [i, family] of FAMILIES.entries()) record[family] = nextFamily(record[family], present[i], family, sight)
+
+  const families = [record.ipv4, record.ipv6]
+  const failure = poolFailure(pool, families.map(failureOf))
+  record.failure = failure === 'small' && (isFirst || record.failure === 'undersized') ? 'undersized' : failure
+  const isUnknown = present.every((one) => one === undefined) || families.some(({ state }) => state === 'open')
+  record.unknownUntil = trueUntil(isUnknown, record.unknownUntil, now)
+
+  const weighted = pool.endpoints.filter(({ weight }) => weight > 0)
+  const isKeptOut = isAll(weighted, ({ index }) => rows[index]!.keptOutUntil === NO_END)
+  record.keptOutUntil = trueUntil(isKeptOut, record.keptOutUntil, now)
+  const dead = weighted.filter(({ index }) => isDeadCell(health.cells[index]!))
+  record.isInMaintenance = isAll(dead, ({ index }) => isInMaintenance(rows[index]!))
+}
+
+function nextFamily(before: FamilyRecord, present: PresentState, family: Family, sight: PoolSight): FamilyRecord {
+  const [{ health, rows, now }, candidates] = [sight, candidatesOf(sight, family)]
+  if (candidates.length === 0 && (before === UNSEEN_FAMILY || before === NEVER_LISTED)) return NEVER_LISTED
+  const cells = candidates.map(({ index }) => health.cells[index]!)
+  const best = bestOf(cells)
+  const state = candidates.length === 0 ? 'empty' : nextState(before, present, best)
+  const serves = cells.some((cell) => cellResult(cell) === Verdict.up)
+  const passing = candidates.filter(({ index }) => isUpState(rows[index]!.memory.verdict))
+  const isForced = ({ index }: Endpoint): boolean => (health.cells[index]! & FORCED) !== 0
+  return {
+    ...before,
+    state,
+    since: state === before.state ? before.since : now,
+    servedUntil: trueUntil(serves, before.servedUntil, now),
+    wasForcedDown: !serves && (before.servedUntil === NO_END ? passing.some(isForced) : before.wasForcedDown),
+    best,
+    passesChecks: passing.length > 0,
+    episode: candidates.some(({ index }) => rows[index]!.family === family) ? before.episode : undefined,
+  }
+}
+
+/** A source may list the first endpoints of a pool before they are ready. */
+function nextState(before: FamilyRecord, present: PresentState, best: FamilyRecord['best']): FamilyRecord['state'] {
+  const wasStarting = before.state === 'empty' || before.state === 'starting'
+  const hasLostAll = before.best === 'alive' && best !== 'alive'
+  return wasStarting && present !== 'ok' && !hasLostAll ? 'starting' : (present ?? 'open')
+}
+
+function bestOf(cells: readonly number[]): FamilyRecord['best'] {
+  if (cells.some(isAliveCell)) return 'alive'
+  return isAll(cells, isNeverUp) ? 'never up' : 'not up'
+}
+
+/** Whether an endpoint has failed every probe. */
+export function isNeverUp(cell: number): boolean {
+  return cellResult(cell) === Verdict.unknown && isAbsentCell(cell)
+}
+
+/** Counts a fall or a recovery in each view. Returns the endpoints whose cells may change by that. */
+export function countFalls(record: PoolRecord, sight: PoolSight, hasManualFailback: boolean): readonly Endpoint[] {
+  const { service, position, health, now } = sight
+  const isHarmless = hasManualFailback && !mayHaveLostClients(sight)
+  return FAMILIES.flatMap((family) => {
+    const before = record[family]
+    for (const [view, name] of [GLOBAL, ...health.vantages].entries()) {
+      const { falls } = record[family]
+      const state = presentState({ service, family, view, health }, position)
+      const [memory = STEADY, result] = [falls?.get(name), state === 'ok' ? TargetState.up : TargetState.down]
+      if (state === undefined || result === memory.verdict || (isHarmless && view === 0 && state !== 'ok')) continue
+      record[family] = { ...before, falls: new Map(falls).set(name, remember(memory, result, now)) }
+    }
+    return record[family] === before ? [] : candidatesOf(sight, family)
+  })
+}
+
+/** Of a pool with manual failback. If a later tier had taken its clients, it would be held. */
+function mayHaveLostClients({ service: { pools, steps }, position, health }: PoolSight): boolean {
+  if (pools[position]!.endpoints.some(({ index }) => isHeldCell(health.cells[index]!))) return true
+  const tiers = allSteps(steps).flatMap((step) => (step.kind === 'failover' ? step.tiers : []))
+  return tiers.some((tier) => tier.length > 1 && tier.includes(position))
+}
+
+function candidatesOf({ service, position }: PoolSight, family: Family): readonly Endpoint[] {
+  return service.pools[position]!.endpoints.filter((endpoint) => isCandidate(endpoint, family))
+}
+
+/** Unlike `every`, this is false of nothing. */
+function isAll<T>(some: readonly T[], holds: (one: T) => boolean): boolean {
+  return some.length > 0 && some.every(holds)
+}
+
+/** Most pools have only one family, so the records of the other share this object. */
+const NEVER_LISTED: FamilyRecord = { ...UNSEEN_FAMILY, state: 'empty' }
