@@ -1,5 +1,15 @@
-import { avoidedUntil, describeFailures, episodeOf, type Fleet, isEarly, type UnservedSubject } from '@windrose/fleet'
+import {
+  avoidedUntil,
+  describeFailures,
+  episodeOf,
+  type Fleet,
+  isEarly,
+  isNeverUp,
+  type PoolRecord,
+  type UnservedSubject,
+} from '@windrose/fleet'
 import { isHealthy, leafPools } from '@windrose/guarantees'
+import { elapsedMs, type WallTime } from '@windrose/health'
 import {
   cellResult,
   cellVerdict,
@@ -14,16 +24,17 @@ import {
   type Service,
   Verdict,
 } from '@windrose/steering'
+import { groupBy } from '@windrose/system'
 import type { Cause } from '../periods.ts'
 import type { AvoidedPool } from '../step-incidents.ts'
-import { isNeverUp, type LastAddresses } from './last-addresses.ts'
+import { findLoss, isReplaced } from './last-addresses.ts'
 import { reachOf } from './reach.ts'
 import type { TurnTimes } from './turn-times.ts'
 
 /** What the services share when they are read. */
 export interface Reading {
   readonly fleet: Fleet
-  readonly at: number
+  readonly at: WallTime
   readonly turns: TurnTimes
   /** The services whose outage an operator has announced. */
   readonly announced: ReadonlySet<string>
@@ -37,10 +48,12 @@ export interface Reading {
 }
 
 /** The sites at which a service has a pool in trouble, or on which its clients without a healthy address depend. */
-export function findAvoided(service: Service, addresses: LastAddresses, reading: Reading): readonly AvoidedPool[] {
-  const { endpointIndex } = reading.fleet
+export function findAvoided(service: Service, reading: Reading): readonly AvoidedPool[] {
+  const { endpointIndex, verdicts } = reading.fleet
+  const bySite = groupBy(verdicts.records.poolsOf(service), ({ site }) => site)
   const troubles = new Map(findTroubles(service, reading))
-  for (const site of addresses.replaced) {
+  for (const [site, pools] of bySite) {
+    if (!isReplaced(pools)) continue
     const isKeptOut = endpointsAt(service, site)!.every(({ index }) => (reading.unheld().cells[index]! & DRAINED) !== 0)
     troubles.set(site, { hasFailed: true, isKeptOut })
   }
@@ -50,7 +63,7 @@ export function findAvoided(service: Service, addresses: LastAddresses, reading:
       troubles.set(site, { hasFailed, isKeptOut: false })
   }
   const isAnnounced = reading.announced.has(service.name)
-  const unserved = reading.fleet.unservedOf(service).map((one) => ({ ...one, ...findSites(one, addresses, troubles) }))
+  const unserved = reading.fleet.unservedOf(service).map((one) => ({ ...one, ...findSites(one, bySite, troubles) }))
   const sites = new Set([...troubles.keys(), ...unserved.flatMap((one) => one.sites)])
   return [...sites].map((site) => {
     const clients = unserved
@@ -153,23 +166,25 @@ function isTroubled({ state }: PoolHealth): boolean {
 /** The `cause` is the site that served these clients last. There is none if an operator has done it, or nothing has ever served. */
 function findSites(
   { groups }: UnservedSubject,
-  addresses: LastAddresses,
+  bySite: ReadonlyMap<string, readonly PoolRecord[]>,
   troubles: ReadonlyMap<string, Trouble>,
 ): { readonly sites: readonly string[]; readonly cause: string | undefined } {
   const pools = groups.flatMap(({ dependants, family }) =>
     dependants.pools.flatMap(({ pool, isLastResort, [family]: candidates }) => {
-      const lost = addresses.lostAt(pool.siteName, family)
+      const lost = findLoss(bySite.get(pool.siteName) ?? [], family)
       const matters = lost !== undefined || candidates.length > 0 || pool.endpoints.length === 0
       return matters && !isLastResort ? { site: pool.siteName, lost } : []
     }),
   )
   const sites = pools.map(({ site }) => site)
   // Sites that fail together do so in another order on each server, and all servers must name the same one.
-  const losses = pools.flatMap(({ lost }) => lost ?? []).sort((a, b) => b.at - a.at)
+  const losses = pools.flatMap(({ lost }) => lost ?? []).sort((a, b) => elapsedMs(a.servedUntil, b.servedUntil))
   const [last] = losses
   if (last === undefined) return { sites, cause: sites.find((site) => troubles.get(site)?.isKeptOut === false) }
-  const together = pools.find(({ lost }) => lost?.isByOperator === false && last.at - lost.at < AT_ONCE_MS)
-  return { sites, cause: last.isByOperator ? undefined : together?.site }
+  const together = pools.find(
+    ({ lost }) => lost?.wasForcedDown === false && elapsedMs(lost.servedUntil, last.servedUntil) < AT_ONCE_MS,
+  )
+  return { sites, cause: last.wasForcedDown ? undefined : together?.site }
 }
 
 function describePool(

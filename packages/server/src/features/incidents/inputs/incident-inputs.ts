@@ -1,7 +1,7 @@
 import { hasSameSettings } from '@windrose/config'
 import { type Contact, createReporter, type Fleet, isInMaintenance, isKeptOut, lacksContact } from '@windrose/fleet'
 import { leafPools } from '@windrose/guarantees'
-import { announcedOutages, isAlive } from '@windrose/health'
+import { announcedOutages, elapsedMs, isAlive, laterOf, PROCESS_START } from '@windrose/health'
 import {
   DRAINED,
   type Endpoint,
@@ -19,7 +19,6 @@ import type { ChangedServer } from '../incident.ts'
 import type { Cause } from '../periods.ts'
 import type { AvoidedPool, IncidentInputs } from '../step-incidents.ts'
 import { endpointsAt, findAvoided, isIll, isUndecidedAt, type Reading } from './avoided-pools.ts'
-import { LastAddresses } from './last-addresses.ts'
 import { TurnTimes } from './turn-times.ts'
 
 interface ReadService {
@@ -28,7 +27,6 @@ interface ReadService {
   readonly epoch: number
   readonly unserved: unknown
   readonly overrides: unknown
-  readonly addresses: LastAddresses
   readonly avoided: readonly AvoidedPool[]
 }
 
@@ -41,8 +39,6 @@ export class IncidentInputsReader {
   /** By name. */
   #read: ReadonlyMap<string, ReadService> = new Map()
   #report: ReturnType<typeof createReporter> | undefined
-  /** Since when the pools of open incidents have no endpoints, in milliseconds of LivedClock. */
-  #emptySince = new Map<string, number>()
 
   /** `server` is the name of this one: `vantage/name`. */
   constructor(fleet: Fleet, server: string) {
@@ -67,8 +63,6 @@ export class IncidentInputsReader {
     const tables = tablesOf(fleet)
     const announced = announcedOutages(fleet.overrides.inForce)
     this.#readServices({ fleet, at, turns, announced, ...tables, causeOf: this.#causeOf })
-    const wereEmpty = this.#emptySince
-    this.#emptySince = new Map()
     const stateOf: IncidentInputs['stateOf'] = (service, site) => {
       const endpoints = this.#endpointsOf(service, site)
       if (endpoints === undefined) return 'removed'
@@ -78,10 +72,11 @@ export class IncidentInputsReader {
           ? 'unknown'
           : state
       }
-      const [pool, now] = [`${service}/${site}`, fleet.clock.now()]
-      const since = wereEmpty.get(pool) ?? now
-      this.#emptySince.set(pool, since)
-      return now - since < EMPTY_MS ? 'unknown' : 'emptied'
+      const pools = fleet.verdicts.records
+        .poolsOf(this.#read.get(service)!.service)
+        .filter((pool) => pool.site === site && pool.ipv4.state === 'empty')
+      const since = pools.flatMap(({ ipv4, ipv6 }) => [ipv4.since, ipv6.since]).reduce(laterOf, PROCESS_START)
+      return elapsedMs(since, fleet.clock.now()) < EMPTY_MS ? 'unknown' : 'emptied'
     }
     return {
       at,
@@ -104,14 +99,12 @@ export class IncidentInputsReader {
     const read = (service: Service): ReadService => {
       const known = this.#read.get(service.name)
       if (known !== undefined && this.#isCurrent(known)) return known
-      const addresses = known?.addresses ?? new LastAddresses()
-      addresses.see(service, fleet)
       const [epoch, unserved, overrides] = [
         table.epochs[service.index]!,
         fleet.unservedOf(service),
         fleet.overrides.inForce,
       ]
-      return { service, epoch, unserved, overrides, addresses, avoided: findAvoided(service, addresses, reading) }
+      return { service, epoch, unserved, overrides, avoided: findAvoided(service, reading) }
     }
     // `web/fra` is a pool of `web` that another service uses.
     const services = configuration.services.filter(({ name }) => !name.includes('/'))
