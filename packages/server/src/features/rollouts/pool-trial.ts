@@ -1,4 +1,4 @@
-import { type EndpointIndex, type Fleet, type IndexedEndpoint, poolOf, stateOn } from '@windrose/fleet'
+import { type EndpointIndex, type Fleet, type IndexedEndpoint, stateOn } from '@windrose/fleet'
 import { isUpState } from '@windrose/health'
 import { groupBy } from '@windrose/system'
 import type { TrialLosses, TrialResult } from './client-trial.ts'
@@ -16,10 +16,11 @@ export class PoolTrial {
 
   constructor(fleet: Fleet, wasUsable: (row: number) => boolean) {
     this.#fleet = fleet
-    for (const [name, pool] of listPools(fleet.endpointIndex)) {
+    for (const [name, pool] of listPools(fleet)) {
       if (pool.some(({ index }) => wasUsable(index))) this.#usable.add(name)
+      const record = fleet.verdicts.records.of(pool[0]!)
       // The votes would not do: the first server no longer votes on the earlier targets.
-      if (!pool.some(({ id }) => isUpState(fleet.verdicts.memoryOf(id).verdict))) this.#down.add(name)
+      if (!record.pool[record.family].passesChecks) this.#down.add(name)
     }
   }
 
@@ -45,7 +46,7 @@ export class PoolTrial {
     const index = this.#fleet.endpointIndex
     if (this.#named?.of !== index) {
       const isNamed = ({ counting }: IndexedEndpoint): boolean => counting.some((i) => index.targets[i]!.check.vantages)
-      const pools = [...listPools(index)].filter(([name, pool]) => !this.#down.has(name) && pool.some(isNamed))
+      const pools = [...listPools(this.#fleet)].filter(([name, pool]) => !this.#down.has(name) && pool.some(isNamed))
       this.#named = { of: index, pools }
     }
     return this.#named.pools
@@ -56,10 +57,10 @@ export class PoolTrial {
 type Pool = readonly IndexedEndpoint[]
 
 /** By a text such as `IPv6 address of pool web/fra`. */
-function listPools({ endpoints, configuration }: EndpointIndex): ReadonlyMap<string, Pool> {
+function listPools({ endpointIndex: { endpoints, configuration }, verdicts }: Fleet): ReadonlyMap<string, Pool> {
   const serving = endpoints.filter(({ index }) => configuration.endpoints[index]!.endpoint.weight > 0)
-  return groupBy(serving, ({ id, index }) => {
-    const family = configuration.endpoints[index]!.endpoint.kind === 'ipv6' ? 'IPv6 ' : ''
-    return `${family}address of pool ${poolOf(id)}`
+  return groupBy(serving, (endpoint) => {
+    const { pool, family } = verdicts.records.of(endpoint)
+    return `${family === 'ipv6' ? 'IPv6 ' : ''}address of pool ${pool.name}`
   })
 }

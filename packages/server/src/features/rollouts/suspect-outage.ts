@@ -12,6 +12,7 @@ export function suspectOutage(
   fallen: readonly IndexedEndpoint[],
   passing: readonly IndexedEndpoint[],
 ): string | undefined {
+  const siteOf = (one: IndexedEndpoint): string => fleet.verdicts.records.of(one).pool.site
   const [site, ...others] = new Set(failing.map(siteOf))
   const isThere = (one: IndexedEndpoint): boolean => siteOf(one) === site
   if (site === undefined || others.length > 0 || passing.some(isThere)) return undefined
@@ -20,8 +21,4 @@ export function suspectOutage(
   const details = ownDetails(fleet)
   const isSilent = failing.every(({ counting }) => counting.every((position) => details(position)?.isSilent))
   return isSilent && passing.length > 0 ? `${suspicion} (changed checks pass at other sites)` : undefined
-}
-
-function siteOf({ id }: IndexedEndpoint): string | undefined {
-  return id.split('/')[1]
 }
