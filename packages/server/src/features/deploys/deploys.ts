@@ -55,7 +55,7 @@ export function startDeploys(server: Server, maker: OverrideMaker, lost: LostSer
         400,
         `the drain would end too early: caches and checks need ${leastSeconds} s, besides the command`,
       )
-    const draft = { ...rest, override: { ...drain, deploy: readBefore(fleet, drain, target) } }
+    const draft = { ...rest, override: { ...drain, deploy: readBefore(drain, target) } }
     admission.refuseEarly(draft.override, target)
     const alone = fleet.hasStores ? {} : { isAlone: true }
     if (asked.dryRun) return { ...(await maker.describe(draft, signal)), ...alone }

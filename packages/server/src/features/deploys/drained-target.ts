@@ -1,7 +1,8 @@
 import { teamsIn } from '@windrose/config'
-import type { EndpointIndex, Fleet } from '@windrose/fleet'
+import type { EndpointIndex, EndpointRecord, Fleet } from '@windrose/fleet'
 import { compileTarget, type OverrideTarget, splitEndpointId } from '@windrose/health'
 import type { Endpoint, HealthTable, Service } from '@windrose/steering'
+import { groupBy } from '@windrose/system'
 import { Reliability } from './reliability.ts'
 
 /** The target of a drain at one moment. */
@@ -17,6 +18,8 @@ export interface DrainedTarget {
   readonly nearbyOf: ReadonlyMap<number, readonly number[]>
   /** In the `nearby` rows, it has the verdicts of the checks without any override. */
   readonly checked: HealthTable
+  /** The records of the `nearby` rows. A source may change the fleet's rows while a deploy asks other servers. */
+  readonly records: ReadonlyMap<number, EndpointRecord>
   readonly reliability: Reliability
 }
 
@@ -29,7 +32,8 @@ export function readTarget(fleet: Fleet, target: OverrideTarget): DrainedTarget 
   const { health } = index.table
   const checked = { ...health, cells: health.cells.slice(), changesAt: health.changesAt.slice() }
   verdicts.writeChecked(index, scope.nearby, checked)
-  return { ...scope, index, checked, reliability: new Reliability(fleet) }
+  const records = new Map([...scope.nearby].map((row) => [row, verdicts.records.rows[row]!]))
+  return { ...scope, index, records, checked, reliability: new Reliability(fleet) }
 }
 
 type Scope = Pick<DrainedTarget, 'rows' | 'services' | 'nearby' | 'nearbyOf'>
@@ -56,4 +60,13 @@ function findScope({ configuration }: EndpointIndex, target: OverrideTarget): Sc
 
 export function endpointsIn({ index }: DrainedTarget, rows: Iterable<number>): readonly Endpoint[] {
   return [...rows].map((row) => index.configuration.endpoints[row]!.endpoint)
+}
+
+export function recordOf({ records }: DrainedTarget, { index }: Endpoint): EndpointRecord {
+  return records.get(index)!
+}
+
+/** The endpoints of the target, by `service/site`. */
+export function poolsIn(target: DrainedTarget): ReadonlyMap<string, readonly Endpoint[]> {
+  return groupBy(endpointsIn(target, target.rows), (one) => recordOf(target, one).pool.name)
 }

@@ -1,16 +1,24 @@
 import { teamsIn } from '@windrose/config'
-import { type Fleet, findKeptOut, poolOf } from '@windrose/fleet'
+import { type EndpointRecord, type Fleet, findKeptOut } from '@windrose/fleet'
 import { FAMILIES } from '@windrose/guarantees'
-import { BEAT_MS, checkTimeMs, compileTarget, isGlob, type Override, printOverrideTarget } from '@windrose/health'
+import {
+  BEAT_MS,
+  checkTimeMs,
+  compileTarget,
+  isGlob,
+  livedTimeOf,
+  type Override,
+  printOverrideTarget,
+} from '@windrose/health'
 import { type Endpoint, isAliveCell, isDeadCell, poolFailure, presentState } from '@windrose/steering'
-import { groupBy, maxOf } from '@windrose/system'
-import { type DrainedTarget, endpointsIn } from './drained-target.ts'
+import { maxOf } from '@windrose/system'
+import { type DrainedTarget, endpointsIn, poolsIn, recordOf } from './drained-target.ts'
 
 /** What is wrong in a target before its deploy. */
-export function readBefore(fleet: Fleet, drain: Override, target: DrainedTarget): NonNullable<Override['deploy']> {
+export function readBefore(drain: Override, target: DrainedTarget): NonNullable<Override['deploy']> {
   const endpoints = endpointsIn(target, target.rows)
-  const leftOut = endpoints.flatMap(({ id }) => (fleet.verdicts.unreliable.leftOut.has(id) ? id : []))
-  const failing = [...groupBy(endpoints, ({ id }) => poolOf(id))]
+  const leftOut = endpoints.flatMap((one) => (recordOf(target, one).unreliable?.isOut ? one.id : []))
+  const failing = [...poolsIn(target)]
     .map(([pool, members]) => [pool, target.reliability.percentOf(members, target.checked.cells)] as const)
     .filter(([, percent]) => percent > 0)
   return {
@@ -37,22 +45,22 @@ export function readHealth(
   latest: Override,
   target: DrainedTarget,
 ): { readonly sick: readonly string[]; readonly excused: readonly string[] } {
-  const { verdicts, clock } = fleet
+  const { clock } = fleet
   const [name, drain] = [printOverrideTarget(latest.target), firstAttempt(fleet, latest)]
   // A machine that restarts may leave its source, and register again later.
   if (drain.target.kind === 'endpoint' && !isGlob(name) && target.rows.size === 0)
     return { sick: [`${name} (no longer listed)`], excused: [] }
-  const beganAt = clock.now() - (clock.timeMs() - drain.createdAt)
+  const beganAt = livedTimeOf(drain.createdAt, { now: clock.now(), timeMs: clock.timeMs() })
   const all = endpointsIn(target, target.rows)
-  const idsWith = (test: (cell: number) => boolean): string[] =>
-    all.flatMap(({ id, index }) => (test(target.checked.cells[index]!) ? id : []))
+  const idsWith = (test: (cell: number, record: EndpointRecord) => boolean): string[] =>
+    all.flatMap((one) => (test(target.checked.cells[one.index]!, recordOf(target, one)) ? one.id : []))
   const [notUp, idle] = [idsWith((cell) => !isAliveCell(cell)), listIdle(drain, target)]
   const sick = new Set([
     ...idle.filter((one) => one === name || !drain.deploy?.sick.includes(one)),
-    ...notUp.filter((id) => id === name || verdicts.memoryOf(id).fellAt >= beganAt),
+    ...idsWith((cell, { id, memory }) => !isAliveCell(cell) && (id === name || memory.fellAt >= beganAt)),
   ])
   if (sick.size === 0 && notUp.length === all.length) return { sick: idle.length > 0 ? idle : notUp, excused: [] }
-  const dead = new Set([...idle, ...idsWith(isDeadCell).filter((id) => !idle.includes(poolOf(id)))])
+  const dead = new Set([...idle, ...idsWith((cell, { pool }) => isDeadCell(cell) && !idle.includes(pool.name))])
   const returning = new Set(listReturning(fleet, latest, target).map(({ id }) => id))
   const unreliable = idsWith(isAliveCell).filter((id) => drain.deploy?.sick.includes(id) && !returning.has(id))
   const excused = [
@@ -70,7 +78,7 @@ export function listReturning(fleet: Fleet, drain: Override, target: DrainedTarg
   const ofMachines = fleet.overrides.inForce.filter((one) => one.target.kind === 'endpoint' && one.deploy === undefined)
   const isKeptOut = findKeptOut(ofMachines, fleet.clock.timeMs(), teamsIn(target.index.configuration))
   const wasOut = new Set(firstAttempt(fleet, drain).deploy?.sick)
-  return [...groupBy(endpointsIn(target, target.rows), ({ id }) => poolOf(id)).values()].flatMap((members) => {
+  return [...poolsIn(target).values()].flatMap((members) => {
     const answered = members.filter(({ id, weight }) => weight > 0 && !wasOut.has(id) && !isKeptOut(id))
     return answered.length > 0 ? answered : members
   })
