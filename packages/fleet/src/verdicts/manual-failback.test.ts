@@ -1,9 +1,11 @@
 import { DISPUTED, healthCell, Verdict } from '@windrose/steering'
+import { firstContact, nextContact } from '../contact.ts'
 import { createTable } from '../table/table.ts'
 import { configurationFor, EPOCH } from '../testing/fleet.ts'
 import { indexEndpoints } from './endpoint-index.ts'
-import { FailbackPools } from './failback-pools.ts'
 import { ManualFailback } from './manual-failback.ts'
+import { ChangedPools } from './records/changed-pools.ts'
+import { Records } from './records/records.ts'
 
 const [UP, DOWN, UNKNOWN] = [Verdict.up, Verdict.down, Verdict.unknown].map((verdict) => healthCell(verdict, 0, 0))
 const peer = (key, more = {}) => ({
@@ -36,21 +38,20 @@ function open(...peers) {
     merge: ({ made }) => made.every((drain) => set.made.set(drain.id, drain)),
   }
   const write = ({ event }) => world.events.push(event)
-  const failback = new ManualFailback(
-    overrides,
-    { info: write, warn: write },
-    new FailbackPools(
-      () => false,
-      () => false,
-    ),
-  )
+  const records = new Records(endpointIndex.configuration)
+  const pools = new ChangedPools(records)
+  const failback = new ManualFailback(overrides, { info: write, warn: write }, records)
   /** Gives fra this cell, and returns what has become of its drain. */
   const step = (seconds, cell) => {
     endpointIndex.table.health.cells.set([cell, UP])
     const time = { now: seconds * 1000, timeMs: EPOCH + seconds * 1000 }
     const votingSince = new Map(world.peers.map(({ key, votingMs }) => [key, time.now - votingMs]))
-    const contact = { phase: 'connected', at: time, steadySince: { now: 0 }, votingSince }
-    failback.step({ endpointIndex, vantage: 'own', peers: world.peers, contact, hasChanged: true, ...time })
+    const peers = world.peers.map((one) => ({ ...one, states: [] }))
+    const { vantages } = nextContact(firstContact(time), { ...time, vantage: 'own', peers })
+    const contact = { vantages, phase: 'connected', at: time, steadySince: { now: 0 }, votingSince }
+    pools.touch(records.rows[0].pool, endpointIndex.configuration.endpoints[0])
+    pools.step(endpointIndex, { contact, ...time })
+    failback.step({ endpointIndex, peers: world.peers, contact, hasChanged: true, ...time })
     return set.made.size > 0 ? 'shared' : world.tentative.length > 0 ? 'tentative' : 'none'
   }
   step(0, UP)

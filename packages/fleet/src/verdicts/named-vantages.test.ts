@@ -2,7 +2,7 @@ import { makeProbeTarget, TargetState } from '@windrose/health'
 import { TCP } from '../testing/fleet.ts'
 import { NamedVantages } from './named-vantages.ts'
 
-const DETAILS = { never: { hasFailed: true }, blind: {} }
+const DETAILS = { never: { isUp: false, hasFailed: true }, blind: { isUp: false } }
 
 /**
  * Returns a function that counts at a time. `up never silent` are the results of the vantages a, b and c. Each also reaches `other`,
