@@ -649,6 +649,9 @@ importers:
       '@windrose/snapshot':
         specifier: workspace:*
         version: link:../snapshot
+      '@windrose/steering':
+        specifier: workspace:*
+        version: link:../steering
       '@windrose/store':
         specifier: workspace:*
         version: link:../store

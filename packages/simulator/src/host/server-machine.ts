@@ -1,5 +1,6 @@
 import { join } from 'node:path'
 import { brotliCompressSync, gunzipSync, gzipSync } from 'node:zlib'
+import type { Fleet } from '@windrose/fleet'
 import {
   compileFirst,
   createControlServer,
@@ -19,6 +20,7 @@ import { openDisk } from './disk.ts'
 import { Machine, STATE_DIR } from './machine.ts'
 import { startSimulatedProber } from './prober.ts'
 import type { SimulatedProcess } from './process.ts'
+import { findBrokenRecord } from './record-invariants.ts'
 
 /** What judges may know of the alarm's `ShareStep`. */
 interface ShareStep {
@@ -34,7 +36,9 @@ export class ServerMachine extends Machine {
   readyAt: number = Number.POSITIVE_INFINITY
   /** They get the failed shares of each process, step by step. */
   readonly shareFollowers: ((step: ShareStep) => void)[] = []
-  #ports: { readonly process: SimulatedProcess; http?: FastifyInstance; dns?: SimulatedAnswering } | undefined
+  #ports:
+    | { readonly process: SimulatedProcess; http?: FastifyInstance; dns?: SimulatedAnswering; fleet?: Fleet }
+    | undefined
 
   /** Undefined while no process listens. */
   get http(): FastifyInstance | undefined {
@@ -43,6 +47,12 @@ export class ServerMachine extends Machine {
 
   get dns(): SimulatedAnswering | undefined {
     return this.#ports?.process.isAlive ? this.#ports.dns : undefined
+  }
+
+  /** Throws if a record of an endpoint or a pool breaks an invariant. */
+  assertRecords(): void {
+    const broken = this.#ports?.fleet && findBrokenRecord(this.#ports.fleet)
+    if (broken !== undefined) throw new Error(`on ${this.member.name}, ${broken}`)
   }
 
   override start(): void {
@@ -65,6 +75,7 @@ export class ServerMachine extends Machine {
     const compiled = await withSavedState(await compileFirst(loading), loading)
     const lifecycle = new Lifecycle(process.clock, true)
     const { run, features } = startFeatures({ ...loading, lifecycle, self: { vantage, name }, compiled })
+    ports.fleet = run.server.fleet
     const { shares } = features as { readonly shares: Source<ShareStep> }
     for (const follow of this.shareFollowers) shares.follow(() => follow(shares.current))
     const grants = followGrants(() => OWN_TOKEN, run.server)
