@@ -1,6 +1,5 @@
 import type { KeyObject } from 'node:crypto'
 import type { Prober, ProberMemory } from '@windrose/agent'
-import type { LivedTime, WallTime } from '@windrose/health'
 import type { ReplicatorMemory, Store, StoreProblem } from '@windrose/store'
 import type { Clock, FleetKeys, Log } from '@windrose/system'
 import type { CountedAnswers } from './capacity/counted-answers.ts'
@@ -70,8 +69,3 @@ export type FleetProber = Pick<
 > &
   DoubtingProber &
   Partial<Pick<Prober, 'changeTargets' | 'doubtClock' | 'counted' | 'passive' | 'early' | 'sample'>>
-
-export interface FleetClock {
-  now(): LivedTime
-  timeMs(): WallTime
-}

@@ -2,16 +2,16 @@ import {
   type AlertEnd,
   type Challenge,
   type Clearing,
+  type Clocks,
   type DetailLookup,
   type Instruction,
   isUnready,
-  LivedClock,
   type Moment,
   type Override,
   type ProbeTarget,
   type Push,
   type Revocation,
-  type WallTime,
+  startClocks,
 } from '@windrose/health'
 import { Replicator } from '@windrose/store'
 import { Throttle } from '@windrose/system'
@@ -22,7 +22,7 @@ import { Announcer, digestOf } from './entries/announcer.ts'
 import { SharedParts, type Sharing } from './entries/part-sharing.ts'
 import { PARTS } from './entries/parts.ts'
 import { TargetDistributor } from './entries/target-distributor.ts'
-import type { FleetClock, FleetOptions, FleetProber, SavedFleet } from './fleet-options.ts'
+import type { FleetOptions, FleetProber, SavedFleet } from './fleet-options.ts'
 import type { FleetSet, SetChange } from './instructions/fleet-set.ts'
 import { Instructions } from './instructions/instructions.ts'
 import { PeerUptimes } from './instructions/peer-uptimes.ts'
@@ -64,7 +64,7 @@ export class Fleet {
   readonly #stepAfterPush: () => void
   readonly #onCaughtUp: (() => void)[] = []
   readonly vantage: string
-  readonly clock: FleetClock
+  readonly clock: Clocks
   readonly overrides: FleetSet<Override>
   readonly challenges: FleetSet<Challenge>
   readonly revoked: FleetSet<Revocation>
@@ -84,11 +84,10 @@ export class Fleet {
 
   constructor(options: FleetOptions, endpointIndex: EndpointIndex) {
     const { saved, clock, log, self, namespace, stores, sign, trust, onStoreProblem } = options
-    const lived = new LivedClock(clock.monotonicMs)
-    const [now, timeMs] = [() => lived.now(), clock.wallMs as () => WallTime]
+    this.clock = startClocks(clock)
+    const { now, timeMs } = this.clock
     const timing = { monotonicMs: now, after: clock.after }
     this.vantage = self.vantage
-    this.clock = { now, timeMs }
     this.#options = options
     this.#contact = firstContact({ now: now(), timeMs: timeMs() })
     this.#endpointIndex = endpointIndex

@@ -77,6 +77,6 @@ export {
   isKeptOut,
 } from './verdicts/records/endpoint-record.ts'
 export { type FamilyRecord, isEarly, type PoolRecord } from './verdicts/records/pool-record.ts'
-export { poolOf, type Records } from './verdicts/records/records.ts'
+export { poolOf } from './verdicts/records/records.ts'
 export { isNeverUp } from './verdicts/records/update-pool.ts'
 export type { VerdictChange } from './verdicts/verdict-change.ts'

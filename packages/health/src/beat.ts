@@ -1,4 +1,5 @@
-import type { LivedTime } from './time.ts'
+import type { Clock } from '@windrose/system'
+import type { LivedTime, WallTime } from './time.ts'
 
 /** How often every process writes its state to the stores, and reads that of others. */
 export const BEAT_MS = 2000
@@ -31,3 +32,14 @@ export class LivedClock {
 
 /** A time before this release was made, in epoch milliseconds. A clock that shows an earlier one is wrong. */
 export const NOT_BEFORE_MS: number = Date.UTC(2026, 11, 1)
+
+export interface Clocks {
+  readonly now: () => LivedTime
+  readonly timeMs: () => WallTime
+}
+
+/** Gives the clocks of a host their types. `now` must be called at least once per beat. */
+export function startClocks({ monotonicMs, wallMs }: Pick<Clock, 'monotonicMs' | 'wallMs'>): Clocks {
+  const lived = new LivedClock(monotonicMs)
+  return { now: () => lived.now(), timeMs: wallMs as () => WallTime }
+}

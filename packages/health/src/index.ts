@@ -4,7 +4,7 @@
  * Read `rise-fall.ts` first: what one process makes of its probe results. `vote.ts` then counts the states of all processes.
  */
 
-export { BEAT_MS, LivedClock, NOT_BEFORE_MS, SILENCE_MS } from './beat.ts'
+export { BEAT_MS, type Clocks, LivedClock, NOT_BEFORE_MS, SILENCE_MS, startClocks } from './beat.ts'
 export {
   CHECK_DEFAULTS,
   type Check,

@@ -1,4 +1,5 @@
 import {
+  type Clocks,
   goneFrom,
   type ProbeTarget,
   PUSH_STATUSES,
@@ -13,7 +14,6 @@ import { fieldsOf } from '../entries/fields-of.ts'
 import { AMOUNT } from '../entries/foreign-data.ts'
 import type { SharedPart, Sharing } from '../entries/part-sharing.ts'
 import { readServerBody } from '../entries/server-body.ts'
-import type { ProblemClock } from '../problems/problems.ts'
 import type { EndpointIndex } from '../verdicts/endpoint-index.ts'
 import { isVoting, type Peer } from '../verdicts/peers.ts'
 import type { Verdicts } from '../verdicts/verdicts.ts'
@@ -263,11 +263,11 @@ function isCount(value: unknown): value is number {
 export class PushSharing {
   readonly #pushes: Pushes
   readonly #part: SharedPart<unknown>
-  readonly #clock: ProblemClock
+  readonly #clock: Clocks
   readonly #self: string
 
   /** `onReceived` is called when another server has sent a new push. */
-  constructor(pushes: Pushes, parts: Sharing, clock: ProblemClock, self: Named, onReceived: () => void) {
+  constructor(pushes: Pushes, parts: Sharing, clock: Clocks, self: Named, onReceived: () => void) {
     this.#pushes = pushes
     this.#clock = clock
     this.#self = nameOf(self)

@@ -1,5 +1,5 @@
 import type { ProblemKind } from '@windrose/api'
-import { type DetailLookup, TargetState, type Votes } from '@windrose/health'
+import { type Clocks, type DetailLookup, TargetState, type Votes } from '@windrose/health'
 import { printSpan } from '@windrose/text'
 import type { LoadSharing } from '../capacity/load-sharing.ts'
 import type { ServerBody } from '../entries/server-body.ts'
@@ -12,7 +12,7 @@ import type { Verdicts } from '../verdicts/verdicts.ts'
 import { findBlindPeers, findUnconfirmed } from './blind-spots.ts'
 import { findDifferences, findFleetProblems, findFullSites } from './fleet-problems.ts'
 import { findLateProbers } from './late-probers.ts'
-import type { FoundProblem, ProblemClock } from './problems.ts'
+import type { FoundProblem } from './problems.ts'
 
 interface FleetState {
   readonly endpointIndex: EndpointIndex
@@ -22,7 +22,7 @@ interface FleetState {
   readonly votes: Votes
   readonly pushes: Pushes
   readonly capacity: LoadSharing
-  readonly clock: ProblemClock
+  readonly clock: Clocks
   readonly replicator: { readonly isDisplaced: boolean }
   details(): DetailLookup
 }

@@ -1,4 +1,5 @@
 import { type About, KINDS, type Kind, type ProblemKind } from '@windrose/api'
+import { type Clocks, elapsedMs, type LivedTime, type WallTime } from '@windrose/health'
 import type { Log } from '@windrose/system'
 
 /** A condition that an operator should know about while it lasts. */
@@ -38,40 +39,32 @@ export type FoundNote = Pick<FleetProblem, 'subject' | 'about' | 'message' | 'is
 
 interface ListedProblem<K extends Kind> extends Omit<FleetProblem, 'kind'> {
   readonly kind: K
-  /** Epoch milliseconds. */
-  readonly since: number
+  readonly since: WallTime
 }
 
 /** A problem passes two thresholds: it is reported after its `afterMs`, and due for a message after the `delayMs` of its kind. */
 interface Known<K extends Kind> {
   readonly found: FoundProblem
   readonly problem: ListedProblem<K>
-  /** Milliseconds of LivedClock, so that a change of the machine's time does not make a problem look old. */
-  readonly foundAt: number
+  /** A change of the machine's time must not make a problem look old. */
+  readonly foundAt: LivedTime
   readonly isReported: boolean
-  /** When the delay of its message began, on the same clock. Undefined while it is no reason for one. */
-  delay: { readonly since: number; isOver: boolean } | undefined
+  /** When the delay of its message began. Undefined while it is no reason for one. */
+  delay: { readonly since: LivedTime; isOver: boolean } | undefined
   /** Problems of the same millisecond are listed in the order in which they were found. */
   readonly order: number
-}
-
-export interface ProblemClock {
-  /** Milliseconds of LivedClock. */
-  now(): number
-  /** Epoch milliseconds. */
-  timeMs(): number
 }
 
 /** Problems are logged when they begin and when they end, and listed while they last. */
 export class Problems<K extends Kind = ProblemKind> {
   readonly #log: Log | undefined
-  readonly #clock: ProblemClock
+  readonly #clock: Clocks
   /** By kind and subject. Most kinds are set at every step, while thousands of services may have a problem of another. */
   readonly #known = new Map<K, Map<string, Known<K>>>()
   #listed: readonly ListedProblem<K>[] | undefined
   #count = 0
 
-  constructor(log: Log | undefined, clock: ProblemClock) {
+  constructor(log: Log | undefined, clock: Clocks) {
     this.#log = log
     this.#clock = clock
   }
@@ -87,7 +80,7 @@ export class Problems<K extends Kind = ProblemKind> {
       ofKind.delete(subject)
       if (!isReported) continue
       this.#listed = undefined
-      const seconds = Math.round((now - foundAt) / 1000)
+      const seconds = Math.round(elapsedMs(foundAt, now) / 1000)
       this.#log?.info(
         { event: `${kind}_resolved`, subject: problem.subject, seconds },
         `resolved after ${seconds} s: ${problem.message}`,
@@ -100,7 +93,7 @@ export class Problems<K extends Kind = ProblemKind> {
       const known = before?.isReported === true || before?.found.cause === cause ? before : undefined
       const problem = { ...shown, kind, since: known?.problem.since ?? this.#clock.timeMs() }
       const foundAt = known?.foundAt ?? now
-      const isReported = now - foundAt >= afterMs
+      const isReported = elapsedMs(foundAt, now) >= afterMs
       const order = before?.order ?? this.#count++
       ofKind.set(one.subject, { found: one, problem, foundAt, isReported, delay: known?.delay, order })
       if (isReported || before?.isReported) this.#listed = undefined
@@ -122,9 +115,9 @@ export class Problems<K extends Kind = ProblemKind> {
         known.delay =
           known.isReported && isReason(known.problem) ? (known.delay ?? { since: now, isOver: false }) : undefined
       const running = [...ofKind.values()].flatMap(({ delay }) => (delay?.isOver === false ? delay : []))
-      if (!running.some(({ since }) => now >= since + delayMs)) continue
+      if (!running.some(({ since }) => elapsedMs(since, now) >= delayMs)) continue
       // Those that would follow soon join the same message.
-      for (const delay of running) delay.isOver = now >= delay.since + delayMs - togetherMs
+      for (const delay of running) delay.isOver = elapsedMs(delay.since, now) >= delayMs - togetherMs
     }
   }
 

@@ -1,6 +1,7 @@
+import type { Clocks } from '@windrose/health'
 import type { Replicator } from '@windrose/store'
 import type { LoadSharing } from '../capacity/load-sharing.ts'
-import type { FleetClock, FleetProber, SavedFleet } from '../fleet-options.ts'
+import type { FleetProber, SavedFleet } from '../fleet-options.ts'
 import type { Instructions } from '../instructions/instructions.ts'
 import type { Pushes } from '../instructions/pushes.ts'
 import type { EndpointIndex } from '../verdicts/endpoint-index.ts'
@@ -9,7 +10,7 @@ import type { Verdicts } from '../verdicts/verdicts.ts'
 import type { Roster } from './roster.ts'
 
 interface FleetView {
-  readonly clock: FleetClock
+  readonly clock: Clocks
   readonly verdicts: Verdicts
   readonly pushes: Pushes
   readonly capacity: LoadSharing

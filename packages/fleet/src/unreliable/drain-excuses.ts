@@ -15,22 +15,26 @@ export class DrainExcuses {
   #tallies: ReadonlyMap<EndpointRecord, ProbeTally> = new Map()
   /** The end of the drain after which the failures went on. */
   readonly #disproved = new WeakMap<EndpointRecord, LivedTime>()
+  /** False if no record has an excuse, so that none need be read. */
+  #hasAny = true
   #countedAt = PROCESS_START
 
   step(index: EndpointIndex, records: Records, votes: ScoreVotes, now: LivedTime): void {
-    for (const record of records.rows)
-      if (now >= (record.scoreExcusedUntil ?? NO_END)) record.scoreExcusedUntil = undefined
     for (const endpoint of votes.listSuspects('any')) {
       const record = records.of(endpoint)
       if (elapsedMs(record.keptOutUntil, now) > TRAVEL_MS || this.#disproved.get(record) === record.keptOutUntil)
         continue
       const intervalMs = maxOf(endpoint.counting.map((position) => index.targets[position]!.check.intervalMs))
       record.scoreExcusedUntil = addMs(now, Math.min(EXCUSE_MAX_MS, SLACK * PROBES_TO_CLEAN * intervalMs))
+      this.#hasAny = true
     }
-    this.#endDisproved(index, records, votes, now)
+    if (this.#hasAny) this.#endExcuses(index, records, votes, now)
+    this.#countedAt = now
   }
 
-  #endDisproved(index: EndpointIndex, records: Records, votes: ScoreVotes, now: LivedTime): void {
+  #endExcuses(index: EndpointIndex, records: Records, votes: ScoreVotes, now: LivedTime): void {
+    for (const record of records.rows)
+      if (now >= (record.scoreExcusedUntil ?? NO_END)) record.scoreExcusedUntil = undefined
     const tallies = new Map<EndpointRecord, ProbeTally>()
     const excused = new Set(index.endpoints.filter((one) => records.of(one).scoreExcusedUntil !== undefined))
     for (const endpoint of excused) {
@@ -45,7 +49,7 @@ export class DrainExcuses {
       this.#disproved.set(record, record.keptOutUntil)
     }
     this.#tallies = tallies
-    this.#countedAt = now
+    this.#hasAny = excused.size + tallies.size > 0
   }
 }
 

@@ -1,5 +1,6 @@
+import { FAMILIES } from '@windrose/guarantees'
 import { addMs, BEAT_MS, type LivedTime, LONG_AGO } from '@windrose/health'
-import { cellResult, type Endpoint, isCandidate, isDeadCell, isSameState, Verdict } from '@windrose/steering'
+import { cellResult, type Endpoint, isDeadCell, isSameState, Verdict } from '@windrose/steering'
 import type { Situation } from '../table/write-table.ts'
 import type { EndpointIndex } from '../verdicts/endpoint-index.ts'
 import { avoidedUntil, type EndpointRecord, episodeOf } from '../verdicts/records/endpoint-record.ts'
@@ -32,6 +33,8 @@ export class UnreliablePools {
   #confirmed: ReadonlySet<string> = new Set()
   #leftOut: ReadonlySet<string> = new Set()
   #withBadMachines: ReadonlySet<EndpointRecord['pool']> = new Set()
+  /** No record has an episode or a bad machine, so a look need not read them. */
+  #isQuiet = false
   #restsUntil = LONG_AGO
   #dueAt = LONG_AGO
 
@@ -102,10 +105,11 @@ export class UnreliablePools {
       .filter((one) => cellResult(cells[one.index]!) === Verdict.up && look.early(one) === 'unreliable')
     this.#endpoints = new Map(bad.map(({ id, index: row }) => [id, look.votes.percentOf(row)]))
     this.#confirmed = new Set(bad.filter((one) => look.confirmed(one, 'avoiding') === 'unreliable').map(({ id }) => id))
-    const keys = new Set([...this.#findKnown(index), ...this.#overloads.keys, ...bad.map(keyOf)])
+    const keys = new Set([...(this.#isQuiet ? [] : this.#findKnown()), ...this.#overloads.keys, ...bad.map(keyOf)])
+    this.#isQuiet = keys.size === 0
     this.#pools = []
     const changed = keys.size + this.#fallen.size + this.#overloads.size === 0 ? [] : this.#step(keys, look)
-    const machines = keys.size === 0 ? [] : records.rows.filter(({ unreliable }) => unreliable !== undefined)
+    const machines = this.#isQuiet ? [] : records.rows.filter(({ unreliable }) => unreliable !== undefined)
     this.#withBadMachines = new Set(machines.map(({ pool }) => pool))
     this.#leftOut = new Set(machines.flatMap(({ id, unreliable }) => (unreliable?.isOut ? id : [])))
     this.#restsUntil = addMs(now, (look.votes.reads + index.endpoints.length / ENDPOINTS_IN_A_READ) * REST_MS)
@@ -116,6 +120,7 @@ export class UnreliablePools {
   #step(keys: ReadonlySet<string>, look: Look): Members {
     const { grades } = look
     const pools = grades.find(keys)
+    this.#endUnanswered(pools)
     const before = new Map([...pools].map(([key, members]) => [key, this.#effectOn(members)]))
     const facts: PoolFacts = {
       isAvoidable: (pool) => this.#episodes.isOpen(pool[0]!) || grades.flaps(pool),
@@ -136,15 +141,23 @@ export class UnreliablePools {
   }
 
   /** The keys of the pools with an episode or a bad machine. */
-  #findKnown({ configuration }: EndpointIndex): readonly string[] {
-    const keys: string[] = []
-    for (const { endpoint } of configuration.endpoints) {
-      const record = this.#records.of(endpoint)
-      if ((record.unreliable ?? episodeOf(record)) === undefined) continue
-      if (isCandidate(endpoint, record.family)) keys.push(keyOf(endpoint))
-      else record.unreliable = undefined
-    }
+  #findKnown(): readonly string[] {
+    const { rows, pools } = this.#records
+    const keys = rows.filter(({ unreliable }) => unreliable).map(({ pool, family }) => `${pool.name} ${family}`)
+    for (const pool of pools.values())
+      for (const family of FAMILIES) if (pool[family].episode) keys.push(`${pool.name} ${family}`)
     return keys
+  }
+
+  /** Only addresses that can be answered are unreliable. `found` has them for all known pools. */
+  #endUnanswered(found: ReadonlyMap<string, Members>): void {
+    const { rows, pools } = this.#records
+    const members = new Set([...found.values()].flat().map((one) => this.#records.of(one)))
+    for (const record of rows) if (record.unreliable && !members.has(record)) record.unreliable = undefined
+    for (const pool of pools.values())
+      for (const family of FAMILIES)
+        if (pool[family].episode && !found.has(`${pool.name} ${family}`))
+          pool[family] = { ...pool[family], episode: undefined }
   }
 
   /** All that cells and incidents take from here about a pool, as a text to compare. */

@@ -163,7 +163,7 @@ export function underOverride(cell: number, override: Override | undefined): num
   if (override === undefined) return cell
   const { action, percent } = override
   if (action !== 'drain') return healthCell(action === 'up' ? Verdict.up : Verdict.down, FORCED, STABILITY_MAX)
-  const owner = ownerOf(override).kind
+  const owner = ownerOf(override)
   if (owner === 'hold') return (cell | HELD) >>> 0
   const owned = owner === 'platform' ? cell : cell | BY_TEAM
   return percent === undefined ? (owned | DRAINED) >>> 0 : partlyDrained(owned, percent)

@@ -19,7 +19,7 @@ import {
   withoutDoubts,
   withoutFall,
 } from '@windrose/health'
-import type { Endpoint, HealthTable } from '@windrose/steering'
+import { type Endpoint, type HealthTable, isSameState } from '@windrose/steering'
 import { type EndpointFacts, type Situation, watchPlannedChanges, writeEndpoint } from '../table/write-table.ts'
 import type { SavedOverloads } from '../unreliable/overloads.ts'
 import { UnreliablePools } from '../unreliable/unreliable-pools.ts'
@@ -94,10 +94,13 @@ export class Verdicts {
         this.#factsOf(configured.endpoint, override, plannedOf(id)),
       )
       this.#dueAt[index] = earlierOf(written.dueAt, record.maintenanceUntil ?? NO_END)
-      if (!written.isNew && wasInMaintenance === isInMaintenance(record)) return
+      const hasTurned = wasInMaintenance !== isInMaintenance(record)
+      if (!written.isNew && !hasTurned) return
       for (const service of configured.servedBy) moved.add(service)
       const isDown = [GLOBAL, ...vantages].some((view) => memoryIn(record, view).verdict === TargetState.down)
-      this.#pools.touch(record.pool, configured, isDown)
+      this.#pools.watchFalls(record.pool, configured, isDown)
+      // The TTL of a failing endpoint shrinks every second, which is no reason to read a large pool again.
+      if (hasTurned || !isSameState(was, cells[index]!)) this.#pools.touch(record.pool, configured)
       this.unreliable.noteChange(configured.endpoint, was, cells[index]!)
       const change = findChange(endpoint, was, cells[index]!)
       if (change !== undefined) changes.push(change)

@@ -3,23 +3,21 @@ import { isDrainAfterFall } from './drain-after-fall.ts'
 import type { Override } from './override.ts'
 
 /** Who has made an override. A `hold` of manual failback belongs to the owner of the service, who may force the pool up. */
-export type Owner =
-  | { readonly kind: 'platform' | 'hold'; readonly team?: undefined }
-  | { readonly kind: 'team'; readonly team: string }
+export type Owner = 'platform' | 'team' | 'hold'
 
 /** Stores and state files have the owner only in the text of the author. It is read once, and kept beside the override. */
 export function ownerOf(override: Override): Owner {
-  const known = OWNERS.get(override)
-  if (known !== undefined) return known
-  const team = teamOfAuthor(override.author)
-  const owner: Owner =
-    team === undefined ? { kind: isDrainAfterFall(override) ? 'hold' : 'platform' } : { kind: 'team', team }
-  OWNERS.set(override, owner)
-  return owner
+  if (!OWNERS.has(override)) OWNERS.set(override, readOwner(override))
+  return OWNERS.get(override)!
+}
+
+function readOwner(override: Override): Owner {
+  if (isDrainAfterFall(override)) return 'hold'
+  return teamOfAuthor(override.author) === undefined ? 'platform' : 'team'
 }
 
 export function isOfPlatform(override: Override): boolean {
-  return ownerOf(override).kind === 'platform'
+  return ownerOf(override) === 'platform'
 }
 
 const OWNERS = new WeakMap<Override, Owner>()

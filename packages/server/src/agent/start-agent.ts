@@ -1,6 +1,6 @@
 import type { Prober, ProberMemory, ProberStats } from '@windrose/agent'
 import { AGENT_PARTS, Problems } from '@windrose/fleet'
-import { BEAT_MS, type Check, LivedClock } from '@windrose/health'
+import { BEAT_MS, type Check, LivedClock, startClocks } from '@windrose/health'
 import { Replicator, type ReplicatorMemory, type Store } from '@windrose/store'
 import type { Log } from '@windrose/system'
 import type { Monitored } from '../control/monitoring.ts'
@@ -52,7 +52,7 @@ export function startAgent(setup: AgentSetup): Agent {
   const { host, self, namespace, stores, saved, log } = setup
   const lived = new LivedClock(host.clock.monotonicMs)
   const clock = { ...host.clock, monotonicMs: () => lived.now() }
-  const problems = new Problems(log, { now: clock.monotonicMs, timeMs: clock.wallMs })
+  const problems = new Problems(log, startClocks(clock))
   let isPublishDue = false
   // Many states change at once when a site fails: they travel together.
   const prober = setup.startProber(saved.prober, () => {

@@ -62,7 +62,7 @@ function ofPool(
   { verdicts: { records }, endpointIndex, contact }: Fleet,
 ): Invariants {
   const { health } = endpointIndex.table
-  const { state, since, servedUntil, passesChecks, episode } = pool[family]
+  const { state, since, servedUntil, passesChecks } = pool[family]
   const weighted = service.pools[position]!.endpoints.filter(({ weight }) => weight > 0)
   const own = weighted.filter((one) => isCandidate(one, family))
   const present = own.length === 0 ? 'empty' : (presentState({ service, family, view: 0, health }, position) ?? 'open')
@@ -76,7 +76,6 @@ function ofPool(
     'it is kept out while all its endpoints are':
       (pool.keptOutUntil === NO_END) === (weighted.length > 0 && weighted.every((one) => isKeptOut(records.of(one)))),
     'it has failed if a family is down': state !== 'down' || pool.failure === 'down',
-    'only addresses are unreliable': state !== 'empty' || episode === undefined,
     'its times are past': arePast([since, servedUntil, pool.keptOutUntil, pool.unknownUntil], contact.at.now),
   }
 }

@@ -11,7 +11,7 @@ type Configured = IndexedConfiguration['endpoints'][number]
 /** There may be a hundred thousand pools, so a step reads only those in which an endpoint has changed. */
 export class ChangedPools {
   readonly #records: Records
-  /** Both have one endpoint of each pool, which may be gone. */
+  /** Each maps a pool to one of its present or former endpoints. */
   readonly #changed = new Map<PoolRecord, Configured>()
   readonly #mayHaveTurned = new Map<PoolRecord, Configured>()
   #isFirst = true
@@ -28,8 +28,13 @@ export class ChangedPools {
   }
 
   /** Call it for an endpoint that has changed, come or gone. */
-  touch(pool: PoolRecord, configured: Configured, isDown = false): void {
+  touch(pool: PoolRecord, configured: Configured): void {
     if (!this.#isFirst) this.#changed.set(pool, configured)
+    this.watchFalls(pool, configured, false)
+  }
+
+  /** Call it for an endpoint with a new cell in any view. A pool does not begin to fall unless an endpoint `isDown`. */
+  watchFalls(pool: PoolRecord, configured: Configured, isDown: boolean): void {
     if (isDown || hasFalls(pool)) this.#mayHaveTurned.set(pool, configured)
   }
 

@@ -36,7 +36,7 @@ export interface EndpointRecord extends RememberedVerdicts {
   unreliable: BadMachine | undefined
   /**
    * Until when an operator kept all clients off it, by a drain or by forcing it down. A hold of manual failback does not count. A fall
-   * before then brings it no nearer to flapping, and the next two times follow from this one.
+   * before then brings it no nearer to flapping. `maintenanceUntil` and `scoreExcusedUntil` follow from it.
    */
   keptOutUntil: LivedTime
   /**

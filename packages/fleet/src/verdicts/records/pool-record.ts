@@ -13,16 +13,17 @@ import type { Family, PoolFailure } from '@windrose/steering'
 /**
  * All that a server remembers of the endpoints of one service at one site. `update-pool.ts` keeps it up to date.
  *
- * Clients leave a pool for one of these reasons, and only while another pool is better. Steering learns each from the cells of the
- * endpoints (`../endpoint-cell.ts`):
+ * Clients leave a pool for one of these reasons, and only while another pool is better. Steering reads no record, but the cells of the
+ * endpoints (`../endpoint-cell.ts`). `falls` and `episode` go into these cells, and the other fields sum them up.
  *
- *   it has failed         `state` is down or small                 too few cells are up
- *   it has failed lately  `falls` flap, or their ramp runs         FLAPPING or a ramp, without REJOINED
- *   it half works         its `episode` has the reaction avoided   the same
- *   it is kept out        `keptOutUntil` has no end                DRAINED, or FORCED down
- *   it awaits failback    an override, made when it failed         HELD
- *   it is a replica       its endpoints are passive                PASSIVE
- *   nobody knows          `state` is open or starting              too many cells are unknown, or STALE
+ *   reason                 in this record                       in the cells                           it ends when
+ *   it has failed          `state` is down or small             too few are up                         enough are up
+ *   it is not ready        `state` is empty, starting or open   too few are known to be up             enough are up
+ *   it has failed lately   `falls` flap, or their ramp runs     FLAPPING or a ramp, without REJOINED   `returnsAt` and the ramp are over
+ *   it half works          `episode` has the reaction avoided   the same                               its probes are clean, then the same
+ *   it is kept out         `keptOutUntil` has no end            DRAINED, or FORCED down                the override ends
+ *   it awaits failback     nothing: its fall made an override   HELD                                   an operator clears that
+ *   it is a replica        nothing                              PASSIVE                                a check finds it active
  *
  * A pool that is well loses clients only by a partial drain, by the service's policy, or because its site is full.
  */
@@ -133,6 +134,11 @@ export function isExcused({ keptOutUntil, isInMaintenance }: PoolRecord): boolea
 /** When something that has fallen, or was unreliable, begins to get its clients back. */
 export function returnsAt(memory: EndpointMemory = STEADY): LivedTime {
   return memory.verdict === TargetState.down ? NO_END : returnedAt(memory)
+}
+
+/** Leaves out what `Episodes` keeps on the object for this process alone. */
+export function copyEpisode<Memory>({ reaction, percent, isEarly }: Episode, memory: Memory): Episode<Memory> {
+  return { memory, reaction, percent, isEarly }
 }
 
 export function endOfAvoidance(episode: Episode | undefined): LivedTime {

@@ -1,10 +1,10 @@
 import { FAMILIES, treeOf } from '@windrose/guarantees'
-import { type EndpointMemory, isForgotten, type LivedTime, NO_MEMORY } from '@windrose/health'
+import { type EndpointMemory, isForgotten, type LivedTime, LONG_AGO, NO_MEMORY } from '@windrose/health'
 import type { Service } from '@windrose/steering'
 import type { IndexedConfiguration } from '../endpoint-index.ts'
 import { type EndpointRecord, newEndpoint, type RememberedVerdicts } from './endpoint-record.ts'
 import { findFormerIds } from './former-ids.ts'
-import { newPool, type PoolRecord } from './pool-record.ts'
+import { copyEpisode, newPool, type PoolRecord } from './pool-record.ts'
 
 type Configured = IndexedConfiguration['endpoints'][number]
 
@@ -12,16 +12,18 @@ type Configured = IndexedConfiguration['endpoints'][number]
  * The records of all endpoints and pools. They are made, renamed and forgotten only here, and `saved-records.ts` saves them. A record
  * stays the same object for as long as its id is in the configuration.
  *
- *   an endpoint's service or site is renamed   it gets a copy of its record, and a new pool gets one of the former pool's
- *   an endpoint is removed                     only its verdicts are kept, because it may come back
- *   a source removes or adds an endpoint       nothing is kept, because that address is most often another machine
- *   a pool is removed                          nothing is kept
+ *   an endpoint of a source comes, goes or is renamed   nothing is kept, because that address is most often another machine
+ *   another endpoint's service or site is renamed       it keeps its record, without the drains, which name the former id
+ *   another endpoint is removed                         only its verdicts are kept, because it may come back
+ *   a pool is renamed                                   it keeps its record
+ *   an address moves to a pool that has no falls        it brings those of its former pool along
+ *   a pool is removed                                   nothing is kept
  */
 export class Records {
   /** The verdicts of endpoints that have left the configuration, by id. */
   readonly removed: Map<string, RememberedVerdicts> = new Map()
   readonly #endpoints = new Map<string, EndpointRecord>()
-  readonly #pools = new Map<string, PoolRecord>()
+  #pools = new Map<string, PoolRecord>()
   readonly #rows: EndpointRecord[] = []
   #configuration: IndexedConfiguration
 
@@ -70,11 +72,20 @@ export class Records {
     if (configuration === before) return NOT_RENAMED
     const idsIn = ({ endpoints }: IndexedConfiguration): string[] => endpoints.map(({ endpoint }) => endpoint.id)
     const former = findFormerIds(idsIn(configuration), idsIn(before))
+    const pools = new Map<string, PoolRecord>()
+    for (const service of configuration.services) {
+      for (const site of ownSites(service)) {
+        const name = poolName(service, site)
+        pools.set(name, this.#pools.get(name) ?? newPool(name, site))
+      }
+    }
+    const known = this.#pools
+    this.#pools = pools
+    for (const [id, formerId] of former) {
+      const [pool, from] = [pools.get(poolOf(id))!, this.find(formerId)!.pool]
+      if (!hasFalls(pool)) inherit(pool, from, !known.has(pool.name) && !pools.has(from.name))
+    }
     this.#replace(configuration, before.endpoints, configuration.endpoints, former)
-    const present = new Set(
-      configuration.services.flatMap((one) => ownSites(one).map((site) => this.#openPool(one, site))),
-    )
-    for (const pool of this.#pools.values()) if (!present.has(pool)) this.#pools.delete(pool.name)
     return former
   }
 
@@ -84,15 +95,12 @@ export class Records {
     this.#replace(configuration, at(this.#configuration), at(configuration), NOT_RENAMED)
   }
 
-  /** Forgets the falls of pools that no longer make a difference. */
-  forgetOldFalls(now: LivedTime): void {
-    const { rampMs } = this.#configuration.health
-    for (const pool of this.#pools.values()) {
-      if (!hasFalls(pool)) continue
-      const memories = FAMILIES.flatMap((family) => [...(pool[family].falls?.values() ?? [])])
-      if (!memories.every((memory) => isForgotten(memory, now, rampMs))) continue
-      for (const family of FAMILIES) pool[family] = { ...pool[family], falls: undefined }
-    }
+  /** Forgets the falls of a pool if they no longer make a difference. */
+  forgetOldFalls(pool: PoolRecord, now: LivedTime): void {
+    if (!hasFalls(pool)) return
+    const memories = FAMILIES.flatMap((family) => [...(pool[family].falls?.values() ?? [])])
+    if (!memories.every((memory) => isForgotten(memory, now, this.#configuration.health.rampMs))) return
+    for (const family of FAMILIES) pool[family] = { ...pool[family], falls: undefined }
   }
 
   #replace(
@@ -102,10 +110,10 @@ export class Records {
     former: ReadonlyMap<string, string>,
   ): void {
     this.#configuration = configuration
-    // An endpoint that is renamed must find its pool missing, so it comes before the new ones.
-    for (const one of are) if (former.has(one.endpoint.id)) this.#add(one, this.find(former.get(one.endpoint.id)!))
     this.#rows.length = configuration.endpoints.length
-    for (const one of are) this.#rows[one.endpoint.index] = this.find(one.endpoint.id) ?? this.#add(one)
+    for (const one of are)
+      this.#rows[one.endpoint.index] =
+        this.find(one.endpoint.id) ?? this.#add(one, this.find(former.get(one.endpoint.id) ?? ''))
     const staying = new Set(are.map(({ endpoint }) => endpoint.id))
     for (const one of were) if (!staying.has(one.endpoint.id)) this.#remove(one)
     // In some networks, addresses change every minute.
@@ -115,9 +123,9 @@ export class Records {
   #add({ endpoint, service, site }: Configured, former?: EndpointRecord): EndpointRecord {
     const { services, sites } = this.#configuration
     const { id, source } = endpoint
-    const pool = this.#openPool(services[service]!, sites[site]!.name, former?.pool)
+    const pool = this.poolAt(services[service]!, sites[site]!.name)!
     const recall = (): EndpointRecord =>
-      former ? { ...former, id, pool } : newEndpoint(endpoint, pool, this.removed.get(id))
+      former ? { ...former, ...UNDRAINED, id, pool } : newEndpoint(endpoint, pool, this.removed.get(id))
     const record = source === undefined ? recall() : newEndpoint(endpoint, pool)
     this.removed.delete(id)
     this.#endpoints.set(id, record)
@@ -128,13 +136,6 @@ export class Records {
     const { memory, views } = this.find(id)!
     if (source === undefined) this.removed.set(id, { memory, views })
     this.#endpoints.delete(id)
-  }
-
-  #openPool(service: Service, site: string, former?: PoolRecord): PoolRecord {
-    const name = poolName(service, site)
-    const pool = this.#pools.get(name) ?? (former ? copyPool(former, name, site) : newPool(name, site))
-    this.#pools.set(name, pool)
-    return pool
   }
 }
 
@@ -157,17 +158,16 @@ function ownSites({ pools }: Service): readonly string[] {
   return pools.flatMap(({ nested, siteName }) => (nested === undefined ? siteName : []))
 }
 
-/** The former pool may go on beside the new one, so they share nothing that changes. */
-function copyPool(former: PoolRecord, name: string, site: string): PoolRecord {
-  const pool = { ...former, name, site }
+/** A pool may be split into several, so each gets an episode of its own. */
+function inherit(pool: PoolRecord, former: PoolRecord, isRenamed: boolean): void {
   for (const family of FAMILIES) {
-    const { episode } = pool[family]
-    if (episode === undefined) continue
-    const { memory, reaction, percent, isEarly } = episode
-    pool[family] = { ...pool[family], episode: { memory, reaction, percent, isEarly } }
+    const { falls, episode } = former[family]
+    pool[family] = isRenamed
+      ? { ...former[family], episode: episode && copyEpisode(episode, episode.memory) }
+      : { ...pool[family], falls }
   }
-  return pool
 }
 
 const NOT_RENAMED: ReadonlyMap<string, string> = new Map()
+const UNDRAINED: Partial<EndpointRecord> = { keptOutUntil: LONG_AGO, maintenanceUntil: undefined }
 const REMOVED_MAX = 1000

@@ -11,12 +11,12 @@ import {
 } from '@windrose/health'
 import type { IndexedConfiguration } from '../endpoint-index.ts'
 import { type BadMachine, type EndpointRecord, type RememberedVerdicts, setMemory } from './endpoint-record.ts'
-import { type Episode, GLOBAL, type PoolRecord } from './pool-record.ts'
+import { copyEpisode, type Episode, GLOBAL, type PoolRecord } from './pool-record.ts'
 import { poolOf, Records } from './records.ts'
 
 /**
- * The records in the state file. Each field of a record has a section of its own, because earlier releases read them so. The first step
- * of a process derives the other fields from these and from the overrides.
+ * The records in the state file. Each saved field has a section of its own, because earlier releases read them so. The first step of a
+ * process finds the states and the drains again. Their earlier times, such as `servedUntil` of a pool that is down, are not kept.
  */
 export interface SavedRecords {
   /** By view, then by the id of the endpoint. */
@@ -46,15 +46,18 @@ export function* saveRecords(records: Records, now: LivedTime): Generator<void, 
   let count = 0
   for (const [id, verdicts] of records.removed) {
     saveVerdicts(id, verdicts, saved, now)
-    if (++count % STEP_ENDPOINTS === 0) yield
+    if (++count % STEP_RECORDS === 0) yield
   }
   // A source may move an endpoint to a row that was read already.
   for (const record of [...records.rows]) {
     saveEndpoint(record, saved, now)
-    if (++count % STEP_ENDPOINTS === 0) yield
+    if (++count % STEP_RECORDS === 0) yield
   }
-  records.forgetOldFalls(now)
-  for (const pool of records.pools.values()) savePool(pool, saved, now)
+  for (const pool of records.pools.values()) {
+    records.forgetOldFalls(pool, now)
+    savePool(pool, saved, now)
+    if (++count % STEP_RECORDS === 0) yield
+  }
   return saved
 }
 
@@ -80,8 +83,7 @@ function savePool(pool: PoolRecord, saved: SavedRecords, now: LivedTime): void {
     for (const [view, memory] of falls)
       partOf(saved.pools, pool.name)[`${family} ${view}`.trimEnd()] = saveMemory(memory, now)
     if (episode === undefined) continue
-    const { memory, reaction, percent, isEarly } = episode
-    saved.unreliable.pools[`${pool.name} ${family}`] = { memory: saveMemory(memory, now), reaction, percent, isEarly }
+    saved.unreliable.pools[`${pool.name} ${family}`] = copyEpisode(episode, saveMemory(episode.memory, now))
   }
 }
 
@@ -146,4 +148,4 @@ function poolsOfVerdicts(verdicts: Readonly<Record<string, SavedMemory>>): Saved
   return Object.fromEntries(flapping.map(([pool, memory]) => [pool, { ipv4: memory, ipv6: memory }]))
 }
 
-const STEP_ENDPOINTS = 1000
+const STEP_RECORDS = 1000

@@ -37,7 +37,7 @@ test('a new pool that has never had enough up fails when it loses all that were 
   expect(
     records.map(({ failure, ipv4: { state, since, servedUntil } }) => [failure, state, since, servedUntil]),
   ).toEqual([
-    [undefined, 'empty', 0, -NO_END],
+    [undefined, 'empty', 1000, -NO_END],
     [undefined, 'starting', 2000, -NO_END],
     [undefined, 'starting', 2000, NO_END],
     ['down', 'down', 4000, 4000],

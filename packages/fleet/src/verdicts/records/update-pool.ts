@@ -32,7 +32,7 @@ export interface PoolSight {
 
 type PresentState = ReturnType<typeof presentState>
 
-/** Decides whether a pool has failed, has served, and is excused. The first step of a configuration `isFirst`. */
+/** Decides whether a pool has failed, has served, and is excused. `isFirst` is true in the first step of a configuration. */
 export function updatePool(record: PoolRecord, sight: PoolSight, isFirst: boolean): void {
   const { service, position, health, rows, now } = sight
   const pool = service.pools[position]!
@@ -54,7 +54,9 @@ export function updatePool(record: PoolRecord, sight: PoolSight, isFirst: boolea
 
 function nextFamily(before: FamilyRecord, present: PresentState, family: Family, sight: PoolSight): FamilyRecord {
   const [{ health, rows, now }, candidates] = [sight, candidatesOf(sight, family)]
-  if (candidates.length === 0 && (before === UNSEEN_FAMILY || before === NEVER_LISTED)) return NEVER_LISTED
+  if (candidates.length === 0 && before.state === 'empty') return before
+  const hasOnlyOther = candidates.length === 0 && sight.service.pools[sight.position]!.endpoints.length > 0
+  if (hasOnlyOther && before === UNSEEN_FAMILY) return NEVER_LISTED
   const cells = candidates.map(({ index }) => health.cells[index]!)
   const best = bestOf(cells)
   const state = candidates.length === 0 ? 'empty' : nextState(before, present, best)
@@ -69,7 +71,6 @@ function nextFamily(before: FamilyRecord, present: PresentState, family: Family,
     wasForcedDown: !serves && (before.servedUntil === NO_END ? passing.some(isForced) : before.wasForcedDown),
     best,
     passesChecks: passing.length > 0,
-    episode: candidates.some(({ index }) => rows[index]!.family === family) ? before.episode : undefined,
   }
 }
 
@@ -118,7 +119,7 @@ function candidatesOf({ service, position }: PoolSight, family: Family): readonl
   return service.pools[position]!.endpoints.filter((endpoint) => isCandidate(endpoint, family))
 }
 
-/** Unlike `every`, this is false of nothing. */
+/** Unlike `every`, this is false for an empty list. */
 function isAll<T>(some: readonly T[], holds: (one: T) => boolean): boolean {
   return some.length > 0 && some.every(holds)
 }

@@ -80,10 +80,14 @@ function report(rows) {
     subject: 'mail',
     message: 'test',
     level: 'warn',
-    since: 0,
   }))
   const problems = all.filter(({ kind }) => PROBLEM_KINDS.includes(kind))
-  Object.defineProperty(server.fleet.problems, 'all', { value: problems })
+  for (const kind of PROBLEM_KINDS)
+    server.fleet.problems.set(
+      kind,
+      problems.filter((one) => one.kind === kind),
+    )
+  server.fleet.problems.set = () => {}
   for (const note of all.filter(({ kind }) => NOTE_KINDS.includes(kind))) server.notes.add(note.kind, () => [note])
 }
 
@@ -121,8 +125,8 @@ async function crashAgainAndAgain(address) {
 test.each(OUTAGES)('the page %s about a service reaches the platform and its team, and no other team', async (kind) => {
   const override = { target: 'shop/fra', action: 'up', for: '1h', reason: 'test' }
   if (kind.endsWith('_failing')) await teams.send('own', 'POST /overrides', override)
-  const silent = ['iad', 'sin'].map((vantage) => ({ vantage, name: 'a', kind: 'agent', ageMs: 60_000, body: {} }))
-  if (kind === 'isolated') Object.defineProperty(server.fleet, 'peers', { value: silent })
+  const alone = { ...server.fleet.contact, vantages: { known: 3, voting: 1, punctual: 1, witnesses: 3 } }
+  if (kind === 'isolated') Object.defineProperty(server.fleet, 'contact', { value: alone })
   if (kind === 'requests_failing') await crashAgainAndAgain('198.51.100.1')
   else await server.report('198.51.100.1', Verdict.down)
   await clock.advance(200_000)

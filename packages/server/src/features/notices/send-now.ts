@@ -1,9 +1,10 @@
 import { type Contact, lacksContact } from '@windrose/fleet'
+import type { LivedTime } from '@windrose/health'
 import { maxOf } from '@windrose/system'
 
 /** What a server knows about itself. All times in this file are in milliseconds since it started (LivedClock). */
 export interface Sender {
-  readonly now: number
+  readonly now: LivedTime
   readonly contact: Pick<Contact, 'phase' | 'awaitsPeers' | 'lastCut' | 'votingSince'>
   readonly vantage: string
   /** The number of servers that try to send before this one. */

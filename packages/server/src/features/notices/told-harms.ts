@@ -1,3 +1,4 @@
+import { earlierOf, elapsedMs, type LivedTime, LONG_AGO } from '@windrose/health'
 import type { Harm } from './harms.ts'
 
 interface Told {
@@ -5,13 +6,13 @@ interface Told {
   isKnown: boolean
   /** How often a notice has had it as news, and when last. */
   times: number
-  toldAt: number
+  toldAt: LivedTime
   isPresent: boolean
-  presentAt: number
+  presentAt: LivedTime
   /** When it was last in an open alert. */
-  openAt: number
+  openAt: LivedTime
   /** When it was last present while the receiver knew it from an open alert. */
-  coveredAt?: number
+  coveredAt?: LivedTime
   /** For how long it has been news. Short spells add up, so that the next server gets its turn for these too. */
   waitedMs: number
 }
@@ -19,13 +20,11 @@ interface Told {
 /**
  * The difference between the harm that this server sees, and what one receiver was told by any server. Harm that returns is news
  * again. From its third time on it flaps, and is news once in FLAPPING_MS.
- *
- * Times are in milliseconds of LivedClock.
  */
 export class ToldHarms {
   news: readonly Harm[] = []
   readonly #byKey = new Map<string, Told>()
-  #seenAt: number | undefined
+  #seenAt: LivedTime | undefined
 
   /** For how long the oldest news has waited. */
   get waitedMs(): number {
@@ -58,15 +57,15 @@ export class ToldHarms {
   }
 
   /** Whether the open alert has a harm that this server sees, or saw a moment ago. Another alert need not repeat it. */
-  covers(key: string, now: number, isAverage = false): boolean {
+  covers(key: string, now: LivedTime, isAverage = false): boolean {
     const told = this.#byKey.get(key)
     if (told === undefined) return false
-    const flappedAt = isAverage && told.times >= FLAPPING_TIMES ? Math.min(told.openAt, told.presentAt) : undefined
-    return now - (flappedAt ?? told.coveredAt ?? Number.NEGATIVE_INFINITY) < (isAverage ? AVERAGE_MS : COVERED_MS)
+    const flappedAt = isAverage && told.times >= FLAPPING_TIMES ? earlierOf(told.openAt, told.presentAt) : undefined
+    return elapsedMs(flappedAt ?? told.coveredAt ?? LONG_AGO, now) < (isAverage ? AVERAGE_MS : COVERED_MS)
   }
 
   /** Some server has sent a notice with these harms. */
-  tell(keys: readonly string[], flapping: readonly string[], now: number): void {
+  tell(keys: readonly string[], flapping: readonly string[], now: LivedTime): void {
     for (const told of keys.map((key) => this.#of(key, now)))
       if (!told.isKnown)
         Object.assign(told, { isKnown: true, times: told.times + 1, toldAt: now, presentAt: now, waitedMs: 0 })
@@ -80,7 +79,7 @@ export class ToldHarms {
    */
   see(
     harms: readonly Harm[],
-    now: number,
+    now: LivedTime,
     { isOpen, isSettled, canSend }: Readonly<Record<'isOpen' | 'isSettled' | 'canSend', boolean>>,
     inAlerts?: ReadonlySet<string>,
   ): void {
@@ -102,12 +101,12 @@ export class ToldHarms {
     this.#seenAt = now
   }
 
-  #ageNews(now: number): void {
+  #ageNews(now: LivedTime): void {
     for (const told of this.news.map(({ key }) => this.#of(key, now)))
-      if (!told.isKnown) told.waitedMs += now - this.#seenAt!
+      if (!told.isKnown) told.waitedMs += elapsedMs(this.#seenAt!, now)
   }
 
-  #of(key: string, now: number): Told {
+  #of(key: string, now: LivedTime): Told {
     if (!this.#byKey.has(key))
       this.#byKey.set(key, {
         isKnown: false,
@@ -123,7 +122,7 @@ export class ToldHarms {
 }
 
 interface Sight {
-  readonly now: number
+  readonly now: LivedTime
   readonly isSettled: boolean
   /** The receiver has an open alert with this harm. */
   readonly isInAlert: boolean
@@ -133,22 +132,22 @@ function seePresent(told: Told, { now, isInAlert }: Sight): void {
   told.presentAt = now
   if (isInAlert && told.isKnown) told.coveredAt = now
   // Another server has sent the end, perhaps of an incident that lacked this harm.
-  if (now - told.openAt > AGREE_MS) told.isKnown = false
+  if (elapsedMs(told.openAt, now) > AGREE_MS) told.isKnown = false
 }
 
 /** A harm that only another server has seen stays known for a moment, because this one may be about to see it. */
 function seeAbsent(told: Told, { now, isSettled, isInAlert }: Sight): void {
-  const hasNotCome = isSettled && now - told.presentAt > AGREE_MS
+  const hasNotCome = isSettled && elapsedMs(told.presentAt, now) > AGREE_MS
   if (told.isPresent || !isInAlert || hasNotCome) told.isKnown = false
   told.isPresent = false
 }
 
-function hasCalmedDown({ isKnown, presentAt }: Told, now: number): boolean {
-  return !isKnown && now - presentAt >= FLAPPING_MS
+function hasCalmedDown({ isKnown, presentAt }: Told, now: LivedTime): boolean {
+  return !isKnown && elapsedMs(presentAt, now) >= FLAPPING_MS
 }
 
-function isNews({ isKnown, times, toldAt }: Told, isInAlert: boolean, now: number): boolean {
-  const isDamped = isInAlert && times >= FLAPPING_TIMES && now - toldAt < FLAPPING_MS
+function isNews({ isKnown, times, toldAt }: Told, isInAlert: boolean, now: LivedTime): boolean {
+  const isDamped = isInAlert && times >= FLAPPING_TIMES && elapsedMs(toldAt, now) < FLAPPING_MS
   return !isKnown && !isDamped
 }
 

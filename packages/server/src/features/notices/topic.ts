@@ -1,3 +1,4 @@
+import type { LivedTime } from '@windrose/health'
 import type { Incident } from '../incidents/incident.ts'
 import { type Alert, harmsIn } from './alert.ts'
 import { AlertReview } from './alert-review.ts'
@@ -13,7 +14,7 @@ export function statusOf({ upAt }: Incident): Notice['status'] {
 
 export interface TopicMoment {
   /** Milliseconds of LivedClock, as all times of a topic. */
-  readonly now: number
+  readonly now: LivedTime
   /** The incident ended long before this process saw it. Then its end is sent only if the receiver was told before that. */
   readonly isOld: boolean
   readonly isSettled: boolean
@@ -102,7 +103,7 @@ export class Topic {
   }
 
   /** Takes note of what the last notice has told. */
-  read(sent: SentNotice | undefined, now: number): void {
+  read(sent: SentNotice | undefined, now: LivedTime): void {
     if (!this.isOpen(sent) || sent.at === this.#read?.at) return
     const keys = sent.harms?.split(' ') ?? guessHarms(this.alert, sent)
     if (keys.length === 0) return
@@ -115,7 +116,7 @@ export class Topic {
     this.#read = sent
   }
 
-  #followUnended(incident: Incident | undefined, sent: SentNotice | undefined, now: number): void {
+  #followUnended(incident: Incident | undefined, sent: SentNotice | undefined, now: LivedTime): void {
     const isLasting = this.#isEnding || this.#firesElsewhere || (incident !== undefined && incident.upAt === undefined)
     if (sent === undefined || isLasting) this.#unended = undefined
     else if (this.#unended?.version !== sent.at) this.#unended = { version: sent.at, since: now }
