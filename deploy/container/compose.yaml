@@ -11,7 +11,7 @@ name: windrose
 
 services:
   fra-ns: &name-server
-    image: &windrose localhost/windrose:0.5.0
+    image: &windrose localhost/windrose:0.6.0
     restart: &restart unless-stopped
     environment: { WINDROSE_VANTAGE: fra, WINDROSE_NAME: ns1 }
     configs: &configuration
