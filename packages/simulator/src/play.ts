@@ -34,7 +34,8 @@ export async function play(
     while (timeline.now < history.endMs && breaches.length === 0) {
       await timeline.runUntil(timeline.now + JUDGE_MS)
       // The servers take turns, which keeps a large fleet quick.
-      world.servers[Math.floor(timeline.now / JUDGE_MS) % world.servers.length]?.assertRecords()
+      const text = world.servers[Math.floor(timeline.now / JUDGE_MS) % world.servers.length]?.findBrokenRecord()
+      if (text !== undefined) breaches.push({ at: timeline.now, promise: 'an invariant', text })
       for (const judge of history.judges) await judge(world)
     }
   } catch (error) {

@@ -1,6 +1,6 @@
 import { DISPUTED, healthCell, Verdict } from '@windrose/steering'
-import { firstContact, nextContact } from '../contact.ts'
 import { createTable } from '../table/table.ts'
+import { contactWith } from '../testing/contact.ts'
 import { configurationFor, EPOCH } from '../testing/fleet.ts'
 import { indexEndpoints } from './endpoint-index.ts'
 import { ManualFailback } from './manual-failback.ts'
@@ -46,8 +46,7 @@ function open(...peers) {
     endpointIndex.table.health.cells.set([cell, UP])
     const time = { now: seconds * 1000, timeMs: EPOCH + seconds * 1000 }
     const votingSince = new Map(world.peers.map(({ key, votingMs }) => [key, time.now - votingMs]))
-    const peers = world.peers.map((one) => ({ ...one, states: [] }))
-    const { vantages } = nextContact(firstContact(time), { ...time, vantage: 'own', peers })
+    const { vantages } = contactWith('own', world.peers)
     const contact = { vantages, phase: 'connected', at: time, steadySince: { now: 0 }, votingSince }
     pools.touch(records.rows[0].pool, endpointIndex.configuration.endpoints[0])
     pools.step(endpointIndex, { contact, ...time })

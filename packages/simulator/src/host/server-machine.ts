@@ -49,10 +49,10 @@ export class ServerMachine extends Machine {
     return this.#ports?.process.isAlive ? this.#ports.dns : undefined
   }
 
-  /** Throws if a record of an endpoint or a pool breaks an invariant. */
-  assertRecords(): void {
+  /** The first invariant that the record of an endpoint or a pool breaks. */
+  findBrokenRecord(): string | undefined {
     const broken = this.#ports?.fleet && findBrokenRecord(this.#ports.fleet)
-    if (broken !== undefined) throw new Error(`on ${this.member.name}, ${broken}`)
+    return broken && `on ${this.member.name}, ${broken}`
   }
 
   override start(): void {

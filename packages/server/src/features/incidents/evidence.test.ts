@@ -1,4 +1,5 @@
 import { TargetState } from '@windrose/health'
+import { contactWith } from '../../../../fleet/src/testing/contact.ts'
 import { TestServer } from '../../../../fleet/src/testing/fleet.ts'
 import { findEvidence, findIsolatedPlaces } from './evidence.ts'
 
@@ -16,7 +17,10 @@ function fleetOf(seen, lost = [], common = 'down') {
       global: rowOf(common),
       vantages: new Map(Object.entries(seen).map(([place, state]) => [place, rowOf(state)])),
     },
-    peers: lost.map((vantage) => ({ vantage })),
+    contact: contactWith(
+      'a',
+      [...Object.keys(seen), ...lost].map((vantage) => ({ vantage })),
+    ),
   }
 }
 

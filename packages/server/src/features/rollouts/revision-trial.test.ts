@@ -30,7 +30,7 @@ function openWorld(endpoints, results, isRollback = false, overruled = []) {
     endpointIndex: indexOf(endpoints),
     prober: world,
     verdicts: {
-      memoryOf: () => ({ verdict: TargetState.up }),
+      records: { of: ({ id }) => ({ family: 'ipv4', pool: { site: id.split('/')[1], ipv4: { passesChecks: true } } }) },
       release: (_index, fallen) => Object.assign(world, { released: fallen.map(({ id }) => id) }),
     },
     clock: { now: () => world.now },

@@ -1,4 +1,5 @@
 import { EMPTY_SET } from '@windrose/health'
+import { contactWith } from '../../../../../fleet/src/testing/contact.ts'
 import { TestServer } from '../../../../../fleet/src/testing/fleet.ts'
 import { at, recordAt } from '../../../testing/incident-records.ts'
 import { Archive, recordOf } from './archive.ts'
@@ -21,6 +22,10 @@ function open(...records) {
     stateFile: () => ({ load: () => undefined, save: done, settled: done }),
     fleet: {
       ...{ endpointIndex, verdicts, votes, peers: [], problems: { all: [] }, overrides: { set: EMPTY_SET } },
+      vantage: 'fra',
+      get contact() {
+        return contactWith(this.vantage, this.peers)
+      },
       clock: { now: () => seconds * 1000, timeMs: () => at(seconds) },
     },
   }
