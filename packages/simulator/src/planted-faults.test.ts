@@ -1,7 +1,7 @@
 import { spawnSync } from 'node:child_process'
 import { TRIGGERS } from './triggers.ts'
 
-// seeds.test.ts shows that the same histories break no promise without the faults.
+// triggers.test.ts shows that the same histories break no promise without the faults.
 test.each(Object.keys(TRIGGERS))('the judges find each planted fault of the history %s', (name) => {
   const args = ['scripts/simulate-fleet.mjs', '--built', '--planted', '--history', name]
   const { stdout, stderr } = spawnSync(process.execPath, args, { encoding: 'utf8' })

@@ -19,7 +19,3 @@ test('each fault that can be planted names one place in the source', () => {
 test('each history that a planted fault names exists, and each has a fault', () => {
   expect(new Set(faults.flatMap(({ history }) => history ?? []))).toEqual(new Set(Object.keys(TRIGGERS)))
 })
-
-test.each(Object.keys(TRIGGERS))('the history %s breaks no promise without its planted fault', async (name) => {
-  expect((await play(TRIGGERS[name]())).breach).toBeUndefined()
-})
