@@ -131,10 +131,18 @@ ${spoiled} trials do not count, because a balancer had left the machine before i
       { what: 'queries without an address', value: lost, max: 0, unit: '' },
       { what: 'trials whose machine was left before its fault', value: spoiled, max: 0, unit: '' },
     ],
-    flaw: stallMs > STALL_MAX_MS ? `the users stalled for ${stallMs.toFixed(0)} ms: use an idle machine` : undefined,
+    flaw: flawOfLoad(stallMs, busyShare),
   }
 }
 
+/** The users have the highest priority, so they can keep their pace while the balancers wait for a processor. */
+export function flawOfLoad(stallMs: number, busyShare: number): string | undefined {
+  if (stallMs > STALL_MAX_MS) return `the users stalled for ${stallMs.toFixed(0)} ms: use an idle machine`
+  if (busyShare > BUSY_MAX) return `the machine was ${(100 * busyShare).toFixed(0)} % busy: use an idle or faster one`
+  return undefined
+}
+
+const BUSY_MAX = 0.97
 const STALL_MAX_MS = 1000
 const PARTIAL = SCENES.filter(({ group }) => group === 'partial')
 const HARMFUL = SCENES.filter(({ group }) => group !== 'harmless')
