@@ -4,14 +4,14 @@ import { cellResult, type Endpoint, isDeadCell, isSameState, Verdict } from '@wi
 import type { Situation } from '../table/write-table.ts'
 import type { EndpointIndex } from '../verdicts/endpoint-index.ts'
 import { avoidedUntil, type EndpointRecord, episodeOf } from '../verdicts/records/endpoint-record.ts'
-import { avoidedFor, isEarly } from '../verdicts/records/pool-record.ts'
+import { avoidedFor, familyKey, isEarly, type PoolRecord } from '../verdicts/records/pool-record.ts'
 import type { Records } from '../verdicts/records/records.ts'
 import { leaveOutBad } from './bad-machines.ts'
 import { DrainExcuses } from './drain-excuses.ts'
 import { Episodes, type UnreliablePool } from './episodes.ts'
 import { type Look, openLook } from './look.ts'
 import { type Overload, Overloads, type PoolFacts, type SavedOverloads } from './overloads.ts'
-import { keyOf, type Members } from './pool-grades.ts'
+import type { Members } from './pool-grades.ts'
 
 /**
  * Finds what is up, but fails a steady share of its probes (C8, C11). See docs/decisions/a-steady-share-of-failures.md. Each look decides
@@ -32,7 +32,7 @@ export class UnreliablePools {
   #endpoints: ReadonlyMap<string, number> = new Map()
   #confirmed: ReadonlySet<string> = new Set()
   #leftOut: ReadonlySet<string> = new Set()
-  #withBadMachines: ReadonlySet<EndpointRecord['pool']> = new Set()
+  #withBadMachines: ReadonlySet<PoolRecord> = new Set()
   /** No record has an episode or a bad machine, so a look need not read them. */
   #isQuiet = false
   #restsUntil = LONG_AGO
@@ -87,10 +87,10 @@ export class UnreliablePools {
 
   /** Call it with the old and the new cell of an endpoint. Overload can take a pool down before it has a score. */
   noteChange(endpoint: Endpoint, was: number, is: number): void {
-    if (cellResult(was) === Verdict.up && isDeadCell(is)) this.#fallen.add(keyOf(endpoint))
+    const { pool, family } = this.#records.of(endpoint)
+    if (cellResult(was) === Verdict.up && isDeadCell(is)) this.#fallen.add(familyKey(pool, family))
     // A machine that is left out must return in the same step in which its neighbour leaves.
-    if (!isSameState(was, is) && this.#withBadMachines.has(this.#records.of(endpoint).pool))
-      this.#restsUntil = this.#dueAt = LONG_AGO
+    if (!isSameState(was, is) && this.#withBadMachines.has(pool)) this.#restsUntil = this.#dueAt = LONG_AGO
   }
 
   /** Counts the scores, about once in a beat. Returns the endpoints whose cells may have changed by that. */
@@ -105,7 +105,11 @@ export class UnreliablePools {
       .filter((one) => cellResult(cells[one.index]!) === Verdict.up && look.early(one) === 'unreliable')
     this.#endpoints = new Map(bad.map(({ id, index: row }) => [id, look.votes.percentOf(row)]))
     this.#confirmed = new Set(bad.filter((one) => look.confirmed(one, 'avoiding') === 'unreliable').map(({ id }) => id))
-    const keys = new Set([...(this.#isQuiet ? [] : this.#findKnown()), ...this.#overloads.keys, ...bad.map(keyOf)])
+    const keys = new Set([
+      ...(this.#isQuiet ? [] : this.#findKnown()),
+      ...this.#overloads.keys,
+      ...bad.map((one) => keyOfRecord(records.of(one))),
+    ])
     this.#isQuiet = keys.size === 0
     this.#pools = []
     const changed = keys.size + this.#fallen.size + this.#overloads.size === 0 ? [] : this.#step(keys, look)
@@ -143,9 +147,9 @@ export class UnreliablePools {
   /** The keys of the pools with an episode or a bad machine. */
   #findKnown(): readonly string[] {
     const { rows, pools } = this.#records
-    const keys = rows.filter(({ unreliable }) => unreliable).map(({ pool, family }) => `${pool.name} ${family}`)
+    const keys = rows.filter(({ unreliable }) => unreliable).map(keyOfRecord)
     for (const pool of pools.values())
-      for (const family of FAMILIES) if (pool[family].episode) keys.push(`${pool.name} ${family}`)
+      for (const family of FAMILIES) if (pool[family].episode) keys.push(familyKey(pool, family))
     return keys
   }
 
@@ -156,7 +160,7 @@ export class UnreliablePools {
     for (const record of rows) if (record.unreliable && !members.has(record)) record.unreliable = undefined
     for (const pool of pools.values())
       for (const family of FAMILIES)
-        if (pool[family].episode && !found.has(`${pool.name} ${family}`))
+        if (pool[family].episode && !found.has(familyKey(pool, family)))
           pool[family] = { ...pool[family], episode: undefined }
   }
 
@@ -169,6 +173,10 @@ export class UnreliablePools {
   saveOverloads(now: LivedTime): SavedOverloads {
     return this.#overloads.save(now)
   }
+}
+
+function keyOfRecord({ pool, family }: EndpointRecord): string {
+  return familyKey(pool, family)
 }
 
 /** Each score that was read delays the next look by this much. That keeps the main thread free when a large site is sick. */

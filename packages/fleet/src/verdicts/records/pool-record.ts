@@ -122,6 +122,11 @@ export function newPool(name: string, site: string): PoolRecord {
   }
 }
 
+/** `service/site family`, as the state file and overloads name the addresses of one family. */
+export function familyKey(pool: PoolRecord, family: Family): string {
+  return `${pool.name} ${family}`
+}
+
 export function failureOf({ state }: FamilyRecord): PoolFailure | undefined {
   return state === 'down' || state === 'small' ? state : undefined
 }

@@ -11,7 +11,7 @@ import {
 } from '@windrose/health'
 import type { IndexedConfiguration } from '../endpoint-index.ts'
 import { type BadMachine, type EndpointRecord, type RememberedVerdicts, setMemory } from './endpoint-record.ts'
-import { copyEpisode, type Episode, GLOBAL, type PoolRecord } from './pool-record.ts'
+import { copyEpisode, type Episode, familyKey, GLOBAL, type PoolRecord } from './pool-record.ts'
 import { poolOf, Records } from './records.ts'
 
 /**
@@ -74,7 +74,7 @@ function saveEndpoint(record: EndpointRecord, saved: SavedRecords, now: LivedTim
   if (absence === 'sure') saved.absent.push(id)
   if (scoreExcusedUntil !== undefined) excused[id] = Math.round(elapsedMs(now, scoreExcusedUntil))
   if (unreliable !== undefined)
-    partOf(machines, `${pool.name} ${family}`)[id] = { ...unreliable, memory: saveMemory(unreliable.memory, now) }
+    partOf(machines, familyKey(pool, family))[id] = { ...unreliable, memory: saveMemory(unreliable.memory, now) }
 }
 
 function savePool(pool: PoolRecord, saved: SavedRecords, now: LivedTime): void {
@@ -83,7 +83,7 @@ function savePool(pool: PoolRecord, saved: SavedRecords, now: LivedTime): void {
     for (const [view, memory] of falls)
       partOf(saved.pools, pool.name)[`${family} ${view}`.trimEnd()] = saveMemory(memory, now)
     if (episode === undefined) continue
-    saved.unreliable.pools[`${pool.name} ${family}`] = copyEpisode(episode, saveMemory(episode.memory, now))
+    saved.unreliable.pools[familyKey(pool, family)] = copyEpisode(episode, saveMemory(episode.memory, now))
   }
 }
 
@@ -128,7 +128,7 @@ function loadPool(pool: PoolRecord, { pools, unreliable }: RestoredRecords, now:
       .filter(([key]) => key.startsWith(family))
       .map(([key, memory]) => [key.slice(family.length + 1), loadMemory(memory, now)] as const)
     if (falls.length > 0) pool[family] = { ...pool[family], falls: new Map(falls) }
-    const episode = unreliable?.pools[`${pool.name} ${family}`]
+    const episode = unreliable?.pools[familyKey(pool, family)]
     if (episode) pool[family] = { ...pool[family], episode: { ...episode, memory: loadMemory(episode.memory, now) } }
   }
 }
