@@ -1,6 +1,6 @@
 import type { Prober, ProberMemory, ProberStats } from '@windrose/agent'
 import { AGENT_PARTS, Problems } from '@windrose/fleet'
-import { BEAT_MS, type Check, LivedClock, startClocks } from '@windrose/health'
+import { BEAT_MS, type Check, startClocks } from '@windrose/health'
 import { Replicator, type ReplicatorMemory, type Store } from '@windrose/store'
 import type { Log } from '@windrose/system'
 import type { Monitored } from '../control/monitoring.ts'
@@ -50,9 +50,9 @@ export interface Agent extends Monitored {
  */
 export function startAgent(setup: AgentSetup): Agent {
   const { host, self, namespace, stores, saved, log } = setup
-  const lived = new LivedClock(host.clock.monotonicMs)
+  const lived = startClocks(host.clock)
   const clock = { ...host.clock, monotonicMs: () => lived.now() }
-  const problems = new Problems(log, startClocks(clock))
+  const problems = new Problems(log, lived)
   let isPublishDue = false
   // Many states change at once when a site fails: they travel together.
   const prober = setup.startProber(saved.prober, () => {
