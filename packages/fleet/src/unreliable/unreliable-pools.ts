@@ -31,7 +31,6 @@ export class UnreliablePools {
   #pools: readonly UnreliablePool[] = []
   #endpoints: ReadonlyMap<string, number> = new Map()
   #confirmed: ReadonlySet<string> = new Set()
-  #leftOut: ReadonlySet<string> = new Set()
   #withBadMachines: ReadonlySet<PoolRecord> = new Set()
   /** No record has an episode or a bad machine, so a look need not read them. */
   #isQuiet = false
@@ -59,9 +58,9 @@ export class UnreliablePools {
     return this.#confirmed
   }
 
-  /** The ids of the endpoints that have left the answers, while the rest of their pools serve. */
-  get leftOut(): ReadonlySet<string> {
-    return this.#leftOut
+  /** Whether an endpoint has left the answers, while the rest of its pool serves. The endpoint may be gone. */
+  isLeftOut(id: string): boolean {
+    return this.#records.find(id)?.unreliable?.isOut === true
   }
 
   get overloads(): readonly Overload[] {
@@ -115,7 +114,6 @@ export class UnreliablePools {
     const changed = keys.size + this.#fallen.size + this.#overloads.size === 0 ? [] : this.#step(keys, look)
     const machines = this.#isQuiet ? [] : records.rows.filter(({ unreliable }) => unreliable !== undefined)
     this.#withBadMachines = new Set(machines.map(({ pool }) => pool))
-    this.#leftOut = new Set(machines.flatMap(({ id, unreliable }) => (unreliable?.isOut ? id : [])))
     this.#restsUntil = addMs(now, (look.votes.reads + index.endpoints.length / ENDPOINTS_IN_A_READ) * REST_MS)
     this.#dueAt = addMs(now, BEAT_MS)
     return changed

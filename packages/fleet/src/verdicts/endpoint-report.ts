@@ -200,7 +200,7 @@ function explainUnreliable(
 ): string | undefined {
   const { endpoint } = endpointIndex.configuration.endpoints[index]!
   const own = verdicts.unreliable.endpoints.get(id)
-  const effect = verdicts.unreliable.leftOut.has(id) ? '; left out of the answers' : ''
+  const effect = verdicts.unreliable.isLeftOut(id) ? '; left out of the answers' : ''
   if (own !== undefined) return `unreliable: ${describeFailures(own)}${effect}`
   const ofPool = verdicts.unreliable.avoidedFor(endpoint, 'early')
   return ofPool === undefined ? undefined : `its pool is unreliable: ${describeFailures(ofPool)}`

@@ -98,8 +98,8 @@ function describeEndpoints(
   isOut: boolean,
   only?: ReadonlySet<string>,
 ): ReadonlyMap<string, string> {
-  const { endpoints, leftOut } = verdicts.unreliable
-  const some = [...endpoints].filter(([id]) => leftOut.has(id) === isOut && only?.has(id) !== false)
+  const { unreliable } = verdicts
+  const some = [...unreliable.endpoints].filter(([id]) => unreliable.isLeftOut(id) === isOut && only?.has(id) !== false)
   return new Map(
     [...groupBy(some, ([id]) => poolOf(id))].map(([name, [first, ...others]]) => {
       const [id, percent] = first!
