@@ -123,7 +123,7 @@ export const PAGES: readonly Page[] = [
       hang: { run: hang },
       capacity: { run: async ({ say }) => daySection(say), skipsDatabase },
       fleet: { run: fleetSize, programs: REDIS, skipsDatabase },
-      agent: { run: ({ say }) => agentCapacity(say), programs: REDIS, skipsDatabase },
+      agent: { run: ({ say }) => agentCapacity(say), programs: [debian('openssl')], skipsDatabase },
       endpoint: { run: newEndpoint },
       sources: { run: sources, programs: REDIS, skipsDatabase },
       kubernetes: { run: kubernetes, skipsDatabase },

@@ -53,7 +53,7 @@ export async function agentCapacity(say: (line: string) => void): Promise<Sectio
   return {
     title: 'An agent with many checks',
     text: `Each endpoint is checked every ${INTERVAL_MS / 1000} s, for ${MEASURE_S} s; every probe on a fresh connection, https with a whole
-handshake (P-256). CPU is of the agent's process, in percent of one core.`,
+handshake (P-256, without verifying the certificate). CPU is of the agent's process, in percent of one core.`,
     columns: ['check', 'endpoints', 'CPU', 'CPU a probe', 'resident MB', 'due', 'probes', 'failed', 'skipped'],
     rows,
     goals,

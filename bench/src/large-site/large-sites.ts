@@ -15,7 +15,7 @@ export const largeSites: Suite = async (bench) => {
     const figures = await measureWatcher(start(size), estate, size, extras)
     rows.push([`${countEndpoints(size).toLocaleString('en')} ${size.scheme}`, title, ...printFigures(figures)])
     bench.say(rows.at(-1)!.join(' | '))
-    if (figures.dueShare === 0) flaw ??= `nginx got no probe from ${title}: check that both programs start`
+    flaw ??= flawOfWatcher(title, figures)
     return figures
   }
   const own = (size: Size): Watcher => startWindrose(bench, estate, size, COMMAND)
@@ -77,6 +77,13 @@ export const largeSites: Suite = async (bench) => {
   return { title: 'Checking thousands of endpoints', text: TEXT, columns, rows, goals, flaw }
 }
 
+/** A program that falls behind seems to pay more for each probe. */
+export function flawOfWatcher(title: string, { dueShare }: Pick<Figures, 'dueShare'>): string | undefined {
+  if (dueShare >= DUE_SHARE_MIN) return undefined
+  return `nginx got only ${(100 * dueShare).toFixed(0)} % of the due probes from ${title}: use an idle or faster machine`
+}
+
+const DUE_SHARE_MIN = 0.95
 const ORIGIN_CORE = '1'
 /** About half of what one core can make. */
 const HANDSHAKES_PER_SECOND = 100

@@ -72,10 +72,7 @@ export async function extraRoundTrips(clients: readonly Client[], folder: string
   return {
     title: 'Extra round trip over the fastest site',
     text: `Mean and 95th percentile in milliseconds, for ${clients.length.toLocaleString('en')} networks of RIPE Atlas. \`learnt\` is after
-${VISITS.toLocaleString('en')} simulated visits, a tenth of them with false times. Narrower scopes cost resolvers more cache.
-
-These networks were known when the defaults were chosen. On other networks of RIPE Atlas, without China, the defaults gave means of
-2.5 ms for \`us2-eu\`, 1.1 ms for \`continents3\` and 2.1 ms for \`sites5\`.`,
+${VISITS.toLocaleString('en')} simulated visits, a tenth of them with false times. Narrower scopes cost resolvers more cache.`,
     columns: ['steering', 'sites', ...Object.keys(WEIGHTS), 'median scope'],
     rows,
     goals,

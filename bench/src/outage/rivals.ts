@@ -123,9 +123,8 @@ plugins => { metafo => { resources => { ${resources.join('\n')} } } }\n`,
     return this.#behindResolver({ title, path, places: 1, port })
   }
 
-  /** With `tuning`, it also answers with all healthy addresses of a pool, as the others do. */
-  async powerdns(tuning?: { readonly intervalS: number; readonly ttlS: number }): Promise<Rival> {
-    const [ttlS, options] = tuning === undefined ? [TTL_S, ''] : [tuning.ttlS, ", {selector='all'}"]
+  /** It answers with all healthy addresses of a pool, as the others do. */
+  async powerdns({ intervalS, ttlS }: { readonly intervalS: number; readonly ttlS: number }): Promise<Rival> {
     const url = `http://${ZONE}:${ORIGIN_PORT}/powerdns`
     const port = await this.#start('powerdns', (folder, port) => {
       writeFileSync(
@@ -133,19 +132,18 @@ plugins => { metafo => { resources => { ${resources.join('\n')} } } }\n`,
         zoneWith(
           this.#sites,
           ({ addresses, spare }) =>
-            `${ttlS} LUA A "ifurlup('${url}', {{'${addresses.join("','")}'}, {'${spare.address}'}}${options})"`,
+            `${ttlS} LUA A "ifurlup('${url}', {{'${addresses.join("','")}'}, {'${spare.address}'}}, {selector='all'})"`,
         ),
       )
       writeFileSync(join(folder, 'named.conf'), `zone "${ZONE}" { type master; file "${folder}/zone"; };`)
       const settings = [
         ...['no-config', 'launch=bind', `bind-config=${folder}/named.conf`, `socket-dir=${folder}`],
         ...['enable-lua-records=shared', 'cache-ttl=0', 'security-poll-suffix=', `local-address=127.0.0.1:${port}`],
-        ...(tuning === undefined ? [] : [`lua-health-checks-interval=${tuning.intervalS}`]),
+        `lua-health-checks-interval=${intervalS}`,
       ]
       return { program: 'pdns_server', args: settings.map((one) => `--${one}`) }
     })
-    const title = `PowerDNS \`ifurlup\`${tuning === undefined ? ', defaults' : ''}`
-    return this.#behindResolver({ title, path: '/powerdns', places: 1, port })
+    return this.#behindResolver({ title: 'PowerDNS `ifurlup`', path: '/powerdns', places: 1, port })
   }
 
   async stop(): Promise<void> {

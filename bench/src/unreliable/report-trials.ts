@@ -66,9 +66,9 @@ export function reportTrials({ outcomes: all, probesOf, seconds, intervalS, stal
   }
   const seenOf = (title: string): readonly Seen[] =>
     all.flatMap(({ seen }) => seen.filter(({ rival }) => rival.title === title))
-  const lost = sum(
-    titles.flatMap(seenOf).map(({ looks, visits }) => [...looks, ...visits].filter((one) => !one).length),
-  )
+  const answersOf = (title: string): readonly unknown[] =>
+    seenOf(title).flatMap(({ looks, visits }) => [...looks, ...visits])
+  const lost = titles.flatMap(answersOf).filter((one) => !one).length
   const spoiled = all.length - outcomes.length
   const rows = (what: string, scenes: readonly Scene[], print: (title: string, scene: Scene) => string): string[][] =>
     scenes.map((scene) => [
@@ -131,7 +131,7 @@ ${spoiled} trials do not count, because a balancer had left the machine before i
       { what: 'queries without an address', value: lost, max: 0, unit: '' },
       { what: 'trials whose machine was left before its fault', value: spoiled, max: 0, unit: '' },
     ],
-    flaw: flawOfLoad(stallMs, busyShare),
+    flaw: flawOfLoad(stallMs, busyShare) ?? titles.map((title) => flawOfAnswers(title, answersOf(title))).find(Boolean),
   }
 }
 
@@ -142,6 +142,14 @@ export function flawOfLoad(stallMs: number, busyShare: number): string | undefin
   return undefined
 }
 
+/** A balancer that has crashed would seem never to leave a site. */
+export function flawOfAnswers(title: string, answers: readonly unknown[]): string | undefined {
+  const lost = answers.filter((one) => !one).length
+  if (lost <= LOST_MAX * answers.length) return undefined
+  return `${title} gave no address for ${lost} of ${answers.length} queries: check that it keeps running`
+}
+
+const LOST_MAX = 0.01
 const BUSY_MAX = 0.97
 const STALL_MAX_MS = 1000
 const PARTIAL = SCENES.filter(({ group }) => group === 'partial')
