@@ -90,16 +90,6 @@ const ON_ONE_CORE = [
   /(?<=Cpus_allowed_list:\s+)\d+/.exec(readFileSync('/proc/self/status', 'utf8'))![0],
 ]
 
-test('on one core, only the threads that are started without compiler helpers optimise their code themselves', () => {
-  const script = `
-    import { once } from 'node:events'
-    import { Worker } from 'node:worker_threads'
-    const ask = "require('node:worker_threads').parentPort.postMessage(%IsConcurrentRecompilationSupported())"
-    const hasHelpers = async () => (await once(new Worker(ask, { eval: true }), 'message'))[0]
-    console.log(String([await system.withoutCompilerHelpers(hasHelpers), await hasHelpers()]))`
-  expect(runWith('thread-priority.ts', script, ON_ONE_CORE, ['--allow-natives-syntax'])).toBe('false,true')
-})
-
 test.each([
   ['a busy helper, up to the limit', 'while (true);', 'system.yieldHelpers()', getPriority() < 10],
   ['no helper that sleeps', 'Atomics.wait(workerData, 0, 0)', 'system.yieldHelpers()', false],

@@ -41,7 +41,6 @@ export {
   putBehind,
   standBeside,
   waitForHelpers,
-  withoutCompilerHelpers,
   yieldHelpers,
   yieldThread,
 } from './thread-priority.ts'

@@ -1,6 +1,5 @@
 import { readdirSync, readFileSync } from 'node:fs'
 import { availableParallelism, getPriority, setPriority } from 'node:os'
-import { setFlagsFromString } from 'node:v8'
 
 /* When the processor is busy, answers come first, and what can wait comes last. */
 const ANSWERING_NICE = -5
@@ -54,23 +53,6 @@ export function waitForHelpers(limitMs: number): void {
 }
 
 const POLL_MS = 4
-
-/**
- * If the process has only one core, the threads that `start` starts optimise their code themselves, for as long as they live. They
- * stand still meanwhile, so this is not for threads that answer queries.
- *
- * V8 reads the flag while it sets a thread up, and more than once. So `start` must wait until its threads are online, and no other
- * thread may be starting meanwhile.
- */
-export async function withoutCompilerHelpers<T>(start: () => Promise<T>): Promise<T> {
-  if (availableParallelism() > 1) return start()
-  setFlagsFromString('--no-concurrent-recompilation')
-  try {
-    return await start()
-  } finally {
-    setFlagsFromString('--concurrent-recompilation')
-  }
-}
 
 function threadsOfProcess(): readonly number[] {
   try {

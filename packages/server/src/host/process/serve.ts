@@ -1,5 +1,4 @@
 import { loadSpareThreads } from '@windrose/answering'
-import { withoutCompilerHelpers } from '@windrose/system'
 import type { Logger } from 'pino'
 import { MAP_BUILD } from '../../version.ts'
 import { compileThread } from '../threads/compile-thread.ts'
@@ -15,11 +14,9 @@ import type { RunningServer, StartOptions } from './run-process.ts'
 export async function startServer(options: ServeOptions): Promise<RunningServer> {
   const compiler = compileThread()
   // The first answer depends on the compile thread, so this thread loads its own modules while that one works.
-  await withoutCompilerHelpers(() =>
-    compiler.begin(
-      { file: options.configFile, listen: options.listen, mapBuild: MAP_BUILD },
-      options.takeover === true,
-    ),
+  await compiler.begin(
+    { file: options.configFile, listen: options.listen, mapBuild: MAP_BUILD },
+    options.takeover === true,
   )
   const [log, { startProcess }, { startAnswering }] = await Promise.all([
     options.log,
