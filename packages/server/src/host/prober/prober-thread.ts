@@ -197,6 +197,8 @@ class ProberThread implements Prober {
     const worker = new Worker(keptFile(entry), {
       workerData: { name, vantage, resolvers, localDir, descriptors, maxRunning, memory } satisfies ProberThreadData,
       name: 'prober',
+      // Node.js 24 allows four times as much on a large machine, and thousands of checks fill it.
+      resourceLimits: { maxYoungGenerationSizeMb: 48 },
     })
     let reason = 'it exited or hung without an error'
     worker.on('message', (report: ProberMessage) => this.#take(report))
