@@ -145,6 +145,14 @@ test('a thread that cannot be started again at once is started later', async () 
   expect(logged[2]).toContain('Error: started')
 })
 
+test('the thread has 48 MB for young objects on any Node.js', async () => {
+  const logged: string[] = []
+  const code = `import { resourceLimits } from 'node:worker_threads'; throw new Error(resourceLimits.maxYoungGenerationSizeMb)`
+  start(new URL(`data:text/javascript,${code}`), logged).setTargets([targetOf(1)], [])
+  await until(() => logged.length > 0)
+  expect(logged[0]).toContain('Error: 48')
+})
+
 test.each(['setTargets', 'changeTargets'])(
   'the thread starts with the first target of %s, and knows all orders',
   async (method) => {
