@@ -47,7 +47,8 @@ export async function fleetSize({ say, against }: Bench): Promise<Section> {
   return {
     title: 'A large fleet',
     text: `${TARGETS.toLocaleString('en')} endpoints with a check each, ${AGENTS} agents at ${VANTAGES} vantages, ${STORES} stores. The first reading lasts from a new
-connection to each store until all entries have been read, with all reasons and latencies.`,
+connection to each store until all entries have been read, with all reasons and latencies.
+Each agent calls another fiftieth of the endpoints down. No verdict changes, but the server estimates a failed share for every endpoint.`,
     columns: ['figure', 'value'],
     rows: goals.map(({ what, value, unit }) => [what, `${value.toFixed(2)}${unit}`]),
     goals,
