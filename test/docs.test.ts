@@ -166,14 +166,15 @@ test('the figures of the README are those of the benchmarks', () => {
   ].map((title) => rowsFrom('bench/UNRELIABLE-SITES.md', title)[0])
   const [titles] = rowsFrom('bench/UNRELIABLE-SITES.md', 'figure')
   const gdnsd = titles.indexOf('gdnsd,')
-  const columns = [titles.indexOf('windrose'), gdnsd, gdnsd + 1, gdnsd + 2, titles.indexOf('PowerDNS')]
+  const own = [titles.indexOf('windrose'), titles.indexOf('windrose,')]
+  const columns = [...own, gdnsd, gdnsd + 1, gdnsd + 2, titles.indexOf('PowerDNS')]
   const steered = rowsFrom('bench/QUERIES.md', 'steered A, IPv4 subnet')
-  const costs = ['windrose', 'gdnsd', 'gdnsd', 'gdnsd', 'powerdns'].map((name) =>
+  const costs = ['windrose', 'windrose', 'gdnsd', 'gdnsd', 'gdnsd', 'powerdns'].map((name) =>
     steered.find(([server]) => server === name),
   )
   expect(rowsFrom('README.md', '[Seconds')).toEqual([
     ...unreliable.map((row) => columns.map((column) => row[column])),
-    costs.map(([, , , , ratio]) => (1 / (ratio || 1)).toFixed(1)),
+    costs.map(([, , , , ratio]) => (1 / (ratio || 1)).toPrecision(2)),
     costs.map((row) => row.at(-1)),
   ])
 })
