@@ -1,4 +1,5 @@
-import { Worker } from 'node:worker_threads'
+import { totalmem } from 'node:os'
+import { type ResourceLimits, Worker } from 'node:worker_threads'
 import {
   ALONE,
   Observations,
@@ -25,6 +26,15 @@ interface ProberThreadOptions extends ProberOptions {
  */
 export function startProberThread(options: ProberThreadOptions): Prober {
   return new ProberThread(options)
+}
+
+/**
+ * On a large machine, Node.js 24 allows 192 MB for young objects, and thousands of checks fill them. With up to 1 GiB of memory
+ * it allows at most 48 MB, so there the limit could only raise the default.
+ */
+function heapLimits(): ResourceLimits {
+  const bytes = Math.min(totalmem(), process.constrainedMemory() || Number.POSITIVE_INFINITY)
+  return bytes > 2 ** 30 ? { maxYoungGenerationSizeMb: 48 } : {}
 }
 
 /** If the thread dies or hangs, a new one continues with its saved state. */
@@ -197,8 +207,7 @@ class ProberThread implements Prober {
     const worker = new Worker(keptFile(entry), {
       workerData: { name, vantage, resolvers, localDir, descriptors, maxRunning, memory } satisfies ProberThreadData,
       name: 'prober',
-      // Node.js 24 allows four times as much on a large machine, and thousands of checks fill it.
-      resourceLimits: { maxYoungGenerationSizeMb: 48 },
+      resourceLimits: heapLimits(),
     })
     let reason = 'it exited or hung without an error'
     worker.on('message', (report: ProberMessage) => this.#take(report))
