@@ -3,6 +3,7 @@ import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join, resolve } from 'node:path'
 import { parseArgs } from 'node:util'
+import { checkOptions, NUMBERS } from './check-options.ts'
 import { GeneratorProcess } from './load/generator-process.ts'
 import { enterOwnNetwork, WITH_SBIN } from './network/own-network.ts'
 import { type ListedSuite, PAGES } from './pages.ts'
@@ -53,19 +54,13 @@ async function main(): Promise<number> {
     console.log(USAGE)
     return 0
   }
-  if (values.write && values.against !== undefined) {
-    console.error('cannot use --write with --against: the pages show only this version. Leave out one of them')
+  const refusal = checkOptions(values, [...SUITES.keys()])
+  if (refusal !== undefined) {
+    console.error(`${refusal}\n\n${USAGE}`)
     return 2
   }
   const wanted =
     values.only?.split(',') ?? [...SUITES.keys()].filter((name) => !OPTIONAL.has(name) || isOnPath(OPTIONAL.get(name)!))
-  const unknown = wanted.filter((name) => !SUITES.has(name))
-  const numbers = [values.rounds, values.slice, values.soak, values.changes].map(Number)
-  if (unknown.length > 0 || numbers.some((number) => !(number >= 1))) {
-    console.error(unknown.length > 0 ? `there is no suite "${unknown.join('", "')}"\n` : 'not a number\n')
-    console.error(USAGE)
-    return 2
-  }
   const isRoot = process.getuid?.() === 0
   const names = wanted.filter((name) => isRoot || !SUITES.get(name)!.needsRoot)
   if (!hasPrograms(names.map((name) => SUITES.get(name)!))) return 1
@@ -82,12 +77,11 @@ async function main(): Promise<number> {
 
   const folder = mkdtempSync(join(tmpdir(), 'windrose-bench-'))
   const generator = new GeneratorProcess(GENERATOR_CORE)
+  const numbers = NUMBERS.map((key) => Number(values[key]))
   const [rounds, sliceMs, soakSeconds, changes] = numbers as [number, number, number, number]
   const database = join(folder, 'country.mmdb')
   const say = (line: string): void => console.error(`  ${line}`)
-  const options = (['rounds', 'slice', 'soak', 'changes'] as const).flatMap((key) =>
-    values[key] === DEFAULTS[key] ? [] : `--${key} ${values[key]}`,
-  )
+  const options = NUMBERS.flatMap((key) => (values[key] === DEFAULTS[key] ? [] : `--${key} ${values[key]}`))
   const goals: Goal[] = []
   const failed: string[] = []
   try {
