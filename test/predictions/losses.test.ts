@@ -22,6 +22,8 @@ test.each(seedsOf(8))(
   (seed) => runJudge(configurations, seed, judgeLoad),
 )
 
-test('the seeds above give each judge something to compare', () => {
+// A few new seeds can miss a judge by chance.
+const withFixedSeeds = process.env.FUZZ_SEED === undefined ? test : test.skip
+withFixedSeeds('the fixed seeds give each judge something to compare', () => {
   expect(Object.keys(JUDGED).filter((kind) => JUDGED[kind] === 0)).toEqual([])
 })
