@@ -36,3 +36,24 @@ test('pools share their clients by weight, and one that is down takes none', () 
 test('a pool that flaps shares once it has rejoined', () => {
   expect(served(decideFor([NEAREST], 'ab', undefined, { a: ['F j'], b: ['U'] }))).toEqual(['a1', 'b1'])
 })
+
+test('a pool shares although its first endpoint is forced up, and so lacks the mark', () => {
+  const { service, health } = fixture({ a: ['!U', 'U'], b: ['U'] }, { steps: [NEAREST] })
+  for (const index of [1, 2]) health.cells[index] |= SHARING
+  expect(served(decide(service, 'ipv4', placedAt(0, 1), health))).toEqual(['a1', 'a2', 'b1'])
+})
+
+test('while a pool shares, the TTL ends before a farther pool can come back and join it', () => {
+  const { service, health } = fixture({ a: ['U/40'], b: ['D/7'] }, { steps: [NEAREST], ttl: { min: 1, max: 60 } })
+  const ttl = () => decide(service, 'ipv4', placedAt(0, 1), health).ttl
+  expect(ttl()).toBe(40)
+  health.cells[0] |= SHARING
+  expect(ttl()).toBe(7)
+})
+
+test('pools that share do not shorten the TTL of clients that have a nearer one', () => {
+  const pools = { a: ['U/40'], b: ['U/7'], c: ['U/7'] }
+  const { service, health } = fixture(pools, { steps: [NEAREST], ttl: { min: 1, max: 60 } })
+  for (const index of [1, 2]) health.cells[index] |= SHARING
+  expect(decide(service, 'ipv4', placedAt(0, 1, 2), health).ttl).toBe(40)
+})

@@ -15,9 +15,7 @@ export function shareClients(
   steps: readonly Step[],
   circumstances: Circumstances,
 ): readonly Tier[] {
-  const { client, health } = circumstances
-  const isSharing = ({ inService: { up } }: PoolState): boolean =>
-    up.length > 0 && isSharingCell(cellAt(health, client.view, up[0]!.index))
+  const isSharing = (state: PoolState): boolean => isSharingPool(state, circumstances)
   const at = tiers.findIndex((tier) => tier.some(isSharing))
   if (at < 0) return tiers
   const first = tiers[at]!.find(isSharing)!
@@ -29,6 +27,11 @@ export function shareClients(
   const joined = [...tiers[at]!, ...joining].sort((a, b) => a.position - b.position)
   const rest = later.map((tier) => tier.filter((state) => !joining.includes(state)))
   return [...tiers.slice(0, at), joined, ...rest.filter(({ length }) => length > 0)]
+}
+
+/** One marked endpoint is enough, because an endpoint that is forced up has no mark. */
+export function isSharingPool({ inService }: PoolState, { client, health }: Circumstances): boolean {
+  return inService.up.some(({ index }) => isSharingCell(cellAt(health, client.view, index)))
 }
 
 function mayServeTogether(step: Step, positions: readonly number[], { client }: Circumstances): boolean {
