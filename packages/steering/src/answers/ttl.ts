@@ -80,7 +80,7 @@ export interface ConsultedPool {
  * endpoints count only if nothing is up or unknown, and standby endpoints only if nothing else is up: before that their verdicts
  * are not used. A forced-down endpoint counts, too: its cell has a limit only if the override ends, and then the answer changes.
  */
-function listConsulted(choice: Choice, tiers: readonly Tier[], lastTier: number): readonly ConsultedPool[] {
+export function listConsulted(choice: Choice, tiers: readonly Tier[], lastTier: number): readonly ConsultedPool[] {
   const reached = choice.basis === 'up' ? tiers.slice(0, Math.max(choice.tier, lastTier) + 1) : tiers
   const asksStandby = choice.basis !== 'up' && choice.basis !== 'panic'
   const asksDrained = asksStandby && !['standby', 'flapping', 'unknown'].includes(choice.basis)

@@ -143,3 +143,13 @@ function siteOfEachBucket({ variants, buckets }: Decision): string {
   const sites = variants.map(({ endpoints: [first] }) => first?.id.split('/')[1] ?? '-')
   return buckets === undefined ? sites.join(' ') : [...buckets].map((number) => sites[number]).join(' ')
 }
+
+test('the TTL of AAAA counts a site that fills up only that family', () => {
+  const { service, health } = fixture(
+    { a: ['U/40', 'U/40', 'U/40 v6'], b: ['U/40', 'U/7 v6'] },
+    { steps: [{ kind: 'nearest' }], missingFamily: 'same_site', answers: 2, minAnswers: 2, ttl: { min: 1, max: 60 } },
+  )
+  const [a, aaaa] = ['ipv4', 'ipv6'].map((family) => decide(service, family, placedAt(0, 1), health))
+  expect([served(a), a.ttl]).toEqual([['a1', 'a2'], 40])
+  expect([served(aaaa), aaaa.ttl]).toEqual([['a3', 'b2'], 7])
+})

@@ -3,7 +3,7 @@ import type { Spread } from '../answers/fill-buckets.ts'
 import { fillUp } from '../answers/fill-up.ts'
 import { NO_ADDRESS } from '../answers/mix.ts'
 import { type SpreadRule, spreadMembers } from '../answers/spread-members.ts'
-import { shorterLifetime } from '../answers/ttl.ts'
+import { type Lifetime, limitLifetime, listConsulted, shorterLifetime } from '../answers/ttl.ts'
 import { isAbsent } from '../answers/whole-sites.ts'
 import { isAllDown } from '../decision.ts'
 import type { Findings, SteeringQuestion } from '../explain/trace.ts'
@@ -122,7 +122,8 @@ function follow(question: SteeringQuestion, { lead, sites, ipv6, witnesses }: Le
       return state === undefined ? [] : [[state, share]]
     }),
   )
-  const { standIn, failing, backup, spill, lifetime, ramping, outcome } = lead
+  const { standIn, failing, backup, spill, ramping, outcome } = lead
+  const lifetime = filled.lastTier > lead.filled.lastTier ? lifetimeOfAll(question, lead, ipv6) : lead.lifetime
   // Written out, because copying `lead` with `...` takes longer than the rest of this function.
   return {
     pools: ipv6,
@@ -143,11 +144,17 @@ function follow(question: SteeringQuestion, { lead, sites, ipv6, witnesses }: Le
       pick: byClient ? 'client' : 'random',
       buckets: filled.spread.buckets,
       basis: choice.basis,
-      ttl: outcome.ttl,
+      ttl: Math.min(outcome.ttl, lifetime.ttl),
       dependsOnClient: outcome.dependsOnClient,
-      validUntil: outcome.validUntil,
+      validUntil: lifetime.validUntil,
     },
   }
+}
+
+/** For an answer that is filled up from pools that IPv4 has not consulted. Their IPv4 counts too, because it orders them. */
+function lifetimeOfAll({ service, client, health }: SteeringQuestion, lead: Findings, ipv6: Tier): Lifetime {
+  const consulted = listConsulted(lead.choice, [[...lead.pools, ...ipv6]], 0)
+  return shorterLifetime(lead.lifetime, limitLifetime(service, consulted, client.view, health))
 }
 
 /** The plan of IPv4, with the IPv6 of the same pools. Few decisions need its tiers, so they are made on demand. */
